@@ -48,7 +48,7 @@ type HintText = string & { readonly passOnWithHintOf?: true };
 
 /** A placeholder in a suggested command, which the library replaces with the paths of the run's playbooks. */
 export const PLAYBOOK = { placeholder: '<playbook>' } as const;
-/** A placeholder in a suggested command, for a resource whose URN is not known yet. */
+/** A placeholder in a suggested command, for a resource whose URN is still unknown. */
 export const SOME_URN = { placeholder: '<urn>' } as const;
 
 export function infra(verb: SuggestedVerb, ...words: readonly Word[]): Advice {

@@ -37,7 +37,7 @@ export function objectsAt(object: JsonObject, key: string): readonly JsonObject[
   return isList(value) ? value.filter(isObject) : [];
 }
 
-/** Undefined for an empty list or object, so that an answer leaves the member out. */
+/** Undefined for an empty list or object, so that a response leaves the member out. */
 export function nonEmpty<T extends object>(value: T): T | undefined {
   const members = isList(value) ? value : Object.keys(value);
   return members.length > 0 ? value : undefined;

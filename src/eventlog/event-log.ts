@@ -109,7 +109,7 @@ export interface LogRow {
   readonly hash: string;
 }
 
-/** An intent whose outcome is not known yet. */
+/** An intent whose outcome is still unknown. */
 export interface OpenIntent {
   readonly sequence: number;
   readonly intent: IntentBody;

@@ -33,7 +33,7 @@ const ATTEMPTS = 4;
 /** For all pauses of one request. A runner is paid by the minute, and the job can be run again. */
 const PATIENCE_S = 120;
 
-/** The client for GitHub's and GitLab's REST APIs. Its errors never quote an answer, which could echo the token. */
+/** The client for GitHub's and GitLab's REST APIs. Its errors never quote a response, which could echo the token. */
 export class ForgeApi {
   readonly #http: HttpClient;
   readonly #clock: Clock;
@@ -131,7 +131,7 @@ export class ForgeApi {
     }
     const reason = reasonOf(result);
     if (reason !== undefined) throw failure(reason.code, `${answered}: ${reason.why}.`, reason.hint);
-    // Both forges answer 404 for what a token may not see.
+    // Both forges return 404 for what a token may not see.
     if ([401, 403, 404].includes(result.status)) throw failure('FORGE_REFUSED', `${answered}.`, accessHint);
     throw this.#failed(call, `HTTP ${result.status}`);
   }
@@ -141,7 +141,7 @@ export class ForgeApi {
   }
 }
 
-/** In seconds. Null if the request must not be repeated, or would get the same answer. */
+/** In seconds. Null if the request must not be repeated, or would get the same response. */
 function pauseAfterTrouble({ isCreate }: Call, result: Result, attempt: number): number | null {
   if (isCreate && result.kind !== 'unsent') return null;
   if (result.kind !== 'answered') return result.trouble.isPermanent ? null : attempt;

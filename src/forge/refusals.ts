@@ -10,7 +10,7 @@ interface Reason {
 }
 
 const ANY = /^/;
-/** The first match counts. Another run would get each of these answers too. */
+/** The first match counts. Another run would get each of these responses too. */
 const REASONS: readonly Reason[] = [
   {
     code: 'FORGE_FAILED',
@@ -78,7 +78,7 @@ const TOO_MANY = /rate limit|abuse detection|submitted too quickly/i;
 /** GitHub asks for this pause where it names none. */
 const UNNAMED_PAUSE_S = 60;
 
-/** The seconds for which the forge wants no request. Null if the answer is not about a rate limit. */
+/** The seconds for which the forge wants no request. Null if the response is not about a rate limit. */
 export function rateLimitPause({ status, headers, body }: Answered<Buffer>, now: number): number | null {
   const isUsedUp = (headers['x-ratelimit-remaining'] ?? headers['ratelimit-remaining']) === '0';
   const isLimited =
@@ -88,7 +88,7 @@ export function rateLimitPause({ status, headers, body }: Answered<Buffer>, now:
   if (!isLimited) return null;
   const named = Number(headers['retry-after']);
   if (named >= 0) return named;
-  // Every answer has the time of the reset, but it counts only if the hour's requests are used up.
+  // Every response has the time of the reset, but it counts only if the hour's requests are used up.
   const reset = isUsedUp ? Number(headers['x-ratelimit-reset'] ?? headers['ratelimit-reset']) : Number.NaN;
   return Number.isNaN(reset) ? UNNAMED_PAUSE_S : Math.max(1, Math.ceil(reset - now / 1000));
 }

@@ -2,7 +2,9 @@ import type { IncomingHttpHeaders } from 'node:http';
 import type { buildConnector, Dispatcher } from 'undici';
 import { CERTIFICATE_HINT, type HttpProxy, openTunnel, PROXY_HINT, ProxyError, proxyFor } from './proxy.ts';
 
-/** The reason why an exchange failed, without user data. A `garbled` answer is worth a retry, an `invalid` one is not. */
+/**
+ * The reason why an exchange failed, without user data. A `garbled` response is worth a retry, an `invalid` one is not.
+ */
 export interface Trouble {
   readonly kind: 'connection' | 'timeout' | 'interrupted' | 'garbled' | 'invalid';
   readonly text: string;
@@ -27,7 +29,7 @@ export interface Answered<Body> {
 const DEFAULT_LIMITS = {
   /** TLS included. */
   connectMs: 10_000,
-  /** Covers a request and its whole answer. */
+  /** Covers a request and its whole response. */
   requestMs: 60_000,
   bodyBytes: 64 * 1024 * 1024,
   /** The most connections to one host. */
@@ -43,7 +45,7 @@ export interface HttpRequest {
   readonly url: URL;
   readonly method: string;
   readonly headers: IncomingHttpHeaders;
-  /** Bytes are an upload, which gets more time than a text. */
+  /** Bytes are an upload, which gets more time than a string. */
   readonly body: Buffer | string | null;
   readonly signal?: AbortSignal | undefined;
 }

@@ -44,7 +44,7 @@ export function proxyFor(url: URL, proxy: HttpProxy | null): URL | null {
   return proxy.exempt.some((rule) => rule.test(url.href)) ? null : proxy.url;
 }
 
-/** The proxy opened no tunnel. `status` is null if it did not answer. */
+/** The proxy opened no tunnel. `status` is null if it did not respond. */
 export class ProxyError extends Error {
   readonly status: number | null;
 

@@ -74,8 +74,8 @@ interface Read {
 /**
  * Whether `contents` were deleted together with their container. `container` is the read that showed the container to
  * be gone; if it is undefined, the container still exists and the answer is false. If a new container has taken the old
- * name, an apply may have created `contents` again inside it. The answer is then true only if the creation mark of
- * `contents` shows that they were made in another container than the live one.
+ * name, an apply may have created `contents` again inside it. The answer is then true only if the UID of `contents`
+ * shows that they were made in another container than the live one.
  */
 function wentWith(container: Read | undefined, contents: Owned): boolean {
   if (container?.seen?.kind !== 'present' || !hasOtherMark(container.owned, container.seen))

@@ -235,9 +235,9 @@ export class Ownership {
   }
 
   /**
-   * The cloud ids of the containers whose creation mark (a uid or creation time) may stand in for that of `resource`,
-   * as a Cloud SQL instance's does for its databases. Empty for a kind that outlives its container. Also empty for a
-   * grant, which must stay revocable even after its container was deleted and created again.
+   * The cloud ids of the containers whose UID (a uid or creation time) may stand in for that of `resource`, as a Cloud
+   * SQL instance's does for its databases. Empty for a kind that outlives its container. Also empty for a grant, which
+   * must stay revocable even after its container was deleted and created again.
    */
   markingContainersOf(resource: Placed): readonly string[] {
     const isContents = this.hasTrait(resource, 'endsWithContainer') && !this.hasTrait(resource, 'isGrant');

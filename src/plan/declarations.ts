@@ -222,7 +222,7 @@ function isSkipped({ skip }: Step): boolean {
 /**
  * Whether `item`, a step whose resource only the cloud could identify, may mean the given owned resource. For example,
  * the step names its parent by a path of display names, where the log has an id. So it matches any resource of its type
- * that agrees with the rest of its identity. Values that are not known yet are assumed to match.
+ * that agrees with the rest of its identity. Unknown values are assumed to match.
  */
 function mayDeclare(item: LinkedStep, { resourceType, lastDesired, step }: Owned): boolean {
   const { spec, declaration } = item;

@@ -1,16 +1,16 @@
 export type CommandEnd =
   | 'exited'
-  /** It never ran: nothing can have been sent. */
+  /** The command never ran, so it has sent nothing. */
   | 'not_started'
   /** The run was interrupted before the command started. */
   | 'prevented'
-  /** It timed out, and was killed with its children. */
+  /** The command timed out, and was killed with its children. */
   | 'timeout'
-  /** It exceeded the output limit, and was killed. */
+  /** The command exceeded the output limit, and was killed. */
   | 'overflow'
-  /** The run was interrupted, and it was killed. */
+  /** The run was interrupted, and the command was killed. */
   | 'aborted'
-  /** Something else ended it with a signal. */
+  /** Another process ended the command with a signal. */
   | 'signal';
 
 export interface CommandParts {
@@ -26,7 +26,7 @@ const HIDDEN = '[CommandResult: output hidden]';
 /** The output may hold secrets, so printing or serialising a result never shows it. */
 export class CommandResult {
   readonly end: CommandEnd;
-  /** Null unless it exited by itself. */
+  /** Null if the command did not start, or was killed. */
   readonly exitCode: number | null;
   readonly elapsedMs: number;
   readonly #output: Pick<CommandParts, 'stdout' | 'stderr'>;
@@ -65,7 +65,7 @@ export interface CommandRunner {
 }
 
 export interface Program {
-  /** Absolute, resolved once. */
+  /** The program's absolute path, which is resolved once. */
   readonly executable: string;
   /** The whole environment: nothing is inherited. */
   readonly environment: Readonly<Record<string, string>>;

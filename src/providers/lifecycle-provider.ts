@@ -59,9 +59,12 @@ export interface Target {
   readonly pending: ReadonlySet<string>;
   /** Also read what would block a deletion. */
   readonly forDelete: boolean;
-  /** Read the resource itself: no other step would share a list, or a write is about to rely on the answer. */
+  /** Read the resource itself: no other step would share a list, or a write is about to rely on the response. */
   readonly readsAlone?: boolean | undefined;
-  /** All the declarations that the session is to read, in one shared array. Many in one parent are worth its list. */
+  /**
+   * All the declarations that the session will read, in one shared array. With many in one parent, a list is cheaper
+   * than single reads.
+   */
   readonly peers?: readonly Declaration[] | undefined;
   /** An apply would create the resource if it is absent, and nothing else follows from its absence. */
   readonly createsIfAbsent?: boolean | undefined;
@@ -88,7 +91,7 @@ export interface Target {
   readonly urnsOf?: ((id: string) => readonly string[]) | undefined;
   /** The URNs of the resources of the step's stack. They tell where the users of its resource may lie. */
   readonly stackUrns?: (() => readonly string[]) | undefined;
-  /** What the log has of all stacks. Only a plan passes it. */
+  /** The ownership model of all stacks. Only a plan passes it. */
   readonly logged?: OwnershipModel | undefined;
   /** The step accepts the live resource as it is, and writes nothing. */
   readonly adopts?: boolean | undefined;
@@ -135,8 +138,8 @@ export interface ReadSession {
   /** Judges the policies as they would be after all of a plan's writes. Only for clouds that can lock one out. */
   reviewAccess?(query: AccessQuery): Promise<readonly AccessFinding[]>;
   /**
-   * The live pass of the guard: organisation's name, billing account's parent, ancestry of the given parents. A failed
-   * read gives a warning, which refuses a write but no plan.
+   * The live checks of the playbook's `guard`: the organisation's name, the billing account's parent, and the ancestry
+   * of the given parents. A failed read gives a warning, which blocks a write but no plan.
    */
   checkGuard(guard: GuardSpec, parents: readonly string[]): Promise<readonly Diagnostic[]>;
   /** The cloud ids of a guard's place and of all that it lies in, as far as they can be read. For clouds with moves. */
@@ -155,7 +158,7 @@ export interface CloudProvider {
   close(): Promise<void>;
 }
 
-/** Lists the resources of one scope (`identity.scopeId`). Each answer is complete or an error. */
+/** Lists the resources of one scope (`identity.scopeId`). Each result is complete or an error. */
 export interface InventoryProvider extends CloudProvider {
   /** In the order of an inventory. */
   readonly kinds: readonly string[];
@@ -201,14 +204,14 @@ export interface WriteOperation extends ChangeContext, WaitingStep {
   readonly freshDependencies: boolean;
   /** Only a list has shown that the resource of this create is absent, and a list may lag. */
   readonly isAbsentByList?: boolean;
-  /** It is one of many creates, and no step waits for it. Its answer may then stand for the read after it. */
+  /** The write is one of many creates, and no step waits for it. Its response may then replace the read after it. */
   readonly isBulkCreate?: boolean;
   /** As in `Target`, for a writer that reads again. */
   readonly deletedId?: string | undefined;
   readonly allowSelfLockout: boolean;
   /** For a step that stores the secret of a new key. */
   readonly issued?: IssuedKey | undefined;
-  /** The write that ends the making of a key: it waits until the key `id` can be read, and deletes the keys `deletes`. */
+  /** The write that completes a new key: it waits until the key `id` can be read, and deletes the keys `deletes`. */
   readonly afterIssue?: { readonly id: string; readonly deletes: readonly string[] };
   /** For a rotation: leave the older keys to a later write with `afterIssue`, and list them in the result's `memory`. */
   readonly keepsOldKeys?: boolean;
@@ -225,7 +228,7 @@ export interface IssuedKey {
 /** What is known of the resource that a create has left. */
 export interface Creation {
   readonly creationMark?: CreationMark | undefined;
-  /** No answer says that the create made it: the answer was lost, or an older resource was restored. */
+  /** No response proves that the create made the resource: the response was lost, or an older resource was restored. */
   readonly isUnproven?: boolean | undefined;
 }
 
@@ -251,15 +254,18 @@ export type WriteResult =
       readonly memory?: FieldMemory | undefined;
       /** The resource after the write, for the fact's baseline. */
       readonly undeclared?: FindUndeclared | undefined;
-      /** Left out if the write made no key, or the answer lacks the secret. */
+      /** Left out if the write made no key, or the response lacks the secret. */
       readonly issued?: IssuedKey;
-      /** Of the resource after the write. Unset if it is ready. */
+      /** The resource's readiness after the write. Unset if it is ready. */
       readonly readiness?: Readiness | undefined;
     } & Creation)
   /** Already as desired: nothing was sent. */
   | {
       readonly kind: 'noop';
-      /** The cloud made it together with its container, so it is the step's own and not a found one. */
+      /**
+       * The cloud created the resource together with its container, so it counts as created by the step and not as
+       * found.
+       */
       readonly cameWithContainer?: true;
       readonly warnings?: readonly Diagnostic[];
       readonly readiness?: Readiness | undefined;
@@ -278,7 +284,7 @@ export interface WriteHooks {
   readonly signal: AbortSignal;
   /** The run was interrupted, or `signal` has aborted: a write that the cloud has refused is not sent again. */
   readonly stop?: AbortSignal;
-  /** Runs a pause, during which other steps may send requests in this one's place. */
+  /** Runs a pause and frees this step's parallelism slot meanwhile. */
   idle?(pause: () => Promise<void>): Promise<void>;
   /** Logs the write's intent, if it is not logged yet. Throws DiagnosticError, and then nothing may be sent. */
   beforeSend?(): Promise<void>;
@@ -292,21 +298,24 @@ export interface WriteHooks {
 
 export type PlacedStep = Pick<Target, 'declaration' | 'desired' | 'recorded'>;
 
-/** Writes that share a bound, such as the writes to one API in one project. */
+/** Writes that share a concurrency limit, such as the writes to one API in one project. */
 export interface Lane {
   /** Lanes with the same name are the same lane, whichever provider gave them. */
   readonly name: string;
-  /** The writes that may send requests at once: at least one. It may change during a run. */
+  /** How many writes may send requests at once: at least one. It may change during a run. */
   width(): number;
 }
 
-/** A provider that can write. A request without an answer is uncertain, not failed. */
+/** A provider that can write. A request without a response is uncertain, not failed. */
 export interface LifecycleProvider extends CloudProvider {
   /** Returns results in the order of the operations. A cloud failure is a result, not an exception. */
   write(operations: readonly WriteOperation[], hooks: WriteHooks): Promise<readonly WriteResult[]>;
   /** The lanes in which a step's write needs a slot. Without this method, all of the provider's writes share one lane. */
   lanesOf?(step: PlacedStep): readonly Lane[];
-  /** It awaits `beforeSend` before each request, so that a run that is killed in the reads before leaves no open intent. */
+  /**
+   * The provider awaits `beforeSend` before each request, so a run that is killed during the preceding reads leaves no
+   * open intent.
+   */
   readonly callsBeforeSend?: true;
   /** A session for one step, whose reads wait out the refusals that recent changes explain. */
   openPatientSession?(step: WaitingStep, hooks: WriteHooks): ReadSession;
@@ -332,7 +341,10 @@ export type OperationFinding =
       readonly creationMark?: CreationMark | undefined;
       /** The fields that a later request of the create was to set, and that the resource lacks. */
       readonly unappliedFields?: readonly string[];
-      /** It can't carry a nonce, so somebody else may have made it, with other values in the fields that no read shows. */
+      /**
+       * The resource can't carry a nonce, so somebody else may have created it, with other values in the fields that no
+       * read shows.
+       */
       readonly unproven?: { readonly unreadFields: readonly string[] };
     }
   /** `isRepeatable`: a second create does no harm, even if the first one still arrives. */
@@ -343,7 +355,7 @@ export type OperationFinding =
 
 export type OperationState = 'running' | 'succeeded' | 'failed';
 
-/** A request whose answer, and so the name of its operation, never reached the log. */
+/** A request whose response, and so the name of its operation, never reached the log. */
 export interface LostRequest {
   readonly change: WriteChange;
   readonly fact: ProviderFact;
@@ -365,7 +377,7 @@ export interface CreatedResource {
   readonly nonce: string;
 }
 
-/** Finds a create whose answer was lost, and undoes one whose run failed. */
+/** Finds a create whose response was lost, and undoes one whose run failed. */
 export interface Recovery {
   findOperation(target: Target, nonce: string): Promise<OperationFinding>;
   /** The state of a logged long-running operation; null if the cloud does not say. */
@@ -381,13 +393,13 @@ export interface ProviderRequest {
   readonly provider: string;
   readonly auth: AuthSpec | null;
   readonly endpoint: EndpointSpec | null;
-  /** A step's own `settings`; left out: none. */
+  /** A step's own `settings`, if it has any. */
   readonly settings?: JsonObject | null;
 }
 
 export type OpenedProvider =
   | { readonly kind: 'open'; readonly provider: LifecycleProvider }
-  /** `isStated`: the caller named something wrong, as opposed to naming nothing. */
+  /** `isStated`: the caller gave a wrong credential or setting, as opposed to none. */
   | { readonly kind: 'unusable'; readonly why: Diagnostic; readonly isStated?: boolean };
 
 /** Opens providers on demand. */

@@ -3,9 +3,9 @@ import type { ChangeContext } from '../core/steps/resource.ts';
 
 /** A write of a plan, as a preflight sees it. */
 export interface PlannedWrite extends ChangeContext {
-  /** It creates a resource that an earlier write of the same step deletes. */
+  /** The write creates a resource that an earlier write of the same step deletes. */
   readonly isReplacement: boolean;
-  /** Whether it runs after this step, directly or not. Without an address: after any other write. */
+  /** Whether the write runs after the step at `address`, directly or not. Without an address: after any other write. */
   waitsFor(address?: string): boolean;
 }
 

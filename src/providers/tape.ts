@@ -3,7 +3,7 @@ import type { Diagnostic } from '../core/diagnostics.ts';
 import type { Json, JsonObject } from '../core/values/value.ts';
 import type { OpenedProvider, ProviderRequest } from './lifecycle-provider.ts';
 
-/** One read of a cloud. The cloud's own data is in the `body` of the request and of the answer. */
+/** One read of a cloud. The cloud's own data is in the `body` of the request and of the response. */
 export interface TapedRead<Answer extends object> {
   readonly request: JsonObject;
   /** The request as a person reads it. */
@@ -11,7 +11,7 @@ export interface TapedRead<Answer extends object> {
   ask(): Promise<Answer>;
   /** Hides the secrets that only the provider can know. The tape hides the rest. */
   hide(body: Json): Json;
-  /** Tells a recorded answer from a damaged one. */
+  /** Tells a recorded response from a damaged one. */
   readonly shape: z.ZodMiniType;
   unanswered(why: Diagnostic): Answer;
 }

@@ -9,7 +9,7 @@ import type { LiveGrant } from '../core/steps/authority.ts';
 import type { Identified } from '../core/steps/resource.ts';
 import { isJsonObject, textAt } from '../core/values/value.ts';
 
-/** The thing whose changes are asked for. */
+/** The resource or grant whose change history is asked for. */
 export type Finding =
   | ({ readonly about: 'resource' } & Identified)
   | { readonly about: 'grant'; readonly resource: string; readonly role: string; readonly member: string }
@@ -21,10 +21,10 @@ export interface AuthorQuestion {
   readonly since: number | null;
 }
 
-/** The changes in any order, or why `place` has none to show. */
+/** The changes in any order, or why those of `place` can't be read. */
 export type AuthorAnswer =
   | { readonly kind: 'read'; readonly authors: readonly Author[] }
-  /** `hasNoHistory`: no role would help. */
+  /** With `hasNoHistory`, the cloud keeps no history there, so no role would help. */
   | { readonly kind: 'unread'; readonly place: string; readonly why: Diagnostic; readonly hasNoHistory?: boolean };
 
 export interface UnmanagedSearch extends Omit<UnmanagedReport, 'resources'> {
@@ -38,7 +38,7 @@ export type SearchPlace = { readonly scope: string } | { readonly around: readon
 export interface GrantsQuery {
   /** These resources are checked, and so are the resources of the grants among them. */
   readonly mine: readonly Owned[];
-  /** Of all stacks: a grant that any of them owns is covered. */
+  /** The ownership of all stacks: a grant that any of them owns is no finding. */
   readonly all: OwnershipModel;
   /** Patterns of members whose grants are left out. Null: the cloud's own agents. */
   readonly leaveOut: readonly string[] | null;
@@ -52,7 +52,7 @@ export interface GrantsQuery {
 export interface Watcher {
   /** The role that lets a caller see who changed a resource. */
   readonly historyRole: string;
-  /** Answers in the order of the questions. */
+  /** Returns the results in the order of the questions. */
   findAuthors(questions: readonly AuthorQuestion[]): Promise<readonly AuthorAnswer[]>;
   findUnmanaged(place: SearchPlace, query: UnmanagedQuery): Promise<UnmanagedSearch>;
   /** An unreadable policy is reported, and the others are still checked. */

@@ -166,7 +166,7 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
   return { kind: 'applied', report } as const;
 }
 
-/** `urn` fills in for one that the plan did not know yet. */
+/** `urn` stands in for a URN that the plan did not know yet. */
 function showApplied(shown: PlanStep, end: StepEnd, urn: string | null): AppliedStep {
   const resource = end.resource ?? null;
   return {

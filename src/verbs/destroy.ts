@@ -181,7 +181,7 @@ function remarkOn(planning: Planning, { item, whyUndeletable }: Teardown, kept: 
   return diagnostic('OTHER_PLAYBOOK', `It stays: ${phraseText(kept.why)}.`, { severity: 'warning', hint: kept.hint });
 }
 
-/** A resource that the playbook spells in another way than the log is absent only if both spellings find nothing. */
+/** A resource that the playbook names differently from the log is absent only if both names find nothing. */
 function underBothNames(planning: Planning, all: Teardowns, read: ReadOwned): ReadOwned {
   const respelled = new Map(
     ownedOnes(all).flatMap((one) => (one.urn === one.owned.urn ? [] : [[one.owned, one.item]])),
@@ -200,7 +200,9 @@ function declaresProtection(item: PreparedStep, owned: Owned, ownership: Ownersh
   return step.protect === true || ownership.guardOf(spec, displayObject(declaration.desired)) !== null;
 }
 
-/** By address. A declared resource of another stack is blocked, and so is everything that it needs. */
+/**
+ * The blocked steps, by address. A declared resource of another stack is blocked, and so is everything that it needs.
+ */
 function blockedByForeign(all: Teardowns, ownership: Ownership): ReadonlyMap<string, IntendedVerdict> {
   const containment = new Containment(ownership);
   const blocked = new Map<string, IntendedVerdict>();

@@ -101,7 +101,7 @@ async function execSteps(exec: Exec, onLine: OnLine): Promise<ExecReport> {
   const diagnostics = [
     ...dropWarningsForLiveValues(exec.prepared.diagnostics, exec.steps),
     ...runs.flatMap(diagnosticsOfLine),
-    // A step that writes is judged by the walker.
+    // A step that writes is checked when `apply/walk.ts` runs it.
     ...runs
       .filter((run) => run.endedAs('held'))
       .flatMap((run) => judgeStep(exec.ports.policies, run, true).map((one) => run.locate(one))),
@@ -162,13 +162,16 @@ function writes(item: PreparedStep): boolean {
   return !isDry(item) && item.spec.kind !== 'read' && item.reconcile !== 'report';
 }
 
-/** A report only needs to have looked. Being denied is one of its answers. */
+/** A report step succeeds once it has read. "Permission denied" is one of its valid results. */
 function isStuck({ item, observation: seen, change, held }: StepRun): boolean {
   if (item.reconcile === 'report') return seen === null || (seen.kind === 'unreadable' && faultOf(seen.why) !== 'auth');
   return change === 'blocked' || change === 'unknown' || held?.reason === 'protected';
 }
 
-/** Up to this many steps read as they do in a plan. With more, listing each step's siblings anew costs too much. */
+/**
+ * Up to this many steps, reads may share lists as in a plan. With more, listing each step's siblings anew costs too
+ * much.
+ */
 const FEW_STEPS = 25;
 
 /** Each step gets new sessions, so that it sees what earlier steps changed. */

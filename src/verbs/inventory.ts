@@ -2,7 +2,7 @@ import { DiagnosticError } from '../core/diagnostics.ts';
 import type { InventoryProvider } from '../providers/lifecycle-provider.ts';
 
 export interface InventoryRequest {
-  /** Opened on the scope. */
+  /** A provider that was opened on the scope. */
   readonly reader: InventoryProvider;
   readonly kinds?: readonly string[] | undefined;
 }

@@ -61,7 +61,7 @@ async function planForReview(planning: Planning, verb: PlanVerb): Promise<PlanRu
   return { ...planned, plan };
 }
 
-/** The events of the steps wait for their answers. */
+/** The steps' events are held back until the preflight has their results. */
 async function planWithPreflight(planning: Planning, verb: PlanVerb): Promise<PlanResult> {
   const { ports, prepared } = planning;
   const emit: EnginePorts['emit'] = (event) => {
@@ -89,7 +89,9 @@ function openElsewhere(open: readonly OpenIntent[], plan: Plan, prepared: Prepar
   return [...interrupted, ...runningNotes(open, (urn) => planned.has(urn))];
 }
 
-/** Turns a playbook's steps into those of the verb, and plans them. All verbs share the planner and the walker. */
+/**
+ * Turns a playbook's steps into those of the command, and plans them. All commands share the planner and the walker.
+ */
 export async function planVerb(base: Planning, verb: PlanVerb): Promise<PlanRun> {
   const planning = verb === 'destroy' ? await intendAnyDestroy(base) : base;
   const intended = verb === 'adopt' ? intendAdopt(base.prepared) : planning.prepared;
@@ -101,7 +103,7 @@ export async function planVerb(base: Planning, verb: PlanVerb): Promise<PlanRun>
   return { ...planned, plan };
 }
 
-/** An adoption, a clean-up and a destroy from the log are not about all that a playbook answers for. */
+/** An adoption, a clean-up and a destroy from the log don't cover all that a playbook is responsible for. */
 async function unansweredIn(
   { ports, ownership, prepared }: Planning,
   { steps }: PlanRun,

@@ -50,7 +50,7 @@ interface Recovering {
 interface Inspection extends Settlement {
   readonly entry: RecoverEntry;
   readonly why: Diagnostic | null;
-  /** About a resource that exists, and is not ready. */
+  /** Warnings about a resource that exists, but is not ready. */
   readonly warnings: readonly Diagnostic[];
   /** No read shows the create's resource, but it may still appear. */
   readonly staysOpen?: boolean;

@@ -16,7 +16,7 @@ interface AccessRequest extends Pick<AccessReport, 'member' | 'target' | 'stack'
   stepOf(claim: Owned): string | null;
 }
 
-/** An access, with the member as its grant or membership spells it. */
+/** An access, with the member in the form that its grant or membership has. */
 type Held = Omit<Access, 'through'> & { readonly holder: string };
 
 /** A member as a step names it, and as the cloud stores it. */

@@ -60,8 +60,8 @@ export function staleBecause({ words }: Pick<Departure, 'words'>): Diagnostic {
 }
 
 /**
- * A `STALE` error if the `live` creation mark shows that a namesake has replaced the planned resource, else null.
- * Writers check this just before they delete or empty a resource, even if they have not waited.
+ * A `STALE` error if the `live` UID shows that a namesake has replaced the planned resource, else null. Writers check
+ * this just before they delete or empty a resource, even if they have not waited.
  */
 export function whyNamesake(
   { observation }: Partial<Pick<ChangeContext, 'observation'>>,

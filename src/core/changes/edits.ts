@@ -41,7 +41,7 @@ export const LEFT_AS_IT_IS: Unsent = {
 /**
  * The values that differ between the last applied `before` and the step's `after`. It descends into maps, and into the
  * elements that both lists have. A list that gained or lost elements is also an edit as a whole, but a mere reordering
- * is no edit. Nor is a value that is not known yet. The third parameter is the path so far, for the recursion.
+ * is no edit. Nor is an unknown value. The third parameter is the path so far, for the recursion.
  */
 export function editsBetween(
   before: Json,

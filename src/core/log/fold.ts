@@ -46,7 +46,7 @@ export interface Owned {
    * The stack created the resource while the stack was ephemeral, and no other stack has claimed the resource since.
    */
   readonly isEphemeral?: true | undefined;
-  /** The creation mark in the resource's newest fact. All claims on the resource have the same mark. */
+  /** The UID in the resource's newest fact. All claims on the resource have the same mark. */
   readonly creationMark?: CreationMark | undefined;
   /** The stack of the step's playbook, if the step named another one. */
   readonly playbookStack?: string | undefined;

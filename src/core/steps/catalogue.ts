@@ -93,9 +93,7 @@ export interface OwnershipCatalogue {
    * user's own keys. The ownership labels that the provider generated are left out.
    */
   withoutMarks?(desired: Json): Json;
-  /**
-   * The URN of the step's resource. Null for a read step, and while the URN depends on a value that is not known yet.
-   */
+  /** The URN of the step's resource. Null for a read step, and while the URN depends on an unknown value. */
   urnOf(declaration: Declaration, desired: ValueObject): string | null;
   /**
    * For a type with the trait `keepsFirstUrn`: a URN of the fields that really identify the resource, such as a group's

@@ -10,7 +10,7 @@ export function creationMark(field: string, value: string): CreationMark {
 
 const INSIDE = 'container.';
 
-/** The creation mark for a resource that has none of its own, such as a Cloud SQL database: its container's mark. */
+/** The UID for a resource that has none of its own, such as a Cloud SQL database: its container's mark. */
 export function markInside(container: CreationMark | undefined): CreationMark | undefined {
   return container && `${INSIDE}${container}`;
 }

@@ -105,11 +105,9 @@ export type FieldRule = 'identity' | 'mutable' | 'movable' | 'merged' | 'fixed' 
 export interface Declaration {
   readonly address: string;
   readonly action: ActionSpec;
-  /**
-   * Null for a read step, and while the URN needs a value that is not known yet, such as a folder's id. See `urnOf`.
-   */
+  /** Null for a read step, and while the URN needs an unknown value, such as a folder's id. See `urnOf`. */
   readonly urn: string | null;
-  /** Set if the URN is that of another step with this suffix, and that step's URN is not known yet. */
+  /** Set if the URN is that of another step with this suffix, and that step's URN is still unknown. */
   readonly urnInside?: { readonly address: string; readonly suffix: string };
   /** Set if releases gave the resource other URNs. All of those end in this text. See ownership/released-urns.ts. */
   readonly aliasSuffix?: string;
@@ -128,7 +126,7 @@ export interface Declaration {
   /** By field, why it can't be changed in place. Each text continues a sentence that starts with the field's name. */
   readonly hindrances?: Readonly<Record<string, string>>;
   /**
-   * The fixed fields that the cloud can change in place, though `infra` can't. The user changes them by hand, so a
+   * The immutable fields that the cloud can change in place, though `infra` can't. The user changes them by hand, so a
    * difference in such a field never calls for a replacement.
    */
   readonly changedByHand?: readonly string[];
@@ -323,7 +321,7 @@ export type ComparedObservation = ComparedResource | Exclude<Observation, Presen
 
 export type WriteChange = 'create' | 'update' | 'move' | 'undelete' | 'delete';
 
-/** An HTTP request as the plan shows it. A value that is not known yet appears as a placeholder text. */
+/** An HTTP request as the plan shows it. An unknown value appears as a placeholder text. */
 export interface WouldCall {
   readonly method: string;
   readonly url: string;

@@ -180,7 +180,7 @@ export interface Step {
   readonly timeoutMs: number | null;
   readonly until?: Until;
   readonly protect: boolean | null;
-  /** `replace: true`: delete the resource and create it again whenever the playbook changes a fixed field. */
+  /** `replace: true`: delete the resource and create it again whenever the playbook changes an immutable field. */
   readonly replace?: boolean | null;
   readonly confirm: Value | null;
   readonly knownDesired: Value | null;

@@ -329,7 +329,7 @@ export function resolveValue(value: Value, lookup: ReferenceLookup, evaluate: Te
 }
 
 function resolveUnknown(value: Unknown, lookup: ReferenceLookup, evaluate: TemplateEvaluator): Value {
-  // Null is a known result. Only undefined means that the result is not known yet.
+  // Null is a known result. Only undefined means that the result is still unknown.
   if (value.parts === null) return orElse(value.template === null ? undefined : evaluate(value.template), value);
   const [first] = value.parts;
   if (value.parts.length === 1 && typeof first === 'object') return orElse(readReference(first, lookup), value);

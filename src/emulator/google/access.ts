@@ -100,7 +100,7 @@ function spellings(world: World, resource: string): readonly string[] {
   return project === undefined ? [resource] : [project.name, `projects/${project.projectId}`];
 }
 
-/** The 403 for "no such resource" and for "not yours": one text for both, so that ids cannot be probed. */
+/** The 403 for "no such resource" and for "not yours": one message for both, so that ids cannot be probed. */
 export function denied(call: Call, resource: string, permission: string): ApiError {
   if (call.api.service !== 'cloudresourcemanager' || call.api.version === 'v1') {
     return new ApiError('PERMISSION_DENIED', 'The caller does not have permission');

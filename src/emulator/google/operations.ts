@@ -9,7 +9,7 @@ import type { World } from './world/world.ts';
 const RETAINED_OPERATIONS = 500;
 
 interface OperationPlan extends Pick<Operation, 'name' | 'pendingMetadata' | 'doneMetadata'> {
-  /** The first answer leaves out `pendingMetadata`. */
+  /** The first response leaves out `pendingMetadata`. */
   readonly quietStart?: boolean;
   readonly locks?: readonly string[];
   /** How long it runs in the realistic mode. */

@@ -168,7 +168,7 @@ export type RpcStatus = {
 };
 
 export type FaultAction =
-  /** An answer instead of handling the request: an object or list goes out as JSON, a string as HTML. */
+  /** A response instead of handling the request: an object or list goes out as JSON, a string as HTML. */
   | {
       readonly kind: 'respond';
       readonly status: number;
@@ -177,11 +177,11 @@ export type FaultAction =
     }
   /** The socket is destroyed before the request is handled. */
   | { readonly kind: 'reset' }
-  /** The request is handled, then the socket is destroyed: a lost answer. */
+  /** The request is handled, then the socket is destroyed: a lost response. */
   | { readonly kind: 'resetAfter' }
-  /** Not handled, never answered; the socket stays open until the emulator closes. */
+  /** Not handled, and no response is sent; the socket stays open until the emulator closes. */
   | { readonly kind: 'hang' }
-  /** Handled, never answered. */
+  /** Handled, but no response is sent. */
   | { readonly kind: 'hangAfter' }
   /** Handled; half the body goes out, then the socket is destroyed. */
   | { readonly kind: 'truncate' }
@@ -214,7 +214,7 @@ export interface RecordedRequest {
   readonly query: Readonly<Record<string, readonly string[]>>;
   /** Parsed JSON, the raw text when it is not JSON, undefined when empty. */
   readonly body: unknown;
-  /** 0 until the answer is sent. */
+  /** 0 until the response is sent. */
   status: number;
   readonly headers: {
     readonly authorized: boolean;

@@ -22,9 +22,12 @@ export interface GoogleEmulatorOptions {
   readonly seed?: EmulatorSeed;
   /** The delay before each API request is handled. */
   readonly latencyMs?: number;
-  /** The number of polls that an operation needs to finish. Default: 1. With 0 it is done in the first answer. */
+  /** The number of polls that an operation needs to finish. Default: 1. With 0 it is done in the first response. */
   readonly operationPolls?: number;
-  /** In the realistic mode, a poll is answered only when its operation has ended. This saves a test the other polls. */
+  /**
+   * In the realistic mode, a poll gets its response only when its operation has ended. This saves a test the other
+   * polls.
+   */
   readonly holdsPolls?: boolean;
   /** Caps every page of every list. */
   readonly pageSize?: number;
@@ -74,7 +77,7 @@ export async function startGoogleEmulator(options: GoogleEmulatorOptions): Promi
   }
 
   async function serveApi(request: HttpRequest, response: ServerResponse): Promise<void> {
-    // No answer of Google's tells when a new key works, so a client would otherwise wait for that.
+    // No response of Google's tells when a new key works, so a client would otherwise wait for that.
     if (!world.knobs.realistic) response.setHeader('X-Emulator-Effects', 'instant');
     const record = recordOf(request);
     requests.push(record);
@@ -109,7 +112,7 @@ export async function startGoogleEmulator(options: GoogleEmulatorOptions): Promi
     if (milliseconds > 0) await clock.sleep(milliseconds, closing.signal);
   }
 
-  // `serve` rejects when the client disconnects, or the emulator closes, before the answer.
+  // `serve` rejects when the client disconnects, or the emulator closes, before the response.
   const server = createServer((request, response) => void serve(request, response).catch(() => response.destroy()));
   server.keepAliveTimeout = KEEP_ALIVE_MS;
   await once(server.listen(options.port ?? 0, '127.0.0.1'), 'listening');

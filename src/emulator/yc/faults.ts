@@ -46,7 +46,7 @@ export interface Invocation {
   readonly faults: readonly FakeYcFaultAction[];
 }
 
-/** Runs the faults that come before or after the command. A result replaces the command's answer. */
+/** Runs the faults that come before or after the command. A result replaces the command's response. */
 export async function runFaults(when: FakeYcFaultTime, invocation: Invocation): Promise<Answer | undefined> {
   const { host, stateFile, line, faults } = invocation;
   for (const action of faults) {
@@ -104,7 +104,7 @@ export const SHAPES: Readonly<Record<Shape, (text: string) => string>> = {
   crlf: (text) => text.replaceAll('\n', '\r\n'),
 };
 
-/** Sets members of the answer; null removes one. */
+/** Sets members of the response; null removes one. */
 export function patch(output: Output, set: JsonObject): Output {
   if (typeof output === 'string') return output;
   return isObject(output) ? merge(output, set) : output?.map((row) => merge(row, set));

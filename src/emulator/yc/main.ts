@@ -46,7 +46,7 @@ function writeAll(descriptor: number, bytes: Buffer): void {
   }
 }
 
-/** Never answers. Exits when the parent process does. */
+/** Never responds. Exits when the parent process does. */
 function hang(parent: number, { ignoreSigterm, grandchild }: Parameters<FakeYcHost['hang']>[0]): Promise<never> {
   if (ignoreSigterm) process.on('SIGTERM', () => undefined);
   if (grandchild) {

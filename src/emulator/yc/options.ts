@@ -76,7 +76,7 @@ export interface FakeYcKnobs {
   readonly anyImage?: boolean;
 }
 
-/** Each of these is an answer that no document or recording confirms. The first value is the default. */
+/** Each of these is a response that no document or recording confirms. The first value is the default. */
 export interface ServiceKnobs {
   /** Whether the lists of a resource's parts are arrays, or objects around one. Records default to an object. */
   readonly partLists?: 'array' | 'object';
@@ -127,7 +127,7 @@ export type FakeYcFaultTime = 'before' | 'after';
 export type FakeYcFailureName = keyof typeof RECORDED | 'operation_failed' | 'unknown_flag';
 
 type TimedAction =
-  /** Never answers. It ends by itself after ten minutes, or when the process that started it is gone. */
+  /** Never responds. It ends by itself after ten minutes, or when the process that started it is gone. */
   | {
       readonly kind: 'hang';
       readonly ignoreSigterm?: boolean;
@@ -137,7 +137,7 @@ type TimedAction =
       readonly stdout?: string;
     }
   | { readonly kind: 'delay'; readonly ms: number }
-  /** Replaces the exit code (1 when absent) and the output. With `after`, this is a lost answer. */
+  /** Replaces the exit code (1 when absent) and the output. With `after`, this is a lost response. */
   | { readonly kind: 'exit'; readonly code?: number; readonly stdout?: string; readonly stderr?: string }
   /** Kills itself; SIGKILL when absent. */
   | { readonly kind: 'die'; readonly signal?: 'SIGKILL' | 'SIGTERM' | 'SIGSEGV' }
@@ -149,11 +149,11 @@ type TimedAction =
 
 export type FakeYcFaultAction =
   | (TimedAction & { readonly when?: FakeYcFaultTime })
-  /** Done and answered with exit 0, but the answer is not one JSON document. */
+  /** Done, with exit 0, but the response is not one JSON document. */
   | { readonly kind: 'reshape'; readonly as: 'two_documents' | 'bom' | 'truncated' | 'empty' | 'garbage' | 'crlf' }
-  /** Merged into the answer, or into each row of a list; null removes a member. */
+  /** Merged into the response, or into each row of a list; null removes a member. */
   | { readonly kind: 'patch'; readonly set: JsonObject }
-  /** Prints this many bytes instead of the answer, and exits with 0. */
+  /** Prints this many bytes instead of the response, and exits with 0. */
   | { readonly kind: 'flood'; readonly bytes: number; readonly stream?: 'stdout' | 'stderr' }
   /** Printed before the command's own output. */
   | { readonly kind: 'echo'; readonly text: string; readonly stream: 'stdout' | 'stderr' }

@@ -92,7 +92,7 @@ export function foldTierRecords(records: readonly LosslessJson[]): OwnershipMode
   return foldFacts(extractFactsFromTierRecords(records));
 }
 
-/** A strict fact wins. Without one, a fact that an export has respelled is repaired, or named in a warning. */
+/** A strict fact wins. Without one, a fact that an export has normalised is repaired, or named in a warning. */
 export function factIn(record: LosslessJson): FoundFact {
   const left: Leftovers = { candidates: [] };
   const fact = strictFactIn(record, left);

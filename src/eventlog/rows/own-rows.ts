@@ -32,7 +32,7 @@ export interface Entry extends RowId {
 const ROW_TEXTS = ['type', 'recorded_at', 'target', 'infra', 'prev', 'hash'] as const;
 type OwnRow = LosslessObject & Readonly<Record<(typeof ROW_TEXTS)[number], string>>;
 
-/** Restores the fact of a row that an export has respelled. */
+/** Restores the fact of a row that an export has normalised. */
 type Repair = (row: LosslessObject) => ProviderFact;
 
 export function isOwnRow(value: LosslessJson): value is OwnRow {

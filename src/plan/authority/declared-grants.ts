@@ -38,7 +38,7 @@ interface GrantsRequest {
   resolve(item: PreparedStep): Promise<{ readonly desired: ValueObject; readonly isComing: boolean }>;
 }
 
-/** A declared grant whose member, role or resource is not known yet. */
+/** A declared grant whose member, role or resource is still unknown. */
 export interface LateGrant extends LinkedStep {
   readonly desired: ValueObject;
   readonly isComing: boolean;
@@ -57,7 +57,7 @@ export interface DeclaredGrants {
   isAllowed(grant: Named, authority: PreparedStep): boolean;
   /** Whether a delete step of some playbook names the grant, and so asks for its removal. */
   isToBeRemoved(grant: Named): boolean;
-  /** The grant steps whose member, role or resource is not known yet, and may turn out to equal this live grant's. */
+  /** The grant steps whose member, role or resource is still unknown, and may turn out to equal this live grant's. */
   lateMatches(grant: LiveGrant): readonly LateGrant[];
 }
 
@@ -102,7 +102,7 @@ export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGr
     if (urn !== null) keys[item.spec.kind].add(ownership.keyOf(urn));
     else if (item.spec.kind !== 'ensure') continue;
     else if (!isComing && recorded.has(author)) byLog.add(author);
-    // If this run writes a grant on a resource whose name is not known yet, that resource is new. So no live grant can
+    // If this run writes a grant on a resource whose name is still unknown, that resource is new. So no live grant can
     // match it.
     else if (!isComing || !isUnknown(holderOf(item, desired))) late.push({ ...item, desired, isComing });
   }

@@ -480,7 +480,7 @@ function forgetByAll({ owned, urn }: Deciding): Hint {
 
 function decideDelete({ verb, options }: Prepared, run: Deciding, seen: ComparedObservation): void {
   // Under `exec`, the digest that confirms a delete covers the live id. So whoever confirmed it has seen a namesake
-  // with another id, and only a different creation mark stops the delete.
+  // with another id, and only a different UID stops the delete.
   const namesake = verb === 'exec' && !hasOtherMark(run.owned, seen) ? null : namesakeWarning(run);
   if (namesake !== null) {
     const hint = advice`To delete the new resource, give up the old one first: ${forgetByAll(run)}`;

@@ -1,5 +1,5 @@
-// Rules for late values: the results that a step has only after the apply has written it. They say which results the
-// plan knows all the same, and which inputs may wait for a late value.
+// Rules for unknown values: the results that a step has only after the apply has written it. They say which results the
+// plan knows all the same, and which inputs may wait for an unknown value.
 import { differencesOf } from '../../core/changes/differences.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import { memberAt } from '../../core/paths.ts';
@@ -71,7 +71,9 @@ export function refuseLateIdentity(run: DeclaredStep, isLate: (ref: Reference) =
   throwErrors(errors);
 }
 
-/** The fields of `desired` that identify the resource and may not wait, with the late results that they are made of. */
+/**
+ * The fields of `desired` that identify the resource and may not wait, with the unknown results that they are made of.
+ */
 export function lateIdentities(
   { catalogue, declaration }: PreparedStep,
   desired: ValueObject,

@@ -19,7 +19,7 @@ const CONSEQUENCES = {
 
 /**
  * The warning that the live resource in `seen` is a namesake: it has the name of the resource that the log owns, but
- * another id or creation mark, so somebody deleted the owned resource and created a new one. Null in every other case.
+ * another id or UID, so somebody deleted the owned resource and created a new one. Null in every other case.
  */
 export function namesakeWarning(run: DecidedStep, seen: Observation | null = run.observation): Diagnostic | null {
   const { owned } = run;
@@ -49,8 +49,7 @@ function wayToAdopt(run: DecidedStep): Hint {
 
 /**
  * For an owned resource that `destroy` or `--prune` has found to be gone: the warning that a new resource now has its
- * name. Null if there is no such resource, or if the log has no creation mark to tell the two apart. It reuses their
- * cached read.
+ * name. Null if there is no such resource, or if the log has no UID to tell the two apart. It reuses their cached read.
  */
 export async function namesakeOfGone({ open, sessionOf }: PlanContext, run: StepRun): Promise<Diagnostic | null> {
   const { owned, ownership, item } = run;
@@ -59,10 +58,10 @@ export async function namesakeOfGone({ open, sessionOf }: PlanContext, run: Step
 }
 
 /**
- * Returns `seen` with a creation mark, which tells a resource from a later resource of the same name. A resource
- * without a mark of its own borrows the mark of an owned resource that contains it, as a database does from its
- * instance. This is done only for an adoption, which records the mark, and for a delete whose logged resource has a
- * mark to compare. If the container can't be read, a delete gets that failure in place of `seen`.
+ * Returns `seen` with a UID, which tells a resource from a later resource of the same name. A resource without a mark
+ * of its own borrows the mark of an owned resource that contains it, as a database does from its instance. This is done
+ * only for an adoption, which records the mark, and for a delete whose logged resource has a mark to compare. If the
+ * container can't be read, a delete gets that failure in place of `seen`.
  */
 export async function withContainersMark(
   { open, sessionOf }: PlanContext,

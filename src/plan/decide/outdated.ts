@@ -31,7 +31,7 @@ export function isUnfinished({ catalogue }: PreparedStep, seen: Observation | nu
   return seen.failure !== undefined || catalogue.isRollingOut?.(seen.resource) === true;
 }
 
-/** Whether a declared value may equal the recorded value. Any part of it that is not known yet is assumed to match. */
+/** Whether a declared value may equal the recorded value. Any part of it that is still unknown is assumed to match. */
 function mayEqual(value: Value | undefined, recorded: Json | undefined): boolean {
   if (isUnknown(value)) return true;
   if (Array.isArray(value) && Array.isArray(recorded))

@@ -22,8 +22,8 @@ export type ReadStepReading =
 
 /**
  * Sends a read step now, so that other steps can use its result. The read is `deferred` instead if the step is held, if
- * its input is not known yet, if a dependency could not be read, or if a dependency's write can change the result. There
- * is `nothing_to_read` if a dependency's resource is absent and this plan does not create it.
+ * its input is still unknown, if a dependency could not be read, or if a dependency's write can change the result.
+ * There is `nothing_to_read` if a dependency's resource is absent and this plan does not create it.
  */
 export async function sendRead(run: StepRun, session: ReadSession): Promise<ReadStepReading> {
   const absent = run.dependencies.filter(staysAbsent);

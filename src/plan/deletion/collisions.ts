@@ -134,7 +134,7 @@ function relatedFinder(
   return async (fields) => {
     const name = nameIn(fields);
     if (name !== '') return await named(name);
-    // The name is not known yet. It may be the result of a step that creates the related resource, so look for that
+    // The name is still unknown. It may be the result of a step that creates the related resource, so look for that
     // step.
     const awaited = referencesIn(fields).map(({ address }) => address);
     const step = steps.find(({ address }) => awaited.includes(address));

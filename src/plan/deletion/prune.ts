@@ -238,7 +238,7 @@ function stepsThatMoveOrDelete(ownership: Ownership, planned: readonly StepRun[]
 
 /**
  * Describes an ensure step's resource as it will be after the apply, to find the containers that it needs. Empty for
- * any other step. Also empty for a resource that can be moved, such as a folder, whose parent is not known yet: this
+ * any other step. Also empty for a resource that can be moved, such as a folder, whose parent is still unknown: this
  * plan creates that parent, so no pruned resource can be it.
  */
 function placeAfterApply({ item: { spec, declaration }, urn, address, desired }: StepRun): readonly Placed[] {

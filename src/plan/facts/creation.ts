@@ -1,5 +1,4 @@
-// Sets the keys of a fact that tell how its resource was created: the creation mark, and whether an ephemeral stack
-// made it.
+// Sets the keys of a fact that tell how its resource was created: the UID, and whether an ephemeral stack made it.
 import { CHANGE_TRAITS } from '../../core/documents/plan.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
@@ -45,8 +44,8 @@ export function isCreate({ change }: DecidedStep): boolean {
 }
 
 /**
- * The creation mark, such as the creation time, of a container of the step's resource: for a database, its instance's.
- * Undefined unless the resource can't outlive that container, and the step depends on a step that has created or read it.
+ * The UID, such as the creation time, of a container of the step's resource: for a database, its instance's. Undefined
+ * unless the resource can't outlive that container, and the step depends on a step that has created or read it.
  */
 function containersMark(run: DecidedStep): CreationMark | undefined {
   const { ownership, dependencies } = run;

@@ -7,8 +7,8 @@ import type { DecidedStep, ObservedStep } from '../step-run.ts';
 
 /**
  * The log's entry under exactly the step's URN (`owned`), if the step's `stack` is its owner. Null if there is no
- * entry, if another stack owns the resource, or if the live resource's id or creation mark shows that the entry is
- * about an earlier resource of the same name.
+ * entry, if another stack owns the resource, or if the live resource's id or UID shows that the entry is about an
+ * earlier resource of the same name.
  */
 export function ownEntry({ owned, stack, observation }: ObservedStep): Owned | null {
   return owned?.stack === stack && namesakeOf(owned, observation) === null ? owned : null;

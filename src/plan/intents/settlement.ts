@@ -124,7 +124,7 @@ function withLaterClaims({ ownership }: Author, fact: ProviderFact): ProviderFac
 }
 
 /**
- * Adds to the fact's `memory` how the cloud has respelled the values that were sent, such as a short name that comes
+ * Adds to the fact's `memory` how the cloud has normalised the values that were sent, such as a short name that comes
  * back as a full path. The interrupted run never saw those spellings, so they come from the read `seen`. A fact without
  * `memory` is returned unchanged.
  */

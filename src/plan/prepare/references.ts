@@ -66,7 +66,7 @@ function positionOfPart(step: Step, part: Reference | DeferredTemplate): SourceP
 }
 
 /**
- * The value that a reference points to, or undefined while it is not known yet. Throws DiagnosticError if the value is
+ * The value that a reference points to, or undefined while it is still unknown. Throws DiagnosticError if the value is
  * a secret, or if the complete result lacks it.
  */
 export function lookUp(result: StepResult | undefined, { address, path }: Reference): Json | undefined {

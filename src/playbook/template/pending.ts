@@ -3,7 +3,7 @@ import { Secret } from '../../core/secrets/secret.ts';
 import { isUnknown, type Reference, type Unknown, type Value } from '../../core/values/value.ts';
 import { gatherer } from './gather.ts';
 
-/** Thrown when a filter, operator or condition needs a result that is not known yet. */
+/** Thrown when a filter, operator or condition needs a result that is still unknown. */
 export class NeedsResult extends Error {}
 
 export function isPending(value: unknown): boolean {

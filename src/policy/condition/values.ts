@@ -17,7 +17,7 @@ export class Failure {
   }
 }
 
-/** Stands for a value that is not known yet. */
+/** Stands for an unknown value. */
 export const UNKNOWN = new Failure('a value is not known yet.');
 
 const PLACEHOLDER = '(known after apply';

@@ -43,7 +43,10 @@ const FOLDER_FILES = Object.values(
   ),
 ) as ServiceFile[];
 
-/** An entry of the table, as the files of a folder would export it. Other indexes take the keys that are left out. */
+/**
+ * Gives an entry of the small services' table the shape of a service folder's exports. Other indexes read the remaining
+ * keys.
+ */
 function asServiceFile(name: string, entry: SmallService): ServiceFile {
   const { kinds = {}, successors = {}, regionalHost, preflight, terraform, ...rules } = entry;
   return {
@@ -83,7 +86,7 @@ function isResource(definition: Kind): definition is ResourceDefinition {
   return 'observe' in definition;
 }
 
-/** The results that Google sets once, in each API that has them. */
+/** The result fields that Google sets at creation and never changes, in every API that has them. */
 const SET_AT_CREATION = {
   uid: [],
   createTime: [],
@@ -119,7 +122,7 @@ function actionsOf(definition: Kind): readonly (readonly [string, GoogleAction])
   });
 }
 
-/** The actions of the kinds that are written out in `services/`, by full name. */
+/** The actions of the hand-written kinds in `services/`, by full name. */
 export const ACTIONS: ReadonlyMap<string, GoogleAction> = new Map(KINDS.flatMap(actionsOf));
 
 const resolved = new Map(ACTIONS);

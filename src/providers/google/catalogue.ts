@@ -162,7 +162,7 @@ function resourceOf({ action }: Declaration): ResourceDefinition | null {
   return action.kind === 'read' ? null : (actionNamed(action.name)?.resource ?? null);
 }
 
-/** A fact's kind and its fields in our spelling. No kind if the fact is not understood. */
+/** A fact's kind, and its fields under our input names. The kind is missing if the fact is not understood. */
 function readFact({ resourceType, urn, lastDesired }: Placed): LinkedStep & { readonly desired: JsonObject } {
   const resource = definitionOf(resourceType, urn);
   const ours = resource?.fromForeign(urn, objectOf(lastDesired));

@@ -44,7 +44,10 @@ export function checkGuardOffline(
   return [...check(places, PINNABLE_START), ...check(grantedIn(declaration, desired), PINNABLE)];
 }
 
-/** An authoritative step exists to remove strangers, so the guard does not ask where those come from. */
+/**
+ * An authoritative step exists to remove undeclared members, so the guard does not check which organisation they are
+ * from.
+ */
 function grantedIn({ isByAuthority }: Declaration, { role, member }: ValueObject): NamedPlaces {
   return isByAuthority ? {} : { role, member };
 }
@@ -164,7 +167,10 @@ async function organizationOf(
   return outside('it is nested too deep, or in itself.');
 }
 
-/** Groups belong to a Cloud Identity customer. An organisation names its customer, but a customer no organisation. */
+/**
+ * Groups belong to a Cloud Identity customer. An organisation names its customer, but a customer does not name its
+ * organisation.
+ */
 async function organizationOfCustomer(
   id: string,
   { requireOrg }: GuardSpec,

@@ -12,7 +12,7 @@ export function projectUrn(projectId: string): string {
   return `${PROJECT_URN}${projectId}`;
 }
 
-/** `p` of `projects/p`. */
+/** The id in a name: `p` for `projects/p`. */
 export function idOf(name: string): string {
   return name.slice(name.indexOf('/') + 1);
 }

@@ -11,7 +11,10 @@ const PLACE_KEYS: readonly PlaceKey[] = [
   ...SCOPES.map((key) => ({ key, words: 'of' })),
 ];
 
-/** Only the kinds from the API tables need their product: a project, a grant or a billing link is clear without. */
+/**
+ * Only the kinds from the API tables are named with their product: a project, a grant or a billing link is clear
+ * without.
+ */
 export function planWordsFor(kind: ReadDefinition, action: ActionDefinition, book: RuleBook): Words {
   const { alsoDeletes, holdsData, losesData } = book.ofKind(kind.type).deletion;
   return {

@@ -30,7 +30,7 @@ export function withChange(seen: Observation, step: Declared): ComparedObservati
   return seen.kind === 'present' ? { ...seen, change: seen.change ?? changeOfFields(step, seen.actual) } : seen;
 }
 
-/** A kind's read as a session answers it: with the change, and with the change's dangers. */
+/** Completes a kind's read as a session returns it: with the change, and with the change's dangers. */
 export function compared(read: Observation, step: Declared, catalogue: DangerCatalogue): ComparedObservation {
   const seen = withChange(read, step);
   if (seen.kind !== 'present' || seen.change.kind === 'none') return seen;
@@ -38,7 +38,7 @@ export function compared(read: Observation, step: Declared, catalogue: DangerCat
   return { ...seen, change: { ...seen.change, dangers } };
 }
 
-/** For a kind whose declaration has a rule for each top-level field. */
+/** Computes the change of a kind whose declaration has a rule for each top-level field. */
 export function changeOfFields({ declaration, desired }: Declared, actual: JsonObject, normalized = actual): Change {
   const { fields, hindrances, changedByHand = [] } = declaration;
   const diff = diffFields(desired, normalized, fields);
@@ -59,8 +59,8 @@ export function changeOfFields({ declaration, desired }: Declared, actual: JsonO
 }
 
 /**
- * The diff that a write of such a kind carries out: the one of its read. The fields are compared anew only if a value
- * was unknown at that read, because that value may turn out to be the live one.
+ * The diff that a write carries out, for a kind with a rule for each field: the diff of its read. The fields are
+ * compared anew only if a value was unknown at that read, because it may turn out to be the live one.
  */
 export function diffToWrite({ declaration, desired, observation }: ChangeContext): Diff {
   if (observation === null) return diffFields(desired, {}, declaration.fields);
@@ -71,8 +71,9 @@ export function diffToWrite({ declaration, desired, observation }: ChangeContext
 }
 
 /**
- * For such a kind. `live` has its settable fields without secrets, and `choices` are the keys of its enums. The maps
- * `labels` and `keyed` are watched key by key, and any other declared field is compared whole.
+ * Finds the undeclared fields of a kind with a rule for each field. `live` has its settable fields without secrets, and
+ * `choices` are the keys of its enums. The maps `labels` and `keyed` are watched key by key, and any other declared
+ * field is compared whole.
  */
 export function undeclaredAmong(
   live: JsonObject,

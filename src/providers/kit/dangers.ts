@@ -16,15 +16,15 @@ interface Occurrence {
 
 export interface DangerRule {
   readonly kind: FieldDangerKind;
-  /** It says nothing about a resource that is created or deleted. */
+  /** The rule judges only updates, and not a resource that is created or deleted. */
   readonly needsBothSides: boolean;
-  /** It compares the field with known words, so a baseline keeps the field's text like an enum's. */
+  /** The rule compares the field with known values, so a baseline keeps the field's value as it does an enum's. */
   readonly hasChoices?: boolean;
   /** The field is a list of `{ key, value }`. A baseline keeps whether these items are on. */
   readonly switches?: readonly string[];
-  /** Its dangers are relative: without a baseline, drift does not warn of them. */
+  /** The rule's dangers are relative to an earlier value: without a baseline, drift does not warn of them. */
   readonly isRelative?: true;
-  /** A text for each danger that `after` has and `before` has not. `sides` has the whole resource. */
+  /** Describes each danger that `after` has and `before` has not. `sides` has the whole resource. */
   find(path: string, before: readonly Occurrence[], after: readonly Occurrence[], sides: Sides): readonly string[];
 }
 
@@ -59,8 +59,8 @@ function occurrences(value: Json, keys: readonly string[], holders: readonly Jso
 }
 
 /**
- * A value is dangerous while `describe` has a text for it. Only a new text is reported, and only unless `isWithin` finds
- * that the values which were dangerous before let in as much.
+ * A value is dangerous while `describe` returns a description. Only a new description is reported, and not if
+ * `isWithin` finds that the earlier dangerous values already let in as much.
  */
 function opening(
   describe: (path: string, found: Occurrence) => string | null,
@@ -95,9 +95,9 @@ export function isInternet(range: Json): boolean {
 interface AddressRule {
   /** The fields beside the range that name ports. A rule that is open already lets more in when they change. */
   readonly ports?: readonly string[];
-  /** Reads those fields. */
+  /** Reads the ports from the fields in `ports`. */
   readonly portsIn?: (rule: JsonObject) => readonly Ports[];
-  /** Asked about each object around the range: it denies, is turned off, or is about outgoing traffic. */
+  /** Called for each object around the range: whether it denies, is turned off, or is about outgoing traffic. */
   readonly letsNothingIn?: (holder: JsonObject) => boolean;
 }
 
@@ -132,7 +132,7 @@ export function stopsAt(stopped: Json): DangerRule {
   };
 }
 
-/** APIs spell large numbers, and some flags, as text. */
+/** APIs spell large numbers, and some flags, as strings. */
 const isSet = (value: Json) => ![false, 'false', 0, '0', '0s', ''].some((off) => off === value);
 
 function losing(kind: FieldDangerKind, values: readonly Json[], describe: (path: string) => string): DangerRule {
@@ -195,8 +195,8 @@ export const protectsEach: DangerRule = {
 };
 
 /**
- * The field is part of a rule that refuses traffic. `nameOf` names the rule while it is in force, else gives null.
- * `lossesOf` says in which ways a rule that stays in force refuses less. A rule may move to another `priority`.
+ * The field is part of a rule that denies traffic. `nameOf` names the rule while it is in force, else returns null.
+ * `lossesOf` says in which ways a rule that stays in force denies less. A rule may move to another `priority`.
  */
 export function denies(
   nameOf: (rule: JsonObject) => string | null,

@@ -17,7 +17,7 @@ export interface LinkProblem extends InputProblem {
 export interface Reading {
   readonly value: Value;
   readonly problems: readonly LinkProblem[];
-  /** A switch or a map in it is a late result. The checks across members wait until the input is read again. */
+  /** A boolean or a map in the input is still unknown. The checks across members wait until the input is read again. */
   readonly isPartial?: boolean;
 }
 
@@ -26,13 +26,16 @@ export interface InputField {
   readonly key: string;
   readonly aliases: readonly string[];
   readonly required: boolean;
-  /** It steers the change, and is not a field of the resource. */
+  /** The input steers the change, and is not a field of the resource. */
   readonly isOption?: boolean;
-  /** An empty text is a value. Otherwise it counts as left out. */
+  /** An empty string is a value. Otherwise it counts as left out. */
   readonly mayBeEmpty?: boolean;
   /** Its value is one of a few words. */
   readonly isChoice?: boolean;
-  /** Of the value itself. The elements of a list or a map have fields of their own, because any may be unknown yet. */
+  /**
+   * The schema of the value itself. The elements of a list or a map have fields of their own, because any of them may
+   * be unknown.
+   */
   readonly schema: () => z.ZodMiniType;
   readonly item?: InputField;
   readonly members?: readonly InputField[];
@@ -79,7 +82,7 @@ function readMembers(
   return { value: values, problems: placed, isPartial };
 }
 
-/** Every spelling that the fields accept. */
+/** Every key that the fields accept, including aliases. */
 export function inputKeysOf(fields: readonly InputField[]): readonly string[] {
   return fields.flatMap(({ key, aliases }) => [key, ...aliases]);
 }
@@ -117,7 +120,7 @@ function unknownKeys(fields: readonly InputField[], input: ValueObject, noun: st
     });
 }
 
-/** Says what is wrong with a text, or null. */
+/** Says what is wrong with a string, or null. */
 export type Rule = (value: string) => string | null;
 
 export interface FormatProblem {
@@ -137,7 +140,7 @@ export interface FieldOptions {
   readonly required?: boolean;
   /** The value must be known before anything runs. Other values may be results of steps, and are checked later. */
   readonly isStatic?: boolean;
-  /** The checks of the map or list around it need its value, so they wait while it is a late result. */
+  /** The checks of the map or list around the input need its value, so they wait while it is unknown. */
   readonly holdsUpChecks?: boolean;
 }
 
@@ -157,7 +160,7 @@ interface Definition<T> {
   readonly schema: () => z.ZodMiniType<T>;
   /** Completes `"key" must be`, for a value that the schema refuses. */
   readonly expected: string;
-  /** Turns other spellings into the schema's type. */
+  /** Converts other forms of the value to the schema's type. */
   readonly coerce?: (value: Value) => unknown;
   /** Reads a value that fits the schema. */
   readonly finish: (value: T, path: InputPath) => Reading;
@@ -195,7 +198,7 @@ function textObeying(rule: Rule) {
   });
 }
 
-/** Numbers and booleans become their text. A format is no part of the schema, because it may be only a warning. */
+/** Numbers and booleans become strings. A format is no part of the schema, because it may be only a warning. */
 function asText({ normalize, format }: TextOptions): Pick<Definition<string>, 'coerce' | 'finish'> {
   return {
     coerce: (value) => {
@@ -283,7 +286,10 @@ export function listField(
   return { ...list, item };
 }
 
-/** For a switch or a map that identifies the resource, or decides what a step does. */
+/**
+ * Marks a boolean or a map as needed before anything runs, because it identifies the resource or decides what a step
+ * does.
+ */
 export function asStatic(input: InputField): InputField {
   const read: InputField['read'] = (value, path) =>
     isUnknown(value) ? { value: null, problems: [notStatic(input.key, path)] } : input.read(value, path);

@@ -13,7 +13,7 @@ export class KeyedMutex {
     });
     this.#last.set(id, own);
     try {
-      // Without its slot, which the earlier write needs in order to finish.
+      // Waits without its parallelism slot, which the earlier write may need in order to finish.
       if (earlier !== undefined) await (idle === undefined ? earlier : idle(() => earlier));
       return await work();
     } finally {

@@ -2,7 +2,7 @@
 import { contains, parseCidr } from '../../core/values/cidr.ts';
 import { isJsonObject, type Json, jsonEquals, listOf, objectOf } from '../../core/values/value.ts';
 
-/** Of a number, a duration in seconds, or a time. */
+/** The numeric value of a number, a duration in seconds, or a time. */
 export function amountOf(limit: Json): number {
   const text = String(limit);
   if (/^[\d.]+s?$/.test(text)) return Number.parseFloat(text);
@@ -14,7 +14,7 @@ export function containsRange(outer: Json, inner: Json | undefined): boolean {
   return wide !== null && narrow !== null && contains(wide, narrow);
 }
 
-/** The protocol `all` has every other. */
+/** The protocol `all` includes every other protocol. */
 export interface Ports {
   readonly protocol: string;
   readonly from: number;
@@ -39,7 +39,10 @@ const CRITERIA: readonly (readonly [RegExp, (had: Json, has: Json) => boolean])[
   [/suffix/i, (had, has) => String(has).endsWith(String(had))],
 ];
 
-/** For a selector: an object's criteria must all hold, and so must any element of a list. No criterion selects all. */
+/**
+ * Whether the selector `has` selects no more than `had`. An object's criteria must all hold, and so must any element of
+ * a list. A selector without criteria selects everything.
+ */
 export function selectsNoMore(had: Json, has: Json, key = ''): boolean {
   if (had === null || had === '*' || had === 'ANY' || jsonEquals(had, has)) return true;
   if (isJsonObject(had))
@@ -54,7 +57,7 @@ export function selectsNoMore(had: Json, has: Json, key = ''): boolean {
   return has !== null && compare(had, has);
 }
 
-/** Longer conditions, and deeper parts, are compared as texts. That bounds the work. */
+/** Longer conditions, and deeper parts, are compared as strings. That bounds the work. */
 const MAX_LENGTH = 4096;
 const MAX_DEPTH = 6;
 const TOKEN = /'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|&&|\|\||[=!<>]=|[\w.]+|\S/g;

@@ -1,11 +1,11 @@
-// The rules for edits that widen who may do what, although no grant comes. The other direction is no danger.
+// The rules for edits that widen who may do what without adding a grant. Narrowing is no danger.
 import type { FieldDangerKind } from '../../core/changes/field-dangers.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
 import { type Json, type JsonObject, jsonEquals } from '../../core/values/value.ts';
 import type { DangerRule } from './dangers.ts';
 import { amountOf, implies } from './narrowing.ts';
 
-/** Gets the field's values before and after an update, and has a text for each way in which access widens. */
+/** Gets the field's values before and after an update, and describes each way in which access widens. */
 type Compare = (path: string, had: readonly Json[], has: readonly Json[]) => readonly string[];
 
 export function widening(compare: Compare, kind: FieldDangerKind = 'role-gained'): DangerRule {
@@ -79,7 +79,7 @@ export const allowsFor = widening((path, [had = null], [has = null]) =>
   amountOf(has) > amountOf(had) ? [`${path} grows to ${inlineValue(has)}`] : [],
 );
 
-/** The field says whose word is taken: an issuer, a key, an account. Its value may be long, and the diff has it. */
+/** The field names who is trusted: an issuer, a key, an account. Its value may be long, and the diff shows it. */
 export const trusts = widening((path, had, has) =>
   has.some((value) => !had.some((known) => jsonEquals(known, value))) ? [`${path} trusts something new`] : [],
 );

@@ -7,7 +7,7 @@ import { idRule } from './inputs/formats.ts';
 import { inputsOf, secretPathsOf, shortName } from './kind.ts';
 import type { KindDefinition } from './model.ts';
 
-/** The results that the cloud sets once, in each kind that has them. */
+/** The result fields that the cloud sets at creation and never changes, in every kind that has them. */
 const SET_AT_CREATION = { kind: [], zone_id: [], domain: [], cloud_id: [], internal_endpoint: [] };
 
 /** Each file in `kinds/` exports one kind. The bundler finds the files. */
@@ -20,7 +20,9 @@ export const ALL_KINDS: readonly KindDefinition[] = FILES.flatMap((file) => Obje
 /** The kinds that a folder lists, which all have labels. */
 export const LISTED_KINDS = ALL_KINDS.filter((definition) => !isChild(definition));
 export const CHILD_KINDS = ALL_KINDS.filter(isChild);
-/** Listing the others takes rights in a dozen services, so inventory and import read them only when asked. */
+/**
+ * The kinds that `inventory` and `import` read by default. Listing the others takes permissions in a dozen services.
+ */
 export const BASIC_KINDS = ALL_KINDS.filter(({ isListedByDefault }) => isListedByDefault);
 
 /** The kinds that `--kind` names: `all`, `storage_bucket` or `storage.bucket`. Throws ReadFailed. */
@@ -84,7 +86,7 @@ function defineAction(
   return { spec, verb, definition, input };
 }
 
-/** By service. The nouns of the others name their product already. */
+/** Product names by service. The other services' nouns name their product already. */
 const PRODUCTS: Readonly<Record<string, string>> = {
   certificatemanager: 'Certificate Manager',
   compute: 'Compute Cloud',

@@ -98,7 +98,7 @@ export const yandexCatalogue: ProviderCatalogue = {
     ]);
   },
   traitsOf,
-  // An address has never had this, and a destroy's digest says why a resource stays.
+  // Addresses are left out: they never had this, and a destroy's digest covers why a resource stays.
   dataStateOf: (resourceType, fields) => ({
     deletionGuard:
       fields['deletion_protection'] === true && !findKind(resourceType)?.isListedByDefault
@@ -154,7 +154,7 @@ function traitsOf(resourceType: string): ResourceTraits {
   };
 }
 
-/** The label `infra-spec` covers the switch, so it is made again. */
+/** The label `infra-spec` covers the deletion protection, so the label is computed again. */
 function withGuardOff(declaration: Declaration): ValueObject | null {
   const { desired } = declaration;
   if (desired['deletion_protection'] !== true) return null;

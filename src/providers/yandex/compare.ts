@@ -47,7 +47,7 @@ export function compare(
   const { fields, noun, hidden, hiddenNoun } = kindOf(live.kind);
   const unset = fields.filter((field) => field.onlyIfSet && !(fieldKey(field) in desired)).map(fieldKey);
   const state = hiddenState(live, target);
-  // The live label stays, so that later plans can still warn.
+  // The live label is left as it is, so that later plans can still warn.
   const keepsLabel = (state === 'changed' || state === 'undeclared') && specOf(desired) !== '';
   const actual = {
     ...omit(spelledAsDeclared(live, desired), unset),
@@ -106,14 +106,14 @@ function asAdopted(target: Compared, actual: JsonObject) {
   const isOutdated = specOf(recorded) !== '' && specOf(desired) !== '' && specOf(recorded) !== specOf(desired);
   if (!isOutdated || !hasBaseline(target)) return null;
   const relabelled = { ...desired, labels: { ...mapAt(desired, 'labels'), [SPEC_LABEL]: specOf(recorded) } };
-  // A step that declares an empty text, such as a description, may have no such field.
+  // A step that declares an empty string, such as a description, may have no such field.
   const blanks = Object.keys(recorded).filter((key) => recorded[key] === '' && !(key in desired));
   if (!jsonEquals(relabelled, omit(recorded, blanks))) return null;
   const change = changeOfFields({ declaration, desired: relabelled }, actual);
   return change.kind === 'none' ? { change, recorded } : null;
 }
 
-/** An older fact has none. A plan that was stored beside it goes by the label alone, and must still apply. */
+/** An older fact has no baseline. A plan that was stored then goes by the label alone, and must still apply. */
 function hasBaseline({ history }: Compared): boolean {
   return history?.memory?.baseline !== undefined;
 }
@@ -151,14 +151,14 @@ export function undeclaredOf(
     const watchedFields = { ...Object.fromEntries(values), ...others };
     const found = { ...undeclaredAmong(watchedFields, choices, keyed)(desired), undo: undoOf(all, watchedFields) };
     if (live.isMetadataPresumed) return { ...found, presumed: ['metadata'] };
-    // The outline has only the number of the keys, so an exchanged one is not seen.
+    // The baseline has only the number of SSH keys, so a replaced key goes unnoticed.
     return metadata?.['ssh-keys']
       ? { ...found, omitted: [{ reason: 'undeclared_values', path: 'metadata.ssh-keys' }] }
       : found;
   };
 }
 
-/** These fields are not `fixed`, so that no plan suggests a replacement where another value will do. */
+/** These fields are not marked `fixed`, so that no plan suggests a replacement where another value will do. */
 function refusalOf(fields: readonly Field[], diff: Diff): Diagnostic | null {
   const reasons = fields.flatMap((field) => {
     const sides = diff[fieldKey(field)];
@@ -168,7 +168,7 @@ function refusalOf(fields: readonly Field[], diff: Diff): Diagnostic | null {
   return reasons.length === 0 ? null : diagnostic('UNSUPPORTED', reasons.join(' '));
 }
 
-/** The live fields, with the step's spelling for values that the cloud shows alike. */
+/** The live fields, with the declared form of each value that the cloud has normalised. */
 export function spelledAsDeclared({ kind, fields, folderId }: Live, desired: ValueObject): JsonObject {
   const respelled = kindOf(kind).fields.flatMap((field) => {
     const [key, { asDeclared }] = [fieldKey(field), field];
@@ -179,7 +179,7 @@ export function spelledAsDeclared({ kind, fields, folderId }: Live, desired: Val
   return { ...fields, ...Object.fromEntries(respelled) };
 }
 
-/** The declared maps of which only some keys count. */
+/** The live maps of which only the declared keys are compared, cut down to those keys. */
 function narrowed({ kind, fields }: Live, desired: ValueObject): JsonObject {
   const keys = kindOf(kind)
     .fields.filter((field) => field.comparesDeclaredKeys && fieldKey(field) in desired)
@@ -191,7 +191,7 @@ function narrowed({ kind, fields }: Live, desired: ValueObject): JsonObject {
 
 /** infra's own labels without the nonce, and those that the step declares or has just dropped. */
 function comparedLabels({ labels }: Live, { declaration, desired }: Compared): JsonObject {
-  // A late map may turn out to have any key, and the read before the write must show the same keys as the plan's.
+  // An unknown map may turn out to have any key, and the read before the write must show the same keys as the plan's.
   const wanted = isUnknown(declaration.desired['labels']) ? omit(labels, [NONCE_LABEL]) : mapAt(desired, 'labels');
   const keys = [...Object.keys(wanted), ...droppedKeys(declaration.fields, 'labels')];
   return {

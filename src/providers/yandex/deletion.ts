@@ -13,7 +13,7 @@ import { ownerOf, ownerOfUrn, standingOf, urnOfLive } from './ownership.ts';
 import { OTHER_SERVICES, otherContents } from './yc/other-services.ts';
 import { inFolder, listAll, openReads, type Reads, type Yc } from './yc/reads.ts';
 
-/** The id of the first of `addresses` that a machine uses, or the empty text. */
+/** The id of the first of `addresses` that a machine uses, or the empty string. */
 export function addressIdOf({ publicAddresses }: Live, addresses: readonly Live[]): string {
   const ids = publicAddresses.flatMap((ip) => addresses.find((item) => item.publicAddresses.includes(ip))?.id ?? []);
   return ids[0] ?? '';
@@ -121,7 +121,7 @@ export async function logWriterWarnings(live: Live, target: Target, reads: Reads
 
 const DAY_MS = 24 * 3600 * 1000;
 
-/** Warns of the users that hold the resource beyond their own deletion. */
+/** Warns of the resources that keep this one in use for a while after their own deletion. */
 export async function heldWarnings(live: Live, target: Target, reads: Reads): Promise<readonly Diagnostic[]> {
   const { heldAfter, noun } = kindOf(live.kind);
   if (heldAfter === undefined) return [];

@@ -18,7 +18,7 @@ export function folderOfField(declaration: Declaration, field: string): string {
   return textAt(namedFolders(declaration), field) || textAt(declaration.options, 'folder_id');
 }
 
-/** The same reads, which hold each resource that the step uses against the folder of that resource's step. */
+/** The same reads, which expect each resource that the step uses in the folder of that resource's step. */
 export function readsOfStep(reads: Reads, { declaration, desired }: Pick<Target, 'declaration' | 'desired'>): Reads {
   const named = Object.entries(namedFolders(declaration));
   return {
@@ -37,7 +37,7 @@ export async function getUsed(kind: KindDefinition, id: string, reads: Reads): P
   };
   const expected = reads.expectedFolders.get(id);
   if (expected !== undefined) return await getIn(expected);
-  // No step says where a bare id lies, so the first answer does.
+  // No step says which folder a bare id is in, so the first response does.
   return await getIn(own).catch((error: unknown) => {
     const actual = error instanceof YcError ? error.failure.folderId : undefined;
     return actual === undefined ? Promise.reject(error) : getIn(actual);

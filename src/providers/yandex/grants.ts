@@ -22,7 +22,7 @@ export function subjectOf(fields: JsonObject): string {
   return textAt(fields, 'subject') || `serviceAccount:${fields['service_account_id']}`;
 }
 
-/** None for the empty side of a create or a delete. */
+/** Empty for the missing side of a create or a delete. */
 export function grantsOf(fields: JsonObject): readonly FieldGrant[] {
   const [role, member] = [textAt(fields, 'role'), subjectOf(fields)];
   const parent = Object.keys(fields).find((key) => key.endsWith('_id') && key !== 'service_account_id');

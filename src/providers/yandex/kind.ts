@@ -47,7 +47,10 @@ export const ZONE: Field = {
   flag: '--zone',
 };
 
-/** For a later field of a basic kind. A step that does not set it is planned as if it did not exist. */
+/**
+ * Marks a field that was added to a basic kind after its release. A step that does not set it is planned as if the
+ * field did not exist.
+ */
 export function added(field: Field): Field {
   return { ...field, onlyIfSet: true, isUnspecified: true };
 }
@@ -253,7 +256,7 @@ export function checkChoices(
   return [...new Map(problems.map((one) => [one.detail, one])).values()];
 }
 
-/** The groups of `oneOf` that have the field, and the other spelling of one id or a list of ids. */
+/** The fields that exclude this one: those of its `oneOf` groups, and the input for one id or for a list of ids. */
 export function alternativesTo({ fields, oneOf = [] }: KindDefinition, key: string): readonly string[] {
   const lists = fields.flatMap((field) => (field.isListOf === undefined ? [] : [[fieldKey(field), field.isListOf]]));
   return [...oneOf, ...lists].filter((keys) => keys.includes(key)).flat();
@@ -318,7 +321,7 @@ export function changeText({ change, file, secret }: Field, { noun }: KindTraits
   return 'text' in way ? way.text : way.refusal.replace('NOUN', noun);
 }
 
-/** For each item of the kind's `peers` list, the id that it refers to, or the empty text. */
+/** For each item of the kind's `peers` list, the id that it refers to, or the empty string. */
 export function peerIds({ peers }: KindDefinition, fields: ValueObject): readonly string[] {
   return peers === undefined ? [] : listAt(fields, peers.list).map((item) => textAt(objectOf(item), peers.field));
 }

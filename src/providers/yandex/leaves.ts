@@ -41,7 +41,7 @@ function namingMembers({ input, isUnkeyed }: Field): readonly string[] {
   return isUnkeyed ? [] : (input.item?.members?.map(({ key }) => key) ?? []);
 }
 
-/** Null unless each element of the list has a text of its own there. */
+/** Null unless each element of the list has a string of its own there. */
 function byMember(list: Json, member: string): JsonObject | null {
   if (!Array.isArray(list)) return null;
   const names = list.map((element: Json) => memberOf(element, member));

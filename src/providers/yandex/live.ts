@@ -14,14 +14,14 @@ export interface LiveRule {
 export interface Live {
   readonly kind: string;
   readonly id: string;
-  /** Of a kind whose id is only its name. */
+  /** The UID, for a kind whose id is only its name. */
   readonly creationMark?: CreationMark | undefined;
   readonly folderId: string;
   readonly name: string;
   readonly status: string;
-  /** The cloud's word, if it is none of the kind's statuses. */
+  /** The cloud's status, if it is none of the kind's known statuses. */
   readonly unknownStatus?: string;
-  /** Only clusters have one. */
+  /** The health of a cluster. Other kinds have none. */
   readonly health?: string;
   readonly zoneId: string | null;
   readonly labels: Labels;
@@ -45,7 +45,7 @@ export interface Live {
   readonly importNotes: readonly string[];
   /** The kind's own members of a step's result. */
   readonly outputs: JsonObject;
-  /** About its state, for plans and drift. */
+  /** Warnings about the resource's state, for plans and drift. */
   readonly warnings: readonly Diagnostic[];
   /** Its deletion was accepted, and it can be read until it is purged. */
   readonly isDeleted: boolean;
@@ -65,7 +65,7 @@ export interface Item {
   readonly outputs?: JsonObject;
   /** The cloud creates and deletes it together with its parent. */
   readonly isBuiltIn?: boolean;
-  /** Its own deletion protection. Left out: see `inheritsProtection`. */
+  /** The item's own deletion protection. If it is missing, see `inheritsProtection`. */
   readonly isProtected?: boolean | undefined;
   /** The parent names it as its `currentItem`. */
   readonly isCurrent?: boolean;

@@ -22,7 +22,7 @@ export interface FilePlace {
   readonly uid: number | null;
 }
 
-/** It never quotes a file's content. */
+/** A problem with a local file. It never quotes the file's content. */
 export class FileError extends DiagnosticError {
   readonly problem: InputProblem;
 
@@ -86,7 +86,7 @@ async function checkedPaths(step: FileStep, place: FilePlace): Promise<ReadonlyM
   return paths;
 }
 
-/** The content ends one byte after `maxBytes`. Throws FileError. */
+/** Reads at most one byte more than `maxBytes`. Throws FileError. */
 export async function readLocalFile(wanted: WantedFile, address: string | undefined, place: FilePlace) {
   try {
     const path = await confinedPath(wanted, place.folderOf?.(address) ?? place.folder, place.allowed);

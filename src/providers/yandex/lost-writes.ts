@@ -1,4 +1,5 @@
-// An update or delete whose answer was lost is planned again if a read does not show it. For some writes, that proves nothing.
+// An update or delete whose response was lost is planned again if a read does not show it. For some writes, that proves
+// nothing.
 import { advice, infra } from '../../core/advice.ts';
 import { driftFrom, withCleared } from '../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
@@ -14,7 +15,7 @@ import type { KindDefinition } from './model.ts';
 import { completionWords, setAfterCreate } from './yc/commands.ts';
 import { readWhole, type Yc } from './yc/reads.ts';
 
-/** Null if the lists of operations don't tell. */
+/** Null if the lists of operations are inconclusive. */
 export async function traceLostWrite(yc: Yc, request: LostRequest): Promise<TracedOperation | null> {
   const definition = kindOfLost(request);
   return definition && (await findLostOperation(yc, definition, request));
@@ -36,7 +37,7 @@ function kindOfLost(request: LostRequest): KindDefinition | null {
   return definition === null || (request.isFollowUp && !hasFollowUps(definition, request)) ? null : definition;
 }
 
-/** A slow child has one command, and a delete ends with its only slow one. `withCompletion` sees to a create. */
+/** A slow child has one command, and a delete ends with its only slow one. `withCompletion` handles a create. */
 function hasFollowUps({ child }: KindDefinition, { change }: LostRequest): boolean {
   return child === undefined && change === 'update';
 }
@@ -63,9 +64,10 @@ export function mayBlock(definition: KindDefinition, change: LostRequest['change
 /** Whether the write may have arrived although a read shows the resource as it was. A create has its nonce. */
 function needsOperation(definition: KindDefinition, { change }: Pick<LostRequest, 'change'>): boolean {
   const { child, isSlow } = definition;
-  // A slow one may still run, or have set a password. One of a version or key makes a new item, which may still appear.
+  // A slow update may still be running, or have set a password. An update of a version or key creates a new item, which
+  // may still appear.
   if (change === 'update') return isSlow === true || isIssued(definition);
-  // Without an id from the server, one that somebody has made again looks like the old one.
+  // Without an id from the server, a child that was recreated out of band looks like the old one.
   return change === 'delete' && child !== undefined && (!isIssued(definition) || child.removalOf !== undefined);
 }
 

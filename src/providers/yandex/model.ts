@@ -43,7 +43,10 @@ export interface Field {
   readonly onlyIfSet?: true;
   /** A step that drops the input counts as declaring `usual` from then on. */
   readonly isResetIfDropped?: true;
-  /** It stays out of the label `infra-spec`, so that a step can gain or lose it. Implied for all but the basic kinds. */
+  /**
+   * The field stays out of the label `infra-spec`, so that a step can gain or lose it. Implied for all but the basic
+   * kinds.
+   */
   readonly isUnspecified?: true;
   /** `create` has no flag for it, so an update follows. */
   readonly isSetAfterCreate?: true | ((desired: ValueObject) => boolean);
@@ -59,11 +62,14 @@ export interface Field {
   readonly comparesDeclaredKeys?: true;
   /** The cloud's default. Imports and baselines treat this live value as not set. */
   readonly usual?: Json;
-  /** The live value in the step's spelling, where the cloud shows two declared values alike. */
+  /** Returns the live value in the declared form, where the cloud normalises two declared values to one. */
   readonly asDeclared?: (live: Json, declared: JsonObject, folderId: string) => Json;
   /** `yc` takes the value only from a file. `flag` has the placeholder `<key>` for a private copy. */
   readonly isSentAsFile?: true;
-  /** No member names an element of this list, so it is one leaf: parts of two elements must never be mixed. */
+  /**
+   * No member identifies an element of this list, so it is compared as one value: parts of two elements must never be
+   * mixed.
+   */
   readonly isUnkeyed?: true;
   /** Why no update leads from `actual` to `desired`, or null. It continues a sentence that starts with the key. */
   readonly refusal?: (desired: Json, actual: Json) => string | null;
@@ -75,7 +81,7 @@ export interface LocalFile {
   readonly flag: string;
   readonly noun: string;
   readonly maxBytes: number;
-  /** Only its owner may read it. */
+  /** The file must be readable only by its owner. */
   readonly isPrivate?: true;
 }
 
@@ -120,13 +126,13 @@ export interface KindTraits {
   readonly getFlags?: Words;
   readonly deleteFlags?: Words;
   readonly labelsFlag?: string;
-  /** Left out: `plainName`. */
+  /** The rule for the resource's name. Default: `plainName`. */
   readonly nameRule?: Rule;
   /** Where no second resource can have its name. Left out: in its folder. */
   readonly nameScope?: 'a cloud' | 'all clouds';
   /** Its labels may have ".", "/" and "@" too. */
   readonly hasWideLabels?: true;
-  /** Its name is its id, and obeys this rule. */
+  /** The resource's name is its id, and obeys this rule. */
   readonly nameAsId?: Rule;
   /** For a kind without a folder of its own: it is in the folder's cloud, or in the folder of that dependency. */
   readonly scope?: 'cloud' | { readonly through: string };
@@ -134,7 +140,7 @@ export interface KindTraits {
   readonly details?: {
     readonly words: (id: string) => Words;
     readonly read: (rows: unknown, folderId: string) => Partial<Live> | null;
-    /** The answer is one document, so the command has no `--limit`. */
+    /** The response is one document, so the command has no `--limit`. */
     readonly isSingle?: true;
   };
   /** The oldest `yc` that has the commands for these values. */
@@ -145,20 +151,20 @@ export interface KindTraits {
   readonly outputs?: readonly string[];
   /** The results that an update leaves as they are, unless it changes one of the fields listed with them. */
   readonly stableResults?: Readonly<Record<string, readonly string[]>>;
-  /** `steps.<step>.value` is its secret. */
+  /** `steps.<step>.value` is the resource's secret. */
   readonly hasPayload?: true;
   /** Why a step with these inputs has no `value` all the same, or null. */
   readonly lacksPayload?: (values: ValueObject) => string | null;
   /** Only the six basic kinds have this, because their digests depend on it. Lower numbers come first. */
   readonly order?: Order;
-  /** It is protected by default, and so are its contents. */
+  /** The resource is protected by default, and so are its contents. */
   readonly holdsData?: true;
   readonly isGrant?: true;
   /** The cloud makes the folder's default one on first use. A step of that name takes it over. */
   readonly hasDefault?: true;
   /** The kinds that can send their logs to it, each with the field that has the `log_group_id`. */
   readonly logWriters?: Readonly<Record<string, string>>;
-  /** Other resources act through it. */
+  /** The resource is a service account: other resources act as it. */
   readonly isAccount?: true;
   /** The status in which other resources can use it. */
   readonly readyStatus?: string;
@@ -166,7 +172,7 @@ export interface KindTraits {
   readonly isContainer?: true;
   /** Deleting it destroys data. */
   readonly losesData?: boolean;
-  /** How a disposable one loses its contents before its delete. `obstacle` is the remedy for contents that stay. */
+  /** How a disposable resource is emptied before its delete. `obstacle` is the remedy for contents that stay. */
   readonly emptying?: {
     readonly words: (id: string) => Words;
     readonly effect: string;
@@ -197,7 +203,10 @@ export interface KindTraits {
     readonly field: string;
     readonly kind?: KindDefinition;
     readonly self?: JsonObject;
-    /** No digest covers that it is deleted before its peers. A later input needs this to keep older digests. */
+    /**
+     * The order of deletion among peers enters no digest. An input that was added after a release needs this to keep
+     * older digests.
+     */
     readonly hasSoftOrder?: true;
   };
   /** Whether another ensure step, which does not name this one, must wait for it. */
@@ -211,7 +220,7 @@ export interface KindTraits {
   readonly checkLinks?: (steps: readonly LinkedStep[]) => readonly Diagnostic[];
   /** Why these values don't fit the declared ones of a step that they name, or null. `holder` may be a list's item. */
   readonly misfitWith?: (used: LinkedStep, holder: ValueObject) => string | null;
-  /** It and all that it names belong to one network. */
+  /** The resource and all that it names must belong to one network. */
   readonly isInOneNetwork?: true;
   /** The things that no second step of the kind can declare, in words, such as `the queue <id>`. */
   readonly claims?: (desired: JsonObject) => readonly string[];
@@ -234,13 +243,15 @@ export interface KindTraits {
   readonly createNotes?: (desired: ValueObject) => readonly Diagnostic[];
   /** Flags of `create` for parts that no step declares, and without which `yc` may refuse. No digest covers them. */
   readonly builtInFlags?: Words;
-  /** What an update does beyond its diff. An error refuses the update. */
+  /** The effects of an update beyond its diff. An error refuses the update. */
   readonly updateNotes?: (update: PlannedUpdate) => readonly Diagnostic[];
   /** What a delete takes along. `successor` has the desired values of the resource that replaces it. */
   readonly deleteNotes?: (live: Live, successor?: ValueObject) => readonly Diagnostic[];
   /** Flags that each `update` gets beyond `given`, since it may reset a field without a flag. No digest covers them. */
   readonly resentFlags?: (values: JsonObject, given: Words) => Words;
-  /** The cloud refuses its delete for a while after a resource of these kinds has used it. `text` says how long. */
+  /**
+   * The cloud refuses the delete for a while after a resource of these kinds has used this one. `text` says how long.
+   */
   readonly heldAfter?: { readonly kinds: readonly string[]; readonly text: string };
   /** All commands of an update, for a kind with changes that `update` can't make. */
   readonly updateCommands?: (update: Update) => readonly Words[];
@@ -272,7 +283,7 @@ export interface KindDefinition extends KindTraits {
    * labels and requests, so rules that would change a digest apply only to the other kinds.
    */
   readonly isListedByDefault: boolean;
-  /** Each write is known to answer with the resource. For any other kind, a read confirms each command. */
+  /** Each write is known to return the resource. For any other kind, a read confirms each command. */
   readonly answersWithResource: boolean;
   /** Set for a kind without labels, which lives inside another resource. */
   readonly child?: ChildTraits;
@@ -280,13 +291,13 @@ export interface KindDefinition extends KindTraits {
   readonly order: Order;
   readonly dependencies: readonly Dependency[];
   readonly unspecified: readonly string[];
-  /** Keys of its options, and of its `create only` fields. */
+  /** The keys of the kind's options, and of its `create only` fields. */
   readonly options: readonly string[];
   readonly hidden: readonly string[];
   readonly changedByHand: readonly string[];
   readonly fieldRules: Readonly<Record<string, FieldRule>>;
   readonly hindrances: Readonly<Record<string, string>>;
-  /** Null where the object has another shape. */
+  /** Parses one of `yc`'s objects. Null if it has another shape. */
   readonly parse: (row: unknown) => Live | null;
 }
 
@@ -303,7 +314,10 @@ export interface ChildChange {
   readonly desired: JsonObject;
   /** The desired values that differ from `actual`. */
   readonly changed: JsonObject;
-  /** These three are empty for a create. `actual.older` has the keys of earlier items that the step was issued. */
+  /**
+   * This field and the next two are empty for a create. `actual.older` has the keys of earlier items that the server
+   * issued to the step.
+   */
   readonly key: string;
   readonly actual: JsonObject;
   readonly resource: JsonObject;
@@ -315,10 +329,13 @@ export interface ChildChange {
   readonly keepsOldKeys?: boolean | undefined;
 }
 
-/** A command that gets a secret on stdin. It is made of the step's secret input, or of the previous command's answer. */
+/**
+ * A command that gets a secret on stdin. The secret comes from the step's input, or from the previous command's
+ * response.
+ */
 export interface SecretCommand {
   readonly words: Words;
-  /** Null if the answer lacks the secret. */
+  /** Null if the response lacks the secret. */
   readonly stdin: (source: SecretSource) => Promise<string | null> | string | null;
 }
 
@@ -340,21 +357,26 @@ export interface ChildTraits {
   readonly cloudField?: string;
   /** The verb and flags that list a parent's items. */
   readonly list: (parent: Parent) => Words;
-  /** The member that has the rows, if the answer is an object. */
+  /** The member that has the rows, if the response is an object. */
   readonly listKey: string;
   /** Null where the row has another shape. Empty for a row that does not count. */
   readonly items: (row: unknown, parent: Parent) => readonly Item[] | null;
-  /** Left out: the server issues an id, and the step's item is the newest one with its marker. */
+  /**
+   * An item's key by its fields. Without this function the server issues an id, and the step's item is the newest one
+   * with its marker.
+   */
   readonly keyOf?: (fields: JsonObject) => string;
-  /** Its description takes a marker, which proves a create. */
+  /** The child's description takes a marker, which proves who created it. */
   readonly isMarked?: true;
-  /** Creating it twice does no harm, so one that appeared after the plan is accepted. */
+  /** Creating the child twice does no harm, so one that appeared after the plan is accepted. */
   readonly isIdempotent?: true;
-  /** The cloud takes the same create again without effect, so one that a read does not show may be planned anew. */
+  /** The cloud accepts the same create again without effect, so a create that no read shows may be planned anew. */
   readonly isRepeatable?: true;
   /** Whether an operation of the parent may have written the item with this key. */
   readonly isWrittenBy?: (metadata: OperationMetadata, key: string) => boolean;
-  /** The API's name for it, as in `CreateUserMetadata`. With it, the parent's operations settle a lost answer. */
+  /**
+   * The API's name for the child, as in `CreateUserMetadata`. With it, the parent's operations settle a lost response.
+   */
   readonly apiName?: string;
   /** The deletion of its parent is refused (`error`) or warned of while the item is there. */
   readonly inDeletedParent?: 'error' | 'warning';
@@ -364,19 +386,19 @@ export interface ChildTraits {
   readonly inspect?: (context: Inspection) => Promise<Inspected> | Inspected;
   /** Why the parent can't have this child, or null. */
   readonly misfit?: (parentFields: ValueObject, desired: ValueObject) => string | null;
-  /** Its field `owner` names a child of this kind in the same parent, which the cloud then refuses to delete. */
+  /** The child's field `owner` names a sibling of this kind, which the cloud then refuses to delete. */
   readonly ownerKind?: string;
-  /** The field in which other children of its `ownerKind` list it. Its deletion takes it out of their lists. */
+  /** The field in which children of the `ownerKind` list this one. Its deletion takes it out of their lists. */
   readonly listedIn?: string;
   /** Without a deletion protection of its own, it has its parent's. */
   readonly inheritsProtection?: true;
-  /** Its parent says which one is current. */
+  /** The parent says which of these children is the current one. */
   readonly hasCurrent?: true;
   /** An update adds to this list before it deletes from it. It deletes only if a read shows every declared element. */
   readonly addsFirst?: string;
   /** The remedy for a field that `yc` may leave as it was, by its key. */
   readonly ifKept?: Readonly<Record<string, string>>;
-  /** `resource_id` may name one that has no marker, by the id that the server issued. */
+  /** `resource_id` may name a child that has no marker, by the id that the server issued. */
   readonly isAdoptable?: true;
   /** The entries that a step writes into the secret `lockbox_id`. */
   readonly entryKeys?: (desired: ValueObject) => readonly string[];
@@ -386,7 +408,7 @@ export interface ChildTraits {
     readonly needsNew: (changed: readonly string[]) => boolean;
     readonly deleting: (id: string) => Words;
   };
-  /** What an update or a delete does beyond its diff. An error refuses an update. */
+  /** The effects of an update or a delete beyond its diff. An error refuses an update. */
   readonly changeNotes?: (change: PlannedChildChange) => Promise<readonly Diagnostic[]>;
   /** `items` are all those of its parent. */
   readonly removalOf?: (item: Item, items: readonly Item[], parent: Parent) => Removal;

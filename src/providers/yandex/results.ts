@@ -24,7 +24,7 @@ const SUMMARY = {
   public_addresses: { items: 'value' },
 } satisfies Record<keyof ReturnType<typeof summaryOf>, ResultShape>;
 
-/** Null stands for an inventory's kinds. */
+/** The shape of a step's result. A null `definition` stands for the kinds of an inventory. */
 export function resultShape(definition: KindDefinition | null): ResultShape {
   const own = Object.fromEntries((definition?.outputs ?? []).map((key) => [key, 'any'] as const));
   return { keys: { ...(definition?.child === undefined ? SUMMARY : { id: 'value', kind: 'value' }), ...own } };

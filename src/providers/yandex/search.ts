@@ -80,7 +80,10 @@ export class Search {
     return { kind: 'conflict', why: diagnostic('CONFLICT', detail) };
   }
 
-  /** The cloud would refuse the create. A rival in the log is left to the plan, which may replace or prune it. */
+  /**
+   * Why the cloud would refuse the create. A conflicting resource in the log is left to the plan, which may replace or
+   * prune it.
+   */
   async createBlocker(): Promise<Diagnostic | undefined> {
     const { takesAlone, succession } = this.#definition;
     await this.#checkHome();
@@ -193,7 +196,7 @@ export class Search {
       throw failure('CONFLICT', detail, hint);
     }
     this.#atMostOne([live, ...this.#ours(found).filter((item) => item.id !== id)]);
-    // A position has shifted only if it asks for a new name. A rename by hand is drift.
+    // A loop's elements have shifted only if the step asks for a new name. A rename by hand is drift.
     const isNewName = this.#hasOtherName(live) && isJsonObject(recorded) && this.#name !== recorded['name'];
     if (given === null && this.#isPositional && isNewName) throw this.#shifted(live);
     return live;

@@ -107,7 +107,7 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
       ? deletionBlockers(live, target, reads)
       : search.renameBlockers(live)
     ).catch(diagnosticsOf),
-    // Labels can be copied, so only the id tells the owned resource from a namesake.
+    // Labels can be copied, so only the id tells the owned resource from one that was recreated out of band.
     byName: true,
     creationMark: live.creationMark,
   };

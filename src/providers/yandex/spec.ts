@@ -1,4 +1,4 @@
-// The label `infra-spec`: a digest of a step's inputs, which also covers the inputs that no read answers.
+// The label `infra-spec`: a digest of a step's inputs, which also covers the inputs that no read returns.
 
 import type { Declaration } from '../../core/steps/resource.ts';
 import {

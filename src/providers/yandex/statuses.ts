@@ -11,13 +11,13 @@ const FAILED: Readonly<Record<string, string>> = {
   INVALID: "This status is final. Check the domain's challenge record, then plan with --replace.",
 };
 
-/** The remedy may be an edit of this step or of one that needs it, so these block nothing. */
+/** These statuses block nothing, because the remedy may be an edit of this step or of one that needs it. */
 const AILING: Readonly<Record<string, string>> = {
   RENEWAL_FAILED: "Check the domain's challenge record, then plan with --replace before the certificate expires.",
   REVOKED: 'Import another certificate, or plan with --replace.',
 };
 
-/** The `health` of a running cluster. It may pass by itself. */
+/** The values of `health` with which a running cluster is not ready. They may be transient. */
 const UNHEALTHY = ['DEAD', 'DEGRADED', 'UNHEALTHY'];
 
 /** Somebody has stopped or disabled the resource. `INACTIVE` is also a balancer without listeners or targets. */

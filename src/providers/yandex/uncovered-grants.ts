@@ -20,7 +20,7 @@ interface Policy {
   readonly stack: string;
   /** The URN of the resource, if the stack owns it. */
   readonly holder: string | null;
-  /** The stack grants there. */
+  /** The stack has a grant on this resource. */
   readonly isRequired: boolean;
 }
 
@@ -57,7 +57,7 @@ function nameOf({ kind, id }: Parent): string {
   return `${kind.kind}/${id}`;
 }
 
-/** Those of the owned resources, and of the resources that the stack grants on. */
+/** The policies of the owned resources, and of the resources that the stack grants on. */
 function policiesOf(mine: readonly Owned[]): readonly Policy[] {
   const policies = new Map<string, Policy>();
   for (const owned of mine) {

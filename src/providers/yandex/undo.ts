@@ -78,7 +78,7 @@ function emptyLike(live: Json): Json {
   return typeof live === 'boolean' ? false : '';
 }
 
-/** Only a value that a step could declare has a command. An empty description is the exception. */
+/** Whether `yc` can send the value: only one that a step could declare, or an empty description. */
 function accepts(field: Field, value: Json): boolean {
   const input = field.needs?.byId ?? field.input;
   if (value === '') return input.mayBeEmpty === true || input === DESCRIPTION.input;

@@ -44,7 +44,7 @@ export function yandexWatcher(yc: Yc): Watcher {
   };
 }
 
-/** The other members hold the resource itself, with a machine's metadata. */
+/** Only these members are kept. The others hold the resource itself, with a machine's metadata. */
 export const operations = z.array(
   z.object({
     created_by: z._default(z.string(), ''),
@@ -64,7 +64,7 @@ export const account = z.object({
 async function findAuthors(yc: Yc, questions: readonly AuthorQuestion[]): Promise<readonly AuthorAnswer[]> {
   const nameOf = once((id: string) => accountName(yc, id));
   const answers: AuthorAnswer[] = [];
-  // One at a time, because each is a process.
+  // One at a time, because each read is a process.
   for (const question of questions) answers.push(await authorsOf(yc, question, nameOf));
   return answers;
 }
@@ -115,7 +115,7 @@ interface History {
   readonly counts: (metadata: OperationMetadata) => boolean;
 }
 
-/** A child's operations are among its parent's. A text says why there are none. */
+/** A child's operations are among its parent's. Returns a string to say why there are none. */
 function historyOf(definition: KindDefinition | null, id: string): History | string {
   const noId = 'The event log has no id for it.';
   const unlisted = ({ plural }: KindDefinition) => `yc lists no operations of ${plural}.`;

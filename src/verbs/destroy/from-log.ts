@@ -19,7 +19,7 @@ export async function intendDestroyFromLog(base: Planning, stack: string): Promi
   const { ports, prepared } = base;
   const settledBefore = await settleInterruptedWrites(base, stack);
   const ownership = base.ownership.withFacts([...settledBefore.values()].flatMap(({ facts }) => facts));
-  // The playbook has no steps and no name, so each fact is taken as one of its own.
+  // The playbook has no steps and no name, so each of the stack's facts counts as this playbook's.
   const names = new Set([...ownership.model.owned.values()].map(({ playbook }) => playbook ?? ''));
   const playbooks = [...names].map((name) => ({ ...prepared.playbook, name }));
   const query = { playbooks, resolved: new Map(), options: prepared.options };
@@ -41,7 +41,7 @@ export async function intendDestroyFromLog(base: Planning, stack: string): Promi
   };
 }
 
-/** A resource without a step would stay behind a destroy that reports success. */
+/** Makes a warning an error: a resource without a step would be left behind by a destroy that reports success. */
 function asError(found: Diagnostic): Diagnostic {
   return { ...found, severity: 'error' };
 }

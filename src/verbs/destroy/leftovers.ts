@@ -48,7 +48,7 @@ export async function findLeftovers(planning: Planning, ensured: Teardowns): Pro
   const hasNoStep = ({ urn }: Owned) => !withStep.has(ownership.keyOf(urn));
   const inactive = undeclared.declared.filter(hasNoStep).filter(isSelectedBy(planning.prepared));
   const interrupted = interruptedCreates(planning);
-  // A targeted destroy is meant to leave things.
+  // A targeted destroy is meant to leave resources behind.
   const warnings = isTargeted(options)
     ? []
     : [...inactive.map(skippedWarning), ...interrupted.map((one) => interruptedWarning(planning, one))];
@@ -147,8 +147,9 @@ function interruptedWarning({ openIntents }: Planning, { urn }: Owned): Diagnost
 }
 
 /**
- * The needs of the resources without a step. A leftover keeps all that it needs, unless it is a grant that no
- * playbook declares. Any other resource in the log keeps the pruned resources that it lies in or uses, as in every prune.
+ * The dependencies of the resources that get no step. A leftover keeps all that it needs, unless it is a grant that no
+ * playbook declares. Any other resource in the log keeps the pruned resources that contain it or that it uses, as in
+ * every prune.
  */
 export async function needsOfTheRest(
   planning: Planning,

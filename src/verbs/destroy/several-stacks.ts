@@ -19,7 +19,10 @@ export async function intendDestroyOfStacks(base: Planning): Promise<Planning> {
   return { ...planning, prepared: { ...prepared, steps: byAddress, order: orderOf(steps) } };
 }
 
-/** The exception is a resource of `stack` that uses one of the `users`, such as a sink into a team's bucket. */
+/**
+ * Orders the steps of `stack` after those of its `users`. The exception is a resource that itself uses one of theirs,
+ * such as a sink into a team's bucket.
+ */
 function afterUsers(steps: readonly PreparedStep[], stack: string, users: ReadonlySet<string | null>): PreparedStep[] {
   const first = steps.filter((item) => users.has(item.stack) && item.verdict === null).map(({ step }) => step.address);
   const early = closureOf(first, graphOf(steps));

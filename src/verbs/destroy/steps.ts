@@ -60,7 +60,7 @@ export function asDeleteSteps(base: Prepared, all: Teardowns, order: DeletionPla
     const softDependsOn = [...waitsFor(one, all, allDependants), ...(linked?.softDependsOn ?? [])];
     const declaration = { ...deletion, urn: urn ?? deletion.urn, softDependsOn };
     const node = { ...nodeOf(step, linked, addresses), soft: [] };
-    // The fact has given a stand-in its identity, so it waits for no read.
+    // The fact already identifies the resource, so its step waits for no read.
     const { awaitedReads: _, ...named } = item;
     const { catalogue } = items.get(step.address) ?? item;
     return { ...named, ...node, catalogue, spec: declaration.action, declaration, reconcile: null, held, verdict };
@@ -116,7 +116,10 @@ function deleteStep(one: Teardown, dependsOn: readonly string[]): Step {
   return { ...step, action, input, dependsOn, reconcile: null, dryRun: null, confirm: null, knownDesired: null };
 }
 
-/** A resource with a pending rename is deleted under its recorded name; a mere alias is spelt as the playbook has it. */
+/**
+ * A resource with a pending rename is deleted under its recorded name. If the names are only aliases, the playbook's is
+ * used.
+ */
 function removalOf({ item: { catalogue, spec, declaration }, urn, owned, tombstone }: Teardown) {
   if (urn === null) return null;
   const declared = displayObject(declaration.desired);

@@ -124,7 +124,7 @@ function pathsOf(fields: readonly UnmanagedField[]): readonly string[] {
   return fields.map(({ path }) => path);
 }
 
-/** Somebody has gone from the recorded values to the live ones, which is the reverse of the step's change. */
+/** The dangers of the change from the recorded values to the live ones, which is the reverse of the step's change. */
 function dangersOfDrift({ catalogues }: DriftRequest, { declaration }: Subject, live: ComparedResource | null) {
   if (declaration === null || live === null) return [];
   const { provider, resourceType } = declaration.action;

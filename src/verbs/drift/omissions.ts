@@ -3,7 +3,10 @@ import { type Gap, gapsOf } from '../../core/documents/gaps.ts';
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
 
-/** The console's keys last for minutes. Anybody can give a key a distant end, to make it pass for one of those. */
+/**
+ * The console's SSH keys expire within minutes. Anybody can give a key a distant expiry, to make it pass for one of
+ * those.
+ */
 const LONGEST_LOGIN_MS = 24 * 60 * 60 * 1000;
 
 /** Sorts the parts that no comparison covered into "Not checked" and "Left out". */

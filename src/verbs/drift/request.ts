@@ -8,7 +8,7 @@ import type { ReportRequest } from '../watching/owned.ts';
 export interface DriftRequest extends ReportRequest, Ignores, Pick<EnginePorts, 'otherPlaybooks' | 'policies'> {
   /** Null: every stack. */
   readonly stack: string | null;
-  /** Its resources are checked too, even where no stack owns them. */
+  /** The playbook's resources are checked too, even if no stack owns them. */
   readonly playbook: Playbook | null;
   /** The stack's claims on resources that another stack applied last. */
   readonly overtaken?: readonly Owned[];

@@ -20,7 +20,7 @@ export function withSecretsOf(step: Step | undefined, fromFact: Declaration): De
   return { ...fromFact, desired, secrets: new Map(secrets) };
 }
 
-/** Names the secrets of an owned resource about which its verdict says nothing. */
+/** Names the secrets of an owned resource that the drift check could not compare. */
 export function uncomparedSecrets(urn: string, desired: Json, seen: Observation): readonly Diagnostic[] {
   if (seen.kind !== 'present') return [];
   const places = uncomparedPlaces(desired, seen);

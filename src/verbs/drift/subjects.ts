@@ -23,12 +23,12 @@ export interface Subject {
   readonly stack: string;
   /** The address of the step that declares it, or declared it last. */
   readonly step: string | null;
-  /** The same step as a fact names it: apart from its playbook. */
+  /** The same step as a fact names it, with the step and the playbook apart. */
   readonly author: Pick<Owned, 'step' | 'playbook'>;
   /** The URN that the step gives it, which differs while a rename is pending. */
   readonly declaredUrn: string | null;
   readonly desired: Json;
-  /** Null if only the playbook has it. */
+  /** Null if the resource is declared but not owned. */
   readonly owned: Owned | null;
   /** Null for a kind that this version does not know. */
   readonly declaration: Declaration | null;
@@ -39,7 +39,7 @@ export interface Subject {
 
 export interface Subjects {
   readonly selected: readonly Subject[];
-  /** The number before `--target` and `--exclude`. */
+  /** The number of resources before `--target` and `--exclude`. */
   readonly total: number;
   readonly ownership: Ownership;
   /** The run's playbook with the results of its early reads, or none. */
@@ -123,7 +123,7 @@ async function declaredSubject({ item, urn, locate, observe }: DeclaredResource)
   };
 }
 
-/** One subject per stack and URN, in the playbook's spelling, else in the canonical one. */
+/** One subject per stack and URN, under the playbook's form of the URN, else under the canonical one. */
 function merge(ownership: Ownership, owned: readonly Subject[], declared: readonly Subject[]): readonly Subject[] {
   const steps = new Map(declared.map((subject) => [ownership.keyOf(subject.urn), subject]));
   const merged = new Map<string, Subject>();

@@ -56,7 +56,7 @@ export function execLine(run: StepRun, execution: Execution): ExecLine {
   return { step: run.address, status: 'error', data: common, error: { kind: errorKind(why), code: why.code, message } };
 }
 
-/** A text, unless its hint has a command. */
+/** A plain string, unless the diagnostic's hint has a command. */
 function withDetail(why: Diagnostic): Hint {
   const hint = hintOf(why);
   if (hint === null) return why.detail;
@@ -105,7 +105,7 @@ function dataOf(run: StepRun, execution: Execution): Data {
   const resource = end?.resource ?? null;
   if (run.kind === 'read') return { dry_run: false, changed: false, converge: 'single', resource };
   const changed = run.endedAs('changed', 'deleted');
-  // A line has a fact even if the log had nothing to learn.
+  // A line shows a fact even if none had to be written to the log.
   const unwritten = run.kind === 'delete' ? stepFact(run, 'absent', { resourceId: null }) : stepFact(run, 'noop');
   const result = { resource, provider_fact: end?.fact ?? execution.journal.stamp(unwritten) };
   if (run.kind === 'ensure') return { dry_run: false, converge: item.spec.converge, changed, ...result };
@@ -154,7 +154,7 @@ function reportData(run: StepRun): Data {
 function adoptData(run: StepRun, { journal }: Execution): Data {
   const { item, urn, recorded: desired } = run;
   const accepted = liveValues(run);
-  // The last desired may have fields that the step no longer names.
+  // The last desired state may have fields that the step no longer names.
   const formerFields = Object.entries(run.live?.change.normalized ?? {}).filter(
     ([key]) => isJsonObject(desired) && key in desired,
   );
@@ -212,7 +212,10 @@ function callOf(run: StepRun, request: PlannedRequest | undefined): Json {
   return request === undefined ? null : hidden(run, { ...request.call });
 }
 
-/** A generic kind's table has taken its secrets out, and knows harmless names such as `dnsAuthorizations`. */
+/**
+ * A generic kind's secrets are redacted already by its table, which also knows harmless names such as
+ * `dnsAuthorizations`.
+ */
 function hidden({ item }: StepRun, value: Json): Json {
   return item.spec.generic === undefined ? redact(value) : hideSecretPlaces(value);
 }

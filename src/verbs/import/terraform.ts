@@ -45,7 +45,7 @@ interface Explained {
   readonly why: readonly string[];
 }
 
-/** A partial resource's steps act, but do without a value that their comments name. */
+/** The steps of a `partial` resource run, but lack a value that their comments name. */
 type Standing = 'whole' | 'partial' | 'held' | 'left_out';
 type Combined = Translation & { readonly provider: string };
 

@@ -16,10 +16,10 @@ import type { ReportRequest } from './owned.ts';
 
 const MOST_AUTHORS = 5;
 
-/** A question, and the provider to put it to. */
+/** A query for a change's author, and the provider to send it to. */
 export interface Inquiry extends AuthorQuestion {
   readonly reader: Promise<OpenedReader>;
-  /** Left out: every change after `since` counts. */
+  /** Whether a change at this time counts. Default: every change after `since` does. */
   readonly counts?: (time: number) => boolean;
 }
 
@@ -138,7 +138,7 @@ function aboutGrants(request: ReportRequest, grants: readonly UncoveredGrant[]):
   });
 }
 
-/** Puts all questions for one provider at once, so that it can share its queries. */
+/** Sends all questions for one provider at once, so that it can share its queries. */
 async function ask(asked: Inquiries) {
   const opened = await Promise.all(
     [...asked].map(async ([subject, inquiry]) => {

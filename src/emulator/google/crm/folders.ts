@@ -104,7 +104,7 @@ function insertFolder(world: World, parent: string, displayName: string): Folder
   return folder;
 }
 
-/** Version 2 answers with the folder itself. Only a move is an operation in both versions, and it locks the folder. */
+/** Version 2 returns the folder itself. Only a move is an operation in both versions, and it locks the folder. */
 function changeFolder(call: Call, method: ChangeMethod, folder: Folder, change: () => void): Json {
   const apply = () => {
     change();
@@ -141,7 +141,7 @@ function moveFolder(call: Call<{ readonly destinationParent?: string }>): Json {
   return changeFolder(call, 'MoveFolder', folder, () => setFields(world, folder, { parent }));
 }
 
-/** Done at once, and its answer names no operation. Deleting twice succeeds. */
+/** Done at once, and its response names no operation. Deleting twice succeeds. */
 function deleteFolder(call: Call): Json {
   const { world, lroError } = call;
   const folder = requireFolder(call, 'delete');

@@ -140,7 +140,7 @@ function insertProject(world: World, draft: Draft): Project {
   return project;
 }
 
-/** Version 3 answers with an operation, and version 1 with an empty message. */
+/** Version 3 returns an operation, and version 1 with an empty message. */
 function changeProject(call: Call, method: ChangeMethod, project: Project, change: () => void): Json {
   if (call.api.version === 'v1') {
     change();

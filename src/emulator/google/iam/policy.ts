@@ -20,7 +20,7 @@ export function readPolicy(world: World, resource: string, requestedVersion: num
   return { version, etag, bindings: nonEmpty(bindings), auditConfigs: nonEmpty(policy.auditConfigs) };
 }
 
-/** setIamPolicy: answers the stored policy with its new etag. */
+/** setIamPolicy: returns the stored policy with its new etag. */
 export function writePolicy(world: World, resource: string, sent: JsonObject, updateMask: string | undefined): Json {
   const mask = parseMask(updateMask);
   const current = world.state.policies[resource];

@@ -12,7 +12,7 @@ function homeOf(world: World, email: string) {
   return project && { project, key: `//iam/projects/${project.projectId}/serviceAccounts/${email}` };
 }
 
-/** Google answers alike for an account that is too new and for one that nobody made. */
+/** Google responds alike for an account that is too new and for one that nobody made. */
 function isUnknownAccount(world: World, email: string): boolean {
   const home = homeOf(world, email);
   return home !== undefined && (!(home.key in world.state.resources) || isLagging(world, LAG.account(email)));
@@ -69,7 +69,7 @@ function actAsDenied(email: string): ApiError {
   return new ApiError('PERMISSION_DENIED', text);
 }
 
-/** By service, where an unknown account is not answered as a missing permission. */
+/** By service, where an unknown account is not reported as a missing permission. */
 const UNKNOWN_ACCOUNT: Readonly<Record<string, (email: string) => Error>> = {
   container: (email) =>
     new ApiError('INVALID_ARGUMENT', `Service account "${email}" does not exist.`, [], 'badRequest'),

@@ -70,7 +70,7 @@ export function takeTurnAtPolicies({ world, service, method, name }: StoreReques
   startLag(world, LAG.orgPolicies(parent), WRITE_SECONDS);
 }
 
-/** The answer to a policy's write comes when the parent is free again. A timer may fire early, hence the margin. */
+/** The response to a policy's write comes when the parent is free again. A timer may fire early, hence the margin. */
 export function answerDelayMs(world: World, { method, path }: HttpRequest, { status }: Answer): number {
   const tookTurn = world.knobs.realistic && method !== 'GET' && status !== 409 && POLICY_PATH.test(path);
   return tookTurn ? WRITE_SECONDS * 1000 + 10 : 0;

@@ -112,7 +112,7 @@ const SERVICE_IDENTITIES: Host = {
     if (verb !== 'generateServiceIdentity') return undefined;
     const domain = AGENT_DOMAINS[id] ?? `gcp-sa-${id.split('.')[0]}`;
     const number = ownerNumber(world, name);
-    // Cloud Build answers the account of its builds, not its agent: hashicorp/terraform-provider-google#7522.
+    // Cloud Build returns the account of its builds, not its agent: hashicorp/terraform-provider-google#7522.
     const email =
       id === 'cloudbuild.googleapis.com'
         ? `${number}@cloudbuild.gserviceaccount.com`

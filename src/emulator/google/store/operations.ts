@@ -11,7 +11,7 @@ import { statesOf } from './states.ts';
 
 const SCOPE = /^(?:(?:projects|apps)\/[^/]+\/)?(?:(?:locations|regions|zones)\/[^/]+\/|global\/)?/;
 
-/** Makes a change, and answers its result or an operation, as the collection does for this kind of write. */
+/** Makes a change, and returns its result or an operation, as the collection does for this kind of write. */
 export function answerWrite(request: StoreRequest, write: Write, change: () => JsonObject): Json {
   const { world, service } = request;
   // A deleted bucket no longer tells its project.
@@ -41,7 +41,7 @@ export function answerWrite(request: StoreRequest, write: Write, change: () => J
   return show(operation, request);
 }
 
-/** Google ignores a write whose `requestId` it knows, and answers the operation of the first one. */
+/** Google ignores a write whose `requestId` it knows, and returns the operation of the first one. */
 export function answerRepeat(request: StoreRequest): Json | undefined {
   const { requestId } = request.query;
   if (!requestId || request.method === 'GET') return undefined;

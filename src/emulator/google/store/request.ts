@@ -7,11 +7,11 @@ import type { World } from '../world/world.ts';
 
 /** The ways in which a collection departs from plain HTTP. A host's habits apply to all its collections. */
 export interface Habits {
-  /** The writes that answer an operation: `c` create, `u` update, `d` delete. */
+  /** The writes that return an operation: `c` create, `u` update, `d` delete. */
   readonly operations?: string;
   /** `status`: operations have a `status` and a `selfLink` instead of `done`. */
   readonly operationForm?: 'status';
-  /** The form of `name` in answers. The default is `id`: in full, with the project's id. */
+  /** The form of `name` in responses. The default is `id`: in full, with the project's id. */
   readonly names?: 'id' | 'number' | 'short' | 'none';
   /** The id of a new resource, where neither the query nor `name` has it. */
   readonly id?: (resource: JsonObject, request: StoreRequest) => string | undefined;
@@ -28,7 +28,7 @@ export interface Habits {
   /** Fields that the server overwrites on each write. */
   readonly rewrites?: (resource: JsonObject, request: StoreRequest) => JsonObject;
   readonly guard?: 'etag' | 'fingerprint';
-  /** Only fields with these names answer `false` and `0`. By default all do, as fields with presence do at Google. */
+  /** Only fields with these names return `false` and `0`. By default all do, as fields with presence do at Google. */
   readonly keepsZeros?: readonly string[];
   /** Dotted paths whose value no write can change. */
   readonly fixed?: readonly string[];
@@ -52,7 +52,7 @@ export interface Habits {
   readonly builtIn?: readonly string[] | 'all';
   /** Collections whose resources Google or a contract provides. A create may name any of them as its parent. */
   readonly givenParents?: readonly string[];
-  /** An absent resource is answered with 403. */
+  /** An absent resource gives 403. */
   readonly hidesAbsence?: true;
   /** A 404 also carries the older `errors` list. */
   readonly legacyErrors?: true;
@@ -60,7 +60,7 @@ export interface Habits {
   readonly items?: string;
   /** Custom methods that change fields; each gives the fields to replace. */
   readonly setters?: Readonly<Record<string, (resource: JsonObject, request: StoreRequest) => JsonObject>>;
-  /** Methods that the collection answers itself, by custom verb or as `get`, `list`, `create`, `update`, `delete`. */
+  /** Methods that the collection handles itself, by custom verb or as `get`, `list`, `create`, `update`, `delete`. */
   readonly methods?: Readonly<Record<string, (request: StoreRequest) => Json>>;
   /** Answers the reads that need no permission; undefined for all others. */
   readonly publicRead?: (request: StoreRequest) => Json | undefined;

@@ -184,7 +184,7 @@ export function save(request: StoreRequest, fields: JsonObject): JsonObject {
   const resource = { ...answered(named), ...guard };
   if (!playsGoogle(request)) {
     const live = stored(request);
-    // State of an earlier release may hold a value as it was sent, so the live side is respelled too.
+    // State of an earlier release may hold a value as it was sent, so the live side is normalised too.
     if (live && habits.fixed) checkFixed(habits.fixed, resource, answered(live));
     habits.check?.(resource, live, request);
     checkExclusions(resource, live, request);
@@ -200,8 +200,8 @@ function nameField({ habits, world, name, id = '' }: StoreRequest): JsonObject {
 }
 
 /**
- * Google leaves default values out of its answers, but not out of maps such as labels.
- * Terraform sends `[null]` for some empty lists.
+ * Google leaves default values out of its responses, but not out of maps such as labels. Terraform sends `[null]` for
+ * some empty lists.
  */
 function withoutZeros(resource: JsonObject, request: StoreRequest): JsonObject {
   const { keepsZeros } = request.habits;

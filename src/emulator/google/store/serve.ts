@@ -76,7 +76,7 @@ function byStoredName(request: StoreRequest): StoreRequest {
   return name === request.name ? request : about(request, name);
 }
 
-/** The answer while a create has not spread, or its operation still runs. */
+/** The response while a create has not spread, or its operation still runs. */
 function lagging(answer: Json, called: string, request: StoreRequest): Json {
   const { world } = request;
   if (!isObject(answer)) return answer;

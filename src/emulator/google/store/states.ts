@@ -12,7 +12,7 @@ interface States {
   readonly isFailed: (live: JsonObject) => boolean;
   /** After an update of a failed resource has succeeded. */
   readonly repaired: JsonObject;
-  /** The answer to an update, where the failed resource can only be deleted. */
+  /** The response to an update, where the failed resource can only be deleted. */
   readonly refusal?: (live: JsonObject) => ApiError | undefined;
 }
 

@@ -16,7 +16,7 @@ const COMPARISONS: ReadonlyMap<string, Comparison> = new Map<string, Comparison>
   ['<=', (live, wanted) => order(live, wanted) <= 0],
 ]);
 
-/** Reads Cloud Logging's query language: comparisons of texts and times, NOT, AND, and OR, which binds tighter. */
+/** Reads Cloud Logging's query language: comparisons of strings and times, NOT, AND, and OR, which binds tighter. */
 export function parseFilter(filter: string): Test {
   const tokens: string[] = [...(filter.match(TOKEN) ?? [])];
   const unparseable = () => invalidArgument(`Unparseable filter: syntax error at "${tokens[0] ?? 'the end'}".`);

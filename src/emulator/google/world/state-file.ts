@@ -121,7 +121,7 @@ function openNoFollow(path: string): number | undefined {
 /** Throws for malformed JSON. The caller checks the shape of the result. */
 function replay(snapshot: string, records: readonly string[]): unknown {
   const state: Record<string, Record<string, unknown>> = JSON.parse(snapshot);
-  // A record without its line end was cut short by a kill, and its request was never answered.
+  // A record without its line end was cut short by a kill, and its request got no response.
   for (const record of records.filter((text) => text.endsWith('\n'))) {
     const { entries, ...counters }: { entries: [string, string, unknown][] } = JSON.parse(record);
     Object.assign(state, counters);

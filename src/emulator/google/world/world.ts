@@ -19,7 +19,7 @@ export class World {
   knobs: EmulatorKnobs = {};
   private givenKnobs: EmulatorKnobs = {};
   readonly clock: Clock;
-  /** The number of polls that a new operation needs. With 0 it is done in the first answer. */
+  /** The number of polls that a new operation needs. With 0 it is done in the first response. */
   readonly operationPolls: number;
   /** Caps every page of every list. */
   readonly forcedPageSize: number | undefined;

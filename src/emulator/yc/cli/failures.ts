@@ -29,7 +29,7 @@ export const notFound = (message: string) => new RpcFailure('NotFound', message)
 export const invalid = (message: string) => new RpcFailure('InvalidArgument', message);
 export const precondition = (message: string) => new RpcFailure('FailedPrecondition', message);
 
-/** The API's answer to a malformed field; its real wording is not known. */
+/** The API's response to a malformed field; its real wording is not known. */
 export const invalidField = (field: string, message: string) =>
   invalid(`Request validation error: ${field}: ${message}`);
 

@@ -18,7 +18,7 @@ export function int64(value: number): string | undefined {
   return value === 0 ? undefined : String(value);
 }
 
-/** Undefined is the answer of a delete. */
+/** Undefined is the response of a delete. */
 export type Output = JsonObject | readonly JsonObject[] | string | undefined;
 
 export function render(output: Output, format: string, columns: readonly string[], knobs: FakeYcKnobs): string {

@@ -168,7 +168,7 @@ export function labelEdits<K extends KindName>(kind: K): Record<string, Edit<K>>
   };
 }
 
-/** The answer shows the final status; later reads may still lag. */
+/** The response shows the final status; later reads may still lag. */
 function applyEdit<K extends KindName>(definition: Definition<K>, call: Call, edit: Edit<K>): Outcome {
   const { kind, seconds, lagStatus } = definition;
   const resource = edit.apply(call);

@@ -27,7 +27,7 @@ export const networkCommands = commandsOf({
       rules: defaultRules(call),
     });
     const lag = world.knobs.defaultGroupLagReads ?? 0;
-    // The answer of the create uses up one read.
+    // The response of the create uses up one read.
     if (lag > 0) network.defaultGroupLagReads = lag + 1;
     return network;
   },

@@ -59,7 +59,7 @@ export interface Service {
   readonly afterSettings?: (call: Call, stored: Stored) => void;
   /** Refuses a create or an update. `before` is empty for a create. */
   readonly check?: (row: Row, before: Row, call: Call) => void;
-  /** The members of an answer that follow from its parts. */
+  /** The members of a response that follow from its parts. */
   readonly view?: (stored: Stored) => JsonObject;
   readonly beforeDelete?: (world: World, stored: Stored) => void;
 }
@@ -96,7 +96,7 @@ export function serviceCommands(service: Service): readonly Command[] {
   });
 }
 
-/** A command that changes the resource that it names. It answers with `apply`'s result, else with the resource. */
+/** A command that changes the resource that it names. It returns `apply`'s result, else with the resource. */
 export function edit(
   service: Service,
   verb: string,
@@ -169,7 +169,7 @@ export function limited<T>({ flags }: Call, rows: readonly T[]): readonly T[] {
   return rows.slice(0, limit);
 }
 
-/** The answer of a command that lists a resource's parts. */
+/** The response of a command that lists a resource's parts. */
 export function partList(
   call: Call,
   key: string,

@@ -65,7 +65,7 @@ function spelledOut(address: string): string {
   return [...head, ...Array(8 - head.length - tail.length).fill('0'), ...tail].join(':');
 }
 
-/** A long text is kept in pieces of 255 bytes. */
+/** A long string is kept in pieces of 255 bytes. */
 function storedText(value: string, isBare = false): string {
   if (!/^"[^"]*"$/.test(value)) return value;
   const text = value.slice(1, -1);

@@ -40,7 +40,7 @@ interface Keys {
   readonly column: string;
   readonly createFlags?: FlagTypes;
   readonly required?: readonly string[];
-  /** Completes a new key, and gives the answer. This is the only time that its private part is shown. */
+  /** Completes a new key, and gives the response. This is the only time that its private part is shown. */
   readonly issue: (call: Call, key: Row) => JsonObject;
 }
 

@@ -72,7 +72,7 @@ function jsonSetting(path: string, stored: (given: JsonObject) => Json): Setting
   return { type: 'string', path, value, only: 'update' };
 }
 
-/** Numbers come back as text, and `false` is left out. */
+/** Numbers come back as strings, and `false` is left out. */
 function asAnswered(value: Json | undefined): Json {
   if (isList(value)) return value.map(asAnswered);
   if (!isObject(value)) return typeof value === 'number' ? String(value) : (value ?? null);

@@ -1,4 +1,4 @@
-// The values of flags, in the form that answers have.
+// The values of flags, in the form that responses have.
 import { ClientFailure, invalidField } from '../cli/failures.ts';
 import { type Flags, parseProperties } from '../cli/flags.ts';
 import type { Call } from '../resources/command.ts';

@@ -31,7 +31,7 @@ export function newId(prefix: string): string {
   return prefix + [...randomBytes(17)].map((byte) => ALPHABET[byte % ALPHABET.length]).join('');
 }
 
-/** Any known prefix passes: the server answers NotFound for an id of another kind. */
+/** Any known prefix passes: the server returns NotFound for an id of another kind. */
 export function isWellFormed(id: string): boolean {
   return /^[a-z0-9]{20}$/.test(id) && KNOWN.includes(id.slice(0, 3));
 }

@@ -4,10 +4,10 @@ import { isUnknown, type ValueObject } from '../../../core/values/value.ts';
 import { type InputField, type LinkProblem, problem, readInput } from '../../kit/inputs.ts';
 import type { ActionDefinition, LinkedStep, ParsedInput } from './define-resource.ts';
 
-/** An action of a kind that is written by hand, because its API has no plain create, get and delete. */
+/** An action of a hand-written kind: one whose API has no plain create, get and delete. */
 type ApiAction = Pick<ActionDefinition, 'name' | 'kind' | 'input' | 'desired' | 'check' | 'secrets'>;
 
-/** Gives the action the rules of the generic kinds for secrets, waiting and guards. */
+/** Gives the action the generic kinds' rules for secrets, waiting and organisation limits. */
 export function apiAction(fields: Declaration['fields'], action: ApiAction): ActionDefinition {
   const parse = (step: Step): ParsedInput => {
     const { values, problems } = readInput(action.input, { ...takenModifiers(step, action.input), ...step.input });

@@ -18,7 +18,7 @@ export interface AuditEntry {
 /** A resource as a search or a list shows it. */
 export interface Asset {
   readonly service: string;
-  /** As the service's own API has it, with the project's id. */
+  /** The relative name as the service's own API returns it, with the project's id. */
   readonly name: string;
   /** `compute.googleapis.com/Instance`; '' for the item of a list. */
   readonly type: string;
@@ -37,7 +37,7 @@ export interface LiveAsset {
   readonly kind: string;
 }
 
-/** The rest of a search, for telling who made an asset. */
+/** The other results of an asset search, from which a rule can tell who created an asset. */
 export interface Surroundings {
   readonly reads: Reads;
   /** The assets of the same service and home in a collection, such as `networks`. */
@@ -46,32 +46,37 @@ export interface Surroundings {
   ownedFields(asset: Asset, name: string): JsonObject | undefined;
 }
 
-/** A service in audit entries, asset searches and policies. Its folder exports this as `auditNames`, from audit-names.ts. */
+/**
+ * How a service appears in audit entries, asset searches and policies. Its audit-names.ts exports this as `auditNames`.
+ */
 export interface AuditNames {
-  /** The collections of containers that it has, such as `folders`. */
+  /** The service's container collections, such as `folders`. */
   readonly containers?: readonly string[];
-  /** The first word of its `serviceName` in entries, where that is not its own name. */
+  /** The first word of `serviceName` in audit entries, if it differs from the service's name. */
   readonly loggedAs?: string;
   /** The names of the resources that an entry changes. Default: its `resourceName`. */
   readonly namesIn?: (entry: AuditEntry) => readonly string[];
   /** Every entry's `resourceName` has the resource's id, so a query can ask for that. */
   readonly logsIds?: boolean;
-  /** Names whose entries have no known form. A search that finds none says nothing about their authors. */
+  /** Matches the resources whose audit entries have no known form. Finding no entry for one proves nothing. */
   readonly untraced?: RegExp;
   /** Methods that are logged as admin activity, and change nothing. */
   readonly harmlessMethods?: readonly string[];
-  /** The roles that are fields of a resource too. A write of its policy can change those fields, and the reverse. */
+  /** The roles that also appear in a resource's fields. A policy write can change those fields, and the reverse. */
   readonly rolesInFields?: RegExp;
 
   /** The API's name for an asset whose `name` is still the search's path. `all` are the service's assets of a type. */
   readonly nameOfAsset?: (asset: Asset, all: (type: string) => readonly Asset[]) => string;
-  /** For a kind that is written out in `services/`: reads the live resources that an asset stands for. */
+  /** For a hand-written kind: reads the live resources that an asset stands for. */
   readonly readAsset?: (asset: Asset, reads: Reads) => Promise<Answer<readonly LiveAsset[]>>;
   /** The reason to leave out an asset that Google or another resource makes; else null. */
   readonly madeBy?: (asset: Asset, around: Surroundings) => string | null | Promise<string | null>;
-  /** Like `madeBy`, for another service's asset that has this service's label. Terraform's `goog-` label is none. */
+  /**
+   * Like `madeBy`, for another service's asset that carries this service's label. Terraform's `goog-` label does not
+   * count.
+   */
   readonly hasMade?: (asset: Asset) => string | null;
-  /** Like `madeBy`, for what only the live resource tells. */
+  /** Like `madeBy`, but judges by the live resource, where the asset has too few fields. */
   readonly liveMadeBy?: (live: JsonObject) => string | null;
   /** The kinds that Cloud Asset Inventory's search does not have. */
   readonly notInInventory?: readonly string[];
@@ -92,7 +97,7 @@ export function lastId(name: string): string {
   return name.slice(name.lastIndexOf('/') + 1);
 }
 
-/** `topics` of `projects/p/topics/t`. */
+/** The collection in a resource name: `topics` for `projects/p/topics/t`. */
 export function collectionOf(name: string): string {
   return name.split('/').at(-2) ?? '';
 }

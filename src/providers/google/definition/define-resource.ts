@@ -35,16 +35,16 @@ export interface ParsedInput extends Pick<Declaration, 'desired' | 'options' | '
   readonly problems: readonly LinkProblem[];
 }
 
-/** One verb of a kind. */
+/** One action of a kind, such as `ensure` or `delete`. */
 export interface ActionDefinition extends ResultSources {
   /** The action without its `google.` prefix, such as `cloudresourcemanager.projects.ensure`. */
   readonly name: string;
   readonly kind: StepKind;
   /** Default: `ensure_resource`, `destroy` or `single`, by `kind`. */
   readonly converge?: string;
-  /** Replaces the kind's words. */
+  /** Overrides the kind's words for this action. */
   readonly words?: Words;
-  /** Replaces the kind's `result`. */
+  /** Overrides the kind's `result` for this action. */
   readonly result?: ResultShape;
   readonly input: readonly InputField[];
   readonly generic?: ActionSpec['generic'];
@@ -53,7 +53,7 @@ export interface ActionDefinition extends ResultSources {
   readonly expand?: ListInputs;
   /** Makes the resource's fields from the inputs that are not options. Default: they are the same. */
   readonly desired?: (values: ValueObject) => ValueObject;
-  /** Replaces the kind's `fields`. */
+  /** Overrides the kind's `fields` for this action. */
   readonly fields?: (options: ValueObject) => Declaration['fields'];
   /** Reads the whole step itself; `input` then only documents it. */
   readonly parse?: (step: Step) => ParsedInput;
@@ -71,13 +71,13 @@ export interface ListInputs {
   readonly keys: readonly string[];
   /** A sentence for docs/reference/actions.md. */
   readonly description: string;
-  /** Null: the input is one step as it stands. */
+  /** Null if the input stays one step. */
   split(input: ValueObject): Expansion | null;
 }
 
 export type Permissions = Readonly<Record<'create' | 'update' | 'delete' | 'read', readonly string[]>>;
 
-/** A fact's URN and desired value in our spelling. Null: the URN is not of this kind. */
+/** A fact's URN and desired value, translated to our form. Null if the URN is not of this kind. */
 export type Foreign = { readonly urn: string; readonly desired: JsonObject } | null;
 
 /**
@@ -94,29 +94,35 @@ export interface OrderRules {
   readonly afterProject?: (desired: ValueObject) => string;
   /** The API that the project needs for this kind: `pubsub.googleapis.com`. */
   readonly api?: string;
-  /** Further APIs through which it is used. They stay enabled while it is kept. */
+  /** Other APIs through which the resource is used. They stay enabled while the resource is kept. */
   readonly otherApis?: (desired: ValueObject) => readonly string[];
-  /** The relative name, by which other steps refer to the resource; '' if it is not known yet. */
+  /** The relative name, by which other steps refer to the resource; '' if it is still unknown. */
   readonly name?: (desired: ValueObject) => string;
-  /** Other texts that refer to the resource, such as `serviceAccount:<email>`. */
+  /** Other strings that refer to the resource, such as `serviceAccount:<email>`. */
   readonly aliases?: (desired: ValueObject) => readonly string[];
   /** A prefix that people put before its name: `gs://`. */
   readonly scheme?: string;
   /** The name of the resource that this one is part of. Default: the longest prefix of `name` that a step declares. */
   readonly parent?: (desired: ValueObject) => string;
-  /** Texts that may name resources of other steps. Those steps run first. */
+  /** Strings that may name resources of other steps. Those steps run first. */
   readonly references?: (desired: ValueObject) => readonly string[];
-  /** Like `references`, but these dependencies enter no digest. A released kind gets new ones here. */
+  /**
+   * Like `references`, but these dependencies enter no digest. Add a released kind's new dependencies here, so that
+   * stored plans still apply.
+   */
   readonly uses?: (desired: ValueObject) => readonly string[];
-  /** It makes another resource usable for these services. Their resources that name the other one need this one too. */
+  /**
+   * The resource makes another one usable for these services. So their resources that name the other one depend on this
+   * one too.
+   */
   readonly prepares?: { readonly name: (desired: ValueObject) => string; readonly services: readonly string[] };
   /** Names of resources that have to be deleted before this one. */
   readonly dependants?: (desired: ValueObject) => readonly string[];
-  /** Its delete waits for those of its siblings of this kind. */
+  /** The resource is deleted only after its siblings of this other kind. */
   readonly deletedAfter?: string;
-  /** A step that uses it also waits for its contents and its grants. */
+  /** A step that uses the resource also waits for the resource's contents and grants. */
   readonly usedWithContents?: boolean;
-  /** Google takes no write of it while its parent is stopped. */
+  /** Google refuses writes to the resource while its parent is stopped. */
   readonly stoppedBy?: StoppedBy;
   readonly revisions?: Revisions;
   /** The resource whose IAM policy the step changes or reads. */
@@ -135,11 +141,14 @@ export interface Revisions {
   readonly hasFailed: (live: JsonObject) => boolean;
   /** Set if traffic can be sent to an earlier revision. */
   readonly pinning?: {
-    /** `isOutdated`: an update is due, so the latest live revision is about to be an earlier one. */
+    /**
+     * Whether traffic goes to an earlier revision. With `isOutdated` an update is due, so the latest live revision
+     * counts as an earlier one.
+     */
     readonly pinsEarlier: (desired: JsonObject, live: Json | undefined, isOutdated: boolean) => boolean;
-    /** The kinds that it may name in other projects too. */
+    /** The kinds that a revision may name in other projects too. */
     readonly mayNameElsewhere: RegExp;
-    /** Google's own accounts that it may run as. Their addresses show only a project's number. */
+    /** Google's own accounts that a revision may run as. Their addresses show only a project's number. */
     readonly googleAccounts: RegExp;
   };
 }
@@ -149,7 +158,7 @@ export interface ReadDefinition {
   /** Type and service as facts carry them. */
   readonly type: string;
   readonly service: string;
-  /** Its name for people: `billing link`. */
+  /** The kind's name in messages: `billing link`. */
   readonly noun: string;
   readonly words?: Omit<Words, 'noun'>;
   /** An `input` of its first action, for the docs. */
@@ -168,7 +177,7 @@ export interface ResourceDefinition extends ReadDefinition {
   readonly fieldsOf?: (desired: ValueObject) => Declaration['fields'];
   /** Checks the fields whose text came from another step's result. `labels.*` is each entry of that map. */
   readonly lateFormats?: Readonly<Record<string, (text: string, key: string) => FormatProblem | null>>;
-  /** Gives fields from a result or a fact the form of written ones. Returns only those fields. */
+  /** Normalises fields from a result or a fact as if a playbook had declared them. Returns only those fields. */
   readonly normalize?: (desired: ValueObject) => ValueObject;
   readonly order: OrderRules;
   readonly permissions: Permissions;
@@ -189,7 +198,9 @@ export interface ResourceDefinition extends ReadDefinition {
 
   /** Null while a part of the name is unknown. */
   readonly urn: (desired: ValueObject) => string | null;
-  /** For a kind that keeps its first URN: the URN of the values that really identify the resource. */
+  /**
+   * For a kind that keeps its first URN after a rename: the URN built from the values that identify the resource now.
+   */
   readonly uniqueUrn?: (desired: ValueObject) => string | null;
   /** The part of the URN before the project's id, if the URN has one. */
   readonly beforeProject?: string;
@@ -205,12 +216,15 @@ export interface ResourceDefinition extends ReadDefinition {
     readonly nameOf: (desired: ValueObject) => string;
     readonly mayHold: (outer: Identified, inner: Placed) => boolean;
   };
-  /** The organisations, folders, projects and billing accounts that a guard checks, by the input that names each. */
+  /**
+   * The organisations, folders, projects and billing accounts that the playbook's `guard` checks, by the input that
+   * names each.
+   */
   readonly places: (desired: ValueObject) => Readonly<Record<string, Value | undefined>>;
 
   /** Reads a fact, which another tool may have written. */
   readonly fromForeign: (urn: string, desired: JsonObject) => Foreign;
-  /** Set if another tool spells the URNs with this prefix differently. */
+  /** Translates URNs with this prefix, which another tool writes in a different form. */
   readonly foreignUrns?: { readonly prefix: string; readonly translate: (urn: string) => string };
   /** The containers of a recorded resource, as URNs or Google's ids. */
   readonly containers: (urn: string, desired: JsonObject) => readonly string[];
@@ -220,7 +234,9 @@ export interface ResourceDefinition extends ReadDefinition {
   readonly removal?: (desired: JsonObject, urn: string) => Partial<RemovalStep>;
   /** Whether Google has no way to delete the resource. Default: false. */
   readonly lacksDelete?: (desired: ValueObject) => boolean;
-  /** Whether the resource comes and goes with the resource that has the values `container`. Default: false. */
+  /**
+   * Whether Google creates and deletes the resource together with the one whose values are `container`. Default: false.
+   */
   readonly isBuiltInPart?: (desired: ValueObject, container: JsonObject) => boolean;
   /** The resource whose policy `orphans --grants` checks when a stack owns this one. */
   readonly policyOf?: (desired: JsonObject, resourceId: string | null) => string | null;
@@ -228,21 +244,23 @@ export interface ResourceDefinition extends ReadDefinition {
   /** Finds resources of this kind for `inventory` and `import`. */
   readonly listing?: Listing;
   readonly observe: (target: Target, reads: Reads) => Promise<Observation>;
-  /** For a kind with optional fields and without a writer of its own. It takes Google's answer to a write. */
+  /**
+   * Finds the undeclared fields in a write's response. For a kind that has optional fields and no writer of its own.
+   */
   readonly undeclaredIn?: (resource: JsonObject) => FindUndeclared;
   /** The writes of a change, the primary one last. */
   readonly requests: (context: ChangeContext) => readonly ApiRequest[];
   /** Steps with the same key are written together, and never at the same time as other steps with that key. */
   readonly batchKey?: (desired: ValueObject) => string | null;
-  /** The most steps in one request. Default: all. */
+  /** The maximum number of steps in one request. Default: no limit. */
   readonly batchLimit?: (change: WriteChange) => number;
   /** A writer from `writes/`, or the kind's own. Default: `requests` are sent one by one. */
   readonly write?: 'services' | Writer;
   /** For an entry of the IAM policy of `desired.resource`. All edits of one policy share one write. */
   readonly policyEdit?: (change: ChangeContext) => PolicyEdit;
-  /** Explains a refused write by reading. Null: Google's answer stands. */
+  /** Reads the cloud to explain a refused write. Null keeps Google's own error. */
   readonly onRefused?: (refusal: Refusal) => Promise<WriteResult | null>;
-  /** Checks that Google's answer to a write is about this resource. */
+  /** Checks that Google's response to a write is about this resource. */
   readonly answerProblem?: (operation: WriteOperation, resource: JsonObject) => string | null;
   readonly answerWarnings?: (operation: WriteOperation, resource: JsonObject) => readonly Diagnostic[];
 }
@@ -257,7 +275,7 @@ export type Writer = (operation: WriteOperation, writing: Writing) => Promise<Wr
 
 export interface Refusal {
   readonly operation: WriteOperation;
-  /** Null if an operation of an earlier run failed. */
+  /** The refused request. Null if an operation of an earlier run failed. */
   readonly request: ApiRequest | null;
   readonly failure: ApiFailure;
   /** Opens reads with an empty cache. */
@@ -268,13 +286,13 @@ export interface Refusal {
 
 /** Waits for recent changes to take effect, within one budget. See `writes/patience.ts`. */
 export interface Patience {
-  /** True, after a pause, if a recent change explains the refusal, so that the request is worth sending again. */
+  /** If a recent change explains the refusal, pauses and returns true: the request is worth sending again. */
   outlasts(failure: ApiFailure, request: Pick<ApiRequest, 'service' | 'path'> & { isRead?: boolean }): Promise<boolean>;
   /** Pauses, and tells the user why. False if the budget, or `limitMs` of it, is used up. */
   pause(reason: string, limitMs?: number): Promise<boolean>;
 }
 
-/** The surroundings of one write, or of the steps that share a request. */
+/** The context of one write, or of the steps that share a request. */
 export interface Writing {
   readonly client: GoogleClient;
   readonly timing: Timing;
@@ -291,7 +309,7 @@ export const IN_PROJECT: Pick<ResourceDefinition, 'places' | 'containers'> = {
   containers: (_urn, desired) => [projectUrn(projectIdIn(desired))],
 };
 
-/** The shape of a resource with these plain members, and others whose contents are not checked. */
+/** A result's shape. `values` are its scalar members, and `open` the members whose contents are not checked. */
 export function resultShape(values: readonly string[], open: readonly string[] = []): ResultShape {
   return { keys: Object.fromEntries([...values.map((key) => [key, 'value']), ...open.map((key) => [key, 'any'])]) };
 }

@@ -49,7 +49,10 @@ export function withPathsAsReferences(
   }) as ValueObject;
 }
 
-/** The shortest start of the name after which the rest fits a pattern, or names a location. Else the whole name. */
+/**
+ * The folder path that a name starts with: the shortest prefix after which the rest fits a pattern or names a location.
+ * Else the whole name.
+ */
 function pathIn(name: string, patterns: readonly string[]): string {
   const segments = name.split('/');
   const end = segments.findIndex((segment, index) => {

@@ -42,10 +42,10 @@ export const CONDITION_FIELDS = [
 const conditionField = asStatic(objectField('condition', CONDITION_FIELDS));
 
 export const GRANT_INPUT = [roleField, memberField, conditionField];
-/** An ensure action also takes this. */
+/** The `authoritative` input, which only an ensure action takes. */
 export const AUTHORITY_INPUT = asOption(choiceField(AUTHORITATIVE, ['roles', 'policy'], { isStatic: true }));
 
-/** `link/late-members.ts` checks a member that is a result. */
+/** A member that comes from another step's result is checked later, in `link/late-members.ts`. */
 export function grantProblems(values: ValueObject, limits: PolicyLimits): readonly LinkProblem[] {
   const member = textAt(values, 'member');
   const ofMember = member === '' ? null : memberProblem(member, limits);
@@ -78,7 +78,7 @@ export const GRANT_LISTS: ListInputs = {
 /** Keeps the product of two long lists from filling the memory before the playbook's own limit is checked. */
 const MAX_GRANTS = 250_000;
 
-/** One of the two inputs of a grant, under the spelling that the step uses. */
+/** A grant's role input or member input, under the alias that the step uses. */
 interface Side {
   readonly name: 'role' | 'member';
   readonly key: string;
@@ -104,7 +104,7 @@ function splitGrants(input: ValueObject): Expansion | null {
   for (const grant of grants) {
     const names = [elementKey(grant[0]), elementKey(grant[1])] as const;
     const identityOf = (name: string) => `${names[0]} ${normalizeMember(name)}`;
-    // Two uses of a module give expressions with one text and different values.
+    // Two uses of a module may have the same expression with different values.
     const first = parts.get(identityOf(names[1]))?.input['member'];
     const isNamesake = isUnknown(first) && display(first) !== display(grant[1]);
     const name = isNamesake ? String(display(grant[1])) : names[1];
@@ -115,7 +115,10 @@ function splitGrants(input: ValueObject): Expansion | null {
   return { parts: [...parts.values(), ...empty], writtenAs: { role: (map ?? role).key, member: (map ?? member).key } };
 }
 
-/** An authoritative step also says something by an empty list. Each such role, or an empty policy, gets a step. */
+/**
+ * In an authoritative step, an empty list means "remove everybody". So each role without members, or an empty policy,
+ * gets a step.
+ */
 function emptyParts(role: Side, member: Side, input: ValueObject, grants: number) {
   const { role: _role, ...rest } = input;
   const nobody = { ...rest, member: [] };
@@ -142,7 +145,7 @@ function sideOf(input: ValueObject, name: Side['name']): Side {
   return { name, key, value: input[key] ?? null };
 }
 
-/** Every role for every member. */
+/** Pairs every role with every member. */
 function combinations(role: Side, member: Side): readonly Pair[] | BadList {
   for (const { key, value } of [role, member]) {
     const refusal = Array.isArray(value) ? checkNames(value, [key]) : null;

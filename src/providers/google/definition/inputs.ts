@@ -22,7 +22,7 @@ import { hasWildcard, withCollection } from '../names.ts';
 const BY_DISPLAY_NAME = 'folders/by-display-name/';
 const FIND_ORGANIZATION = advice`\`${harmless('gcloud organizations list')}\` shows the number.`;
 
-/** A text that is part of the resource's URN, so it must be there before anything runs. */
+/** A string that is part of the resource's URN, so it must be there before anything runs. */
 export function identityField(key: string, options: TextOptions = {}): InputField {
   return textField(key, { required: true, isStatic: true, ...options });
 }
@@ -35,7 +35,7 @@ export const undeleteField = asOption(booleanField('undelete'));
 
 export const projectIdField = identityField('project_id', { aliases: ['projectId'], format: projectIdFormat });
 
-/** The project as the generic kinds take it. */
+/** The `project` input, in the form that the generic kinds take. */
 export const projectField = identityField('project', {
   aliases: ['project_id'],
   normalize: (text) => text.replace(/^projects\//, ''),
@@ -131,7 +131,7 @@ function parentHint(name: string): Hint {
 const MISSPELT_PARENT =
   /^(?:\/\/cloudresourcemanager\.googleapis\.com)?\/?(?:(org(?:ani[sz]ation)?s?)|folders?)[/:] ?([0-9]+)\/?$/i;
 
-/** The name meant by a slip such as `organization/1` or `Folders/2`. */
+/** The parent that a typo such as `organization/1` or `Folders/2` means. */
 export function meantParent(text: string): string | null {
   const [, organization, number] = MISSPELT_PARENT.exec(text) ?? [];
   return number === undefined ? null : `${organization === undefined ? 'folders' : 'organizations'}/${number}`;
@@ -160,7 +160,7 @@ export function refuseWildcards(keys: readonly string[]): (values: ValueObject) 
 
 export type BadList = { readonly problem: InputProblem };
 
-/** Refuses an input that makes one step of each element. */
+/** The error for a list input whose elements can't be expanded into steps. */
 export function badList(path: InputProblem['path'], detail: string, hint: string, code: Code = 'INVALID_VALUE') {
   return { problem: { path, code, detail, hint } };
 }

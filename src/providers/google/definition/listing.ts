@@ -6,14 +6,14 @@ import type { Answer, Reads } from '../reads/reads.ts';
 import type { Asset } from './audit-names.ts';
 import type { ScopeNames } from './scope-names.ts';
 
-/** The part of a kind in `inventory` and `import`. */
+/** How `inventory` and `import` find a kind's resources. */
 export interface Listing {
   /** The value of `--kind`, and of `kind` in an inventory. */
   readonly name: string;
   readonly list: (survey: Survey, finder: Finder) => Promise<Listed>;
 }
 
-/** For kinds whose API may be off, or closed to the caller. */
+/** Lists kinds whose API may be disabled, or forbidden to the caller. */
 export interface Finder {
   /** The containers in which it is worth asking a service, such as `compute`. */
   containersFor(service: string): Promise<readonly { readonly name: string }[]>;
@@ -24,7 +24,7 @@ export interface Finder {
 export interface Listed {
   readonly resources: readonly (Pick<ProviderResource, 'id' | 'name'> &
     Partial<Pick<ProviderResource, 'status' | 'labels'>> & {
-      /** Its name in a search, if its kind and id do not spell that. */
+      /** The resource's name in an asset search, if it does not follow from the kind and id. */
       readonly asset?: Pick<Asset, 'service' | 'name'>;
     })[];
   readonly steps: readonly (ListedStep | Omission)[];
@@ -48,7 +48,7 @@ export interface Omission {
   readonly what: string;
 }
 
-/** One look at a scope, shared by all kinds. */
+/** The containers of a scope, which are read once and shared by all kinds. */
 export interface Survey {
   readonly reads: Reads;
   /** Active folders, sorted by path. */

@@ -5,9 +5,11 @@ export const EVERY_WRITE = ['create', 'update', 'delete'] as const;
 interface AlsoNeeded {
   readonly permission: string;
   readonly on: readonly ('create' | 'update' | 'delete')[];
-  /** Names the resource on which it is needed. Absent: the written resource's own place. */
+  /**
+   * The field that names the resource on which the permission is needed. Default: the place of the written resource.
+   */
   readonly field?: string;
-  /** An update needs it only if its requests have such a field. */
+  /** An update needs the permission only if one of its requests has a field that matches. */
   readonly ifSent?: RegExp;
 }
 
@@ -23,16 +25,16 @@ export interface AskedWrite {
 
 export interface OwnNeed {
   readonly permission: string | undefined;
-  /** The full name of the resource on which it is needed, and the step's value that names it. */
+  /** The full name of the resource on which the permission is needed, and the step's value that names it. */
   readonly on: string;
   readonly declared: Value | undefined;
 }
 
 /** `services/<service>/preflight.ts` exports these as `preflight`. They load only with the preflight. */
 export interface PreflightRules {
-  /** The first word of its permissions, where that is not the API's name. */
+  /** The first word of the service's permissions, if it differs from the API's name. */
   readonly permissionPrefix?: string;
-  /** Collections that have another name in their permissions. Both sides have the prefix. */
+  /** Collections that have another name in their permissions. Keys and values both include the prefix. */
   readonly collections?: Readonly<Record<string, string>>;
   /** Methods that take the permission of another collection or verb. */
   readonly methods?: readonly (readonly [usual: RegExp, needed: string])[];
@@ -42,11 +44,11 @@ export interface PreflightRules {
   readonly alsoNeeded?: Readonly<Record<string, readonly AlsoNeeded[]>>;
   /** By kind: all of its permissions, where they don't follow from the method. */
   readonly ownNeeds?: Readonly<Record<string, (write: AskedWrite) => readonly OwnNeed[]>>;
-  /** By kind: the role that the first policy of a new resource may give its creator. */
+  /** By kind: the role that Google may grant to the creator of a new resource. */
   readonly creatorMayGet?: Readonly<Record<string, string>>;
   /** Whoever names the account that a resource runs as must be allowed to act as it. */
   readonly runsAsAccount?: boolean;
-  /** The paths of the requests that need that permission even if they don't name the account. */
+  /** The paths of the requests that need permission to act as the account even if they don't name it. */
   readonly runsNewCode?: RegExp;
   /** The permission to read the payload of one of its secrets, and the predefined roles that have it, smallest first. */
   readonly payloadAccess?: { readonly permission: string; readonly roles: readonly string[] };
@@ -58,11 +60,11 @@ export interface PreflightRules {
    * or else that of the calling service account. `both projects`: in the resource's and in the caller's.
    */
   readonly enabledIn?: 'quota project' | "caller's project" | 'both projects';
-  /** Its requests name a project by its number, which `apply` has to read first. */
+  /** The service's requests name a project by its number, which `apply` has to read first. */
   readonly needsProjectNumber?: boolean;
   readonly isOn?: 'always' | 'in new projects';
   /** The services that Google enables together with this one. */
   readonly alsoEnables?: readonly string[];
-  /** Google enables it only in a project with an open billing account. */
+  /** Google enables the service only in a project with an open billing account. */
   readonly needsBilling?: boolean;
 }

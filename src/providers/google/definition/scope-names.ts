@@ -31,7 +31,7 @@ export class ScopeNames {
     return [`folder ${own}`, ...(path.every(isSpelt) ? [`folder ${path.join(' ')}`] : []), `folder ${number} ${own}`];
   }
 
-  /** Resource, role and member. */
+  /** Suggests names made of the grant's resource, role and member. */
   grant({ resource, role, member, condition }: PlacedGrant): readonly string[] {
     const title = condition === null ? '' : ` ${textAt(condition, 'title')}`;
     const full = `${words(role.replace(/(^|\/)roles\//, '$1'))} ${words(member)}${title}`;
@@ -51,7 +51,7 @@ export class ScopeNames {
   }
 }
 
-/** `folderAdmin` as two words. */
+/** Splits camel case: `folderAdmin` becomes two words. */
 function words(text: string): string {
   return text.replace(/([a-z0-9])([A-Z])/g, '$1 $2');
 }

@@ -11,7 +11,7 @@ type Values = string | ((fields: JsonObject) => readonly string[]);
 
 /** The part of a resource's name that says where it is. */
 const PLACES = {
-  /** Its project, folder or organisation. */
+  /** The resource's project, folder or organisation. */
   owner: /^[^/]+\/[^/]+/,
   location: /^(?:(?!locations\/)[^/]+\/[^/]+\/)?(?:global|(?:locations|regions|zones)\/[^/]+)/,
   parent: /^.*(?=\/[^/]+\/[^/]+$)/,
@@ -19,18 +19,18 @@ const PLACES = {
 
 /** Two resources clash if all of the given conditions hold. */
 interface ClashRule extends Omit<Clash, 'between'> {
-  /** Left out: they clash wherever they are. */
+  /** The scope that both resources must share. Default: they clash wherever they are. */
   readonly within?: keyof typeof PLACES;
-  /** They share a value of each. An unset field has no value. */
+  /** The resources share a value in each of these fields. An unset field has no value. */
   readonly same?: readonly Values[];
   /** Like `same`, for links to other resources. Either may be short: `main`, `global/networks/main`. */
   readonly sameLink?: readonly Values[];
-  /** They have overlapping CIDR ranges there. */
+  /** The resources have overlapping CIDR ranges in this field. */
   readonly overlapping?: Values;
   readonly also?: (a: JsonObject, b: JsonObject) => boolean;
 }
 
-/** A value that is not known yet is a placeholder, which equals no value of an existing resource. */
+/** An unknown value is a placeholder, which equals no value of an existing resource. */
 export function clash({ within, same = [], sameLink = [], overlapping, also, ...words }: ClashRule): Clash {
   return {
     ...words,
@@ -43,7 +43,7 @@ export function clash({ within, same = [], sameLink = [], overlapping, also, ...
   };
 }
 
-/** A kind that has just this rule. */
+/** The succession rules of a kind that has only this clash. */
 export function clashing(rule: ClashRule): Succession {
   return { clashes: [clash(rule)] };
 }
@@ -81,7 +81,10 @@ export function among(path: string, ...wanted: readonly string[]): Values {
   return (fields) => valuesIn(fields, path).filter((value) => wanted.includes(value));
 }
 
-/** Whether a live field has a value other than the one of a resource that serves. A missing state says nothing. */
+/**
+ * Whether the live field at `path` differs from `serving`, the value of a resource that is ready. A missing field does
+ * not count.
+ */
 export function isNot(path: string, serving: string): (live: JsonObject) => boolean {
   return (live) => valuesIn(live, path).some((state) => state !== serving);
 }
@@ -103,7 +106,7 @@ function rangesOverlap(one: string, other: string): boolean {
   return x !== null && y !== null && overlaps(x, y);
 }
 
-/** A resource whose name Google gives has only its parent. */
+/** A resource that Google names has no name yet, so its place comes from its parent. */
 function placeOf(fields: JsonObject, place: RegExp): readonly string[] {
   const name = textAt(fields, 'name') || `${textAt(fields, 'parent')}/-/-`;
   return place.exec(name)?.filter((found) => found !== '') ?? [];

@@ -2,7 +2,7 @@ import { REDACTED } from '../../../core/secrets/redaction.ts';
 import type { Json, JsonObject } from '../../../core/values/value.ts';
 import { memberOrNull } from '../../kit/terraform/json.ts';
 
-/** The reasons under which the playbook and `left_out` list things. */
+/** The reasons for which an import leaves something out, as the playbook and `left_out` show them. */
 export const WHY = {
   foreign: 'resources of other providers',
   data: 'data sources; their values are written where they are used',
@@ -26,7 +26,7 @@ export const WHY = {
   repeated: 'grants that another step already declares',
 } as const;
 
-/** Stands in for a value that can't be written. */
+/** A placeholder for a value that the import can't write to the playbook. */
 export class Withheld {
   readonly why: string;
   /** Completes a sentence that starts with the attribute's name. */
@@ -62,7 +62,10 @@ export interface TranslatedStep {
   readonly tool?: JsonObject;
   readonly createOnly?: readonly string[];
   readonly notes?: readonly string[];
-  /** Sentences that name the values which the step does without. They don't hold it, but its resource is not whole. */
+  /**
+   * Sentences that name the values which the step lacks. They don't block the step, but the import of its resource is
+   * incomplete.
+   */
   readonly lacks?: readonly string[];
 }
 
@@ -70,7 +73,7 @@ export interface TranslatedStep {
 const COMPUTED =
   /^(id|etag|self_link.*|.*fingerprint|effective_.*|terraform_labels|(creat|updat)\w+_time(stamp)?|(generated|numeric|unique)_id|project_number)$/;
 
-/** Attributes that tell Terraform how to create, update or delete, and are no values of the resource. */
+/** Attributes that tell Terraform how to create, update or delete. They are not fields of the resource. */
 const SWITCHES = {
   /** These change what Terraform makes or deletes: see `terraform/switches.ts`. */
   effect: [
@@ -78,7 +81,7 @@ const SWITCHES = {
     /^(auto_create_network|delete_default_routes_on_create|remove_default_node_pool|unique_writer_identity)$/,
     /^(autogenerate_revision_name|graceful_decommission_timeout|send_\w+_if_empty)$/,
   ],
-  /** These only say how Terraform waits, reads and retries, or they have shaped another attribute already. */
+  /** These only say how Terraform waits, reads and retries, or their effect already shows in another attribute. */
   manner: [
     /^(timeouts|skip_(await_\w+|wait\w+)|wait_for_\w+|name_prefix|send_\w+_if_zero|table_metadata_view|recreate_closed_psc)$/,
     /^(allow_stopping_for_update|create_ignore_already_exists|update_on_creation_fail|ignore_(warnings|\w*schema\w*))$/,
@@ -102,7 +105,7 @@ export function isSensitive(value: Attribute | undefined): boolean {
 export class Attributes {
   readonly values: Block;
   readonly omissions: { readonly why: string; readonly detail: string }[] = [];
-  /** The paths of attributes whose fields Google sets, each with whether a create may set it too. */
+  /** The paths of attributes whose fields Google sets. Each maps to whether a create may set the field too. */
   readonly reported = new Map<string, boolean>();
   readonly #used = new Set<string>();
 
@@ -114,7 +117,7 @@ export class Attributes {
     this.#expressions = expressions;
   }
 
-  /** A plan's values are all configured, until the resource exists. */
+  /** Whether the values come from state. In a plan for a new resource, all values come from the configuration. */
   get isStored(): boolean {
     return this.has('id') || this.#expressions === null;
   }
@@ -158,20 +161,23 @@ export class Attributes {
     throw new Untranslatable(WHY.incomplete, `${keys.join(' or ')} is not set`);
   }
 
-  /** Like `need`, but a sensitive text is redacted, so that a variable can take its place. */
+  /** Like `need`, but a sensitive string is redacted, so that a variable can take its place. */
   secretText(key: string): string {
     const value = this.take(key);
     if (isSensitive(value)) return REDACTED;
     return value === '' ? value : this.need(key);
   }
 
-  /** A text, or '' if it is not set or is withheld. */
+  /** A string, or '' if it is not set or is withheld. */
   optional(value: Attribute, path: string): string {
     if (value instanceof Withheld) this.omit(value.why, path);
     return typeof value === 'object' ? '' : String(value);
   }
 
-  /** Fills `folders/{folder}`. Terraform takes an id or a path for most attributes, and a path replaces all before it. */
+  /**
+   * Fills a template such as `folders/{folder}`. Most attributes may be an id or a path; a path replaces the template
+   * up to that point.
+   */
   fill(template: string): string {
     const [, before = '', keys, after = ''] = /^(.*)\{([\w|]+)\}(.*)$/.exec(template) ?? [];
     if (keys === undefined) return template;
@@ -187,7 +193,7 @@ export class Attributes {
     this.omissions.push({ why, detail });
   }
 
-  /** Lists an attribute that has no counterpart, unless it is empty. */
+  /** Reports an attribute that has no matching field as left out, unless it is empty. */
   omitUnmatched(key: string, value: Attribute, path = key): void {
     if (isEmpty(value) || switchRole(key) === 'manner') return;
     if (COMPUTED.test(key) && !this.isConfigured(path.split('.'))) return;
@@ -218,7 +224,7 @@ export function isZero(value: Attribute): boolean {
   return value === 0 || value === false;
 }
 
-/** Terraform stores these for attributes that are not set. */
+/** Whether the value is one that Terraform stores for an unset attribute. */
 export function isEmpty(value: Attribute | undefined): boolean {
   if (Array.isArray(value)) return value.length === 0;
   return !value || (typeof value === 'object' && Object.values(value).every((item) => item === null));
@@ -255,7 +261,10 @@ export function whole(value: Attribute, path: string): Attribute {
   return value;
 }
 
-/** Encloses a *late* value within a text: a field that Google gives to the resource at a position of the document. */
+/**
+ * Encloses an unknown value within a string: a reference to a field that Google will assign to a resource of the
+ * document, by its position.
+ */
 export const LATE = '\0';
 
 export function late(position: number, field: string): string {

@@ -17,7 +17,7 @@ export interface TypeRule {
   readonly computed?: readonly string[];
   /** The dotted paths of attributes that `reshape` may drop, because others repeat or override them. */
   readonly implied?: readonly string[];
-  /** Rewrites the attributes before anything reads them, also by the state's other resources. */
+  /** Rewrites the attributes before anything reads them. It may consult the state's other resources. */
   readonly prepare?: (values: Block, instances: readonly Instance[]) => Block;
   /** Rewrites blocks by their attribute's name; '' is the resource itself. */
   readonly reshape?: Readonly<Record<string, (block: Block, resource: Block) => Block>>;
@@ -27,50 +27,52 @@ export interface TypeRule {
   readonly ownInputs?: readonly string[];
   /** The lists that resources of other types add elements to. */
   readonly addedTo?: { readonly by: RegExp; readonly paths: readonly string[] };
-  /** Takes the values out of the step's input that other resources of the state, or Google, have put there. */
+  /** Removes from the step's input the values that Google, or other resources of the state, have added. */
   readonly ownInput?: (input: JsonObject, instances: readonly Instance[], own: Instance) => JsonObject;
-  /** Its attributes differ too much from the API's fields. */
+  /** The type needs a live import, because its attributes differ too much from the API's fields. */
   readonly needsLive?: true;
-  /** What `infra explain` can't derive from the other rules. */
+  /** The facts for `infra explain` that don't follow from the other rules. */
   readonly explained?: {
     /** The step's key for an argument's dotted path. A block's members follow the API's fields from there. */
     readonly keys?: Readonly<Record<string, string>>;
     readonly notes?: readonly string[];
   };
   readonly version?: string;
-  /** Google makes its key, and shows it once. */
+  /** Google generates the resource's secret, and returns it only once. */
   readonly holdsSecret?: true;
-  /** Google answers a bare id as its name. This goes before that id to make a relative name. */
+  /** Google returns a bare id as the resource's name. This prefix makes it a relative name. */
   readonly beforeId?: string;
-  /** The attribute, and the field of its result, that have its own identity as the member of a grant. */
+  /**
+   * The attribute that holds the resource's own identity as a grant's member, and the result field with the same value.
+   */
   readonly memberIn?: { readonly attribute: string; readonly field: string };
   /** This attribute takes a full name, in which a project has its number. */
   readonly takesFullName?: string;
-  /** It is an identity itself, and its result has its address as `email`. */
+  /** The resource is a service account, and its result has the address as `email`. */
   readonly isAccount?: true;
 }
 
 /** A type whose action has inputs of its own, not the fields of an API. Both functions throw Untranslatable. */
 export interface WrittenType {
   readonly steps: (attributes: Attributes) => TranslatedStep[];
-  /** It is nothing but its secret, so it can't come over without that. */
+  /** The resource consists only of its secret, so it can't be imported without that. */
   readonly needsSecret?: true;
   readonly implied?: TypeRule['implied'];
   readonly isAccount?: TypeRule['isAccount'];
-  /** It is a level of the hierarchy. */
+  /** The resource is a folder or a project. */
   readonly container?: 'folder' | 'project';
-  /** For `infra explain`: what to do for an argument without a key. */
+  /** For `infra explain`: advice for arguments that have no matching input. */
   readonly notes?: readonly string[];
   /** For a live import: gives the attributes that replace the stored ones, as `terraform refresh` does. */
   readonly refresh?: (stored: Attributes, reads: Reads) => Promise<Block>;
 }
 
 /**
- * Values that a user may set, and that Google answers even if nobody did. A path also matches at the end of a longer
- * one. With a leading dot it matches only at the top.
+ * Server-side defaults: values that a user may set, and that Google returns even if nobody did. A path also matches at
+ * the end of a longer one. With a leading dot it matches only at the top.
  */
 interface Unasked {
-  /** Google picks these, unless the create does. Separated by white space. */
+  /** The paths whose values Google picks unless the create sets them, separated by white space. */
   readonly chosen?: string;
   readonly defaults?: Readonly<Record<string, Json | RegExp>>;
 }
@@ -86,13 +88,13 @@ export interface LiveRead {
 
 /** `services/<service>/terraform.ts` exports these as `terraform`. They load only with the importer. */
 export interface TerraformRules {
-  /** The starts of its types, where they are not the name of the API. */
+  /** The prefixes of the service's Terraform types, if they differ from the API's name. */
   readonly prefixes?: readonly string[];
   /** By Terraform's type without its `google_` prefix. */
   readonly types?: Readonly<Record<string, TypeRule>>;
   /** For `infra explain`: what to do in place of a type or data source that has no action. */
   readonly instead?: Readonly<Record<string, string>>;
-  /** By a type without an action: the type whose fields show it, where the two types' names don't say so. */
+  /** For a type without an action: the type whose fields contain it, where the two types' names don't show that. */
   readonly parts?: Readonly<Record<string, { readonly holder: string; readonly fields: readonly string[] }>>;
   readonly writtenTypes?: Readonly<Record<string, WrittenType>>;
   /**
@@ -104,7 +106,7 @@ export interface TerraformRules {
   readonly links?: { readonly root: string; readonly version: string; readonly neededIn: string };
   /** Rewrites an id that has a form of its own as a resource name. It is tried on the ids of every type. */
   readonly idAsName?: (id: string) => string;
-  /** By the service's name, and by kind. */
+  /** The server-side defaults, by the service's name and by kind. */
   readonly unasked?: Readonly<Record<string, Unasked>>;
   /**
    * Fields with presence whose zero is Google's default, is invalid, or is sent only beside a `send_*_if_zero`.
@@ -113,32 +115,41 @@ export interface TerraformRules {
   readonly sameAsNoValue?: RegExp | 'all';
   /** The paths of fields whose `false` or `0` may differ from Google's default, where traits.json does not say so. */
   readonly meantWhenZero?: (path: string, block: Block) => boolean;
-  /** Without one of these attributes, a resource would allow or match more than it does. They count in every API. */
+  /**
+   * Attributes that restrict a resource: without one, it would allow or match more than it does. They count in every
+   * API.
+   */
   readonly restricting?: RegExp;
-  /** Its API table does not mark every field that has presence. */
+  /** The service's API table does not mark every field that has presence. */
   readonly hidesPresence?: true;
-  /** The field of a result that has the resource's name in full: in all kinds, or in these. */
+  /** The result field that has the resource's full name: in all kinds, or in the listed ones. */
   readonly nameResult?: {
     readonly field: string;
     readonly kinds?: RegExp;
-    /** Other APIs don't all take it. */
+    /** Only the service's own API is sure to accept that name. */
     readonly isForOwnApi?: boolean;
   };
-  /** Matches the ids that Google gives its resources, inside any text. */
+  /** Matches the ids that Google assigns to the service's resources, inside any string. */
   readonly givenIds?: RegExp;
   /** The addresses in a resource's blocks, each with the path in its result that gives it. */
   readonly addresses?: (resource: Block) => readonly (readonly [address: string, path: string])[];
-  /** Its names start with `prefix`. Fields of any API that match `leftOutIn` take them without it. */
+  /**
+   * The service's resource names start with `prefix`. Fields of any API that match `leftOutIn` take the names without
+   * it.
+   */
   readonly namePrefix?: { readonly prefix: string; readonly leftOutIn: RegExp };
   /** Attributes that take the name of any API's resource behind that API's host. */
   readonly namedWithHost?: readonly string[];
-  /** By kind: the live fields without those of other resources, which Google shows inside this one. */
+  /**
+   * By kind: strips from the live fields the parts that belong to other resources, which Google returns inside this
+   * one.
+   */
   readonly ownParts?: Readonly<
     Record<string, (fields: JsonObject, read: LiveRead) => JsonObject | Promise<JsonObject>>
   >;
 }
 
-/** By the word that types use for them: `google_logging_folder_sink`. */
+/** The containers, by the word that Terraform's types use for them: `folder` in `google_logging_folder_sink`. */
 export const CONTAINERS = {
   organization: 'organizations/{org_id|organization}',
   folder: 'folders/{folder}',
@@ -159,7 +170,7 @@ export const within = (kind: string, parent: string, more: TypeRule = {}): TypeR
   ...more,
 });
 
-/** The types that exist for each of `CONTAINERS`. */
+/** Makes one type rule for each of `CONTAINERS`. */
 export function inEachContainer(
   typesIn: (word: string, parent: string) => Record<string, TypeRule>,
 ): Record<string, TypeRule> {

@@ -81,7 +81,7 @@ function explainBuiltInInput(name: string): Explanation | null {
   return null;
 }
 
-/** The types have the names of the API tables, as those of the generic kinds. */
+/** Types are named as in the API tables, so that hand-written and generic kinds read alike. */
 function inputRow(input: InputField, immutable: readonly string[] = []): Explanation['fields'][number] {
   const traits = [...(immutable.includes(input.key) ? ['fixed'] : []), ...input.aliases.map((alias) => `or ${alias}`)];
   const row = rowOf(input, traits);

@@ -25,7 +25,7 @@ export function immutablePaths(collection: Collection): string[] {
   return [...below(root, []), ...entries].sort();
 }
 
-/** The same for a hand-written kind. An input that is no field of the resource is a part of its name. */
+/** The immutable inputs of a hand-written kind. An input that is not a field of the resource is part of its name. */
 export function immutableInputs({ action, resource }: GoogleAction): string[] {
   if (resource === null) return [];
   const cannotChange = (key: string) => ['identity', 'fixed'].includes(resource.fields[key] ?? 'identity');

@@ -77,7 +77,9 @@ function writtenAction({ spec, action: { input, expand } }: GoogleAction): Actio
   return { name: spec.name, input: closedObject({ ...propertiesOf(input), ...expanded }) };
 }
 
-/** All verbs but `list` share one input, because a delete or a read may repeat that of its ensure step. */
+/**
+ * All actions but `list` share one input schema, because a delete or a read may repeat the input of its ensure step.
+ */
 function genericActions({ api, actions }: GenericDefinition, types: ApiTypes): ActionSchema[] {
   const resources = api.collections().map((collection) => new Field(collection));
   const keys = new Set([
@@ -85,7 +87,7 @@ function genericActions({ api, actions }: GenericDefinition, types: ApiTypes): A
     ...(api.rules.input.extraKeys ?? []),
     ...resources.flatMap(({ writableKeys }) => writableKeys),
   ]);
-  // The step's name chooses the collection, so a key takes the values of any.
+  // The resource's name chooses the collection, so a key accepts the values of every collection.
   const schemaOf = (key: string): JsonSchema => {
     const owners = resources.filter(({ writableKeys }) => writableKeys.includes(key));
     const schemas = owners.map((resource) => types.member(resource.at(key)));

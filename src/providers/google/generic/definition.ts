@@ -38,7 +38,7 @@ export class GenericKinds {
     this.#book = book;
   }
 
-  /** By its name without `google.` and the verb: `pubsub.topics`. */
+  /** Finds a kind by its name without `google.` and the action: `pubsub.topics`. */
   named(name: string): GenericDefinition | null {
     if (!this.#built.has(name)) {
       const api = new ApiKind(name, this.#book.ofKind);

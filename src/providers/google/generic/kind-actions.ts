@@ -63,7 +63,10 @@ export function actionsOf(api: ApiKind): ActionDefinition[] {
   }));
 }
 
-/** A delete step without a guard may repeat a fact in which a release has recorded a path's text. */
+/**
+ * A delete step without a `guard` may repeat a fact in which an earlier release recorded a folder path as a plain
+ * string.
+ */
 function withPaths(api: ApiKind, verb: Verb, step: Step): Written {
   if (verb === 'delete' && step.guard?.requireOrg == null) return step;
   const patterns = () => api.collections().flatMap(({ pattern, parentPattern }) => [pattern, parentPattern]);
@@ -74,12 +77,12 @@ function withPaths(api: ApiKind, verb: Verb, step: Step): Written {
   };
 }
 
-/** Of every version, because the action alone does not tell which one a step uses. */
+/** The schemas of all API versions, because the action alone does not tell which version a step uses. */
 function schemasOf(api: ApiKind): Field[] {
   return api.versions.flatMap((version) => api.collections(version)).map((collection) => new Field(collection));
 }
 
-/** A field's mark holds for all that is inside it. */
+/** A field's flag also applies to everything inside that field. */
 function marksOf(api: ApiKind): NonNullable<ActionDefinition['generic']> {
   const fieldsAt = once((path) => schemasOf(api).flatMap((schema) => fieldsAlong(schema, path.split('\n'))));
   const has = (isMarked: (field: Field) => boolean) => {
@@ -91,7 +94,7 @@ function marksOf(api: ApiKind): NonNullable<ActionDefinition['generic']> {
     isWriteOnly: has((field) => field.isWriteOnly),
     isSecret: has((field) => field.isSecret),
     refusesLiteral: has((field) => field.refusesLiteral),
-    // The cloud may change an output-only member of a fixed object.
+    // The cloud may change an output-only member of an immutable object.
     isFixed: (keys) => isFixed(keys) && !isOutputOnly(keys),
   };
 }
@@ -155,7 +158,7 @@ async function list(resource: Resource, reads: Reads): Promise<Answer<JsonObject
   return { kind: 'ok', value: { [listMember(resource)]: items } };
 }
 
-/** No field is `fixed` here: the observation reports fixed fields, at any depth, as blockers. */
+/** No field is marked `fixed` here: the observation reports changes of immutable fields, at any depth, as blockers. */
 export function fieldRules({ desired, fields, schema }: Resource): Record<string, FieldRule> {
   const rules = Object.keys(desired).map((key) => [
     key,

@@ -10,17 +10,17 @@ export interface AcceptedWrite {
   readonly answer: JsonObject;
 }
 
-/** The members that a policy may have in place of one that was sent. */
+/** The members that may be the primary address of an alias that was sent. */
 export interface StandIns {
   readonly members: readonly string[];
-  /** The write has added them. Otherwise they had the role already. */
+  /** The write has added these members. If false, they had the role already. */
   readonly areNew: boolean;
 }
 
 const typeOf = (member: string) => member.slice(0, member.indexOf(':'));
 const MAY_HAVE_ALIASES = ['user', 'group', 'serviceAccount', 'domain'];
 
-/** Null unless the answer lacks the grant, and has a member that may stand for it. */
+/** Null unless the response lacks the grant, and has a member that may stand for it. */
 export function standInsFor(grant: Grant, { before, sent, answer }: AcceptedWrite): StandIns | null {
   const hasAliases = (member: string) => MAY_HAVE_ALIASES.includes(typeOf(member));
   if (!hasAliases(grant.member) || hasGrant(answer, grant) || !hasGrant(sent, grant)) return null;

@@ -1,4 +1,4 @@
-// Which grants the run's own requests may rely on.
+// Tells which grants the run's own requests may rely on.
 import type { GrantScope } from '../../../core/steps/catalogue.ts';
 import { sameMember } from './members.ts';
 

@@ -4,7 +4,7 @@ import { implies } from '../../kit/narrowing.ts';
 
 /** The objects among a resource's fields that give a `role` to somebody. */
 interface GrantObjects {
-  /** Top-level lists of them. Default: the resource is one. */
+  /** The top-level lists of such objects. Default: the resource itself is one. */
   readonly lists?: readonly string[];
   /** The keys that may name the member. The first one that is set counts. */
   readonly member: readonly string[];

@@ -21,7 +21,7 @@ interface KeptQuery {
   readonly reads: Reads;
   /** Milliseconds since the epoch. */
   readonly now: number;
-  /** The id or number of the resource's project, for a resource whose name lacks it. Empty: a read tells. */
+  /** The id or number of the resource's project, for a resource whose name lacks it. If empty, the project is read. */
   readonly project: string;
 }
 
@@ -46,7 +46,7 @@ function isTemporary({ condition }: PlacedGrant, now: number): boolean {
 
 /** The terms of a CEL expression that must all hold, without spaces, and with `timestamp@<milliseconds>` for a time. */
 function requiredTerms(expression: string): readonly string[] {
-  // Raw and triple-quoted texts end by other rules, and a comment may hide a term.
+  // Raw and triple-quoted strings end by other rules, and a comment may hide a term.
   if (/\b[rR]["']|"""|'''/.test(expression)) return [];
   let flat = expression.replace(TEXT, (text) => `@${Date.parse(text.slice(1, -1))}`);
   if (flat.includes('//')) return [];

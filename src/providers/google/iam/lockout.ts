@@ -1,5 +1,5 @@
-// The losses of access that would leave nobody, or not the caller, able to set a policy. The plan and the writer both
-// judge by this file.
+// Finds the losses of access that would leave nobody, or not the caller, able to set a policy. The plan and the writer
+// both use this file.
 
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
@@ -31,7 +31,7 @@ export class LockoutCheck {
   readonly #keepsAdministrator: boolean;
   readonly #keepsCaller: boolean;
 
-  /** It reads the custom roles that stay only if a lost grant may have mattered. */
+  /** Reads the custom roles of the remaining grants only if a lost grant may have mattered. */
   static async of(policy: EditedPolicy, reads: Reads): Promise<LockoutCheck> {
     const { resource, lost, after, roles } = policy;
     const { policySetters } = await import('./roles.ts');
@@ -52,7 +52,7 @@ export class LockoutCheck {
     this.#keepsCaller = administrators.some((grant) => this.#isCallers(grant));
   }
 
-  /** Whether the grant keeps the policy in somebody's hands after the changes. */
+  /** Whether the grant still lets somebody set the policy after the changes. */
   isAdministrator(grant: Grant): boolean {
     const ownerRole = grantsInField(this.#policy.resource)?.ownerRole;
     if (grant.role === ownerRole && isLasting(grant)) return true;

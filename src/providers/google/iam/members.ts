@@ -162,7 +162,7 @@ function unknownPrefix(member: string, prefix: string): FormatProblem {
 const certainly = (detail: string, hint?: Hint): FormatProblem => ({ ...likely(detail, hint), certain: true });
 const likely = (detail: string, hint?: Hint): FormatProblem => ({ detail, ...(hint && { hint }), certain: false });
 
-/** In a pattern, `#` is a number and `*` any text without `@`. */
+/** In a pattern, `#` is a number and `*` any string without `@`. */
 export function memberMatcher(patterns: readonly string[]): (member: string) => boolean {
   const literals = patterns.map((pattern) => normalizeMember(pattern).replace(/[.+?^${}()|[\]\\/-]/g, '\\$&'));
   const forms = literals.map((text) => new RegExp(`^${text.replaceAll('#', '[0-9]+').replaceAll('*', '[^@]*')}$`));

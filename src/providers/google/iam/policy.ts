@@ -143,7 +143,7 @@ export interface PolicyEdit {
   readonly field: string;
   readonly apply: (policy: JsonObject) => JsonObject;
   readonly isDone: (policy: JsonObject) => boolean;
-  /** Reads an entry that has values. A grant has none: it is either done, or as the plan saw it. */
+  /** Reads an entry that has values. A grant has none: it is either changed already, or as the plan saw it. */
   readonly observe?: (policy: JsonObject) => Observation;
   /** The step's result: its own entry, never the whole policy. */
   readonly result: JsonObject;

@@ -18,7 +18,7 @@ const POLICY_VERSION = 3;
 const CONTAINER_HOST =
   /^\/\/cloud(?:resourcemanager|billing)\.googleapis\.com\/(?=(?:organizations|folders|projects|billingAccounts)\/[^/]+$|folders\/by-display-name\/)/;
 
-/** The one spelling of a resource that URNs have. Takes full names, self links and `gs://` URLs. */
+/** The canonical form of a resource in URNs. Takes full names, self links and `gs://` URLs. */
 export function policyResource(written: string): string {
   let name = written.replace(CONTAINER_HOST, '');
   for (const { service, selfLink, fullName } of CONVENTIONS) {
@@ -96,7 +96,7 @@ export function wasPolicyRead(resource: string, reads: Reads): boolean {
   return reads.isCached(`policy ${resource}`);
 }
 
-/** The policy in the answer to `policyRead` or `policyWrite`. */
+/** The policy in the response to `policyRead` or `policyWrite`. */
 export function policyIn(answer: JsonObject, resource: string): JsonObject {
   return grantsInField(resource)?.policyIn(answer, resource) ?? answer;
 }

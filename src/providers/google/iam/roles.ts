@@ -48,7 +48,7 @@ function hasPermission({ deleted, stage, includedPermissions }: JsonObject, perm
 }
 
 /**
- * Tells which roles can set the policy of `resource`. It reads the custom roles among `roles`, but for those whose
+ * Tells which roles can set the policy of `resource`. It reads the custom roles among `roles`, except those whose
  * fields are `given`.
  */
 export async function policySetters(

@@ -16,7 +16,7 @@ import { idsIn, kindsOfPath, relativeName } from '../tables/names.ts';
 export interface Found {
   readonly name: string;
   readonly body: JsonObject;
-  /** The list that had it. */
+  /** The collection whose list returned the resource. */
   readonly list: Resource;
   /** The live parent; empty for a container. */
   readonly above: JsonObject;
@@ -37,7 +37,10 @@ export class GenericFinder implements Finder {
   readonly #asksAll: boolean;
   readonly #refusals = new Map<string, { readonly places: Set<string>; readonly why: Diagnostic }>();
 
-  /** `isSelected`: the user named the kinds. */
+  /**
+   * A few APIs also work in projects that have not enabled them. So every project is asked, unless the scope has more
+   * than this many.
+   */
   constructor(survey: Survey, isSelected: boolean) {
     this.#survey = survey;
     this.#asksAll = isSelected || survey.projectIds.length <= ASK_ALL_UP_TO;
@@ -52,7 +55,7 @@ export class GenericFinder implements Finder {
     return [...byName.values()].sort((a, b) => compareText(a.name, b.name));
   });
 
-  /** One for each kind. */
+  /** One warning for each kind that could not be listed. */
   get warnings(): readonly Diagnostic[] {
     return [...this.#refusals]
       .sort(([a], [b]) => compareText(a, b))

@@ -7,7 +7,7 @@ export function withoutReported(fields: JsonObject, collection: Collection): Jso
   return objectOf(without(fields, new Field(collection), (_, field) => isReported(field)));
 }
 
-/** Also drops the objects that are left empty, unless being there is their meaning. */
+/** Also drops the objects that are left empty, unless an empty object has a meaning of its own. */
 export function without(value: Json, field: Field, isDropped: (value: Json, field: Field) => boolean): Json {
   if (Array.isArray(value)) return value.map((item) => without(item, field.item, isDropped));
   if (!isJsonObject(value)) return value;

@@ -5,15 +5,15 @@ import { isJsonObject, type Json, type JsonObject, objectOf } from '../../../cor
 
 export type SecretTest = typeof isHeldBack;
 
-/** For a resource that the caller has asked for by its kind. */
+/** The test for a resource that the caller has asked for by its kind. */
 export const mayBeSecret: SecretTest = (leaf, root, keys) => isHeldBack(leaf, root, keys) || isOpaque(leaf, root, keys);
 
-/** For a resource that nobody owns. The caller has never seen its variables, so no name counts as harmless. */
+/** The test for a resource that nobody owns. The caller has never seen its variables, so no name counts as harmless. */
 export const mayBeStrangersSecret: SecretTest = (leaf, root, keys) =>
   mayBeSecret(leaf, root, keys) || (typeof leaf === 'string' && isFreeValue(leaf, root, keys));
 
 /**
- * Leaves the secrets out of imported fields, so that their live values stay as they are. A list of texts goes whole,
+ * Leaves the secrets out of imported fields, so that their live values stay as they are. A list of strings goes whole,
  * because a declared list would lose the element.
  */
 export function leaveOutSecrets(

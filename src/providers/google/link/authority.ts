@@ -10,7 +10,10 @@ export function readWithoutMember(action: ActionDefinition, input: ValueObject) 
   return readInput(fields, omit(input, ['member']));
 }
 
-/** A step that names nobody is ordered like a grant. From here on it is a read, which no verb owns or destroys. */
+/**
+ * An authoritative step without members is ordered like a grant. From here on it is a read, which no command owns or
+ * destroys.
+ */
 export function withAuthority(declaration: Declaration): Declaration {
   const { options, desired, action } = declaration;
   if (options[AUTHORITATIVE] === undefined) return declaration;

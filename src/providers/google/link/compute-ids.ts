@@ -13,7 +13,7 @@ import { GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
 import { Field } from '../generic/model/field.ts';
 import type { Draft } from './places.ts';
 
-// In Terraform a Compute resource's `id` is its path. In Google's answer it is a number, which no link field takes.
+// In Terraform a Compute resource's `id` is its path. In Google's response it is a number, which no link field takes.
 
 type Drafts = (address: string) => Pick<Draft, 'spec' | 'desired'> | undefined;
 type Path = readonly string[];
@@ -21,9 +21,9 @@ type Path = readonly string[];
 /** Fields that may well hold the number: ids, and text of the user's own. */
 const TAKES_NUMBER =
   /(?:^id|_id|Id|ID)s?$|(?:^v|V)alues?$|^(?:description|displayName|title|data|content|body|filter|args|command|rrdatas)$/;
-/** The links among the inputs of the written-out kinds, which have no table of fields. */
+/** The inputs of the hand-written kinds that take links. Those kinds have no table of fields. */
 const WRITTEN_OUT_LINKS = ['network', 'resource'];
-/** Of an ensure or describe step, and of an element of a list step. */
+/** The path of `id` in the result of an ensure or describe step, or in an item of a list step. */
 const ID_PATH = /^resource(?:\.items\[\d+\])?\.id$/;
 const ID_ATTRIBUTE = /attribute\s*=\s*['"](?:resource\.)?id['"]|\)\.id\b/;
 /** Text around the id makes something else of it, such as the audience of a token. */
@@ -50,8 +50,8 @@ export function idsAsLinks({ step, spec }: Pick<Draft, 'step' | 'spec'>, draftAt
 }
 
 /**
- * Where a name starts with a Compute step's `name` or `id`, as a rule's does with `policy: "{{ steps.p.resource.name }}"`,
- * takes that step's link. The other two lack the path that a name needs.
+ * If a name starts with a Compute step's `name` or `id`, as with `policy: "{{ steps.p.resource.name }}"`, uses that
+ * step's link instead. Neither `name` nor `id` has the path that a name needs.
  */
 export function withLinkAsHolder({ desired, spec }: Pick<Draft, 'desired' | 'spec'>, draftAt: Drafts): ValueObject {
   const { name } = desired;

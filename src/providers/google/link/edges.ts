@@ -1,6 +1,9 @@
 import type { Draft } from './places.ts';
 
-/** Short lists never get duplicates. Longer ones lose them when they are read, which is cheaper. */
+/**
+ * A list of up to this length is checked for duplicates on each insert. A longer one is deduplicated when it is read,
+ * which is cheaper.
+ */
 const SHORT = 8;
 
 /** The inferred dependencies, by address. */

@@ -19,12 +19,12 @@ export function identitiesOf(drafts: readonly Draft[], places: FolderResolver): 
     const isNested = folder !== undefined && isFolder(draft) && isOwn(draft, folder);
     if (!isNested) return { urn: draft.resource?.urn(withIds(draft, places).desired) ?? null, ...aliasOf(draft) };
     const outer = identities.get(folder);
-    // Folders that contain each other get none.
+    // Folders that contain each other get no URN.
     if (outer === undefined) return { urn: null };
     return {
       urn: outer.urn === null ? null : outer.urn + suffix,
       ...(outer.urn === null && { urnInside: { address: folder.address, suffix } }),
-      // Releases matched a path with a step only if it took no lookup.
+      // Earlier releases matched a path with a step only if that needed no lookup.
       ...(draft.step.lookedUp !== undefined && aliasOf(draft)),
       ...(outer.aliasSuffix !== undefined && { aliasSuffix: outer.aliasSuffix + suffix }),
     };

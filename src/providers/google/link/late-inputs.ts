@@ -30,7 +30,7 @@ export function complete(declaration: Declaration, desired: ValueObject): ValueO
   const reparsed = actionNamed(declaration.action.name)?.action.reparse?.(desired);
   if (reparsed !== undefined) return reparsed.desired;
   const { keys, values } = readLate(declaration, desired);
-  // A text keeps its spelling, which released digests have. Its kind normalises it.
+  // A string is left as it is, because the digests of released plans have it so. Its kind normalises it.
   const converted = Object.entries(values).filter(([key]) => typeof desired[key] !== 'string');
   const leftOut = keys.filter((key) => !(key in values));
   return keys.length === 0 ? desired : { ...omit(desired, leftOut), ...Object.fromEntries(converted) };
@@ -43,7 +43,7 @@ function readLate(declaration: Declaration, desired: ValueObject) {
   return { keys, ...readInput(late, Object.fromEntries(keys.map((key) => [key, desired[key] ?? null]))) };
 }
 
-/** The text of a field, or of each entry for `labels.*`, unless it was known at linking. */
+/** The string in a field, or in each entry for `labels.*`, if it was still unknown when the steps were linked. */
 function lateTexts(field: string, linked: ValueObject, desired: ValueObject) {
   if (field.endsWith('.*')) {
     const map = field.slice(0, -'.*'.length);

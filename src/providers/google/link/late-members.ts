@@ -29,14 +29,14 @@ const ACCOUNT_SERVICES = ['iam', 'serviceusage'];
 /** The types that every policy takes. */
 const USUAL_TYPE = /^(user|serviceAccount|group|domain|principal|principalSet|principalHierarchy):$/;
 
-/** Whether a member may be unknown in the plan: it can't turn out to be `allUsers`, and it is no grant to remove. */
+/** Whether a member may stay unknown in the plan: it can't turn out to be `allUsers`, and the step removes no grant. */
 export function memberMayWait({ kind }: ActionSpec, member: Value): boolean {
   if (!isUnknown(member) || kind !== 'ensure') return false;
   const shown = String(display(member));
   return leadingType(shown) !== '' || (member.template === null && member.refs.every((ref) => hasSample(ref, shown)));
 }
 
-/** Of all names, only a pool's has a known form in a member. */
+/** Among `name` results, only that of an identity pool has a known form inside a member. */
 function hasSample({ path }: Reference, member: string): boolean {
   return SAMPLES.has(path) && (path !== 'resource.name' || member.startsWith('principal'));
 }

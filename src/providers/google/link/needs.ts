@@ -36,7 +36,7 @@ const IP_ADDRESS = /\b\d{1,3}(?:\.\d{1,3}){3}\b/;
 const ADDRESSES = [IP_ADDRESS, ...CONVENTIONS.flatMap(({ address }) => address ?? [])];
 const ADDRESS = new RegExp(ADDRESSES.map(({ source }) => source).join('|'), 'g');
 
-/** Indexes `candidates`. The result gives those that a resource needs in order to work. */
+/** Indexes `candidates`, and returns a function that finds those which a resource needs in order to work. */
 export function needsIndex(candidates: readonly Known[]): (user: Known) => readonly Known[] {
   const usedBy = usageIndex(candidates);
   const index = new Map<string, Known[]>();
@@ -70,7 +70,7 @@ function keysOf(candidate: Known): readonly string[] {
     const email = memberAccount(candidate);
     const holder = splitFullName(textAt(desired, 'resource'))?.name;
     if (email === null) return [];
-    // A service agent acts for the resources that use the holder: it reads their key, or joins their subnet.
+    // A service agent acts for the resources that use the grant's resource: it reads their key, or joins their subnet.
     return [`as ${email}`, ...(holder !== undefined && SERVICE_AGENT.test(email) ? [`in ${holder}`] : [])];
   }
   const containers = resource?.containers(urn, desired).filter((name) => !LOCATION.test(name)) ?? [];
@@ -140,7 +140,10 @@ function mayActAs(user: Known, email: string): boolean {
   return isOfProject || isOfGoogle || accountsOf(user).includes(email);
 }
 
-/** Neither the fact nor the live fields need show what that revision names. */
+/**
+ * Whether an earlier revision may need the candidate. Neither the fact nor the live fields have to show what that
+ * revision names.
+ */
 function revisionMayNeed(user: Known, candidate: Known): boolean {
   if (projectOf(user) !== projectOf(candidate)) return false;
   const { resource } = candidate;

@@ -55,7 +55,7 @@ export class Order {
     return step.dependsOn.length === 0 ? needed : needed.filter((other) => !step.dependsOn.includes(other));
   }
 
-  /** Further addresses that a step needs. The planner leaves out those that would close a circle. */
+  /** Further addresses that a step needs. The planner leaves out those that would make a cycle. */
   softFor(draft: Draft): readonly string[] {
     return this.#soft.get(draft) ?? [];
   }

@@ -16,7 +16,7 @@ import type { LinkedStep } from '../definition/define-resource.ts';
 import { pathsIn, withFolders } from '../definition/folder-paths.ts';
 import { displayPath, pathOf } from '../definition/inputs.ts';
 
-/** A step whose input was read, before it has its place and order. */
+/** A parsed step, before its place and order are resolved. */
 export interface Draft extends LinkedStep, Pick<Declaration, 'address' | 'options' | 'fields'> {
   readonly step: Step;
   readonly spec: ActionSpec;
@@ -41,7 +41,7 @@ interface FolderResolution {
 interface Match {
   readonly folders: readonly Draft[];
   readonly lookups: readonly string[];
-  /** The path means a live folder, which may or may not be that of the step in `folders`. */
+  /** The path names a live folder, which may or may not be that of the step in `folders`. */
   readonly isLive: boolean;
 }
 
@@ -111,7 +111,7 @@ export class FolderResolver {
     // A place that is part of the URN has to be known before anything runs.
     const isInUrn = draft.spec.kind !== 'read' && draft.resource?.urn(draft.desired) === null;
     if (!isInUrn) return {};
-    // Only the reads in this input must answer first. Releases took those of a grant's member too.
+    // Only the reads in this input have to run first. Earlier releases also waited for those in a grant's member.
     const key = 'folder' in draft.step.input && !draft.step.hasOlderReferences ? 'folder' : placeKey(draft);
     return { problem: notStatic(key, [key]) };
   }
@@ -206,7 +206,7 @@ export function isOwn({ step }: Draft, folder: Draft): boolean {
   return step.hasOlderReferences === true || isOfSamePlaybook(step, folder.step);
 }
 
-/** Where the playbook has written this path. */
+/** Where in the step's input the path is written. */
 function placeOfPath({ step }: Draft, path: string): InputPath {
   const places: InputPath[] = [];
   eachLeaf({ ...step.input, '..': step.modifiers ?? {} }, (leaf, keys) => {

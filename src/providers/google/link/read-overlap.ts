@@ -1,4 +1,4 @@
-// Which writes can change what a read step reads.
+// Tells which writes can change the result of a read step.
 import type { Overlap, PlannedUpdate } from '../../../core/steps/catalogue.ts';
 import type { ActionSpec } from '../../../core/steps/resource.ts';
 import { display, type ValueObject } from '../../../core/values/value.ts';
@@ -25,7 +25,7 @@ export function overlapOfUpdate(read: Pick<PlannedUpdate, 'declaration' | 'desir
 
 const isPart = (resourceType: string) => RULE_BOOK.ofKind(resourceType).naming.part !== undefined;
 
-/** A value that is not known yet may turn out to be any. */
+/** An unknown value may turn out to be any. */
 export function overlapOf(read: Subject, write: Subject): Overlap {
   if (read.spec.service !== write.spec.service) return 'none';
   if (shows(read, write)) return mayShow(read, write) ? 'some' : 'none';

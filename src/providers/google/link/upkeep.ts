@@ -1,5 +1,5 @@
-// What a resource needs only in order to stay in use: its billing, its further APIs and its way to the network.
-// None of that orders any steps.
+// Finds what a kept resource needs only to stay usable: its billing, its other APIs and its network access. None of
+// that orders any steps.
 import { append } from '../../../core/graph.ts';
 import {
   appliesTo,
@@ -14,7 +14,10 @@ import { projectOf } from '../tables/names.ts';
 import { usageIndex } from './name-index.ts';
 import type { Known } from './needs.ts';
 
-/** Indexes all owned resources. The result gives those that stay with a kept one, beyond those that it uses. */
+/**
+ * Indexes all owned resources, and returns a function that finds those which stay with a kept resource, beyond the ones
+ * that it uses.
+ */
 export function upkeepIndex(all: readonly Known[]): (kept: Known) => readonly Known[] {
   const usedBy = usageIndex(all);
   const index = new Map<string, Known[]>();

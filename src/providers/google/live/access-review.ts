@@ -19,9 +19,9 @@ type Effect = AccessWrite & AccessEffect;
 /** The writes that bear on one policy. */
 interface Edits {
   readonly resource: string;
-  /** They add or remove its grants. */
+  /** The writes that add or remove the policy's grants. */
   readonly direct: readonly Effect[];
-  /** They delete a member or write a custom role, whichever policy has grants of those. */
+  /** The writes that delete a member or change a custom role, and so affect any policy with grants of those. */
   readonly indirect: readonly Effect[];
   /** The address of the step that deletes the resource itself. */
   readonly endedBy: string | undefined;
@@ -127,7 +127,7 @@ function gravest(check: LockoutCheck, effect: Effect, lost: readonly Grant[]): D
   return { ...why, detail: `${why.detail} This step would take that access away.` };
 }
 
-/** Warns of each write that ends an administrator whom the log has in a policy that can't be read. */
+/** Warns of each write that removes an administrator of a policy that can't be read, going by the grants in the log. */
 async function unread({ resource, indirect }: Edits, logged: readonly JsonObject[], reads: Reads) {
   const findings = indirect
     .filter(({ isOwn }) => isOwn)

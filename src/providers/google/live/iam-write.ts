@@ -41,14 +41,14 @@ interface Progress {
   readonly writing: Writing;
   readonly entries: readonly Entry[];
   readonly results: Results;
-  /** A write without an answer: it may have happened. */
+  /** A write without a response: it may have happened. */
   lost: Diagnostic | null;
   /** Once a write was sent, a grant found as desired counts as this run's change. */
   sent: boolean;
   conflicts: number;
-  /** The last write, if its answer lacked some of the changes. */
+  /** The last write, if its response lacked some of the changes. */
   accepted?: AcceptedWrite | undefined;
-  /** The grants that the last write made for aliases which can't be told apart. The next write takes them back. */
+  /** The grants that the last write made for aliases which can't be told apart. The next write removes them again. */
   strays?: readonly Grant[] | undefined;
 }
 
@@ -88,7 +88,7 @@ async function writeEntries(progress: Progress): Promise<void> {
 
 function unsafeToWrite(policy: JsonObject, resource: string): Diagnostic | null {
   if (isDowngraded(policy)) return policyDowngraded(resource);
-  // Some APIs answer `{}` for a policy that was never set.
+  // Some APIs return `{}` for a policy that was never set.
   const isUnset = resource.startsWith('//') && policy['bindings'] === undefined;
   if (isUnset || textAt(policy, 'etag') !== '') return null;
   const detail = `The policy of ${resource} came without an etag, so writing it could overwrite concurrent changes.`;
@@ -144,8 +144,8 @@ async function refuseLockouts(progress: Progress, before: JsonObject): Promise<v
 }
 
 /**
- * Ends the additions that Google has stored under another address, which the read of `policy` must confirm. True if it
- * has written the policy again.
+ * Completes the additions that Google has stored under a primary address in place of the alias, once `policy` confirms
+ * them. True if it has written the policy again.
  */
 async function closeAliases(progress: Progress, policy: JsonObject): Promise<boolean> {
   const { accepted } = progress;
@@ -195,7 +195,7 @@ async function writeRound(progress: Progress, policy: JsonObject): Promise<void>
   const before = (progress.strays ?? []).reduce(removeGrant, policy);
   const next = edited(before, entries);
   const request = policyWrite(resource, next, fields);
-  // A policy that was never set has no etag that would protect a first grant of somebody else.
+  // A policy that was never set has no etag, so a write could overwrite somebody else's first grant.
   const renew = textAt(policy, 'etag') === '' ? () => whileUnset(progress, request) : undefined;
   const sent = await sendOnce(writing, batchOf(entries), request, { renew });
   // After a wait, the next round reads the policy again.
@@ -245,7 +245,7 @@ async function afterRefusal(progress: Progress, policy: JsonObject, failure: Api
   }
   const additions = open.filter(({ grant, removes }) => grant && !removes);
   const limit = status === 400 ? exceededLimit(resource, policy, listedGrantsOf(edited(policy, open))) : null;
-  // Bisecting would fill the policy with whichever grants come first.
+  // Over a size limit, bisecting would fill the policy with whichever grants come first.
   if (limit !== null && additions.length > 0)
     return fail(
       progress,
@@ -253,7 +253,7 @@ async function afterRefusal(progress: Progress, policy: JsonObject, failure: Api
       additions,
     );
   if (open.length === 1 || missingMember(failure) !== null || [401, 403].includes(status)) return fail(progress, why);
-  // Google blames no entry, so bisect.
+  // Google's error names no entry, so bisect.
   const half = Math.ceil(open.length / 2);
   for (const entries of [open.slice(0, half), open.slice(half)]) await writeEntries({ ...progress, entries });
 }
@@ -283,7 +283,7 @@ function fail(progress: Progress, why: Diagnostic, entries = openEntries(progres
   for (const { operation } of entries) progress.results.set(operation, failed(operation, why));
 }
 
-/** Ends the open entries. After a lost write they are uncertain, not failed. */
+/** Fails the open entries. After a write without a response, their outcome is unknown instead. */
 function giveUp(progress: Progress, why: Diagnostic, batch = batchOf(openEntries(progress))): void {
   const { lost, results } = progress;
   for (const operation of batch)

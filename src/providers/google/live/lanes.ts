@@ -8,8 +8,9 @@ import { apiAt, type GoogleClient, MOST_AT_ONCE } from '../transport/client.ts';
 const WRITES_PER_PROJECT_AND_API = 10;
 
 /**
- * A write has two lanes: its API in its project, and its API across all projects. A rate limit narrows the second lane,
- * because many quotas count against the caller's own project. Resources outside projects count as one project.
+ * A write counts against two concurrency limits (lanes): its API in its project, and its API across all projects. A
+ * rate limit narrows the second lane, because many quotas count against the caller's own project. Resources outside
+ * projects count as one project.
  */
 export function lanesOf({ declaration, desired, recorded }: PlacedStep, client: GoogleClient): readonly Lane[] {
   const { service, order, policyEdit } = kindOf(declaration);

@@ -32,7 +32,7 @@ import { relativeName } from '../tables/names.ts';
 
 const RENAME = 'Give the new resource another name, and use --prune.';
 
-/** The old resource, and the one that will take its place. */
+/** The old resource of a replacement, and the one that will take its place. */
 interface Replacing {
   readonly next: Resource;
   readonly rules: Rules['replacement'];
@@ -91,7 +91,7 @@ function whyNotCreatable({ next, rules, name, live }: Replacing): readonly Diagn
     ...(rules.needs ?? []),
     ...(rules.needsInput ? [rules.needsInput] : []),
   ];
-  // Google's documents call too much required. A field that the old resource does without is not.
+  // Google's documents mark too many fields as required. One that the old resource lacks is not.
   const isUsed = (path: string) =>
     path === rules.needsInput || valueAt(live, path) != null || next.schema.atPath(path).isWriteOnly;
   const missing = [...new Set(needed)].filter((path) => valueAt(sent, path) == null && isUsed(path)).join(', ');

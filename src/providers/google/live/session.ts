@@ -47,7 +47,7 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
   return { ...seen, blockers: [...seen.blockers, ...blockers] };
 }
 
-/** Looks up the paths that are left, and normalises values that came from other steps' results. */
+/** Looks up the remaining folder paths, and normalises values that came from other steps' results. */
 async function resolve({ declaration, desired: given }: Target, reads: Reads): Promise<Resolution> {
   const resource = declaration.action.generic === undefined ? actionNamed(declaration.action.name)?.resource : null;
   const desired = resource == null ? given : { ...given, ...resource.normalize?.(given) };

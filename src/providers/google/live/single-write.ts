@@ -16,7 +16,7 @@ import { whyNotToSend } from '../writes/rereading.ts';
 import { done, failed, noop, notSent, partlyDone, stale, uncertain, unfinished } from '../writes/results.ts';
 import { backOff, freshReads, repeatabilityOf, resume, SHORT_LOOKS_MS, send, sleep } from '../writes/writing.ts';
 
-/** Attempts at a create whose answers get lost. */
+/** Attempts at a create whose responses get lost. */
 const MAX_CREATES = 6;
 /** Attempts at a resource that others keep changing. */
 const MAX_COLLISIONS = 6;
@@ -24,10 +24,10 @@ const MAX_COLLISIONS = 6;
 /** Writes a folder, a project or a billing link: one resource, its requests one after the other. */
 export class SingleWrite {
   readonly #writing: Writing;
-  /** After a collision, it carries the newer observation. */
+  /** After a conflict, this carries the newer observation. */
   #operation: WriteOperation;
   readonly #succeeded: ApiRequest[] = [];
-  /** Google's answer to the last of those. */
+  /** Google's response to the last request that succeeded. */
   #answer: JsonObject | null = null;
   #etag: string | null;
   #collisions = 0;
@@ -53,7 +53,9 @@ export class SingleWrite {
     return partlyDone(result, this.#succeeded, reached, hint);
   }
 
-  /** Whether a create has met a resource that is too old or too new to come from a request without a response. */
+  /**
+   * Whether a create has found a resource that is too old or too new to come from its own request without a response.
+   */
   #hasOnlyFound(planned: WriteOperation, resource: Json): boolean {
     const isUnanswered = planned.change === 'create' && this.#succeeded.length === 0 && !planned.pendingOperation;
     const createdAt = creationTimeIn(resource);
@@ -76,7 +78,7 @@ export class SingleWrite {
     const rank = ({ path }: ApiRequest) => Number(!path.endsWith(':undelete'));
     const requests = kindOf(declaration).requests(this.#operation);
     for (const [index, request] of requests.toSorted((a, b) => rank(a) - rank(b)).entries()) {
-      // The operation of the previous request took time, and a move has no etag.
+      // Time has passed during the previous request's operation, and a move has no etag, so check the resource again.
       const whyNot = index === 0 ? null : this.#whyNotToSend(await this.#read());
       if (whyNot !== null) return notSent(this.#operation, whyNot);
       const sent = await this.#send(this.#withEtag(request));
@@ -89,7 +91,7 @@ export class SingleWrite {
     return this.#succeeded.length === 0 ? noop(observation) : null;
   }
 
-  /** A PATCH carries the latest etag: from the read, or from the answer to the previous request. */
+  /** A PATCH carries the latest etag: from the read, or from the response to the previous request. */
   #withEtag(request: ApiRequest): ApiRequest {
     if (request.method !== 'PATCH' || !isJsonObject(request.body)) return request;
     return this.#etag ? { ...request, body: { ...request.body, etag: this.#etag } } : request;
@@ -108,7 +110,7 @@ export class SingleWrite {
     return sent;
   }
 
-  /** Reads again. Null if the plan still holds, so that the requests can be built anew. */
+  /** Reads again after a conflict. Null if the plan still holds, so that the requests can be built anew. */
   async #afterCollision(failure: ApiFailure, mayResend: boolean): Promise<WriteResult | null> {
     const operation = this.#operation;
     await backOff(this.#writing, this.#collisions);
@@ -133,7 +135,7 @@ export class SingleWrite {
     return null;
   }
 
-  /** A request whose work is done already does no harm. A delete also needs the etag that was reviewed. */
+  /** Repeating a request whose work is done does no harm. A delete also needs the etag that the plan read. */
   #whyNotToSend(seen: ComparedObservation): Diagnostic | null {
     const { change, observation } = this.#operation;
     if (isAsDesired(this.#operation, seen)) return null;
@@ -185,7 +187,7 @@ export class SingleWrite {
     return failed(operation, failure.diagnostic);
   }
 
-  /** Takes the resource from the last answer, or reads it if the answer has none. */
+  /** Takes the resource from the last response, or reads it if the response has none. */
   async #confirm(): Promise<WriteResult> {
     const operation = this.#operation;
     const answer = this.#answer ?? {};

@@ -21,7 +21,7 @@ const RESULT = z.union([
   z.object({ kind: z.enum(['lost', 'unsent']), diagnostic: RECORDED_DIAGNOSTIC }),
 ]);
 
-/** Sends every call through the tape. A replay has no `client`. */
+/** Sends every call through the tape, which records or replays it. A replay has no `client`. */
 export function tapedClient(tape: Tape, client: GoogleClient | null): GoogleClient {
   return {
     call: (call) => {
@@ -46,7 +46,7 @@ const collectionsOf = once((service: string) =>
   }),
 );
 
-/** The types that a call may be about. One too many only hides more. */
+/** The types that a call may carry. An extra one is harmless: it only redacts more. */
 function schemasOf({ service: host, path }: ApiCall): readonly Field[] {
   const services = host.split(/[.-]/).filter((word) => serviceNames().includes(word));
   const segments = path.split(/[/:]/);

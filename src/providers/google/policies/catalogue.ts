@@ -15,7 +15,7 @@ import { apiKindOf, shapeOfWritten, viewOf } from './view.ts';
 
 const PREFIX = 'google.';
 
-/** The kinds that `services/` writes out. */
+/** The hand-written kinds in `services/`. */
 const WRITTEN = new Map(
   [...ACTIONS].flatMap(([name, { spec, resource }]) =>
     spec.kind === 'ensure' && resource !== null ? [[kindOfAction(name), resource] as const] : [],

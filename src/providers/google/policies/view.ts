@@ -1,4 +1,4 @@
-// A step's resource in the spelling of Google's API, as it is and as it will be.
+// Presents a step's resource to policies in the form of Google's API, before and after the change.
 
 import { withValue } from '../../../core/paths.ts';
 import {
@@ -64,7 +64,7 @@ const policiesOf = once(({ service, kind }: Collection) => {
   };
 });
 
-/** The create request says in which form the API has the name. */
+/** The create request shows in which form the API has the name. */
 function asCreated(resource: Resource): JsonObject {
   const { collection, rules, name, fields, schema } = resource;
   const { create = {} } = collection;
@@ -141,7 +141,7 @@ function pick(fields: JsonObject, keys: readonly string[]): JsonObject {
   );
 }
 
-/** A written kind has its inputs in camel case, and the members of its result. */
+/** The shape of a hand-written kind: its inputs in camel case, and the members of its result. */
 export const shapeOfWritten = once((kind: ResourceDefinition): FieldShape => {
   if (kind.grants !== undefined && kind.traits?.isGrant === true) return ALLOW_POLICY;
   const results = typeof kind.result === 'object' && 'keys' in kind.result ? Object.entries(kind.result.keys) : [];

@@ -22,7 +22,7 @@ export interface Preflight {
   /** The caller's e-mail address, if it is known to be a service account. */
   readonly account?: string | undefined;
   readonly writes: readonly PlannedWrite[];
-  /** Also the writes of other identities. */
+  /** All writes of the plan, including those of other identities. */
   readonly plan: readonly PlannedWrite[];
 }
 
@@ -44,7 +44,7 @@ interface Question {
 
 const typeOf = ({ declaration }: PlannedWrite) => declaration.action.resourceType;
 
-/** Finds the permissions that each write lacks or may lack. Each container and resource is asked once. */
+/** Finds the permissions that each write lacks or may lack. Each container and resource is tested once. */
 export class Access {
   readonly #preflight: Preflight;
   readonly #places: ScopeFinder;
@@ -65,12 +65,13 @@ export class Access {
     this.#moved = new Set(plan.filter((write) => write.change === 'move' && isContainer(write)).map(containerName));
   }
 
-  /** In the order of the writes. */
+  /** The findings of each write, in the order of the writes. */
   async findings(): Promise<readonly (readonly PreflightFinding[])[]> {
     const needs = this.#preflight.writes.map((write) => ({ write, all: needsOf(write, this.#places) }));
     const asked = needs.map(({ write, all }) => all.flatMap((need) => this.#question(write, need) ?? []));
     await this.#ask(asked.flat(), ({ place }) => place.container);
-    // Most callers get their roles on a project or above, so a resource is asked only if its container did not say yes.
+    // Most callers get their roles on a project or above, so a resource is tested only if the permission is missing on
+    // its container.
     const open = asked.flat().filter(({ place, permission }) => this.#held(place.container, permission) !== true);
     await this.#ask(open, ({ holders }) => holders[0]);
     return Promise.all(
@@ -82,7 +83,7 @@ export class Access {
     );
   }
 
-  /** Null if there is nothing to ask. */
+  /** The permission test for one need. Null if there is nothing to test. */
   #question(write: PlannedWrite, { permission, place }: Need): Question | null {
     if (permission === undefined) return null;
     const gained = place.created.filter((one) => this.#own.has(one)).flatMap((one) => CREATOR_GETS[typeOf(one)] ?? []);
@@ -121,7 +122,7 @@ export class Access {
     return { answer: 'no', detail: `${lacks}.${advice}`, hint, missing: permission };
   }
 
-  /** For a resource that could not be asked: its policy may show that nobody has the permission there. */
+  /** For a resource on which permissions can't be tested: its policy may show that nobody has the permission there. */
   async #mayHoldBelow({ permission, holders }: Question): Promise<string | null> {
     for (const holder of holders) {
       const policy = await readPolicy(holder, this.#preflight.reads);
@@ -199,7 +200,7 @@ function grantsToExistingMembers(plan: readonly PlannedWrite[]): readonly Planne
   );
 }
 
-/** Grants can't make each other possible unless one waits for the other. */
+/** One grant can give the permission for another only if the other waits for it. */
 function mayComeBefore(grant: PlannedWrite, write: PlannedWrite): boolean {
   if (write.declaration.action.isGrant === true) return write.waitsFor(grant.declaration.address);
   return !grant.waitsFor(write.declaration.address);
@@ -215,5 +216,5 @@ function holdersOf({ resource }: ResourceScope): readonly string[] {
     .filter(takesGrants);
 }
 
-/** Containers are asked by themselves. An object has no policy in a bucket with uniform access. */
+/** Containers are tested separately. An object has no policy in a bucket with uniform access. */
 const NO_HOLDER = /^(projects|folders|organizations|billingAccounts)(\/[^/]+)?$|^b\/[^/]+\/|^[^/]*$/;

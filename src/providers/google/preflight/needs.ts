@@ -20,7 +20,10 @@ export interface Need {
   readonly place: ResourceScope;
 }
 
-/** The permissions for the requests of a write, and for the payloads that it reads. A plan has read all else. */
+/**
+ * The permissions for a write's requests, and for the secret payloads that it reads. The plan has made all other reads
+ * already.
+ */
 export function needsOf(write: PlannedWrite, places: ScopeFinder): readonly Need[] {
   return [...requestNeeds(write, places), ...payloadNeeds(write, places)];
 }
@@ -132,7 +135,7 @@ function furtherNeeds(
     });
 }
 
-/** Undefined unless the kind's service has a rule of its own for it. */
+/** The needs by the service's own rule. Undefined if the service has none for this kind. */
 function ruledNeeds(write: PlannedWrite, { fields }: Resource, places: ScopeFinder): readonly Need[] | undefined {
   const { resourceType } = write.declaration.action;
   const needs = preflightRulesOf(resourceType).ownNeeds?.[resourceType]?.({
@@ -159,7 +162,10 @@ function accountsUsed(
   return [...names].map((name) => ({ permission: ACT_AS, place: places.of(name) }));
 }
 
-/** The declared account, else a live one that no playbook declared. One that was declared before is being removed. */
+/**
+ * The service accounts that the resource runs as after the write: the declared one, else a live one that no playbook
+ * declared. One that was declared before is being removed.
+ */
 function accountsKept({ observation }: PlannedWrite, { fields }: Resource): readonly string[] {
   const declared = accountsIn(fields);
   if (declared.length > 0 || observation === null) return declared;

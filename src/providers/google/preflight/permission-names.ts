@@ -18,7 +18,8 @@ export function permissionFor(service: string, words: readonly string[], verb: s
   const name = `${COLLECTIONS.get(usual) ?? usual}.${verb}`;
   const exception = METHODS.find(([pattern]) => pattern.test(name));
   if (exception !== undefined) return knownPermission(name.replace(...exception));
-  // `regionBackendServices`, `globalAddresses`, `workloadIdentityPoolProviders`.
+  // Permissions may qualify the collection: `regionBackendServices`, `globalAddresses`,
+  // `workloadIdentityPoolProviders`.
   const nested = `${prefix}.${singular(outer)}${word}.${verb}`;
   return knownPermission(nested) ?? knownPermission(name) ?? knownPermission(`${prefix}.${singular(word)}.${verb}`);
 }

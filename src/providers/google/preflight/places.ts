@@ -8,7 +8,7 @@ import { splitFullName } from '../iam/requests.ts';
 export interface ResourceScope {
   /** The nearest project, folder, organisation or billing account that exists. Null: the name does not tell. */
   readonly container: string | null;
-  /** The writes that create what lies between the container and the resource, innermost first. */
+  /** The writes that create the resources between the container and this resource, innermost first. */
   readonly created: readonly PlannedWrite[];
   /** A resource inside the container, which may have grants of its own. */
   readonly resource?: ResourceName | undefined;
@@ -25,7 +25,7 @@ export function isKnownName(name: string): boolean {
   return !name.includes('(known after apply');
 }
 
-/** Null for a kind that is written out in `services/`. */
+/** Null for a hand-written kind. */
 export function genericResource({ declaration, desired }: PlannedWrite): Resource | null {
   const kind = declaration.action.generic === undefined ? null : GENERIC_KINDS.byAction(declaration.action.name);
   return kind === kindOf(declaration) ? Resource.find(kind.api, desired) : null;
@@ -41,7 +41,7 @@ export function isContainer({ declaration }: PlannedWrite): boolean {
   return ['hierarchy', 'creation'].includes(kindOf(declaration).order.stage);
 }
 
-/** Finds places, minding what the plan has yet to create. */
+/** Finds where permissions are needed, allowing for containers that the plan has yet to create. */
 export class ScopeFinder {
   readonly #writes: ReadonlyMap<string, PlannedWrite>;
   readonly #byAddress = new Map<string, PlannedWrite>();

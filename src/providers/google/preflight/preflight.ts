@@ -5,7 +5,7 @@ import { smallestRoles } from './roles.ts';
 import { Services } from './services.ts';
 import { validate } from './validation.ts';
 
-/** Asks Google whether it would take each write. Changes nothing. docs/reference/preflight.md has the rules. */
+/** Asks Google whether it would accept each write. Changes nothing. docs/reference/preflight.md has the rules. */
 export async function checkWrites(preflight: Preflight): Promise<readonly WriteCheck[]> {
   const services = new Services(preflight);
   const [ofAccess, ofServices] = await Promise.all([

@@ -20,12 +20,15 @@ const KNOWN: ReadonlyMap<string, Known> = new Map(
   ),
 );
 
-/** Google's spelling of a permission that writes. Undefined if no predefined role has it. */
+/**
+ * The permission under the name that Google's roles have. Undefined if it is not a write permission of any predefined
+ * role.
+ */
 export function knownPermission(name: string): string | undefined {
   return KNOWN.get(keyOf(name))?.permission;
 }
 
-/** The preflight asks once for each pair of a grant and a permission. */
+/** A cache, because the preflight looks this up for each pair of a grant and a permission. */
 const ROLES_WITH = new Map<string, readonly string[]>();
 
 function rolesWith(permission: string): readonly string[] {

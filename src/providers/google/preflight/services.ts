@@ -31,7 +31,7 @@ const mayGrantOnProject = ({ declaration, desired }: PlannedWrite) =>
 interface NeededApi {
   readonly api: string;
   readonly project: string;
-  /** The project in words. */
+  /** The project, as a message names it. */
   readonly where: string;
 }
 
@@ -121,7 +121,7 @@ export class Services {
     const { why, status } = numbered;
     const isOff = why.code === 'API_DISABLED';
     if (isOff && this.#willEnableAnywhere('cloudresourcemanager.googleapis.com')) return null;
-    // Any other refusal may end with a grant of this plan.
+    // Any other refusal may be cured by a grant of this plan.
     const isCertain = isOff || (status === 403 && !this.#hasGrants);
     return { answer: isCertain ? 'no' : 'unknown', detail: why.detail, hint: hintOf(why) };
   }
@@ -132,7 +132,7 @@ export class Services {
     const api = isEnable(write) ? textAt(write.desired, 'service') : (kindOf(write.declaration).order.api ?? '');
     if (write.change !== 'create' || !preflightRulesOf(api).needsBilling || project === '' || !isKnownName(project))
       return null;
-    // The link's step has the answer about its account.
+    // The billing link's own step reports any problem with its account.
     if (this.#links.has(project)) return null;
     const isNew = this.#newProjects.has(`projects/${project}`);
     const link = isNew ? null : await this.#reads.billingInfo(project);
@@ -201,7 +201,7 @@ async function inLiveProject(needed: NeededApi, reads: Reads): Promise<Preflight
   const { code, detail } = enabled.why;
   const hint = hintOf(enabled.why);
   if (code === 'API_DISABLED' && api === 'serviceusage.googleapis.com') return { answer: 'no', detail, hint };
-  // The questions about permissions and accounts go through these APIs, and fail if they are off.
+  // The checks of permissions and billing accounts call these APIs, and fail by themselves if one is disabled.
   if (BASE_APIS.includes(api)) return null;
   return { answer: 'unknown', detail: `The APIs of ${where} can't be listed. ${detail}`, hint };
 }

@@ -9,10 +9,10 @@ import { ALL_PREFLIGHT_RULES } from './service-rules.ts';
 import { BASE_APIS } from './services.ts';
 import { testPermissions } from './test-permissions.ts';
 
-/** The preflight's questions without a plan, as `doctor` asks them. Each diagnostic is null if all is well. */
+/** The preflight's checks that need no plan, as `doctor` runs them. Each diagnostic is null if all is well. */
 export interface Setup {
   readonly quotaProject: string | null;
-  /** About the APIs of the quota project. */
+  /** Reports the APIs that are disabled in the quota project. */
   readonly disabled: Diagnostic | null;
   /** Null without a scope. */
   readonly permissions: {

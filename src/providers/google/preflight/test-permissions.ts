@@ -9,7 +9,7 @@ export type Held = boolean | Diagnostic;
 
 /** Google's limit for one call. */
 const MOST_PERMISSIONS = 100;
-/** An answer that takes longer is "can't tell". */
+/** A permission test that takes longer counts as inconclusive. */
 export const QUESTION_BUDGET_MS = 10_000;
 
 /** Asks `testIamPermissions` of a container (`projects/p`) or a full resource name. */
@@ -62,7 +62,7 @@ function callOf(resource: string, permissions: readonly string[]): Omit<ApiCall,
   }
   const set = policyMethods(parts.service, parts.name)?.set;
   if (set === undefined) return null;
-  // Cloud Storage.
+  // Only Cloud Storage sets a policy by PUT, and its permission test has a form of its own.
   if (set.method === 'PUT')
     return { ...set, method: 'GET', path: `${set.path}/testPermissions`, query: { permissions } };
   return { ...set, path: set.path.replace(/setIamPolicy$/, 'testIamPermissions'), body: { permissions } };

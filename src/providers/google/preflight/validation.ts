@@ -51,7 +51,7 @@ async function verdictOn(
 
 async function validationRequest(write: PlannedWrite, resource: Resource, reads: Reads): Promise<ApiRequest | null> {
   const { declaration, desired, observation, change } = write;
-  // A part goes by methods of its holder, which the table does not describe.
+  // A part is written by methods of its holder, which the table does not describe.
   if (!isKnown(desired) || resource.rules.naming.part !== undefined || write.isReplacement) return null;
   const { live = {}, applied = {} } = observation === null ? {} : mergeBehind(observation).input;
   // An update sends the live resource's secrets back.

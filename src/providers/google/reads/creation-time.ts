@@ -21,8 +21,8 @@ function nestedTime({ creationRecord, metadata, apiVersion }: Readonly<Record<st
 }
 
 /**
- * Whether a create without a response can have made a resource with this creation time: that of an earlier run, or one
- * that this write has sent since `lostSince`. That is null if each request of this write got a response.
+ * Whether a create without a response may have made a resource with this creation time. That create is an earlier
+ * run's, or one that this write has sent since `lostSince`, which is null if every request got a response.
  */
 export function mayBeOfLostCreate(
   { repeat, unansweredAt }: WriteOperation,

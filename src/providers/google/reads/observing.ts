@@ -69,7 +69,7 @@ export function placeUnknown(target: Target, key: string): Observation {
   return unreadable({ why: blockedBy('unknown_value', `The parent or resource is not known yet: ${shown}.`) }, target);
 }
 
-/** Some answers leave the state of an active resource out. */
+/** Some responses leave the state of an active resource out. */
 export function stateOf(resource: JsonObject): string {
   return textAt(resource, 'state') || 'ACTIVE';
 }
@@ -93,7 +93,9 @@ export function foundContainer(resource: JsonObject, actual: JsonObject): Presen
   });
 }
 
-/** Google refused a repeated create, and no read shows the resource: the first attempt is still running. */
+/**
+ * The result if Google refused a repeated create and no read shows the resource: the first attempt is still running.
+ */
 export function stillCreating({ declaration, pendingOperation }: WriteOperation, what: string): WriteResult {
   const why = diagnostic(
     'OPERATION_PENDING',
@@ -102,10 +104,10 @@ export function stillCreating({ declaration, pendingOperation }: WriteOperation,
   return { kind: 'pending', operation: pendingOperation ?? '', why: about(declaration, why) };
 }
 
-/** Waits before each read for a resource that an earlier attempt may have created. */
+/** The delays before each read for a resource that an earlier attempt may have created. */
 export const CLASH_LOOKS_MS: readonly number[] = [0, 1_000, 3_000, 8_000];
 
-/** Waits before each read of a resource whose reads lag behind its writes. */
+/** The delays before each read of a resource whose reads lag behind its writes. */
 export const LOOKS_MS: readonly number[] = [0, 1_000, 3_000, 8_000, 21_000];
 
 /** The waits that fit into the step's `poll` limits. */

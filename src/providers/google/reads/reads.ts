@@ -5,12 +5,15 @@ import type { ApiCall, GoogleClient } from '../transport/client.ts';
 
 export type ReadRequest = Pick<ApiCall, 'service' | 'method' | 'path' | 'query' | 'body' | 'hasFallback'>;
 
-/** `status` is null if no answer came. */
+/** `status` is null if no response came. */
 export type FailedRead = { readonly kind: 'failed'; readonly status: number | null; readonly why: Diagnostic };
 export type Answer<T> = { readonly kind: 'ok'; readonly value: T } | FailedRead;
 export type ListAnswer = Answer<readonly JsonObject[]>;
 
-/** The members that infra relies on. A pattern demands a text; the others may be missing, as Google omits zeros. */
+/**
+ * The members of a response that infra relies on. A member with a pattern must be a matching string; the others may be
+ * missing, as Google omits zeros.
+ */
 type Shape = Readonly<Record<string, RegExp | 'string' | 'boolean' | 'number' | 'list' | 'labels'>>;
 
 export const NOT_EMPTY = /./s;

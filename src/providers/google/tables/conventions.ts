@@ -3,13 +3,13 @@
 import type { JsonObject } from '../../../core/values/value.ts';
 import type { ApiRequest } from '../transport/client.ts';
 
-/** Presents the grants of a resource that has no IAM policy as one. */
+/** Presents the grants of a resource that has no IAM policy as if they were a policy. */
 export interface GrantsInField {
   readonly field: string;
-  /** These take the resource's full name. */
+  /** Whether the resource keeps its grants in a field. Each function here takes the resource's full name. */
   readonly has: (resource: string) => boolean;
   readonly read: (resource: string) => ApiRequest;
-  /** Our spelling of a member that the field has another name for. */
+  /** The canonical form of a member that the field has another name for. */
   readonly member: (resource: string, written: string) => string;
   readonly policyIn: (answer: JsonObject, resource: string) => JsonObject;
   readonly write: (resource: string, policy: JsonObject) => ApiRequest;
@@ -34,13 +34,13 @@ interface Payloads {
  * The folders below `services` use them, so that file must not import anything that leads back here.
  */
 export interface Conventions {
-  /** It answers for a location only on that location's host. `*` is the location. */
+  /** The API serves a location only on that location's host. `*` is the location. */
   readonly regionalHost?: string;
-  /** Its self links, up to the version. A resource's full name is the rest, after the API's own host. */
+  /** Matches the API's self links up to the version. A resource's full name is the API's host followed by the rest. */
   readonly selfLink?: RegExp;
-  /** Turns its other spellings of a full name into the one that URNs have. Leaves any other text alone. */
+  /** Normalises the API's other forms of a full name to the one that URNs have. Leaves any other string alone. */
   readonly fullName?: (written: string) => string;
-  /** A full name that starts with `full` starts with `path` in its requests. */
+  /** In requests, the prefix `full` of a full name is replaced by `path`. */
   readonly shortPaths?: { readonly full: string; readonly path: string };
   /** The paths that write a policy, where they don't end in `setIamPolicy`. */
   readonly policyWrites?: RegExp;
@@ -51,7 +51,7 @@ export interface Conventions {
   readonly defaultGrants?: {
     /** Matches `<role> <member>`. */
     readonly pattern: RegExp;
-    /** For a name without a project: the read that answers `projectNumber`. */
+    /** For a name without a project: the read that returns `projectNumber`. */
     readonly projectRead?: (name: string) => ApiRequest;
   };
   /** Only the service that keeps secrets has these. */
@@ -60,15 +60,15 @@ export interface Conventions {
   readonly roleRead?: (name: string) => ApiRequest;
   /** The kind whose resources are identities. The last part of such a name is the address. */
   readonly accountKind?: string;
-  /** The labels and annotations that it puts on resources, also on those of other APIs. */
+  /** The labels and annotations that the service puts on resources, also on those of other APIs. */
   readonly generatedLabels?: RegExp;
-  /** Live fields that name a resource's users, which it does not need. */
+  /** Live fields that name the resources which depend on this one. They are not its dependencies. */
   readonly userFields?: readonly string[];
   /** Live fields that have a resource's address, besides `address`, `host` and `uri`. */
   readonly addressFields?: readonly string[];
-  /** The addresses of its resources, where they are no IP addresses. */
+  /** Matches the addresses of the service's resources, if they are not IP addresses. */
   readonly address?: RegExp;
-  /** Its own sign, besides `reconciling` and `state`, that a change is still being carried out. */
+  /** The API's own sign, besides `reconciling` and `state`, that a change is still rolling out. */
   readonly isRollingOut?: (live: JsonObject) => boolean;
 }
 

@@ -8,8 +8,8 @@ const SHORT_WORDS: Readonly<Record<string, string>> = { b: 'buckets', o: 'object
 const UNKNOWN_PART = /\(known after apply: [^)]*\)/;
 
 /**
- * The kinds under which a read path is found: its fixed words without the containers. A path that ends in a container's
- * word (a bucket's `folders`) keeps that word in its own kind, which comes first.
+ * The kinds under which a read path is indexed: its literal segments without the containers. A path that ends in a
+ * container's word (a bucket's `folders`) keeps that word in its own kind, which comes first.
  */
 export function kindsOfPath(path: string): readonly string[] {
   const words = path.split('/').flatMap((word) => (word === '*' ? [] : (SHORT_WORDS[word] ?? word)));

@@ -17,7 +17,7 @@ export interface Method {
   readonly options?: ByName<string>;
   /** Options that are sent unless the step gives them. */
   readonly always?: ByName<string>;
-  /** It answers with an operation. */
+  /** The method returns a long-running operation. */
   readonly operation?: true;
   /** The slot of `validateOnly`, with which Google checks the request and changes nothing. */
   readonly validates?: string;
@@ -28,7 +28,7 @@ export interface Method {
 export interface CollectionTable {
   /** Left out for collections that can't be written. */
   readonly type?: string;
-  /** The last id may hold slashes, and this is how a URL has them. */
+  /** Set if the last id may contain slashes: how a URL carries them. */
   readonly slashes?: 'kept' | 'encoded';
   readonly get?: Method;
   readonly list?: Method & { readonly member?: string };

@@ -95,13 +95,13 @@ interface GoogleCredential extends Login {
   readonly exchange: typeof fetch | undefined;
 }
 
-/** A token is not sent in its last moments. */
+/** A token is not used this close to its expiry. */
 const LAST_MOMENTS_MS = 10_000;
 /** While the old token is good, a call waits this long for its renewal. */
 const RENEWAL_WAIT_MS = 2_000;
 /** The time without exchanges after a definite refusal, or after a failed renewal of a token that is still good. */
 const QUIET_MS = 30_000;
-/** A 403 may be a grant that is still spreading, so it is definite only when it repeats. */
+/** A 403 may mean that a grant is still propagating, so it is final only after this many in a row. */
 const DEFINITE_403S = 3;
 
 /**
@@ -210,7 +210,7 @@ async function signIn({ file, bearer, proxy, exchange }: GoogleCredential, scope
   return new OAuth2Client({ credentials: { access_token: result.token }, ...clientOptions });
 }
 
-/** Whether a metadata server answers; bounded, and never an error. */
+/** Whether a metadata server responds; bounded, and never an error. */
 export async function hasMetadataServer(): Promise<boolean> {
   const { gcpMetadata } = await import('google-auth-library');
   try {

@@ -14,8 +14,8 @@ export function apiAt(service: GoogleService): string {
 export const MOST_AT_ONCE = 50;
 
 /**
- * When a call may be resent. `read` and `idempotent`: after a lost answer or a conflict. `decided`: after a lost
- * answer only, because it is based on a read. `once`: never after a lost answer; the caller reads and decides.
+ * When a call may be resent. `read` and `idempotent`: after a lost response or a conflict. `decided`: after a lost
+ * response only, because it is based on a read. `once`: never after a lost response; the caller reads and decides.
  */
 export type Repeatability = 'read' | 'idempotent' | 'decided' | 'once';
 
@@ -31,7 +31,7 @@ export interface ApiCall {
   /** An etag, for APIs that take it in the If-Match header. */
   readonly ifMatch?: string;
   readonly repeatability: Repeatability;
-  /** Other calls can stand in for it, so a fault is not retried. A rate limit is still waited out. */
+  /** Other calls can stand in for this one, so a failure is not retried. A rate limit is still waited out. */
   readonly hasFallback?: boolean;
   /** Leave x-goog-user-project out (calls on a project created in this run). */
   readonly omitQuotaProject?: boolean;
@@ -41,7 +41,10 @@ export interface ApiCall {
   readonly renew?: Renew | undefined;
 }
 
-/** Asked after each wait before a write is sent again: the request by a new read, or why it must not be sent any more. */
+/**
+ * Called after each wait before a write is sent again. Returns the request as built from a new read, or why it must not
+ * be sent any more.
+ */
 export type Renew = () => Promise<ApiRequest | Diagnostic>;
 
 /** A request that a kind asks for. The provider sends it and the plan shows it. */
@@ -83,7 +86,7 @@ export interface ApiFailure {
 export type ApiResult =
   | { readonly kind: 'ok'; readonly body: JsonObject }
   | { readonly kind: 'refused'; readonly failure: ApiFailure }
-  /** Sent, but not fully answered. The outcome of a `once` or `idempotent` call is unknown. */
+  /** The request was sent, but no complete response came. The outcome of a `once` or `idempotent` call is unknown. */
   | { readonly kind: 'lost'; readonly diagnostic: Diagnostic }
   /** Nothing was sent: no connection, no token, a refused target, aborted before sending. */
   | { readonly kind: 'unsent'; readonly diagnostic: Diagnostic };
@@ -92,7 +95,7 @@ export interface GoogleClient {
   call(call: ApiCall): Promise<ApiResult>;
   /** The requests that an API may have in flight now, by the name that `apiAt` gives. A rate limit lowers the number. */
   shareOf?(api: string): number;
-  /** Whether an emulator has answered whose changes take effect at once. */
+  /** Whether the responses come from an emulator whose changes take effect at once. */
   isInstant?(): boolean;
   close(): Promise<void>;
 }

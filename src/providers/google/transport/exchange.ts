@@ -5,14 +5,14 @@ import type { HttpProxy } from '../../../http/proxy.ts';
 import type { ApiCall } from './client.ts';
 import { scrub } from './vendor-text.ts';
 
-/** Google's own limit for protobuf messages. A deeper answer could overflow the stack. */
+/** Google's own limit for protobuf messages. A deeper response could overflow the stack. */
 const MAX_DEPTH = 100;
 /** Shorter tokens could be ordinary words, so they are not redacted from bodies. */
 const MIN_SECRET_IN_BODY = 12;
 
 export type JsonAnswer = Answered<JsonObject | null>;
 
-/** Exchanges JSON with Google, and removes tokens from the answers. */
+/** Exchanges JSON with Google, and removes tokens from the responses. */
 export class Transport {
   readonly #http: HttpClient;
   readonly #secrets: () => readonly string[];

@@ -10,7 +10,7 @@ export interface FailureSource {
   readonly quotaProject: string | null;
 }
 
-/** A parsed refusal, with the call that got it. All texts are safe to print. */
+/** A parsed refusal, with the call that got it. All messages are safe to print. */
 export interface Details extends Omit<ApiFailure, 'diagnostic'>, FailureSource {
   /** BadRequest.fieldViolations, each as `field: description`. */
   readonly fields: readonly string[];
@@ -56,7 +56,10 @@ export function asksForHours({ status, retryDelayMs }: Pick<Details, 'status' | 
   return (status === 429 || status === 403) && retryDelayMs >= HOUR_MS;
 }
 
-/** Whether a quota of resources is used up. Unlike a rate limit, that does not pass. Its status may be 400, 403 or 429. */
+/**
+ * Whether a quota of resources is used up. Unlike a rate limit, waiting does not help. Its status may be 400, 403 or
+ * 429.
+ */
 export function isAllocationQuota(failure: Omit<ApiFailure, 'diagnostic'>): boolean {
   const { status, reason, legacyReason, message, metadata, violations, canonical, isOfOperation, retryDelayMs } =
     failure;
@@ -80,12 +83,12 @@ export function isAgentSignedOut({ status, isOfOperation }: Pick<Details, 'statu
   return status === 401 && isOfOperation === true;
 }
 
-/** The words of PostgreSQL and of SQL Server, which drop no database that a client is connected to. */
+/** Matches the messages of PostgreSQL and SQL Server, which refuse to drop a database that a client is connected to. */
 export function hasOpenSessions({ message }: Pick<Details, 'message'>): boolean {
   return /is being accessed by other users|cannot drop database .* because it is currently in use/i.test(message);
 }
 
-/** Google answers a read of a missing resource with 403. */
+/** Google returns 403 for a read of a missing resource. */
 export function mayNotExist({ call, message }: Details): boolean {
   const isRead = call?.method === 'GET' || call?.path.endsWith(':getIamPolicy') === true;
   return isRead && /may not exist|not found or permission denied/i.test(message);

@@ -28,13 +28,16 @@ export interface ServiceFailures {
   readonly rules?: readonly FailureRule[];
   /** Rows about the caller's identity or quota project. They come before those about a missing permission. */
   readonly callerRules?: readonly FailureRule[];
-  /** The address of its default account, which any API's refusal may name. */
+  /** Matches the address of the service's default account, which any API's refusal may name. */
   readonly agentAddress?: RegExp;
-  /** Its words for a missing permission. Another API that says them passes on the refusal that its agent got here. */
+  /**
+   * The service's message for a missing permission. Another API that returns it is passing on a refusal that its agent
+   * got from this service.
+   */
   readonly ownDenial?: RegExp;
   /** A refusal with these words is the caller's, even if it names an agent. */
   readonly callerDenial?: RegExp;
-  /** The reason of its 409 while a resource is between two states. The request passes later. */
+  /** The reason in the service's 409 while a resource is between two states. A later retry succeeds. */
   readonly transitionReason?: string;
   /** By permission: the smallest predefined role that has it. */
   readonly roles?: Readonly<Record<string, string>>;

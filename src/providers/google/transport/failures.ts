@@ -6,7 +6,7 @@ import { meaningOf } from './failure-table.ts';
 import { vendorText } from './vendor-text.ts';
 
 export interface FailureContext extends FailureSource {
-  /** Redacted from Google's texts. */
+  /** Redacted from Google's messages. */
   readonly secrets: readonly string[];
   /** The pause that the response's Retry-After header asks for. */
   readonly retryAfterMs?: number;
@@ -43,7 +43,7 @@ const GRPC: Readonly<Record<number, readonly [string, number]>> = {
 export function decodeFailure(status: number, body: unknown, context: FailureContext): ApiFailure | null {
   const error = isJsonObject(body) ? body['error'] : null;
   if (!isJsonObject(error) || !hasCodeOrMessage(error)) return null;
-  // Compute and Cloud Storage name a rate limit in an older form, and answer it with 403.
+  // Compute and Cloud Storage name a rate limit in an older form, and return it with 403.
   const { errors } = error;
   const isLimited = Array.isArray(errors) && errors.some((one) => /^(userR|r)ateLimitExceeded$/.test(one?.reason));
   const details = isLimited ? [{ '@type': 'google.rpc.ErrorInfo', reason: 'RATE_LIMIT_EXCEEDED' }] : [];

@@ -77,7 +77,7 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
     return { attempt: exchange.kind === 'answered' ? readAnswer(exchange, context) : exchange, token: result.token };
   }
 
-  /** One attempt of a request that has entered the throttle. It leaves the throttle only if it throws. */
+  /** Sends one attempt of a request that holds a slot of the throttle. It gives the slot back only if it throws. */
   async function sendInTurn(call: ApiCall, url: URL, throttle: Throttle) {
     await everyService.enter();
     const sentAt = timing.now();
@@ -105,7 +105,7 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
       stallOf(`${api} ${call.repeatability === 'read' ? 'reads' : 'writes'}`),
     ];
     const retries = new Retries(call, timing.random);
-    // Sending and backing off use the budget up; waiting for a turn doesn't.
+    // Sending and backing off count against the time budget; waiting for the throttle doesn't.
     let budgetMs = call.budgetMs ?? DEFAULT_BUDGET_MS;
     while (await throttle.enter(call.signal)) {
       const { attempt, token, sentAt } = await sendInTurn(call, url, throttle);
@@ -169,7 +169,7 @@ function waitReporter(onWait: GoogleClientOptions['onWait'], timing: Timing) {
   };
 }
 
-/** Tells the throttle how the attempt went, and gives up its turn. `retryInMs` is null after a call's last attempt. */
+/** Tells the throttle how the attempt went, and releases its slot. `retryInMs` is null after a call's last attempt. */
 function leaveThrottle(
   throttle: Throttle,
   attempt: Attempt,
@@ -182,7 +182,7 @@ function leaveThrottle(
   throttle.leave();
 }
 
-/** A read that finds nothing has its answer. A refused write may be repeated for minutes, and gets the run nowhere. */
+/** A read that finds nothing counts as progress. A refused write does not: it may be repeated for minutes. */
 function isProgress({ repeatability }: ApiCall, attempt: Attempt): boolean {
   return (
     attempt.kind === 'ok' || (repeatability === 'read' && attempt.kind === 'refused' && attempt.failure.status === 404)
@@ -215,7 +215,7 @@ function readAnswer({ status, headers, body }: JsonAnswer, context: FailureConte
     return { kind: 'lost', trouble: { kind: 'garbled', text } };
   }
   if (status >= 300 && status < 400) {
-    // Following it would take the credential, and a body, elsewhere.
+    // Following the redirect would send the credential, and a body, elsewhere.
     const detail = `HTTP ${status}: the address returns a redirect, which is never followed.`;
     const why = diagnostic('INVALID_RESPONSE', detail, { retryable: false });
     return { kind: 'refused', failure: { ...failureOf(status, { message: 'a redirect' }, context), diagnostic: why } };

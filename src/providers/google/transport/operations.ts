@@ -85,7 +85,9 @@ export function pauseBefore(attempt: number, { intervalMs }: PollSpec, timing: T
   return backoff(attempt - 1, () => timing.random(), { ...POLLS, longestMs: Math.min(POLLS.longestMs, intervalMs) });
 }
 
-/** Outlasts server errors, rate limits and 404s. It keeps polling `name`, even if an answer has another. */
+/**
+ * Keeps polling through server errors, rate limits and 404s. It always polls `name`, even if a response has another.
+ */
 async function pollUntilDone(name: string, polling: Polling, expiredAfter: number): Promise<Sent> {
   const { poll, timing, signal } = polling;
   const deadline = timing.now() + poll.maxWaitSecs * 1000;
@@ -122,7 +124,7 @@ function endOfPolling(name: string, answer: ApiResult, polling: Polling): Sent |
   return answer.kind === 'refused' ? afterRefusal(name, answer.failure) : afterNoAnswer(name, answer.diagnostic);
 }
 
-/** An empty answer does not say that the operation is done. */
+/** An empty response does not say that the operation is done. */
 function afterAnswer(body: JsonObject, { service, read = readOperation }: Polling): Sent | null {
   const state = read(service, body);
   const isEmpty = state.kind === 'ok' && state.body === null && body['done'] !== true;

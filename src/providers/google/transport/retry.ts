@@ -16,11 +16,11 @@ const MAX_TRIES = 6;
 const FOLDER_FLOOR_MS = 10_000;
 const WHILE_BUSY: BackoffCurve = { firstMs: 10_000, longestMs: 60_000, shortestMs: 5_000 };
 
-/** Decides when one call is sent again, and what its attempts add up to. */
+/** Decides when one call is sent again, and what its overall result is. */
 export class Retries {
   readonly #call: ApiCall;
   readonly #random: () => number;
-  /** The waits so far, by cause. Faults are lost answers, server errors and failed connections. */
+  /** The waits so far, by cause. Faults are lost responses, server errors and failed connections. */
   readonly #waits = { fault: 0, rateLimit: 0, busy: 0, token: 0, unavailable: 0 };
   /** Describes an earlier attempt of a write that may have taken effect. */
   #uncertain: string | null = null;

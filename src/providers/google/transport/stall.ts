@@ -16,7 +16,9 @@ export class Stall {
     this.#isGivenUp = false;
   }
 
-  /** Notes a refusal at `now`. False if the API will have made no progress for too long after a pause of `pauseMs`. */
+  /**
+   * Records a refusal at `now`. False if, after a pause of `pauseMs`, the API will have made no progress for too long.
+   */
   allows(now: number, pauseMs: number): boolean {
     // A call that has stopped waiting, such as one with a short timeout, says nothing about a much later one.
     const isForgotten = !this.#isGivenUp && now - this.#refusedAt > LONGEST_STALL_MS;
@@ -27,7 +29,7 @@ export class Stall {
     return isInTime && !this.#isGivenUp;
   }
 
-  /** From then on each call is sent once, and not repeated, until the API accepts one. */
+  /** Once the wait is given up, each call is sent only once, until the API accepts one. */
   get isGivenUp(): boolean {
     return this.#isGivenUp;
   }

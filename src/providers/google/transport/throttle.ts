@@ -1,8 +1,8 @@
 import type { Timing } from './timing.ts';
 
-/** The first rate limit leaves at least half of this share, however few requests were in flight when it came. */
+/** The first rate limit leaves at least half of this many requests in flight, however few there were when it came. */
 const SMALLEST_BUSY_SHARE = 10;
-/** A share grows by so many requests in each second without a rate limit. */
+/** The number of requests in flight may grow by this much in each second without a rate limit. */
 const SHARE_PER_SECOND = 1;
 
 /** In requests a second. Above `unpaced`, requests are no longer spaced. */
@@ -17,7 +17,7 @@ const QUOTA_PERIOD_MS = 60_000;
  * Slows the requests to one API down after a rate limit, and speeds them up again slowly.
  *
  * Each rate limit pauses the requests, and halves their share: the number that may be in flight. A share alone can't
- * hold a rate, because quick answers free it too soon. So from the second refusal in a minute, requests are also spaced
+ * hold a rate, because quick responses free it too soon. So from the second refusal in a minute, requests are also spaced
  * evenly. Then only one or two of them meet the next rate limit, which halves that pace too.
  */
 export class Throttle {
@@ -44,7 +44,7 @@ export class Throttle {
     return Math.floor(this.#share);
   }
 
-  /** Waits for a request's turn. False if the signal aborted first. Pair a true answer with `leave`. */
+  /** Waits until a request may be sent. False if the signal aborted first. After true, call `leave`. */
   async enter(signal?: AbortSignal): Promise<boolean> {
     if (!(await this.#room.enter(signal))) return false;
     // A rate limit or another request may move `nextAt` during the sleep.
@@ -79,7 +79,7 @@ export class Throttle {
     this.#pace = null;
   }
 
-  /** Call this before `leave`, for any answer but a rate limit. */
+  /** Call this before `leave`, for any response but a rate limit. */
   succeeded(): void {
     const seconds = (this.#timing.now() - this.#grownAt) / 1000;
     // The request was sent before the pause.
@@ -113,7 +113,7 @@ export class ConcurrencyLimit {
     return this.#active;
   }
 
-  /** Waits for a free slot. False if the signal aborted first. Pair a true answer with `leave`. */
+  /** Waits for a free slot. False if the signal aborted first. After true, call `leave`. */
   enter(signal?: AbortSignal): Promise<boolean> {
     if (signal?.aborted === true) return Promise.resolve(false);
     if (this.#active < this.#limit()) {

@@ -1,7 +1,7 @@
 import { REDACTED } from '../../../core/secrets/redaction.ts';
 
 const MAX_TEXT = 1000;
-/** Shorter values are words rather than secrets; replacing them would garble texts. */
+/** Shorter values are words rather than secrets; replacing them would garble messages. */
 const MIN_SECRET = 6;
 
 export function scrub(text: string, secrets: readonly string[]): string {

@@ -59,7 +59,7 @@ async function entriesOf(owned: Identified, guarding: GuardingList, reads: Reads
       const entry = resourceOf(kind, { name });
       if (entry === null || entry.rules.import.isBuiltIn?.(body, above)) return [];
       if (declared.includes(String(body[key])) || isEntryOfStep(name, entries)) return [];
-      // Its changes are logged under the name of its holder.
+      // An entry's changes are logged under the name of the resource that holds the list.
       const asset = plainAsset(entry.collection.service, holderName, home, body);
       return { urn: entry.urn, name, kind, asset, live: { name, body, list: entry, above, home } };
     });

@@ -12,7 +12,7 @@ import { tableOf, versionsOf } from '../tables/tables.ts';
 import { AUDIT_NAMES, auditNamesOf, isContents, serviceOfContainer } from './services.ts';
 import { containerIn } from './subjects.ts';
 
-/** `listed` is set where a list of the service itself had the asset, which is then known to be live. */
+/** `listed` is set if the service's own list returned the asset, which is then known to be live. */
 export type SeenAsset = Asset & { readonly listed?: Found };
 
 export interface ScopeAssets {
@@ -42,7 +42,7 @@ export async function assetsOf(scope: string, survey: Survey): Promise<ScopeAsse
   return { assets, notSearched, warnings: [] };
 }
 
-/** Spells the project at the start of a name by its id. */
+/** Returns a function that replaces the project's number at the start of a name by its id. */
 export function projectIds({ projects }: Survey): (name: string) => string {
   const ids = new Map(projects.map((project) => [textAt(project, 'name'), `projects/${project['projectId']}`]));
   return (name) => name.replace(/^projects\/\d+(?=\/|$)/, (number) => ids.get(number) ?? number);

@@ -6,19 +6,19 @@ import { relativeName } from '../tables/names.ts';
 import { AUDIT_NAMES, auditNamesOf } from './services.ts';
 import { containerIn, type Subject } from './subjects.ts';
 
-/** An entry without its request and response. */
+/** An audit entry without its request and response. */
 export interface Logged {
   readonly service: string;
-  /** The resources that it changes, as `comparable` spells them. */
+  /** The resources that the entry changes, as `comparable` normalises them. */
   readonly names: readonly string[];
   readonly method: string;
   /** Milliseconds since the epoch. */
   readonly at: number;
   readonly caller: Pick<Author, 'who' | 'via'> | null;
   readonly tool: Author['tool'];
-  /** The same for the first and the last entry of an operation; else ''. */
+  /** The operation's id, which its first and last entry share; '' without an operation. */
   readonly operation: string;
-  /** It failed, or was a dry run. */
+  /** The request failed, or was a dry run. */
   readonly isVoid: boolean;
   /** For a write of a policy: the grants that changed, as `role member`. Null: the entry does not tell. */
   readonly grants: readonly string[] | null;
@@ -80,7 +80,7 @@ function usualNames({ method, name, payload }: AuditEntry): readonly string[] {
   return [/create/i.test(method) && isBelow ? created : name];
 }
 
-/** The earliest impersonator, unless that is Google's agent, which only means "on a machine". */
+/** The earliest impersonator, unless that is Google's agent, which only shows that the caller ran on a machine. */
 function callerOf(info: JsonObject): Logged['caller'] {
   const plain = (subject: string) => subject.replace(/^(user|serviceAccount):(?=[^[]+@)/, '');
   const account = textAt(info, 'principalEmail') || plain(textAt(info, 'principalSubject'));

@@ -82,7 +82,7 @@ async function askLog(scope: string, asked: readonly Asked[], open: () => Reads)
     const place = one.subject.names.find((name) => untraced?.test(name));
     if (authors.length === 0 && place !== undefined)
       return [one.finding, { kind: 'unread', place, why: UNTRACED, hasNoHistory: true }];
-    // The newest entries come first, so a search that ended early may have an answer all the same.
+    // The newest entries come first, so a search that ended early may still have found the author.
     const isUnread = why !== null && authors.length === 0;
     return [one.finding, isUnread ? { kind: 'unread', place: scope, why } : { kind: 'read', authors }];
   });

@@ -96,7 +96,7 @@ export async function liveGrantsIn(
   return [...(await Promise.all(judged)), ...authorized.map((one) => entry(one, KEPT.authorized))];
 }
 
-/** The grants that a resource's own fields keep up. A field that only the create sends keeps up none. */
+/** The grants that a resource's declared fields maintain. A field that only the create sends maintains none. */
 function declaredBy({ resourceType, lastDesired }: Placed, resource: string): readonly Grant[] {
   const fields = objectOf(lastDesired);
   const inField = grantsInField(resource);
@@ -110,7 +110,7 @@ const serviceOf = (resourceType: string) => resourceType.replace(/\..*/, '');
 
 const PROJECT = /(?<=(?:^|\/)projects\/)[^/]+/;
 const projectIn = (name: string) => PROJECT.exec(name)?.[0] ?? '';
-/** Equal for names that differ only in their project, and that both give its number or both its id. */
+/** A key that is equal for names which differ only in their project, if both give its number or both its id. */
 const shapeOf = (name: string, isNumber = /^\d+$/.test(projectIn(name))) => name.replace(PROJECT, isNumber ? '#' : '*');
 
 /** The names that have the project's number for its id, or the reverse. One that can't be ruled out counts. */
@@ -122,9 +122,9 @@ async function otherNames(resource: string, query: PolicyQuery, reads: Reads): P
 }
 
 interface QueryIndex {
-  /** By the name of their policy. */
+  /** The resources by the name of their policy. */
   readonly holders: ReadonlyMap<string, readonly Placed[]>;
-  /** By `shapeOf`. */
+  /** The policies' names by `shapeOf`. */
   readonly names: ReadonlyMap<string, readonly string[]>;
 }
 

@@ -7,7 +7,7 @@ const FILES = import.meta.glob('../services/*/audit-names.ts', { eager: true }) 
   { auditNames: AuditNames }
 >;
 
-/** By service. */
+/** The audit names of each service. */
 export const AUDIT_NAMES: ReadonlyMap<string, AuditNames> = new Map(
   Object.entries(FILES).map(([path, file]) => [path.split('/').at(-2) ?? '', file.auditNames]),
 );

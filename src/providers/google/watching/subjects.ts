@@ -8,7 +8,7 @@ import { splitFullName } from '../iam/requests.ts';
 import { projectOf } from '../tables/names.ts';
 import { serviceOfContainer } from './services.ts';
 
-/** A finding in the words of Google's APIs. */
+/** A finding's resource, as Google's APIs and audit logs name it. */
 export interface Subject {
   readonly service: string;
   /** Its own names. Empty for a part of another resource. */
@@ -59,7 +59,7 @@ function generic(resource: Resource, resourceId: string | null): Subject {
   return { service, names: isPart ? [] : names, loggedUnder: isPart ? [resource.parent] : [], home };
 }
 
-/** Such a kind may be a setting of its project, as a billing link is. */
+/** A hand-written kind may be a setting of its project, as a billing link is. */
 function writtenOut(definition: ResourceDefinition, desired: JsonObject, resourceId: string | null): Subject {
   const { service, order, policyOf } = definition;
   const known = [policyOf?.(desired, resourceId), order.name?.(desired), resourceId];

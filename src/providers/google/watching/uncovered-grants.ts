@@ -48,7 +48,7 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
   const sorted = [...policies.values()].sort((a, b) => compareText(a.resource, b.resource));
   const owned = [...request.all.owned.values()];
   const granted = owned.map(({ lastDesired }) => textAt(objectOf(lastDesired), 'resource'));
-  // An entry that only the create sent is no stranger's either.
+  // An entry that only the create sent counts as owned too.
   const resources = owned.map((one) => ({ ...one, lastDesired: omit(objectOf(one.lastDesired), ['@create_only']) }));
   const memberships = owned.filter(
     ({ provider, resourceType }) => provider === 'google' && definitionOf(resourceType, '')?.traits?.isMembership,
@@ -93,7 +93,7 @@ interface Policy {
   readonly stack: string;
   /** The resource itself, if the stack owns it. */
   readonly holder: Owned | undefined;
-  /** The stack manages access there. */
+  /** The stack manages access to this resource. */
   readonly isRequired: boolean;
 }
 

@@ -42,7 +42,7 @@ export interface ScopeSearch {
   readonly warnings: readonly Diagnostic[];
 }
 
-/** An asset's verdict. Null: it is gone, or is not inside the scope. */
+/** The verdict on an asset. Null if it is gone, or is not inside the scope. */
 type Verdict = Unmanaged | 'managed' | { readonly leftOut: string } | null;
 
 const HISTORY_TYPE = /\/(Revision|Execution|SecretVersion|CryptoKeyVersion|BackupRun|DockerImage|RecentQuery)$/;

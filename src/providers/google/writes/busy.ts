@@ -15,9 +15,12 @@ const BUSY: readonly RegExp[] = [
   /\bin state:? (CREATING|UPDATING)\b|\bPENDING_GENERATION\b/,
   /unable to queue the operation|cannot be queued|too many concurrent edits|\bcontention\b|\bis busy\b/i,
 ];
-/** These count only if the request itself is refused. An operation also says them of a container that crashes. */
+/**
+ * These messages count only if the request itself is refused. An operation also returns them for a container that
+ * crashes.
+ */
 const NOT_READY = /not ?_?(yet |in (a )?)?ready|retry this operation|wait and try again/i;
-/** With 409, these mean that another write came between. */
+/** With status 409, these messages mean a concurrent write. */
 const OVERTAKEN = /underlying data changed|could not fulfill the request/i;
 const NEVER_PASSES = /already[ _]?exists|cannot serve traffic/i;
 
@@ -72,7 +75,7 @@ export class BusyWait {
   }
 }
 
-/** Not `refused`, because writers take a 409 for a duplicate or for a concurrent change. */
+/** Not `refused`, because writers take a refused 409 for a duplicate or for a concurrent change. */
 function stillBusy({ diagnostic }: ApiFailure): Sent {
   const hint = 'infra stopped waiting for the resource to be ready. Apply again later, or raise `poll` or `timeout`.';
   return { kind: 'unsent', why: { ...diagnostic, hint, retryable: true } };

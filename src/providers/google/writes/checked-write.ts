@@ -25,7 +25,7 @@ interface Sending {
   /** Reads the resource after a wait. */
   readonly observe: ResourceDefinition['observe'];
   readonly operations?: Operations;
-  /** For a request that carries live values along. */
+  /** Builds the request anew from a later read, if it carries live values. */
   readonly rebuild?: (now: ComparedResource) => ApiRequest;
 }
 
@@ -35,7 +35,7 @@ function readerOf({ prefix, scope = '' }: Operations): OperationReader {
 
 const answeredAtOnce: OperationReader = (_, body) => ({ kind: 'ok', body });
 
-/** The write of a step that takes one request. It is never repeated blindly: a read says what became of it. */
+/** The write of a step that takes one request. It is never retried blindly: a read shows whether it took effect. */
 export class CheckedWrite {
   readonly #operation: WriteOperation;
   readonly #writing: Writing;
@@ -64,7 +64,7 @@ export class CheckedWrite {
     return await sendWhenFree(this.#writing, operation, request, { repeatability: 'once', read, renew });
   }
 
-  /** A request that succeeded or got no answer is done once a read shows its effect. */
+  /** A request that succeeded or got no response is done once a read shows its effect. */
   async conclude(sent: Sent, observe: ResourceDefinition['observe']): Promise<WriteResult> {
     const operation = this.#operation;
     const { declaration, desired, observation, poll } = operation;

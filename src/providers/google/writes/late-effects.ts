@@ -29,7 +29,7 @@ const FILES = import.meta.glob('../services/*/late-effects.ts', { eager: true })
 
 const BY_KIND = new Map(Object.values(FILES).flatMap(({ lateEffects }) => Object.entries(lateEffects)));
 
-/** The change that Google has yet to notice, as words for a progress line. Null if there is none. */
+/** Describes, for a progress line, the change that has yet to propagate. Null if there is none. */
 export function lateChange(refused: Refused, changes: readonly RecentChange[]): string | null {
   for (const change of changes) {
     const { afterWrite = [isNotVisible], afterDeletion = [] } = BY_KIND.get(change.resourceType) ?? {};
@@ -42,7 +42,7 @@ export function lateChange(refused: Refused, changes: readonly RecentChange[]): 
   return null;
 }
 
-/** For a refusal that often passes although no change is known to explain it: the words for a progress line. */
+/** Describes, for a progress line, a refusal that is often transient although no known change explains it. */
 export function passingCause(failure: ApiFailure): string | null {
   if (isAgentSignedOut(failure)) return "Google's service agent to sign in";
   return hasOpenSessions(failure) ? 'its open sessions to end' : null;
@@ -75,7 +75,7 @@ const isNotVisible: LateEffect = (change, refused) => {
   return (isNamed || isNamedShortly || (isInside && !namesOthers)) && `the new ${email ?? own}`;
 };
 
-/** A deleted resource may count as a user of others for a while. */
+/** A deleted resource may still count as using others for a while. */
 const isStillUser: LateEffect = (change, { failure }) => {
   const isNamed = namesIn(failure).some((one) => isSameName(one, nameOf(change)));
   return isNamed && /in use|being used/i.test(failure.message) && deletionWords(change);

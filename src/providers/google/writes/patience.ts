@@ -7,18 +7,18 @@ import type { ApiFailure, ApiRequest, GoogleClient } from '../transport/client.t
 import { isAwaitedByExec, lateChange, passingCause } from './late-effects.ts';
 import { field, type Refused } from './refusals.ts';
 
-/** Google's bound for a grant to spread ("Access change propagation"). APIs, accounts and agents are faster. */
+/** Google's bound for a grant to propagate ("Access change propagation"). APIs, accounts and agents are faster. */
 const PATIENCE_MS = 7 * 60_000;
 /** For a refusal that may pass by itself, and that no recent change explains. */
 const SHORT_PATIENCE_MS = 30_000;
 const PAUSES: BackoffCurve = { firstMs: 1_000, longestMs: 30_000 };
-/** The same reason is repeated this seldom. */
+/** The interval at which the same reason for waiting is shown again. */
 const REMINDER_MS = 60_000;
 
 type AskedRequest = Pick<ApiRequest, 'service' | 'path'> & { isRead?: boolean };
 type Surroundings = Pick<Writing, 'client' | 'timing' | 'hooks' | 'quotaProject'> & Pick<Refused, 'agentOf'>;
 
-/** The one budget from which the requests, operations and reads of a write wait for recent changes. */
+/** The time budget that all requests, operations and reads of a write share while they wait for recent changes. */
 export class StepPatience implements Patience {
   readonly #steps: readonly WaitingStep[];
   readonly #project: string;

@@ -10,33 +10,33 @@ import { speaksOfAccess } from '../transport/failure-details.ts';
 /** A refusal, with the request and the step that got it. */
 export interface Refused {
   readonly failure: ApiFailure;
-  /** The API that answered, as a host or a short name. */
+  /** The API that responded, as a host or a short name. */
   readonly service: string;
   readonly path: string;
   readonly isRead: boolean;
   /** The id of the step's project; '' if it has none. */
   readonly project: string;
-  /** The step's desired value, as text. */
+  /** The step's desired value, as a string. */
   readonly declared: string;
   readonly quotaProject: string | null;
   /** The changed project whose number the refusal gives as the one that Google counts the call against. */
   readonly consumer?: string | undefined;
-  /** A service's rule `agent`. */
+  /** Looks up a service's rule `agent`. */
   readonly agentOf: (service: string) => RegExp | undefined;
 }
 
-/** Returns the words for the change if it explains the refusal. `all` has every recent change. */
+/** Describes the change if it explains the refusal. `all` has every recent change. */
 export type LateEffect = (change: RecentChange, refused: Refused, all: readonly RecentChange[]) => string | false;
 
 /** By the resource type of the change. `services/<service>/late-effects.ts` exports these as `lateEffects`. */
 export type LateEffects = Readonly<Record<string, LateEffectsOfKind>>;
 
 interface LateEffectsOfKind {
-  /** Default: the new resource is not visible yet. */
+  /** The refusals that a create or update explains. Default: the new resource is not visible yet. */
   readonly afterWrite?: readonly LateEffect[];
-  /** Besides counting as a user of others. */
+  /** The refusals that a delete explains, besides "still in use". */
   readonly afterDeletion?: readonly LateEffect[];
-  /** `exec` waits for no other change. */
+  /** `exec` waits only for changes that have this flag. */
   readonly isAwaitedByExec?: true;
 }
 
@@ -61,7 +61,10 @@ export function isCallerDenied({ diagnostic: { code } }: ApiFailure): boolean {
   return code === 'PERMISSION_DENIED' || code === 'NOT_VISIBLE' || code === 'QUOTA_PROJECT';
 }
 
-/** The caller's own refusal is a 403 before any operation. Any other is of some account that the resource acts as. */
+/**
+ * The caller's own refusal is a 403 before any operation. Any other denial concerns an account that the resource acts
+ * as.
+ */
 export function deniesUnnamed(failure: ApiFailure): boolean {
   const isOfOther =
     failure.isOfOperation === true || failure.status === 400 || failure.diagnostic.code === 'AGENT_DENIED';
@@ -96,7 +99,7 @@ export function namesIn(failure: ApiFailure): readonly string[] {
 
 const NUMBER_OR_ANY = /^(\d+|-)$/;
 
-/** Google often answers a project's number, which can't be told from the id here. */
+/** Google often returns a project's number, which can't be told from the id here. */
 export function isSameProject(one: string, other: string): boolean {
   return one === other || NUMBER_OR_ANY.test(one) !== NUMBER_OR_ANY.test(other);
 }

@@ -18,7 +18,9 @@ export async function readAgain(
   return withChange(await observe(target, reads), operation);
 }
 
-/** Why the step's request must not be sent after this read, or null. The place of a create may be unreadable yet. */
+/**
+ * Why the step's request must not be sent after this read, or null. The container of a create may not be readable yet.
+ */
 export function whyNotToSend(operation: WriteOperation, now: ComparedObservation): Diagnostic | null {
   if ('why' in now) return operation.observation === null ? null : { ...now.why, severity: 'error' };
   const departure = departureFrom(operation, now.kind === 'present' ? now : null);

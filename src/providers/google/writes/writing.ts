@@ -13,7 +13,7 @@ import { patientReader } from './patience.ts';
 /** The steps that share a request. */
 export type Batch = readonly WriteOperation[];
 
-/** Waits before the reads that look for the effect of an update or of a lost write. */
+/** The delays before the reads that look for the effect of an update or of a lost write. */
 export const SHORT_LOOKS_MS = LOOKS_MS.slice(0, 3);
 
 export type SendOptions = Partial<Pick<ApiCall, 'repeatability' | 'renew'>> & Pick<Polling, 'read'>;

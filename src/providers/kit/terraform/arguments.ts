@@ -42,12 +42,12 @@ function sampleValue({ name, type, members }: Argument, textOf: typeof markOf): 
   return { text, number: 2, boolean: true, list: [text], map: { key: text } }[type];
 }
 
-/** A text that passes for an id, and that can be found again in a step. */
+/** A marker string that passes for an id, and that can be found again in a step. */
 export function markOf(name: string): string {
   return `__${name}__`;
 }
 
-/** Turns each mark into `{argument}`. */
+/** Turns each marker into `{argument}`. */
 export function asTemplate(text: string): string {
   return text.replace(/__(\w+?)__/g, '{$1}');
 }

@@ -137,7 +137,7 @@ function instanceOf(resource: JsonObject, change: JsonObject, path: string, isSe
   };
 }
 
-/** A shorter secret could be part of another text by chance. */
+/** A shorter secret could be part of another string by chance. */
 const SHORTEST = 8;
 const NAMING = ['id', 'name', 'email', 'project', 'project_id', 'number', 'region', 'zone', 'location', 'folder_id'];
 

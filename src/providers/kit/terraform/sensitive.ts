@@ -32,7 +32,7 @@ function isPairList(value: Json): value is readonly Json[] {
   return Array.isArray(value) && value.every((item) => isJsonObject(item) && 'name' in item && 'value' in item);
 }
 
-/** The marked texts, each under the name of its attribute, map entry or pair. */
+/** The sensitive strings, each under the name of its attribute, map entry or pair. */
 export function markedIn(value: Json, mask: Json, name = ''): { readonly name: string; readonly text: string }[] {
   if (typeof value !== 'object' || value === null)
     return mask === true ? nonEmptyTextsIn(value).map((text) => ({ name, text })) : [];

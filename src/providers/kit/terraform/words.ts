@@ -1,11 +1,11 @@
-// Leads from Terraform's words to ours, for `infra explain` and for the errors of a playbook.
+// Maps Terraform's types and arguments to ours, for `infra explain` and for the errors of a playbook.
 import { advice, finished, type Hint } from '../../../core/advice.ts';
 import { type DiagnosticError, failure } from '../../../core/diagnostics.ts';
 import type { TerraformWords, UnknownWord } from '../../../core/documents/terraform-words.ts';
 import { didYouMean, nearestFew } from '../../../core/text/nearest.ts';
 import { type Argument, argumentAt, pathsOf } from './arguments.ts';
 
-/** What the importer makes of a type. */
+/** The actions and keys that the importer translates a type to. */
 export interface Counterpart extends Pick<TerraformWords, 'actions' | 'input' | 'notes'> {
   readonly arguments: readonly Argument[];
   /** The step's keys that get the value of the argument at this path. */
@@ -103,7 +103,7 @@ function argumentHint(dictionary: Dictionary, action: string, path: readonly str
   return null;
 }
 
-/** Words a key of the step for a reader whose cursor is in `holder`. */
+/** Describes where a key of the step goes, relative to `holder`. */
 function placeOf(key: string, holder: string, argument: string, input: Counterpart['input']): string {
   if (!key.startsWith('input')) return `"${key}" beside "input"`;
   if (key === 'input') return 'its fields as the input itself';

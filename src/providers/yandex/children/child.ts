@@ -9,12 +9,15 @@ export function isChild(definition: KindDefinition): definition is ChildKind {
   return definition.child !== undefined;
 }
 
-/** The server gives it its id, as with a key or a version. */
+/** Whether the server assigns the child's id, as with a key or a version. */
 export function isIssued({ child }: KindDefinition): boolean {
   return child !== undefined && child.keyOf === undefined;
 }
 
-/** After an interrupted run, a key may lack its entry in Lockbox, or its predecessor may still work. */
+/**
+ * The state of a key with no rotation under way. After an interrupted run, a key may lack its entry in Lockbox, or its
+ * predecessor may still work.
+ */
 export const AT_REST = { is_stored: true, older: [] };
 
 type ChildSpec<Row> = Omit<ChildTraits, 'items'> & {

@@ -53,7 +53,10 @@ function declaredToo(
     });
 }
 
-/** `writer` is the digest of a step's URN. A renamed step takes its entries over from its former self. */
+/**
+ * Whether `writer`, the digest of a step's URN, is this step. A renamed step keeps the entries that it wrote under its
+ * former URN.
+ */
 function writtenBy(writer: string, keys: readonly string[], declaration: Declaration, model: OwnershipModel) {
   const isWriter = ({ urn }: { readonly urn: string }) => urn.startsWith('yandex:') && shortDigest(urn) === writer;
   const owner = [...model.owned.values()].find(isWriter);

@@ -51,7 +51,7 @@ export interface Marker {
   readonly nonce: string;
   /** The digests of the entries that a secret's version has written. */
   readonly entries?: readonly string[];
-  /** Of a secret's version: a key's step has added it. */
+  /** For a secret's version: a key's step has added it. */
   readonly storesKey?: boolean;
 }
 

@@ -17,7 +17,7 @@ interface Version {
   readonly isActive: boolean;
   readonly isCurrent: boolean;
   readonly isRemoval: boolean;
-  /** The digest of the step that added it. */
+  /** The digest of the step that added the version. */
   readonly step: string | null;
   /** The keys that this step wrote. */
   readonly written: readonly string[];
@@ -25,7 +25,7 @@ interface Version {
   readonly storesKey: boolean;
 }
 
-/** Oldest first. */
+/** A secret's versions, oldest first. */
 function historyOf(items: readonly Item[]): readonly Version[] {
   return items
     .toSorted((a, b) => Date.parse(a.createdAt ?? '') - Date.parse(b.createdAt ?? ''))
@@ -87,7 +87,7 @@ export function laterChanges(
     const detail = `The secret's current version ${current.id} ${state} ${shortList(names)}.`;
     return names.length === 0 ? [] : [diagnostic('ENTRY_LOST', detail, { hint })];
   };
-  // No payload is read, so nothing tells whether a stranger's version has kept a value.
+  // No payload is read, so there is no telling whether a version that somebody else added has kept a value.
   const hasStranger = later.some(({ step, isRemoval }) => step === null && !isRemoval);
   const doubtful = hasStranger ? written.filter((key) => !lost.includes(key)) : [];
   return {
@@ -100,7 +100,7 @@ export function laterChanges(
   };
 }
 
-/** Each version with the step that has written each of its readable values. A stranger's entry has none. */
+/** Each version with the step that wrote each of its readable values. An entry that somebody else wrote has no step. */
 function withWriters(history: readonly Version[]) {
   const latest = new Map<string, string | null>();
   return history.map((version) => {
@@ -147,7 +147,10 @@ export function removalOf(own: Item, items: readonly Item[], parent: Parent): Re
   };
 }
 
-/** Their entry would leave the current version too. The engine drops those that the plan deletes first. */
+/**
+ * The other steps whose entries would leave the current version too. The engine drops those that the plan deletes
+ * first.
+ */
 function otherWriters(history: readonly Version[], step: unknown, keys: readonly string[], parent: Parent) {
   // The version of a deleted key stays active, so it does not show that its step still exists.
   const newest = new Map(

@@ -22,7 +22,7 @@ import { declaredKey, declaredParent, parseChildId } from './identity.ts';
  */
 const LATEST_START_MS = 60_000;
 
-/** Nothing of the request is under way, so a read shows all that it will ever do. */
+/** The request never started an operation, so a read shows its final effect. */
 const NEVER_ACCEPTED: TracedOperation = { name: null, state: 'failed' };
 
 const VERBS: Partial<Record<WriteChange, string>> = { create: 'Create', update: 'Update', delete: 'Delete' };
@@ -40,7 +40,7 @@ const caller = z.union([
 
 type OperationRow = z.infer<typeof operationRows>[number];
 
-/** Null if the operations don't tell. */
+/** Null if the list of operations is inconclusive. */
 export async function findLostOperation(
   yc: Yc,
   definition: KindDefinition,
@@ -69,7 +69,7 @@ export async function findRunning(yc: Yc, kind: KindDefinition, resourceId: stri
   return running === undefined ? NEVER_ACCEPTED : traced(running);
 }
 
-/** A cluster may list no operations on users and databases. Only one that is listed shows that it does. */
+/** Whether the operation names a user or database. Some clusters list none. */
 function namesChild({ metadata = {} }: OperationRow): boolean {
   return CHILD_KINDS.some(({ child: { apiName } }) => apiName && `${apiName.toLowerCase()}_name` in metadata);
 }
@@ -84,7 +84,7 @@ async function traceNamed(
   const later = onChild.filter(({ created_at }) => latestMs(created_at) >= sentAt);
   const isSameChange = ({ metadata }: OperationRow) =>
     String(metadata?.['@type']).endsWith(`.${VERBS[change]}${apiName}Metadata`);
-  // Whoever has deleted it, the request has nothing left to do.
+  // If anybody has deleted the child, the request has nothing left to do.
   const deletions = change === 'delete' ? later.filter(isSameChange).map(traced) : [];
   const deletion = deletions.find((one) => one?.state === 'succeeded');
   if (deletion) return deletion;
@@ -106,12 +106,15 @@ async function proveGrant(
   return operation !== undefined && (await areOurs(yc, later, sentAt)) ? traced(operation) : null;
 }
 
-/** No operation names its grant or record set. One is surely the old one only if none of its kind was written since. */
+/**
+ * No operation names its grant or record set. So a live one is surely the undeleted original only if none of its kind
+ * was written since.
+ */
 function disproveDelete(onKind: readonly OperationRow[], { sentAt }: LostRequest): TracedOperation | null {
   const isQuiet = onKind.every((row) => isDone(row) && latestMs(row.created_at) < sentAt);
-  // To delete it and make it again takes two operations, which seem old if this machine's clock is ahead.
+  // Deleting and recreating it takes two operations, which look older than the intent if this machine's clock is ahead.
   const mayBeMadeAgain = onKind.length > 1;
-  // A list that lacks even its create leaves this kind out.
+  // A list without even the child's create does not record this kind at all.
   return onKind.length > 0 && isQuiet && !mayBeMadeAgain ? NEVER_ACCEPTED : null;
 }
 
@@ -146,7 +149,7 @@ function placeOf(definition: ChildKind, fact: LostRequest['fact']): { parent: Pa
   return parseChildId(definition, fact.resource_id ?? null);
 }
 
-/** Null unless the list is whole. An empty one is not, because it lacks the parent's own create. */
+/** Null unless the list is complete. An empty list is not, because it lacks the parent's own create. */
 async function readOperations(yc: Yc, parent: Omit<Parent, 'field'>): Promise<readonly OperationRow[] | null> {
   if (parent.kind.lacksOperations) return null;
   const words = [...operationsWords(parent.kind, parent.id), '--limit', String(API_LIMIT)];
@@ -154,7 +157,7 @@ async function readOperations(yc: Yc, parent: Omit<Parent, 'field'>): Promise<re
   return data.length > 0 && data.length < API_LIMIT ? data : null;
 }
 
-/** The profile may lack the right to it, and an old `yc` the command. */
+/** The profile may lack the permission, and an old `yc` may lack the command. */
 function readOrNull(yc: Yc, words: readonly string[]): Promise<unknown> {
   return readDocument(yc, words, `The response of "yc ${words.join(' ')}"`).catch((error: unknown) => {
     if (error instanceof YcError) return null;

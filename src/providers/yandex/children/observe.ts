@@ -35,11 +35,11 @@ export type ChildTarget = Pick<
   'declaration' | 'desired' | 'resourceId' | 'recorded' | 'interrupted' | 'operationState' | 'peers'
 > &
   Partial<Pick<Target, 'pending' | 'history'>> & {
-    /** The values that were last sent, where the plan has worked them out already. */
+    /** The values that were last sent, if the plan has computed them already. */
     readonly applied?: JsonObject | undefined;
   };
 
-/** By the id in the log, else in the declared parent. Null if it is absent. */
+/** Finds the child by the id in the log, else in the declared parent. Null if it is absent. */
 export async function findChild(definition: ChildKind, target: ChildTarget, reads: Reads): Promise<Child | null> {
   const logged = parseChildId(definition, target.resourceId);
   const former = logged && (await readParent(logged.parent, reads));
@@ -132,7 +132,7 @@ async function withDeletion(definition: ChildKind, target: Target, reads: Reads,
   };
 }
 
-/** False for drift and for an adoption. */
+/** Whether this read may lead to a write. False for drift and for an adoption. */
 function mayWrite({ logged, adopts }: Target): boolean {
   return logged !== undefined && !adopts;
 }
@@ -174,7 +174,7 @@ function asMended(warning: Diagnostic): Diagnostic {
   return warning.code === 'ENTRY_LOST' ? { ...warning, hint } : warning;
 }
 
-/** The member of a resource whose delete begins by adding an item. */
+/** The result key that marks a resource whose delete begins by adding a version without its entries. */
 export const ENTRIES_TO_REMOVE = 'entries_to_remove';
 
 export async function removalOf(definition: ChildKind, found: Child, reads: Reads): Promise<Removal | undefined> {
@@ -192,7 +192,10 @@ async function lostPermissions({ child, noun }: ChildKind, { parent, item }: Chi
   return names.length === 0 ? [] : [grantsLost(phrase('permissions_lost', noun, item.key, names), hint)];
 }
 
-/** The children that it owns. The engine drops those that the plan deletes first. */
+/**
+ * The sibling children that this one owns, such as a user's databases. The engine drops those that the plan deletes
+ * first.
+ */
 async function possessionsOf({ kind }: ChildKind, { parent, item }: Child, reads: Reads): Promise<Diagnostic[]> {
   const blockers: Diagnostic[] = [];
   for (const other of CHILD_KINDS.filter(({ child }) => child.ownerKind === kind))
@@ -242,7 +245,7 @@ export async function describeChild(
     etag: null,
     state: null,
     purgeTime: null,
-    // Its id has its parent's, so the same key in a later parent is a namesake.
+    // The child's id includes its parent's, so the same key in a later parent means that it was recreated out of band.
     byName: keyOf !== undefined,
     ...(keyOf === undefined && markerOf(item) !== null && { isMadeByStep: true }),
     resource,

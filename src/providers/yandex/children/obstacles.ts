@@ -1,4 +1,4 @@
-// What a cluster and the plan's other steps have against a change of a user or a database.
+// The reasons why a cluster, or the plan's other steps, forbid a change of a user or a database.
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { Declaration } from '../../../core/steps/resource.ts';
 import { listAt, objectOf, textAt } from '../../../core/values/value.ts';
@@ -69,7 +69,7 @@ function siblingsNamed({ kind, child }: ChildKind, { desired, recorded }: Target
   if (listed !== undefined && field !== undefined) return { kind: listed, field, names: listAt(desired, field) };
   const users = CHILD_KINDS.find((other) => other.kind === child.ownerKind);
   const owner = textAt(desired, 'owner');
-  // No list has the users with reserved names.
+  // The cluster's list of users omits those with reserved names.
   const isNewOwner = owner !== textAt(objectOf(recorded), 'owner') && userNameRule(owner) === null;
   return users && isNewOwner ? { kind: users, field: 'owner', names: [owner] } : null;
 }

@@ -1,4 +1,4 @@
-// The cloud shows a key's private part once, in the answer of its create. infra passes it straight on to Lockbox.
+// The cloud shows a key's private part once, in the response of its create. infra passes it straight on to Lockbox.
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import { type JsonObject, listAt, omit, textAt } from '../../../core/values/value.ts';
 import { problem, textField } from '../../kit/inputs.ts';
@@ -18,18 +18,18 @@ import { markerOf, withEntries } from './identity.ts';
 import { adding, currentKeysOf, laterChanges, payloadOf } from './lockbox-entries.ts';
 
 interface StoredKey {
-  /** The words before a verb. */
+  /** The words of the `yc` command before its verb. */
   readonly command: Words;
   /** The kind of a secret's versions. */
   readonly versions: KindDefinition;
   /** The inputs that name entries of the secret, each with its default. An entry without a name is not written. */
   readonly entryNames: Readonly<Record<string, string>>;
   readonly createFlags?: (desired: JsonObject) => Words;
-  /** The values of the entries, by the keys of `entryNames`. Null if the answer lacks the private part. */
+  /** The values of the entries, by the keys of `entryNames`. Null if the response lacks the private part. */
   readonly valuesIn: (answer: unknown) => Readonly<Record<string, string>> | null;
 }
 
-/** Another name makes another key, because the cloud does not show the old one again. */
+/** Renaming an entry creates another key, because the cloud does not show the old one again. */
 export function entryNameFields({ entryNames }: StoredKey): readonly Field[] {
   return Object.keys(entryNames).map((key) => ({
     input: textField(key, { isStatic: true, rule: entryKeyRule }),
@@ -145,7 +145,7 @@ function issue(key: StoredKey, { parent, desired, marker }: ChildChange): ChildC
         const values = key.valuesIn(answer);
         if (values === null) return null;
         const entries = Object.entries(entriesOf(key, desired)).map(([input, name]) => [name, values[input]]);
-        // The answer has the only copy of the secret, so a failed read must not keep it from being stored.
+        // The response has the only copy of the secret, so a failed read must not keep it from being stored.
         return payloadOf(Object.fromEntries(entries), await itemsOf(key.versions, secretId).catch(() => []));
       },
     },

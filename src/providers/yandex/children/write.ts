@@ -155,7 +155,7 @@ async function send(write: Write, definition: ChildKind, commands: ChildCommands
   }
 }
 
-/** If the cloud has respelled an added element, the delete that follows could remove that very element. */
+/** If the cloud has normalised an added element, the delete that follows could remove that very element. */
 async function checkAdded(write: Write, definition: ChildKind): Promise<void> {
   const { addsFirst: field } = definition.child;
   if (field === undefined) return;

@@ -211,7 +211,7 @@ function whyNotNameable({ drafted, liveIds }: Drafting, { kind, takesId }: Depen
   return `its ${kind.noun} ${id} is ${liveIds.has(id) ? 'left out' : 'not in this folder'}.`;
 }
 
-/** Names peers by their steps. A peer without an earlier step, as in a circle, keeps its id. */
+/** Names peers by their steps. A peer without an earlier step, as in a cycle, keeps its id. */
 function linkPeers({ drafted }: Drafting, definition: KindDefinition, input: JsonObject) {
   const { peers } = definition;
   const within: Record<string, DraftLink> = {};
@@ -233,7 +233,7 @@ function keyOf({ kind }: Live | KindDefinition, id: string): string {
   return `${kind}/${id}`;
 }
 
-/** Kind after kind, and each resource after its peers. */
+/** Sorts by kind, and puts each resource after its peers. */
 function inPlaybookOrder(lives: readonly Live[]): readonly Live[] {
   const waiting = new Map(lives.map((live) => [keyOf(live, live.id), live]));
   const place = (key: string): readonly Live[] => {

@@ -50,7 +50,7 @@ export async function surveyReadable(reads: Reads): Promise<Survey> {
   return { lives, notSearched: [...notSearched, UNKNOWN_KINDS] };
 }
 
-/** With the fields that a list lacks. */
+/** Completes listed resources with the fields that a list lacks. */
 export function wholeLives(reads: Reads, lives: readonly Live[]): Promise<readonly Live[]> {
   return Promise.all(lives.map((live) => reads.whole(kindOf(live.kind), live)));
 }
@@ -77,7 +77,7 @@ interface Holder {
   readonly folderId: string;
 }
 
-/** Its name only suggests a logical id. */
+/** Presents a child as a live resource. Its name only suggests a logical id. */
 export function asLive({ kind }: ChildKind, item: Item, owner: Holder): Live {
   const { parent, folderId } = owner;
   const id = childId(parent, item.key);

@@ -70,12 +70,12 @@ export const CHILD_TYPES: ReadonlyMap<string, ChildType> = new Map<string, Child
   ),
 ]);
 
-/** Terraform has this switch of a user or a database as a text: `true`, `false` or `unspecified`. */
+/** Terraform has this switch of a user or a database as a string: `true`, `false` or `unspecified`. */
 function withProtection({ deletion_protection: text, ...values }: JsonObject): JsonObject {
   return { ...values, deletion_protection: String(text) === 'true' };
 }
 
-/** Without the private part. No step has the time of creation, so a state may lack it. */
+/** A key's row has no private part. No step declares the time of creation, so a state may lack it. */
 function keyRows({ id = null, description = null, key_algorithm = null }: JsonObject): readonly JsonObject[] {
   return [{ id, description, key_algorithm, created_at: new Date(0).toISOString() }];
 }

@@ -4,7 +4,7 @@ import { GIB } from '../yc/answers.ts';
 
 export interface TerraformType {
   readonly kind: string;
-  /** The members of `yc`'s JSON that Terraform spells differently. */
+  /** Gives the members of `yc`'s JSON that Terraform has under other names or in another form. */
   readonly row?: (values: JsonObject) => JsonObject;
   /** The rows of the kind's further list. */
   readonly details?: (values: JsonObject) => Json;
@@ -132,7 +132,7 @@ function machineRow(machine: JsonObject): JsonObject {
 
 const UNIT_SECONDS: Readonly<Record<string, number>> = { h: 3600, m: 60 };
 
-/** From `8760h0m0s`, `90s` or `90`. */
+/** Converts `8760h0m0s`, `90s` or `90` to seconds. */
 export function inSeconds(duration: Json | undefined): string | null {
   const parts = [...String(duration ?? '').matchAll(/([\d.]+)([hms]?)/g)];
   const total = parts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * (UNIT_SECONDS[unit] ?? 1), 0);

@@ -34,7 +34,7 @@ export function apiGatewayRow(gateway: JsonObject): JsonObject {
   };
 }
 
-/** The members of each source that Terraform spells differently. */
+/** For each source of a trigger, gives the members that Terraform has under other names or in another form. */
 const SOURCES: Readonly<Record<string, (source: JsonObject) => JsonObject>> = {
   timer: () => ({}),
   message_queue: () => ({}),

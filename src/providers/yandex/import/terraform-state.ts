@@ -67,7 +67,7 @@ function withLabels(instance: Instance, type: string, values: JsonObject): reado
   const { parse, details } = kindOf(kind);
   const plain = parse(rowOf(rule, values));
   const rows = rule.details?.(values) ?? [];
-  // An empty text in a document is a value.
+  // An empty string in a document is a value.
   const more = details ? details.read(details.isSingle ? rows : withoutUnset(rows), textAt(values, 'folder_id')) : {};
   const live = plain && more && { ...plain, fields: { ...plain.fields, ...more.fields } };
   const undeclared = undeclaredIn(values, rule.undeclarable);

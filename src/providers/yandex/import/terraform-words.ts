@@ -1,4 +1,5 @@
-// Yandex's types for `infra explain`. It imports samples, and looks which inputs each argument changes.
+// Describes Terraform's Yandex types for `infra explain`. It imports sample resources, and sees which inputs each
+// argument changes.
 import {
   isJsonObject,
   type Json,
@@ -157,7 +158,9 @@ function* variantsOf(all: readonly Argument[], [name, ...rest]: readonly string[
     yield all.map((one) => (one === own ? { ...own, members } : one));
 }
 
-/** The importer refuses a resource whose texts `yc` would never print. Digits pass for an id, a range and a duration. */
+/**
+ * The importer refuses a resource whose strings `yc` would never print. Digits pass for an id, a range and a duration.
+ */
 function sampleText(type: string, name: string): string {
   if (name === 'name' && type === 'yandex_dns_recordset') return 'sample.';
   return SAMPLE_TEXTS.find(([names]) => names.test(name))?.[1] ?? '1234567890';

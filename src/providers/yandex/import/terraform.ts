@@ -22,7 +22,7 @@ const NO_KIND = 'Yandex resources that have no counterpart';
 const NO_STEP = 'Yandex resources that a playbook cannot declare';
 const NO_SECRET = "Yandex secrets' versions, of which a step would make new ones";
 const NO_FIELD = 'Yandex settings that have no counterpart';
-/** An apply leaves these alone, so they hold no step. */
+/** An apply leaves these settings alone, so they never block an imported step. */
 const UNMANAGED = ['labels', 'tags', 'metadata', 'password', 'permission', 'output_to_lockbox'];
 
 const isYandexResource = ({ type, isData }: Instance) => type.startsWith('yandex_') && !isData;

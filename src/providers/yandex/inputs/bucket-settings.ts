@@ -87,7 +87,7 @@ const ACTIONS = [
 const LIFECYCLE_RULE = objectField(
   'lifecycle_rules',
   [
-    // The cloud would make one up, which no step could be compared with.
+    // Required, because the cloud would generate an id that no step could be compared with.
     textField('id', { required: true }),
     booleanField('enabled'),
     exactlyOne('filter', [...CONDITIONS, objectField('and_operator', CONDITIONS)]),
@@ -167,11 +167,11 @@ export function liveSettings(row: Readonly<Record<string, unknown>>): JsonObject
   };
 }
 
-/** `yc` prints these numbers as text. */
+/** `yc` prints these numbers as strings. */
 const NUMBER_KEY = /days|_seconds$|_than$/;
 const COLD = /^(STANDARD_IA|NEARLINE)$/;
 
-/** Without unset members, with sorted lists, and with the spellings of the inputs. */
+/** Normalises live settings to the form of the inputs: without unset members, and with sorted lists. */
 function asDeclared(value: Json, key = ''): Json {
   if (Array.isArray(value)) return sorted(value.map((item: Json) => asDeclared(item, key)));
   if (isJsonObject(value))

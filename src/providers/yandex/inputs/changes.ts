@@ -35,7 +35,7 @@ export const CHANGES = {
   'create only': { rule: 'identity', text: 'used only at creation; yc never returns it' },
 } as const;
 
-/** Null: an option of the step. */
+/** Null stands for an option of the step, which is not a field. */
 export type FieldChange = keyof typeof CHANGES | null;
 
 /** An update of a resource with labels. */
@@ -45,7 +45,7 @@ export interface Update {
   readonly actual: JsonObject;
   /** The desired values that differ. */
   readonly changed: JsonObject;
-  /** Whether a field of this sort is among them. */
+  /** Whether any changed field has this sort of change. */
   readonly changes: (change: FieldChange) => boolean;
   /** The command `update` with the fields' own flags, if there are any. */
   readonly update: readonly (readonly string[])[];

@@ -5,9 +5,9 @@ interface CronField {
   readonly name: string;
   readonly min: number;
   readonly max: number;
-  /** The names of its values, from `min` on. */
+  /** The names of the cron field's values, from `min` on. */
   readonly words?: readonly string[];
-  /** Its own special forms. The first group, if it matches, is a value. */
+  /** The special forms that only this cron field takes. The first group, if it matches, is a value. */
   readonly special?: RegExp;
 }
 

@@ -65,7 +65,7 @@ export function fileFlag({ input, file }: Field): Words {
   return file === undefined ? [] : [file.flag, PLACEHOLDERS.inputFile(input.key)];
 }
 
-/** For a command that writes its answer to a file. A private one takes the place of the placeholder. */
+/** For a command that writes its response to a file. A private one takes the place of the placeholder. */
 export const ANSWER_FILE = ['--output', PLACEHOLDERS.answerFile] as const;
 
 /** `revision` beside `input`: a new value sends a secret again, or makes a new one. */

@@ -107,7 +107,7 @@ export function ruleDescriptionRule(value: string): string | null {
   return descriptionRule()(value);
 }
 
-/** Null if it has leading zeros or host bits. */
+/** Parses an IPv4 range. Null if it has leading zeros or host bits. */
 export function ipv4Network(text: string): Cidr | null {
   const cidr = parseCidr(text);
   return cidr?.bits === 32 && text === `${formatAddress(cidr.first, 32)}/${cidr.prefix}` ? cidr : null;

@@ -22,7 +22,7 @@ import { DESTINATIONS, destinationRow, liveDestination, withOneDestination, with
 const DAYS = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'];
 const DURATION = /^(?=.)(?:(\d{1,2})h)?(?:(\d{1,4})m)?(?:0s)?$/;
 
-/** NaN for any other text. */
+/** The minutes in a duration; NaN for any other string. */
 function minutesIn(duration: string): number {
   const match = DURATION.exec(duration);
   return match === null ? Number.NaN : Number(match[1] ?? 0) * 60 + Number(match[2] ?? 0);

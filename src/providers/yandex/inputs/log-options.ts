@@ -23,7 +23,10 @@ export function levelField(key: string): InputField {
   return choiceField(key, LEVELS, { normalize: (level) => level.toUpperCase() });
 }
 
-/** A log group, or the default one of a folder. With neither, the logs go to the default one of the own folder. */
+/**
+ * A log group, or the default group of a folder. With neither, the logs go to the default group of the resource's own
+ * folder.
+ */
 export const DESTINATIONS = ['log_group_id', 'folder_id'].map((key) => textField(key, { rule: idRule }));
 
 export const destinationRow = { log_group_id: z._default(word, ''), folder_id: z._default(word, '') };
@@ -34,7 +37,7 @@ export function withOneDestination(settings: ValueObject, path: InputPath): Read
   return hasBoth ? rejected([...path, 'folder_id'], detail, 'INPUT_CONFLICT', 'Keep one of them.') : accepted(settings);
 }
 
-/** The cloud fills in the own folder where no destination was given. */
+/** The cloud fills in the resource's own folder if no destination was given. */
 export function liveDestination(row: { log_group_id: string; folder_id: string }, ownFolderId: string): JsonObject {
   if (row.log_group_id !== '') return { log_group_id: row.log_group_id };
   return row.folder_id === '' || row.folder_id === ownFolderId ? {} : { folder_id: row.folder_id };

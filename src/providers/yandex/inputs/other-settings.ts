@@ -10,9 +10,9 @@ import { liveLogOptions, logFlags, logOptionsRow } from './log-options.ts';
 interface Setting {
   /** Its value in a revision or a version of the folder. */
   readonly read: (row: JsonObject, folderId: string) => unknown;
-  /** Left out: `yc` has no flag for it. */
+  /** The flags that send the setting again. Missing if `yc` has none. */
   readonly flags?: (value: JsonObject, whole: Json) => Words;
-  /** Its flag takes a whole text, which `yc` does not split. */
+  /** The setting's flag takes a whole string, which `yc` does not split. */
   readonly isText?: boolean;
 }
 
@@ -34,7 +34,7 @@ const SETTINGS: Readonly<Record<string, Setting>> = {
       ...flagIf('--zone-requests-limit', requests),
     ],
   },
-  // It has an input, which a step may leave out.
+  // This setting has an input, which a step may leave out.
   log_options: {
     read: (row, folderId) => liveLogOptions(logOptionsRow.parse(row['log_options']), folderId),
     flags: (options) => logFlags({ log_options: options }),

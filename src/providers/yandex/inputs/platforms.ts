@@ -120,7 +120,7 @@ export function checkSize(values: ValueObject): readonly InputProblem[] {
   return found === null ? [] : [problem([found.key], found.detail)];
 }
 
-/** From so many cores on, a machine takes 15 further disks instead of 7. Other platforms get the lowest bound. */
+/** From this many cores on, a machine takes 15 further disks instead of 7. Other platforms get the lowest bound. */
 const MANY_DISKS_FROM: Readonly<Record<string, number>> = { 'standard-v1': 18, 'standard-v2': 20, 'standard-v3': 33 };
 
 export function checkDiskCount(values: ValueObject): readonly InputProblem[] {

@@ -43,7 +43,7 @@ function setting(input: InputField, flag = input.key.replaceAll('_', '-'), spell
   return { input, change: 'in place', ...triggerFlag(flag, spell) };
 }
 
-/** An empty text removes it. */
+/** An empty string removes it. */
 function optionalText(key: string, maxLength: number): InputField {
   const rule = (text: string) => {
     if (isSecretLeaf(text, { [key]: text }, [key]))
@@ -144,7 +144,7 @@ type Sources = {
   readonly [Type in keyof typeof sourceRows]?: z.infer<z.ZodMiniObject<(typeof sourceRows)[Type]>> | undefined;
 };
 
-/** Empty for a type that no step can declare. */
+/** The live values of a trigger's source. Empty for a type that no step can declare. */
 export function liveSource({ timer, object_storage: bucket, message_queue: queue, logging }: Sources): JsonObject {
   if (timer) return { type: 'timer', cron_expression: timer.cron_expression, payload: timer.payload };
   const settings = (bucket ?? queue ?? logging)?.batch_settings;

@@ -19,7 +19,7 @@ const KEY = fileField('key_file', { flag: '--key', noun: 'private key', maxBytes
 const IMPORT_INPUTS = ['serial', 'chain_file', 'key_file'];
 
 const serialRule = matches(/^[0-9a-f]{1,64}$/, '%s is not a serial number in hexadecimal digits.', /[0-9a-f]/);
-/** The cloud prints it as a number, without leading zeros. */
+/** The cloud prints a serial as a number, without leading zeros. */
 const plainSerial = (serial: string) => serial.toLowerCase().replace(/:|^[0:]+(?=.)/g, '');
 
 /**
@@ -47,7 +47,7 @@ export const certificate = defineKind({
       flag: '--challenge',
     },
     {
-      // It stands for both files: the cloud shows it, and it tells nothing about the key.
+      // The serial stands for both files: the cloud shows it, and it reveals nothing about the key.
       input: textField('serial', { isStatic: true, rule: serialRule, normalize: plainSerial }),
       change: 'in place',
       flag: () => [CHAIN, KEY].flatMap(fileFlag),

@@ -45,7 +45,7 @@ export const disk = defineKind({
     { input: textField('image_id', { rule: idRule }), change: 'replace', flag: '--source-image-id' },
     { input: textField('image_family', { rule: slugRule }), change: 'create only', flag: familyFlags },
     { input: textField('image_folder_id', { rule: slugRule }), change: 'create only' },
-    // Stated, so that a forgotten image is an error.
+    // A blank disk must be declared as such, so that a forgotten image is an error.
     added({ input: booleanField('blank'), change: 'replace' }),
     added(DESCRIPTION),
   ],

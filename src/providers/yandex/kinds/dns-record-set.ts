@@ -92,7 +92,7 @@ export const dnsRecordSet = defineChild(
         type === 'SOA' ||
         (type === 'NS' && data.every((server) => /^ns[\w.]*\.yandex(cloud)?\.net\.$|^ns\.internal\.$/.test(server))),
       fields: { name, type, ttl, data: sorted(type === 'TXT' ? data.map(joinPieces) : data) },
-      // The server deletes a value only in its own spelling.
+      // The server deletes a value only if it is given in the server's normalised form.
       outputs: { name, type, stored: data, ...(description !== '' && !markerOf({ description }) && { description }) },
     }),
     keyOf: ({ name, type }) => `${name}/${type}`,
@@ -171,7 +171,7 @@ function isPlainIPv6(text: string): boolean {
   return isIPv6(text) && !text.includes('%');
 }
 
-/** The same text for all spellings of one value. The cloud stores `2001:db8::1` as `2001:db8:0:0:0:0:0:1`. */
+/** Normalises a record's value. The cloud stores `2001:db8::1` as `2001:db8:0:0:0:0:0:1`. */
 function meaningOf(type: unknown, value: string): string {
   if (type === 'AAAA' && isPlainIPv6(value)) return new URL(`http://[${value}]`).hostname;
   return CASELESS_TYPES.includes(String(type)) ? value.toLowerCase().replace(/ +/g, ' ') : value;
@@ -187,7 +187,7 @@ function inDeclaredSpelling({ item, desired, applied }: Inspection): Inspected {
   return { ...item, fields: { ...item.fields, data: sorted(data) } };
 }
 
-/** A long text comes back in quoted pieces. */
+/** A long string comes back in quoted pieces. */
 function joinPieces(text: string): string {
   if (!text.startsWith('"')) return text;
   return [...text.matchAll(PIECE)].map(([, piece = '']) => piece.replace(/\\(.)/g, '$1')).join('');

@@ -217,7 +217,10 @@ function diskIdsOf(desired: JsonObject): readonly string[] {
   return [textAt(desired, 'boot_disk_id'), ...further].filter((diskId) => diskId !== '');
 }
 
-/** A create takes three further disks. Their order depends on ids that a plan lacks, so it gets all or none. */
+/**
+ * A create takes at most three further disks. Their order depends on ids that a plan lacks, so the create gets all or
+ * none.
+ */
 function attachesLater(desired: ValueObject): boolean {
   return listAt(desired, 'secondary_disks').length > 3;
 }

@@ -31,7 +31,7 @@ import { securityGroup } from './security-group.ts';
 import { subnet } from './subnet.ts';
 
 const STATUSES = ['PROVISIONING', 'RUNNING', 'RECONCILING', 'STOPPING', 'STOPPED', 'DELETING', 'STARTING'];
-/** The cloud has only a quota, of 200 at first. */
+/** The cloud has no fixed maximum, only a quota that starts at 200. */
 const NODES = { min: 0, max: 1000 };
 const SIZE = { ...NODES, required: true };
 /** The fields that describe the group, and not its nodes. */
@@ -39,7 +39,7 @@ const OF_GROUP = ['name', 'description', 'labels', 'fixed_size', 'auto_scale', '
 
 const DISK_TYPES = ['network-ssd', 'network-hdd', 'network-nvme', ...STEPPED_TYPES];
 
-/** It is no choice field, because older baselines have the type's fingerprint. */
+/** Not a choice field, because older baselines have only the fingerprint of the type. */
 function diskTypeRule(type: string): string | null {
   return DISK_TYPES.includes(type) ? null : `${quoted(type)} is none of the disk types ${DISK_TYPES.join(', ')}.`;
 }

@@ -43,10 +43,10 @@ const ENTRY = objectField('entries', [{ ...KEY, required: true }, GENERATE, text
   return given === 1 ? accepted(entry) : rejected(path, 'An entry needs exactly one of "generate", "data".', code);
 });
 
-/** A version's description has room for the digests of so many keys. */
+/** A version's description has room for the digests of this many keys. */
 const MOST_ENTRIES = 32;
 
-/** It keeps its order, because a secret is known by its position. */
+/** The list keeps its order, because a secret input is identified by its position. */
 const ENTRIES = listField(asStatic(ENTRY), { min: 1, max: MOST_ENTRIES, isStatic: true }, (entries, path) => {
   const keys = entries.map((entry) => (isMap(entry) ? textAt(entry, 'key') : ''));
   const twice = keys.findIndex((key, index) => keys.indexOf(key) < index);

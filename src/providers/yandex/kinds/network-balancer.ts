@@ -41,7 +41,7 @@ const GROUP = itemNaming('target_groups', 'target_group', [
   textField('health_check_path', { rule: pathRule }),
 ]);
 
-/** What `--target-group` gives a health check unless it says otherwise. */
+/** The values that `--target-group` gives a health check by default. */
 const USUAL_CHECK: JsonObject = {
   name: 'default',
   interval: '2s',

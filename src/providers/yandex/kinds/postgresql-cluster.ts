@@ -38,7 +38,7 @@ import { subnet } from './subnet.ts';
 
 const COMMAND = ['managed-postgresql', 'cluster'];
 const STATUSES = ['CREATING', 'RUNNING', 'ERROR', 'UPDATING', 'STOPPING', 'STOPPED', 'STARTING'];
-/** Of the connection pooler. */
+/** The port of the connection pooler. */
 const PORT = 6432;
 
 /** The cloud does not replicate these disks, so the hosts must. */
@@ -103,7 +103,7 @@ export const postgresqlCluster = defineKind({
     { input: choiceField('environment', ['production', 'prestable']), change: 'replace', flag: '--environment' },
     reference('network', network, 'replace', { required: true, flag: '--network-id' }),
     { input: HOSTS, change: 'by hand', flag: (_, desired) => hostFlags(desired) },
-    // Required, because the default of `yc` moves.
+    // Required, because the default of `yc` changes over time.
     {
       input: numberField('version', { required: true, min: 13, max: 99 }),
       change: 'grow',
@@ -129,7 +129,7 @@ export const postgresqlCluster = defineKind({
       input: mapField('postgresql_config', readSettings),
       change: 'in place',
       isSetAfterCreate: true,
-      // `yc` can't take a setting back.
+      // `yc` can't unset a setting.
       comparesDeclaredKeys: true,
     },
   ],

@@ -46,7 +46,7 @@ export const postgresqlUser = defineChild(
       REVISION,
     ],
     defaults: (values) => ('password' in values ? { revision: '1' } : {}),
-    // They include the databases that the user owns, which can't exist before it.
+    // An import leaves the permissions out: they include the databases that the user owns, which can't exist before it.
     forImport: (input) => omit(input, ['permissions']),
     precedes: (self, other) =>
       other.definition.kind === 'postgresql_database' &&

@@ -82,7 +82,7 @@ function checkRoutes(values: ValueObject): readonly InputProblem[] {
   });
 }
 
-/** `--route` has no property for them. */
+/** The labels of routes, for which `--route` has no property. */
 function routeLabels(routes: readonly z.infer<typeof route>[]): JsonObject {
   const labelled = routes.filter(({ labels }) => Object.keys(labels).length > 0);
   const items = labelled.map(({ destination_prefix, labels }) => ({ destination_prefix, labels }));

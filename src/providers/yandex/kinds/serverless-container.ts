@@ -29,7 +29,7 @@ import { serviceAccount } from './service-account.ts';
 
 const REVISIONS = ['serverless', 'container', 'revision'];
 const DEFAULTS = { ...RUNTIME_DEFAULTS, cores: 1, core_fraction: 100, min_instances: 0, command: [], args: [] };
-/** For more than one core. */
+/** The memory that each core needs, for more than one core. */
 const MIB_PER_CORE = 2048;
 const RUNTIME_VARIABLES = ['PORT', 'REQUEST_PATH'];
 

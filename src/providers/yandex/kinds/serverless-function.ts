@@ -27,7 +27,7 @@ import { network } from './network.ts';
 import { serviceAccount } from './service-account.ts';
 
 const VERSIONS = ['serverless', 'function', 'version'];
-/** No answer names a version's package, so its description does. */
+/** No response names a version's package, so infra writes it into the version's description. */
 const PACKAGE = /^infra (?:package=([^/]+)\/(\S+) )?sha256=([0-9a-f]{64})$/;
 /** The cloud takes a larger archive only from a bucket. */
 const SOURCE = fileField('source_path', { flag: '--source-path', noun: 'archive', maxBytes: 3.5 * 2 ** 20 });

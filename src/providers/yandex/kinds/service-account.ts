@@ -25,7 +25,7 @@ export const serviceAccount = defineKind({
   }),
 });
 
-/** One spelling for each time. Any other text stays as it is. */
+/** Normalises a time to UTC. Any other string stays as it is. */
 function inUtc(text: string): string {
   const time = TIME.test(text) ? Date.parse(text) : Number.NaN;
   return Number.isNaN(time) ? text : new Date(time).toISOString().replace('.000Z', 'Z');

@@ -26,7 +26,7 @@ const ACLS: Readonly<Record<string, string>> = {
   'public-read-write': 'ALL_USERS READ,ALL_USERS WRITE',
   'authenticated-read': 'ALL_AUTHENTICATED_USERS READ',
 };
-/** No step can declare these two. */
+/** Live ACLs that are none of the predefined ones. No step can declare these two. */
 const [OTHER_ACL, OTHER_PUBLIC_ACL] = ['custom', 'custom-public'];
 
 const aclGrant = z.object({ grant_type: word, permission: word });
@@ -78,7 +78,7 @@ export const storageBucket = defineKind({
   nameScope: 'all clouds',
   labelsFlag: '--tags',
   replacesLabels: true,
-  // Only this shows the tags.
+  // Only `get --full` shows the tags.
   getFlags: ['--full'],
   fields: [
     {

@@ -55,7 +55,7 @@ function detachFirst({ id: subnetId, changed, actual, update }: Update): readonl
   return isSwap ? [['vpc', 'subnet', 'update', '--id', subnetId, DETACH], ...update] : update;
 }
 
-/** A range or a network that is not known yet overlaps nothing. */
+/** A range or a network that is still unknown overlaps nothing. */
 function sharesRange(old: JsonObject, next: JsonObject): boolean {
   const [one, other] = [ipv4Network(textAt(old, 'ipv4_cidr')), ipv4Network(textAt(next, 'ipv4_cidr'))];
   return old['network_id'] === next['network_id'] && one !== null && other !== null && overlaps(one, other);

@@ -67,7 +67,9 @@ async function misplacedTargets(
   return meanwhile === null ? null : diagnostic('CONFLICT', detail, { hint });
 }
 
-/** A planned subnet names its network by a step, so it is compared only with the other planned ones in that. */
+/**
+ * A planned subnet names its network by a step, so its network is compared only with those of other planned subnets.
+ */
 function clashAmong(existing: readonly ValueObject[], planned: readonly ValueObject[]): string | null {
   const networksOf = (subnets: readonly ValueObject[]) =>
     new Set(subnets.map((one) => display(one['network_id'] ?? '')));

@@ -152,7 +152,8 @@ export function deleteOrder(drafts: readonly ResourceDraft[]): Map<Draft, Delete
       .filter((other) => other.owner.project === owner.project && other.owner.stack === owner.stack)
       .filter((other) => goesFirst(other.definition, definition));
     const users = first.filter((other) => canUse(other.definition, definition));
-    // The order across folders, and that of a later input, is soft, because the digests of released plans lack it.
+    // An order across folders, or from an input that was added after a release, is soft, because the digests of
+    // released plans lack it.
     const isFirm = ({ folderId, definition: { peers } }: ResourceDraft) =>
       folderId === owner.folderId && !(peers?.hasSoftOrder && peers.kind === definition);
     const soft = users.filter((user) => !isFirm(user)).map(addressOf);
@@ -195,7 +196,10 @@ export function readOrder({ step, action, folderId }: Draft, writes: readonly Re
     .map(addressOf);
 }
 
-/** The steps that ensure what a read may answer, wherever they are written. An id is that of an existing resource. */
+/**
+ * The steps that ensure resources which a read may return, wherever they are written. A read by id needs none: its
+ * resource exists.
+ */
 export function readSources({ action, folderId, values }: Draft, writes: readonly ResourceDraft[]): readonly string[] {
   const { definition, verb } = action;
   const isRead = (other: ResourceDraft) =>

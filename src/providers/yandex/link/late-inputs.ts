@@ -18,7 +18,8 @@ function readLate(declaration: Declaration, desired: ValueObject): InputReading 
   const given = Object.fromEntries(late.map(({ key }) => [key, desired[key] ?? null]));
   const { labels } = given;
   if (labels === undefined || isUnknown(labels)) return readInput(late, given);
-  // No input may have infra's own labels. Those of a map that another resource gave are that resource's marks.
+  // No input may have infra's own labels. In a map that another resource gave, they are that resource's ownership
+  // labels.
   const own = isMap(labels) ? omit(labels, Object.keys(labels).filter(isReservedLabel)) : labels;
   const reading = readInput(late, { ...given, labels: own });
   const marked = { ...mapAt(reading.values, 'labels'), ...ownershipLabels(ownerOf(declaration)) };
@@ -38,7 +39,10 @@ export function validateResolved(declaration: Declaration, desired: ValueObject)
   return checkValues(definition, { ...complete(declaration, desired), ...Object.fromEntries(options) });
 }
 
-/** Gives late inputs the form of written ones, so that the fact of an apply equals the next plan's desired state. */
+/**
+ * Normalises inputs that were unknown as if they had been literals, so that the fact of an apply equals the next plan's
+ * desired state.
+ */
 export function complete(declaration: Declaration, desired: ValueObject): ValueObject {
   const isLeftOut = ({ key, read }: InputField) =>
     desired[key] == null || (desired[key] === '' && read('', []).problems.length > 0);

@@ -115,7 +115,7 @@ function fieldRulesOf({ definition: { fields, fieldRules }, values }: ResourceDr
   return { ...fieldRules, ...Object.fromEntries(freed) };
 }
 
-/** The same text for all children of one parent. Null for a delete step. */
+/** A key that is the same for all children of one parent. Null for a delete step. */
 function parentText(draft: ResourceDraft): string | null {
   const desired = displayObject(desiredOf(draft));
   const field = draft.definition.child?.parents.find((key) => key in desired);
@@ -157,7 +157,7 @@ function desiredOf({ step, action, owner, definition, values, needs, peers: link
     // Read again, because the list is kept sorted by content.
     desired[peers.list] = fields.find((field) => fieldKey(field) === peers.list)?.input.read(items, []).value ?? items;
   }
-  // The marks join a late map once it is known.
+  // The ownership labels are added to an unknown map once it is known.
   if (isUnknown(values['labels'])) return desired;
   if (!isChild(definition)) return { ...desired, labels: { ...mapAt(values, 'labels'), ...ownershipLabels(owner) } };
   // A delete step that stands for an ensure step still has its secrets.

@@ -103,7 +103,7 @@ function misfitInParent({ definition: { child } }: ResourceDraft, values: ValueO
   return detail ? [problem(['name'], detail)] : [];
 }
 
-/** A step's address, or a literal id. Only two of one sort can be told apart. */
+/** The network as a step's address or as a literal id. Only two of the same sort can be compared. */
 function networkOf({ needs, values }: ResourceDraft, find: StepFinder) {
   const network = needs.get('network_id') ?? find(values['network_id']);
   return { name: network?.step.address ?? textAt(values, 'network_id'), isStep: network !== undefined };

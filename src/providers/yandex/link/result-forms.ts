@@ -29,7 +29,7 @@ import type { Example, KindDefinition } from '../model.ts';
 import type { Draft, ResourceDraft } from './drafts.ts';
 import { misfitsOf, type StepFinder } from './neighbours.ts';
 
-/** A problem counts only if both have it, so that none depends on a detail of one example. */
+/** A problem counts only if both examples have it, so that none depends on a detail of one example. */
 const EXAMPLES: readonly ((digits: string) => Omit<Example, 'values'>)[] = [
   (digits) => ({
     id: `abc${digits.slice(0, 17)}`,

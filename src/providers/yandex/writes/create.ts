@@ -62,7 +62,7 @@ async function createOnce(write: Write, userDataPath: string | null): Promise<Li
   const find = () => new Search(openReads(write.yc), { declaration, desired, resourceId: null }).find();
   const existing = await find();
   if (existing !== null) {
-    // It appeared after the plan, and is ours only if it carries this write's nonce.
+    // The resource appeared after the plan, and is ours only if it carries this write's nonce.
     if (existing.labels[NONCE_LABEL] === nonce) return existing;
     const detail = `The ${existing.kind} ${existing.name} (${existing.id}) appeared after the plan was made; nothing was created.`;
     throw failure('STALE', detail, 'Plan again, or adopt it.');
@@ -82,7 +82,7 @@ async function createOnce(write: Write, userDataPath: string | null): Promise<Li
   throw write.uncertain('the response describes another resource (SCOPE_MISMATCH).');
 }
 
-/** The answer may lack the labels or be no resource at all, so a read confirms the create. */
+/** The response may lack the labels or be no resource at all, so a read confirms the create. */
 async function sendAndRead(write: Write, words: Words, find: () => Promise<Live | null>): Promise<Live> {
   const id = write.definition.parse(await write.send(words))?.id;
   const read = id === undefined ? find() : readOne(write.yc, write.definition, id);
@@ -117,7 +117,7 @@ async function readUsable(
   const { desired } = write.operation;
   const subject = `The ${kind.noun} ${id} that it needs`;
   const read = () => readOne(inFolder(yc, folderId), kind, id, { subject });
-  // A read may still show a status in progress after the operation has answered a ready resource.
+  // A read may still show a status in progress after the operation has returned a ready resource.
   const live = await (kind.readyStatus === undefined ? read() : write.whenIdle(read));
   if (standingOf(live.labels, { ...owner, logicalId }) !== 'ours')
     throw failure(

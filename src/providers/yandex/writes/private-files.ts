@@ -1,4 +1,4 @@
-// Some commands take a value, or give their answer, only as a file. That file lasts as long as the command.
+// Some commands take a value, or give their response, only as a file. That file lasts as long as the command.
 
 import { readFile } from 'node:fs/promises';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
@@ -18,7 +18,9 @@ interface Sending {
   readonly warn: (warning: Diagnostic) => void;
 }
 
-/** Runs the command with a private file in place of its placeholder, if it has one. Returns the text of its answer. */
+/**
+ * Runs the command with a private file in place of its placeholder, if it has one. Returns the text of its response.
+ */
 export async function runWithPrivateFile(words: Words, sending: Sending): Promise<string> {
   const { definition, desired, place, run, warn } = sending;
   const key = definition.fields.filter(({ isSentAsFile }) => isSentAsFile).map(fieldKey)[0];

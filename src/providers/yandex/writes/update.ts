@@ -16,7 +16,7 @@ import type { Write } from './write.ts';
 
 const UNREADABLE = 'yc reported success, but the resource cannot be read now.';
 
-/** Sends the planned commands in order, checks each answer against the plan, and confirms the result by a read. */
+/** Sends the planned commands in order, checks each response against the plan, and confirms the result by a read. */
 export async function update(write: Write): Promise<WriteResult> {
   const { yc, definition } = write;
   const { id, declaration, desired, observation: planned } = write.operation;
@@ -65,10 +65,10 @@ export async function update(write: Write): Promise<WriteResult> {
 /** Compares a new read with the step, as the plan compared its own. */
 function asPlanRead({ definition, operation }: Write, planned: ComparedResource, live: Live): ComparedResource {
   const { declaration, desired } = operation;
-  // The id of a machine's address is taken from the plan: no answer shows it, and no update changes it.
+  // The id of a machine's address is taken from the plan: no response shows it, and no update changes it.
   const addresses = definition.dependencies.filter(({ kind, field }) => kind.isUsedByIp && field in planned.actual);
   const unshown = Object.fromEntries(addresses.map(({ field }) => [field, planned.actual[field] ?? null]));
-  // The values that the plan has shown are no secrets. If it found the hidden inputs unchanged, they still are.
+  // The values that the plan has shown are not secret. If the plan found the hidden inputs unchanged, they still are.
   const labels = planned.change.normalized['labels'] ?? {};
   const recorded = { ...displayObject(desired), ...omit(planned.actual, definition.hidden), labels };
   const target = { declaration, desired, recorded, isPlanned: specOf(planned.change.after) === specOf(desired) };
@@ -99,8 +99,8 @@ export async function complete(write: Write, created: Live): Promise<Live> {
 }
 
 /**
- * An answer that does not confirm its command stops the update, before it writes `infra-spec`. So does `checkBetween`,
- * by throwing.
+ * A response that does not confirm its command stops the update before it writes `infra-spec`. `checkBetween` can stop
+ * it too, by throwing.
  */
 async function sendAll(
   write: Write,

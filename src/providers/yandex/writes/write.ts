@@ -22,7 +22,7 @@ import { runWithPrivateFile } from './private-files.ts';
 import { Pauses, type Sleep } from './waiting.ts';
 
 type Operation = Pick<WriteOperation, 'declaration' | 'change' | 'desired' | 'nonce' | 'timeoutMs'> & {
-  /** Null for a create. */
+  /** The resource's id; null for a create. */
   readonly id: string | null;
   readonly isRollback?: true;
 } & Partial<Pick<WriteOperation, 'observation' | 'poll' | 'pendingOperation' | 'afterIssue' | 'keepsOldKeys'>> &
@@ -46,7 +46,7 @@ const PARTLY_UPDATED = diagnostic('PARTLY_DONE', 'The first commands of the upda
   hint: 'Plan again: the plan shows what is left.',
 });
 
-/** The wait has ended before the operation. */
+/** Thrown if the wait ends while the operation is still running. */
 class StillRunning extends Error {
   readonly operation: string;
 
@@ -137,7 +137,7 @@ export class Write {
     return { kind: 'pending', operation, why: about(this.operation.declaration, why) };
   }
 
-  /** Returns the answer; for a slow kind, that of the finished operation. `secret` goes to stdin. */
+  /** Returns the response; for a slow kind, that of the finished operation. `secret` goes to stdin. */
   async send(command: Words, secret?: string): Promise<unknown> {
     const text = await runWithPrivateFile(asSent(this.definition, command), {
       definition: this.definition,
@@ -171,7 +171,7 @@ export class Write {
     throw this.#failed(reason, operationInError(result), remedy);
   }
 
-  /** An error from `yc` is told as one, but does not prove that the command had no effect. */
+  /** Reports an error from `yc` as a failure, although it does not prove that the command had no effect. */
   #failed(reason: YcFailure, operation: string | null, remedy: Hint = ''): DiagnosticError {
     const answer = answerOf(reason);
     if (answer === null)
@@ -244,7 +244,7 @@ export class Write {
     if (departure !== null) throw new DiagnosticError([staleBecause(departure)]);
   }
 
-  /** Sends a command that answers with the resource. */
+  /** Sends a command that returns the resource. */
   async sendForResource(words: Words, what: 'a create' | 'an update'): Promise<Live> {
     const answer = await this.send(words);
     const live = this.definition.parse(answer);

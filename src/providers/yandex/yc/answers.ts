@@ -6,7 +6,7 @@ import { UNKNOWN_STATUS } from '../../../core/documents/inventory.ts';
 export const id = z.string().check(z.regex(/^[a-z0-9]{3,50}$/));
 const label = z.string().check(z.regex(/^[-_./\\@0-9a-z]{0,63}$/));
 const name = z.string().check(z.regex(/^([a-zA-Z]([-_a-zA-Z0-9]{0,61}[a-zA-Z0-9])?)?$/));
-/** `yc` prints 64-bit numbers as text. */
+/** `yc` prints 64-bit numbers as strings. */
 export const int = z.pipe(
   z.union([z.string().check(z.regex(/^-?\d{1,16}$/)), z.int()]),
   z.transform((value) => Number(value)),
@@ -26,7 +26,7 @@ export const base = {
   labels: z._default(z.record(label, label), {}),
 };
 
-/** For the kinds whose names may be any text. */
+/** For the kinds whose names may be any string. */
 export const anyBase = { ...base, name: freeText };
 
 export const timestamp = z.string().check(z.refine((text) => !Number.isNaN(Date.parse(text))));

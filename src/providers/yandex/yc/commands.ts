@@ -49,7 +49,7 @@ function scopeFlags({ scope }: KindDefinition): Words {
   return scope === 'cloud' ? ['--cloud-id', CLOUD] : [];
 }
 
-/** A write as it is sent. */
+/** A write's arguments as they are sent. */
 export function asSent({ isSlow }: KindDefinition, words: Words): Words {
   return isSlow ? [...words, '--async'] : words;
 }
@@ -135,7 +135,7 @@ function ownLabels(desired: JsonObject): Labels {
 
 /** The live resource before an update. In `actual`, `labels` has only infra's and the step's. */
 interface UpdateBase extends Pick<Update, 'id' | 'actual' | 'rules' | 'status' | 'restarts' | 'otherSettings'> {
-  /** Including those of other tools. */
+  /** All live labels, including those of other tools. */
   readonly labels: JsonObject;
 }
 
@@ -202,7 +202,7 @@ function changeWords(declaration: Declaration, desired: JsonObject, base: Update
 function flagWords(flag: Field['flag'], field: Field, values: JsonObject): Words {
   const value = values[fieldKey(field)] ?? null;
   if (flag === undefined || value === null) return [];
-  // Only a plan has a text in place of a map: the placeholder of a late result.
+  // Only a plan has a string in place of a map: the placeholder of an unknown value.
   if (field.input.members !== undefined && typeof value === 'string' && value !== '')
     return [lateFlags([field.input.key])];
   return typeof flag === 'string' ? [flag, String(value)] : flag(String(value), values);

@@ -11,15 +11,15 @@ export interface YcFailure {
   readonly hint?: string;
   readonly suggestsDoctor?: boolean;
   readonly retryable?: boolean;
-  /** Nothing was sent: it never ran, or its own parser refused its arguments. */
+  /** Nothing was sent: `yc` never ran, or its own parser refused the arguments. */
   readonly isDefinite?: boolean;
-  /** The gRPC status that `yc` answered with. */
+  /** The gRPC status that `yc` returned. */
   readonly status?: Status;
-  /** The folder that the answer names, if it is not the expected one. */
+  /** The folder that the response names, if it is not the expected one. */
   readonly folderId?: string;
 }
 
-/** By their numbers (google/rpc/code.proto). */
+/** The gRPC statuses, by their numbers (google/rpc/code.proto). */
 const STATUSES = [
   'OK',
   'CANCELLED',

@@ -54,7 +54,7 @@ async function firstExecutable({ given, path: folders = '', cwd }: ExecutableReq
       await access(path, constants.X_OK);
       if ((await stat(path)).isFile()) return { path, real: await realpath(path) };
     } catch {
-      // It is missing or not executable.
+      // The file is missing or not executable.
     }
   }
   return null;

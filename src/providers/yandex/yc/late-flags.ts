@@ -1,4 +1,5 @@
-// A late switch or map decides which flags a command has. A plan shows only the flags that hold whatever it turns out to be.
+// An unknown boolean or map decides which flags a command has. A plan shows only the flags that hold whatever its value
+// turns out to be.
 import type { PlannedRequest } from '../../../core/steps/resource.ts';
 import { isKnown, isMap, isUnknown, jsonEquals, type Value, type ValueObject } from '../../../core/values/value.ts';
 import type { InputField } from '../../kit/inputs.ts';
@@ -10,7 +11,10 @@ export function lateFlags(keys: readonly string[]): string {
   return `${MARKER}${keys.join(', ')}>`;
 }
 
-/** Plans the step again with the late switches on, and off, and compares the calls. The digest's forms stay. */
+/**
+ * Plans the step again with the unknown booleans true, and false, and compares the commands. The forms in the digest
+ * stay as they are.
+ */
 export function withoutGuessedFlags(
   inputs: readonly InputField[],
   desired: ValueObject,
@@ -36,7 +40,7 @@ function argvOfRequest({ call }: PlannedRequest): Words {
   return 'argv' in call ? call.argv : [];
 }
 
-/** With the defaults that the input gets once it is whole. */
+/** A trial value for an unknown input, with the defaults that the input gets once it is known. */
 function tried(input: InputField, value: Value, isOn: boolean): Value {
   const sample = sampleOf(input, value, isOn);
   const reading = input.read(sample, []);

@@ -4,7 +4,7 @@ import { bool, OPERATION_ID } from './answers.ts';
 import { YcError } from './errors.ts';
 import { readDocument, type Yc } from './reads.ts';
 
-/** A long-running operation. The text of its error is dropped, like all of yc's own texts. */
+/** A long-running operation. The text of its error is dropped, like all of yc's own messages. */
 export interface Operation {
   readonly id: string;
   readonly state: OperationState;

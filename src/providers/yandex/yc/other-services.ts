@@ -7,7 +7,7 @@ import { readDocument, type Yc } from './reads.ts';
 /** A kind that no step can declare. It is listed only to see whether a folder is empty. */
 interface OtherService {
   readonly command: Words;
-  /** Its end is announced, so a new `yc` may lack the command. */
+  /** The service's shutdown is announced, so a new `yc` may lack the command. */
   readonly isRetiring?: true;
 }
 

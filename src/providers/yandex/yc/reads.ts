@@ -136,7 +136,7 @@ export async function readOne(
   return live;
 }
 
-/** With the fields that only a further list has. */
+/** Reads a resource with the fields that only a further list has. */
 export async function readWhole(yc: Yc, definition: KindDefinition, value: string): Promise<Live> {
   return await withDetails(yc, definition, await readOne(yc, definition, value));
 }
@@ -167,7 +167,7 @@ async function readItems(yc: Yc, { child, plural }: ChildKind, parent: Parent): 
   });
 }
 
-/** Null if `yc` does not say, or in a replay. A flag that it lacks then stops the write. */
+/** The version of `yc`. Null if it does not say, or in a replay. A flag that it lacks then stops the write. */
 async function readVersion({ runner, settings, tape }: Yc): Promise<string | null> {
   if (tape?.isReplay) return null;
   const { stdout } = await runner.run(['--version'], settings.commandTimeout);

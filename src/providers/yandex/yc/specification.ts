@@ -8,7 +8,7 @@ export function isSpecRead(words: Words): boolean {
 }
 
 /**
- * `yc` may print the specification alone, as YAML or JSON, or as a string inside an object. Null if the answer has
+ * `yc` may print the specification alone, as YAML or JSON, or as a string inside an object. Null if the response has
  * none of these forms.
  */
 export function specificationIn(answer: unknown): Json {

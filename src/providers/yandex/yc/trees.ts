@@ -6,7 +6,7 @@ import type { Yc } from './reads.ts';
 export interface CommandTrees {
   readonly expected: readonly string[];
   readonly moved: readonly string[];
-  /** Their help could not be read. */
+  /** The services whose help could not be read. */
   readonly unread: readonly string[];
 }
 

@@ -111,7 +111,7 @@ class Template {
     this.#key = key;
   }
 
-  /** Undefined if there is none. */
+  /** The template for these values. Undefined if there is none. */
   of(values: Cells<Value>, name: string): Value | undefined {
     if (allEqual(values)) return placed(values[0] ?? null, this.#placeOf);
     if (values.every(isMap)) return this.#ofMaps(values);

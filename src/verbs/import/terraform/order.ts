@@ -2,7 +2,7 @@ import type { Translation, TranslationStep } from '../../../core/documents/trans
 import { append, closureOf, type Edges, groupBy, reversed } from '../../../core/graph.ts';
 import type { Prepared } from '../../../plan/prepare/prepare.ts';
 
-/** By step key. */
+/** The dependencies of the translated steps, by step key. */
 export interface Order {
   /** Terraform's dependencies that infra does not find by itself, and that close no cycle. */
   readonly added: Edges;

@@ -12,7 +12,7 @@ function newAddress(resource: JsonObject, request: StoreRequest): string {
   return isInternal ? internalAddress(resource, request) : freeAddress(request, 'external');
 }
 
-/** A rule may name its address by URL or by id. Google answers the number. */
+/** A rule may name its address by URL or by id. Google returns the number. */
 function addressNumber(given: string | undefined, request: StoreRequest): string | undefined {
   const name = referencedName(given, request) ?? `${request.name.split('/forwardingRules/')[0]}/addresses/${given}`;
   return stringAt(stored(request, name) ?? {}, 'address') ?? given;

@@ -10,7 +10,7 @@ export const EMPTY_FINGERPRINT = '42WmSpB8rSM=';
 
 const REFERENCE =
   /^(?:https:\/\/\w+\.googleapis\.com\/compute\/\w+\/)?(projects\/[^/]+\/)?((?:global|regions|zones)\/\S+)$/;
-/** Fields that are answered as they were sent, or that only the server writes. */
+/** Fields that are returned as they were sent, or that only the server writes. */
 const VERBATIM = /^(description|metadata|labels|initializeParams|selfLink|instanceGroup|peerings)$/;
 /** Machine types, public images and the like are not in the store, so only these can be missed. */
 const MUST_EXIST =
@@ -45,7 +45,7 @@ function withLinks(fields: JsonObject, request: StoreRequest): JsonObject {
   );
 }
 
-/** Compute answers references as full URLs, and takes the labels of global addresses through `setLabels` only. */
+/** Compute returns references as full URLs, and takes the labels of global addresses through `setLabels` only. */
 export function respelled(resource: JsonObject, request: StoreRequest): JsonObject {
   const { name, world } = request;
   const live = stored(request);

@@ -141,7 +141,7 @@ function withAddresses(machine: JsonObject, request: StoreRequest): JsonObject {
   return { ...machine, networkInterfaces };
 }
 
-/** Each `initializeParams` becomes a disk of its own, and is not answered. A local SSD is no resource. */
+/** Each `initializeParams` becomes a disk of its own, and is not returned. A local SSD is no resource. */
 function createDisks(machine: JsonObject, request: StoreRequest): void {
   if (!isStrict(request)) return;
   const disks = objectsAt(machine, 'disks').map((disk, index) => {

@@ -5,7 +5,7 @@ import { about, type Habits, idOf, playsGoogle, type StoreRequest, stored, store
 import { checkGuard, read, save, saveNew, update } from '../resources.ts';
 import { GROUP_MANAGERS } from './compute-machines.ts';
 
-/** GKE takes `latest`, `1.34` or `1.34.1`, and answers a full version. */
+/** GKE takes `latest`, `1.34` or `1.34.1`, and returns a full version. */
 export function fullVersion(given: Json | undefined): string {
   const version = typeof given === 'string' && /^\d/.test(given) ? given : '1.33';
   if (version.includes('-gke.')) return version;

@@ -67,7 +67,7 @@ const UPDATE_PATHS: Readonly<Record<string, string>> = {
   desiredNodePoolLoggingConfig: 'nodePoolDefaults.nodeConfigDefaults.loggingConfig',
   gkeAutoUpgradeConfig: 'gkeAutoUpgradeConfig',
 };
-/** Sent as `{ enabled }`, and answered as a boolean. */
+/** Sent as `{ enabled }`, and returned as a boolean. */
 const SWITCHES = ['desiredIntraNodeVisibilityConfig', 'desiredL4ilbSubsettingConfig'];
 /** Members that these leave out stay as they are. */
 const PARTIAL = ['desiredAddonsConfig', 'desiredPrivateClusterConfig'];
@@ -159,7 +159,7 @@ const copies =
   (field: string) =>
   (_: JsonObject, { body }: StoreRequest) => ({ [field]: body[field] });
 
-/** A cluster takes short names, and answers the full ones in `networkConfig`. */
+/** A cluster takes short names, and returns the full ones in `networkConfig`. */
 function networkDefaults(cluster: JsonObject, request: StoreRequest): JsonObject {
   const region = idOf(request, 'locations').replace(/-[a-z]$/, '');
   const full = (collection: string, name: string) =>

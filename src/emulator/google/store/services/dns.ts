@@ -40,7 +40,7 @@ function refuseAtApex(record: JsonObject, request: StoreRequest): void {
   throw refusal(message, 'invalidZoneApex');
 }
 
-/** Cloud DNS reads a text as a zone file does: each word outside quotes is a string, of at most 255 bytes. */
+/** Cloud DNS reads a string as a zone file does: each word outside quotes is a string, of at most 255 bytes. */
 function asStrings(data: Json): string {
   const words = String(data).match(/"(?:[^"\\]|\\.)*"|[^\s"]+/g) ?? [];
   const strings = words.map((word) => (word.startsWith('"') ? word : `"${word}"`));

@@ -8,7 +8,7 @@ const SECRETS = [
   'accessSettings.workforceIdentitySettings.oauth2.clientSecret',
 ];
 
-/** Any name has settings. They bear its name, with the project's number, and never answer their secrets. */
+/** Any name has settings. They bear its name, with the project's number, and never return their secrets. */
 function iapSettings(request: StoreRequest): Json {
   const name = withNumber(request.world, request.name);
   const habits: Habits = {

@@ -1,4 +1,4 @@
-// Credentials whose secret Google answers once, in the create.
+// Credentials whose secret Google returns once, in the create.
 import { createHash } from 'node:crypto';
 import { isObject, type Json, type JsonObject, nonEmpty, objectsAt } from '../../../json.ts';
 import { invalidArgument, precondition } from '../../wire/errors.ts';

@@ -3,7 +3,7 @@ import { precondition } from '../../wire/errors.ts';
 import { refusal } from '../fields.ts';
 import { type Habits, type Host, isStrict } from '../request.ts';
 
-/** Google answers a lone automatic connection as two: one for discovery, and one for the nodes. */
+/** Google returns a lone automatic connection as two: one for discovery, and one for the nodes. */
 function withSecondConnection(endpoint: JsonObject): JsonObject {
   const [first = {}, ...others] = objectsAt(endpoint, 'connections');
   const automatic = objectAt(first, 'pscAutoConnection');

@@ -24,7 +24,10 @@ function isBuiltIn(resource: Resource, parent: JsonObject): boolean {
   return needed !== null && Object.entries(needed).every(matches);
 }
 
-/** The error for the delete of a part that its parent's fields show to be built in. Google refuses it if no read tells. */
+/**
+ * The error for deleting a part that its parent's fields show to be built in. If no read shows that, Google refuses the
+ * delete itself.
+ */
 export async function whyBuiltIn(resource: Resource, reads: Reads): Promise<Diagnostic[]> {
   if (resource.rules.naming.builtInWhere?.(resource.name) == null) return [];
   const { service } = getRequest(resource, resource.name);

@@ -4,8 +4,8 @@ import { creationTimeIn } from '../../reads/creation-time.ts';
 import type { Resource } from '../model/resource.ts';
 
 /**
- * The fields that Google sets in a create and never again, the best first. Logs hold marks that were chosen in this
- * order, and marks of different fields can't be compared. So a new field goes last.
+ * The fields that serve as a UID, the best first: Google sets them in a create and never again. Logs hold UIDs that
+ * were chosen in this order, and UIDs from different fields can't be compared. So a new field goes last.
  */
 const FIELDS = [
   'uid',
@@ -20,9 +20,11 @@ const FIELDS = [
   'creationTimestamp',
 ];
 
-/** Undefined if Google returns no mark, or one that would not stay for as long as the step keeps its resource. */
+/**
+ * The resource's UID. Undefined if Google returns none, or if it would change while the step still owns the resource.
+ */
 export function creationMarkIn(live: JsonObject, { rules, isSingleton }: Resource): CreationMark | undefined {
-  // A step's key is renewed by making another. A singleton comes and goes with its parent.
+  // Rotating a key creates another one. A singleton is created and deleted with its parent.
   const isRenewed = rules.naming.updateRecreates === true || rules.secrets.issued !== undefined;
   return isRenewed || (isSingleton && rules.deletion.holdsData !== true) ? undefined : answeredMark(live);
 }
@@ -37,8 +39,8 @@ export function answeredMark(live: JsonObject): CreationMark | undefined {
 }
 
 /**
- * Whether `live` is the resource that a create's `response` describes. Undefined if they have no mark in common. Two
- * spellings of one creation time are the same, also if one has only whole seconds.
+ * Whether `live` is the resource that a create's `response` describes. Undefined if they have no UID field in common.
+ * Two formats of one creation time count as the same, also if one has only whole seconds.
  */
 export function isAnsweredBy(response: JsonObject, live: JsonObject): boolean | undefined {
   const [made, found] = [answeredMark(response), answeredMark(live)];
@@ -47,7 +49,7 @@ export function isAnsweredBy(response: JsonObject, live: JsonObject): boolean | 
   return Math.abs(instantOf(made) - instantOf(found)) < precisionMs;
 }
 
-/** NaN, which is near to nothing, for a mark that is no timestamp. */
+/** NaN for a UID that is not a timestamp, so that every comparison with it fails. */
 function instantOf(mark = ''): number {
   return Date.parse(/=(\d{4}-\d\d-\d\dT.*)/.exec(mark)?.[1] ?? '');
 }

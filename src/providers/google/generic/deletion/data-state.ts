@@ -4,10 +4,10 @@ import { displayObject, type Json, type JsonObject, type ValueObject } from '../
 import { relativeName } from '../../tables/names.ts';
 import type { Rules } from '../model/refine.ts';
 
-/** The values with which a kind's `deletion.guard` is on. */
+/** The values which mean that a kind's deletion protection (`deletion.guard`) is on. */
 export const GUARD_IS_ON: readonly Json[] = [true, 'true', 'DELETE_PROTECTION_ENABLED'];
 
-/** Reads declared, recorded or live fields. */
+/** Works on declared, recorded and live fields alike. */
 export function dataStateOf({ deletion: { guard, takesAlong, storesNothing } }: Rules, fields: JsonObject): DataState {
   const value = guard === undefined ? undefined : valueAt(fields, guard);
   const links = takesAlong?.linksIn(fields) ?? [];

@@ -44,7 +44,7 @@ function doubtedFields({ node, before, after }: Changed, all: readonly Changed[]
     field.mayBeFixed ? [field] : Object.entries(objectOf(value)).flatMap(([key, item]) => within(field.at(key), item));
   // Clearing an object changes each of its members.
   if (node.isElement !== true) return within(node.field, after === null ? before : null);
-  // So does an element that takes the place of another, as it does when its key is edited.
+  // Replacing a list element changes each of its members too. That happens when its key is edited.
   const isExchanged = all.some((other) => other.node.field.path === node.field.path && other.after === null);
   return within(node.field, isExchanged ? after : null);
 }
@@ -54,7 +54,7 @@ function isUnconfirmable({ node: { field, isAssumed, isInputOnly, live } }: Chan
   return field.mayBeFixed && (isAssumed === true || (isInputOnly === true && live === undefined));
 }
 
-/** The fields that the update sends although the provider calls them immutable. */
+/** The fields that the update sends although Terraform's provider calls them immutable. */
 export function sentDespiteProvider(resource: Resource, decided: Decided): Field[] {
   const changes = ofKind(decided.merged.findings, 'changed');
   const sent = changes.filter((change) => changeability(resource, change, changes) !== 'no');
@@ -63,7 +63,7 @@ export function sentDespiteProvider(resource: Resource, decided: Decided): Field
   return [...sent.flatMap((change) => doubtedFields(change, changes)), ...resent];
 }
 
-/** The fields that no update changes, and whose declared value is not known yet. */
+/** The immutable fields whose declared value is unknown until apply. */
 export function fixedButUnknown(resource: Resource, { merged }: Decided): string[] {
   const changes = ofKind(merged.findings, 'changed');
   return changes
@@ -72,11 +72,11 @@ export function fixedButUnknown(resource: Resource, { merged }: Decided): string
     .map((change) => fixedPath(resource, change) ?? change.node.field.path);
 }
 
-/** The unanswered fields that a new revision sends again. */
+/** The fields that Google never returns, and that a new `revision` sends again. */
 function resentFields(resource: Resource, { isRevised }: Decided): Field[] {
   const keys = isRevised ? revisedFields(resource) : [];
   const { fields, schema } = resource;
-  // An unanswered object may hold a member that the provider singles out.
+  // An object that Google never returns may hold a member with a rule of its own in Terraform's provider.
   const singledOut = (field: Field): Field[] => {
     const members = field.mayBeFixed ? [] : Object.keys(objectOf(valueAt(fields, field.path)));
     return members.length === 0 ? [field] : members.flatMap((key) => singledOut(field.at(key)));
@@ -102,7 +102,7 @@ function fieldsAlong(object: Field, [key, ...rest]: readonly string[]): Field[] 
 export function findObstacles(resource: Resource, decided: Decided) {
   const { merged } = decided;
   const { desired } = resource;
-  // A value that is not known yet may turn out to be the live one. The write checks again.
+  // An unknown value may turn out to equal the live one. The write checks again.
   const changes = ofKind(merged.findings, 'changed').filter((change) => isKnownAt(desired, keysToKnow(change)));
   const fixed = new Set([
     ...changes.flatMap((change) => fixedPath(resource, change) ?? []),
@@ -142,7 +142,7 @@ export function reservesName({ collection, rules, name }: Resource): boolean {
   return rules.replacement.reservesName ?? (hasUndelete && name !== '');
 }
 
-/** Undefined for a resource that `--replace` can delete and create again. */
+/** The advice to give in place of `--replace`. Undefined if the resource can be deleted and created again. */
 export function insteadOfReplacement(resource: Resource): string | undefined {
   if (resource.rules.secrets.issued !== undefined && resource.name === '') return CHANGE_REVISION;
   if (hasDelete(resource))
@@ -153,33 +153,36 @@ export function insteadOfReplacement(resource: Resource): string | undefined {
   return resource.isSingleton ? reason : `${reason} A new one needs another name.`;
 }
 
-/** The write-only fields that a new revision asks for and no request sends, else the revision itself. */
+/**
+ * The write-only fields that a new `revision` should send again but no request can; without such fields, the revision
+ * itself.
+ */
 function unrevisable(resource: Resource, decided: Decided): readonly string[] {
   if (!decided.isRevised) return [];
   const sendsNothing = !isChanged(decided.merged) && updateWrites(resource, editToShow(resource, decided)).length === 0;
   if (!sendsNothing && revisedFields(resource).length > 0) return [];
   const unanswered = writeOnlyFields(resource.fields, resource.schema).map(({ path }) => path);
-  // Without a revision, only a secret's new source asks for anything.
+  // Without a new `revision`, a secret is sent again only if its source has changed.
   const secrets =
     REVISION in resource.desired ? [] : unanswered.filter((path) => sourcedPaths(resource).includes(path));
   const paths = secrets.length > 0 ? secrets : unanswered;
   return paths.length === 0 && sendsNothing && REVISION in resource.desired ? [REVISION] : paths;
 }
 
-/** The field that Google can't change; null if nothing says so. */
+/** The path of the immutable field that forbids the change; null if no source calls one immutable. */
 function fixedPath(resource: Resource, change: Changed): string | null {
   const { collection, rules } = resource;
   const { fixedAt, node } = change;
   const method = methodFor(resource, pathOfChange(change));
   const hasUpdate = (collection.update ?? collection.customUpdate) !== undefined;
   if (fixedAt === null) return method === null && !hasUpdate ? node.field.path : null;
-  // A table's mark is about the kind's update. A method of the field's own may still change it.
+  // The API table's immutable flag is about the main update. A method for that field alone may still change it.
   const isRefined =
     rules.changes.fixed?.includes(fixedAt) === true || rules.changes.canUpdateTo?.[fixedAt] !== undefined;
   return method === 'own' && !isRefined ? null : fixedAt;
 }
 
-/** A removed element may turn out to be one whose key is not known yet, so its whole list counts. */
+/** A removed element may turn out to be one whose key is still unknown, so the whole list has to be known. */
 function keysToKnow({ node }: Changed): readonly string[] {
   return node.isElement ? node.keys.slice(0, -1) : node.keys;
 }
@@ -196,7 +199,7 @@ function isFixed(path: string): Diagnostic {
   return diagnostic('UNSUPPORTED', `${path} can't be changed in place, and infra never replaces a resource by itself.`);
 }
 
-/** One cautious source is no reason to delete a resource, so the path is not among those that `replace: true` heeds. */
+/** Only one source doubts the update. That is no reason to delete a resource, so `replace: true` ignores this path. */
 function cannotBeConfirmed(path: string): Diagnostic {
   const detail = `Terraform's provider sets ${path} only at creation. Google does not return the field, so no read could confirm an update.`;
   const hint = "Put the last applied value back, or list the field under create_only and use Google's own tools.";

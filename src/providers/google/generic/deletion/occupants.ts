@@ -19,7 +19,7 @@ import { isGone, listResources, lookUp } from '../read/observe.ts';
 /** A bucket may have millions of objects. */
 const MOST_CONTENTS = 1000;
 
-/** Google answers these where a resource does not have the feature that a list is about. */
+/** Google returns these statuses for a list if the resource does not have that feature. */
 export const NO_SUCH_LIST: ReadonlySet<number | null> = new Set([400, 404, 409, 412, 501]);
 
 type Found = Occupant | FailedRead;
@@ -40,7 +40,7 @@ function unlisted({ why }: FailedRead): Diagnostic {
 
 const SAYS_NOT_EMPTY = /not ?empty|non-empty|(nested|child) resources|has children|Dataset \S+ is still in use/i;
 const SAYS_IN_USE = /\bin use\b|being used|still (using|referenced|attached)|resourceInUse/i;
-/** The codes of a refusal that the table of failures has judged by its status alone. */
+/** The error codes that were chosen from the HTTP status alone, and so may hide the real cause. */
 const BY_STATUS = ['ALREADY_EXISTS', 'CONFLICT', 'REQUEST_REFUSED'];
 
 /** Explains a refused delete as a plan would have. Google's statuses for it read like a duplicate or a conflict. */
@@ -142,7 +142,7 @@ function listedUsers({ name, body }: Live, list: OwnList): readonly Occupant[] {
 
 async function usersOf(used: Resource, live: Live, users: Users, reads: Reads): Promise<readonly Found[]> {
   if (used.project === '') return [];
-  // A user may spell the project by its number.
+  // A dependent resource may name the project by its number.
   const endings = users.spellings?.(live.name) ?? [live.name.replace(/^projects\/[^/]+/, '')];
   const refersToIt = (user: JsonObject) => {
     const text = JSON.stringify(omit(user, ['selfLink', 'users']));

@@ -19,7 +19,9 @@ export function boundTo(resource: Resource, live: Json | undefined): string[] {
     .sort();
 }
 
-/** One warning for each binding, so that a later read departs from the plan only by a further binding. */
+/**
+ * Gives one warning for each binding, so that `apply` finds a new warning only if a binding was added after the plan.
+ */
 export function unbindingWarnings(resource: Resource, live: Json): Diagnostic[] {
   return boundTo(resource, live).map((name) => diagnostic('UNBINDS', `It is unbound from ${name} first.`));
 }

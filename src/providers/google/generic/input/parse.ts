@@ -79,7 +79,7 @@ function idleRestart({ rules, desired }: Resource): LinkProblem[] {
   ];
 }
 
-/** The step that `parseStep` reads as this desired value. */
+/** The inverse of `parseStep`: the step that gives this desired value. */
 export function writtenAs<T extends Value>(desired: Readonly<Record<string, T>>) {
   const entries = Object.entries(desired);
   return {
@@ -150,7 +150,7 @@ function isFullName(name: Value, keys: readonly string[]): boolean {
   return !keys.includes('name') || parts.some((part) => typeof part === 'string' && part.includes('/'));
 }
 
-/** The start of a link, or of a whole name, that a short input has put into the middle of a name. */
+/** Matches the start of a link or full name in the middle of a name, where a short input has put it. */
 const INNER_NAME = /(?<=\w\/)(?:(?:https?:)?\/\/|projects\/).*/;
 
 /** A link or a full resource name in `name`, or in a `parent` that is part of the path, means its relative name. */
@@ -208,13 +208,14 @@ function locate(kind: ApiKind, verb: Verb, written: ValueObject, validator: Vali
 const LEAVES_ITS_PATH = /(^|\/)\.\.?(\/|$)|\/\/|[\p{Cc}\p{Cs}?#]/u;
 const WILDCARD = /\/[-*](\/|$)/;
 
-/** The input that says where the resource is. A step without `name` goes by `parent` if Google can give the name. */
+/** The input that locates the resource: `name`, or `parent` if the step has no name and Google can assign one. */
 function locatorOf(verb: Verb, written: ValueObject, collections: readonly Collection[]): 'name' | 'parent' {
   if (verb === 'list') return 'parent';
   if ('name' in written) return 'name';
   const unnamed = collections.filter(mayOmitName);
   if ('parent' in written) return unnamed.length > 0 ? 'parent' : 'name';
-  // Both are missing. Where a create can carry a name and needs a parent, the error asks for the name.
+  // The step has neither `name` nor `parent`. If a create can carry a name and needs a parent, the error asks for the
+  // name.
   const asksForParent = ({ create, parentPattern }: Collection) =>
     create?.carries === undefined || parentPattern === '';
   return unnamed.some(asksForParent) ? 'parent' : 'name';
@@ -242,7 +243,8 @@ function readFields(resource: Resource, verb: Verb, validator: Validator): Value
       validator.report('UNKNOWN_KEY', [key], `This list takes no "${key}".`, hint);
     return fields;
   }
-  // A delete may repeat its ensure step's input, or a fact's. Only the key has to be valid; the rest gives order.
+  // A delete may repeat the input of its ensure step or of a fact. Only the identifying fields must be valid; the
+  // others only order the steps.
   const checked = Object.entries(fields).filter(([key]) => resource.key.includes(key) || !schema.has(key));
   return {
     ...new Validator('').members(fields, schema, []),

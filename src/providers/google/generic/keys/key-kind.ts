@@ -4,7 +4,9 @@ import type { Resource } from '../model/resource.ts';
 import { isLogicalId, logicalIdIn, withLogicalId } from './logical-id.ts';
 import { plannedRequests } from './requests.ts';
 
-/** The parts of a kind whose logged URN need not follow from its fields. */
+/**
+ * Overrides the parts of a kind that depend on the URN, for a kind whose logged URN need not follow from its fields.
+ */
 export function takingLogicalIds(built: BuiltKind): Partial<BuiltKind> {
   const hasLogicalId = (urn: string, desired: JsonObject) =>
     !('name' in desired) && withLogicalId(built.urn(desired), logicalIdIn(urn)) === urn;
@@ -19,7 +21,7 @@ export function takingLogicalIds(built: BuiltKind): Partial<BuiltKind> {
   };
 }
 
-/** The parts in which a key departs from its built kind. Null for a kind that is no key. */
+/** Overrides the parts of a generic kind in which a key differs. Null for a kind that is not a key. */
 export function asKey(
   built: BuiltKind,
   { secrets: { issued } }: Rules,

@@ -58,15 +58,18 @@ interface FoundKeys {
   readonly alike: readonly Live[];
 }
 
-/** `seen` is the step's newest key. Adds whether the step makes a new key, and which keys it deletes. */
+/**
+ * Adds to the observation whether the step creates a new key, and which keys it deletes. `seen` is of the step's newest
+ * key.
+ */
 function withNextWrite(resource: Resource, target: Target, seen: PresentObservation, found: FoundKeys): Observation {
   const { own, live, alike } = found;
   const [newest, ...older] = namesOf(live);
-  // If the recorded key is gone, the secret holds a dead key, and an older key does not make up for that.
+  // If the recorded key is gone, the stored secret is useless, even while an older key exists.
   const keys = { is_stored: newest === own.id && own.memory?.is_stored !== false, older };
   const diff = keyDiff(target, own.applied, keys);
   const shown = withKeys(seen, keys, diff);
-  // An older key goes only in favour of a key that is as declared.
+  // An older key is deleted only if the newer one still matches the declaration.
   const isEditedMeanwhile = older.length > 0 && seen.change?.kind === 'update';
   const needsNewKey = !target.forDelete && (REVISION in diff || !keys.is_stored || isEditedMeanwhile);
   const oldKeys = needsNewKey ? namesOf(live) : older;
@@ -100,7 +103,9 @@ function whyNotCreatable(resource: Resource, [namesake]: readonly Live[]): Diagn
   return diagnostic('UNSUPPORTED', `A new key always has ${values.join(', ')}.`, { hint });
 }
 
-/** The target for the merge, which would take a new revision, or a default that is now spelled out, for an update. */
+/**
+ * Adjusts the target so that the merge sees no update in a new `revision`, or in a default that the step now declares.
+ */
 function asLastApplied({ rules, fields }: Resource, target: Target, applied: Json | undefined): Target {
   const defaults = Object.entries(rules.secrets.issued?.unanswered ?? {}).filter(([field]) => field in fields);
   const revision = REVISION in target.desired ? { [REVISION]: display(target.desired[REVISION] ?? null) } : {};
@@ -120,7 +125,7 @@ function keyDiff({ desired }: Target, applied: Json | undefined, { is_stored, ol
 
 function withKeys(seen: PresentObservation, keys: KeyMemory, added: Diff): PresentObservation {
   const { change, id, whyUnsent } = seen;
-  // A version step records the key by this name. own-keys.ts has judged the key's age.
+  // A secret version's step records the key by this name. own-keys.ts has already checked the key's age.
   const named = { ...seen, byName: false, createdAt: undefined, resource: { ...objectOf(seen.resource), name: id } };
   if (change === undefined || Object.keys(added).length === 0) return named;
   const live = mapMembers(added, ({ actual }) => actual);

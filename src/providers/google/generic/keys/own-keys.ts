@@ -9,7 +9,7 @@ import type { Resource } from '../model/resource.ts';
 import { logicalIdIn } from './logical-id.ts';
 import { isSameKey, namesOf, unlikeNew } from './read.ts';
 
-/** A key that Google made later than this after the intent may be somebody else's. */
+/** A key that Google created more than this long after the intent may be somebody else's. */
 const CREATE_WINDOW_MS = 60_000;
 
 /** The step's newest key, with the log's knowledge of it. */
@@ -26,7 +26,10 @@ export function ownKeys(resource: Resource, target: Target, alike: readonly Live
   return ofUnansweredCreate(resource, target, alike) ?? inLog(target) ?? byFields(resource, target, alike);
 }
 
-/** The intent of a create lists the keys from before it. Null if no key has appeared since. */
+/**
+ * Finds the key of a create that got no response. The intent lists the keys that existed before; null if none has
+ * appeared since.
+ */
 function ofUnansweredCreate(resource: Resource, { interrupted, urnsOf }: Target, alike: readonly Live[]) {
   const memory = interrupted?.memory?.keys;
   if (interrupted === undefined || memory?.before === undefined) return null;
@@ -44,7 +47,7 @@ function ofUnansweredCreate(resource: Resource, { interrupted, urnsOf }: Target,
 
 function inLog({ resourceId, interrupted, history, recorded }: Target): OwnKeys | null {
   if (resourceId === null) return null;
-  // The intent of the write that deletes the older keys is the first to say that the secret is stored.
+  // The first record that the secret is stored is the intent of the write that deletes the older keys.
   const intended = interrupted?.memory?.keys;
   return { id: resourceId, memory: intended?.is_stored === true ? intended : history?.memory?.keys, applied: recorded };
 }

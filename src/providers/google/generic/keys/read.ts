@@ -11,7 +11,7 @@ export function nameOfKey(resource: Resource, body: JsonObject): string {
   return id === '' ? resource.nameOf(body) : `${resource.collectionName}/${id}`;
 }
 
-/** The log may spell the project or the account in another way than Google's answer. */
+/** The log may name the project or the account in another form than Google's response. */
 export function isSameKey(one: string, other: string): boolean {
   return one.split('/').at(-1) === other.split('/').at(-1);
 }
@@ -34,12 +34,12 @@ export async function readKey(resource: Resource, id: string, reads: Reads): Pro
   const inList = listed?.value.find(({ name }) => isSameKey(name, id));
   if (inList !== undefined) return { kind: 'ok', value: { name: id, body: inList.body } };
   const read = await lookUp(resource, reads, id);
-  // IAM may answer 403 for a deleted key.
+  // IAM may return 403 for a deleted key.
   if (read.kind === 'failed') return read.status === 403 && listed !== null ? { kind: 'ok', value: null } : read;
   return { kind: 'ok', value: read.kind === 'found' && !isGoogles(resource, read.live.body) ? read.live : null };
 }
 
-/** The fields in which a key is not as every new one. */
+/** The fields in which a key differs from a newly created one. */
 export function unlikeNew({ rules }: Resource, fields: JsonObject): readonly (readonly [string, Json])[] {
   const isOther = ([field, value]: [string, Json]) => fields[field] != null && !jsonEquals(fields[field], value);
   return Object.entries(rules.secrets.issued?.whenNew ?? {}).filter(isOther);

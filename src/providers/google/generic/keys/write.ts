@@ -23,7 +23,7 @@ import { deactivation, olderKeys } from './requests.ts';
 interface KeyWrite {
   readonly operation: WriteOperation;
   readonly writing: Writing;
-  /** The write of the built kind, for all that is not special to keys. */
+  /** The generic kind's writer, which handles everything that is not special to keys. */
   readonly usualWrite: Writer;
 }
 
@@ -43,7 +43,10 @@ export async function writeKey(resource: Resource, issued: IssuedSecret, write: 
   return (await deleteKeys(resource, [...older, id], write)) ?? done({ id });
 }
 
-/** Never sent again after a lost answer: Google refuses no second key. The next plan finds the key by the intent. */
+/**
+ * Never retried after a lost response, because Google would create a second key. The next plan finds the key by the
+ * intent.
+ */
 async function issue(resource: Resource, issued: IssuedSecret, { operation, writing }: KeyWrite): Promise<WriteResult> {
   const request = createWrite(resource).build({ name: resource.name, body: {} });
   const sent = await sendPastCollisions(writing, operation, request, { repeatability: 'once', read: answeredAtOnce });
@@ -71,7 +74,10 @@ async function issue(resource: Resource, issued: IssuedSecret, { operation, writ
   };
 }
 
-/** Deletes keys once a read shows the key `id`. Until then the new key may not work, and its own delete may miss it. */
+/**
+ * Deletes old keys only once a read shows the new key `id`. Until then the new key may not work, and deleting it may
+ * miss.
+ */
 async function deleteBeside(
   resource: Resource,
   { id, deletes }: NonNullable<WriteOperation['afterIssue']>,
@@ -115,7 +121,7 @@ async function awaitKey(resource: Resource, id: string, { operation, writing }: 
   return uncertain(operation, why);
 }
 
-/** Null once all are gone. */
+/** Returns null once all the keys are deleted. */
 async function deleteKeys(resource: Resource, ids: readonly string[], write: KeyWrite): Promise<WriteResult | null> {
   const { operation, writing } = write;
   const readDelete = resource.collection.delete?.operation === true ? operationReader(resource) : answeredAtOnce;
@@ -137,7 +143,10 @@ async function deleteKeys(resource: Resource, ids: readonly string[], write: Key
   return null;
 }
 
-/** The check after a wait. The key's own deactivation is no edit, and the cloud refuses to delete a key that is active again. */
+/**
+ * Checks the key again after a wait. Our own deactivation does not count as an edit, and Google refuses to delete a
+ * reactivated key.
+ */
 async function whyNotDeleted(resource: Resource, before: Live, writing: Writing): Promise<Diagnostic | null> {
   const now = await readKey(resource, before.name, freshReads(writing));
   if (now.kind === 'failed') return now.why;

@@ -48,7 +48,7 @@ import { merge } from './merge.ts';
 import { undeclaredFields } from './settings.ts';
 import { hasIdleRevision, whyUnsent } from './unsent.ts';
 
-/** The log's side of a merge, and the lessons of the write under way. */
+/** The merge's input from the log, and from the responses to the current write. */
 export interface MergeHistory {
   /** The desired value of the newest fact. */
   readonly recorded?: Json | undefined;
@@ -62,14 +62,14 @@ export interface MergeHistory {
   /** The paths of cleared fields to which Google has given its default. */
   readonly defaulted?: readonly string[];
   readonly isWritten?: boolean;
-  /** An earlier write whose answer was never read. */
+  /** The sort of an earlier write whose response was never read. */
   readonly unanswered?: 'create' | 'update' | undefined;
   readonly secrets?: DeclaredSecrets;
-  /** The `@sources` that the live resource got. Left out: the declared ones. */
+  /** The `@sources` that were sent to the live resource. Default: the declared ones. */
   readonly sources?: Json | undefined;
   readonly copies?: Copies | undefined;
   readonly emptyValues?: Target['emptyValues'];
-  /** After a create: the top-level fields that it took. */
+  /** After a create: the top-level fields that the create request had. */
   readonly createdWith?: readonly string[] | undefined;
 }
 
@@ -79,7 +79,7 @@ interface MergedChange extends Change {
   merge(): Decided & { readonly mergeHistory: MergeHistory };
 }
 
-/** For an observation that `compareLive` made. */
+/** The merge behind an observation that `compareLive` made. */
 export function mergeBehind({ change }: PresentObservation): ReturnType<MergedChange['merge']> {
   if (!isMerged(change)) throw new TypeError('the observation is not of a generic kind');
   return change.merge();
@@ -99,7 +99,7 @@ export async function compareLive(
   const execution = await readExecution(resource, live, reads);
   const { input, merged, former } = await withLookups(resource, reads, (lookupsFor) => {
     const read = inputOf(resource, live.body, mergeHistory, lookupsFor(live.body));
-    // A token that has its execution is spent, also if the playbook has had other tokens since.
+    // A token whose execution exists has been used, even if the playbook has had other tokens since.
     const isSpent = execution?.exists === true && read.applied !== undefined;
     const first = isSpent ? { ...read, applied: { ...read.applied, [execution.field]: execution.token } } : read;
     const { input, merged } = mergeSendable(resource, first);
@@ -161,7 +161,7 @@ export async function compareLive(
   };
 }
 
-/** An empty value never blocks a step or causes a replacement. One that no update can set is only named. */
+/** An empty value never blocks a step or causes a replacement. If no update can set it, the plan only reports it. */
 function mergeSendable(resource: Resource, first: MergeInput): Pick<Decided, 'input' | 'merged'> {
   const merged = merge(first);
   const unsendable = unsendableEmpties(resource, merged);
@@ -226,7 +226,7 @@ function inputOf(resource: Resource, live: JsonObject, mergeHistory: MergeHistor
 function emptyValuesOf(resource: Resource, mergeHistory: MergeHistory): MergeInput['emptyValues'] {
   const { emptyValues, history, unanswered, createdWith } = mergeHistory;
   if (emptyValues === 'untracked') return null;
-  // No create makes a singleton, so none has sent its values.
+  // A singleton has no create request, so its values may never have been sent.
   const mayBeUnsent =
     emptyValues === 'unsent' ? unanswered !== 'create' : emptyValues === 'created' && resource.isSingleton;
   return { remembered: history?.memory?.empty_values ?? [], mayBeUnsent, createdWith, unsendable: [] };
@@ -238,7 +238,7 @@ function sideOf(keys: readonly string[], values: Json | undefined): JsonObject {
   return Object.fromEntries(keys.map((key) => [key, objectOf(values)[key] ?? null]));
 }
 
-/** The fields that only the fact has. Null if there are none. */
+/** Merges the fields that the fact has and the step no longer declares. Null if there are none. */
 function mergeFormerFields({ desired }: Resource, input: MergeInput): ((side: LiveSide) => JsonObject) | null {
   const former = Object.entries(input.applied ?? {}).filter(([key]) => !(key in desired || key.startsWith(MODIFIER)));
   if (former.length === 0) return null;
@@ -252,7 +252,10 @@ function mergeFormerFields({ desired }: Resource, input: MergeInput): ((side: Li
   return (side) => sideOf(Object.keys(declared), merged[side]);
 }
 
-/** The identity and the modifiers. Google has no modifiers, so their live values are the last applied ones. */
+/**
+ * The keys that are not API fields: the identity and the modifiers. Google stores no modifiers, so the last applied
+ * ones count as live.
+ */
 function keysBesideFields(
   resource: Resource,
   { input, merged }: Pick<Decided, 'input' | 'merged'>,
@@ -260,7 +263,7 @@ function keysBesideFields(
 ) {
   const { desired, fields } = resource;
   const { applied, isWritten, live } = input;
-  // A revision alone makes no update that would have no request.
+  // A new `revision` causes no update if there would be no request to send.
   const isIdle = () => hasIdleRevision(resource) && !isChanged(merged) && repairFields(resource, live).length === 0;
   const comparesRevision = REVISION in desired && applied !== undefined && !isWritten && !isIdle();
   return {
@@ -271,7 +274,7 @@ function keysBesideFields(
   };
 }
 
-/** The top-level fields with a changed leaf or a value that is not known yet, and the modifiers that send fields again. */
+/** The top-level fields with a changed leaf or an unknown value, and the modifiers that send fields again. */
 function diffOf({ desired, fields }: Resource, { findings, managed }: Merged, actual: JsonObject): Diff {
   const fieldsWith = (kind: 'changed' | 'yielded') => ofKind(findings, kind).map(({ node }) => node.keys[0] ?? '');
   const [changed, yielding] = [fieldsWith('changed'), fieldsWith('yielded')];
@@ -282,7 +285,7 @@ function diffOf({ desired, fields }: Resource, { findings, managed }: Merged, ac
   };
   const wanted = (key: string): Json => {
     if (changed.includes(key) && yielding.includes(key)) return objectOf(managed)[key] ?? null;
-    // Of undeclared labels only the dropped keys go.
+    // If the step declares no labels, only the keys that it used to declare are removed.
     return key === 'labels' && !(key in desired) ? {} : display(desired[key] ?? null);
   };
   const keys = [...new Set([...Object.keys(desired), ...changed])].filter(differs);

@@ -8,7 +8,8 @@ import { changed, type FieldNode, type Finding, type MergeInput } from './field-
 export function lackedEmpty(input: MergeInput, node: FieldNode, declared: Json): Finding[] {
   const { field, path, keys, applied } = node;
   const { emptyValues: known, isWritten } = input;
-  // Google answers a map's entry or not as it likes. Any other field with presence differs until it is known to be sent.
+  // Google may or may not return an empty map entry. Any other field with presence counts as changed until the log
+  // shows that it was sent.
   const hasPresence = field.hasPresence && (!field.isEntry || isJsonObject(declared));
   const change = [changed(node, null, declared)];
   if (known === null) return hasPresence || (applied === null && !isWritten) ? change : [];

@@ -4,7 +4,7 @@ import { hideAt, undeclaredPayloads } from '../../../../core/secrets/named-value
 import { isJsonObject, type Json, type JsonObject, memberOf } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
 
-// The words of the merge: its input, one field of a resource, and the result for that field.
+// The types of the three-way merge: its input, one field of a resource, and the result for that field.
 
 export interface MergeInput {
   readonly schema: Field;
@@ -17,25 +17,28 @@ export interface MergeInput {
   readonly createOnly: readonly string[];
   /** Null if the fact is another stack's, so that nothing counts as dropped. */
   readonly history: FieldHistory | null;
-  /** Paths that count as never applied. */
+  /** The paths that the step has stopped managing. They count as never applied. */
   readonly letGo: readonly string[];
   /** Keys of `labels` that left the playbook. They are removed without `--prune`. */
   readonly droppedLabels: readonly string[];
   /** The paths of other people's elements in shared lists that `--revert` removes. */
   readonly droppedElements: readonly string[];
   readonly spellings: readonly Spelling[];
-  /** The declared values have just been sent, so they count as applied where Google does not answer them. */
+  /** The declared values have just been sent, so they count as applied where Google does not return them. */
   readonly isWritten: boolean;
   /** The declared fields that the create had to leave out, and that no update has sent since. */
   readonly leftOut?: readonly string[] | undefined;
-  /** Null where an empty value is judged by the last applied one alone, as under `exec`. */
+  /** Null if empty values are only compared with the last applied ones, as under `exec`. */
   readonly emptyValues: EmptyValues | null;
-  /** Whether a step of its own declares this element of a guarding list. */
+  /** Whether a separate step declares this element of a guarding list (see model/guarding-lists.ts). */
   hasOwnStep(list: string, key: string): boolean;
   numberOf(projectId: string): string | undefined;
   /** Whether a declared reference stands for the live value, as a named address does for its number. */
   resolvesTo(declared: string, live: string, field: Field): boolean;
-  /** Whether an update can take the value at this place away. A required one can go only `withObject`. */
+  /**
+   * Whether an update can clear this field. A required field can be cleared only together with its object
+   * (`withObject`).
+   */
   canClear(node: FieldNode, withObject?: boolean): boolean;
   /** A live value without its secrets. */
   conceal(live: Json, field: Field): Json;
@@ -45,37 +48,37 @@ export interface MergeInput {
   secretAt?(keys: readonly string[]): Json | undefined;
 }
 
-/** What a merge knows about the empty values of its step. */
+/** The history of a step's empty values, which Google's responses may omit. */
 interface EmptyValues {
   readonly remembered: readonly EmptyValue[];
-  /** No create of the step has sent its values. */
+  /** No create request has sent the step's values. */
   readonly mayBeUnsent: boolean;
-  /** After a create: the top-level fields that it took. An update has yet to send the others. */
+  /** After a create: the top-level fields that its request had. An update has yet to send the others. */
   readonly createdWith?: readonly string[] | undefined;
-  /** The paths of those that no update can set. */
+  /** The paths of the empty values that no update can set. */
   readonly unsendable: readonly string[];
 }
 
 /** One field or list element, with its last applied and its live value. */
 export interface FieldNode {
   readonly field: Field;
-  /** For people and facts: `template.containers[app].image`. */
+  /** The path that reports and facts show: `template.containers[app].image`. */
   readonly path: string;
-  /** The way to it in the declaration, with list positions. */
+  /** The keys that lead to the field in the declaration, with list positions. */
   readonly keys: readonly string[];
-  /** The keys of the outermost list around it. A request writes that list whole. */
+  /** The keys of the outermost list around the field. A request writes that list whole. */
   readonly list: readonly string[] | null;
-  /** Null: the fact has no value here. Undefined: no fact tells. */
+  /** Null if the fact has no value here; undefined if there is no fact to tell. */
   readonly applied: Json | undefined;
   readonly live: Json | undefined;
   readonly isElement?: boolean;
-  /** It lies in a field that Google need not answer. */
+  /** The node is inside a field that Google need not return. */
   readonly isInputOnly?: boolean;
-  /** `live` is not Google's answer, but the last applied value. */
+  /** `live` holds the last applied value, because Google does not return this field. */
   readonly isAssumed?: boolean;
-  /** It lies in a list element that the update adds. */
+  /** The node is inside a list element that the update adds. */
   readonly isNew?: boolean;
-  /** It lies in a list element that takes the place of an applied one. */
+  /** The node is inside a list element that replaces an applied one. */
   readonly isRewritten?: boolean;
 }
 
@@ -85,11 +88,11 @@ export interface Changed {
   readonly node: FieldNode;
   readonly before: Json;
   readonly after: Json;
-  /** The path of the field that forbids the change: this one, or one above it. */
+  /** The path of the immutable field that forbids the change: this field, or one around it. */
   readonly fixedAt: string | null;
   /** The step does not name the field; the merge clears it. */
   readonly isImplied: boolean;
-  /** It sets an empty value where the resource has none. */
+  /** The change sets an empty value where the resource has none. */
   readonly isEmpty?: boolean;
   /** See `Leaf`. */
   readonly unsetPath?: string;
@@ -100,10 +103,10 @@ export type Stay = 'not pruning' | 'old fact' | 'safeguard' | 'fixed';
 
 export type Finding =
   | Changed
-  /** `stays` is null if the update clears it. */
+  /** A field that left the playbook. `stays` is null if the update clears it. */
   | { readonly kind: 'dropped'; readonly path: string; readonly actual: Json; readonly stays: Stay | null }
   | { readonly kind: 'remembered'; readonly path: string; readonly prunable: boolean; readonly secret?: true }
-  /** The declared value yields to the live one. `cause` is null under `create_only`. */
+  /** The live value is kept in place of the declared one. `cause` is null under `create_only`. */
   | { readonly kind: 'yielded'; readonly node: FieldNode; readonly actual: Json; readonly cause: string | null }
   | { readonly kind: 'empty'; readonly value: EmptyValue }
   /** The resource lacks a declared empty value, and no update can set it. */
@@ -111,17 +114,20 @@ export type Finding =
   /** A live value that no step has declared stays. */
   | { readonly kind: 'carried'; readonly path: string }
   | { readonly kind: 'doubtful'; readonly path: string; readonly carried: readonly string[] }
-  /** `spelled`: a learned pair holds. `respelled`: two texts differ that may be such a pair. */
+  /**
+   * `spelled`: the live string is a known normalised value of the declared one. `respelled`: it differs, and may be
+   * one.
+   */
   | { readonly kind: 'spelled'; readonly spelling: Spelling }
   | { readonly kind: 'respelled'; readonly spelling: Spelling };
 
-/** Undefined stands for no value. */
+/** The merge's result for one field. Undefined stands for no value. */
 export interface Merged {
-  /** The value as it will be. It holds undeclared live values, so it is only ever sent. */
+  /** The value after the update. It holds undeclared live values, so it is sent but never shown or logged. */
   readonly next: Json | undefined;
   /** The managed part of `next`, with `null` for each member that is cleared. */
   readonly managed: Json | undefined;
-  /** The managed part of the live value, in Google's spelling. */
+  /** The managed part of the live value, as Google returned it. */
   readonly seen: Json | undefined;
   /** Like `seen`, but as declared wherever the live value satisfies the step. */
   readonly normalized: Json | undefined;
@@ -158,7 +164,7 @@ export function childNode(object: FieldNode, key: string): Required<FieldNode> {
   };
 }
 
-/** An object from the results for its members. */
+/** Builds an object's result from the results of its members. */
 export function joinMembers(members: readonly (readonly [string, Merged])[]): Merged {
   const side = (name: Exclude<keyof Merged, 'findings'>) => {
     const values: [string, Json][] = [];

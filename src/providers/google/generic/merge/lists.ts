@@ -34,7 +34,7 @@ import {
 } from './pairing.ts';
 import { respelling } from './scalars.ts';
 
-/** The merge, for the parts of it that lists and undeclared fields call back. */
+/** The callbacks into the merge that lists and undeclared fields need. */
 export interface Merger {
   readonly input: MergeInput;
   readonly fits: Fits;
@@ -123,7 +123,7 @@ export class ListMerge {
 
   #element(our: number, their: number | undefined): Merged {
     const node = this.#placeOf(our, their, this.#declared[our]);
-    // An element that has only its values to go by is another one once they change.
+    // An element without a key is identified by its values, so changing them makes it a new element.
     const isRewritten = !this.#sure.has(our) && isAnonymous(this.#node.field);
     return this.#merger.value({ ...node, isRewritten }, this.#declared[our] ?? null);
   }
@@ -143,7 +143,7 @@ export class ListMerge {
     };
   }
 
-  /** The elements that come, go or change places. A list of plain values is one leaf. */
+  /** Finds the elements that are added, removed or moved. A list of scalars counts as one changed value. */
   #membership(seen: readonly Json[], managed: readonly Json[], goingRepeats: readonly number[]): Finding[] {
     const { ours, theirs } = unpaired(this.#pairs, this.#declared, this.#live);
     const added = ours.filter((our) => !this.#isRepeated(our));
@@ -166,7 +166,10 @@ export class ListMerge {
     ];
   }
 
-  /** A declared element that a set has already is neither shown nor sent. Two hidden secrets only look equal. */
+  /**
+   * Whether a declared element repeats an earlier one of a set, and so is neither shown nor sent. Two redacted secrets
+   * only look equal.
+   */
   #isRepeated(our: number): boolean {
     if (this.#pairs.has(our) || !this.#node.field.isIn('sets')) return false;
     this.#pairedTexts ??= new Set([...this.#pairs.keys()].map((one) => canonicalJson(this.#declared[one] ?? null)));
@@ -174,7 +177,10 @@ export class ListMerge {
     return this.#pairedTexts.has(text) && !text.includes(REDACTED);
   }
 
-  /** The further copies in a live set stay while their element is unchanged. `going` has its position for each other one. */
+  /**
+   * Duplicates in a live set are kept while their element is unchanged. For every other duplicate, `going` has its
+   * element's position.
+   */
   #liveRepeats(byLive: ReadonlyMap<number, Merged | undefined>) {
     const [staying, going]: [Json[], number[]] = [[], []];
     if (listOf(this.#node.live).length === this.#live.length + this.#foreign.length) return { staying, going };
@@ -187,7 +193,7 @@ export class ListMerge {
     return { staying, going };
   }
 
-  /** Texts, or keys of elements, that stand in each other's place. */
+  /** Pairs of declared and live strings, or element keys, in which the live one may be a normalised value. */
   #respellings(): Finding[] {
     const { ours, theirs } = unpaired(this.#pairs, this.#declared, this.#live);
     if (ours.length !== theirs.length) return [];
@@ -199,7 +205,7 @@ export class ListMerge {
     );
   }
 
-  /** The pairs by position whose declared element is more like the partner of another one. */
+  /** The pairs that were matched by position although the declared element is more like another pair's live element. */
   #swapped(): (readonly [number, number])[] {
     const guessed = [...this.#pairs].filter(([our]) => !this.#sure.has(our));
     const likeness = (our: number, their: number) => {
@@ -210,7 +216,10 @@ export class ListMerge {
     return guessed.filter(([our, their]) => guessed.some(([, other]) => likeness(our, other) > likeness(our, their)));
   }
 
-  /** Live values that would go to the wrong element, or be lost, if the pairs are not the ones that the author means. */
+  /**
+   * Finds live values that would be lost, or move to the wrong element, if elements were paired otherwise than the
+   * author meant.
+   */
   #doubts(): Finding[] {
     if (isKnownByMembers(this.#node.field)) return [];
     const { ours, theirs } = unpaired(this.#pairs, this.#declared, this.#live);
@@ -232,7 +241,7 @@ export class ListMerge {
   }
 }
 
-/** The elements at `positions` swap places to come in that order, so that `adopt --write` moves no line of a set. */
+/** Sorts the elements at `positions` into the declared order, so that `adopt --write` moves no line of a set. */
 function inDeclaredOrder(live: readonly Json[], positions: readonly number[]): readonly Json[] {
   const slots = positions.toSorted((a, b) => a - b);
   const moved = new Map(slots.map((slot, at) => [slot, positions[at] ?? slot]));
@@ -243,7 +252,7 @@ function combinations(ours: readonly number[], theirs: readonly number[]): (read
   return ours.flatMap((our) => theirs.map((their) => [our, their] as const));
 }
 
-/** A live element, as often as a set has it. */
+/** All copies of an element in a live set. */
 function copiesOf(element: Json, { field, live }: FieldNode): readonly Json[] {
   return field.isIn('sets') ? listOf(live).filter((other) => jsonEquals(other, element)) : [element];
 }

@@ -16,7 +16,7 @@ export const LOGIN_ITEMS: readonly string[] = [...SSH_ITEMS, WINDOWS_ITEM];
 /** `USER:TYPE KEY google-ssh {"userName":…,"expireOn":…}` */
 const EXPIRING = /^\S+\s+\S+\s+google-ssh\s+(\{.*\})$/;
 
-/** Adds a machine's lasting SSH keys, and names the keys of logins as left out. */
+/** Adds a machine's permanent SSH keys to the fields, and reports the temporary keys of logins as left out. */
 export function withLoginKeys(fields: FoundFields, { schema, live }: MergeInput): FoundFields {
   const list = schema.rules.lists.loginKeys;
   if (list === undefined) return fields;
@@ -50,7 +50,7 @@ function linesOf(value: string): readonly string[] {
     .filter((line) => line !== '');
 }
 
-/** Null unless the line says when it ends, in the form that guests read. */
+/** The expiry time of an SSH key's line. Null unless the line has one in the form that the guest agent reads. */
 function expiryOf(line: string): number | null {
   try {
     const time = Date.parse(textAt(objectOf(JSON.parse(EXPIRING.exec(line)?.[1] ?? '{}')), 'expireOn'));

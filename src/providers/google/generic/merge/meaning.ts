@@ -5,11 +5,11 @@ import { relativeName } from '../../tables/names.ts';
 import { sameQuantity } from '../model/common-rules.ts';
 import type { MergeInput } from './field-node.ts';
 
-// Tells another spelling of a text from another text. docs/reference/editing.md lists the forms.
+// Tells whether a returned string is a normalised value of the sent one. docs/reference/editing.md lists the forms.
 
 type Pair = Spelling & Pick<MergeInput, 'numberOf'>;
 
-/** The ways in which Google rewrites a text and keeps its meaning. A pair that fits none of them is never learned. */
+/** The ways in which Google normalises a string. A pair of strings that fits none of them is never learned. */
 const FORMS = {
   layout: isSameButForLayout,
   name: isSameName,
@@ -30,19 +30,21 @@ const FORMS = {
   remark: ({ path, sent, answered }) => /(^|\.)description$/.test(path) && answered.startsWith(`${sent} `),
 } satisfies Record<string, (pair: Pair) => boolean>;
 
-/** The form in which the answer spells the sent text. Null: it may mean something else. */
+/**
+ * The form of normalisation that turns the sent string into the returned one. Null if they may mean different things.
+ */
 export function formOf(pair: Pair): string | null {
   if (isCutIntoStrings(pair)) return null;
   return Object.entries(FORMS).find(([, fits]) => fits(pair))?.[0] ?? null;
 }
 
-/** `a b` came back as `"a" "b"`, which reads `ab`. Release 0.3.0 learned such pairs. */
+/** Whether `a b` came back as `"a" "b"`, which means `ab`. Release 0.3.0 wrongly learned such pairs. */
 export function isCutIntoStrings({ sent, answered }: Spelling): boolean {
   const cuts = (text: string) => (text.startsWith('"') ? text.split(/"\s*"/).length : 1);
   return cuts(answered) > cuts(sent);
 }
 
-/** The form of two texts that both have this shape, and the same plain value. */
+/** A form that fits if both strings match `shape`, and `plain` gives the same value for both. */
 function alike(plain: (text: string) => string | number, shape: RegExp) {
   return ({ sent, answered }: Pair) => shape.test(sent) && shape.test(answered) && plain(sent) === plain(answered);
 }
@@ -77,7 +79,10 @@ function withoutIdleCase(text: string): string {
 
 const RESOURCE_PATH = /^(projects|organizations|folders|billingAccounts|locations|zones)\/\S+$/;
 
-/** A link, a resource's name and its end are one name. So are names with a project's id and its number. */
+/**
+ * A link, a relative name and a short name may all name one resource. So may names with a project's id and with its
+ * number.
+ */
 function isSameName({ sent, answered, numberOf }: Pair): boolean {
   const [short = [], long = []] = [sent, answered].map(segmentsOf).sort((a, b) => a.length - b.length);
   const offset = long.length - short.length;
@@ -96,7 +101,7 @@ function segmentsOf(name: string): readonly string[] {
     .split('/');
 }
 
-/** An identity that may not read the project can only believe Google's number. */
+/** If the caller may not read the project, the number that Google returns is taken on trust. */
 function mayBeOneProject(one: string, other: string, numberOf: Pair['numberOf']): boolean {
   if (one === '-' || other === '-') return true;
   const [id, number] = /^\d+$/.test(one) ? [other, one] : [one, other];
@@ -114,7 +119,7 @@ function isPinnedRevision(pair: Pair): boolean {
   return answered !== pair.answered && isSameName({ ...pair, sent: plain(sent), answered: plain(answered) });
 }
 
-/** Google answers the family's newest image, which is in the same project. */
+/** Google returns the family's newest image, which is in the same project. */
 function isImageOfFamily(pair: Pair): boolean {
   const [, images] = /^(.*\/images)\/family\/[^/]+$/.exec(pair.sent) ?? [];
   const [, answered] = /^(.*\/images)\/[^/]+$/.exec(pair.answered) ?? [];
@@ -124,7 +129,7 @@ function isImageOfFamily(pair: Pair): boolean {
 const BUILD = /-(gke|build|debian|ubuntu|rocky)\.?\d+$/;
 const VERSION_NUMBER = /\d+(?:[._]\d+)*|latest/g;
 
-/** Each number gains further parts, and the whole may gain a build: `1.34` as `1.34.8-gke.1`. */
+/** Whether Google has completed a version: `1.34` comes back as `1.34.8-gke.1`. */
 function isCompletedVersion({ path, sent, answered }: Pair): boolean {
   if (!/version/i.test(path) && !BUILD.test(answered)) return false;
   const completed = BUILD.test(sent) ? answered : answered.replace(BUILD, '');
@@ -135,7 +140,7 @@ function isCompletedVersion({ path, sent, answered }: Pair): boolean {
   return hasSameWords && partsOf(sent).every((ours, index) => ours === 'latest.' || theirs[index]?.startsWith(ours));
 }
 
-/** These words leave the choice to Google. `default-old` is no choice of Google's, but somebody's name. */
+/** Whether the sent word leaves the choice to Google. `default-old` does not: it is a name that somebody chose. */
 function isResolvedKeyword({ sent, answered }: Pair): boolean {
   const id = answered.slice(answered.lastIndexOf('/') + 1);
   return /^(auto|default|latest|-)$/i.test(sent) && !id.toLowerCase().startsWith(sent.toLowerCase());
@@ -157,7 +162,7 @@ export function isSameAddress(one: string, other: string): boolean {
   return ADDRESS.test(one) && ADDRESS.test(other) && plainBlock(one) === plainBlock(other);
 }
 
-/** An address is the block of itself alone, and IPv6 has many ways to write zeros. */
+/** Normalises a CIDR block. A single address counts as a block, and IPv6 has many ways to write zeros. */
 function plainBlock(text: string): string {
   const [address = '', length] = text.split('/');
   // The address is read without its length, because its host bits count.
@@ -167,7 +172,7 @@ function plainBlock(text: string): string {
 
 const SECONDS: Readonly<Record<string, number>> = { d: 86_400, h: 3600, m: 60, s: 1, ms: 0.001 };
 
-/** `1h30m` in seconds. */
+/** Converts a duration such as `1h30m` to seconds. */
 function secondsOf(text: string): number {
   const parts = [...text.matchAll(/([\d.]+)(\D+)/g)];
   return parts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * (SECONDS[unit] ?? 0), 0);
@@ -178,7 +183,7 @@ function isSameDocument({ sent, answered }: Pair): boolean {
   return ours !== null && theirs !== null && isContained(ours, theirs);
 }
 
-/** The value of a JSON object or list in a text. */
+/** Parses a string that holds a JSON object or list. */
 function documentOf(text: string): Json {
   try {
     return /^\s*[[{]/.test(text) ? JSON.parse(text) : null;

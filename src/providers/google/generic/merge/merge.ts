@@ -120,7 +120,7 @@ function holdsEntries({ path, rules: { lists } }: Field): boolean {
   return lists.handsOver === true && Object.keys(lists.shared ?? {}).some((list) => list.startsWith(`${path}.`));
 }
 
-/** Whether Google has carried a command out and no longer answers it. */
+/** Whether the field is a one-time command that Google has carried out and no longer returns. */
 function isSpentCommand(input: MergeInput, { field, live, applied }: FieldNode, declared: Json): boolean {
   const mayHaveRun = field.rules.compare.commands?.[field.path];
   if (mayHaveRun === undefined || !declared || live === declared) return false;
@@ -128,12 +128,12 @@ function isSpentCommand(input: MergeInput, { field, live, applied }: FieldNode, 
   return live === undefined && (input.isWritten || (applied === undefined && mayHaveRun(input.live)));
 }
 
-/** Whether Google's answer says nothing about the value that it was sent. */
+/** Whether Google's response says nothing about the value that was sent. */
 function isUnanswered({ field, live, isInputOnly }: FieldNode): boolean {
   return field.isBeside || field.isIn('serverRewritten') || (isInputOnly === true && isAbsent(live, field));
 }
 
-/** Puts the last applied value in place of the live one. Without a fact, the declared value has to be believed. */
+/** Uses the last applied value as the live one. Without a fact, the declared value is assumed to be live. */
 function asLastApplied({ isWritten, leftOut }: MergeInput, node: FieldNode, declared: Json): FieldNode {
   if (leftOut?.includes(node.path)) return { ...node, live: undefined };
   const known = isWritten || node.applied === undefined ? declared : node.applied;
@@ -151,7 +151,7 @@ function mergeScalar(input: MergeInput, node: FieldNode, declared: Json): Merged
   const { field, live } = node;
   const seen = node.isAssumed ? live : shownLive(input, node);
   const merged = { next: declared ?? undefined, managed: declared, seen, normalized: seen, findings: [] };
-  // A request that repeated the size would ask for another block.
+  // Sending the size again would make Google allocate another block.
   if (isBlockOfSize(declared, live, field) && !node.isRewritten) return { ...merged, next: live };
   if (live === undefined && declared !== null && (isEmptyEntry(declared, field) || isPresentZero(declared, field)))
     return { ...merged, findings: lackedEmpty(input, node, declared) };
@@ -184,7 +184,7 @@ function isSwitchedOn(input: MergeInput, node: FieldNode): boolean {
   return !input.isWritten && (isFound || isAppliedSwitch(input, node)) && input.canClear(node);
 }
 
-/** Some APIs answer `false` or `0` for a cleared field. Such a value is cleared only if a step applied it. */
+/** Some APIs return `false` or `0` for a cleared field. Such a value is cleared only if a step applied it. */
 function isDefaultZero({ isWritten }: MergeInput, { field, live, applied }: FieldNode): boolean {
   const isZero = live === false || live === 0 || (live === '0' && field.type === 'int64');
   return isZero && !field.isIn('keepFalse') && (isWritten || applied == null);
@@ -197,7 +197,10 @@ function mergeSecret(input: MergeInput, node: FieldNode, declared: Json): Merged
   return { next, managed: declared, seen, normalized: seen, findings };
 }
 
-/** The declared value, unless the secret is known to be missing or to differ. */
+/**
+ * The value that a live secret is assumed to have: the declared one, unless the secret is known to be missing or to
+ * differ.
+ */
 function liveSecret(input: MergeInput, node: FieldNode, declared: Json): Json | undefined {
   const { keys, live, applied, isAssumed, isInputOnly } = node;
   if (isAssumed || node.field.isIn('serverRewritten')) return declared;
@@ -215,7 +218,7 @@ function mergeObject(merger: Merger, node: FieldNode, declared: JsonObject): Mer
     if (value !== undefined) return mergeValue(merger, inner, value);
     return isDisplaced(input, node, inner, declared) ? cleared(input, inner) : mergeUndeclared(merger, inner);
   };
-  // Most members of an answer are output only, and no update sends or clears those.
+  // Most members of a response are output only, and no update sends or clears those.
   const isMerged = (key: string) => Object.hasOwn(declared, key) || !field.at(key).isOutputOnly;
   const keys = Object.keys({ ...declared, ...objectOf(live) }).filter(isMerged);
   const merged = joinMembers(keys.map((key) => [key, member(key)]));
@@ -255,7 +258,7 @@ function isChosen(value: Json | undefined, field: Field): boolean {
   return isJsonObject(value) || !isAbsent(value, field);
 }
 
-/** Where Google does not answer the field, a request that replaces its object repeats the declared value. */
+/** Where Google does not return the field, a request that replaces its object repeats the declared value. */
 function mergeCreateOnly(input: MergeInput, node: FieldNode, declared: Json): Merged {
   if (node.live !== undefined || !node.isInputOnly) return yielded(input, node, declared, null);
   return mergerOf({ ...input, createOnly: [], isWritten: true }).value(node, declared);
@@ -272,8 +275,8 @@ function yielded(input: MergeInput, node: FieldNode, declared: Json, cause: stri
 }
 
 /**
- * Notes in each change that Google has no value here, unless `false` can say that. An empty object can't, because many
- * turn a feature on with its defaults.
+ * Marks each change inside an object that Google has not set, unless `false` can stand for the unset value. An empty
+ * object can't, because many turn a feature on with its defaults.
  */
 function markUnset(merged: Merged, { field, live, path, isNew }: FieldNode): Merged {
   if (live !== undefined || isNew) return merged;
@@ -283,7 +286,10 @@ function markUnset(merged: Merged, { field, live, path, isNew }: FieldNode): Mer
   return { ...merged, findings };
 }
 
-/** A fixed field forbids every change inside it. One with `canUpdateTo` forbids them if the declared value can't be reached. */
+/**
+ * An immutable field forbids every change inside it. A field with `canUpdateTo` does so only if no update reaches the
+ * declared value.
+ */
 function markFixed(input: MergeInput, merged: Merged, { field, live }: FieldNode, declared: Json): Merged {
   const canReach = field.rules.changes.canUpdateTo?.[field.path]?.(declared, live, input.live);
   const isFixed = canReach === undefined ? field.isFixed : !canReach;

@@ -3,14 +3,14 @@ import { valueAt } from '../../../../core/paths.ts';
 import { canonicalJson, type Json, memberOf, scalarText } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
 
-// Says which live element of a list is which declared one.
+// Matches the live elements of a list to the declared ones.
 
 const USUAL_KEYS = ['name', 'key', 'group', 'priority', 'displayName'];
 
 /** Whether a live value is as declared. */
 export type Fits = (declared: Json, live: Json | undefined, field: Field) => boolean;
 
-/** The position of a live element, by the position of its declared one. */
+/** Maps the position of a declared element to that of its live element. */
 export type Pairs = Map<number, number>;
 
 /** The member that tells a list's elements apart; '' if there is none. */
@@ -28,7 +28,7 @@ export function idOf(element: Json | undefined, key: string): string | null {
   return id === '' ? null : scalarText(id);
 }
 
-/** Whether the elements can have no key, so that only their values say which is which. */
+/** Whether the list's elements can have no key, so that only their values identify them. */
 export function isAnonymous({ item, rules, path }: Field): boolean {
   return rules.lists.keyed?.[path] === undefined && !USUAL_KEYS.some((key) => item.keys.includes(key));
 }
@@ -45,7 +45,7 @@ export function pairSurely(list: Field, declared: readonly Json[], live: readonl
   if (declared.length === live.length && declared.every((_, index) => isSame(index, index)))
     return new Map(declared.map((_, index) => [index, index]));
 
-  // Equal texts spare the quadratic search for a role's thousands of permissions.
+  // Matching by equal strings avoids a quadratic search among a role's thousands of permissions.
   const textOf = (element: Json = null) => idOf(element, key) ?? canonicalJson(element);
   const byText = groupBy([...live.keys()], (their) => textOf(live[their]));
   const free = new Map([...byText].map(([text, positions]) => [text, [...positions]]));
@@ -66,7 +66,9 @@ export function unpaired(pairs: Pairs, declared: readonly Json[], live: readonly
   };
 }
 
-/** Pairs the remaining objects in order if both lists have as many. Two elements with other keys are never a pair. */
+/**
+ * Pairs the remaining objects in order if both lists have equally many. Elements with different keys are never paired.
+ */
 export function pairRest(
   list: Field,
   declared: readonly Json[],
@@ -88,7 +90,7 @@ export function isKnownByMembers({ rules, path }: Field): boolean {
   return rules.lists.knownBy?.[path] !== undefined;
 }
 
-/** An element that no member identifies is paired only if it keeps its place. Any other is a new one. */
+/** An element that no member identifies is paired only if it keeps its position. Otherwise it counts as new. */
 function pairByMembers(list: Field, declared: readonly Json[], live: readonly Json[], sure: Pairs, fits: Fits): Pairs {
   const agreeIn = (path: string) => (our: number, their: number) => {
     const [wanted, found] = [declared[our], live[their]].map((element) => valueAt(element, path));

@@ -6,7 +6,7 @@ import type { Field } from '../model/field.ts';
 import type { Finding, MergeInput } from './field-node.ts';
 import { formOf, isSameAddress } from './meaning.ts';
 
-// The spellings that hold for every kind. docs/reference/editing.md lists them.
+// The normalised values that count as equal in every kind. docs/reference/editing.md lists them.
 
 const GUARD = /(^|\.)(etag|fingerprint|labelFingerprint)$/;
 const LABEL = /(^|\.)labels\./;
@@ -15,7 +15,7 @@ const LABEL_OR_VARIABLE = /(^|\.)(labels|(user|resource)Labels|(env|environment)
 const PROGRAM_INPUT = /(^|\.)(args|commands?|env\.value|((env|environment)Variables|substitutions)\..*)$/;
 const FREE_TEXT = /(^|\.)(description|displayName|title|filter|expression|value|annotations\..*)$/;
 const RANGE = /(cidr|cidrBlock|ranges?)$/i;
-/** Google's mask for a secret that no table marks. */
+/** Google's mask for a secret field that no table marks as secret. */
 const MASKED = /^\*{4,}[^*]{0,4}$/;
 const RESOURCE_NAME = /^(projects|organizations|folders|billingAccounts|locations|accessPolicies)\/\S+$/;
 
@@ -34,12 +34,12 @@ export function isAbsent(value: Json | undefined, field: Field): boolean {
   return !value || value === field.zero || isUnspecified(value, field);
 }
 
-/** Whether an answer may lack this value although Google has taken it. */
+/** Whether a response may lack this value although Google has taken it. */
 export function isEmptyEntry(value: Json, { isEntry, path }: Field): boolean {
   return !value && (isEntry || LABEL_OR_VARIABLE.test(path)) && !LABEL.test(path);
 }
 
-/** Whether the value is the `false` or `0` of a field that tells it from no value. */
+/** Whether the value is `false` or `0` in a field where that differs from unset. */
 export function isPresentZero(value: Json, field: Field): boolean {
   const isZero = value === false || value === 0 || (value === '0' && field.type === 'int64');
   return isZero && field.hasPresence;
@@ -86,13 +86,13 @@ export function isBlockOfSize(declared: Json, live: Json | undefined, field: Fie
   return RANGE.test(field.path) && !isFreeText(field) && live.endsWith(declared) && parseCidr(live) !== null;
 }
 
-/** Google answers `3:00` as `03:00`. */
+/** Google returns `3:00` as `03:00`. */
 function isSameClockTime(declared: string, live: string, { path }: Field): boolean {
   return /time$/i.test(path) && /^\d:\d\d$/.test(declared) && live === `0${declared}`;
 }
 
 function sameReference(declared: string, live: string, numberOf: NumberOf): boolean {
-  // Compute answers a KMS key as the version that it used.
+  // Compute returns a KMS key as the version that it used.
   const answered = declared.includes('/cryptoKeyVersions/') ? live : live.replace(/\/cryptoKeyVersions\/\d+$/, '');
   const [short = [], long = []] = [declared, answered]
     .map((text) =>
@@ -117,7 +117,10 @@ function sameProject(a: string, b: string, numberOf: NumberOf): boolean {
 /** A number or duration in a field that the table calls text. */
 const AMOUNT = /^-?\d+(\.\d+)?s?$|^(true|false)$/;
 
-/** Notes two differing texts, unless they are of a sort that is never learned, or mean different things. */
+/**
+ * Records two differing strings as a possible normalisation, unless their field is never learned or their meanings
+ * differ.
+ */
 export function respelling(
   field: Field,
   sent: Json | undefined,

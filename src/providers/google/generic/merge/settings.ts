@@ -31,7 +31,7 @@ import { isAbsent, isGuard } from './scalars.ts';
 import { withSwitches } from './switches.ts';
 import { undoOf } from './undo.ts';
 
-/** They say which resource it is, and an etag-like `kind` says of which type. */
+/** The fields that identify the resource. `kind` only names its type. */
 const IDENTITY = /^(name|parent|id|selfLink(WithId)?)$|(^|\.)kind$/;
 /** Many documents don't mark their timestamps as output only. A user chooses only when something starts or ends. */
 const CHOSEN_TIME = /(^|\.)(start|end|expir)\w*$/;
@@ -47,7 +47,7 @@ export function undeclaredFields(input: MergeInput, desired: Json): UndeclaredFi
   const walk = new SettingsWalk(input, listOf(memberOf(desired, '@create_only')).map(String));
   walk.visit({ field: input.schema, path: '', keys: [] }, objectOf(desired));
   const { live, settings, skipped, elements, declaredKeys, omitted } = walk;
-  // The mark stays, so drift says that a payload has changed, but not to what.
+  // The fingerprint is kept, so drift reports that a payload has changed without showing it.
   const shown = settings.map((one) => ({ ...one, value: withoutPayloads(one.value, one.keys.join('.')) }));
   const found = withLoginKeys(withSwitches({ live, settings: shown, skipped, elements, omitted }, input), input);
   return { ...found, undo: undoOf(input, desired, { ...found, declaredKeys }) };
@@ -94,7 +94,10 @@ class SettingsWalk {
     else if (live != null) this.#value(node, live);
   }
 
-  /** Counts a live value that is left out although somebody could set it. The merge compares a declared one. */
+  /**
+   * Whether the baseline watches the field. It also counts a settable live value that is left out. A declared value is
+   * the merge's job.
+   */
   #watches({ field, path }: Omit<Node, 'keys'>, live: Json | undefined, declared?: Json): boolean {
     if (!isSetting(field)) return false;
     const reason = this.#reasonToOmit(field);
@@ -181,7 +184,10 @@ class SettingsWalk {
     return field.rules.lists.guarding?.[field.path];
   }
 
-  /** Remembers each element of a guarding list that has no step. One that is gone may have gone with a later step. */
+  /**
+   * Remembers each element of a guarding list that no step declares. One that disappears may have been deleted by a
+   * later step.
+   */
   #entries(node: Node, positions: readonly number[]): void {
     const { field, path, keys } = node;
     const { key = '', isBuiltIn, weakens } = this.#guarding(node) ?? {};
@@ -234,7 +240,7 @@ class SettingsWalk {
     return isTheirs === true || isTheirs?.(element, this.#input.declared, this.#input.numberOf) === true;
   }
 
-  /** Counts the other elements as left out. */
+  /** The list's elements that belong to this step. The others are counted as left out. */
   #ownElements({ field, path }: Omit<Node, 'keys'>, elements: readonly Json[]): readonly Json[] {
     const own = elements.filter((item) => !this.#isTheirs(item, field));
     for (let left = elements.length; left > own.length; left--) this.omitted.push({ reason: 'shared_elements', path });
@@ -251,14 +257,14 @@ class SettingsWalk {
   }
 }
 
-/** Whether people set the field: it is neither Google's report, nor the resource's identity, nor an etag. */
+/** Whether people set the field: it is not output only, not part of the resource's identity, and not an etag. */
 function isSetting(field: Field): boolean {
   const isTimestamp = field.type === 'time' && !CHOSEN_TIME.test(field.path);
   const isIdentity = !field.isEntry && IDENTITY.test(field.path);
   return isSentBack(field) && !isGuard(field) && !isReported(field) && !isTimestamp && !isIdentity;
 }
 
-/** JSON spells these as text. */
+/** JSON encodes these types as strings. */
 const NUMBERS_AND_ENUMS: readonly Field['type'][] = ['enum', 'int64', 'duration'];
 
 function markOf(value: Json, field: Field): Json {

@@ -5,11 +5,11 @@ import { isWithin } from '../write/routes.ts';
 import type { MergeHistory } from './comparison.ts';
 import { type Changed, type Finding, ofKind } from './field-node.ts';
 
-/** Learns Google's spellings and defaults from its answers after one successful write. */
+/** Learns Google's normalised values and defaults from the responses after one successful write. */
 export class SpellingLearner {
   mergeHistory: MergeHistory;
   readonly warnings: Diagnostic[] = [];
-  /** The paths of the fields that the write gave a new text. Any other text that moves was changed by somebody else. */
+  /** The paths of the strings that the write changed. If any other string changes, somebody else has changed it. */
   #written: readonly string[] = [];
   #oldValues: readonly Json[] = [];
   #before: readonly Finding[] = [];
@@ -29,7 +29,7 @@ export class SpellingLearner {
     this.#oldValues = ofKind(planned, 'changed').map(({ before }) => before);
   }
 
-  /** `before`: the findings of the merge that the write came from. */
+  /** `before` has the findings of the merge that the update was built from. */
   updated(before: readonly Finding[]): void {
     this.#written = writtenPaths(before);
     this.#oldValues = ofKind(before, 'changed').flatMap((change) => oldValuesOf(change, this.mergeHistory));
@@ -37,7 +37,7 @@ export class SpellingLearner {
     this.mergeHistory = { ...this.mergeHistory, isWritten: true, createdWith: undefined };
   }
 
-  /** Returns whether `mergeHistory` has changed, so that the answer has to be merged again. */
+  /** Returns whether `mergeHistory` has changed, so that the response has to be merged again. */
   learnFrom(answer: readonly Finding[]): boolean {
     const spellings = learnSpellings(answer, this.#written, this.#oldValues);
     const defaults = findDefaults(this.#before, answer);
@@ -54,8 +54,8 @@ export class SpellingLearner {
 }
 
 /**
- * The spellings that a killed run would have learned. Somebody may have edited the resource since, so the two texts may
- * differ only in case, white space, and a final dot or slash.
+ * The normalised values that a killed run would have learned. Somebody may have edited the resource since, so the two
+ * strings may differ only in case, white space, and a final dot or slash.
  */
 export function spellingsOfUnanswered(
   findings: readonly Finding[],
@@ -69,7 +69,7 @@ export function spellingsOfUnanswered(
   );
 }
 
-/** A text with a learned spelling counts too, because Google may spell it anew at each write. */
+/** A string with a learned normalised value counts too, because Google may normalise it differently at each write. */
 function writtenPaths(findings: readonly Finding[]): string[] {
   return [
     ...ofKind(findings, 'changed').map(({ node }) => node.field.path),
@@ -77,7 +77,7 @@ function writtenPaths(findings: readonly Finding[]): string[] {
   ];
 }
 
-/** After a write without an answer, the live value may be the new text already. The log then has the old one. */
+/** After a write without a response, the live value may be the new text already. The log then has the old one. */
 function oldValuesOf({ before, after, node: { applied } }: Changed, { unanswered, history }: MergeHistory): Json[] {
   if (unanswered === 'create') return [];
   const isEdited = applied !== undefined && !jsonEquals(applied, after);
@@ -85,7 +85,9 @@ function oldValuesOf({ before, after, node: { applied } }: Changed, { unanswered
   return [applied, ...(history?.memory?.spellings ?? []).map(({ answered }) => answered)];
 }
 
-/** The texts that Google answers in place of the sent ones. An old value that is still there is no spelling. */
+/**
+ * The strings that Google returns in place of the sent ones. A string that still has its old value was not normalised.
+ */
 function learnSpellings(now: readonly Finding[], written: readonly string[], oldValues: readonly Json[]): Spelling[] {
   const oldTexts = JSON.stringify(oldValues);
   return ofKind(now, 'respelled')
@@ -107,7 +109,7 @@ function findDefaults(before: readonly Finding[], now: readonly Finding[]) {
   });
 }
 
-/** Texts, lists and maps are empty by default, so one that stays was not cleared. */
+/** Strings, lists and maps are empty by default, so one that stays was not cleared. */
 function mayBeDefault({ node }: Changed): boolean {
   return !['text', 'list', 'map', 'any'].includes(node.field.type);
 }

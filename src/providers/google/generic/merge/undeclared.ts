@@ -48,7 +48,7 @@ export function cleared(input: MergeInput, node: FieldNode): Merged {
   return { next: undefined, managed: null, seen, normalized: seen, findings };
 }
 
-/** Whether the step's stack has declared this field, or one inside it, and has not let go of it. */
+/** Whether the step's stack has applied this field, or one inside it, and still manages it. */
 export function wasApplied(input: MergeInput, node: FieldNode): boolean {
   if (input.history === null || isLetGo(input, node)) return false;
   return node.applied != null || rememberedOf(input).some(({ path }) => isAtOrBelow(path, node.path));
@@ -58,7 +58,7 @@ export function isLetGo({ letGo, createOnly }: MergeInput, { path, field }: Fiel
   return createOnly.includes(field.path) || letGo.includes(field.path) || letGo.includes(path);
 }
 
-/** Only the facts know that such a field holds a secret, so they go on remembering it. */
+/** Only the log knows that such a field holds a secret, so later facts keep recording that. */
 function secretLetGo(input: MergeInput, { field, path, applied }: FieldNode): Finding[] {
   if (!input.createOnly.includes(field.path)) return [];
   const isRemembered = rememberedOf(input).some((one) => one.secret && isAtOrBelow(one.path, path));

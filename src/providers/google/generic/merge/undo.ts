@@ -16,7 +16,7 @@ import { isJsonObject, type Json, listOf, memberOf } from '../../../../core/valu
 import type { Field } from '../model/field.ts';
 import type { MergeInput } from './field-node.ts';
 
-/** The walk that found the undeclared fields. */
+/** The result of the search for undeclared fields. */
 interface Walked extends FoundFields {
   /** For each path of `elements`: the keys that lead to that element in the declaration. */
   readonly declaredKeys: ReadonlyMap<string, Keys>;
@@ -111,7 +111,7 @@ class Undoing {
     );
   }
 
-  /** Variables, metadata items and rules, which a baseline has one by one. */
+  /** Restores variables, metadata items and rules, which a baseline records one by one. */
   #elements(list: string, elements: readonly FormerValue[]): Reversal | Irreversible {
     const paths = pathsOf(elements);
     const place = this.#placesAlong(list).at(-1);

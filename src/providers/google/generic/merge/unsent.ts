@@ -32,7 +32,10 @@ const UNANSWERED: Unsent = {
   remedy: 'To send it, change "revision" beside "input".',
 };
 
-/** Null if the edit is sent, is live already, is named as a dropped field, or only steers infra. */
+/**
+ * Why an edit of the step sends nothing. Null if it is sent, is live already, is reported as a dropped field, or only
+ * steers infra.
+ */
 export function whyUnsent(resource: Resource, decided: Decided, change: Change, edit: InputEdit): Unsent | null {
   const { keys, field, after } = edit;
   const [top = ''] = keys;
@@ -43,7 +46,7 @@ export function whyUnsent(resource: Resource, decided: Decided, change: Change, 
   const { live, applied } = decided.input;
   if (after !== null && jsonEquals(memberAt(live, keys), after)) return null;
   const isAmong = (paths: readonly Json[]) => paths.some((path) => isAtOrBelow(field, String(path)));
-  // A step lets go of a field by removing it and naming it in create_only.
+  // To stop managing a field, a step removes it and lists it in `create_only`.
   if (isAmong(resource.createOnly))
     return after !== null ? CREATE_ONLY : isAmong(listOf(applied?.['@create_only'])) ? LEFT_AS_IT_IS : null;
   if (touches(edit, [...change.leaves, ...change.dropped])) return null;
@@ -62,7 +65,10 @@ export function hasIdleRevision(resource: Resource): boolean {
   return (collection.update ?? collection.customUpdate) !== undefined && writeOnlyFields(fields, schema).length === 0;
 }
 
-/** Every plan reads, and a later delete takes its options from the fact. */
+/**
+ * Whether an edited option takes effect: every plan sends the read's options, and a later delete takes its options from
+ * the fact.
+ */
 function isOptionUsed(resource: Resource, decided: Decided, change: Change, option: string): boolean {
   const { get, list, delete: remove } = resource.collection;
   const writes = change.kind === 'none' ? [] : updateWrites(resource, editToShow(resource, decided));

@@ -29,7 +29,7 @@ export interface FieldEdit {
 
 /** A call of a method other than the usual update. */
 export interface MethodCall {
-  /** A name stands for one of the resource's own methods. */
+  /** A string names one of the resource's own methods. */
   readonly method: string | Method;
   readonly content: (after: JsonObject, live: JsonObject) => { readonly body?: JsonObject; readonly slots?: Slots };
 }
@@ -48,7 +48,7 @@ export function elementAt(resource: JsonObject, list: string, position: number):
   return objectOf(listOf(resource[list])[position]);
 }
 
-/** Sorts the changes of a top-level list of objects by element. Positions are those in the list as it will be. */
+/** Groups the changes of a top-level list of objects by element. Positions refer to the list after the update. */
 export function elementChanges({ changes }: FieldEdit, list: string) {
   const within = changes.filter(({ node }) => node.keys[0] === list);
   const positionOf = ({ node }: ChangedValue) => Number(node.keys[1]);
@@ -103,7 +103,7 @@ function plainListCalls(
   { node, before, after }: ChangedValue,
   { add, remove, member }: { add: string; remove: string; member?: string },
 ): MethodCall[] {
-  // Google answers a link for a name that was declared without its project.
+  // Google returns a link for a name that was declared without its project.
   const endsAs = (long: Json, short: Json) => `/${long}`.endsWith(`/${relativeName(String(short))}`);
   const isIn = (list: Json, text: Json) => listOf(list).some((other) => endsAs(text, other) || endsAs(other, text));
   const calls = (method: string, list: Json, others: Json) =>

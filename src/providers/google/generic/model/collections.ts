@@ -11,16 +11,16 @@ export interface Collection extends CollectionTable {
   /** `keyRings.cryptoKeys`. */
   readonly kind: string;
   readonly api: ApiTable;
-  /** The refinement's rules, with the provider's unanswered fields and lock. */
+  /** The refinement's rules, plus the lock and the never-returned fields that Terraform's provider knows of. */
   readonly rules: Rules;
   readonly facts: ProviderFacts;
   /** The pattern of its resources' names. */
   readonly pattern: string;
-  /** Words of the path that are no part of a name: Pub/Sub Lite's `admin/`. */
+  /** The start of the URL path that is not part of a resource's name: Pub/Sub Lite's `admin/`. */
   readonly base: string;
   /** The pattern of `parent`; '' for a top-level collection. */
   readonly parentPattern: string;
-  /** The words between `parent` and a resource's id. */
+  /** The path segments between `parent` and a resource's id. */
   readonly word: string;
 }
 
@@ -85,7 +85,7 @@ export class ApiKind {
       const shared = { service, version, kind, api, rules: this.#rulesOf(`${service}.${kind}`) };
       if (part === undefined) return [withFacts({ ...table, ...shared, ...patternsOf(path) })];
       const update = table.update ?? {};
-      // Every write of a part is an update of its holder.
+      // A part has no methods of its own: every write is an update of the resource that holds it.
       const create = { ...update, carries: {} };
       const methods = { get: {}, list: { member: part.list }, create, update, delete: update };
       return [withFacts({ type: part.type, ...methods, ...shared, ...patternsOf(`${path}/${part.list}/*`) })];
@@ -119,7 +119,10 @@ function patternsOf(path: string): Pick<Collection, 'base' | 'pattern' | 'parent
   return { base, pattern, parentPattern, word };
 }
 
-/** Google names these resources and has no list of them. The create's answer has the name, and then only the log. */
+/**
+ * Whether Google names these resources and can't list them. Only the create's response has the name, so the log must
+ * keep it.
+ */
 export function isFoundByFact({ create, get, list, api, type = '' }: Collection): boolean {
   const isNamedByGoogle = create !== undefined && create.carries === undefined;
   const answersName = ['name', 'id'].some((key) => key in (api.types[type] ?? {}));

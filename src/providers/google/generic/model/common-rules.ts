@@ -15,16 +15,16 @@ export function unless(key: string, ...values: readonly Json[]) {
   return ({ [key]: value }: JsonObject) => value !== undefined && !values.includes(value);
 }
 
-/** Google answers the name of an allocated range, or `auto`, as the block that it took. */
+/** Google returns the name of an allocated range, or `auto`, as the block that it took. */
 export const allocatedRange: Same = (declared, live) =>
   typeof declared === 'string' && /^[a-z][^/]*$/.test(declared) && /^[\d.]+\/\d+$/.test(String(live));
 
-/** Google leaves its default out of the answer, also if the request had it. */
+/** Google omits a field that has its default, even if the request set it. */
 export function unansweredDefault(value: string): Same {
   return (declared, live) => declared === value && live === undefined;
 }
 
-/** Two values with the same plain form are names of one thing. */
+/** Treats two values as equal if `plain` maps them to the same string. */
 export function synonyms(plain: (value: string) => string): Same {
   return (declared, live) =>
     typeof declared === 'string' && typeof live === 'string' && plain(declared) === plain(live);
@@ -45,7 +45,7 @@ const UNITS: Readonly<Record<string, number>> = {
   Gi: 2 ** 30,
 };
 
-/** `1` and `1000m` processors, `1Gi` and `1024Mi` of memory. */
+/** Treats quantities as equal across units: `1` and `1000m` processors, `1Gi` and `1024Mi` of memory. */
 export const sameQuantity: Same = (declared, live) => thousandthsOf(declared) === thousandthsOf(live);
 
 function thousandthsOf(quantity: Json | undefined): number {

@@ -44,9 +44,9 @@ const ENTRY = 'e';
 /** Parts of a create request that infra fills in. */
 const REQUEST_PLUMBING = ['parent', 'requestId', 'validateOnly'];
 
-/** How the provider's facts name a field. */
+/** The two names by which the facts from Terraform's provider refer to a field. */
 interface FactNames {
-  /** Its path, with `*` for each key of a map. */
+  /** The field's path, with `*` for each key of a map. */
   readonly shape: string;
   /** `Type.member`, which is the same wherever the type is used. */
   readonly member: string;
@@ -66,7 +66,7 @@ export class Field {
   readonly #flags: string;
   readonly names: FactNames;
   #members: Readonly<Record<string, string>> | undefined;
-  /** The members that the table knows, once they are asked for. The keys of a map have no limit, and stay out. */
+  /** Caches the members that the table knows. A map's keys are unbounded, so they are not cached. */
   #memberFields: Map<string, Field> | undefined;
   #item: Field | undefined;
   #isSecret: boolean | undefined;
@@ -112,7 +112,7 @@ export class Field {
   }
 
   get isSecret(): boolean {
-    // Hiding a live resource asks this for each of its values.
+    // Cached, because redacting a live resource asks this for each of its values.
     this.#isSecret ??=
       this.refusesLiteral ||
       this.#flags.includes('%') ||
@@ -121,17 +121,17 @@ export class Field {
     return this.#isSecret;
   }
 
-  /** A secret that a playbook may not spell out. */
+  /** Whether the field is a secret that a playbook may not give as a literal. */
   get refusesLiteral(): boolean {
     return this.#flags.includes('$') || this.isIn('writeOnly');
   }
 
-  /** Google takes it and does not answer it. */
+  /** Whether Google accepts the field but never returns it. */
   get isWriteOnly(): boolean {
     return this.#flags.includes('<') || this.isSecret;
   }
 
-  /** The create request takes it beside the resource. */
+  /** Whether the create request takes the field beside the resource, and not inside it. */
   get isBeside(): boolean {
     return this.#flags.includes('+');
   }
@@ -145,12 +145,15 @@ export class Field {
     return this.#flags.includes('?') || this.isEntry || this.isIn('keepFalse');
   }
 
-  /** An entry of a map. Its key says something even if its value is empty, as a package without a version does. */
+  /**
+   * Whether the field is a map's entry. Its key matters even if its value is empty, as with a package without a
+   * version.
+   */
   get isEntry(): boolean {
     return this.#flags === ENTRY;
   }
 
-  /** Whether a source says that an update can change it. That no source calls it fixed is not enough. */
+  /** Whether a source says that an update can change the field. It is not enough that no source calls it immutable. */
   get isKnownChangeable(): boolean {
     const { path, rules } = this;
     if (this.isFixed || this.isUncertain) return false;
@@ -159,17 +162,20 @@ export class Field {
     return [...listed, ...changeableByRule(rules)].some((other) => isWithin(path, other));
   }
 
-  /** A source doubts that an update can change it, and none is sure. */
+  /** Whether a source doubts that an update can change the field, and no source is sure. */
   get isUncertain(): boolean {
     return this.mayBeFixed || this.rules.changes.uncertain?.some((other) => isWithin(this.path, other)) === true;
   }
 
-  /** Terraform's provider replaces the resource to change it, and neither Google nor a refinement contradicts that. */
+  /**
+   * Whether Terraform's provider replaces the resource to change the field, and neither Google nor a refinement
+   * contradicts that.
+   */
   get mayBeFixed(): boolean {
     const marked = this.#collection.facts.immutable?.find((path) => isWithin(this.names.shape, path));
     if (marked === undefined) return false;
     const allowed = [...this.#writtenByMethods, ...(this.#listedPaths ?? []), ...changeableByRule(this.rules)];
-    // A method for a whole object does not vouch for a member that the provider singles out.
+    // A method that updates a whole object may still not change a member that the provider calls immutable.
     return !allowed.some((path) => isWithin(this.path, path) && isWithin(path, marked));
   }
 
@@ -179,13 +185,13 @@ export class Field {
     return this.#collection.facts.updatable?.some((path) => isWithin(shape, path) || isWithin(path, shape)) === true;
   }
 
-  /** The update method lists the fields that it takes, and not this one. Such lists go out of date. */
+  /** Whether the update method's list of accepted fields lacks this one. Such lists go out of date. */
   get isUnlisted(): boolean {
     if (this.#listedPaths === undefined || this.isFixed || this.isKnownChangeable) return false;
     return !this.#listedPaths.some((listed) => isWithin(listed, this.path));
   }
 
-  /** A setter, or the methods of a list, write the top-level field that it is or lies in. */
+  /** Whether a setter, or a list's own methods, write this field or the top-level field around it. */
   get hasOwnMethod(): boolean {
     return this.#writtenByMethods.some((key) => isWithin(this.path, key));
   }
@@ -212,7 +218,7 @@ export class Field {
     return [...new Set([...named, ...inOneof])].filter((other) => other !== key);
   }
 
-  /** The number of its `oneof` in its object; '' without one. */
+  /** The number of the field's `oneof` group in its object; '' without one. */
   get #oneof(): string {
     return this.#flags.replace(/\D/g, '');
   }
@@ -226,7 +232,7 @@ export class Field {
     return this.#detail.split('|');
   }
 
-  /** The value that Google leaves out of its answers. */
+  /** The field's zero value, which Google omits from its responses. */
   get zero(): string | undefined {
     return this.type === 'enum' && !this.rules.service.hasSortedEnums ? this.values[0] : undefined;
   }
@@ -248,7 +254,7 @@ export class Field {
     return this.type !== 'object' || Object.hasOwn(this.#notations, key);
   }
 
-  /** A list's element. */
+  /** The field that describes a list's elements. */
   get item(): Field {
     this.#item ??= new Field(this.#collection, this.type === 'list' ? this.#detail : '?', this.path, this.names);
     return this.#item;
@@ -274,7 +280,7 @@ export class Field {
     return this.type === 'map' ? this.at('*').innermost : this;
   }
 
-  /** `at` for a dotted path. */
+  /** Like `at`, for a dotted path. */
   atPath(path: string): Field {
     return path.split('.').reduce<Field>((field, key) => field.at(key), this);
   }

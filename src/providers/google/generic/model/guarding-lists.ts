@@ -1,10 +1,12 @@
 import { type JsonObject, textAt } from '../../../../core/values/value.ts';
 
-/** A shared list that guards something, so that `drift` reports an element which no step declares. */
+/** A shared list of security rules. `drift` reports each element that no step declares. */
 export interface GuardingList {
-  /** The member that names an element. A step of the element's own has it at the end of its name. */
+  /**
+   * The member that names an element. If the element has its own step, that step's resource name ends in this value.
+   */
   readonly key: string;
-  /** Google has added the element. */
+  /** Whether Google itself has added the element. */
   readonly isBuiltIn: (element: JsonObject) => boolean;
   /** How the new element weakens the other ones, or null. The kind's dangers judge its values too. */
   readonly weakens: (element: JsonObject, all: readonly JsonObject[]) => string | null;

@@ -21,7 +21,7 @@ import type { ServiceRules } from './service-rules.ts';
 type Paths = readonly string[];
 type ByPath<T> = Readonly<Record<string, T>>;
 
-/** True if Google's value is the declared one in another spelling. False leaves the decision to the general rules. */
+/** True if the live value is a normalised form of the declared one. False leaves the decision to the general rules. */
 export type Same = (
   declared: Json,
   live: Json | undefined,
@@ -41,13 +41,13 @@ export type PartCall = Partial<Pick<ApiRequest, 'method' | 'query'>> & {
   readonly body?: JsonObject;
 };
 
-/** One request that sets fields. It has only those that change. */
+/** One request that sets fields. It carries only the fields that change. */
 export interface Setter {
-  /** One of the resource's own methods. Default: its update whose request is not the resource. */
+  /** One of the resource's own methods. Default: the update method whose body is not the resource itself. */
   readonly method?: string;
   /** Each field's place in the request. */
   readonly slots: ByPath<string>;
-  /** It is sent after the step's other requests. */
+  /** The request is sent after the step's other requests. */
   readonly isLast?: boolean;
 }
 
@@ -58,14 +58,14 @@ export type BuiltKind = ResourceDefinition & { readonly write: Writer };
 interface NamingRules {
   /** Short inputs: `projects/{project}/topics/{name}`. The first template whose inputs are all there makes the name. */
   readonly templates?: string | readonly string[];
-  /** Fields of the result that follow from the name, so other steps know them before it exists. */
+  /** Result fields that follow from the name, so other steps know them before the resource exists. */
   readonly fromName?: ByPath<(name: string) => string>;
   /** The fields that find a resource whose name Google gives. */
   readonly foundBy?: readonly string[];
   /**
-   * The values that identify it, if its URN has others that can change. A resource keeps its first URN. Without
-   * `foundBy`, they also find it. Their case does not count, and only the first one must be declared.
-   * With `@revision`, each revision of a step is a resource of its own, which only the log finds.
+   * The fields that identify the resource, if its URN contains others that can change. A resource keeps its first URN.
+   * Without `foundBy`, these fields also find it. Their case does not count, and only the first one must be declared.
+   * With `@revision`, each revision of a step is a separate resource, which only the log finds.
    */
   readonly uniqueBy?: Paths;
   /** The name under which Google may keep a resource that was created as `name`, and how to recognise it there. */
@@ -74,34 +74,40 @@ interface NamingRules {
   readonly listsOtherParents?: boolean;
   /** For names without a project: `project` is an input and option, and this live field has the project's number. */
   readonly context?: { readonly project: string };
-  /** Google takes a create under an existing name for an update. So `apply` reads just before it creates. */
+  /** Google treats a create with an existing name as an update. So `apply` reads just before it creates. */
   readonly createOverwrites?: true;
-  /** An update gives it a new creation time, which therefore can't tell it from a namesake. */
+  /** An update changes the creation time, so that time can't show that the resource was recreated out of band. */
   readonly updateRecreates?: true;
-  /** It always exists, so a create is an update and there is no delete. */
+  /** Whether the resource always exists, so that its create is an update and it has no delete. */
   readonly singleton?: (name: string) => boolean;
-  /** For a name that may come and go with its parent: the values that such a parent has. Null for any other name. */
+  /**
+   * If Google may create and delete a resource of this name with its parent: the values that such a parent has. Else
+   * null.
+   */
   readonly builtInWhere?: (name: string) => Readonly<Record<string, string>> | null;
-  /** An element of a list in another kind, named `<holder>/<list>/<key>`. Without `calls`, the whole list is patched. */
+  /**
+   * The resource is an element of a list in another kind (its holder), and is named `<holder>/<list>/<key>`. Without
+   * `calls`, the whole list is patched.
+   */
   readonly part?: {
     readonly of: string;
     readonly list: string;
     readonly key: string;
     /** The element's type in the API table. */
     readonly type: string;
-    /** The holder's other fields, as the patch that deletes the element has to leave them. */
+    /** The values that the holder's other fields need in the patch that deletes the element. */
     readonly afterDelete?: (element: JsonObject, holder: JsonObject) => JsonObject;
-    /** Its list is among the holder's `guarding` ones. */
+    /** The element's list is among the holder's `lists.guarding`. */
     readonly isGuardEntry?: true;
     readonly calls?: Readonly<Record<'create' | 'update' | 'delete', (element: JsonObject, id: string) => PartCall>>;
   };
 }
 
-/** Inputs that are no plain fields. */
+/** Inputs that are not plain API fields. */
 interface InputRules {
   /** Rewrites the input before it is read, and again when unknown values have become known. */
   readonly normalize?: (input: ValueObject) => ValueObject;
-  /** Inputs that are no writable fields, and that `normalize` takes away. */
+  /** Inputs that are not writable fields, and that `normalize` removes. */
   readonly extraKeys?: readonly string[];
   /** Further checks of an ensure step's name and fields. */
   readonly check?: (desired: ValueObject) => readonly LinkProblem[];
@@ -109,9 +115,15 @@ interface InputRules {
 
 /** Which fields an update can change. */
 interface ChangeRules {
-  /** Its fixed fields were looked for, so a field that Terraform's provider updates is known to be changeable. */
+  /**
+   * Somebody has reviewed the kind's immutable fields, so a field that Terraform's provider updates is known to be
+   * mutable.
+   */
   readonly knownInDepth?: boolean;
-  /** Fields that Google's documents or a recording change, and that the provider lacks or calls immutable. */
+  /**
+   * Fields that Google's documents or a recording show to be mutable, and that Terraform's provider lacks or calls
+   * immutable.
+   */
   readonly changeable?: Paths;
   /** Google may refuse a change of these, although the provider updates them. */
   readonly uncertain?: Paths;
@@ -128,7 +140,10 @@ interface ChangeRules {
 interface CompareRules {
   /** On a list, the function is asked about the whole list and then about pairs of elements. */
   readonly same?: ByPath<Same>;
-  /** References that Google answers as a `field` of the resource with that `name`. Null: the text is no reference. */
+  /**
+   * References for which Google returns the `field` of the referenced resource. `name` gives that resource's name, or
+   * null if the string is no reference.
+   */
   readonly resolved?: ByPath<{ readonly field: string; name(declared: string, parent: string): string | null }>;
   /**
    * Fields that Google changes because the resource asks for it. The function names the cause, or null for none.
@@ -138,15 +153,15 @@ interface CompareRules {
     (declared: Json, live: Json | undefined, resource: JsonObject, next?: JsonObject) => string | null
   >;
   /**
-   * Fields whose new value starts something once. Google forgets the value later, and refuses it a second time, so only
-   * an edit sends it. Without a fact, the function says whether the resource may have carried it out.
+   * Fields whose new value triggers a one-time action. Google forgets the value later, and refuses it a second time, so
+   * only an edit sends it. Without a fact, the function says whether the action may have run already.
    */
   readonly commands?: ByPath<(resource: JsonObject) => boolean>;
-  /** Undeclared fields that Google or other resources change, so that no baseline has them. */
+  /** Undeclared fields that Google or other resources change, so baselines leave them out. */
   readonly unwatched?: Paths;
-  /** Google leaves these out of its answers, so they are compared with the last applied value. */
+  /** Google never returns these fields, so they are compared with the last applied value. */
   readonly notReturned?: Paths;
-  /** Google answers a copy of its own, so these are compared with the last applied value. */
+  /** Google returns its own rewritten copy of these fields, so they are compared with the last applied value. */
   readonly serverRewritten?: Paths;
   /** Fields whose `false`, `0` or `{}` differs from no value. */
   readonly keepFalse?: Paths;
@@ -168,23 +183,23 @@ interface ListRules {
   readonly ordered?: Paths;
   /** The member that identifies a list's elements. Default: `name`, `key`, `group` or `priority`, if it is unique. */
   readonly keyed?: ByPath<string>;
-  /** For elements without keys: the paths by which an edited or moved one is known, the surest first. */
+  /** For elements without keys: the paths that identify an edited or moved element, the most reliable first. */
   readonly knownBy?: ByPath<Paths>;
-  /** Lists that others add to. An element that no step declared stays: any, or one that the function accepts. */
+  /** Lists that others add to. Undeclared elements are kept: all of them, or those that the function accepts. */
   readonly shared?: SharedLists;
-  /** The shared lists whose other elements a baseline remembers one by one. */
+  /** The shared lists whose undeclared elements a baseline records one by one. */
   readonly guarding?: ByPath<GuardingList>;
   /** A machine's metadata items, whose SSH keys a baseline remembers one by one. */
   readonly loginKeys?: string;
-  /** The lists that steps of their own add to, as `shared` has them. `entries` are those of all resources. */
+  /** Like `shared`, for lists whose elements may have their own steps. `entries` has such steps of all resources. */
   readonly sharedWithEntries?: (
     name: string,
     entries: readonly JsonObject[],
     live: JsonObject,
   ) => SharedLists | undefined;
-  /** An element that this step applied earlier stays too, once it is another step's entry. */
+  /** An element that this step applied earlier is kept too, once another step declares it. */
   readonly handsOver?: true;
-  /** Why the lists, as an update would write them, collide with the entries of other steps. */
+  /** Reports where the lists, as an update would write them, conflict with the elements that other steps declare. */
   readonly clashes?: (next: JsonObject, ofEntries: SharedLists) => readonly Diagnostic[];
 }
 
@@ -202,9 +217,9 @@ interface ChoiceRules {
 interface SecretRules {
   /** Secrets: taken from the environment, never shown or compared. */
   readonly writeOnly?: Paths;
-  /** Secrets that a playbook may also spell out. */
+  /** Secrets that a playbook may also give as literals. */
   readonly mayBeLiteral?: Paths;
-  /** Only the create answers this secret, so the resource is a key. */
+  /** Only the create's response has this secret, so the resource is handled as a key. */
   readonly issued?: IssuedSecret;
 }
 
@@ -224,9 +239,9 @@ export interface ExecutionRule {
 
 /** States of a live resource: failed, not ready, deleted, not yet readable. */
 interface HealthRules {
-  /** The states that mean something else here than in `read/states.ts`. `RECONCILING` also covers a pending condition. */
+  /** The states whose meaning differs from that in `read/states.ts`. `RECONCILING` also covers a pending condition. */
   readonly states?: Readonly<Record<string, 'ready' | 'in_progress' | 'waiting'>>;
-  /** Describes a wait for somebody that no state shows. */
+  /** Describes a resource that waits for somebody's action although no state shows it. */
   readonly waiting?: WaitingRule;
   readonly execution?: ExecutionRule;
   /** Describes a failed state that the usual `state`, `status` and conditions don't show. */
@@ -235,7 +250,7 @@ interface HealthRules {
   readonly repair?: { readonly fields: Paths; readonly options?: JsonObject };
   /** Whether a resource that can still be read is deleted. Default: the usual markers of a soft delete. */
   readonly gone?: (live: JsonObject) => boolean;
-  /** A new resource has to be readable this often in a row before other steps use it. */
+  /** A new resource has to be read successfully this many times in a row before other steps use it. */
   readonly waitUntilReadable?: { readonly reads: number };
 }
 
@@ -253,11 +268,11 @@ interface CopyRules {
   /** The fields that name such an object. */
   readonly from?: Paths;
   readonly store?: ObjectStore;
-  /** Only a create copies it. */
+  /** Only a create copies the object; an update can't deploy it again. */
   readonly isFinal?: true;
 }
 
-/** Takes a request as the declared fields make it, and the step's desired value. */
+/** Completes a request that was built from the declared fields. It also gets the step's desired value. */
 export type Completion = (request: ApiRequest, desired: JsonObject) => ApiRequest;
 
 /** Additions to every request. */
@@ -272,42 +287,51 @@ interface RequestRules {
   readonly rewrite?: (request: ApiRequest, desired: JsonObject) => ApiRequest;
   /** Puts declared values into the form that Google reads them in. Facts and digests keep them as declared. */
   readonly encode?: ((body: Json) => Json) | undefined;
-  /** Adds what Google needs, and what follows from the declared fields. Facts and digests have only those. */
+  /**
+   * Adds values that Google needs and that follow from the declared fields. Facts and digests have only the declared
+   * ones.
+   */
   readonly complete?:
     | Readonly<Partial<Record<'get' | 'list' | 'create' | 'update' | 'delete', Completion>>>
     | undefined;
 }
 
-/** What a create takes, and the requests that many creates can do without. A kind in doubt does without none. */
+/** What a create accepts, and which reads a bulk create may skip. If in doubt, let a kind skip none. */
 interface CreateRules {
-  /** Why Google would refuse to create the declared resource. One that exists is not asked about. */
+  /** Why Google would refuse to create the declared resource. Not checked for a resource that exists. */
   readonly refusal?: (fields: JsonObject, name: string) => Refusal | null;
-  /** As `refusal`, where the plan only warns. */
+  /** Like `refusal`, but the plan only warns. */
   readonly doubt?: (fields: JsonObject) => Refusal | null;
   /** The fields that Google refuses in the create of this resource. An update sets them afterwards. */
   readonly setsLater?: (fields: JsonObject) => Paths;
-  /** A call that follows the create if the step has this option, which is no parameter of Google's. */
+  /** A call that follows the create if the step has this option. The option itself is not sent to Google. */
   readonly followUp?: { readonly option: string; readonly method: Method };
   /**
    * The parent's list may show that a resource is absent. Set it only if the step chooses the name, the name is unique
    * within the listed parent alone, no deleted resource keeps it, and Google refuses a second create with 409.
    */
   readonly refusesDuplicate?: boolean;
-  /** A create has no operation, and answers the resource as the next read does. */
+  /** The create is synchronous, and returns the resource just as the next read would. */
   readonly answersAsRead?: boolean;
 }
 
 /** How changed fields become update requests. */
 interface UpdateRules {
-  /** Top-level fields with a method of their own, which takes the field; or one method without a body for each value. */
+  /**
+   * Top-level fields with their own update method: one method that takes the field, or one without a body for each
+   * value.
+   */
   readonly methods?: ByPath<string | Readonly<Record<string, string>>>;
   /** Requests for fields at any depth that the API table links to no method. */
   readonly setters?: readonly Setter[];
-  /** For an update whose request is not the resource: what it puts before the names of an object's members. */
+  /**
+   * For an update whose body is not the resource: the prefix that the request puts before the names of an object's
+   * members.
+   */
   readonly slotPrefixes?: ByPath<string>;
   /** Top-level fields whose calls depend on what changes in them. */
   readonly calls?: ByPath<CallsFor>;
-  /** Its PATCH replaces the resource, although the API table does not say `replaces`. */
+  /** The PATCH replaces the whole resource, although the API table does not say `replaces`. */
   readonly replacesWhole?: boolean;
   readonly maskPrefix?: string;
   /** Each changed field needs an update of its own. */
@@ -320,17 +344,20 @@ interface UpdateRules {
   readonly notSentBack?: Paths;
   /** Top-level fields that Google wants in every update, outside the mask. They keep their live values. */
   readonly repeats?: Paths;
-  /** Top-level fields that every update repeats as declared while Google answers another value that is the `same`. */
+  /**
+   * Top-level fields that every update sends as declared while the live value is a different one that `compare.same`
+   * accepts.
+   */
   readonly sentAlong?: Paths;
 }
 
 /** The effects of a delete. */
 interface DeletionRules {
-  /** Its delete, where the API table has none. */
+  /** The delete method, if the API table has none. */
   readonly method?: Method;
   /** A delete loses data, so it is protected by default. Google's API descriptions don't mark this. */
   readonly holdsData?: boolean;
-  /** It is protected by default although it holds no data, because a new one could not take its place. */
+  /** The resource holds no data, but is protected by default because a new one could not take its place. */
   readonly isIrreplaceable?: true;
   /** A resource with these fields has no data of its own. It keeps the protection of its kind. */
   readonly storesNothing?: (fields: JsonObject) => boolean;
@@ -340,38 +367,41 @@ interface DeletionRules {
   readonly takesAlong?: { readonly words: string; readonly linksIn: (fields: JsonObject) => readonly string[] };
   /** Why Google refuses to delete this live resource, whatever it contains. */
   readonly refusal?: (live: JsonObject) => Refusal | null;
-  /** The contents and users with which Google refuses the delete. */
+  /** The contents and dependent resources that make Google refuse the delete. */
   readonly refused?: RefusedDelete;
-  /** The lists that bind it to other resources, each with its elements' link. The delete clears them first. */
+  /**
+   * The lists that bind the resource to others, each with the member that holds an element's link. The delete clears
+   * them first.
+   */
   readonly unbinds?: ByPath<string>;
   /** The contents that a delete destroys, for the plan's warning: `all its versions`. */
   readonly alsoDeletes?: string;
-  /** `alsoDeletes` names data, although the kind is no data store. */
+  /** `alsoDeletes` names data, although the kind is not a data store. */
   readonly losesData?: boolean;
   readonly retention?: { readonly days: number; readonly undelete: boolean };
-  /** It needs a delete of its own before its project's. */
+  /** Deleting its project does not remove the resource, so it needs its own delete first. */
   readonly outlivesContainer?: boolean;
-  /** Its parent's delete removes it, even while Google refuses its own delete as in use. */
+  /** Deleting its parent removes the resource, even while Google refuses to delete it alone because it is in use. */
   readonly yieldsToContainer?: boolean;
 }
 
-/** The conditions under which `--replace` may delete it and create it again. */
+/** The conditions under which `--replace` may delete the resource and create it again. */
 interface ReplacementRules {
   /** Whether a deleted name can't be used again at once. Default: if the kind has a retention or an undelete. */
   readonly reservesName?: boolean;
   /** Fields that a create needs, though Google's document does not mark them as required. */
   readonly needs?: readonly string[];
-  /** An input that a create needs, and that no read answers. */
+  /** An input that a create needs, and that no read returns. */
   readonly needsInput?: string;
   /** The collections that hold its contents. Default: those below it that have a create and a delete. */
   readonly contents?: readonly string[];
-  /** Whether an item of those collections is no loss: it comes with every new resource, or is empty. */
+  /** Whether an item of those collections is safe to lose: it comes with every new resource, or is empty. */
   readonly isNoLoss?: (item: JsonObject) => boolean;
   /** A further reason to refuse. */
   readonly refusal?: (declared: JsonObject, live: JsonObject) => Refusal | null;
 }
 
-/** How `import` finds and writes it. */
+/** How `import` finds the resource and writes its step. */
 interface ImportRules {
   /**
    * Fields that Google alone sets, although its documents don't mark them as output only. A path also matches at the
@@ -386,7 +416,9 @@ interface ImportRules {
   readonly listedByFullName?: boolean;
   /** Top-level fields that `import` leaves out, because they repeat another field or change by themselves. */
   readonly omits?: Paths;
-  /** A kind inside it whose resources it also answers, in these top-level fields. `import` gives each its own step. */
+  /**
+   * A child kind whose resources Google also returns in these top-level fields. `import` gives each child its own step.
+   */
   readonly mirrors?: { readonly kind: string; readonly fields: Paths };
   /** The locations that `import` looks in. Default: all. */
   readonly locations?: readonly string[];
@@ -398,7 +430,7 @@ interface ImportRules {
 interface Lock {
   /** One lock for each resource of this collection in the name, for each `parent`, or for the whole `run`. */
   readonly per: string;
-  /** The last word of the service's kind whose lock it shares. */
+  /** The last word of another kind of this service, whose lock this kind shares. */
   readonly with?: string;
 }
 
@@ -406,7 +438,7 @@ interface Lock {
 export interface Rules {
   /** Its name in messages. Default: the singular of the collection. */
   readonly noun?: string;
-  /** How a plan names one, if no usual field does. */
+  /** How a plan names a resource of this kind, if none of the usual fields does. */
   readonly words?: Pick<Words, 'nameKeys' | 'placeKeys' | 'verbs'>;
   /** An `input`, for docs/reference/actions.md and `infra explain`. */
   readonly example?: JsonObject;
@@ -418,9 +450,9 @@ export interface Rules {
   readonly grants?: GrantFields;
   /** For a kind whose writes can change who may set a policy. */
   readonly accessEffect?: AccessRule;
-  /** Replaces parts of the built kind, where no rule can say what it needs. */
+  /** Overrides parts of the built kind, for needs that no rule expresses. */
   readonly extend?: (built: BuiltKind) => Partial<BuiltKind>;
-  /** `references` add to the declared texts; the other rules replace the general ones. */
+  /** `references` adds to the declared strings; the other rules replace the general ones. */
   readonly order?: Partial<OrderRules>;
 
   readonly naming: NamingRules;
@@ -439,7 +471,7 @@ export interface Rules {
   readonly replacement: ReplacementRules;
   readonly import: ImportRules;
 
-  /** The rules of its API. `describeService` gives them. */
+  /** The rules of the kind's API, from `describeService`. */
   readonly service: ServiceRules;
 }
 

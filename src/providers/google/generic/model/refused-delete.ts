@@ -4,8 +4,8 @@ import type { Occupant } from '../../../../core/steps/occupants.ts';
 import type { Json, JsonObject } from '../../../../core/values/value.ts';
 import type { ListAnswer, Reads } from '../../reads/reads.ts';
 
-// The contents and users with which Google refuses to delete a resource. The descriptions of the delete methods and
-// their options name them. A test checks each kind's rule against the API tables.
+// The contents and dependent resources (users) that make Google refuse a delete. The descriptions of the delete methods
+// and their options name them. A test checks each kind's rule against the API tables.
 
 interface Named {
   readonly name: string;
@@ -15,9 +15,9 @@ interface Named {
 /** A collection of contents. */
 export interface Contents {
   readonly kind: string;
-  /** Follows the resource's name in the list's parent. */
+  /** The path that follows the resource's name to make the list's parent. */
   readonly below?: string;
-  /** Default: every item is. */
+  /** Whether the item blocks the delete. Default: every item does. */
   readonly isInTheWay?: (item: JsonObject, outer: JsonObject) => boolean;
   /** Further parameters of the list. */
   readonly query?: Readonly<Record<string, string>>;
@@ -34,38 +34,38 @@ export interface OwnList {
   /** The relative name of what an element stands for. Default: the element is a link. */
   readonly nameOf?: (element: Json, outer: string) => string;
   readonly kindOf: (name: string) => string;
-  /** Google removes this user together with the resource. */
+  /** Whether Google removes this dependent resource together with the deleted one. */
   readonly goesByItself?: (name: string) => boolean;
-  /** Default: every element is. */
+  /** Whether the element blocks the delete. Default: every element does. */
   readonly isInTheWay?: (element: JsonObject) => boolean;
   readonly remedy?: string;
 }
 
-/** The resources that can use it, which are looked for in its project. */
+/** The resources that can depend on the deleted one. They are looked for in its project. */
 export interface Users {
   readonly kinds: readonly string[];
   /** Lists a kind in all locations. Its items have a `selfLink`. Default: the kind's list in the project. */
   readonly list?: (project: string, kind: string, reads: Reads) => Promise<ListAnswer>;
-  /** The endings of the texts by which users refer to it. Default: its name without the project. */
+  /** The suffixes of the strings by which other resources refer to this one. Default: its name without the project. */
   readonly spellings?: (name: string) => readonly string[];
-  /** Google removes this user together with the resource. */
+  /** Whether Google removes this dependent resource together with the deleted one. */
   readonly goesByItself?: (name: string, user: JsonObject, used: Named) => boolean;
-  /** Explains a refusal that names a user which only Google can remove; else null. */
+  /** Explains a refusal that names a dependent resource which only Google can remove; else null. */
   readonly heldByGoogle?: (refusal: string) => Diagnostic | null;
 }
 
 export interface RefusedDelete {
-  /** A word stands for the collection of that name below the kind. */
+  /** A string stands for the child collection of that name. */
   readonly contents?: readonly (string | Contents)[];
   readonly users?: Users;
   readonly listsUsers?: OwnList;
-  /** Kinds of another API that are bound to it. A caller who may not list them gets no warning. */
+  /** Kinds of another API that are bound to the resource. A caller who may not list them gets no warning. */
   readonly boundBy?: readonly string[];
-  /** The remedy for users that no read shows before Google refuses. */
+  /** The hint for dependent resources that no read shows before Google refuses. */
   readonly unlistedUsers?: (name: string) => Hint;
-  /** The option with which Google deletes it all the same. */
+  /** The option that makes Google delete the resource all the same. */
   readonly option?: string;
-  /** It has no data but its contents, so an empty one loses nothing. */
+  /** The resource has no data but its contents, so deleting an empty one loses nothing. */
   readonly isMereContainer?: boolean;
 }
 

@@ -1,8 +1,8 @@
 import { isGeneratedLabel } from '../../definition/generated-labels.ts';
 import type { Field } from './field.ts';
 
-// Values that Google alone sets, although its documents don't mark them as output only. Google moves them, so no
-// import declares them and no baseline has them.
+// Values that Google alone sets, although its documents don't mark them as output only. They change by themselves, so
+// imports and baselines leave them out.
 
 /** Counters, health and history, under these names in any kind. */
 const REPORTED_NAME =

@@ -132,7 +132,7 @@ export function filtered(values: JsonObject, schema: Field, keep: (value: Json, 
 export function setAfterCreate({ collection, fields, schema, rules }: Resource): string[] {
   const { create, api, type = '' } = collection;
   const taken = api.types[create?.wrapper === undefined ? (create?.request ?? type) : type] ?? {};
-  // A declared field that is marked as output only is one that the create takes in spite of the mark.
+  // The create accepts some declared fields although they are marked as output only.
   const isTaken = (key: string) =>
     (taken[key] ?? '-') !== '-' || schema.at(key).isBeside || schema.at(key).isOutputOnly;
   const refused = rules.create.setsLater?.(fields).filter((path) => valueAt(fields, path) != null) ?? [];
@@ -171,7 +171,10 @@ export function deleteWrite(resource: Resource): Write {
   return { method, build };
 }
 
-/** A call of a method on the resource, which may go by its name (`setLabels`). Null if the API has no such method. */
+/**
+ * A call of one of the resource's methods, which may be given by name (`setLabels`). Null if the API has no such
+ * method.
+ */
 export function ownWrite(
   resource: Resource,
   wanted: string | Method,

@@ -18,7 +18,10 @@ import { type ApiKind, type Collection, isFoundByFact } from './collections.ts';
 import { Field } from './field.ts';
 import type { Rules } from './refine.ts';
 
-/** A step's `options`, `version`, `create_only` and `revision` are kept in `desired` behind this sign, so facts have them. */
+/**
+ * A step's `options`, `version`, `create_only` and `revision` are kept in `desired` under this prefix, so that facts
+ * record them.
+ */
 export const MODIFIER = '@';
 export const REVISION = '@revision';
 
@@ -28,13 +31,13 @@ export function isMadeByRevision({ naming }: Rules): boolean {
   return naming.uniqueBy?.includes(REVISION) === true;
 }
 
-/** A declared resource in its collection. Values that are not known yet appear as placeholders. */
+/** A declared resource in its collection. Unknown values appear as placeholders. */
 export class Resource {
   readonly collection: Collection;
   readonly rules: Rules;
   readonly schema: Field;
   readonly desired: ValueObject;
-  /** '' where Google gives the name. */
+  /** The relative name; '' if Google assigns it. */
   readonly name: string;
   /** The collection's own name: `projects/p/topics`. */
   readonly collectionName: string;
@@ -84,7 +87,7 @@ export class Resource {
     return `${parentPattern.endsWith('/global') ? parent.replace(/(\/global)?$/, '/global') : parent}/${word}`;
   }
 
-  /** The ids in a name of this collection. Of a name with placeholders only the last ids are right. */
+  /** The ids in a name of this collection. If the name has placeholders, only the last ids are right. */
   idsOf(name: string): readonly string[] {
     const { pattern, slashes } = this.collection;
     return idsIn(name, pattern, slashes !== undefined) ?? name.split('/');
@@ -125,7 +128,10 @@ export class Resource {
     return this.name === '' && REVISION in this.desired && isMadeByRevision(this.rules);
   }
 
-  /** No list tells it from its siblings, so only the create's response and the log have its name. */
+  /**
+   * Whether no list can tell the resource from its siblings, so that only the create's response and the log have its
+   * name.
+   */
   get isFoundByFact(): boolean {
     return this.isOfRevision || isFoundByFact(this.collection);
   }
@@ -181,7 +187,7 @@ export class Resource {
     );
   }
 
-  /** The relative name of a resource that Google listed or created in this collection; '' if the answer has none. */
+  /** The relative name of a resource that Google listed or created in this collection; '' if the response has none. */
   nameOf(live: JsonObject): string {
     const { pattern, slashes, create, rules } = this.collection;
     const full = [textAt(live, 'name'), textAt(live, 'selfLink')]

@@ -2,8 +2,8 @@ import type { Json, JsonObject } from '../../../../core/values/value.ts';
 import type { References } from './spelled-names.ts';
 
 /**
- * The kinds whose list answers each resource as a read does. In Google's documents both answer the same type, and
- * neither has a `view`. That is not proof, so a kind in doubt stays out. A test checks the names.
+ * The kinds whose list returns each resource in full, as a get does. In Google's documents both return the same type,
+ * and neither has a `view`. That is not proof, so a kind in doubt stays out. A test checks the names.
  */
 interface WholeLists {
   readonly version: string;
@@ -15,7 +15,7 @@ interface WholeLists {
 export const PAGE_SIZE = { pageSize: '500' };
 export const MAX_RESULTS = { maxResults: '500' };
 
-/** The ids that Google gives to a new resource. `words` go on from "It must have". */
+/** The ids that Google accepts for a new resource. `words` complete the sentence "It must have". */
 export interface IdForm {
   /** The ids that an earlier version of the API took. Such a resource may exist, so the plan only warns. */
   readonly older?: RegExp;
@@ -47,8 +47,8 @@ export interface ServiceRules {
   readonly stableResults?: Readonly<Record<string, readonly string[]>>;
   readonly wholeLists?: WholeLists;
   /**
-   * By kind, without the service; `*` is any whose create takes the id as `name`. Only Google's own descriptions and
-   * documents count as a source, because a wrong form locks users out of a resource.
+   * By kind, without the service; `*` is any kind whose create takes the id as `name`. Only Google's own descriptions
+   * and documents count as a source, because a wrong form locks users out of a resource.
    */
   readonly idForms?: Readonly<Record<string, IdForm>>;
   /** The ways in which fields of any kind refer to its resources, other than by their names. */
@@ -60,19 +60,22 @@ export interface ServiceRules {
   /** The paths that `import` and baselines leave out: a user may set them, but each deployment or automatic upgrade moves them. */
   readonly setByRollouts?: RegExp;
 
-  /** Its names that start outside any project, folder or organisation. A guard reads the owner under `version`. */
+  /**
+   * The service's resource names that start outside any project, folder or organisation. The playbook's `guard` reads
+   * their owner through this API `version`.
+   */
   readonly roots?: { readonly names: RegExp; readonly version: string };
-  /** Its top-level resources are named after their project, in this collection. */
+  /** The service's top-level resources are named after their project, in this collection. */
   readonly projectCollection?: string;
   /** `-` and `*` can be ids, so a name that has one still means one resource. */
   readonly hasWildcardIds?: boolean;
   /** A resource's `id` is a number, which no link field takes. */
   readonly hasNumericIds?: boolean;
-  /** Its enums are sorted by name, so the first value is no default. */
+  /** The API's enums are sorted by name, so the first value is not the default. */
   readonly hasSortedEnums?: boolean;
   /** `aggregated/<collection>` lists all regions and zones. */
   readonly hasAggregatedLists?: boolean;
-  /** The links of the users that a live resource names. They forbid its replacement. */
+  /** The links to dependent resources that a live resource lists. They forbid its replacement. */
   readonly liveUsers?: (kind: string, live: JsonObject) => readonly Json[];
 }
 

@@ -6,13 +6,13 @@ import { projectOf, relativeName } from '../../tables/names.ts';
 
 type TextSpelling = readonly [text: RegExp, ...templates: string[]];
 
-/** The spellings of one service's resources. */
+/** The ways in which fields refer to one service's resources. */
 export interface References {
-  /** Texts that mean the same in every field. */
+  /** Forms of reference that mean the same in every field. */
   readonly byText?: readonly TextSpelling[];
   /** Fields that take a bare id, by the end of their path. */
   readonly byField?: readonly (readonly [path: RegExp, collection: string])[];
-  /** Objects that name a resource by several members, by the member that only they have. */
+  /** Objects that name a resource by several members, keyed by a member that only such an object has. */
   readonly byMembers?: Readonly<Record<string, string>>;
   /** Fields whose text is a program, such as a query. */
   readonly inCode?: { readonly fields: RegExp; readonly namesIn: (code: string) => readonly string[] };
@@ -22,7 +22,7 @@ const WITHOUT_PROJECT: TextSpelling = [/^(?:zones|regions|locations)\/.+/, 'proj
 
 type NameParts = Readonly<Record<string, string>>;
 
-/** The spellings of all services. */
+/** The forms of reference of all services. */
 export class SpelledNames {
   readonly #byText;
   readonly #byField;
@@ -36,7 +36,7 @@ export class SpelledNames {
     this.#inCode = all.flatMap(({ inCode }) => inCode ?? []);
   }
 
-  /** The relative names that the fields of the resource `name` spell in another way. */
+  /** The relative names of the resources that the fields of the resource `name` refer to in another form. */
   in(fields: ValueObject, name: string): string[] {
     const zone = /\/(?:zones|regions|locations)\/([^/]+)/.exec(name)?.[1] ?? '';
     return this.#namesIn(fields, '', { project: projectOf(name), zone });
@@ -62,7 +62,7 @@ export class SpelledNames {
     if (collections.length > 0) return collections.map(([, collection]) => `projects/${project}/${collection}/${id}`);
     const name = relativeName(text);
     return this.#byText.flatMap(([pattern, ...templates]) => {
-      // A relative name has lost the host, by which a bucket object's link is known.
+      // A link to a bucket object is recognised by its host, which the relative name has lost.
       const found = (pattern.exec(name) ?? pattern.exec(text))?.[0];
       return found === undefined ? [] : templates.map((template) => found.replace(pattern, template));
     });

@@ -6,7 +6,7 @@ import { Resource } from './resource.ts';
 
 const resources = new WeakMap<ValueObject, Resource>();
 
-/** Like `Resource.find`, but takes the resource that a step's requests were made from. */
+/** Like `Resource.find`, but reuses the resource that was parsed for the step. */
 export function findResource(api: ApiKind, desired: ValueObject): Resource | null {
   return resources.get(desired) ?? Resource.find(api, desired);
 }
@@ -19,7 +19,7 @@ export function resourceOf(api: ApiKind, desired: ValueObject): Resource {
   return resource;
 }
 
-/** Like `new Resource`, but takes the step's resource if it is of that collection. */
+/** Like `new Resource`, but reuses the step's parsed resource if it is of that collection. */
 export function resourceIn(collection: Collection, desired: ValueObject): Resource {
   const known = resources.get(desired);
   return known?.collection === collection ? known : new Resource(collection, desired);

@@ -33,7 +33,7 @@ export interface Source {
   readonly sentAs: Keys;
 }
 
-/** How a resource stands to its sources. */
+/** How the content that a resource has copied compares with its sources. */
 export interface Copies {
   readonly remembered: readonly Copy[];
   /** The sources whose new content the update deploys. */
@@ -46,7 +46,10 @@ export interface Copies {
 
 const TIMES = ['updateTime', 'createTime', 'creationTimestamp'];
 
-/** The sources that the resource follows. One that is pinned to a generation, or is under `create_only`, is not. */
+/**
+ * The sources that the resource follows. It does not follow one that is pinned to a generation, or is under
+ * `create_only`.
+ */
 export function sourcesOf({ rules, createOnly, desired }: Resource): readonly Source[] {
   const isFollowed = (path: string) => !createOnly.some((outer) => `${path}.`.startsWith(`${outer}.`));
   const { from = [], store } = rules.copies;
@@ -76,7 +79,7 @@ export function deployableSources(resource: Resource): readonly Source[] {
   return resource.rules.copies.isFinal === true ? [] : sourcesOf(resource);
 }
 
-/** Null if it is gone or can't be read: the resource works without it. */
+/** Null if the object is gone or can't be read: the resource works without it. */
 async function readObject({ object, store }: Source, reads: Reads): Promise<JsonObject | null> {
   const answer = await reads.get({ ...store.read(object), hasFallback: true });
   return answer.kind === 'ok' ? answer.value : null;
@@ -140,7 +143,7 @@ export async function compareCopies(
     actual: deployed.map(({ copy }) => copy?.checksum ?? 'older').join(', '),
     desired: deployed.map(({ checksum }) => checksum ?? 'newer').join(', '),
   };
-  // An intent gets the remembered copies too. So a deployment that was cut short is planned again.
+  // An intent records the earlier copies too, so an interrupted deployment is planned again.
   const unknown = deployed.flatMap(({ source: { object }, copy }) => (copy ? [] : { object, checksum: null }));
   return {
     remembered: [...states.flatMap(({ copy }) => copy ?? []), ...unknown],
@@ -154,7 +157,7 @@ export async function compareCopies(
   };
 }
 
-/** Content that the resource lacks. `step` declares it; null if none does. */
+/** Newer content that the resource has not deployed. `step` is the step that declares it, or null. */
 interface Newer {
   readonly checksum: string | null;
   readonly step: string | null;
@@ -181,7 +184,8 @@ async function newerContent(
   const checksum = checksumIn(object);
   if (checksum === null || checksum === copy?.checksum) return null;
   if (copy !== undefined) return { checksum, step: checksum === declared ? (uploader?.address ?? null) : null };
-  // Without a remembered checksum only the times tell. They prove no other content, so nothing is deployed.
+  // Without a recorded checksum, only timestamps can be compared. They don't prove that the content differs, so nothing
+  // is deployed.
   const deployedAt = Date.parse(TIMES.map((key) => textAt(live, key)).find((time) => time !== '') ?? '');
   return Date.parse(textAt(objectOf(object), 'timeCreated')) > deployedAt ? { checksum, step: null } : null;
 }

@@ -13,7 +13,7 @@ interface Execution {
   readonly readiness: Readiness | undefined;
 }
 
-/** Null if the step declares no token, or its value is not known yet. */
+/** Null if the step declares no token, or its value is still unknown. */
 export async function readExecution(resource: Resource, live: Live, reads: Reads): Promise<Execution | null> {
   const rule = resource.rules.health.execution;
   if (rule === undefined || resource.createOnly.includes(rule.token)) return null;

@@ -12,7 +12,7 @@ export async function projectNumber(projectId: string, reads: Reads): Promise<st
   return answer.kind === 'ok' ? projectOf(textAt(answer.value, 'name')) : undefined;
 }
 
-/** The name with its project's number, for a request that takes no project id. The id never stands in for it. */
+/** The name with its project's number, for a request that takes no project id. It never falls back to the id. */
 export async function numberedName(name: string, reads: Reads): Promise<Answer<string>> {
   const [, project] = /projects\/([^/]+)/.exec(name) ?? [];
   if (project === undefined || /^\d+$/.test(project)) return { kind: 'ok', value: name };
@@ -43,7 +43,7 @@ export async function withLookups<T>(
       const rule = resource.rules.compare.resolved?.[path];
       const name = rule?.name(declared, resource.parent) ?? null;
       if (rule === undefined || name === null) return false;
-      // An identity that may not read the other resource can only believe the reference.
+      // If the caller may not read the referenced resource, the reference is taken to match.
       return (ask(name, () => referencedValue(resource, name, rule.field, reads)) ?? answered) === answered;
     },
   });

@@ -87,13 +87,13 @@ async function underOtherName(resource: Resource, name: string, reads: Reads): P
   return 'live' in lookup && !kept.matches(lookup.live.body) ? MISSING : lookup;
 }
 
-/** Some APIs answer 403 for the contents of a parent that is gone, as Cloud SQL does for an instance's users. */
+/** Some APIs return 403 for the contents of a parent that is gone, as Cloud SQL does for an instance's users. */
 async function missingOrFailed(resource: Resource, failure: Failure, reads: Reads): Promise<Lookup> {
   const isDenied = failure.why.code === 'PERMISSION_DENIED' || failure.why.code === 'NOT_VISIBLE';
   return failure.status === 404 || (isDenied && (await isParentGone(resource, reads))) ? MISSING : failure;
 }
 
-/** Only a parent that has a get and a delete is asked, because Google also answers 404 for a path that it lacks. */
+/** Only a parent that has a get and a delete is read, because Google also returns 404 for a path that the API lacks. */
 async function isParentGone({ collection: { service, kind }, parent: name }: Resource, reads: Reads): Promise<boolean> {
   if (!kind.includes('.')) return false;
   const parent = Resource.find(new ApiKind(`${service}.${kind.replace(/\.\w+$/, '')}`, () => NO_RULES), { name });
@@ -165,10 +165,10 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
   }
 }
 
-/** A fact is about the resource with its id, even if another one has taken the title. Null: the id finds nothing. */
+/** Finds the resource by the id in its fact, even if another one has taken its title. Null if nothing has that id. */
 async function byLoggedId(resource: Resource, target: Target, reads: Reads): Promise<Lookup | null> {
   const { resourceId, history, recorded } = target;
-  // Versions agree in all their fields.
+  // Versions have the same fields, so only the id tells them apart.
   if (resource.name === '' && resourceId !== null && isMadeByRevision(resource.rules))
     return lookUp(resource, reads, resourceId);
   const isOfFact = history !== undefined && recorded === undefined && resourceId !== null;
@@ -241,7 +241,10 @@ function unansweredWrite({ interrupted }: Target): MergeHistory['unanswered'] {
   return interrupted.resource_id === undefined ? 'create' : 'update';
 }
 
-/** A create was sent and its answer never recorded. No read can find that resource, and a second create would double it. */
+/**
+ * Whether a create was sent and its response never recorded. No read can find that resource, and a second create would
+ * duplicate it.
+ */
 function isNameLost({ name, isFoundByFact }: Resource, target: Target): boolean {
   return name === '' && unansweredWrite(target) === 'create' && !target.pendingCreate && isFoundByFact;
 }

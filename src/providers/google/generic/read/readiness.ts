@@ -20,13 +20,13 @@ const STATE_PATHS = [
 ];
 /** The top-level fields of those paths, and of a key's state. Most kinds have none. */
 const STATE_FIELDS = [...new Set(STATE_PATHS.map((path) => path.replace(/\..*/, ''))), 'primary'];
-/** The fields by which a step stops its resource itself. */
+/** The fields by which a step deliberately stops its resource. */
 const HALTING_FIELDS = ['state', 'status', 'desiredState', 'paused', 'disabled', 'settings.activationPolicy'];
 const LOGS = "Look at the resource's logs.";
 /** Some kinds have free text under `status` or `state`. */
 const ENUM_VALUE = /^([A-Z][A-Z\d_]{2,}|pending)$/;
 
-/** What a read knows besides the resource's own JSON. */
+/** The context of a readiness check, besides the resource's own JSON. */
 interface Circumstances {
   /** The top-level fields that an update is about to change. */
   readonly changing: readonly string[];
@@ -99,7 +99,7 @@ function stateOf({ rules, fields }: Resource, live: JsonObject): Readiness | und
 
 const DNS_RECORDS = "Google issues the certificate once the domains' DNS records are set.";
 
-/** The signs of work that Google's APIs share with Kubernetes. */
+/** Reads the signs of ongoing reconciliation that Google's APIs share with Kubernetes. */
 function reconciliationOf({ rules }: Resource, live: JsonObject): Readiness | undefined {
   const kind = rules.health.states?.['RECONCILING'] === 'waiting' ? 'waiting' : 'in_progress';
   if (live['reconciling'] === true) return { kind, reason: 'Google is still reconciling it.' };

@@ -32,7 +32,7 @@ export function writeOnlyNotes(
   const compared = comparedSecrets.map((path) => path.replace(/\.\d+(?=\.|$)/g, ''));
   const details = writeOnlyFields(fields, schema)
     .filter(({ path }) => !compared.includes(path))
-    // Google will answer a new resource's variables and arguments, secret or not.
+    // Google will return a new resource's variables and arguments, secret or not.
     .filter((field) => live !== undefined || field.isWriteOnly || !isFreeText(field))
     .filter((field) => field.isSecret || valueAt(live ?? {}, field.path) === undefined)
     .map((field) => {
@@ -58,7 +58,8 @@ function droppedWarning({ path, actual, stays }: Extract<Finding, { kind: 'dropp
 
 function movedNote({ node, actual, cause }: Extract<Finding, { kind: 'yielded' }>): Diagnostic[] {
   if (cause === null) return [];
-  // Either side may have moved, and after the next apply no fact tells which. So the note blames neither.
+  // Either the playbook or the live value may have changed, and after the next apply no fact tells which. So the note
+  // blames neither.
   const detail = `${node.path} stays ${JSON.stringify(actual)}, and the declared value is not sent: Google sets it (${cause}).`;
   return [diagnostic('FIELD_MOVED', detail)];
 }

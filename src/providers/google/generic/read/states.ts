@@ -29,7 +29,7 @@ export const AILING =
 export const HALTED =
   /^((\w+_)?STATE_)?(STOPPED|TERMINATED|SUSPENDED|PAUSED|DISABLED|DESTROYED|DESTROY_SCHEDULED|HIBERNATED)$/;
 
-/** The class of a state that is neither failed nor ailing. Some APIs put a prefix before it: `JOB_STATE_RUNNING`. */
+/** The class of a state that is neither failed nor degraded. Some APIs put a prefix before it: `JOB_STATE_RUNNING`. */
 export function classOf(state: string): StateClass | Extract<Readiness['kind'], 'unknown'> {
   classes ??= new Map(
     (['ready', 'in_progress', 'waiting'] as const).flatMap((name) =>

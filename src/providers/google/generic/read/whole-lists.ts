@@ -10,14 +10,14 @@ import { resourceIn } from '../model/step-resource.ts';
 
 // Reads many resources of one parent by its list. A list may lag, so no update or delete relies on it.
 
-/** Each page has to be earned by this many declared resources, so a huge collection costs a fifth more at worst. */
+/** One page is read per this many declared resources, so a huge collection costs at most a fifth more requests. */
 const RESOURCES_WORTH_A_PAGE = 5;
 /** With fewer declared resources, only a resource's own read shows that it is absent. */
 const FEWEST_FOR_ABSENCE = 8;
 
 /**
- * The resource as its parent's list has it. Null: read it alone. The requests follow from the declarations and not from
- * the order of answers, so that a recorded plan replays.
+ * The resource as its parent's list has it. Null if it has to be read alone. The requests depend on the declarations
+ * and not on the order of responses, so that a recorded plan replays.
  */
 export async function findInWholeList(
   resource: Resource,
@@ -49,8 +49,8 @@ export async function findInWholeList(
 }
 
 /**
- * Whether a wrong "absent" can only lead to a create that Google refuses. For a resource that the log owns, a report
- * or an adoption, the absence is itself the result.
+ * Whether wrongly taking the resource for absent can only lead to a create that Google refuses. For an owned resource,
+ * a report or an adoption, the absence is itself the result.
  */
 function isSafeIfWrong({ rules }: Resource, { createsIfAbsent, recorded, resourceId }: Target): boolean {
   const isKnownToLog = recorded !== undefined || resourceId !== null;
@@ -74,13 +74,16 @@ async function passesSpotCheck(
   return answer.kind === 'failed' && answer.status === 404;
 }
 
-/** An option such as a bucket's `projection` changes what a read answers. Buckets are listed by their project. */
+/** An option such as a bucket's `projection` changes what a read returns. Buckets are listed by their project. */
 function isAnsweredByList(resource: Resource): boolean {
   const lacksProject = resource.rules.naming.context !== undefined && resource.project === '';
   return !lacksProject && getRequest(resource, resource.name).query === undefined;
 }
 
-/** A declared value that a listed resource lacks may be one that the list leaves out. No list has only some labels. */
+/**
+ * Whether the list may have returned only a summary, because the item lacks a declared value. Lists never omit only
+ * some labels.
+ */
 export function mayBeSummary({ body }: Live, { change }: PresentObservation, { history }: Target): boolean {
   const isLacking = ({ field, actual }: Leaf) => actual === null && !(field === 'labels' && field in body);
   const remembered = Object.keys(history?.memory?.baseline ?? {}).map((path) => path.replace(/[.[].*/s, ''));
@@ -113,7 +116,7 @@ interface Page {
   readonly byName: ReadonlyMap<string, JsonObject>;
   /** '' after the last page. */
   readonly next: string;
-  /** It is a well-formed page of this collection, so it can tell what is not there. */
+  /** The page is well formed and of this collection, so it can prove that a resource is absent. */
   readonly isSound: boolean;
 }
 
@@ -133,7 +136,7 @@ function readPage(resource: Resource, request: ReadRequest, reads: Reads): Promi
   });
 }
 
-/** Google names the locations that did not answer. Compute has a `warning` for that. */
+/** Google names the locations that did not respond. Compute has a `warning` for that. */
 function isPartial({ unreachable, unreachables, warning }: JsonObject): boolean {
   return listOf(unreachable ?? unreachables).length > 0 || warning !== undefined;
 }

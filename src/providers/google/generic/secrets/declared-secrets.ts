@@ -8,14 +8,14 @@ import type { Resource } from '../model/resource.ts';
 import { revisedFields } from '../write/edit.ts';
 import { fieldsAlong } from './live-secrets.ts';
 
-/** Google's ways to answer a secret without giving it away. */
+/** The masks that Google returns in place of a secret. */
 const MASKED = /\*{3}|•{3}|^\.{3}|\.{3}$|^\W?(redacted|hidden)\W?$/i;
-/** Google always answers variables, so a missing one was removed. */
+/** Google always returns variables, so a missing one was removed. */
 const VARIABLE = /(^|\.)(env\.\d+\.value|(env|environment)Variables\.[^.]+)$/;
 
 /** Compares a step's secrets with live values, in memory. It reads no payload. */
 export class DeclaredSecrets {
-  /** The paths for which `matches` has had an answer. */
+  /** The paths that `matches` was able to compare. */
   readonly compared = new Set<string>();
   readonly #resource: Resource;
   readonly #values = new Map<string, Json>();
@@ -32,12 +32,12 @@ export class DeclaredSecrets {
     }
   }
 
-  /** For finding their copies in a live resource. */
+  /** The secrets' values, for finding their copies in a live resource. */
   get texts(): readonly string[] {
     return [...this.#values.values()].filter((value) => typeof value === 'string');
   }
 
-  /** Undefined if this run lacks the secret, or Google does not answer it. */
+  /** Undefined if this run lacks the secret, or Google does not return it. */
   matches(keys: Keys, live: Json): boolean | undefined {
     const verdict = this.#verdict(keys, live);
     if (verdict !== undefined) this.compared.add(keys.join('.'));
@@ -58,7 +58,7 @@ export class DeclaredSecrets {
   }
 }
 
-/** Google answers base64 with its padding and in one alphabet, whichever it was sent. */
+/** Google returns base64 with its padding and in one alphabet, whichever it was sent. */
 function bytesOf(base64: Json): Buffer {
   return Buffer.from(String(base64), 'base64');
 }
@@ -92,7 +92,7 @@ export function sourcedPaths({ desired }: Resource): string[] {
 export function sentSources(resource: Resource, { declaration, recorded, interrupted }: Target): Json | undefined {
   const isSentOnce = (path: string) => resource.createOnly.some((outer) => `${path}.`.startsWith(`${outer}.`));
   if (sourcedPaths(resource).every(isSentOnce)) return undefined;
-  // A resource shows by its existence that a create arrived. No read shows that of an update.
+  // That the resource exists proves that a create arrived. No read proves that for an update.
   const wasCreated = interrupted !== undefined && interrupted.resource_id === undefined;
   const applied = wasCreated ? interrupted.desired : recorded;
   if (isJsonObject(applied)) return applied[SOURCES] ?? null;

@@ -19,7 +19,7 @@ interface KnownSecrets {
   readonly texts?: readonly string[];
 }
 
-/** Some APIs answer a secret as it was sent, and some issue their own. */
+/** Some APIs return a secret as it was sent, and some issue their own. */
 export function withoutSecrets(
   live: Json,
   schema: Field,
@@ -35,14 +35,14 @@ export function withoutSecrets(
   );
 }
 
-/** The live named values, payloads and credentials that are not in the managed part. An update sends them back. */
+/** The live variables, payloads and credentials that the step does not manage. An update sends them back. */
 export function carriedTexts(live: Json, schema: Field, managed: Json): string[] {
   const places = undeclaredPlaces(live, schema, { declared: managed, applied: null });
   const payloads = undeclaredPayloads(live, managed).map(({ keys }) => keys);
   return quotedForms([...places, ...payloads].map((keys) => String(memberAt(live, keys))));
 }
 
-/** A refusal may quote a text as it is, escaped, or on one line. The longest form comes first. */
+/** A refusal may quote a string as it is, escaped, or on one line. The longest form comes first. */
 export function quotedForms(texts: readonly string[]): string[] {
   const forms = texts.flatMap((text) => [text, JSON.stringify(text).slice(1, -1), text.replace(/\s+/g, ' ').trim()]);
   return [...new Set(forms)].sort((a, b) => b.length - a.length);
@@ -54,7 +54,7 @@ interface Declared {
   readonly applied: Json;
 }
 
-/** The places of the named values and credential texts that somebody else gave a live resource. */
+/** The locations in a live resource of the variables and credentials that somebody else has set. */
 function undeclaredPlaces(live: Json, schema: Field, { declared, applied }: Declared): readonly Keys[] {
   const places = undeclaredValues(live, declared, applied).map(({ keys }) => keys);
   eachLeaf(live, (leaf, keys) => {
@@ -68,7 +68,7 @@ function undeclaredPlaces(live: Json, schema: Field, { declared, applied }: Decl
   return places.filter((keys) => !fieldsAlong(schema, keys, live).some(({ isOutputOnly }) => isOutputOnly));
 }
 
-/** The name of a pair stays visible. */
+/** In a name-value pair, the name stays visible. */
 function isInside({ path }: Field, outer: readonly string[]): boolean {
   return outer.some((one) => path === one || (path.startsWith(`${one}.`) && !/\.(name|key)$/.test(path)));
 }
@@ -102,12 +102,15 @@ function valuesAt(live: JsonObject, schema: Field, places: readonly Keys[]): Val
   return found;
 }
 
-/** Hides the secrets and undeclared values in any part of a live resource. A part alone lacks the name of its pair. */
+/**
+ * Hides the secrets and undeclared values in any part of a live resource. It needs the whole resource, because a part
+ * may be the value of a pair without its name.
+ */
 export function concealer(live: JsonObject, schema: Field, known: KnownSecrets & Declared) {
   const secrets = redactedPlaces(withoutSecrets(live, schema, known));
   const places = undeclaredPlaces(live, schema, known);
   const declared = new Set(places.length === 0 ? [] : namedValuesIn(known.declared).map(({ text }) => text));
-  // Hiding goes by path and text, so an undeclared `1` would hide the step's own `1` beside it.
+  // Redaction matches by path and value, so an undeclared `1` would also hide the step's own `1` beside it.
   const undeclared = places.filter((keys) => !declared.has(String(memberAt(live, keys))));
   const hidden = valuesAt(live, schema, [...secrets, ...undeclared]);
   const isHidden = (value: Json, field: Field) =>
@@ -115,7 +118,7 @@ export function concealer(live: JsonObject, schema: Field, known: KnownSecrets &
   return (part: Json, field: Field) => hideWhere(part, field, isHidden);
 }
 
-/** The fields on the way to a place. `value` shows the lists of which the table knows nothing. */
+/** The fields along a path of keys. `value` reveals lists that the API table does not describe. */
 export function fieldsAlong(field: Field, [key, ...rest]: Keys, value: Json = null): Field[] {
   if (key === undefined) return [field];
   const inner = field.type === 'list' || Array.isArray(value) ? field.item : field.at(key);

@@ -12,9 +12,11 @@ import { setAfterCreate } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 import { differing, isPending, stillFailed } from './write-verdicts.ts';
 
-// Judges Google's answer to a create, and a resource that a create finds in its place.
+// Judges the response to a create, and any resource that already exists in its place.
 
-/** Ends a create by Google's answer, if that is the declared resource. Null: a read has to confirm the create. */
+/**
+ * Completes a create from its response, if that shows the declared resource. Null if a read has to confirm the create.
+ */
 export async function confirmByAnswer(
   resource: Resource,
   { isBulkCreate }: WriteOperation,
@@ -40,7 +42,7 @@ export function alreadyThere(operation: WriteOperation, seen: ComparedResource):
   return failed(operation, diagnostic('ALREADY_EXISTS', detail, { hint: 'Plan again to see the update.' }));
 }
 
-/** A singleton comes with its container. Null if it needs an update. */
+/** The result for a singleton that its container brought along as declared. Null if it needs an update. */
 export function cameAsDeclared(seen: ComparedResource): WriteResult | null {
   if (isPending(seen) || seen.failure !== undefined) return null;
   const { id, resource, undeclared } = seen;
@@ -55,7 +57,7 @@ export function isSomebodyElses({ fields }: Resource, seen: ComparedResource, st
   return isPending(seen) || hasOtherLabels || isOlder;
 }
 
-/** The fields that a create sends, and in which the resource differs by more than a spelling. */
+/** The fields that a create sends, and in which the resource differs by more than normalisation. */
 export function fieldsNotAsCreated(resource: Resource, seen: ComparedResource): string[] {
   const { merged, mergeHistory } = mergeBehind(seen);
   const respelled = spellingsOfUnanswered(merged.findings, { ...mergeHistory, unanswered: 'create' }, resource.fields);

@@ -12,12 +12,12 @@ import { repairFields } from '../read/readiness.ts';
 
 /** One update, as the merge decided it. update-requests.ts turns it into requests. */
 export interface Edit {
-  /** The changed fields, through objects down to a scalar or a list. */
+  /** The paths of the changed fields, each down to a scalar or a list. */
   readonly paths: readonly Keys[];
   readonly changes: readonly Changed[];
   /** The live resource that was merged. */
   readonly before: JsonObject;
-  /** It deploys a source again, although no field may differ. */
+  /** The update deploys a source again, although no field may differ. */
   readonly redeploys?: boolean;
   /** The whole resource as it will be, given its newest read. `only` limits the edit to those top-level fields. */
   after(live: JsonObject, only?: readonly string[]): JsonObject;
@@ -25,7 +25,7 @@ export interface Edit {
   patch(live: JsonObject): JsonObject;
 }
 
-/** A merge with its input. */
+/** A merge's result with its input. */
 export interface Decided {
   readonly input: MergeInput;
   readonly merged: Merged;
@@ -48,7 +48,7 @@ export function editToShow(resource: Resource, decided: Decided): Edit {
   return editOfValues(resource, scopeOf(resource, decided), objectOf(decided.merged.managed));
 }
 
-/** The edit behind a request's logical form: the declared values, and the dropped fields that are cleared. */
+/** The edit that enters the plan's digest: the declared values, and the dropped fields that are cleared. */
 export function logicalEdit(resource: Resource, decided: Decided): Edit {
   const scope = scopeOf(resource, decided);
   const isPruned = ({ node }: Changed) =>
@@ -87,7 +87,7 @@ export function topLevelKeys({ paths }: Pick<Edit, 'paths'>): string[] {
   return [...new Set(paths.map(([key = '']) => key))];
 }
 
-/** The declared fields that Google does not answer, at any depth. */
+/** The declared fields that Google does not return, at any depth. */
 export function writeOnlyFields(value: Json, field: Field): Field[] {
   if (field.isWriteOnly || field.isIn('notReturned') || value === REDACTED) return [field];
   if (Array.isArray(value)) return value.flatMap((item) => writeOnlyFields(item, field.item));
@@ -134,7 +134,7 @@ function editOf(resource: Resource, scope: Scope, valuesFor: (live: JsonObject) 
     ...scope,
     after: (live, only = keys) => {
       const { next, untouched } = valuesFor(live);
-      // Google does not answer write-only values, so a replacement without them would erase them.
+      // Google does not return write-only values, so a replacement without them would erase them.
       const written = [...revisedFields(resource), ...only].map((key) => [key, objectOf(next)[key] ?? null] as const);
       const members = Object.entries({ ...untouched, ...Object.fromEntries(written) });
       return Object.fromEntries(members.filter(([, value]) => value !== null));

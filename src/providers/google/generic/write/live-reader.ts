@@ -30,10 +30,10 @@ function emptyValuesOfCreate({ reportsAtOnce, isBuiltInPart }: WriteOperation): 
 /** Reads the resource of one write, and compares it with its step. */
 export class LiveReader {
   readonly spellings: SpellingLearner;
-  /** '' until Google has given a name. */
+  /** The resource's name; '' until Google has assigned one. */
   name: string;
   lastSeen: ComparedResource | null;
-  /** Of the first read that found the resource. A later one may find a namesake. */
+  /** The UID from the first read that found the resource. A later read may find one that was recreated out of band. */
   creationMark: CreationMark | undefined;
   readonly #resource: Resource;
   readonly #operation: WriteOperation;
@@ -54,7 +54,7 @@ export class LiveReader {
     this.lastSeen = operation.observation;
   }
 
-  /** A read that may find nothing does not wait for access, because some APIs answer 403 for a missing resource. */
+  /** A read that may find nothing does not wait for access, because some APIs return 403 for a missing resource. */
   reads(waitsForAccess = false): Reads {
     return waitsForAccess ? patientReads(this.#writing) : freshReads(this.#writing);
   }
@@ -103,7 +103,7 @@ export class LiveReader {
     return read ?? this.read();
   }
 
-  /** Compares only the creation mark, so that a delete still carries the etag that the plan read. */
+  /** Compares only the UID, so that a delete still carries the etag that the plan read. */
   async whyNotDeletable(): Promise<Diagnostic | null> {
     if (this.#operation.change !== 'delete' || this.lastSeen?.creationMark === undefined) return null;
     const now = await lookUp(this.#resource, this.reads(), this.name);
@@ -121,7 +121,7 @@ export class LiveReader {
     if (now.kind === 'failed') return then === null && !isPart ? before : now.why;
     const change = this.#operation.change === 'delete' ? 'delete' : 'update';
     const failure = now.kind === 'found' && change === 'update' ? now.seen.failure : undefined;
-    // A resource that no update repairs is "not ready" for good.
+    // A failed resource that no update repairs will never become ready.
     if (then !== null && failure !== undefined && !failure.isRepairable) return stillFailed(failure);
     if (now.kind === 'missing' && this.#operation.change !== 'update') return { ...before, holder: now.holder ?? {} };
     const departure = departureFrom({ change, observation: then }, now.kind === 'found' ? now.seen : null);

@@ -11,7 +11,7 @@ export function lockOf(resource: Resource): string | null {
 
 function scopeOf({ name, collectionName, owner, parent }: Resource, per: string): string {
   if (per === 'parent') return owner || parent;
-  // GKE has two spellings of a zone.
+  // GKE accepts both `zones` and `locations` before a zone's name.
   const path = (name || collectionName).replace('/zones/', '/locations/');
   return new RegExp(`^(?:[^/]+/[^/]+/)*?${per}/[^/]+`).exec(path)?.[0] ?? parent;
 }

@@ -29,7 +29,7 @@ function plannedWrites(resource: Resource, context: ChangeContext, editOf: typeo
   return [createWrite(resource), followUpWrite(resource) ?? [], setting(later)].flat();
 }
 
-/** The digest gets each request as it would be for an empty resource: without guards and unmanaged values. */
+/** The digest gets each request as it would be for an empty resource: without etags and unmanaged values. */
 export function plannedRequests(resource: Resource, context: ChangeContext): ApiRequest[] {
   const name = context.observation?.id ?? (resource.name || `${resource.collectionName}/(known after apply: id)`);
   const body = objectOf(context.observation?.resource);

@@ -26,7 +26,7 @@ export function noteRestart(resource: Resource, seen: PresentObservation, wasRes
   const { input, merged } = mergeBehind(seen);
   const { live } = input;
   const isAllowed = resource.desired['@allow_restart'] === true;
-  // Each warning here says more than that the machine is stopped.
+  // The warnings added here replace the general one that the machine is stopped.
   const others = seen.warnings.filter(({ code }) => code !== 'OUT_OF_SERVICE');
   const warned = (warning: Diagnostic) => ({ ...seen, warnings: [...others, warning] });
   if (wasRestarting && hasStatus(live, [...STOPPED, ...STOPPING])) {

@@ -14,7 +14,10 @@ export interface Route {
   /** The changes with the same id are written together. */
   readonly id: string;
   readonly calls: CallsFor;
-  /** Its place beside the usual update, which may repeat a list that has to be changed by then. */
+  /**
+   * Whether this request goes before or after the main update. That update may repeat a list, which has to be changed
+   * by then.
+   */
   readonly turn: 'before' | 'after' | 'last';
 }
 
@@ -60,7 +63,7 @@ function routeOf(resource: Resource, keys: Keys): Route | null {
   return call === null ? null : { id: key, calls: () => [call], turn: 'after' };
 }
 
-/** Finds a field by its name in an update request that is not the resource. */
+/** Finds a field by its name in an update request whose body is not the resource. */
 function setterByName({ rules, collection }: Resource, keys: Keys): Setter | undefined {
   if (collection.customUpdate === undefined) return undefined;
   const request = new Field(collection, `#${collection.customUpdate.request}`, 'request');
@@ -96,7 +99,8 @@ function ownCall({ rules, collection, fields, schema }: Resource, key: string): 
   const found = methods.find(([name]) => name.slice(1) === method)?.[1];
   if (method === undefined || found === undefined) return null;
   if (typeof own === 'object') return { method, content: () => ({ body: {} }) };
-  // A setter needs its switch: without it, `setDeletionProtection` turns the protection on. GKE needs its object.
+  // A setter needs its boolean even if it is false: without it, `setDeletionProtection` turns the protection on. GKE's
+  // setters need their object.
   const { type } = schema.at(key);
   const cleared = slot.startsWith('?') || type === 'object' || type === 'boolean' ? EMPTY[type] : undefined;
   const isLabels = key === 'labels' || key === 'resourceLabels';

@@ -42,7 +42,7 @@ export class Sender {
     this.#rereads = rereads;
   }
 
-  /** Repeats a refused request, or one whose operation failed, while the cause may pass. */
+  /** Sends a request, and retries a refusal or a failed operation while the cause may be transient. */
   async send(write: Write, first: Live, isCreate = false): Promise<Sent> {
     const busy = new BusyWait(this.#writing, this.#operation);
     let live = first;
@@ -65,9 +65,9 @@ export class Sender {
     }
   }
 
-  /** True, after a pause, if the request is worth sending again. */
+  /** If the request is worth sending again, pauses and returns true. */
   async #outlasts(failure: ApiFailure, request: ApiRequest, isCreate: boolean, attempt: number): Promise<boolean> {
-    // A create has no etag that could be stale, and the transport has retried no operation.
+    // A conflict on a create can't mean a stale etag, and the transport does not retry failed operations.
     const isCrowded =
       (isCreate && isCollision(failure)) || (failure.isOfOperation && failure.diagnostic.code === 'THROTTLED');
     if (!isCrowded) return await this.#writing.patience.outlasts(failure, request);
@@ -116,7 +116,7 @@ export class Sender {
 
   /**
    * A version 4 UUID. Google ignores a request whose id it knows, so each step of each run has its own. The id stays
-   * after a lost answer, and changes after a refusal, which Google would only repeat.
+   * after a lost response, and changes after a refusal, which Google would only repeat.
    */
   #requestId(): string {
     const { nonce, declaration } = this.#operation;

@@ -90,7 +90,10 @@ function updateWrite(resource: Resource, edit: Edit, masked?: readonly string[])
   return { method, build, fields: keys };
 }
 
-/** Most APIs take top-level fields in a mask. An object with a fixed member is refused whole, so its members are named. */
+/**
+ * Most APIs take top-level fields in a mask. An object with an immutable member is refused whole, so the mask names its
+ * members.
+ */
 function maskPaths(paths: Edit['paths'], live: JsonObject, object: Field): string[] {
   return topLevelKeys({ paths }).flatMap((key) => {
     const field = object.at(key);

@@ -9,7 +9,7 @@ import type { Unfinished } from '../../transport/operations.ts';
 import { failed, unfinished } from '../../writes/results.ts';
 import { mergeBehind } from '../merge/comparison.ts';
 
-// Judges the reads around a write, and words its failures.
+// Judges the reads before and after a write, and builds the diagnostics of its failures.
 
 /** The result of a write whose request did not succeed. `updated` has the top-level fields that it was to change. */
 export function stoppedWrite(
@@ -49,13 +49,16 @@ export function isPending(seen: ComparedResource): boolean {
   return differing(seen).length > 0 || sendsAgain(seen);
 }
 
-/** Whether the update sends values that no read can show to have arrived. */
+/** Whether the update sends values whose arrival no read can confirm. */
 export function sendsAgain(seen: ComparedResource): boolean {
   const { isRevised, redeployed } = mergeBehind(seen);
   return isRevised || redeployed.length > 0;
 }
 
-/** The effects of an update's first requests: they may have respelled a planned value, or removed it to add it again. */
+/**
+ * The effects of an update's first requests: Google may have normalised a planned value, or they removed it to add it
+ * again.
+ */
 export function effectsOfRequests(planned: ComparedResource, written: readonly string[]): OwnEffects {
   const isInside = (inner: string, outer: string) =>
     inner.startsWith(outer) && /^([.[]|$)/.test(inner.slice(outer.length));

@@ -50,7 +50,7 @@ import {
   UNCONFIRMED,
 } from './write-verdicts.ts';
 
-/** Attempts at a write that meets other people's changes or gets no answer. */
+/** Attempts at a write that meets other people's changes or gets no response. */
 const MAX_TRIES = 4;
 
 type Refused = Unfinished & { readonly kind: 'refused' };
@@ -76,7 +76,7 @@ class Writer {
   readonly #toSend: Resource;
   readonly #reader: LiveReader;
   readonly #startedAt = Date.now();
-  /** The create has restored a resource, or met one that no answer names. */
+  /** The create has restored a resource, or found one that no response attributes to this step. */
   #isUnproven = false;
 
   constructor(resource: Resource, operation: WriteOperation, writing: Writing, secrets: OpenSecrets) {
@@ -111,9 +111,9 @@ class Writer {
     if (seen === null || change === 'delete') return stopped;
     const { normalized, memory } = seen.change;
     const wasKept = hasFailedOperation && !jsonEquals(normalized, observation?.change.normalized);
-    // If the create lost its answer, the intent stays open, and the next run's read settles who owns the resource.
+    // If the create lost its response, the intent stays open, and the next run's read settles who owns the resource.
     if (succeeded.length === 0 && !wasKept) return this.#isUnproven ? uncertain(this.#operation, stopped.why) : stopped;
-    // The stack owns a resource that it has half made.
+    // The stack owns a resource even if its create was only partly done.
     const { id, undeclared } = seen;
     return { ...partlyDone(stopped, succeeded, normalized), ...this.#creation(), id, memory, undeclared };
   }
@@ -147,7 +147,7 @@ class Writer {
       ? this.#reader.compare({ name: this.#reader.name, body: mergeBehind(observation).input.live })
       : this.#reader.read());
     if (read.kind === 'failed') return failed(this.#operation, read.why);
-    // The delete is done, so a resource that is still there lags or is a new one.
+    // The delete has succeeded, so a resource that still shows is a stale read or a new resource.
     if (change === 'delete' && resumed?.kind === 'ok' && read.kind === 'found')
       return this.#confirmDelete(read.live, null);
     const stale = isEnough ? await this.#reader.whyNotDeletable() : this.#whyStale(observation, read);
@@ -176,7 +176,7 @@ class Writer {
     return read?.kind === 'deleted' ? this.#restore(read.live) : this.#sendCreate(blank);
   }
 
-  /** Repeats a create only after a read has shown that the lost one made nothing. */
+  /** Retries a create only after a read has shown that the attempt without a response created nothing. */
   async #sendCreate(blank: Live): Promise<WriteResult> {
     const numbered = await withProjectNumber(this.#toSend, this.#reader.reads(true));
     if (numbered.kind === 'failed') return failed(this.#operation, numbered.why);
@@ -236,7 +236,7 @@ class Writer {
     const sent = followUp && (await this.#sender.send(followUp, { name: this.#reader.name, body: {} }));
     // A resumed run may have made the call already.
     if (sent !== null && sent.kind !== 'ok' && !(sent.kind === 'refused' && sent.failure.status === 404)) {
-      // The read makes the new resource the stack's own.
+      // This read lets the failed step record the new resource as the stack's own.
       await this.#reader.read();
       return this.#ended(sent);
     }
@@ -244,7 +244,7 @@ class Writer {
     return (await confirmByAnswer(this.#resource, this.#operation, answer, context)) ?? this.#finishCreate(answer);
   }
 
-  /** Judges a resource that no response says this step made. `lostSince` is null if this write lost no response. */
+  /** Judges a resource that no response attributes to this step. `lostSince` is null if this write lost no response. */
   async #afterLostCreate(found: Found, lostSince: number | null): Promise<WriteResult> {
     if (!mayBeOfLostCreate(this.#operation, found.seen.createdAt, lostSince))
       return alreadyThere(this.#operation, found.seen);
@@ -271,13 +271,13 @@ class Writer {
       return inARow >= needed;
     };
     const delays = LOOKS_MS.flatMap((delay) => [delay, ...Array<number>(needed - 1).fill(0)]);
-    // A kind that needs several reads may answer 403 or 404 for minutes.
+    // A kind that needs several reads may return 403 or 404 for minutes.
     const appearsLate = needed > 1 && this.#operation.reportsAtOnce !== true;
     let read = await this.#reader.readUntil(isSettled, delays, !appearsLate);
     while (appearsLate && read.kind !== 'found' && (await this.#waitToAppear())) read = await this.#reader.read();
     if (read.kind === 'found') this.#keepAnsweredMark(answer ?? {}, read);
     if (read.kind === 'found') return this.#update(read, { rounds: 1 });
-    // No later run could find this name, so it is recorded on Google's word.
+    // No later run could find this name, so it is recorded without a confirming read.
     if (given !== '' && this.#resource.isFoundByFact) return done({ id: given, resource: { name: given } });
     const isRenamed = given !== '' && given !== this.#reader.name;
     const hint = isRenamed ? `Google named it ${given}. Write that "name", or declare it by "parent".` : null;
@@ -285,7 +285,7 @@ class Writer {
     return uncertain(this.#operation, diagnostic('OUTCOME_UNKNOWN', detail, { hint }));
   }
 
-  /** The claim is on the resource that the response describes, even if a namesake has taken its place since. */
+  /** The stack owns the resource that the response describes, even if it has been recreated out of band since. */
   #keepAnsweredMark(answer: JsonObject, { live, seen }: Found): void {
     if (seen.creationMark === undefined || isAnsweredBy(answer, live.body) !== false) return;
     this.#reader.creationMark = answeredMark(answer);
@@ -325,7 +325,7 @@ class Writer {
     return { kind: 'done', id, resource, warnings: located, memory: change.memory, undeclared };
   }
 
-  /** Reads again, to go on only if the difference is still the planned one. */
+  /** Reads again after a conflict, and goes on only if the difference is still the planned one. */
   async #afterConflict(read: Found, sent: Unfinished, tries: number): Promise<Found | WriteResult> {
     const now = await this.#reader.readUntil(() => true, [backoff(tries, this.#writing.timing.random)]);
     if (now.kind === 'failed' || tries + 1 === MAX_TRIES) return this.#ended(sent);
@@ -348,12 +348,12 @@ class Writer {
     const planned = { change: 'update', observation: read.seen } as const;
     const departure = departureFrom(planned, now.seen);
     if (departure === null) return now;
-    // A written value that is neither the old nor the new one may be Google's own version of it.
+    // A value that is neither the old nor the written one may be Google's normalised form of the written one.
     const ofOthers = departureFrom(planned, now.seen, effectsOfRequests(read.seen, differing(read.seen)));
     return failed(this.#operation, ofOthers === null ? notKept(departure.fields) : changedMeanwhile(ofOthers));
   }
 
-  /** Null if all were carried out. Each write changes the etag, so the next one needs a new read. */
+  /** Returns null if all updates succeeded. Each write changes the etag, so the next one needs a new read. */
   async #sendUpdates(first: Found): Promise<Unfinished | null> {
     const { fields } = this.#toSend;
     const secretAt = (keys: Keys) => memberAt(fields, keys);
@@ -413,9 +413,9 @@ class Writer {
     return noop({ id: this.#reader.name });
   }
 
-  /** Reads until the resource is gone. `lost` says why the delete got no answer. */
+  /** Reads until the resource is gone. `lost` says why the delete got no response. */
   async #confirmDelete(deleted: Live, lost: Diagnostic | null): Promise<WriteResult> {
-    // Some APIs answer 403 for a resource that is gone.
+    // Some APIs return 403 for a resource that is gone.
     const isGone = (now: Read) => {
       if (now.kind === 'failed') return now.status === 403 && lost === null;
       return now.kind !== 'found' || isOtherMark(this.#operation.observation?.creationMark, now.seen.creationMark);
@@ -425,7 +425,10 @@ class Writer {
     return isGone(now) ? done({ id: deleted.name }) : uncertain(this.#operation, lost ?? UNCONFIRMED);
   }
 
-  /** Null if the read is still within the change of `then`, the read that the requests came from. */
+  /**
+   * Why the write is stale. Null if `now` needs no change beyond that of `then`, the read that the requests were built
+   * from.
+   */
   #whyStale(then: ComparedResource, now: Read, own?: OwnEffects): Diagnostic | null {
     const change = this.#operation.change === 'delete' ? 'delete' : 'update';
     const departure = departureFrom({ change, observation: then }, now.kind === 'found' ? now.seen : null, own);

@@ -101,7 +101,7 @@ const TITLE_FIELD = textField('title', {
 
 const perimeterSchema = lazily(() => new ApiKind(PERIMETER, () => NO_RULES).collections().map(Field.of));
 
-/** One half of a rule, which the API table checks. */
+/** The input for one half of a rule (from or to), which is checked against the API table. */
 function sideField(list: List, side: string): InputField {
   const field = mapField(side, (value, path) => {
     const validator = new Validator(`${PERIMETER}.${list}`);
@@ -173,7 +173,7 @@ function elementKind(list: List, key: InputField, sides: readonly InputField[], 
     removal: (desired) => ({ input: omit(desired, sideKeys) }),
     observe: element.observe,
     requests: (context) => [element.shownRequest(context)],
-    // The lock of the policy's other kinds.
+    // Shares the lock of the access policy's other kinds.
     batchKey: () => `${SERVICE}:accessPolicies`,
     batchLimit: () => 1,
     write: (operation, writing) => element.write(operation, writing),
@@ -234,7 +234,7 @@ class Element {
     });
   };
 
-  /** An element that the perimeter's own step lists belongs to that step. */
+  /** Refuses an element that the perimeter's own step lists, because it belongs to that step. */
   #whyOfPerimeter({ desired, logged, declaration }: Target, key: string): Diagnostic[] {
     const owner = logged?.owned.get(`google:${SERVICE}:accessPolicies.servicePerimeters:${perimeterOf(desired)}`);
     const names = [key, textAt(desired, 'resource')];
@@ -285,7 +285,7 @@ class Element {
     const { desired, change, pendingOperation, observation } = operation;
     const { observe } = this;
     for (let round = 1; round <= MAX_ROUNDS; round += 1) {
-      // All three reads share one answer, so the list that is checked is the list that is sent.
+      // All three reads share one response, so the list that is checked is the list that is sent.
       const reads = checked.reads();
       const perimeter = await readPerimeter(desired, reads);
       if (perimeter.kind === 'failed')
@@ -345,7 +345,7 @@ const member = elementKind('resources', RESOURCE_FIELD, [], {
     "One project or VPC network of a service perimeter. `resource` takes a project's id or number. `config: spec` adds it to the dry run. The other members stay.",
   words: { subject: '{resource} of {perimeter}', verbs: ['add', 'remove'] },
   example: { perimeter: EXAMPLE, resource: 'projects/acme-web' },
-  // A deleted project stays in the list, and a kept one must stay guarded.
+  // A deleted project stays in the list, and a kept project must stay inside its perimeter.
   traits: { isElement: true, isUpkeep: true, endsWithContainer: false },
   dangers: { resource: guardsUntilDeleted('the perimeter no longer protects it', isEnforced) },
   linkSteps: (desired, stepAt) => linkProject(linkName('perimeter', PERIMETER)(desired, stepAt), stepAt),

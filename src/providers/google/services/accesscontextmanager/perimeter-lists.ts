@@ -87,7 +87,7 @@ export function plainIdentity(identity: string): string {
   return /^(user|group|serviceAccount):[^[]+$/.test(identity) ? identity.toLowerCase() : identity;
 }
 
-/** A part of a rule without the differences that mean nothing: order, case and empty values. */
+/** Normalises a part of a rule: order, case and empty values mean nothing. */
 export function plainRule(value: Json): Json {
   if (typeof value === 'string') return value === '' || value.endsWith('_UNSPECIFIED') ? null : plainIdentity(value);
   if (Array.isArray(value)) {

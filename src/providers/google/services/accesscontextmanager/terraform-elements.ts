@@ -77,7 +77,7 @@ function writtenType({ list, holder, key, sides, config }: (typeof ELEMENTS)[num
 
 export const ELEMENT_TYPES = Object.fromEntries(ELEMENTS.map((element) => [element.type, writtenType(element)]));
 
-/** The perimeter's input without the elements that become steps of their own, which its step would else hold. */
+/** The perimeter's input without the elements that become separate steps. */
 export function withoutElements(input: JsonObject, instances: readonly Instance[]): JsonObject {
   const name = textAt(input, 'name');
   const ownPart = (config: string, list: string, value: Json): Json => {

@@ -71,7 +71,7 @@ function atEveryDepth<T>(rulesFor: (columns: string) => Record<string, T>): Reco
   return Object.assign({}, ...COLUMN_LISTS.map(rulesFor));
 }
 
-/** BigQuery answers one name for each type. */
+/** BigQuery returns one canonical name for each column type. */
 const TYPES = new Map([
   ['INT64', 'INTEGER'],
   ['FLOAT64', 'FLOAT'],
@@ -113,7 +113,7 @@ function ifRowsAreStored(canReach: (declared: Json, live: Json | undefined) => b
   return (declared: Json, live: Json | undefined, table: JsonObject) => storesNoRows(table) || canReach(declared, live);
 }
 
-/** BigQuery answers a connection's name as `project.location.id`, with the location in lower case. */
+/** BigQuery returns a connection's name as `project.location.id`, with the location in lower case. */
 const sameConnection = synonyms((name) =>
   name
     .replace(/^projects\/([^/]+)\/locations\/([^/]+)\/connections\//, '$1.$2.')
@@ -152,7 +152,7 @@ const table = refine('bigquery.datasets.tables', {
       'externalDataConfiguration.connectionId': sameConnection,
       'biglakeConfiguration.connectionId': sameConnection,
     },
-    // BigQuery answers it as the table's own schema.
+    // BigQuery returns this field as the table's own schema.
     notReturned: ['externalDataConfiguration.schema'],
   },
   dangers: {

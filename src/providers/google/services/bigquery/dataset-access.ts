@@ -11,7 +11,7 @@ const DATASET = /^\/\/bigquery\.googleapis\.com\/(projects\/([^/]+)\/datasets\/\
 /** Any lower version hides conditions. */
 const WITH_CONDITIONS = { accessPolicyVersion: '3' };
 
-/** BigQuery takes both spellings of these roles, and answers the older one. */
+/** BigQuery accepts both names of these roles, and returns the older one. */
 const BASIC_ROLES: ReadonlyMap<string, string> = new Map([
   ['OWNER', 'roles/bigquery.dataOwner'],
   ['WRITER', 'roles/bigquery.dataEditor'],
@@ -50,7 +50,7 @@ export function isDefaultGroup(member: string): boolean {
   return specialGroups('').get(member)?.includes(':') === true;
 }
 
-/** On a dataset, `projectOwners` and its kin stand for `projectOwner:<project>`. Any other member stays as it is. */
+/** On a dataset, `projectOwners` and the like stand for `projectOwner:<project>`. Any other member stays as it is. */
 export function memberOn(resource: string, member: string): string {
   return (isDataset(resource) && specialGroups(resource).get(member)) || member;
 }
@@ -156,7 +156,7 @@ function without(grants: readonly Grant[], others: readonly Grant[]): readonly G
 
 export function accessWrite(resource: string, policy: JsonObject): ApiRequest {
   const { bindings } = policy;
-  // A plan describes a removal in words.
+  // In a plan, `bindings` may be a sentence that describes a removal.
   const access = typeof bindings === 'string' ? bindings : entriesOf(policy, resource);
   const etag = textAt(policy, 'etag');
   return { ...accessRead(resource), method: 'PATCH', body: { access }, ...(etag === '' ? {} : { ifMatch: etag }) };

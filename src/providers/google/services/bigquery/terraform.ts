@@ -23,7 +23,7 @@ function asFields(list: Attribute = null): Attribute {
   return isEmpty(list) ? null : { fields: list };
 }
 
-/** Terraform holds the columns as a JSON list in a text. */
+/** Terraform holds the columns as a JSON list in a string. */
 function withColumns({ schema = null, ...table }: Block): Block {
   return { ...table, schema: asFields(typeof schema === 'string' ? (parsed(schema) ?? schema) : schema) };
 }

@@ -90,7 +90,10 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
   return { ...seen, warnings: [stopsWorkloads(target, 'Unlinking billing')], blockers: otherAccount(live, target) };
 }
 
-/** Looks in the expected account's list, reading only as many pages as the wanted links are worth: none for one link. */
+/**
+ * Looks for the link in the expected account's list. It reads only as many pages as cost less than reading the wanted
+ * links one by one: none for one link.
+ */
 export async function readLink(project: string, account: string | null, reads: Reads): Promise<Answer<JsonObject>> {
   if (account === null) return reads.billingInfo(project);
   const { wanted, source, pages } = reads.cached(`links ${account}`, () => ({

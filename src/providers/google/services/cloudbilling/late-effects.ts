@@ -7,6 +7,6 @@ const isStillUnbilled: LateEffect = (change, refused) => {
 };
 
 export const lateEffects: LateEffects = {
-  // The step that enables an API usually follows it at once.
+  // The step that enables an API usually runs right after the billing link.
   'billing-link': { afterWrite: [isStillUnbilled], isAwaitedByExec: true },
 };

@@ -4,7 +4,7 @@ import { omit, type Value } from '../../../../core/values/value.ts';
 import { problem } from '../../../kit/inputs.ts';
 import type { ActionDefinition, ParsedInput } from '../../definition/define-resource.ts';
 
-/** Every member has the role MEMBER, so the two values that grants take mean the same here. */
+/** Every member has the role MEMBER, so `roles` and `policy` mean the same here. */
 const VALUES: readonly Value[] = [true, false, 'roles', 'policy', '', null];
 
 /** Lets the ensure action take `authoritative`. It is not among the inputs that a playbook's defaults fill in. */

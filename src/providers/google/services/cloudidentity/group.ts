@@ -8,14 +8,14 @@ import { sameMember } from '../../iam/members.ts';
 import { type Reads, valueOr } from '../../reads/reads.ts';
 import { takingAuthority } from './authority.ts';
 
-/** '' if the fields lack it, or it is not known yet. */
+/** The group's email address; '' if the fields lack it, or it is unknown. */
 const addressOfGroup = (fields: ValueObject) => textAt(mapAt(fields, 'groupKey'), 'id');
 
 function groupAsMember(fields: ValueObject): string | null {
   return addressOfGroup(fields) === '' ? null : `group:${addressOfGroup(fields).toLowerCase()}`;
 }
 
-/** The names by which `uses` means the group with this address. */
+/** The names under which other steps' `uses` refer to the group with this address. */
 export function groupNames(address: string): readonly string[] {
   return address === '' ? [] : [`groups/${address}`, `groups/${address.toLowerCase()}`];
 }

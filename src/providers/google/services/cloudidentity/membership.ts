@@ -47,7 +47,7 @@ const roleCalls: CallsFor = (edit) => {
   return [...(added.length + removed.length > 0 ? [exchange] : []), ...(edited.length > 0 ? [expire] : [])];
 };
 
-/** The end of each role of a membership. Every member has the role MEMBER, even if its step names no role. */
+/** The expiry time of each role of a membership. Every member has the role MEMBER, even if its step names no role. */
 function roleEnds(membership: JsonObject): ReadonlyMap<string, number> {
   const roles = listOf(membership['roles']).map(objectOf);
   const endOf = ({ expiryDetail }: JsonObject) => Date.parse(textAt(objectOf(expiryDetail), 'expireTime'));

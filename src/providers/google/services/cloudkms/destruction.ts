@@ -58,7 +58,9 @@ export function withDestruction(built: BuiltKind): BuiltKind {
   };
 }
 
-/** One warning for each version, so that a later read departs from the plan only by a further version. */
+/**
+ * Gives one warning for each version, so that `apply` finds a new warning only if a version was added after the plan.
+ */
 function destroyed(version: JsonObject) {
   const detail = `Version ${numberOf(version)} is scheduled for destruction, and stops working at once.`;
   return diagnostic('CONTENTS_GO', detail, { severity: 'warning' });

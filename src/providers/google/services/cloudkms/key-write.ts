@@ -56,7 +56,8 @@ async function updateKey(built: BuiltKind, operation: WriteOperation, writing: W
   if (updated.kind !== 'done' && updated.kind !== 'noop')
     return 'reached' in updated ? { ...updated, memory, reached: { ...updated.reached, ...applied } } : updated;
 
-  // Google refuses no second version, so the create is never repeated. The next plan finds it by `last_version`.
+  // Google would create a second version, so the create is never retried. The next plan finds the version by
+  // `last_version`.
   const send = (request: ApiRequest, repeatability: 'once' | 'idempotent') =>
     sendWhenFree(writing, operation, request, { repeatability, read: atOnce });
   const created = rotation.create && (await send(rotation.create, 'once'));

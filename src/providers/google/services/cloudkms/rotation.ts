@@ -28,7 +28,7 @@ export const withNextRotation: Completion = (request, desired) => {
   return withMask(withFirstRotation(request, desired), (paths) => [...paths, 'nextRotationTime']);
 };
 
-/** The requests that are left of a rotation. `create` is null if an earlier run has made the version. */
+/** The remaining requests of a rotation. `create` is null if an earlier run has created the version. */
 export interface Rotation {
   readonly create: ApiRequest | null;
   /** Null for a key that has no primary version. */

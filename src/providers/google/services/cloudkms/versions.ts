@@ -13,7 +13,7 @@ export function kmsRequest(method: ApiRequest['method'], name: string, verb = ''
 
 export const numberOf = (version: JsonObject) => Number(textAt(version, 'name').replace(/.*\//, ''));
 
-/** The oldest first. */
+/** Lists a key's versions, the oldest first. */
 export async function listVersions(key: string, reads: Reads): Promise<ListAnswer> {
   const listed = await reads.list(kmsRequest('GET', `${key}/cryptoKeyVersions`), 'cryptoKeyVersions');
   return mapAnswer(listed, (versions) => versions.toSorted((a, b) => numberOf(a) - numberOf(b)));

@@ -71,7 +71,7 @@ export const EXEMPTS_ELSEWHERE: DangerRule = {
       .map(([key]) => exemptionText(parseKey(key))),
 };
 
-/** Those of the exemptions to remove that the policy still has. */
+/** The exemptions that are to be removed and that the policy still has. */
 export function remainingExemptions(policy: JsonObject, desired: JsonObject): JsonObject {
   const live = new Set(exemptionsIn(policy).map(keyOf));
   return Object.fromEntries(Object.keys(mapAt(desired, EXEMPTIONS)).map((key) => [key, live.has(key) || null]));

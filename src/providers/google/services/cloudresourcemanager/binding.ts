@@ -78,14 +78,14 @@ const URN = 'google:iam:binding:';
 interface Holder extends PolicyLimits {
   /** The start of the resource's name. */
   readonly start: string;
-  /** The start of its actions' names, and of its permissions. */
+  /** The prefix of the resource's name. */
   readonly actions: string;
   readonly permissions: string;
-  /** The input that names the resource. */
+  /** The prefix of the names of its actions and permissions. */
   readonly field: InputField;
-  /** That input has the project's id, without `start`. */
+  /** The input in `field` has the project's id, without the prefix `start`. */
   readonly isProjectId?: boolean;
-  /** That input may refer to a folder's step, or be a path of display names. */
+  /** The input in `field` may refer to a folder's step, or be a path of display names. */
   readonly takesFolder?: boolean;
 }
 
@@ -251,7 +251,7 @@ function partsOf(condition: ValueObject): readonly (readonly [key: string, text:
   return CONDITION_FIELDS.map(({ key }) => [key, textAt(condition, key)]);
 }
 
-/** Without Google's `location`, and without empty parts. */
+/** The condition as a step can declare it: without Google's `location`, and without empty parts. */
 export function declarableCondition(condition: JsonObject): JsonObject {
   return Object.fromEntries(partsOf(condition).filter(([, text]) => text !== ''));
 }
@@ -313,7 +313,9 @@ function hasOwnStep(stored: Grant, { entries, desired }: Target): boolean {
   return entries?.().some(isSame) === true;
 }
 
-/** A step that now names the stored address shows the id of the alias's grant, and so takes its place in the log. */
+/**
+ * A step that now names the primary address reports the id of the alias's grant, and so replaces that grant in the log.
+ */
 function idAfterAlias({ declaration, desired, resourceId, urnsOf, peers = [] }: Target): string | null {
   const urn = declaration.urn ?? bindingUrn(desired);
   if (urn === null || resourceId === urn) return urn;

@@ -7,7 +7,7 @@ const NAME_TAKEN = 'A sibling folder has this name; names are unique under a par
 const PARENT_DELETED = 'The parent is pending deletion; undelete it or name another one.';
 
 const RULES: readonly FailureRule[] = [
-  // Folders.
+  // The errors of folders.
   { when: [{ violation: /^FOLDER_NAME_UNIQUENESS_VIOLATION$/ }], code: 'FOLDER_NAME_TAKEN', cause: NAME_TAKEN },
   {
     when: [{ violation: /^(ACTIVE|DELETED)_FOLDER_HEIGHT_VIOLATION$/ }],
@@ -48,7 +48,7 @@ const RULES: readonly FailureRule[] = [
   { when: [{ text: /violates display name uniqueness/i }], code: 'FOLDER_NAME_TAKEN', cause: NAME_TAKEN },
   { when: [{ text: /destination resource has been deleted/i }], code: 'PARENT_DELETED', cause: PARENT_DELETED },
 
-  // Projects.
+  // The errors of projects.
   {
     when: [{ violation: /^LIEN$/ }],
     code: 'LIEN',

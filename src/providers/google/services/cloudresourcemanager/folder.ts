@@ -198,7 +198,7 @@ async function findFormer(target: Target, reads: Reads): Promise<Observation | n
   return parent === '' ? null : findNamed(parent, nameOf(was) || nameOf(target.desired), target, reads);
 }
 
-/** Empty if that folder is gone. */
+/** The id of the parent that `was` names. Empty if that folder is gone. */
 async function formerParent(was: ValueObject, { desired, declaration }: Target, reads: Reads): Promise<string> {
   const written = textAt(was, 'parent') || textAt(desired, 'parent');
   const names = displayPath(written);
@@ -301,7 +301,9 @@ function requests(context: ChangeContext): readonly ApiRequest[] {
   return writes;
 }
 
-/** Looks for the sibling that has the name. After a lost answer to a create, that sibling is the step's own folder. */
+/**
+ * Looks for the sibling that has the name. After a lost response to a create, that sibling is the step's own folder.
+ */
 async function onRefused({ operation, request, failure, reads, sleep }: Refusal): Promise<WriteResult | null> {
   const { change, observation } = operation;
   const { code } = failure.diagnostic;

@@ -11,7 +11,7 @@ import {
   namesIn,
 } from '../../writes/refusals.ts';
 
-/** The creator's rights on a new project or folder spread like any grant. */
+/** The creator's permissions on a new project or folder take time to propagate, like any grant. */
 const isNotYetOurs: LateEffect = (change, refused) => {
   const { failure, project, declared } = refused;
   const id = field(change, 'project_id');

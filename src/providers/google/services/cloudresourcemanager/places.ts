@@ -1,4 +1,4 @@
-// Where a resource lies in the hierarchy, as far as the names in a report tell.
+// Locates a resource in the hierarchy, as far as the names in a report tell.
 import type { HierarchyNode, Locatable, Locator } from '../../../../core/documents/places.ts';
 import { objectOf } from '../../../../core/values/value.ts';
 

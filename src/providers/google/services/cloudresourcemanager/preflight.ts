@@ -28,7 +28,7 @@ function tagBindingNeeds({ verb, desired, fields, live, permissionOn }: AskedWri
   const tagged = policyResource(textAt(fields, 'parent'));
   const { service = 'cloudresourcemanager', name = '' } = splitFullName(tagged) ?? {};
   const holder = service === 'cloudresourcemanager' ? 'hierarchyNodes/-' : name;
-  // A value that is known only by its namespaced name has no place that can be asked.
+  // Permissions can't be tested on a tag value that is known only by its namespaced name.
   const value = textAt(fields, 'tagValue') || textAt(live, 'tagValue');
   return [
     { permission: permissionOn(service, holder, `${verb}TagBinding`), on: tagged, declared: desired['parent'] },

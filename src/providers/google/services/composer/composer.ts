@@ -12,7 +12,7 @@ export const service = describeService('composer', {
 
 const IMAGE = 'config.softwareConfig.imageVersion';
 
-/** `composer-2-airflow-2.9` and `composer-latest-airflow-2` are answered as the full version that they stood for. */
+/** Google resolves `composer-2-airflow-2.9` and `composer-latest-airflow-2` to a full version. */
 const resolvesAlias: Same = (declared, live) => {
   const versionsIn = (image: Json | undefined) => /^composer-(.+)-airflow-(.+)$/.exec(String(image))?.slice(1) ?? [];
   const [aliases, versions] = [versionsIn(declared), versionsIn(live)];

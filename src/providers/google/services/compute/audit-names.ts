@@ -58,13 +58,13 @@ function namesake(asset: Asset, collection: string, { siblings }: Surroundings):
   return siblings(asset, collection).find(({ name }) => lastId(name) === lastId(asset.name));
 }
 
-/** Such a disk has its machine's name, and a further one a number after it. */
+/** A disk that is created with its machine has the machine's name, and each further disk adds a number. */
 function isMadeWithMachine({ name, attributes }: Asset): boolean {
   const names = [lastId(name), lastId(name).replace(/-\d{1,2}$/, '')];
   return listOf(attributes['users']).some((user) => names.includes(lastId(String(user))));
 }
 
-/** People also name a subnet after its network, so the network has to tell. */
+/** People also name a subnet after its network, so only the network shows whether the subnet is automatic. */
 async function isAutomatic(subnet: Asset, around: Surroundings): Promise<boolean> {
   const network = namesake(subnet, 'networks', around);
   if (network === undefined) return false;
@@ -72,7 +72,7 @@ async function isAutomatic(subnet: Asset, around: Surroundings): Promise<boolean
   return valueOr(live, {})['autoCreateSubnetworks'] === true;
 }
 
-/** A name such as `web-test` only looks like a group's, so the groups are asked. */
+/** A name such as `web-test` may only look like that of a group's machine, so the groups are read. */
 async function isInGroup(machine: Asset, { siblings, reads }: Surroundings): Promise<boolean> {
   if (!/-[a-z0-9]{4}$/.test(machine.name)) return false;
   const inProject = (name: string) => relativeName(name).split('/').slice(2).join('/');

@@ -53,7 +53,7 @@ export const service = describeService('compute', {
   },
 });
 
-/** Google answers the projects that share a reservation by their numbers, in the keys and in the entries. */
+/** Google names the projects that share a reservation by their numbers, in the keys and in the entries. */
 const sameProjects: Same = (declared, live, _resource, _step, numberOf) => {
   const numbered = (project: string) => (/^\d+$/.test(project) ? project : (numberOf?.(project) ?? project));
   const entries = Object.entries(objectOf(declared)).map(([project, entry]) => [

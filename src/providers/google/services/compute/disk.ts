@@ -6,7 +6,7 @@ import { refine, type Same } from '../../generic/model/refine.ts';
 import { projectOf, relativeName } from '../../tables/names.ts';
 import { COMPUTE_LINKS } from './users.ts';
 
-/** Google answers the image that a family had when the disk was made. */
+/** Google returns the image that a family had when the disk was made. */
 const ofFamily: Same = (declared, live) => {
   const project = projectOf(relativeName(String(declared)));
   const isFamily = String(declared).includes('images/family/');
@@ -57,7 +57,7 @@ export const refinement = refine('compute.disks', {
   compare: { keptByPrune: { sizeGb: true, resourcePolicies: true }, same: { sourceImage: ofFamily } },
   update: { repeats: ['name'] },
   lists: {
-    // The image adds its own.
+    // The disk's image adds features and licences of its own.
     shared: { guestOsFeatures: true, licenses: true },
   },
   dangers: { resourcePolicies: protectsEach },

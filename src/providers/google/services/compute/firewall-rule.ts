@@ -98,7 +98,7 @@ export const refinement = refine('compute.firewalls', {
     knownInDepth: true,
     changeable: ['logConfig'],
     fixed: ['network', 'direction'],
-    // A rule allows or denies for life.
+    // A rule can't change between allowing and denying.
     canUpdateTo: {
       allowed: (_, __, rule) => lacks(rule, ['denied']),
       denied: (_, __, rule) => lacks(rule, ['allowed']),

@@ -47,7 +47,7 @@ export const refinement = refine('compute.forwardingRules', {
       IPAddress: (declared, live) => String(live).endsWith('/96') && isSameAddress(`${declared}/96`, String(live)),
       portRange: (declared, live) => live === `${declared}-${declared}`,
     },
-    // Google answers the number of an address that was given by its name.
+    // Google returns the IP of an address that was declared by its name.
     resolved: { IPAddress: { field: 'address', name: addressName } },
   },
 });

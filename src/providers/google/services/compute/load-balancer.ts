@@ -63,7 +63,7 @@ const backendService = refine('compute.backendServices', {
   changes: { knownInDepth: true, fixed: ['network'] },
   compare: {
     same: {
-      // Google keeps no rate while logging is off.
+      // Google keeps no sample rate while logging is off.
       'logConfig.sampleRate': (_declared, live, service, step) =>
         !live && [service, step].every((side) => valueAt(side, 'logConfig.enable') !== true),
     },
@@ -181,7 +181,7 @@ const certificate = refine('compute.sslCertificates', {
 
 const SERVERLESS_TARGETS = { cloudRun: 'service', cloudFunction: 'function' };
 
-/** In Terraform the `name` of a service or function is short. Google answers the full one. */
+/** In Terraform the `name` of a service or function is short. Google returns the full name. */
 function isFullName(name: Value): boolean {
   if (!isUnknown(name)) return typeof name === 'string' && name.includes('/');
   return name.template === null && name.refs.some(({ path }) => path === 'resource.name');

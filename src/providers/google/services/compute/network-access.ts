@@ -5,7 +5,9 @@ import { type JsonObject, listAt, textAt } from '../../../../core/values/value.t
 import { projectOf, relativeName } from '../../tables/names.ts';
 import { PRIVATE_ACCESS } from '../servicenetworking/private-connection.ts';
 
-/** The kinds that run inside the network. A managed database is behind a peering, where its rules don't apply. */
+/**
+ * The kinds that run inside the network. A managed database is behind a peering, where the network's rules don't apply.
+ */
 const WORKLOADS =
   /^(compute\.instance(s|Templates)$|(composer|container|dataproc|notebooks|run|vpcaccess|workstations)\.)/;
 const CARRIERS: readonly string[] = ['compute.firewalls', 'compute.routers', 'compute.routes'];
@@ -46,7 +48,10 @@ export function appliesTo(carrier: Recorded, workload: Recorded): boolean {
   return targets.length === 0 || textsIn(workload.desired).some((text) => targets.includes(text));
 }
 
-/** Such a rule serves the workload's clients. Without it the workload still runs, and is no more exposed. */
+/**
+ * A rule that only admits other clients is not needed by the workload: without it the workload still runs, and is no
+ * more exposed.
+ */
 function onlyAdmitsOthers(rule: JsonObject): boolean {
   return rule['direction'] !== 'EGRESS' && listAt(rule, 'allowed').length > 0;
 }

@@ -45,7 +45,10 @@ const KEY = identityField('key', {
 });
 const VALUE = { ...textField('value'), mayBeEmpty: true };
 
-/** A rule for a machine's items, for an item that holds on every machine. Its coming and going count too. */
+/**
+ * Adapts a danger rule for a machine's metadata to a project's item, which holds on every machine. Adding or removing
+ * the item counts too.
+ */
 function ofOneItem(rule: DangerRule): DangerRule {
   const itemIn = (fields: JsonObject) => [{ value: fields, holders: [] }];
   return wideningOfWhole((had, has) => rule.find('value', itemIn(had), itemIn(has), [had, has]), rule.kind);
@@ -129,7 +132,7 @@ function request({ change, desired }: ChangeContext, metadata: JsonObject): ApiR
   };
 }
 
-/** Undefined if there is no such item. Another step's result may be a number, which equals its text. */
+/** Undefined if there is no such item. Another step's result may be a number, which equals its string form. */
 function liveValue(metadata: JsonObject, desired: ValueObject): Json | undefined {
   const { key, value = '' } = displayObject(desired);
   const item = listOf(metadata['items'])
@@ -139,7 +142,7 @@ function liveValue(metadata: JsonObject, desired: ValueObject): Json | undefined
   return textAt(item, 'value') === scalarText(value) ? value : textAt(item, 'value');
 }
 
-/** Undefined unless the step's value is a secret that this run knows without a payload. */
+/** The step's value if it is a secret that this run knows without reading a payload; else undefined. */
 function knownSecret({ declaration: { secrets }, desired }: Target): Json | undefined {
   const secret = secrets?.get('value');
   return secrets && secret && new ResolvedSecrets(secrets, desired).reveal(secret);

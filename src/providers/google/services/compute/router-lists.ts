@@ -38,7 +38,10 @@ export function withOwnLists(built: BuiltKind): Partial<BuiltKind> {
   };
 }
 
-/** Forgets that the router's step has applied the elements that now have steps, so that no update removes them. */
+/**
+ * Drops from the router's applied values the elements that now have their own steps, so that no update of the router
+ * removes them.
+ */
 function withoutHandedOver(target: Target): Target {
   const { desired, recorded, history } = target;
   const inside = `${textAt(desired, 'name')}/`;

@@ -116,7 +116,7 @@ const peer = refine('compute.routers.bgpPeers', {
       'peerAsn',
     ],
   },
-  // It is on by default for a peer with an IPv6 address.
+  // Google turns IPv6 on by default for a peer with an IPv6 address.
   compare: { keepFalse: ['enableIpv6'] },
   order: { references: (desired) => sibling(desired, 'interfaces', 'interfaceName') },
   create: {

@@ -17,14 +17,14 @@ interface Role {
   readonly subject: string;
   readonly example: JsonObject;
   readonly input: readonly InputField[];
-  /** After `enable` and `disable`, in the methods' names and in their permissions. */
+  /** The word after `enable` and `disable` in the methods' names and in their permissions. */
   readonly method: string;
   readonly name: (desired: ValueObject) => string;
   readonly body: (desired: ValueObject) => Pick<ApiRequest, 'body'>;
-  /** The read below the project's path that shows the role. */
+  /** The path below the project's that returns the role. */
   readonly read: string;
   readonly isOn: (answer: JsonObject, desired: ValueObject) => boolean;
-  /** The inputs beside `project_id` that the read shows. */
+  /** Finds the step's inputs other than `project_id` in that read's response. */
   readonly inputOf: (answer: JsonObject) => JsonObject;
 }
 

@@ -33,7 +33,7 @@ export const refinement = refine('compute.subnetworks', {
     oneFieldPerUpdate: true,
   },
   import: {
-    // The older spelling of `logConfig.enable`.
+    // The older name of `logConfig.enable`.
     omits: ['enableFlowLogs'],
   },
   dangers: { 'logConfig.enable': protects() },

@@ -171,7 +171,7 @@ function wholeSubnets(nat: JsonObject): readonly string[] {
     .flatMap((subnet) => valuesIn(subnet, 'name'));
 }
 
-/** Both ends are inside. They are NaN for a value that is not known yet, which then overlaps nothing. */
+/** An inclusive range of ports. Both ends are NaN for an unknown value, which then overlaps nothing. */
 type Ports = readonly [first: number, last: number];
 
 function sharePort(a: JsonObject, b: JsonObject): boolean {

@@ -272,7 +272,7 @@ function withInterfaces(tunnel: Block): Block {
   return { ...tunnel, ...Object.fromEntries(firsts.map((key) => [key, '0'])) };
 }
 
-/** Google takes `enable` as a word. A priority of 0 is meant only beside its switch. */
+/** Google takes `enable` as a string. A priority of 0 counts only if its flag is set. */
 function withPeerSwitches(block: Block): Block {
   const { zero_advertised_route_priority: advertised, zero_custom_learned_route_priority: learned, ...peer } = block;
   return {
@@ -283,7 +283,7 @@ function withPeerSwitches(block: Block): Block {
   };
 }
 
-/** A state has 0 for the TTLs that the cache mode forbids. */
+/** Terraform's state has 0 for the TTLs that the cache mode forbids. */
 function withoutUnusedTtls(policy: Block): Block {
   if (policy['cache_mode'] === 'USE_ORIGIN_HEADERS')
     return { ...policy, default_ttl: null, client_ttl: null, max_ttl: null };

@@ -31,7 +31,7 @@ export function letsNothingIn(rule: JsonObject): boolean {
   return isDeny(rule) || action === 'goto_next' || disabled === true || direction === 'EGRESS';
 }
 
-/** Of a firewall rule, or of the `match` of a policy's rule. */
+/** The ports of a firewall rule, or of the `match` of a policy's rule. */
 export function portsIn({ allowed, layer4Configs = allowed }: JsonObject): readonly Ports[] {
   return listOf(layer4Configs).flatMap((element) => {
     const { IPProtocol, ipProtocol = IPProtocol, ports } = objectOf(element);
@@ -95,7 +95,7 @@ function covers(scope: string, outer: string, inner: string): boolean {
   if (outer === inner || outer === '*') return true;
   if (scope === 'ports') return containsPorts(portsOf(outer), portsOf(inner));
   const [wide, narrow] = [parseCidr(outer), parseCidr(inner)];
-  // A baseline knows a range that is gone only by its fingerprint.
+  // A baseline has only the fingerprint of a range that was removed.
   return narrow === null ? outer === EVERYWHERE : wide !== null && contains(wide, narrow);
 }
 
@@ -116,13 +116,13 @@ function lossesOf(had: JsonObject, has: JsonObject): readonly string[] {
   ];
 }
 
-/** For a resource that is one rule. */
+/** The dangers of a resource that is one rule. */
 export const DENIES = [
   denies((rule) => (isInForce(rule) ? 'the rule' : null), lossesOf),
   guardsUntilDeleted('the rule no longer denies', isInForce),
 ];
 
-/** For the rules in a policy. */
+/** The dangers of the rules in a policy. */
 export const DENIES_BY_PRIORITY = [
   denies((rule) => (isInForce(rule) ? `rule ${rule['priority']}` : null), lossesOf),
   guardsUntilDeleted('its rules no longer deny', ({ rules }) => listOf(rules).map(objectOf).some(isInForce)),

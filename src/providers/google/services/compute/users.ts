@@ -17,7 +17,7 @@ export const COMPUTE_LINKS: Pick<OwnList, 'kindOf' | 'goesByItself'> = {
   goesByItself: (id) => MADE_BY_GOOGLE.test(id),
 };
 
-/** The resources of these collections can use it. */
+/** The rule for a resource that the resources of these collections can use. */
 export function usersAmong(collections: readonly string[]): Users {
   return {
     kinds: collections.map((word) => `compute.${word}`),

@@ -19,7 +19,10 @@ export const auditNames: AuditNames = {
   madeBy: (asset, around) => (collectionOf(asset.name) === 'nodePools' && isOfCluster(asset, around) ? OF_GKE : null),
 };
 
-/** The default pool, a pool of node auto-provisioning, or one that the cluster's own step lists. */
+/**
+ * Whether the pool belongs to its cluster: the default pool, a pool of node auto-provisioning, or one that the
+ * cluster's own step lists.
+ */
 function isOfCluster(pool: Asset, { ownedFields }: Surroundings): boolean {
   const id = lastId(pool.name);
   const cluster = ownedFields(pool, pool.name.replace(/\/nodePools\/[^/]+$/, '')) ?? {};

@@ -32,7 +32,7 @@ export const service = describeService('container', {
   referredTo: { byField: [[/\.gke\.cluster$/, 'locations/{zone}/clusters']] },
 });
 
-/** `latest`, `-`, `1.34` and `1.34.1` are answered as a full version, such as `1.34.1-gke.100`. */
+/** Google resolves `latest`, `-`, `1.34` and `1.34.1` to a full version, such as `1.34.1-gke.100`. */
 function meansVersion(declared: Json, live: Json | undefined): boolean {
   if (declared === 'latest' || declared === '-') return true;
   return live === declared || ['.', '-'].some((separator) => String(live).startsWith(`${declared}${separator}`));
@@ -94,7 +94,7 @@ const DESIRED = {
   'privateClusterConfig.masterGlobalAccessConfig': 'PrivateClusterConfig.masterGlobalAccessConfig',
 };
 
-/** Terraform turns these blocks on by itself, so a copy from there looks complete and has no effect. */
+/** Terraform enables these blocks by itself, so a block copied from Terraform looks complete but has no effect. */
 function warnIfStaysOff(holder: Json, key: string, above: readonly string[] = []): LinkProblem[] {
   const settings = Object.keys(objectOf(objectOf(holder)[key]));
   if (settings.length === 0 || settings.includes('enabled')) return [];
@@ -140,7 +140,7 @@ const cluster = refine('container.clusters', {
     changedElsewhere: { nodePools: POOL_HINT, nodeConfig: POOL_HINT },
   },
   compare: {
-    // It mirrors the first node pool, which is a resource of its own.
+    // `nodeConfig` mirrors the first node pool, which is a resource of its own.
     unwatched: ['nodeConfig'],
     same: {
       initialClusterVersion: (declared, live, { currentMasterVersion = live }) =>
@@ -256,7 +256,7 @@ const pool = refine('container.clusters.nodePools', {
   update: {
     slotPrefixes: { '': '', config: '' },
     setters: [
-      // In one request, so that the nodes are made anew only once.
+      // These fields go in one request, so that the nodes are recreated only once.
       {
         slots: {
           'config.machineType': 'machineType',
@@ -270,7 +270,7 @@ const pool = refine('container.clusters.nodePools', {
       { slots: { 'config.resourceLabels': 'resourceLabels.labels' } },
       { slots: { 'config.tags': 'tags.tags' } },
       { slots: { 'config.taints': 'taints.taints' } },
-      // Google then answers the new size in this field. An autoscaler that is still on would undo it.
+      // Google then returns the new size in this field. An autoscaler that is still on would undo the resize.
       { method: 'setSize', slots: { initialNodeCount: 'nodeCount' }, isLast: true },
     ],
   },

@@ -168,8 +168,8 @@ function withNodes({ node_config: config = null, node_version: _version, ...clus
 }
 
 /**
- * The provider makes values up for the fields that a response lacks. Two of them could also be choices, but only in a
- * cluster that GKE has given its networking, as the range of its Pods shows.
+ * Terraform's provider invents values for the fields that a response lacks. Two of those values could also be the
+ * user's choice, but only in a cluster whose networking GKE has set up, as the range of its Pods shows.
  */
 function withoutFillers(cluster: Block, { id }: Block): Block {
   const isOff = (key: string) => blockOf(cluster[key])?.['enabled'] === false;
@@ -240,7 +240,7 @@ function ownCluster(imported: JsonObject, { name, body, declared }: LiveRead): J
   return nodePools.length === 0 ? cluster : { ...omit(cluster, ['initialNodeCount']), nodePools };
 }
 
-/** A cluster answers short names, which would miss a shared network in another project. */
+/** A cluster returns short names, which would miss a shared network in another project. */
 function fullNetworkNames({ networkConfig }: JsonObject): JsonObject {
   const { network, subnetwork } = objectOf(networkConfig);
   return network && subnetwork ? { network, subnetwork } : {};

@@ -8,7 +8,7 @@ const connection = refine('datastream.privateConnections', {
   deletion: { refused: { contents: ['routes'], option: 'force' } },
 });
 
-/** Google answers a dataset's name as `project:dataset`. */
+/** Google returns a dataset's name as `project:dataset`. */
 const sameDataset = synonyms((name) => name.replace(/^projects\/([^/]+)\/datasets\//, '$1:'));
 
 const stream = refine('datastream.streams', {

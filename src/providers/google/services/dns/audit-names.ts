@@ -24,7 +24,7 @@ function namesIn({ method, name, project, payload }: AuditEntry): readonly strin
   return records.map((record) => `${own}/rrsets/${textAt(record, 'name')}/${textAt(record, 'type')}`);
 }
 
-/** Zones and policies go by number. Their name is the asset's title. */
+/** An asset search names zones and policies by number. Their real name is the asset's title. */
 function nameOfAsset({ name, title }: Asset, all: (type: string) => readonly Asset[]): string {
   const [, project, number, record] = RECORD.exec(name) ?? [];
   if (record === undefined) return title === '' ? name : name.replace(/(?<=\/)\d+$/, title);

@@ -37,7 +37,7 @@ function stringsOf(quoted: string): string[] {
   return [...bytesOf(quoted).matchAll(QUOTED)].map(([, inner = '']) => inner.replace(/\\(\d{3}|.)/gs, unescaped));
 }
 
-/** Whether Cloud DNS's answer has the declared strings, or joins to the declared text. */
+/** Whether Cloud DNS's response has the declared strings, or joins to the declared string. */
 export function isSameTxt(declared: Json, live: Json | undefined): boolean {
   if (typeof declared !== 'string' || typeof live !== 'string' || !isQuoted(live)) return false;
   if (!isQuoted(declared)) return stringsOf(live).join('') === bytesOf(declared);

@@ -18,7 +18,7 @@ export const refinement = [
         ...within('fileShares', ['name', 'sourceBackup', 'sourceBackupdrBackup']),
       ],
       uncertain: ['directoryServices'],
-      // Shares are matched by name, so a renamed one would look like one that goes and one that comes.
+      // Shares are matched by name, so a renamed one would look like one removal and one addition.
       canUpdateTo: { fileShares: keepsShares },
     },
     compare: { keptByPrune: { 'fileShares.capacityGb': true }, same: { 'networks.reservedIpRange': allocatedRange } },

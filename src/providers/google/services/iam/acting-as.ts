@@ -1,13 +1,13 @@
 import { eachLeaf } from '../../../../core/paths.ts';
 import type { ValueObject } from '../../../../core/values/value.ts';
 
-/** Whoever has a resource run as an account needs this permission on the account. */
+/** The permission on a service account that a caller needs to make a resource run as that account. */
 export const ACT_AS = 'iam.serviceAccounts.actAs';
 
 const ACCOUNT_FIELD = /(^|\.)serviceAccount(Email|s\.\d+\.email)?$/;
 const OWN_ACCOUNT = /[\w-]+@([a-z][a-z\d-]+)\.iam\.gserviceaccount\.com$/;
 
-/** The full names of the accounts that a resource's fields have it run as. */
+/** The full names of the service accounts that a resource runs as, by its fields. */
 export function accountsIn(fields: ValueObject): readonly string[] {
   const names: string[] = [];
   eachLeaf(fields, (leaf, keys) => {

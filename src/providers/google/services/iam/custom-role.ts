@@ -52,7 +52,7 @@ export const refinement = refine('iam.roles', {
 
 function accessEffect({ desired, change, live }: AccessWrite): AccessEffect {
   const name = textAt(desired, 'name');
-  // A role that is restored is live, and still marked as deleted.
+  // A restored role is still marked as deleted in the live fields.
   const written = { ...(live?.change.after ?? displayObject(desired)), deleted: change === 'delete' };
   return { role: { name, fields: written }, homes: async () => [name.replace(/\/roles\/.*/, '')] };
 }

@@ -16,7 +16,7 @@ export interface AccessRule {
 
 export const textsAt = (object: JsonObject, key: string) => listOf(object[key]).map(String);
 
-/** The principals and permissions of `rule` to which none of `others` applies in all the same cases. */
+/** The principals and permissions that `rule` covers, and that none of `others` covers in all the same cases. */
 export function beyond(rule: AccessRule, others: readonly AccessRule[]): string | null {
   const asBroad = others.filter(
     ({ exceptions, condition }) =>

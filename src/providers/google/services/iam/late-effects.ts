@@ -34,14 +34,17 @@ const hasNotSpread: LateEffect = (change, refused, all) => {
   return fits && `the new grant of ${role} to ${member}`;
 };
 
-/** A grant on any resource or container. */
+/** These effects hold for a grant on any resource or container. */
 export const lateEffects: LateEffects = { binding: { afterWrite: [hasNotSpread] } };
 
 /** Roles of these services give permissions of other services too. */
 const BROAD_ROLE =
   /^(roles\/(owner|editor|viewer|browser)$|roles\/(iam|resourcemanager|billing)\.|projects\/|organizations\/)/;
 
-/** False only if Google names a role or a permission of another service, or a write for a viewer. */
+/**
+ * Whether the role may give the refused permission. False only if Google names a role or permission of another service,
+ * or a write for a viewer role.
+ */
 function mayGive(role: string, failure: ApiFailure): boolean {
   const wanted = /\broles\/([a-z]+)\./.exec(failure.message)?.[1] ?? deniedPermission(failure)?.split('.')[0];
   const isWrite = /\.(create|update|delete|set\w+)$/.test(deniedPermission(failure) ?? '');

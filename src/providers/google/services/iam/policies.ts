@@ -8,7 +8,7 @@ import { isGooglesAccount, isNamedLikeAgent } from '../../iam/service-agents.ts'
 export const ALLOW_POLICY = 'iam.googleapis.com/AllowPolicy';
 export const ANY_GRANT = 'google.iam.bindings';
 
-/** A function of a text and a list, which is true if the test holds for any element. */
+/** A function of a string and a list, which is true if the test holds for any element. */
 function anyOf(test: (text: string, other: string) => boolean): PolicyFunction {
   return (text, others) => {
     if (typeof text !== 'string' || !Array.isArray(others) || others.some((other) => typeof other !== 'string'))

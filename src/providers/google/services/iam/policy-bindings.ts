@@ -8,7 +8,10 @@ import { type AccessRule, beyond, deniesLess, textsAt } from './deny-policy.ts';
 
 // IAM v3. A policy has no effect until a binding applies it: a boundary to principals, an access policy to a resource.
 
-/** Reports a binding that is created (`comes`) or deleted (`goes`). `text` gets its policy, and this field's value. */
+/**
+ * Reports a binding that is created (`comes`) or deleted (`goes`). `text` gets the binding's policy, and this field's
+ * value.
+ */
 function whenBinding(
   change: 'comes' | 'goes',
   kind: DangerRule['kind'],
@@ -62,7 +65,10 @@ const ALLOWS_MORE = wideningOfWhole((had, has) => {
   return wider.map((access) => `it allows ${access} in more cases`);
 });
 
-/** A binding applies where its condition holds. So a boundary loosens as that narrows, and an access policy as it widens. */
+/**
+ * A binding applies where its condition holds. So a narrower condition loosens a boundary, and a wider one loosens an
+ * access policy.
+ */
 const BINDING_CONDITION = wideningOfWhole((had, has) => {
   if (isEmptySide(had) || isEmptySide(has)) return [];
   const [before = '', after = ''] = [had, has].map(({ condition }) => textAt(objectOf(condition), 'expression'));

@@ -66,7 +66,7 @@ function checkRemoval(values: ValueObject): readonly LinkProblem[] {
   return removalProblems(checkable(values));
 }
 
-/** Gives a dataset's default member the one spelling that URNs, policies and the log have. */
+/** Rewrites a dataset's default member to the canonical form that URNs, policies and the log have. */
 function withOurMember(values: ValueObject): ValueObject {
   const member = textAt(values, 'member');
   return isDefaultGroup(member) ? { ...values, member: memberOn(textAt(values, 'resource'), member) } : values;

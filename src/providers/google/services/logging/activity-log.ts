@@ -11,7 +11,7 @@ const MOST_PAGES = 30;
 /** The entries of one service that a query asks for. */
 export interface Wanted {
   readonly serviceName: string;
-  /** Texts of which `resourceName` has one. Empty: any name. */
+  /** `resourceName` must contain one of these strings. Empty: any name. */
   readonly nameHas: readonly string[];
   readonly exceptMethods: readonly string[];
 }
@@ -24,7 +24,7 @@ export interface ActivityQuery {
   readonly wanted: readonly Wanted[];
 }
 
-/** Hands over a scope's Admin Activity entries, newest first. Returns why it stopped early, or null. */
+/** Passes a scope's Admin Activity entries to the callback, newest first. Returns why it stopped early, or null. */
 export async function readActivity(
   query: ActivityQuery,
   open: () => Reads,

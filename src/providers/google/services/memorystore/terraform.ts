@@ -16,7 +16,7 @@ export const terraform: TerraformRules = {
   },
 };
 
-/** The block's being there turns the backups on. */
+/** In Terraform, the presence of the block turns the backups on. */
 function withBackupMode({ automated_backup_config: backups, ...instance }: Block): Block {
   const given = mapBlocks(backups, (config) => ({ ...config, automated_backup_mode: 'ENABLED' }));
   return { ...instance, automated_backup_config: given.length > 0 ? given : { automated_backup_mode: 'DISABLED' } };

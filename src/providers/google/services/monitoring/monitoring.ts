@@ -28,7 +28,7 @@ const CREDENTIALS = within('labels', ['auth_token', 'password', 'service_key']);
 const channel = refine('monitoring.notificationChannels', {
   changes: { knownInDepth: true, uncertain: ['type'] },
   compare: {
-    // Google answers them cut short, or not at all.
+    // Google returns these credentials truncated, or not at all.
     serverRewritten: CREDENTIALS,
   },
   secrets: { mayBeLiteral: CREDENTIALS },

@@ -16,12 +16,12 @@ function rulesOf({ spec }: JsonObject) {
   });
 }
 
-/** The rules that apply wherever this one does. */
+/** The other rules that apply wherever this one does. */
 function around(rule: Rule, others: readonly Rule[]): readonly Rule[] {
   return others.filter(({ condition }) => implies(rule.condition, condition));
 }
 
-/** How the new rules limit less than this old one. */
+/** Describes the limits of this old rule that the new rules lack. */
 function lostLimits(rule: Rule, has: readonly Rule[]): readonly string[] {
   const successors = around(rule, has);
   const strictest = successors.find(({ flag }) => flag !== null);
@@ -36,7 +36,9 @@ function lostLimits(rule: Rule, has: readonly Rule[]): readonly string[] {
   ];
 }
 
-/** What this new rule allows beyond the old ones. A rule without limits also overrides an inherited policy. */
+/**
+ * Describes what this new rule allows beyond the old ones. A rule without limits also overrides an inherited policy.
+ */
 function newAllowances(rule: Rule, had: readonly Rule[]): readonly string[] {
   const former = around(rule, had);
   if (former.some(({ limits }) => !limits)) return [];

@@ -5,7 +5,7 @@ import { LOOSENED_POLICY } from './loosening.ts';
 
 const inBothSpecs = (...paths: string[]) => paths.flatMap((path) => [`spec.${path}`, `dryRunSpec.${path}`]);
 
-/** Google may answer a condition on tags in the older words for them. */
+/** Google may return a condition on tags with the older names of its functions. */
 const sameCondition: Same = (declared, live) => inTagWords(String(declared)) === inTagWords(String(live));
 
 function inTagWords(expression: string): string {

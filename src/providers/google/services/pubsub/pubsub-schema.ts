@@ -1,7 +1,7 @@
 import type { CallsFor } from '../../generic/model/calls.ts';
 import { refine } from '../../generic/model/refine.ts';
 
-/** Google adds a revision, and the schema answers its newest one. */
+/** An update adds a revision, and a read of the schema returns the newest one. */
 const commit: CallsFor = () => [
   {
     method: 'commit',

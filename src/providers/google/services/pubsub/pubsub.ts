@@ -44,7 +44,7 @@ const subscription = refine('pubsub.subscriptions', {
   compare: {
     // An empty policy means "never expires", and Google's default is 31 days.
     exact: ['expirationPolicy'],
-    // Google does not answer the default version.
+    // Google does not return the default version.
     same: { 'pushConfig.attributes.x-goog-version': (declared, live = 'v1') => declared === live },
   },
   choices: { alternatives: [['pushConfig', 'bigqueryConfig', 'bigtableConfig', 'cloudStorageConfig']] },

@@ -41,7 +41,7 @@ export const refinement = [
       canUpdateTo: { redisVersion: isUpgrade },
     },
     compare: {
-      // Google answers the block that it took from the range.
+      // Google returns the block that it took from the range.
       serverRewritten: ['reservedIpRange'],
       movedByGoogle: { maintenanceVersion: maintained },
       same: { reservedIpRange: (declared, live) => declared === live, secondaryIpRange: allocatedRange },

@@ -2,7 +2,7 @@ import { type JsonObject, objectOf, textAt, type ValueObject } from '../../../..
 import { refine } from '../../generic/model/refine.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 
-/** The first version of the API answers only on the region's host, and a create needs the project as its namespace. */
+/** Version 1 of the API works only on the region's host, and a create needs the project as its namespace. */
 function inRegion(request: ApiRequest): ApiRequest {
   const [, project = '', region] = /projects\/([^/]+)\/locations\/([a-z][a-z\d-]*)\//.exec(request.path) ?? [];
   if (region === undefined) return request;
@@ -27,7 +27,7 @@ export const refinement = refine('run.domainmappings', {
   order: { uses: mappedService },
   compare: {
     notReturned: ['spec.forceOverride'],
-    // The namespace can only be the mapping's own project, and Google answers that by its number.
+    // The namespace can only be the mapping's own project, and Google returns that by its number.
     same: { 'metadata.namespace': (_, live) => /^\d+$/.test(String(live)) },
   },
   requests: { defaults: { apiVersion: 'domains.cloudrun.com/v1', kind: 'DomainMapping' }, rewrite: inRegion },

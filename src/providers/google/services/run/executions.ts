@@ -38,7 +38,7 @@ function readiness(name: string, answer: Answer<JsonObject>, job: JsonObject): R
     return { kind: 'unknown', reason: `Google no longer has the execution ${id}.`, hint };
   }
   if (answer.kind === 'ok' || progress === 'succeeded') return undefined;
-  // It may have failed, so the steps that need it wait for a read that works.
+  // The execution may have failed, so the steps that need it wait for a successful read.
   const kind = answer.why.retryable ? 'in_progress' : 'unknown';
   return { kind, reason: `The execution ${id} can't be read. ${answer.why.detail}` };
 }
@@ -57,7 +57,7 @@ function progressOf(execution: JsonObject): Progress {
   return failures > 0 ? 'failed' : 'succeeded';
 }
 
-/** The job still tells how its newest execution stands. */
+/** Reads the progress from the job, which reports the state of its newest execution. */
 function progressByJob(id: string, job: JsonObject): Progress | undefined {
   const newest = objectOf(job['latestCreatedExecution']);
   return idOf(textAt(newest, 'name')) === id ? REFERENCED[textAt(newest, 'completionStatus')] : undefined;

@@ -37,7 +37,10 @@ const SPLITS = [
   { field: 'instanceSplits', latest: 'INSTANCE_SPLIT_ALLOCATION_TYPE_LATEST', share: 'instances' },
 ];
 
-/** The newest revision serves nothing, because somebody has pinned others. A step that declares the split wants that. */
+/**
+ * Reports a newest revision that gets no traffic, because somebody has pinned others. A step that declares the traffic
+ * split intends that.
+ */
 export const starvedRevision: WaitingRule = (live, { declared, changing }) => {
   const split = SPLITS.find(({ field }) => field in live && !declared.includes(field) && !changing.includes(field));
   if (split === undefined) return undefined;

@@ -28,7 +28,7 @@ export const service = describeService('run', {
 
 const STAGES: readonly Json[] = ['ALPHA', 'BETA', 'GA'];
 
-/** Google answers the stage of the features in use, which may be more mature than the one that the step allows. */
+/** Google returns the stage of the features in use, which may be more mature than the one that the step allows. */
 const allowsStage: Same = (declared, live = 'GA') =>
   STAGES.includes(declared) && STAGES.indexOf(live) >= STAGES.indexOf(declared);
 
@@ -81,7 +81,7 @@ const runService = refine('run.services', {
   import: { isBuiltIn: ({ labels }) => objectOf(labels)['goog-managed-by'] === 'cloudfunctions' },
   copies: copiesObjects(`template.${SOURCE_CODE}`),
   choices: {
-    // The first version of the API does not mark these as a choice.
+    // Version 1 of the API does not mark these fields as mutually exclusive.
     alternatives: [
       ...serviceRules.choices.alternatives,
       within('spec.template.spec.containers.env', ['value', 'valueFrom']),

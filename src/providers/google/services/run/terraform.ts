@@ -2,7 +2,7 @@ import { DEFAULT_ACCOUNT, named, type TerraformRules } from '../../definition/te
 
 const CONTAINER = 'template.spec.containers';
 
-/** Where the fields of the first API, which has Knative's form, are in the second. */
+/** Maps the fields of API version 1, which has Knative's form, to their places in version 2. */
 const FIRST_API = {
   keys: {
     'metadata.annotations': 'input.annotations',
@@ -46,7 +46,7 @@ export const terraform: TerraformRules = {
       explained: FIRST_API,
     }),
   },
-  // The first API has its own form of names.
+  // API version 1 has its own form of names.
   idAsName: (id) => id.replace(/^(locations\/[^/]+)\/namespaces(\/[^/]+)/, 'projects$2/$1'),
   unasked: {
     run: {

@@ -64,7 +64,7 @@ const INPUT = [
   textField('revision', { isStatic: true }),
 ];
 
-/** The version that a stack uses of a secret. Its URN names the secret, and its id the version. */
+/** The version of a secret that a stack uses. Its URN names the secret, and its id the version. */
 export const kind: ResourceDefinition = {
   type: TYPE,
   service: 'secretmanager',
@@ -101,7 +101,7 @@ export const kind: ResourceDefinition = {
     project: (desired) => projectOf(secretOf(desired)),
     parent: secretOf,
     aliases: (desired) => [`${secretOf(desired)}/versions/latest`],
-    // These refuse to start with a secret that has no version.
+    // Resources of these services refuse to start with a secret that has no version.
     prepares: { name: secretOf, services: ['run', 'cloudfunctions'] },
   },
   permissions: {
@@ -168,7 +168,7 @@ function disabling({ desired, observation }: ChangeContext): ApiRequest {
 }
 
 interface Version {
-  /** With the project as the step spells it. Google answers its number. */
+  /** The version's name, with the project as the step declares it. Google returns the project's number. */
   readonly id: string;
   readonly number: number;
   readonly state: string;
@@ -285,7 +285,7 @@ function payloadOf(desired: ValueObject): string {
   return Array.from({ length }, () => ALPHABET[randomInt(ALPHABET.length)]).join('');
 }
 
-/** The secret of a new key has no other copy. So its version is sent again while no read shows a lost one. */
+/** A new key's secret has no other copy. So after a lost response, the version is sent again until a read shows it. */
 async function writeUntilStored(operation: WriteOperation, writing: Writing, plain: JsonObject): Promise<WriteResult> {
   const tries = operation.issued === undefined ? 1 : TRIES_FOR_A_KEY;
   let result = await write(operation, writing, plain);

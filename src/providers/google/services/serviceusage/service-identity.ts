@@ -59,7 +59,7 @@ function generation(desired: ValueObject): ApiRequest {
   return { service: 'serviceusage.googleapis.com', method: 'POST', path };
 }
 
-/** The id is `<name>/<email>`. Some services don't answer with their agent's address. */
+/** The id is `<name>/<email>`. Some services don't return their agent's address. */
 function resultOf(id: string): JsonObject {
   const email = id.split('/')[4] ?? '';
   return email === '' ? { name: id } : { name: id, email, member: `serviceAccount:${email}` };

@@ -34,8 +34,8 @@ const ACTIVATION_FAULT = { text: /internal error.*\b160009\b/is, limitMs: 120_00
 const NOT_SHOWN = 'The operation is done, but the list of enabled services does not show it yet.';
 
 /**
- * Changes the services of one project, one request after the other: enables in batches, then disables. A service has no
- * value that a wait could outdate, and a disable never takes along the dependants that were enabled meanwhile.
+ * Changes the services of one project, one request after the other: enables in batches, then disables. It need not read
+ * again after a wait: a service has no value that could go stale, and a disable never cascades to dependants.
  */
 export class ServiceWrite {
   readonly #project: string;
@@ -54,7 +54,7 @@ export class ServiceWrite {
       if (!name) continue;
       const sent = await resume(this.#writing, waiting, 'serviceusage', name);
       if (sent.kind === 'ok' || sent.kind === 'pending') await this.#conclude(waiting, sent);
-      // The earlier run's operation failed or expired. Changes that one read does not show are sent again.
+      // The earlier run's operation failed or expired. Read once, and send again the changes that don't show.
       else await this.#verify(waiting, [0]);
     }
     await this.#enableAll(this.#open(batch).filter(({ change }) => change !== 'delete'));
@@ -62,7 +62,7 @@ export class ServiceWrite {
     return this.#results;
   }
 
-  /** Enables the services that Google accepts now. Those whose refusal may pass wait together, and are sent again. */
+  /** Enables the services that Google accepts now. Those with a transient refusal wait together, and are sent again. */
   async #enableAll(batch: Batch): Promise<void> {
     let open = batch;
     while (open.length > 0) {
@@ -209,7 +209,7 @@ function hitsWholeBatch({ diagnostic: { code }, metadata }: ApiFailure, batch: B
   return metadata['permission'] === 'serviceusage.services.enable' && culprits[0] === batch[0];
 }
 
-/** The words of a refusal, without its `service`: that is the API that answered. */
+/** The words of a refusal, without its `service`, which only names the API that responded. */
 function wordsIn({ message, metadata, violations }: ApiFailure): Set<string> {
   const subjects = violations.map(({ subject }) => subject.replace(/[?&]service=[^&]*/, ''));
   const texts = [message, ...Object.values(omit(metadata, ['service'])), ...subjects];

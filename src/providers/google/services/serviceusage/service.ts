@@ -27,7 +27,7 @@ import type { ApiRequest } from '../../transport/client.ts';
 
 const SERVICE = resultShape(['name', 'parent', 'state'], ['config']);
 const URN = 'google:serviceusage:service:';
-/** Services that one request may enable. */
+/** The most services that one request may enable. */
 export const ENABLE_BATCH = 20;
 
 const input = [projectIdField, identityField('service_name', { aliases: ['service'], format: serviceNameFormat })];

@@ -19,7 +19,7 @@ function whyCapacityIsRefused(fields: JsonObject): Refusal | null {
   return { detail: `Google refuses ${capacity} for a free instance.`, hint: `Remove ${capacity}.` };
 }
 
-/** Google has no default for the capacity. */
+/** Google has no default for the capacity, so a create without one asks for one node. */
 const withOneNode: Completion = (request) => {
   const body = objectOf(request.body);
   const fields = objectOf(body['instance']);
@@ -40,7 +40,7 @@ const instance = refine('spanner.instances', {
   },
   compare: { movedByGoogle: { nodeCount: autoscaled, processingUnits: autoscaled } },
   update: {
-    // Google answers the capacity in both units, and takes it in one.
+    // Google returns the capacity in both units, but accepts only one.
     notSentBack: ['nodeCount', 'processingUnits'],
   },
   deletion: {

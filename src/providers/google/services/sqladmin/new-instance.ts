@@ -1,4 +1,4 @@
-// The limits of an instance's create.
+// The limits on what an instance's create accepts.
 
 import { valueAt, withValue } from '../../../../core/paths.ts';
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';

@@ -61,7 +61,7 @@ const PRIVATE_NETWORK = 'settings.ipConfiguration.privateNetwork';
 const ENCRYPTED = ['TRUSTED_CLIENT_CERTIFICATE_REQUIRED', 'ENCRYPTED_ONLY'];
 const AUTHORIZED = 'settings.ipConfiguration.authorizedNetworks';
 
-/** Google answers another instance with its project before a colon. */
+/** Google returns a reference to another instance as `project:instance`. */
 const sameInstance: Same = (declared, live, { project }) => live === `${project}:${declared}`;
 
 const instance = refine('sqladmin.instances', {
@@ -96,7 +96,7 @@ const instance = refine('sqladmin.instances', {
         objectOf(objectOf(settings)['readPoolAutoScaleConfig'])['enabled'] === true ? 'readPoolAutoScaleConfig' : null,
     },
     same: {
-      // An empty one turns nothing on. Terraform's state has it for every instance.
+      // An empty object turns nothing on. Terraform's state has one for every instance.
       replicationCluster: (declared, live) => live === undefined && jsonEquals(declared, {}),
       masterInstanceName: sameInstance,
       'replicationCluster.failoverDrReplicaName': sameInstance,
@@ -154,7 +154,7 @@ const instance = refine('sqladmin.instances', {
   },
 });
 
-/** Users and databases live in the database server. */
+/** Users and databases live in the database server, so they can't be written while the instance is stopped. */
 const stoppedBy: StoppedBy = (desired, other) => {
   const name = textAt(other, 'name');
   const isItsInstance = textAt(desired, 'name').startsWith(`${name}/`);
@@ -167,7 +167,7 @@ const stoppedBy: StoppedBy = (desired, other) => {
 const database = refine('sqladmin.instances.databases', {
   changes: {
     knownInDepth: true,
-    // MySQL changes them, and PostgreSQL does not.
+    // MySQL can change these in place, and PostgreSQL can't.
     uncertain: ['charset', 'collation'],
   },
   compare: { same: { charset: ignoreCase } },
@@ -182,7 +182,7 @@ function asMysqlUser(name: string, { type }: JsonObject) {
   const address = name.replace(/.*\//, '').toLowerCase();
   return {
     name: name.replace(/@[^/]*$/, (domain) => (type === 'CLOUD_IAM_GROUP' ? domain.toLowerCase() : '')),
-    // The addresses of two domains may be cut to one name.
+    // Addresses in two domains may be truncated to the same user name.
     matches: (live: JsonObject) =>
       live['type'] === type && (textAt(live, 'iamEmail') || address).toLowerCase() === address,
   };

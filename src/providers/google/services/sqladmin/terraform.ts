@@ -16,7 +16,7 @@ export const terraform: TerraformRules = {
       kind: 'sqladmin.instances',
       implied: ['settings.read_pool_auto_scale_config'],
       reshape: {
-        // Terraform makes this block up for every instance.
+        // Terraform's provider fills this block in for every instance.
         settings: ({ read_pool_auto_scale_config: scaling, ...settings }) => ({
           ...settings,
           read_pool_auto_scale_config: blocksOf(scaling).filter(({ enabled }) => enabled),

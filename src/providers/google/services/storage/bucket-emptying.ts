@@ -25,7 +25,7 @@ const STILL_FILLED = diagnostic(
     hint: 'Stop whatever writes to the bucket, and run the command again.',
   },
 );
-/** Passes over the whole list. A later one finds the objects that were written meanwhile. */
+/** The most passes over the whole list. A later pass finds the objects that were written meanwhile. */
 const MAX_PASSES = 10;
 const ALL_VERSIONS = { versions: 'true' };
 
@@ -55,7 +55,7 @@ function asEmptied(seen: Observation): Observation {
   return seen.kind === 'present' ? { ...seen, occupants: [], warnings: [...seen.warnings, EMPTIED] } : seen;
 }
 
-/** Null once the bucket is empty or gone. */
+/** Returns null once the bucket is empty or gone. */
 async function empty(bucket: ApiRequest, operation: WriteOperation, writing: Writing): Promise<WriteResult | null> {
   for (let pass = 0; pass < MAX_PASSES; pass += 1) {
     const end = await deleteListed(bucket, operation, writing);
@@ -77,7 +77,8 @@ async function deleteListed(bucket: ApiRequest, operation: WriteOperation, writi
     if (page.kind === 'failed') return page.status === 404 ? 'was empty' : failed(operation, page.why);
     if (writing.hooks.stop?.aborted) return failed(operation, STILL_FILLED);
     if (page.value.length === 0) continue;
-    // After the list, so that the listed generations are the planned bucket's. A namesake has none of them.
+    // Read after the list, to prove that the listed generations are the planned bucket's. A bucket that is recreated
+    // later has none of them.
     const now = await freshReads(writing).get({ service: bucket.service, path: bucket.path, method: 'GET' });
     if (now.kind === 'failed') return now.status === 404 ? 'was empty' : failed(operation, now.why);
     const stale = whyNamesake(operation, answeredMark(now.value));

@@ -32,13 +32,13 @@ export const refinement = refine('storage.buckets', {
     same: {
       location: ignoreCase,
       'customPlacementConfig.dataLocations': ignoreCase,
-      // Google answers STANDARD while Autoclass is on, whatever was sent.
+      // Google returns STANDARD while Autoclass is on, whatever was sent.
       storageClass: (_declared, _live, bucket) => objectOf(bucket['autoclass'])['enabled'] === true,
     },
   },
   lists: { keyed: { acl: 'entity', defaultObjectAcl: 'entity' } },
   requests: {
-    // Google answers ACLs only in the full projection, which needs a further permission.
+    // Google returns ACLs only in the full projection, which needs a further permission.
     rewrite: (request, bucket) =>
       request.method === 'GET' && ('acl' in bucket || 'defaultObjectAcl' in bucket)
         ? { ...request, query: { projection: 'full', ...request.query } }

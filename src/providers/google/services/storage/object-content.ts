@@ -36,7 +36,7 @@ import { failed, stale } from '../../writes/results.ts';
 import { takingContent } from './object-input.ts';
 import { checksumOf, isUploadOption, uploadRequest, withBytes } from './upload.ts';
 
-/** A difference in one of these keys of `desired` takes an upload. */
+/** A difference in one of these keys of `desired` needs an upload. */
 const UPLOADED = ['content', SOURCES, REVISION];
 
 const NO_CONTENT = diagnostic(
@@ -91,7 +91,7 @@ function withoutSecretHashes<T extends WriteResult | Observation>(found: T, { de
   return { ...found, resource: omit(objectOf(found.resource), ['md5Hash', 'crc32c']) };
 }
 
-/** Undefined for a secret that this run does not know without a payload. */
+/** Undefined for a secret that this run can't know without reading a payload. */
 function plainContent({ declaration: { secrets }, desired }: OfStep): Json | undefined {
   const { content } = displayObject(desired);
   const secret = secrets?.get('content');
@@ -142,7 +142,7 @@ function withUpload(seen: ComparedResource, target: Target, uploaded: JsonObject
   return { ...change, kind, before, after: withDiff(before, diff), diff, normalized };
 }
 
-/** The declared content if the live checksum is its own. */
+/** Returns the declared content if the live checksum matches it. */
 function liveContent(seen: PresentObservation, target: Target, plain: Json | undefined): Json {
   const { content = null } = displayObject(target.desired);
   const { md5Hash = null, size = null } = objectOf(seen.resource);

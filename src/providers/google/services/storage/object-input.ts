@@ -6,7 +6,7 @@ import type { ActionDefinition, ParsedInput } from '../../definition/define-reso
 import { checksumOf } from './upload.ts';
 
 const INPUT = [{ ...textField('content'), mayBeEmpty: true }, textField('file', { isStatic: true })];
-/** The verbs that upload nothing open no file. */
+/** A placeholder for the content: commands that upload nothing don't open the file. */
 const UNREAD = '(the file was not read)';
 
 /** Lets a generic action take `content` or `file`. A delete may repeat them, and ignores them. */

@@ -18,7 +18,7 @@ export const terraform: TerraformRules = {
       },
       reshape: {
         condition: lifecycleCondition,
-        // Only a method of its own locks the policy, so the lock counts as lost.
+        // Only a separate method locks the policy, so the import reports the lock as left out.
         retention_policy: ({ is_locked: lock = null, ...policy }) => ({ ...policy, lock }),
         soft_delete_policy: (policy) => ({ retention_duration_seconds: policy['retention_duration_seconds'] ?? null }),
       },

@@ -44,7 +44,7 @@ export function isUploadOption({ keys: [top, option = ''] }: InputEdit): boolean
   return top === '@options' && UPLOAD_OPTIONS.includes(option);
 }
 
-/** In the spelling of Google's answers. */
+/** The checksum in the form that Google returns. */
 export function checksumOf(bytes: Buffer): JsonObject {
   return { md5Hash: createHash('md5').update(bytes).digest('base64'), size: String(bytes.length) };
 }
@@ -85,7 +85,7 @@ export function withBytes(
   live: JsonObject,
 ): ApiRequest & Pick<ApiCall, 'media'> {
   const fields = { ...objectOf(body), ...only(live, CARRIED), ...only(checksumOf(bytes), ['md5Hash']) };
-  // No content contains its own hash.
+  // The content's hash is a safe boundary, because no content contains its own hash.
   const boundary = sha256Hex(bytes);
   const head = (type: string) => `--${boundary}\r\nContent-Type: ${type.replace(/[\r\n]/g, '')}\r\n\r\n`;
   const before = `${head('application/json; charset=UTF-8')}${JSON.stringify(fields)}\r\n${head(textAt(fields, 'contentType') || BINARY)}`;
