@@ -213,6 +213,16 @@ it('owns a new cluster whose default pool it could not remove', async () => {
   expect(stepAt((await cloud.plan()).plan, 'it')).toMatchObject({ change: 'none', record: null });
 });
 
+it("sets a new repository's topics after its create", async () => {
+  const topic = `${PROJECT}/topics/pushes`;
+  const steps = ensure('sourcerepo.repos', `${PROJECT}/repos/a`, {
+    pubsubConfigs: { [topic]: { messageFormat: 'JSON' } },
+  });
+  const { writes } = await applySteps(await openProject(), steps);
+  expect(writes[0]?.body).not.toHaveProperty('pubsubConfigs');
+  expect(writes[1]?.body).toMatchObject({ repo: { pubsubConfigs: { [topic]: { topic } } } });
+});
+
 it('pauses a new queue', async () => {
   const { writes } = await applySteps(
     await openProject(),

@@ -444,11 +444,6 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
       },
     },
   },
-  sourcerepo: {
-    product: 'Cloud Source',
-    kinds: { repos: { deletion: { holdsData: true }, import: { reported: ['.url', '.size'] } } },
-    preflight: { permissionPrefix: 'source', methods: [[/^source\.repos\.update$/, 'source.repos.updateRepoConfig']] },
-  },
   storagebatchoperations: {
     product: 'Storage Batch Operations',
     kinds: { jobs: { deletion: { refused: unlessForced('bucketOperations') } } },
