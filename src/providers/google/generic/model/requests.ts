@@ -223,5 +223,6 @@ export function partWrite(
     const body = { [list]: elements, ...others, ...guardsOf(live.holder ?? {}) };
     return requestOf(resource, { method, verb: 'PATCH', path, name, slots, body });
   };
-  return { method, build };
+  const complete = rules.requests.complete?.[change];
+  return { method, build: complete ? (live) => complete(build(live), displayObject(resource.desired)) : build };
 }

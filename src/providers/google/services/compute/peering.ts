@@ -1,5 +1,15 @@
-import { refine } from '../../generic/model/refine.ts';
+import { objectOf } from '../../../../core/values/value.ts';
+import { type Completion, refine } from '../../generic/model/refine.ts';
 import { withNetworkPath } from './network.ts';
+
+/** Terraform's provider always spells these defaults out, so that is the request which is tested against Google. */
+const withoutCustomRoutes: Completion = (request) => {
+  const declared = objectOf(objectOf(request.body)['networkPeering']);
+  return {
+    ...request,
+    body: { networkPeering: { exportCustomRoutes: false, importCustomRoutes: false, ...declared } },
+  };
+};
 
 export const refinement = refine('compute.networks.peerings', {
   noun: 'network peering',
@@ -25,7 +35,7 @@ export const refinement = refine('compute.networks.peerings', {
   },
   input: { normalize: withNetworkPath },
   changes: { knownInDepth: true, fixed: ['network'] },
-  requests: { defaults: { exchangeSubnetRoutes: true } },
+  requests: { defaults: { exchangeSubnetRoutes: true }, complete: { create: withoutCustomRoutes } },
   // A peering locks both of its networks, and a route can't change meanwhile.
   lock: { per: 'run' },
   permissions: {
