@@ -52,7 +52,7 @@ function whyUndecided(run: StepRun): Diagnostic {
 
 /**
  * For a step that is blocked because its resource could not be read: the errors that come from the cloud, from auth or
- * from a lost answer. Empty for any other step. They explain a differing digest better than `DIGEST_STALE` does.
+ * from a lost response. Empty for any other step. They explain a differing digest better than `DIGEST_STALE` does.
  * `CONFLICT` is left out, because there the read succeeded and the resource has really changed.
  */
 function failedReads({ change, present, diagnostics }: StepRun): readonly Diagnostic[] {

@@ -18,8 +18,8 @@ import { firstOf, withTimeLimit } from './time-limit.ts';
 export const FRESH_MS = 5000;
 
 /**
- * From this many creates on, a run may skip the read after a create and use the create's answer instead. A smaller run
- * reads each new resource, which costs less than a second in all.
+ * From this many creates on, a run may skip the read after a create and use the create's response instead. A smaller
+ * run reads each new resource, which costs less than a second in all.
  */
 const FEWEST_BULK_CREATES = 50;
 

@@ -51,7 +51,7 @@ export interface Conclusion {
   readonly sequence: number;
   readonly result: WriteResult;
   readonly facts: readonly ProviderFact[];
-  /** The write repeated a create that never got an answer. That first create may still make the resource. */
+  /** The write repeated a create that never got a response. That first create may still make the resource. */
   readonly isRepeat?: boolean;
 }
 
@@ -286,8 +286,8 @@ function endingRows(outcome: OutcomeBody, facts: readonly ProviderFact[]): reado
 }
 
 /**
- * The log row for a write's outcome. If the repeat of an unanswered create is refused or stale, the row says `uncertain`
- * and not `failed`: the first request may still succeed, so the intent stays open for the next run.
+ * The log row for a write's outcome. If the repeat of a create without a response is refused or stale, the row says
+ * `uncertain` and not `failed`: the first request may still succeed, so the intent stays open for the next run.
  */
 function outcomeRow({ sequence, result, facts, isRepeat }: Conclusion): OutcomeBody {
   const isRefused = result.kind === 'failed' || result.kind === 'stale';

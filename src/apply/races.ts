@@ -33,7 +33,7 @@ export class Races {
   readonly #firstUrns = new Map<string, { readonly rival: Rival; readonly unique: string }[]>();
   #uses: Uses | undefined;
 
-  /** `open` has the intents that were open when the run read the log. Only those of running stacks are rivals. */
+  /** `open` has the intents that were open when the run read the log. Only those of running stacks can conflict. */
   constructor(ownership: Ownership, open: readonly OpenIntent[]) {
     this.#ownership = ownership;
     this.#claims = new RivalIndex(ownership);
@@ -212,8 +212,9 @@ export class Races {
 }
 
 /**
- * Finds rivals by any spelling of a name. If the log does not link a project's number to its id, names that differ only
- * in that part count as one: no read may decide that while an append is waiting, and the next plan does read it.
+ * Finds the writes of other runs by any alias of a name. If the log does not link a project's number to its id, names
+ * that differ only in that part count as one: no read may decide that while an append is waiting, and the next plan
+ * does read it.
  */
 class RivalIndex {
   readonly #ownership: Ownership;
@@ -231,7 +232,7 @@ class RivalIndex {
     for (const key of this.#keysOf(names, false)) append(this.#rivals, key, rival);
   }
 
-  /** `names` is called only if there is any rival, so a run that is alone pays nothing. */
+  /** `names` is called only if there is any write of another run, so a run that is alone pays nothing. */
   find(names: () => readonly string[], states: readonly Rival['state'][] = ['open', 'done']): Rival | undefined {
     if (this.isEmpty) return undefined;
     for (const key of this.#keysOf(names(), true)) {

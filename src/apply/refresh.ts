@@ -101,7 +101,7 @@ function whyLateNameIsForeign({ ports, prepared }: Execution, run: StepRun, desi
 
 /** Runs a read step that the plan could not run, because it depends on a write. Throws DiagnosticError. */
 export async function readLate(execution: Execution, run: StepRun): Promise<StepEnd> {
-  // The read gets a new session below, because a cached answer may be older than the write that this step waited for.
+  // The read gets a new session below, because a cached response may be older than the write that this step waited for.
   const named = run.desiredWith((address) => execution.steps.get(address)?.result);
   const session = patientSession(execution, run, named) ?? providerOf(run).openSession();
   const { desired } = await resolveNames(session, { ...run.target, desired: named });

@@ -1,6 +1,9 @@
 import { FLAGS, type Flag, type FlagName, longName } from '../library/flags.ts';
 
-/** The headings of a verb's help, in order. The first has the flags of every day, and those that make a verb's job. */
+/**
+ * The headings of a command's help, in order. The first has the flags of every day, and those that make a command's
+ * job.
+ */
 // biome-ignore format: a table reads better in rows
 export const FLAG_GROUPS: Readonly<Record<string, readonly FlagName[]>> = {
   Options: [
@@ -26,7 +29,7 @@ const ORDER = Object.entries(FLAG_GROUPS).flatMap(([heading, names]) =>
   names.map((name) => ({ heading, word: longName(FLAGS[name]) })),
 );
 
-/** A verb's flags in the table's order. `--no-prune` follows `--prune`. */
+/** A command's flags in the table's order. `--no-prune` follows `--prune`. */
 export function inGroups(flags: readonly Flag[]): readonly { readonly flag: Flag; readonly heading: string }[] {
   const ranked = flags.map((flag) => {
     const rankOf = (word: string) => ORDER.findIndex((row) => row.word === word);

@@ -9,9 +9,9 @@ export const PICTURE_FORMATS = ['html', 'dot', 'mermaid'] as const;
 export type ViewFormat = (typeof PIPELINE_FORMATS | typeof PICTURE_FORMATS)[number];
 export type Format = 'human' | 'json' | 'ndjson' | ViewFormat;
 const FORMATS: readonly Format[] = ['human', 'json', 'ndjson'];
-/** For verbs that report. */
+/** For commands that report. */
 const REPORT_FORMATS: readonly Format[] = [...FORMATS, ...PIPELINE_FORMATS, 'html'];
-/** For verbs that have a plan. */
+/** For commands that have a plan. */
 const PLAN_FORMATS: readonly Format[] = [...REPORT_FORMATS, 'dot', 'mermaid'];
 
 const OWN_FORMATS: Readonly<Record<string, readonly Format[]>> = {
@@ -24,7 +24,7 @@ const OWN_FORMATS: Readonly<Record<string, readonly Format[]>> = {
   console: FORMATS,
 };
 
-/** The formats of a verb that has an Output. The first is its default. */
+/** The formats of a command that has an Output. The first is its default. */
 export function formatsOf(command: string): readonly Format[] {
   return OWN_FORMATS[command] ?? REPORT_FORMATS;
 }
@@ -43,9 +43,9 @@ function flagsChoosing(formats: readonly Format[]): FlagList {
   return [reworded('format', `the output format: ${formats.join(', ')}`), ...TERMINAL_FLAGS];
 }
 
-/** For verbs that report. */
+/** For commands that report. */
 export const OUTPUT_FLAGS = flagsChoosing(REPORT_FORMATS);
 /** For plan, apply, adopt and destroy. */
 export const PLAN_OUTPUT_FLAGS = flagsChoosing(PLAN_FORMATS);
-/** For verbs that make no report. */
+/** For commands that make no report. */
 export const ANSWER_FLAGS = flagsChoosing(FORMATS);

@@ -6,7 +6,7 @@ import { type Host, styleOf } from './host/host.ts';
 /** Where less room is left beside the terms, each description goes below its term. */
 const NARROWEST_DESCRIPTION = 36;
 
-/** Makes the help of the program, and of the verbs added after this call, fit the window. */
+/** Makes the help of the program, and of the commands added after this call, fit the window. */
 export function fitHelp(program: Command, host: Host): void {
   const style = styleOf(host.stdout, host.env, { color: false });
   program

@@ -23,7 +23,7 @@ const POINTERS: ReadonlyMap<string, Hint> = new Map<string, Hint>([
   ['taint', advice`\`${infra('plan', PLAYBOOK, '--replace', { placeholder: '<step>' })}\` plans a replacement`],
 ]);
 
-/** For an unknown verb or flag. */
+/** For an unknown command or flag. */
 export function pointerFor(word: string): Hint | undefined {
   return POINTERS.get(word);
 }

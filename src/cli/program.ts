@@ -12,7 +12,7 @@ import { reportFailure } from './output/failure.ts';
 import { addFlags, readFlags, watchRepeats } from './parse-flags.ts';
 import { pointerFor } from './pointers.ts';
 
-/** By the headings of `--help`. Only the verb that is called is loaded. */
+/** By the headings of `--help`. Only the command that is called is loaded. */
 const VERB_GROUPS: Readonly<Record<string, readonly Verb[]>> = {
   'Get started': [
     ['demo', 'see plan, apply and drift on the emulator, in a minute', () => import('./commands/demo.ts')],
@@ -74,7 +74,7 @@ export async function runCli(given: readonly string[], host: Host): Promise<Exit
     help?.fitHelp(program, host);
     const fold = (example: string) => help?.foldExample(example, host) ?? example;
     program.addHelpText('after', examplesText(EXAMPLES, fold));
-    // Only the help and the suggestions for a misspelt verb need the other verbs.
+    // Only the help and the suggestions for a mistyped command need the other commands.
     const offered = verb === undefined || asksForHelp ? VERBS : VERBS.filter(([name]) => name === verb);
     for (const [name, summary, load] of offered) {
       const parser = program
@@ -145,7 +145,7 @@ function examplesText(examples: readonly string[], fold: (line: string) => strin
 
 const QUOTED_URL = /[a-z][a-z0-9]+:\/\/.*(?=')/gi;
 
-/** The verb or flag that a message of commander's is about. */
+/** The command or flag that a message of commander's is about. */
 function wordOf(message: string): string {
   return /'([^'=]+)/.exec(message)?.[1] ?? '';
 }

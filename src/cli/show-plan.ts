@@ -10,7 +10,7 @@ import type { MethodRun } from './run-method.ts';
 
 type PlannedOrApplied = ResultOf<'plan'> | Extract<ResultOf<'apply'>, { kind: 'applied' }>;
 
-/** A verb's own additions. */
+/** A command's own additions. */
 interface Additions {
   readonly addTo?: (view: View) => View;
   readonly json?: () => object;

@@ -37,7 +37,7 @@ interface FinishedCommand {
 
 export type Advice = readonly (string | Command | FinishedCommand)[];
 
-/** A suggestion for the user: a plain text, or a list of texts and commands. */
+/** A suggestion for the user: a plain text, or a list of strings and commands. */
 export type Hint = (string & { readonly passOnWithHintOf?: never }) | Advice;
 
 /**

@@ -43,7 +43,7 @@ export interface Diagnostic extends Hinted {
    */
   readonly resourceId?: string | undefined;
   /**
-   * For an uncertain write: the code of the error that the cloud answered, with its usual cause. It never quotes the
+   * For an uncertain write: the code of the error that the cloud returned, with its usual cause. It never quotes the
    * cloud's own message.
    */
   readonly answer?: string | undefined;

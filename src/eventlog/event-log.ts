@@ -37,7 +37,7 @@ export interface OutcomeBody {
   readonly status: (typeof STATUSES)[number];
   readonly code: string | null;
   readonly operation_name: string | null;
-  /** The error that the cloud answered to an uncertain write: its code and usual cause. */
+  /** The error that the cloud returned for an uncertain write: its code and usual cause. */
   readonly answer?: string | undefined;
 }
 
@@ -67,7 +67,7 @@ export type RowBody = IntentBody | OutcomeBody | FactBody | NoteBody | LeaseBody
 
 /**
  * The rows of an append, or a function that chooses them. The log calls the function once its `Follower` has had all
- * earlier rows, and lets no row in between. After a lost race it calls the function again, and the last answer counts.
+ * earlier rows, and lets no row in between. After a lost race it calls the function again, and the last result counts.
  */
 export type Rows = readonly RowBody[] | (() => readonly RowBody[]);
 

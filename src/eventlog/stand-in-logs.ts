@@ -4,7 +4,7 @@ import { LogFold } from './fold/fold-log.ts';
 import type { InspectableLog } from './history.ts';
 import { refuseWriting } from './problems.ts';
 
-/** A log that answers `read`, has no rows and takes none. `name` starts the sentence that refuses a write. */
+/** A log whose `read` works, and that has no rows and takes none. `name` starts the sentence that refuses a write. */
 export function standInLog(url: string, name: string, read: EventLog['read']): InspectableLog {
   const refuse = () => refuseWriting(name);
   return {

@@ -82,8 +82,8 @@ export class HttpClient {
   }
 
   /**
-   * Loads undici only here: verbs that send nothing don't pay for it. Its index takes 20 ms more than the agent alone,
-   * and installs a global dispatcher, which the `fetch` of a program that imports infra would then use.
+   * Loads undici only here: commands that send nothing don't pay for it. Its index takes 20 ms more than the agent
+   * alone, and installs a global dispatcher, which the `fetch` of a program that imports infra would then use.
    */
   async #openAgent(target: URL): Promise<Dispatcher> {
     const { default: Agent } = await import('undici/lib/dispatcher/agent.js');

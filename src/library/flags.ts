@@ -5,10 +5,10 @@ export interface Flag<Value = unknown> {
   /** As commander reads it: `-q, --quiet`, `--stack <stack>`. */
   readonly syntax: string;
   readonly help: string;
-  /** The value when the flag is not given. The help shows it if it is a text. */
+  /** The value when the flag is not given. The help shows it if it is a string. */
   readonly unset: Value;
   readonly choices?: readonly string[];
-  /** The verb parses the flag only to say why it refuses it, so the help and the completions leave it out. */
+  /** The command parses the flag only to say why it refuses it, so the help and the completions leave it out. */
   readonly isRefused?: true;
   parse?(text: string, previous?: Value): Value;
 }
@@ -37,7 +37,7 @@ const PRUNE: Flag<boolean | undefined> = {
 };
 const NO_PRUNE = toggle('--no-prune', "don't prune, even if the playbook's defaults say prune: true");
 
-/** A verb that lacks one of these says that it has no meaning there, not that it is unknown. */
+/** A command that lacks one of these says that it has no meaning there, not that it is unknown. */
 const COMMON_FLAGS = {
   sets: repeated('--set <path=value>', 'set a workload value, such as projects[0].id=p1 (repeatable)'),
   workloads: repeated('--workload <file>', 'a YAML file that is merged into workload (repeatable; later files win)'),
@@ -207,7 +207,7 @@ export const FLAGS = {
 };
 
 export type FlagName = keyof typeof FLAGS;
-/** The values of a command line. Flags that the verb does not have are unset. */
+/** The values of a command line. Flags that the command does not have are unset. */
 export type Flags = { readonly [Name in FlagName]: (typeof FLAGS)[Name]['unset'] };
 /** A command's flags, in the order that `--help` lists them. */
 export type FlagList = readonly (FlagName | Flag)[];
@@ -216,12 +216,12 @@ type Reworded<Name extends FlagName> = Flag & { readonly key: Name };
 /** The name of an entry of a FlagList. */
 export type FlagNameOf<Entry> = Entry extends FlagName ? Entry : Entry extends Reworded<infer Name> ? Name : never;
 
-/** A flag with a verb's own help text. */
+/** A flag with a command's own help text. */
 export function reworded<Name extends FlagName>(key: Name, help: string, syntax = FLAGS[key].syntax): Reworded<Name> {
   return { ...FLAGS[key], key, help, syntax };
 }
 
-/** For the verbs that decide on live resources. */
+/** For the commands that decide on live resources. */
 export function refusingOffline(flags: FlagList): FlagList {
   return flags.map((flag) => (flag === 'offline' ? { ...FLAGS.offline, isRefused: true } : flag));
 }
@@ -254,7 +254,7 @@ export const PLAYBOOK_FLAGS = [
   ...OVERRIDE_FLAGS,
 ] as const;
 
-/** For verbs that can reach a cloud without a playbook. */
+/** For commands that can reach a cloud without a playbook. */
 export const CONNECTION_FLAGS = [
   ...ACCESS_FLAGS,
   'timeoutMs',
@@ -389,7 +389,7 @@ export function isCommonFlag(word: string): boolean {
   return [...Object.values(COMMON_FLAGS), NO_PRUNE].some((flag) => longName(flag) === word);
 }
 
-/** `given` answers undefined for a flag that is not given. */
+/** `given` returns undefined for a flag that is not given. */
 export function flagsFrom(given: (name: FlagName) => unknown): Flags {
   const values = Object.entries(FLAGS).map(([name, flag]) => [name, given(name as FlagName) ?? flag.unset]);
   const flags: Flags = Object.fromEntries(values);

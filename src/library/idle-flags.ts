@@ -1,4 +1,5 @@
-// A flag that a verb accepts but does not use is a warning, never an error: scripts pass one set of flags to several verbs.
+// A flag that a command accepts but does not use is a warning, never an error: scripts pass one set of flags to several
+// commands.
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { type FlagName, type Flags, flagWords, hasSeveralStacks } from './flags.ts';
 import type { System } from './system/system.ts';
@@ -86,7 +87,7 @@ export function idleFlags(verb: string, line: CommandLine): readonly Diagnostic[
   });
 }
 
-/** The emulator uses no credential, but the verb refuses an unknown name. That error needs no warning before it. */
+/** The emulator uses no credential, but the command refuses an unknown name. That error needs no warning before it. */
 export async function withoutRefused(host: System, flags: Flags): Promise<Flags> {
   if (!flags.emulator || flags.credential === null) return flags;
   const { loadCallerConfig } = await import('../playbook/config/caller.ts');

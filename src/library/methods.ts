@@ -1,4 +1,4 @@
-// The engine's front door. The command line and `openInfra` both run every verb through `callMethod`.
+// The engine's front door. The command line and `openInfra` both run every command through `callMethod`.
 import { withTimeLimit } from '../apply/time-limit.ts';
 import { DiagnosticError } from '../core/diagnostics.ts';
 import { type Caller, FailureAfterResult, MethodFailure } from './caller.ts';

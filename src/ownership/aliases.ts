@@ -13,7 +13,7 @@ export interface AliasQuestion {
   readonly urn: string;
   /**
    * The run would delete this resource with its contents. So the caller must also know whether a protected resource is
-   * inside it, under the other spelling of the project.
+   * inside it, under the project's other name (its id or its number).
    */
   readonly isDeleted?: boolean;
   open(container: Declaration): Promise<OpenedReader>;
@@ -51,7 +51,7 @@ export async function resolveAliases(ownership: Ownership, questions: readonly A
     [answerOf(number), answerOf(id)].every((answer) => answer?.kind !== 'present' && answer?.kind !== 'absent');
   const toRead = (side: 'number' | 'id') =>
     new Map(pairs.filter(isUnlinked).map((pair) => [pair[side].declaration.address, pair]));
-  // One read of a project answers both its number and its id. So first read by the spelling that needs fewer requests.
+  // One read of a project returns both its number and its id. So first read by whichever needs fewer requests.
   const sides = toRead('number').size <= toRead('id').size ? (['number', 'id'] as const) : (['id', 'number'] as const);
   for (const side of sides) {
     const reads = [...toRead(side).values()].map(async (pair) => {

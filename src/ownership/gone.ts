@@ -7,12 +7,12 @@ import { decideRetention, type RetentionResult } from './implicit-grants.ts';
 import { type Deleted, readOwned } from './live-guards.ts';
 import type { Sessions } from './readers.ts';
 
-/** Reads an owned resource from the cloud. Answers null if this run can't or must not read that resource. */
+/** Reads an owned resource from the cloud. Returns null if this run can't or must not read that resource. */
 export type ReadOwned = (owned: Owned) => Promise<Observation | null>;
 
 /**
- * Returns a function that reads a resource of `deletions` from the cloud, and answers null for any other resource. It
- * also answers null for a URN in `unsettled`, for which an earlier run sent a request and recorded no outcome: that
+ * Returns a function that reads a resource of `deletions` from the cloud, and returns null for any other resource. It
+ * also returns null for a URN in `unsettled`, for which an earlier run sent a request and recorded no outcome: that
  * resource's own step reads it, to learn the outcome.
  */
 export function ownedReader(
@@ -73,8 +73,8 @@ interface Read {
 
 /**
  * Whether `contents` were deleted together with their container. `container` is the read that showed the container to
- * be gone; if it is undefined, the container still exists and the answer is false. If a new container has taken the old
- * name, an apply may have created `contents` again inside it. The answer is then true only if the UID of `contents`
+ * be gone; if it is undefined, the container still exists and the result is false. If a new container has taken the old
+ * name, an apply may have created `contents` again inside it. The result is then true only if the UID of `contents`
  * shows that they were made in another container than the live one.
  */
 function wentWith(container: Read | undefined, contents: Owned): boolean {

@@ -65,8 +65,8 @@ class Index<Key, Item> {
 }
 
 /**
- * The folded log, indexed by real resource instead of by URN. Two URNs name the same resource if they differ only in
- * spelling (`projects/123` and `projects/acme`), or if their facts have the same cloud id.
+ * The folded log, indexed by real resource instead of by URN. Two URNs name the same resource if they are aliases
+ * (`projects/123` and `projects/acme`), or if their facts have the same cloud id.
  */
 export class Ownership {
   readonly catalogues: Catalogues<OwnershipCatalogue>;
@@ -76,9 +76,7 @@ export class Ownership {
    */
   #fold: OwnershipFold | undefined;
   readonly #urnsById: Map<string, readonly string[]>;
-  /**
-   * The cloud ids that were looked up to spell a URN canonically. A fact that changes such an id forces a new index.
-   */
+  /** The cloud ids that were looked up to make a URN canonical. A fact that changes such an id forces a new index. */
   readonly #spellingIds = new Set<string>();
   readonly #canonical = new Map<string, string>();
   readonly #idKeys = new Map<string, string>();
@@ -98,15 +96,15 @@ export class Ownership {
     this.#model = { ...model, protection: this.#sharedProtection(model) };
   }
 
-  /** The folded log. Its `protection` map has each resource's newest `protect` under every spelling of its URN. */
+  /** The folded log. Its `protection` map has each resource's newest `protect` under every alias of its URN. */
   get model(): OwnershipModel {
     return this.#model;
   }
 
   /**
    * Adds one fact, and returns the ownership after it. Usually this updates the fact's resource in place and returns
-   * `this`. If the fact may change the canonical spelling of other URNs, it returns a new `Ownership`. The caller must
-   * go on with the returned object.
+   * `this`. If the fact may change the canonical form of other URNs, it returns a new `Ownership`. The caller must go
+   * on with the returned object.
    */
   advance(fact: ProviderFact): Ownership {
     this.#fold ??= startFold(this.#model);
@@ -146,7 +144,7 @@ export class Ownership {
     return (this.#idKeys.get(canonical) ?? canonical) as ResourceKey;
   }
 
-  /** The spelling of a URN that its provider prefers, such as with the project's id in place of its number. */
+  /** The form of a URN that its provider prefers, such as with the project's id in place of its number. */
   canonicalUrn(urn: string): string {
     const known = this.#canonical.get(urn);
     if (known !== undefined) return known;
@@ -171,7 +169,7 @@ export class Ownership {
     return meant === undefined || other !== undefined ? word : meant.urn;
   });
 
-  /** Every URN in the log that is a spelling of this URN, whether it is still owned or has a tombstone. */
+  /** Every URN in the log that is an alias of this URN, whether it is still owned or has a tombstone. */
   spellingsOf(urn: string): readonly string[] {
     const logged = [...this.model.owned.keys(), ...this.model.tombstones.keys()];
     return logged.filter((other) => this.canonicalUrn(other) === this.canonicalUrn(urn));
@@ -254,8 +252,8 @@ export class Ownership {
 
   /**
    * All the log's entries for a resource that was just read or written: the entries with its live cloud `id`, the
-   * entries under any spelling of `urn`, and the entry whose URN is `place` (see `placeOf`) if that entry has no id.
-   * The id that the log has for `urn` is not followed, because it may be out of date.
+   * entries under any alias of `urn`, and the entry whose URN is `place` (see `placeOf`) if that entry has no id. The
+   * id that the log has for `urn` is not followed, because it may be out of date.
    */
   entriesFor(urn: string, id: string | null | undefined, place: string | null): readonly Owned[] {
     const placed = place === null ? undefined : this.model.owned.get(place);
@@ -281,7 +279,7 @@ export class Ownership {
     return this.hasTrait(resource, 'protectedByDefault') || this.holdsData(resource, live);
   }
 
-  /** Whether the log has a `protect` under any spelling of `urn`, also one of a resource that is gone. */
+  /** Whether the log has a `protect` under any alias of `urn`, also one of a resource that is gone. */
   hasStatedProtection(urn: string): boolean {
     const { protection } = this.model;
     return protection.size > 0 && this.#addSpelling(urn).some((one) => protection.get(one) !== undefined);
@@ -314,8 +312,8 @@ export class Ownership {
   }
 
   /**
-   * Whether another stack once claimed the resource, and ran `forget` on it. `forget` ends a claim under one spelling
-   * of the URN only, so the entries under other spellings show no trace of that claim; only the tombstone does.
+   * Whether another stack once claimed the resource, and ran `forget` on it. `forget` ends a claim under one alias of
+   * the URN only, so the entries under other aliases show no trace of that claim; only the tombstone does.
    */
   #wasForgottenByOther(urn: string, stack: string): boolean {
     for (const fact of this.model.tombstones.values())
@@ -369,8 +367,8 @@ export class Ownership {
   }
 
   /**
-   * Adds `urn` to the index that groups the spellings of each URN, such as with the project's id or its number. Returns
-   * `urn` and its other spellings that have, or once had, an entry in the model's `owned` or `protection`.
+   * Adds `urn` to the index that groups the aliases of each URN, such as with the project's id or its number. Returns
+   * `urn` and its aliases that have, or once had, an entry in the model's `owned` or `protection`.
    */
   #addSpelling(urn: string): readonly string[] {
     const { owned, protection } = this.model;
@@ -385,8 +383,8 @@ export class Ownership {
   }
 
   /**
-   * Replaces the entries `before` by the entries `after` in every index. Both lists cover all spellings of the URN,
-   * because those spellings share one resource key.
+   * Replaces the entries `before` by the entries `after` in every index. Both lists cover all aliases of the URN,
+   * because those aliases share one resource key.
    */
   #reindex(urn: string, before: readonly Owned[], after: readonly Owned[]): void {
     const indexes = [this.#byKey, this.#byId, this.#byPlace, this.#byContainer];
@@ -409,7 +407,7 @@ export class Ownership {
 
 /**
  * Whether the resource can be renamed or moved in place, as a folder can. Its URN is made of its parent and its name,
- * and no field is a fixed part of its identity.
+ * and no field is an immutable part of its identity.
  */
 export function isRenamable({ fields }: Pick<Declaration, 'fields'>): boolean {
   return !Object.values(fields).includes('identity');
@@ -417,7 +415,7 @@ export function isRenamable({ fields }: Pick<Declaration, 'fields'>): boolean {
 
 /**
  * The URN that a resource which can be renamed, such as a folder, has by the parent and the name in `desired`. The
- * caller passes the parent's cloud id there, so that the result is the same however a playbook spells the parent. Null
+ * caller passes the parent's cloud id there, so that the result is the same however a playbook names the parent. Null
  * for a kind that can't be renamed, and while a value in `desired` is unknown.
  */
 export function placeOf(catalogue: OwnershipCatalogue, declaration: Declaration, desired: ValueObject): string | null {
@@ -428,9 +426,9 @@ export function placeOf(catalogue: OwnershipCatalogue, declaration: Declaration,
 }
 
 /**
- * Returns `seen` if it is a namesake of `owned`, else null. A namesake has the owned resource's name, but another cloud
- * id, uid or creation time, as when somebody deleted a bucket and created it again. It proves that `owned` is gone.
- * Null too if the log or the read lacks the value to compare.
+ * Returns `seen` if it is `owned` recreated out of band, else null. Such a resource has the owned resource's name, but
+ * another cloud id, UID or creation time, as when somebody deleted a bucket and created it again. It proves that
+ * `owned` is gone. Null too if the log or the read lacks the value to compare.
  */
 export function namesakeOf(owned: Owned | undefined, seen: Observation | null): PresentObservation | null {
   return seen?.kind === 'present' && (hasOtherId(owned, seen) || hasOtherMark(owned, seen)) ? seen : null;

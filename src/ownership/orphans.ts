@@ -2,7 +2,7 @@ import { compareText } from '../core/graph.ts';
 import type { Owned } from '../core/log/fold.ts';
 import type { Ownership } from './identity.ts';
 
-/** The URNs that the playbooks declare, and the cloud ids that reads of the declared resources answered. */
+/** The URNs that the playbooks declare, and the cloud ids that reads of the declared resources returned. */
 export interface Declared {
   readonly urns: Iterable<string>;
   readonly resourceIds?: Iterable<string>;

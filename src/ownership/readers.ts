@@ -18,7 +18,7 @@ export interface ReaderPool {
 /** The credential, endpoint and settings with which a provider reaches its cloud. */
 export type OwnAuthority = Pick<ProviderRequest, 'auth' | 'endpoint' | 'settings'>;
 
-/** The means by which a verb that makes no plan, such as `drift` or `orphans`, reads the clouds. */
+/** The means by which a command that makes no plan, such as `drift` or `orphans`, reads the clouds. */
 export interface CloudAccess {
   readonly catalogues: Catalogues<OwnershipCatalogue>;
   readonly readers: ReaderPool;

@@ -31,8 +31,8 @@ export interface LinkedStep {
   /** The `metadata.name` of the step's playbook. */
   readonly playbook?: string;
   /**
-   * Set if the step's identity depends on read steps that have not answered yet: the addresses of those read steps.
-   * Until they answer, `declaration` is only a stand-in.
+   * Set if the step's identity depends on read steps that have no result yet: the addresses of those read steps. Until
+   * they have one, `declaration` is only a stand-in.
    */
   readonly awaitedReads?: readonly string[];
 }
@@ -76,7 +76,7 @@ export class StepResources {
   /**
    * The owned URN of this step that equals `urn` but has the project's number in place of its id, or undefined. `urn`
    * was built from the recorded id of a resource that the step refers to, which names the project by id. But some APIs
-   * answer the number, so the step's own fact may have the number.
+   * return the number, so the step's own fact may have the number.
    */
   #withNumber({ declaration, step }: LinkedStep, urn: string): string | undefined {
     const others = referencesIn(declaration.desired).flatMap(({ address }) => this.#steps.get(address) ?? []);
@@ -205,7 +205,7 @@ export function isRecordOf(item: LinkedStep, { stack, playbook, step }: Owned | 
 
 /**
  * The text to fill in for `ref`, a reference in `desired` to the name of the resource with the cloud id `id`. That is
- * usually the whole `id`, such as `projects/p/regions/r/routers/main`. But some APIs answer only the last segment as
+ * usually the whole `id`, such as `projects/p/regions/r/routers/main`. But some APIs return only the last segment as
  * the name. So where `ref` follows a collection, as in `routers/{{ name }}`, the text is that segment: `main`.
  */
 function nameAt(ref: Reference, desired: ValueObject, id: string): string {

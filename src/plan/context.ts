@@ -65,7 +65,7 @@ export interface PlanContext extends Planning, Pick<Target, 'readsAlone' | 'peer
 
 /**
  * Builds the state that planning starts from, out of the prepared steps (`offline`) and the `log`. If the log and the
- * steps may spell one resource in two ways, such as by a project's id and by its number, it reads the cloud with the
+ * steps may name one resource in two ways, such as by a project's id and by its number, it reads the cloud with the
  * step's own auth to find out. It reads nothing else from the cloud. For `older`, see `OlderClaims`.
  */
 export async function startPlanning(
@@ -121,7 +121,7 @@ function olderClaimsIn({ verb, options, playbook }: Prepared): OlderClaims {
 
 /**
  * Returns a function that opens a step's provider. Steps with the same auth, endpoint and settings share one provider.
- * In an offline plan, the function opens nothing and always answers `unusable`.
+ * In an offline plan, the function opens nothing and always returns `unusable`.
  */
 function providerOpener(ports: EnginePorts, { options }: Prepared): PlanContext['open'] {
   const opened = new Map<string, Promise<OpenedProvider>>();

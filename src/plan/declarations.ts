@@ -227,8 +227,8 @@ function isSkipped({ skip }: Step): boolean {
 function mayDeclare(item: LinkedStep, { resourceType, lastDesired, step }: Owned): boolean {
   const { spec, declaration } = item;
   if (spec.resourceType !== resourceType || !isJsonObject(lastDesired)) return false;
-  // A step that still waits for a read step has only its raw input, which may be spelled differently from its fact. So
-  // it matches the resource that it applied last.
+  // A step that still waits for a read step has only its raw input, which may differ in form from its fact. So it
+  // matches the resource that it applied last.
   if (item.awaitedReads !== undefined && step === localAddress(item.step)) return true;
   const { desired, fields } = declaration;
   const differing = Object.entries(desired).filter(([field, value]) =>

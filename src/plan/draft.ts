@@ -121,7 +121,7 @@ export class PlanDraft {
 
 /**
  * The addresses of the authoritative steps, which remove the grants that they don't list, and of all the steps that
- * depend on them. Empty unless the verb is `plan` or `apply`, because no other verb removes undeclared grants.
+ * depend on them. Empty unless the command is `plan` or `apply`, because no other command removes undeclared grants.
  */
 function authoritiesWithDependants(prepared: Prepared): ReadonlySet<string> {
   const steps = isConverging(prepared) ? [...prepared.steps] : [];

@@ -45,7 +45,7 @@ export function finishPlan(draft: PlanDraft, verb: PlanVerb): PlanRun {
   const byAddress = new Map(runs.map((run) => [run.address, run]));
   const published = planOutputs(context, byAddress);
   const hasDigest = !runs.some(isUndecided) && (verb === 'destroy' || uncheckedIn(playbook) === 0);
-  // `plan` stores no plan that lacks a digest, so it can skip this work. The verbs that write need the entries even
+  // `plan` stores no plan that lacks a digest, so it can skip this work. The commands that write need the entries even
   // then, to compare them with the reviewed plan.
   const digestInput = digestInputOf(prepared, hasDigest || verb !== 'plan' ? byAddress : new Map(), published);
   const inOrder = draft.isReordered

@@ -128,7 +128,7 @@ export interface RunSettings {
    * providers' own limits then apply.
    */
   readonly parallelism: number | null;
-  /** The time limit for the whole verb, in milliseconds. Null means no limit. */
+  /** The time limit for the whole command, in milliseconds. Null means no limit. */
   readonly timeoutMs: number | null;
   readonly failFast: boolean;
   /** True under `--preflight`: ask the cloud beforehand whether it would accept each write. */
@@ -169,7 +169,8 @@ export function readLog(
 export interface PlanResult {
   readonly plan: Plan;
   /**
-   * The data whose hash is the plan's digest. If the verb `plan` gives no digest, the planned steps are left out of it.
+   * The data whose hash is the plan's digest. If the command `plan` gives no digest, the planned steps are left out of
+   * it.
    */
   readonly digestInput: DigestInput;
 }

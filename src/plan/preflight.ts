@@ -11,7 +11,7 @@ import { graphOf } from './prepare/link.ts';
 import type { StepRun } from './step-run.ts';
 
 /**
- * Asks the cloud whether it would accept each planned write, and returns the plan with that answer on each writing
+ * Asks the cloud whether it would accept each planned write, and returns the plan with that response on each writing
  * step. The digest does not change.
  */
 export async function withPreflight({ plan, steps }: PlanRun, options: VerbOptions): Promise<Plan> {
@@ -25,7 +25,7 @@ export async function withPreflight({ plan, steps }: PlanRun, options: VerbOptio
 }
 
 /**
- * Asks each provider, in one call, whether the cloud would accept its planned writes. Returns the answers by step; a
+ * Asks each provider, in one call, whether the cloud would accept its planned writes. Returns the responses by step; a
  * replacement has two, for its delete and its create.
  */
 async function checkWrites(steps: PlanRun['steps'], { allowUsedServices }: VerbOptions) {
@@ -75,7 +75,7 @@ function checkOf(finding: PreflightFinding): WriteCheck {
 }
 
 /**
- * The preflight answer for an ensure or delete step whose resource could not be read: `no` if its API is disabled, else
+ * The preflight result for an ensure or delete step whose resource could not be read: `no` if its API is disabled, else
  * `unknown`. Undefined for a step whose resource was read, for a read step, and for a held step.
  */
 function checkOfUnread(run: StepRun, { offline }: VerbOptions): readonly WriteCheck[] | undefined {

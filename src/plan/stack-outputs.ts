@@ -97,7 +97,7 @@ export function usersOfReads(playbook: Playbook, catalogues: Catalogues): readon
 }
 
 /**
- * Plans the steps of `usersOfReads`, and returns those that can't be planned until a read step has answered. `awaited`
+ * Plans the steps of `usersOfReads`, and returns those that can't be planned until a read step has a result. `awaited`
  * has the stacks for whose writes that read waits. Throws DiagnosticError.
  */
 export async function unreadIdentities(ports: EnginePorts, request: PlanRequest, steps: readonly Step[]) {
@@ -112,7 +112,7 @@ export async function unreadIdentities(ports: EnginePorts, request: PlanRequest,
   });
 }
 
-/** The writes that keep a read step from answering, also through other read steps. */
+/** The writes that keep a read step from running, also through other read steps. */
 function writesBefore({ result, dependencies }: StepRun): readonly StepRun[] {
   if (result.complete) return [];
   return dependencies.flatMap((one) => {

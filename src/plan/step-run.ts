@@ -362,7 +362,8 @@ export class StepRun {
 
   /**
    * Whether the step's write creates a key, such as a service account key: as a new resource, or as an update that
-   * rotates the key. False for a held step. The cloud gives out a key's secret only once, in the answer to that write.
+   * rotates the key. False for a held step. The cloud gives out a key's secret only once, in the response to that
+   * write.
    */
   get issuesKey(): boolean {
     if (this.item.spec.secrets?.issued === undefined || this.held !== null) return false;

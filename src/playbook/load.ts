@@ -38,7 +38,7 @@ export interface LoadSettings {
   readonly allowedFolders?: readonly string[];
   /** The variables that the caller exposes. */
   readonly env?: JsonObject;
-  /** False for a verb that sends no secret, and so works without them. */
+  /** False for a command that sends no secret, and so works without them. */
   readonly needsSecrets?: boolean;
   readonly project?: ProjectConfig | null;
   /** The stack for steps that set none. */

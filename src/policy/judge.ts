@@ -34,7 +34,7 @@ interface Rule {
   compiled(): { readonly evaluate: Evaluate; readonly keys: readonly string[] | null };
   /** The finding of every violation that is not exempt. */
   violation(): PolicyFinding;
-  /** The resource that it judged last, and its answer. */
+  /** The resource that it judged last, and its result. */
   lastJudged: SubjectValues | null;
   lastAnswer: Answer | null;
 }
@@ -156,7 +156,7 @@ export class Judge implements Policies {
     return findings;
   }
 
-  /** The resources of a loop mostly agree in the fields that a policy reads. They then share its answer. */
+  /** The resources of a loop mostly agree in the fields that a policy reads. They then share its result. */
   #answerOnce(rule: Rule, view: KindFields, values: SubjectValues): Answer | null {
     const { lastJudged, policy } = rule;
     const { keys } = rule.compiled();

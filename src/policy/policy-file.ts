@@ -142,7 +142,7 @@ function entriesOf(map: MapNode, findings: Findings): ReadonlyMap<string, Entry>
   return entries;
 }
 
-/** A text says what is wrong. */
+/** A string says what is wrong. */
 function parseCondition(condition: string): Expression | string {
   if (nestsTooDeep(condition)) return `its brackets nest more than ${DEEPEST_NESTING} deep`;
   try {

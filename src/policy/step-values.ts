@@ -1,4 +1,4 @@
-// Finds a text that a field of `step` can never have. A `DENY` that waits for it would always pass.
+// Finds a string that a field of `step` can never have. A `DENY` that waits for it would always pass.
 import { DANGER_KINDS } from '../core/changes/dangers.ts';
 import type { PolicyCatalogue } from '../core/policies/catalogue.ts';
 import { STEP_CHANGES } from '../core/policies/findings.ts';
@@ -14,7 +14,7 @@ interface Values {
   hintFor(text: string): string | null;
 }
 
-/** CEL's tests of a text, each with the pattern that it amounts to. Equality has no method. */
+/** CEL's tests of a string, each with the pattern that it amounts to. Equality has no method. */
 const TESTS = [
   { method: null, never: 'is never', before: '', after: '' },
   { method: 'startsWith', never: 'never starts with', before: '', after: '*' },

@@ -60,7 +60,7 @@ export class Targets {
     return found.includes(null) ? null : (found[0] ?? null);
   }
 
-  /** A policy in infra's own spelling has to be right. One for Google may be about types and shapes that infra lacks. */
+  /** A policy in infra's own format has to be right. One for Google may be about types and shapes that infra lacks. */
   problems(): readonly Diagnostic[] {
     const { name, resourceTypes, places, condition, expression, governsTags } = this.#policy;
     const unknown = resourceTypes.filter((type) => this.kindsNamed(type).next().done);

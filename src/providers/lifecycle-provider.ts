@@ -225,7 +225,7 @@ export interface IssuedKey {
   readonly secret: Secret;
 }
 
-/** What is known of the resource that a create has left. */
+/** The facts about the resource that a create has left. */
 export interface Creation {
   readonly creationMark?: CreationMark | undefined;
   /** No response proves that the create made the resource: the response was lost, or an older resource was restored. */

@@ -129,7 +129,7 @@ function byPlace(a: Held, b: Held): number {
   return compareText(a.group ?? a.resource, b.group ?? b.resource) || compareText(a.role, b.role);
 }
 
-/** Each spelling of each address of the principal. */
+/** Each form of each address of the principal. */
 function namesOf(principal: string, aliases: readonly Alias[]): readonly string[] {
   const names = new Set(spellingsOf(principal));
   for (const name of names) {

@@ -65,7 +65,7 @@ function runnerOf({ host, runOther }: Invocation): JobRunner {
   };
 }
 
-/** GitHub's runner obeys lines such as `::add-mask::`, and the verb prints the playbook's text. */
+/** GitHub's runner obeys lines such as `::add-mask::`, and the command prints the playbook's text. */
 async function withoutWorkflowCommands(host: Host, run: (host: Host) => Promise<ExitCode>): Promise<ExitCode> {
   if (!host.env['GITHUB_ACTIONS']) return run(host);
   const resume = randomUUID();

@@ -11,7 +11,7 @@ import { valuesFor } from './completion/values.ts';
 const SHELLS = [...SCRIPTS.keys()];
 const HELP_FLAG = { name: '--help', help: 'show the help' };
 
-/** The verbs are handed in, because this command is one of them. */
+/** The commands are handed in, because this command is one of them. */
 export function completing(verbs: readonly Verb[]): { command: CommandSpec } {
   const command: CommandSpec = {
     operands: [

@@ -33,7 +33,7 @@ async function unlock(invocation: Invocation): Promise<ExitCode> {
   return EXIT.done;
 }
 
-/** `unlock` has no events: it prints one answer. */
+/** `unlock` has no events: it prints one result. */
 function callerWithoutProgress(host: Host): Caller {
   const ignore = (): void => {};
   return {

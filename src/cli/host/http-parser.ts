@@ -6,9 +6,9 @@ const USUAL_BUDGETS: Readonly<Record<string, number>> = { 20: 1_800_000, 22: 13_
 const LARGE_BUDGET = 2_000_000_000;
 
 /**
- * undici's HTTP parser is WebAssembly, which V8 optimises after a few answers. That takes a quarter of a short run's
- * time, and the process can't end meanwhile. So the parser gets a large budget while a connection may create it.
- * The flag is then set back, because V8 rejects every code cache while a flag differs.
+ * undici's HTTP parser is WebAssembly, which V8 optimises after a few responses. That takes a quarter of a short run's
+ * time, and the process can't end meanwhile. So the parser gets a large budget while a connection may create it. The
+ * flag is then set back, because V8 rejects every code cache while a flag differs.
  */
 export function deferOptimisingHttpParser(): void {
   const usual = USUAL_BUDGETS[process.versions.node.split('.')[0] ?? ''];

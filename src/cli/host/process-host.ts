@@ -70,7 +70,7 @@ function openStream(fd: 1 | 2): ProcessStream {
     flush: async () => {
       if (device === null) return;
       if (errorCode === null && device.writableLength) await new Promise((done) => device.write('', done));
-      // Node emits the error of a failed write a tick later, and the result may be the last thing that a verb does.
+      // Node emits the error of a failed write a tick later, and the result may be the last thing that a command does.
       await new Promise((done) => setImmediate(done));
     },
     failure: () => (CLOSED_BY_READER.includes(errorCode) ? null : errorCode),

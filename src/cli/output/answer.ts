@@ -6,11 +6,11 @@ import { styleOf } from '../host/host.ts';
 
 interface Answer {
   readonly text: string;
-  /** The verb's own JSON keys. */
+  /** The command's own JSON keys. */
   readonly keys: object;
 }
 
-/** Prints the result of a verb that has no events and no `--out`. The verb has already checked `--format`. */
+/** Prints the result of a command that has no events and no `--out`. The command has already checked `--format`. */
 export function printAnswer({ host, flags }: Invocation, command: string, { text, keys }: Answer): void {
   const document = { format_version: FORMAT_VERSION, command, ...keys };
   if (flags.format === 'ndjson') {

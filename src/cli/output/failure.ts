@@ -5,8 +5,8 @@ import { PIPELINE_FORMATS } from '../formats.ts';
 import { type Host, styleOf } from '../host/host.ts';
 
 /**
- * Reports a failure that happened outside of a verb's Output, such as a usage error or a bug. It reads argv directly,
- * because parsing the command line may have failed. A person gets `pointer` in place of the hint.
+ * Reports a failure that happened outside of a command's Output, such as a usage error or a bug. It reads argv
+ * directly, because parsing the command line may have failed. A person gets `pointer` in place of the hint.
  */
 export async function reportFailure(
   host: Host,

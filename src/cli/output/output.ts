@@ -41,7 +41,7 @@ const FILE: StreamTraits = { isTTY: false, columns: null };
 export async function openOutput(invocation: Invocation, command: string): Promise<Output> {
   const { host, flags } = invocation;
   const formats = formatsOf(command);
-  // `human` stands for the verb's default, which is DOT for `graph`.
+  // `human` stands for the command's default, which is DOT for `graph`.
   const given = flags.format === 'human' ? 'human' : parseFormat(flags.format, formats);
   const files = flags.out.map((value) => parseOut(value, given, formats));
   const asked = given === 'human' ? (formats[0] ?? given) : given;
@@ -64,7 +64,7 @@ interface OutputSettings extends Invocation {
   readonly isPlaybook: boolean;
 }
 
-/** Sends a verb's result to stdout and the `--out` files, and everything else to stderr. */
+/** Sends a command's result to stdout and the `--out` files, and everything else to stderr. */
 export class Output implements Listener {
   readonly progress: Progress;
   readonly log: StderrLog;

@@ -6,7 +6,7 @@ import { openStderrLog, type Progress } from './stderr-log.ts';
 
 const HEARTBEAT_MS = 10_000;
 
-/** Live lines need a terminal that nothing else writes to. `isStreaming`: stdout gets lines while the verb runs. */
+/** Live lines need a terminal that nothing else writes to. `isStreaming`: stdout gets lines while the command runs. */
 export async function openProgress(invocation: Invocation, command: string, isStreaming: boolean): Promise<Progress> {
   const { host, flags } = invocation;
   const activity = new Activity(command, host.now());

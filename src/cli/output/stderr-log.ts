@@ -16,9 +16,9 @@ export interface StderrLog {
   note(text: string): void;
 }
 
-/** Shows on stderr what a verb is doing. */
+/** Shows on stderr what a command is doing. */
 export interface Progress {
-  /** The verb prints through this host, so that no text lands between live lines. */
+  /** The command prints through this host, so that no text lands between live lines. */
   readonly host: Host;
   readonly log: StderrLog;
   show(event: EngineEvent): void;

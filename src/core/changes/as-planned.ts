@@ -60,7 +60,7 @@ export function staleBecause({ words }: Pick<Departure, 'words'>): Diagnostic {
 }
 
 /**
- * A `STALE` error if the `live` UID shows that a namesake has replaced the planned resource, else null. Writers check
+ * A `STALE` error if the `live` UID shows that the planned resource was recreated out of band, else null. Writers check
  * this just before they delete or empty a resource, even if they have not waited.
  */
 export function whyNamesake(
@@ -90,7 +90,7 @@ function unplannedFields(planned: Change, now: Change, { hasMoved = () => false 
 /**
  * Whether `now` is a state on the way from `before` to `after`, both included: each key of a map, and each element of a
  * list, is still as in `before` or already as in `after`. From `[a, b]` to `[b, c]`, the lists `[b]` and `[a, b, c]`
- * are on the way, but `[c]`, `[b, d]` and `[b, a]` are not. A number or a text must equal `before` or `after`.
+ * are on the way, but `[c]`, `[b, d]` and `[b, a]` are not. A number or a string must equal `before` or `after`.
  */
 function isBetween(before: Json, after: Json, now: Json): boolean {
   if (jsonEquals(now, before) || jsonEquals(now, after)) return true;

@@ -12,7 +12,7 @@ import type { FormerValue, Undo } from './reverts.ts';
 
 /** A live field that no step declares. */
 export interface Setting {
-  /** The field's path, spelled as in `Leaf.path`: `template.containers[app].resources.cpuIdle`. */
+  /** The field's path, written as in `Leaf.path`: `template.containers[app].resources.cpuIdle`. */
   readonly path: string;
   /** The keys that lead to the field in `UndeclaredFields.live`. */
   readonly keys: Keys;
@@ -71,8 +71,8 @@ export function fingerprint(text: string): string {
 }
 
 /**
- * The form in which a baseline stores a text: `PRESENT` for a secret, and a fingerprint for a free text. If `isChoice`,
- * the text is one of a few known words, such as an enum value, and is stored as it is.
+ * The form in which a baseline stores a string: `PRESENT` for a secret, and a fingerprint for a free text. If
+ * `isChoice`, the string is one of a few known words, such as an enum value, and is stored as it is.
  */
 export function markOfText(text: string, isChoice: boolean): string {
   if (text.includes(REDACTED)) return PRESENT;
@@ -224,7 +224,7 @@ function watchedKeys({ skipped, elements }: UndeclaredFields, path: string): Key
 }
 
 /**
- * The empty values. They all count as equal, because an API may omit such a value in one answer and give it in the
+ * The empty values. They all count as equal, because an API may omit such a value in one response and give it in the
  * next.
  */
 const ZEROS: readonly Json[] = [null, false, 0, '0', '0s', ''];
@@ -293,7 +293,7 @@ function changeOfKeys({ path, value, mark }: Setting, remembered: Json): Unmanag
 
 /**
  * Turns a `mark`, the form in which a baseline stores a value, back into a value as far as possible. A fingerprint (a
- * short hash) becomes its text if `live` still has that text, and otherwise stays. `PRESENT`, which stands for a
+ * short hash) becomes its string if `live` still has that string, and otherwise stays. `PRESENT`, which stands for a
  * secret, becomes `***redacted***`.
  */
 function restored(mark: Json, live: Json): Json {

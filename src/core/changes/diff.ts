@@ -58,8 +58,8 @@ function updated(live: Json | undefined, { actual, desired }: FieldDiff): Json {
 }
 
 /**
- * The change's `before` and `after`, with live values spelled as the step spells them. So a mere difference in
- * spelling, such as `EU` for `eu`, is not judged as a dangerous change.
+ * The change's `before` and `after`, with normalised live values in their declared form. So a mere normalisation, such
+ * as `EU` for `eu`, is not judged as a dangerous change.
  */
 export function comparableSides({ before, normalized, diff }: Change): Sides {
   const respelled = objectOf(updated(before, { actual: {}, desired: normalized }));

@@ -11,7 +11,7 @@ import type { AppliedStep, Outcome, OutputChange, PlanStep, PlanSummary, Undecla
 import type { DriftEntry, OrphanEntry, OwnedEntry, UncoveredGrant } from './reports.ts';
 import type { SearchCoverage, UnmanagedEntry } from './watching.ts';
 
-/** An event that the engine emits while a verb runs. The views turn events into progress lines or NDJSON. */
+/** An event that the engine emits while a command runs. The views turn events into progress lines or NDJSON. */
 export type EngineEvent =
   | { readonly type: 'plan_start'; readonly playbook: string; readonly steps: number }
   | { readonly type: 'step_planned'; readonly step: PlanStep }
@@ -55,7 +55,7 @@ export type EngineEvent =
     };
 
 /**
- * An event of the NDJSON output: the engine's events, the opening `version` line, and the results of verbs without a
+ * An event of the NDJSON output: the engine's events, the opening `version` line, and the results of commands without a
  * plan.
  */
 export type StreamEvent =
@@ -74,7 +74,7 @@ export type StreamEvent =
   | { readonly type: 'import_result'; readonly playbook: string }
   | ({ readonly type: 'summary'; readonly summary: Readonly<Record<string, number>> } & Coverage);
 
-/** The things that a verb's summary does not count, because they were not checked, not searched or left out. */
+/** The things that a command's summary does not count, because they were not checked, not searched or left out. */
 export interface Coverage {
   readonly gaps?: readonly Gap[] | undefined;
   readonly searched?: SearchCoverage | undefined;

@@ -330,7 +330,7 @@ export interface DigestEntry {
 }
 
 export interface DigestInput {
-  /** The verb that the digest confirms. `plan` and `apply` both use `apply`, so that their digests match. */
+  /** The command that the digest confirms. `plan` and `apply` both use `apply`, so that their digests match. */
   readonly verb: string;
   readonly target: string;
   readonly stacks: readonly string[];

@@ -33,8 +33,8 @@ export type UnknownWord =
   | { readonly action: string; readonly path: readonly string[] };
 
 /**
- * The Terraform resource type that a text starts with: `google_pubsub_topic.labels` gives `google_pubsub_topic`. Null
- * for any other text. No action of `infra` matches, because none has an underscore after the provider's name.
+ * The Terraform resource type that a string starts with: `google_pubsub_topic.labels` gives `google_pubsub_topic`. Null
+ * for any other string. No action of `infra` matches, because none has an underscore after the provider's name.
  */
 export function terraformTypeOf(text: string): string | null {
   return /^(?:google|yandex)_\w*(?=\.|$)/.exec(text)?.[0] ?? null;

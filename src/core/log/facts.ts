@@ -65,8 +65,9 @@ export interface ProviderFact {
    */
   readonly remade?: boolean;
   /**
-   * Tells the resource from a namesake. The resource's first fact or an adoption records it, and each later fact
-   * repeats it. Release 0.5.0 wrote it only for data stores that a stack made or adopted, and earlier ones never.
+   * The UID, which tells the resource from one that was recreated out of band. The resource's first fact or an adoption
+   * records it, and each later fact repeats it. Release 0.5.0 wrote it only for data stores that a stack made or
+   * adopted, and earlier ones never.
    */
   readonly creation_mark?: CreationMark;
   /** For a grant: its step's input `authoritative`. Releases up to 0.5.0 did not write this key. */
@@ -121,7 +122,7 @@ export type KeyMemory = {
   readonly older: readonly string[];
   /**
    * Only in an intent: the keys that existed just before the create, and the time of that read in milliseconds since
-   * the epoch. If the create's answer is lost, they tell which key is new.
+   * the epoch. If the create's response is lost, they tell which key is new.
    */
   readonly before?: { readonly names: readonly string[]; readonly at: number };
 };

@@ -201,7 +201,7 @@ export interface OwnershipModel {
   readonly tombstones: ReadonlyMap<string, ProviderFact>;
   /**
    * The last applied `protect` of each URN, newest last. It stays after the step is removed or the ownership ends. A
-   * create with `default_protection` sets it to undefined, which overrides the URN's other spellings and older logs too.
+   * create with `default_protection` sets it to undefined, which overrides the URN's aliases and older logs too.
    */
   readonly protection: ReadonlyMap<string, boolean | undefined>;
   /** The URNs for each cloud id, as reads of the cloud showed them in this run. They override the ids in the facts. */
@@ -413,7 +413,7 @@ export function forStack(model: OwnershipModel, stack: string): OwnershipModel {
 
 /**
  * Maps each cloud id to its URNs: the owned URNs first, and then the URNs of deleted or forgotten resources
- * (`tombstones`). For an id that this run read from the cloud (`learned`), that answer replaces the log's.
+ * (`tombstones`). For an id that this run read from the cloud (`learned`), that result replaces the log's.
  */
 export function urnsByResourceId({ owned, tombstones, learned }: OwnershipModel): Map<string, readonly string[]> {
   const urns = new Map<string, string[]>();

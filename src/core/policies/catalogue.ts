@@ -22,7 +22,8 @@ export interface FieldShape {
 }
 
 /**
- * A short notation for a `FieldShape`. `[spec]` is a list of that element, and `'map'` is a map from texts to texts.
+ * A short notation for a `FieldShape`. `[spec]` is a list of that element, and `'map'` is a map from strings to
+ * strings.
  */
 export type ShapeSpec = ScalarType | 'map' | readonly [ShapeSpec] | { readonly [key: string]: ShapeSpec };
 
@@ -69,7 +70,7 @@ export interface StepResource {
 }
 
 /**
- * A step's resource as a policy's condition sees it. Secrets are redacted, and unknown values are placeholder texts.
+ * A step's resource as a policy's condition sees it. Secrets are redacted, and unknown values are placeholder strings.
  */
 export interface ResourceView extends KindFields {
   /**

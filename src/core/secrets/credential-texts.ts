@@ -1,4 +1,4 @@
-// Recognises texts that give access to whoever reads them although no password is named, such as a webhook's URL or a
+// Recognises strings that give access to whoever reads them although no password is named, such as a webhook's URL or a
 // DSN. A playbook may declare them in plain text. But an import does not write them into a playbook, and a plan does
 // not print such a live value.
 
@@ -34,9 +34,9 @@ const DSNS: readonly RegExp[] = [
 ];
 const CREDENTIAL_NAME = new RegExp(`(^|[_-])${secretWords('address')}([_-]?ur[il])?$`, 'i');
 
-/** Whether the text contains a credential by its form: a URL with a key in it, a DSN, or a webhook's URL. */
+/** Whether the string contains a credential by its form: a URL with a key in it, a DSN, or a webhook's URL. */
 export function isCredentialText(text: string): boolean {
-  // A quick exit for most texts: every form of credential contains `@`, `=` or `:/`.
+  // A quick exit for most strings: every form of credential contains `@`, `=` or `:/`.
   if (!/[@=]|:\\?\//.test(text)) return false;
   // A URL inside JSON may have its slashes escaped as `\/`.
   const plain = text.replaceAll('\\/', '/');

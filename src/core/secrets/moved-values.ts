@@ -9,7 +9,8 @@ import { isUnknown, type Json, objectOf, omit, textAt, type Unknown, type Value 
 import { hideAt, mentionsSecret, type NamedValue, namedValuesIn } from './named-values.ts';
 
 /**
- * A secret must be this long to be searched for inside other texts. A shorter secret too often occurs in public texts.
+ * A secret must be this long to be searched for inside other strings. A shorter secret too often occurs in public
+ * strings.
  */
 const SHORTEST_PART = 10;
 
@@ -99,7 +100,7 @@ class MoveFinder {
       parts !== null && refs.some(({ address, path }) => this.#stores.has(address) && path === 'resource.name');
     const input = mapLeaves(omit(step.input, ['name']), (leaf, keys) => {
       const value = leaf as Value;
-      // Compare booleans as texts, because a fact records a variable's `true` as the text "true".
+      // Compare booleans as strings, because a fact records a variable's `true` as the string "true".
       if (!isUnknown(value)) return typeof leaf === 'boolean' ? String(leaf) : leaf;
       unknownPaths.push(keys.join('.').replace(/\.\d+(?=\.|$)|\.(name|key)$/g, ''));
       return namesSecret(value) ? 'secret' : '';

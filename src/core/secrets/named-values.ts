@@ -9,7 +9,7 @@ import type { Rendered } from './secret.ts';
 
 /** The names of the fields that hold named values, either as a map or as a list of name-value pairs. */
 const HOLDER = /(^env|Env|[eE]nvVars|[vV]ariables|[hH]eaders?|HeadersToAdds?|[mM]etadata|^substitutions)$/;
-/** The names of the list fields whose elements are single texts such as `NAME=value` or `Name: value`. */
+/** The names of the list fields whose elements are single strings such as `NAME=value` or `Name: value`. */
 const TEXT_HOLDER = /^(env|custom(Request|Response)Headers)$/;
 const PAIR_VALUE = /^(values?|stringValue|headerValue)$/;
 const PAIR_NAMES = ['name', 'key', 'variable', 'header', 'headerName'];
@@ -97,9 +97,9 @@ function isInsideNamedValue(keys: Keys): boolean {
 }
 
 /**
- * Finds in `root` the arguments, the commands, and the texts inside any variable or metadata item whose value is an
+ * Finds in `root` the arguments, the commands, and the strings inside any variable or metadata item whose value is an
  * object or a list. A plain variable such as `env.HOST` is left out. The `id` of a long option is its list's path with
- * the option, so that `--port=80` and `--port=81` match; any other text's `id` is its own path.
+ * the option, so that `--port=80` and `--port=81` match; any other string's `id` is its own path.
  */
 export function innerValuesIn(root: Json): readonly NamedValue[] {
   const found: NamedValue[] = [];
@@ -138,8 +138,8 @@ export function undeclaredPayloads(live: Json, ...declared: readonly Json[]): re
 }
 
 /**
- * Whether `leaf`, the value at `keys` in `root`, is a text whose name can't tell whether there is a secret inside. That
- * is a request body, a message or a script, such as `startup-script`, or any variable, header or metadata item of
+ * Whether `leaf`, the value at `keys` in `root`, is a string whose name can't tell whether there is a secret inside.
+ * That is a request body, a message or a script, such as `startup-script`, or any variable, header or metadata item of
  * several lines.
  */
 export function isOpaque(leaf: Rendered, root: Rendered, keys: Keys): boolean {
@@ -149,9 +149,9 @@ export function isOpaque(leaf: Rendered, root: Rendered, keys: Keys): boolean {
 }
 
 /**
- * Whether `leaf`, the text at `keys` in `root`, is the value of a variable, header, metadata item or argument, and is
- * more than a short plain word or number such as `debug` or `8080`. Such a text may be a secret, whatever its name. Of
- * an argument such as `--port=80`, only the part after `=` is judged.
+ * Whether `leaf`, the string at `keys` in `root`, is the value of a variable, header, metadata item or argument, and is
+ * more than a short plain word or number such as `debug` or `8080`. Such a string may be a secret, whatever its name.
+ * Of an argument such as `--port=80`, only the part after `=` is judged.
  */
 export function isFreeValue(leaf: string, root: Rendered, keys: Keys): boolean {
   const isInner = isInArguments(keys) || isInsideNamedValue(keys);
@@ -191,7 +191,9 @@ export function hideAt(value: Json, places: readonly Pick<NamedValue, 'keys'>[])
   return mapLeaves(value, (leaf, keys) => (paths.has(keys.join('\n')) ? REDACTED : leaf)) as Json;
 }
 
-/** Whether a text is a redacted secret, or may point to a secret, as `sm://db` or any text with "secret" in it does. */
+/**
+ * Whether a string is a redacted secret, or may point to a secret, as `sm://db` or any string with "secret" in it does.
+ */
 export function mentionsSecret(text: string): boolean {
   return /secret|^(sm|berglas|vault):/i.test(text) || text.includes(REDACTED);
 }

@@ -15,7 +15,7 @@ export function isSensitiveKey(key: string): boolean {
   return SENSITIVE.test(key.toLowerCase());
 }
 
-/** Whether a text, or an object's JSON, contains one of the secrets, plain or escaped for JSON. */
+/** Whether a string, or an object's JSON, contains one of the secrets, plain or escaped for JSON. */
 export function containsSecret(value: string | object, secrets: Iterable<string>): boolean {
   const text = typeof value === 'string' ? value : JSON.stringify(value);
   return [...secrets].some((secret) => text.includes(secret) || text.includes(JSON.stringify(secret).slice(1, -1)));

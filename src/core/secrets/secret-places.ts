@@ -42,9 +42,11 @@ const NAMING_FIELD = /^secretVersionFor[A-Z]|^(customerManaged|controlPlaneDisk|
 
 const SWITCH = /^(true|false|on|off|yes|no|none|enabled|disabled|)$/i;
 const NAME_OF_SECRET_OR_KEY = /^(\S*\/)?projects\/[^/\s]+\/(locations\/[^/\s]+\/)?(secrets|keyRings)\/\S+$/;
-/** Matches a text that contains a URL with a password, or a PEM private key. */
+/** Matches a string that contains a URL with a password, or a PEM private key. */
 const CREDENTIAL_TEXT = /:\/\/[^\s:/@]*:(?![$%{<])[^\s/@]+@|-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----/;
-/** Matches `password=...` in a one-line connection string. In a text of several lines, those words are mostly code. */
+/**
+ * Matches `password=...` in a one-line connection string. In a string of several lines, those words are mostly code.
+ */
 const INLINE_PASSWORD = /^(?!.*\n).*[\s;&?]password=[^\s$%{<'"]/i;
 /**
  * A name and a value in one list element: `--db-password=x`, `X-Api-Key: x`. A value such as `$X` does not match,
@@ -81,7 +83,7 @@ export function isSecretField(key: string): boolean {
 }
 
 /**
- * Whether the text is public even under a secret's key: a switch such as `true`, or the name of a secret or KMS key.
+ * Whether the string is public even under a secret's key: a switch such as `true`, or the name of a secret or KMS key.
  */
 export function isPublicText(text: string): boolean {
   return SWITCH.test(text) || NAME_OF_SECRET_OR_KEY.test(text);
@@ -122,8 +124,8 @@ export function isSecretLeaf(leaf: Rendered, root: Rendered, keys: Keys): boolea
 }
 
 /**
- * Redacts every string or number in `value` that is secret by its name or form. Any other text that contains such a
- * secret is redacted too, if the secret has at least ten characters and the text is no identifier such as `name`.
+ * Redacts every string or number in `value` that is secret by its name or form. Any other string that contains such a
+ * secret is redacted too, if the secret has at least ten characters and the string is no identifier such as `name`.
  */
 export function hideSecretPlaces(value: Json): Json {
   const secrets: string[] = [];
@@ -138,15 +140,15 @@ export function hideSecretPlaces(value: Json): Json {
 }
 
 /**
- * The shortest secret that is searched for in other texts. A shorter secret, such as `postgres`, is too often public
+ * The shortest secret that is searched for in other strings. A shorter secret, such as `postgres`, is too often public
  * text.
  */
 const SHORTEST_COPY = 10;
 const IDENTIFIER_KEYS = ['name', 'id', 'urn', 'selfLink'];
 
 /**
- * Replaces each text in `value` that contains one of the `secrets` by `***redacted***`, as a whole. Secrets of fewer
- * than `shortest` characters are not searched for. Texts under the keys `name`, `id`, `urn` and `selfLink` stay.
+ * Replaces each string in `value` that contains one of the `secrets` by `***redacted***`, as a whole. Secrets of fewer
+ * than `shortest` characters are not searched for. Strings under the keys `name`, `id`, `urn` and `selfLink` stay.
  */
 export function hideCopies(value: Json, secrets: readonly string[], shortest = SHORTEST_COPY): Json {
   const long = secrets.filter(({ length }) => length >= shortest);

@@ -24,7 +24,7 @@ export class Secret {
   readonly required: readonly Reference[];
   /**
    * If the secret is a payload inside a public text, such as a password in a URL: a hash of that public text. So a plan
-   * notices an edit of the text without reading the payload. Otherwise null.
+   * notices an edit of the string without reading the payload. Otherwise null.
    */
   readonly form: string | null;
   readonly #read: (results: ReferenceLookup) => Json | undefined;

@@ -36,7 +36,7 @@ export function isMeantBy([segment, ...inner]: Address, word: string): boolean {
 
 /**
  * Whether the printed address is `outer` itself, an instance of its loop (`outer[dev]`), or a step of its module
- * (`outer/topic`). It compares texts, because the log has only printed addresses.
+ * (`outer/topic`). It compares strings, because the log has only printed addresses.
  */
 export function isWithin(printed: string | null | undefined, outer: string): boolean {
   return printed?.startsWith(outer) === true && ['', '[', '/'].includes(printed.charAt(outer.length));
@@ -70,7 +70,7 @@ export function isUrn(word: string): boolean {
 }
 
 /**
- * The word as its stack alone would spell it, if `selectedStack` is set. Null if it is then a URN, or does not start
+ * The word as its stack alone would write it, if `selectedStack` is set. Null if it is then a URN, or does not start
  * with `<stack>:`.
  */
 export function withinStack(word: string, selectedStack: string | undefined): string | null {

@@ -107,8 +107,8 @@ export interface OwnershipCatalogue {
   /** For a membership: its group's cloud id, and its member's address. Null for anything else. */
   membershipOf?(resourceType: string, desired: ValueObject): { readonly group: Value; readonly member: Value } | null;
   /**
-   * The preferred spelling of a URN, such as with the project's id in place of its number. `urnsOf` gives the URNs that
-   * the log has for a cloud id.
+   * The canonical form of a URN, such as with the project's id in place of its number. `urnsOf` gives the URNs that the
+   * log has for a cloud id.
    */
   canonicalUrn?(urn: string, urnsOf: (id: string) => readonly string[]): string;
   /**
@@ -116,11 +116,9 @@ export interface OwnershipCatalogue {
    * resource's containers in the log. Null if releases had no other URNs of this form.
    */
   aliasTestOf?(urn: string, withId: (id: string) => readonly Placed[]): ((owned: Placed) => boolean) | null;
-  /**
-   * Finds the part of a URN that has two spellings, such as a project's id or number. Null if there is no such part.
-   */
+  /** Finds the part of a URN that has two forms, such as a project's id or number. Null if there is no such part. */
   namedWithin?(urn: string): NamedWithin | null;
-  /** Translates a fact that another tool wrote: returns its URN and desired values as `infra` spells them. */
+  /** Translates a fact that another tool wrote: returns its URN and desired values in `infra`'s form. */
   fromForeign(resourceType: string, urn: string, desired: Json): MappedForeign;
   /**
    * Rebuilds a declaration from a fact, with the URN as its address. Pass another tool's fact through `fromForeign`

@@ -36,7 +36,7 @@ export interface ActionSpec extends ResultSources {
   readonly isGrant?: boolean | undefined;
   /** The action can take hours. So its write is never batched with other steps, and even `exec` waits long for it. */
   readonly waitsLong?: boolean;
-  /** Every key that the step's `input` accepts, in every spelling. */
+  /** Every key that the step's `input` accepts, including aliases. */
   readonly inputKeys: readonly string[];
   /** The action has the input `file`, a path relative to the playbook's folder. */
   readonly takesFile?: boolean | undefined;
@@ -69,7 +69,7 @@ export interface ActionSpec extends ResultSources {
      */
     readonly hasPayload?: boolean;
     /**
-     * The path of a secret result that the cloud answers only once, to the create, such as `resource.privateKeyData`.
+     * The path of a secret result that the cloud returns only once, in the create, such as `resource.privateKeyData`.
      * The engine calls a resource with such a result a key.
      */
     readonly issued?: string;
@@ -203,7 +203,7 @@ export type Observation =
       readonly state: string | null;
       /** The resource was deleted, but it keeps its name until the cloud purges it. */
       readonly softDeleted?: boolean;
-      /** What to do about a soft-deleted resource, if its step takes no `undelete: true`. */
+      /** The hint for a soft-deleted resource, if its step takes no `undelete: true`. */
       readonly restoreHint?: string;
       /** The time, in ISO 8601, at which the cloud purges a soft-deleted resource for good. */
       readonly purgeTime: string | null;
@@ -245,20 +245,23 @@ export type Observation =
       /** The `readiness`, if its kind is `failed`. */
       readonly failure?: Readiness;
       /**
-       * The resource may have been found by its name or its labels. It may then be a namesake, so the caller must
-       * compare `id` with the id in the log.
+       * The resource may have been found by its name or its labels. It may then have been recreated out of band, so the
+       * caller must compare `id` with the id in the log.
        */
       readonly byName?: boolean;
       /** It carries a marker that only this step's create can have given it, so it never counts as found. */
       readonly isMadeByStep?: true;
-      /** Tells the resource from a namesake. Unset if the cloud gives none, or if `id` does that by itself. */
+      /**
+       * The UID, which tells the resource from one that was recreated out of band. Unset if the cloud gives none, or if
+       * `id` does that by itself.
+       */
       readonly creationMark?: CreationMark | undefined;
       /** When the cloud created the resource, in milliseconds since the epoch. */
       readonly createdAt?: number | undefined;
       /** Whether the operation of an interrupted create made this very resource. Unset if the operation does not say. */
       readonly isOfOperation?: boolean | undefined;
       /**
-       * This answer comes from the parent's list, which may be out of date. Before a write, the resource itself is
+       * This result comes from the parent's list, which may be out of date. Before a write, the resource itself is
        * read.
        */
       readonly isListed?: boolean;
@@ -295,7 +298,7 @@ export type Observation =
       readonly gainsNothing?: boolean;
     }
   /**
-   * The cloud answered 403, which may also mean "does not exist". `uncreatable`: why a create would be refused anyway.
+   * The cloud returned 403, which may also mean "does not exist". `uncreatable`: why a create would be refused anyway.
    */
   | { readonly kind: 'not_visible'; readonly why: Diagnostic; readonly uncreatable?: Diagnostic }
   | {
@@ -340,7 +343,7 @@ export interface Interrupted {
   readonly nonce: string;
   /** The cloud id of the resource that the request was to change or delete, if known. */
   readonly resourceId: string | null;
-  /** The name of the cloud's long-running operation, if an answer named it. */
+  /** The name of the cloud's long-running operation, if a response named it. */
   readonly operation: string | null;
 }
 
@@ -445,13 +448,13 @@ export interface DataState {
   readonly takesAlong: readonly string[];
 }
 
-/** A part of a URN that has two spellings, such as a project's id and its number. */
+/** A part of a URN that has two forms, such as a project's id and its number. */
 export interface NamedWithin {
   /** The text of the URN before and after that part. */
   readonly before: string;
   readonly after: string;
   readonly isNumber: boolean;
-  /** The declaration of the resource to read, such as the project, in order to learn both spellings. */
+  /** The declaration of the resource to read, such as the project, in order to learn both forms. */
   readonly declaration: Declaration;
 }
 
@@ -466,9 +469,7 @@ export type Identified = Placed & { readonly resourceId: string | null };
 
 export type RemovalStep = { readonly action: string; readonly input: JsonObject; readonly tool?: JsonObject };
 
-/**
- * Another tool's fact, with its URN and keys as `infra` spells them. `dropped` lists the keys that have no translation.
- */
+/** Another tool's fact, with its URN and keys in `infra`'s form. `dropped` lists the keys that have no translation. */
 export interface MappedForeign {
   readonly urn: string;
   readonly desired: Json;

@@ -33,7 +33,7 @@ function memberOf(shape: Exclude<ResultShape, string>, key: string): ResultShape
   return Object.hasOwn(shape.keys, key) ? shape.keys[key] : undefined;
 }
 
-/** The parts of a step's result that are taken from its input or computed, and not copied from the cloud's answer. */
+/** The parts of a step's result that are taken from its input or computed, and not copied from the cloud's response. */
 export interface ResultSources {
   readonly declaredResults?: readonly DeclaredResult[] | undefined;
   /**

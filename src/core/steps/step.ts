@@ -93,7 +93,7 @@ export interface StepModule {
 
 /**
  * The read steps that were run before the plan to fill in a step's input. `written` is that input with its references,
- * and `answered` is the input with the reads' answers.
+ * and `answered` is the input with the reads' results.
  */
 interface EarlyReads {
   readonly addresses: readonly string[];
@@ -148,7 +148,7 @@ export interface Step {
   readonly action: string;
   readonly input: ValueObject;
   /**
-   * The contents of the file that `input.file` names. Loaded only if the action takes a file and the verb may upload
+   * The contents of the file that `input.file` names. Loaded only if the action takes a file and the command may upload
    * it.
    */
   readonly file?: Buffer;
@@ -157,7 +157,7 @@ export interface Step {
    * references to those results still in place.
    */
   readonly inputWithReferences?: () => ValueObject;
-  /** Set if `input` contains the answers of read steps that were run before the plan. */
+  /** Set if `input` contains the results of read steps that were run before the plan. */
   readonly earlyReads?: EarlyReads;
   /** The cloud's ids for the names in `Declaration.lookups`, once they were looked up. */
   readonly lookedUp?: ReadonlyMap<string, string>;

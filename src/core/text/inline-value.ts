@@ -5,7 +5,7 @@ const SCALAR_WORDS: ReadonlySet<string> = new Set(['true', 'false', 'null', 'yes
 const KNOWN_LATER = /^\(known after apply: .*\)$/;
 
 /**
- * Formats a value on one line, without shortening it: plain words bare, other texts in quotes, and lists and maps
+ * Formats a value on one line, without shortening it: plain words bare, other strings in quotes, and lists and maps
  * inline. The result is not yet escaped for output.
  */
 export function inlineValue(value: Json): string {

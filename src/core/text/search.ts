@@ -34,7 +34,7 @@ export function containsText(text: string, part: string): boolean {
   return part.length <= LONGEST_NATIVE ? text.includes(part) : positionsIn(text, part).next().done !== true;
 }
 
-/** How often the separator occurs in the text, without overlaps. The separator must not be empty. */
+/** How often the separator occurs in the string, without overlaps. The separator must not be empty. */
 export function countCuts(text: string, separator: string): number {
   let count = 0;
   for (const _ of positionsIn(text, separator)) count += 1;
@@ -42,8 +42,8 @@ export function countCuts(text: string, separator: string): number {
 }
 
 /**
- * Splits the text at no more than `most` separators; the rest is the last piece. A negative `most` means no limit. The
- * separator must not be empty.
+ * Splits the string at no more than `most` separators; the rest is the last piece. A negative `most` means no limit.
+ * The separator must not be empty.
  */
 export function splitAtMost(text: string, separator: string, most = -1): readonly string[] {
   const pieces: string[] = [];

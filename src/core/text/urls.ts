@@ -4,7 +4,7 @@ export function isLoopback(hostname: string): boolean {
 
 /**
  * Removes the password from a URL, even from a malformed URL: both the `:secret` of `user:secret@host` and a
- * `password=` parameter. A text that does not start with `<scheme>://` is returned unchanged.
+ * `password=` parameter. A string that does not start with `<scheme>://` is returned unchanged.
  */
 export function withoutPassword(url: string): string {
   if (!/^[a-z][a-z0-9]+:\/\//i.test(url)) return url;

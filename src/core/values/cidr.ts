@@ -9,7 +9,7 @@ export interface Cidr {
   readonly last: bigint;
 }
 
-/** Parses a range such as `10.0.0.0/16` or `fd00::/8`. Host bits are set to zero. Null if the text is not a range. */
+/** Parses a range such as `10.0.0.0/16` or `fd00::/8`. Host bits are set to zero. Null if the string is not a range. */
 export function parseCidr(text: string): Cidr | null {
   const [, written = '', digits] = /^([\da-f.:]{2,45})\/(\d{1,3})$/i.exec(text) ?? [];
   const bytes = bytesOf(written);

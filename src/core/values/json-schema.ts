@@ -59,8 +59,8 @@ export function listOf(item: JsonSchema): JsonSchema {
 }
 
 /**
- * The schemas of scalar inputs. A number or boolean may be written as text, and a text as a number or boolean. Any of
- * them may also be a template, or empty.
+ * The schemas of scalar inputs. A number or boolean may be written as a string, and a string as a number or boolean.
+ * Any of them may also be a template, or empty.
  */
 export const SCALAR_DEFINITIONS: Readonly<Record<string, JsonSchema>> = {
   templateOrEmpty: { type: ['string', 'null'], pattern: '\\{\\{|^$' },

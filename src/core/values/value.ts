@@ -44,7 +44,7 @@ function canonicalObject(value: Record<string, unknown>): string {
   return `{${members.slice(1)}}`;
 }
 
-/** Lower-case hex SHA-256 of a text (UTF-8) or bytes. */
+/** Lower-case hex SHA-256 of a string (UTF-8) or bytes. */
 export function sha256Hex(data: string | Uint8Array): string {
   // `crypto.hash` is several times faster for a short text, but exists only from Node 20.12 on.
   return crypto.hash?.('sha256', data) ?? crypto.createHash('sha256').update(data).digest('hex');
@@ -116,7 +116,7 @@ export interface Reference {
    * the step's `resource.name`.
    */
   readonly isPayload?: boolean;
-  /** The reference is to a key's secret, which the cloud answers only once, to the create. No later read can get it. */
+  /** The reference is to a key's secret, which the cloud returns only once, in the create. No later read can get it. */
   readonly isIssued?: boolean;
 }
 
@@ -149,8 +149,8 @@ export class DeferredTemplate {
 }
 
 /**
- * A value that is known only after other steps have run. `parts` are the texts and references to join into a string; a
- * single reference gives its value with that value's own type. If `parts` is null, `template` computes the value.
+ * A value that is known only after other steps have run. `parts` are the strings and references to join into a string;
+ * a single reference gives its value with that value's own type. If `parts` is null, `template` computes the value.
  */
 export interface Unknown {
   readonly [UNKNOWN]: true;
@@ -174,7 +174,7 @@ export function deferred(template: DeferredTemplate, refs: readonly Reference[])
   return { [UNKNOWN]: true, refs, parts: null, template };
 }
 
-/** Joins texts and unknown values into one text. If any piece is unknown, the result is an unknown value too. */
+/** Joins strings and unknown values into one string. If any piece is unknown, the result is an unknown value too. */
 export function joined(pieces: readonly (string | Unknown)[]): string | Unknown {
   const unknowns = pieces.filter((piece) => typeof piece !== 'string');
   if (unknowns.length === 0) return pieces.join('');
@@ -280,7 +280,7 @@ export function knownAfterApply(ref: Reference): string {
   return `(known after apply: ${referenceText(ref)})`;
 }
 
-/** The type prefix at the start of a text, such as `serviceAccount:` in a member. Empty if there is none. */
+/** The type prefix at the start of a string, such as `serviceAccount:` in a member. Empty if there is none. */
 export function leadingType(text: string): string {
   return /^[a-zA-Z]+:/.exec(text)?.[0] ?? '';
 }

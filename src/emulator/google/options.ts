@@ -86,7 +86,7 @@ export const KNOBS = {
   assetSeconds: 'number',
   /** With `realistic`: a project's SSD and balanced disks in one region. */
   diskQuotaGb: 'number',
-  /** Answer SERVICE_DISABLED when the quota project lacks the called API. */
+  /** Return SERVICE_DISABLED when the quota project lacks the called API. */
   enforceQuotaProject: 'boolean',
   /** Application kinds get more of Google's refusals and additions. docs/reference/emulator.md lists them. */
   strictWorkloads: 'boolean',
@@ -98,7 +98,7 @@ export const KNOBS = {
   projectQuota: 'number',
   /** batchEnable refuses a list of one. */
   rejectSingleBatchEnable: 'boolean',
-  /** Disabling a service that is not enabled fails instead of answering the no-op operation. */
+  /** Disabling a service that is not enabled fails instead of returning the no-op operation. */
   strictDisable: 'boolean',
   /** `projects/ID/services/NAME` entries that `checkIfServiceHasUsage: CHECK` refuses to disable. */
   servicesInUse: 'texts',

@@ -34,7 +34,7 @@ export interface EhdbServer {
 
 export type Exchange =
   | { readonly kind: 'answered'; readonly status: number; readonly headers: IncomingHttpHeaders; readonly body: Buffer }
-  /** No complete answer. `isTransient`: a retry may help. */
+  /** No complete response. `isTransient`: a retry may help. */
   | { readonly kind: 'lost'; readonly why: string; readonly isTransient: boolean };
 
 const MAX_TRIES = 5;

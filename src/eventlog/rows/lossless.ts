@@ -29,7 +29,7 @@ export function parseLossless(text: string): LosslessJson {
   return marked === null ? value : restore(value);
 }
 
-/** Undefined for a text that is not JSON. */
+/** Undefined for a string that is not JSON. */
 export function tryParse(text: string): LosslessJson | undefined {
   try {
     return parseLossless(text);
@@ -86,7 +86,7 @@ function restore(value: LosslessJson): LosslessJson {
   return members;
 }
 
-/** An integer as exports write it: a number, or digits in a text, with or without `.0`. Null for anything else. */
+/** An integer as exports write it: a number, or digits in a string, with or without `.0`. Null for anything else. */
 export function integerOf(value: LosslessJson | undefined): number | bigint | null {
   if (typeof value === 'bigint') return value;
   if (typeof value === 'number' && !Number.isInteger(value)) return null;

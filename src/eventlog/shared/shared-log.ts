@@ -47,7 +47,7 @@ const LOCK_POLL_MS = 500;
 /** Going backwards costs a round trip a segment, so more rows are read by a full pass. */
 const MOST_ROWS_BACKWARDS = 500;
 
-/** A log in a bucket or database. Verbs that need every row read a temporary copy as a file. */
+/** A log in a bucket or database. Commands that need every row read a temporary copy as a file. */
 export class SharedLog extends FileLog<SharedLogOptions> implements InspectableLog {
   readonly url = this.options.store.url;
   readonly writable = true;

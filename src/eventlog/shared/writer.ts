@@ -19,7 +19,7 @@ interface Appended {
 
 interface Waiting {
   readonly context: RowContext;
-  /** Asked again after every lost race, because the rival's rows may change the answer. */
+  /** Called again after every lost race, because the other writer's rows may change the result. */
   rows(): readonly RowBody[] | Promise<readonly RowBody[]>;
   resolve(appended: Appended): void;
   reject(error: unknown): void;
@@ -52,7 +52,7 @@ export class SegmentWriter {
     });
   }
 
-  /** Offers bytes as the next segment. False if a rival's came first. */
+  /** Offers bytes as the next segment. False if another writer's came first. */
   async offer(bytes: Buffer): Promise<boolean> {
     if (!this.#isProbed) await this.#store.requireConditionalWrites();
     this.#isProbed = true;

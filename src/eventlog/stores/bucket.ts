@@ -47,7 +47,7 @@ export function refusal({ url }: BucketLocation, reason: Reason, action: string,
   return (isDenial ? accessDenied : unavailable)(url, why, cause?.hint ?? hint);
 }
 
-/** Throws TryAgain if no answer came and another attempt may get one. */
+/** Throws TryAgain if no response came and another attempt may get one. */
 export async function askBucket(
   http: HttpClient,
   { url }: BucketLocation,

@@ -42,7 +42,7 @@ export interface ObjectStore {
   close(): Promise<void>;
 }
 
-/** The store is busy or gave no answer. A create may have taken effect. The message holds no secret. */
+/** The store is busy or gave no response. A create may have taken effect. The message holds no secret. */
 export class TryAgain extends Error {
   /** The remedy if the trouble lasts. */
   readonly hint: Hint | null;

@@ -26,8 +26,8 @@ export const FIND_NEW_SCHEMA = `SELECT coalesce(
 export const tableIn = (schema: string) => `${pg.escapeIdentifier(schema)}.infra_objects`;
 
 /**
- * Statements that are sent together run as one transaction. No session state is used, so poolers work.
- * Unless the URL named the schema, nothing is made if a rival has just made the table in any schema.
+ * Statements that are sent together run as one transaction. No session state is used, so poolers work. Unless the URL
+ * named the schema, nothing is made if another process has just made the table in any schema.
  */
 export function createTable(schema: string, isNamed: boolean): string {
   const create = `CREATE TABLE IF NOT EXISTS ${tableIn(schema)} (

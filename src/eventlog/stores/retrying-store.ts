@@ -54,7 +54,7 @@ export class RetryingStore {
     return this.#retry(async (signal) => (await this.#store.goesWith?.(resource, signal)) ?? false);
   }
 
-  /** Creates the name if it is free. Returns the bytes that it holds now: these, or a rival's. */
+  /** Creates the name if it is free. Returns the bytes that it holds now: these, or another writer's. */
   async claim(name: string, bytes: Buffer): Promise<Buffer> {
     this.#deadline = undefined;
     const failures: Failures = { count: 0, since: null };
@@ -62,7 +62,7 @@ export class RetryingStore {
     for (;;) {
       const created = await this.#attempt(create, failures, bytes.length / SLOWEST_BYTES_PER_MS);
       if (created === true) return bytes;
-      // Even "it exists" may be the work of an earlier attempt whose answer was lost.
+      // Even "it exists" may be the work of an earlier attempt whose response was lost.
       const found = await this.get(name);
       if (found !== null) return found;
       await this.#backOff(created || new TryAgain(`${name} can be neither created nor read`), failures);

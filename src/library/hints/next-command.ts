@@ -41,7 +41,7 @@ export function completeAdvice(run: HintContext, hint: Hint): Hint {
   return run.flags.emulator ? reword(withoutRealCloud(completed), withoutConsoleLinks) : completed;
 }
 
-/** The same as a text, for a file or a line of JSON. */
+/** The same as a string, for a file or a line of JSON. */
 export function completeCommands(run: HintContext, hint: Hint): string {
   return hintText(completeAdvice(run, hint));
 }
@@ -189,7 +189,7 @@ function planningWords(flags: Flags, playbook: LoadedPlaybook | null): readonly 
   return [...operands, ...callerWords({ ...flags, allowEndpoints })];
 }
 
-/** For the verbs that reach the cloud without a plan, such as `orphans`, `recover` and `doctor`. */
+/** For the commands that reach the cloud without a plan, such as `orphans`, `recover` and `doctor`. */
 function cloudWords(run: HintContext, verb: string, playbook: LoadedPlaybook | null): readonly string[] {
   const { flags } = run;
   // `--endpoint` would send the caller's own token to a playbook's endpoint, so the playbook is named instead.

@@ -5,7 +5,7 @@ import type { Call } from '../run/call.ts';
 /** Far beyond any playbook, and far below the limit of the stack. */
 const DEEPEST = 200;
 
-/** Reads the option `playbooks`. An object becomes a text at once, so that later changes to it have no effect. */
+/** Reads the option `playbooks`. An object becomes a string at once, so that later changes to it have no effect. */
 export function givenPlaybooks(given: unknown = []): Pick<Call, 'playbooks' | 'playbookTexts'> {
   if (!Array.isArray(given)) throw failure('USAGE', 'The option playbooks must be an array of paths and objects.');
   const playbookTexts = new Map<string, string>();

@@ -20,9 +20,9 @@ import { type LoadedPlaybook, type Workspace, workspaceOf } from '../workspace/w
 
 type StackInputs = Pick<LoadedPlaybook, 'config' | 'source' | 'options'> & { readonly needed?: NeededStacks };
 
-/** These verbs are about what the stack has. They take the values of its last apply, and go on without any other. */
+/** These commands are about what the stack has. They take the values of its last apply, and go on without any other. */
 const LOOKS_BACK: ReadonlySet<VerbName> = new Set<VerbName>(['destroy', 'drift', 'recover', 'forget', 'why']);
-/** To these verbs, as to an offline plan, a value that was never published is only unknown. */
+/** To these commands, as to an offline plan, a value that was never published is only unknown. */
 const ONLY_SHOWS: ReadonlySet<VerbName> = new Set<VerbName>(['graph', 'console']);
 
 const UNREAD: NeededOutput = { kind: 'unread' };

@@ -166,7 +166,7 @@ function offlineEmulatorNote(flags: Flags, { emulator }: VerbOptions): readonly 
   return [diagnostic('EMULATOR_NOT_ASKED', detail)];
 }
 
-/** Verbs that run the steps, and take their auth from the playbook. */
+/** Commands that run the steps, and take their auth from the playbook. */
 const RUNS_STEPS: ReadonlySet<VerbName> = new Set<VerbName>(['plan', 'apply', 'exec', 'adopt', 'destroy']);
 const WRITES_WHEN_CONFIRMED: ReadonlySet<VerbName> = new Set<VerbName>(['adopt', 'destroy']);
 

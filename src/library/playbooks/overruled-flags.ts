@@ -1,4 +1,4 @@
-// Flags that a verb uses, but that a playbook or a stored plan leaves without effect.
+// Flags that a command uses, but that a playbook or a stored plan leaves without effect.
 
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';

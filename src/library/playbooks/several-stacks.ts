@@ -145,7 +145,7 @@ class StackLoader {
     return open.filter((stack) => this.#selectedNeeds(stack).every((one) => this.#loaded.has(one)));
   }
 
-  /** Only `plan` and `apply` compute outputs. Under any other verb, each stack reads the log, as it would alone. */
+  /** Only `plan` and `apply` compute outputs. Under any other command, each stack reads the log, as it would alone. */
   get #isPlanning(): boolean {
     return this.#call.command === 'plan' || this.#call.command === 'apply';
   }

@@ -77,7 +77,7 @@ export async function requireKnownStack(call: Call, config: Configuration): Prom
   const { stack } = call.flags;
   if (stack === null || stackNames(config).length === 0 || settingsOfStack(config, stack) !== null) return;
   const workspace = workspaceOf(call.host, call.flags, config, false);
-  // Stdin can be read only once, and no verb that writes takes its log from there.
+  // Stdin can be read only once, and no command that writes takes its log from there.
   if ([workspace.eventlog, ...workspace.readEventlogs].some(({ kind }) => kind === 'stdin')) return;
   await call.catalogues.loadAll();
   const isLogged = await withLogs(call, workspace, async ({ log }) => {

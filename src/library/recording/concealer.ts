@@ -62,7 +62,7 @@ export class Concealer {
   readonly env: JsonObject;
   readonly #texts: readonly string[];
   readonly #names: ReadonlyMap<Rendered | undefined, string>;
-  /** The texts that the playbook declares or its stacks have applied, and that are no secret. Google trims some. */
+  /** The strings that the playbook declares or its stacks have applied, and that are no secret. Google trims some. */
   readonly #public: ReadonlySet<string>;
   readonly #secretPaths: readonly string[];
 

@@ -45,7 +45,7 @@ export function snapshotOf({ model, openIntents, stackRows, targets, diagnostics
   };
 }
 
-/** A log that answers the snapshot for any target, and takes no rows. */
+/** A log that returns the snapshot for any target, and takes no rows. */
 export function snapshotLog(url: string, snapshot: LogSnapshot): InspectableLog {
   const owned = new Map(snapshot.owned.map((one) => [one.urn, one]));
   const protection = new Map(snapshot.protection.map(([urn, value]) => [urn, value ?? undefined]));

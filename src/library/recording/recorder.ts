@@ -28,7 +28,7 @@ export class Recorder implements Tape {
     if (this.#read === null) return null;
     const { target, log } = this.#read;
     const concealer = new Concealer(playbook, log);
-    // Answers arrive in any order. Sorted, two recordings can be compared.
+    // Responses arrive in any order. Sorted, two recordings can be compared.
     const sorted = [...this.#kept].sort(([a], [b]) => compareText(a, b));
     const exchanges = sorted.map(([, { request, answer, hide }]) => {
       const clean = ({ body, ...rest }: JsonObject): JsonObject => ({

@@ -15,7 +15,7 @@ type LogVerb = 'log show' | 'log verify' | 'log owned' | 'log copy' | 'why' | 'f
 type CloudVerb = 'drift' | 'orphans' | 'recover' | 'doctor' | 'inventory' | 'import';
 export type VerbName = PlanVerb | 'exec' | 'console' | 'graph' | 'output' | LogVerb | CloudVerb;
 
-/** One run of a verb, before any playbook or log is opened. It shares nothing with other calls. */
+/** One run of a command, before any playbook or log is opened. It shares nothing with other calls. */
 export interface Call extends Caller {
   readonly command: VerbName;
   readonly flags: Flags;

@@ -6,15 +6,15 @@ import { type Authority, authorityOf, targetOf } from '../workspace/authority.ts
 import type { LoadedPlaybook, Workspace } from '../workspace/workspace.ts';
 import type { Call } from './call.ts';
 
-/** A log may hold rows of several targets: the real cloud, the emulator, endpoints. A verb works on one of them. */
+/** A log may hold rows of several targets: the real cloud, the emulator, endpoints. A command works on one of them. */
 interface TargetState {
   readonly target: string;
   readonly state: LogState;
 }
 
 /**
- * Chooses the target of a verb without a playbook, and reads its log state. `--endpoint` or `--emulator` wins, then
- * the log's only target, then the real cloud. Log rows alone never start the emulator for a verb that `readsCloud`.
+ * Chooses the target of a command without a playbook, and reads its log state. `--endpoint` or `--emulator` wins, then
+ * the log's only target, then the real cloud. Log rows alone never start the emulator for a command that `readsCloud`.
  */
 export async function readTargetState(
   call: Call,

@@ -20,7 +20,7 @@ import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { type Call, keepingResult, runSettings } from './call.ts';
 import { openPolicies } from './policies.ts';
 
-/** A playbook verb with its providers and log open. */
+/** A playbook command with its providers and log open. */
 export interface PlaybookRun extends Call {
   readonly loaded: LoadedPlaybook;
   readonly ports: EnginePorts & { readonly log: HasHistory };

@@ -16,7 +16,9 @@ const GRACE_MS = 5_000;
 const MAX_BYTES = 64 * 1024 * 1024;
 /** After the command's exit, a process that it started may hold the pipes open. This much silence ends the wait. */
 const QUIET_MS = 1_000;
-/** That process may also pass the answer on, as in a wrapper script. So an unfinished answer gets more such periods. */
+/**
+ * That process may also pass the response on, as in a wrapper script. So an unfinished response gets more such periods.
+ */
 const MOST_QUIET_PERIODS = 5;
 
 type Options = Program & ChildProcessOptions & { readonly secret: string | undefined };

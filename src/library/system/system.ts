@@ -5,7 +5,7 @@ import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { CommandRunner, Program } from '../../providers/command-runner.ts';
 import { childProcesses } from './child-process.ts';
 
-/** The process, as a verb sees it. It has no way to print, to exit or to take a signal. Tests pass their own. */
+/** The process, as a command sees it. It has no way to print, to exit or to take a signal. Tests pass their own. */
 export interface System {
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;

@@ -5,7 +5,7 @@ import type { LogSource } from '../workspace/workspace.ts';
 type OpenLog = InspectableLog & { close?(): Promise<void> };
 
 /**
- * The logs that a call reads while it loads playbooks. They stay open for the verb, so that a shared log is fetched
+ * The logs that a call reads while it loads playbooks. They stay open for the command, so that a shared log is fetched
  * once, and stdin can be read twice.
  */
 export class EarlyLogs {

@@ -50,7 +50,7 @@ export async function withLogs<T>(
   }
 }
 
-/** Reads the logs before the verb opens them. All playbooks of a call get the same state. A missing log is empty. */
+/** Reads the logs before the command opens them. All playbooks of a call get the same state. A missing log is empty. */
 export function readLogEarly(call: Call, workspace: Workspace, target: string): Promise<LogState> {
   const { earlyLogs, replayedLog } = call;
   const open = async (source: LogSource) => {
@@ -80,10 +80,10 @@ export async function withLog<T>(call: LogCall, workspace: Workspace, body: (log
   }
 }
 
-/** Verbs that may start a new log. */
+/** Commands that may start a new log. */
 const STARTERS: ReadonlySet<string> = new Set(['plan', 'apply', 'adopt', 'destroy', 'exec']);
 
-/** A mistyped path would look like "nothing is owned", so other verbs refuse a missing log. */
+/** A mistyped path would look like "nothing is owned", so other commands refuse a missing log. */
 async function checkExists(
   { command, listener }: Call,
   workspace: Workspace,

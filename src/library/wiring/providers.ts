@@ -51,7 +51,7 @@ export function withPorts<T>(
   });
 }
 
-/** The ports of a verb that calls no cloud. */
+/** The ports of a command that calls no cloud. */
 export function logPorts({ host, listener, catalogues }: Call, log: InspectableLog): Omit<Ports, 'pool'> {
   return {
     catalogues,
@@ -68,7 +68,7 @@ export interface Readers extends ReaderPool, Pick<Cloud, 'openOn'> {
   readonly yandex: YandexCloud;
 }
 
-/** The first interrupt ends the verb, because reads leave nothing to settle. */
+/** The first interrupt ends the command, because reads leave nothing to settle. */
 export async function withReaders<T>(
   call: Call,
   workspace: Workspace,

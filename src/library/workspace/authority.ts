@@ -14,7 +14,7 @@ import type { LoadedPlaybook, Workspace } from './workspace.ts';
 
 type Caller = Pick<Call, 'flags' | 'catalogues'>;
 
-/** The auth, endpoint and settings with which a verb reads resources that it knows from the log. */
+/** The auth, endpoint and settings with which a command reads resources that it knows from the log. */
 export interface Authority {
   /** `step` is the step that declares the resource, if any. Throws DiagnosticError (UNKNOWN_CREDENTIAL). */
   authOf(stack: string, provider?: string, step?: OwnAuthority): Required<OwnAuthority>;
@@ -69,7 +69,7 @@ export function authorityOf(
   };
 }
 
-/** The authority of a verb that has only `--stack`, or the stack of infra.yaml, to go by. */
+/** The authority of a command that has only `--stack`, or the stack of infra.yaml, to go by. */
 export function stackAuthority(call: Caller, workspace: Workspace, provider: string): Required<OwnAuthority> {
   return authorityOf(call, workspace).authOf(call.flags.stack ?? workspace.config.stack ?? UNSCOPED, provider);
 }
@@ -163,7 +163,7 @@ export function endpointText(endpoint: EndpointSpec): JsonObject {
   return Object.fromEntries(Object.entries(endpoint).filter(([, url]) => url !== null));
 }
 
-/** The error of a verb that has neither a playbook nor a credential. */
+/** The error of a command that has neither a playbook nor a credential. */
 export function noAuth(command: string, otherWays: string): Diagnostic {
   const detail = `infra ${command} has no playbook to take an auth from, and there is no ambient fallback.`;
   const hint = `give --credential <name> of your own config.yaml, ${otherWays}`;

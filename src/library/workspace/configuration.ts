@@ -31,7 +31,7 @@ export interface Configuration {
   readonly allowedEndpoints: readonly string[];
   /** The caller's own guard. */
   readonly guard: GuardSpec | null;
-  /** Each stack's credential and settings, for verbs without a playbook. */
+  /** Each stack's credential and settings, for commands without a playbook. */
   readonly stacks: CallerConfig['stacks'];
   /** The entry of `stacks` in infra.yaml for the run's stack; null if it has none. */
   readonly selected: (StackSettings & { readonly name: string }) | null;

@@ -14,7 +14,7 @@ import type { Configuration, ConfigurationRequest } from './configuration.ts';
 type Playbooks = readonly Pick<PlaybookFile, 'fullPath'>[];
 
 const MISSPELT_NAME = 'infra.yml';
-/** The details that a run has printed. Some verbs open several playbooks. */
+/** The details that a run has printed. Some commands open several playbooks. */
 const SAID = new WeakMap<Listener, Set<string>>();
 
 /** Warns at once: the result of an apply comes after its writes. */

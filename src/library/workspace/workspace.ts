@@ -51,7 +51,7 @@ export interface StacksRun {
   readonly reviewed: Plan | null;
 }
 
-/** The workspace of a verb without a playbook. `mustWrite` refuses a log that can only be read. */
+/** The workspace of a command without a playbook. `mustWrite` refuses a log that can only be read. */
 export async function openWorkspace(call: ConfigurationRequest, { mustWrite = false } = {}): Promise<Workspace> {
   const config = await readConfiguration(call);
   const notices = [...config.notices, ...(await unusedConfigs(call, config, []))];

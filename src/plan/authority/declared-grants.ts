@@ -32,7 +32,7 @@ interface GrantsRequest {
   readonly openIntents: readonly OpenIntent[];
   readonly now: number;
   /**
-   * Returns the step's desired values with all the references filled in that the cloud can answer now. `isComing` is
+   * Returns the step's desired values with all the references filled in that the cloud can resolve now. `isComing` is
    * true if this run will write the step's grant.
    */
   resolve(item: PreparedStep): Promise<{ readonly desired: ValueObject; readonly isComing: boolean }>;

@@ -171,7 +171,7 @@ function whyHeld(
 
 /**
  * Builds the step that removes one grant, or null if no action can. The step skips the provider's input checks, because
- * a live policy may have members that no playbook could spell.
+ * a live policy may have members that no playbook could declare.
  */
 function deleteStep({ urn, desired, membership, by, held }: Removal): PreparedStep | null {
   const { catalogue, spec: own, playbook, stack, dependsOn, soft } = by.item;

@@ -479,8 +479,8 @@ function forgetByAll({ owned, urn }: Deciding): Hint {
 }
 
 function decideDelete({ verb, options }: Prepared, run: Deciding, seen: ComparedObservation): void {
-  // Under `exec`, the digest that confirms a delete covers the live id. So whoever confirmed it has seen a namesake
-  // with another id, and only a different UID stops the delete.
+  // Under `exec`, the digest that confirms a delete covers the live id. So whoever confirmed it has seen a resource
+  // that was recreated with another id, and only a different UID stops the delete.
   const namesake = verb === 'exec' && !hasOtherMark(run.owned, seen) ? null : namesakeWarning(run);
   if (namesake !== null) {
     const hint = advice`To delete the new resource, give up the old one first: ${forgetByAll(run)}`;
@@ -505,7 +505,7 @@ function decideDelete({ verb, options }: Prepared, run: Deciding, seen: Compared
   block(run, diagnostic('NOT_OURS', detail, { hint }));
 }
 
-/** The error codes with which a cloud may answer a read of a resource that has been deleted. */
+/** The error codes that a cloud may return for a read of a resource that has been deleted. */
 const DENIED: ReadonlySet<string> = new Set(['PERMISSION_DENIED', 'NOT_FOUND', 'NOT_VISIBLE']);
 
 /**

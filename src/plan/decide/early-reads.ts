@@ -1,7 +1,7 @@
-// The one place where the references that say which resource a step means are resolved, for every verb and before the
-// step's URN, order and guard are worked out. A name that only the cloud can resolve, such as a folder's path, gets its
-// id. A read step whose answer identifies a resource, such as a looked-up project id in a bucket's name, is sent. The
-// steps are then linked again, and treat those values like literals.
+// The one place where the references that say which resource a step means are resolved, for every command and before
+// the step's URN, order and guard are worked out. A name that only the cloud can resolve, such as a folder's path, gets
+// its id. A read step whose result identifies a resource, such as a looked-up project id in a bucket's name, is sent.
+// The steps are then linked again, and treat those values like literals.
 import { DiagnosticError } from '../../core/diagnostics.ts';
 import { stackName } from '../../core/log/fold.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
@@ -39,7 +39,10 @@ export async function prepareWithReads(
   return await resolve({ access, ownership, sessionOf: readSessions() }, prepared);
 }
 
-/** The playbook with its steps' references resolved, for verbs such as `drift`, which read the cloud but make no plan. */
+/**
+ * The playbook with its steps' references resolved, for commands such as `drift`, which read the cloud but make no
+ * plan.
+ */
 export async function withEarlyReads(
   access: Access & Pick<Prepared, 'options'>,
   ownership: Ownership,
@@ -87,7 +90,7 @@ async function withLookups({ access, sessionOf }: Resolving, { declared }: Prepa
   return steps.size === 0 ? null : steps;
 }
 
-/** The steps that have got the answers of further read steps, by address. Null if there is none. */
+/** The steps that have got the results of further read steps, by address. Null if there is none. */
 async function withReads({ access, ownership: read, sessionOf }: Resolving, prepared: Prepared) {
   const waiting = [...prepared.declared.values()].flatMap((item) => {
     const addresses = identifyingReads(item, prepared);
@@ -109,7 +112,7 @@ async function withReads({ access, ownership: read, sessionOf }: Resolving, prep
 }
 
 /**
- * The read steps without whose answers the step can't be planned. The provider needs them to link the step, or the step
+ * The read steps without whose results the step can't be planned. The provider needs them to link the step, or the step
  * computes its identity from reads that may have to wait for the apply. The apply repeats those, and compares.
  */
 function identifyingReads(item: PreparedStep, { declared }: Prepared): readonly string[] {

@@ -56,8 +56,8 @@ export function whyKeyIsUnsafe(prepared: Prepared, run: StepRun): readonly Diagn
 
 /**
  * The errors that say why the secret of a new key from this step would be lost: no step stores it, a step that stores
- * it is left out of the plan or would not write, or the verb is `exec`. It does not check whether the step does make a
- * new key. Empty if the step's kind issues no secret.
+ * it is left out of the plan or would not write, or the command is `exec`. It does not check whether the step does make
+ * a new key. Empty if the step's kind issues no secret.
  */
 export function whyNotStored({ verb, steps }: Prepared, { item, address }: StepRun): readonly Diagnostic[] {
   const { storedBy = [] } = item.declaration;

@@ -87,14 +87,14 @@ export function lateIdentities(
   });
 }
 
-/** The error for a step whose resource is identified by a read step that can't be answered yet. */
+/** The error for a step whose resource is identified by a read step that can't run yet. */
 export function unreadIdentity({ awaitedReads = [] }: PreparedStep): Diagnostic {
   const detail = `The plan must know which resource this step means, but ${awaitedReads.join(', ')} can't be read yet.`;
   return diagnostic('TEMPLATE_DECIDES', detail, { hint: `apply ${awaitedReads[0]} first with --target` });
 }
 
 /**
- * The `STALE` error if a read step that identified this step's resource before the plan gives another answer during the
+ * The `STALE` error if a read step that identified this step's resource before the plan gives another result during the
  * apply. The apply repeats such a read after the writes that the read depends on. Null if nothing changed.
  */
 export function changedEarlyRead({ step }: PreparedStep, results: Results): Diagnostic | null {

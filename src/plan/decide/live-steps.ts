@@ -56,7 +56,7 @@ interface Located {
 const ABSENT: ComparedObservation = { kind: 'absent' };
 /**
  * The error codes which mean that a step names no existing resource: its parent's path of display names matches
- * nothing, or the read step that would identify the resource has no answer.
+ * nothing, or the read step that would identify the resource has no result.
  */
 const NAMES_NOTHING: ReadonlySet<string> = new Set(['NOT_FOUND', 'TEMPLATE_DECIDES']);
 
@@ -116,7 +116,7 @@ export class LiveSteps {
 
   /**
    * Finds the resource that an ensure step means. The playbook and the log tell that, unless the URN holds a value that
-   * the log lacks, such as a read's answer or a sink's writer. Then the cloud tells, as it does in a plan. If the cloud
+   * the log lacks, such as a read's result or a sink's writer. Then the cloud tells, as it does in a plan. If the cloud
    * can't, it is the resource that the step recorded last.
    */
   readonly locate = once(async (item: PreparedStep): Promise<Located> => {
@@ -253,7 +253,7 @@ export async function readAsDeclared(
 }
 
 /**
- * The resource that an ensure step declares, as `drift` and `orphans` see it. Those verbs read the cloud but make no
+ * The resource that an ensure step declares, as `drift` and `orphans` see it. Those commands read the cloud but make no
  * plan.
  */
 export interface DeclaredResource {
@@ -269,7 +269,7 @@ type PlaybookAccess = CloudAccess & Selection & { readonly catalogues: Catalogue
 
 const PREPARED = new WeakMap<Playbook, { readonly options: VerbOptions; readonly prepared: Prepared }>();
 
-/** Prepares all the steps of a playbook, ignoring `--target` and `--exclude`. A verb may ask several times. */
+/** Prepares all the steps of a playbook, ignoring `--target` and `--exclude`. A command may ask several times. */
 export function prepareAll(access: Pick<PlaybookAccess, 'catalogues' | 'options'>, playbook: Playbook): Prepared {
   const { options } = access;
   const known = PREPARED.get(playbook);

@@ -1,5 +1,5 @@
-// A namesake is a live resource that has the name of an owned resource, but is another resource: the owned resource was
-// deleted, and somebody created a new one under its name.
+// Detects a resource that was recreated out of band (a namesake, in this code): it has the name of an owned resource,
+// but the owned resource was deleted, and somebody created a new one under its name.
 
 import { advice, type Hint, infra, SOME_URN } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
@@ -18,8 +18,8 @@ const CONSEQUENCES = {
 } as const;
 
 /**
- * The warning that the live resource in `seen` is a namesake: it has the name of the resource that the log owns, but
- * another id or UID, so somebody deleted the owned resource and created a new one. Null in every other case.
+ * The warning that the live resource in `seen` was recreated out of band: it has the name of the resource that the log
+ * owns, but another id or UID, so somebody deleted the owned resource and created a new one. Null in every other case.
  */
 export function namesakeWarning(run: DecidedStep, seen: Observation | null = run.observation): Diagnostic | null {
   const { owned } = run;
@@ -30,7 +30,7 @@ export function namesakeWarning(run: DecidedStep, seen: Observation | null = run
     return diagnostic('NAMESAKE', detail, { severity: 'warning', hint: wayToAdopt(run) });
   }
   // With `FOLDER_NAME_TAKEN`, the read found a folder that is still to be renamed. That folder does not have the name,
-  // so it is no namesake.
+  // so it was not recreated out of band.
   if (!hasOtherId(owned, seen) || seen.blockers.some(({ code }) => code === 'FOLDER_NAME_TAKEN')) return null;
   const detail = `the log knows ${owned?.resourceId}, which is gone; its name now belongs to ${seen.id}, which ${byId}.`;
   return diagnostic('NAMESAKE', detail, { severity: 'warning' });
@@ -80,7 +80,8 @@ export async function withContainersMark(
   const marks: CreationMark[] = [];
   for (const owned of lenders) {
     const container = await readOwned(ownership, { owned, open: () => open(item) }, sessionOf);
-    // If the container can't be read, nothing proves that the delete would hit the owned resource and not a namesake.
+    // If the container can't be read, nothing proves that the delete would hit the owned resource and not one that was
+    // recreated out of band.
     if (container?.kind === 'unreadable' && run.kind === 'delete') return container;
     const mark = container?.kind === 'present' ? markInside(container.creationMark) : undefined;
     if (mark === undefined) continue;

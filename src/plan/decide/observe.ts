@@ -39,7 +39,7 @@ export type Reading =
   | { readonly kind: 'awaits_auth' }
   /** The step needs the result of an ensure step whose own resource could not be read. */
   | { readonly kind: 'awaits_unknown' }
-  /** The step's resource is identified by a read step that has no answer yet. */
+  /** The step's resource is identified by a read step that has no result yet. */
   | { readonly kind: 'awaits_identity' }
   /** The step is authoritative and lists no member, so it has no grant of its own to read. */
   | { readonly kind: 'names_nobody' }
@@ -63,7 +63,8 @@ export async function observeStep(context: PlanContext, run: StepRun, opened: Op
   }
   dropLateLabels(run, run.desired);
   const awaited = referencesIn(run.desired).flatMap(({ address }) => dependencies.get(address) ?? []);
-  // The result of a read step that only lacks auth does not count as late: a plan with credentials would know it.
+  // The result of a read step that only lacks auth does not count as unknown until apply: a plan with credentials would
+  // know it.
   const isLate = ({ address }: Reference) => !lacksAuth(dependencies.get(address));
   if (item.held === null) context.olderLateValues?.refuseExpressions(run, isLate);
   if (item.held === null) refuseLateIdentity(run, isLate);
@@ -188,10 +189,10 @@ function declaredEntries({ prepared }: PlanContext, ownership: Ownership): reado
 }
 
 /**
- * The log's memory of the resource's fields, and this step's right to use it. The memory of how the cloud
- * respells values holds whichever stack recorded it. `isOurs` is true for an ensure step of the stack that applied the
- * fields: only that stack may clear a field that has left the playbook. `prunes` is true if `plan` or `apply` runs with
- * pruning on for this resource, and the step does not adopt.
+ * The log's memory of the resource's fields, and this step's right to use it. The memory of how the cloud normalises
+ * values holds whichever stack recorded it. `isOurs` is true for an ensure step of the stack that applied the fields:
+ * only that stack may clear a field that has left the playbook. `prunes` is true if `plan` or `apply` runs with pruning
+ * on for this resource, and the step does not adopt.
  */
 function historyOf({ prepared }: PlanContext, run: DeclaredStep, owned: Owned): FieldHistory {
   const isOurs = owned.stack === run.stack && run.kind === 'ensure';

@@ -10,7 +10,7 @@ import type { DecidedStep, StepRun } from '../step-run.ts';
 
 export type ReadStepReading =
   | { readonly kind: 'refused'; readonly why: readonly Diagnostic[] }
-  /** A read step got this answer. */
+  /** A read step got this result. */
   | { readonly kind: 'answered'; readonly resource: Json }
   /**
    * A read step was not sent, because it is held or because it must wait for a write of the apply. `stable` has the

@@ -46,8 +46,8 @@ function isReplaceable({ spec, reconcile }: PreparedStep): boolean {
 /**
  * Whether the plan should delete the step's live resource and create it again. True if `--replace` names the step. With
  * `replace: true` in the step, true only if the playbook has edited a field that the cloud can't change in place.
- * Always false unless the verb is `plan` or `apply`, the resource exists, and the step is an ensure step that does not
- * adopt. False too if an interrupted apply of the same plan has written the step already.
+ * Always false unless the command is `plan` or `apply`, the resource exists, and the step is an ensure step that does
+ * not adopt. False too if an interrupted apply of the same plan has written the step already.
  */
 export function wantsReplacement({ prepared, alreadyWritten }: PlanContext, run: StepRun): boolean {
   const { item, live } = run;
@@ -60,7 +60,7 @@ export function wantsReplacement({ prepared, alreadyWritten }: PlanContext, run:
 
 /**
  * Whether the playbook has changed the value at `path` since the last apply. `replace: true` acts only on such edits. A
- * difference with another cause, such as the cloud's own spelling, would come back after every replacement.
+ * difference with another cause, such as the cloud's normalisation, would come back after every replacement.
  */
 function isEdited(run: StepRun, path: string): boolean {
   let before: Json | undefined = run.recorded;

@@ -20,8 +20,8 @@ export interface Leaving {
   readonly urn: string;
   readonly resourceType: string;
   /**
-   * The resource's fields as the log has them, and also as the cloud answered them if it was read. The two may spell a
-   * value differently.
+   * The resource's fields as the log has them, and also as the cloud returned them if it was read. The cloud may have
+   * normalised a value.
    */
   readonly spellings: readonly JsonObject[];
   /** The step that deletes the resource. Null if this plan leaves the resource in place. */
@@ -59,7 +59,7 @@ export function leavingResources(runs: readonly StepRun[], undeclared: readonly 
 }
 
 /**
- * Lays the live values over `fields`, but keeps the `name` of `fields`, because the cloud may answer only a short name.
+ * Lays the live values over `fields`, but keeps the `name` of `fields`, because the cloud may return only a short name.
  */
 function withLive(fields: JsonObject, live: Json | undefined): JsonObject {
   return { ...fields, ...objectOf(live), name: fields['name'] ?? null };

@@ -19,7 +19,7 @@ import type { PreparedStep } from '../prepare/link.ts';
 import { type Prepared, withoutSteps } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 
-/** `prepared` has the delete steps of a destroy. Those of any other verb stay as they are. */
+/** `prepared` has the delete steps of a destroy. Those of any other command stay as they are. */
 export function destroyWithNeeds(prepared: Prepared, planning: Planning): Prepared {
   return prepared.verb === 'destroy' ? blockNeededStacks(withoutUnnamed(prepared), planning) : prepared;
 }

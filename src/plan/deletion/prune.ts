@@ -186,7 +186,7 @@ function holdingDeclaredNames(planned: readonly StepRun[]): Kept[] {
 }
 
 /**
- * The URN of each owned resource whose cloud id is the `name` in a read step's input or answer, with the reason to keep
+ * The URN of each owned resource whose cloud id is the `name` in a read step's input or result, with the reason to keep
  * it from a prune. Often an ensure step was turned into a describe step, and deleting its resource would block every
  * later plan.
  */

@@ -75,9 +75,9 @@ export function recordedBy(playbooks: readonly Playbook[], options: VerbOptions)
 }
 
 /**
- * The playbook of this run that `owned` belongs to. If the run has one playbook, that is the answer. Among several, it
- * is the playbook that the resource's fact names, else the alphabetically first that uses the resource's stack, else
- * the merged playbook of them all.
+ * The playbook of this run that `owned` belongs to. If the run has one playbook, it is that one. Among several, it is
+ * the playbook that the resource's fact names, else the alphabetically first that uses the resource's stack, else the
+ * merged playbook of them all.
  */
 export function playbookOf({ playbook, options }: Prepared, owned: Owned): Playbook {
   const parts = (playbook.parts ?? [])

@@ -242,7 +242,7 @@ function isRepairOf(then: JsonObject, now: JsonObject, run: StepRun | undefined)
  */
 function isRestOfKeyRotation(then: JsonObject, now: JsonObject, run: StepRun | undefined): boolean {
   const keys = run?.owned?.memory?.keys;
-  // `keys.before` is set if a create's answer was lost. Nothing then proves that infra made that key, so its deletion
+  // `keys.before` is set if a create's response was lost. Nothing then proves that infra made that key, so its deletion
   // needs a new review.
   const isOwnKey = keys !== undefined && keys.before === undefined && jsonEquals(run?.recorded, now['desired']);
   if (now['change'] !== 'update' || then['change'] === 'none' || !(isOwnKey || run?.storesNewKey)) return false;

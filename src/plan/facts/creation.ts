@@ -87,7 +87,7 @@ export function wasMadeWhileEphemeral(run: DecidedStep, entries: readonly Owned[
 }
 
 /**
- * Returns the fact of a create with the new resource's `creationMark`, such as its uid. If no answer proves that this
+ * Returns the fact of a create with the new resource's `creationMark`, such as its uid. If no response proves that this
  * create made the resource (`isUnproven`), somebody else may have made it. The fact then loses its `ephemeral` key, so
  * that the resource keeps its default protection.
  */
@@ -97,8 +97,9 @@ export function asCreated(fact: ProviderFact, { creationMark, isUnproven }: Crea
 }
 
 /**
- * Corrects the fact of a create that found its resource already there: removes the keys which say that
- * the step made the resource. A mark in the log's `entries` wins over the `live` one, so that a namesake stays one.
+ * Corrects the fact of a create that found its resource already there: removes the keys which say that the step made
+ * the resource. A UID in the log's `entries` wins over the `live` one, so that a resource that was recreated out of
+ * band is still recognised as such.
  */
 export function asNotCreated(fact: ProviderFact, entries: readonly Owned[] = [], live?: CreationMark): ProviderFact {
   const { ephemeral: _ephemeral, remade: _remade, default_protection: _default, ...found } = fact;

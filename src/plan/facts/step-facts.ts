@@ -357,7 +357,7 @@ export function isAdopted(run: DecidedStep): boolean {
 
 /**
  * The step's identity fields, and the live values of the other fields that the step declares. A live value that
- * satisfies the step is given in the step's spelling.
+ * satisfies the step is given in the declared form.
  */
 export function liveValues({ item, desired, live }: ObservedStep): JsonObject {
   const actual = live?.change.normalized ?? {};
@@ -389,8 +389,8 @@ function adoptedDesired(run: ObservedStep): JsonObject {
 
 /**
  * The step's desired values as they will be once `adopt --write` has edited the playbook. Null if there is no edit, or
- * if some edit is impossible. The adoption records these values, because the cloud's spelling would leave the next plan
- * something to record.
+ * if some edit is impossible. The adoption records these values, because the cloud's normalised values would leave the
+ * next plan something to record.
  */
 export function editedDesired({ desired, live }: ObservedStep): JsonObject | null {
   const leaves = live?.change.leaves ?? [];

@@ -8,7 +8,7 @@ import { withDroppedLabels } from '../facts/step-facts.ts';
 import type { StepRun } from '../step-run.ts';
 
 // An intent stays open when a run ends between sending a request and recording its outcome. This file asks the cloud
-// about such a request, and settlement.ts judges the answer.
+// about such a request, and settlement.ts judges the response.
 
 /**
  * The cloud's evidence on the write of an open intent. `seen` is the read of the resource. `finding` is the result

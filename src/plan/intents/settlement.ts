@@ -82,7 +82,7 @@ function keepsLoggedClaim({ author, logged }: Inquiry, seen: ComparedResource, i
   if (isOurs) return !isOnEarlierResource;
   // Beside other stacks' claims, a fact that says "found" would leave this stack the maker, and now of `seen`.
   if (owned.sharing !== undefined || owned.stack !== fact.stack) return true;
-  // Somebody else's resource stays a namesake. One that the create may have made must not be lost.
+  // Somebody else's resource still counts as recreated out of band. One that the create may have made must not be lost.
   if (isOnEarlierResource) return isMadeByOthers(logged, seen);
   // Without a mark or an id of its own, the claim would pass to a resource that somebody else may have made.
   return owned.creationMark !== undefined || seen.byName === true;
@@ -125,7 +125,7 @@ function withLaterClaims({ ownership }: Author, fact: ProviderFact): ProviderFac
 
 /**
  * Adds to the fact's `memory` how the cloud has normalised the values that were sent, such as a short name that comes
- * back as a full path. The interrupted run never saw those spellings, so they come from the read `seen`. A fact without
+ * back as a full path. The interrupted run never saw those values, so they come from the read `seen`. A fact without
  * `memory` is returned unchanged.
  */
 function withSpellings(fact: ProviderFact, seen: ComparedObservation): ProviderFact {

@@ -3,7 +3,7 @@ import type { PresentObservation } from '../../core/steps/resource.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import type { StepRun } from '../step-run.ts';
 
-// A create without an answer may make its resource after a read has found nothing. This file says how long its intent
+// A create without a response may make its resource after a read has found nothing. This file says how long its intent
 // stays open, and which resource it can have made.
 
 type Settled = Pick<StepRun, 'settlement' | 'provider'>;
@@ -38,7 +38,7 @@ export function isSomebodyElses(open: OpenIntent, { isOfOperation, createdAt }: 
 
 /**
  * Whether the intent of an earlier, interrupted create must stay open until the create is sent again. True if the cloud
- * answers "not visible" for the resource, or if the resource is absent and this step will create it. The earlier create
+ * returns "not visible" for the resource, or if the resource is absent and this step will create it. The earlier create
  * may still be running, and this run may be refused or interrupted before it sends the repeat.
  */
 export function awaitsRepeat(run: StepRun): boolean {
@@ -57,8 +57,8 @@ export function repeatsUnansweredCreate(run: StepRun, now: number): boolean {
 }
 
 /**
- * The nonce of the unanswered create that the step repeats, if the provider finds resources by their nonce. The repeat
- * carries it too, so that the resource counts as created whichever request makes it.
+ * The nonce of the create without a response that the step repeats, if the provider finds resources by their nonce. The
+ * repeat carries it too, so that the resource counts as created whichever request makes it.
  */
 export function nonceToRepeat(run: StepRun): string | undefined {
   const isShared = run.provider?.recovery !== undefined && mayStillLand(run) && awaitsRepeat(run);
@@ -67,8 +67,8 @@ export function nonceToRepeat(run: StepRun): string | undefined {
 
 /**
  * Whether the step's interrupted create may yet make its resource, which no read shows so far. True if the cloud never
- * answered the create, or answered `ALREADY_EXISTS`, and false after any other error. A provider with `recovery` follows
- * an accepted create to its end, so there a create that has an operation is over.
+ * responded to the create, or returned `ALREADY_EXISTS`, and false after any other error. A provider with `recovery`
+ * follows an accepted create to its end, so there a create that has an operation is over.
  */
 export function mayStillLand({ settlement, provider }: Settled): boolean {
   if (settlement === null || (provider?.recovery !== undefined && wasAnswered(settlement.open))) return false;

@@ -42,7 +42,7 @@ const VERDICTS: readonly Row[] = [
   ['unresolved', ({ search }) => search !== null],
 
   ['pending', ({ isLeftStopped }) => isLeftStopped],
-  // In these two rows the live resource is a namesake, so its values say nothing about the request.
+  // In these two rows the live resource was recreated out of band, so its values say nothing about the request.
   ['done', ({ outlivesDelete, operation }) => outlivesDelete && operation === 'succeeded'],
   ['not_applied', ({ isOthers }) => isOthers],
 
@@ -86,7 +86,7 @@ export function isMadeByOthers(open: OpenIntent, seen: ComparedObservation): boo
 
 /**
  * Whether the read shows that the resource is deleted, which includes soft-deleted. Null if the read can't tell: it
- * failed, the cloud answered "not visible", or the resource is still being deleted.
+ * failed, the cloud returned "not visible", or the resource is still being deleted.
  */
 export function isGone(seen: ComparedObservation): boolean | null {
   if (seen.kind === 'absent') return true;

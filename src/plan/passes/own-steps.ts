@@ -73,7 +73,7 @@ export function refuseDoubleRenames({ own }: PlanDraft): void {
 }
 
 /**
- * Throws DiagnosticError if a step of `adopt` or `destroy` has no usable auth, because those verbs can't decide
+ * Throws DiagnosticError if a step of `adopt` or `destroy` has no usable auth, because those commands can't decide
  * anything without reading the live resources.
  */
 export async function requireProviders({ context, own }: PlanDraft): Promise<void> {

@@ -1,5 +1,5 @@
 // A provider can link a step only if it knows the inputs that identify the resource. If a read step supplies such an
-// input, the step gets a stand-in: a placeholder declaration, until decide/early-reads.ts has written the read's answer
+// input, the step gets a stand-in: a placeholder declaration, until decide/early-reads.ts has written the read's result
 // into the step.
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -56,7 +56,7 @@ export function awaitedReads(
 }
 
 /**
- * Builds a placeholder declaration for a step whose resource can't be identified until a read step has answered. Its
+ * Builds a placeholder declaration for a step whose resource can't be identified until a read step has a result. Its
  * `desired` is the step's raw input. It is returned with a copy of the `real` catalogue that neither checks that input
  * nor makes requests from it. `linked` is the partial declaration, if the provider could make one.
  */

@@ -72,7 +72,7 @@ export function futureGrantUrn({ catalogue, declaration }: LinkedStep, desired: 
 
 /**
  * An error for each authoritative step among `items`, that is, each step that removes the grants which it does not
- * list. A loop gets one error. Call it only for `exec`: that verb confirms no plan, so nobody would review the
+ * list. A loop gets one error. Call it only for `exec`: that command confirms no plan, so nobody would review the
  * removals.
  */
 export function refusedAuthorities(items: readonly LinkedStep[]): readonly Diagnostic[] {

@@ -130,8 +130,8 @@ export function partialErrors(request: LinkRequest, { steps, sound }: PartialPla
 
 /**
  * The errors for references to keys that the other step's result never has. A step may also use the keys that only
- * `exec` adds, such as `plan_digest`, if the verb is `exec` or if the step is held by `dry_run` or `reconcile: report`.
- * Such a held step runs under `exec` or not at all.
+ * `exec` adds, such as `plan_digest`, if the command is `exec` or if the step is held by `dry_run` or `reconcile:
+ * report`. Such a held step runs under `exec` or not at all.
  */
 function badReferences({ catalogues, options, verb }: LinkRequest, steps: readonly Step[]): readonly Diagnostic[] {
   return impossibleReferences(catalogues, steps, (step) => {
@@ -157,8 +157,8 @@ function duplicatesIn({ verb }: LinkRequest, { items, diagnostics }: Linked): re
 }
 
 /**
- * Whether the verb is `plan` or `apply`. These two carry out the steps as written and share one digest, whereas `adopt`
- * and `destroy` derive other steps from them.
+ * Whether the command is `plan` or `apply`. These two carry out the steps as written and share one digest, whereas
+ * `adopt` and `destroy` derive other steps from them.
  */
 export function isConverging({ verb }: LinkRequest): boolean {
   return verb === 'plan' || verb === 'apply';
@@ -169,7 +169,7 @@ export function isConverging({ verb }: LinkRequest): boolean {
  * - For `plan` and `apply`, `--prune` or `--no-prune` decides, and otherwise the playbook's `defaults.prune`.
  * - For `destroy`, it takes `--prune`, or a destroy of an ephemeral stack from the log alone. `defaults.prune` is not
  *   enough.
- * - No other verb prunes.
+ * - No other command prunes.
  */
 export function prunesUndeclared(run: LinkRequest & Pick<Prepared, 'playbook'>): boolean {
   const { verb, options, playbook } = run;

@@ -14,7 +14,7 @@ type Selectable = StepNode & { readonly playbook: string; readonly declaration?:
  * The addresses of the steps that `--target` and `--exclude` select. Without `--target`, it starts from all steps, and
  * `--exclude` always wins. Say that a machine depends on a network:
  * - Under `destroy`, targeting the network selects the machine too, and excluding the machine excludes the network.
- * - Under every other verb, targeting the machine selects the network too, and excluding the network excludes the
+ * - Under every other command, targeting the machine selects the network too, and excluding the network excludes the
  *   machine.
  * The grants on a resource that `--replace` names count as targets too, if there is any `--target`.
  */

@@ -11,10 +11,10 @@ import { child, type MapNode, scalarOf } from '../yaml/tree.ts';
 import { ConfigFile, type ConfigResult, someText, textThat, unreadableConfig } from './config-file.ts';
 import { STACK_PATTERN, STACK_PATTERN_WORDS } from './stacks.ts';
 
-/** The credential that a step selects with `credential: NAME`. Keys are spelt as in the file; paths are absolute. */
+/** The credential that a step selects with `credential: NAME`. Keys are written as in the file; paths are absolute. */
 export type CallerCredential = Readonly<z.output<ReturnType<typeof anyCredential>>>;
 
-/** A stack's connection, for verbs that have no playbook. */
+/** A stack's connection, for commands that have no playbook. */
 export interface CallerStack {
   readonly credential: string | null;
   readonly settings: JsonObject | null;

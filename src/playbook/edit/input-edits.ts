@@ -138,7 +138,7 @@ function editsBetween(declared: Json, live: Json, keys: Keys): readonly InputEdi
   if (isSameValue(declared, live)) return [];
   if (Array.isArray(declared) && (live === null || Array.isArray(live))) return listEdits(declared, live ?? [], keys);
   if (isJsonObject(declared) && isJsonObject(live)) return mapEdits(declared, live, keys);
-  // Clouds leave `false` out of their answers.
+  // Clouds leave `false` out of their responses.
   if (live === null && declared !== true) return [{ kind: 'remove', keys }];
   return [{ kind: 'replace', keys, value: typedLike(declared, live ?? false) }];
 }
@@ -173,7 +173,7 @@ function elementEdit(old: Json, successor: Json | undefined, keys: Keys): InputE
     : { kind: 'replace', keys, value: typedLike(old, successor) };
 }
 
-/** Google answers large numbers as text, and takes both. */
+/** Google returns large numbers as a string, and takes both. */
 export function typedLike(declared: Json, live: Json): Json {
   if (typeof declared === 'number' && typeof live === 'string' && `${Number(live)}` === live) return Number(live);
   return typeof declared === 'string' && typeof live === 'number' ? `${live}` : live;

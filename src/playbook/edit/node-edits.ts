@@ -53,7 +53,7 @@ function replacement(source: Source | null, value: Json): NodeEdit | EditObstacl
   return isComputed || hasTemplate(node) ? 'template' : { kind: 'replace', node, value };
 }
 
-/** A template's texts, and its other words. */
+/** A template's strings, and its other words. */
 const TOKEN = /'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|[\w.]+/gs;
 
 /** Parsed templates have no positions, so the literal must be the only one of its spelling. */

@@ -154,7 +154,7 @@ export class Trace {
     return { node: others.length === 0 ? only : site.node, isComputed: true };
   }
 
-  /** A text is named by the one part in which the live text differs. */
+  /** A string is named by the one part in which the live string differs. */
   #inText(parts: readonly Expression[], site: TemplateSite): Source | null {
     const [only, ...others] = parts.filter((part) => part.kind !== 'literal' || part.value !== '');
     if (only !== undefined && others.length === 0) return this.#inExpression(only, [], site);

@@ -94,7 +94,7 @@ export class InputValues implements InputSource {
     return { value: variables.written(name), node: child(workload, name) };
   }
 
-  /** Comes before the value is read, because a verb that sends no secret works without the variables of one. */
+  /** Comes before the value is read, because a command that sends no secret works without the variables of one. */
   #noteSecrets({ spec, entry: { key } }: DeclaredInput, variables: Variables): void {
     const fallback = typeof spec.default === 'object' ? Object.values(spec.default ?? {}).join('') : spec.default;
     const isSecret = hasSecret(spec) || secretByKey(String(fallback), [key]) instanceof Secret;

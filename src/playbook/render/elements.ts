@@ -93,7 +93,7 @@ function holds(when: TreeNode, iter: Iterators, scope: ElementScope): boolean {
     throw wrong(`$when must be a quoted expression, not ${describe(when)}.`, when);
   const written = String(when.value).trim();
   const text = isTemplate(written) ? written : `{{ ${written} }}`;
-  // "{{ a }} == b" renders to a text, which would always count as true.
+  // "{{ a }} == b" renders to a string, which would always count as true.
   if (text.lastIndexOf('{{') !== 0 || !text.endsWith('}}'))
     throw wrong('$when has text outside of {{ }}.', when, 'put the whole condition into one {{ }}');
   return conditionHolds((decided(when, '$when', scope.render({ ...when, value: text }, iter)) ?? null) as Known);

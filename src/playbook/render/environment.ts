@@ -8,7 +8,7 @@ const PREFIX = 'env.';
 /** The exposed variables, and which of them are secret. All playbooks of a plan share one. */
 export class Environment {
   readonly exposed: JsonObject;
-  /** False for verbs that send no secret: one that is not set is then left without a value. */
+  /** False for commands that send no secret: one that is not set is then left without a value. */
   readonly needsSecrets: boolean;
   /** The variables that a secret place uses. Rendering starts over when it has found more. */
   readonly usedAsSecret = new Set<string>();
@@ -41,7 +41,7 @@ export class Environment {
     return new Missing(`${PREFIX}${name} is a secret, and it is empty`, () => hint);
   }
 
-  /** Stands in for a text that is just `{{ env.NAME }}`, if that is a secret and is not set. */
+  /** Stands in for a string that is just `{{ env.NAME }}`, if that is a secret and is not set. */
   unsetSecret(template: string): Secret | null {
     const name = /^\{\{ *env\.(\w+) *\}\}$/.exec(template)?.[1];
     return name !== undefined && this.#isSecret(name) && this.#textOf(name) === ''
@@ -55,7 +55,7 @@ export class Environment {
     for (const name of names) if (!isNamedLikeSecret(name)) this.usedAsSecret.add(name);
   }
 
-  /** The source of a text that is exactly one variable's value. */
+  /** The source of a string that is exactly one variable's value. */
   sourceOf(text: string): string | null {
     const name = Object.keys(this.exposed).find((one) => this.exposed[one] === text);
     return name === undefined || text === '' ? null : PREFIX + name;

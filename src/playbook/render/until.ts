@@ -35,7 +35,7 @@ export function readUntil(node: TreeNode, context: RenderContext, renderer: Rend
     const written = String(node.value).trim();
     const text = isTemplate(written) ? written : `{{ ${written} }}`;
     const template = context.variables.compiler.compile(text);
-    // "{{ a }} == b" renders to a text, which would always count as true.
+    // "{{ a }} == b" renders to a string, which would always count as true.
     if (!template.whole) throw invalid('`until` has text outside of {{ }}.', EXAMPLE);
     const variables = checkNames(template, renderer);
     const secrets = secretsIn(variables).flatMap((secret) => secret.reveal() ?? []);

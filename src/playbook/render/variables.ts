@@ -99,7 +99,7 @@ export class Variables implements Scope {
   readonly #jsonFiles: Set<JsonFile>;
   /** The workload's keys that may turn out to be omitted. */
   readonly #optional: { readonly path: Path; get(): unknown }[] = [];
-  /** Texts from `files` and from other playbooks, whose `{{` is no mistake. */
+  /** Strings from `files` and from other playbooks, whose `{{` is no mistake. */
   readonly #fileTexts: Set<string>;
   /** Decides which elements a list has. A trace must have the same ones as the value that it explains. */
   #shaper: Variables = this;
@@ -151,7 +151,7 @@ export class Variables implements Scope {
     (this.#sources.root ?? this).hasWrittenSecret = true;
   }
 
-  /** Reads a value of another playbook for the current template. Its texts are data, also those with `{{`. */
+  /** Reads a value of another playbook for the current template. Its strings are data, also those with `{{`. */
   take({ value, after }: Passed): Rendered | undefined {
     this.#reads.addAfter(after);
     for (const text of bracedTextsIn(value)) this.#fileTexts.add(text);

@@ -111,7 +111,7 @@ export async function checkOverrides(
   }
 }
 
-/** Overrides the playbook's workload with the verb's action, then each `--workload`, then each `--set`. */
+/** Overrides the playbook's workload with the command's action, then each `--workload`, then each `--set`. */
 export function readWorkload(written: WrittenPlaybook, overrides: WorkloadOverrides, findings: Findings): TreeNode {
   const { isExec, workloads, sets } = overrides;
   let workload = ownWorkload(written);

@@ -38,7 +38,7 @@ export class SecretInput {
     const { action, renderer } = this.#of;
     const takesSecrets = action.generic !== undefined || action.secrets !== undefined;
     if (this.#input === null) {
-      // The error may quote a variable that turns out to be secret, or miss one that this verb does not need.
+      // The error may quote a variable that turns out to be secret, or miss one that this command does not need.
       if (takesSecrets) eachLeaf(this.#traced, (_, keys) => this.#markVariables(this.#traced, keys));
       return { input: {} };
     }

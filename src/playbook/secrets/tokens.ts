@@ -5,7 +5,7 @@ import { type Rendered, Secret } from '../../core/secrets/secret.ts';
 import type { AuthSpec, Step } from '../../core/steps/step.ts';
 import type { Findings } from '../yaml/findings.ts';
 
-/** A shorter secret could appear in other texts by chance. */
+/** A shorter secret could appear in other strings by chance. */
 export const SHORTEST = 8;
 
 /** The token in the variable or file that an auth names, if it can be read. */

@@ -27,7 +27,7 @@ const BY_VALUE = 'decide by a workload value; `infra output` can print the resul
 const HINT =
   'write one expression over `workload` and `env`, such as "{{ workload.env == \'prod\' }}", and choose with --set';
 
-/** Sets each entry's `skip` and `routes`. This happens before anything runs, so every verb takes the same path. */
+/** Sets each entry's `skip` and `routes`. This happens before anything runs, so every command takes the same path. */
 export function decideFlow(entries: ReadonlyMap<string, WorkflowEntry>, findings: Findings): void {
   const steps = [...entries.values()].map(({ written }) => written);
   for (const entry of entries.values()) if (isDisabled(entry)) entry.skip = DISABLED;
@@ -162,7 +162,7 @@ function conditionValue(node: TreeNode, entry: WorkflowEntry): Known | undefined
   if (problem !== undefined && child(entry.written.node, 'loop') !== null && ITER.test(text.replace(QUOTED, '')))
     return refuse(node, entry, "It is decided once for the whole step, so it can't read `iter`.", PER_ELEMENT);
   if (problem !== undefined) return refuse(node, entry, problem.detail, problem.hint ?? HINT);
-  // "{{ a }} == b" renders to a text, which would always count as true.
+  // "{{ a }} == b" renders to a string, which would always count as true.
   if (!entry.context.variables.compiler.compile(text).whole)
     return refuse(node, entry, 'It has text outside of {{ }}.');
   if (BARE_ENV.test(text.replace(QUOTED, '')))

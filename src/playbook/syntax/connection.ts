@@ -37,7 +37,7 @@ export const AUTH = valueType("a credential's name or a mapping", () =>
   z.union([z.string(), z.partial(authSchema(), { type: true })]),
 );
 
-/** A text is the name of a credential. */
+/** A string is the name of a credential. */
 export function readAuth({ key, value, node, findings }: Field, provider: string): AuthSpec | null {
   const written = typeof value === 'string' && value !== '' ? { credential: value } : value;
   if (!isJsonObject(written)) {

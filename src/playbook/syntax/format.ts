@@ -14,7 +14,7 @@ const STEP_ORDER = Object.keys(STEP_KEYS).flatMap((key) =>
 );
 const TOOL_ORDER = Object.keys(TOOL_KEYS).flatMap((key) => (key === 'reconcile' ? [key, 'prune'] : [key]));
 
-/** Plain texts that YAML 1.2 or 1.1 (NoETL's Python) reads as another type. */
+/** Plain strings that YAML 1.2 or 1.1 (NoETL's Python) reads as another type. */
 const OTHER_TYPES = ['core', 'yaml-1.1'].flatMap((schema) =>
   new Schema({ schema }).tags.flatMap((tag) => ('test' in tag && tag.test ? [tag.test] : [])),
 );
@@ -54,7 +54,7 @@ function commentsOf(text: string): readonly string[] {
 }
 
 function rewrite(text: string): string {
-  // The failsafe schema keeps every scalar as the text that was written: 0123, 1.0, ~.
+  // The failsafe schema keeps every scalar as the string that was written: 0123, 1.0, ~.
   const document = parseDocument(text, {
     schema: 'failsafe',
     customTags: (tags) => tags.map((tag) => (tag === stringTag ? scalarWriter(text) : tag)),

@@ -5,7 +5,7 @@ import { isJsonObject, type JsonObject } from '../../core/values/value.ts';
 import { valueType } from '../yaml/key-table.ts';
 import { isOneLine } from './scalars.ts';
 
-/** A text that may be written as a number or boolean. */
+/** A string that may be written as a number or boolean. */
 export function scalar(...checks: z.core.$ZodCheck<string>[]) {
   return z.string().check(...checks, z.meta({ type: ['string', 'number', 'boolean'] }));
 }

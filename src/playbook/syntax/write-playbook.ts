@@ -82,7 +82,7 @@ function escapeCharacter(character: string): string {
   return code > 0xffff ? `\\U${code.toString(16).padStart(8, '0')}` : `\\u${code.toString(16).padStart(4, '0')}`;
 }
 
-/** Escapes texts, and turns unknown values into templates. */
+/** Escapes strings, and turns unknown values into templates. */
 function written(value: Value): unknown {
   if (typeof value === 'string') return literal(value);
   if (isUnknown(value)) return template(value);

@@ -71,7 +71,7 @@ export class Budget {
       throw exceeded(`The playbook's templates make more than ${MAX_TOTAL_OUTPUT} characters.`);
   }
 
-  /** Builds a text once its least length is paid for. */
+  /** Builds a string once its least length is paid for. */
   text(least: number, build: () => string): string {
     this.output(least);
     const text = build();

@@ -60,7 +60,7 @@ function compileValue(text: string, parse: Parse): Template {
   return { parts, whole: parts.length === 1 && typeof parts[0] === 'object' };
 }
 
-/** For the filter `render`, whose result is always a text. */
+/** For the filter `render`, whose result is always a string. */
 export function compileFile(text: string, parse: Parse, budget: Budget): Template {
   budget.steps(text.length / 8);
   const paidParse: Parse = (expression) => {

@@ -16,7 +16,7 @@ function membersOf(value: Known): number {
   return memberCount(value) * (Array.isArray(value) ? PER_VALUE : PER_KEY);
 }
 
-/** Picks from its operands, and reads no text and no map. */
+/** Picks from its operands, and reads no string and no map. */
 export const FIXED: Cost = () => 0;
 
 export const TEXTS: Cost = (value, args) => textLength(value) + PARSING * sumOver(args, textLength);
@@ -34,7 +34,7 @@ export const ITEMS_WITH_ARGUMENTS: Cost = (value, args) =>
 
 export const WHOLE: Cost = (value) => wholeOf(value);
 
-/** Each value has a line, and each line of a text in YAML is indented too. */
+/** Each value has a line, and each line of a string in YAML is indented too. */
 export const INDENTED: Cost = (value) => {
   const { values, characters, depth } = weightOf(value);
   return wholeOf(value) + (values * 10 + characters / 2) * depth;

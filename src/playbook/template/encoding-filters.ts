@@ -27,7 +27,7 @@ const NAME = /^[a-z]([a-z0-9-]*[a-z0-9])?$/;
 const LONGEST_NAME = 63;
 const SLUG_DIGITS = 6;
 
-/** A name that most clouds take. A text that had to change ends in its hash, so that two texts keep two names. */
+/** A name that most clouds take. A string that had to change ends in its hash, so that two strings keep two names. */
 export const slug: Apply = (value, args, budget) => {
   const length = integerArgument(args.get('length'), LONGEST_NAME, 'slug');
   if (length < 2) throw invalid(`slug needs room for at least 2 characters, not ${length}.`);

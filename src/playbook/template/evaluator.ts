@@ -234,7 +234,7 @@ function binary(expression: Of<'binary'>, scope: Scope): Operand {
   return derive(`\`${operator}\``, [first, known(second)], scope.budget, apply);
 }
 
-/** Joins values into a text. References become parts of an unknown text. */
+/** Joins values into a string. References become parts of an unknown string. */
 function concatenate(values: readonly Rendered[], budget: Budget): Rendered {
   if (values.some(holdsSecret))
     return derive('Joining strings', values.map(known), budget, (...plain) =>
@@ -251,7 +251,7 @@ function concatenate(values: readonly Rendered[], budget: Budget): Rendered {
   }
   const [first, ...more] = parts;
   if (more.length === 0 && typeof first !== 'object') return first ?? '';
-  // The empty part makes this a text. A lone reference would keep its result's type.
+  // The empty part makes this a string. A lone reference would keep its result's type.
   return unknownOf(more.length === 0 ? [...parts, ''] : parts);
 }
 

@@ -1,4 +1,4 @@
-// The filter `format`: Python's `%`, for texts, whole numbers and fixed decimals.
+// The filter `format`: Python's `%`, for strings, whole numbers and fixed decimals.
 import { shown, textArgument } from './arguments.ts';
 import type { Budget } from './budget.ts';
 import { invalid } from './expression.ts';

@@ -19,7 +19,7 @@ export function asNumber<T>(value: T | Decimal): T | number {
   return value instanceof Decimal ? value.number : value;
 }
 
-/** For a place that takes texts and no numbers, and for a step. */
+/** For a place that takes strings and no numbers, and for a step. */
 export function asWritten<T>(value: T | Decimal): T | string | number {
   return value instanceof Decimal ? value.toJSON() : value;
 }

@@ -14,7 +14,7 @@ export function typeName(value: Known): string {
   return typeof value === 'string' ? 'a string' : 'a boolean';
 }
 
-/** A text, a number or a boolean. */
+/** A string, a number or a boolean. */
 export function isScalar(value: Known): boolean {
   return typeof asNumber(value) !== 'object';
 }
@@ -46,7 +46,7 @@ export function toText(value: Known, budget: Budget): string {
 /** Python's white space, which is not quite JavaScript's. */
 export const SPACE = String.raw`\t-\r\x1c- \x85\xa0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000`;
 
-/** A text without the characters at its ends that `isDropped` accepts. */
+/** A string without the characters at its ends that `isDropped` accepts. */
 export function stripped(text: string, isDropped: (character: string) => boolean): string {
   let [start, end] = [0, text.length];
   for (const character of text) {
@@ -61,7 +61,7 @@ export function stripped(text: string, isDropped: (character: string) => boolean
   return text.slice(start, end);
 }
 
-/** The same text for equal values. As in Python, `1`, `1.0` and `true` are equal. */
+/** The same string for equal values. As in Python, `1`, `1.0` and `true` are equal. */
 export function identityOf(value: Known, budget: Budget): string {
   budget.readWhole(value);
   return spelledOut(value);
@@ -93,7 +93,7 @@ function equal(a: Known, b: Known, budget: Budget): boolean {
 
 export const SURROGATE = /[\ud800-\udfff]/;
 
-/** Orders two numbers or two texts. */
+/** Orders two numbers or two strings. */
 export function compare(left: Known, right: Known, budget: Budget): number {
   const [a, b] = [asNumber(left), asNumber(right)];
   if (typeof a === 'number' && typeof b === 'number') return Math.sign(a - b);
@@ -159,7 +159,7 @@ export function operatorNamed(name: string): Operator {
   return operator;
 }
 
-/** Beside a text, a decimal is its spelling. */
+/** Beside a string, a decimal is its spelling. */
 function plus(a: Known, b: Known, budget: Budget): Known {
   const joins =
     [a, b].some((one) => typeof one === 'string') && [a, b].every((one) => typeof asWritten(one) === 'string');

@@ -17,7 +17,7 @@ export interface Passed {
 
 const BRACED_TEXTS = new WeakMap<object, readonly string[]>();
 
-/** The texts with `{{`. Memoised, because each pass of a loop may read the same large output. */
+/** The strings with `{{`. Memoised, because each pass of a loop may read the same large output. */
 export function bracedTextsIn(value: Rendered | undefined): readonly string[] {
   if (!isCollection(value)) return typeof value === 'string' && value.includes('{{') ? [value] : [];
   const texts = BRACED_TEXTS.get(value) ?? [...new Set(Object.values(value).flatMap(bracedTextsIn))];

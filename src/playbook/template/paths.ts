@@ -71,7 +71,7 @@ function followSecret(secret: Secret, path: Path): Rendered | Missing {
   const plain = revealed(secret);
   if (plain !== undefined && descendantOf(plain, path) === undefined) {
     const lack = `secret from ${secret.sources.join(', ')} has no ${formatPath(path)}`;
-    // With `is defined`, a position in a text would tell the secret's length.
+    // With `is defined`, a position in a string would tell the secret's length.
     if (typeof plain === 'string' && typeof path[0] === 'number') throw invalid(`The ${lack}.`, 'use a slice');
     return new Missing(`the ${lack}`);
   }

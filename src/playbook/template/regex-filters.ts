@@ -66,7 +66,7 @@ function subjectOf(value: Known, filter: string, budget: Budget): string {
   return toText(typeof asNumber(value) === 'number' ? value : textArgument(value, filter), budget);
 }
 
-/** Texts, and the numbers of the groups between them. */
+/** Strings, and the numbers of the groups between them. */
 function replacementOf(written: string, search: Search): readonly (string | number)[] {
   return written.split(/(\\(?:g<\w*>|[0-7]{3}|\d\d?|.|$))/s).map((part, index) => {
     if (index % 2 === 0) return part;

@@ -2,12 +2,12 @@
 import { invalid } from './expression.ts';
 
 export interface Pattern {
-  /** In RE2's spelling. */
+  /** In RE2's syntax. */
   readonly source: string;
   readonly hasDollar: boolean;
   /** The letters of its escapes: `d` for `\d` and `\D`. */
   readonly escapes: ReadonlySet<string>;
-  /** As in `(a*)*`. Both engines find a match in the same texts, but not always the same match. */
+  /** As in `(a*)*`. Both engines find a match in the same strings, but not always the same match. */
   readonly repeatsEmpty: boolean;
 }
 

@@ -20,7 +20,7 @@ export const STEPS_PER = {
   key: 6,
   /** A short list that a filter makes. */
   pair: 2,
-  /** Of a text that `replace` takes apart. */
+  /** Of a string that `replace` takes apart. */
   piece: 1 / 2,
   hash: 4,
   parsedValue: 6,
@@ -31,7 +31,7 @@ export const STEPS_PER = {
   expression: 30,
   parsedCharacter: 2,
   slugCharacter: 1 / 3,
-  /** Of a text that is compared as UTF-8. */
+  /** Of a string that is compared as UTF-8. */
   encodedCharacter: 1 / 32,
 };
 
@@ -39,7 +39,7 @@ interface Weight {
   readonly values: number;
   /** Of all its maps. */
   readonly keys: number;
-  /** Of its texts and keys. */
+  /** Of its strings and keys. */
   readonly characters: number;
   readonly depth: number;
 }
@@ -81,7 +81,7 @@ export function shortestText(value: Rendered): number {
   return characters + values - 1;
 }
 
-/** 0 for a value that is not written as a text. */
+/** 0 for a value that is not written as a string. */
 export function textLength(value: Rendered | undefined): number {
   return typeof value === 'string' || value instanceof Decimal ? String(value).length : 0;
 }

@@ -38,7 +38,7 @@ export class Findings {
     return empty;
   }
 
-  /** Returns null, which is how readers answer after an error. */
+  /** Returns null, which is how readers return after an error. */
   add(code: Code, detail: string, place: SourceLocation | null, fields: DiagnosticFields = {}): null {
     this.push(diagnostic(code, detail, { source: place && positionOf(place), ...fields }));
     return null;

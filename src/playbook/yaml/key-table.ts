@@ -50,7 +50,7 @@ export function mappingOf(table: KeyTable) {
   return z.strictObject(Object.fromEntries(Object.entries(table).map(([name, key]) => [name, schemaOf(key)])));
 }
 
-/** Reads a number or boolean as its text, as playbooks do. */
+/** Reads a number or boolean as its string, as playbooks do. */
 export function parseAs<T>({ schema }: ValueType<T>, value: Json) {
   return parseShape(schema(), typeof value === 'object' ? value : String(value));
 }

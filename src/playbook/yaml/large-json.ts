@@ -23,7 +23,7 @@ const WORD = /[\w.+-]*/y;
 
 /** A list or a map, as `JSON.parse` made it. */
 type Collection = Record<string | number, Json | Decimal>;
-/** Gets a member's key or index, and the offsets of its key and value. Answers where the value ends. */
+/** Gets a member's key or index, and the offsets of its key and value. Returns where the value ends. */
 type Visitor = (key: string | number, keyStart: number, start: number) => number;
 
 /** Null: an error was reported. Undefined: the text is not JSON, or is past a limit, and must be read as YAML. */
@@ -62,7 +62,9 @@ export class JsonFile {
     return node;
   }
 
-  /** Checks the keys of a collection, and puts back the spelling of numbers that parsing altered. Answers where it ends. */
+  /**
+   * Checks the keys of a collection, and puts back the spelling of numbers that parsing altered. Returns where it ends.
+   */
   index(value: Json | Decimal | undefined, start: number, findings: Findings): number {
     const text = this.#text;
     const keys = text[start] === '{' ? new Set<string>() : null;
@@ -172,7 +174,7 @@ function isWithinLimits(text: string): boolean {
   return depth <= MAX_DEPTH && values <= MAX_VALUES;
 }
 
-/** Answers where the collection ends. */
+/** Returns where the collection ends. */
 function visitMembers(text: string, start: number, visit: Visitor): number {
   const isMap = text[start] === '{';
   let at = skip(GAP, text, start + 1);

@@ -50,7 +50,7 @@ export function readOrdinary(text: string, start: SourceLocation): TreeNode | nu
   return new EventReader(text, events, start).document();
 }
 
-/** Each method answers null for a form that is not ordinary. */
+/** Each method returns null for a form that is not ordinary. */
 class EventReader {
   readonly #text: string;
   readonly #events: readonly Event[];

@@ -20,7 +20,7 @@ export function refuseRepeatedKey(key: string, place: SourceLocation, findings: 
   return findings.add('DUPLICATE_KEY', `The key ${JSON.stringify(key)} appears here for the second time.`, place);
 }
 
-/** `0123`, `0x10` and the integers above 2^53 are texts: they are far more often ids than amounts. */
+/** `0123`, `0x10` and the integers above 2^53 are strings: they are far more often ids than amounts. */
 const DECIMAL = /^[-+]?(?:(?:\d+\.\d*|\.\d+)(?:e[-+]?\d+)?|\d+e[-+]?\d+|0|[1-9]\d*)$/i;
 
 /** The value of an unquoted scalar. It is a plain number only if it prints as it was written. */

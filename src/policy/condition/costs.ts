@@ -7,14 +7,14 @@ import type { Value } from './values.ts';
 export interface Cost {
   /** In steps, the work beyond one pass over the arguments. */
   work(args: readonly Value[]): number;
-  /** The length of the text that it makes. 0 if that is no longer than an argument. */
+  /** The length of the string that it makes. 0 if that is no longer than an argument. */
   length(args: readonly Value[]): number;
 }
 
 const NONE = () => 0;
 /** Reads its arguments once, and makes nothing larger than they are. */
 const ONE_PASS: Cost = { work: NONE, length: NONE };
-/** Compares the part with the text at each position. */
+/** Compares the part with the string at each position. */
 const SEARCH: Cost = { work: ([text, part]) => (lengthOf(text) * lengthOf(part)) / CHARACTERS_PER_STEP, length: NONE };
 /** Converts all the digits before it finds that they are too many. */
 const WHOLE_NUMBER: Cost = { work: ([text]) => lengthOf(text) * 10, length: NONE };
@@ -61,7 +61,7 @@ export const COSTS: ReadonlyMap<string, Cost> = new Map(
     getMilliseconds: PART_OF_TIME,
     startsWith: ONE_PASS,
     endsWith: ONE_PASS,
-    // `Functions` answers these two for texts, at their own cost. The library only refuses other types.
+    // `Functions` answers these two for strings, at their own cost. The library only refuses other types.
     contains: SEARCH,
     matches: SEARCH,
     indexOf: SEARCH,
@@ -78,7 +78,7 @@ export const COSTS: ReadonlyMap<string, Cost> = new Map(
   }),
 );
 
-/** Of a text or of bytes; 0 for any other value. */
+/** Of a string or of bytes; 0 for any other value. */
 export function lengthOf(value: Value | undefined): number {
   return typeof value === 'string' || value instanceof Uint8Array ? value.length : 0;
 }

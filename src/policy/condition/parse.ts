@@ -9,7 +9,7 @@ type Parsed = ReturnType<typeof parse>['expr'];
 /** The library's parser takes quadratic time in white space. */
 const LONG_GAP = /(?<!\s)\s{501}/;
 
-/** A comment or a text, whose characters mean nothing to the parser. */
+/** A comment or a string, whose characters mean nothing to the parser. */
 const COMMENT_OR_TEXT =
   /\/\/.*|\b(?:[bB]?[rR])(?:"""[\s\S]*?(?:"""|$)|'''[\s\S]*?(?:'''|$)|"[^"]*"?|'[^']*'?)|("""|'''|"|')(?:\\[\s\S]|[^\\])*?(?:\1|\\?$)/;
 

@@ -12,7 +12,7 @@ const MOST_KEPT = 200;
 const STEPS_PER_UNIT = 5;
 
 interface Pattern {
-  /** The work for one character of a text. */
+  /** The work for one character of a string. */
   readonly size: number;
   test(text: string): boolean;
 }

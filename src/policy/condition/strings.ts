@@ -28,7 +28,7 @@ function split(this: string, separator: string, limit = NO_LIMIT) {
   return celList(limit < 0n ? parts : atMost(Number(limit), parts, separator));
 }
 
-/** The last part keeps the rest of the text. */
+/** The last part keeps the rest of the string. */
 function atMost(count: number, parts: readonly string[], separator: string): readonly string[] {
   if (count === 0) return [];
   return parts.length <= count ? parts : [...parts.slice(0, count - 1), parts.slice(count - 1).join(separator)];

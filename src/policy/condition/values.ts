@@ -26,7 +26,7 @@ const LONGEST_SHOWN = 200;
 
 export interface Reading {
   readonly defaults: FieldDefaults;
-  /** Texts with a placeholder are unknown. */
+  /** Strings with a placeholder are unknown. */
   readonly hasUnknowns: boolean;
   /** Top-level fields that are not set are unknown. */
   readonly isPartial: boolean;
@@ -153,7 +153,7 @@ function fromJson(json: Json, shape: FieldShape, reading: Reading): Value {
   return json === null ? null : scalarOf(json as string | number | boolean, shape, reading);
 }
 
-/** JSON has large integers, durations and times as texts. */
+/** JSON has large integers, durations and times as strings. */
 function scalarOf(json: string | number | boolean, shape: FieldShape, reading: Reading): Value {
   const { type, path } = shape;
   const text = String(json);

@@ -132,7 +132,7 @@ export function stopsAt(stopped: Json): DangerRule {
   };
 }
 
-/** APIs spell large numbers, and some flags, as strings. */
+/** APIs encode large numbers, and some flags, as strings. */
 const isSet = (value: Json) => ![false, 'false', 0, '0', '0s', ''].some((off) => off === value);
 
 function losing(kind: FieldDangerKind, values: readonly Json[], describe: (path: string) => string): DangerRule {

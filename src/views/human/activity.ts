@@ -14,7 +14,7 @@ const NAMED_IN_HEARTBEAT = 3;
 const SPINNER = [...'⠋⠙⠹⠸⠼⠴⠦⠧⠇⠏'];
 export const FRAME_MS = 100;
 
-/** A verb's phase and running steps, folded from its events. */
+/** A command's phase and running steps, folded from its events. */
 export class Activity {
   /** Of the phase, so that the wait at a prompt does not count. */
   #startedAt: number;

@@ -10,7 +10,7 @@ export function diagnosticDocument(item: Diagnostic): object {
   return { code, severity, summary, detail, address, urn, source, hint, operation, retryable, ...reason };
 }
 
-/** Puts a verb's own keys between those that every report has. */
+/** Puts a command's own keys between those that every report has. */
 export function envelope(command: string, keys: object, diagnostics: readonly Diagnostic[]): object {
   return { format_version: FORMAT_VERSION, command, ...keys, diagnostics: diagnostics.map(diagnosticDocument) };
 }

@@ -27,7 +27,8 @@ import type { Outputs } from '../model/verbs/output.ts';
 import { envelope } from './diagnostic.ts';
 import { fieldDetails, notChecked } from './plan.ts';
 
-// The JSON of verbs without a plan. Each key is named here, so that no internal field is printed and the order stays.
+// The JSON of commands without a plan. Each key is named here, so that no internal field is printed and the order
+// stays.
 
 export function driftDocument(report: DriftReport): object {
   const { target, stack, undeclared, diagnostics } = report;

@@ -36,13 +36,15 @@ export interface Verdict {
   readonly partial: string;
 }
 
-/** The line of a verdict, in every verb and format. A plain text stays the same with gaps, and is followed by them. */
+/**
+ * The line of a verdict, in every command and format. A plain text stays the same with gaps, and is followed by them.
+ */
 export function verdictLine(verdict: Verdict | string, gaps: readonly Gap[] = []): string {
   const { whole, partial } = typeof verdict === 'string' ? { whole: verdict, partial: verdict } : verdict;
   return withGapTexts(gaps.length === 0 ? whole : partial, gaps.map(gapText));
 }
 
-/** For a caller that has the gaps from a verb's JSON. */
+/** For a caller that has the gaps from a command's JSON. */
 export function withGapTexts(line: string, texts: readonly string[]): string {
   return texts.length === 0 ? line : `${line} Not checked: ${texts.join(', and ')}.`;
 }

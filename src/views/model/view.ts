@@ -1,4 +1,4 @@
-// A verb's result, apart from any format. Every text in a view has passed `escapeText`; diagnostics have not.
+// A command's result, apart from any format. Every text in a view has passed `escapeText`; diagnostics have not.
 import type { Hint } from '../../core/advice.ts';
 import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
 import type { HierarchyNode, Locatable } from '../../core/documents/places.ts';

@@ -17,7 +17,7 @@ export interface JobRequest extends Pick<Invocation, 'host' | 'flags'> {
   readonly runner: JobRunner;
   /** It names the comment and the issue. */
   readonly name: string;
-  /** The verb's playbooks and flags. */
+  /** The command's playbooks and flags. */
   readonly words: readonly string[];
 }
 

@@ -12,10 +12,10 @@ export interface VerbResult extends ShownPlan {
   readonly json: JsonObject;
 }
 
-/** The verb does not get these, so no playbook can see them. */
+/** The command does not get these, so no playbook can see them. */
 const JOB_TOKENS = ['GITHUB_TOKEN', 'ACTIONS_ID_TOKEN_REQUEST_TOKEN', 'GITLAB_TOKEN', 'GITLAB_ID_TOKEN'];
 
-/** Signs in unless the playbook is untrusted, runs the verb, and shows its result in the job. */
+/** Signs in unless the playbook is untrusted, runs the command, and shows its result in the job. */
 export async function runVerb(
   { host, runner }: JobRequest,
   verb: string,

@@ -54,7 +54,7 @@ export function isOfferable(value: string): boolean {
   return isOneLine(value, MAX_LENGTH) && !ACTIVE_IN_QUOTES.test(value);
 }
 
-/** A file that is missing or broken has nothing to offer. The verb itself will say why. */
+/** A file that is missing or broken has nothing to offer. The command itself will say why. */
 async function orNone<T>(values: Promise<readonly T[]> | undefined): Promise<readonly T[]> {
   try {
     return (await values) ?? [];

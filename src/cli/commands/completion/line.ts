@@ -28,7 +28,7 @@ export function flagsOf({ flags }: CommandSpec): readonly NamedFlag[] {
   });
 }
 
-/** `words` follow the verb, and end with the one under the cursor. */
+/** `words` follow the command, and end with the one under the cursor. */
 export function readLine(command: CommandSpec, words: readonly string[]): Line {
   const flags = flagsOf(command);
   const parts = words.flatMap((word) => /^(--[\w-]+)=(.*)$/.exec(word)?.slice(1) ?? word).map(unquoted);

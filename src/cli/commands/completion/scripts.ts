@@ -1,4 +1,5 @@
-// Verbs and flags stand in the script, so they complete at once. For values it runs `infra completion SHELL -- WORDS`.
+// Commands and flags stand in the script, so they complete at once. For values it runs `infra completion SHELL --
+// WORDS`.
 
 interface Word {
   readonly name: string;

@@ -1,7 +1,7 @@
 import { POLICY_KEYS, snakeCase } from '../../../policy/policy-file.ts';
 import { schemaText, tableSchema } from './convert.ts';
 
-/** Each key has two spellings, and a required one needs either. */
+/** Each key has two names, and a required one needs either. */
 export function policySchemaText(): string {
   const { properties, required = [], ...mapping } = tableSchema(POLICY_KEYS, (_, schema) => schema);
   const inSnakeCase = Object.entries(properties).map(([key, schema]) => [snakeCase(key), schema]);

@@ -1,4 +1,4 @@
-// The schemas of the results of the verbs without a plan.
+// The schemas of the results of the commands without a plan.
 import * as z from 'zod/mini';
 import { VERDICTS } from '../../../core/documents/plan.ts';
 import {
@@ -98,7 +98,7 @@ const requests = listOf({
   hint: maybeText,
 });
 
-/** The JSON of the verbs without a plan, by `command`. */
+/** The JSON of the commands without a plan, by `command`. */
 const REPORTS: Record<string, Shape> = {
   drift: {
     stacks: z.optional(texts),
@@ -193,7 +193,7 @@ const REPORTS: Record<string, Shape> = {
 const reports = Object.entries(REPORTS).map(([command, shape]) =>
   z.object({ ...ENVELOPE, command: z.literal(command), ...shape }),
 );
-/** Of these verbs, only the envelope is described. */
+/** Of these commands, only the envelope is described. */
 const answer = z.object({
   format_version: ENVELOPE.format_version,
   command: z.enum(['explain', 'emulator', 'unlock', 'init']),

@@ -11,7 +11,10 @@ export function primaryAddress(address: string, { addressAliases = [] }: Emulato
 
 const ACCESS_FIELDS = { serviceAccount: 'userByEmail', group: 'groupByEmail' } as const;
 
-/** Turns each grant of a deleted account or group into its `deleted:` form. A namesake gets none of them. */
+/**
+ * Turns each grant of a deleted account or group into its `deleted:` form. A new one of the same name gets none of
+ * them.
+ */
 export function markDeleted(world: World, kind: keyof typeof ACCESS_FIELDS, address: string, uid: string): void {
   const member = `${kind}:${address.toLowerCase()}`;
   const deleted = `deleted:${member}?uid=${uid}`;

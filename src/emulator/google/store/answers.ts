@@ -1,8 +1,8 @@
-// Google does not return every field as it was sent: it drops some, and spells others in its own way.
+// Google does not return every field as it was sent: it drops some, and normalises others.
 import { isList, isObject, type Json, type JsonObject, ownEntry } from '../../json.ts';
 import { idOf, isStrict, kindOf, ownerNumber, type StoreRequest } from './request.ts';
 
-/** The answer for a value that was sent. Null: the response lacks the field. */
+/** The response for a value that was sent. Null: the response lacks the field. */
 type Answer = (sent: Json, request: StoreRequest) => Json;
 
 /** By dotted path without list positions. */

@@ -74,7 +74,7 @@ const KINDS: readonly (readonly [Marks, kinds: string])[] = [
 
 const BY_KIND = new Map(KINDS.flatMap(([marks, kinds]) => kinds.split(/\s+/).map((kind) => [kind, marks] as const)));
 
-/** The marks of the resource that is being saved: new ones in a create, else those that it has. Compute sets its own. */
+/** The UIDs of the resource that is being saved: new ones in a create, else those that it has. Compute sets its own. */
 export function creationMarks(request: StoreRequest): JsonObject {
   const marks = Object.entries(BY_KIND.get(kindOf(request)) ?? {});
   if (marks.length === 0) return {};

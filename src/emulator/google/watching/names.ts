@@ -20,7 +20,7 @@ export function typeWord(name: string): string {
   return ownEntry(TYPES, collection) ?? singular.replace(/^./, (first) => first.toUpperCase());
 }
 
-/** GKE's entries and assets spell a zonal location as `zones/Z`. */
+/** GKE's entries and assets write a zonal location as `zones/Z`. */
 export function withZones(name: string): string {
   return name.replace(/\/locations(?=\/[a-z]+-[a-z]+\d+-[a-z]\/)/, '/zones');
 }

@@ -140,7 +140,7 @@ export class World {
     return name.startsWith('projects/') ? this.findProject(name.slice('projects/'.length)) : undefined;
   }
 
-  /** Spells a project's name with its number. Other names stay as they are. */
+  /** Writes a project's name with its number. Other names stay as they are. */
   canonicalName(name: string): string {
     return this.projectNamed(name)?.name ?? name;
   }

@@ -175,7 +175,7 @@ export interface ResourceDefinition extends ReadDefinition {
   readonly fields: Declaration['fields'];
   /** Replaces `fields` where they depend on the declaration. */
   readonly fieldsOf?: (desired: ValueObject) => Declaration['fields'];
-  /** Checks the fields whose text came from another step's result. `labels.*` is each entry of that map. */
+  /** Checks the fields whose string came from another step's result. `labels.*` is each entry of that map. */
   readonly lateFormats?: Readonly<Record<string, (text: string, key: string) => FormatProblem | null>>;
   /** Normalises fields from a result or a fact as if a playbook had declared them. Returns only those fields. */
   readonly normalize?: (desired: ValueObject) => ValueObject;

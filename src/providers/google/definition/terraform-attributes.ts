@@ -153,7 +153,7 @@ export class Attributes {
     for (const key of keys) this.#used.add(key);
   }
 
-  /** The text of the first of these attributes that is set. Throws Untranslatable. */
+  /** The string of the first of these attributes that is set. Throws Untranslatable. */
   need(...keys: readonly string[]): string {
     const key = keys.find((one) => this.has(one)) ?? keys[0] ?? '';
     const value = whole(this.take(key), key);

@@ -27,7 +27,10 @@ export interface Found {
 type Parent = Pick<Found, 'name' | 'home'> & Partial<Pick<Found, 'body'>>;
 type Items = Answer<readonly JsonObject[]>;
 
-/** A few APIs answer for projects that have not enabled them. In a larger scope, asking all the same costs too much. */
+/**
+ * A few APIs also work in projects that have not enabled them. So every project is asked, unless the scope has more
+ * than this many.
+ */
 const ASK_ALL_UP_TO = 100;
 const LOCATION = /\/(?:locations|regions|zones)\/\*$/;
 
@@ -37,10 +40,7 @@ export class GenericFinder implements Finder {
   readonly #asksAll: boolean;
   readonly #refusals = new Map<string, { readonly places: Set<string>; readonly why: Diagnostic }>();
 
-  /**
-   * A few APIs also work in projects that have not enabled them. So every project is asked, unless the scope has more
-   * than this many.
-   */
+  /** `isSelected` says that the user has named the kinds. */
   constructor(survey: Survey, isSelected: boolean) {
     this.#survey = survey;
     this.#asksAll = isSelected || survey.projectIds.length <= ASK_ALL_UP_TO;

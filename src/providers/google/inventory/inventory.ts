@@ -128,7 +128,7 @@ function withMirroredKind(kind: string): readonly string[] {
   return inner === undefined ? [kind] : [kind, inner];
 }
 
-/** Also takes a kind as its actions spell it: `google.cloudresourcemanager.folders`. */
+/** Also takes a kind as its actions name it: `google.cloudresourcemanager.folders`. */
 function kindNamed(written: string): string {
   const name = written.replace(/^google\.|\.ensure$/g, '');
   if (DEFAULT_KINDS.includes(name)) return name;

@@ -9,7 +9,7 @@ interface Known {
   readonly roles: string;
 }
 
-/** Permissions spell a collection in their own way: `cloudbuild.workerpools`, `iam.googleapis.com/oauthClients`. */
+/** Permissions name a collection in their own way: `cloudbuild.workerpools`, `iam.googleapis.com/oauthClients`. */
 const keyOf = (name: string) => name.replace('.googleapis.com/', '.').toLowerCase();
 
 const KNOWN: ReadonlyMap<string, Known> = new Map(

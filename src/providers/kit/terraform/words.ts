@@ -19,7 +19,7 @@ export interface Dictionary {
   /** The subject of `infra explain` that lists the kinds near a type: its service, or else its cloud. */
   listingOf(type: string): string;
   counterpartOf(type: string): Counterpart | null;
-  /** What to do in place of a type or data source without a counterpart, where that is known. */
+  /** The advice for a type or data source without a counterpart, where that is known. */
   insteadOf?(type: string): string | undefined;
   /** The types that have an argument of this name, and that may become this action. */
   typesWith(argument: string, action: string): readonly string[];

@@ -67,7 +67,7 @@ export function payloadOf(
   return JSON.stringify([...given, ...deleted.map((key) => ({ key }))]);
 }
 
-/** What later versions have done to the entries `keys`, which a step wrote in the version `ownId`. */
+/** Finds how later versions have changed the entries `keys`, which a step wrote in the version `ownId`. */
 export function laterChanges(
   ownId: string,
   keys: readonly string[],

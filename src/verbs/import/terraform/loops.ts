@@ -168,7 +168,7 @@ class Template {
     return [expression(resultText(this.#placeOf(first.address).name, first.path, this.#column(elements, column)))];
   }
 
-  /** Texts that differ only by the element's key need no column. Names keep the path that they share. */
+  /** Strings that differ only by the element's key need no column. Names keep the path that they share. */
   #ofTexts(texts: readonly string[], name: string): readonly (string | Reference)[] {
     const [first = ''] = texts;
     if (allEqual(texts)) return [first];

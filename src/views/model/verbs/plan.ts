@@ -36,7 +36,7 @@ export interface PlanOptions extends Detail {
   readonly applyCommand: string;
 }
 
-/** By the verb that confirms the plan. */
+/** By the command that confirms the plan. */
 const WORDS = {
   apply: {
     title: 'Plan of',

@@ -75,7 +75,7 @@ const TYPE_NAMES = {
   BIGDECIMAL: 'BIGNUMERIC',
 };
 
-/** The columns of a schema or a record, with the one name that BigQuery answers for each type. */
+/** The columns of a schema or a record, with the one name that BigQuery returns for each type. */
 function columnsOf(record: JsonObject): readonly JsonObject[] {
   return objectsAt(record, 'fields').map((column) => {
     const type = stringAt(column, 'type')?.toUpperCase() ?? '';

@@ -131,7 +131,7 @@ function listClusters(request: StoreRequest): Json {
 
 const MONITORING_SCOPE = 'https://www.googleapis.com/auth/monitoring.write';
 
-/** GKE's answer for a value that was sent, by path. */
+/** GKE's response for a value that was sent, by path. */
 const ANSWERS: Readonly<Record<string, (sent: Json) => Json>> = {
   'maintenancePolicy.window.dailyMaintenanceWindow.startTime': (time) => String(time).padStart(5, '0'),
   'ipAllocationPolicy.clusterIpv4CidrBlock': (range) => String(range).replace(/^\//, '10.32.0.0/'),

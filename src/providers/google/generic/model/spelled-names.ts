@@ -14,7 +14,7 @@ export interface References {
   readonly byField?: readonly (readonly [path: RegExp, collection: string])[];
   /** Objects that name a resource by several members, keyed by a member that only such an object has. */
   readonly byMembers?: Readonly<Record<string, string>>;
-  /** Fields whose text is a program, such as a query. */
+  /** Fields whose string is a program, such as a query. */
   readonly inCode?: { readonly fields: RegExp; readonly namesIn: (code: string) => readonly string[] };
 }
 

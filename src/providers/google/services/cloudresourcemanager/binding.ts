@@ -76,12 +76,12 @@ const URN = 'google:iam:binding:';
 
 /** The differences between grants on organisations, folders, projects and billing accounts. */
 interface Holder extends PolicyLimits {
-  /** The start of the resource's name. */
-  readonly start: string;
   /** The prefix of the resource's name. */
+  readonly start: string;
+  /** The prefix of the names of its actions. `permissions` is the same for its permissions. */
   readonly actions: string;
   readonly permissions: string;
-  /** The prefix of the names of its actions and permissions. */
+  /** The input that names the resource. */
   readonly field: InputField;
   /** The input in `field` has the project's id, without the prefix `start`. */
   readonly isProjectId?: boolean;
