@@ -1,13 +1,22 @@
 // Reads from a checkout of GoogleCloudPlatform/magic-modules what the provider's schema does not say about an attribute.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { load } from 'js-yaml';
+import { loadAll } from 'js-yaml';
 
 export const folded = (word) => word.replaceAll('_', '').toLowerCase();
 const read = (...path) => readFileSync(join(...path), 'utf8');
-/** Go's reader takes repeated keys and Ruby's tags, and a template's directives are no YAML. */
-const readYaml = (...path) =>
-  load(read(...path).replace(/^(?:[\s-]*|cai_\w+: )\{\{.*\}\}$|!ruby\/\S+/gm, ''), { json: true });
+const NO_YAML = /^(?:[\s-]*|cai_\w+: )\{\{.*\}\}$|!ruby\/\S+/gm;
+const QUOTED_VALUE = /^ *\w+:\s+(?:'(?:[^']|'')*'|"(?:[^"\\]|\\[\s\S])*")$/gm;
+
+/**
+ * Go's reader takes repeated keys, Ruby's tags, a second document, and quoted lines that are not indented. A template's
+ * directives are no YAML.
+ */
+function readYaml(...path) {
+  const text = read(...path).replace(NO_YAML, '');
+  const indented = text.replace(QUOTED_VALUE, (member) => member.replaceAll('\n', `\n${/^ */.exec(member)[0]} `));
+  return loadAll(indented, { json: true })[0];
+}
 
 /**
  * Gives `factsOf(type, path)`. Each fact may be missing:
