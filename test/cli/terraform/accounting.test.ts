@@ -105,3 +105,47 @@ test.each([
     expect(removed).toEqual(['google_folder.top', `google_${type}.x`]);
   },
 );
+
+test("a NAT's step leaves out the addresses that stay in Terraform, and another router's NAT keeps its own", async () => {
+  const addresses = { region, project, nat_ips: [`${P}/regions/${region}/addresses/out`] };
+  const nat = (router: string) => resource(`compute_router_nat.${router}`, { ...addresses, router, name: 'nat' });
+  const part = resource('compute_router_nat_address.part', { ...addresses, router: 'east', router_nat: 'nat' });
+  const { inputs } = await translate(state(nat('east'), nat('west'), part));
+  expect([inputs['east']?.['natIps'], inputs['west']?.['natIps']]).toEqual([undefined, addresses.nat_ips]);
+});
+
+const DATABASE = { instance: 'main', name: 'shop', ddl: ['CREATE'] };
+const AUTHORITY = { id: `${P}/locations/${region}/caPools/main/certificateAuthorities/x`, type: 'SUBORDINATE' };
+
+test.each([
+  ['spanner_database', { ...DATABASE, version_retention_period: '1h' }, { extraStatements: ['CREATE'] }],
+  [
+    'spanner_database',
+    { ...DATABASE, version_retention_period: '3d', default_time_zone: 'UTC' },
+    {
+      extraStatements: [
+        'ALTER DATABASE `shop` SET OPTIONS (default_time_zone="UTC")',
+        'CREATE',
+        'ALTER DATABASE `shop` SET OPTIONS (version_retention_period="3d")',
+      ],
+    },
+  ],
+  [
+    'spanner_database',
+    { ...DATABASE, database_dialect: 'POSTGRESQL', version_retention_period: '3d' },
+    { extraStatements: ['CREATE', 'ALTER DATABASE "shop" SET spanner.version_retention_period TO "3d"'] },
+  ],
+  ['compute_instance_group', { ...GROUP, network: 'hub' }, { network: `${P}/global/networks/hub` }],
+  ['compute_firewall', { name: 'x', network: 'hub', enable_logging: true }, { logConfig: { enable: true } }],
+  ['privateca_certificate_authority', { ...AUTHORITY, desired_state: 'DISABLED' }, { state: 'DISABLED' }],
+])('a %s with %j comes over whole', async (type, values, fields) => {
+  const { inputs, held } = await translate(state(resource(`${type}.x`, { project, ...values })));
+  expect([inputs['x'], held]).toMatchObject([fields, []]);
+});
+
+test('a stopped machine from a template is held', async () => {
+  const values = { project, zone, name: 'x', desired_status: 'TERMINATED' };
+  expect((await translate(state(resource('compute_instance_from_template.x', values)))).text).toContain(
+    'Held: desired_status',
+  );
+});

@@ -156,8 +156,7 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
   }
 
   function isDeclared(block: Block, value: Attribute, field: Field, parent: Field, path: Path): boolean {
-    const isSent = field.isDeclarable && !hasTrait('mayBeComputed', type, path);
-    if ((field.isOutputOnly && !isSent) || (attributes.isStored && isReported(field))) {
+    if (!field.isDeclarable || (attributes.isStored && isReported(field))) {
       const mayBeChosen = !field.isOutputOnly && !isEmpty(value) && hasTrait('mayBeComputed', type, path);
       attributes.reported.set(path.join('.'), mayBeChosen);
       if (field.isOutputOnly && isLostSetting(value, path)) omit(WHY.noField, path);
@@ -173,7 +172,7 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
 
   /** Terraform sets some output-only fields through methods of their own. Others only repeat the name. */
   function isLostSetting(value: Attribute, path: Path): boolean {
-    const isConfigured = attributes.isConfigured(path) || path.at(-1) === 'description';
+    const isConfigured = attributes.isConfigured(path) || /^(description$|desired_)/.test(path.at(-1) ?? '');
     return !isEmpty(value) && isConfigured && !located.input['name']?.includes(String(value));
   }
 

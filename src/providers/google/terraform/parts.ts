@@ -42,7 +42,7 @@ function fieldTest(type: string, holder: string): FieldTest | null {
 
 function liesIn({ values }: Instance, holder: Instance, { input }: TranslatedStep): boolean {
   const name = textAt(input, 'name');
-  const isElsewhere = ['project', 'region', 'zone'].some(
+  const isElsewhere = ['project', 'region', 'zone', 'router'].some(
     (key) => values[key] && holder.values[key] && lastId(values[key]) !== lastId(holder.values[key]),
   );
   const namesHolder = (value: Json) =>

@@ -105,7 +105,11 @@ export const terraform: TerraformRules = {
       },
     },
     compute_subnetwork: { ...LOGS_BY_BLOCK, computed: ['subnetwork_id'] },
-    compute_firewall: { ...LOGS_BY_BLOCK, computed: ['enable_logging'] },
+    compute_firewall: {
+      ...LOGS_BY_BLOCK,
+      reshape: { ...LOGS_BY_BLOCK.reshape, '': withLogBlock },
+      implied: ['enable_logging'],
+    },
     compute_router_nat: named('compute.routers.nats', `${ROUTER}/nats/{name}`),
     compute_router_interface: named('compute.routers.interfaces', `${ROUTER}/interfaces/{name}`, {
       rename: { vpn_tunnel: 'linkedVpnTunnel', interconnect_attachment: 'linkedInterconnectAttachment' },
@@ -184,6 +188,7 @@ export const terraform: TerraformRules = {
   parts: {
     compute_attached_disk: { holder: 'compute_instance', fields: ['disks'] },
     compute_resource_policy_attachment: { holder: 'compute_instance', fields: ['resourcePolicies'] },
+    compute_router_nat_address: { holder: 'compute_router_nat', fields: ['natIps', 'drainNatIps'] },
     compute_network_peering_routes_config: { holder: 'compute_network_peering', fields: PEERING_ROUTES },
   },
   unasked: {
@@ -250,6 +255,11 @@ function* firewallPolicyTypes(): Generator<[string, TypeRule]> {
 /** Google returns a rule's IPv6 address as a block. Without the length, it equals the address that reserves it. */
 function withBareAddress(key: string): <Rule extends Block>(rule: Rule) => Rule {
   return (rule) => (typeof rule[key] === 'string' ? { ...rule, [key]: rule[key].replace(/\/96$/, '') } : rule);
+}
+
+/** The deprecated `enable_logging` stands for an empty `log_config`. */
+function withLogBlock({ enable_logging: isLogged, ...firewall }: Block): Block {
+  return isLogged === true && isEmpty(firewall['log_config']) ? { ...firewall, log_config: [{}] } : firewall;
 }
 
 /** The block that is there gives the type: `tcp_health_check`. */

@@ -19,7 +19,7 @@ export const terraform: TerraformRules = {
 
 /** Terraform enables a new authority, unless it is told otherwise. Google leaves it staged. */
 function withState({ desired_state: state, ...authority }: Block, { type }: Block): Block {
-  const isStaged = state === 'STAGED' || type === 'SUBORDINATE';
+  const isStaged = state === 'STAGED' || (type === 'SUBORDINATE' && state !== 'DISABLED');
   return { ...authority, state: isStaged ? null : state || 'ENABLED' };
 }
 
