@@ -203,10 +203,7 @@ export interface KindTraits {
     readonly field: string;
     readonly kind?: KindDefinition;
     readonly self?: JsonObject;
-    /**
-     * The order of deletion among peers enters no digest. An input that was added after a release needs this to keep
-     * older digests.
-     */
+    /** The order of deletion among peers enters no digest. A newer input needs this to keep older digests. */
     readonly hasSoftOrder?: true;
   };
   /** Whether another ensure step, which does not name this one, must wait for it. */

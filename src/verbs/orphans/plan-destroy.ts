@@ -48,7 +48,7 @@ export interface CleanUp {
   readonly kept: readonly { readonly urn: string; readonly why: string }[];
 }
 
-const RIDER = 'it goes with its container, and the next clean-up records that';
+const WITH_CONTAINER = 'it goes with its container, and the next clean-up records that';
 
 /** `infra orphans --plan-destroy`: the steps of a playbook that deletes the orphans, dependants first. */
 export async function planCleanUp(request: CleanUpRequest): Promise<CleanUp> {
@@ -86,7 +86,7 @@ function whyWithoutStep(outcome: Outcome, owned: Owned | null): string | null {
   if (outcome.kind === 'keep') return phraseText(outcome.reason.why);
   if (outcome.kind === 'release') return phraseText(outcome.why);
   if (outcome.kind !== 'within') return null;
-  return owned === null || isMade(owned) ? RIDER : `found as declared; ${RIDER}`;
+  return owned === null || isMade(owned) ? WITH_CONTAINER : `found as declared; ${WITH_CONTAINER}`;
 }
 
 /** `earlier` has, by URN, the resources that must be deleted first. */

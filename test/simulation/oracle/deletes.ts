@@ -33,7 +33,7 @@ export function judgeRollback(write: Undoing, thing: Thing): void {
   const { origin, maker, meetsUnansweredCreate } = ledger.biographyOf(thing);
   if (goesWithParent(write, thing) || goesWithGroup(write, thing)) judgeContents(write, thing);
   else if (maker === 'console' && meetsUnansweredCreate)
-    ledger.tally.excuse('deletes', 'a namesake of an unanswered create');
+    ledger.tally.excuse('deletes', 'a resource that somebody else made after a create without a response');
   else if (maker === run.stack && origin?.command.exitCode !== 0) judgeUndoing(write, thing);
   else throw breach({ exchange }, 2, 'a rollback deleted a resource that no broken run of its stack made', thing);
 }
@@ -139,10 +139,11 @@ function mayDeleteStrangers({ ledger, run }: Write, thing: Thing, kind: Kind): b
   const { predecessor, knownTo, cameDuringCreate, meetsUnansweredCreate } = ledger.biographyOf(thing);
   const hasId = isYandex(kind) && kind.loop !== 'Yandex: child' && !isBucket(thing);
   const hasMark = kind.holdsData ? !kind.lacksMark : !isYandex(kind) && (hasUid(thing) || hasCreationTime(thing));
-  if (meetsUnansweredCreate) return ledger.tally.excuse('deletes', 'a namesake of an unanswered create');
+  if (meetsUnansweredCreate)
+    return ledger.tally.excuse('deletes', 'a resource that somebody else made after a create without a response');
   if (predecessor !== undefined && !hasId && !hasMark)
-    return ledger.tally.excuse('deletes', 'a namesake without a mark');
-  if (cameDuringCreate && !hasId) return ledger.tally.excuse('deletes', 'a namesake made during the create');
+    return ledger.tally.excuse('deletes', 'a recreated resource without a uid');
+  if (cameDuringCreate && !hasId) return ledger.tally.excuse('deletes', 'one made during the create');
   if (!run.shown.argv.includes('--include-found')) return false;
   // A namesake of a folder or of a resource with an id counts as found once an apply has recorded it.
   const getsNewId = kind.id === 'folder' || thing.type.startsWith('cloudidentity.');

@@ -6,11 +6,13 @@ export const EXCEPTIONS = {
   'an edit just before the write': 'Without an etag, the cloud cannot refuse a write that follows an edit closely.',
   'an edit during a create': 'A create sends every declared field, also in the requests that complete it.',
   'an edit of a hidden value': 'A digest has no trace of a value that may be a secret.',
-  'a namesake without a mark': 'The cloud answers nothing that tells the two apart.',
-  'a namesake of an unanswered create': 'Nothing says who made a resource that is exactly as declared.',
-  'a namesake made during the create': 'The mark comes from the first read after the create.',
-  'an unanswered create that differs': "Its resource counts as found, and a preview's destroy gives those up.",
-  'an unanswered create that fails later': 'No answer has named its operation, so only a read can confirm it.',
+  'a recreated resource without a uid': 'The cloud returns nothing that tells the two apart.',
+  'a resource that somebody else made after a create without a response':
+    'Nothing says who made a resource that is exactly as declared.',
+  'one made during the create': 'The UID comes from the first read after the create.',
+  'a resource that differs from its step': "Its resource counts as found, and a preview's destroy gives those up.",
+  'a create that gets no response and fails later':
+    'No response has named its operation, so only a read can confirm it.',
   'a create that lands after its repeat':
     'Nothing can withdraw a request, and nothing tells it from one that was dropped.',
   'a read that lags behind an interrupted delete': 'Nothing tells it from a delete that had no effect.',

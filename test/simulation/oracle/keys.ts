@@ -25,7 +25,7 @@ export function judgeKeyDelete(write: Write, key: Thing): void {
   if (!ledger.biographyOf(key).isOwn && !run.shown.argv.includes('--include-found')) {
     if (!ledger.biographyOf(key).meetsUnansweredCreate)
       throw breach(write, 2, 'a key was deleted that no stack made or adopted', key);
-    ledger.tally.excuse('deletes', 'a namesake of an unanswered create');
+    ledger.tally.excuse('deletes', 'a resource that somebody else made after a create without a response');
   }
   // A secret that the playbook has renamed keeps its last version.
   const isDeclared = (version: Thing) => run.shown.declared.some((one) => declaredLabel(one) === labelOf(version));

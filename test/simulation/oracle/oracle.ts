@@ -249,7 +249,11 @@ export class Oracle {
       .flatMap((label) => thingsLabelled(this.#witness.things(), label))
       .some((thing) => ledger.biographyOf(thing).meetsUnansweredCreate);
     const hasFailed = diagnostics.some(({ code }) => code === 'FAILED_STATE');
-    return wasUnanswered && hasFailed && ledger.tally.excuse('reported steps', 'an unanswered create that fails later');
+    return (
+      wasUnanswered &&
+      hasFailed &&
+      ledger.tally.excuse('reported steps', 'a create that gets no response and fails later')
+    );
   }
 
   /** Nothing that a stack made is forgotten, and no file has a secret. */

@@ -54,7 +54,7 @@ export function judgeUnlisted(ledger: Ledger, things: readonly Thing[], rows: Ro
 }
 
 function whyUnowned({ meetsUnansweredCreate, wasLetGo, landedAfterRepeat }: Biography): Excuse | undefined {
-  if (meetsUnansweredCreate && wasLetGo === 'by the preview') return 'an unanswered create that differs';
+  if (meetsUnansweredCreate && wasLetGo === 'by the preview') return 'a resource that differs from its step';
   if (wasLetGo === 'by a cut take-over') return 'a take-over that a crash cuts in two';
   return landedAfterRepeat ? 'a create that lands after its repeat' : undefined;
 }

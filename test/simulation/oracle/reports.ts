@@ -70,7 +70,7 @@ function judgeOutcome(
       by === 'infra' && isWrite && (fate === 'lost' || /"code":\s*5\d\d/.test(answer)) && request.includes(name ?? '');
     if (wasAlone(run) || !run.exchanges.some(isUnanswered))
       throw new Breach(3, 'a step is called changed, and no write succeeded', step.address);
-    ledger.tally.excuse('reported steps', 'a namesake of an unanswered create');
+    ledger.tally.excuse('reported steps', 'a resource that somebody else made after a create without a response');
   }
   const wasMadeOrDeleted = (one: Exchange) =>
     one.by === 'infra' &&

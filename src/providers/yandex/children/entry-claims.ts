@@ -54,8 +54,8 @@ function declaredToo(
 }
 
 /**
- * Whether `writer`, the digest of a step's URN, is this step. A renamed step keeps the entries that it wrote under its
- * former URN.
+ * The error for entries that another step has written. `writer` is the digest of that step's URN. There is no error if
+ * its resource was deleted.
  */
 function writtenBy(writer: string, keys: readonly string[], declaration: Declaration, model: OwnershipModel) {
   const isWriter = ({ urn }: { readonly urn: string }) => urn.startsWith('yandex:') && shortDigest(urn) === writer;

@@ -152,8 +152,7 @@ export function deleteOrder(drafts: readonly ResourceDraft[]): Map<Draft, Delete
       .filter((other) => other.owner.project === owner.project && other.owner.stack === owner.stack)
       .filter((other) => goesFirst(other.definition, definition));
     const users = first.filter((other) => canUse(other.definition, definition));
-    // An order across folders, or from an input that was added after a release, is soft, because the digests of
-    // released plans lack it.
+    // An order across folders, or from a newer input, is soft, because the digests of released plans lack it.
     const isFirm = ({ folderId, definition: { peers } }: ResourceDraft) =>
       folderId === owner.folderId && !(peers?.hasSoftOrder && peers.kind === definition);
     const soft = users.filter((user) => !isFirm(user)).map(addressOf);
@@ -197,8 +196,8 @@ export function readOrder({ step, action, folderId }: Draft, writes: readonly Re
 }
 
 /**
- * The steps that ensure resources which a read may return, wherever they are written. A read by id needs none: its
- * resource exists.
+ * The steps that ensure resources which a read may return, wherever they are written. A read by id names an existing
+ * resource, unless the id is its name.
  */
 export function readSources({ action, folderId, values }: Draft, writes: readonly ResourceDraft[]): readonly string[] {
   const { definition, verb } = action;

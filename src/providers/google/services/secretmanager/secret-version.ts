@@ -285,7 +285,7 @@ function payloadOf(desired: ValueObject): string {
   return Array.from({ length }, () => ALPHABET[randomInt(ALPHABET.length)]).join('');
 }
 
-/** A new key's secret has no other copy. So after a lost response, the version is sent again until a read shows it. */
+/** A new key's secret has no other copy. So its version is sent again, a few times, while the write stays uncertain. */
 async function writeUntilStored(operation: WriteOperation, writing: Writing, plain: JsonObject): Promise<WriteResult> {
   const tries = operation.issued === undefined ? 1 : TRIES_FOR_A_KEY;
   let result = await write(operation, writing, plain);
