@@ -52,15 +52,14 @@ type Combined = Translation & { readonly provider: string };
 /** Writes the playbook of a Terraform state or plan. Steps that fail the checks of `infra plan` are listed instead. */
 export async function importTerraform(request: TerraformImport): Promise<TerraformResult> {
   const { translation, order } = await acceptedTranslation(request);
-  const { provider, resources, leftOut } = translation;
+  const { provider, steps, resources, leftOut } = translation;
   const holds = holdsOf(translation, order.needs, request.valuesFrom === 'cloud');
   const partial = new Map(
-    translation.steps.filter(({ key, lacks }) => lacks?.length && !holds.has(key)).map((one) => [one.key, one]),
+    steps.filter(({ key, lacks }) => lacks?.length && !holds.has(key)).map((one) => [one.key, one]),
   );
   const standing = (resource: TerraformResource) => standingOf(resource, holds, partial);
   const mayLeave = (resource: TerraformResource) => ['whole', 'partial'].includes(standing(resource));
   const removed = removedBlocks(resources, mayLeave);
-  const steps = withStayingNotes(translation, mayLeave);
   const textWith = (loops: Layout['loops']) =>
     playbookText(
       request,
@@ -159,15 +158,10 @@ function removedBlocks(resources: readonly TerraformResource[], mayLeave: (one: 
     .join('');
 }
 
-function withStayingNotes({ steps, resources }: Translation, mayLeave: (one: TerraformResource) => boolean) {
-  const staying = new Set(resources.filter((one) => !mayLeave(one)).map(({ block }) => block));
-  const keys = new Set(resources.filter((one) => mayLeave(one) && staying.has(one.block)).flatMap((one) => one.steps));
-  return steps.map((step) => (keys.has(step.key) ? { ...step, notes: [...step.notes, STAYS] } : step));
-}
-
-const STAYS = 'Terraform still manages this resource too, because another instance of its block is held or left out.';
-const HELD =
-  'A held step is planned, and never applied or adopted. Mend what its comment says, then delete its dry_run.';
+const HELD = [
+  'A held step is planned, and never applied or adopted. Mend what its comment says, then delete its dry_run.',
+  'Terraform must then let go of it too: take it out of the configuration, and run terraform state rm with its desc.',
+];
 const PARTIAL =
   "Some steps lack a value that their comment names. Copy it from Terraform's state before Terraform lets go.";
 const LET_GO = advice`After ${infra('adopt')}, replace these resources in Terraform with the blocks below, and run terraform apply.`;
@@ -184,7 +178,7 @@ function playbookText(
     'To compare it with the cloud, and to record that the stack owns the existing resources:',
     completeCommands(advice`  ${infra('plan', THIS_FILE)}`),
     completeCommands(advice`  ${infra('adopt', THIS_FILE)}, and again with --confirm <digest>`),
-    ...(layout.holds.size === 0 ? [] : ['', HELD]),
+    ...(layout.holds.size === 0 ? [] : ['', ...HELD]),
     ...(layout.steps.some(({ lacks }) => lacks?.length) ? ['', PARTIAL] : []),
     ...(remarks.length === 0 ? [] : ['', ...remarks]),
     ...leftOut.flatMap((one) => leftOutLines(one)),

@@ -184,6 +184,16 @@ test('a resource without a name says which attribute it lacks', async () => {
 const topic = (index: string, values = {}) =>
   resource(`pubsub_topic.all["${index}"]`, { project, name: index, ...values }, { index });
 
+test('an instance that is left out holds the others of its block, and so does one that is held by them', async () => {
+  const reader = (index: string) =>
+    resource(`pubsub_subscription.each["${index}"]`, { project, name: index, topic: index }, { index });
+  const { held, removed, text } = await translate(
+    state(topic('nameless', { name: null }), topic('fine'), reader('fine'), reader('foreign')),
+  );
+  expect([held, removed]).toEqual([['all_fine', 'each_fine', 'each_foreign'], ['google_folder.top']]);
+  expect(text).toMatch(/# Held: Terraform keeps its whole block, because .*nameless.* is left out\n/);
+});
+
 test('a loss holds the step and its dependants, and keeps their blocks in Terraform', async () => {
   const { playbook, text, held, removed } = await translate(
     state(
@@ -201,17 +211,17 @@ test('a loss holds the step and its dependants, and keeps their blocks in Terraf
       resource('sql_user.app', { project, instance: 'db', name: 'app', password: 'canary-unmarked' }),
     ),
   );
-  expect(held).toEqual(['all_lossy', 'reader', 'late', 'guess', 'app']);
+  expect(held).toEqual(['all_lossy', 'all_fine', 'reader', 'other', 'late', 'guess', 'app']);
   expect(text).toMatch(/# Held: novelty .*\n {2}- step: all_lossy/);
-  expect(text).toMatch(/# Terraform still manages this resource too.*\n {2}- step: all_fine/);
-  expect(removed).toEqual(['google_folder.top', 'google_pubsub_subscription.other']);
+  expect(text).toMatch(/# Held: Terraform keeps its whole block, because .*lossy.* is held\n {2}- step: all_fine/);
+  expect(removed).toEqual(['google_folder.top']);
 
   const cloud = await openCloudInside({ seed: { projects: [{ projectId: project, parent: ORG }] } });
   const written = JSON.stringify({ ...playbook, defaults: cloud.defaults });
   cloud.writeText('playbook.yaml', written);
   expectExit(await cloud.plan(), 0);
   await cloud.converge();
-  expect(cloud.writes.map((request) => request.replace(/.*\//, '')).sort()).toEqual(['fine', 'folders', 'other']);
+  expect(cloud.writes.map((request) => request.replace(/.*\//, '')).sort()).toEqual(['folders']);
 
   cloud.writeText('playbook.yaml', written.replaceAll('"dry_run":true,', ''));
   const released = await cloud.run(['plan', 'playbook.yaml']);

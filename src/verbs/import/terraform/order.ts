@@ -45,18 +45,30 @@ export function orderOf(
 export function holdsOf({ steps, resources }: Translation, needs: Edges, isLive: boolean): Edges {
   const holds = new Map(steps.filter(({ losses }) => losses.length > 0).map(({ key, losses }) => [key, [...losses]]));
   const origins = new Map(steps.map(({ key, origin }) => [key, origin]));
-  const leftOut = new Map(
-    resources.filter((one) => !isLive && one.steps === null).map(({ address, block }) => [address, block]),
-  );
+  const leftOut = new Map(resources.filter((one) => one.steps === null).map(({ address, block }) => [address, block]));
   const dependants = reversed(new Map([...[...leftOut.keys()].map((address) => [address, []] as const), ...needs]));
+  const blocksOf = new Map<string, string[]>();
+  for (const one of resources) for (const key of one.steps ?? [one.address]) append(blocksOf, key, one.block);
+  const unheld = new Map(groupBy(resources, ({ block }) => block));
   const waiting = [...holds.keys(), ...leftOut.keys()];
-  for (const cause of waiting)
-    for (const key of dependants.get(cause) ?? []) {
-      if (holds.has(key)) continue;
-      const origin = origins.get(cause) ?? leftOut.get(cause);
-      append(holds, key, `it depends on ${origin}, which is ${origins.has(cause) ? 'held' : 'left out'}`);
-      waiting.push(key);
+  const hold = (key: string, reason: string) => {
+    if (holds.has(key)) return;
+    holds.set(key, [reason]);
+    waiting.push(key);
+  };
+  for (const cause of waiting) {
+    const origin = origins.get(cause);
+    const standing = origin === undefined ? 'left out' : 'held';
+    if (origin !== undefined || !isLive)
+      for (const key of dependants.get(cause) ?? [])
+        hold(key, `it depends on ${origin ?? leftOut.get(cause)}, which is ${standing}`);
+    // A `removed` block takes no instance key, so Terraform goes on managing every instance of the block.
+    for (const block of blocksOf.get(cause) ?? []) {
+      for (const key of unheld.get(block)?.flatMap((one) => one.steps ?? []) ?? [])
+        hold(key, `Terraform keeps its whole block, because ${origin ?? cause} is ${standing}`);
+      unheld.delete(block);
     }
+  }
   return holds;
 }
 
