@@ -53,14 +53,23 @@ export const state = (...resources: object[]) => ({
   values: { root_module: { resources: [FOLDER, ...resources] } },
 });
 
-/** `unknown` has the references of each attribute that is known only after apply. */
-export function plan(...resources: (ReturnType<typeof resource> & { unknown?: Record<string, string[]> })[]) {
+interface Planned extends ReturnType<typeof resource> {
+  /** The references of each attribute that is known only after apply. */
+  unknown?: Record<string, string[]>;
+  /** The attributes whose values the configuration has as literals. */
+  constants?: string[];
+}
+
+export function plan(...resources: Planned[]) {
   const each = (unknown: object = {}, value: (references: string[]) => unknown) =>
     Object.fromEntries(Object.entries(unknown).map(([key, references]) => [key, value(references)]));
   const blocks = resources.map((one) => ({
     ...one,
     address: one.address.replace(/\[.*/, ''),
-    expressions: each(one.unknown, (references) => ({ references })),
+    expressions: {
+      ...Object.fromEntries((one.constants ?? []).map((key) => [key, { constant_value: Object(one.values)[key] }])),
+      ...each(one.unknown, (references) => ({ references })),
+    },
   }));
   return {
     format_version: '1.2',

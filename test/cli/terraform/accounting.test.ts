@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Attributes, type Block, WHY } from '../../../src/providers/google/definition/terraform-attributes.ts';
 import { accounted } from '../../../src/providers/google/terraform/accounting.ts';
-import { project, resource, state, translate } from '../../support/terraform.ts';
+import { plan, project, resource, state, translate } from '../../support/terraform.ts';
 
 const P = `projects/${project}`;
 const [region, zone] = ['europe-west1', 'europe-west1-b'];
@@ -148,4 +148,29 @@ test('a stopped machine from a template is held', async () => {
   expect((await translate(state(resource('compute_instance_from_template.x', values)))).text).toContain(
     'Held: desired_status',
   );
+});
+
+test.each(['compute_forwarding_rule', 'compute_global_forwarding_rule'])(
+  'a %s is partial without its external address, and whole if the state reserves it',
+  async (type) => {
+    const [place, address] = [type.includes('global') ? {} : { region }, '203.0.113.7'];
+    const id = `${P}/${type.includes('global') ? 'global' : `regions/${region}`}/forwardingRules/x`;
+    const rule = resource(`${type}.x`, { id, project, ...place, name: 'x', ip_address: address });
+    const { partial, text, removed } = await translate(state(rule));
+    expect([partial, text]).toEqual([[rule.address], expect.stringContaining('# Left out: IPAddress')]);
+    expect(removed).toContain(rule.address);
+    const reserved = resource('compute_address.ip', { project, region, name: 'ip', address });
+    expect((await translate(state(rule, reserved))).partial).toEqual([]);
+  },
+);
+
+test.each([
+  ['maintenance_version', 'POSTGRES_16_4.R20240910.01_02'],
+  ['replica_names', ['copy']],
+])("a database's %s makes it partial only if the configuration sets it", async (key, value) => {
+  const db = resource('sql_database_instance.db', { id: 'db', project, name: 'db', [key]: value });
+  for (const document of [state(db), plan(db)])
+    expect(await translate(document)).toMatchObject({ partial: [], held: [] });
+  const { partial, text } = await translate(plan({ ...db, constants: [key] }));
+  expect([partial, text]).toEqual([[db.address], expect.stringContaining(`# Left out: ${key}`)]);
 });

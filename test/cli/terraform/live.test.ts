@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import { WHY } from '../../../src/providers/google/definition/terraform-attributes.ts';
 import { type Cloud, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { fixture, project, resource, translate } from '../../support/terraform.ts';
+import { fixture, plan as planOf, project, resource, translate } from '../../support/terraform.ts';
 
 const SECRETS = { PASSWORD_DATA: 'canary-of-the-database', SQL_USER_PASSWORD: 'canary-of-the-database' };
 const CONFIG = JSON.stringify({
@@ -208,7 +208,7 @@ test('values that no read returns come from the state, and others that Google la
     stateOf(
       resource('redis_cluster.cache', { id: cache, shard_count: 5, psc_configs: [{ network }] }),
       resource('redis_instance.old', { id: redis, location_id: 'europe-west1-c' }),
-      resource('pubsub_topic.t', { id: topic, labels: { removed: 'since' }, message_retention_duration: '600s' }),
+      resource('pubsub_topic.t', { id: topic, message_retention_duration: '600s' }),
     ),
   );
   expect(parse(playbook).workflow).toMatchObject([
@@ -219,6 +219,54 @@ test('values that no read returns come from the state, and others that Google la
   expect([resources, plan.differing]).toEqual([{ whole: 2, partial: 1, held: 0, left_out: 0 }, []]);
   expect(partial).toEqual([
     { address: 'google_pubsub_topic.t', why: [expect.stringContaining('messageRetentionDuration')] },
+  ]);
+});
+
+test('a `true` or a map entry that Google does not show is named, and its resource is partial', async () => {
+  const [mail, bare, marked, other] = ['subscriptions/mail', 'topics/bare', 'topics/marked', 'topics/other'].map(
+    (name) => `${P}/${name}`,
+  );
+  const web = `${P}/global/instanceTemplates/web`;
+  const cloud = await cloudWith({
+    'pubsub.topics': { name: bare },
+    'pubsub.subscriptions': { name: mail, topic: bare },
+    'compute.instanceTemplates': { name: web, properties: { metadata: { items: [{ key: 'team', value: 'shop' }] } } },
+  });
+  await cloud.outOfBand('PUT', `/v1/${marked}`, { labels: { 'goog-terraform-provisioned': 'true' } }, 'pubsub');
+  await cloud.outOfBand('PUT', `/v1/${other}`, { labels: { team: 'shop' } }, 'pubsub');
+  const labels = { team: 'shop', tier: '' };
+  const { partial, resources } = await importLive(
+    cloud,
+    stateOf(
+      resource('pubsub_subscription.mail', { id: mail, retain_acked_messages: true }),
+      ...[bare, marked, other].map((id, index) => resource(`pubsub_topic.t${index}`, { id, labels })),
+      resource('compute_instance_template.web', { id: web, metadata: labels }),
+    ),
+  );
+  const named = partial.map(({ why }: { why: string[] }) => why.map((one) => /^Left out: (\S+),/.exec(one)?.[1]));
+  expect(named).toEqual([
+    ['retainAckedMessages'],
+    ['labels.team', 'labels.tier'],
+    ['labels.team', 'labels.tier'],
+    ['labels.tier'],
+    ['properties.metadata.items[tier]'],
+  ]);
+  expect(resources).toMatchObject({ whole: 0, partial: 5 });
+});
+
+test('a forwarding rule without its address, and a database without its configured version, are partial', async () => {
+  const [rule, db] = [`${P}/global/forwardingRules/web`, `${P}/instances/db`];
+  const cloud = await cloudWith({
+    'compute.forwardingRules': { name: rule, IPAddress: '203.0.113.7' },
+    'sqladmin.instances': { name: db, settings: { tier: 'db-f1-micro' } },
+  });
+  const planned = planOf(resource('compute_global_forwarding_rule.web', { id: rule, ip_address: '203.0.113.7' }), {
+    ...resource('sql_database_instance.db', { id: 'db', project, maintenance_version: 'old' }),
+    constants: ['maintenance_version'],
+  });
+  expect((await importLive(cloud, JSON.stringify(planned))).partial).toMatchObject([
+    { why: [expect.stringContaining('IPAddress')] },
+    { why: [expect.stringContaining('maintenance_version')] },
   ]);
 });
 

@@ -79,12 +79,15 @@ export function stepAt(located: Located, type: string, attributes: Attributes): 
   const { fields, createOnly } = attributes.isStored
     ? declaredOfState(all, collection)
     : { fields: all, createOnly: [] };
+  const unwritten = [...attributes.reported].flatMap(([path, mayBeChosen]) => (mayBeChosen ? path : []));
+  const chosen = unwritten.filter((path) => attributes.isConfigured(path.split('.')));
   return {
     action: `${api.name}.ensure`,
     input: { ...input, ...fields, ...Object.fromEntries(own) },
     tool: { ...(!isEmpty(options) && { options }), ...(rule.version && { version: rule.version }) },
     createOnly,
-    notes: [...attributes.reported].filter(([, mayBeChosen]) => mayBeChosen).map(([path]) => leftToGoogle(path)),
+    notes: unwritten.filter((path) => !chosen.includes(path)).map(leftToGoogle),
+    lacks: chosen.map((path) => `Left out: ${path}, which the configuration sets and Google changes by itself.`),
   };
 }
 

@@ -114,6 +114,7 @@ class LiveReader {
       createOnly: [...movedPaths(fields, body, collection), ...createOnly],
       notes: offline.notes ?? [],
       lacks: [
+        ...(offline.lacks ?? []),
         ...all.missing.map((path) => `Left out: ${path}, which the state has and Google does not show.`),
         ...unconverted(type, stored, { ...all.fields, name }).map(
           (path) => `Left as it is: Terraform's ${path}, which has no counterpart.`,

@@ -121,7 +121,7 @@ function translateAll(
     const attributes = found === undefined ? read(instance) : new Attributes(found.values);
     const drafts = found === undefined ? stepsOf(type, attributes, grants) : liveSteps(type, found, attributes, grants);
     const steps = withSwitches(type, drafts, attributes, found !== undefined)
-      .map((step) => withInput(step, TYPES.get(type)?.ownInput?.(step.input, instances, instance) ?? step.input))
+      .map((step) => withOwnInput(step, instance, instances))
       .map((step) => variables.fill({ ...step, input: found?.hide(step.input) ?? step.input }, instance, attributes))
       .map((step) => withCreateOnly(step, type, types))
       .filter(({ suffix }) => {
@@ -164,10 +164,14 @@ function withCreateOnly(step: TranslatedStep, type: string, types: readonly stri
 }
 
 /** A value that Google has probably chosen may still be somebody's choice, so a comment names it when it goes. */
-function withInput(step: TranslatedStep, input: JsonObject): TranslatedStep {
+function withOwnInput(step: TranslatedStep, instance: Instance, instances: readonly Instance[]): TranslatedStep {
+  const { ownInput, partialWithout = {} } = TYPES.get(typeOf(instance)) ?? {};
+  const input = ownInput?.(step.input, instances, instance) ?? step.input;
   const isDropped = (keys: readonly string[]) => !hasValueAt(input, keys) && hasValueAt(input, keys.slice(0, -1));
-  const notes = (step.createOnly ?? []).filter((path) => isDropped(path.split('.'))).map(leftToGoogle);
-  return { ...step, input, notes: [...(step.notes ?? []), ...notes] };
+  const dropped = (step.createOnly ?? []).filter((path) => isDropped(path.split('.')));
+  const notes = dropped.filter((path) => !(path in partialWithout)).map(leftToGoogle);
+  const lacks = dropped.flatMap((path) => partialWithout[path] ?? []);
+  return { ...step, input, notes: [...(step.notes ?? []), ...notes], lacks: [...(step.lacks ?? []), ...lacks] };
 }
 
 function withCreateOnlyKey(step: TranslatedStep): TranslatedStep {

@@ -28,11 +28,14 @@ export function withUnread(
     const { live, stored, shown, field } = place;
     const isUnread = place.isUnread || field.isWriteOnly || field.isIn('notReturned');
     if (live === undefined) return isUnread ? stored : restored(place);
-    if (Array.isArray(live))
+    if (Array.isArray(live)) {
+      const present = [live, shown].flatMap(entryKeysIn);
+      for (const key of entryKeysIn(stored)) if (!present.includes(key)) missing.push(`${field.path}[${key}]`);
       return live.map((item: Json) => {
         const twin = twinIn(stored, item) ?? null;
         return merged({ live: item, stored: twin, shown: twinIn(shown, item), field: field.item, isUnread }) ?? item;
       });
+    }
     if (!isJsonObject(live)) return live;
     const members = Object.entries(objectOf(stored)).flatMap(([key, member]) => {
       const inner = { live: memberOf(live, key), shown: memberOf(shown, key), field: field.at(key) };
@@ -44,19 +47,35 @@ export function withUnread(
 
   function restored(place: Versions): Json | undefined {
     const { stored, shown, field } = place;
-    if (shown !== undefined) return field.isOutputOnly || (isZero(shown) && shown === stored) ? shown : undefined;
-    // Google leaves out zeros and removed entries, so here no value is a value.
-    if (field.isEntry || field.type === 'map' || stored === true || isUnasked(stored, field)) return undefined;
+    if (shown !== undefined && (field.isOutputOnly || (isZero(shown) && shown === stored))) return shown;
+    if (shown !== undefined) return isJsonObject(stored) ? restoredObject(place) : undefined;
+    if (field.isEntry || stored === true) return named(field);
+    if (isUnasked(stored, field)) return undefined;
+    if (isJsonObject(stored)) return restoredObject(place);
+    // Google leaves out zeros, so here no value is a value.
     if (isZero(stored) || stored === REDACTED) return field.hasPresence && isZero(stored) ? undefined : stored;
-    if (!isJsonObject(stored)) {
-      missing.push(field.path);
-      return undefined;
-    }
+    return named(field);
+  }
+
+  /** An object comes back for its unread members, unless Google lacks some of the others. */
+  function restoredObject(place: Versions): Json | undefined {
     const before = missing.length;
     const unread = merged({ ...place, live: {} });
     const saysSomething = scalarTextsIn(unread).some((text) => text !== 'false' && text !== '0');
-    return saysSomething && missing.length === before ? unread : undefined;
+    if (!saysSomething) return undefined;
+    return missing.length === before ? unread : named(place.field);
   }
+
+  function named({ path }: Field): undefined {
+    missing.push(path);
+  }
+}
+
+/** Some of Terraform's maps, such as a machine's metadata, are lists of keys and values in the API. */
+function entryKeysIn(list: Json | undefined): string[] {
+  return listOf(list)
+    .map((item) => memberOf(item, 'key'))
+    .filter((key) => typeof key === 'string');
 }
 
 /** Terraform reorders sets, so an element's twin is the one that shares the most values with it. */
