@@ -174,3 +174,17 @@ test.each([
   const { partial, text } = await translate(plan({ ...db, constants: [key] }));
   expect([partial, text]).toEqual([[db.address], expect.stringContaining(`# Left out: ${key}`)]);
 });
+
+test("MySQL's IAM user comes over with its whole address", async () => {
+  const user = {
+    id: 'ann//db',
+    project,
+    instance: 'db',
+    name: 'ann',
+    type: 'CLOUD_IAM_USER',
+    iam_email: 'ann@acme.example',
+  };
+  const { inputs, held } = await translate(state(resource('sql_user.ann', user)));
+  expect(inputs['ann']).toEqual({ name: `${P}/instances/db/users/ann@acme.example`, type: 'CLOUD_IAM_USER' });
+  expect(held).toEqual([]);
+});

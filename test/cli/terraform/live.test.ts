@@ -298,6 +298,21 @@ test("a fleet's feature leaves its memberships' settings to Terraform", async ()
   expect(playbook).toContain('# Left to Terraform: google_gke_hub_feature_membership.a');
 });
 
+test("MySQL's IAM user is found under its short name", async () => {
+  const [type, address] = ['CLOUD_IAM_USER', 'ann@acme.example'];
+  const cloud = await cloudWith({
+    'sqladmin.instances': {
+      name: `${P}/instances/db`,
+      databaseVersion: 'MYSQL_8_0',
+      settings: { tier: 'db-f1-micro' },
+    },
+    'sqladmin.instances.users': { name: `${P}/instances/db/users/${address}`, type },
+  });
+  const user = { id: 'ann//db', project, instance: 'db', name: 'ann', type, iam_email: address };
+  const { resources, plan } = await importLive(cloud, stateOf(resource('sql_user.ann', user)));
+  expect([resources, plan.differing]).toEqual([{ whole: 1, held: 0, left_out: 0 }, []]);
+});
+
 test("a bucket's notification and reader come over, and an object without its content is held", async () => {
   const [bucket, topic] = ['acme-site', `${P}/topics/t`];
   const cloud = await cloudWith({

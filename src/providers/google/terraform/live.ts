@@ -168,7 +168,10 @@ function askedFor(type: string, { collection, input }: Located, stored: Attribut
   const options = mapMembers(rule.options ?? {}, (template) => stored.fill(template));
   // MySQL has one user for each name and host.
   if (collection.get?.options?.['host'] !== undefined && stored.has('host')) options['host'] = stored.need('host');
-  if ('name' in input) return new Resource(collection, { ...input, '@options': options });
+  // A user's type tells whether Google keeps it under another name.
+  const { type: sort } = stored.values;
+  const renaming = collection.rules.naming.keptAs !== undefined && typeof sort === 'string' ? { type: sort } : {};
+  if ('name' in input) return new Resource(collection, { ...input, ...renaming, '@options': options });
   const values = rule.reshape?.['']?.(stored.values, stored.values) ?? stored.values;
   const key = (collection.rules.naming.foundBy ?? ['displayName'])
     .map((field) => [field, values[snakeCase(field)]])

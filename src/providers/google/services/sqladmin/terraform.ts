@@ -9,6 +9,12 @@ function withSource({ region = null, database_version: version = null, host = nu
   return { region, database_version: version, on_premises_configuration: { ...source, host_port: hostPort } };
 }
 
+/** MySQL cuts an IAM user's name at the `@`, and Google creates one only by its whole address. */
+function withWholeAddress(user: Block): Block {
+  const { name, iam_email: address } = user;
+  return typeof address === 'string' && address.startsWith(`${name}@`) ? { ...user, name: address } : user;
+}
+
 export const terraform: TerraformRules = {
   prefixes: ['sql'],
   types: {
@@ -28,7 +34,7 @@ export const terraform: TerraformRules = {
       reshape: { '': withSource },
     },
     sql_database: named('sqladmin.instances.databases', `${SQL_INSTANCE}/databases/{name}`),
-    sql_user: named('sqladmin.instances.users', `${SQL_INSTANCE}/users/{name}`),
+    sql_user: named('sqladmin.instances.users', `${SQL_INSTANCE}/users/{name}`, { prepare: withWholeAddress }),
     sql_ssl_cert: { holdsSecret: true },
   },
   unasked: {
