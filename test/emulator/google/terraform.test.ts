@@ -266,6 +266,7 @@ test.each([
   ['bigqueryconnection', 'connections', { spark: {} }, { spark: { serviceAccountId: expect.stringContaining('@') } }],
   ['bigquerydatapolicy', 'dataPolicies', {}, { dataPolicyId: 'it' }],
   ['networkmanagement', 'vpcFlowLogsConfigs', {}, { flowSampling: 1 }],
+  ['memorystore', 'instances', {}, { replicaCount: 0 }],
   ['redis', 'clusters', {}, { replicaCount: 0 }],
 ])('%s fills in fields of its %s', async (service, collection, sent, added) => {
   const api = (await open())(service, `v1/${P}/locations/us-west1`);

@@ -15,6 +15,7 @@ function withSecondConnection(endpoint: JsonObject): JsonObject {
 const INSTANCES: Habits = {
   fixed: ['authorizationMode', 'transitEncryptionMode', 'mode', 'zoneDistributionConfig'],
   defaults: () => ({
+    replicaCount: 0,
     state: 'ACTIVE',
     mode: 'CLUSTER',
     nodeType: 'HIGHMEM_MEDIUM',
