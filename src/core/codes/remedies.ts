@@ -85,7 +85,8 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   SELF_LOCKOUT: 'First grant yourself another role that can change the policy, or pass `--allow-self-lockout`.',
   LAST_OWNER: 'Give `roles/bigquery.dataOwner` to another member, in the same plan or before it.',
   POLICY_TOO_LARGE: 'Grant the roles to fewer groups that contain the others, or on the resources inside, or remove unused grants.',
-  UNKNOWN_AGENT: 'To keep the grant, declare it. To remove the grant, name it in a `remove_binding` step.',
+  UNKNOWN_AGENT:
+    'To keep the grant, declare it. To remove it, name it in a step of `iam.remove_binding` or `iam.bindings.delete`.',
   WILDCARD: 'Write out the full name. Use a loop to delete several resources.',
   POLICY_DOWNGRADED: 'Run the command again. If the error stays, change this policy in the console.',
   LOCK_HELD: 'Wait until the other run ends; `--lock-timeout 10m` waits for you. `infra doctor` shows who holds the lock.',

@@ -156,7 +156,8 @@ function unlistedAgents({ undeclared, lead }: PlannedReview, declared: DeclaredG
   if (unlisted.length === 0) return null;
   const names = shortList(unlisted.map(({ desired }) => `${desired['member']} (${desired['role']})`));
   const detail = `The policy of ${lead.target.desired['resource']} has ${names}. Such an account is named like a service agent, but is not on the cloud's list. It may be a stranger's, or a new agent.`;
-  const hint = 'To keep the grant, declare it. To remove it, name it in a remove_binding step.';
+  const hint =
+    'To keep the grant, declare it. To remove it, name it in a step of iam.remove_binding or iam.bindings.delete.';
   return diagnostic('UNKNOWN_AGENT', detail, { hint });
 }
 

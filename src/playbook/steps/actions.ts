@@ -92,5 +92,17 @@ function actionHint(name: string, service: string | null, catalogue: ActionCatal
   const completed = names.find((known) => known.endsWith(`.${name}`));
   if (service === null && completed) return `did you mean "${completed}"? The short form needs \`service:\``;
   const near = didYouMean(full, names) ?? didYouMean(name, names) ?? didYouMean(`${catalogue.provider}.${name}`, names);
-  return near ?? advice`\`${finished('infra explain UNKNOWN_ACTION')}\`, docs/reference/actions.md lists all`;
+  return (
+    near ??
+    endingsHint(full, names) ??
+    advice`\`${finished('infra explain UNKNOWN_ACTION')}\`, docs/reference/actions.md lists all`
+  );
+}
+
+/** The hint for an action whose kind exists, and whose last word does not. */
+function endingsHint(name: string, names: readonly string[]): string | null {
+  const kindOf = (action: string) => action.slice(0, action.lastIndexOf('.') + 1);
+  const kind = kindOf(name);
+  const endings = names.filter((known) => kindOf(known) === kind).map((known) => known.slice(kind.length));
+  return endings.length === 0 ? null : `the actions of this kind end in: ${endings.join(', ')}`;
 }
