@@ -53,7 +53,6 @@ function pageOf(kind, title, { facts, fields, example_steps: steps }, { result, 
     `# ${kind}`,
     `${title === undefined ? '' : `${title[0].toUpperCase()}${title.slice(1)}. `}Actions: ${codes(facts.actions)}.`,
     ...(facts.notes ?? []),
-    types.length === 0 ? "Terraform's provider has no type for it." : `In Terraform: ${codes(types)}.`,
     '## Example',
     `\`\`\`yaml\n${stringify(steps, { lineWidth: 0, aliasDuplicateObjects: false })}\`\`\``,
     '## Inputs',
@@ -67,6 +66,9 @@ function pageOf(kind, title, { facts, fields, example_steps: steps }, { result, 
     result.keys === undefined
       ? 'Other steps read the resource as the cloud returns it, under `steps.<step>.resource`.'
       : `Other steps read these under \`steps.<step>.resource\`: ${codes(Object.keys(result.keys))}.`,
+    // It comes last, because a grant has some two hundred types.
+    '## In Terraform',
+    types.length === 0 ? "Terraform's provider has no type for it." : `${codes(types)}.`,
   );
 }
 

@@ -49,7 +49,7 @@ it("has a kind's example, inputs, immutable fields, results and Terraform type",
   const text = await page.locator('main').textContent();
   const parts = ['action: google.storage.buckets.ensure', 'storageClass', 'selfLink', 'google_storage_bucket'];
   for (const part of parts) expect(text).toContain(part);
-  expect(text).toMatch(/needs a replacement: .*location/);
+  expect(text).toMatch(/needs another resource: [^.]*location/);
 });
 
 it.each([
@@ -57,6 +57,11 @@ it.each([
   ['DIGEST_STALE', 'reference/errors'],
   ['rename a step', 'guides/moving'],
   ['rotate a service account key', 'reference/secrets'],
+  ['delete bucket', 'guides/moving.html#delete-a-bucket'],
+  ['firewall opened by hand', 'guides/drift.html#find-and-undo'],
+  ['only these members have role', 'reference/grants'],
+  ['google_storage_bucket_object', 'reference/workloads.html#bucket-objects'],
+  ['variables', 'guides/environments'],
 ])('finds %s among the first three results', async (words, path) => {
   const page = await open('/');
   await page.getByRole('button', { name: 'Search' }).click();
