@@ -1,4 +1,5 @@
-// The check behind "whole". It knows the provider's arguments and a translation's result, and none of the rules between.
+// Checks that an import is complete. It compares the provider's arguments with a translation's result, and knows none
+// of the translation's rules.
 
 import { eachLeaf } from '../../../core/paths.ts';
 import type { Argument } from '../../kit/terraform/arguments.ts';
@@ -26,7 +27,7 @@ import { TYPES, WRITTEN_TYPES } from './types.ts';
 export interface Setting {
   /** The names of its blocks and of its attribute. */
   readonly path: readonly string[];
-  /** The same with list positions, and with the key of a map's entry. */
+  /** The same path with list positions, and with the key of a map's entry. */
   readonly keys: readonly string[];
   readonly value: Attribute;
 }
@@ -34,8 +35,9 @@ export interface Setting {
 type Translate = (attributes: Attributes) => readonly TranslatedStep[];
 
 /**
- * Translates the attributes, and adds each setting that the steps lack to their omissions. A setting is in the steps if
- * they have it under its own name, or if another value would give other steps. Throws Untranslatable.
+ * Translates the attributes, and reports each setting that the steps lack as an omission. A setting counts as
+ * translated if the steps have it under its own name, or if another value would give other steps. Throws
+ * Untranslatable.
  */
 export function accounted(type: string, attributes: Attributes, translate: Translate): readonly TranslatedStep[] {
   const before = attributes.omissions.length;
@@ -49,7 +51,7 @@ export function accounted(type: string, attributes: Attributes, translate: Trans
     });
   const isInSteps = (one: Setting) =>
     pairs.has(pairOf(one.keys, one.value)) || isInName(one, steps) || shapesSteps(one);
-  // A value that Google reports is no setting, unless only the configuration can have given it.
+  // A value that Google reports is not a setting, unless it can only have come from the configuration.
   const isGoogles = ({ path }: Setting) =>
     outerPaths(path).some((outer) => attributes.reported.has(outer.join('.')) && mayBeComputed(type, outer));
   for (const one of settingsOf(type, attributes.values)) {
@@ -59,7 +61,10 @@ export function accounted(type: string, attributes: Attributes, translate: Trans
   return steps;
 }
 
-/** The values that differ from the provider's for an unset attribute. `switches.ts` accounts for the switches. */
+/**
+ * The values that differ from what the provider stores for an unset attribute. `switches.ts` accounts for Terraform's
+ * own switches.
+ */
 export function settingsOf(type: string, values: Block): Setting[] {
   const rule = TYPES.get(type) ?? {};
   const implied = [rule.computed, rule.implied, WRITTEN_TYPES.get(type)?.implied].flatMap((paths) => paths ?? []);
@@ -92,7 +97,7 @@ export function settingsOf(type: string, values: Block): Setting[] {
     return itemsOf(value).flatMap((item, index) => {
       if (form !== 'block') return at(index, item);
       const inner = isBlock(item) ? inBlock(item, members, at(index, item)) : [];
-      // A block may mean something just by being there.
+      // An empty block may have a meaning of its own.
       return inner.length > 0 || hasTrait('mayBeComputed', type, path) ? inner : attribute;
     });
   }
@@ -112,7 +117,7 @@ function outerPaths(path: readonly string[]): (readonly string[])[] {
   return path.map((_, depth) => path.slice(0, depth + 1));
 }
 
-/** A scalar under the name of its attribute, field or entry, in a form that Terraform and the API share. */
+/** A scalar with the name of its attribute, field or entry, normalised so that Terraform's form equals the API's. */
 export function pairOf(keys: readonly string[], value: unknown): string {
   return `${folded(keys.findLast((key) => !/^\d+$/.test(key)) ?? '')}=${String(value)}`;
 }
@@ -124,12 +129,12 @@ function pairsIn(steps: readonly TranslatedStep[]): ReadonlySet<string> {
   return pairs;
 }
 
-/** Each resource has the provider's project, even one that lies in no project. */
+/** Each resource has the provider's `project`, even one that is in no project. */
 function isInName({ keys: [key = '', ...inner], value }: Setting, steps: readonly TranslatedStep[]): boolean {
   return inner.length === 0 && (key === 'project' || steps.some(({ input }) => repeatsName(key, value, input)));
 }
 
-/** A step shows of a secret only whether it is set. */
+/** A step only shows whether a secret is set, so another value would change nothing. */
 function othersThan(value: Attribute): readonly Attribute[] {
   if (typeof value === 'boolean') return [!value];
   if (typeof value === 'number') return [value + 1];

@@ -41,10 +41,10 @@ function isRestricting(attribute: string): boolean {
 /** Like a service's `meantWhenZero`, for the fields that several APIs have. */
 const MEANT_WHEN_ZERO = /^enabled?$|(^|\.)(priority|ttl|flowSampling|maxRetries|retryCount)$/;
 
-/** Zeros that say something to a reader. They stay where Google takes them for no value anyway. */
+/** Zeros that are informative for a reader. They are written even where Google treats them as unset. */
 const TELLING_ZERO = /\.(enabled?|min(Node|Instance)Count)$/;
 
-/** A block that is there and is not enabled switches its feature off. */
+/** A block that is present but not enabled switches its feature off. */
 const SWITCH_OF_BLOCK = /\.enabled?$/;
 
 /** Like a service's `sameAsNoValue`, for an option of machines that several APIs have. */
@@ -66,7 +66,7 @@ export function genericStep(type: string, attributes: Attributes): TranslatedSte
   return step;
 }
 
-/** As much of the attributes as converts. Throws Untranslatable. */
+/** The step with as many of the attributes as can be converted. Throws Untranslatable. */
 export function stepAt(located: Located, type: string, attributes: Attributes): TranslatedStep {
   const rule = TYPES.get(type) ?? {};
   const { api, collection, input } = located;
@@ -91,7 +91,7 @@ export function stepAt(located: Located, type: string, attributes: Attributes): 
   };
 }
 
-/** Some attributes are query parameters, and no fields of the resource. */
+/** Some attributes are query parameters, and not fields of the resource. */
 function optionsOf(type: string, attributes: Attributes, collection: Collection): JsonObject {
   const filled = mapMembers(TYPES.get(type)?.options ?? {}, (template) => attributes.fill(template));
   const given = attributes.unused.flatMap((key) => {
@@ -121,7 +121,7 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
   const body = rule.body === undefined ? {} : ofBody(rule.body);
   return { ...body, ...ofBlock(attributes.takeRest(), root, []) };
 
-  /** The text is in the API's own form, so each of its zeros and empty objects is meant. */
+  /** The JSON is in the API's own form, so each of its zeros and empty objects is intended. */
   function ofBody(key: string): JsonObject {
     const text = attributes.need(key);
     const given = parsed(text);
@@ -167,7 +167,7 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
     }
     if (!isZero(value)) return !isEmpty(value);
     if (isMeant(block, field, path)) return true;
-    // Generated code sends no zero, unless the attribute's definition says so.
+    // The provider's generated code sends no zero value, unless the attribute's definition says so.
     const mayBeSent = !isGenerated(type) || hasTrait('mayKeepZero', type, path);
     if (mayBeSent && mayBeMeant(block, value, field, parent)) omit(WHY.zero, path);
     return false;
@@ -179,7 +179,7 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
     return !isEmpty(value) && isConfigured && !located.input['name']?.includes(String(value));
   }
 
-  /** Terraform stores `0` and `false` for attributes that nobody set, too. */
+  /** Whether a zero value is intended. Terraform also stores `0` and `false` for attributes that nobody set. */
   function isMeant(block: Block, field: Field, path: Path): boolean {
     if (field.type === 'object') return false;
     if (attributes.isConfigured(path) || hasTrait('meantWhenZero', type, path)) return true;
@@ -191,7 +191,9 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
     return isReasonOfBlock || isRateOfLog || keepsFalse(field) || MEANT_WHEN_ZERO.test(field.path);
   }
 
-  /** Google can tell this zero from no value, and a state does not say which of the two was configured. */
+  /**
+   * Whether Google tells this zero from an unset field, while the state does not say which of the two was configured.
+   */
   function mayBeMeant(block: Block, value: Attribute, field: Field, parent: Field): boolean {
     if (attributes.hasConfiguration || !field.hasPresence || field.type === 'object') return false;
     const rivals = parent.alternativesTo(field.path.replace(/.*\./, '')).map(folded);
@@ -254,7 +256,7 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
   }
 
   function ofScalar(value: Attribute, field: Field, path: Path): Json {
-    // No table says how a free-form field spells a block's members, or whether the block is a list.
+    // No table says how a free-form field names a block's members, or whether the block is a list.
     if (field.type === 'any' && Array.isArray(value))
       return value.some((item) => item === null || isBlock(item))
         ? omit(WHY.noField, path)
@@ -275,7 +277,7 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
   }
 }
 
-/** A trait names only an attribute's own block, which may be settable in another place. */
+/** A trait names only an attribute's own block, and the same block may be settable in another place. */
 function isComputed(type: string, path: Path): boolean {
   return hasTrait('computed', type, path) && argumentAt(argumentsOf(type), path) === undefined;
 }
@@ -293,7 +295,7 @@ export function fieldOf(type: string, parent: Field, path: Path): string[] | nul
   const { rename } = TYPES.get(type) ?? {};
   const renamed = ruleAt(rename, path.slice(-2).join('.')) ?? ruleAt(rename, key);
   const known = traitAt('field', type, path)?.split('.');
-  // The provider may speak of another version of the API than the table does.
+  // The provider may use another version of the API than the table does.
   return renamed?.split('.') ?? fieldNamed(key, parent) ?? (known && hasPath(parent, known) ? known : null);
 }
 

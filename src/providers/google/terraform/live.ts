@@ -142,7 +142,7 @@ class LiveReader {
     return stored.has('display_name') && this.#request.document.instances.filter(isAlike).length > 1;
   }
 
-  /** A value that Terraform marks stays hidden, even if it has changed since. */
+  /** A value that Terraform marks as sensitive stays hidden, even if it has changed since. */
   #withoutSensitive(input: JsonObject, instance: Instance): JsonObject {
     const { secrets } = this.#request.document;
     // An output block, such as a server's certificate, has members that are named like harmless settings elsewhere.
@@ -180,7 +180,7 @@ function askedFor(type: string, { collection, input }: Located, stored: Attribut
   return new Resource(collection, { ...Object.fromEntries(key), ...input, '@options': options });
 }
 
-/** A type with inputs of its own comes over live by getting fresh attributes. */
+/** For a type with inputs of its own, a live import refreshes the attributes and translates those. */
 async function refreshed(type: string, stored: Attributes, reads: Reads): Promise<Block> {
   const [, holder, form = ''] = IAM_TYPE.exec(type) ?? [];
   const fresh =
@@ -190,7 +190,7 @@ async function refreshed(type: string, stored: Attributes, reads: Reads): Promis
   return { ...stored.values, ...(await fresh) };
 }
 
-/** The step of the offline import, however much it lacks. `stored` gets its omissions. */
+/** The step that an offline import would write, however incomplete. Its omissions are recorded in `stored`. */
 function offlineStep(located: Located, type: string, stored: Attributes): TranslatedStep {
   const [step] = unlessUntranslatable(() => accounted(type, stored, (one) => [stepAt(located, type, one)])) ?? [];
   if (step !== undefined) return step;

@@ -18,11 +18,13 @@ export interface Located {
 
 export type Candidate = Omit<Located, 'input'>;
 
-/** Makes `ip_protocol` and `IPProtocol` equal. */
+/** Normalises a word, so that `ip_protocol` equals `IPProtocol`. */
 export const folded = (word: string) => word.replaceAll('_', '').toLowerCase();
 export const snakeCase = (word: string) => word.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 
-/** The kinds that a type spells: `kms_crypto_key` is a service, then the last words of `keyRings.cryptoKeys`. */
+/**
+ * The kinds that a type's name matches: `kms_crypto_key` is a service, then the last words of `keyRings.cryptoKeys`.
+ */
 const namedKinds = once((type: string): readonly ApiKind[] =>
   [TYPES.get(type)?.kind ?? spelledKinds(type)].flat().flatMap((name) => GENERIC_KINDS.named(name)?.api ?? []),
 );
@@ -41,7 +43,7 @@ export function kindsOf(type: string): readonly ApiKind[] {
   return definedKinds(type).filter((api) => !api.collections().some((one) => mayBeSettingOf(one, type)));
 }
 
-/** The type goes on after the collection's noun: `app_engine_service_split_traffic`. */
+/** Whether the type's name continues after the collection's noun, as `app_engine_service_split_traffic` does. */
 function mayBeSettingOf({ word }: Collection, type: string): boolean {
   const noun = folded(singular(word));
   return folded(type).includes(noun) && !folded(type).endsWith(noun);
@@ -118,7 +120,10 @@ export function candidatesOf(type: string, kinds = kindsOf(type)): Candidate[] {
   return all.filter(({ collection }) => collection.type !== undefined);
 }
 
-/** The one kind that has such a name: in the link's service, else in the type's. A newer type may be of any service. */
+/**
+ * The one kind that has such a name: in the link's service, else in the type's. A type that is newer than our tables
+ * may be of any service.
+ */
 function kindsNaming(id: string, type: string): readonly ApiKind[] {
   const name = nameIn(id);
   const host = /\/\/(?:www\.googleapis\.com\/)?(\w+)[./]/.exec(id)?.[1];
@@ -159,7 +164,7 @@ function byId(type: string, attributes: Attributes): Located | null {
   return spelled ?? (TYPES.get(type)?.kind === undefined ? ids.flatMap(ofAnyKind)[0] : null) ?? null;
 }
 
-/** Uses up the attributes that repeat the name. Where Google gives the name, the step has the parent instead. */
+/** Marks the attributes that repeat the name as used. If Google assigns the name, the step has the parent instead. */
 function byNaturalKey(found: Located, attributes: Attributes): Located {
   const {
     collection,
@@ -217,7 +222,7 @@ export function nameTemplate(candidates: readonly Candidate[], attributes: Attri
   if (best === undefined) return null;
   const { api, collection, key, missing } = best;
   const pattern = showPattern(key === 'name' ? collection.pattern : collection.parentPattern);
-  // An attribute `parent` has the whole path before it.
+  // An attribute `parent` holds the whole path up to that point.
   const template = best.template.replace(/^.*\{parent\}/, '{parent}');
   return { api, collection, input: { [key]: missing.length === 0 ? template : pattern } };
 }

@@ -6,7 +6,7 @@ import { LINKS, SHORT_NAMES } from './types.ts';
 
 const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400 };
 
-/** A text as Terraform sends it. Null: it is a short name that can't be expanded. */
+/** Normalises a string to the form that Terraform sends. Null for a short name that can't be expanded. */
 export function normalised(value: string, field: Field, located: Located): string | null {
   if (field.type === 'enum') return field.values.find((one) => folded(one) === folded(value)) ?? value;
   if (field.type === 'duration') return inSeconds(value);
@@ -16,7 +16,7 @@ export function normalised(value: string, field: Field, located: Located): strin
   return name !== null && needed !== undefined ? needed.start + relativeName(name) : name;
 }
 
-/** `30d`, `1h30m`. */
+/** Converts a duration such as `30d` or `1h30m` to seconds. */
 function inSeconds(duration: string): string {
   if (!/^(\d+[smhd])+$/.test(duration)) return duration;
   const parts = [...duration.matchAll(/(\d+)(\D)/g)].map(

@@ -31,7 +31,10 @@ export function withoutParts(all: readonly Translated[], parts: readonly Instanc
 
 type FieldTest = (key: string, value: Json) => boolean;
 
-/** A part's type is mostly its holder's, followed by a list's name: `compute_security_policy_rule`. Null: it is no part. */
+/**
+ * A part's type is mostly its holder's, followed by a list's name: `compute_security_policy_rule`. Null if the type is
+ * not a part of this holder.
+ */
 function fieldTest(type: string, holder: string): FieldTest | null {
   const known = PARTS.get(type.replace(/^google_/, ''));
   if (known !== undefined) return holder === `google_${known.holder}` ? (key) => known.fields.includes(key) : null;
@@ -72,7 +75,7 @@ function withoutPart(step: TranslatedStep, part: Instance, isOwnField: FieldTest
 /** The members that tell the elements of a list apart, each with the attribute that has its value. */
 const KEYS = { priority: 'priority', name: 'name', source: 'disk' };
 
-/** An element without a key is the part if the part has all its strings. */
+/** An element without a key matches the part if the part has all of the element's strings. */
 function isElementOf({ values }: Instance, element: Json): boolean {
   const own = isJsonObject(element) ? element : {};
   for (const [key, attribute] of Object.entries(KEYS))
@@ -81,7 +84,7 @@ function isElementOf({ values }: Instance, element: Json): boolean {
   return stringsIn(element).every((text) => known.includes(text));
 }
 
-/** BigQuery gives some roles two names, so a role tells nothing. */
+/** BigQuery gives some roles two names, so roles are not compared. */
 function stringsIn(value: Json): string[] {
   const texts: string[] = [];
   eachLeaf(value, (leaf, keys) => typeof leaf === 'string' && keys.at(-1) !== 'role' && texts.push(lastId(leaf)));

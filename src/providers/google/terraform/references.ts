@@ -14,7 +14,8 @@ import { type Attributes, LATE, late, type TranslatedStep } from '../definition/
 import { IAM_TYPE } from '../services/iam/terraform-grants.ts';
 import { GIVEN_IDS, NAME_PREFIXES, NAMED_WITH_HOST, TYPES, terraformRulesOf, WRITTEN_TYPES } from './types.ts';
 
-// A step spells out its own name. Other resources' names, and the values that Google gave them, become references.
+// A step has its own name as a literal. Other resources' names, and the values that Google gave them, become
+// references.
 
 export interface Translated {
   readonly instance: Instance;
@@ -36,10 +37,13 @@ function isAccount(instance: Instance): boolean {
   return (writtenTypeOf(instance) ?? ruleOf(instance)).isAccount === true;
 }
 
-/** Empty if Google gives the account's address. */
+/** A service account's address; empty if Google assigns it. */
 const addressIn = ({ input }: TranslatedStep) => textAt(input, 'name').replace(/.*\//, '');
 
-/** The value of the attribute `key` in a plan, given that it refers to this attribute of the target. Null: uncertain. */
+/**
+ * The value of the attribute `key` in a plan, given that it refers to this attribute of the target. Null if that is
+ * uncertain.
+ */
 export function plannedValue(target: Translated, attribute: string, key: string, type: string): string | null {
   const { instance, position } = target;
   const [step] = target.steps;
@@ -90,7 +94,7 @@ function withoutPrefix(name: string): string {
   return name.slice(prefix.length);
 }
 
-/** Inputs that must be known beforehand, and free text. */
+/** The inputs that stay literal: those that must be known before the apply, and free text. */
 const LITERAL = /^(role|display_?name|description|title|labels|auditLogConfigs)$/i;
 const PROJECT_INPUT = /^(project|project_id|host_project)$/;
 const GIVEN_ID = new RegExp(GIVEN_IDS.map(({ source }) => source).join('|'), 'g');
@@ -188,7 +192,7 @@ export class References {
   }
 }
 
-/** The texts by which others name a resource, each with the field of its result that gives it. */
+/** The strings by which others name a resource, each with the field of its result that gives it. */
 function resultsOf({ action, input }: TranslatedStep, { values }: Attributes): (readonly [string, string])[] {
   const addresses = [
     ...GIVEN_ADDRESSES.map((key) => [String(key in input ? '' : values[key]), key] as const),

@@ -11,7 +11,7 @@ export function isGeneric(type: string): boolean {
   return !WRITTEN_TYPES.has(type) && !IAM_TYPE.test(type);
 }
 
-/** The steps of one resource. Notes in `attributes` what they leave out, and throws Untranslatable. */
+/** The steps of one resource. Records in `attributes` what they leave out. Throws Untranslatable. */
 export function stepsOf(type: string, attributes: Attributes, grants: Set<string>): readonly TranslatedStep[] {
   const translate = (one: Attributes) => {
     const steps = draftsOf(type, one, new Set());

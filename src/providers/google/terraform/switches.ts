@@ -10,7 +10,8 @@ import {
 } from '../definition/terraform-attributes.ts';
 import { hasTrait } from './traits.ts';
 
-// Terraform's own switches have no field in Google's API. Each is at its default, is carried over, or is a loss.
+// Terraform's own switches, such as `force_destroy`, have no field in Google's API. Each is at its default, is
+// translated, or is reported as lost.
 
 type Carry = (step: TranslatedStep) => TranslatedStep;
 
@@ -48,7 +49,7 @@ const CARRIED: ReadonlyMap<string, Carry> = new Map([
 /** These make Terraform delete a resource with its contents. */
 const FORCES = ['force_destroy=true', 'force_delete=true', 'deletion_policy=FORCE'];
 
-/** Without a counterpart of these, a write is only more careful. So they hold no step. */
+/** Without these switches a write is only more careful, so losing one blocks no step. */
 const ONLY_BOLDER = /^(force_(destroy|delete|update)|disable_dependent_services|delete_\w+_on_destroy)=true$/;
 
 /** Many APIs have the option `force` on their delete. */
@@ -72,7 +73,7 @@ export function keysOfSwitch(type: string, key: string, action = ''): readonly s
   return [...new Set([...keys, ...(isForce ? ['options.force'] : [])])];
 }
 
-/** Their `false` is never just the state's filler for no value. */
+/** For these, `false` is always intended, and never just what a state stores for an unset attribute. */
 const MEANT_WHEN_FALSE = ['auto_create_network', 'unique_writer_identity', 'disable_on_destroy'];
 const USUAL = [
   'auto_create_network=true',
@@ -88,8 +89,8 @@ function isUsual(type: string, key: string, value: Attribute): boolean {
 }
 
 /**
- * Gives the resource's main step the meaning of its switches. A switch without a counterpart holds the step. A live
- * import describes a resource that the switch has shaped already, so there it is only named.
+ * Translates the resource's switches into its main step. A switch without a counterpart holds the step. A live import
+ * reads a resource on which the switch has had its effect, so there it is only reported.
  */
 export function withSwitches(
   type: string,

@@ -27,7 +27,7 @@ import { Variables } from './variables.ts';
 
 const PREFIX = 'google_';
 const LATE_VALUES = new RegExp(`${LATE}.*?${LATE}`, 'g');
-/** These lose no configured value. */
+/** The reasons for leaving something out that lose no configured value. */
 const HARMLESS: readonly string[] = [WHY.repeated];
 
 const ABOUT_AUTHORITY = [
@@ -41,7 +41,7 @@ export const isGoogleResource = ({ type, isData }: Instance) => type.startsWith(
 /** A resource as Google has it. */
 export interface LiveResource {
   readonly values: Block;
-  /** Left out for kinds whose steps follow from `values`. */
+  /** Missing for kinds whose steps follow from `values`. */
   readonly step?: TranslatedStep;
   /** Redacts the values of an input that Terraform marks as sensitive. */
   hide(input: JsonObject): JsonObject;
@@ -50,7 +50,7 @@ export interface LiveResource {
 type LiveValues = ReadonlyMap<Instance, LiveResource | Untranslatable>;
 type Request = Pick<LiveImport, 'document' | 'exposed'>;
 
-/** Reads a state or a plan. Throws DiagnosticError for any other text. */
+/** Reads a state or a plan. Throws DiagnosticError for any other string. */
 export function readTerraformFile(text: string, path: string): TerraformDocument {
   return readDocument(
     text,
@@ -100,7 +100,7 @@ function translateAll(
   function translate(instance: Instance): Translated {
     const known = translated.get(instance);
     if (known !== undefined) return known;
-    // Stays if the translation fails. It also stops a cycle of references.
+    // The placeholder stays if the translation fails. It also stops a cycle of references.
     const placeholder = { instance, position: translated.size, attributes: new Attributes({}), steps: [] };
     translated.set(instance, placeholder);
     try {
@@ -163,7 +163,7 @@ function withCreateOnly(step: TranslatedStep, type: string, types: readonly stri
   return { ...step, createOnly: [...(step.createOnly ?? []), ...shared] };
 }
 
-/** A value that Google has probably chosen may still be somebody's choice, so a comment names it when it goes. */
+/** A value that Google has probably chosen may still be somebody's choice, so a comment names it if it is left out. */
 function withOwnInput(step: TranslatedStep, instance: Instance, instances: readonly Instance[]): TranslatedStep {
   const { ownInput, partialWithout = {} } = TYPES.get(typeOf(instance)) ?? {};
   const input = ownInput?.(step.input, instances, instance) ?? step.input;
@@ -185,7 +185,7 @@ function hasValueAt(value: Json | undefined, keys: readonly string[]): boolean {
   return hasValueAt(memberOf(value, keys[0] ?? ''), keys.slice(1));
 }
 
-/** A read has made up for the values that the attributes lack, except those that Google never shows. */
+/** The live read has supplied the values that the attributes lack, except those that Google never returns. */
 function liveSteps(type: string, { step }: LiveResource, attributes: Attributes, grants: Set<string>) {
   if (step !== undefined) return [step];
   const checked = attributes.with(attributes.values);

@@ -9,7 +9,7 @@ import { folded } from './locate.ts';
 import { traitsOf } from './traits.ts';
 import { terraformRulesOf } from './types.ts';
 
-// Values that a user may set, and that Google answers even if nobody did.
+// Server-side defaults: values that a user may set, and that Google returns even if nobody did.
 
 function rulesOf({ service, kind }: Collection) {
   const rows = [service, `${service}.${kind}`].flatMap((key) => terraformRulesOf(service).unasked?.[key] ?? []);
@@ -25,7 +25,7 @@ function rulesOf({ service, kind }: Collection) {
 
 export interface Declared {
   readonly fields: JsonObject;
-  /** The paths that a create needs, and that are Google's afterwards. */
+  /** The paths that a create needs, and that Google manages afterwards. */
   readonly createOnly: readonly string[];
 }
 
@@ -65,7 +65,7 @@ function pathsIn(value: Json, prefix = ''): string[] {
   ]);
 }
 
-/** Whether a resource of this type may get the value although nobody asks for it. */
+/** Whether a resource of this type may get the value as a server-side default. */
 export function isUnaskedIn(type: string, collection: Collection): (value: Json, field: Field) => boolean {
   const { isChosen, isDefault } = rulesOf(collection);
   const isDocumented = isDocumentedDefault(type);
@@ -103,7 +103,7 @@ function isDocumentedDefault(type: string): (value: Json, field: Field) => boole
   };
 }
 
-/** An object that has no other member keeps its defaults: being there may be its meaning. */
+/** An object that has no other member keeps its defaults, because its presence may have a meaning. */
 function withoutDefaults(fields: Json, collection: Collection, isDefault: (value: Json, field: Field) => boolean) {
   const strip = (value: Json, field: Field): Json => {
     if (Array.isArray(value)) return value.map((item) => strip(item, field.item));

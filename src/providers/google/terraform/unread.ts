@@ -7,7 +7,7 @@ import { type Attributes, isZero, WHY } from '../definition/terraform-attributes
 import type { Field } from '../generic/model/field.ts';
 import { isWithin, pairOf, settingsOf } from './accounting.ts';
 
-/** One place of a resource in the live step, in the offline step and in Google's response. */
+/** The same field of a resource in the live step, in the offline step and in Google's response. */
 interface Versions {
   readonly live: Json | undefined;
   readonly stored: Json;
@@ -16,7 +16,10 @@ interface Versions {
   readonly isUnread?: boolean;
 }
 
-/** The live fields with the unread ones. `missing` has the paths of other stored values that Google does not show. */
+/**
+ * The live fields, plus the stored ones that no read returns. `missing` has the paths of other stored values that
+ * Google does not show.
+ */
 export function withUnread(
   root: Versions,
   isUnasked: (value: Json, field: Field) => boolean,
@@ -78,7 +81,7 @@ function entryKeysIn(list: Json | undefined): string[] {
     .filter((key) => typeof key === 'string');
 }
 
-/** Terraform reorders sets, so an element's twin is the one that shares the most values with it. */
+/** Terraform reorders sets, so an element's counterpart is the one that shares the most values with it. */
 function twinIn(list: Json | undefined, element: Json): Json | undefined {
   const own = pairsIn(element);
   const scored = listOf(list).map((one) => ({ one, shared: [...pairsIn(one)].filter((pair) => own.has(pair)).length }));
@@ -92,7 +95,7 @@ function pairsIn(value: Json): ReadonlySet<string> {
   return pairs;
 }
 
-/** A read makes up for these omissions of the offline import. */
+/** A live read supplies the values that an offline import omits for these reasons. */
 const SETTLED_BY_READ: readonly string[] = [WHY.zero, WHY.short, WHY.unknown, WHY.inferred];
 
 /** The attributes that the offline import could not convert, and whose values the live fields don't show either. */

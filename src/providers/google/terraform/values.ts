@@ -109,7 +109,7 @@ function hidden(value: Attribute): Attribute {
   return isEmpty(value) && value !== false && value !== 0 ? null : SENSITIVE;
 }
 
-/** Ids that are no names in Google's API. */
+/** The ids that are not resource names in Google's API. */
 const ID_FORMS: readonly (readonly [type: RegExp, id: RegExp])[] = [
   [/^google_(storage_bucket|sql_database_instance)$/, /^(?<name>[^/]+)$/],
   [/^google_sql_user$/, /^(?<name>[^/]+)\/(?<host>.*)\/(?<instance>[^/]+)$/],

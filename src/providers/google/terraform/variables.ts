@@ -22,7 +22,7 @@ export class Variables {
   readonly #exposed: readonly string[];
   readonly #isLive: boolean;
 
-  /** Without its variable in `exposed`, a secret holds its step. A live import leaves it as it is instead. */
+  /** A secret holds its step unless its variable is in `exposed`. A live import leaves the secret as it is instead. */
   constructor(exposed: readonly string[], isLive: boolean) {
     this.#exposed = exposed;
     this.#isLive = isLive;

@@ -1,4 +1,4 @@
-// Google's types for `infra explain`. Each answer comes from the rules that the import follows.
+// Describes Terraform's Google types for `infra explain`, by the same rules that the import follows.
 import { REDACTED } from '../../../core/secrets/redaction.ts';
 import { omit } from '../../../core/values/value.ts';
 import { type Argument, asTemplate, markOf, sampleOf } from '../../kit/terraform/arguments.ts';
@@ -144,7 +144,7 @@ function reshapedInto(type: string, blocks: readonly string[], siblings: readonl
   return Object.keys(after ?? {}).filter((key) => textAt(before, key) !== textAt(after, key));
 }
 
-/** Translates a sample, and looks for each argument's mark in the steps. */
+/** Translates a sample resource, and looks for each argument's marker string in the steps. */
 function ofWritten(type: string, { steps, notes = [] }: WrittenType): Counterpart | null {
   const all = argumentsOf(type);
   // A state has the provider's project also for a type without that argument.
