@@ -159,6 +159,8 @@ export interface KindTraits {
   readonly order?: Order;
   /** The resource is protected by default, and so are its contents. */
   readonly holdsData?: true;
+  /** A member of another kind's input that takes this kind's id. The plan checks a result that stands there. */
+  readonly namedIn?: { readonly input: string; readonly key: string };
   readonly isGrant?: true;
   /** The cloud makes the folder's default one on first use. A step of that name takes it over. */
   readonly hasDefault?: true;

@@ -142,7 +142,7 @@ test('a masked member comes from the URN, and a masked account is unknown', asyn
 
 test.each([
   ['several facts', { events: ['a', 'b'].map((name) => ({ provider_fact: factOf(name) })) }],
-  ['inside a text', { result: line() }],
+  ['inside a string', { result: line() }],
 ])('facts that are not read are reported: %s', async (words, row) => {
   expect((await run('log owned', saved(`${JSON.stringify(row)}\n`))).diagnostics).toMatchObject(saying(words));
 });

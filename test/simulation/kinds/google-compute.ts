@@ -243,7 +243,7 @@ export const COMPUTE_KINDS: readonly Kind[] = [
     { needs: ['subnet'], mutableFields: [FIXED_DESCRIPTION] },
   ),
   compute(
-    'group',
+    'fleet',
     ZONAL,
     'instanceGroupManagers',
     (names) => ({
@@ -264,10 +264,10 @@ export const COMPUTE_KINDS: readonly Kind[] = [
     ZONAL,
     'autoscalers',
     (names) => ({
-      target: `${ZONAL}/instanceGroupManagers/${names.of('group')}`,
+      target: `${ZONAL}/instanceGroupManagers/${names.of('fleet')}`,
       autoscalingPolicy: { maxNumReplicas: 3 },
     }),
-    { needs: ['group'], isSole: true },
+    { needs: ['fleet'], isSole: true },
   ),
 
   compute('check', GLOBAL, 'healthChecks', () => ({ type: 'TCP', tcpHealthCheck: { port: 80 } }), {

@@ -8,6 +8,7 @@ import { kmsKey } from './kms-key.ts';
 
 export const lockboxSecret = defineKind({
   kind: 'lockbox_secret',
+  namedIn: { input: 'lockbox_variables', key: 'id' },
   service: 'lockbox',
   noun: 'secret',
   dangers: { deletion_protection: protects() },

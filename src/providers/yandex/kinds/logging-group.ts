@@ -17,6 +17,7 @@ const streamRule = matches(
 
 export const loggingGroup = defineKind({
   kind: 'logging_group',
+  namedIn: { input: 'log_options', key: 'log_group_id' },
   service: 'logging',
   noun: 'log group',
   plural: 'log groups',

@@ -8,6 +8,7 @@ const TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/;
 
 export const serviceAccount = defineKind({
   kind: 'service_account',
+  namedIn: { input: 'dead_letter_queue', key: 'service_account_id' },
   service: 'iam',
   noun: 'service account',
   plural: 'service accounts',

@@ -3,15 +3,11 @@ import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { isMap, listAt, referencesIn, textAt, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { problem } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
-import { kindOf } from '../actions.ts';
+import { ALL_KINDS } from '../actions.ts';
 import type { ResourceDraft } from './drafts.ts';
 import { otherKind, type StepFinder } from './neighbours.ts';
 
-const NESTED_IDS = [
-  { input: 'lockbox_variables', key: 'id', kind: 'lockbox_secret' },
-  { input: 'log_options', key: 'log_group_id', kind: 'logging_group' },
-  { input: 'dead_letter_queue', key: 'service_account_id', kind: 'service_account' },
-];
+const NESTED_IDS = ALL_KINDS.flatMap((kind) => (kind.namedIn === undefined ? [] : { ...kind.namedIn, kind }));
 
 export function checkNestedResults(ensures: readonly ResourceDraft[], find: StepFinder): readonly Diagnostic[] {
   const writers = ensures.filter(({ definition }) => definition.child?.entryKeys !== undefined);
@@ -28,7 +24,7 @@ function idsOfOtherKinds({ step, values }: ResourceDraft, find: StepFinder): rea
     const holders: readonly Value[] = [values[input] ?? null, ...listAt(values, input)];
     return holders.filter(isMap).flatMap((holder) => {
       const used = find(holder[key]);
-      const detail = used && otherKind({ used, key: `${input}.${key}`, kind: kindOf(kind) });
+      const detail = used && otherKind({ used, key: `${input}.${key}`, kind });
       return detail ? stepDiagnostic(step, problem([input], detail)) : [];
     });
   });

@@ -127,6 +127,9 @@ describe('the source of a plan', () => {
     expect(storableSource(sourceWith(text), playbook(auth), new Set(['0123456789']))).toEqual(sourceWith(text));
   });
 
+  /** A secret that the loader knows may come from a `--set` whose value no plan shows. */
+  const SHOWN_SETS: Record<string, string> = { 'a step with a token': 'a=...', 'a secret in a --set': 'db.secret=...' };
+
   it.each([
     ['a step with a token', source, { ...auth, token: 'abc' }],
     ['a token in a step of another kind', sourceWith('headers:\n  Authorization: Bearer abc\n'), null],
@@ -138,11 +141,11 @@ describe('the source of a plan', () => {
     ],
     ['a token of the caller in a comment', sourceWith('# 0123456789\n'), auth],
     ['a secret in a --set', { ...source, sets: ['db.secret=hunter2'] }, null],
-  ])('is left out with %s', (_name, given, used) => {
+  ])('is left out with %s', (name, given, used) => {
     expect(storableSource(given, playbook(used), new Set(['0123456789']))).toEqual({
       ...sourceWith(null),
       secretAt: expect.objectContaining({ path: expect.any(String) }),
-      sets: [expect.stringMatching(/^[\w.]+=\.{3}$/)],
+      sets: [SHOWN_SETS[name] ?? 'a=b'],
       workloads: given.workloads.map(({ path }) => ({ path, text: null })),
     });
   });
