@@ -187,6 +187,10 @@ export const GOOGLE = {
     'An immutable field gets a value that is not known yet',
     "A field that can't be changed in place gets its value from a step that has not run yet. That value may turn out to equal the live value, so the plan only warns. If the value differs, `apply` refuses the step.",
   ),
+  CREATE_UNFINISHED: warn(
+    'A create is not finished',
+    "An option of the step deletes a part of the new resource, such as a GKE cluster's default pool. The part exists: the run was killed, its request failed, or the resource is older than the option. No later `apply` deletes the part, because it may be in use by now.",
+  ),
   EMPTY_NOT_SENT: warn(
     'An empty value is not sent',
     'The step declares an empty value that differs from no value, such as `{}` or an optional `false`. The live resource lacks it, and no update can set the field. infra never replaces a resource for an empty value.',

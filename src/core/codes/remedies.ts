@@ -191,6 +191,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   FIXED_FIELD_UNKNOWN: 'If you know that the value will differ, give this resource a new name too, or plan with `--replace <step>`.',
   FIELD_MOVED: NOTHING,
   SOURCE_CHANGED: NOTHING,
+  CREATE_UNFINISHED: 'Add a delete step for the part. To keep it, give it a step or remove the option.',
   EMPTY_NOT_SENT: 'Plan with `--replace <step>`, remove the field, or list it under `create_only`.',
   OLDER_SOURCE: "Change the step's `revision` to deploy the new content. If no update can, plan with `--replace <step>`.",
   FAILED_STATE: "Fix the cause in the cloud's message and apply again, or plan with `--replace <step>`.",

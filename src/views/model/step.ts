@@ -94,6 +94,7 @@ export function doubtAbout({ change, reconcile, diagnostics, namesNobody }: Plan
   if (diagnostics.some(({ code }) => code === 'ENTRY_LOST')) return 'not in the current version';
   if (diagnostics.some(({ code }) => code === 'OLDER_SOURCE')) return 'deployed from older content';
   if (diagnostics.some(({ code }) => code === 'EMPTY_NOT_SENT')) return 'without a declared empty value';
+  if (diagnostics.some(({ code }) => code === 'CREATE_UNFINISHED')) return 'with an unfinished create';
   if (diagnostics.some(isAboutIdleEdit)) return 'edited without effect';
   return diagnostics.map(pendingWords).find((words) => words !== undefined) ?? null;
 }

@@ -23,6 +23,7 @@ import { REDIS } from './services/redis.ts';
 import { CLOUD_RUN } from './services/run.ts';
 import { SECRET_MANAGER } from './services/secretmanager.ts';
 import { SERVICE_NETWORKING } from './services/servicenetworking.ts';
+import { DATABASES } from './services/spanner.ts';
 import { CLOUD_SQL } from './services/sqladmin.ts';
 import { STORAGE } from './services/storage.ts';
 import { TAGS } from './services/tags.ts';
@@ -227,8 +228,7 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   spanner: {
     operations: 'cu',
     id: ({ createStatement }) => /CREATE DATABASE\W+([\w-]+)/.exec(String(createStatement))?.[1],
-    // A database's schema is no field of it.
-    collections: { backupSchedules: AT_ONCE, databases: { setters: { ddl: () => ({}) } } },
+    collections: { backupSchedules: AT_ONCE, databases: DATABASES },
   },
   cloudidentity: CLOUD_IDENTITY,
   sqladmin: CLOUD_SQL,

@@ -37,6 +37,7 @@ import type { Live } from '../model/requests.ts';
 import { MODIFIER, REVISION, type Resource } from '../model/resource.ts';
 import { type Copies, deployableSources } from '../read/copies.ts';
 import { readExecution } from '../read/execution.ts';
+import { wasSetLater } from '../read/follow-ups.ts';
 import { type Lookups, withLookups } from '../read/lookups.ts';
 import { readinessOf, repairFields } from '../read/readiness.ts';
 import { remarksOn } from '../read/remarks.ts';
@@ -97,8 +98,9 @@ export async function compareLive(
   reads: Reads,
 ): Promise<ComparedResource> {
   const execution = await readExecution(resource, live, reads);
+  const leftOut = await notYetSet(resource, live, mergeHistory, reads);
   const { input, merged, former } = await withLookups(resource, reads, (lookupsFor) => {
-    const read = inputOf(resource, live.body, mergeHistory, lookupsFor(live.body));
+    const read = { ...inputOf(resource, live.body, mergeHistory, lookupsFor(live.body)), leftOut };
     // A token whose execution exists has been used, even if the playbook has had other tokens since.
     const isSpent = execution?.exists === true && read.applied !== undefined;
     const first = isSpent ? { ...read, applied: { ...read.applied, [execution.field]: execution.token } } : read;
@@ -161,6 +163,13 @@ export async function compareLive(
   };
 }
 
+/** The fields that the create has left to an update, while that update has not arrived. */
+async function notYetSet(resource: Resource, live: Live, { createdWith, unanswered }: MergeHistory, reads: Reads) {
+  const later = createdWith && resource.rules.create.setsLater?.(resource.fields);
+  const mayHaveArrived = unanswered === 'create' && later !== undefined && later.length > 0;
+  return mayHaveArrived && (await wasSetLater(resource, live, reads)) ? undefined : later;
+}
+
 /** An empty value never blocks a step or causes a replacement. If no update can set it, the plan only reports it. */
 function mergeSendable(resource: Resource, first: MergeInput): Pick<Decided, 'input' | 'merged'> {
   const merged = merge(first);
@@ -205,7 +214,6 @@ function inputOf(resource: Resource, live: JsonObject, mergeHistory: MergeHistor
     droppedLabels,
     droppedElements: mergeHistory.droppedElements ?? [],
     isWritten,
-    leftOut: mergeHistory.createdWith && rules.create.setsLater?.(fields),
     letGo: ['name', 'parent', ...identity, ...listOf(applied?.['@create_only']).map(String), ...defaulted],
     spellings: [...(history?.memory?.spellings ?? []), ...learned],
     emptyValues: emptyValuesOf(resource, mergeHistory),

@@ -304,8 +304,15 @@ interface CreateRules {
   readonly doubt?: (fields: JsonObject) => Refusal | null;
   /** The fields that Google refuses in the create of this resource. An update sets them afterwards. */
   readonly setsLater?: (fields: JsonObject) => Paths;
+  /** Where a get does not return those fields: a read whose `list` is empty until they are set. */
+  readonly shownBy?: { readonly method: Method; readonly list: string };
   /** A call that follows the create if the step has this option. The option itself is not sent to Google. */
-  readonly followUp?: { readonly option: string; readonly method: Method };
+  readonly followUp?: {
+    readonly option: string;
+    readonly method: Method;
+    /** The part that the call deletes, as a path below the resource. Null if the live resource has none. */
+    readonly leftover: (live: JsonObject) => string | null;
+  };
   /**
    * The parent's list may show that a resource is absent. Set it only if the step chooses the name, the name is unique
    * within the listed parent alone, no deleted resource keeps it, and Google refuses a second create with 409.

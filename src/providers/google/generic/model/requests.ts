@@ -6,6 +6,7 @@ import {
   type JsonObject,
   listOf,
   objectOf,
+  omit,
   scalarText,
 } from '../../../../core/values/value.ts';
 import { hostOf } from '../../tables/conventions.ts';
@@ -137,6 +138,11 @@ export function setAfterCreate({ collection, fields, schema, rules }: Resource):
     (taken[key] ?? '-') !== '-' || schema.at(key).isBeside || schema.at(key).isOutputOnly;
   const refused = rules.create.setsLater?.(fields).filter((path) => valueAt(fields, path) != null) ?? [];
   return [...Object.keys(fields).filter((key) => !isTaken(key)), ...refused];
+}
+
+/** The declared fields at the top that the create request has. */
+export function sentInCreate(resource: Resource): JsonObject {
+  return omit(resource.fields, setAfterCreate(resource));
 }
 
 export function createWrite(resource: Resource): Write {

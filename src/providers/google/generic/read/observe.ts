@@ -16,11 +16,12 @@ import { spellingsOfUnanswered } from '../merge/spelling-learner.ts';
 import { ApiKind } from '../model/collections.ts';
 import { isEntryOfStep } from '../model/guarding-lists.ts';
 import { NO_RULES } from '../model/refine.ts';
-import { getRequest, type Live, listMember, listRequest, ownWrite } from '../model/requests.ts';
+import { getRequest, type Live, listMember, listRequest, ownWrite, sentInCreate } from '../model/requests.ts';
 import { isMadeByRevision, Resource } from '../model/resource.ts';
 import { DeclaredSecrets, sentSources } from '../secrets/declared-secrets.ts';
 import { noteRestart } from '../write/restart.ts';
 import { compareCopies, readSourcesEarly } from './copies.ts';
+import { unfinishedCreate } from './follow-ups.ts';
 import { numberedName, projectNumber, withLookups } from './lookups.ts';
 import { writeOnlyNotes } from './remarks.ts';
 import { findInWholeList, mayBeSummary } from './whole-lists.ts';
@@ -205,7 +206,10 @@ export async function observeLive(resource: Resource, live: Live, target: Target
   if (foreign !== null) return unreadable(failedRead(foreign), target);
   const compared = await compareWithLog(resource, live, target, reads);
   const seen = create === null ? compared : { ...compared, isOfOperation: isMadeBy(create.body, live.body) };
-  if (!target.forDelete) return noteRestart(resource, seen, target.wasRestarting === true);
+  if (!target.forDelete) {
+    const warnings = [...seen.warnings, ...unfinishedCreate(resource, live, target.stackUrns)];
+    return noteRestart(resource, { ...seen, warnings }, target.wasRestarting === true);
+  }
   const blockers = [
     ...deleteBlockers(resource, live.body),
     ...(await whyBuiltIn(resource, reads)),
@@ -217,6 +221,7 @@ export async function observeLive(resource: Resource, live: Live, target: Target
 async function compareWithLog(resource: Resource, live: Live, target: Target, reads: Reads) {
   const { recorded, history, declaration, interrupted } = target;
   const entries = lazily(() => target.entries?.() ?? []);
+  const unanswered = unansweredWrite(target);
   const mergeHistory: MergeHistory = {
     recorded,
     history,
@@ -226,7 +231,8 @@ async function compareWithLog(resource: Resource, live: Live, target: Target, re
     droppedElements: Object.keys(declaration.fields).filter((path) => path.endsWith(']')),
     secrets: new DeclaredSecrets(resource, target),
     sources: sentSources(resource, target),
-    unanswered: unansweredWrite(target),
+    unanswered,
+    createdWith: unanswered === 'create' ? Object.keys(sentInCreate(resource)) : undefined,
     emptyValues: target.emptyValues,
     copies: await compareCopies(resource, live.body, target, reads),
   };

@@ -4,7 +4,7 @@ import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { type Keys, memberAt } from '../../../../core/paths.ts';
 import { isOtherMark } from '../../../../core/steps/creation-mark.ts';
 import type { ComparedResource } from '../../../../core/steps/resource.ts';
-import { displayObject, type JsonObject, jsonEquals, omit } from '../../../../core/values/value.ts';
+import { displayObject, type JsonObject, jsonEquals } from '../../../../core/values/value.ts';
 import { about } from '../../../kit/linking.ts';
 import type { Creation, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
@@ -18,8 +18,9 @@ import { longestWaitSecs, SHORT_LOOKS_MS } from '../../writes/writing.ts';
 import { answeredMark, isAnsweredBy } from '../deletion/creation-marks.ts';
 import { boundTo, unbindWrite } from '../deletion/unbinding.ts';
 import { mergeBehind } from '../merge/comparison.ts';
-import { createWrite, deleteWrite, followUpWrite, type Live, ownWrite, setAfterCreate } from '../model/requests.ts';
+import { createWrite, deleteWrite, followUpWrite, type Live, ownWrite, sentInCreate } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
+import { unfinishedCreate } from '../read/follow-ups.ts';
 import { canRestore, withProjectNumber } from '../read/observe.ts';
 import { carriedTexts, liveSecrets } from '../secrets/live-secrets.ts';
 import {
@@ -137,7 +138,7 @@ class Writer {
     if (resumed?.kind === 'refused' && change === 'create') return this.#afterFailedCreate(resumed);
     if (resumed?.kind === 'pending' || resumed?.kind === 'refused') return this.#ended(resumed);
     if (change !== 'delete') await this.#reader.readSources();
-    if (change === 'create') return resumed?.kind === 'ok' ? this.#afterCreate(resumed.body) : this.#create();
+    if (change === 'create') return resumed?.kind === 'ok' ? this.#afterResumedCreate(resumed.body) : this.#create();
     if (observation === null) return noop();
     if (resumed?.kind === 'ok') this.#reader.spellings.resumed(mergeBehind(observation).merged.findings);
     // The plan's read will do, unless it lacks the holder of a part, or the machine was stopped since.
@@ -213,7 +214,7 @@ class Writer {
   /** The operation may have left the resource behind. If a recent change explains the failure, an update repairs it. */
   async #afterFailedCreate(sent: Refused): Promise<WriteResult> {
     if (!this.#sender.hasFailedOperation) return this.#ended(sent);
-    this.#reader.spellings.created(omit(this.#resource.fields, setAfterCreate(this.#resource)));
+    this.#reader.spellings.created(sentInCreate(this.#resource));
     const left = await this.#reader.read();
     const request = createWrite(this.#resource).build({ name: this.#reader.name, body: {} });
     const isRepairable = left.kind === 'found' && left.seen.failure?.isRepairable === true;
@@ -230,8 +231,14 @@ class Writer {
     return this.#finishCreate(null);
   }
 
+  /** The earlier run's operation may be that of the update after the create, which must not be sent twice. */
+  #afterResumedCreate(answer: JsonObject | null): Promise<WriteResult> {
+    this.#reader.spellings.mergeHistory = { ...this.#reader.spellings.mergeHistory, unanswered: 'create' };
+    return this.#afterCreate(answer);
+  }
+
   async #afterCreate(answer: JsonObject | null): Promise<WriteResult> {
-    this.#reader.spellings.created(omit(this.#resource.fields, setAfterCreate(this.#resource)));
+    this.#reader.spellings.created(sentInCreate(this.#resource));
     const followUp = followUpWrite(this.#resource);
     const sent = followUp && (await this.#sender.send(followUp, { name: this.#reader.name, body: {} }));
     // A resumed run may have made the call already.
@@ -256,9 +263,13 @@ class Writer {
       return uncertain(this.#operation, mayBeNamesake(found.seen, doubted));
     }
     this.#isUnproven = true;
-    const createdWith = Object.keys(omit(this.#resource.fields, setAfterCreate(this.#resource)));
+    const createdWith = Object.keys(sentInCreate(this.#resource));
     this.#reader.spellings.mergeHistory = { ...this.#reader.spellings.mergeHistory, unanswered: 'create', createdWith };
-    return this.#update(found);
+    const result = await this.#update(await this.#reader.compare(found.live));
+    if (result.kind !== 'done') return result;
+    // Nothing is deleted from a resource that may be somebody else's.
+    const left = unfinishedCreate(this.#resource, found.live).map((one) => about(this.#operation.declaration, one));
+    return { ...result, warnings: [...result.warnings, ...left] };
   }
 
   async #finishCreate(answer: JsonObject | null): Promise<WriteResult> {

@@ -118,6 +118,8 @@ const cluster = refine('container.clusters', {
     followUp: {
       option: 'removeDefaultNodePool',
       method: { verb: 'DELETE', path: 'projects/*/locations/*/clusters/*/nodePools/default-pool', operation: true },
+      leftover: ({ nodePools }) =>
+        listOf(nodePools).some((one) => objectOf(one)['name'] === 'default-pool') ? 'nodePools/default-pool' : null,
     },
   },
   changes: {

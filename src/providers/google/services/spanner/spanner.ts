@@ -84,7 +84,10 @@ const withDialectsQuotes: Completion = (request, desired) => {
 };
 
 const database = refine('spanner.instances.databases', {
-  create: { setsLater: (fields) => (isPostgres(fields) ? ['extraStatements'] : []) },
+  create: {
+    setsLater: (fields) => (isPostgres(fields) ? ['extraStatements'] : []),
+    shownBy: { method: { verb: 'GET', path: UPDATE_DDL.path }, list: 'statements' },
+  },
   requests: { complete: { create: withDialectsQuotes } },
   changes: {
     knownInDepth: true,
