@@ -188,3 +188,16 @@ test("MySQL's IAM user comes over with its whole address", async () => {
   expect(inputs['ann']).toEqual({ name: `${P}/instances/db/users/ann@acme.example`, type: 'CLOUD_IAM_USER' });
   expect(held).toEqual([]);
 });
+
+test('a password that is the word "password" hides its copies, but no block and no field of that name', async () => {
+  const cluster = resource(
+    'alloydb_cluster.db',
+    { id: `${P}/locations/${region}/clusters/db`, initial_user: [{ user: 'ann', password: 'password' }] },
+    { sensitive_values: { initial_user: [{ password: true }] } },
+  );
+  const topic = resource('pubsub_topic.news', { project, name: 'news', labels: { copy: 'password' } });
+  const { inputs, text } = await translate(state(cluster, topic));
+  expect(inputs['db']).toMatchObject({ initialUser: { user: 'ann', password: '{{ env.DB_PASSWORD }}' } });
+  expect(inputs['news']).toMatchObject({ labels: { copy: expect.stringContaining('{{ env.') } });
+  expect(text).toContain('initialUser.password needs DB_PASSWORD');
+});

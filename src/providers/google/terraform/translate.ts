@@ -149,9 +149,9 @@ function translateAll(
       ...originOf(instance, document, step.suffix),
       tool: references.toolOf(withCreateOnlyKey(step), position),
       after: configuration.dependenciesOf(instance).map((group) => group.map((other) => other.address)),
-      notes: [...(step.notes ?? []), ...(step.lacks ?? [])].map(secrets.redact),
-      lacks: (step.lacks ?? []).map(secrets.redact),
-      losses: lossesOf(resource).map(secrets.redact),
+      notes: [...(step.notes ?? []), ...(step.lacks ?? [])].map(secrets.redactNames),
+      lacks: (step.lacks ?? []).map(secrets.redactNames),
+      losses: lossesOf(resource).map(secrets.redactNames),
     }));
   }
 }
@@ -218,5 +218,5 @@ function leftOutOf(all: readonly Translated[], { leaving, secrets }: TerraformDo
       append(omitted, why, instance.address + (detail && `: ${shown(detail)}`));
   return [...omitted]
     .filter(([, what]) => what.length > 0)
-    .map(([why, what]) => ({ why, what: [...new Set(what)].map(secrets.redact) }));
+    .map(([why, what]) => ({ why, what: [...new Set(what)].map(secrets.redactNames) }));
 }

@@ -48,7 +48,7 @@ export function attributesOf(instance: Instance, { configuration, document, refe
     if (typeof value !== 'object' || value === null) return value;
     if (Array.isArray(value)) return value.map((_, index) => read([...path, String(index)]));
     const keys = Object.keys({ ...value, ...Object(unknown) });
-    if (keys.some((key) => secrets.redact(key) !== key) && path.length > 0) return SENSITIVE;
+    if (keys.some((key) => secrets.redactNames(key) !== key) && path.length > 0) return SENSITIVE;
     return Object.fromEntries(keys.map((key) => [key, read([...path, key])]));
   }
 

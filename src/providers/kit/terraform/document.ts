@@ -152,13 +152,21 @@ function secretsOf(instances: readonly Instance[], others: readonly string[]) {
   // A project's id stays public when somebody also stores it in a CI secret.
   const open = instances.filter((one) => /^(google|yandex)_/.test(one.type) && own.get(one)?.length === 0);
   const names = new Set(open.flatMap(({ values }) => NAMING.map((key) => values[key])));
-  const all = new Set([...others, ...instances.flatMap(marksOf).map(({ text }) => text)]);
+  const marks = instances.flatMap(marksOf);
+  const all = new Set([...others, ...marks.map(({ text }) => text)]);
   const long = [...all].filter((secret) => secret.length >= SHORTEST && !names.has(secret));
+  const unlikeTheirNames = long.filter((secret) => !marks.some(({ name, text }) => text === secret && name === secret));
   return {
     areIn(value: string, instance: Instance): boolean {
       const isSegment = (secret: string) => !names.has(secret) && `/${value}/`.includes(`/${secret}/`);
       return long.some((secret) => value.includes(secret)) || own.get(instance)?.some(isSegment) === true;
     },
-    redact: (value: string): string => long.reduce((rest, secret) => rest.replaceAll(secret, REDACTED), value),
+    redact: redacting(long),
+    /** For keys, and comments that name them. Hiding the word `password` there would give away such a password. */
+    redactNames: redacting(unlikeTheirNames),
   };
+}
+
+function redacting(secrets: readonly string[]): (value: string) => string {
+  return (value) => secrets.reduce((rest, secret) => rest.replaceAll(secret, REDACTED), value);
 }
