@@ -273,3 +273,18 @@ test.each([
   await api(`POST ${collection}`, { name: 'it', ...sent });
   expect(await api(`GET ${collection}/it`)).toMatchObject(added);
 });
+
+test("a repository's format is returned in upper case", async () => {
+  const registry = (await open())('artifactregistry', `v1/${P}/locations/us-west1`);
+  await registry('POST repositories?repositoryId=images', { format: 'docker' });
+  expect(await registry('GET repositories/images')).toMatchObject({ format: 'DOCKER' });
+});
+
+test("a router's single MD5 key is returned as a list", async () => {
+  const compute = await openCompute();
+  const key = { name: 'peer', key: 'shared' };
+  await compute('POST global/networks', { name: 'vpc' });
+  const router = { name: 'edge', network: `${LINK}/global/networks/vpc`, md5AuthenticationKeys: key };
+  await compute('POST regions/us-west1/routers', router);
+  expect(await compute('GET regions/us-west1/routers/edge')).toMatchObject({ md5AuthenticationKeys: [key] });
+});

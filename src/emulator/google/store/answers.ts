@@ -36,6 +36,9 @@ const anyProcessor: Answer = (sent) => (String(sent).toLowerCase() === 'automati
 /** An IPv6 rule serves the block that starts at its address. */
 const ipv6Block: Answer = (sent) => (/^[\da-f:]*:[\da-f:]*$/i.test(String(sent)) ? `${sent}/96` : sent);
 
+/** Terraform's provider sends a single element in place of this list, and Google takes it. */
+const asList: Answer = (sent) => (isList(sent) ? sent : [sent]);
+
 const withProject: Answer = (sent, request) => String(sent).replace(/^[^:]+$/, `${idOf(request, 'projects')}:$&`);
 
 const lowerAddresses: Answer = (sent) =>
@@ -64,6 +67,7 @@ const SPELLINGS: Readonly<Record<string, Answers>> = {
   'compute.instanceTemplates': { 'properties.minCpuPlatform': anyProcessor },
   'compute.interconnects': { interconnectType: replacing(/^DEDICATED$/, 'IT_PRIVATE') },
   'compute.reservations': { 'shareSettings.projectMap': byProjectNumber },
+  'compute.routers': { md5AuthenticationKeys: asList },
   'container.clusters': {
     'databaseEncryption.state': replacing(/^ENCRYPTED$/, 'ALL_OBJECTS_ENCRYPTION_ENABLED'),
     'maintenancePolicy.window.recurringWindow.recurrence': replacing(
@@ -88,6 +92,7 @@ const inUpperCase = (paths: string): Answers => Object.fromEntries(paths.split(/
 
 /** Google reads these enums in any case, and returns them in upper case. */
 const ENUMS: Readonly<Record<string, Answers>> = {
+  'artifactregistry.repositories': inUpperCase('format'),
   'compute.backendServices': inUpperCase('protocol'),
   'compute.forwardingRules': inUpperCase('IPProtocol'),
   'compute.instances': inUpperCase('disks.interface disks.mode disks.type scheduling.onHostMaintenance'),
