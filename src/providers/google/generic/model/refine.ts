@@ -296,7 +296,7 @@ interface RequestRules {
     | undefined;
 }
 
-/** What a create accepts, and which reads a bulk create may skip. If in doubt, let a kind skip none. */
+/** The fields that a create accepts, and the reads that a bulk create may skip. If in doubt, let a kind skip none. */
 interface CreateRules {
   /** Why Google would refuse to create the declared resource. Not checked for a resource that exists. */
   readonly refusal?: (fields: JsonObject, name: string) => Refusal | null;

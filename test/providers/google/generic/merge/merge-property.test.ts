@@ -139,7 +139,8 @@ async function checkEdit(collection: Collection, author: Author): Promise<boolea
 
   const showable = scalars(declared).map((text) => text.replace(/.*=/, ''));
   const carried = scalars(shown[0]?.body).filter((text) => !showable.includes(text.replace(/.*=/, '')));
-  if (collection.rules.compare.movedByGoogle === undefined && collection.update?.repeats === undefined)
+  const repeats = collection.update?.repeats ?? collection.rules.update.repeats;
+  if (collection.rules.compare.movedByGoogle === undefined && repeats === undefined)
     expect(carried, context).toEqual([]);
   expect((await merging(collection, declared, after, applied(declared, { memory }))).changes, context).toEqual({});
   return true;
