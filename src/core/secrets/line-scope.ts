@@ -86,17 +86,27 @@ function isNearSecret(lines: readonly string[], line: number, isParsed: boolean)
 }
 
 /**
- * Judges one member of a flow map as `isNearSecret` judges a line of a block map. `member` has its keys and its value,
- * as in `input: settings: tier: small`. The `lines` are valid YAML.
+ * Whether the value of a flow map's member is known to be no secret. It ends at the offset `end` of its `line`. All that
+ * precedes it in the line counts as its keys do, because a key with spaces or quotes is not told from a value here. The
+ * `lines` are valid YAML.
  */
-export function isHarmlessMember(lines: readonly string[], line: number, member: string): boolean {
+export function isHarmlessMember(lines: readonly string[], line: number, end: number): boolean {
+  const text = lines[line - 1] ?? '';
+  if (isCalledSecret(text.slice(end))) return false;
   const path = [...outerIndexes(lines, line - 1), line - 1];
   const [root = 0, step = root] = path;
   const outer = path.slice(0, -1).map((index) => lines[index] ?? '');
   if (!lines[root]?.startsWith('workflow:') || !isBlockMember(outer)) return false;
   const entry = linesOfValue(lines, step).join('\n');
-  const scope = [...outer, member, ...(entry.match(TOOL) ?? [])].join('\n');
+  const scope = [...outer, text.slice(0, end), ...(entry.match(TOOL) ?? [])].join('\n');
   return !(LOOP.test(scope) || NAMELESS_VALUE.test(scope) || ANCHOR_OR_ALIAS.test(entry) || hasSign(scope));
+}
+
+/** Whether the `rest` of a line after a member calls it a secret: in a comment, or as in `, name: DB_PASSWORD }`. */
+function isCalledSecret(rest: string): boolean {
+  const [siblings = ''] = rest.split(/[[\]{}]/, 1);
+  const names = siblings.split(',').filter((member) => !hasSign(member.split(':', 1).join()));
+  return hasSign([...names, /\s#.*/.exec(rest)?.[0] ?? ''].join('\n'));
 }
 
 /**

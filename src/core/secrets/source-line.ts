@@ -41,8 +41,8 @@ interface WrittenValue {
   readonly text: string;
   /** The part of the line before the value. */
   readonly before: string;
-  /** For a member of a flow map: the keys that lead to it within the line, with its own. */
-  readonly keys?: readonly string[] | undefined;
+  /** For a member of a flow map: the offset in the line at which it ends. */
+  readonly end?: number | undefined;
 }
 
 interface Piece {
@@ -70,11 +70,8 @@ export function sourceLine(
   const outer = outerLines(lines).join('\n');
   const isStructure = ({ key, text: value, before }: WrittenValue) =>
     isPlaybook && PUBLIC_KEYS.test(key) && /^[\w./-]+$/.test(value) && !OPENS_DATA.test(`${outer}\n${before}`);
-  const isHarmless = ({ keys, text: value }: WrittenValue) =>
-    isJudged &&
-    isParsed &&
-    keys !== undefined &&
-    isHarmlessMember(text.split('\n'), at.line, [...keys, value].join(': '));
+  const isHarmless = ({ end }: WrittenValue) =>
+    isJudged && isParsed && end !== undefined && isHarmlessMember(text.split('\n'), at.line, end);
   const isPublic = (value: WrittenValue) =>
     !isNamedLikeSecret(value.key) &&
     !isCredentialText(value.text) &&
@@ -115,20 +112,22 @@ function piecesOf(line: string, isPublic: (value: WrittenValue) => boolean): rea
   const [start = '', , firstKey = ''] = BLOCK_START.exec(line) ?? [];
   const rest = line.slice(start.length);
   let key = nameOf(firstKey);
-  const value = (written: string, at: number, keys?: readonly string[]) => {
+  const value = (written: string, at: number, isMember = false) => {
+    const end = isMember ? start.length + at + written.length : undefined;
     const text = written.replace(/^["']|["',]+$/g, '');
-    return valuePieces(written, isPublic({ key, text, before: start + rest.slice(0, at), keys }));
+    return valuePieces(written, isPublic({ key, text, before: start + rest.slice(0, at), end }));
   };
   const isFlow = /^(\[|\{(?!\{))/.test(rest);
   if (!isFlow) return [kept(start), ...value(rest.replace(/\s+#.*/, ''), 0)];
   const pieces = [kept(start)];
   const open: { readonly key: string; readonly bracket: string }[] = [];
-  const memberKeys = () => (open.at(-1)?.bracket === '{' ? [...open.map((one) => one.key), key] : undefined);
   for (const { 0: written, index, groups = {} } of rest.matchAll(FLOW_TOKEN)) {
     // Hide the whole rest of the line: an unquoted secret may contain commas and colons, and a comment may contain
     // anything.
     if (isNamedLikeSecret(key) || /(^|\s)#/.test(written)) return [...pieces, ...valuePieces(rest.slice(index), false)];
-    pieces.push(...(groups['value'] === undefined ? [kept(written)] : value(written, index, memberKeys())));
+    pieces.push(
+      ...(groups['value'] === undefined ? [kept(written)] : value(written, index, open.at(-1)?.bracket === '{')),
+    );
     if (groups['key'] !== undefined) key = nameOf(written);
     if (written === '{' || written === '[') open.push({ key, bracket: written });
     if (written === '}' || written === ']') key = open.pop()?.key ?? key;
