@@ -60,8 +60,10 @@ export function spelledSecret(
 export function isPublicSet(set: string, playbook: Playbook, tokens: ReadonlySet<string>): boolean {
   const value = set.slice(set.indexOf('=') + 1);
   if (containsSecret(set, tokens) || isCredentialText(value) || suspectMembers(asYaml(set)).length > 0) return false;
-  if (writtenSecret(playbook) === null) return true;
-  // The written secret may be this value. It is not if the plan shows the value, and no secret has it.
+  // Nobody has judged the inputs of a skipped step, which may take this value as its password.
+  const isJudged = /^(true|false)$/.test(value) || playbook.steps.every(({ skip }) => skip === null);
+  if (isJudged && writtenSecret(playbook) === null) return true;
+  // This value may be a secret. It is none if the plan shows the value, and no secret has it.
   const secrets = playbook.steps.flatMap((step) => [...(step.secrets?.values() ?? [])]);
   const isInSecret = secrets.some((secret) => JSON.stringify(secret.reveal() ?? '').includes(value));
   return !isInSecret && [...shownMembers(playbook)].some((text) => text.split(/[^\w.-]/).includes(value));

@@ -52,7 +52,7 @@ export function folded(view: View): View {
     if (listed.has(danger.name)) return { ...danger, name: labelOf(danger) };
     const use = outermostUse(labelOf(danger)) ?? '';
     // No line above says as much, so even a long list of its kind names it.
-    const isSubtle = danger.isSubtle === true || hidden.size > 0;
+    const isSubtle = danger.isSubtle === true || steps.length > 0;
     return { ...danger, name: uses.has(use) ? use : labelOf(danger), isSubtle };
   });
   return { ...view, dangers, sections: sections.filter(({ entries }) => entries.length > 0) };
@@ -122,11 +122,21 @@ function moduleFolds(entries: readonly Entry[], labelOf: Label): readonly Fold[]
 
 /** The steps that are held because one other resource stays. */
 function holdFolds(entries: readonly Entry[], labelOf: Label): readonly Fold[] {
-  const keyOf = (item: Entry) => (problemsOf(item).length === 0 ? item.keptBy : undefined);
-  return foldsBy(entries, keyOf, FEWEST_FOLDED, ({ sign, ink, keptBy }, members) => {
-    const remarks = [addressList(members.map(labelOf))];
-    return entry(count(members.length, 'step'), { text: `held: ${keptBy}`, sign, ink, remarks });
+  const keyOf = (item: Entry) => {
+    const problems = problemsOf(item);
+    const isOnlyHeld = item.keptBy !== undefined && problems.every(({ code }) => code === 'NOT_PRUNED');
+    return isOnlyHeld ? [item.keptBy, ...problems.map(diagnosticKey)].join('\n') : undefined;
+  };
+  return foldsBy(entries, keyOf, FEWEST_FOLDED, (first, members) => {
+    const { sign, ink, keptBy } = first;
+    const [remarks, diagnostics] = [[addressList(members.map(labelOf))], sharedProblems(first)];
+    return entry(count(members.length, 'step'), { text: `held: ${keptBy}`, sign, ink, remarks, diagnostics });
   });
+}
+
+/** The entry's problems without its place, for a fold whose members all have them. */
+function sharedProblems(item: Entry): readonly Diagnostic[] {
+  return problemsOf(item).map((problem) => ({ ...problem, address: null, source: null }));
 }
 
 /** The blocked steps that have the same error, and no other problem. A policy's error is about a step's own fields. */
@@ -136,7 +146,7 @@ function errorFolds(entries: readonly Entry[], labelOf: Label): readonly Fold[] 
     return error !== undefined && isError(error) && error.policy === undefined ? diagnosticKey(error) : undefined;
   };
   return foldsBy(entries, keyOf, FEWEST_WITH_ONE_ERROR, (first, members) => {
-    const diagnostics = problemsOf(first).map((error) => ({ ...error, address: null, source: null }));
+    const diagnostics = sharedProblems(first);
     const remarks = [addressList(members.map(labelOf))];
     return entry(count(members.length, 'step'), { text: 'blocked', sign: '!', ink: 'error', remarks, diagnostics });
   });

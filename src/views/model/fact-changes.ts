@@ -1,6 +1,7 @@
 import type { HistoryEntry } from '../../core/documents/reports.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
-import { eachLeaf, placeText } from '../../core/paths.ts';
+import { eachLeaf, memberAt, placeText } from '../../core/paths.ts';
+import { hideAt, undeclaredValues } from '../../core/secrets/named-values.ts';
 import { hideLike } from '../../core/secrets/secret-places.ts';
 import type { Json } from '../../core/values/value.ts';
 import { fieldName, valueText } from './values.ts';
@@ -8,32 +9,50 @@ import { fieldName, valueText } from './values.ts';
 const MOST_LISTED = 10;
 const NOT_DECLARED = '(not declared)';
 
+/** A fact's declared values, and the same without those that may have become secrets. */
+interface Declared {
+  readonly values: Json;
+  readonly shown: Json;
+}
+
 /** For each fact that follows another of its resource and stack: the declared values that differ, a line each. */
 export function changesByFact(rows: readonly HistoryEntry[]): ReadonlyMap<ProviderFact, readonly string[]> {
   const facts = rows.flatMap(({ item }) => (item.kind === 'fact' && item.fact.outcome !== 'planned' ? item.fact : []));
-  const newest = new Map<string, Json>();
+  const successors = new Map<string, { fact: ProviderFact; declared: Declared; newest: Json }>();
   const changes = new Map<ProviderFact, readonly string[]>();
-  for (const fact of facts) {
-    const before = newest.get(`${fact.stack} ${fact.renamed_from ?? fact.urn}`);
-    if (fact.verb === 'delete') newest.delete(`${fact.stack} ${fact.urn}`);
-    else newest.set(`${fact.stack} ${fact.urn}`, fact.desired);
-    if (before !== undefined && fact.verb !== 'delete') changes.set(fact, changeTexts(before, fact.desired));
+  // The walk goes backwards, because only later facts tell that a value has become a secret.
+  for (const fact of facts.toReversed()) {
+    const next = successors.get(`${fact.stack} ${fact.urn}`);
+    const isDelete = fact.verb === 'delete';
+    if (isDelete && next === undefined) continue;
+    const newest = next?.newest ?? fact.desired;
+    const values = isDelete ? null : fact.desired;
+    // A variable or argument that the newest fact lacks may have moved into a secret store.
+    const shown = hideLike(hideAt(values, undeclaredValues(values, newest, newest)), [next?.declared.shown]);
+    if (next !== undefined && !isDelete && next.fact.verb !== 'delete')
+      changes.set(next.fact, changeTexts({ values, shown }, next.declared));
+    successors.set(`${fact.stack} ${fact.renamed_from ?? fact.urn}`, { fact, declared: { values, shown }, newest });
   }
   return changes;
 }
 
-function changeTexts(before: Json, after: Json): readonly string[] {
-  // A value that has since become a secret may still be the secret's value.
-  const [old, now] = [textsByPlace(hideLike(before, [after])), textsByPlace(after)];
+function changeTexts(before: Declared, after: Declared): readonly string[] {
+  const [old, now] = [leavesByPlace(before), leavesByPlace(after)];
   const lines = [...new Set([...now.keys(), ...old.keys()])]
-    .filter((place) => old.get(place) !== now.get(place))
-    .map((place) => `${fieldName(place)}: ${old.get(place) ?? NOT_DECLARED} → ${now.get(place) ?? NOT_DECLARED}`);
+    .filter((place) => old.get(place)?.value !== now.get(place)?.value)
+    .map((place) => {
+      const sides = [old, now].map((leaves) => leaves.get(place)?.shown ?? NOT_DECLARED);
+      return `${fieldName(place)}: ${sides.join(' → ')}`;
+    });
   const rest = lines.length - MOST_LISTED;
   return rest > 0 ? [...lines.slice(0, MOST_LISTED), `… and ${rest} more (--format json has all values)`] : lines;
 }
 
-function textsByPlace(desired: Json): ReadonlyMap<string, string> {
-  const texts = new Map<string, string>();
-  eachLeaf(desired, (leaf, keys) => texts.set(placeText(desired, keys), valueText(leaf as Json)));
-  return texts;
+function leavesByPlace({ values, shown }: Declared): ReadonlyMap<string, { value: string; shown: string }> {
+  const leaves = new Map<string, { value: string; shown: string }>();
+  eachLeaf(shown, (leaf, keys) => {
+    const value = valueText(memberAt(values, keys) as Json);
+    leaves.set(placeText(shown, keys), { value, shown: valueText(leaf as Json) });
+  });
+  return leaves;
 }

@@ -1,10 +1,10 @@
-import { isPending, type Plan, type UndeclaredEntry, unprunedIn } from '../../core/documents/plan.ts';
+import { isPending, type Plan, type PlanStep, type UndeclaredEntry, unprunedIn } from '../../core/documents/plan.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { isJsonObject } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
 import { urnResource } from './resources.ts';
 import { leadingStackLines } from './stacks.ts';
-import { entry, type Resource, type Section, type View } from './view.ts';
+import { type Detail, entry, type Resource, type Section, type View } from './view.ts';
 
 /** The section of a plan, an apply, a destroy or a drift report that lists what the playbook no longer declares. */
 export function undeclaredSection({
@@ -43,6 +43,17 @@ export function formerAddresses({
   return new Map(
     undeclared.flatMap(({ urn, stack, step }) => (step ? [[escapeText(urn), escapeText(prefixOf(stack) + step)]] : [])),
   );
+}
+
+/** The steps as a short report names them: a prune step has the address that once declared its resource. */
+export function knownAs<Step extends PlanStep>(
+  steps: readonly Step[],
+  plan: Pick<Plan, 'undeclared' | 'stacks'>,
+  { verbose }: Detail,
+): readonly Step[] {
+  const labels = formerAddresses(plan);
+  if (verbose || labels.size === 0) return steps;
+  return steps.map((step) => ({ ...step, address: labels.get(step.address) ?? step.address }));
 }
 
 /** Without those that `--prune` gave a step. */

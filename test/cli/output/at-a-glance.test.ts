@@ -141,3 +141,78 @@ test('why says which values an apply changed', async () => {
   const { stdout } = await cloud.run(['why', 'orders']);
   expect(stdout).toMatch(/labels.team: shop → search\n +labels.tier: \(not declared\) → gold/);
 });
+
+test('a printed command hides a --set that only a skipped step may use as a secret', async () => {
+  const cloud = await openProject();
+  const user = (name: string, password: string) => ({
+    ...google(name, 'sqladmin.instances.users.ensure', { name: `${PROJECT}/instances/db/users/${name}`, password }),
+    when: '{{ workload.users }}',
+  });
+  const steps = [topic('orders', [], { tag: '{{ workload.tag }}' }), user('app', '{{ workload.word }}')];
+  write(cloud, ...steps, user('admin', 'written-out'));
+  const sets = ['users=false', 'tag=v2', 'word=open-sesame'].flatMap((set) => ['--set', set]);
+  const { stdout } = await cloud.run(['plan', 'playbook.yaml', ...sets]);
+  expect(stdout).toContain('--set users=false --set tag=v2 --set word=... ');
+});
+
+test('why shows no former value of a variable that has moved into a secret', async () => {
+  const cloud = await openProject();
+  const secretKeyRef = { secret: 'hook', version: 'latest' };
+  const rounds = [{ value: 'https://a.example/canary1' }, { value: 'canary2' }, { valueSource: { secretKeyRef } }];
+  for (const [round, hook] of rounds.entries()) {
+    const env = [
+      { name: 'HOOK', ...hook },
+      { name: 'LEVEL', value: round === 0 ? 'info' : 'debug' },
+    ];
+    await applySteps(cloud, [
+      google('hook', 'secretmanager.secrets.ensure', {
+        name: `${PROJECT}/secrets/hook`,
+        replication: { automatic: {} },
+      }),
+      google('value', 'secretmanager.secrets.versions.ensure', { secret: `${PROJECT}/secrets/hook`, data: 'new' }),
+      google('web', 'run.services.ensure', {
+        name: `${PROJECT}/locations/europe-west1/services/web`,
+        template: { containers: [{ image: 'shop/app:1', env }] },
+      }),
+    ]);
+  }
+  const { stdout } = await cloud.run(['why', 'web']);
+  expect(stdout).not.toContain('canary');
+  expect(stdout.match(/env\[HOOK\]\.value:/g)).toHaveLength(2);
+  expect(stdout).toMatch(/info\s+→ debug/);
+});
+
+describe('the prune of a project with many grants', () => {
+  const MEMBERS = [...'abcdefghijk'].map((name) => `group:${name}@acme.example`);
+  async function retiring(protect: boolean) {
+    const cloud = await openCloudInside();
+    const project = (id: string) =>
+      google(id, 'cloudresourcemanager.projects.ensure', { project_id: `acme-${id}`, parent: ORG }, { protect });
+    const grant = (member: string, at: number) =>
+      google(`grant${at}`, 'cloudresourcemanager.projects.iam.ensure_binding', {
+        project_id: 'acme-old',
+        role: 'roles/browser',
+        member,
+      });
+    write(cloud, project('kept'), project('old'), ...MEMBERS.map(grant));
+    expectExit(await cloud.converge(), 0);
+    write(cloud, project('kept'), project('new'));
+    return cloud;
+  }
+
+  test('names each grant that went with it', async () => {
+    const cloud = await retiring(false);
+    const digest = (await cloud.plan('--prune')).plan.digest ?? '';
+    const { stdout } = await cloud.run(['apply', 'playbook.yaml', '--prune', '--confirm', digest]);
+    for (const member of MEMBERS) expect(stdout.replace(/\s+/g, ' ')).toContain(`${member} loses roles/browser`);
+  });
+
+  test('says once why the protected project keeps its grants', async () => {
+    const cloud = await retiring(true);
+    const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--prune']);
+    expect(stdout).toContain('- 11 steps: held: kept with');
+    expect(timesIn(stdout, 'warning[NOT_PRUNED]')).toBe(2);
+    expect(stdout).toContain('Held (protected): old\n');
+    expect(timesIn(stdout, 'google:iam:binding:')).toBe(MEMBERS.length);
+  });
+});

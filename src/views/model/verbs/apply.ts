@@ -18,7 +18,7 @@ import { stepResource } from '../resources.ts';
 import { deferredNames, deferredSection, deferredSentence, stackLines, unlistedOutputs } from '../stacks.ts';
 import { countDoubts, doubtAbout, isRoutineNote, keptBy, staysForOthers } from '../step.ts';
 import { forbiddenLines, heldLines, stoppedLines } from '../stopped-steps.ts';
-import { formerAddresses, undeclaredResources, undeclaredSection } from '../undeclared.ts';
+import { formerAddresses, knownAs, undeclaredResources, undeclaredSection } from '../undeclared.ts';
 import {
   type Detail,
   type Entry,
@@ -55,6 +55,7 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
     title: heading,
     entries: steps.filter((step) => outcomeClass(step) === wanted).map((step) => outcomeEntry(step, options)),
   });
+  const named = knownAs(steps, report, options);
   const whole = view({
     title: escapeText(`${title}, execution ${report.execution_id}`),
     dangers,
@@ -81,9 +82,9 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
       ...(options.verbose ? [] : unlistedWaits(report.steps)),
       ...preflightSummary(report.steps),
       ...(report.head === null ? [] : [`Log head: ${escapeText(report.head)}`]),
-      ...heldLines(steps, listed, options),
-      ...stoppedLines(steps, listed, options),
-      ...forbiddenLines(steps, options),
+      ...heldLines(named, listed, options),
+      ...stoppedLines(named, listed, options),
+      ...forbiddenLines(named, options),
       ...continuation(report, options),
       ...deferredLines(report, options),
     ],

@@ -26,7 +26,7 @@ import { stepResource } from '../resources.ts';
 import { deferredNames, deferredSection, deferredSentence, stackLines, unlistedOutputs } from '../stacks.ts';
 import { countDoubts, doubtAbout, isRoutineNote, NO_MEMBER, staysForOthers, stepEntry } from '../step.ts';
 import { forbiddenLines, heldLines, stoppedLines } from '../stopped-steps.ts';
-import { formerAddresses, undeclaredResources, undeclaredSection } from '../undeclared.ts';
+import { formerAddresses, knownAs, undeclaredResources, undeclaredSection } from '../undeclared.ts';
 import { FOREIGN_TEMPLATE_POINTER } from '../values.ts';
 import { type Detail, type Line, type StepEntry, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
@@ -71,6 +71,7 @@ export function planView(plan: Plan, options: PlanOptions): View {
   const entries = withoutQuoted(shown, dangers)
     .map((step) => stepEntry(step, options))
     .map((item) => (options.verbose ? item : withoutRoutineNotes(item)));
+  const named = knownAs(plan.steps, plan, options);
   const whole = view({
     title: titleLine(plan),
     dangers,
@@ -95,10 +96,10 @@ export function planView(plan: Plan, options: PlanOptions): View {
       ...foreignTemplateLines(entries),
       ...spellingCount(plan.steps),
       ...stacklessLines(plan),
-      ...heldLines(plan.steps, entries.length, options),
+      ...heldLines(named, entries.length, options),
       ...(hasWork(plan) ? protectionLines(plan) : []),
-      ...stoppedLines(plan.steps, entries.length, options),
-      ...forbiddenLines(plan.steps, options),
+      ...stoppedLines(named, entries.length, options),
+      ...forbiddenLines(named, options),
       ...nextStepLines(plan, options),
     ],
   });
