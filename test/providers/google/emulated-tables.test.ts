@@ -38,6 +38,7 @@ const IDS: Readonly<Record<string, string>> = {
 };
 /** The kinds that are found by other fields than a title. */
 const FIELDS: Readonly<Record<string, JsonObject>> = {
+  'keyRings.cryptoKeys.cryptoKeyVersions': { '@revision': '1' },
   'serviceAccounts.keys': { keyType: 'USER_MANAGED' },
   tagBindings: { parent: '//cloudresourcemanager.googleapis.com/folders/10', tagValue: 'tagValues/1' },
 };
