@@ -37,6 +37,15 @@ export interface Outcome {
 
 /** Plans all probes of a service by the command line, on a mock that only answers reads. */
 export async function planProbes(probes: readonly Probe[]): Promise<Outcome[]> {
+  const outcomes = await planTogether(probes);
+  // One probe's made-up value may name another's resource, and that one's edit may be blocked.
+  for (const [index, { probe, edited }] of outcomes.entries())
+    if (edited?.diagnostics.some(({ code }) => code === 'BLOCKED'))
+      outcomes.splice(index, 1, ...(await planTogether([probe])));
+  return outcomes;
+}
+
+async function planTogether(probes: readonly Probe[]): Promise<Outcome[]> {
   const answers = answersTo(probes);
   const server = createServer(({ method, url = '' }, response) => {
     const path = new URL(url, 'http://127.0.0.1').pathname.slice(1);

@@ -137,7 +137,7 @@ class Project {
       apiVersion: 'infra/v1',
       metadata: { name: 'recorded' },
       defaults: { stack: 'recorded', reconcile: 'enforce', endpoint: this.#endpoint, auth },
-      workflow: [{ step: 'it', action: `google.${kind}.ensure`, version, options, input }],
+      workflow: [{ step: 'it', action: `google.${kind}.ensure`, version, options, input, timeout: '10m' }],
     };
     const written = JSON.stringify(playbook).replaceAll(REDACTED, '{{ env.RECORDED_SECRET }}');
     writeFileSync(join(this.#folder, 'playbook.yaml'), written);
@@ -146,7 +146,9 @@ class Project {
 
   async apply(plan: Output): Promise<void> {
     const output = plan.digest ? await this.#run('apply', '--confirm', plan.digest) : { ...plan, code: null };
-    if (output.code === 0) return;
+    // Some recordings end while the resource is in progress. The stack owns it by then.
+    const isUnready = output.code === 7 && JSON.stringify(output).includes('"code":"NOT_READY"');
+    if (output.code === 0 || isUnready) return;
     const details = JSON.stringify(output).match(/"detail":"(\\.|[^"])*"/g);
     throw new Error(`apply of ${JSON.stringify(plan.steps?.[0]?.diff)?.slice(0, 200)}: ${details?.join(' ')}`);
   }

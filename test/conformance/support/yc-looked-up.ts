@@ -120,6 +120,8 @@ export const LOOKED_UP: Readonly<Record<string, readonly string[]>> = {
   'managed-postgresql user list': [...OF_CLUSTER, 'limit'],
   'operation wait': [],
   'resource-manager folder update': UPDATE,
+  'serverless api-gateway add-domain': [...CHANGE, 'domain', 'certificate-id'],
+  'serverless api-gateway remove-domain': [...CHANGE, 'domain-id'],
   'serverless api-gateway create': [...CREATE, ...OF_GATEWAY],
   'serverless api-gateway get-spec': ['id', 'name'],
   'serverless api-gateway update': [...UPDATE, ...OF_GATEWAY],
