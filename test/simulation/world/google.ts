@@ -68,6 +68,10 @@ export class GoogleCloud implements Cloud {
     this.#provide('cloudidentity', STAFF);
   }
 
+  get state() {
+    return this.#world.state;
+  }
+
   /** Stores a resource that exists without a create. */
   #provide(service: string, name: string, answered = name): void {
     const key = `//${service}/${name}`;

@@ -37,6 +37,10 @@ export class YandexCloud implements Cloud {
     });
   }
 
+  get state() {
+    return this.#state;
+  }
+
   request(argv: readonly string[], stdin: string | undefined): CloudRequest<Answer> {
     const text = `yc ${argv.join(' ')}`;
     const isWrite = findCommand(argv).command?.isChange === true;
