@@ -7,7 +7,7 @@ import { phrase, phraseText } from '../core/steps/phrases.ts';
 import { addressInStack } from '../core/steps/step.ts';
 import type { Dependant } from '../ownership/deletion.ts';
 import type { Ownership } from '../ownership/identity.ts';
-import type { Reason } from '../ownership/retention.ts';
+import type { Reason } from '../ownership/reason.ts';
 import { planDeletions } from '../plan/deletion/plan-deletions.ts';
 import { forbiddenRollback } from '../plan/policies.ts';
 import type { LoggedIntent, StepRun } from '../plan/step-run.ts';

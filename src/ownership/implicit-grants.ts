@@ -6,7 +6,8 @@ import { phrase } from '../core/steps/phrases.ts';
 import { holdersOfParts } from './built-in-parts.ts';
 import type { Related } from './deletion.ts';
 import type { ResourceKey } from './identity.ts';
-import { type Reason, retainedFrom } from './retention.ts';
+import type { Reason } from './reason.ts';
+import { retainedFrom } from './retention.ts';
 import { waives } from './waivers.ts';
 
 export interface RetentionResult {

@@ -1,29 +1,14 @@
-import type { Hint } from '../core/advice.ts';
 import { append } from '../core/graph.ts';
 import { claimsOn, isMade, type Owned } from '../core/log/fold.ts';
-import { outermostUse } from '../core/steps/address.ts';
 import { type Phrase, phrase } from '../core/steps/phrases.ts';
 import type { ResourceTraits } from '../core/steps/resource.ts';
 import type { Json } from '../core/values/value.ts';
 import { coOwnersOf } from './claims.ts';
 import type { Candidate, Leftover, Related } from './deletion.ts';
 import type { Placed, ResourceKey } from './identity.ts';
+import { PROTECTED, Protection } from './protection.ts';
+import type { Reason } from './reason.ts';
 import { type Rule, waives } from './waivers.ts';
-
-/** Why a resource is kept from deletion. */
-export interface Reason {
-  /**
-   * The class of the reason. `shared` means that the resource stays only because another stack claims it, so this stack
-   * may give up its own claim.
-   */
-  readonly kind: 'shared' | 'protected' | 'found' | 'declared' | 'undeletable' | 'contained' | 'part' | 'needed';
-  /** The reason as data. The plan shows it as the step's `held`, and the plan's digest covers it. */
-  readonly why: Phrase;
-  /** Tells the user how to get the resource deleted, in cases where applying `protect: false` to it would not do. */
-  readonly hint?: Hint;
-  /** For `contained`: the protected container, and the field of the cloud's own protection if that is on. */
-  readonly shield?: { readonly container: Owned; readonly guard: string | null };
-}
 
 /**
  * Collects the candidates that must stay, each with its reason.
@@ -45,7 +30,11 @@ class Retention<Key> {
 
   /** Keeps the resource for this reason. If it is kept already, its earlier reason stays. */
   keep(key: Key, kind: Reason['kind'], why: Phrase, hint?: string): void {
-    if (!this.reasons.has(key)) this.reasons.set(key, { kind, why, ...(hint && { hint }) });
+    this.keepFor(key, { kind, why, ...(hint && { hint }) });
+  }
+
+  keepFor(key: Key, reason: Reason | undefined): void {
+    if (reason !== undefined && !this.reasons.has(key)) this.reasons.set(key, reason);
   }
 
   /**
@@ -76,26 +65,6 @@ class Retention<Key> {
 }
 
 const FOUND = phrase('found');
-const PROTECTED = phrase('protected');
-
-function guardHint(field: string, { step }: Owned): string {
-  const use = outermostUse(step ?? '');
-  const input =
-    use === null ? '' : ` A module may take that as an input in ${use}: the shipped ones call it deletion_protection.`;
-  return `The cloud's deletion protection is on. Turn ${field} off in its ensure step and apply that first.${input}`;
-}
-
-/** The step that last declared `owned`, for a reader who runs `stack`. For a module's step, also the step with `use`. */
-function stepToEdit({ step, urn, stack: own }: Owned, stack: string | null): string {
-  const use = outermostUse(step ?? '');
-  const name = step === null || step === urn ? `the step of ${urn}` : `the step ${step}`;
-  return `${name}${own === stack ? '' : ` of stack ${own}`}${use === null ? '' : ` (or ${use}, which uses its module)`}`;
-}
-
-/** The edit that ends the protection of `owned`. Removing `protect: true` is none: the log keeps the last value. */
-export function liftingEdit(owned: Owned, guard: string | null, stack: string | null): string {
-  return `write protect: false ${guard === null ? '' : `and turn ${guard} off `}in ${stepToEdit(owned, stack)}`;
-}
 
 /**
  * The rules that keep a candidate, each with the waiver that turns it off. The first rule to apply gives the reason, and
@@ -103,7 +72,7 @@ export function liftingEdit(owned: Owned, guard: string | null, stack: string | 
  */
 const RULES: readonly (readonly [Exclude<keyof DeletionRules, 'retention'>, Rule?])[] = [
   ['keepProtectedAndFound'],
-  ['keepContentsOfProtected', 'containerProtection'],
+  ['keepContentsOfProtected'],
   ['keepHoldersOfProtected'],
   ['keepNeedsOfKept', 'needs'],
   ['keepNeedsOfBystanders', 'needs'],
@@ -158,12 +127,14 @@ class DeletionRules {
   readonly #deletion: Related;
   readonly #implicitGrants: ReadonlyMap<ResourceKey, unknown>;
   readonly #candidates: ReadonlyMap<ResourceKey, Candidate>;
+  readonly #protection: Protection;
 
   constructor(deletion: Related, implicitGrants: ReadonlyMap<ResourceKey, unknown>) {
     const { ownership, containment, candidates } = deletion;
     this.#deletion = deletion;
     this.#implicitGrants = implicitGrants;
     this.#candidates = new Map(candidates.map((candidate) => [ownership.keyOf(candidate.owned.urn), candidate]));
+    this.#protection = new Protection(deletion, this.#candidates);
     const names = new Map([...this.#candidates].map(([key, { name }]) => [key, name]));
     this.retention = new Retention(names, (key) => [
       ...this.#stepNeeds(key),
@@ -175,11 +146,10 @@ class DeletionRules {
   keepProtectedAndFound(): void {
     const { ownership, candidates } = this.#deletion;
     for (const candidate of candidates.filter(({ isForeign }) => !isForeign)) {
-      const { owned, step, whyUndeletable } = candidate;
+      const { owned, whyUndeletable } = candidate;
       const key = ownership.keyOf(owned.urn);
-      const guard = this.#guardOf(owned);
-      if (guard !== null) this.retention.keep(key, 'protected', PROTECTED, guardHint(guard, owned));
-      else if (step?.isProtected || this.#isProtected(owned)) this.retention.keep(key, 'protected', PROTECTED);
+      const protection = this.#protection.ofItself(candidate);
+      if (protection !== undefined) this.retention.keepFor(key, protection);
       else if (this.#coOwnersOf(candidate).length > 0)
         this.retention.keep(key, 'undeletable', whyUndeletable ?? claimedBy(this.#coOwnersOf(candidate)));
       else if (this.#staysAsFound(owned)) this.retention.keep(key, 'found', FOUND);
@@ -188,24 +158,16 @@ class DeletionRules {
   }
 
   keepContentsOfProtected(): void {
-    for (const [key, { owned }] of this.#followers()) {
-      const shield = this.#containersOf(key).find((container) => this.#shields(container, owned));
-      if (shield === undefined || this.retention.reasons.has(key)) continue;
-      const why = phrase('kept_with_protected', this.#nameOf(shield));
-      const container = this.#candidates.get(shield)?.owned ?? this.#entriesOf(shield)[0];
-      const named = container && { shield: { container, guard: this.#guardOf(container) } };
-      this.retention.reasons.set(key, { kind: 'contained', why, ...named });
-    }
+    for (const [key, candidate] of this.#candidates)
+      this.retention.keepFor(
+        key,
+        this.#protection.ofContainers(candidate, () => this.#containersOf(key)),
+      );
   }
 
-  /** Keeps a resource whose delete would take a protected resource along, such as a machine with a protected disk. */
   keepHoldersOfProtected(): void {
-    for (const [key, { owned }] of this.#candidates) {
-      const data = this.#takenAlongBy(owned).find((one) => this.#isProtected(one));
-      if (data === undefined) continue;
-      const hint = `Apply protect: false to ${stepToEdit(data, owned.stack)}, or detach its resource.`;
-      this.retention.keep(key, 'needed', phrase('takes_protected_along', data.urn), hint);
-    }
+    for (const [key, { owned }] of this.#candidates)
+      this.retention.keepFor(key, this.#protection.ofAttached(owned, this.#takenAlongBy(owned)));
   }
 
   /**
@@ -244,7 +206,8 @@ class DeletionRules {
     for (const owned of [...ownership.model.owned.values()].filter((item) => !ours.has(item))) {
       const key = ownership.keyOf(owned.urn);
       const isFound = !this.#candidates.has(key) && stacks.has(owned.stack) && this.#staysAsFound(owned);
-      if (this.#isProtected(owned)) this.retention.keepNeedsOf(key, phrase('user_is', this.#nameOf(key), PROTECTED));
+      if (this.#protection.isProtected(owned))
+        this.retention.keepNeedsOf(key, phrase('user_is', this.#nameOf(key), PROTECTED));
       else if (isFound) this.retention.keepNeedsOf(key, phrase('user_was', this.#nameOf(key), FOUND));
       else if (!this.#candidates.has(key) && wasShared(owned, stacks))
         this.retention.keepNeedsOf(key, phrase('user_is', this.#nameOf(key), claimedBy(claimsOn(owned))));
@@ -315,15 +278,9 @@ class DeletionRules {
     }
   }
 
-  /** Keeps a container whose delete would take along a resource with `protect: true` or the cloud's own protection. */
   keepContainersOfProtected(): void {
-    for (const [key, { owned }] of this.#candidates) {
-      const inner = this.#contentsOf(owned).find((one) => this.#guardOf(one) !== null || this.#saysProtect(one));
-      if (inner === undefined) continue;
-      const edit = liftingEdit(inner, this.#guardOf(inner), owned.stack);
-      const hint = `It contains ${inner.urn}, which is protected. First ${edit}, and apply that.`;
-      this.retention.keep(key, 'needed', phrase('takes_protected_along', inner.urn), hint);
-    }
+    for (const [key, { owned }] of this.#candidates)
+      this.retention.keepFor(key, this.#protection.ofContents(owned, this.#contentsOf(owned)));
   }
 
   /** Keeps a resource that another playbook of the stack declares, or whose delete would take such a resource along. */
@@ -441,8 +398,8 @@ class DeletionRules {
    * rule so far. It is then deleted with its contents.
    */
   #isReleased(key: ResourceKey): boolean {
-    const urn = this.#candidates.get(key)?.owned.urn ?? '';
-    return this.#deletion.ownership.model.protection.get(urn) === false && !this.retention.reasons.has(key);
+    const candidate = this.#candidates.get(key);
+    return candidate !== undefined && this.#protection.isLifted(candidate) && !this.retention.reasons.has(key);
   }
 
   /**
@@ -450,8 +407,7 @@ class DeletionRules {
    * can be kept because their container is kept.
    */
   #followers() {
-    const { protection } = this.#deletion.ownership.model;
-    return [...this.#candidates].filter(([, { owned }]) => protection.get(owned.urn) !== false);
+    return [...this.#candidates].filter(([, candidate]) => !this.#protection.isLifted(candidate));
   }
 
   /** The containers of the resource at every depth, nearest first. */
@@ -461,36 +417,6 @@ class DeletionRules {
       for (const outer of [...this.#stepNeeds(inner), ...this.#deletion.containment.parentsOf(inner)])
         if (this.#has(outer, 'isContainer')) found.add(outer);
     return [...found].slice(1);
-  }
-
-  #shields(container: ResourceKey, inner: Owned): boolean {
-    if (this.#candidates.has(container)) return this.retention.reasons.get(container)?.kind === 'protected';
-    const { way, ownership, staying: { excluded = [] } = {} } = this.#deletion;
-    const shieldsByDefault = (outer: Owned) =>
-      !waives(way, excluded.includes(outer) ? 'defaultOfExcludedContainer' : 'defaultOfDeclaredContainer');
-    return this.#entriesOf(container).some((outer) => {
-      // The cloud's deletion protection on a container keeps the contents, as `protect: true` does. Grants are the
-      // exception: they must always be revocable.
-      if (this.#guardOf(outer) !== null && !ownership.hasTrait(inner, 'isGrant')) return true;
-      const stated = ownership.model.protection.get(outer.urn);
-      return stated ?? (this.#isProtected(outer) && outer.stack === inner.stack && shieldsByDefault(outer));
-    });
-  }
-
-  #isProtected(owned: Owned): boolean {
-    const { way, ownership } = this.#deletion;
-    if (waives(way, 'defaultProtection')) return this.#guardOf(owned) !== null || this.#saysProtect(owned);
-    return ownership.isProtected(owned, this.#liveOf(owned));
-  }
-
-  /** Whether the log has `protect: true` for the resource, under any of its URNs. */
-  #saysProtect({ urn }: Owned): boolean {
-    const { ownership } = this.#deletion;
-    return [{ urn }, ...ownership.ownedAs(urn)].some((one) => ownership.model.protection.get(one.urn) === true);
-  }
-
-  #guardOf(owned: Owned): string | null {
-    return this.#deletion.ownership.guardOf(owned, this.#liveOf(owned));
   }
 
   #liveOf({ urn }: Owned): Json | undefined {

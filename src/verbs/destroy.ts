@@ -10,7 +10,7 @@ import { ownedReader, type ReadOwned } from '../ownership/gone.ts';
 import type { Ownership, ResourceKey } from '../ownership/identity.ts';
 import { readLiveGuards } from '../ownership/live-guards.ts';
 import { readSessions } from '../ownership/readers.ts';
-import type { Reason } from '../ownership/retention.ts';
+import type { Reason } from '../ownership/reason.ts';
 import { isRecordOf, shiftedPosition } from '../ownership/step-resources.ts';
 import type { Planning } from '../plan/context.ts';
 import { liveStepsOf, readAsDeclared } from '../plan/decide/live-steps.ts';

@@ -7,7 +7,7 @@ import { displayObject, isJsonObject, type Json, jsonEquals, objectOf, reference
 import { Containment } from '../../ownership/containment.ts';
 import { namesakeOf, type Placed } from '../../ownership/identity.ts';
 import { readLiveGuards } from '../../ownership/live-guards.ts';
-import type { Reason } from '../../ownership/retention.ts';
+import type { Reason } from '../../ownership/reason.ts';
 import { stepNameOf } from '../../ownership/selection.ts';
 import type { PlanContext } from '../context.ts';
 import { planDeletions } from '../deletion/plan-deletions.ts';

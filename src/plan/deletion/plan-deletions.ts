@@ -10,7 +10,7 @@ import type { Candidate, Container, Deletion, Related } from '../../ownership/de
 import { type ReadOwned, type Remaining, retainedUnlessGone } from '../../ownership/gone.ts';
 import type { ResourceKey } from '../../ownership/identity.ts';
 import { keptNeedsAmong } from '../../ownership/needs.ts';
-import type { Reason } from '../../ownership/retention.ts';
+import type { Reason } from '../../ownership/reason.ts';
 import type { IntendedVerdict, PreparedStep } from '../prepare/link.ts';
 import { orderDeletes } from './order.ts';
 

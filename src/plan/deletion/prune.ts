@@ -13,7 +13,7 @@ import { ownedReader, type ReadOwned } from '../../ownership/gone.ts';
 import type { Ownership, Placed, ResourceKey } from '../../ownership/identity.ts';
 import { readLiveGuards } from '../../ownership/live-guards.ts';
 import { needsAmong } from '../../ownership/needs.ts';
-import type { Reason } from '../../ownership/retention.ts';
+import type { Reason } from '../../ownership/reason.ts';
 import { stepNameOf } from '../../ownership/selection.ts';
 import type { Planning } from '../context.ts';
 import { awaiting, fullStepName, orderOf, type PreparedStep, statedAfter } from '../prepare/link.ts';

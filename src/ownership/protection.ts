@@ -1,0 +1,121 @@
+// What `protect`, the default protection and the cloud's own deletion protection keep, and how a user ends that.
+import type { Owned } from '../core/log/fold.ts';
+import { outermostUse } from '../core/steps/address.ts';
+import { phrase } from '../core/steps/phrases.ts';
+import type { Json } from '../core/values/value.ts';
+import type { Candidate, Deletion } from './deletion.ts';
+import type { ResourceKey } from './identity.ts';
+import type { Reason } from './reason.ts';
+import { waives } from './waivers.ts';
+
+export const PROTECTED = phrase('protected');
+
+function guardHint(field: string, { step }: Owned): string {
+  const use = outermostUse(step ?? '');
+  const input =
+    use === null ? '' : ` A module may take that as an input in ${use}: the shipped ones call it deletion_protection.`;
+  return `The cloud's deletion protection is on. Turn ${field} off in its ensure step and apply that first.${input}`;
+}
+
+/** The step that last declared `owned`, for a reader who runs `stack`. For a module's step, also the step with `use`. */
+function stepToEdit({ step, urn, stack: own }: Owned, stack: string | null): string {
+  const use = outermostUse(step ?? '');
+  const name = step === null || step === urn ? `the step of ${urn}` : `the step ${step}`;
+  return `${name}${own === stack ? '' : ` of stack ${own}`}${use === null ? '' : ` (or ${use}, which uses its module)`}`;
+}
+
+/** The edit that ends the protection of `owned`. Removing `protect: true` is none: the log keeps the last value. */
+export function liftingEdit(owned: Owned, guard: string | null, stack: string | null): string {
+  return `write protect: false ${guard === null ? '' : `and turn ${guard} off `}in ${stepToEdit(owned, stack)}`;
+}
+
+/** Each `of…` method returns the reason for which a protection keeps a candidate, with the way's waivers applied. */
+export class Protection {
+  readonly #deletion: Deletion;
+  readonly #candidates: ReadonlyMap<ResourceKey, Candidate>;
+
+  constructor(deletion: Deletion, candidates: ReadonlyMap<ResourceKey, Candidate>) {
+    this.#deletion = deletion;
+    this.#candidates = candidates;
+  }
+
+  ofItself({ owned, step, isForeign }: Candidate): Reason | undefined {
+    if (isForeign) return undefined;
+    const guard = this.#guardOf(owned);
+    if (guard !== null) return { kind: 'protected', why: PROTECTED, hint: guardHint(guard, owned) };
+    return step?.isProtected || this.isProtected(owned) ? { kind: 'protected', why: PROTECTED } : undefined;
+  }
+
+  /** `containers` lists the candidate's containers at every depth, nearest first. */
+  ofContainers(inner: Candidate, containers: () => readonly ResourceKey[]): Reason | undefined {
+    if (waives(this.#deletion.way, 'containerProtection') || this.isLifted(inner)) return undefined;
+    const key = containers().find((one) => this.#shields(one, inner.owned));
+    if (key === undefined) return undefined;
+    const candidate = this.#candidates.get(key);
+    const container = candidate?.owned ?? this.#entriesOf(key)[0];
+    const why = phrase('kept_with_protected', candidate?.name ?? container?.urn ?? key);
+    return { kind: 'contained', why, ...(container && { shield: { container, guard: this.#guardOf(container) } }) };
+  }
+
+  /** `attached` are the resources outside `owned` that its delete takes along, such as a machine's disks. */
+  ofAttached(owned: Owned, attached: readonly Owned[]): Reason | undefined {
+    const data = attached.find((one) => this.isProtected(one));
+    if (data === undefined) return undefined;
+    const hint = `Apply protect: false to ${stepToEdit(data, owned.stack)}, or detach its resource.`;
+    return { kind: 'needed', why: phrase('takes_protected_along', data.urn), hint };
+  }
+
+  /** `contents` are the resources inside `owned` that its delete takes along. Their default protection doesn't count. */
+  ofContents(owned: Owned, contents: readonly Owned[]): Reason | undefined {
+    const inner = contents.find((one) => this.#isExpresslyProtected(one));
+    if (inner === undefined) return undefined;
+    const edit = liftingEdit(inner, this.#guardOf(inner), owned.stack);
+    const hint = `It contains ${inner.urn}, which is protected. First ${edit}, and apply that.`;
+    return { kind: 'needed', why: phrase('takes_protected_along', inner.urn), hint };
+  }
+
+  isProtected(owned: Owned): boolean {
+    const { way, ownership } = this.#deletion;
+    if (waives(way, 'defaultProtection')) return this.#isExpresslyProtected(owned);
+    return ownership.isProtected(owned, this.#liveOf(owned));
+  }
+
+  /** Whether the log has `protect: false` for the candidate, so that it does not follow a container that is kept. */
+  isLifted({ owned }: Candidate): boolean {
+    return this.#deletion.ownership.model.protection.get(owned.urn) === false;
+  }
+
+  #shields(container: ResourceKey, inner: Owned): boolean {
+    const candidate = this.#candidates.get(container);
+    if (candidate !== undefined) return this.ofItself(candidate) !== undefined;
+    const { way, ownership, staying: { excluded = [] } = {} } = this.#deletion;
+    const shieldsByDefault = (outer: Owned) =>
+      !waives(way, excluded.includes(outer) ? 'defaultOfExcludedContainer' : 'defaultOfDeclaredContainer');
+    return this.#entriesOf(container).some((outer) => {
+      // The cloud's deletion protection on a container keeps the contents, as `protect: true` does. Grants are the
+      // exception: they must always be revocable.
+      if (this.#guardOf(outer) !== null && !ownership.hasTrait(inner, 'isGrant')) return true;
+      const stated = ownership.model.protection.get(outer.urn);
+      return stated ?? (this.isProtected(outer) && outer.stack === inner.stack && shieldsByDefault(outer));
+    });
+  }
+
+  /** Whether the cloud's own protection is on, or the log has `protect: true` under any of the resource's URNs. */
+  #isExpresslyProtected(owned: Owned): boolean {
+    const { ownership } = this.#deletion;
+    if (this.#guardOf(owned) !== null) return true;
+    return [owned, ...ownership.ownedAs(owned.urn)].some(({ urn }) => ownership.model.protection.get(urn) === true);
+  }
+
+  #guardOf(owned: Owned): string | null {
+    return this.#deletion.ownership.guardOf(owned, this.#liveOf(owned));
+  }
+
+  #liveOf({ urn }: Owned): Json | undefined {
+    return this.#deletion.live?.get(this.#deletion.ownership.keyOf(urn));
+  }
+
+  #entriesOf(key: ResourceKey): readonly Owned[] {
+    return this.#deletion.ownership.resources.get(key) ?? [];
+  }
+}

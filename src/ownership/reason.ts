@@ -1,0 +1,18 @@
+import type { Hint } from '../core/advice.ts';
+import type { Owned } from '../core/log/fold.ts';
+import type { Phrase } from '../core/steps/phrases.ts';
+
+/** Why a resource is kept from deletion. */
+export interface Reason {
+  /**
+   * The class of the reason. `shared` means that the resource stays only because another stack claims it, so this stack
+   * may give up its own claim.
+   */
+  readonly kind: 'shared' | 'protected' | 'found' | 'declared' | 'undeletable' | 'contained' | 'part' | 'needed';
+  /** The reason as data. The plan shows it as the step's `held`, and the plan's digest covers it. */
+  readonly why: Phrase;
+  /** Tells the user how to get the resource deleted, in cases where applying `protect: false` to it would not do. */
+  readonly hint?: Hint;
+  /** For `contained`: the protected container, and the field of the cloud's own protection if that is on. */
+  readonly shield?: { readonly container: Owned; readonly guard: string | null };
+}
