@@ -39,6 +39,10 @@ export interface Owned {
   /** The other playbooks that have recorded this claim, and so may still declare the resource. */
   readonly formerPlaybooks?: readonly string[] | undefined;
   readonly dependsOn?: readonly string[] | undefined;
+  /** The URNs of the resources whose results this resource was last written with. */
+  readonly resultsOf?: readonly string[] | undefined;
+  /** The encryption keys that the resource has had since its creation and no longer has, as its values named them. */
+  readonly formerKeys?: readonly string[] | undefined;
   readonly memory?: FieldMemory | undefined;
   /** The newest fact of this claim is an adoption. */
   readonly isAdoption?: true | undefined;
@@ -338,6 +342,7 @@ function claimOf(fact: ProviderFact, before: Owned | undefined): Owned {
     playbook: fact.playbook ?? null,
     formerPlaybooks: formerPlaybooksOf(fact, before),
     dependsOn: fact.depends_on,
+    resultsOf: fact.results_of,
     memory: fact.memory,
     isAdoption: fact.verb === 'adopt' || undefined,
     isEphemeral: fact.ephemeral || undefined,

@@ -189,6 +189,8 @@ export interface Step {
    * provider infers are in `Declaration.dependsOn`.
    */
   readonly dependsOn: readonly string[];
+  /** The addresses of the steps whose results `input` takes. */
+  readonly resultsOf?: readonly string[] | undefined;
   /**
    * This key and the next three are Yandex's `settings` (the connection), `identity` (the ownership labels),
    * `logical_id` and `resource_id`.

@@ -31,6 +31,7 @@ const FACT_KEYS = [
   'desired',
   'creation_mark',
   'depends_on',
+  'results_of',
   'memory',
 ] as const satisfies readonly (keyof ProviderFact)[];
 

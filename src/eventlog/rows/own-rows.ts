@@ -156,6 +156,7 @@ export function acceptFact(value: LosslessJson | undefined): ProviderFact | null
   if (ORIGINS.has(value['origin'])) fields['origin'] = value['origin'];
   if (AUTHORITIES.has(value['authoritative'])) fields['authoritative'] = value['authoritative'];
   if (isListOfTexts(value['depends_on'])) fields['depends_on'] = value['depends_on'];
+  if (isListOfTexts(value['results_of'])) fields['results_of'] = value['results_of'];
   if (isFieldMemory(value['memory'])) fields['memory'] = toJson(value['memory']);
   return fact as ProviderFact;
 }

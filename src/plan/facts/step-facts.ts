@@ -24,6 +24,7 @@ import {
 import { type Author, entriesOfStep, formerEntries, newestEntry, ownEntry } from './log-entries.ts';
 import { withPendingRemovals } from './pending-removals.ts';
 import { recordedDependencies } from './recorded-dependencies.ts';
+import { resultSources } from './result-sources.ts';
 
 // Builds the facts that the log records for a step. apply/journal.ts adds the run's id and digest to them, and writes
 // them.
@@ -65,7 +66,9 @@ function claimKeys(run: DecidedStep): Partial<ProviderFact> {
   const shared = isShared(run, entries);
   const { playbookStack, declaration } = run.item;
   const { authority } = declaration;
+  const sources = resultSources(run);
   return {
+    ...(sources.length > 0 && { results_of: sources }),
     ...(playbookStack && { playbook_stack: playbookStack }),
     ...(shared && { shared }),
     ...creationOf(run, entries, shared),

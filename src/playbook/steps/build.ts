@@ -130,6 +130,7 @@ export class StepBuilder {
     const { scope, findings } = entry.context;
     const renderer = new Renderer(entry.context, iteration);
     const { input: given, secrets } = readInput(entry, chosen, renderer);
+    const resultsOf = [...renderer.dependencies, ...iteration.dependencies, ...(scope?.dependencies ?? [])];
     const input = action.generic === undefined ? checkInputKeys(entry, chosen, renderer, given) : given;
     const rendered = { tool, entry, iter: iteration.iter, dataReads: renderer.dataReads, locate: findings.locate };
     const { parts, writtenAs } = expand(rendered, chosen, renderer, input);
@@ -153,6 +154,7 @@ export class StepBuilder {
       ...(renderer.usesDeclared ? { inputWithReferences: withReferences(entry, iteration, chosen) } : {}),
       ...(iteration.isPositional || scope?.isPositional ? { isPositional: true } : {}),
       ...(action.inputKeys.includes('was') && !isInLoopedModule(entry) ? elementOf(iteration) : {}),
+      resultsOf: resultsOf.length === 0 ? undefined : resultsOf,
       dependsOn: [...new Set([...renderer.dependencies, ...iteration.dependencies, ...(scope?.dependencies ?? [])])],
     };
     const address = entry.address + brackets(iteration.keys);

@@ -69,6 +69,7 @@ export const FACT_KEYS = {
   renamed_to: z.optional(text),
   renamed_from: z.optional(text),
   depends_on: z.optional(texts),
+  results_of: z.optional(texts),
   memory: z.optional(
     z.partial(
       z.object({
