@@ -111,6 +111,7 @@ function unlinkedPairs(ownership: Ownership, questions: readonly AliasQuestion[]
 function lacksOtherName(ownership: Ownership): (name: Name) => boolean {
   const isOneResource = (urns: readonly string[]) => new Set(urns.map((urn) => ownership.canonicalUrn(urn))).size === 1;
   const numbered = new Set([...urnsByResourceId(ownership.model).values()].filter(isOneResource).flat());
-  return ({ urn, isNumber, declaration }) =>
-    isNumber ? ownership.canonicalUrn(urn) === urn : !numbered.has(declaration.address);
+  const staysNumber = (urn: string) =>
+    ownership.catalogueOf(urn)?.namedWithin?.(ownership.canonicalUrn(urn))?.isNumber === true;
+  return ({ urn, isNumber, declaration }) => (isNumber ? staysNumber(urn) : !numbered.has(declaration.address));
 }

@@ -37,6 +37,7 @@ import { overlapOfUpdate } from './link/read-overlap.ts';
 import { upkeepIndex } from './link/upkeep.ts';
 import { projectIdOf, projectUrn, type UrnsOf } from './names.ts';
 import { kind as projectKind } from './services/cloudresourcemanager/project.ts';
+import { withMainName } from './tables/name-forms.ts';
 import type { ApiRequest } from './transport/client.ts';
 import { titleOf } from './words.ts';
 
@@ -203,15 +204,15 @@ function declarationOf(resourceType: string, urn: string, desired: Json): Declar
 const FOREIGN_URNS = RESOURCES.flatMap(({ foreignUrns }) => foreignUrns ?? []);
 const BEFORE_PROJECT = RESOURCES.flatMap(({ beforeProject }) => beforeProject ?? []);
 
-/** The canonical URN: our form instead of another tool's, and a project's id instead of its number. */
+/** The canonical URN: our form instead of another tool's, the main name, and a project's id for its number. */
 function canonicalUrn(urn: string, urnsOf: UrnsOf): string {
-  const ours = FOREIGN_URNS.find(({ prefix }) => urn.startsWith(prefix))?.translate(urn) ?? urn;
+  const ours = withMainName(FOREIGN_URNS.find(({ prefix }) => urn.startsWith(prefix))?.translate(urn) ?? urn);
   const parts = splitAtProject(ours);
   return parts?.isNumber ? parts.before + projectIdOf(parts.project, urnsOf) + parts.after : ours;
 }
 
 function namedWithin(urn: string): NamedWithin | null {
-  const parts = splitAtProject(urn);
+  const parts = splitAtProject(withMainName(urn));
   if (parts === null) return null;
   const { before, project, isNumber, after } = parts;
   const declaration = declarationOf(projectKind.type, projectUrn(project), { project_id: project });

@@ -205,6 +205,7 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   composer: { collections: { environments: LONG } },
   container: GKE,
   dataproc: {
+    mainPath: (name) => name.replace(/\/locations(?=\/[^/]+\/(autoscalingPolicies|workflowTemplates))/, '/regions'),
     ...idIn('id'),
     collections: { batches: { operations: 'c' }, sessions: LONG, clusters: { ...LONG, ...idIn('clusterName') } },
   },

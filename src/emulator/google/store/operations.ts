@@ -24,8 +24,9 @@ export function answerWrite(request: StoreRequest, write: Write, change: () => J
     return resource;
   }
   const seconds = secondsOf(kindOf(request), write);
+  const name = `${SCOPE.exec(request.name)?.[0] ?? ''}operations/operation-${world.nextOperationNumber()}`;
   const operation: Operation = {
-    name: `${SCOPE.exec(request.name)?.[0] ?? ''}operations/operation-${world.nextOperationNumber()}`,
+    name: request.habits.mainPath?.(name, request) ?? name,
     service,
     ...lasting(world, seconds),
     locks: takeLock(request),
@@ -117,7 +118,9 @@ export function pollOperation(request: StoreRequest): Json {
 }
 
 export function linkTo({ service, root }: StoreRequest, name: string): string {
-  return `https://${service === 'compute' ? 'www' : service}.googleapis.com${root}${name}`;
+  // GKE links to everything in a zone by its older path, whichever path the request had.
+  const path = service === 'container' ? name.replace(/\/locations(?=\/[^/]+-[a-z]\/)/, '/zones') : name;
+  return `https://${service === 'compute' ? 'www' : service}.googleapis.com${root}${path}`;
 }
 
 function show(operation: Operation, request: StoreRequest): Json {

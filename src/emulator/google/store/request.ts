@@ -18,7 +18,7 @@ export interface Habits {
   /** The field with a second id, which Google chooses. A request may name the resource by either. */
   readonly secondId?: string;
   /** The name in the store, where a resource or its collection has two paths. */
-  readonly mainPath?: (name: string) => string;
+  readonly mainPath?: (name: string, request: StoreRequest) => string;
   /** Where strict, a create with any other id is refused. */
   readonly validId?: RegExp;
   /** The request field that holds the resource, where it is not the collection's singular. */

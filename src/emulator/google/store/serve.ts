@@ -70,7 +70,7 @@ export function serveStored(asked: Omit<StoreRequest, 'habits'>): Json {
 }
 
 function byStoredName(request: StoreRequest): StoreRequest {
-  const path = (stored(request) ? undefined : request.habits.mainPath?.(request.name)) ?? request.name;
+  const path = (stored(request) ? undefined : request.habits.mainPath?.(request.name, request)) ?? request.name;
   if (request.id === undefined) return { ...request, name: path };
   const name = storedName(request, path);
   return name === request.name ? request : about(request, name);

@@ -12,6 +12,7 @@ import { policyResource, readPolicy, splitFullName } from '../iam/requests.ts';
 import { projectUrn } from '../names.ts';
 import { ABSENT, isInsidePending, knownPlace, placeUnknown, unreadable } from '../reads/observing.ts';
 import type { Reads } from '../reads/reads.ts';
+import { nameForms } from '../tables/name-forms.ts';
 import type { LinkedStep, ResourceDefinition } from './define-resource.ts';
 
 type EntryReader = (policy: JsonObject, target: Target, reads: Reads) => Observation | Promise<Observation>;
@@ -27,8 +28,10 @@ export function policyEntry(permissionPrefix: string, observeEntry: EntryReader)
     batchKey: ({ resource = null }) => `iam:${display(resource)}`,
     containers: (_urn, desired) => {
       const [resource, project] = [textAt(desired, 'resource'), policyProject(desired)];
-      const holder = resource.startsWith('folders/') ? resource : splitFullName(resource)?.name;
-      return [holder, project === '' ? undefined : projectUrn(project)].filter((name) => name !== undefined);
+      const full = splitFullName(resource);
+      const folder = resource.startsWith('folders/') ? [resource] : [];
+      const holder = full ? nameForms(full.service, full.name) : folder;
+      return project === '' ? holder : [...holder, projectUrn(project)];
     },
     observe: async (target, reads) => {
       if (isInsidePending(target)) return ABSENT;

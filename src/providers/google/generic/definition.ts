@@ -4,6 +4,7 @@ import { nearest } from '../../../core/text/nearest.ts';
 import { isKnown, omit, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { type DangerRules, protects } from '../../kit/dangers.ts';
 import { projectUrn } from '../names.ts';
+import { nameForms } from '../tables/name-forms.ts';
 import { projectOf, relativeName, singular } from '../tables/names.ts';
 import { serviceNames } from '../tables/tables.ts';
 import { isBuiltInPart } from './deletion/built-in-parts.ts';
@@ -113,6 +114,10 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       project: (desired) => of(desired).project,
       name: (desired) => of(desired).name || `${of(desired).collectionName}/`,
       ...rules.order,
+      aliases: (desired) => [
+        ...nameForms(service, of(desired).name).slice(1),
+        ...(rules.order?.aliases?.(desired) ?? []),
+      ],
       references: (desired) => [
         ...textsIn(omit(desired, ['name', 'labels'])),
         ...(rules.order?.references?.(desired) ?? []),
@@ -193,9 +198,11 @@ function placesOf(resource: Resource | null): Record<string, string> {
   };
 }
 
-function containersOf({ parent, owner }: Resource): string[] {
+/** The log may have a container under either form of its name, so both are listed. */
+function containersOf({ parent, owner, collection }: Resource): string[] {
   const segments = (relativeName(owner) || parent).split('/');
   const above = segments.slice(1).map((_, index) => segments.slice(0, index + 2).join('/'));
   const project = projectOf(above[0] ?? '');
-  return [...above.reverse(), ...(project === '' ? [] : [projectUrn(project)])];
+  const names = above.reverse().flatMap((name) => nameForms(collection.service, name));
+  return [...names, ...(project === '' ? [] : [projectUrn(project)])];
 }

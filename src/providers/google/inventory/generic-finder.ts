@@ -10,6 +10,7 @@ import { isGone, listResources } from '../generic/read/observe.ts';
 import { HIERARCHY, idOf } from '../names.ts';
 import type { Answer, Reads } from '../reads/reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
+import { mainName } from '../tables/name-forms.ts';
 import { idsIn, kindsOfPath, relativeName } from '../tables/names.ts';
 
 /** A live resource of a generic kind. */
@@ -52,7 +53,11 @@ export class GenericFinder implements Finder {
       mapSome(await this.#parentsOf(collection), (parent) => this.#list(collection, parent)),
     );
     const byName = new Map((await Promise.all(lists)).flat(2).map((item) => [item.name, item]));
-    return [...byName.values()].sort((a, b) => compareText(a.name, b.name));
+    const repeatsMain = ({ name, list }: Found) => {
+      const main = mainName(list.collection.service, name);
+      return main !== name && byName.has(main);
+    };
+    return [...byName.values()].filter((item) => !repeatsMain(item)).sort((a, b) => compareText(a.name, b.name));
   });
 
   /** One warning for each kind that could not be listed. */

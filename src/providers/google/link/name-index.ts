@@ -1,5 +1,6 @@
 import { append } from '../../../core/graph.ts';
 import type { LinkedStep } from '../definition/define-resource.ts';
+import { nameForms } from '../tables/name-forms.ts';
 import type { Draft } from './places.ts';
 
 /** A step, or an owned resource with its cloud id. */
@@ -24,7 +25,8 @@ export function byName<T extends Named>(drafts: readonly T[], withShortNames = t
     const order = draft.resource?.order;
     const name = order?.name?.(draft.desired) ?? '';
     const short = withShortNames ? name.split('/').slice(-2).join('/') : '';
-    const names = new Set([name, short, draft.resourceId ?? '', ...(order?.aliases?.(draft.desired) ?? [])]);
+    const ids = nameForms(draft.resource?.service ?? '', draft.resourceId ?? '');
+    const names = new Set([name, short, ...ids, ...(order?.aliases?.(draft.desired) ?? [])]);
     for (const one of names) if (one !== '') append(index, one, draft);
     for (const key of preparedKeys(draft, withShortNames)) append(index, key, draft);
   }

@@ -4,6 +4,7 @@ import type { ActionSpec } from '../../../core/steps/resource.ts';
 import { display, type ValueObject } from '../../../core/values/value.ts';
 import { actionNamed, RULE_BOOK } from '../actions.ts';
 import type { LinkedStep } from '../definition/define-resource.ts';
+import { mainName } from '../tables/name-forms.ts';
 
 type Subject = LinkedStep & { readonly spec: ActionSpec };
 
@@ -59,7 +60,9 @@ function mayShare(key: string, read: Subject, write: Subject): boolean {
 
 /** A list, and a resource that Google names, have the name of their collection with a final `/`. */
 function overlapByName(read: Subject, write: Subject): Overlap {
-  const [own = '', other = ''] = [read, write].map(({ resource, desired }) => resource?.order.name?.(desired) ?? '');
+  const [own = '', other = ''] = [read, write].map(({ spec, resource, desired }) =>
+    mainName(spec.service, resource?.order.name?.(desired) ?? ''),
+  );
   const isOfKind = read.spec.resourceType === write.spec.resourceType;
   if (isOfKind && own === other && !own.endsWith('/')) return 'same';
   const ids = [own, other].map((name) => name.slice(name.lastIndexOf('/') + 1));

@@ -5,6 +5,7 @@ import { definitionOf, GENERIC_KINDS } from '../actions.ts';
 import type { ResourceDefinition } from '../definition/define-resource.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { splitFullName } from '../iam/requests.ts';
+import { mainName } from '../tables/name-forms.ts';
 import { projectOf } from '../tables/names.ts';
 import { serviceOfContainer } from './services.ts';
 
@@ -53,7 +54,8 @@ function inPolicyOf(resource: string, { role, member }: { role: string; member: 
 
 function generic(resource: Resource, resourceId: string | null): Subject {
   const { service } = resource.collection;
-  const names = [resource.name, resourceId ?? ''].filter((name) => name.includes('/'));
+  const logged = [resource.name, resourceId ?? ''].filter((name) => name.includes('/'));
+  const names = [...new Set([...logged, ...logged.map((name) => mainName(service, name))])];
   const home = containerIn(resource.collectionName) || containerIn(resource.owner);
   const isPart = resource.rules.naming.part !== undefined;
   return { service, names: isPart ? [] : names, loggedUnder: isPart ? [resource.parent] : [], home };

@@ -22,6 +22,7 @@ import type { Found } from '../inventory/generic-finder.ts';
 import { importedFields, withoutName } from '../inventory/generic-steps.ts';
 import { idOf, projectUrn } from '../names.ts';
 import type { Answer } from '../reads/reads.ts';
+import { mainName } from '../tables/name-forms.ts';
 import { projectOf } from '../tables/names.ts';
 import { addedEntries } from './added-entries.ts';
 import { assetsOf, projectIds, resourceNamed, type SeenAsset } from './assets.ts';
@@ -90,7 +91,7 @@ export async function searchScope(
 }
 
 function keyOf(service: string, name: string): string {
-  return `${service} ${name}`;
+  return `${service} ${mainName(service, name)}`;
 }
 
 const MAKERS = [...AUDIT_NAMES].flatMap(([service, { hasMade }]) =>

@@ -237,7 +237,15 @@ const CLUSTERS: Habits = {
   },
 };
 
+/** GKE serves a zone under `zones` and `locations`. The state of an earlier release may have a cluster under `zones`. */
+function mainPath(name: string, request: StoreRequest): string {
+  const under = (word: string) => name.replace(/^(projects\/[^/]+)\/(?:zones|locations)\//, `$1/${word}/`);
+  const olderCluster = stored(request, under('zones').split('/', 6).join('/'));
+  return under(olderCluster === undefined ? 'locations' : 'zones');
+}
+
 export const GKE: Host = {
+  mainPath,
   operations: 'cud',
   operationForm: 'status',
   names: 'short',

@@ -1,6 +1,7 @@
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { parseCidr } from '../../../../core/values/cidr.ts';
 import { canonicalJson, isJsonObject, type Json } from '../../../../core/values/value.ts';
+import { areFormsOfOneName } from '../../tables/name-forms.ts';
 import { relativeName } from '../../tables/names.ts';
 import type { Field } from '../model/field.ts';
 import type { Finding, MergeInput } from './field-node.ts';
@@ -110,6 +111,7 @@ function sameReference(declared: string, live: string, numberOf: NumberOf): bool
     )
     .sort((a, b) => a.length - b.length);
   if (!RESOURCE_NAME.test(long.join('/'))) return false;
+  if (areFormsOfOneName(short.join('/'), long.join('/'))) return true;
   const offset = long.length - short.length;
   return short.every((segment, index) => {
     const other = long[offset + index] ?? '';

@@ -1,4 +1,5 @@
 import { once } from '../../../../core/values/value.ts';
+import { patternWithUpdates } from '../../tables/name-forms.ts';
 import { idsIn, kindsOfPath, mayFit } from '../../tables/names.ts';
 import { type ProviderFacts, providerFactsOf } from '../../tables/provider-facts.ts';
 import { type ApiTable, type CollectionTable, isStable, tableOf, versionsOf } from '../../tables/tables.ts';
@@ -91,8 +92,26 @@ export class ApiKind {
       return [withFacts({ type: part.type, ...methods, ...shared, ...patternsOf(`${path}/${part.list}/*`) })];
     });
     const isCatchAll = ({ pattern }: Collection) => Number(pattern.startsWith('*'));
-    return found.sort((a, b) => isCatchAll(a) - isCatchAll(b));
+    return found.map((one) => withAllUpdates(one, found)).sort((a, b) => isCatchAll(a) - isCatchAll(b));
   }
+}
+
+/** Gives an older path the update methods that it lacks. They are sent to the main path. */
+function withAllUpdates(collection: Collection, all: readonly Collection[]): Collection {
+  const path = patternWithUpdates(collection.service, collection.pattern);
+  const main = path === collection.pattern ? undefined : all.find(({ pattern }) => pattern === path);
+  if (main === undefined) return collection;
+  const present = Object.keys(collection.own ?? {}).map((suffix) => suffix.slice(1));
+  const borrowed = Object.entries(main.own ?? {})
+    .filter(([suffix]) => !present.includes(suffix.slice(1)))
+    .map(([suffix, method]) => [suffix, { ...method, path: path + suffix }]);
+  return {
+    ...(main.customUpdate && { customUpdate: { ...main.customUpdate, path } }),
+    ...collection,
+    own: { ...collection.own, ...Object.fromEntries(borrowed) },
+    facts: main.facts,
+    rules: main.rules,
+  };
 }
 
 /** Adds the facts of Terraform's provider. The API table's methods and the refinement's lock come first. */

@@ -13,6 +13,7 @@ import {
   textAt,
   type ValueObject,
 } from '../../../../core/values/value.ts';
+import { nameForms } from '../../tables/name-forms.ts';
 import { idsIn, projectOf, relativeName } from '../../tables/names.ts';
 import { type ApiKind, type Collection, isFoundByFact } from './collections.ts';
 import { Field } from './field.ts';
@@ -189,9 +190,9 @@ export class Resource {
 
   /** The relative name of a resource that Google listed or created in this collection; '' if the response has none. */
   nameOf(live: JsonObject): string {
-    const { pattern, slashes, create, rules } = this.collection;
+    const { service, pattern, slashes, create, rules } = this.collection;
     const full = [textAt(live, 'name'), textAt(live, 'selfLink')]
-      .map(relativeName)
+      .flatMap((text) => nameForms(service, relativeName(text)))
       .find((name) => idsIn(name, pattern, slashes !== undefined) !== null);
     if (full !== undefined) return full.replace(/^projects\/\d+(?=\/)/, `projects/${this.project}`);
     const carriers = Object.entries(create?.carries ?? {}).filter(([slot]) => !/^\?|projectId$/.test(slot));

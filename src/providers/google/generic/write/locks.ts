@@ -1,3 +1,4 @@
+import { mainName } from '../../tables/name-forms.ts';
 import type { Resource } from '../model/resource.ts';
 
 /** Steps with the same lock are written one after the other. The parts of one resource always share a lock. */
@@ -9,9 +10,8 @@ export function lockOf(resource: Resource): string | null {
   return lock.per === 'run' ? name : `${name}:${scopeOf(resource, lock.per)}`;
 }
 
-function scopeOf({ name, collectionName, owner, parent }: Resource, per: string): string {
+function scopeOf({ name, collectionName, owner, parent, collection }: Resource, per: string): string {
   if (per === 'parent') return owner || parent;
-  // GKE accepts both `zones` and `locations` before a zone's name.
-  const path = (name || collectionName).replace('/zones/', '/locations/');
+  const path = mainName(collection.service, name || collectionName);
   return new RegExp(`^(?:[^/]+/[^/]+/)*?${per}/[^/]+`).exec(path)?.[0] ?? parent;
 }

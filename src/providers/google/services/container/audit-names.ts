@@ -7,8 +7,9 @@ import {
   OF_GKE,
   type Surroundings,
 } from '../../definition/audit-names.ts';
+import { mainName } from '../../tables/name-forms.ts';
 
-const withLocations = (name: string) => name.replace(/^(projects\/[^/]+)\/zones\//, '$1/locations/');
+const withLocations = (name: string) => mainName('container', name);
 
 export const auditNames: AuditNames = {
   namesIn: ({ name }) => [withLocations(name)],
