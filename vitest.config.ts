@@ -1,5 +1,5 @@
 import { defineConfig } from 'vitest/config';
-import { FULL_PART } from './test/support/parts.ts';
+import { QUICK_FOLDERS } from './test/support/parts.ts';
 import { SlowFirst } from './test/support/slow-first.ts';
 
 /**
@@ -13,11 +13,13 @@ const FRUGAL_OPTIMISER = process.versions.node.startsWith('20.')
 /** The workers keep the cores busy, so threads of the collector only add work. Larger generations make it run less. */
 const FRUGAL_COLLECTOR = ['--single-threaded-gc', '--max-semi-space-size=64', '--initial-old-space-size=1024'];
 
+const QUICK_PART = QUICK_FOLDERS.map((folder) => `${folder}/**/*.test.ts`);
+
 // `--mode quick` and `--mode full` select a part of the suite. Without them, any file can be run.
 export default defineConfig(({ mode }) => ({
   test: {
-    include: mode === 'full' ? FULL_PART : ['test/**/*.test.ts'],
-    exclude: ['test/servers/**', ...(mode === 'quick' ? FULL_PART : [])],
+    include: mode === 'quick' ? QUICK_PART : ['test/**/*.test.ts'],
+    exclude: ['test/servers/**', ...(mode === 'full' ? QUICK_PART : [])],
     globalSetup: ['test/support/run-folder.ts'],
     setupFiles: ['test/support/each-file.ts'],
     // Node 20 reads the NODE_EXTRA_CA_CERTS file at every start, and the tests start it often.

@@ -1,4 +1,4 @@
-// The checks before a commit. The slow tests run in `npm run test:full`.
+// The checks before a commit. The other tests run in `npm run test:full`.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,6 +14,7 @@ run('dead code', 'npx', ['knip']);
 run('code that only tests call', 'npx', ['knip', '--production', '--include', 'files,exports']);
 run('generated docs', process.execPath, ['scripts/docs.mjs', '--check']);
 run('pictures of the demo', process.execPath, ['scripts/demo-pictures.mjs', '--check']);
+run('architecture', 'npx', ['vitest', 'run', 'test/architecture', '--reporter', 'dot']);
 run('tests', 'npm', ['test', '--', '--reporter', 'dot']);
 installAndRun('packed', 'npm pack --silent --pack-destination "$1" && cd "$1" && npm install --silent ./*.tgz');
 installAndRun('from git', 'cd "$1" && npm install --silent "git+file://$OLDPWD"');

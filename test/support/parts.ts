@@ -1,6 +1,12 @@
-import { readFileSync } from 'node:fs';
-
-/** The test files that `npm test` leaves to `npm run test:full`. */
-export const FULL_PART = readFileSync(new URL('../full.txt', import.meta.url), 'utf8')
-  .split('\n')
-  .filter((line) => line !== '' && !line.startsWith('#'));
+/** The folders of `npm test`: the layers' own tests, and the main job of each cloud. `npm run test:full` runs all others. */
+export const QUICK_FOLDERS = [
+  'test/core',
+  'test/playbook',
+  'test/policy',
+  'test/eventlog',
+  'test/providers',
+  'test/engine',
+  'test/views',
+  'test/library',
+  'test/e2e/main-job',
+];

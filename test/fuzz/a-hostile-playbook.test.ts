@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { error, errors, inputOf, load, playbook, projectStep } from './support.ts';
+import { error, errors, inputOf, load, playbook, projectStep } from '../playbook/support.ts';
 
 /** Bounds the CPU time, which does not grow with the machine's load. */
 async function within<T>(milliseconds: number, work: () => Promise<T>): Promise<T> {

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { startRace } from '../../support/race.ts';
-import { BUCKET, PROJECT, SEED, topic } from '../../support/team-project.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { startRace } from '../support/race.ts';
+import { BUCKET, PROJECT, SEED, topic } from '../support/team-project.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const step = (name: string, action: string, input: object) => ({
   step: name,

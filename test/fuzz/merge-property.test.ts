@@ -1,20 +1,14 @@
 import { expect, it } from 'vitest';
-import { valueAt } from '../../../../../src/core/paths.ts';
-import { REDACTED } from '../../../../../src/core/secrets/redaction.ts';
-import {
-  isJsonObject,
-  type Json,
-  type JsonObject,
-  jsonEquals,
-  objectOf,
-} from '../../../../../src/core/values/value.ts';
-import { GENERIC_KINDS } from '../../../../../src/providers/google/actions.ts';
-import { type Collection, kindNames } from '../../../../../src/providers/google/generic/model/collections.ts';
-import { Field } from '../../../../../src/providers/google/generic/model/field.ts';
-import { mergePatch, serviceNames } from '../../../../../src/providers/google/tables/tables.ts';
-import type { ApiRequest } from '../../../../../src/providers/google/transport/client.ts';
-import { casesOf } from '../../../../support/soak.ts';
-import { applied, merging } from '../../support/merging.ts';
+import { valueAt } from '../../src/core/paths.ts';
+import { REDACTED } from '../../src/core/secrets/redaction.ts';
+import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../src/core/values/value.ts';
+import { GENERIC_KINDS } from '../../src/providers/google/actions.ts';
+import { type Collection, kindNames } from '../../src/providers/google/generic/model/collections.ts';
+import { Field } from '../../src/providers/google/generic/model/field.ts';
+import { mergePatch, serviceNames } from '../../src/providers/google/tables/tables.ts';
+import type { ApiRequest } from '../../src/providers/google/transport/client.ts';
+import { applied, merging } from '../providers/google/support/merging.ts';
+import { casesOf } from '../support/soak.ts';
 
 const SEED = 14;
 const EDITS_PER_KIND = casesOf(2);
