@@ -37,6 +37,21 @@ export interface OtherPlaybook {
   readonly stack: string | null;
 }
 
+/** Another stack of infra.yaml, loaded with its own values. `errors` are those of the playbooks that do not load. */
+export interface ListedStack {
+  readonly name: string;
+  readonly playbooks: readonly OtherPlaybook[];
+  readonly errors: readonly Diagnostic[];
+}
+
+export interface ListedStacksQuery {
+  readonly except: ReadonlySet<string>;
+  /** The stacks that own something. A pattern of lasting stacks stands for those that it matches. */
+  readonly logged: ReadonlySet<string>;
+  /** Has the published outputs for `needs`. */
+  readonly stackRows: LogState['stackRows'];
+}
+
 /**
  * Everything that the engine needs from outside: providers, the log, time and randomness. The library supplies the
  * implementations.
@@ -51,6 +66,8 @@ export interface EnginePorts {
   emit(event: EngineEvent): void;
   /** Undefined if infra.yaml lists no playbook for the run's stacks. */
   readonly otherPlaybooks?: OtherPlaybooks;
+  /** Loads the stacks of infra.yaml. Undefined if it has no `stacks`. */
+  readonly listedStacks?: (query: ListedStacksQuery) => Promise<readonly ListedStack[]>;
   /** The policies that each write must satisfy. Undefined if the run has no policies. */
   readonly policies?: Policies | undefined;
   /** `exclusive` of infra.yaml: no step writes or claims another stack's resource without `--take-over`. */

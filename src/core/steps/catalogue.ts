@@ -185,6 +185,8 @@ export interface OwnershipCatalogue {
    * If the cloud requires the resource's name to be unique in some scope: that scope and name, as one key. Else null.
    */
   uniqueName?(resource: Placed): string | null;
+  /** If the resource carries its stack's name in the cloud: the command that removes it, so that another may take over. */
+  unmarkingOf?(resource: Placed & { readonly resourceId: string | null }): Hint | null;
   /** Whether the two URNs alone show that they name different resources, so that no read is needed to tell. */
   areApart?(urn: string, other: string): boolean;
   /**

@@ -25,7 +25,7 @@ import { type Readers, withReaders } from '../wiring/providers.ts';
 import { authorityOf } from '../workspace/authority.ts';
 import { configuredPaths, readConfiguration, withEphemeralStacks } from '../workspace/configuration.ts';
 import { type LoadedPlaybook, openWorkspace } from '../workspace/workspace.ts';
-import { writeRemoval } from './orphans/plan-destroy.ts';
+import { sparingOtherStacks, writeRemoval } from './orphans/plan-destroy.ts';
 
 interface OrphansResult {
   readonly report: OrphansReport;
@@ -81,8 +81,10 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
     if (stacks) refuseUnknown(selection, (word) => knownWords.has(word));
     const rest = others.map(({ report }) => report);
     const joined = stacks ? joinOrphans(stacks.toSorted(), found.report, rest) : found.report;
-    const diagnostics = [...playbooks.flatMap(({ notices }) => notices), ...completeHints(run, joined.diagnostics)];
-    const removal = file === null ? null : await writeRemoval(run, { ...found, file, authority });
+    const cleanUp = file === null ? null : await sparingOtherStacks(run, { ...found, file, authority }, state);
+    const removal = cleanUp && (await writeRemoval(run, cleanUp.request));
+    const remarks = completeHints(run, [...joined.diagnostics, ...(cleanUp?.diagnostics ?? [])]);
+    const diagnostics = [...playbooks.flatMap(({ notices }) => notices), ...remarks];
     const report = { ...joined, diagnostics };
     streamReport(call, report);
     return keep({ report, removal, owned: ownedResources(catalogues, state.model) });

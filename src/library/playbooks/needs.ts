@@ -78,7 +78,13 @@ function asValues(outputs: JsonObject): NeededStack['outputs'] {
   return new Map(Object.entries(outputs).map(([name, value]) => [name, { kind: 'value', value }]));
 }
 
-function publishedValues({ stackRows }: LogState, needed: string): NeededStack['outputs'] {
+/** The needs of a stack that is loaded only for its declarations. An output that was never published is unknown. */
+export function publishedNeeds({ selected }: Configuration, log: Pick<LogState, 'stackRows'>): NeededStacks {
+  const names = [...(selected?.needs.values() ?? [])];
+  return new Map(names.map((name) => [name, { outputs: publishedValues(log, name), unlisted: UNREAD }]));
+}
+
+function publishedValues({ stackRows }: Pick<LogState, 'stackRows'>, needed: string): NeededStack['outputs'] {
   const { outputs = {}, secrets = [] } = publishedBy(stackRows, needed) ?? {};
   return new Map([...secrets.map((name) => [name, { kind: 'secret' }] as const), ...asValues(outputs)]);
 }

@@ -1,21 +1,38 @@
-// The playbooks that infra.yaml lists for a run's stacks, and that the run was not given.
+// The playbooks that infra.yaml lists and that a run was not given: those of its own stacks, and of the other stacks.
 
 import { realpath } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { type Diagnostic, DiagnosticError, isError, throwErrors } from '../../core/diagnostics.ts';
+import type { NeededStacks } from '../../core/steps/needs.ts';
 import { playbooksIn } from '../../core/steps/step.ts';
-import type { OtherPlaybook, OtherPlaybooks } from '../../plan/ports.ts';
+import {
+  DEFAULT_OPTIONS,
+  type ListedStack,
+  type ListedStacksQuery,
+  type OtherPlaybook,
+  type OtherPlaybooks,
+} from '../../plan/ports.ts';
 import { linkSteps } from '../../plan/prepare/link.ts';
-import { type PlaybookFile, readPlaybookFiles, readTextFile } from '../../playbook/files/playbook-files.ts';
+import { isPattern } from '../../playbook/config/stacks.ts';
+import { NO_SOURCE, type PlaybookFile, readPlaybookFiles, readTextFile } from '../../playbook/files/playbook-files.ts';
 import { playbookNameIn } from '../../playbook/files/playbook-name.ts';
 import type { Call } from '../run/call.ts';
-import { type Configuration, configuredPaths, refuseMissedPlaybooks } from '../workspace/configuration.ts';
+import {
+  type Configuration,
+  configuredPaths,
+  refuseMissedPlaybooks,
+  selectStack,
+  settingsOfStack,
+  stackNames,
+} from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { knownTokens } from './credentials.ts';
 import { loadPlaybook } from './load-playbook.ts';
+import { publishedNeeds } from './needs.ts';
 import { readWorkloads } from './open.ts';
 
 type Loaded = Awaited<ReturnType<OtherPlaybooks['load']>>;
+type Given = Pick<LoadedPlaybook, 'config' | 'options' | 'fullSource'>;
 
 /** Reads only the name of each other playbook, so that the size of its workflow and data costs nothing. */
 export async function listOtherPlaybooks(
@@ -42,7 +59,35 @@ export async function loadOtherPlaybooks(
   return joined(loaded);
 }
 
-async function loadListed(call: Call, run: LoadedPlaybook, config: Configuration): Promise<Loaded> {
+/** Loads each other stack with its own values: the run's `--set`, `--workload` and guard are not meant for it. */
+export function loadListedStacks(
+  call: Call,
+  run: LoadedPlaybook,
+  query: ListedStacksQuery,
+): Promise<readonly ListedStack[]> {
+  const named = stackNames(run.config).filter((name) => !isPattern(name));
+  const lasting = [...query.logged].filter((name) => settingsOfStack(run.config, name)?.isEphemeral === false);
+  const names = [...new Set([named, lasting, run.config.stack ?? []].flat())].filter((name) => !query.except.has(name));
+  // Like `drift`, this needs none of a stack's secrets.
+  const bystander: Call = { ...call, command: 'drift', flags: { ...call.flags, workloads: [] } };
+  const load = async (name: string): Promise<ListedStack> => {
+    const config = selectStack(run.config, name);
+    const options = { ...DEFAULT_OPTIONS, emulator: run.options.emulator, stack: name };
+    const loaded = await orErrors(async () => {
+      const fullSource = { ...NO_SOURCE, workloads: await readWorkloads(bystander, config) };
+      return loadListed(bystander, { config, options, fullSource }, config, publishedNeeds(config, query));
+    });
+    return { name, ...loaded };
+  };
+  return Promise.all(names.sort().map(load));
+}
+
+async function loadListed(
+  call: Call,
+  run: Given,
+  config: Configuration,
+  needed: NeededStacks = new Map(),
+): Promise<Loaded> {
   const { cwd } = call.host;
   const isOfRun = config === run.config;
   const options = isOfRun ? run.options : { ...run.options, stack: config.selected?.name ?? null };
@@ -53,7 +98,7 @@ async function loadListed(call: Call, run: LoadedPlaybook, config: Configuration
     const files = [...own, ...(await readPlaybookFiles(cwd, paths))];
     const { playbook } = await loadPlaybook(
       call,
-      { config, source: { ...source, files }, options, isBystander: true },
+      { config, source: { ...source, files }, options, needed, isBystander: true },
       tokenOf,
     );
     if (own.length === 0) requireComplete(call, { playbook, options });
@@ -77,11 +122,7 @@ async function loadListed(call: Call, run: LoadedPlaybook, config: Configuration
 }
 
 /** The listed files that are not the run's, under whatever path it has them. */
-async function otherPaths(
-  cwd: string,
-  { fullSource }: LoadedPlaybook,
-  config: Configuration,
-): Promise<readonly string[]> {
+async function otherPaths(cwd: string, { fullSource }: Given, config: Configuration): Promise<readonly string[]> {
   const real = (path: string) => realpath(resolve(cwd, path)).catch(() => resolve(cwd, path));
   const own = new Set(await Promise.all(fullSource.files.map(({ fullPath }) => real(fullPath))));
   const paths = await configuredPaths(cwd, config);

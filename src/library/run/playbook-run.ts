@@ -15,7 +15,7 @@ import type { SignalName } from '../exit-codes.ts';
 import { applyCommandFor, completeEvent, completeHints, completeReport } from '../hints/next-command.ts';
 import { keepPlan, keepSharedPlan, reviewedPlan } from '../playbooks/stored-plan.ts';
 import { withPorts } from '../wiring/providers.ts';
-import { type Configuration, selectStack } from '../workspace/configuration.ts';
+import { type Configuration, selectStack, stackNames } from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { type Call, keepingResult, runSettings } from './call.ts';
 import { openPolicies } from './policies.ts';
@@ -81,7 +81,7 @@ export async function withPlaybookRun<T>(
         // Progress lines show no hints.
         listener.emit(listener.isStreaming ? completeEvent(run, event) : event);
       };
-      const others = otherPlaybooksPort(call, loaded);
+      const others = { ...otherPlaybooksPort(call, loaded), ...listedStacksPort(call, loaded) };
       const rules = { policies, isExclusive, ignores: opened.config.ignore };
       return await body({ ...run, sharedPlans, ports: { ...ports, ...rules, ...others, emit } });
     } catch (error) {
@@ -106,6 +106,8 @@ export function withResetHints(
   return found.map((item) => (isOtherName(item) ? { ...item, ...hinted(reset) } : item));
 }
 
+const reader = () => import('../playbooks/other-playbooks.ts');
+
 const NO_OTHER_PLAYBOOKS: Omit<OtherPlaybooks, 'listsStack'> = {
   list: async () => [],
   load: async () => ({ playbooks: [], errors: [] }),
@@ -117,10 +119,15 @@ export function otherPlaybooksPort(call: Call, loaded: LoadedPlaybook | null): P
   if (loaded?.options.stacks !== undefined) return { otherPlaybooks: { ...NO_OTHER_PLAYBOOKS, listsStack } };
   const configs = loaded === null ? [] : listingsOf(loaded);
   if (loaded === null || configs.length === 0) return {};
-  const reader = () => import('../playbooks/other-playbooks.ts');
   const list = lazily(async () => (await reader()).listOtherPlaybooks(call, loaded, configs));
   const load = lazily(async () => (await reader()).loadOtherPlaybooks(call, loaded, configs));
   return { otherPlaybooks: { list, load, listsStack } };
+}
+
+export function listedStacksPort(call: Call, loaded: LoadedPlaybook): Pick<EnginePorts, 'listedStacks'> {
+  // A destroy from the log takes all of its stack, and is no prune.
+  if (stackNames(loaded.config).length === 0 || loaded.playbook.isFromLog) return {};
+  return { listedStacks: async (query) => (await reader()).loadListedStacks(call, loaded, query) };
 }
 
 /** The configurations that list playbooks for the run: its own, and that of each other stack that its steps name. */

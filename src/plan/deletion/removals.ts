@@ -16,6 +16,8 @@ import { liftingEdit } from '../../ownership/protection.ts';
 import type { Reason } from '../../ownership/reason.ts';
 import { stepNameOf } from '../../ownership/selection.ts';
 import type { Planning } from '../context.ts';
+import { stacksOfPlaybooks } from '../declarations.ts';
+import { declaredByListedStacks, handOverHint } from '../listed-stacks.ts';
 import { linkRemovals, type Removal } from '../prepare/delete-steps.ts';
 import { type PreparedStep, reconcileOf } from '../prepare/link.ts';
 import { type Prepared, targetsOfStep } from '../prepare/prepare.ts';
@@ -37,7 +39,12 @@ export async function removalsOf(context: Planning, undeclared: Undeclared, unsa
   if (context.ports.otherPlaybooks === undefined)
     for (const { urn, playbook } of undeclared.selected)
       if (playbook === null) undeletable.set(urn, phrase('no_playbook_named'));
-  return { ownership, pruned, undeletable, diagnostics };
+  const { playbook, options, target, declared } = context.prepared;
+  const run = { ...context, ownership, target, declared, stacks: stacksOfPlaybooks([playbook], options) };
+  const deletable = undeclared.selected.filter(({ urn }) => !undeletable.has(urn));
+  const listed = await declaredByListedStacks(run, deletable);
+  for (const [urn, why] of listed.kept) undeletable.set(urn, why);
+  return { ownership, pruned, undeletable, diagnostics: [...diagnostics, ...listed.diagnostics] };
 }
 
 function deleteSteps(prepared: Prepared, resources: readonly Owned[]) {
@@ -139,8 +146,9 @@ export function notPruned(
   reason: Reason,
   whyUndeletable?: Phrase,
 ): Diagnostic {
-  const { kind, why, hint: release } = reason;
+  const { kind, why } = reason;
   const { address, source } = item.step;
+  const release = handOverHint(ownership, address, whyUndeletable) ?? reason.hint;
   const way =
     release ?? (mentions(why, 'user_pinned') ? UNPIN : hintToDelete(reason, { ownership, prepared }, item)) ?? null;
   const lasting = kind === 'protected' && release === undefined ? whyNotDisposable(ownership, item) : '';

@@ -43,6 +43,7 @@ import {
   listWords,
   lookupCommands,
   suffix,
+  unlabelCommand,
   updateWords,
 } from './yc/commands.ts';
 import { withoutGuessedFlags } from './yc/late-flags.ts';
@@ -76,6 +77,7 @@ export const yandexCatalogue: ProviderCatalogue = {
   declarationOfGrant,
   settingsOf: ({ options }) => ({ folder_id: textAt(options, 'folder_id') }),
   lookupOf: lookupCommands,
+  unmarkingOf: unlabelCommand,
   removalOf,
   containersOf,
   parentOf,

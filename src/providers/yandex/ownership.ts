@@ -21,6 +21,8 @@ export const NONCE_LABEL = 'infra-operation';
 export const RESOURCE_LABEL = 'infra-resource';
 const MANAGER = 'managed-by';
 const OWNER_LABELS = [MANAGER, 'infra-project', 'infra-stack', 'infra-owner', RESOURCE_LABEL];
+/** The ownership labels in which two stacks may differ. */
+export const STACK_LABELS = OWNER_LABELS.filter((key) => key !== MANAGER);
 
 export function ownershipLabels({ project, stack, owner, logicalId }: Owner): Labels {
   return {

@@ -3,7 +3,7 @@ import { type Edges, topologicalOrder } from '../../core/graph.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
 import { textsIn } from '../../core/paths.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
-import { phraseText } from '../../core/steps/phrases.ts';
+import { type Phrase, phraseText } from '../../core/steps/phrases.ts';
 import type { EndpointSpec } from '../../core/steps/step.ts';
 import type { JsonObject } from '../../core/values/value.ts';
 import type { ReadOwned } from '../../ownership/gone.ts';
@@ -26,6 +26,8 @@ export interface CleanUpRequest {
   readonly declared: readonly Placed[];
   readonly excluded: readonly Placed[];
   readonly outdated: readonly OutdatedUser[];
+  /** By URN, why an orphan stays for another stack of infra.yaml. */
+  readonly declaredByOthers?: ReadonlyMap<string, Phrase>;
   readonly live: LiveResources;
   readonly read: ReadOwned;
   /** Set if part of the log could not be read. */
@@ -56,6 +58,7 @@ export async function planCleanUp(request: CleanUpRequest): Promise<CleanUp> {
   if (logGap !== null && orphans.length > 0) throw new DiagnosticError([refusedByLogGap(logGap)]);
   const linking: LinkRequest = { catalogues, options: DEFAULT_OPTIONS, verb: 'plan' };
   const { removals, undeletable } = linkRemovals(linking, orphans, (one) => ({ endpoint: endpointOf(one.provider) }));
+  for (const [urn, why] of request.declaredByOthers ?? []) undeletable.set(urn, why);
   const needs = needsAmong(ownership, orphans);
   const users = request.outdated.map(({ user, name }) => ({ name, needs: needs(user) }));
   const { outcomes, order } = await planDeletions(

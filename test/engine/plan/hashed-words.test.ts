@@ -34,6 +34,8 @@ const RELEASED: Record<keyof Wording, readonly [words: string, ...parts: Phrase[
   kept_with_protected: ['kept with CONTAINER, which is protected', 'CONTAINER'],
   takes_protected_along: ['it would take URN along, which is protected', 'URN'],
   declared_by: ['declared by shop', 'shop'],
+  declared_by_stack: ['declared by stack "s" (step a)', 's', 'a'],
+  maybe_declared_by_stack: ['perhaps declared by stack "s" (step a)', 's', 'a'],
   maybe_declared: ['perhaps declared by a playbook that does not load'],
   takes_declared_along: ['it would take u along, which is w', 'u', 'w'],
   needed_by: ['needed by USER', 'USER'],

@@ -1,6 +1,10 @@
 import { dirname, resolve, sep } from 'node:path';
+import { diagnostic } from '../../../core/diagnostics.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
+import { phraseText } from '../../../core/steps/phrases.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
+import type { LogState } from '../../../eventlog/event-log.ts';
+import { declaredByListedStacks, handOverHint } from '../../../plan/listed-stacks.ts';
 import { type StepText, writePlaybook } from '../../../playbook/syntax/write-playbook.ts';
 import { type CleanUp, type CleanUpStep, planCleanUp } from '../../../verbs/orphans/plan-destroy.ts';
 import type { FoundOrphans } from '../../../verbs/orphans.ts';
@@ -8,13 +12,31 @@ import type { WrittenRemoval } from '../../../views/model/verbs/orphans.ts';
 import { shellCommand } from '../../../views/shell.ts';
 import { contextWords, type HintContext, pathWord } from '../../hints/next-command.ts';
 import type { Call } from '../../run/call.ts';
+import { listedStacksPort } from '../../run/playbook-run.ts';
 import { writeNew } from '../../system/new-files.ts';
 import { type Authority, authText, endpointText } from '../../workspace/authority.ts';
+import type { LoadedPlaybook } from '../../workspace/workspace.ts';
 
 export interface RemovalToWrite extends FoundOrphans {
   /** The path given with `--plan-destroy`. */
   readonly file: string;
   readonly authority: Authority;
+}
+
+/** Keeps the orphans that another stack of infra.yaml declares out of the clean-up, each with a warning. */
+export async function sparingOtherStacks(
+  call: Call & { readonly loaded: LoadedPlaybook },
+  request: RemovalToWrite,
+  { stackRows }: LogState,
+) {
+  const { ownership, orphans, report } = request;
+  const ports = { catalogues: call.catalogues, ...listedStacksPort(call, call.loaded) };
+  const run = { ports, ownership, stackRows, target: report.target, stacks: new Set([report.stack]) };
+  const { kept, diagnostics } = await declaredByListedStacks(run, orphans);
+  const warnings = [...kept].map(([urn, why]) =>
+    diagnostic('NOT_PRUNED', `It stays: ${phraseText(why)}.`, { urn, hint: handOverHint(ownership, urn, why) }),
+  );
+  return { request: { ...request, declaredByOthers: kept }, diagnostics: [...warnings, ...diagnostics] };
 }
 
 /** Writes no file if there is nothing to delete. */

@@ -1,5 +1,6 @@
-import { type Advice, advice, harmless } from '../../../core/advice.ts';
+import { type Advice, advice, harmless, onRealCloud, quoteArgument } from '../../../core/advice.ts';
 import { droppedKeys } from '../../../core/changes/diff.ts';
+import type { OwnershipCatalogue } from '../../../core/steps/catalogue.ts';
 import type { Declaration, Interrupted } from '../../../core/steps/resource.ts';
 import {
   displayObject,
@@ -12,7 +13,7 @@ import {
   type ValueObject,
 } from '../../../core/values/value.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
-import { kindOf } from '../actions.ts';
+import { findKind, kindOf } from '../actions.ts';
 import type { ChildKind } from '../children/child.ts';
 import { isChild } from '../children/child.ts';
 import { declaredParent, parseChildId } from '../children/identity.ts';
@@ -22,7 +23,15 @@ import { isReservedLabel } from '../inputs/labels.ts';
 import { fieldKey } from '../kind.ts';
 import type { Labels } from '../live.ts';
 import type { CreateExtras, Field, KindDefinition, Words } from '../model.ts';
-import { hasLabels, NONCE_LABEL, ownerOf, ownershipLabels, RESOURCE_LABEL } from '../ownership.ts';
+import {
+  hasLabels,
+  NONCE_LABEL,
+  ownerOf,
+  ownerOfUrn,
+  ownershipLabels,
+  RESOURCE_LABEL,
+  STACK_LABELS,
+} from '../ownership.ts';
 import { specLabel } from '../spec.ts';
 import { OPERATION_ID } from './answers.ts';
 import { lateFlags } from './late-flags.ts';
@@ -224,6 +233,24 @@ export function lookupCommands(declaration: Declaration, interrupted: Interrupte
   if (operation === null || !OPERATION_ID.test(operation)) return look;
   return advice`${look}; ${harmless(`yc operation get ${operation}`)}`;
 }
+
+/** The command that takes a stack's labels off its resource. Null for a kind without labels. */
+export const unlabelCommand: NonNullable<OwnershipCatalogue['unmarkingOf']> = ({
+  urn,
+  resourceType,
+  resourceId,
+  lastDesired,
+}) => {
+  const [definition, owner] = [findKind(resourceType), ownerOfUrn(urn, {})];
+  if (definition == null || isChild(definition) || owner === null || resourceId === null) return null;
+  const { replacesLabels, labelsFlag = '--labels' } = definition;
+  const others = omit(objectOf(objectOf(lastDesired)['labels']), STACK_LABELS);
+  const words = replacesLabels
+    ? commandOn(definition, 'update', resourceId, labelsFlag, labelText(others))
+    : commandOn(definition, 'remove-labels', resourceId, labelsFlag, STACK_LABELS.join(','));
+  // The id and the labels come from a log.
+  return onRealCloud(['yc', ...words, '--folder-id', owner.folderId].map(quoteArgument).join(' '));
+};
 
 function childListWords(definition: ChildKind, { desired }: Declaration, resourceId: string | null): Words {
   const parent = parseChildId(definition, resourceId)?.parent ?? declaredParent(definition, desired);

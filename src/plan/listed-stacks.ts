@@ -1,0 +1,114 @@
+// A resource that any stack of infra.yaml declares is not pruned, so a step can move between stacks in either order.
+
+import { advice, type Hint, infra } from '../core/advice.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, isError } from '../core/diagnostics.ts';
+import { claimsOn, type Owned, stackName } from '../core/log/fold.ts';
+import { uncheckedIn } from '../core/steps/needs.ts';
+import { type Phrase, phrase } from '../core/steps/phrases.ts';
+import { localAddress } from '../core/steps/step.ts';
+import type { LogState } from '../eventlog/event-log.ts';
+import { coOwnersOf } from '../ownership/claims.ts';
+import { ForeignSteps, type Match } from '../ownership/foreign-steps.ts';
+import type { Ownership } from '../ownership/identity.ts';
+import type { LinkedStep } from '../ownership/step-resources.ts';
+import { linkedSteps } from './declarations.ts';
+import { DEFAULT_OPTIONS, type EnginePorts, type ListedStack } from './ports.ts';
+import { targetsOfStep } from './prepare/prepare.ts';
+
+export interface PruningRun {
+  readonly ports: Pick<EnginePorts, 'catalogues' | 'listedStacks'>;
+  readonly ownership: Ownership;
+  readonly stackRows: LogState['stackRows'];
+  /** Where the run sends its requests. A step with another endpoint declares nothing there. */
+  readonly target: string;
+  /** The stacks that the run has loaded itself. A deferred stack is not among them. */
+  readonly stacks: ReadonlySet<string>;
+  /** The steps of those stacks, by address. */
+  readonly declared?: ReadonlyMap<string, LinkedStep>;
+}
+
+export interface ListedDeclarations {
+  /** By URN, why a resource stays. */
+  readonly kept: ReadonlyMap<string, Phrase>;
+  /** A warning for each stack whose declarations are not all known. */
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/**
+ * Finds the `candidates` that another listed stack declares. One that another stack claims is left out, because the run
+ * only gives up its own claim. Loads no stack unless a candidate remains, and sends no request.
+ */
+export async function declaredByListedStacks(
+  run: PruningRun,
+  candidates: readonly Owned[],
+): Promise<ListedDeclarations> {
+  const { ports, ownership, stackRows, declared = new Map() } = run;
+  const claims = candidates.filter((claim) => coOwnersOf(ownership, claim).length === 0);
+  const kept = new Map<string, Phrase>();
+  if (claims.length === 0 || ports.listedStacks === undefined) return { kept, diagnostics: [] };
+
+  const logged = new Set([...ownership.model.owned.values()].flatMap(claimsOn).map(({ stack }) => stack));
+  const listed = await ports.listedStacks({ except: run.stacks, logged, stackRows });
+  const others = listed.map((stack) => linkStack(run, stack));
+  const selected = new ForeignSteps(ownership, declared, ({ step }) => step.selectedStack !== undefined);
+  for (const claim of claims) {
+    const matches = [
+      // The run's own reads settle the doubts about its steps.
+      ...selected.matching(claim).filter(({ isCertain }) => isCertain),
+      ...others.flatMap(({ parts }) => parts.flatMap((steps) => steps.matching(claim))),
+    ];
+    const match = matches.find(({ isCertain }) => isCertain) ?? matches[0];
+    if (match !== undefined) kept.set(claim.urn, declaredBy(match));
+  }
+  return { kept, diagnostics: others.flatMap(({ warning }) => warning ?? []) };
+}
+
+function linkStack({ ports, ownership, target }: PruningRun, listed: ListedStack) {
+  const emulator = target === 'emulator';
+  const isAtTarget = ({ step }: LinkedStep) =>
+    emulator || targetsOfStep(step).some((one) => target.split(' ').includes(one));
+  const errors = [...listed.errors];
+  const parts: ForeignSteps[] = [];
+  for (const { playbook, stack } of listed.playbooks) {
+    try {
+      const linking = { playbooks: [playbook], options: { ...DEFAULT_OPTIONS, stack, emulator } };
+      parts.push(new ForeignSteps(ownership, linkedSteps(ports, ownership, linking), isAtTarget));
+    } catch (error) {
+      if (!(error instanceof DiagnosticError)) throw error;
+      errors.push(...error.diagnostics.filter(isError));
+    }
+  }
+  return { parts, warning: whyIncomplete({ ...listed, errors }) };
+}
+
+function whyIncomplete({ name, playbooks, errors: [error] }: ListedStack): Diagnostic | null {
+  const stack = `Stack ${JSON.stringify(name)}`;
+  const risk = 'A resource that it declares there and has not applied yet may be deleted.';
+  if (error !== undefined) {
+    const detail = `${stack} has a playbook that does not load. ${risk} The first error: ${error.detail}`;
+    const hint = 'If a step has moved to that stack, fix its playbook first.';
+    return diagnostic('OTHER_PLAYBOOK_INVALID', detail, { source: error.source, hint });
+  }
+  if (playbooks.every(({ playbook }) => uncheckedIn(playbook) === 0)) return null;
+  const detail = `${stack} has steps that can't be read without an unpublished output. ${risk}`;
+  const hint = 'If a step has moved to that stack, first apply the stacks that it needs, with --no-prune.';
+  return diagnostic('NEEDS_UNKNOWN', detail, { hint });
+}
+
+function declaredBy({ item, isCertain }: Match): Phrase {
+  const key = isCertain ? 'declared_by_stack' : 'maybe_declared_by_stack';
+  return phrase(key, stackName(item.stack), localAddress(item.step));
+}
+
+/** How to end a hold of `declaredByListedStacks`. Null if `why` is another reason. */
+export function handOverHint(ownership: Ownership, urn: string, why: Phrase | undefined): Hint | null {
+  if (why?.key !== 'declared_by_stack' && why?.key !== 'maybe_declared_by_stack') return null;
+  const claim = ownership.entryOf(urn);
+  if (claim === null) return null;
+  const [stack = '', address = ''] = why.parts.map(String);
+  // Without the target, that stack would also take every grant and API that the two stacks share.
+  const takeOver = infra('plan', '--stack', stack, '--take-over', claim.stack, '--target', address);
+  const unmark = ownership.catalogues.get(claim.provider)?.unmarkingOf?.(claim) ?? null;
+  const way = unmark === null ? 'apply this plan' : advice`run ${unmark} and then apply this plan`;
+  return advice`To delete it, first remove the step ${address} from stack ${stack}. To move it there, ${way}: ${takeOver}`;
+}

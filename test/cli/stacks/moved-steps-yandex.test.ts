@@ -1,0 +1,106 @@
+import { expect, test } from 'vitest';
+import { expectExit } from '../../support/e2e/cloud.ts';
+import { yamlText } from '../../support/e2e/playbooks.ts';
+import { FOLDER } from '../../support/e2e/yandex.ts';
+import { openCloud } from '../yandex/services/support.ts';
+
+const step = (name: string, kind: string, input: object) => ({ step: name, action: `yandex.${kind}.ensure`, input });
+
+const REST = step('rest', 'vpc.network', { name: 'rest' });
+const named = (name: string) => [
+  step('vpc', 'vpc.network', { name }),
+  step('files', 'storage.bucket', { name: `acme-${name}`, labels: { team: 'blue' } }),
+  step('sa', 'iam.service_account', { name }),
+  step('grant', 'iam.grant', { role: 'viewer', folder_id: FOLDER, service_account_id: '{{ steps.sa.resource.id }}' }),
+];
+
+/** The stack `old` has applied the steps, and only `new` has them now. */
+async function afterMoving(steps: readonly object[]) {
+  const cloud = await openCloud();
+  const defaults = {
+    reconcile: 'enforce',
+    protect: false,
+    auth: { type: 'yc_profile' },
+    settings: { folder_id: FOLDER },
+    identity: { project: 'acme', owner: 'platform' },
+  };
+  const write = (name: string, workflow: readonly object[]) =>
+    cloud.writeText(`${name}.yaml`, yamlText({ apiVersion: 'infra/v1', metadata: { name }, defaults, workflow }));
+  const json = async (line: string) => JSON.parse((await cloud.run([...line.split(' '), '--format', 'json'])).stdout);
+  const apply = async (line: string) => {
+    const plan = await json(line);
+    expect(plan.digest, JSON.stringify(plan)).toEqual(expect.any(String));
+    expectExit(await cloud.run(['apply', '--confirm', plan.digest]), 0);
+    return plan;
+  };
+  const stacks = { old: { playbooks: ['old.yaml'] }, new: { playbooks: ['new.yaml'] } };
+  cloud.writeText('infra.yaml', yamlText({ exclusive: true, stacks }));
+  write('old', [REST, ...steps]);
+  await apply('plan --stack old');
+  write('old', [REST]);
+  write('new', steps);
+  return { cloud, json, apply };
+}
+
+test('resources whose steps have moved to another stack stay, until the hints hand them over', async () => {
+  const { cloud, json, apply } = await afterMoving(named('shop'));
+  expect((await json('plan --all --prune')).summary.delete).toBe(0);
+  expect((await json('destroy --stack old --prune')).summary.delete).toBe(1);
+  expect((await json('orphans --stack old --plan-destroy clean.yaml')).orphans).toHaveLength(4);
+  expect(() => cloud.readText('clean.yaml')).toThrow('ENOENT');
+
+  const steps: { held: string | null; diagnostics: { hint: string }[] }[] = (await json('plan --stack old --prune'))
+    .steps;
+  expect(steps.flatMap(({ held }) => held ?? []).sort()).toEqual(
+    ['files', 'grant', 'sa', 'vpc'].map((name) => `declared by stack "new" (step ${name})`),
+  );
+  const hints = steps.flatMap(({ diagnostics }) => diagnostics.map(({ hint }) => hint));
+  for (const words of hints.flatMap((hint) => /run yc (.*) --folder-id/.exec(hint)?.[1] ?? []))
+    await cloud.yc(...words.split(' '));
+  for (const hint of hints) {
+    expect((await apply(hint.split(': infra ')[1] ?? '')).summary).toMatchObject({ create: 0, delete: 0 });
+    expect((await json('plan --stack old --prune')).summary.delete).toBe(0);
+  }
+
+  for (const stack of ['old', 'new']) {
+    expect(await json(`plan --stack ${stack} --prune`)).toMatchObject({ undeclared: [], diagnostics: [] });
+    expectExit(await cloud.run(['plan', '--stack', stack, '--prune', '--detailed-exitcode']), 0);
+  }
+  expect((await json('destroy --stack new')).summary.delete).toBe(4);
+});
+
+test('the same steps with other names keep nothing, whether or not they are applied', async () => {
+  const { json, apply } = await afterMoving(named('shop-{{ infra.stack }}'));
+  expect((await json('plan --stack old --prune')).summary.delete).toBe(4);
+  await apply('plan --stack new');
+  expect((await json('plan --stack old --prune')).summary.delete).toBe(4);
+});
+
+test('a stack whose folder is an unpublished output counts by its facts, with a warning', async () => {
+  const { cloud, json } = await afterMoving(named('shop').slice(0, 1));
+  cloud.writeText(
+    'infra.yaml',
+    'stacks: { old: { playbooks: [old.yaml] }, new: { playbooks: [new.yaml], needs: [old] } }',
+  );
+  cloud.writeText('new.yaml', cloud.readText('new.yaml').replace(FOLDER, '"{{ needs.old.outputs.folder }}"'));
+  const plan = await json('plan --stack old --prune');
+  expect(plan).toMatchObject({ summary: { delete: 1 }, diagnostics: [{ code: 'NEEDS_UNKNOWN' }] });
+});
+
+test('a name with an unpublished output keeps the resources that fit it', async () => {
+  const { cloud, json } = await afterMoving([
+    step('a', 'vpc.network', { name: 'shop-blue' }),
+    step('b', 'vpc.network', { name: 'mail-blue' }),
+  ]);
+  cloud.writeText(
+    'infra.yaml',
+    'stacks: { old: { playbooks: [old.yaml] }, new: { playbooks: [new.yaml], needs: [old] } }',
+  );
+  cloud.writeText(
+    'new.yaml',
+    cloud.readText('new.yaml').replace('mail-', 'post-').replaceAll('blue', '{{ needs.old.outputs.team }}'),
+  );
+  const plan = await json('plan --stack old --prune');
+  expect(plan).toMatchObject({ summary: { delete: 1 }, diagnostics: [] });
+  expect(plan.steps).toContainEqual(expect.objectContaining({ held: 'perhaps declared by stack "new" (step a)' }));
+});

@@ -1,0 +1,231 @@
+import { describe, expect, test } from 'vitest';
+import { ORG } from '../../support/e2e/cloud.ts';
+import { openStacks, type Stacks } from '../../support/stacks.ts';
+import { topicNamed } from '../needs/support.ts';
+
+const JOBS = topicNamed('jobs', 'jobs');
+const REST = topicNamed('rest', 'rest');
+const DECLARED = 'declared by stack "new" (step jobs)';
+
+function list({ cloud }: Stacks, entry = 'new: { playbooks: [new.yaml] }', top = 'exclusive: true'): void {
+  cloud.writeText('infra.yaml', `${top}\nstacks:\n  old: { playbooks: [old.yaml] }\n  ${entry}\n`);
+}
+
+/** The stack `old` has applied the steps, and only `new` has them now. */
+async function afterMoving(steps: readonly object[] = [JOBS]): Promise<Stacks> {
+  const stacks = await openStacks();
+  list(stacks);
+  stacks.write([REST, ...steps], {}, 'old.yaml');
+  await stacks.confirm('apply --stack old');
+  stacks.write([REST], {}, 'old.yaml');
+  stacks.write(steps, {}, 'new.yaml');
+  return stacks;
+}
+
+interface Report {
+  readonly steps?: readonly (Report & { readonly held: string | null })[];
+  readonly diagnostics: readonly { readonly code: string; readonly hint: string | null }[];
+}
+
+async function prune(stacks: Stacks, flags = '--stack old') {
+  const plan = await stacks.json(`plan --prune ${flags}`);
+  expect(plan.digest, JSON.stringify(plan)).toEqual(expect.any(String));
+  const { steps = [], diagnostics }: Report = plan;
+  const held = steps.flatMap((step) => step.held ?? []);
+  return { deletes: plan.summary.delete, held, warnings: diagnostics.map(({ code }) => code) };
+}
+
+const HELD = { deletes: 0, held: [DECLARED], warnings: [] };
+const PRUNED = { deletes: 1, held: [], warnings: [] };
+
+async function followHints(stacks: Stacks, report: Report): Promise<void> {
+  const all = [report, ...(report.steps ?? [])].flatMap(({ diagnostics }) => diagnostics);
+  for (const { hint } of all.filter(({ code }) => code === 'NOT_PRUNED')) {
+    const plan = await stacks.json(hint?.split(': infra ')[1] ?? '');
+    expect(plan.summary, JSON.stringify(plan)).toMatchObject({ create: 0, delete: 0 });
+    expect((await stacks.run(`apply --confirm ${plan.digest}`)).code).toBe(0);
+  }
+  for (const stack of ['old', 'new']) {
+    expect(await prune(stacks, `--stack ${stack}`)).toEqual({ deletes: 0, held: [], warnings: [] });
+    expect((await stacks.run(`plan --stack ${stack} --prune --detailed-exitcode`)).code).toBe(0);
+  }
+}
+
+describe('a resource whose step has moved to another stack', () => {
+  test.each([
+    'plan --stack old --prune',
+    'plan --stacks old --prune',
+    'destroy --stack old --prune',
+    'destroy --stacks old --prune',
+    'orphans --stack old --plan-destroy clean.yaml',
+  ])('stays under %s, until the hint hands it over', async (line) => {
+    const stacks = await afterMoving();
+    expect((await stacks.run(line)).output).toContain(`It stays: ${DECLARED}`);
+    expect(() => stacks.cloud.readText('clean.yaml')).toThrow('ENOENT');
+    await followHints(stacks, await stacks.json(line));
+    expect((await stacks.json('destroy --stack new')).summary.delete).toBe(1);
+  });
+
+  test('stays with the resources that are named after it', async () => {
+    const folder = (step: string, parent: string) => ({
+      step,
+      action: 'google.cloudresourcemanager.folders.ensure',
+      input: { display_name: step, parent },
+    });
+    const stacks = await afterMoving([folder('teams', ORG), folder('blue', '{{ steps.teams.resource.name }}')]);
+    await stacks.confirm('apply --stack old --prune', 2);
+    await followHints(stacks, await stacks.json('plan --stack old --prune'));
+  });
+
+  test('is only given up once the other stack claims it', async () => {
+    const stacks = await afterMoving();
+    list(stacks, undefined, '');
+    await stacks.confirm('apply --stack new');
+    const { steps } = await stacks.json('plan --stack old --prune');
+    expect(steps).toContainEqual(expect.objectContaining({ record: 'release' }));
+  });
+
+  test('makes an earlier plan of its delete stale', async () => {
+    const stacks = await afterMoving();
+    stacks.write([topicNamed('other', 'other')], {}, 'new.yaml');
+    const { digest } = await stacks.json('plan --stack old --prune');
+    list(stacks, '');
+    expect((await stacks.json('plan --stack old --prune')).digest).toBe(digest);
+    list(stacks);
+    stacks.write([JOBS], {}, 'new.yaml');
+    expect((await stacks.run(`apply --confirm ${digest}`)).output).toContain('DIGEST_STALE');
+  });
+
+  test('stays under --all, also for a deferred stack', async () => {
+    const stacks = await afterMoving();
+    list(stacks, 'new: { playbooks: [new.yaml], needs: [old] }', '');
+    expect((await prune(stacks, '--all')).deletes).toBe(0);
+    const input = { display_name: 'teams', parent: ORG };
+    const folder = { step: 'folder', action: 'google.cloudresourcemanager.folders.ensure', input };
+    stacks.write([REST, folder], { outputs: { folder: '{{ steps.folder.resource.name }}' } }, 'old.yaml');
+    const late = topicNamed('late', 'late', {}, { when: "{{ needs.old.outputs.folder != '' }}" });
+    stacks.write([JOBS, late], {}, 'new.yaml');
+    expect((await stacks.run('plan --all')).output).toMatch(/deferred/i);
+    expect(await prune(stacks, '--all')).toEqual({ ...HELD, warnings: expect.arrayContaining(['NEEDS_UNKNOWN']) });
+  });
+});
+
+describe('the other stack', () => {
+  test("has its own values, and not the run's", async () => {
+    const stacks = await afterMoving();
+    list(stacks, 'new: { playbooks: [new.yaml], workload: [own.yaml] }');
+    stacks.cloud.writeText('own.yaml', 'name: jobs\n');
+    stacks.cloud.writeText('given.yaml', 'name: rest\n');
+    stacks.write([topicNamed('rest', '{{ workload.name }}')], {}, 'old.yaml');
+    stacks.write([topicNamed('jobs', '{{ workload.name }}')], {}, 'new.yaml');
+    expect(await prune(stacks, '--stack old --set name=rest')).toEqual(HELD);
+    expect(await prune(stacks, '--stack old --workload given.yaml')).toEqual(HELD);
+  });
+
+  test('needs no secret, and sends no request', async () => {
+    const stacks = await afterMoving();
+    const input = { name: 'projects/acme-prod/instances/db/users/app', password: '{{ env.DB_PASSWORD }}' };
+    const read = topicNamed('read', 'unread', {}, { action: 'google.pubsub.topics.describe' });
+    stacks.write(
+      [JOBS, read, { step: 'user', action: 'google.sqladmin.instances.users.ensure', input }],
+      {},
+      'new.yaml',
+    );
+    expect((await stacks.run('plan --stack new')).output).toContain('DB_PASSWORD');
+    expect(await prune(stacks)).toEqual(HELD);
+    expect(JSON.stringify(stacks.cloud.emulator.requests)).not.toMatch(/unread|acme-prod/);
+  });
+
+  test('keeps only the resources that fit a name with an unpublished output', async () => {
+    const stacks = await afterMoving([JOBS, topicNamed('mail', 'mail')]);
+    list(stacks, 'new: { playbooks: [new.yaml], needs: [old] }');
+    stacks.write([REST], { outputs: { project: 'acme-dev' } }, 'old.yaml');
+    stacks.write(
+      [{ ...JOBS, input: { name: 'projects/{{ needs.old.outputs.project }}/topics/jobs' } }],
+      {},
+      'new.yaml',
+    );
+    expect(await prune(stacks)).toEqual({ ...PRUNED, held: [`perhaps ${DECLARED}`] });
+    await stacks.confirm('apply --stack old --prune', 2);
+    expect(await prune(stacks)).toEqual(HELD);
+    await followHints(stacks, await stacks.json('plan --stack old --prune'));
+  });
+
+  test('may mean the resource by the result of a read, also with other settings', async () => {
+    const stacks = await afterMoving([
+      topicNamed('jobs', 'jobs', { labels: { of: 'old' } }),
+      topicNamed('mail', 'mail'),
+    ]);
+    const read = {
+      step: 'home',
+      action: 'google.cloudresourcemanager.projects.describe',
+      input: { project_id: 'acme-dev' },
+    };
+    const input = { name: 'projects/{{ steps.home.resource.projectId }}/topics/jobs', labels: { of: 'new' } };
+    stacks.write([read, { ...JOBS, input }], {}, 'new.yaml');
+    expect(await prune(stacks)).toEqual({ ...PRUNED, held: [`perhaps ${DECLARED}`] });
+  });
+
+  test("may mean the resource by its project's number", async () => {
+    const stacks = await afterMoving();
+    stacks.write([{ ...JOBS, input: { name: 'projects/123456789012/topics/jobs' } }], {}, 'new.yaml');
+    expect(await prune(stacks)).toEqual({ ...HELD, held: [`perhaps ${DECLARED}`] });
+  });
+
+  test('does not keep a namesake of a resource in its own new folder', async () => {
+    const action = 'google.cloudresourcemanager.folders.ensure';
+    const stacks = await afterMoving([
+      { step: 'top', action, protect: false, input: { display_name: '{{ infra.stack }}', parent: ORG } },
+      {
+        step: 'apps',
+        action,
+        protect: false,
+        input: { display_name: 'apps', parent: '{{ steps.top.resource.name }}' },
+      },
+    ]);
+    expect(await prune(stacks)).toEqual({ ...PRUNED, deletes: 2 });
+  });
+
+  test.each(['playbooks: [broken.yaml]', 'playbooks: [missing.yaml]', 'playbooks: [new.yaml], workload: [no.yaml]'])(
+    'counts by its facts with %s, and only a prune warns',
+    async (keys) => {
+      const stacks = await afterMoving();
+      stacks.cloud.writeText('broken.yaml', 'workflow: [');
+      list(stacks, `new: { ${keys} }`);
+      expect((await stacks.json('plan --stack old')).diagnostics).toEqual([]);
+      expect(await prune(stacks)).toEqual({ ...PRUNED, warnings: ['OTHER_PLAYBOOK_INVALID'] });
+      for (const line of ['destroy --prune', 'orphans --plan-destroy clean.yaml'])
+        expect((await stacks.run(`${line} --stack old`)).output).toContain('Stack "new" has a playbook that does not');
+      await stacks.confirm('apply --stack old --prune');
+      expect(await prune(stacks)).toEqual({ ...PRUNED, deletes: 0 });
+    },
+  );
+
+  test('declares by the playbooks that do load', async () => {
+    const stacks = await afterMoving();
+    stacks.cloud.writeText('broken.yaml', 'workflow: [');
+    list(stacks, 'new: { playbooks: [broken.yaml, new.yaml] }');
+    expect(await prune(stacks)).toEqual({ ...HELD, warnings: ['OTHER_PLAYBOOK_INVALID'] });
+    stacks.write([topicNamed('mended', 'mended', {}, { enabled: false })], {}, 'broken.yaml');
+    await followHints(stacks, await stacks.json('plan --stack old --prune'));
+  });
+
+  test('declares nothing at another endpoint, or by a delete step', async () => {
+    const [stacks, elsewhere] = [await afterMoving(), await openStacks()];
+    stacks.write([JOBS], { defaults: elsewhere.cloud.defaults }, 'new.yaml');
+    expect(await prune(stacks)).toEqual(PRUNED);
+    stacks.write([{ ...JOBS, action: 'google.pubsub.topics.delete' }], {}, 'new.yaml');
+    expect(await prune(stacks)).toEqual(PRUNED);
+  });
+
+  test.each([
+    [true, PRUNED],
+    [false, HELD],
+  ])('under a pattern with ephemeral: %s', async (isEphemeral, expected) => {
+    const stacks = await afterMoving();
+    list(stacks, `"n*": { playbooks: [new.yaml], ephemeral: ${isEphemeral} }`);
+    stacks.write([JOBS, topicNamed('own', 'own')], {}, 'new.yaml');
+    await stacks.confirm('apply --stack new --target own');
+    expect(await prune(stacks)).toEqual(expected);
+  });
+});
