@@ -6,7 +6,8 @@ import { CERTIFICATE_HINT, type HttpProxy, openTunnel, PROXY_HINT, ProxyError, p
  * The reason why an exchange failed, without user data. A `garbled` response is worth a retry, an `invalid` one is not.
  */
 export interface Trouble {
-  readonly kind: 'connection' | 'timeout' | 'interrupted' | 'garbled' | 'invalid';
+  /** `error-page`: the request was refused, but not by the API. */
+  readonly kind: 'connection' | 'timeout' | 'interrupted' | 'garbled' | 'invalid' | 'error-page';
   readonly text: string;
   readonly hint?: string;
   /** Retrying can't help: the caller's setup has to change. */

@@ -155,21 +155,57 @@ describe('a grant to a group', () => {
   });
 });
 
-test('import writes the groups of an organisation, and their members', async () => {
-  const sameName = { displayName: 'Team' };
-  const cloud = await applied([group('admins', sameName), group('staff', sameName), ANN]);
+function importOrganisation(cloud: Cloud) {
   cloud.writeText(
     '.config/infra/config.yaml',
     'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }',
   );
   const flags = ['--credential', 'reader', '--endpoint', cloud.emulator.url, '--format', 'json'];
-  const { playbook } = JSON.parse((await cloud.run(['import', '--from', ORG, ...flags])).stdout);
+  return cloud.run(['import', '--from', ORG, ...flags]);
+}
+
+test('import writes the groups of an organisation, and their members', async () => {
+  const sameName = { displayName: 'Team' };
+  const cloud = await applied([group('admins', sameName), group('staff', sameName), ANN]);
+  const { playbook } = JSON.parse((await importOrganisation(cloud)).stdout);
   expect(playbook).toContain(at('ann'));
   expect(playbook).not.toMatch(/groups\/\d/);
   cloud.writeText('imported.yaml', playbook);
   const imported = await cloud.planOf('imported.yaml');
   expect(changes(imported)).toEqual([]);
   expect(imported.plan.steps.filter(({ action }) => action.includes('cloudidentity'))).toHaveLength(3);
+});
+
+describe('import from a server whose response is not one of Google', () => {
+  async function importWith(path: string, status: number, body: unknown) {
+    const cloud = await openCloudInside({ seed: { projects: [{ projectId: 'acme-shop', parent: ORG }] } });
+    cloud.emulator.addFault({ path, action: { kind: 'respond', status, body } });
+    return await importOrganisation(cloud);
+  }
+
+  test.each([
+    [404, 'Not Found'],
+    [404, { message: 'no route' }],
+    [403, '<h1>Forbidden</h1>'],
+  ])('names the groups as not listed after %i %j, and writes the rest', async (status, body) => {
+    const ended = await importWith('^/v1/groups', status, body);
+    expectExit(ended, 0);
+    const { playbook, diagnostics } = JSON.parse(ended.stdout);
+    const gap = 'The cloudidentity.groups of customers/C01234567 are not listed';
+    expect(diagnostics).toMatchObject([{ severity: 'warning', detail: expect.stringContaining(gap) }]);
+    expect(playbook).toContain(gap);
+    expect(playbook).toContain('project_id: acme-shop');
+  });
+
+  test.each([
+    ['^/v1/groups', 200],
+    ['^/v1/groups', 502],
+    ['^/v3/folders', 404],
+  ])('writes nothing if %s returns a page with the status %i', async (path, status) => {
+    const ended = await importWith(path, status, '<h1>A page</h1>');
+    expectExit(ended, 6);
+    expect(JSON.parse(ended.stdout)).not.toHaveProperty('playbook');
+  });
 });
 
 test("a delete step that names another stack's group by its id is told the URN that this stack can forget", async () => {

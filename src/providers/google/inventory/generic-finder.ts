@@ -8,7 +8,7 @@ import { listRequest } from '../generic/model/requests.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { isGone, listResources } from '../generic/read/observe.ts';
 import { HIERARCHY, idOf } from '../names.ts';
-import type { Answer, Reads } from '../reads/reads.ts';
+import type { Answer, FailedRead, Reads } from '../reads/reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
 import { mainName } from '../tables/name-forms.ts';
 import { idsIn, kindsOfPath, relativeName } from '../tables/names.ts';
@@ -35,7 +35,7 @@ type Items = Answer<readonly JsonObject[]>;
 const ASK_ALL_UP_TO = 100;
 const LOCATION = /\/(?:locations|regions|zones)\/\*$/;
 
-/** Finds the resources of generic kinds in a scope. A list that Google refuses becomes a warning. */
+/** Finds the resources of generic kinds in a scope. A refused list becomes a warning. */
 export class GenericFinder implements Finder {
   readonly #survey: Survey;
   readonly #asksAll: boolean;
@@ -75,8 +75,7 @@ export class GenericFinder implements Finder {
     if (answer.kind === 'ok') return answer.value;
     const { status, why } = answer;
     if (status === 404 || (why.code === 'API_DISABLED' && place.startsWith('projects/'))) return null;
-    if (![400, 403, 405, 412, 501].includes(status ?? 0) && why.code !== 'ENDPOINT_NOT_ALLOWED')
-      return given(answer, `The ${kind} of ${place}`);
+    if (!isRefused(answer)) return given(answer, `The ${kind} of ${place}`);
     const refusal = this.#refusals.get(kind) ?? { places: new Set(), why };
     refusal.places.add(place);
     this.#refusals.set(kind, refusal);
@@ -148,6 +147,11 @@ export class GenericFinder implements Finder {
       .filter((body) => !isGone(list, body))
       .map((body) => ({ name: list.nameOf(body), body, list, above, home }));
   }
+}
+
+/** Unlike an outage or a damaged response, a refusal would recur, so the listing goes on without that kind. */
+function isRefused({ status, why, isErrorPage }: FailedRead): boolean {
+  return isErrorPage || [400, 403, 405, 412, 501].includes(status ?? 0) || why.code === 'ENDPOINT_NOT_ALLOWED';
 }
 
 /** A kind's collections in the newest API version that lists them without a location, else in the newest one. */

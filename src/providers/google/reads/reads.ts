@@ -5,8 +5,14 @@ import type { ApiCall, GoogleClient } from '../transport/client.ts';
 
 export type ReadRequest = Pick<ApiCall, 'service' | 'method' | 'path' | 'query' | 'body' | 'hasFallback'>;
 
-/** `status` is null if no response came. */
-export type FailedRead = { readonly kind: 'failed'; readonly status: number | null; readonly why: Diagnostic };
+export type FailedRead = {
+  readonly kind: 'failed';
+  /** Null if no response of the API came. */
+  readonly status: number | null;
+  readonly why: Diagnostic;
+  /** A proxy, or a server that lacks the API, refused the read. That says nothing about the resource. */
+  readonly isErrorPage?: true;
+};
 export type Answer<T> = { readonly kind: 'ok'; readonly value: T } | FailedRead;
 export type ListAnswer = Answer<readonly JsonObject[]>;
 
@@ -170,6 +176,8 @@ export class Reads {
     const result = await this.#client.call({ repeatability: 'read', signal: this.#options.signal, ...request });
     if (result.kind === 'ok' && request.service === 'crm') this.#notePlaces(result.body);
     if (result.kind === 'ok') return { kind: 'ok', value: result.body };
+    if (result.kind === 'lost' && result.isErrorPage)
+      return { kind: 'failed', status: null, why: result.diagnostic, isErrorPage: true };
     if (result.kind !== 'refused') return { kind: 'failed', status: null, why: result.diagnostic };
     return { kind: 'failed', status: result.failure.status, why: result.failure.diagnostic };
   }

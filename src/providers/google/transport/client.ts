@@ -89,7 +89,7 @@ export type ApiResult =
   | { readonly kind: 'ok'; readonly body: JsonObject }
   | { readonly kind: 'refused'; readonly failure: ApiFailure }
   /** The request was sent, but no complete response came. The outcome of a `once` or `idempotent` call is unknown. */
-  | { readonly kind: 'lost'; readonly diagnostic: Diagnostic }
+  | { readonly kind: 'lost'; readonly diagnostic: Diagnostic; readonly isErrorPage?: boolean }
   /** Nothing was sent: no connection, no token, a refused target, aborted before sending. */
   | { readonly kind: 'unsent'; readonly diagnostic: Diagnostic };
 

@@ -226,7 +226,7 @@ function readAnswer({ status, headers, body }: JsonAnswer, context: FailureConte
   if (decoded === null && status < 500 && ![401, 408, 429].includes(status)) {
     // An error page from a proxy or a wrong host must not be read as "the resource does not exist".
     const text = `HTTP ${status} whose body is not a Google error: a proxy or another server responded`;
-    return { kind: 'lost', trouble: { kind: 'invalid', text } };
+    return { kind: 'lost', trouble: { kind: 'error-page', text } };
   }
   const failure = decoded ?? failureOf(status, { message: 'the response is not a Google error' }, withPause);
   return { kind: 'refused', failure };

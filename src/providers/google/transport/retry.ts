@@ -35,7 +35,8 @@ export class Retries {
     if (attempt.kind === 'ok' || attempt.kind === 'withheld') return null;
     if (attempt.kind === 'refused') return this.#afterRefusal(attempt.failure);
     const { kind, isPermanent } = attempt.trouble;
-    const isFinal = attempt.kind === 'unsent' ? isPermanent : kind === 'invalid' || this.#call.repeatability === 'once';
+    const wouldRecur = kind === 'invalid' || kind === 'error-page';
+    const isFinal = attempt.kind === 'unsent' ? isPermanent : wouldRecur || this.#call.repeatability === 'once';
     return isFinal || kind === 'interrupted' ? null : this.#afterFault(0);
   }
 
@@ -92,7 +93,8 @@ export class Retries {
       case 'ok':
         return last;
       case 'lost':
-        return isRead ? { kind: 'lost', diagnostic: this.#explain(last) } : outcomeUnknown(last.trouble.text);
+        if (!isRead) return outcomeUnknown(last.trouble.text);
+        return { kind: 'lost', diagnostic: this.#explain(last), isErrorPage: last.trouble.kind === 'error-page' };
       case 'unsent':
         return unlessUncertain({ kind: 'unsent', diagnostic: this.#explain(last) }, last.trouble.text);
       case 'withheld':
