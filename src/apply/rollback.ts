@@ -173,10 +173,10 @@ export async function* undoCreates<T extends Create>(recorder: Recorder, rollbac
   }
 }
 
-function retained({ kind, why }: Reason): Undone {
+function retained({ kind, why, hint = null }: Reason): Undone {
   const isProtected = kind === 'protected';
   const detail = isProtected ? 'it is protected (protect: true).' : `it is ${phraseText(why)}.`;
-  return { kind: 'retained', why: diagnostic(isProtected ? 'PROTECTED' : 'CONFLICT', detail) };
+  return { kind: 'retained', why: diagnostic(isProtected ? 'PROTECTED' : 'CONFLICT', detail, { hint }) };
 }
 
 /**

@@ -24,6 +24,9 @@ export interface Candidate {
 /** What a candidate's step says, in addition to the candidate's facts. */
 export interface CandidateStep {
   readonly isProtected: boolean;
+  readonly hasOwnRelease?: boolean | undefined;
+  /** For a delete step, whose resource the log may lack: the owned resources that it is a part of. */
+  readonly enclosing?: readonly Owned[];
   readonly isAuthoritative?: boolean;
   /** The owned resources that the step needs. */
   readonly needs?: readonly ResourceKey[];

@@ -272,6 +272,13 @@ export class Ownership {
     return this.guardOf(resource, live) !== null || this.isProtectedInLog(resource, live);
   }
 
+  /** Whether the resource has a protection that covers its contents in every way of deleting: see protection.ts. */
+  isLocked(owned: Owned, live?: Json): boolean {
+    return this.hasTrait(owned, 'hasFirmProtection')
+      ? this.isProtected(owned, live)
+      : this.guardOf(owned, live) !== null;
+  }
+
   /** Like `isProtected`, without the cloud's own deletion protection. */
   isProtectedInLog(resource: Typed & Pick<Owned, 'urn'>, live?: Json): boolean {
     const stated = this.model.protection.get(resource.urn);

@@ -1,20 +1,30 @@
 // What `protect`, the default protection and the cloud's own deletion protection keep, and how a user ends that.
+//
+// A *lock* is a protection that no way of deleting waives, even for the resource's contents: the cloud's own deletion
+// protection, and any protection of an encryption key. Only `protect: false` on a content's own step releases it.
 import type { Owned } from '../core/log/fold.ts';
 import { outermostUse } from '../core/steps/address.ts';
 import { phrase } from '../core/steps/phrases.ts';
 import type { Json } from '../core/values/value.ts';
 import type { Candidate, Deletion } from './deletion.ts';
+import { enclosing } from './enclosing.ts';
 import type { ResourceKey } from './identity.ts';
 import type { Reason } from './reason.ts';
 import { waives } from './waivers.ts';
 
 export const PROTECTED = phrase('protected');
 
-function guardHint(field: string, { step }: Owned): string {
+const NOT_INHERITED = 'One from defaults or a step with use does not count.';
+
+function guardHint(field: string, owned: Owned): string {
+  return `The cloud's deletion protection is on. Turn ${field} off in its ensure step and apply that first.${guardInput(owned)}`;
+}
+
+function guardInput({ step }: Owned): string {
   const use = outermostUse(step ?? '');
-  const input =
-    use === null ? '' : ` A module may take that as an input in ${use}: the shipped ones call it deletion_protection.`;
-  return `The cloud's deletion protection is on. Turn ${field} off in its ensure step and apply that first.${input}`;
+  return use === null
+    ? ''
+    : ` A module may take that as an input in ${use}: the shipped ones call it deletion_protection.`;
 }
 
 /** The step that last declared `owned`, for a reader who runs `stack`. For a module's step, also the step with `use`. */
@@ -65,13 +75,32 @@ export class Protection {
     return { kind: 'needed', why: phrase('takes_protected_along', data.urn), hint };
   }
 
-  /** `contents` are the resources inside `owned` that its delete takes along. Their default protection doesn't count. */
+  /** `contents` are the resources inside `owned` that its delete takes along. Of the defaults, only a key's counts. */
   ofContents(owned: Owned, contents: readonly Owned[]): Reason | undefined {
-    const inner = contents.find((one) => this.#isExpresslyProtected(one));
+    const takesKeys = this.#deletion.ownership.hasTrait(owned, 'takesContents');
+    const inner =
+      contents.find((one) => this.#isExpresslyProtected(one)) ??
+      contents.find((one) => takesKeys && this.#isProtectedKey(one, enclosing(this.#deletion.ownership, one)));
     if (inner === undefined) return undefined;
     const edit = liftingEdit(inner, this.#guardOf(inner), owned.stack);
     const hint = `It contains ${inner.urn}, which is protected. First ${edit}, and apply that.`;
     return { kind: 'needed', why: phrase('takes_protected_along', inner.urn), hint };
+  }
+
+  /** Keeps a candidate for a lock, where a waiver or an inherited `protect: false` has let it pass the other rules. */
+  ofLocks(candidate: Candidate): Reason | undefined {
+    if (this.#hasOwnRelease(candidate)) return undefined;
+    const { ownership } = this.#deletion;
+    const { owned, step } = candidate;
+    const around = step?.enclosing ?? enclosing(ownership, owned);
+    const container = around.find((outer) => this.#isLocked(outer) && this.#lockCovers(outer, candidate));
+    if (container !== undefined) {
+      const why = phrase('kept_with_protected', this.#asCandidate(container)?.name ?? container.urn);
+      return { kind: 'contained', why, hint: this.#lockHint(container, candidate) };
+    }
+    if (!this.#isDeleteStep || !this.#isProtectedKey(this.#loggedAs(owned)[0] ?? owned, around)) return undefined;
+    const hint = `A key and its versions are protected by default, because the data that they encrypted is lost with them. To delete it, write protect: false in this step. ${NOT_INHERITED}`;
+    return { kind: 'protected', why: PROTECTED, hint };
   }
 
   isProtected(owned: Owned): boolean {
@@ -83,6 +112,67 @@ export class Protection {
   /** Whether the log has `protect: false` for the candidate, so that it does not follow a container that is kept. */
   isLifted({ owned }: Candidate): boolean {
     return this.#deletion.ownership.model.protection.get(owned.urn) === false;
+  }
+
+  get #isDeleteStep(): boolean {
+    return this.#deletion.way === 'delete step';
+  }
+
+  /** An ensure step's `protect: false` counts once that value is applied. A delete step's counts at once. */
+  #hasOwnRelease({ owned, step }: Candidate): boolean {
+    if (step?.hasOwnRelease && this.#isDeleteStep) return true;
+    const { protection } = this.#deletion.ownership.model;
+    const entries = this.#isDeleteStep ? this.#loggedAs(owned) : [owned];
+    return entries.some((one) => protection.get(one.urn) === false && (one.hasOwnRelease || step?.hasOwnRelease));
+  }
+
+  #isLocked(outer: Owned): boolean {
+    const { ownership } = this.#deletion;
+    if (ownership.isLocked(outer, this.#liveOf(outer))) return true;
+    return ownership.hasTrait(outer, 'hasFirmProtection') && this.#asCandidate(outer)?.step?.isProtected === true;
+  }
+
+  #lockCovers(outer: Owned, { owned, step }: Candidate): boolean {
+    const { way, ownership } = this.#deletion;
+    // The provider blocks such a step, unless the same plan turns the protection off.
+    if (this.#isDeleteStep && ownership.hasTrait(owned, 'inheritsGuard')) return false;
+    if (!ownership.hasTrait(owned, 'isGrant')) return true;
+    // Access must stay revocable, so a grant stays only if it was to go for no other reason than its resource's end.
+    const isDestroyedTogether = way === 'destroy' && step !== undefined && this.#asCandidate(outer) !== undefined;
+    return isDestroyedTogether && this.#guardOf(outer) !== null;
+  }
+
+  /** A version has its key's protection. Only if no stack owns the key does the version's own default stand in. */
+  #isProtectedKey(owned: Owned, around: readonly Owned[]): boolean {
+    const { ownership } = this.#deletion;
+    const isFirm = (one: Owned) => ownership.hasTrait(one, 'hasFirmProtection');
+    return isFirm(owned) && !around.some(isFirm) && ownership.isProtected(owned);
+  }
+
+  #lockHint(container: Owned, { owned, step }: Candidate): string {
+    const guard = this.#guardOf(container);
+    const where = stepToEdit(container, owned.stack);
+    const forAll =
+      guard === null
+        ? `Its key's protection covers it. To end that, write protect: false in ${where}, and apply that first.`
+        : `The cloud's deletion protection of its container covers it. Turn ${guard} off in ${where}, and apply that first.${guardInput(container)}`;
+    if (this.#deletion.ownership.hasTrait(owned, 'inheritsGuard')) return forAll;
+    const alone =
+      step === undefined
+        ? 'name it in a delete step that has protect: false'
+        : `write protect: false in its own step${this.#isDeleteStep ? '' : ', and apply that first'}`;
+    return `${forAll} To delete it alone, ${alone}. ${NOT_INHERITED}`;
+  }
+
+  #asCandidate({ urn }: Owned): Candidate | undefined {
+    return this.#candidates.get(this.#deletion.ownership.keyOf(urn));
+  }
+
+  /** The log's entries for the resource of a delete step, which may name it otherwise than its ensure step did. */
+  #loggedAs({ urn, resourceId, resourceType }: Owned): readonly Owned[] {
+    return this.#deletion.ownership
+      .entriesFor(urn, resourceId, null)
+      .filter((one) => one.resourceType === resourceType);
   }
 
   #shields(container: ResourceKey, inner: Owned): boolean {
@@ -104,7 +194,9 @@ export class Protection {
   #isExpresslyProtected(owned: Owned): boolean {
     const { ownership } = this.#deletion;
     if (this.#guardOf(owned) !== null) return true;
-    return [owned, ...ownership.ownedAs(owned.urn)].some(({ urn }) => ownership.model.protection.get(urn) === true);
+    return [owned, ...ownership.ownedAs(owned.urn), ...this.#loggedAs(owned)].some(
+      ({ urn }) => ownership.model.protection.get(urn) === true,
+    );
   }
 
   #guardOf(owned: Owned): string | null {

@@ -84,6 +84,7 @@ const RULES: readonly (readonly [Exclude<keyof DeletionRules, 'retention'>, Rule
   ['keepContainersOfProtected'],
   ['keepDeclaredElsewhere', 'otherPlaybooks'],
   ['keepUpkeepOfKept', 'needs'],
+  ['keepLocked'],
 ];
 
 /**
@@ -163,6 +164,10 @@ class DeletionRules {
         key,
         this.#protection.ofContainers(candidate, () => this.#containersOf(key)),
       );
+  }
+
+  keepLocked(): void {
+    for (const [key, candidate] of this.#candidates) this.retention.keepFor(key, this.#protection.ofLocks(candidate));
   }
 
   keepHoldersOfProtected(): void {

@@ -47,7 +47,12 @@ export async function intendDestroy(planning: Planning): Promise<Planning> {
     if (judged.verdict?.kind !== 'within' || !isUnrecorded)
       taking.set(address, { ...one, item: { ...one.item, gone: plan.gone }, ...judged });
   }
-  const diagnostics = [...base.diagnostics, ...formerResources(base, all, ownership), ...leftovers.diagnostics];
+  const diagnostics = [
+    ...base.diagnostics,
+    ...formerResources(base, all, ownership),
+    ...leftovers.diagnostics,
+    ...plan.staysPublic(planning.ports.catalogues),
+  ];
   const prepared = asDeleteSteps({ ...base, diagnostics }, taking, plan.order);
   return { ...planning, ownership, settledBefore: settled, undeclared: leftovers.undeclared, prepared };
 }
@@ -124,6 +129,7 @@ function candidateOf(one: Teardown & { readonly owned: Owned }, all: Teardowns, 
   if (item.isPruned) return candidate;
   const step = {
     isProtected: declaresProtection(item, owned, ownership),
+    hasOwnRelease: item.step.hasOwnRelease,
     isAuthoritative: item.declaration.authority !== undefined,
     needs: ownedNeeds(one, all, ownership),
     containers: containersOf(one, all),

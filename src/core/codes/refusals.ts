@@ -152,6 +152,10 @@ export const REFUSALS = {
     'An undeclared resource is not pruned',
     "The playbook no longer declares this resource, but `--prune` keeps it, for example because it is protected. The warning's hint says how to allow the deletion.",
   ),
+  STAYS_PUBLIC: warn(
+    'A kept resource stays public',
+    '`destroy`, `--prune` or a clean-up keeps a resource that is open to everybody, by a grant or by a field as last applied.',
+  ),
   MAYBE_RENAMED: warn(
     'Was it renamed?',
     "The step would create a resource, while another owned resource of that kind is no longer declared. If you meant a rename, add `was:` with the old name to the step's input. The step then renames the old resource, and creates none.",

@@ -101,6 +101,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   OTHER_PLAYBOOK_INVALID: 'Plan the playbook that the message names with `--offline`, and fix its errors.',
   NO_PLAYBOOK: 'If a playbook still declares them, list it under `playbooks` in infra.yaml. Otherwise run the command in the hint.',
   NOT_PRUNED: 'To delete the resource, follow the hint. To keep the resource without owning it, run `infra forget <urn>`.',
+  STAYS_PUBLIC: 'Remove the grant with the delete step in the hint, or apply the resource with a value that closes the field.',
   MAYBE_RENAMED: 'If it is a rename, add the `was:` from the hint to the input.',
   KEY_GOES: 'Make sure that the applications which use the key read the new secret version.',
   KEY_STAYS: 'Apply the key\'s step together with the steps that use the key.',

@@ -33,6 +33,11 @@ export interface ProviderFact {
   readonly origin?: Origin;
   readonly protect?: boolean;
   /**
+   * The last applied `protect: false` was on the resource's own step, and not from `defaults` or a step with `use`.
+   * Releases up to 0.6.0 did not write this key.
+   */
+  readonly own_release?: boolean;
+  /**
    * Set on the fact of a create without `protect`, if the log has the `protect` of an earlier resource under this URN.
    * That value ends here. Releases up to 0.5.0 did not write this key.
    */

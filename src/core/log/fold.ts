@@ -56,6 +56,8 @@ export interface Owned {
   readonly playbookStack?: string | undefined;
   /** For a grant: the input `authoritative` of its step, as this claim's newest fact has it. */
   readonly authoritative?: Authority | undefined;
+  /** This claim's newest fact has `own_release`. */
+  readonly hasOwnRelease?: true | undefined;
   readonly sharing?: Sharing | undefined;
   /**
    * The `protect` that this claim's stack applied. Set only for a shared resource; otherwise see
@@ -349,6 +351,7 @@ function claimOf(fact: ProviderFact, before: Owned | undefined): Owned {
     creationMark: fact.creation_mark,
     authoritative: fact.authoritative,
     playbookStack: fact.playbook_stack,
+    hasOwnRelease: fact.own_release || undefined,
   };
 }
 

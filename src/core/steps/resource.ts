@@ -405,6 +405,10 @@ export interface ResourceTraits {
   readonly losesData?: boolean;
   /** The cloud has its own deletion protection setting for such a resource. */
   readonly canBeGuarded?: boolean;
+  /** The cloud itself refuses to delete the resource while its container's deletion protection is on. */
+  readonly inheritsGuard?: boolean;
+  /** No way of deleting waives the protection of the resource, for itself or its contents: an encryption key. */
+  readonly hasFirmProtection?: boolean;
   /** The cloud refuses to delete the resource while it is in use, and no read can list its users. */
   readonly hasUnlistedUsers?: boolean;
   /** The cloud refuses to delete the resource while it is in use, and a plan reads the list of its users. */

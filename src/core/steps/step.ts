@@ -180,6 +180,8 @@ export interface Step {
   readonly timeoutMs: number | null;
   readonly until?: Until;
   readonly protect: boolean | null;
+  /** `protect` is false, and the step itself says so: not only `defaults`, or a step with `use`. */
+  readonly hasOwnRelease?: true;
   /** `replace: true`: delete the resource and create it again whenever the playbook changes an immutable field. */
   readonly replace?: boolean | null;
   readonly confirm: Value | null;

@@ -4,7 +4,7 @@ import type { Mark } from '../event-log.ts';
 import type { Checkpoint } from './fold-log.ts';
 
 /** Raise this when the stored fields or the reading of rows change. */
-export const CHECKPOINT_FORMAT = 18;
+export const CHECKPOINT_FORMAT = 19;
 const BATCH = 512;
 
 type Resources = Pick<Checkpoint, 'model' | 'marks'>;
@@ -75,6 +75,7 @@ function packOwned(owned: Owned) {
     owned.authoritative ?? null,
     owned.playbookStack ?? null,
     owned.formerPlaybooks ?? null,
+    owned.hasOwnRelease ?? null,
     owned.resultsOf ?? null,
     owned.formerKeys ?? null,
   ] as const;
@@ -105,6 +106,7 @@ function unpackOwned(urn: string, fields: ReturnType<typeof packOwned>): Owned {
     authoritative: fields[18] ?? undefined,
     playbookStack: fields[19] ?? undefined,
     formerPlaybooks: fields[20] ?? undefined,
+    hasOwnRelease: fields[21] ?? undefined,
     resultsOf: fields[21] ?? undefined,
     formerKeys: fields[22] ?? undefined,
   };

@@ -15,6 +15,7 @@ const FACT_KEYS = [
   'resource_id',
   'origin',
   'protect',
+  'own_release',
   'default_protection',
   'step',
   'digest',

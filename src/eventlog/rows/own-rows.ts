@@ -118,7 +118,15 @@ const OPTIONAL_TEXTS = [
   'renamed_from',
   'creation_mark',
 ];
-export const OPTIONAL_FLAGS = ['protect', 'default_protection', 'forgotten', 'shared', 'ephemeral', 'remade'];
+export const OPTIONAL_FLAGS = [
+  'protect',
+  'own_release',
+  'default_protection',
+  'forgotten',
+  'shared',
+  'ephemeral',
+  'remade',
+];
 const VERBS = new Set<unknown>(['ensure', 'delete', 'adopt'] satisfies FactVerb[]);
 const OUTCOMES = new Set<unknown>([
   'planned',

@@ -164,7 +164,13 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned) {
   const { outcomes } = await planDeletions({
     way: 'replacement',
     ownership,
-    candidates: [{ owned, name: address, step: { isProtected: item.step.protect === true } }],
+    candidates: [
+      {
+        owned,
+        name: address,
+        step: { isProtected: item.step.protect === true, hasOwnRelease: item.step.hasOwnRelease },
+      },
+    ],
     staying: { elsewhere: await declaredElsewhere(context) },
     live: await readLiveGuards(ownership, [{ owned, open: () => open(item) }], sessionOf),
     found: prepared.options.includeFound ? 'delete' : 'keep',

@@ -9,6 +9,7 @@ import type { PlanContext } from '../context.ts';
 import { declaredElsewhere } from '../stack-declarations.ts';
 import type { StepRun } from '../step-run.ts';
 import { planDeletions } from './plan-deletions.ts';
+import { protectionOfDelete } from './protection-of-delete.ts';
 
 /** The error for a planned delete that would delete the event log too, such as the delete of the log's bucket. */
 export async function whyTakesLogAlong(run: StepRun, log: EventLog): Promise<readonly Diagnostic[]> {
@@ -27,15 +28,16 @@ export async function whyTakesLogAlong(run: StepRun, log: EventLog): Promise<rea
  * or `--prune` has chosen, because the live resource may have changed since.
  */
 export async function whyDeleteIsHeld(context: PlanContext, run: StepRun): Promise<HeldDelete | null> {
-  const { ownership, address, item, live } = run;
+  const { ownership, address, item } = run;
   const owned = asClaimed(run);
   const isWritten = !item.isPruned && context.prepared.verb !== 'destroy' && item.declaration.replacedBy === undefined;
+  const { step, live } = await protectionOfDelete(context, run, isWritten);
   const { outcomes } = await planDeletions({
     way: 'delete step',
     ownership,
-    candidates: [{ owned, name: address, step: { isProtected: item.step.protect === true } }],
+    candidates: [{ owned, name: address, step }],
     staying: { elsewhere: isWritten ? await declaredElsewhere(context) : undefined },
-    live: new Map(live === null ? [] : [[ownership.keyOf(owned.urn), live.resource]]),
+    live,
     absent: absentBefore(run),
   });
   const outcome = outcomes.get(address);

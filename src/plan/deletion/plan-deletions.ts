@@ -1,6 +1,8 @@
 // The one planner of deletions. `destroy`, `--prune`, a clean-up, a delete step, a replacement and a rollback only
 // choose its candidates. The rules that keep a candidate are in ownership/retention.ts.
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
+import type { Catalogues } from '../../core/steps/catalogue.ts';
 import { type Phrase, phrase, phraseText } from '../../core/steps/phrases.ts';
 import { lazily } from '../../core/values/value.ts';
 import { Carriers } from '../../ownership/carriers.ts';
@@ -13,6 +15,7 @@ import { keptNeedsAmong } from '../../ownership/needs.ts';
 import type { Reason } from '../../ownership/reason.ts';
 import type { IntendedVerdict, PreparedStep } from '../prepare/link.ts';
 import { orderDeletes } from './order.ts';
+import { whatStaysPublic } from './stays-public.ts';
 
 export type Outcome =
   | { readonly kind: 'delete' }
@@ -32,6 +35,7 @@ export interface DeletionPlan {
   carrierAmong(containers: readonly Container[], type: Pick<Owned, 'provider' | 'resourceType'>): string | undefined;
   /** Gives the candidates' delete steps, whose addresses are their names, the order that the log asks for. */
   order(steps: readonly PreparedStep[]): readonly PreparedStep[];
+  staysPublic(catalogues: Catalogues): readonly Diagnostic[];
 }
 
 /** `read` is asked for the candidates that would be kept, because a resource that is gone keeps nothing. */
@@ -49,6 +53,7 @@ export async function planDeletions(deletion: Deletion, read?: ReadOwned): Promi
     gone: remaining.gone,
     carrierAmong: (containers, type) => carriers.among(containers, type),
     order: (steps) => orderDeletes(steps, related),
+    staysPublic: (catalogues) => whatStaysPublic(catalogues, deletion, outcomes),
   };
 }
 

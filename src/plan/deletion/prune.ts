@@ -43,7 +43,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   const readers = pruned.map(({ owned, item }) => ({ owned, open: () => context.open(item) }));
   const read = ownedReader(ownership, readers, context.sessionOf, context.openIntents);
   const within = { ...context, ownership };
-  const { outcomes, gone, order } = await planDeletions(
+  const { outcomes, gone, order, staysPublic } = await planDeletions(
     {
       way: 'prune',
       ownership,
@@ -86,6 +86,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   const deletions = orderOf(ordered)
     .flatMap((address) => byAddress.get(address) ?? [])
     .map(afterFormerUsers);
+  diagnostics.push(...staysPublic(context.ports.catalogues));
   return { steps: [...withSuccessors(deletions, planned), ...staying], diagnostics };
 }
 

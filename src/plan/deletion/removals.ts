@@ -168,7 +168,7 @@ function hintToDelete(
   if (kind !== 'protected' && kind !== 'contained') return RELEASE[kind];
   const owned = ownership.ownedAs(step.address).find((one) => one.stack === stack);
   const use = outermostUse(owned?.step ?? '');
-  const where = use === null ? '' : ` (or put that on ${use}, which uses its module)`;
+  const where = use === null || shield?.guard ? '' : ` (or put that on ${use}, which uses its module)`;
   const forAll =
     shield === undefined
       ? ''

@@ -8,6 +8,7 @@ import { compareText } from '../../core/graph.ts';
 import { reasonPhrase } from '../../core/steps/hold.ts';
 import { phrase } from '../../core/steps/phrases.ts';
 import { digestOf, displayObject, type JsonObject } from '../../core/values/value.ts';
+import { onlyRefreshesClaim } from '../facts/step-facts.ts';
 import type { VerbOptions } from '../ports.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import { firmDependencies } from '../prepare/soft-dependencies.ts';
@@ -91,7 +92,7 @@ export function digestEntry(run: PlannedStep, options: VerbOptions): DigestEntry
     reconcile: item.reconcile,
     held,
     change: run.change,
-    record: run.record,
+    record: run.record === 'protect' && onlyRefreshesClaim(run) ? null : run.record,
     stack: item.stack,
     protect: item.step.protect,
     depends_on: firmDependencies(item),

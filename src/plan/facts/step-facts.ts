@@ -22,6 +22,7 @@ import {
   wasMadeWhileEphemeral,
 } from './creation.ts';
 import { type Author, entriesOfStep, formerEntries, newestEntry, ownEntry } from './log-entries.ts';
+import { changesOwnRelease, hasOwnRelease, releasesFromLock } from './own-release.ts';
 import { withPendingRemovals } from './pending-removals.ts';
 import { recordedDependencies } from './recorded-dependencies.ts';
 import { resultSources } from './result-sources.ts';
@@ -71,6 +72,7 @@ function claimKeys(run: DecidedStep): Partial<ProviderFact> {
     ...(sources.length > 0 && { results_of: sources }),
     ...(playbookStack && { playbook_stack: playbookStack }),
     ...(shared && { shared }),
+    ...(hasOwnRelease(run) && { own_release: true }),
     ...creationOf(run, entries, shared),
     ...(authority && { authoritative: authority.role === null ? 'policy' : 'roles' }),
   };
@@ -227,15 +229,21 @@ function firstOrigin({ live, ownership, urn }: DecidedStep): Origin {
 
 /**
  * Whether the fact changes a key of the claim that no digest covers: the resource stops being disposable, or its step
- * has gained or lost `authoritative`. A confirmed run records such a fact, but the plan does not show it.
+ * has gained or lost `authoritative` or its own `protect: false`. A confirmed run records such a fact.
  */
 function refreshesClaim(run: DecidedStep, fact: ProviderFact): boolean {
   const endsDisposability = !isInEphemeralStack(run) && wasMadeWhileEphemeral(run, entriesOfStep(run));
-  return endsDisposability || fact.authoritative !== run.owned?.authoritative;
+  return endsDisposability || fact.authoritative !== run.owned?.authoritative || changesOwnRelease(run);
 }
 
 function addsToLog(run: DecidedStep, fact: ProviderFact): boolean {
   return run.takenClaims.length > 0 || altersFold(run.ownership.model, fact) || formerEntries(run, fact).length > 0;
+}
+
+/** Whether the step's fact changes only keys that no digest covers. */
+export function onlyRefreshesClaim(run: DecidedStep & Pick<PlannedStep, 'facts'>): boolean {
+  const fact = ownFact(run.facts);
+  return fact !== null && run.change === 'none' && !addsToLog(run, fact);
 }
 
 export function recordKind(run: DecidedStep & Pick<PlannedStep, 'facts'>): RecordKind | null {
@@ -243,8 +251,8 @@ export function recordKind(run: DecidedStep & Pick<PlannedStep, 'facts'>): Recor
   if (fact === null) return null;
   if (fact.verb === 'delete') return fact.shared === true ? 'release' : 'tombstone';
   if (formerEntries(run, fact).length > 0) return 'rename';
-  // A fact that only refreshes the claim is not shown as a record, and so does not enter the digest.
-  if (run.change === 'none' && !addsToLog(run, fact)) return null;
+  // A fact that only refreshes the claim is not shown as a record, unless it lets the resource be deleted.
+  if (onlyRefreshesClaim(run)) return releasesFromLock(run) ? 'protect' : null;
   const { protect: _protect, ...rest } = fact;
   const isTaking = run.change === 'adopt' || run.takenClaims.length > 0;
   return isTaking || altersFold(run.ownership.model, rest) ? 'own' : 'protect';
@@ -329,7 +337,8 @@ function endOfClaim(run: DecidedStep, { urn, stack, resourceId, lastDesired }: O
 function newProtection(run: DecidedStep): readonly ProviderFact[] {
   const { owned, ownership } = run;
   const { protect } = run.item.step;
-  if (owned === undefined || protect === null || recordedProtection(ownership.model, owned.urn) === protect) return [];
+  if (owned === undefined || protect === null) return [];
+  if (recordedProtection(ownership.model, owned.urn) === protect && !changesOwnRelease(run)) return [];
   return [withRemainingDrift(run, adoptedAgain(run, owned), owned)];
 }
 

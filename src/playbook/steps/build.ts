@@ -137,6 +137,8 @@ export class StepBuilder {
     this.#count += Math.max(1, parts.length);
     const fields = fieldsOf(tool, catalogue.provider, renderer);
     const until = untilOf(entry, chosen, renderer);
+    const safeguards = scope && tighten(scope.safeguards, fields, tool, findings);
+    const hasOwnRelease = (safeguards ?? fields).protect === false && statesProtect(entry, renderer);
     const shared = {
       name: entry.name,
       index: 0,
@@ -149,7 +151,8 @@ export class StepBuilder {
       ...(secrets && { secrets }),
       ...fields,
       ...(until && { until }),
-      ...(scope && tighten(scope.safeguards, fields, tool, findings)),
+      ...safeguards,
+      ...(hasOwnRelease && { hasOwnRelease }),
       ...readModifiers(tool, action, renderer),
       ...(renderer.usesDeclared ? { inputWithReferences: withReferences(entry, iteration, chosen) } : {}),
       ...(iteration.isPositional || scope?.isPositional ? { isPositional: true } : {}),
@@ -166,6 +169,11 @@ export class StepBuilder {
       positions: new InstancePositions(rendered, part.input, writtenAs),
     }));
   }
+}
+
+function statesProtect({ written: { tool } }: WorkflowEntry, renderer: Renderer): boolean {
+  const node = tool.kind === 'provider' ? filled(tool.node, 'protect') : null;
+  return node !== null && !renderer.omits(node);
 }
 
 /** An empty loop leaves no step. Whoever empties a list of members may expect that the last one is removed. */

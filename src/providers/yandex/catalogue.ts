@@ -142,6 +142,8 @@ function traitsOf(resourceType: string): ResourceTraits {
     losesData = holdsData,
     isContainer = false,
     isGrant = false,
+    hasFirmProtection = false,
+    fields = [],
     child,
   } = findKind(resourceType) ?? {};
   return {
@@ -152,6 +154,9 @@ function traitsOf(resourceType: string): ResourceTraits {
     losesData,
     isContainer,
     isGrant,
+    hasFirmProtection,
+    canBeGuarded: isContainer && fields.some(({ input }) => input.key === 'deletion_protection'),
+    inheritsGuard: child?.inheritsProtection === true,
     isKey: child?.keys !== undefined,
   };
 }

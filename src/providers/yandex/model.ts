@@ -177,6 +177,8 @@ export interface KindTraits {
   readonly readyStatus?: string;
   /** Its dependants are its contents: protecting it protects them. */
   readonly isContainer?: true;
+  /** Even a delete step respects its default protection, because data elsewhere is lost with it. */
+  readonly hasFirmProtection?: true;
   /** Deleting it destroys data. */
   readonly losesData?: boolean;
   /** How a disposable resource is emptied before its delete. `obstacle` is the remedy for contents that stay. */

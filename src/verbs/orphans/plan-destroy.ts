@@ -48,6 +48,7 @@ export interface CleanUpStep {
 export interface CleanUp {
   readonly steps: readonly CleanUpStep[];
   readonly kept: readonly { readonly urn: string; readonly why: string }[];
+  readonly diagnostics: readonly Diagnostic[];
 }
 
 const WITH_CONTAINER = 'it goes with its container, and the next clean-up records that';
@@ -61,7 +62,7 @@ export async function planCleanUp(request: CleanUpRequest): Promise<CleanUp> {
   for (const [urn, why] of request.declaredByOthers ?? []) undeletable.set(urn, why);
   const needs = needsAmong(ownership, orphans);
   const users = request.outdated.map(({ user, name }) => ({ name, needs: needs(user) }));
-  const { outcomes, order } = await planDeletions(
+  const { outcomes, order, staysPublic } = await planDeletions(
     {
       way: 'clean-up',
       ownership,
@@ -81,6 +82,7 @@ export async function planCleanUp(request: CleanUpRequest): Promise<CleanUp> {
   return {
     steps: namedInOrder(going, graphOf(order(going.map(({ item }) => item)))),
     kept: [...kept].map(([urn, why]) => ({ urn, why })),
+    diagnostics: staysPublic(catalogues),
   };
 }
 

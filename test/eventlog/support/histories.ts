@@ -35,6 +35,7 @@ export const facts: fc.Arbitrary<ProviderFact> = fc
       resource_id: fc.constantFrom('projects/1', 'projects/2'),
       origin: fc.constantFrom('created' as const, 'adopted' as const, 'found' as const),
       protect: fc.boolean(),
+      own_release: fc.constant(true),
       default_protection: fc.constant(true),
       creation_mark: fc.constantFrom('uid=1', 'uid=2'),
       authoritative: fc.constantFrom('roles' as const, 'policy' as const),

@@ -54,6 +54,7 @@ export const FACT_KEYS = {
   resource_id: z.optional(text),
   origin: z.optional(z.enum(['created', 'adopted', 'found'])),
   protect: z.optional(z.boolean()),
+  own_release: z.optional(z.boolean()),
   default_protection: z.optional(z.boolean()),
   step: z.optional(text),
   playbook: z.optional(text),

@@ -91,6 +91,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       protectedByDefault: rules.deletion.holdsData === true || rules.deletion.isIrreplaceable === true,
       holdsData: rules.deletion.holdsData === true,
       canBeGuarded: rules.deletion.guard !== undefined,
+      hasFirmProtection: rules.deletion.hasFirmProtection === true,
       hasUnlistedUsers: rules.deletion.refused?.unlistedUsers !== undefined,
       hasListedUsers: rules.deletion.refused?.users !== undefined,
       yieldsToContainer: rules.deletion.yieldsToContainer === true,

@@ -17,6 +17,7 @@ export const kmsKey = defineKind({
   plural: 'KMS keys',
   nameRule: freeName,
   holdsData: true,
+  hasFirmProtection: true,
   replacesLabels: true,
   fields: [
     descriptionUpTo(1024),

@@ -419,6 +419,8 @@ interface DeletionRules {
   readonly outlivesContainer?: boolean;
   /** Deleting its parent removes the resource, even while Google refuses to delete it alone because it is in use. */
   readonly yieldsToContainer?: boolean;
+  /** Even a delete step respects its default protection, because data elsewhere is lost with it. */
+  readonly hasFirmProtection?: boolean;
 }
 
 /** The conditions under which `--replace` may delete the resource and create it again. */
