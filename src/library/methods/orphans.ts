@@ -83,11 +83,14 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
     const joined = stacks ? joinOrphans(stacks.toSorted(), found.report, rest) : found.report;
     const cleanUp = file === null ? null : await sparingOtherStacks(run, { ...found, file, authority }, state);
     const removal = cleanUp && (await writeRemoval(run, cleanUp.request));
-    const remarks = completeHints(run, [...joined.diagnostics, ...(cleanUp?.diagnostics ?? [])]);
+    const remarks = completeHints(
+      run,
+      [joined, cleanUp, removal].flatMap((part) => part?.diagnostics ?? []),
+    );
     const diagnostics = [...playbooks.flatMap(({ notices }) => notices), ...remarks];
     const report = { ...joined, diagnostics };
     streamReport(call, report);
-    return keep({ report, removal, owned: ownedResources(catalogues, state.model) });
+    return keep({ report, removal: removal?.written ?? null, owned: ownedResources(catalogues, state.model) });
   }).catch((error: unknown) => {
     throw new DiagnosticError(completeHints(run, diagnosticsOf(error)));
   });

@@ -40,7 +40,10 @@ export async function sparingOtherStacks(
 }
 
 /** Writes no file if there is nothing to delete. */
-export async function writeRemoval(call: Call & HintContext, request: RemovalToWrite): Promise<WrittenRemoval> {
+export async function writeRemoval(
+  call: Call & HintContext,
+  request: RemovalToWrite,
+): Promise<{ readonly written: WrittenRemoval } & Pick<CleanUp, 'diagnostics'>> {
   const { file, report, authority } = request;
   const { includeFound, emulator } = call.flags;
   const removal = await planCleanUp({
@@ -57,7 +60,8 @@ export async function writeRemoval(call: Call & HintContext, request: RemovalToW
     ...contextWords(isBelow ? call : { ...call, flags: { ...call.flags, config } }, 'plan'),
   ]);
   const written = { file, command: `infra plan ${words}`, steps: removal.steps.length, kept: removal.kept };
-  if (removal.steps.length === 0) return written;
+  const result = { written, diagnostics: removal.diagnostics };
+  if (removal.steps.length === 0) return result;
   const text = writePlaybook({
     comment: [...commentOf(report.stack, removal, words), ...credentialLines(removal)],
     name: `remove-orphans-of-${report.stack.replaceAll(/[^A-Za-z0-9]+/g, '-').replaceAll(/^-|-$/g, '')}`,
@@ -65,7 +69,7 @@ export async function writeRemoval(call: Call & HintContext, request: RemovalToW
     sections: [{ comment: [], steps: removal.steps.map(stepText) }],
   });
   await writeNew(call.host.cwd, file, '--plan-destroy', text);
-  return written;
+  return result;
 }
 
 function commentOf(stack: string, { steps, kept }: CleanUp, words: string): readonly string[] {

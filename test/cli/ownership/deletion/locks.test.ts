@@ -215,13 +215,13 @@ describe('on Yandex Cloud', () => {
   });
 
   it.each([
-    ['kms.key', { it: ['kms.key', { name: 'main' }] }, { name: 'main' }],
-    ['dns.record_set', GUARDED, { dns_zone_dependency: 'zone', name: 'web.shop.internal', type: 'A' }],
-  ] as const)('the delete step of a %s needs its own protect: false', async (kind, steps, input) => {
+    ['kms.key', { it: ['kms.key', { name: 'main' }] }, 'it'],
+    ['dns.record_set', GUARDED, 'web'],
+  ] as const)('the delete step of a %s needs its own protect: false', async (kind, steps, name) => {
     const cloud = await yandex.cloudWith(steps);
     const writesWith = async (keys: object) => {
-      const removal = [kind, input, { action: `yandex.${kind}.delete`, ...keys }] as const;
-      yandex.declare(cloud, { ...yandex.only(steps, 'net', 'zone'), it: removal });
+      const removal = [kind, {}, { action: `yandex.${kind}.delete`, ...keys }] as const;
+      yandex.declare(cloud, { ...yandex.only(steps, 'net', 'zone'), [name]: removal });
       await cloud.converge();
       return yandex.writesOf(cloud);
     };
