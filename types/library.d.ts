@@ -641,6 +641,7 @@ export interface Fact {
   resource_id?: string;
   origin?: 'created' | 'adopted' | 'found';
   protect?: boolean;
+  own_release?: boolean;
   default_protection?: boolean;
   step?: string;
   playbook?: string;
@@ -656,6 +657,7 @@ export interface Fact {
   renamed_to?: string;
   renamed_from?: string;
   depends_on?: Array<string>;
+  results_of?: Array<string>;
   memory?: {
     dropped?: Array<{
       path: string;

@@ -173,10 +173,10 @@ export async function* undoCreates<T extends Create>(recorder: Recorder, rollbac
   }
 }
 
-function retained({ kind, why, hint = null }: Reason): Undone {
+function retained({ kind, why, hint }: Reason): Undone {
   const isProtected = kind === 'protected';
   const detail = isProtected ? 'it is protected (protect: true).' : `it is ${phraseText(why)}.`;
-  return { kind: 'retained', why: diagnostic(isProtected ? 'PROTECTED' : 'CONFLICT', detail, { hint }) };
+  return { kind: 'retained', why: diagnostic(isProtected ? 'PROTECTED' : 'CONFLICT', detail, { hint: hint ?? null }) };
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { Owned } from '../core/log/fold.ts';
-import type { Declaration } from '../core/steps/resource.ts';
-import type { Json } from '../core/values/value.ts';
+import type { Declaration, PresentObservation } from '../core/steps/resource.ts';
+import { type Json, objectOf } from '../core/values/value.ts';
 import { Containment } from './containment.ts';
 import type { Ownership, ResourceKey } from './identity.ts';
 import { declaredTarget, type OpenedReader, readTarget, type Sessions } from './readers.ts';
@@ -38,10 +38,15 @@ export async function readLiveGuards(
     const [nearest] = [key, ...containment.ancestorsOf(key)].flatMap((one) => byKey.get(one) ?? []);
     const deletion = nearest ?? byContainer.get(key);
     const seen = deletion && (await readOwned(ownership, { ...deletion, owned }, sessionOf));
-    if (seen?.kind === 'present') live.set(key, seen.resource);
+    if (seen?.kind === 'present') live.set(key, liveFields(seen));
   });
   await Promise.all(reads);
   return live;
+}
+
+/** A provider's `resource` may be only a summary, which lacks the field of the deletion protection. */
+export function liveFields({ actual, resource }: PresentObservation): Json {
+  return { ...actual, ...objectOf(resource) };
 }
 
 /**

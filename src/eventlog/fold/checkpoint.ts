@@ -75,9 +75,9 @@ function packOwned(owned: Owned) {
     owned.authoritative ?? null,
     owned.playbookStack ?? null,
     owned.formerPlaybooks ?? null,
-    owned.hasOwnRelease ?? null,
     owned.resultsOf ?? null,
     owned.formerKeys ?? null,
+    owned.hasOwnRelease ?? null,
   ] as const;
   return [...identity, lastDesired, lastExecutionId, origin, began, credential, step, playbook, ...optional] as const;
 }
@@ -106,9 +106,9 @@ function unpackOwned(urn: string, fields: ReturnType<typeof packOwned>): Owned {
     authoritative: fields[18] ?? undefined,
     playbookStack: fields[19] ?? undefined,
     formerPlaybooks: fields[20] ?? undefined,
-    hasOwnRelease: fields[21] ?? undefined,
     resultsOf: fields[21] ?? undefined,
     formerKeys: fields[22] ?? undefined,
+    hasOwnRelease: fields[23] ?? undefined,
   };
 }
 

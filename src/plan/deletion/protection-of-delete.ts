@@ -1,7 +1,7 @@
 import { displayObject } from '../../core/values/value.ts';
 import type { CandidateStep } from '../../ownership/deletion.ts';
 import { enclosing } from '../../ownership/enclosing.ts';
-import { type LiveResources, readOwned } from '../../ownership/live-guards.ts';
+import { type LiveResources, liveFields, readOwned } from '../../ownership/live-guards.ts';
 import type { PlanContext } from '../context.ts';
 import { entriesOfStep } from '../facts/log-entries.ts';
 import type { StepRun } from '../step-run.ts';
@@ -23,7 +23,7 @@ export async function protectionOfDelete(
   const live = new Map(run.live === null ? [] : [[ownership.keyOf(declared.urn), run.live.resource]]);
   for (const owned of around.filter((one) => isWritten && ownership.hasTrait(one, 'canBeGuarded'))) {
     const seen = await readOwned(ownership, { owned, open: () => open(item) }, sessionOf);
-    if (seen?.kind === 'present') live.set(ownership.keyOf(owned.urn), seen.resource);
+    if (seen?.kind === 'present') live.set(ownership.keyOf(owned.urn), liveFields(seen));
   }
   const { protect, hasOwnRelease } = item.step;
   return { step: { isProtected: protect === true, hasOwnRelease, enclosing: around }, live };

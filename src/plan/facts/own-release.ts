@@ -2,6 +2,7 @@
 // step may be gone when that matters, so its fact has `own_release`.
 import type { Owned } from '../../core/log/fold.ts';
 import { enclosing } from '../../ownership/enclosing.ts';
+import { liveFields } from '../../ownership/live-guards.ts';
 import type { DecidedStep } from '../step-run.ts';
 import { isCreate } from './creation.ts';
 import { ownEntry } from './log-entries.ts';
@@ -27,8 +28,8 @@ export function changesOwnRelease(run: DecidedStep): boolean {
 export function releasesFromLock(run: DecidedStep): boolean {
   const { ownership, dependencies } = run;
   return newlyReleasedFrom(run).some((outer) => {
-    const live = dependencies.find(({ liveId }) => liveId === outer.resourceId)?.live?.resource;
-    return ownership.isLocked(outer, live);
+    const live = dependencies.find(({ liveId }) => liveId === outer.resourceId)?.live;
+    return ownership.isLocked(outer, live ? liveFields(live) : undefined);
   });
 }
 

@@ -1,4 +1,4 @@
-import { type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { type Edges, topologicalOrder } from '../../core/graph.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
 import { textsIn } from '../../core/paths.ts';
@@ -82,8 +82,16 @@ export async function planCleanUp(request: CleanUpRequest): Promise<CleanUp> {
   return {
     steps: namedInOrder(going, graphOf(order(going.map(({ item }) => item)))),
     kept: [...kept].map(([urn, why]) => ({ urn, why })),
-    diagnostics: staysPublic(catalogues),
+    diagnostics: [...[...outcomes].flatMap(([urn, outcome]) => howToRelease(urn, outcome)), ...staysPublic(catalogues)],
   };
+}
+
+/** The content of a locked container may have `protect: false` already, so its reason alone shows no way on. */
+function howToRelease(urn: string, outcome: Outcome): readonly Diagnostic[] {
+  if (outcome.kind !== 'keep') return [];
+  const { kind, why, hint } = outcome.reason;
+  if (kind !== 'contained' || hint === undefined) return [];
+  return [diagnostic('PROTECTED', `It stays: ${phraseText(why)}.`, { severity: 'warning', urn, hint })];
 }
 
 /** Null for a resource that gets a delete step. If it is gone, that step records so. */
