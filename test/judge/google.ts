@@ -1,6 +1,6 @@
 import type { Project, WorldState } from '../../src/emulator/google/world/state.ts';
 import { type JsonObject, objectsAt } from '../../src/emulator/json.ts';
-import { grantsOf, partOf, type Resource, type Snapshot, shortName, stringsOf, valuesOf } from './resource.ts';
+import { grantOf, partOf, type Resource, type Snapshot, shortName, stringsOf, valuesOf } from './resource.ts';
 
 /** Google still answers for a resource in these states, but it no longer works. */
 const DEAD_STATES: readonly unknown[] = ['DELETED', 'DELETE_REQUESTED', 'DESTROY_SCHEDULED', 'DESTROYED'];
@@ -13,7 +13,7 @@ export function googleResources(state: WorldState, previous: Snapshot | undefine
     ...Object.entries(state.resources).flatMap(([key, fields]) => ofStored(state, key, fields, previous)),
     ...Object.entries(state.policies).flatMap(([key, { bindings }]) => {
       const holder = { key, containers: containersOf(state, key) };
-      return bindings.flatMap(({ role, members }) => members.flatMap((member) => grantsOf(holder, role, member)));
+      return bindings.flatMap(({ role, members }) => members.map((member) => grantOf(holder, role, member)));
     }),
   ];
   const dead = new Set(all.map(({ key }) => key).filter((key) => isDead(state, key)));

@@ -62,9 +62,7 @@ export function partOf(holder: Pick<Resource, 'key' | 'containers'>, kind: strin
   return { key: `${holder.key} ${word}`, kind, words: [word], names: [], values: [], containers };
 }
 
-/** No resource runs on a grant to a person or a group, so those are left out. */
-export function grantsOf(holder: Pick<Resource, 'key' | 'containers'>, role: string, member: string): Resource[] {
-  const [type, account] = member.split(':');
-  if (type !== 'serviceAccount' || account === undefined) return [];
-  return [{ ...partOf(holder, 'grant', role), key: `${holder.key} ${role} ${member}`, account }];
+export function grantOf(holder: Pick<Resource, 'key' | 'containers'>, role: string, member: string): Resource {
+  const [, account] = /^serviceAccount:(.+)/.exec(member) ?? [];
+  return { ...partOf(holder, 'grant', role), key: `${holder.key} ${role} ${member}`, ...(account && { account }) };
 }

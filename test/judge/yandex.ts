@@ -1,6 +1,6 @@
 import { type JsonObject, objectAt } from '../../src/emulator/json.ts';
 import type { FakeYcState, Stored } from '../../src/emulator/yc/world/state.ts';
-import { grantsOf, partOf, type Resource, stringsOf, valuesOf } from './resource.ts';
+import { grantOf, partOf, type Resource, stringsOf, valuesOf } from './resource.ts';
 
 /** The lists of a resource whose elements have steps of their own. */
 const PARTS = ['records', 'database', 'user'];
@@ -17,7 +17,7 @@ export function yandexResources({ folders, resources, services, grants }: FakeYc
     ...basic,
     ...Object.entries(services).flatMap(([kind, table]) => Object.values(table).flatMap((one) => ofStored(kind, one))),
     ...Object.entries(grants).flatMap(([key, bindings]) =>
-      bindings.flatMap(({ role, subject }) => grantsOf({ key, containers: [] }, role, subject)),
+      bindings.map(({ role, subject }) => grantOf({ key, containers: [] }, role, subject)),
     ),
   ];
   const isDeleted = (key: string) => (folders[key]?.status ?? 'ACTIVE') !== 'ACTIVE';
