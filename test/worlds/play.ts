@@ -114,7 +114,9 @@ class Play {
     for (const words of printed.filter(isRecovery).slice(0, 1)) await this.#obey(words);
     await this.#team.mend();
     for (const words of printed.filter((one) => !isRecovery(one))) if (!this.#isGone()) await this.#obey(words);
-    if (!this.#isGone() || (held.exitCode !== 0 && this.#world.way !== 'replacement')) await this.#team.remove();
+    const { way } = this.#world;
+    const isUnfinished = way === 'rollback' || (held.exitCode !== 0 && way !== 'replacement');
+    if (!this.#isGone() || isUnfinished) await this.#team.remove();
   }
 
   async #removeAfterAMonth(): Promise<void> {

@@ -17,7 +17,7 @@ import {
   useOf,
 } from './table.ts';
 import { type Command, diagnosticsOf, type Terminal } from './terminal.ts';
-import { type Colour, USER } from './uses.ts';
+import { type Colour, RUN_API, USER } from './uses.ts';
 
 const BASE = ['--stack', 'base'];
 const BASE_ALONE = ['base.yaml', ...BASE];
@@ -52,7 +52,7 @@ export class Team {
   resourcesOf(colour: Colour): Resource[] {
     const { known } = this.#terminal;
     const hasColour = ({ key, kind, words, account }: Resource) => {
-      if (kind === 'api') return words[0] === 'run.googleapis.com' && this.#isInProject(key);
+      if (kind === 'api') return words[0] === RUN_API && this.#isInProject(key);
       if (kind === 'billing') return this.#isInProject(key);
       return !key.includes('deleted:') && [key, words, known.get(account ?? '')?.words].join().includes(colour);
     };
@@ -246,10 +246,25 @@ export class Team {
     repository.isUnready = false;
     repository.hasBreaker = false;
     if (world.way === 'rollback') repository.old = 'dropped';
-    if (repository.protect && (destroysUser(world) || has(world, 'bound'))) await this.#releaseUser();
+    // Once a confirmed plan has disabled its API, nobody can delete the user without enabling that for a while.
+    const lacksApi = this.#project().services[RUN_API]?.state === 'DISABLED';
+    if (lacksApi) this.#setApiByHand('ENABLED');
+    await this.#endUse();
+    if (lacksApi) this.#setApiByHand('DISABLED');
+  }
+
+  async #endUse(): Promise<void> {
+    const world = this.#world;
+    if (this.#repository.protect && (destroysUser(world) || has(world, 'bound'))) await this.#releaseUser();
     if (destroysUser(world)) return;
     this.#moveUser();
     await this.#applyUser();
+  }
+
+  #setApiByHand(state: 'ENABLED' | 'DISABLED'): void {
+    this.#terminal.story.push(`# Somebody sets ${RUN_API} to ${state}.`);
+    this.#project().services[RUN_API] = { state };
+    this.#terminal.look();
   }
 
   async #releaseUser(): Promise<void> {
@@ -262,6 +277,8 @@ export class Team {
   lastReviews(): string[][] {
     const world = this.#world;
     const ofUser = ['plan', ...this.#userScope(), '--prune'];
+    // Without its API, no read can show that the user is gone.
+    if (destroysUser(world) && world.use === 'api') return [];
     if (destroysUser(world)) return [['destroy', ...this.#removalScope()]];
     if (world.way === 'destroy') return [['destroy', ...BASE_ALONE], ofUser];
     return [['plan', ...this.#removalScope(), '--prune'], ...(world.place === 'unlisted-stack' ? [ofUser] : [])];

@@ -53,6 +53,7 @@ export interface Use {
 
 const REGIONAL = `${PROJECT}/regions/${REGION}`;
 const RING = `${PROJECT}/locations/europe/keyRings/main`;
+export const RUN_API = 'run.googleapis.com';
 export const ROLE = 'roles/cloudsql.client';
 export const GRANT = 'google.cloudresourcemanager.projects.iam.ensure_binding';
 
@@ -170,9 +171,9 @@ export const USES = {
   },
   api: {
     removes: ['api'],
-    strip: ({ services }) => delete services['run.googleapis.com'],
+    strip: ({ services }) => delete services[RUN_API],
     used: (step) => {
-      const input = { project_id: PROJECT_ID, service: 'run.googleapis.com' };
+      const input = { project_id: PROJECT_ID, service: RUN_API };
       return [{ step, action: 'google.serviceusage.services.enable', input }];
     },
     user: () => service(USER),
