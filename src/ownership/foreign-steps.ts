@@ -1,5 +1,5 @@
 // Matches the steps of one stack with the resources that another stack owns, from the log alone. A URN is not enough:
-// on Yandex Cloud it contains the stack, and on any cloud a step may have values that only its own plan can tell.
+// some providers put the stack into it, and a step may have values that only its own plan can tell.
 
 import { groupBy } from '../core/graph.ts';
 import type { Owned } from '../core/log/fold.ts';

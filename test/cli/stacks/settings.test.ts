@@ -78,12 +78,12 @@ test.each([
 
 test('`enabled: false` prunes what `when: false` keeps, and a reference to it needs a default', async () => {
   const stacks = await openStacks();
-  stacks.write([topic('events'), bucket()]);
+  stacks.write([topic('events-{{ infra.stack }}'), bucket()]);
   await stacks.confirm('apply --stack dev');
-  stacks.write([topic('events', { when: false }), bucket()]);
+  stacks.write([topic('events-{{ infra.stack }}', { when: false }), bucket()]);
   expect(await stacks.run('plan --stack dev --prune --detailed-exitcode')).toMatchObject({ code: 0 });
   const steps = [
-    topic('events', { enabled: "{{ infra.stack == 'prod' }}" }),
+    topic('events-{{ infra.stack }}', { enabled: "{{ infra.stack == 'prod' }}" }),
     bucket(undefined, { depends_on: 'topic' }),
   ];
   stacks.write(steps, { outputs: { topic: '{{ steps.topic.resource.name }}' } });
