@@ -41,7 +41,7 @@ export const IMPOSSIBLE: Readonly<Record<string, (world: SmallWorld) => boolean>
   'a result needs a template, and the template its step': (world) =>
     has(world, 'opaque') && (!seesResults(world) || (isUnedited(world) && !keepsOldStep(world))),
   'a live value counts only where the run reads it': (world) =>
-    has(world, 'by hand') && !(isInOwnStack(world) && (sharesRun(world) || destroysUser(world))),
+    has(world, 'by hand') && !(isInOwnStack(world) && !isLeftOut(world) && (isApply(world) || destroysUser(world))),
   'a successor is a new step in place of the old one': (world) =>
     has(world, 'successor') && (!isInOwnStack(world) || !sharesRun(world) || isUnedited(world) || keepsOldStep(world)),
   'a step outside the run can hold only what it uses': (world) =>
