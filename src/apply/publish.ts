@@ -1,14 +1,18 @@
 // The rows that an apply writes for stacks that are joined by `needs`.
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
-import { isPending, type OutputChange } from '../core/documents/plan.ts';
-import { groupBy } from '../core/graph.ts';
-import { appliedWith, type OutputsRow, publishedBy, type StackRow } from '../core/log/stack-rows.ts';
+import type { OutputChange } from '../core/documents/plan.ts';
+import { publishedBy, type StackRow } from '../core/log/stack-rows.ts';
 import { isSecretOutput } from '../core/steps/needs.ts';
-import { isKnown, jsonEquals, omit } from '../core/values/value.ts';
+import type { Output } from '../core/steps/step.ts';
+import { isKnown, jsonEquals } from '../core/values/value.ts';
+import { unmetCondition } from '../plan/decide/until.ts';
+import { stepsBehind } from '../plan/facts/result-sources.ts';
 import type { PlanRun } from '../plan/plan-run.ts';
 import { resolveOutput } from '../plan/prepare/outputs.ts';
 import type { Prepared } from '../plan/prepare/prepare.ts';
 import { isLeftOut, type PlannedOutput, showOutputChange, stepsOfOutput } from '../plan/publishing.ts';
+import { type JoinedRun, needsRows, outputsRows, refreshedOutputs } from '../plan/stack-rows.ts';
+import type { StepRun } from '../plan/step-run.ts';
 import { hasFailed } from './execution.ts';
 import type { Journal } from './journal.ts';
 
@@ -24,8 +28,7 @@ export function changedNeeds({ playbook, target }: Prepared, rows: readonly Stac
   });
 }
 
-interface Run extends Pick<PlanRun, 'steps' | 'outputs'> {
-  readonly prepared: Prepared;
+interface Run extends JoinedRun, Pick<PlanRun, 'outputs'> {
   readonly journal: Journal;
   readonly digest: string;
 }
@@ -44,12 +47,14 @@ export class Publishing {
 
   /**
    * Call it before the first request. A destroy withdraws its outputs now, so that no stack starts to build on them.
-   * Any other run records the values that it builds on. Throws DiagnosticError.
+   * Any other run records the values that it builds on, so that `destroy` can follow a kill. Throws DiagnosticError.
    */
   async begin(): Promise<void> {
-    const { prepared, outputs = [] } = this.#run;
-    if (prepared.verb === 'destroy') await this.#publish(new Map(outputs.map((change) => [change, change])));
-    else await this.#append(this.#needsRows(this.#outputsRows(outputs.filter(({ unknown }) => !unknown))));
+    const { prepared, outputs = [], digest } = this.#run;
+    if (prepared.verb === 'destroy') return this.#publish(new Map(outputs.map((change) => [change, change])));
+    const known = outputs.filter(({ unknown }) => !unknown);
+    const coming = outputsRows(this.#run, this.#rows, known, digest);
+    await this.#append(needsRows(this.#run, [...this.#rows, ...coming], this.#hasSucceeded));
   }
 
   /** Publishes the outputs whose steps have succeeded. Returns the error if the log does not take them. */
@@ -81,11 +86,7 @@ export class Publishing {
     const { steps } = this.#run;
     const { output } = change;
     if (output === null || change.secret) return change;
-    const isUndone = (address: string) => {
-      const run = steps.get(address);
-      return run?.end == null || isLeftOut(run) || hasFailed(run) || run.endedAs('skipped', 'rolled_back');
-    };
-    if (stepsOfOutput(output).some(isUndone)) return null;
+    if (!this.#isReady(output)) return null;
     if (!change.unknown) return change;
     const { value, errors } = resolveOutput(output, (address) => steps.get(address)?.result);
     if (errors.length > 0 || !isKnown(value)) return null;
@@ -93,59 +94,34 @@ export class Publishing {
     return { ...change, after: secret ? null : value, unknown: false, secret };
   }
 
+  #isReady(output: Output): boolean {
+    const runs = stepsOfOutput(output).map((address) => this.#run.steps.get(address));
+    return !runs.some(isLeftOut) && stepsBehind(runs.flatMap((run) => run ?? [])).every(this.#hasSucceeded);
+  }
+
+  /** An unchanged step ends well although its resource is not ready, so its outcome alone does not tell. */
+  readonly #hasSucceeded = (run: StepRun): boolean => {
+    const { end, item } = run;
+    if (end === null || hasFailed(run) || run.endedAs('skipped', 'rolled_back')) return false;
+    if (run.kind !== 'ensure' || end.resource == null) return true;
+    const results = (address: string) => this.#run.steps.get(address)?.result;
+    return end.readiness?.kind !== 'in_progress' && unmetCondition(item.step, end.resource, results) === null;
+  };
+
   async #publish(changes: ReadonlyMap<PlannedOutput, PlannedOutput>): Promise<void> {
-    const rows = this.#outputsRows([...changes.values()]);
-    await this.#append([...rows, ...(this.#run.prepared.verb === 'destroy' ? [] : this.#needsRows(rows))]);
-    for (const [planned, final] of changes) this.#done.set(planned, final);
+    const run = this.#run;
+    const planned = new Set(run.outputs?.map(({ output }) => output));
+    const refreshed = refreshedOutputs(run, this.#rows).filter(
+      ({ output }) => !planned.has(output) && this.#isReady(output),
+    );
+    const rows = outputsRows(run, this.#rows, [...changes.values(), ...refreshed], run.digest);
+    const needs = run.prepared.verb === 'destroy' ? [] : needsRows(run, [...this.#rows, ...rows], this.#hasSucceeded);
+    await this.#append([...rows, ...needs]);
+    for (const [change, final] of changes) this.#done.set(change, final);
   }
 
   async #append(rows: readonly StackRow[]): Promise<void> {
     if (rows.length > 0) await this.#run.journal.recordStacks(rows);
     this.#rows.push(...rows);
-  }
-
-  #outputsRows(changes: readonly PlannedOutput[]): readonly OutputsRow[] {
-    const { steps, digest, prepared } = this.#run;
-    const urnsOf = ({ output }: PlannedOutput) =>
-      (output === null ? [] : stepsOfOutput(output)).flatMap((address) => {
-        const run = steps.get(address);
-        return run?.kind === 'ensure' ? (run.urn ?? []) : [];
-      });
-    return [...groupBy(changes, ({ stack }) => stack)].map(([stack, own]) => {
-      const { outputs = {}, resources = {}, secrets = [] } = publishedBy(this.#rows, stack) ?? {};
-      const names = own.map(({ name }) => name);
-      const staying = own.filter(({ change }) => change !== 'withdraw');
-      const open = staying.filter(({ secret }) => !secret);
-      return {
-        type: 'stack.outputs',
-        stack,
-        outputs: { ...omit(outputs, names), ...Object.fromEntries(open.map(({ name, after }) => [name, after])) },
-        resources: { ...omit(resources, names), ...Object.fromEntries(open.map((one) => [one.name, urnsOf(one)])) },
-        secrets: [
-          ...secrets.filter((name) => !names.includes(name)),
-          ...staying.flatMap(({ name, secret }) => (secret ? name : [])),
-        ],
-        digest,
-        ...(prepared.verb === 'destroy' && { destroyed: true }),
-      };
-    });
-  }
-
-  /** For each stack that the run changes: the values of its needs, if they are new. `coming` are not in the log yet. */
-  #needsRows(coming: readonly OutputsRow[]): readonly StackRow[] {
-    const { prepared, steps } = this.#run;
-    const { dependants = [] } = prepared.playbook;
-    if (dependants.length === 0) return [];
-    const changing = new Set([...steps.values()].filter(isPending).map(({ stack }) => stack));
-    const rows = [...this.#rows, ...coming];
-    return dependants
-      .filter(({ stack }) => changing.has(stack))
-      .flatMap(({ stack, needs }) =>
-        needs.flatMap((needed) => {
-          const { outputs = {}, resources = {} } = publishedBy(rows, needed) ?? {};
-          const isSame = jsonEquals(outputs, appliedWith(rows, stack, needed)?.outputs ?? {});
-          return isSame ? [] : { type: 'stack.needs' as const, stack, needed, outputs, resources };
-        }),
-      );
   }
 }

@@ -9,5 +9,5 @@ export function learnSharedClaim({ steps, prepared }: Execution, run: StepRun): 
   if (earlier === undefined) return;
   const fact = earlier.end?.fact;
   run.ownership = seenByStack(earlier.ownership.withFacts(fact == null ? [] : [fact]), run.stack);
-  if (run.change === 'none' && run.record !== null) planWork(run, prepared.options);
+  if (run.change === 'none' && run.facts.length > 0) planWork(run, prepared.options);
 }

@@ -211,10 +211,10 @@ class Walker {
   }
 }
 
-/** Whether the apply would send or record anything for the step. */
-function hasWork({ kind, change, held, facts, result }: StepRun): boolean {
+/** Whether the apply would send anything for the step, or record something that the plan shows. */
+function hasWork({ kind, change, held, record, result }: StepRun): boolean {
   if (change === 'read') return held !== null || !result.complete;
-  return held === null && !(kind === 'ensure' && change === 'none' && facts.length === 0);
+  return held === null && !(kind === 'ensure' && change === 'none' && record === null);
 }
 
 function unchangedEnd({ live, present }: StepRun): StepEnd {

@@ -192,6 +192,8 @@ export interface PlanResult {
    * it.
    */
   readonly digestInput: DigestInput;
+  /** The plan has no changes, but its apply would bring the log up to date. A stored plan lacks this key. */
+  readonly onlyRefreshes?: true;
 }
 
 export interface ApplyRequest extends PlanRequest {

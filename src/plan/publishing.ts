@@ -3,6 +3,7 @@ import { CHANGE_TRAITS, type OutputChange } from '../core/documents/plan.ts';
 import { compareText } from '../core/graph.ts';
 import { type OutputsRow, publishedBy } from '../core/log/stack-rows.ts';
 import { isSecretOutput } from '../core/steps/needs.ts';
+import { flattened, NO_SOURCES } from '../core/steps/sources.ts';
 import type { Output, Publisher } from '../core/steps/step.ts';
 import { display, isKnown, jsonEquals, memberOf, referencesIn } from '../core/values/value.ts';
 import { isTargeted } from '../ownership/selection.ts';
@@ -54,8 +55,8 @@ function namesIn(published: OutputsRow | undefined): readonly string[] {
 }
 
 /** The addresses of the steps that an output's value comes from. */
-export function stepsOfOutput({ value, after = [] }: Output): readonly string[] {
-  return [...new Set([...referencesIn(value).map(({ address }) => address), ...after])];
+export function stepsOfOutput({ value, after = [], sources = NO_SOURCES }: Output): readonly string[] {
+  return [...new Set([...referencesIn(value).map(({ address }) => address), ...after, ...flattened(sources).steps])];
 }
 
 function changesOf(publisher: Publisher, published: OutputsRow | undefined, { options }: Prepared, steps: Steps) {

@@ -3,16 +3,16 @@
 
 import { type Diagnostic, diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
+import type { OutputsRow } from '../core/log/stack-rows.ts';
 import { mapLeaves, memberAt } from '../core/paths.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
-import { isSecretOutput } from '../core/steps/needs.ts';
+import { isSecretOutput, publishedSources } from '../core/steps/needs.ts';
 import type { Output, Playbook, Step } from '../core/steps/step.ts';
 import {
   display,
   isKnown,
   isUnknown,
   type Json,
-  type JsonObject,
   memberOf,
   referencesIn,
   referenceText,
@@ -64,10 +64,11 @@ export function withResults(output: Output, results: Results, reviewed?: Json): 
 }
 
 /** An output that needs a skipped step keeps the value that the log has, so its readers get that. */
-export function withPublished(output: Output, published: JsonObject = {}): Output {
-  const value = memberOf(published, output.name);
+export function withPublished(output: Output, published: OutputsRow | undefined): Output {
+  const value = memberOf(published?.outputs, output.name);
   const { needsSkipped, ...rest } = output;
-  return needsSkipped && value !== undefined ? { ...rest, value } : output;
+  if (!needsSkipped || published === undefined || value === undefined) return output;
+  return { ...rest, value, sources: publishedSources(published, output.name) };
 }
 
 /** Whether the error says that a value must be known before the apply. */

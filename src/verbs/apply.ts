@@ -135,7 +135,8 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
     newPlaces: created,
     onEnd,
   });
-  const publishing = new Publishing({ ...planned, prepared, journal, digest: confirm }, log.stackRows);
+  const { ownership } = planning;
+  const publishing = new Publishing({ ...planned, prepared, ownership, journal, digest: confirm }, log.stackRows);
   await publishing.begin();
   await walk(execution, runs);
   const incomplete = [...(await rollBack(execution)), ...(await publishing.end())];

@@ -1,7 +1,7 @@
 import { infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, shortList, throwErrors } from '../core/diagnostics.ts';
 import { type Gap, gapsOf, uncomparedPlaces } from '../core/documents/gaps.ts';
-import type { Plan, PlanVerb } from '../core/documents/plan.ts';
+import { hasChanges, type Plan, type PlanVerb } from '../core/documents/plan.ts';
 import { isUrn, stackPrefix } from '../core/steps/address.ts';
 import { uncheckedIn } from '../core/steps/needs.ts';
 import { displayObject } from '../core/values/value.ts';
@@ -19,6 +19,7 @@ import { runPlan } from '../plan/planner.ts';
 import { type EnginePorts, type PlanRequest, type PlanResult, readLog } from '../plan/ports.ts';
 import { checkLocally, isConverging, type Prepared } from '../plan/prepare/prepare.ts';
 import { unknownTargets } from '../plan/prepare/selection.ts';
+import { refreshesLog } from '../plan/stack-rows.ts';
 import type { StepRun } from '../plan/step-run.ts';
 import { intendAdopt } from './adopt.ts';
 import { intendDestroy } from './destroy.ts';
@@ -32,7 +33,7 @@ export async function planPlaybook(ports: EnginePorts, request: PlanRequest): Pr
   const started = await startPlanning(ports, prepared, log);
   const planning = { ...started, sessionOf: request.sessionOf ?? started.sessionOf };
   refuseUnknownTargets(planning);
-  const { plan, digestInput } = await (request.settings.preflight ? planWithPreflight : planForReview)(
+  const { plan, digestInput, steps } = await (request.settings.preflight ? planWithPreflight : planForReview)(
     planning,
     request.verb,
   );
@@ -42,7 +43,8 @@ export async function planPlaybook(ports: EnginePorts, request: PlanRequest): Pr
     ...openElsewhere(log.openIntents, plan, planning.prepared),
     ...log.diagnostics,
   ];
-  return { plan: { ...plan, diagnostics }, digestInput };
+  const onlyRefreshes = !hasChanges(plan) && refreshesLog({ ...planning, steps }, log.stackRows);
+  return { plan: { ...plan, diagnostics }, digestInput, ...(onlyRefreshes && { onlyRefreshes }) };
 }
 
 /**
@@ -62,7 +64,7 @@ async function planForReview(planning: Planning, verb: PlanVerb): Promise<PlanRu
 }
 
 /** The steps' events are held back until the preflight has their results. */
-async function planWithPreflight(planning: Planning, verb: PlanVerb): Promise<PlanResult> {
+async function planWithPreflight(planning: Planning, verb: PlanVerb): Promise<PlanRun> {
   const { ports, prepared } = planning;
   const emit: EnginePorts['emit'] = (event) => {
     if (event.type !== 'step_planned' && event.type !== 'plan_summary') ports.emit(event);
@@ -71,7 +73,7 @@ async function planWithPreflight(planning: Planning, verb: PlanVerb): Promise<Pl
   const plan = await (await import('../plan/preflight.ts')).withPreflight(run, prepared.options);
   for (const step of plan.steps) if (run.steps.has(step.address)) ports.emit({ type: 'step_planned', step });
   emitSummary(ports, plan);
-  return { plan, digestInput: run.digestInput };
+  return { ...run, plan };
 }
 
 /** Open intents for other resources block nothing here, but somebody should settle them, unless their stack is running. */

@@ -9,6 +9,7 @@ import {
   type ProviderFact,
   UNSCOPED,
 } from './facts.ts';
+import { formerKeysOf, type KeyHistory } from './former-keys.ts';
 
 /**
  * A stack's claim on a resource, as folded from its facts. The model's entry for a URN is the newest claim, and has the
@@ -200,11 +201,14 @@ export function urnsOfStack(model: OwnershipModel, stack: string): readonly stri
   return [...forStack(model, stack).owned.keys()];
 }
 
+/** The fact that ended an ownership. A resource that was only given up keeps its former keys for its next owner. */
+type Tombstone = ProviderFact & Pick<Owned, 'formerKeys'>;
+
 /** Which stack owns which resource, as computed from the log's facts. For each URN the newest fact wins. */
 export interface OwnershipModel {
   readonly owned: ReadonlyMap<string, Owned>;
   /** The URNs whose resources were deleted or given up, each with the fact that recorded that. */
-  readonly tombstones: ReadonlyMap<string, ProviderFact>;
+  readonly tombstones: ReadonlyMap<string, Tombstone>;
   /**
    * The last applied `protect` of each URN, newest last. It stays after the step is removed or the ownership ends. A
    * create with `default_protection` sets it to undefined, which overrides the URN's aliases and older logs too.
@@ -219,7 +223,7 @@ export interface OwnershipModel {
 /** A model that facts can be folded into. */
 export interface MutableModel extends OwnershipModel {
   readonly owned: Map<string, Owned>;
-  readonly tombstones: Map<string, ProviderFact>;
+  readonly tombstones: Map<string, Tombstone>;
   readonly protection: Map<string, boolean | undefined>;
 }
 
@@ -289,15 +293,35 @@ function endOwnership(model: MutableModel, fact: ProviderFact): void {
   if (rest !== undefined) model.owned.set(fact.urn, rest);
   else {
     model.owned.delete(fact.urn);
-    model.tombstones.set(fact.urn, fact);
+    const formerKeys = fact.forgotten === true ? formerKeysOf({ lastDesired: fact.desired }, before) : undefined;
+    model.tombstones.set(fact.urn, formerKeys === undefined ? fact : { ...fact, formerKeys });
   }
 }
 
 function assertOwnership(model: MutableModel, fact: ProviderFact): void {
   const before = model.owned.get(fact.urn);
+  const history = before ?? historyBeforeClaim(model, fact);
   model.tombstones.delete(fact.urn);
   const isUnshared = before === undefined || (before.stack === fact.stack && before.sharing === undefined);
-  model.owned.set(fact.urn, isUnshared && fact.shared !== true ? claimOf(fact, before) : sharedEntry(model, fact));
+  const entry = isUnshared && fact.shared !== true ? claimOf(fact, before) : sharedEntry(model, fact);
+  model.owned.set(fact.urn, withFormerKeys(entry, history));
+}
+
+/** The resource under its former URN, or as its last owner gave it up. */
+function historyBeforeClaim({ owned, tombstones }: OwnershipModel, fact: ProviderFact): KeyHistory | undefined {
+  if (fact.renamed_from !== undefined) return owned.get(fact.renamed_from);
+  const ended = tombstones.get(fact.urn);
+  if (ended?.forgotten !== true) return undefined;
+  return { lastDesired: ended.desired, creationMark: ended.creation_mark, formerKeys: ended.formerKeys };
+}
+
+/** The former keys belong to the resource, so every claim on it gets them. */
+export function withFormerKeys(entry: Owned, history: KeyHistory | undefined): Owned {
+  const formerKeys = formerKeysOf(entry, history);
+  const { sharing } = entry;
+  if (sharing === undefined) return formerKeys === entry.formerKeys ? entry : { ...entry, formerKeys };
+  const rivals = sharing.rivals.map((claim) => ({ ...claim, formerKeys }));
+  return { ...entry, formerKeys, sharing: { ...sharing, rivals } };
 }
 
 function sharedEntry(model: OwnershipModel, fact: ProviderFact): Owned {
@@ -345,6 +369,7 @@ function claimOf(fact: ProviderFact, before: Owned | undefined): Owned {
     formerPlaybooks: formerPlaybooksOf(fact, before),
     dependsOn: fact.depends_on,
     resultsOf: fact.results_of,
+    formerKeys: undefined,
     memory: fact.memory,
     isAdoption: fact.verb === 'adopt' || undefined,
     isEphemeral: fact.ephemeral || undefined,

@@ -7,10 +7,15 @@ export interface PublishedValues {
   readonly resources: Readonly<Record<string, readonly string[]>>;
 }
 
+/** The resources that one member of an output comes from. `path` starts with the output's name. */
+export type OutputPart = { readonly path: readonly string[]; readonly resources: readonly string[] };
+
 /** All that a stack has published. */
 export interface OutputsRow extends PublishedValues {
   readonly type: 'stack.outputs';
   readonly stack: string;
+  /** Divides the `resources` of maps and lists among their members. Releases up to 0.6.0 did not write this key. */
+  readonly parts?: readonly OutputPart[];
   /** The names of the outputs that have no value here, because they are secret. */
   readonly secrets: readonly string[];
   readonly digest: string | null;

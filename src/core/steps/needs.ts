@@ -1,6 +1,9 @@
 // The outputs that pass between stacks that are joined by `needs`.
+
+import type { OutputsRow } from '../log/stack-rows.ts';
 import { hideSecretPlaces, isPublicText, isSecretField, redactedPlaces } from '../secrets/secret-places.ts';
 import type { Json, Value } from '../values/value.ts';
+import { joinSources, NO_SOURCES, placedAt, type Sources } from './sources.ts';
 import { type Output, type Playbook, playbooksIn } from './step.ts';
 
 /** An output, as a stack that needs it gets it. */
@@ -9,7 +12,7 @@ export type NeededOutput =
    * In a plan of several stacks, `value` may refer to results of the other stack's steps. `after` has the steps whose
    * results it uses although they are known beforehand.
    */
-  | { readonly kind: 'value'; readonly value: Value; readonly after?: readonly string[] }
+  | { readonly kind: 'value'; readonly value: Value; readonly after?: readonly string[]; readonly sources?: Sources }
   | { readonly kind: 'secret' }
   /** The other stack's playbook has the output, but the log has no value. */
   | { readonly kind: 'unpublished' }
@@ -31,11 +34,20 @@ export type NeededStacks = ReadonlyMap<string, NeededStack>;
 
 /** A stack of the same plan: its outputs are taken as its playbook renders them, and not from the log. */
 export function neededFromPlan(outputs: readonly Output[]): NeededStack {
-  const needed = ({ value, after = [], isSecret, needsSkipped }: Output): NeededOutput => {
+  const needed = ({ value, after = [], sources = NO_SOURCES, isSecret, needsSkipped }: Output): NeededOutput => {
     if (needsSkipped) return { kind: 'skipped' };
-    return isSecret ? { kind: 'secret' } : { kind: 'value', value, after };
+    return isSecret ? { kind: 'secret' } : { kind: 'value', value, after, sources };
   };
   return { outputs: new Map(outputs.map((output) => [output.name, needed(output)])) };
+}
+
+/** The resources that a published output comes from. */
+export function publishedSources({ resources, parts = [] }: OutputsRow, name: string): Sources {
+  const own = parts.filter(({ path }) => path[0] === name);
+  if (own.length > 0)
+    return joinSources(own.map((part) => placedAt(part.path.slice(1), { steps: [], urns: part.resources })));
+  const urns = resources[name] ?? [];
+  return urns.length === 0 ? NO_SOURCES : { steps: [], urns };
 }
 
 /** Starts the address in a reference to an output that the run could not read. No step's address has a space. */

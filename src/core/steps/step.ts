@@ -5,6 +5,7 @@ import type { Json, JsonObject, ReferenceLookup, Value, ValueObject } from '../v
 import { type Address, withinStack } from './address.ts';
 import type { Phrase } from './phrases.ts';
 import type { ServiceUrls } from './services.ts';
+import type { Sources } from './sources.ts';
 
 export type StepKind = 'read' | 'ensure' | 'delete';
 export type StepPositions = {
@@ -191,8 +192,8 @@ export interface Step {
    * provider infers are in `Declaration.dependsOn`.
    */
   readonly dependsOn: readonly string[];
-  /** The addresses of the steps whose results `input` takes. */
-  readonly resultsOf?: readonly string[] | undefined;
+  /** Whose results `input` and `modifiers` take, as a whole. Undefined if they take none. */
+  readonly sources?: Sources | undefined;
   /**
    * This key and the next three are Yandex's `settings` (the connection), `identity` (the ownership labels),
    * `logical_id` and `resource_id`.
@@ -211,6 +212,8 @@ export interface Output {
   readonly isSecret?: true;
   /** The steps whose results it uses although they are known beforehand, such as a project's id. */
   readonly after?: readonly string[];
+  /** Whose results it takes, known or not. */
+  readonly sources?: Sources;
   /** It has no value, because it reads a step that is skipped. */
   readonly needsSkipped?: true;
   readonly source: SourcePosition;

@@ -9,6 +9,7 @@ import {
   originOf,
   startFold,
   withClaims,
+  withFormerKeys,
   withOwnProtection,
   withoutClaim,
   withoutMakers,
@@ -118,7 +119,8 @@ function compose(older: Statement, newer: Statement): Statement {
   if (newer.owned === undefined)
     return { owned: standing, tombstone: newer.tombstone, mark: { ...mark, ownedSince, decidedAt } };
   const claim = newer.owned.sharing?.isStated ? sharing(newer.owned, standing) : inheriting(newer.owned, older.owned);
-  const owned = standing === undefined ? claim : withClaims(standing, claim, newer.owned.origin !== null);
+  const joined = standing === undefined ? claim : withClaims(standing, claim, newer.owned.origin !== null);
+  const owned = withFormerKeys(joined, older.owned);
   return { ...newer, owned, mark: owned.stack === older.owned.stack ? { ...mark, ownedSince } : mark };
 }
 

@@ -74,7 +74,7 @@ function payload(body: RowBody): string {
     case 'log.lease':
       return members(body, ['action', 'id', 'stacks', 'ttl_ms', 'digest']);
     case 'stack.outputs':
-      return members(body, ['stack', 'digest', 'destroyed', 'outputs', 'secrets', 'resources']);
+      return members(body, ['stack', 'digest', 'destroyed', 'outputs', 'secrets', 'resources', 'parts']);
     case 'stack.needs':
       return members(body, ['stack', 'needed', 'outputs', 'resources']);
     case 'log.note':

@@ -1,4 +1,5 @@
 import type { Authority, FactOutcome, FactVerb, Origin, ProviderFact } from '../../core/log/facts.ts';
+import { mayNameKey } from '../../core/log/former-keys.ts';
 import type { StackRow } from '../../core/log/stack-rows.ts';
 import { hideSecretPlaces } from '../../core/secrets/secret-places.ts';
 import { isJsonObject, type Json, listOf, mapMembers, objectOf } from '../../core/values/value.ts';
@@ -91,7 +92,17 @@ function stackRow(type: StackRow['type'], row: LosslessObject): StackRow {
   if (type === 'stack.needs') return { type, ...common, needed: requiredText(row, 'needed') };
   const digest = row['digest'] == null ? null : requiredText(row, 'digest');
   const secrets = texts(toJson(row['secrets'] ?? null));
-  return { type, ...common, secrets, digest, ...(row['destroyed'] === true && { destroyed: true }) };
+  const parts = listOf(toJson(row['parts'] ?? null))
+    .map(objectOf)
+    .map((part) => ({ path: texts(part['path'] ?? null), resources: texts(part['resources'] ?? null) }));
+  return {
+    type,
+    ...common,
+    ...(parts.length > 0 && { parts }),
+    secrets,
+    digest,
+    ...(row['destroyed'] === true && { destroyed: true }),
+  };
 }
 
 function requiredText(row: LosslessObject, key: string): string {
@@ -222,7 +233,7 @@ export function scanFact(line: Line): ScannedFact | null {
   if (!endsWithSeal(line, end) || buffer[end - SEAL_BYTES - 1] !== CLOSING_BRACE) return null;
   const text = buffer.toString('latin1', start, end);
   const found = OWN_FACT.exec(text);
-  if (found === null) return null;
+  if (found === null || mayNameKey(text)) return null;
   const { 1: sequence, 2: recordedAt = '', 3: target = '', 4: urn = '', 5: stack = '', 6: id, 7: credential } = found;
   const fields = (id === undefined ? 0 : 1) | (credential === undefined ? 0 : 2);
   // The row ends with its hash: <64 hex digits>"}

@@ -80,7 +80,8 @@ async function askAndApply(run: PlaybookRun): Promise<ApplyResult> {
   run.prompter?.showPlan(completeReport(run, plan), applyCommandFor('apply', run, false));
   if (plan.digest === null) throw new MethodFailure(plan.steps.flatMap(whyUnread));
   const isRefused = plan.steps.some(({ preflight }) => preflight?.answer === 'no');
-  if (isRefused || policyErrorsOf(plan.steps).length > 0 || !hasChanges(plan)) return { kind: 'shown', plan };
+  const isIdle = !hasChanges(plan) && !(reviewed.onlyRefreshes && run.ports.log.writable);
+  if (isRefused || policyErrorsOf(plan.steps).length > 0 || isIdle) return { kind: 'shown', plan };
   if (hasWork(plan) && !(await agreed(run, 'Apply exactly this?'))) return { kind: 'declined' };
   return applyPlan(run, { confirm: plan.digest, reviewed });
 }

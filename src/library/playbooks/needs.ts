@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { DiagnosticError } from '../../core/diagnostics.ts';
 import { claimsOn } from '../../core/log/fold.ts';
 import { appliedWith, publishedBy } from '../../core/log/stack-rows.ts';
-import type { NeededOutput, NeededStack, NeededStacks } from '../../core/steps/needs.ts';
+import { type NeededOutput, type NeededStack, type NeededStacks, publishedSources } from '../../core/steps/needs.ts';
 import { combinedOutputs, type Dependant, type Playbook, type Publisher } from '../../core/steps/step.ts';
 import type { JsonObject } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
@@ -85,8 +85,12 @@ export function publishedNeeds({ selected }: Configuration, log: Pick<LogState, 
 }
 
 function publishedValues({ stackRows }: Pick<LogState, 'stackRows'>, needed: string): NeededStack['outputs'] {
-  const { outputs = {}, secrets = [] } = publishedBy(stackRows, needed) ?? {};
-  return new Map([...secrets.map((name) => [name, { kind: 'secret' }] as const), ...asValues(outputs)]);
+  const row = publishedBy(stackRows, needed);
+  if (row === undefined) return new Map();
+  const values = new Map<string, NeededOutput>(row.secrets.map((name) => [name, { kind: 'secret' }]));
+  for (const [name, value] of Object.entries(row.outputs))
+    values.set(name, { kind: 'value', value, sources: publishedSources(row, name) });
+  return values;
 }
 
 /** The playbook may have been edited since, so the published values fill in. */

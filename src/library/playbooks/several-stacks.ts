@@ -174,7 +174,7 @@ class StackLoader {
       this.#planned.set(
         stack,
         this.#outputsOf(stack)
-          .map((output) => withPublished(output, publishedBy(stackRows, stack)?.outputs))
+          .map((output) => withPublished(output, publishedBy(stackRows, stack)))
           .map((output) => withResults(output, results, asReviewed(output))),
       );
     }

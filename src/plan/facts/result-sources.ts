@@ -1,13 +1,49 @@
-import type { DeclaredStep } from '../step-run.ts';
+import type { ProviderFact } from '../../core/log/facts.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import type { DeclaredStep, StepRun } from '../step-run.ts';
 
 /**
- * The sorted URNs of the resources whose results the step's input takes, also by way of a read step. A URN that is
- * unknown until apply is missing until then.
+ * The sorted URNs of the resources whose results the step's input takes, also by way of a read step or of another
+ * stack's output. A URN that is unknown until apply is missing until then.
  */
 export function resultSources(run: DeclaredStep): readonly string[] {
-  const { resultsOf } = run.item.step;
-  if (resultsOf === undefined) return [];
-  const addresses = new Set(resultsOf);
+  const { sources } = run.item.step;
+  if (sources === undefined) return [];
+  const addresses = new Set(sources.steps);
   const steps = run.dependencies.filter(({ address }) => addresses.has(address));
-  return [...new Set(steps.flatMap((step) => (step.kind === 'read' ? resultSources(step) : (step.urn ?? []))))].sort();
+  return resourcesBehind(steps, sources.urns);
+}
+
+/** The sorted URNs of the resources that give these steps their results, together with `published`. */
+export function resourcesBehind(steps: readonly StepRun[], published: readonly string[]): readonly string[] {
+  const urns = stepsBehind(steps).flatMap(({ kind, urn, item }) => {
+    if (kind === 'read') return item.step.sources?.urns ?? [];
+    return kind === 'ensure' && urn !== null ? urn : [];
+  });
+  return [...new Set([...published, ...urns])].sort();
+}
+
+/** These steps, and those whose results the read steps among them may pass on. */
+export function stepsBehind(steps: readonly StepRun[]): readonly StepRun[] {
+  const found = new Set(steps);
+  for (const run of found)
+    if (run.kind === 'read') for (const other of run.dependencies) if (mayPassOn(run, other)) found.add(other);
+  return [...found];
+}
+
+/** Whether the read takes a result of its dependency, or may return that resource. */
+function mayPassOn({ item: { step, catalogue, declaration }, desired }: StepRun, other: StepRun): boolean {
+  const { item, address, kind, liveId: id } = other;
+  if (step.sources?.steps.includes(address)) return true;
+  // Its stack alone would not wait for another stack's step, and must record the same.
+  if (kind !== 'ensure' || item.step.selectedStack !== step.selectedStack || item.step.provider !== step.provider)
+    return false;
+  const resource = { declaration: item.declaration, desired: other.desired, id, isMove: false, isStated: false };
+  return catalogue.overlapOf?.({ declaration, desired }, resource) !== 'none';
+}
+
+/** For a resource that may still have the values of its `former` fact. */
+export function withFormerSources(fact: ProviderFact, former: Owned | null): ProviderFact {
+  if (former?.resultsOf === undefined) return fact;
+  return { ...fact, results_of: [...new Set([...(fact.results_of ?? []), ...former.resultsOf])].sort() };
 }

@@ -25,7 +25,7 @@ import { type Author, entriesOfStep, formerEntries, newestEntry, ownEntry } from
 import { changesOwnRelease, hasOwnRelease, releasesFromLock } from './own-release.ts';
 import { withPendingRemovals } from './pending-removals.ts';
 import { recordedDependencies } from './recorded-dependencies.ts';
-import { resultSources } from './result-sources.ts';
+import { resultSources, withFormerSources } from './result-sources.ts';
 
 // Builds the facts that the log records for a step. apply/journal.ts adds the run's id and digest to them, and writes
 // them.
@@ -189,11 +189,11 @@ function ownFactsOfWrite(run: DecidedStep, result: WriteResult): readonly Provid
 }
 
 /**
- * The fact for a write that did not fully succeed. It keeps the former dependencies beside the new, because the
- * resource may still use them.
+ * The fact for a write that did not fully succeed. It keeps the former dependencies and sources beside the new,
+ * because the resource may still use them.
  */
 function partialFact(run: DecidedStep, id: string | null | undefined): ProviderFact {
-  const fact = writtenFact(run, id ?? run.liveId);
+  const fact = withFormerSources(writtenFact(run, id ?? run.liveId), newestEntry(run));
   const dependsOn = [...new Set([...(fact.depends_on ?? []), ...(ownEntry(run)?.dependsOn ?? [])])];
   return dependsOn.length === 0 ? fact : { ...fact, depends_on: dependsOn };
 }
@@ -213,11 +213,12 @@ export function factsWithoutWrite(run: DecidedStep): readonly ProviderFact[] {
   if (run.kind === 'delete') return tombstoneFacts(run);
   if (item.reconcile === 'adopt') return newProtection(run);
   const desired = run.live?.asRecorded ?? run.declared;
-  const fact = stepFact(run, 'noop', {
+  const unchanged = stepFact(run, 'noop', {
     desired,
     origin: takenOrigin(run) ?? (ownEntry(run) === null ? firstOrigin(run) : null),
   });
-  if (!addsToLog(run, fact) && !refreshesClaim(run, fact)) return [];
+  const fact = mayServeFormerValues(run) ? withFormerSources(unchanged, ownEntry(run)) : unchanged;
+  if (!addsToLog(run, fact) && !refreshesClaim(run, fact) && !refreshesSources(run, fact)) return [];
   return [...takeOverFacts(run), ...withRename(run, withKeptBaseline(run, fact))];
 }
 
@@ -234,6 +235,18 @@ function firstOrigin({ live, ownership, urn }: DecidedStep): Origin {
 function refreshesClaim(run: DecidedStep, fact: ProviderFact): boolean {
   const endsDisposability = !isInEphemeralStack(run) && wasMadeWhileEphemeral(run, entriesOfStep(run));
   return endsDisposability || fact.authoritative !== run.owned?.authoritative || changesOwnRelease(run);
+}
+
+/** Like `refreshesClaim`, for `results_of`. An account's key is left alone, because its newest fact tells its age. */
+function refreshesSources(run: DecidedStep, { results_of: sources = [] }: ProviderFact): boolean {
+  if (jsonEquals(sources, run.owned?.resultsOf ?? [])) return false;
+  return ownEntry(run) !== null && run.item.spec.secrets?.issued === undefined;
+}
+
+/** The resource has the declared values, but its rollout has not succeeded. */
+function mayServeFormerValues({ live }: DecidedStep): boolean {
+  const kind = live?.readiness?.kind;
+  return kind === 'in_progress' || kind === 'ailing' || kind === 'failed';
 }
 
 function addsToLog(run: DecidedStep, fact: ProviderFact): boolean {
@@ -289,7 +302,7 @@ function adoptionFacts(run: DecidedStep): readonly ProviderFact[] {
   });
   const fact =
     run.acceptance === null ? withKeptBaseline(run, adopted) : withFreshBaseline(adopted, run.live?.undeclared);
-  return [...takeOverFacts(run), ...withRename(run, fact)];
+  return [...takeOverFacts(run), ...withRename(run, withFormerSources(fact, newestEntry(run)))];
 }
 
 /**
@@ -301,7 +314,7 @@ function adoptedAgain(run: DecidedStep, owned: Owned): ProviderFact {
   // An older fact may have a value in clear that the step now marks as a secret. Hide it before repeating it.
   const desired = hideLike(lastDesired, [displayObject(run.desired)]);
   const fact = stepFact(run, 'adopted', { verb: 'adopt', desired, resourceId, origin: originOf(owned) });
-  return memory === undefined ? fact : { ...fact, memory };
+  return withFormerSources(memory === undefined ? fact : { ...fact, memory }, owned);
 }
 
 /**

@@ -8,6 +8,7 @@ import type { PlanContext } from '../context.ts';
 import { withFreshBaseline } from '../facts/baselines.ts';
 import { asCreated, asNotCreated } from '../facts/creation.ts';
 import type { Author } from '../facts/log-entries.ts';
+import { withFormerSources } from '../facts/result-sources.ts';
 import { withRename } from '../facts/step-facts.ts';
 import type { Settlement, StepRun } from '../step-run.ts';
 import { type IntentEvidence, readAsSent } from './evidence.ts';
@@ -92,7 +93,8 @@ function keepsLoggedClaim({ author, logged }: Inquiry, seen: ComparedResource, i
 function factOfWrite({ author, logged, finding, seen }: Inquiry, unapplied: readonly string[] = []): ProviderFact {
   const answer = finding ?? seen;
   const intended = fulfilledFact(logged, 'id' in answer ? answer.id : null);
-  const fact = withSpellings(withoutFields(intended, unapplied), seen);
+  const former = unapplied.length === 0 ? null : author.ownership.entryOf(intended.urn, intended.stack);
+  const fact = withSpellings(withFormerSources(withoutFields(intended, unapplied), former), seen);
   // The intent of an update has the mark and the baseline from before the update.
   if (logged.intent.operation !== 'create') return withLaterClaims(author, fact);
   const creationMark = 'creationMark' in answer ? answer.creationMark : undefined;

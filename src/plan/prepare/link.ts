@@ -144,12 +144,24 @@ export function linkSteps({ catalogues, options, verb }: LinkRequest, steps: rea
   }
   // Under `exec`, a read that is written before a write shows the resource as it was.
   const softOf = ({ spec, step, declaration }: PreparedStep) =>
-    spec.kind === 'read' && (verb === 'exec' || step.hasOlderReferences) ? [] : (declaration.softDependsOn ?? []);
+    spec.kind === 'read' && (verb === 'exec' || step.hasOlderReferences)
+      ? []
+      : [...(declaration.softDependsOn ?? []), ...unorderedSources(step)];
   for (const item of withSoftDependencies([...items.values()], softOf)) items.set(item.step.address, item);
   const { keys, diagnostics: misused } = linkKeys(items);
   for (const key of keys) items.set(key.step.address, key);
   const remaining = found.filter((one) => !(isRefusedResult(one) && awaited.has(one.address ?? '')));
   return { items, diagnostics: [...remaining, ...misused] };
+}
+
+/**
+ * If several steps read one map of the workload, only the first has the sources of its members in `dependsOn`, and the
+ * digests of stored plans have it so.
+ */
+function unorderedSources({ sources, dependsOn }: Step): readonly string[] {
+  if (sources === undefined) return [];
+  const ordered = new Set(dependsOn);
+  return sources.steps.filter((address) => !ordered.has(address));
 }
 
 export function whyHeld(step: Step, spec: Pick<ActionSpec, 'kind'>, options: VerbOptions): Hold | null {

@@ -88,7 +88,9 @@ export class InputValues implements InputSource {
   /** A caller that gives null leaves a declared input to its default. */
   #unchecked(name: string, variables: Variables) {
     const { given, workload, declared } = this.#of;
-    const value = given?.names.includes(name) ? variables.take(given.read(name, variables.isTracing)) : undefined;
+    const value = given?.names.includes(name)
+      ? variables.takeInput(name, given.read(name, variables.isTracing))
+      : undefined;
     if (given && value !== undefined && (value !== null || declared === null))
       return { value, node: nodeAt(given.node, ['with', name]) };
     return { value: variables.written(name), node: child(workload, name) };

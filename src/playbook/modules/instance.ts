@@ -4,6 +4,7 @@ import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { memberAt } from '../../core/paths.ts';
 import { isCollection } from '../../core/secrets/secret.ts';
 import { printAddress } from '../../core/steps/address.ts';
+import { sourcesAt } from '../../core/steps/sources.ts';
 import { didYouMean, nearest } from '../../core/text/nearest.ts';
 import { Renderer } from '../render/render.ts';
 import { mentionsKey } from '../render/workload.ts';
@@ -154,7 +155,11 @@ function readArguments(call: Call, fromCaller: Passing): Arguments | null {
   return {
     ...about,
     ...checkNames(Object.keys(whole.value), call),
-    read: (name, isTracing) => ({ ...whole, value: memberAt(fromCaller.read(node, isTracing).value, [name]) }),
+    read: (name, isTracing) => ({
+      ...whole,
+      value: memberAt(fromCaller.read(node, isTracing).value, [name]),
+      sources: whole.sources && sourcesAt(whole.sources, [name]),
+    }),
   };
 }
 

@@ -1,8 +1,9 @@
-import { mapLeaves } from '../../core/paths.ts';
+import { eachLeaf, mapLeaves, memberAt } from '../../core/paths.ts';
 import { isSecretOutput } from '../../core/steps/needs.ts';
+import { flattened, fromReferences, joinSources, NO_SOURCES, type Sources } from '../../core/steps/sources.ts';
 import type { Output } from '../../core/steps/step.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
-import { display } from '../../core/values/value.ts';
+import { display, isUnknown, type Value } from '../../core/values/value.ts';
 import { type RenderContext, Renderer } from '../render/render.ts';
 import type { Variables } from '../render/variables.ts';
 import { closePayload } from '../secrets/late-secrets.ts';
@@ -31,12 +32,14 @@ export class Outputs {
     return [...this.#entries].map(([name, { value: node }]) => {
       const passed = renderer.attempt(node, () => this.#passing.read(node, false));
       const value = redacted(mapLeaves(withoutDecimals(passed?.value ?? null), closePayload));
+      const sources = sourcesOfOutput(value, passed?.sources);
       return {
         name,
         value,
         ...(isSecretOutput(name, display(value)) && { isSecret: true }),
         ...(passed?.needsSkipped && { needsSkipped: true }),
         ...(passed !== undefined && passed.after.length > 0 && { after: passed.after }),
+        ...(sources !== NO_SOURCES && { sources }),
         source: positionOf(node),
       };
     });
@@ -50,7 +53,7 @@ export class Outputs {
       const detail = `"${step}" uses a module, and only its outputs can be read.`;
       throw new TemplateError('TEMPLATE_UNDEFINED', detail, `write .outputs.<name> after the step; ${listed}`);
     }
-    const read = ({ value }: Entry) => reader.take(this.#passing.read(value, reader.isTracing));
+    const read = ({ value }: Entry) => reader.take(this.#passing.read(value, reader.isTracing), rest);
     if (name === undefined) return Object.fromEntries([...this.#entries].map(([key, one]) => [key, read(one) ?? null]));
     const entry = this.#entries.get(String(name));
     if (entry === undefined)
@@ -60,4 +63,15 @@ export class Outputs {
       return new Missing(`The output "${name}" of "${step}" is omitted, or needs a skipped step`);
     return rest.length === 0 ? value : follow({ [name]: value }, [name, ...rest], 'outputs', null);
   }
+}
+
+/** A waiting template may yet omit its element of a list, which moves the later elements. */
+function sourcesOfOutput(value: Value, known = NO_SOURCES): Sources {
+  const sources = joinSources([known, fromReferences(value)]);
+  let mayMove = false;
+  eachLeaf(value, (leaf, keys) => {
+    const member = leaf as Value;
+    mayMove ||= isUnknown(member) && member.template !== undefined && Array.isArray(memberAt(value, keys.slice(0, -1)));
+  });
+  return mayMove ? flattened(sources) : sources;
 }

@@ -43,7 +43,8 @@ export class Passing {
     const value = renderer.optional(node);
     if (isCollection(value)) renderer.attempt(node, () => renderer.budget.checkPassed(value));
     if (this.#options.omitsSkipped && renderer.readsSkipped) return { value: undefined, after: [], needsSkipped: true };
-    return findings.failed ? new PassedError(findings.list(), node) : { value, after: [...renderer.declaredBy] };
+    if (findings.failed) return new PassedError(findings.list(), node);
+    return { value, after: [...renderer.declaredBy], sources: renderer.takeSources() };
   }
 
   #trace(node: TreeNode): Passed {

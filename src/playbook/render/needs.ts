@@ -9,8 +9,8 @@ import { TemplateError } from '../template/expression.ts';
 import type { Passed } from '../template/passed.ts';
 import { follow, formatPath, Missing, type Path } from '../template/paths.ts';
 
-/** Hands a value to the current template. */
-type Take = (passed: Passed) => Rendered | undefined;
+/** Hands a value to the current template, which reads only the member at `path`. */
+type Take = (passed: Passed, path?: Path) => Rendered | undefined;
 
 const NOTHING_PUBLISHED: NeededStack = { outputs: new Map(), unlisted: { kind: 'unpublished' } };
 
@@ -40,7 +40,7 @@ export class Needs {
       throw new TemplateError('TEMPLATE_UNDEFINED', detail, `write ${formatPath(['needs', name, 'outputs', key])}`);
     }
     if (output === undefined) return this.#all(name, take);
-    const value = this.#read(name, String(output), take);
+    const value = this.#read(name, String(output), (passed) => take(passed, rest));
     if (value instanceof Missing || rest.length === 0) return value;
     return follow({ [name]: { outputs: { [output]: value } } }, [name, key, output, ...rest], 'needs', null);
   }
@@ -99,7 +99,7 @@ function templateValue(found: NeededOutput, { stack, output }: Wanted, take: Tak
   const what = output === null ? 'its outputs' : `the output "${output}"`;
   switch (found.kind) {
     case 'value':
-      return take({ value: found.value, after: found.after ?? [] }) ?? null;
+      return take({ value: found.value, after: found.after ?? [], sources: found.sources }) ?? null;
     case 'unread':
       return unknownOf([{ address: unreadAddress(stack), path: formatPath(['outputs', ...(output ? [output] : [])]) }]);
     case 'elsewhere':

@@ -1,5 +1,14 @@
 import { elementName, mapLeaves } from '../../core/paths.ts';
 import { type Rendered, type RenderedObject, Secret } from '../../core/secrets/secret.ts';
+import {
+  flattened,
+  fromSteps,
+  joinSources,
+  NO_SOURCES,
+  placedAt,
+  type Sources,
+  sourcesAt,
+} from '../../core/steps/sources.ts';
 import type { Json, Reference, Value, ValueObject } from '../../core/values/value.ts';
 import { isKnown, OMITTED, unknownOf } from '../../core/values/value.ts';
 import { closePayload } from '../secrets/late-secrets.ts';
@@ -20,8 +29,9 @@ import { type ListNode, type MapNode, mayOmit, positionText, scalarOf, type Tree
 import { defer, markedIn, outlineOf, reachedAt, resultOf } from './deferring.ts';
 import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './elements.ts';
 import { findText } from './positions.ts';
+import { Reads } from './reads.ts';
 import type { StepResults } from './step-results.ts';
-import { Reads, type Variables, wayToPublic } from './variables.ts';
+import { type Variables, wayToPublic } from './variables.ts';
 
 export interface RenderContext {
   readonly variables: Variables;
@@ -37,6 +47,8 @@ export interface LoopVariables {
   readonly iter: Iterators;
   /** The nodes of data files that the loops' lists come from, innermost loop first. */
   readonly sources: readonly TreeNode[];
+  /** Whose known results `iter` has. */
+  readonly iterSources?: Sources;
 }
 
 /** Renders the YAML nodes of one step instance. Methods report errors to `findings` and return undefined. */
@@ -71,6 +83,7 @@ export class Renderer implements Scope {
   readonly #loop: LoopVariables;
   readonly #unknown: Reference[] = [];
   #reads = new Reads();
+  #sources = NO_SOURCES;
   /** The step's iterators, and those of the `$loop`s around the current node. */
   #iter: Iterators;
   /** Decides which elements a list has. A trace must have the same ones as the value that it explains. */
@@ -166,6 +179,17 @@ export class Renderer implements Scope {
     return this.dataReads.get(node)?.at(-1) ?? node;
   }
 
+  /** Whose known results the values have that were rendered since the last call. */
+  takeSources(): Sources {
+    const sources = this.#sources;
+    this.#sources = NO_SOURCES;
+    return sources;
+  }
+
+  probe(read: () => Operand): Operand {
+    return this.#reads.probe(read);
+  }
+
   /** Runs `work` as the template at `node`, and reports its TemplateError. */
   attempt<T>(node: TreeNode, work: () => T): T | undefined {
     const reads = new Reads();
@@ -177,6 +201,7 @@ export class Renderer implements Scope {
       if (this.#reads.size > 0) this.dataReads.set(node, [...this.#reads]);
       for (const address of reads.after) this.dependencies.add(address);
       this.declaredBy.push(...reads.after);
+      this.#sources = joinSources([this.#sources, reads.sourcesOf(result)]);
       return result;
     } catch (error) {
       if (!(error instanceof TemplateError)) throw error;
@@ -202,7 +227,10 @@ export class Renderer implements Scope {
     const { results, variables } = this.#context;
     if (results.isOutput(name, path)) return this.#noteAwaited(results.output(name, path, variables));
     const { reference, declared } = results.resolve(name, path);
-    if (declared !== undefined) this.declaredBy.push(reference.address);
+    if (declared !== undefined) {
+      this.declaredBy.push(reference.address);
+      this.#reads.addValue(declared, () => fromSteps([reference.address]));
+    }
     this.dependencies.add(reference.address);
     this.usesDeclared ||= declared !== undefined;
     if (declared !== undefined && !this.keepsReferences) return declared;
@@ -264,26 +292,35 @@ export class Renderer implements Scope {
     if (isForm(node)) this.attempt(node, () => refuseStrayForm(node));
     if (this.findings.reports > before) return undefined;
     const members: Record<string, Rendered> = {};
+    const sources = [this.takeSources()];
     let isComplete = true;
     for (const [key, entry] of node.entries) {
       const value = this.#member(entry.value, isUsedWhole);
       if (value === undefined) isComplete = false;
       else if (value !== OMITTED) members[key] = value;
+      sources.push(placedAt([key], this.takeSources()));
     }
+    this.#sources = joinSources(sources);
     return isComplete ? members : undefined;
   }
 
   #list(list: ListNode, isUsedWhole: boolean): Rendered | undefined {
     const items: Rendered[] = [];
+    const sources = [this.takeSources()];
     let isComplete = true;
     for (const written of list.items) {
       const before = this.findings.reports;
-      for (const { node, iter } of this.#shaper.#elements({ node: written, iter: this.#iter })) {
+      const elements = this.#shaper.#elements({ node: written, iter: this.#iter });
+      // The list of a `$loop` may reach any element.
+      sources.push(flattened(this.takeSources()));
+      for (const { node, iter } of elements) {
         items.push(this.#within(iter, () => this.#member(node, isUsedWhole)) ?? null);
+        sources.push(placedAt([items.length - 1], this.takeSources()));
         if (this.findings.reports > before && !this.isTracing) break;
       }
       isComplete &&= this.findings.reports === before;
     }
+    this.#sources = joinSources(sources);
     return isComplete || this.isTracing ? items : undefined;
   }
 
@@ -371,12 +408,13 @@ export class Renderer implements Scope {
 
   #variable(name: string, path: Path): Operand {
     const { variables, results, executionId } = this.#context;
-    const [iter, { sources }] = [this.#iter, this.#loop];
+    const [iter, { sources, iterSources = NO_SOURCES }] = [this.#iter, this.#loop];
     // A step that is called `infra` or `needs` has been looked for already.
     if (variables.has(name) || name === 'infra' || name === 'needs') return variables.lookup(name, path);
     if (name === 'execution_id' && executionId !== null) return variables.read(executionId, name, path);
     if (name !== 'iter' || iter === null) throw undefinedVariable(name, results.names());
     const value = variables.read(iter, name, path);
+    if (iterSources !== NO_SOURCES) this.#reads.addValue(value, () => sourcesAt(iterSources, path));
     // A map's key or a scalar element has no identity, so it is traced to its data file by its text.
     const text = asWritten(value);
     const source = typeof text === 'string' && variables.dataNodeAt(iter, path) === null && findText(sources, text);

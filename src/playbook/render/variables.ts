@@ -1,6 +1,7 @@
 import { memberAt } from '../../core/paths.ts';
 import { type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { isPublicText, isSecretField } from '../../core/secrets/secret-places.ts';
+import { joinSources, NO_SOURCES, placedAt, sourcesAt } from '../../core/steps/sources.ts';
 import { type JsonObject, OMITTED } from '../../core/values/value.ts';
 import { type AttributeUse, AttributeUses } from '../template/attributes.ts';
 import { Budget } from '../template/budget.ts';
@@ -26,6 +27,7 @@ import { defer } from './deferring.ts';
 import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './elements.ts';
 import type { Environment } from './environment.ts';
 import { Needs } from './needs.ts';
+import { Reads } from './reads.ts';
 
 export interface VariableSources {
   /** The playbook's file. Only workload values written there are templates. */
@@ -52,16 +54,6 @@ export interface InputSource {
   read(name: string, variables: Variables): Rendered | undefined;
   /** The key's node under `inputs`. */
   declarationOf(name: string): TreeNode | null;
-}
-
-/** The nodes of data files that a template has read. */
-export class Reads extends Set<TreeNode> {
-  /** Of the passed values that it has read. */
-  after: Passed['after'] = [];
-
-  addAfter(addresses: Passed['after']): void {
-    if (addresses.length > 0) this.after = [...new Set([...this.after, ...addresses])];
-  }
 }
 
 const USES_FILE = /(?<![\w.])files\s*[.[]/;
@@ -107,6 +99,8 @@ export class Variables implements Scope {
   readonly #open: string[] = [];
   /** Of the current template. */
   #reads = new Reads();
+  /** Whose results the workload values have that were evaluated so far. */
+  #workloadSources = NO_SOURCES;
 
   constructor(sources: VariableSources, compiler: TemplateCompiler, isTracing = false) {
     const { workload, data, files, environment, inputs, root } = sources;
@@ -151,11 +145,21 @@ export class Variables implements Scope {
     (this.#sources.root ?? this).hasWrittenSecret = true;
   }
 
-  /** Reads a value of another playbook for the current template. Its strings are data, also those with `{{`. */
-  take({ value, after }: Passed): Rendered | undefined {
+  /**
+   * Reads a value of another playbook for the current template, which uses only the member at `path`. Its strings are
+   * data, also those with `{{`.
+   */
+  take({ value, after, sources = NO_SOURCES }: Passed, path: Path = []): Rendered | undefined {
+    if (sources !== NO_SOURCES) this.#reads.addValue(memberAt(value, path.map(String)), () => sourcesAt(sources, path));
     this.#reads.addAfter(after);
     for (const text of bracedTextsIn(value)) this.#fileTexts.add(text);
     return value;
+  }
+
+  /** Like `take`, for the value of an input. Its checks copy the value, but leave each member in its place. */
+  takeInput(name: string, { sources = NO_SOURCES, ...passed }: Passed): Rendered | undefined {
+    this.#workloadSources = joinSources([this.#workloadSources, placedAt([name], sources)]);
+    return this.take(passed);
   }
 
   /** A key of the workload as the playbook and the command line have it. */
@@ -171,14 +175,21 @@ export class Variables implements Scope {
   lookup(name: string, path: Path): Rendered | Missing {
     if (name === 'env' && this.#sources.root)
       return new Missing("A module can't read `env`", () => 'declare an input, and let the caller pass the variable');
-    if (name === 'needs') return (this.#needs ?? NO_NEEDS).lookup(path, (passed) => this.take(passed));
+    if (name === 'needs') return (this.#needs ?? NO_NEEDS).lookup(path, (passed, rest) => this.take(passed, rest));
     const standIn = name === 'env' && path.length === 1 && this.environment.standIn(String(path[0]), this.isTracing);
     if (standIn) return standIn;
-    if (name === 'workload') this.#dropOmitted(path);
+    if (name === 'workload') return this.#readWorkload(path);
     const root = name === 'infra' ? (this.#sources.root ?? this).#sources.infra : this.#roots.get(name);
     if (root !== undefined) return this.read(root, name, path);
     const hint = 'a workload value can use workload, env, infra, needs, and data if the playbook has `data:`';
     throw new TemplateError('TEMPLATE_UNDEFINED', `There is no variable "${name}" in the workload's templates.`, hint);
+  }
+
+  #readWorkload(path: Path): Rendered | Missing {
+    this.#dropOmitted(path);
+    const value = this.read(this.#roots.get('workload') ?? null, 'workload', path);
+    this.#reads.addValue(value, () => sourcesAt(this.#workloadSources, path));
+    return value;
   }
 
   get hasUnreadNeeds(): boolean {
@@ -238,7 +249,7 @@ export class Variables implements Scope {
       name === 'iter' && iter !== null ? this.read(iter, name, path) : this.lookup(name, path);
     const [template, scope] = [this.compiler.compile(text), { budget, isTracing, needsSecrets, lookup }];
     try {
-      const value = evaluateTemplate(template, { ...scope, noteAttribute });
+      const value = evaluateTemplate(template, { ...scope, noteAttribute, probe: (read) => this.#reads.probe(read) });
       budget.charge(value);
       return value;
     } catch (error) {
@@ -326,7 +337,10 @@ export class Variables implements Scope {
     }
     this.#open.push(name);
     try {
-      return this.#compute({ node, iter: null }, path);
+      const value = this.#compute({ node, iter: null }, path);
+      const sources = placedAt(path.slice(1), this.#reads.sourcesOf(value));
+      this.#workloadSources = joinSources([this.#workloadSources, sources]);
+      return value;
     } finally {
       this.#open.pop();
     }

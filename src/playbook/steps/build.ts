@@ -1,6 +1,7 @@
 import { brackets } from '../../core/steps/address.ts';
 import { AUTHORITATIVE } from '../../core/steps/authority.ts';
 import type { ExpandedInput } from '../../core/steps/resource.ts';
+import { flattened, joinSources, NO_SOURCES } from '../../core/steps/sources.ts';
 import { BLANK_STEP, type GuardSpec, type Playbook, type Step } from '../../core/steps/step.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import { display, lazily, omit, scalarText, type ValueObject } from '../../core/values/value.ts';
@@ -13,6 +14,7 @@ import { addGuards, readGuard } from '../syntax/guard.ts';
 import { onlyKeys, PROVIDERS, withDefaults } from '../syntax/keys.ts';
 import { child, entryOf, filled, type MapNode, mapNode, nodeAt, positionOf, scalarOf } from '../yaml/tree.ts';
 import { type FieldReader, fieldReader, readFields, readFlag, readModifiers, renderField } from './fields.ts';
+import { awaitedSources, sourcesOfPart } from './input-sources.ts';
 import type { ChosenTool, PlaybookContext, WorkflowEntry } from './instances.ts';
 import { elementOf, type Iteration, MAX_STEPS, SPLIT_HINT } from './loops.ts';
 
@@ -130,7 +132,7 @@ export class StepBuilder {
     const { scope, findings } = entry.context;
     const renderer = new Renderer(entry.context, iteration);
     const { input: given, secrets } = readInput(entry, chosen, renderer);
-    const resultsOf = [...renderer.dependencies, ...iteration.dependencies, ...(scope?.dependencies ?? [])];
+    const ofInput = renderer.takeSources();
     const input = action.generic === undefined ? checkInputKeys(entry, chosen, renderer, given) : given;
     const rendered = { tool, entry, iter: iteration.iter, dataReads: renderer.dataReads, locate: findings.locate };
     const { parts, writtenAs } = expand(rendered, chosen, renderer, input);
@@ -139,6 +141,8 @@ export class StepBuilder {
     const until = untilOf(entry, chosen, renderer);
     const safeguards = scope && tighten(scope.safeguards, fields, tool, findings);
     const hasOwnRelease = (safeguards ?? fields).protect === false && statesProtect(entry, renderer);
+    // Keys such as `auth` and `until` are not written to the resource.
+    renderer.takeSources();
     const shared = {
       name: entry.name,
       index: 0,
@@ -157,8 +161,13 @@ export class StepBuilder {
       ...(renderer.usesDeclared ? { inputWithReferences: withReferences(entry, iteration, chosen) } : {}),
       ...(iteration.isPositional || scope?.isPositional ? { isPositional: true } : {}),
       ...(action.inputKeys.includes('was') && !isInLoopedModule(entry) ? elementOf(iteration) : {}),
-      resultsOf: resultsOf.length === 0 ? undefined : resultsOf,
       dependsOn: [...new Set([...renderer.dependencies, ...iteration.dependencies, ...(scope?.dependencies ?? [])])],
+    };
+    const ofModifiers = flattened(renderer.takeSources());
+    const sourcesOf = (own: ValueObject) => {
+      const awaited = shared.dependsOn.length === 0 ? NO_SOURCES : awaitedSources(own, shared);
+      const sources = joinSources([sourcesOfPart(ofInput, input, own), ofModifiers, awaited]);
+      return sources === NO_SOURCES ? undefined : sources;
     };
     const address = entry.address + brackets(iteration.keys);
     return parts.map((part) => ({
@@ -166,6 +175,7 @@ export class StepBuilder {
       segments: entry.addressOf([...iteration.keys, ...part.keys]),
       ...shared,
       input: part.input,
+      sources: sourcesOf(part.input),
       positions: new InstancePositions(rendered, part.input, writtenAs),
     }));
   }

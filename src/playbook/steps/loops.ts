@@ -1,6 +1,7 @@
 import { advice, finished } from '../../core/advice.ts';
 import { memberAt } from '../../core/paths.ts';
 import { isCollection, type Rendered, Secret } from '../../core/secrets/secret.ts';
+import { commonSources, joinSources, NO_SOURCES, placedAt, type Sources, sourcesAt } from '../../core/steps/sources.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { canonicalJson } from '../../core/values/value.ts';
 import { type LoopVariables, type RenderContext, Renderer } from '../render/render.ts';
@@ -113,19 +114,33 @@ function iterate(loop: Loop, outer: Iteration, context: RenderContext): readonly
   }
   const sources = [...[...renderer.dataReads.values()].flat(), ...outer.sources];
   const dependencies = [...outer.dependencies, ...renderer.dependencies];
+  const ofList = renderer.takeSources();
   const elements = renderer.attempt(loop.list, () => {
     const list = isKnownMap(value) ? Object.entries(value).map(([key, item]) => ({ key, value: item })) : value;
     return distinctElements(list, loop, context);
   });
   if (!elements) return null;
+  const iterSources = (element: Known, index: number): Sources => {
+    const { iterSources: ofOuter = NO_SOURCES } = outer;
+    if (ofList === NO_SOURCES) return ofOuter;
+    const own = isKnownMap(value) ? sourcesOfEntry(ofList, element) : sourcesAt(ofList, [index]);
+    return joinSources([ofOuter, placedAt([loop.iterator], own)]);
+  };
   return elements.map(({ key, element, index }) => ({
     keys: [...outer.keys, key?.text ?? String(index)],
     keyExpressions: [...outer.keyExpressions, key === null ? INDEX : `iter.${loop.iterator}${key.path}`],
     iter: { ...outer.iter, [loop.iterator]: element, index },
     isPositional: outer.isPositional || key === null,
     sources,
+    iterSources: iterSources(element, index),
     dependencies,
   }));
+}
+
+/** A loop over a map has the elements `{ key, value }`. */
+function sourcesOfEntry(ofMap: Sources, entry: Known): Sources {
+  const ofValue = sourcesAt(ofMap, [String(memberAt(entry, ['key']))]);
+  return joinSources([commonSources(ofMap), placedAt(['value'], ofValue)]);
 }
 
 /** Only the workload's own secrets may ride along in a loop, and never as an element or its key. */

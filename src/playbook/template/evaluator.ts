@@ -40,6 +40,8 @@ export interface Scope {
   readonly isInText?: boolean;
   /** The value at a path below a variable or a step's result. Throws TemplateError for an unknown name. */
   lookup(name: string, path: Path): Operand;
+  /** Runs a read that only asks whether a value exists, and so takes no result. */
+  probe?(read: () => Operand): Operand;
   /** Stands in for a member of a written list or map that needs a result. Without it, the whole template waits. */
   readonly deferMember?: (member: Expression) => Rendered;
   /** Hears which attributes the filters found in their items. */
@@ -113,7 +115,8 @@ export function unlessSkipped<T>(read: () => T): T | Missing {
 /** Whether a secret is set is no secret. */
 function test(expression: Of<'test'>, scope: Scope): boolean {
   const read = () => evaluate(expression.operand, scope);
-  const operand = expression.test === 'defined' ? unlessSkipped(read) : read();
+  const probe = () => (scope.probe ? scope.probe(read) : read());
+  const operand = expression.test === 'defined' ? unlessSkipped(probe) : read();
   if (isPending(operand)) {
     if (isGiven(expression.operand)) return expression.test === 'defined';
     throw new NeedsResult();

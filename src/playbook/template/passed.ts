@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { isCollection, type Rendered } from '../../core/secrets/secret.ts';
 import { phraseText } from '../../core/steps/phrases.ts';
+import type { Sources } from '../../core/steps/sources.ts';
 import type { Skip } from '../../core/steps/step.ts';
 import type { SourceLocation } from '../yaml/tree.ts';
 import { TemplateError } from './expression.ts';
@@ -11,6 +12,8 @@ export interface Passed {
   readonly value: Rendered | undefined;
   /** The steps whose results it uses although they are known beforehand. Its readers still run after them. */
   readonly after: readonly string[];
+  /** Of the known results in it. An unknown result names its step itself. */
+  readonly sources?: Sources | undefined;
   /** It is omitted because it reads a step that is skipped. */
   readonly needsSkipped?: true;
 }

@@ -41,6 +41,7 @@ export const facts: fc.Arbitrary<ProviderFact> = fc
       authoritative: fc.constantFrom('roles' as const, 'policy' as const),
       playbook: fc.constantFrom('shop', 'blog'),
       playbook_stack: fc.constant('org'),
+      results_of: fc.constant([factOf('b').urn]),
       credential: fc.constantFrom('admin', 'other'),
       forgotten: fc.constant(true),
       renamed_from: fc.constantFrom(factOf('a').urn, factOf('b').urn),

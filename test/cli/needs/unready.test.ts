@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { refuse } from '../stacks/several/support.ts';
+import { EVENTS, OUTPUTS, openNeeds, published, topicNamed, writeBase } from './support.ts';
+
+const FORMER = { team: 'blue', topic: 'projects/acme-dev/topics/events' };
+const UNREADY = topicNamed('events', 'news', {}, { until: "{{ resource.name == 'other' }}", timeout: 1 });
+
+test('a failed step publishes no output, even one that is known without it', async () => {
+  const stacks = await openNeeds('base');
+  const outputs = { ...OUTPUTS, again: OUTPUTS.topic };
+  writeBase(stacks, outputs, [{ ...EVENTS, input: { ...EVENTS.input, labels: { team: 'red' } } }]);
+  expect((await stacks.json('plan --stack base')).output_changes).toMatchObject([{ name: 'again', unknown: false }]);
+  refuse(stacks, 'PATCH', '/v1/projects/acme-dev/topics/events');
+  await stacks.confirm('apply --stack base', 6);
+  expect(published(stacks)).toEqual(FORMER);
+});
+
+test.each(['--stack base', '--all'])('a false until holds an output back in each apply %s', async (selection) => {
+  const stacks = await openNeeds();
+  const users = ['one', 'two'].map((name) => topicNamed(name, name, { labels: '{{ workload.labels }}' }));
+  stacks.write(users, { workload: { labels: { peer: "{{ needs.shared.outputs.topic | replace('/', '-') }}" } } });
+  await stacks.confirm('apply --all');
+  writeBase(stacks, OUTPUTS, [UNREADY]);
+  stacks.cloud.resetRequests();
+  for (const change of ['create', 'none']) {
+    const { digest, steps } = await stacks.json(`plan ${selection}`);
+    expect(steps[0].change).toBe(change);
+    const report = await stacks.json(`apply ${selection} --confirm ${digest}`);
+    expect(report.output_changes).toMatchObject([{ name: 'topic', outcome: 'kept' }]);
+  }
+  expect(published(stacks)).toEqual(FORMER);
+  expect(stacks.cloud.writes).toEqual(['PUT /v1/projects/acme-dev/topics/news']);
+
+  writeBase(stacks, OUTPUTS, [topicNamed('events', 'news')]);
+  await stacks.confirm(`apply ${selection}`);
+  expect(published(stacks)).toMatchObject({ topic: 'projects/acme-dev/topics/news' });
+});
