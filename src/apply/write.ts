@@ -308,7 +308,9 @@ function operationOf(execution: Execution, run: StepRun, nonce = execution.nonce
 function endOf(run: StepRun, result: WriteResult, facts: readonly ProviderFact[], durationMs: number): StepEnd {
   if (result.kind === 'stale') return { outcome: 'refused', diagnostics: [run.locate(result.why)], durationMs };
   if (result.kind !== 'done' && result.kind !== 'noop') {
-    const diagnostics = [result.why, result.partly ?? []].flat().map((found) => run.locate(found));
+    const diagnostics = [result.why, result.partly ?? [], result.warnings ?? []]
+      .flat()
+      .map((found) => run.locate(found));
     return { outcome: result.kind, diagnostics, operation: openOperation(result), durationMs };
   }
   const outcome = SUCCESS[result.kind][run.change === 'delete' ? 'delete' : 'ensure'];

@@ -24,6 +24,7 @@ import {
   reviewAuthoritativeSteps,
   warnOfUsedDeletes,
 } from './passes/own-steps.ts';
+import { warnOfScheduledDestructions } from './passes/scheduled-destructions.ts';
 import {
   findUndeclaredResources,
   planPrunes,
@@ -66,6 +67,7 @@ const PASSES: readonly Pass[] = [
   refuseLockouts,
   findLeavingResources,
   warnOfOutages,
+  warnOfScheduledDestructions,
   // A resource that must be deleted first takes its users' deletes with it...
   awaitDeletedUsers,
   deleteCollidingFirst,

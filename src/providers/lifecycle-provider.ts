@@ -236,6 +236,8 @@ export interface Creation {
 
 /** The progress of a write that stopped between its requests. */
 export interface PartialWrite extends Creation {
+  /** The lasting effects of the requests that succeeded, such as a scheduled destruction. */
+  readonly warnings?: readonly Diagnostic[];
   /** Says which requests succeeded. */
   readonly partly?: Diagnostic;
   /** The managed fields after those requests. */

@@ -128,6 +128,10 @@ export const PROVIDERS = {
     'The resource is stopped or disabled',
     "The resource's fields may be as declared, but the resource is not running. People stop resources on purpose, so this warning does not change the exit code.",
   ),
+  DESTRUCTION_SCHEDULED: warn(
+    'A key version is scheduled for destruction',
+    'The version has stopped working. After the given time, nobody can decrypt the data that it encrypted. Declaring the key again does not stop the destruction. This warning does not change the exit code.',
+  ),
   VALUE_REMAINS: warn(
     'The value stays readable',
     "Each new version of a Lockbox secret copies the entries of the version before it. So after infra deletes an entry, its value can still be read from a version that somebody or another step added, by that version's id.",

@@ -146,6 +146,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   ACTION_NEEDED: 'Do what the hint says, or what the cloud documents for that state.',
   STATE_UNKNOWN: 'Look at the resource in the cloud. To wait for a state, give the step an `until`.',
   OUT_OF_SERVICE: 'If the resource should run, start or enable it with the cloud\'s own tools.',
+  DESTRUCTION_SCHEDULED: 'If you still need the version, restore it before that time, and then enable it.',
   VALUE_REMAINS: 'Revoke the value in the system that accepts it. To avoid such copies, give each entry a Lockbox secret of its own.',
   SSH_LOGIN: 'Declare the keys in `ssh_public_keys` in place of `ssh_public_key`.',
 

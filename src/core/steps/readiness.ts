@@ -39,11 +39,16 @@ export function isAboutReadiness({ code }: Diagnostic): boolean {
   return Object.values<string>(CODES).includes(code);
 }
 
+export function isScheduledDestruction({ code }: Diagnostic): boolean {
+  return code === 'DESTRUCTION_SCHEDULED';
+}
+
 const PENDING_WORDS: Readonly<Partial<Record<string, string>>> = {
   NOT_READY: 'not ready',
   ACTION_NEEDED: 'waiting for somebody',
   STATE_UNKNOWN: 'in an unknown state',
   OUT_OF_SERVICE: 'stopped or disabled',
+  DESTRUCTION_SCHEDULED: 'with a scheduled destruction',
   MACHINE_STOPPED: 'stopped',
 } satisfies Partial<Record<Code, string>>;
 

@@ -403,6 +403,8 @@ export interface ResourceTraits {
   readonly holdsData?: boolean;
   /** A plan shows the resource's deletion as the danger `data-loss`. Unlike `holdsData`, this gives no protection. */
   readonly losesData?: boolean;
+  /** A delete only schedules the destruction of its data. Until then, a read warns with `DESTRUCTION_SCHEDULED`. */
+  readonly isDestroyedLater?: boolean;
   /** The cloud has its own deletion protection setting for such a resource. */
   readonly canBeGuarded?: boolean;
   /** The cloud itself refuses to delete the resource while its container's deletion protection is on. */

@@ -1,4 +1,6 @@
 import { type AppliedStep, goesWithContainer, isPending, type Outcome } from '../../core/documents/plan.ts';
+import { isHeldByCloud } from '../../core/steps/occupants.ts';
+import { isScheduledDestruction } from '../../core/steps/readiness.ts';
 import { doubtAbout, staysForOthers } from './step.ts';
 import { verbOf } from './words.ts';
 
@@ -40,6 +42,16 @@ export function wentWithContainer(step: AppliedStep): boolean {
   return step.outcome === 'absent' && goesWithContainer(step);
 }
 
+/** The delete is unfinished, so its outcome is `failed`. But the data is out of reach, and will be destroyed. */
+export function hasScheduledDestruction({ change, outcome, diagnostics }: AppliedStep): boolean {
+  return change === 'delete' && outcome === 'failed' && diagnostics.some(isScheduledDestruction);
+}
+
+/** Nothing went wrong with the delete: only the cloud's delay keeps it from ending. */
+export function awaitsDestruction(step: AppliedStep): boolean {
+  return hasScheduledDestruction(step) && step.diagnostics.some(isHeldByCloud);
+}
+
 const LOG_FAILURES = ['LOG_WRITE', 'LOG_DENIED', 'LOG_UNAVAILABLE', 'LEASE_LOST'];
 
 function isUnrecorded({ outcome, diagnostics }: AppliedStep): boolean {
@@ -50,6 +62,7 @@ function isUnrecorded({ outcome, diagnostics }: AppliedStep): boolean {
 export function doneWords(step: AppliedStep): string {
   if (isAbsentAdoption(step)) return 'not there, not adopted';
   if (wentWithContainer(step)) return 'gone with its container';
+  if (awaitsDestruction(step)) return 'destruction scheduled, not yet deleted';
   if (isNotStarted(step)) return 'not started';
   if (isUnrecorded(step)) return 'uncertain: sent, but not recorded';
   if (step.outcome === 'uncertain' && step.diagnostics.some(({ answer }) => answer !== undefined))

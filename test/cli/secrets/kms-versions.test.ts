@@ -173,7 +173,7 @@ describe('the delete of a key', () => {
       services,
     };
     const cloud = await openRealisticCloud({ seed: { projects: [project] } });
-    await applySteps(cloud, released);
+    await applySteps(cloud, released, { poll: { interval_ms: 1000 } });
     const held = await destroyAll(cloud);
     expectExit(held, 7);
     expect(held.stdout).toContain('It destroys the last one at');

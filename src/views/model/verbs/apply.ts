@@ -13,7 +13,9 @@ import { count, escapeText, nonZero } from '../../text.ts';
 import { verdictLine } from '../all-clear.ts';
 import { otherStacksSentence, stepDangerLines, withoutQuoted } from '../dangers.ts';
 import {
+  awaitsDestruction,
   doneWords,
+  hasScheduledDestruction,
   isAbsentAdoption,
   isNotStarted,
   type OutcomeClass,
@@ -165,7 +167,7 @@ export function withoutWarningsOf(plan: View, report: View): View {
 function mayHaveHappened(step: AppliedStep): boolean {
   const kind = outcomeClass(step);
   if (kind === 'idle') return step.change === 'none';
-  return kind !== 'undone' || (step.change === 'replace' && step.outcome === 'failed');
+  return kind !== 'undone' || hasScheduledDestruction(step) || (step.change === 'replace' && step.outcome === 'failed');
 }
 
 const TITLES = { plan: 'Apply of', apply: 'Apply of', adopt: 'Adoption of', destroy: 'Destruction of' } as const;
@@ -229,6 +231,7 @@ function outcomeCounts(report: ApplyReport): string {
   const notStarted = steps.filter(isNotStarted).length;
   const doubted = steps.filter((step) => step.outcome === 'noop' && doubtAbout(step) !== null);
   const left = steps.filter((step) => step.outcome === 'noop' && staysForOthers(step)).length;
+  const scheduled = steps.filter(awaitsDestruction).length;
   const carried = steps.filter(wentWithContainer).length;
   const isRecorded = (step: AppliedStep) => isPending(step) && step.change === 'none' && doubtAbout(step) === null;
   const recorded = steps.filter((step) => step.outcome === 'noop' && isRecorded(step) && !staysForOthers(step)).length;
@@ -245,7 +248,8 @@ function outcomeCounts(report: ApplyReport): string {
     read: summary.read,
     held: summary.held,
     blocked: summary.blocked,
-    failed: summary.failed,
+    'scheduled for destruction': scheduled,
+    failed: summary.failed - scheduled,
     refused: summary.refused,
     'rolled back': summary.rolled_back,
     'still running': summary.pending,

@@ -102,6 +102,15 @@ function createVersion(request: StoreRequest): Json {
   return create({ ...about(request, `${request.name}/${lastVersion}`), body: version });
 }
 
+/** The wrapped material and the import job are not checked. */
+function importVersion(request: StoreRequest): Json {
+  const key = withStoredVersions(request);
+  const lastVersion = Number(key['lastVersion']) + 1;
+  store(request, { ...key, lastVersion });
+  const { generateTime: importTime, ...version } = newVersion(key, lastVersion, request.world.now());
+  return store(request, { ...version, importJob: request.body['importJob'], importTime, reimportEligible: true });
+}
+
 function listVersions(request: StoreRequest): Json {
   const { world, query, name } = request;
   const wanted = /^state\s*[=:]\s*(\w+)$/.exec(query['filter'] ?? '')?.[1];
@@ -122,6 +131,7 @@ function keyOfVersionIn(states: readonly string[], request: StoreRequest): JsonO
 const VERSIONS: Habits = {
   methods: {
     create: createVersion,
+    import: importVersion,
     get: readVersion,
     list: listVersions,
     update: (request) => {
@@ -139,6 +149,7 @@ const VERSIONS: Habits = {
       return store(request, { ...version, state: 'DISABLED' });
     },
     delete: (request) => {
+      if ('importTime' in readVersion(request)) throw precondition([], `${request.name} was imported.`);
       // Only the realistic mode waits for the destruction.
       keyOfVersionIn(request.world.knobs.realistic ? ['DESTROYED'] : ['DESTROYED', 'DESTROY_SCHEDULED'], request);
       return remove(request);

@@ -1,20 +1,30 @@
 // Google deletes only a key without versions, and only a version that is destroyed. It destroys a version some time
 // after the request, by default 30 days. So a delete schedules the destruction, and a later run finishes it.
 
-import { diagnostic } from '../../../../core/diagnostics.ts';
-import type { PresentObservation } from '../../../../core/steps/resource.ts';
+import { advice, infra, SOME_URN } from '../../../../core/advice.ts';
+import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
+import { compareText } from '../../../../core/graph.ts';
+import type { Observation, PresentObservation } from '../../../../core/steps/resource.ts';
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
+import type { Target } from '../../../lifecycle-provider.ts';
 import type { BuiltKind } from '../../generic/model/refine.ts';
 import { unreadable } from '../../reads/observing.ts';
 import { type ListAnswer, mapAnswer, type Reads } from '../../reads/reads.ts';
 import type { ApiRequest } from '../../transport/client.ts';
-import { kmsRequest, listVersions, numberOf } from './versions.ts';
+import { kmsRequest, listVersions, numberOf, versionCommand } from './versions.ts';
 
 type DeletingChange = NonNullable<PresentObservation['change']> & { readonly versions?: readonly JsonObject[] };
+
+const SECONDS_A_DAY = 86_400;
 
 const isVersion = (name: string) => name.includes('/cryptoKeyVersions/');
 
 export const hasMaterial = ({ state }: JsonObject) => state === 'ENABLED' || state === 'DISABLED';
+
+export const isScheduled = ({ state }: JsonObject) => state === 'DESTROY_SCHEDULED';
+
+/** Google does delete a version whose import has failed. */
+const wasImported = ({ importTime, state }: JsonObject) => importTime !== undefined && state !== 'IMPORT_FAILED';
 
 /** The versions that go with the delete of this key or version. */
 export async function versionsIn(name: string, reads: Reads): Promise<ListAnswer> {
@@ -40,13 +50,12 @@ export const deleteOf = (version: JsonObject) => kmsRequest('DELETE', textAt(ver
 export function withDestruction(built: BuiltKind): BuiltKind {
   return {
     ...built,
+    traits: { ...built.traits, isDestroyedLater: true },
     observe: async (target, reads) => {
       const seen = await built.observe(target, reads);
-      if (!target.forDelete || seen.kind !== 'present' || seen.change === undefined) return seen;
-      const listed = await versionsIn(seen.id ?? '', reads);
-      if (listed.kind === 'failed') return unreadable(listed, target);
-      const change: DeletingChange = { ...seen.change, versions: listed.value };
-      return { ...seen, change, warnings: [...seen.warnings, ...listed.value.filter(hasMaterial).map(destroyed)] };
+      if (seen.kind !== 'present') return seen;
+      if (target.forDelete) return observeDelete(seen, target, reads);
+      return { ...seen, warnings: [...(await destructionWarnings(seen, reads)), ...seen.warnings] };
     },
     requests: (context) => {
       const { change, observation } = context;
@@ -56,6 +65,60 @@ export function withDestruction(built: BuiltKind): BuiltKind {
       return [...destructionOf(observation, versions), ...deletes, ...built.requests(context)];
     },
   };
+}
+
+/** A key's own JSON shows only its primary version, and a signing key has none. So the versions are listed. */
+async function destructionWarnings({ id, resource }: PresentObservation, reads: Reads): Promise<Diagnostic[]> {
+  if (isVersion(id ?? '')) return scheduledDestruction([objectOf(resource)]);
+  const listed = await listVersions(id ?? '', reads);
+  if (listed.kind === 'ok') return scheduledDestruction(listed.value);
+  if (listed.status === 404) return [];
+  const detail = `Its versions could not be listed, so a scheduled destruction may go unnoticed: ${listed.why.detail}`;
+  const hint = 'Listing them needs the permission cloudkms.cryptoKeyVersions.list.';
+  const ofPrimary = scheduledDestruction([objectOf(objectOf(resource)['primary'])]);
+  return [...ofPrimary, diagnostic('STATE_UNKNOWN', detail, { hint, severity: 'warning' })];
+}
+
+/** One warning for all the versions that await their destruction, the most urgent first. */
+export function scheduledDestruction(versions: readonly JsonObject[]): Diagnostic[] {
+  const timeOf = (version: JsonObject) => textAt(version, 'destroyTime');
+  const scheduled = versions.filter(isScheduled).sort((a, b) => compareText(timeOf(a), timeOf(b)));
+  const [first] = scheduled;
+  if (first === undefined) return [];
+  const dates = shortList(scheduled.map((version) => `version ${numberOf(version)} at ${timeOf(version)}`));
+  const hint = advice`To keep a version, restore it before then, and enable it. To restore the first: ${versionCommand('restore', first)}`;
+  return [diagnostic('DESTRUCTION_SCHEDULED', `Google destroys ${dates}.`, { hint })];
+}
+
+async function observeDelete(seen: PresentObservation, target: Target, reads: Reads): Promise<Observation> {
+  if (seen.change === undefined) return seen;
+  const listed = await versionsIn(seen.id ?? '', reads);
+  if (listed.kind === 'failed') return unreadable(listed, target);
+  const versions = listed.value;
+  const warnings = [...scheduledDestruction(versions), ...seen.warnings];
+  const imported = versions.find(wasImported);
+  if (imported !== undefined) return { ...seen, warnings, blockers: [neverDeleted(imported, target)] };
+  const change: DeletingChange = { ...seen.change, versions };
+  const losses = versions.filter(hasMaterial).map(destroyed);
+  const waits = losses.length > 0 || versions.some(isScheduled);
+  return { ...seen, change, warnings: [...warnings, ...losses, ...(waits ? [takesTwoRuns(seen)] : [])] };
+}
+
+/** Such a delete could never end, so it must not begin by destroying the versions. */
+function neverDeleted(version: JsonObject, { declaration }: Target): Diagnostic {
+  const detail = `Version ${numberOf(version)} was imported. Google never deletes an imported version, or its key.`;
+  const hint = advice`To destroy its material, run \`${versionCommand('destroy', version)}\`. Remove the delete step, if there is one. To give the resource up: ${infra('forget', declaration.urn ?? SOME_URN)}`;
+  return diagnostic('UNSUPPORTED', detail, { hint });
+}
+
+function takesTwoRuns({ id, resource }: PresentObservation): Diagnostic {
+  const days = Math.ceil(Number.parseFloat(textAt(objectOf(resource), 'destroyScheduledDuration')) / SECONDS_A_DAY);
+  const delay = Number.isNaN(days) ? 'by default 30 days' : `${days} ${days === 1 ? 'day' : 'days'}`;
+  const order = isVersion(id ?? '')
+    ? 'Google deletes a version only after destroying it'
+    : 'Google deletes the key only after its versions, which it destroys first';
+  const detail = `${order}. That takes ${delay}, so a later run must finish the delete.`;
+  return diagnostic('CONTENTS_GO', detail, { severity: 'warning' });
 }
 
 /**

@@ -11,7 +11,15 @@ import { sendWhenFree } from '../../writes/busy.ts';
 import { operationReader } from '../../writes/operation-reader.ts';
 import { done, failed, partlyDone, stale, unfinished } from '../../writes/results.ts';
 import { freshReads, patientReads } from '../../writes/writing.ts';
-import { deleteOf, destructionOf, hasMaterial, plannedVersions, versionsIn } from './destruction.ts';
+import {
+  deleteOf,
+  destructionOf,
+  hasMaterial,
+  isScheduled,
+  plannedVersions,
+  scheduledDestruction,
+  versionsIn,
+} from './destruction.ts';
 import { rotationOf } from './rotation.ts';
 import { lastNumber, listVersions, namedVersion, notNext, numberOf } from './versions.ts';
 
@@ -88,15 +96,18 @@ async function deleteVersions(operation: WriteOperation, writing: Writing): Prom
   if (further !== undefined) return stale(operation, `version ${numberOf(further)} was made or restored`);
 
   const succeeded: ApiRequest[] = [];
-  const stop = (result: WriteResult) =>
-    'why' in result && succeeded.length > 0 ? partlyDone(result, succeeded, null) : result;
-  const scheduled = listed.value.filter(({ state }) => state === 'DESTROY_SCHEDULED');
+  const answers: JsonObject[] = [];
+  const stop = (result: WriteResult): WriteResult =>
+    'why' in result && succeeded.length > 0
+      ? { ...partlyDone(result, succeeded, null), warnings: scheduledDestruction(answers) }
+      : result;
   for (const request of observation === null ? [] : destructionOf(observation, listed.value)) {
     const sent = await sendWhenFree(writing, operation, request, { read: atOnce });
     if (sent.kind !== 'ok') return stop(unfinished(operation, sent));
     succeeded.push(request);
-    if (sent.body?.['state'] === 'DESTROY_SCHEDULED') scheduled.push(sent.body);
+    answers.push(sent.body ?? {});
   }
+  const scheduled = [...listed.value, ...answers].filter(isScheduled);
   const read = operationReader({ collection: { api: { prefix: 'v1/' }, base: '' }, name: id, collectionName: id });
   for (const version of listed.value) {
     const sent = await sendWhenFree(writing, operation, deleteOf(version), { read });

@@ -1,17 +1,27 @@
 // The versions of a key. Google numbers them from 1, and never gives a number twice.
 
+import { onRealCloud } from '../../../../core/advice.ts';
 import { diagnostic } from '../../../../core/diagnostics.ts';
 import { displayObject, type JsonObject, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import type { BuiltKind } from '../../generic/model/refine.ts';
 import { type ListAnswer, mapAnswer, type Reads } from '../../reads/reads.ts';
-import { encodeName } from '../../tables/names.ts';
+import { encodeName, idsIn } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
+
+const VERSION_NAME = 'projects/*/locations/*/keyRings/*/cryptoKeys/*/cryptoKeyVersions/*';
 
 export function kmsRequest(method: ApiRequest['method'], name: string, verb = '', body?: JsonObject): ApiRequest {
   return { service: 'cloudkms.googleapis.com', method, path: `v1/${encodeName(name)}${verb}`, ...(body && { body }) };
 }
 
 export const numberOf = (version: JsonObject) => Number(textAt(version, 'name').replace(/.*\//, ''));
+
+/** The `gcloud` command that acts on a version. */
+export function versionCommand(verb: 'destroy' | 'restore', version: JsonObject) {
+  const [project, location, ring, key, number] = idsIn(textAt(version, 'name'), VERSION_NAME) ?? [];
+  const flags = `--key ${key} --keyring ${ring} --location ${location} --project ${project}`;
+  return onRealCloud(`gcloud kms keys versions ${verb} ${number} ${flags}`);
+}
 
 /** Lists a key's versions, the oldest first. */
 export async function listVersions(key: string, reads: Reads): Promise<ListAnswer> {
