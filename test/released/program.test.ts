@@ -8,8 +8,9 @@ import { builtCli } from '../support/safety/built-cli.ts';
 import { leftFolder, RELEASED } from './left-folder.ts';
 
 const RELEASES = [
-  { release: '0.4.0', interfaces: 21 },
-  { release: '0.5.0', interfaces: 22 },
+  { release: '0.4.0', interfaces: 21, eventTypes: 18 },
+  { release: '0.5.0', interfaces: 22, eventTypes: 18 },
+  { release: '0.6.0', interfaces: 25, eventTypes: 19 },
 ];
 const STRICT = ['--strict', '--exactOptionalPropertyTypes', '--noUncheckedIndexedAccess'];
 const NODE = ['--module', 'node16', '--types', 'node', '--typeRoots', join(ROOT, 'node_modules/@types')];
@@ -32,7 +33,7 @@ type Filled<T> = T extends object ? { [K in keyof T]-?: Filled<T[K]> } : T;
 type Keeps<Given extends Wanted, Wanted> = Given;
 `;
 
-describe.each(RELEASES)('$release', ({ release, interfaces }) => {
+describe.each(RELEASES)('$release', ({ release, interfaces, eventTypes }) => {
   const program = join(RELEASED, release, 'program');
 
   beforeAll(async () => {
@@ -55,7 +56,7 @@ describe.each(RELEASES)('$release', ({ release, interfaces }) => {
     const types = readFileSync(join(program, 'library.d.ts'), 'utf8');
     const names = Array.from(types.matchAll(/^export interface (\w+)/gm), ([, name = '']) => name);
     const events = Array.from(types.matchAll(/^ {2}type: ('\w+');$/gm), ([, type]) => `InfraEvent & { type: ${type} }`);
-    expect([names.length, events.length]).toEqual([interfaces, 18]);
+    expect([names.length, events.length]).toEqual([interfaces, eventTypes]);
     const checks = [...names, ...events].flatMap((name) => {
       const keys = `keyof Then.${name}, keyof Now.${name}`;
       if (name === 'Infra') return [keys];

@@ -7,6 +7,8 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 import { differences } from './compare.ts';
 import { commandsOf } from './left-folder.ts';
 
+const BEFORE_060 = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0'];
+
 /** Results that a later version corrected, with the expected differences. */
 const CORRECTED: Readonly<Record<string, readonly string[]>> = {
   // Equal elements of a loop count once.
@@ -37,6 +39,12 @@ function isFilledIn(name: string, line: string): boolean {
   return new RegExp(`^${around.join('[\\w/]+')}$`).test(after);
 }
 
+function isCorrectedBy060(release: string, name: string, line: string): boolean {
+  return (
+    BEFORE_060.includes(release) && (KEPT_CLAIMS[name]?.test(line) || LIVE_LINK.test(line) || isFilledIn(name, line))
+  );
+}
+
 function read(text: string): unknown {
   return text.startsWith('{\n') || text.indexOf('\n') === text.length - 1
     ? JSON.parse(text)
@@ -48,7 +56,7 @@ function read(text: string): unknown {
 
 const digestIn = (document: unknown) => (document as { digest?: string }).digest;
 
-test.each(['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0'])(
+test.each([...BEFORE_060, '0.6.0'])(
   'the commands of %s give the same exit codes, digests and JSON keys, in the same order',
   async (release) => {
     const folder = join(ROOT, 'fixtures/released', release);
@@ -64,11 +72,7 @@ test.each(['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0'])(
       digests.set(digestIn(released), digestIn(read(ended.stdout)));
       const corrected = CORRECTED[`${release}/${name}`] ?? [];
       const found = differences(released, read(ended.stdout)).filter(
-        (line) =>
-          !corrected.some((place) => line.startsWith(place)) &&
-          !KEPT_CLAIMS[name]?.test(line) &&
-          !LIVE_LINK.test(line) &&
-          !isFilledIn(name, line),
+        (line) => !corrected.some((place) => line.startsWith(place)) && !isCorrectedBy060(release, name, line),
       );
       expect.soft({ name, code: ended.code, found }).toEqual({ name, code, found: [] });
     }

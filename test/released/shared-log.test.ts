@@ -6,7 +6,7 @@ import { BUCKET } from '../support/team-project.ts';
 import { differences } from './compare.ts';
 import { json, leftFolder, released } from './left-folder.ts';
 
-const FIXTURES = ['0.3.0/team', '0.4.0/team', '0.5.0/team'];
+const FIXTURES = ['0.3.0/team', '0.4.0/team', '0.5.0/team', '0.6.0/team'];
 
 /** A bucket with the objects that a release left, and a machine that has no plan of its own. */
 async function leftBucket(fixture: string) {
@@ -30,11 +30,14 @@ test.each(FIXTURES)('the segments and the checkpoint of %s give the same head an
     expect((await run('plan', playbook, '--detailed-exitcode')).code).toBe(0);
 });
 
-test('the key, the marks and the authoritative grants in the shared log of 0.5.0 plan no change', async () => {
-  const run = await leftBucket('0.5.0/team');
-  const { code, document } = await run('plan', 'data.yaml', '--detailed-exitcode');
-  expect([code, document.summary.none]).toEqual([0, 16]);
-});
+test.each(['0.5.0/team', '0.6.0/team'])(
+  'the key, the marks and the authoritative grants in the shared log of %s plan no change',
+  async (fixture) => {
+    const run = await leftBucket(fixture);
+    const { code, document } = await run('plan', 'data.yaml', '--detailed-exitcode');
+    expect([code, document.summary.none]).toEqual([0, 16]);
+  },
+);
 
 test.each(FIXTURES)('a plan shared in %s is applied by its digest alone', async (fixture) => {
   const run = await leftBucket(fixture);

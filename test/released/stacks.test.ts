@@ -1,16 +1,21 @@
-// Stacks of an infra.yaml as the releases left them: previews, baselines, Yandex's services, marks, keys and grants.
+// Stacks of an infra.yaml as the releases left them: previews, baselines, Yandex's services, marks, keys, grants, needs.
 import { describe, expect, test } from 'vitest';
 import { infra } from '../support/cli-process.ts';
 import { differences } from './compare.ts';
 import { commandsOf, json, leftFolder, released } from './left-folder.ts';
 
-const ACCESS = '0.5.0/access';
-const STACKS = ['0.4.0/stacks', '0.5.0/stacks'];
+const ACCESS = ['0.5.0/access', '0.6.0/access'];
+const STACKS = ['0.4.0/stacks', '0.5.0/stacks', '0.6.0/stacks'];
+const JOINED = '0.6.0/joined';
 
 /** For each fixture, the plans that were reviewed and not applied. */
 const PENDING = [
   ...STACKS.map((fixture) => ({ fixture, plans: ['preview', 'updates', 'prune', 'services'] })),
-  { fixture: ACCESS, plans: ['removals', 'rotation', 'rotation-yc'] },
+  ...ACCESS.map((fixture) => ({ fixture, plans: ['removals', 'rotation', 'rotation-yc'] })),
+  {
+    fixture: JOINED,
+    plans: ['several', 'several-prune', 'members', 'rename-service', 'rename-queue', 'rename-account'],
+  },
 ];
 
 async function built(cwd: string, argv: readonly string[]) {
@@ -24,7 +29,7 @@ const outcomesOf = ({ steps = [] }: { steps?: { address: string; outcome: string
 describe.each(PENDING)('$fixture', ({ fixture, plans }) => {
   const named = (pattern: string) => commandsOf(fixture).filter(({ name }) => new RegExp(`^(${pattern})$`).test(name));
 
-  test.each(named(`(settled|drift)-.*|plan-(${plans.join('|')}|adopt|destroy-.*)|output|log-owned`))(
+  test.each(named(`(settled|drift)-.*|plan-(${plans.join('|')}|adopt|destroy-.*)|output|why|log-owned`))(
     '$name gives the same exit code, digest and JSON keys',
     async ({ name, code, argv }) => {
       const [before, now] = [released(fixture, name), await json(leftFolder(fixture), ...argv)];
@@ -57,8 +62,8 @@ test.each(STACKS)('the baselines of %s still show the fields that somebody chang
   ]);
 });
 
-test('the creation marks of 0.5.0 still tell its own bucket from a namesake', async () => {
-  const { document } = await built(leftFolder(ACCESS), [
+test.each(ACCESS)('the creation marks of %s still tell its own bucket from a namesake', async (fixture) => {
+  const { document } = await built(leftFolder(fixture), [
     'destroy',
     '--stack',
     'data',
@@ -70,4 +75,13 @@ test('the creation marks of 0.5.0 still tell its own bucket from a namesake', as
     { address: 'buckets[exports]', change: 'delete' },
     { address: 'buckets[scratch]', change: 'none', diagnostics: [{ code: 'NAMESAKE' }] },
   ]);
+});
+
+test('a stack that is planned alone reads the outputs that 0.6.0 published, until newer ones follow', async () => {
+  const cwd = leftFolder(JOINED);
+  const planApp = () => built(cwd, ['plan', '--stack', 'app', '--emulator', '--detailed-exitcode']);
+  expect((await planApp()).code).toBe(0);
+  const { digest } = (await json(cwd, 'plan', '--stack', 'net', '--emulator')).document;
+  expect((await json(cwd, 'apply', '--emulator', '--confirm', digest)).code).toBe(0);
+  expect(await planApp()).toMatchObject({ code: 2, document: { summary: { update: 1 } } });
 });
