@@ -26,6 +26,7 @@ import { slowApply } from './support/slow-apply.mjs';
 import { startUp } from './support/start-up.mjs';
 import { createThreeHundred, rateLimited, readThreeHundred, twentyStacks } from './support/ten-projects.mjs';
 import { terraform, terraformFolders } from './support/terraform.mjs';
+import { uses } from './support/uses.mjs';
 import { watching } from './support/watching.mjs';
 import { yandex } from './support/yandex.mjs';
 
@@ -48,6 +49,7 @@ const SUITES = {
   'data-file': dataFile,
   'many-resources': manyResources,
   rename,
+  uses,
   'slow-apply': slowApply,
   watching,
   yandex,
