@@ -9,6 +9,7 @@ const FREE: ReadonlySet<string> = new Set([
   'creation_mark',
   'creationTimestamp',
   'updateTime',
+  'expirationTime',
   'etag',
   'fingerprint',
   'head',
