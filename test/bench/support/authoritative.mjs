@@ -7,15 +7,15 @@ import { seedOfProjects } from './playbooks.mjs';
 const POLICIES = 200;
 const LATENCY_MS = 50;
 const PROJECTS = Array.from({ length: POLICIES }, (_, index) => `bench-project-${index}`);
-const FORMER = { 'roles/browser': ['group:staff@example.com', 'user:leaver@example.com'] };
-const WANTED = { 'roles/browser': ['group:staff@example.com', 'user:joiner@example.com'], 'roles/editor': [] };
+export const FORMER = { 'roles/browser': ['group:staff@example.com', 'user:leaver@example.com'] };
+export const WANTED = { 'roles/browser': ['group:staff@example.com', 'user:joiner@example.com'], 'roles/editor': [] };
 
 /** A plan of 200 authoritative policies, each with a grant that stays, one to add and one to remove, at 50 ms a call. */
 export function authoritative({ folder, cli }) {
   return withEmulator({ folder }, seedOfProjects(PROJECTS), LATENCY_MS, async ({ origin, requests, env }) => {
     const infra = (...words) => run([cli, ...words, 'access.yaml', '--format', 'json', '-q'], { cwd: folder, env });
     const planOf = async (members) => {
-      writeFileSync(join(folder, 'access.yaml'), playbook(origin, members));
+      writeFileSync(join(folder, 'access.yaml'), playbook(origin, members, PROJECTS));
       await requests();
       const { ms, stdout } = await infra('plan');
       return { ms, ...JSON.parse(stdout), ...(await requests()) };
@@ -35,11 +35,11 @@ export function authoritative({ folder, cli }) {
   });
 }
 
-function playbook(endpoint, members) {
+export function playbook(endpoint, members, projects) {
   const auth = { type: 'bearer', token_env: 'INFRA_BENCH_TOKEN' };
   const access = {
     step: 'access',
-    loop: { in: PROJECTS, iterator: 'project' },
+    loop: { in: projects, iterator: 'project' },
     action: 'google.cloudresourcemanager.projects.iam.ensure_binding',
     input: { project_id: '{{ iter.project }}', authoritative: 'policy', members },
   };

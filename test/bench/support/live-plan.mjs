@@ -8,9 +8,9 @@ import { NO_SLOWER } from './report.mjs';
 const LATENCY_MS = 50;
 const AT_ONCE = '50';
 const ROUNDS = 5;
-const FOLDERS = Array.from({ length: 10 }, (_, index) => `unit-${index}`);
-const PROJECTS_EACH = 50;
-const SERVICES = ['dns', 'run', 'logging', 'monitoring', 'pubsub'].map((name) => `${name}.googleapis.com`);
+export const FOLDERS = Array.from({ length: 10 }, (_, index) => `unit-${index}`);
+export const PROJECTS_EACH = 50;
+export const SERVICES = ['dns', 'run', 'logging', 'monitoring', 'pubsub'].map((name) => `${name}.googleapis.com`);
 
 /** A plan of 500 projects with five services each that has nothing to do, at 50 ms a call. */
 export function livePlan({ folder, cli }) {

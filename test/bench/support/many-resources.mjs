@@ -5,8 +5,8 @@ import { round, run } from './measure.mjs';
 import { resourcesIn, seedOfProjects } from './playbooks.mjs';
 
 const PROJECTS = Array.from({ length: 20 }, (_, index) => `bench-project-${index}`);
-const EACH = 20;
-const KINDS = {
+export const EACH = 20;
+export const KINDS = {
   'pubsub.topics': { name: 'projects/$project/topics/$id', labels: { team: 'web' } },
   'secretmanager.secrets': { name: 'projects/$project/secrets/$id', replication: { automatic: {} } },
   'compute.addresses': { name: 'projects/$project/regions/us-east1/addresses/$id', description: 'bench' },

@@ -7,6 +7,8 @@ import { resourcesIn, seedOfProjects } from './playbooks.mjs';
 const PROJECTS = Array.from({ length: 20 }, (_, index) => `bench-project-${index}`);
 const MOST_MB = 500;
 
+export const topicsNamed = (prefix) => ({ 'pubsub.topics': { name: `projects/$project/topics/${prefix}-$id` } });
+
 /** One loop's 5,000 topics get new names, so `--prune` deletes 5,000 topics that each wait for 5,000 creates. */
 export function rename({ folder, cli }, each = 250) {
   const count = PROJECTS.length * each;
@@ -14,8 +16,7 @@ export function rename({ folder, cli }, each = 250) {
     const infra = (...words) =>
       run([cli, ...words, 'topics.yaml', '--prune', '--format', 'json', '-q'], { cwd: folder, env });
     const converge = async (prefix) => {
-      const kinds = { 'pubsub.topics': { name: `projects/$project/topics/${prefix}-$id` } };
-      writeFileSync(join(folder, 'topics.yaml'), resourcesIn(origin, PROJECTS, each, kinds));
+      writeFileSync(join(folder, 'topics.yaml'), resourcesIn(origin, PROJECTS, each, topicsNamed(prefix)));
       const plan = await infra('plan');
       return { plan, apply: await infra('apply', '--confirm', JSON.parse(plan.stdout).digest) };
     };

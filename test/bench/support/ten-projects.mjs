@@ -144,12 +144,12 @@ function withTenProjects({ folder, cli }, body, write = inOnePlaybook) {
 }
 
 /** Writes the playbook, and returns the word that selects it. */
-function inOnePlaybook(cwd, origin) {
+export function inOnePlaybook(cwd, origin) {
   writeFileSync(join(cwd, 'resources.yaml'), resourcesIn(origin, PROJECTS, EACH, KINDS));
   return 'resources.yaml';
 }
 
-function inStacks(cwd, origin) {
+export function inStacks(cwd, origin) {
   for (const [stack, places] of STACKS)
     writeFileSync(join(cwd, `${stack}.yaml`), resourcesAt(origin, places, KINDS, { name: stack, stack }));
   const stacks = [...STACKS.keys()].map((stack) => [stack, { playbooks: [`${stack}.yaml`] }]);

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { round, run } from './measure.mjs';
 
-const FOLDER = 'b1gexamplefolder0001';
+export const FOLDER = 'b1gexamplefolder0001';
 const inNetwork = { network_dependency: 'vpc_network_0' };
 
 /** By kind: how many there are, and the input of each. */
@@ -65,9 +65,9 @@ export async function yandex({ folder, cli, isOther }) {
   ];
 }
 
-function playbook() {
+export function playbook(mostOfAKind = Number.POSITIVE_INFINITY) {
   const workflow = Object.entries(RESOURCES).flatMap(([kind, [length, inputOf]]) =>
-    Array.from({ length }, (_, at) => {
+    Array.from({ length: Math.min(length, mostOfAKind) }, (_, at) => {
       const step = `${kind.replace('.', '_')}_${at}`;
       return { step, action: `yandex.${kind}.ensure`, input: inputOf(step.replaceAll('_', '-'), at) };
     }),

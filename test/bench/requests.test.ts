@@ -1,0 +1,114 @@
+// A busy machine blurs times, but not these counts. After a deliberate change, `-u` rewrites requests.txt.
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { infraInside } from '../support/cli-host.ts';
+import type { Ended } from '../support/cli-process.ts';
+import { ACCOUNT_ID, type Cloud, expectExit, ORG_ID, TOKEN } from '../support/e2e/cloud.ts';
+import { openRealisticCloud } from '../support/realistic-cloud.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { GOOGLE_JOBS, type GoogleJob, YANDEX_FOLDER, yandexPlaybook } from './support/jobs.mjs';
+
+/** A folder with a job's playbooks, and their cloud. */
+interface Site {
+  readonly folder: string;
+  readonly selection: string;
+  readonly planFlags: readonly string[];
+  readonly guard: Readonly<Record<string, string>>;
+  run(...argv: readonly string[]): Promise<Ended>;
+  /** The requests so far. */
+  sent(): number;
+}
+
+/** Changes take effect at once, and the fake clock keeps a slow machine from ageing any read. */
+const INSTANT = { knobs: { realistic: false }, operationPolls: 0 };
+
+/** How many commands overlapping Yandex steps start depends on their timing. */
+const ONE_AT_A_TIME = ['--parallelism', '1'];
+
+const JOBS = [
+  ...GOOGLE_JOBS.map((job) => ({ name: job.name, open: () => openGoogleJob(job) })),
+  { name: 'the landing zone', open: openLandingZone },
+  { name: '43 new Yandex resources', open: openYandexJob },
+];
+
+test('each job sends the requests that requests.txt lists', { timeout: 900_000 }, async () => {
+  const rows = [row('job', ['guard', 'plan', 'apply', 'next plan', 'drift'])];
+  for (const { name, open } of JOBS)
+    for (const isGuarded of [false, true]) {
+      const site = await open();
+      setGuard(site.folder, isGuarded ? site.guard : undefined);
+      rows.push(row(name, [isGuarded ? 'yes' : 'no', ...(await countRequests(site))]));
+    }
+  await expect(rows.join('')).toMatchFileSnapshot('requests.txt');
+});
+
+function row(name: string, cells: readonly (string | number)[]): string {
+  return `${name.padEnd(32)}${cells.map((cell) => String(cell).padStart(11)).join('')}\n`;
+}
+
+async function countRequests(site: Site): Promise<readonly number[]> {
+  const converging = await converge(site);
+  const nextPlan = await counted(site, 'plan', site.selection, ...site.planFlags, '--no-save', '--detailed-exitcode');
+  const drift = await counted(site, 'drift', site.selection);
+  return [...converging, nextPlan, drift].map(({ sent }) => sent);
+}
+
+async function converge(site: Site) {
+  const plan = await counted(site, 'plan', site.selection, ...site.planFlags, '--format', 'json');
+  return [plan, await counted(site, 'apply', '--confirm', JSON.parse(plan.stdout).digest)];
+}
+
+async function counted(site: Site, ...argv: readonly string[]) {
+  const before = site.sent();
+  const ended = await site.run(...argv, '-q');
+  expectExit(ended, 0);
+  return { stdout: ended.stdout, sent: site.sent() - before };
+}
+
+function setGuard(folder: string, guard: Site['guard'] | undefined): void {
+  const file = join(folder, 'infra.yaml');
+  const config = existsSync(file) ? parse(readFileSync(file, 'utf8')) : {};
+  writeFileSync(file, JSON.stringify({ ...config, guard }));
+}
+
+function googleSite(cloud: Cloud, selection: string, planFlags: readonly string[] = []): Site {
+  return {
+    folder: cloud.folder,
+    selection,
+    planFlags,
+    guard: { require_org: ORG_ID },
+    run: (...argv) => cloud.run(argv, { INFRA_BENCH_TOKEN: TOKEN }),
+    sent: () => cloud.requests.length,
+  };
+}
+
+async function openGoogleJob({ seed, before, write, flags }: GoogleJob): Promise<Site> {
+  const cloud = await openRealisticCloud({ ...INSTANT, seed });
+  if (before !== undefined) await converge(googleSite(cloud, before(cloud.folder, cloud.emulator.url)));
+  return googleSite(cloud, write(cloud.folder, cloud.emulator.url), flags);
+}
+
+async function openLandingZone(): Promise<Site> {
+  const cloud = await openRealisticCloud(INSTANT);
+  cloud.useFixture('landing-zone');
+  return { ...googleSite(cloud, '--all'), guard: { require_org: ORG_ID, require_billing_account: ACCOUNT_ID } };
+}
+
+/** Each command of `yc` counts as a request. */
+async function openYandexJob(): Promise<Site> {
+  const [cwd, tools] = [temporaryFolder(), temporaryFolder()];
+  writeFileSync(join(cwd, 'playbook.yaml'), yandexPlaybook(5));
+  const state = join(tools, 'state.json');
+  const installed = await infraInside(['emulator', 'yc', '--folder', join(tools, 'bin'), '--state', state]);
+  const commands = `${state}.commands.jsonl`;
+  return {
+    folder: cwd,
+    selection: 'playbook.yaml',
+    planFlags: [],
+    guard: { require_folder: YANDEX_FOLDER },
+    run: (...argv) => infraInside([...argv, ...ONE_AT_A_TIME], { cwd, env: { INFRA_YC: installed.stdout.trim() } }),
+    sent: () => (existsSync(commands) ? readFileSync(commands, 'utf8').split('"event":"start"').length - 1 : 0),
+  };
+}
