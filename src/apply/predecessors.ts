@@ -4,11 +4,11 @@ import type { UndeclaredEntry } from '../core/documents/plan.ts';
 import { closureOf, type Edges, reversed } from '../core/graph.ts';
 import type { Owned } from '../core/log/fold.ts';
 import { localAddress } from '../core/steps/step.ts';
-import { Containment, usesAmong } from '../ownership/containment.ts';
 import type { Ownership } from '../ownership/identity.ts';
-import { keptNeedsAmong } from '../ownership/needs.ts';
 import { stepNameOf } from '../ownership/selection.ts';
+import { KEPT_NEEDS, STATED, useGraph } from '../ownership/uses.ts';
 import { losesData, pruneAlone } from '../plan/deletion/delete-first.ts';
+import { prunedTogether } from '../plan/deletion/phases.ts';
 import type { StepRun } from '../plan/step-run.ts';
 import type { Execution } from './execution.ts';
 
@@ -21,20 +21,12 @@ export function predecessorsInTheWay(execution: Execution, undeclared: readonly 
   const { steps, prepared } = execution;
   const staying = undeclared.filter(({ urn }) => !steps.get(urn)?.endedAs('deleted', 'absent'));
   if (staying.length === 0) return [];
-  const pruned = [...steps.values()].filter(({ item }) => item.isPruned);
-  const isPruned = (address: string) => steps.get(address)?.item.isPruned === true;
-  // For each pruned resource, the pruned users and contents that must be deleted first, or they would keep it.
-  const first = new Map(
-    pruned.map(({ address, item }) => [address, [...item.dependsOn, ...(item.awaits ?? [])].filter(isPruned)]),
-  );
-  const implicitGrants = (urns: ReadonlySet<string>) =>
-    pruned.filter(({ item: { verdict } }) => verdict?.kind === 'within' && urns.has(verdict.container));
+  const pruned = prunedTogether([...steps.values()]);
   return [...steps.values()].filter(isRefusedCreate).flatMap((run) => {
     const old = predecessorsOf(run, staying).map(({ urn }) => urn);
     if (old.length === 0) return [];
-    const needed = closureOf(old, pruned.length > 0 ? first : usersInLog(run.ownership, staying));
-    const targets = [...needed, ...implicitGrants(needed).map(({ address }) => address)];
-    const remaining = targets.filter((urn) => !steps.get(urn)?.endedAs('deleted', 'absent'));
+    const targets = closureOf(old, pruned.size > 0 ? pruned : usersInLog(execution, run.ownership, staying));
+    const remaining = [...targets].filter((urn) => !steps.get(urn)?.endedAs('deleted', 'absent'));
     const detail = `The create of ${run.address} was refused, and ${shortList(old)} still exists. The cloud may refuse to have both.`;
     const data = remaining.filter((urn) => holdsData(execution, run, urn));
     const cost = data.length === 0 ? 'Neither serves in between.' : `That deletes the data in ${shortList(data)}.`;
@@ -47,13 +39,13 @@ export function predecessorsInTheWay(execution: Execution, undeclared: readonly 
  * Maps each undeclared resource's URN to the other undeclared resources that would keep it from deletion: its contents
  * and users. They come from the log, because a plan without `--prune` has no steps for them.
  */
-function usersInLog(ownership: Ownership, undeclared: readonly UndeclaredEntry[]): Edges {
+function usersInLog({ log }: Execution, ownership: Ownership, undeclared: readonly UndeclaredEntry[]): Edges {
   const all = undeclared.flatMap(({ urn, stack }) => ownership.entryOf(urn, stack) ?? []);
   const urns = new Map(all.map(({ urn }) => [ownership.keyOf(urn), urn]));
-  const containment = new Containment(ownership);
-  const [uses, needs] = [usesAmong(ownership, all), keptNeedsAmong(ownership, all)];
+  const graph = useGraph({ ownership, stackRows: log?.stackRows ?? [] });
+  graph.addCandidates(all);
   const keptBy = (user: Owned) =>
-    [...containment.around(user), ...uses(user), ...needs(user)].flatMap((key) => urns.get(key) ?? []);
+    graph.usedBy(user, ['inside', ...STATED, ...KEPT_NEEDS]).flatMap((key) => urns.get(key) ?? []);
   return reversed(new Map(all.map((user) => [user.urn, keptBy(user)])));
 }
 
@@ -71,6 +63,8 @@ const REFUSALS = ['ALREADY_EXISTS', 'FAILED_PRECONDITION', 'INVALID_ARGUMENT', '
  */
 function isRefusedCreate(run: StepRun): boolean {
   if (run.change !== 'create' || run.item.spec.isGrant || !run.endedAs('failed', 'uncertain')) return false;
+  // The create went through, and its resource is only not ready.
+  if (run.end?.isReadAnew) return false;
   const errors = run.end?.diagnostics.filter(isError) ?? [];
   if (run.endedAs('uncertain')) return errors.some(({ answer }) => REFUSALS.some((code) => answer?.startsWith(code)));
   return errors.some((why) => faultOf(why) === 'provider' && why.retryable !== true);

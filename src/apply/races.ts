@@ -4,8 +4,8 @@ import type { ProviderFact } from '../core/log/facts.ts';
 import { assertsOwnership, claimsOn, endsOwnership } from '../core/log/fold.ts';
 import { objectOf } from '../core/values/value.ts';
 import type { IntentBody, LaterRow, OpenIntent } from '../eventlog/event-log.ts';
-import { type Uses, usesAmong } from '../ownership/containment.ts';
 import type { Ownership, Placed } from '../ownership/identity.ts';
+import { type User, useGraph } from '../ownership/uses.ts';
 
 // Locks are by stack, so two runs can reach for one resource. The log orders their rows, and the earlier row wins.
 
@@ -31,7 +31,8 @@ export class Races {
   readonly #releases: WriteIndex;
   /** The claims on resources that keep their first URN, by that URN, each with the URN that identifies its resource. */
   readonly #firstUrns = new Map<string, { readonly write: ConcurrentWrite; readonly unique: string }[]>();
-  #uses: Uses | undefined;
+  /** The claims again, each with its resource as the graph of uses takes it. */
+  readonly #users: { readonly write: ConcurrentWrite; readonly user: User; readonly isNewlyProtected: boolean }[] = [];
 
   /** `open` has the intents that were open when the run read the log. Only those of running stacks can conflict. */
   constructor(ownership: Ownership, open: readonly OpenIntent[]) {
@@ -101,7 +102,7 @@ export class Races {
 
   #whyNotDeleted(fact: ProviderFact): Diagnostic | null {
     const same = this.#claims.find(() => this.#namesOf(fact));
-    const inner = this.#claimsInside.find(() => this.#referencesTo(fact));
+    const inner = this.#claimsInside.find(() => this.#referencesTo(fact)) ?? this.#newUserOf(fact);
     const outer = this.#protections.find(() => this.#containersOf(fact));
     return (
       stale(same, () => 'has claimed this resource since the plan') ??
@@ -151,19 +152,33 @@ export class Races {
   #addClaim(fact: ProviderFact, write: ConcurrentWrite): void {
     const references = this.#referencesTo(fact);
     this.#claims.add([...this.#namesOf(fact), ...references], write);
-    this.#claimsInside.add([...this.#containersOf(fact), ...this.#usedByNewlyProtected(fact)], write);
+    this.#claimsInside.add(this.#containersOf(fact), write);
+    const user = { ...placed(fact), resultsOf: fact.results_of };
+    this.#users.push({ write, user, isNewlyProtected: this.#isNewlyProtected(fact) });
     if (this.#newlyKeepsContents(fact)) this.#protections.add(references, write);
     const unique = this.#uniqueUrnOf(fact);
     if (unique !== null) append(this.#firstUrns, fact.urn, { write, unique });
   }
 
-  /** A plan keeps what any stack's protected resource uses, such as its API or its service account. */
-  #usedByNewlyProtected(fact: ProviderFact): readonly string[] {
+  /** A claim whose resource has come to use the deleted one, or has become protected. The plan has judged neither. */
+  #newUserOf(deleted: ProviderFact): ConcurrentWrite | undefined {
+    if (this.#users.length === 0) return undefined;
+    const ownership = this.#ownership;
+    const graph = useGraph({ ownership, stackRows: [] });
+    graph.addCandidates([{ ...placed(deleted), resourceId: deleted.resource_id ?? null }]);
+    const usesIt = (user: User) =>
+      graph.usesOf(user).some(({ key, sort }) => key === ownership.keyOf(deleted.urn) && sort !== 'parts');
+    const isNews = (user: User, isNewlyProtected: boolean) =>
+      isNewlyProtected || !ownership.ownedAs(user.urn).some(usesIt);
+    return this.#users.find(
+      ({ write, user, isNewlyProtected }) => write.state !== 'failed' && usesIt(user) && isNews(user, isNewlyProtected),
+    )?.write;
+  }
+
+  #isNewlyProtected(fact: ProviderFact): boolean {
     const ownership = this.#ownership;
     const wasProtected = ownership.ownedAs(fact.urn).some((owned) => ownership.isProtected(owned));
-    if (wasProtected || !(fact.protect ?? (!fact.ephemeral && ownership.isProtected(placed(fact))))) return [];
-    this.#uses ??= usesAmong(ownership, [...ownership.model.owned.values()]);
-    return this.#uses(placed(fact)).flatMap((key) => ownership.urnsOf(key));
+    return !wasProtected && (fact.protect ?? (!fact.ephemeral && ownership.isProtected(placed(fact))));
   }
 
   /**

@@ -8,6 +8,7 @@ import { addressInStack } from '../core/steps/step.ts';
 import type { Dependant } from '../ownership/deletion.ts';
 import type { Ownership } from '../ownership/identity.ts';
 import type { Reason } from '../ownership/reason.ts';
+import { useGraph } from '../ownership/uses.ts';
 import { planDeletions } from '../plan/deletion/plan-deletions.ts';
 import { forbiddenRollback } from '../plan/policies.ts';
 import type { LoggedIntent, StepRun } from '../plan/step-run.ts';
@@ -18,7 +19,8 @@ import { conclude, type Execution } from './execution.ts';
  * In each stack where a write failed, deletes the resources that this run created, newest first. That applies only to a
  * provider that stores a create's nonce on the resource (`recovery`); the failures and creates of other providers are
  * ignored. Protected resources stay, with the resources that they need. Nothing is deleted under `--no-rollback`, after
- * a second interrupt, or after `--timeout`. Returns a diagnostic for each stack whose rollback is incomplete.
+ * a second interrupt, after `--timeout`, or once phase two has removed something. Returns a
+ * diagnostic for each stack whose rollback is incomplete.
  */
 export async function rollBack(execution: Execution): Promise<readonly Diagnostic[]> {
   if (!execution.prepared.options.rollback) return [];
@@ -32,12 +34,19 @@ export async function rollBack(execution: Execution): Promise<readonly Diagnosti
       .filter(({ change, end }) => change === 'create' && end?.outcome === 'changed')
       .filter((run): run is StepRun & { intent: LoggedIntent } => run.intent !== null)
       .sort((a, b) => b.intent.sequence - a.intent.sequence);
-    if (execution.abort.aborted) created.reverse();
+    if (whyNoRollback(execution, stack) !== null) created.reverse();
     else await undoSteps(execution, created);
     const kept = created.filter(({ end }) => end?.outcome !== 'rolled_back');
     if (kept.length > 0) incomplete.push(incompleteRollback(execution, stack, kept));
   }
   return incomplete;
+}
+
+function whyNoRollback({ abort, steps }: Execution, stack: string): string | null {
+  if (abort.aborted) return 'the run was stopped';
+  const isRemoved = (run: StepRun) =>
+    run.stack === stack && run.item.phaseOne !== undefined && run.endedAs('deleted', 'uncertain', 'pending');
+  return [...steps.values()].some(isRemoved) ? 'the resources that the new ones replace may be gone' : null;
 }
 
 async function undoSteps(execution: Execution, created: readonly StepRun[]): Promise<void> {
@@ -97,8 +106,10 @@ async function undoSteps(execution: Execution, created: readonly StepRun[]): Pro
   }
 }
 
-function incompleteRollback({ abort, steps }: Execution, stack: string, kept: readonly StepRun[]): Diagnostic {
-  const why = abort.aborted ? ', because the run was stopped' : '';
+function incompleteRollback(execution: Execution, stack: string, kept: readonly StepRun[]): Diagnostic {
+  const { steps } = execution;
+  const cause = whyNoRollback(execution, stack);
+  const why = cause === null ? '' : `, because ${cause}`;
   const detail = `A step failed in stack ${stack}, and the rollback is incomplete${why}. Kept: ${kept.map(({ address }) => address).join(', ')}.`;
   const hint = [...steps.values()].some(({ end }) => end?.outcome === 'uncertain')
     ? advice`${infra('recover', '--rollback')} continues the rollback. To keep the resources instead, run ${infra('recover')} and apply again.`
@@ -160,7 +171,8 @@ export async function* undoCreates<T extends Create>(recorder: Recorder, rollbac
     }),
   );
   for (const { address, needs } of staying) users.push({ name: phrase('user_stays', address), needs: keysOf(needs) });
-  const judge = () => planDeletions({ way: 'rollback', ownership, candidates, staying: { users } });
+  const graph = useGraph({ ownership, stackRows: [] });
+  const judge = () => planDeletions({ way: 'rollback', ownership, graph, candidates, staying: { users } });
   let { outcomes } = await judge();
   for (const create of creates) {
     const outcome = outcomes.get(create.address);

@@ -17,6 +17,7 @@ import {
   notStarted,
   whyStopped,
 } from './execution.ts';
+import { phaseGate } from './phases.ts';
 import { readLate } from './refresh.ts';
 import { mayOvertake, resumePostponed, stillNeeds } from './refused-deletes.ts';
 import { learnSharedClaim } from './shared-steps.ts';
@@ -56,6 +57,7 @@ class Walker {
    * steps with work that depend on it.
    */
   readonly #failedBehind = new Map<StepRun, StepRun>();
+  readonly #whyNotYet: ReturnType<typeof phaseGate>;
   readonly #bugs: unknown[] = [];
   #wake = (): void => undefined;
 
@@ -64,6 +66,7 @@ class Walker {
     this.#execution = execution;
     execution.slots.onIdle = () => this.#wake();
     this.#queue = new WriteQueue(execution);
+    this.#whyNotYet = phaseGate(execution);
     this.#edges = edges;
     this.#dependants = new Map(reversed(edges));
     this.#waiting = new Map([...edges].map(([address, { length }]) => [address, length]));
@@ -136,6 +139,9 @@ class Walker {
     const awaited = (run.item.awaits ?? []).flatMap((address) => this.#execution.steps.get(address) ?? []);
     const unfinished = awaited.find((user) => stillNeeds(user, run));
     if (unfinished !== undefined) return ended('blocked', run.locate(stillNeeded(unfinished)));
+    const early = this.#whyNotYet(run);
+    if (early !== null)
+      return this.#execution.stoppedStacks.has(run.stack) ? notStarted(early) : ended('blocked', early);
     return [...dependencies, ...awaited].find(({ end }) => end?.outcome === 'skipped')?.end ?? null;
   }
 

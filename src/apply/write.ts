@@ -4,6 +4,7 @@ import { addressInStack } from '../core/steps/step.ts';
 import { isJsonObject, lazily } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import { comesWithContainer } from '../plan/decide/built-in-parts.ts';
+import { isAccess } from '../plan/deletion/phases.ts';
 import { factsOfWrite, intendedFact, ownFact } from '../plan/facts/step-facts.ts';
 import {
   awaitsRepeat,
@@ -11,6 +12,7 @@ import {
   repeatsUnansweredCreate,
   unansweredAttempts,
 } from '../plan/intents/unanswered-creates.ts';
+import { isConverging } from '../plan/prepare/prepare.ts';
 import type { LoggedIntent, StepEnd, StepRun } from '../plan/step-run.ts';
 import type { WriteOperation, WriteResult } from '../providers/lifecycle-provider.ts';
 import {
@@ -187,7 +189,8 @@ const NO_ANSWER: WriteResult = {
 async function stillToWrite(execution: Execution, batch: readonly StepRun[]): Promise<readonly StepRun[]> {
   const remaining = () => batch.filter(({ end }) => end === null);
   const refreshes = batch.map(async (run) => {
-    const stopped = whyStopped(execution) ?? execution.stoppedStacks.get(run.stack);
+    const stopped =
+      whyStopped(execution) ?? (isLeaver(execution, run) ? undefined : execution.stoppedStacks.get(run.stack));
     const early = stopped === undefined ? whyNotIssued(execution, run) : notStarted(stopped);
     const end = early ?? (await refresh(execution, run).catch(failedWith));
     if (end !== null) finish(execution, run, end);
@@ -201,9 +204,20 @@ async function stillToWrite(execution: Execution, batch: readonly StepRun[]): Pr
   return remaining();
 }
 
+/** A revocation goes even if a failure has stopped its stack, unless the rollback may take its successor away. */
+function isLeaver({ prepared }: Execution, { kind, item }: StepRun): boolean {
+  const isRevocation = kind === 'delete' && isAccess(item) && item.phaseOne === undefined;
+  return (
+    isRevocation &&
+    isConverging(prepared) &&
+    item.declaration.replacedBy === undefined &&
+    !item.declaration.successors?.length
+  );
+}
+
 /**
- * Blocks the delete of a pruned resource unless each of its successors exists by now, or is created by the same
- * request.
+ * Blocks the prune of a grant, membership or key unless each of its successors exists by now, or is created by the
+ * same request.
  */
 function keepUnreplaced(execution: Execution, runs: readonly StepRun[]): void {
   const together = new Set(runs.map(({ address }) => address));

@@ -1,5 +1,6 @@
 import { closureOf, type Edges, groupBy, reversed } from '../core/graph.ts';
 import type { Owned } from '../core/log/fold.ts';
+import type { Identified } from '../core/steps/resource.ts';
 import { once } from '../core/values/value.ts';
 import type { Ownership, Placed, ResourceKey } from './identity.ts';
 
@@ -85,13 +86,29 @@ function ofOwnKind(parents: readonly Owned[], inner: Placed): readonly Owned[] {
   return own.length > 0 ? own : parents;
 }
 
-export type Uses = (user: Placed) => readonly ResourceKey[];
+/** The owned resources inside these, at any depth, that the cloud deletes together with them. */
+export function contentsAtAnyDepth(
+  ownership: Ownership,
+  containers: readonly Pick<Owned, 'urn' | 'resourceId'>[],
+  absent?: ReadonlySet<ResourceKey>,
+): readonly Owned[] {
+  const inside = ({ urn, resourceId }: Pick<Owned, 'urn' | 'resourceId'>) =>
+    [urn, resourceId ?? '']
+      .flatMap((name) => ownership.deletedWith(name))
+      .filter((inner) => inner.urn !== urn && !absent?.has(ownership.keyOf(inner.urn)));
+  const all = new Set(containers.flatMap(inside));
+  for (const outer of all) for (const inner of inside(outer)) all.add(inner);
+  return [...all];
+}
 
 /**
- * Returns a function that lists which of `resources` a given resource uses without being inside them. For example, a
- * resource uses its enabled API, and a grant uses the service account that is its member.
+ * Returns a function that lists which of `resources` a given resource refers to in a field that its provider knows. Its
+ * enabled API counts, and so does the member of a grant.
  */
-export function usesAmong(ownership: Ownership, resources: readonly Owned[]): Uses {
+export function referencesAmong(
+  ownership: Ownership,
+  resources: readonly (Placed & Identified)[],
+): (user: Placed) => readonly ResourceKey[] {
   const byProvider = groupBy(resources, ({ provider }) => provider);
   const finderOf = once((provider) => ownership.catalogues.get(provider)?.usesAmong?.(byProvider.get(provider) ?? []));
   return (user) => {

@@ -1,9 +1,10 @@
 // What a way of deleting tells the planner of deletions: its candidates, and all that stays.
 import type { Owned } from '../core/log/fold.ts';
 import type { Phrase } from '../core/steps/phrases.ts';
-import type { Containment, Uses } from './containment.ts';
+import type { Containment } from './containment.ts';
 import type { Ownership, Placed, ResourceKey } from './identity.ts';
 import type { LiveResources } from './live-guards.ts';
+import type { UseGraph, User } from './uses.ts';
 import type { Way } from './waivers.ts';
 
 /** A resource that the run deletes, unless a rule keeps it. */
@@ -39,7 +40,23 @@ export interface Container extends Pick<Owned, 'urn' | 'provider' | 'resourceTyp
   readonly name: string;
 }
 
-/** A resource that stays. It keeps its `needs`, with the reason "needed by <name>". */
+/** A resource that stays. It keeps what it uses, with the reason "needed by <name>". */
+export interface Keeper {
+  /**
+   * - `declared`: as it will be after the apply.
+   * - `outdated`: as it is now. It lags behind its step, and this run does not update it.
+   * - `pinned`: its earlier revisions, if one has traffic.
+   * - `kept`: a candidate that stays.
+   * - `logged`: any other resource in the log, by its fact.
+   */
+  readonly standing: 'declared' | 'outdated' | 'pinned' | 'kept' | 'logged';
+  readonly resource: User;
+  readonly name: Phrase;
+  /** The address of its step, if a playbook of the run has one. */
+  readonly address?: string;
+}
+
+/** Edges that no value shows, from something that may be no resource yet: a deferred stack, or an uncertain write. */
 export interface Dependant {
   readonly name: Phrase;
   readonly needs: readonly ResourceKey[];
@@ -61,6 +78,8 @@ export interface Staying {
   readonly whyExcluded?: 'user_not_pruned';
   /** The URNs of the resources that the run updates. Their facts no longer say what they use. */
   readonly updated?: ReadonlySet<string | null>;
+  /** The resources of which the run knows more than their facts. */
+  readonly keepers?: readonly Keeper[];
   readonly users?: readonly Dependant[];
   /** A leftover keeps nothing if it is deleted together with its container, unless another playbook declares it. */
   readonly leftovers?: readonly Leftover[];
@@ -77,6 +96,7 @@ export interface Leaving {
 export interface Deletion {
   readonly way: Way;
   readonly ownership: Ownership;
+  readonly graph: UseGraph;
   readonly candidates: readonly Candidate[];
   readonly staying?: Staying;
   readonly leaving?: ReadonlyMap<ResourceKey, Leaving>;
@@ -91,8 +111,4 @@ export interface Deletion {
 export interface Related extends Deletion {
   /** The `leaving` resources count as having no containers. */
   readonly containment: Containment;
-  /** Lists the candidates that a given resource uses, such as its API. */
-  readonly uses: Uses;
-  /** Lists the resources that a given resource needs without naming them, such as the NAT of its network. */
-  readonly needs: Uses;
 }

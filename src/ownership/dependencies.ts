@@ -1,7 +1,7 @@
 import type { Edges } from '../core/graph.ts';
 import type { OwnershipModel } from '../core/log/fold.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
-import { Containment, usesAmong } from './containment.ts';
+import { Containment, referencesAmong } from './containment.ts';
 import { Ownership } from './identity.ts';
 
 /**
@@ -12,7 +12,7 @@ export function dependenciesOfOwned(catalogues: Catalogues, model: OwnershipMode
   const ownership = new Ownership(catalogues, model);
   const containment = new Containment(ownership);
   const all = [...model.owned.values()];
-  const uses = usesAmong(ownership, all);
+  const uses = referencesAmong(ownership, all);
   return new Map(
     all.map((owned) => {
       const recorded = (owned.dependsOn ?? []).map((urn) => ownership.keyOf(urn));

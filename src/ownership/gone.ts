@@ -37,22 +37,37 @@ export interface Remaining extends RetentionResult {
 }
 
 /**
- * Decides which of the deletion's candidates must not be deleted, and why. It then reads the kept candidates from the
- * cloud, and decides again without the resources that are `gone`. For example, a protected bucket that somebody has
- * deleted by hand does not keep its project. Another stack's resource, or one that can't be deleted at all, is not
- * read.
+ * Decides which of the deletion's candidates must not be deleted, and why. It reads each candidate that it keeps, and
+ * decides again: the live values may use further candidates, and a resource that is `gone` keeps nothing. For example,
+ * a protected bucket that somebody has deleted by hand does not keep its project. Another stack's resource is not read.
  */
-export async function retainedUnlessGone(deletion: Related, read: ReadOwned = async () => null): Promise<Remaining> {
+export async function retainedUnlessGone(deletion: Related, read?: ReadOwned): Promise<Remaining> {
+  const { ownership, graph, candidates } = deletion;
+  const unread = new Set(
+    candidates.filter(
+      ({ isForeign, isLeft, whyUndeletable }) => !isForeign && !isLeft && whyUndeletable?.key !== 'no_access',
+    ),
+  );
+  const reads: Read[] = [];
+  for (;;) {
+    const remaining = retainedWithout(deletion, reads.filter(isGone));
+    const kept = [...unread].filter(({ owned }) => remaining.retained.has(ownership.keyOf(owned.urn)));
+    if (read === undefined || kept.length === 0) return remaining;
+    for (const [candidate, seen] of await Promise.all(kept.map(async (one) => [one, await read(one.owned)] as const))) {
+      const { owned, whyUndeletable } = candidate;
+      unread.delete(candidate);
+      graph.addRead(owned, seen);
+      if (whyUndeletable === undefined) reads.push({ owned, seen });
+    }
+  }
+}
+
+function retainedWithout(deletion: Related, absent: readonly Read[]): Remaining {
+  if (absent.length === 0) return { ...decideRetention(deletion), gone: new Set() };
   const { ownership, containment, candidates } = deletion;
   const keyOf = ({ urn }: Pick<Owned, 'urn'>) => ownership.keyOf(urn);
-  const { retained, implicitGrants } = decideRetention(deletion);
   const ours = candidates.flatMap((one) => (one.isForeign || one.isLeft || one.whyUndeletable ? [] : one.owned));
-  const reads = ours
-    .filter((owned) => retained.has(keyOf(owned)))
-    .map(async (owned) => ({ owned, seen: await read(owned) }));
-  const missing = new Map((await Promise.all(reads)).filter(isGone).map((one) => [keyOf(one.owned), one]));
-  if (missing.size === 0) return { retained, implicitGrants, gone: new Set() };
-
+  const missing = new Map(absent.map((one) => [keyOf(one.owned), one]));
   // Contents count as gone with their container, because the cloud may refuse to read them once it is gone.
   const wentAlong = (owned: Owned) =>
     ownership.hasTrait(owned, 'endsWithContainer') &&
@@ -88,7 +103,7 @@ function wentWith(container: Read | undefined, contents: Owned): boolean {
  * False if the read failed or was not made. An absent resource that can't be created again, such as a disabled secret
  * version, still exists in some form and is not gone.
  */
-function isGone({ owned, seen }: Read): boolean {
+export function isGone({ owned, seen }: Read): boolean {
   if (seen?.kind === 'absent') return seen.uncreatable === undefined;
   return seen?.kind === 'present' && (seen.softDeleted === true || namesakeOf(owned, seen) !== null);
 }

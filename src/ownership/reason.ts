@@ -1,6 +1,7 @@
 import type { Hint } from '../core/advice.ts';
 import type { Owned } from '../core/log/fold.ts';
 import type { Phrase } from '../core/steps/phrases.ts';
+import type { User } from './uses.ts';
 
 /** Why a resource is kept from deletion. */
 export interface Reason {
@@ -13,6 +14,8 @@ export interface Reason {
   readonly why: Phrase;
   /** Tells the user how to get the resource deleted, in cases where applying `protect: false` to it would not do. */
   readonly hint?: Hint;
+  /** For `needed`: the resource that uses this one, unless that is a candidate too. */
+  readonly user?: User | undefined;
   /** For `contained`: the protected container, and the field of the cloud's own protection if that is on. */
   readonly shield?: { readonly container: Owned; readonly guard: string | null };
 }

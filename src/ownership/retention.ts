@@ -1,13 +1,16 @@
-import { append } from '../core/graph.ts';
+import { append, groupBy } from '../core/graph.ts';
 import { claimsOn, isMade, type Owned } from '../core/log/fold.ts';
 import { type Phrase, phrase } from '../core/steps/phrases.ts';
 import type { ResourceTraits } from '../core/steps/resource.ts';
 import type { Json } from '../core/values/value.ts';
 import { coOwnersOf } from './claims.ts';
+import { contentsAtAnyDepth } from './containment.ts';
 import type { Candidate, Leftover, Related } from './deletion.ts';
 import type { Placed, ResourceKey } from './identity.ts';
 import { PROTECTED, Protection } from './protection.ts';
 import type { Reason } from './reason.ts';
+import { Sweep } from './sweep.ts';
+import { KEPT_NEEDS, RUNS_ON, type User } from './uses.ts';
 import { type Rule, waives } from './waivers.ts';
 
 /**
@@ -41,8 +44,8 @@ class Retention<Key> {
    * Keeps from deletion every resource that `key` needs, directly or indirectly, but not `key` itself. `user` describes
    * `key` in the reason, which reads "needed by <user>". A resource that is kept already keeps its earlier reason.
    */
-  keepNeedsOf(key: Key, user: Phrase): void {
-    this.keepNeeded(this.#needsOf(key), user);
+  keepNeedsOf(key: Key, user: Phrase, by?: User): void {
+    this.keepNeeded(this.#needsOf(key), user, by);
   }
 
   /**
@@ -53,12 +56,12 @@ class Retention<Key> {
     for (const key of keys) this.#blocked.add(key);
   }
 
-  keepNeeded(needed: Iterable<Key>, user: Phrase): void {
+  keepNeeded(needed: Iterable<Key>, user: Phrase, by?: User): void {
     for (const key of needed) {
       const name = this.#names.get(key);
       if (name === undefined || this.reasons.has(key) || this.#blocked.has(key)) continue;
       const why = phrase('needed_by', user);
-      this.keep(key, 'needed', why);
+      this.reasons.set(key, { kind: 'needed', why, user: by });
       this.keepNeedsOf(key, phrase('user_kept_because', name, why));
     }
   }
@@ -98,10 +101,13 @@ export function retainedFrom(
   const rules = new DeletionRules(deletion, implicitGrants);
   const { reasons } = rules.retention;
   const inForce = RULES.filter(([, waiver]) => waiver === undefined || !waives(deletion.way, waiver));
+  const sweep = waives(deletion.way, 'everyUse') ? null : new Sweep(deletion, rules.retention);
   let before: number;
   do {
     before = reasons.size;
     for (const [rule] of inForce) rules[rule]();
+    // The sweep would mark most of these too, but in other words than the digests of stored plans have.
+    if (reasons.size === before) sweep?.mark();
   } while (reasons.size > before);
   rules.leaveSharedToCoOwners();
   return reasons;
@@ -212,14 +218,14 @@ class DeletionRules {
       const key = ownership.keyOf(owned.urn);
       const isFound = !this.#candidates.has(key) && stacks.has(owned.stack) && this.#staysAsFound(owned);
       if (this.#protection.isProtected(owned))
-        this.retention.keepNeedsOf(key, phrase('user_is', this.#nameOf(key), PROTECTED));
+        this.retention.keepNeedsOf(key, phrase('user_is', this.#nameOf(key), PROTECTED), owned);
       else if (isFound) this.retention.keepNeedsOf(key, phrase('user_was', this.#nameOf(key), FOUND));
       else if (!this.#candidates.has(key) && wasShared(owned, stacks))
         this.retention.keepNeedsOf(key, phrase('user_is', this.#nameOf(key), claimedBy(claimsOn(owned))));
     }
     const needsOf = (placed: Placed) => [...containment.around(placed), ...this.#usedBy(placed)];
     for (const placed of [...this.#strangers(), ...declared])
-      this.retention.keepNeeded(needsOf(placed), phrase('user_declared', placed.urn));
+      this.retention.keepNeeded(needsOf(placed), phrase('user_declared', placed.urn), placed);
     for (const placed of excluded) this.retention.keepNeeded(needsOf(placed), this.#excludedName(placed));
   }
 
@@ -265,16 +271,26 @@ class DeletionRules {
 
   /**
    * Keeps from deletion the resources that kept or excluded resources need without naming them, such as routes and NAT.
-   * It also keeps the needs of the deletion's `users` and `leftovers`, which are further resources that stay.
+   * It also keeps the needs of the deletion's `keepers`, `users` and `leftovers`, which are further resources that stay.
    */
   keepUnnamedNeeds(): void {
-    const { way, needs, staying: { users = [], leftovers = [], excluded = [], declared = [] } = {} } = this.#deletion;
+    const { graph, staying: { keepers = [], users = [], leftovers = [], excluded = [] } = {} } = this.#deletion;
     const { reasons } = this.retention;
-    for (const placed of waives(way, 'upkeepOfDeclared') ? [] : declared)
-      this.retention.keepNeeded(needs(placed), phrase('user_declared', placed.urn));
+    const needs = (placed: Placed) => graph.usedBy(placed, KEPT_NEEDS);
+    const standing = groupBy(keepers, (one) => one.standing);
+    for (const { resource, name } of standing.get('outdated') ?? [])
+      this.retention.keepNeeded(graph.usedBy(resource, [...RUNS_ON, 'dependency']), name, resource);
+    for (const { resource } of standing.get('declared') ?? []) {
+      const declared = graph.usedBy(resource, ['mention']);
+      const onlyLive = graph.usedBy(resource, ['live']).filter((key) => !declared.includes(key));
+      this.retention.keepNeeded(onlyLive, phrase('user_by_live_value', resource.urn), resource);
+    }
+    for (const { resource, name } of standing.get('pinned') ?? [])
+      this.retention.keepNeeded(graph.usedBy(resource, ['pinned']), name);
     for (const user of users) this.retention.keepNeeded(user.needs, user.name);
     this.retention.passOver(leftovers.flatMap((one) => this.#blockedBy(one)));
-    for (const one of leftovers) if (!this.#goesAlong(one)) this.retention.keepNeeded(one.needs, one.name);
+    for (const one of leftovers)
+      if (!this.#goesAlong(one)) this.retention.keepNeeded(one.needs, one.name, one.resource);
     for (const placed of excluded) this.retention.keepNeeded(needs(placed), this.#excludedName(placed));
     // A Map's iterator also visits the entries that are added during the loop, so the needs of needs are kept too.
     for (const key of reasons.keys()) {
@@ -362,11 +378,7 @@ class DeletionRules {
   /** The owned resources inside `owned`, at any depth, that the cloud deletes together with it. */
   #contentsOf(owned: Owned): readonly Owned[] {
     const { ownership, absent } = this.#deletion;
-    const all = new Set([owned]);
-    for (const { urn, resourceId } of all)
-      for (const inner of [urn, resourceId ?? ''].flatMap((name) => ownership.deletedWith(name)))
-        if (!absent?.has(ownership.keyOf(inner.urn))) all.add(inner);
-    return [...all].slice(1);
+    return contentsAtAnyDepth(ownership, [owned], absent);
   }
 
   #takenAlongBy(owned: Owned): readonly Owned[] {
@@ -441,7 +453,10 @@ class DeletionRules {
   }
 
   #usedBy(placed: Placed | undefined): readonly ResourceKey[] {
-    return (placed && this.#deletion.uses(placed)) ?? [];
+    const { ownership, graph, staying } = this.#deletion;
+    if (placed === undefined) return [];
+    const isOutdatedFact = staying?.updated?.has(placed.urn) && placed === ownership.model.owned.get(placed.urn);
+    return isOutdatedFact ? [] : graph.usedBy(placed, ['reference']);
   }
 
   #stepNeeds(key: ResourceKey): readonly ResourceKey[] {

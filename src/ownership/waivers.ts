@@ -17,9 +17,11 @@ export type Rule =
   | 'defaultOfExcludedContainer'
   /** A resource that stays keeps what it needs. */
   | 'needs'
+  /** That includes the uses that only the sweep finds, such as a mention or a result. */
+  | 'everyUse'
   /** That includes the billing link and the way to the network of a resource that is simply still declared. */
   | 'upkeepOfDeclared'
-  /** An owned resource that the run knows only from the log, such as another stack's, keeps what it needs too. */
+  /** Another stack's unprotected resource keeps what it needs too. */
   | 'needsOfStrangers'
   /** A resource stays if another playbook of the stack declares it. */
   | 'otherPlaybooks'
@@ -40,6 +42,7 @@ const WAIVERS: Readonly<Record<Way, readonly Rule[]>> = {
   ],
   // Any resource inside it or using it forbids a replacement, which is stricter than `needsOfStrangers`.
   replacement: [
+    'everyUse',
     'defaultOfDeclaredContainer',
     'upkeepOfDeclared',
     'needsOfStrangers',
@@ -55,7 +58,15 @@ const WAIVERS: Readonly<Record<Way, readonly Rule[]>> = {
     'implicitGrants',
     'contentsGoAlong',
   ],
-  'delete step': ['claim', 'defaultProtection', 'containerProtection', 'needs', 'implicitGrants', 'contentsGoAlong'],
+  'delete step': [
+    'claim',
+    'defaultProtection',
+    'containerProtection',
+    'needs',
+    'everyUse',
+    'implicitGrants',
+    'contentsGoAlong',
+  ],
 };
 
 export function waives(way: Way, rule: Rule): boolean {

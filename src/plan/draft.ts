@@ -8,6 +8,7 @@ import type { PlanContext, Planning } from './context.ts';
 import { blockersOf } from './decide/blocked-dependants.ts';
 import { planResource } from './decide/plan-resource.ts';
 import type { Leaving } from './deletion/collisions.ts';
+import { removesResource } from './deletion/planned-removals.ts';
 import type { Undeclared } from './deletion/undeclared.ts';
 import { settledOwnership } from './intents/settlement.ts';
 import { judgePlanned } from './policies.ts';
@@ -40,7 +41,7 @@ export class PlanDraft {
   isReordered = false;
   /** The addresses of the authoritative steps, and of all the steps that depend on them. */
   readonly underAuthority: ReadonlySet<string>;
-  /** The addresses of the steps that a handover or the review of access may still block. They are announced last. */
+  /** The addresses of the steps that a pass may still block, hold or warn of. They are announced last. */
   readonly underReview = new Set<string>();
   /** Each announced step, as the plan shows it. */
   readonly shown = new Map<StepRun, PlanStep>();
@@ -84,10 +85,8 @@ export class PlanDraft {
   ): Promise<readonly StepRun[]> {
     const planOne = async (item: PreparedStep) => {
       const run = await planResource(contextOf(item), item);
-      const isUnderReview =
-        mayEndAccess(run) || run.wanted.length > 0 || blockersOf(run).some((one) => this.underReview.has(one));
-      if (isUnderReview) this.underReview.add(run.address);
-      else if (!this.isProvisional(run)) await this.announce(run);
+      if (this.#mayBeRevised(run)) this.underReview.add(run.address);
+      else await this.announce(run);
       return run;
     };
     for (const item of items) this.#started.set(item.step.address, planOne(item));
@@ -95,14 +94,11 @@ export class PlanDraft {
     return this.runs;
   }
 
-  /** Whether the step is a delete step that the playbook of a `plan` or an `apply` has. */
-  isOwnDelete({ kind, item }: StepRun): boolean {
-    return isConverging(this.context.prepared) && kind === 'delete' && !item.isPruned;
-  }
-
-  /** Whether a pass may still block the step once all other steps are planned. Such a step is announced late. */
-  isProvisional(run: StepRun): boolean {
-    return this.isOwnDelete(run) || this.underAuthority.has(run.address);
+  #mayBeRevised(run: StepRun): boolean {
+    const isJudgedLater = removesResource(run) || mayEndAccess(run) || run.wanted.length > 0;
+    return (
+      isJudgedLater || this.underAuthority.has(run.address) || blockersOf(run).some((one) => this.underReview.has(one))
+    );
   }
 
   /** Has the policies judge a step whose decision is final, and reports the step to the listener. */

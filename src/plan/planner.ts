@@ -12,7 +12,6 @@ import {
   warnOfOutages,
 } from './passes/order.ts';
 import {
-  announceProvisionalSteps,
   blockNeededDeletes,
   orderHandovers,
   orderSharedSteps,
@@ -22,8 +21,8 @@ import {
   refuseIdleReplaceFlags,
   requireProviders,
   reviewAuthoritativeSteps,
-  warnOfUsedDeletes,
 } from './passes/own-steps.ts';
+import { announceReviewedSteps, keepNeededGrants, nameRemainingUsers, splitIntoPhases } from './passes/removals.ts';
 import { warnOfScheduledDestructions } from './passes/scheduled-destructions.ts';
 import {
   findUndeclaredResources,
@@ -51,9 +50,6 @@ const PASSES: readonly Pass[] = [
   orderHandovers,
   // Those two may block an update. That step's resource then still needs what it uses now.
   blockNeededDeletes,
-  warnOfUsedDeletes,
-  // Only `refuseKeptHolders` and `refuseLockouts` revise a step from here on, because they need the prunes.
-  announceProvisionalSteps,
 
   // The reads have shown which resource each step means.
   findUndeclaredResources,
@@ -73,10 +69,17 @@ const PASSES: readonly Pass[] = [
   deleteCollidingFirst,
   // ...but does not wait for its users' updates, which may need the colliding write.
   awaitUpdatedUsers,
+  // A hold passes on along the order, so that must be known.
+  keepNeededGrants,
+  splitIntoPhases,
   // It must know each delete that a write waits for, and each grant that waits for an update.
   schedulePrunes,
   // It adds no wait that would form a cycle, so it must know all the others.
   removeOwnGrantsLast,
+
+  // No decision and no order changes any more.
+  nameRemainingUsers,
+  announceReviewedSteps,
 ];
 
 /**

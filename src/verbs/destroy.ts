@@ -1,4 +1,4 @@
-import { advice, type Hint, hintText, infra } from '../core/advice.ts';
+import { advice, type Hint, hintText, infra, SOME_URN } from '../core/advice.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { type Owned, stackName } from '../core/log/fold.ts';
 import { phraseText } from '../core/steps/phrases.ts';
@@ -12,10 +12,12 @@ import { readLiveGuards } from '../ownership/live-guards.ts';
 import { readSessions } from '../ownership/readers.ts';
 import type { Reason } from '../ownership/reason.ts';
 import { isRecordOf, shiftedPosition } from '../ownership/step-resources.ts';
+import { useGraph } from '../ownership/uses.ts';
 import type { Planning } from '../plan/context.ts';
 import { liveStepsOf, readAsDeclared } from '../plan/decide/live-steps.ts';
 import { resolveInterruptedCreates } from '../plan/deletion/interrupted-creates.ts';
 import { type DeletionPlan, planDeletions, verdictOf } from '../plan/deletion/plan-deletions.ts';
+import { endOfUse } from '../plan/deletion/remaining-users.ts';
 import { notPruned } from '../plan/deletion/removals.ts';
 import { followsEphemeralStack } from '../plan/ephemeral.ts';
 import type { IntendedVerdict, PreparedStep } from '../plan/prepare/link.ts';
@@ -114,6 +116,7 @@ async function planTeardowns(planning: Planning, all: Teardowns, leftovers: Left
   const deletion: Deletion = {
     way: 'destroy',
     ownership,
+    graph: useGraph(planning),
     candidates: ownedOnes(all).map((one) => candidateOf(one, all, ownership)),
     live: await readLiveGuards(ownership, readers, sessionOf),
     staying: await needsOfTheRest(planning, leftovers, all),
@@ -180,8 +183,12 @@ function judge(planning: Planning, one: Teardown, findings: Findings): Pick<Tear
   return { verdict: isRemoved && blocked !== undefined ? blocked : verdictOf(outcome) };
 }
 
-function remarkOn(planning: Planning, { item, whyUndeletable }: Teardown, kept: Reason): Diagnostic | undefined {
+function remarkOn(planning: Planning, { item, owned, whyUndeletable }: Teardown, kept: Reason): Diagnostic | undefined {
   if (item.isPruned) return notPruned(planning, item, kept, whyUndeletable);
+  if (kept.user !== undefined) {
+    const hint = advice`${endOfUse(planning, kept.user)} To keep this resource unmanaged: ${infra('forget', owned?.urn ?? SOME_URN)}`;
+    return diagnostic('IN_USE', `It stays: ${phraseText(kept.why)}.`, { severity: 'warning', hint, retryable: null });
+  }
   if (kept.hint === undefined) return undefined;
   if (kept.kind !== 'declared') return diagnostic('PROTECTED', hintText(kept.hint), { severity: 'warning' });
   return diagnostic('OTHER_PLAYBOOK', `It stays: ${phraseText(kept.why)}.`, { severity: 'warning', hint: kept.hint });

@@ -12,19 +12,22 @@ import type { Playbook } from '../core/steps/step.ts';
 import { displayObject, isKnown } from '../core/values/value.ts';
 import type { Marks } from '../eventlog/event-log.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
-import { ownedReader, type ReadOwned } from '../ownership/gone.ts';
+import type { Keeper } from '../ownership/deletion.ts';
+import { isGone, ownedReader, type ReadOwned } from '../ownership/gone.ts';
 import { isRenamable, Ownership, type Placed } from '../ownership/identity.ts';
 import { readLiveGuards } from '../ownership/live-guards.ts';
-import { needsAmong } from '../ownership/needs.ts';
 import { byUrn, detectAliases, detectOrphans, detectOrphansScoped } from '../ownership/orphans.ts';
 import { openReader, readSessions } from '../ownership/readers.ts';
 import { isNameOf, isSelected } from '../ownership/selection.ts';
 import { shiftedPosition } from '../ownership/step-resources.ts';
+import { liveStateOf, useGraph } from '../ownership/uses.ts';
+import type { Planning } from '../plan/context.ts';
 import { withEarlyReads } from '../plan/decide/early-reads.ts';
 import { type DeclaredResource, declaredResources } from '../plan/decide/live-steps.ts';
 import { isOutdated } from '../plan/decide/outdated.ts';
-import type { OutdatedUser } from '../plan/deletion/former-users.ts';
+import { mayUseCandidate } from '../plan/deletion/declared-users.ts';
 import { logGapIn } from '../plan/deletion/log-gap.ts';
+import { enterCandidates } from '../plan/deletion/plan-deletions.ts';
 import type { CleanUpRequest } from './orphans/plan-destroy.ts';
 import { logGaps, type ReportRequest, refuseUnknown, reportEntry, stackNotice } from './watching/owned.ts';
 
@@ -104,15 +107,23 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
   const open = (declaration: Declaration) => openReader(request, stack, declaration);
   const deletions = request.forCleanUp ? orphans.map((orphan) => ({ owned: orphan, open })) : [];
   const sessionOf = readSessions();
+  const read = trustingTheLog(ownership, ownedReader(ownership, deletions, sessionOf));
+  const log = { ownership, stackRows: state.stackRows };
+  const graph = useGraph(log);
+  await enterCandidates(
+    { ownership, graph, candidates: deletions.map(({ owned }) => ({ owned, name: owned.urn })) },
+    read,
+  );
   return {
     report,
     ownership,
     orphans,
     excluded,
     declared: staying,
-    outdated: request.forCleanUp ? await outdatedAmong(resources, ownership, orphans) : [],
+    graph,
+    keepers: deletions.length > 0 ? await keepersAmong(resources, log) : [],
     live: await readLiveGuards(ownership, deletions, sessionOf),
-    read: await readProtected(ownership, orphans, ownedReader(ownership, deletions, sessionOf)),
+    read,
     logGap: logGapIn(state.diagnostics),
   };
 }
@@ -121,25 +132,40 @@ function readsUnknownNeeds({ steps }: Playbook): boolean {
   return steps.some(({ dependsOn }) => dependsOn.some(isUnreadAddress));
 }
 
-/** Reads the projects and data stores among the orphans now, while the readers are open. */
-async function readProtected(ownership: Ownership, orphans: readonly Owned[], read: ReadOwned): Promise<ReadOwned> {
-  const asked = orphans.filter((one) => ownership.holdsData(one) || ownership.hasTrait(one, 'takesContents'));
-  const seen = new Map(await Promise.all(asked.map(async (owned) => [owned, await read(owned)] as const)));
-  return async (owned) => seen.get(owned) ?? null;
+/** A clean-up takes a kept resource for gone only if that is a project or a data store. */
+function trustingTheLog(ownership: Ownership, read: ReadOwned): ReadOwned {
+  return async (owned) => {
+    const seen = await read(owned);
+    const mayBeGone = ownership.holdsData(owned) || ownership.hasTrait(owned, 'takesContents');
+    return mayBeGone || !isGone({ owned, seen }) ? seen : null;
+  };
 }
 
-/** The declared resources that need an orphan until their playbook is applied, or while they pin an earlier revision. */
-async function outdatedAmong(resources: readonly DeclaredResource[], ownership: Ownership, orphans: readonly Owned[]) {
-  const needs = needsAmong(ownership, orphans);
-  const reads = resources.map(async ({ item, owned, observe }): Promise<readonly OutdatedUser[]> => {
-    const { catalogue, declaration, spec, step } = item;
-    if (owned === null || (needs(owned).length === 0 && !catalogue.pinnedMayNeed?.(owned, orphans).length)) return [];
+/** The declared resources as users. One whose fact shows a use of an orphan is read, because it may be outdated. */
+async function keepersAmong(resources: readonly DeclaredResource[], log: Pick<Planning, 'ownership' | 'stackRows'>) {
+  const reads = resources.map(async ({ item, urn, owned, observe }): Promise<readonly Keeper[]> => {
+    const { declaration, spec, step } = item;
+    const values = displayObject(declaration.desired);
+    const asDeclared = { ...spec, urn: owned?.urn ?? urn ?? step.address, lastDesired: values };
+    const declared: Keeper = {
+      standing: 'declared',
+      resource: asDeclared,
+      name: phrase('user_declared', asDeclared.urn),
+    };
+    if (owned === null || !mayUseCandidate(log, owned)) return [declared];
     const seen = await observe();
-    const user = { ...owned, live: seen.kind === 'present' ? seen.resource : undefined };
+    if (seen.kind === 'absent') return [declared];
+    const resource = { ...owned, live: seen.kind === 'present' ? liveStateOf(log.ownership, owned, seen) : undefined };
     if (isOutdated(item, declaration.desired, owned, seen))
-      return [{ user, name: phrase('user_until_update', step.address, 'is not applied yet') }];
-    const isPinned = catalogue.pinsRevision?.(spec.resourceType, displayObject(declaration.desired), user.live, false);
-    return isPinned && seen.kind !== 'absent' ? [{ user, name: phrase('user_pinned', step.address) }] : [];
+      return [
+        declared,
+        { standing: 'outdated', resource, name: phrase('user_until_update', step.address, 'is not applied yet') },
+      ];
+    const pinning = { declared: values, isOutdated: false };
+    return [
+      { ...declared, resource },
+      { standing: 'pinned', resource: { ...resource, pinning }, name: phrase('user_pinned', step.address) },
+    ];
   });
   return (await Promise.all(reads)).flat();
 }

@@ -18,6 +18,7 @@ import type {
   NamedWithin,
   Placed,
   PlannedRequest,
+  PresentObservation,
   RemovalStep,
   ResourceTraits,
   WriteChange,
@@ -31,9 +32,29 @@ import type { Succession } from './succession.ts';
  */
 export interface ProviderCatalogue extends ActionCatalogue, OwnershipCatalogue, PlanCatalogue, ApplyCatalogue {}
 
-export interface WithLive {
+/** What a run knows of a resource besides its fact. */
+export interface LiveState {
+  /** The resource's live fields, if it was read. */
   readonly live?: Json | undefined;
+  /** Its step's values, and whether an update is due, after which the latest revision will be an earlier one. */
+  readonly pinning?: { readonly declared: JsonObject; readonly isOutdated: boolean } | undefined;
 }
+
+/** The ways in which a resource needs another without naming it. */
+export type NeedSort =
+  /** The grants of the account that it runs as, and those of the cloud's agents on the resources that it names. */
+  | 'access'
+  /** The contents of a resource that it names, such as a secret's versions, and whatever has an address that it names. */
+  | 'parts'
+  /** An earlier revision serves, whose fields are not known. This is a guess by kind, within the resource's project. */
+  | 'revision'
+  /** Traffic is pinned to an earlier revision. This is a wider guess. */
+  | 'pinned'
+  /** Its billing, its further APIs and its way to the network. */
+  | 'upkeep';
+
+/** For each sort, a function that lists the URNs which a resource needs in that way. */
+export type Needs = Partial<Record<NeedSort, (user: Placed & LiveState) => readonly string[]>>;
 
 /**
  * Why a resource with the values `desired` can't be written after another step has applied the values `other`, or null
@@ -85,7 +106,7 @@ export interface ActionCatalogue {
  * The part of a provider's catalogue that `ownership` uses. It works out a resource's identity, containers and
  * protection from the resource's fact alone.
  */
-export interface OwnershipCatalogue {
+export interface OwnershipCatalogue extends Pick<DangerCatalogue, 'grantsIn'> {
   /** The fields in which the provider puts its own ownership markers, such as Yandex's `labels`. */
   readonly marks?: readonly string[];
   /**
@@ -150,17 +171,17 @@ export interface OwnershipCatalogue {
    * resources that its fields name.
    */
   usesAmong?(candidates: readonly Identified[]): (user: Placed) => readonly string[];
+  /** Indexes the `candidates` for deletion that a resource may need. `all` has the provider's other resources too. */
+  needsAmong?(candidates: readonly (Identified & LiveState)[], all: readonly Identified[]): Needs;
   /**
-   * Like `usesAmong`, but the function also lists the candidates that a resource needs without naming them, such as the
-   * grants of its service account. `live` is the cloud's JSON of a resource, if it was read.
+   * The texts that mean this resource wherever they stand: its full names, unique id, email, URL and reserved address.
+   * `idOf` gives the cloud id that the log has for a URN.
    */
-  needsAmong?(candidates: readonly (Placed & WithLive)[]): (user: Placed & WithLive) => readonly string[];
-  /**
-   * Returns a function that lists the URNs of the resources which a resource kept from deletion needs in order to go on
-   * working, although its fields don't name them, such as the routes of its network. They are chosen from `all`, the
-   * provider's owned resources.
-   */
-  upkeepAmong?(all: readonly Identified[]): (kept: Placed) => readonly string[];
+  namesOf?(resource: Identified & LiveState, idOf: (urn: string) => string | null): readonly string[];
+  /** Whether only a read shows some of the names of such a resource. */
+  hasLiveNames?(resourceType: string): boolean;
+  /** The settable fields of a live resource, `before` or `after` its step's update. They may hold secrets. */
+  liveValues?(seen: PresentObservation, side: 'before' | 'after'): JsonObject;
   /**
    * The cloud id of the resource whose delete takes this one along, as a secret takes its entries. Only a provider whose
    * `containersOf` also lists mere dependencies has it.
@@ -170,17 +191,6 @@ export interface OwnershipCatalogue {
   scopeOf?(grant: Placed): GrantScope;
   /** Whether the cloud is still rolling out a change, although the `live` fields already show the new values. */
   isRollingOut?(live: Json): boolean;
-  /**
-   * Whether the declared or the live fields send traffic to a revision other than the latest, as a Cloud Run service
-   * can. `isOutdated` says that an update is due, so the latest live revision is about to become an earlier revision.
-   */
-  pinsRevision?(resourceType: string, desired: JsonObject, live: Json | undefined, isOutdated: boolean): boolean;
-  /**
-   * The URNs of the `candidates` that an earlier revision of `user` may still need, if traffic is pinned to that
-   * revision. Its fields are not known, so this is a wide guess, such as every candidate in the same project. Empty for
-   * a type that can't pin a revision, as a Cloud Run service can.
-   */
-  pinnedMayNeed?(user: Placed, candidates: readonly Placed[]): readonly string[];
   /**
    * If the cloud requires the resource's name to be unique in some scope: that scope and name, as one key. Else null.
    */

@@ -155,8 +155,8 @@ export interface Declaration {
   /** For a key: the addresses of the secret version steps that store the key's secret as their `data`. */
   readonly storedBy?: readonly string[];
   /**
-   * For a pruned resource: the addresses of the steps that create its successors. If one of them fails, it is not
-   * deleted. The resources of one loop share one array.
+   * For a pruned grant, membership or key: the addresses of the steps that create its successors. If one of them fails,
+   * it is not deleted. The resources of one loop share one array.
    */
   readonly successors?: readonly string[];
   /**
@@ -428,6 +428,8 @@ export interface ResourceTraits {
   readonly endsWithContainer: boolean;
   /** Some resources of the type come and go with their container, as the catalogue's `isBuiltInPart` tells by name. */
   readonly mayBeBuiltInPart?: boolean;
+  /** An earlier revision of the resource may still have traffic, as with a Cloud Run service. */
+  readonly hasRevisions?: boolean;
   /** The resource is a key: a credential that other steps use, and that must work until they have its successor. */
   readonly isKey?: boolean;
   /** The resource is a grant: it gives a member access. The provider reads the IAM policy as part of every write. */

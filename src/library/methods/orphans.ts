@@ -74,15 +74,15 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
       const elsewhere = await ownedAtOtherTargets(log, state, { stack, target: authority.target });
       return { ...found, report: { ...found.report, diagnostics: [...found.report.diagnostics, ...elsewhere] } };
     };
-    const [found, ...others] = await withReaders(call, loaded, playbooks, (readers) =>
-      Promise.all([...byStack].map((one, index) => check(readers, one, index))),
-    );
-    if (found === undefined) throw new TypeError('orphans has checked no stack');
-    if (stacks) refuseUnknown(selection, (word) => knownWords.has(word));
+    const { found, others, cleanUp, removal } = await withReaders(call, loaded, playbooks, async (readers) => {
+      const [found, ...others] = await Promise.all([...byStack].map((one, index) => check(readers, one, index)));
+      if (found === undefined) throw new TypeError('orphans has checked no stack');
+      if (stacks) refuseUnknown(selection, (word) => knownWords.has(word));
+      const cleanUp = file === null ? null : await sparingOtherStacks(run, { ...found, file, authority }, state);
+      return { found, others, cleanUp, removal: cleanUp && (await writeRemoval(run, cleanUp.request)) };
+    });
     const rest = others.map(({ report }) => report);
     const joined = stacks ? joinOrphans(stacks.toSorted(), found.report, rest) : found.report;
-    const cleanUp = file === null ? null : await sparingOtherStacks(run, { ...found, file, authority }, state);
-    const removal = cleanUp && (await writeRemoval(run, cleanUp.request));
     const remarks = completeHints(
       run,
       [joined, cleanUp, removal].flatMap((part) => part?.diagnostics ?? []),

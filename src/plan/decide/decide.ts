@@ -7,6 +7,7 @@ import { driftFrom } from '../../core/changes/diff.ts';
 import { blockedBy, type Code, type Diagnostic, diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
 import type { ChangeKind } from '../../core/documents/plan.ts';
 import { claimsOn } from '../../core/log/fold.ts';
+import { type Phrase, phraseText } from '../../core/steps/phrases.ts';
 import { type Readiness, readinessWarnings } from '../../core/steps/readiness.ts';
 import type { ComparedObservation, ComparedResource } from '../../core/steps/resource.ts';
 import { displayObject, isJsonObject, jsonEquals } from '../../core/values/value.ts';
@@ -114,6 +115,25 @@ export function revise(revisions: readonly Revision[]): void {
     decide(run, revision.change, ...revision.diagnostics);
     if (revision.change === 'blocked') dropWork(run);
     else run.held = run.item.held;
+  }
+}
+
+/** Why a planned removal must wait for a later run, and how to end that. */
+export interface RemovalHold {
+  readonly why: Phrase;
+  readonly hint: Hint;
+}
+
+/** Holds removals that are planned already, for a reason that only the whole plan shows. */
+export function holdRemovals(holds: ReadonlyMap<Deciding, RemovalHold>): void {
+  for (const [run, { why, hint }] of holds) {
+    const detail = `It stays: ${phraseText(why)}.`;
+    const warning = run.item.isPruned
+      ? diagnostic('NOT_PRUNED', detail, { hint })
+      : blockedBy('still_needed', detail, { hint, severity: 'warning' });
+    decide(run, 'delete', warning);
+    dropWork(run);
+    run.held = { reason: 'retained', why };
   }
 }
 

@@ -9,6 +9,7 @@ import { namesakeOf, type Placed } from '../../ownership/identity.ts';
 import { readLiveGuards } from '../../ownership/live-guards.ts';
 import type { Reason } from '../../ownership/reason.ts';
 import { stepNameOf } from '../../ownership/selection.ts';
+import { useGraph } from '../../ownership/uses.ts';
 import type { PlanContext } from '../context.ts';
 import { planDeletions } from '../deletion/plan-deletions.ts';
 import { adviseBoth, warmUpOf } from '../deletion/warm-up.ts';
@@ -164,6 +165,7 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned) {
   const { outcomes } = await planDeletions({
     way: 'replacement',
     ownership,
+    graph: useGraph(context),
     candidates: [
       {
         owned,
@@ -206,12 +208,11 @@ function renameHint(run: StepRun): string {
 async function whyNeeded(context: PlanContext, run: StepRun, owned: Owned): Promise<readonly Diagnostic[]> {
   const { ownership } = run;
   const key = ownership.keyOf(owned.urn);
-  const containment = new Containment(ownership);
-  const usedBy = run.item.catalogue.usesAmong?.([owned]) ?? (() => []);
-  const needsIt = (other: Placed) => {
-    if (other.provider !== owned.provider || ownership.keyOf(other.urn) === key) return false;
-    return containment.around(other).includes(key) ? !ownership.hasTrait(other, 'isGrant') : usedBy(other).length > 0;
-  };
+  const graph = useGraph({ ...context, ownership });
+  const needsIt = (other: Placed) =>
+    graph.usedBy(other, ['inside']).includes(key)
+      ? !ownership.hasTrait(other, 'isGrant')
+      : graph.usedBy(other, ['reference']).includes(key);
   const users = [...ownership.model.owned.values(), ...(await liveDependants(context, run))].filter(needsIt);
   if (users.length === 0) return [];
   const names = shortList([...new Set(users.map(({ step, urn }) => step ?? urn))]);

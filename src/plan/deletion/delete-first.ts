@@ -24,12 +24,10 @@ export function resolveCollisions(context: Planning, runs: readonly StepRun[], c
     const open = all.filter(({ old }) => !write.item.dependsOn.includes(old.deletion?.address ?? ''));
     const warnings = open.flatMap((collision) => whyNotFirst(context, runs, collision) ?? []);
     for (const warning of warnings) write.note(warning);
+    // If one colliding resource stays, the cloud will refuse the write anyway. Don't delete the others for nothing.
+    if (warnings.length > 0) continue;
     for (const { old, clash } of open) {
-      if (old.deletion === null) continue;
-      // One colliding resource stays, so the cloud will refuse the write anyway. Don't delete the other colliding
-      // resources for nothing.
-      if (warnings.length > 0) keepUntil(old.deletion, write);
-      else if (addDependencies(runs, write, [old.deletion.address]).length > 0) {
+      if (old.deletion !== null && addDependencies(runs, write, [old.deletion.address]).length > 0) {
         // The delete also waits for the write's dependencies. So the old resource stays if a failed dependency would
         // keep the new resource from being written.
         addDependencies(runs, old.deletion, write.item.dependsOn);
@@ -110,16 +108,6 @@ export function losesData(run: StepRun): boolean {
   const { item, ownership, live } = run;
   if (hasPendingWrite(run) && ownership.holdsData(item.spec, live?.resource)) return true;
   return showStep(run).dangers.some(({ kind }) => kind === 'data-loss');
-}
-
-/**
- * If `deletion` prunes a resource, lets it run only if the step at `address` succeeds. That may be any step, not only
- * the step that once declared the resource. Does nothing for a delete step that the playbook has.
- */
-function keepUntil(deletion: StepRun, { address }: StepRun): void {
-  const { item } = deletion;
-  const successors = [...(item.declaration.successors ?? []), address];
-  if (item.isPruned) deletion.item = { ...item, declaration: { ...item.declaration, successors } };
 }
 
 /**

@@ -5,6 +5,7 @@ import type { Hold } from '../../core/steps/hold.ts';
 import { phraseText } from '../../core/steps/phrases.ts';
 import type { EventLog } from '../../eventlog/event-log.ts';
 import type { ResourceKey } from '../../ownership/identity.ts';
+import { useGraph } from '../../ownership/uses.ts';
 import type { PlanContext } from '../context.ts';
 import { declaredElsewhere } from '../stack-declarations.ts';
 import type { StepRun } from '../step-run.ts';
@@ -35,6 +36,7 @@ export async function whyDeleteIsHeld(context: PlanContext, run: StepRun): Promi
   const { outcomes } = await planDeletions({
     way: 'delete step',
     ownership,
+    graph: useGraph(context),
     candidates: [{ owned, name: address, step }],
     staying: { elsewhere: isWritten ? await declaredElsewhere(context) : undefined },
     live,

@@ -1,15 +1,11 @@
 // Keeps a destroy or a prune from deleting the resources that another stack builds on.
-import { isIP } from 'node:net';
 import { advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
-import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { compareText, groupBy } from '../../core/graph.ts';
-import { claimsOn, type Owned, stackName } from '../../core/log/fold.ts';
-import { eachLeaf } from '../../core/paths.ts';
+import { compareText } from '../../core/graph.ts';
+import { claimsOn, stackName, stacksOf } from '../../core/log/fold.ts';
 import { isUnreadAddress } from '../../core/steps/needs.ts';
 import { phrase } from '../../core/steps/phrases.ts';
 import type { Publisher } from '../../core/steps/step.ts';
-import { displayObject, type Json, memberOf } from '../../core/values/value.ts';
 import type { Dependant } from '../../ownership/deletion.ts';
 import { isTargeted } from '../../ownership/selection.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
@@ -17,7 +13,6 @@ import type { Planning } from '../context.ts';
 import { stacksOfPlaybooks } from '../declarations.ts';
 import type { PreparedStep } from '../prepare/link.ts';
 import { type Prepared, withoutSteps } from '../prepare/prepare.ts';
-import type { StepRun } from '../step-run.ts';
 
 /** `prepared` has the delete steps of a destroy. Those of any other command stay as they are. */
 export function destroyWithNeeds(prepared: Prepared, planning: Planning): Prepared {
@@ -110,66 +105,15 @@ function whyNeeded(stack: string, users: readonly string[], own: ReadonlySet<str
   return diagnostic('STACK_NEEDED', `Stack ${stack} is needed by ${who} resources.`, { hint });
 }
 
-/** A resource of another stack that uses a pruned resource through an output. */
-interface OutputUser extends Dependant {
-  /** The step of this plan that ends the use. The resource can be pruned once that step has succeeded. */
-  readonly endedBy: string | null;
-}
-
-/**
- * The resources of other stacks that use one of `pruned` through an output, in a field that the provider does not know
- * as a reference. For example, a service's variable has the name of a published topic. A deferred stack's steps are not
- * known, so it may use any output that it was applied with.
- */
-export function usersOfOutputs(
-  { ownership, stackRows, prepared }: Planning,
-  pruned: readonly Owned[],
-  planned: readonly StepRun[],
-): readonly OutputUser[] {
-  const rows = stackRows.filter((row) => row.type === 'stack.needs');
-  if (rows.length === 0) return [];
-  const byKey = new Map(pruned.map((owned) => [ownership.keyOf(owned.urn), owned]));
-  const staying = [...ownership.model.owned.values()].filter(({ urn }) => !byKey.has(ownership.keyOf(urn)));
-  const byStack = groupBy(staying.flatMap(claimsOn), ({ stack }) => stack);
-  const writes = new Map(planned.filter(hasPendingWrite).map((run) => [`${run.stack} ${run.urn}`, run]));
-  const usersIn = (stack: string, urn: string, value: Json | undefined): readonly OutputUser[] => {
-    const source = byKey.get(ownership.keyOf(urn));
-    if (source === undefined) return [];
-    const needs = [ownership.keyOf(urn)];
-    if (byStack.has(stack) && prepared.playbook.deferred?.some((one) => one.stack === stack))
-      return [{ name: phrase('verbatim', `stack ${stack}, which is deferred`), needs, endedBy: null }];
-    const names = textsIn(value).filter((text) => isNameOf(source, text));
-    const mentions = (values: Json) => textsIn(values).some((text) => names.some((name) => hasWord(text, name)));
-    const users = byStack.get(stack)?.filter(({ lastDesired }) => mentions(lastDesired)) ?? [];
-    return users.map((user) => {
-      const write = writes.get(`${stack} ${user.urn}`);
-      const endedBy = write === undefined || mentions(displayObject(write.desired)) ? null : write.address;
-      return { name: phrase('user_stays', user.urn), needs, endedBy };
-    });
-  };
-  return rows.flatMap(({ stack, outputs, resources }) =>
-    Object.entries(resources).flatMap(([output, urns]) =>
-      urns.flatMap((urn) => usersIn(stack, urn, memberOf(outputs, output))),
-    ),
-  );
-}
-
-function textsIn(value: Json = null): readonly string[] {
-  const texts: string[] = [];
-  eachLeaf(value, (leaf) => {
-    if (typeof leaf === 'string') texts.push(leaf);
-  });
-  return texts;
-}
-
-/** A name, id, URL or address. Other values, such as a subnet's region, don't lead to the resource. */
-function isNameOf({ urn, resourceId }: Owned, text: string): boolean {
-  const tails = [urn, resourceId ?? urn].map((name) => name.split(/[/:]/).at(-1) ?? name);
-  return isIP(text) !== 0 || tails.some((tail) => tail !== '' && text.includes(tail));
-}
-
-/** `events` is in `topics/events`, but not in `events-old`. */
-function hasWord(text: string, word: string): boolean {
-  const [first = '', ...rest] = text.split(word);
-  return rest.some((after, index) => !/[\w-]$/.test(rest[index - 1] ?? first) && !/^[\w-]/.test(after));
+/** A deferred stack's steps are not known, so it may use the source of any output that it was applied with. */
+export function deferredUsers({ ownership, stackRows, prepared }: Planning): readonly Dependant[] {
+  const { deferred = [] } = prepared.playbook;
+  const owners = deferred.length === 0 ? [] : stacksOf(ownership.model);
+  const isDeferred = (stack: string) => owners.includes(stack) && deferred.some((one) => one.stack === stack);
+  return stackRows
+    .filter(({ type, stack }) => type === 'stack.needs' && isDeferred(stack))
+    .map(({ stack, resources }) => ({
+      name: phrase('verbatim', `stack ${stack}, which is deferred`),
+      needs: Object.values(resources).flatMap((urns) => urns.map((urn) => ownership.keyOf(urn))),
+    }));
 }

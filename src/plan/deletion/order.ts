@@ -5,7 +5,7 @@ import type { Owned } from '../../core/log/fold.ts';
 import { Containment } from '../../ownership/containment.ts';
 import type { Related } from '../../ownership/deletion.ts';
 import type { ResourceKey } from '../../ownership/identity.ts';
-import { needsAmong } from '../../ownership/needs.ts';
+import { RUNS_ON } from '../../ownership/uses.ts';
 import { graphOf, type PreparedStep } from '../prepare/link.ts';
 import { withSoftDependencies } from '../prepare/soft-dependencies.ts';
 
@@ -53,7 +53,7 @@ class LogOrder {
 
   /** Makes each delete depend on those of its contents, and on those of its users unless that would form a cycle. */
   withFirmDependencies(): readonly PreparedStep[] {
-    const { ownership, leaving = [], uses } = this.#deletion;
+    const { ownership, leaving = [], graph } = this.#deletion;
     const contents = new Map<string, string[]>();
     const addContents = (key: ResourceKey, address: string) => {
       for (const outer of this.#sentAmong(this.#containment.ancestorsOf(key))) append(contents, outer, address);
@@ -67,7 +67,7 @@ class LogOrder {
     const edges = graphOf([...steps.values()]);
     for (const { owned, item } of this.#sent) {
       const user = item.step.address;
-      for (const address of this.#sentAmong(uses(owned))) {
+      for (const address of this.#sentAmong(graph.usedBy(owned, ['reference']))) {
         const used = steps.get(address);
         if (used === undefined || used.dependsOn.includes(user) || used.declaration.softDependsOn?.includes(user))
           continue;
@@ -102,17 +102,16 @@ class LogOrder {
    * container stands for the contents that it takes along.
    */
   byNeeds(): Edges {
-    const { ownership, uses, way } = this.#deletion;
+    const { ownership, graph, way } = this.#deletion;
     const first = new Map<string, string[]>();
-    // The other ways have ordered their sent deletes firmly, and former-users.ts adds their needs.
+    // The other ways have ordered their sent deletes firmly, and ended-uses.ts adds their needs.
     const users = this.#going.filter(({ item }) => way === 'destroy' || item.verdict?.kind === 'within');
     if (users.length === 0 || this.#going.every(({ isDeclared }) => isDeclared)) return first;
-    const needs = needsAmong(
-      ownership,
-      this.#going.map(({ owned }) => owned),
-    );
     for (const { owned, item, isDeclared } of users) {
-      const keys = [...this.#containment.ancestorsOf(ownership.keyOf(owned.urn)), ...uses(owned), ...needs(owned)];
+      const keys = [
+        ...this.#containment.ancestorsOf(ownership.keyOf(owned.urn)),
+        ...graph.usedBy(owned, [...RUNS_ON, 'dependency']),
+      ];
       for (const used of keys.flatMap((key) => this.#byKey.get(key) ?? []))
         if (!isDeclared || !used.isDeclared) append(first, senderOf(used.item), senderOf(item));
     }

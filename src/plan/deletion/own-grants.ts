@@ -2,12 +2,13 @@
 // fail, and the pipeline could not even try again. A leaver's grant, by contrast, must go at once.
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { append, closureOf, groupBy, reversed } from '../../core/graph.ts';
-import { displayObject, objectOf } from '../../core/values/value.ts';
-import { Containment, usesAmong } from '../../ownership/containment.ts';
+import { objectOf } from '../../core/values/value.ts';
+import { Containment } from '../../ownership/containment.ts';
 import type { Ownership, Placed } from '../../ownership/identity.ts';
 import type { Planning } from '../context.ts';
 import { graphOf, isByAuthority } from '../prepare/link.ts';
 import type { StepRun } from '../step-run.ts';
+import { PlannedRemovals, resourceOfStep } from './planned-removals.ts';
 
 /**
  * Makes each removal of a grant that the run may be using wait until the other deletes inside the grant's container
@@ -45,13 +46,15 @@ export function awaitDeletesInScope({ ownership, prepared }: Planning, runs: rea
  * The addresses of the removals by authoritative steps that all prunes wait for, so that a leaver loses access first.
  * The prunes can't wait for a grant that they may need. A run does not act as an account that it deletes.
  */
-export function revokedFirst(writes: readonly StepRun[]): readonly string[] {
+export function revokedFirst(context: Planning, writes: readonly StepRun[]): readonly string[] {
   const removals = writes.filter(({ item }) => isByAuthority(item));
-  const ownership = removals[0]?.ownership;
-  if (ownership === undefined) return [];
-  const pruned = writes.flatMap(({ item, owned }) => (item.isPruned && owned !== undefined ? [owned] : []));
-  const uses = usesAmong(ownership, pruned);
-  const goesFirst = (run: StepRun) => !mayBeCallers(run, false) || uses(placed(run)).length > 0;
+  if (removals.length === 0) return [];
+  const pruned = new PlannedRemovals(
+    context,
+    writes.filter(({ item, owned }) => item.isPruned && owned !== undefined),
+  );
+  const goesFirst = (run: StepRun) =>
+    !mayBeCallers(run, false) || pruned.usedBy(resourceOfStep(run), ['reference']).length > 0;
   return removals.filter(goesFirst).map(({ address }) => address);
 }
 
@@ -59,7 +62,7 @@ export function revokedFirst(writes: readonly StepRun[]): readonly string[] {
 function mayBeCallers(run: StepRun, isDestroy: boolean): boolean {
   const { item, provider } = run;
   if (!run.ownership.hasTrait(item.spec, 'isGrant')) return false;
-  const [grant] = item.catalogue.grantsIn(item.spec.resourceType, objectOf(placed(run).lastDesired));
+  const [grant] = item.catalogue.grantsIn(item.spec.resourceType, objectOf(resourceOfStep(run).lastDesired));
   const answer = grant && provider?.isCaller?.(grant.member);
   return answer === 'maybe' || (answer === 'unlikely' && isDestroy);
 }
@@ -68,7 +71,7 @@ function mayBeCallers(run: StepRun, isDestroy: boolean): boolean {
 function widestFirst(ownership: Ownership, own: readonly StepRun[]) {
   const containment = new Containment(ownership);
   const scoped = own.flatMap((run) => {
-    const scope = run.item.catalogue.scopeOf?.(placed(run));
+    const scope = run.item.catalogue.scopeOf?.(resourceOfStep(run));
     const ancestors = containment.ancestorsOf(ownership.keyOf(run.urn ?? '')).length;
     return scope === undefined ? [] : { run, ancestors, ...scope };
   });
@@ -87,10 +90,7 @@ function deletesByContainer(ownership: Ownership, deletes: readonly StepRun[]): 
   const around = (resource: Placed) => ownership.containersOf(resource).map((name) => ownership.canonicalUrn(name));
   const outer = { get: (name: string) => [...ownership.withId(name), ...ownership.ownedAs(name)].flatMap(around) };
   const inside = new Map<string, StepRun[]>();
-  for (const run of deletes) for (const name of closureOf(around(placed(run)), outer)) append(inside, name, run);
+  for (const run of deletes)
+    for (const name of closureOf(around(resourceOfStep(run)), outer)) append(inside, name, run);
   return inside;
-}
-
-function placed({ ownership, item, urn, desired }: StepRun): Placed {
-  return ownership.entryOf(urn ?? '') ?? { ...item.spec, urn: urn ?? '', lastDesired: displayObject(desired) };
 }

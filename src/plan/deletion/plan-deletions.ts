@@ -4,15 +4,14 @@ import type { Diagnostic } from '../../core/diagnostics.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import { type Phrase, phrase, phraseText } from '../../core/steps/phrases.ts';
-import { lazily } from '../../core/values/value.ts';
 import { Carriers } from '../../ownership/carriers.ts';
 import { underEachUrn } from '../../ownership/claims.ts';
-import { Containment, usesAmong } from '../../ownership/containment.ts';
-import type { Candidate, Container, Deletion, Related } from '../../ownership/deletion.ts';
+import { Containment } from '../../ownership/containment.ts';
+import type { Candidate, Container, Deletion } from '../../ownership/deletion.ts';
 import { type ReadOwned, type Remaining, retainedUnlessGone } from '../../ownership/gone.ts';
 import type { ResourceKey } from '../../ownership/identity.ts';
-import { keptNeedsAmong } from '../../ownership/needs.ts';
 import type { Reason } from '../../ownership/reason.ts';
+import { waives } from '../../ownership/waivers.ts';
 import type { IntendedVerdict, PreparedStep } from '../prepare/link.ts';
 import { orderDeletes } from './order.ts';
 import { whatStaysPublic } from './stays-public.ts';
@@ -40,7 +39,9 @@ export interface DeletionPlan {
 
 /** `read` is asked for the candidates that would be kept, because a resource that is gone keeps nothing. */
 export async function planDeletions(deletion: Deletion, read?: ReadOwned): Promise<DeletionPlan> {
-  const related = withRelations(deletion);
+  const related = { ...deletion, containment: new Containment(deletion.ownership, new Set(deletion.leaving?.keys())) };
+  // A way that waives these uses plans each delete alone, and a plan may have thousands.
+  if (!waives(deletion.way, 'everyUse')) await enterCandidates(deletion, read);
   const remaining = await retainedUnlessGone(related, read);
   const carriers = new Carriers(deletion, remaining);
   const keyOf = ({ owned }: Candidate) => deletion.ownership.keyOf(owned.urn);
@@ -57,19 +58,21 @@ export async function planDeletions(deletion: Deletion, read?: ReadOwned): Promi
   };
 }
 
-/** The indexes are built on first use, because the rules of a delete step need none, and a plan may have thousands. */
-function withRelations(deletion: Deletion): Related {
-  const { ownership, candidates, leaving, staying } = deletion;
-  const resources = candidates.map(({ owned }) => owned);
-  const uses = lazily(() => usesAmong(ownership, resources));
-  const needs = lazily(() => keptNeedsAmong(ownership, resources));
-  return {
-    ...deletion,
-    containment: new Containment(ownership, new Set(leaving?.keys())),
-    uses: (user) =>
-      staying?.updated?.has(user.urn) && user === ownership.model.owned.get(user.urn) ? [] : uses()(user),
-    needs: (user) => needs()(user),
-  };
+/** Adds the candidates to the graph, with the names that only a read shows, such as a URL. */
+export async function enterCandidates(
+  { ownership, graph, candidates }: Pick<Deletion, 'ownership' | 'graph' | 'candidates'>,
+  read?: ReadOwned,
+): Promise<void> {
+  graph.addCandidates(candidates.map(({ owned }) => owned));
+  const hasUnreadNames = ({ owned, isForeign, whyUndeletable }: Candidate) =>
+    !isForeign &&
+    !whyUndeletable &&
+    graph.asRead(owned) === owned &&
+    ownership.catalogueOf(owned.urn)?.hasLiveNames?.(owned.resourceType);
+  if (read !== undefined)
+    await Promise.all(
+      candidates.filter(hasUnreadNames).map(async ({ owned }) => graph.addRead(owned, await read(owned))),
+    );
 }
 
 function outcomeOf(candidate: Candidate, deletion: Deletion, remaining: Remaining, carriers: Carriers): Outcome {

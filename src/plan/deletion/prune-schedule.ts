@@ -1,9 +1,11 @@
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { closureOf, groupBy, junctionsIn } from '../../core/graph.ts';
 import { displayObject, isUnknown, once } from '../../core/values/value.ts';
+import type { Planning } from '../context.ts';
 import { graphOf, isByAuthority, type PreparedStep } from '../prepare/link.ts';
 import type { StepRun } from '../step-run.ts';
 import { revokedFirst } from './own-grants.ts';
+import { stepsBehind } from './phases.ts';
 
 /**
  * Schedules the pruned resources' deletes after the playbook's own writes, with two exceptions. A delete that one of
@@ -11,21 +13,25 @@ import { revokedFirst } from './own-grants.ts';
  * request that adds the new grants of its IAM policy. This changes only the steps' order, successors and batch keys,
  * which the digest does not cover.
  */
-export function schedulePruning(planned: readonly StepRun[]): void {
+export function schedulePruning(context: Planning, planned: readonly StepRun[]): void {
   const edges = graphOf(planned.map(({ item }) => item));
   const writes = planned.filter(hasPendingWrite);
   const own = writes.flatMap(({ item, address }) => (item.isPruned ? [] : [address]));
   // One of the playbook's writes may wait for a delete that makes way for it (see delete-first.ts). That delete can't
   // wait for the writes in turn.
   const awaited = closureOf(own, edges);
-  const first = [...own, ...revokedFirst(writes)];
+  const late = stepsBehind(
+    writes.filter(({ item }) => item.phaseOne !== undefined || (goesLast(item) && !awaited.has(item.step.address))),
+    planned,
+  );
+  const first = [...own, ...revokedFirst(context, writes).filter((address) => !late.has(address))];
   for (const run of writes.filter(({ item }) => item.isPruned)) {
     const { item } = run;
     if (awaited.has(run.address)) run.item = { ...item, declaration: { ...item.declaration, successors: [] } };
     else if (goesLast(item)) run.item = { ...item, sharedAfter: [...(item.sharedAfter ?? []), first] };
   }
   writePoliciesOnce(
-    writes.filter(({ item }) => !goesLast(item)),
+    writes.filter(({ item, address }) => !goesLast(item) && !late.has(address)),
     edges,
   );
 }

@@ -7,23 +7,23 @@ import { stackPrefix } from '../../core/steps/address.ts';
 import { reasonPhrase } from '../../core/steps/hold.ts';
 import { type Phrase, phrase } from '../../core/steps/phrases.ts';
 import { displayObject, isKnown, objectOf, once, textAt } from '../../core/values/value.ts';
-import { usesAmong } from '../../ownership/containment.ts';
 import type { Deletion, Leaving, Staying } from '../../ownership/deletion.ts';
 import { ownedReader, type ReadOwned } from '../../ownership/gone.ts';
 import type { Ownership, Placed, ResourceKey } from '../../ownership/identity.ts';
 import { readLiveGuards } from '../../ownership/live-guards.ts';
-import { needsAmong } from '../../ownership/needs.ts';
 import type { Reason } from '../../ownership/reason.ts';
 import { stepNameOf } from '../../ownership/selection.ts';
+import { useGraph } from '../../ownership/uses.ts';
 import type { Planning } from '../context.ts';
-import { awaiting, fullStepName, orderOf, type PreparedStep, statedAfter } from '../prepare/link.ts';
+import { fullStepName, orderOf, type PreparedStep, statedAfter } from '../prepare/link.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
+import { declaredUsers } from './declared-users.ts';
 import { pruneAlone } from './delete-first.ts';
-import { leftoversOf, outdatedUsers, pinnedUsers } from './former-users.ts';
-import { usersOfOutputs } from './needed-stacks.ts';
+import { deferredUsers } from './needed-stacks.ts';
 import { uniqueName } from './obstacles.ts';
-import { type Outcome, planDeletions, verdictOf } from './plan-deletions.ts';
+import { isAccess } from './phases.ts';
+import { enterCandidates, type Outcome, planDeletions, verdictOf } from './plan-deletions.ts';
 import { grantsByPolicy } from './prune-schedule.ts';
 import { notPruned, removalsOf } from './removals.ts';
 import { playbookOf, type Undeclared } from './undeclared.ts';
@@ -43,15 +43,19 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   const readers = pruned.map(({ owned, item }) => ({ owned, open: () => context.open(item) }));
   const read = ownedReader(ownership, readers, context.sessionOf, context.openIntents);
   const within = { ...context, ownership };
+  const graph = useGraph(within);
+  const candidates = undeclared.selected.map((owned) => ({
+    owned,
+    name: owned.urn,
+    whyUndeletable: undeletable.get(owned.urn),
+  }));
+  await enterCandidates({ ownership, graph, candidates }, read);
   const { outcomes, gone, order, staysPublic } = await planDeletions(
     {
       way: 'prune',
       ownership,
-      candidates: undeclared.selected.map((owned) => ({
-        owned,
-        name: owned.urn,
-        whyUndeletable: undeletable.get(owned.urn),
-      })),
+      graph,
+      candidates,
       live: await readLiveGuards(ownership, readers, context.sessionOf),
       staying: await stayingBeside(within, undeclared, planned, read),
       leaving: stepsThatMoveOrDelete(ownership, planned),
@@ -78,14 +82,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   }
   const ordered = order(withStatedOrder(going, planned));
   const byAddress = new Map(ordered.map((item) => [item.step.address, item]));
-  const formerUsers = usersOfOutputs(within, undeclared.selected, planned);
-  const afterFormerUsers = (item: PreparedStep) =>
-    formerUsers
-      .flatMap(({ needs, endedBy }) => (needs.includes(ownership.keyOf(item.step.address)) ? (endedBy ?? []) : []))
-      .reduce(awaiting, item);
-  const deletions = orderOf(ordered)
-    .flatMap((address) => byAddress.get(address) ?? [])
-    .map(afterFormerUsers);
+  const deletions = orderOf(ordered).flatMap((address) => byAddress.get(address) ?? []);
   diagnostics.push(...staysPublic(context.ports.catalogues));
   return { steps: [...withSuccessors(deletions, planned), ...staying], diagnostics };
 }
@@ -109,38 +106,18 @@ async function stayingBeside(
   read: ReadOwned,
 ): Promise<Staying> {
   const pruned = new Set(selected);
-  const uses = usesAmong(context.ownership, selected);
-  const byLiveValue = planned
-    .flatMap(leftoversOf)
-    .map((user) => ({ name: phrase('user_by_live_value', user.urn), needs: uses(user) }));
+  const keepers = await declaredUsers(context, planned);
+  // An outdated resource may name any candidate by an address that only a read shows, such as a database's.
+  if (keepers.some(({ standing }) => standing === 'outdated'))
+    await Promise.all(selected.map(async (owned) => useGraph(context).addRead(owned, await read(owned))));
   return {
     declared: planned.flatMap(placeAfterApply),
     excluded: all.filter((owned) => !pruned.has(owned)),
     whyExcluded: 'user_not_pruned',
     updated: new Set(planned.filter((run) => run.change === 'update' && run.held === null).map(({ urn }) => urn)),
-    users: [
-      ...(await outdatedNeeds(context, planned, selected, read)),
-      ...byLiveValue,
-      ...(await pinnedUsers(context, planned, selected)),
-      ...usersOfOutputs(context, selected, planned).filter(({ endedBy }) => endedBy === null),
-    ],
+    keepers,
+    users: deferredUsers(context),
   };
-}
-
-/**
- * For each declared resource that lags behind the playbook and that this plan does not update, the resources that it
- * still needs among `all`, the resources to prune. If there is such a resource, `all` are read from the cloud first,
- * because it may name them by a live value such as an IP address.
- */
-async function outdatedNeeds(context: Planning, planned: readonly StepRun[], all: readonly Owned[], read: ReadOwned) {
-  const users = await outdatedUsers(context, planned, needsAmong(context.ownership, all));
-  if (users.length === 0) return [];
-  const withLive = all.map(async (owned) => {
-    const seen = await read(owned);
-    return { ...owned, live: seen?.kind === 'present' ? seen.resource : undefined };
-  });
-  const needs = needsAmong(context.ownership, await Promise.all(withLive));
-  return users.map(({ user, name }) => ({ name, needs: needs(user) }));
 }
 
 /** The URN of an undeclared resource, and the reason why `--prune` must keep that resource. */
@@ -271,10 +248,9 @@ function withStatedOrder(going: readonly PreparedStep[], planned: readonly StepR
 }
 
 /**
- * Gives each of the `deletions` its successors: the `planned` steps that create new resources under the step name that
- * once declared the pruned resource. The delete runs only if they succeed: if step `logs` now declares bucket b, its
- * former bucket a is deleted only once b exists. A grant waits only for the successors in its own IAM policy if it has
- * any, so that the policy is written once.
+ * A revocation does not wait for phase one, so it waits for its successors: the creates of the step that once declared
+ * it. A member whose role changes thus keeps the old role if the new one is refused. A grant waits only for the
+ * successors in its own IAM policy if it has any, so that the policy is written once.
  */
 function withSuccessors(deletions: readonly PreparedStep[], planned: readonly StepRun[]): readonly PreparedStep[] {
   const creates = planned.filter((run) => run.change === 'create' && hasPendingWrite(run));
@@ -284,6 +260,7 @@ function withSuccessors(deletions: readonly PreparedStep[], planned: readonly St
   const addressesOf = once((runs: readonly StepRun[] = []) => runs.map(({ address }) => address));
   const gainsOf = once((runs: readonly StepRun[] = []) => groupBy(runs, (run) => fullStepName(run.item)));
   return deletions.map((item) => {
+    if (!isAccess(item)) return item;
     const gains = gainsOf(item.spec.isGrant ? byPolicy.get(item.declaration.batchKey) : undefined);
     const successors = addressesOf(gains.get(fullStepName(item)) ?? byStep.get(fullStepName(item)));
     return { ...item, declaration: { ...item.declaration, successors } };

@@ -21,6 +21,7 @@ import { declaredByListedStacks, handOverHint } from '../listed-stacks.ts';
 import { linkRemovals, type Removal } from '../prepare/delete-steps.ts';
 import { type PreparedStep, reconcileOf } from '../prepare/link.ts';
 import { type Prepared, targetsOfStep } from '../prepare/prepare.ts';
+import { endOfUse } from './remaining-users.ts';
 import { playbookOf, type Undeclared } from './undeclared.ts';
 
 /**
@@ -130,7 +131,6 @@ async function findAliases(context: Planning, pruned: readonly Removal[], declar
 
 const RELEASE: Partial<Record<Reason['kind'], Hint>> = {
   part: 'It is deleted with its container, once no other resource needs that.',
-  needed: advice`Change or prune the resource that needs it; with --target, name both. To keep it unmanaged, use ${infra('forget')}.`,
   found: 'Pass --include-found to delete it.',
 };
 const UNPIN =
@@ -140,29 +140,27 @@ const NAME_PLAYBOOKS = 'List every playbook of the stack in infra.yaml, such as'
 /**
  * The `NOT_PRUNED` diagnostic, which says why an undeclared resource stays and what the user can do to get it deleted.
  */
-export function notPruned(
-  { ownership, prepared }: Pick<Planning, 'ownership' | 'prepared'>,
-  item: PreparedStep,
-  reason: Reason,
-  whyUndeletable?: Phrase,
-): Diagnostic {
+export function notPruned(context: Planning, item: PreparedStep, reason: Reason, whyUndeletable?: Phrase): Diagnostic {
+  const { ownership } = context;
   const { kind, why } = reason;
   const { address, source } = item.step;
   const release = handOverHint(ownership, address, whyUndeletable) ?? reason.hint;
-  const way =
-    release ?? (mentions(why, 'user_pinned') ? UNPIN : hintToDelete(reason, { ownership, prepared }, item)) ?? null;
+  const way = release ?? (mentions(why, 'user_pinned') ? UNPIN : hintToDelete(reason, context, item)) ?? null;
   const lasting = kind === 'protected' && release === undefined ? whyNotDisposable(ownership, item) : '';
   const naming = whyUndeletable?.key === 'no_playbook_named' ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : null;
   const hint = way !== null && naming !== null ? advice`${way} ${naming}` : (way ?? naming);
   return diagnostic('NOT_PRUNED', `It stays: ${phraseText(why)}.${lasting}`, { address, urn: address, source, hint });
 }
 
-function hintToDelete(
-  { kind, why, shield }: Reason,
-  { ownership, prepared }: Pick<Planning, 'ownership' | 'prepared'>,
-  item: PreparedStep,
-): Hint | undefined {
+function hintToDelete({ kind, why, shield, user }: Reason, context: Planning, item: PreparedStep): Hint | undefined {
+  const { ownership, prepared } = context;
   const { stack, step, catalogue, declaration } = item;
+  if (kind === 'needed') {
+    const way = user
+      ? endOfUse(context, user)
+      : 'Change or prune the resource that needs it; with --target, name both.';
+    return advice`${way} To keep this resource unmanaged: ${infra('forget', step.address)}`;
+  }
   if (why.key === 'built_in_part' || (kind === 'found' && catalogue.lacksDelete?.(declaration) === true))
     return advice`The cloud has no way to delete it. To keep it unmanaged: ${infra('forget', step.address)}`;
   if (kind !== 'protected' && kind !== 'contained') return RELEASE[kind];

@@ -9,9 +9,5 @@ export async function refuseLockouts(draft: PlanDraft): Promise<void> {
   const { revisions, isReordered } = await reviewAccess(draft.context, draft.runs);
   revise(revisions);
   draft.isReordered ||= isReordered;
-  const blocked = new Set(revisions.map(({ run }) => run));
-  for (const run of draft.runs) {
-    if (draft.underReview.has(run.address)) await draft.announce(run);
-    else if (blocked.has(run)) draft.show(run);
-  }
+  for (const { run } of revisions) if (draft.shown.has(run)) draft.show(run);
 }

@@ -3,7 +3,7 @@
 import { pruneGrantsAfterReplacements } from '../decide/replacement.ts';
 import { findCollisions, leavingResources } from '../deletion/collisions.ts';
 import { resolveCollisions } from '../deletion/delete-first.ts';
-import { awaitFormerUsers } from '../deletion/former-users.ts';
+import { awaitOtherUsers, awaitRunningUsers } from '../deletion/ended-uses.ts';
 import { warnOfIdleSuccessors } from '../deletion/warm-up.ts';
 import type { PlanDraft } from '../draft.ts';
 import { isConverging } from '../prepare/prepare.ts';
@@ -19,7 +19,7 @@ export function warnOfOutages({ context, runs, leaving }: PlanDraft): void {
 
 /** Makes each delete wait for the deletes of its resource's users. */
 export function awaitDeletedUsers({ context, runs }: PlanDraft): void {
-  awaitFormerUsers(context, runs, 'delete');
+  awaitRunningUsers(context, runs, 'delete');
 }
 
 /**
@@ -37,18 +37,20 @@ export async function deleteCollidingFirst(draft: PlanDraft): Promise<void> {
 
 /** Makes each delete wait for the updates by which other resources stop using its resource. */
 export function awaitUpdatedUsers({ context, runs }: PlanDraft): void {
-  awaitFormerUsers(context, runs, 'ensure');
+  awaitRunningUsers(context, runs, 'ensure');
+  awaitOtherUsers(context, runs);
 }
 
 /**
  * Puts the prunes after the playbook's own writes, and the changes of one IAM policy into one request. A destroy with a
  * playbook needs none of this: it has already ordered its pruned resources among the declared resources.
  */
-export async function schedulePrunes({ context: { prepared }, runs, authorities }: PlanDraft): Promise<void> {
+export async function schedulePrunes({ context, runs, authorities }: PlanDraft): Promise<void> {
+  const { prepared } = context;
   if (!isConverging(prepared) && !prepared.playbook.isFromLog) return;
   if (authorities === null && !runs.some(({ item }) => item.isPruned)) return;
   pruneGrantsAfterReplacements(runs);
-  (await import('../deletion/prune-schedule.ts')).schedulePruning(runs);
+  (await import('../deletion/prune-schedule.ts')).schedulePruning(context, runs);
 }
 
 /** Makes the removal of a grant that the run itself may be using wait for the deletes that may need that grant. */

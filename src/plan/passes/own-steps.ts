@@ -7,7 +7,7 @@ import { playbooksIn } from '../../core/steps/step.ts';
 import type { Ownership } from '../../ownership/identity.ts';
 import { revise } from '../decide/decide.ts';
 import { checkReplaceFlags } from '../decide/replacement.ts';
-import { neededDeletes, remainingUsers } from '../deletion/former-users.ts';
+import { neededDeletes } from '../deletion/remaining-users.ts';
 import type { PlanDraft } from '../draft.ts';
 import { duplicateUrns, futureGrantUrn } from '../prepare/checks.ts';
 import { isConverging } from '../prepare/prepare.ts';
@@ -104,17 +104,7 @@ export async function orderHandovers(draft: PlanDraft): Promise<void> {
 
 /** Blocks the playbook's delete steps whose resources are needed by a resource that this plan does not update. */
 export async function blockNeededDeletes(draft: PlanDraft): Promise<void> {
-  const deletes = draft.own.filter((run) => draft.isOwnDelete(run));
+  if (!isConverging(draft.context.prepared)) return;
+  const deletes = draft.own.filter(({ kind }) => kind === 'delete');
   revise(await neededDeletes(draft.context, deletes, draft.own));
-}
-
-export async function announceProvisionalSteps(draft: PlanDraft): Promise<void> {
-  for (const run of draft.own)
-    if (draft.isProvisional(run) && !draft.underReview.has(run.address)) await draft.announce(run);
-}
-
-/** A delete step waives the needs of the resources that stay, so it warns of each such user. */
-export function warnOfUsedDeletes(draft: PlanDraft): void {
-  const deletes = draft.own.filter((run) => draft.isOwnDelete(run));
-  for (const [run, warning] of remainingUsers(draft.context, deletes, draft.own)) run.note(warning);
 }

@@ -3,7 +3,7 @@
 import type { Owned } from '../../core/log/fold.ts';
 import { referencesIn } from '../../core/values/value.ts';
 import { revise } from '../decide/decide.ts';
-import { neededDeletes } from '../deletion/former-users.ts';
+import { neededDeletes } from '../deletion/remaining-users.ts';
 import { askAboutRenames } from '../deletion/renames.ts';
 import { findUndeclared, isPruning } from '../deletion/undeclared.ts';
 import type { PlanDraft } from '../draft.ts';

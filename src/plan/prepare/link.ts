@@ -46,6 +46,8 @@ export interface PreparedStep extends LinkedStep {
    * and contents.
    */
   readonly awaits?: readonly string[];
+  /** For a removal: the list in `sharedAfter` whose steps must all have succeeded, and be ready. */
+  readonly phaseOne?: readonly string[];
   /** The address in `after` of another selected stack's step for the same resource. */
   readonly sharesWith?: string;
   readonly verdict: IntendedVerdict | null;

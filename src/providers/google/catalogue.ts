@@ -9,7 +9,15 @@ import type {
 } from '../../core/steps/resource.ts';
 import { baseUrlOf, cloudUrl } from '../../core/steps/services.ts';
 import type { EndpointSpec } from '../../core/steps/step.ts';
-import { isJsonObject, type Json, type JsonObject, objectOf, once, textAt } from '../../core/values/value.ts';
+import {
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  mapMembers,
+  objectOf,
+  once,
+  textAt,
+} from '../../core/values/value.ts';
 import { fieldDangers } from '../kit/dangers.ts';
 import {
   ACTIONS,
@@ -25,14 +33,16 @@ import {
 import type { LinkedStep, ResourceDefinition } from './definition/define-resource.ts';
 import { dataStateOf, withGuardOff } from './generic/deletion/data-state.ts';
 import { withLogicalId } from './generic/keys/logical-id.ts';
+import { settableValues } from './generic/merge/comparison.ts';
 import { checkGuardOffline, createdPlace, placesOf } from './guard.ts';
 import { scopeOfPolicy } from './iam/callers.ts';
 import { fieldGrants, includesGrant } from './iam/field-grants.ts';
+import { addressFields, fullNames } from './link/full-names.ts';
 import { complete, validateResolved } from './link/late-inputs.ts';
 import { memberMayWait } from './link/late-members.ts';
 import { link } from './link/link.ts';
 import { usageIndex } from './link/name-index.ts';
-import { isRollingOut, needsIndex, pinnedMayNeed } from './link/needs.ts';
+import { isRollingOut, type Known, needsIndex, withoutUsers } from './link/needs.ts';
 import { overlapOfUpdate } from './link/read-overlap.ts';
 import { upkeepIndex } from './link/upkeep.ts';
 import { projectIdOf, projectUrn, type UrnsOf } from './names.ts';
@@ -77,29 +87,22 @@ export const googleCatalogue: ProviderCatalogue = {
     return resource?.containers(urn, desired) ?? [];
   },
   usesAmong: (candidates) => {
-    const usedBy = usageIndex(candidates.map((one) => ({ ...one, ...readFact(one) })));
-    return (user) => usedBy(readFact(user)).map(({ urn }) => urn);
+    const usedBy = usageIndex(candidates.map(knownOf));
+    return (user) => usedBy(knownOf(user)).map(({ urn }) => urn);
   },
-  needsAmong: (candidates) => {
-    const neededBy = needsIndex(candidates.map((one) => ({ ...one, ...readFact(one) })));
-    return (user) => neededBy({ ...user, ...readFact(user) }).map(({ urn }) => urn);
+  needsAmong: (candidates, all) => {
+    const known = candidates.map(knownOf);
+    const finders = { ...needsIndex(known), upkeep: upkeepIndex(known, () => all.map(knownOf)) };
+    return mapMembers(finders, (find) => (user: Placed) => find(knownOf(user)).map(({ urn }) => urn));
   },
-  upkeepAmong: (all) => {
-    const upkeepOf = upkeepIndex(all.map((one) => ({ ...one, ...readFact(one) })));
-    return (kept) => upkeepOf({ ...kept, ...readFact(kept) }).map(({ urn }) => urn);
-  },
+  namesOf: (resource, idOf) => fullNames(knownOf(resource), idOf),
+  hasLiveNames: (resourceType) => addressFields(resourceType).length > 0,
+  liveValues: (seen, side) => withoutUsers(settableValues(seen, side)),
   scopeOf: (grant) => {
     const { resource, desired } = readFact(grant);
     return scopeOfPolicy(textAt(desired, 'resource'), resource?.containers(grant.urn, desired) ?? []);
   },
   isRollingOut,
-  pinsRevision: (resourceType, desired, live, isOutdated) =>
-    pinningOf(resourceType)?.pinsEarlier(desired, live, isOutdated) === true,
-  pinnedMayNeed: (user, candidates) => {
-    if (pinningOf(user.resourceType) === undefined) return [];
-    const known = (one: typeof user) => ({ ...one, ...readFact(one) });
-    return candidates.filter((one) => pinnedMayNeed(known(user), known(one))).map(({ urn }) => urn);
-  },
   mayBeInside: (inner) => {
     if (definitionOf(inner.resourceType, inner.urn)?.placeKey !== 'parent') return null;
     const placed = { ...inner, lastDesired: fromForeign(inner.resourceType, inner.urn, inner.lastDesired).desired };
@@ -155,10 +158,6 @@ const USUAL_TRAITS: ResourceTraits = {
 
 const kindOfType = once((resourceType) => definitionOf(resourceType, ''));
 
-function pinningOf(resourceType: string) {
-  return RULE_BOOK.ofKind(resourceType).order?.revisions?.pinning;
-}
-
 function resourceOf({ action }: Declaration): ResourceDefinition | null {
   return action.kind === 'read' ? null : (actionNamed(action.name)?.resource ?? null);
 }
@@ -168,6 +167,16 @@ function readFact({ resourceType, urn, lastDesired }: Placed): LinkedStep & { re
   const resource = definitionOf(resourceType, urn);
   const ours = resource?.fromForeign(urn, objectOf(lastDesired));
   return ours == null ? { resource: null, desired: {} } : { resource, desired: ours.desired };
+}
+
+const KNOWN = new WeakMap<Placed, Known>();
+
+/** The graph of uses asks about one resource several times, so its fact is read once. */
+function knownOf(placed: Placed & Partial<Known>): Known {
+  const { urn, resourceId = null, creationMark, live, pinning } = placed;
+  const known = KNOWN.get(placed) ?? { urn, resourceId, creationMark, live, pinning, ...readFact(placed) };
+  KNOWN.set(placed, known);
+  return known;
 }
 
 /** Keys that NoETL records beside the inputs of services and grants. */

@@ -1,7 +1,15 @@
 import type { UncoveredGrant } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
-import type { Overlap, PlannedUpdate, ProviderCatalogue } from '../../core/steps/catalogue.ts';
-import type { ChangeContext, Declaration, Placed, PlannedRequest, ResourceTraits } from '../../core/steps/resource.ts';
+import { textsIn } from '../../core/paths.ts';
+import type { LiveState, Overlap, PlannedUpdate, ProviderCatalogue } from '../../core/steps/catalogue.ts';
+import type {
+  ChangeContext,
+  Declaration,
+  Identified,
+  Placed,
+  PlannedRequest,
+  ResourceTraits,
+} from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
 import {
   display,
@@ -81,7 +89,10 @@ export const yandexCatalogue: ProviderCatalogue = {
   removalOf,
   containersOf,
   parentOf,
-  upkeepAmong,
+  needsAmong: (candidates) => ({ access: grantsAmong(candidates) }),
+  namesOf,
+  hasLiveNames: (resourceType) => liveNameKeys(resourceType).length > 0,
+  liveValues: ({ undeclared, change, actual }, side) => ({ ...undeclared?.({}).live, ...(change?.[side] ?? actual) }),
   scopeOf: ({ lastDesired }) => scopeOf(objectOf(lastDesired)),
   successionOf: (resourceType) => findKind(resourceType)?.succession,
   uniqueName: ({ resourceType, urn, lastDesired }) => {
@@ -232,15 +243,28 @@ function parentOf({ resourceType, lastDesired }: Placed): string | undefined {
   return definition !== null && isChild(definition) ? declaredParent(definition, objectOf(lastDesired))?.id : undefined;
 }
 
-/** A kept resource acts with the grants of its service accounts, and names only the accounts. */
-function upkeepAmong(all: readonly Placed[]): (kept: Placed) => readonly string[] {
+/** The results that name a resource, and that do not have its id as a word. */
+function liveNameKeys(resourceType: string): readonly string[] {
+  const { outputs = [], isUsedByIp } = findKind(resourceType) ?? {};
+  return isUsedByIp ? ['public_addresses'] : outputs.filter((key) => ['url', 'host', 'key_id'].includes(key));
+}
+
+function namesOf({ resourceType, resourceId, live }: Identified & LiveState): readonly string[] {
+  if (resourceId === null || findKind(resourceType)?.isGrant) return [];
+  const addresses = liveNameKeys(resourceType).flatMap((key) => textsIn(objectOf(live)[key]));
+  return [resourceId, ...addresses.map((address) => address.replace(/^https:\/\//, ''))];
+}
+
+/** A resource acts with the grants of its service accounts, and names only the accounts. */
+function grantsAmong(all: readonly Placed[]): (user: Placed & LiveState) => readonly string[] {
   const grants = all.filter(({ resourceType }) => findKind(resourceType)?.isGrant);
   const byAccount = groupBy(grants, ({ lastDesired }) => {
     const fields = objectOf(lastDesired);
     return textAt(fields, 'service_account_id') || textAt(fields, 'subject').replace(/^serviceAccount:/, '');
   });
-  return ({ resourceType, urn, lastDesired }) => {
-    const named = findKind(resourceType)?.isGrant ? [] : containersOf(resourceType, urn, lastDesired);
+  return ({ resourceType, urn, lastDesired, live = null }) => {
+    const states = findKind(resourceType)?.isGrant ? [] : [lastDesired, live];
+    const named = states.flatMap((fields) => containersOf(resourceType, urn, fields));
     return named.flatMap((id) => byAccount.get(id) ?? []).map((grant) => grant.urn);
   };
 }

@@ -9,12 +9,11 @@ import { reasonPhrase } from '../../core/steps/hold.ts';
 import { type Phrase, phrase } from '../../core/steps/phrases.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import { displayObject, once, textAt } from '../../core/values/value.ts';
-import { Containment, usesAmong } from '../../ownership/containment.ts';
 import type { Staying } from '../../ownership/deletion.ts';
 import type { Ownership, ResourceKey } from '../../ownership/identity.ts';
 import { readOwned } from '../../ownership/live-guards.ts';
-import { keptNeedsAmong } from '../../ownership/needs.ts';
 import { isTargeted } from '../../ownership/selection.ts';
+import { KEPT_NEEDS, useGraph } from '../../ownership/uses.ts';
 import type { Planning } from '../../plan/context.ts';
 import { mayBeOf, stacksOfPlaybooks } from '../../plan/declarations.ts';
 import { removalsOf } from '../../plan/deletion/removals.ts';
@@ -78,7 +77,7 @@ export async function findLeftovers(planning: Planning, ensured: Teardowns): Pro
   };
 }
 
-/** The selection has every step that depends on a target. So the steps that it leaves out keep nothing. */
+/** The selection has every step that depends on a target. The steps that it leaves out count by their facts. */
 function isSelectedBy({ skipped }: Prepared): (owned: Owned) => boolean {
   const unselected = skipped.filter(({ why }) => why.reason === 'unselected');
   const byAddress = groupBy(
@@ -156,16 +155,15 @@ export async function needsOfTheRest(
   { ownership, staying, pruned, elsewhere }: Leftovers,
   all: Teardowns,
 ): Promise<Staying> {
-  const containment = new Containment(ownership);
+  const graph = useGraph({ ...planning, ownership });
   const resources = ownedOnes(all).map(({ owned }) => owned);
-  const [uses, needs] = [usesAmong(ownership, resources), keptNeedsAmong(ownership, resources)];
-  const named = (resource: Owned) => [...containment.around(resource), ...uses(resource)];
+  graph.addCandidates(resources);
   const blocks = obstacleTest({ ...planning, ownership }, all);
   const leftovers = await Promise.all(
     staying
       .filter(({ resource }) => !ownership.hasTrait(resource, 'isGrant') || elsewhere?.(resource) !== undefined)
       .map(async ({ resource, name }) => {
-        const needed = [...named(resource), ...needs(resource)];
+        const needed = graph.usedBy(resource, ['inside', ...KEPT_NEEDS]);
         const blocked = await Promise.all(needed.map(async (key) => ((await blocks(resource, key)) ? [key] : [])));
         return { resource, name, needs: needed, blocks: blocked.flat() };
       }),
@@ -178,7 +176,7 @@ export async function needsOfTheRest(
     .filter((owned) => !withStep.has(keyOf(owned)))
     .map((owned) => ({
       name: phrase('user_stays', owned.urn),
-      needs: named(owned).filter((key) => prunedKeys.has(key)),
+      needs: graph.usedBy(owned, ['inside', 'reference']).filter((key) => prunedKeys.has(key)),
     }));
   return { leftovers, users, elsewhere };
 }

@@ -6,11 +6,11 @@ import type { Catalogues } from '../../core/steps/catalogue.ts';
 import { type Phrase, phraseText } from '../../core/steps/phrases.ts';
 import type { EndpointSpec } from '../../core/steps/step.ts';
 import type { JsonObject } from '../../core/values/value.ts';
+import type { Keeper } from '../../ownership/deletion.ts';
 import type { ReadOwned } from '../../ownership/gone.ts';
 import type { Ownership, Placed } from '../../ownership/identity.ts';
 import type { LiveResources } from '../../ownership/live-guards.ts';
-import { needsAmong } from '../../ownership/needs.ts';
-import type { OutdatedUser } from '../../plan/deletion/former-users.ts';
+import type { UseGraph } from '../../ownership/uses.ts';
 import { refusedByLogGap } from '../../plan/deletion/log-gap.ts';
 import { type Outcome, planDeletions } from '../../plan/deletion/plan-deletions.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
@@ -25,7 +25,8 @@ export interface CleanUpRequest {
   /** These stay, and so do their containers. */
   readonly declared: readonly Placed[];
   readonly excluded: readonly Placed[];
-  readonly outdated: readonly OutdatedUser[];
+  readonly graph: UseGraph;
+  readonly keepers: readonly Keeper[];
   /** By URN, why an orphan stays for another stack of infra.yaml. */
   readonly declaredByOthers?: ReadonlyMap<string, Phrase>;
   readonly live: LiveResources;
@@ -60,14 +61,13 @@ export async function planCleanUp(request: CleanUpRequest): Promise<CleanUp> {
   const linking: LinkRequest = { catalogues, options: DEFAULT_OPTIONS, verb: 'plan' };
   const { removals, undeletable } = linkRemovals(linking, orphans, (one) => ({ endpoint: endpointOf(one.provider) }));
   for (const [urn, why] of request.declaredByOthers ?? []) undeletable.set(urn, why);
-  const needs = needsAmong(ownership, orphans);
-  const users = request.outdated.map(({ user, name }) => ({ name, needs: needs(user) }));
   const { outcomes, order, staysPublic } = await planDeletions(
     {
       way: 'clean-up',
       ownership,
+      graph: request.graph,
       candidates: orphans.map((owned) => ({ owned, name: owned.urn, whyUndeletable: undeletable.get(owned.urn) })),
-      staying: { declared: request.declared, excluded: request.excluded, users },
+      staying: { declared: request.declared, excluded: request.excluded, keepers: request.keepers },
       live: request.live,
       found: request.includeFound ? 'delete' : 'keep',
     },

@@ -102,7 +102,7 @@ test('refuses to resume after another change, names it, and keeps the finished s
   house.cloud.changeBox('same', { parent: 'organizations/2' });
   const refusal = refusalOf(await house.apply(TREE, { confirm }));
   expect(new Set(refusal.differences.map((difference) => difference.address))).toEqual(new Set(['same']));
-  expect(house.cloud.written).toEqual([boxUrn('old'), boxUrn('top')]);
+  expect(house.cloud.written).toEqual([boxUrn('top')]);
 });
 
 test('a step that was done and then changed by someone else is refused', async () => {

@@ -164,7 +164,7 @@ test('runs the dependant of a read that the plan already made', async () => {
   expect(outcomesOf(report)).toEqual({ same: 'noop', look: 'read', leaf: 'changed', last: 'changed' });
 });
 
-test('prunes start once all the writes of the playbook have ended, even if one has failed', async () => {
+test('prunes wait for all the writes of the playbook, and stay if one has failed', async () => {
   const house = new House();
   await house.applied(playbookOf([box('old1'), box('old2')]));
   house.cloud.forgetCalls();
@@ -180,8 +180,8 @@ test('prunes start once all the writes of the playbook have ended, even if one h
   gate.open();
   expect(outcomesOf(await running)).toMatchObject({
     failing: 'failed',
-    [boxUrn('old1')]: 'deleted',
-    [boxUrn('old2')]: 'deleted',
+    [boxUrn('old1')]: 'blocked',
+    [boxUrn('old2')]: 'blocked',
   });
 });
 

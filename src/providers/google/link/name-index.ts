@@ -1,25 +1,34 @@
-import { append } from '../../../core/graph.ts';
+import { append, groupBy } from '../../../core/graph.ts';
+import { once } from '../../../core/values/value.ts';
 import type { LinkedStep } from '../definition/define-resource.ts';
 import { nameForms } from '../tables/name-forms.ts';
 import type { Draft } from './places.ts';
 
 /** A step, or an owned resource with its cloud id. */
 type Named = LinkedStep & { readonly resourceId?: string | null };
-type Index<T = Draft> = ReadonlyMap<string, readonly T[]>;
+type Index<T = Draft> = Pick<ReadonlyMap<string, readonly T[]>, 'get'>;
 
 /** Finds the candidates that a resource uses. A name without a project means one in the user's own project. */
 export function usageIndex<T extends Named>(candidates: readonly T[]): (user: Named) => readonly T[] {
-  const index = byName(candidates);
   const projectOf = ({ resource, desired }: Named) => resource?.order.project?.(desired) ?? '';
-  const allUsedBy = (user: Named, within: Index<T>) => [...usedBy(user, within), ...alsoUsedBy(user, within)];
-  return (user) =>
-    allUsedBy(user, index).filter(
-      (used) => ['', projectOf(user)].includes(projectOf(used)) || allUsedBy(user, byName([used], false)).length > 0,
-    );
+  const byProject = groupBy(candidates, projectOf);
+  const everywhere = byName(candidates, false);
+  const ofProject = once((project) => byName(byProject.get(project) ?? []));
+  return (user) => {
+    const indexes = [everywhere, ofProject(projectOf(user)), ofProject('')];
+    const get = (name: string) =>
+      indexes.some((index) => index.has(name))
+        ? [...new Set(indexes.flatMap((index) => index.get(name) ?? []))]
+        : undefined;
+    return [...usedBy(user, { get }), ...alsoUsedBy(user, { get })];
+  };
 }
 
 /** A resource is also listed under its last collection and id (`networks/main`), for references without a project. */
-export function byName<T extends Named>(drafts: readonly T[], withShortNames = true): Index<T> {
+export function byName<T extends Named>(
+  drafts: readonly T[],
+  withShortNames = true,
+): ReadonlyMap<string, readonly T[]> {
   const index = new Map<string, T[]>();
   for (const draft of drafts) {
     const order = draft.resource?.order;

@@ -1,4 +1,6 @@
 import { append } from '../../../core/graph.ts';
+import type { LiveState, NeedSort } from '../../../core/steps/catalogue.ts';
+import type { CreationMark } from '../../../core/steps/creation-mark.ts';
 import {
   isJsonObject,
   type Json,
@@ -12,17 +14,16 @@ import type { LinkedStep } from '../definition/define-resource.ts';
 import { splitFullName } from '../iam/requests.ts';
 import { CONVENTIONS } from '../tables/conventions.ts';
 import { relativeName } from '../tables/names.ts';
-import { usageIndex } from './name-index.ts';
 
 // A running resource needs more than its fields name: the grants of its service account, the version of its secret,
 // the database on its instance.
 
 /** A resource as its fact has it, with the cloud's JSON if it was read. */
-export interface Known extends LinkedStep {
+export interface Known extends LinkedStep, LiveState {
   readonly urn: string;
   readonly desired: JsonObject;
   readonly resourceId?: string | null;
-  readonly live?: Json | undefined;
+  readonly creationMark?: CreationMark | undefined;
 }
 
 /** Live fields that name the resource itself, or its users. */
@@ -36,24 +37,39 @@ const IP_ADDRESS = /\b\d{1,3}(?:\.\d{1,3}){3}\b/;
 const ADDRESSES = [IP_ADDRESS, ...CONVENTIONS.flatMap(({ address }) => address ?? [])];
 const ADDRESS = new RegExp(ADDRESSES.map(({ source }) => source).join('|'), 'g');
 
-/** Indexes `candidates`, and returns a function that finds those which a resource needs in order to work. */
-export function needsIndex(candidates: readonly Known[]): (user: Known) => readonly Known[] {
-  const usedBy = usageIndex(candidates);
+type FindNeeds = (user: Known) => readonly Known[];
+
+/** Indexes `candidates`, and returns the functions that find those which a resource needs in order to work. */
+export function needsIndex(candidates: readonly Known[]): Record<Exclude<NeedSort, 'upkeep'>, FindNeeds> {
+  const isGrant = ({ resource }: Known) => resource?.traits?.isGrant === true;
+  const inNamed = (view: Known) => namesIn(view).map((name) => `in ${name}`);
+  const asAccounts = (view: Known) => accountsOf(view).map((email) => `as ${email}`);
+  const atAddresses = ({ live, desired }: Known) =>
+    live === undefined ? [] : addressesIn(desired).map((one) => `at ${one}`);
+  return {
+    access: byKeys(candidates.filter(isGrant), (view) => [...asAccounts(view), ...inNamed(view)]),
+    parts: byKeys(
+      candidates.filter((one) => !isGrant(one)),
+      (view) => [...inNamed(view), ...atAddresses(view)],
+    ),
+    pinned: (user) => (pinsRevision(user) ? candidates.filter((one) => pinnedMayNeed(user, one)) : []),
+    revision: (user) =>
+      servesEarlierRevision(user) || pinsRevision(user) ? candidates.filter((one) => revisionMayNeed(user, one)) : [],
+  };
+}
+
+function byKeys(candidates: readonly Known[], wantedBy: (view: Known) => readonly string[]): FindNeeds {
   const index = new Map<string, Known[]>();
   for (const candidate of candidates) for (const key of keysOf(candidate)) append(index, key, candidate);
   return (user) => {
-    if (user.resource?.order.stage !== 'resource') return [];
+    if (index.size === 0 || user.resource?.order.stage !== 'resource') return [];
     const views = user.live === undefined ? [user] : [user, asLive(user)];
-    const keys = views.flatMap((view) => [
-      ...accountsOf(view).map((email) => `as ${email}`),
-      ...namesIn(view).map((name) => `in ${name}`),
-      ...(user.live === undefined ? [] : addressesIn(view.desired).map((address) => `at ${address}`)),
-    ]);
-    const found = [...views.flatMap(usedBy), ...keys.flatMap((key) => index.get(key) ?? [])];
-    const ofRevision = servesEarlierRevision(user) ? candidates.filter((one) => revisionMayNeed(user, one)) : [];
-    const ofPinned = pinsRevision(user) ? candidates.filter((one) => pinnedMayNeed(user, one)) : [];
-    return [...new Set([...found, ...ofRevision, ...ofPinned])].filter(({ urn }) => urn !== user.urn);
+    return views.flatMap(wantedBy).flatMap((key) => index.get(key) ?? []);
   };
+}
+
+export function withoutUsers(live: JsonObject): JsonObject {
+  return omit(live, NOT_NEEDS);
 }
 
 /** Whether Google is still carrying out a change that the resource's fields show already. */
@@ -83,8 +99,8 @@ function memberAccount({ desired }: Known): string | null {
 }
 
 /** The live fields in place of the recorded ones. They also have Google's defaults, such as the service account. */
-function asLive(user: Known): Known {
-  return { ...user, desired: { ...user.desired, ...omit(objectOf(user.live), NOT_NEEDS) } };
+export function asLive(user: Known): Known {
+  return { ...user, desired: { ...user.desired, ...withoutUsers(objectOf(user.live)) } };
 }
 
 /** A resource needs the contents of what it names, but not its siblings inside its own `parent`. */
@@ -116,14 +132,17 @@ function servesEarlierRevision({ resource, live }: Known): boolean {
   return live !== undefined && revisions !== undefined && (isRollingOut(live) || revisions.hasFailed(objectOf(live)));
 }
 
-function pinsRevision({ resource, desired, live }: Known): boolean {
-  return resource?.order.revisions?.pinning?.pinsEarlier(desired, live, false) === true;
+function pinsRevision({ resource, desired, live, pinning }: Known): boolean {
+  const rule = resource?.order.revisions?.pinning;
+  if (rule === undefined) return false;
+  if (pinning === undefined) return rule.pinsEarlier(desired, live, false);
+  return rule.pinsEarlier(pinning.declared, live ?? desired, pinning.isOutdated);
 }
 
 const projectOf = ({ resource, desired }: Known) => resource?.order.project?.(desired);
 
 /** A revision can name anything in a variable. */
-export function pinnedMayNeed(user: Known, other: Known): boolean {
+function pinnedMayNeed(user: Known, other: Known): boolean {
   const isInProject = projectOf(user) === projectOf(other);
   if (other.resource?.traits?.isGrant) {
     const email = memberAccount(other);

@@ -1,6 +1,6 @@
-// Finds what a kept resource needs only to stay usable: its billing, its other APIs and its network access. None of
-// that orders any steps.
+// Finds what a resource needs only to stay usable: its billing, its other APIs and its network access.
 import { append } from '../../../core/graph.ts';
+import { lazily } from '../../../core/values/value.ts';
 import {
   appliesTo,
   networkApisOf,
@@ -13,12 +13,19 @@ import {
 import { projectOf } from '../tables/names.ts';
 import { usageIndex } from './name-index.ts';
 import type { Known } from './needs.ts';
+import { asLive } from './needs.ts';
 
-/**
- * Indexes all owned resources, and returns a function that finds those which stay with a kept resource, beyond the ones
- * that it uses.
- */
-export function upkeepIndex(all: readonly Known[]): (kept: Known) => readonly Known[] {
+/** Returns a function that finds a resource's upkeep among the `candidates`. The way there may lead through any of `all`. */
+export function upkeepIndex(
+  candidates: readonly Known[],
+  all: () => readonly Known[],
+): (user: Known) => readonly Known[] {
+  const urns = new Set(candidates.map(({ urn }) => urn));
+  const upkeepOf = lazily(() => upkeepAmong(all()));
+  return (user) => upkeepOf()(user.live === undefined ? user : asLive(user)).filter(({ urn }) => urns.has(urn));
+}
+
+function upkeepAmong(all: readonly Known[]): (kept: Known) => readonly Known[] {
   const usedBy = usageIndex(all);
   const index = new Map<string, Known[]>();
   for (const one of all) for (const key of keysOf(one)) append(index, key, one);

@@ -66,6 +66,10 @@ export interface Conventions {
   readonly userFields?: readonly string[];
   /** Live fields that have a resource's address, besides `address`, `host` and `uri`. */
   readonly addressFields?: readonly string[];
+  /** The kinds whose `address` is a reserved IP address. */
+  readonly reservedAddresses?: readonly string[];
+  /** For a relative name that matches, the other texts that mean the same resource, such as its public URL. */
+  readonly otherNames?: readonly (readonly [name: RegExp, ...templates: string[]])[];
   /** Matches the addresses of the service's resources, if they are not IP addresses. */
   readonly address?: RegExp;
   /** The API's own sign, besides `reconciling` and `state`, that a change is still rolling out. */

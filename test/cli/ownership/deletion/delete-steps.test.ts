@@ -44,7 +44,10 @@ describe('the users of its resource', () => {
 
   it('are named by their steps', async () => {
     expect(await warningsOf(service(EMAIL))).toMatchObject([
-      { severity: 'warning', detail: 'These resources still use it: web.' },
+      {
+        severity: 'warning',
+        detail: expect.stringMatching(/^These resources still use it: web \(\S+services\/web\)\.$/),
+      },
     ]);
   });
 

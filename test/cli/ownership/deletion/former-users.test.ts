@@ -43,7 +43,7 @@ const running = rewinding(() => given(...STAYING, ...NEEDED, ...UNRELATED, servi
 const viewing = rewinding(() => given(...STAYING, role('viewer'), service('new')));
 
 function declare(cloud: Cloud, ...steps: Step[]): void {
-  cloud.write({ steps, defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
+  cloud.write({ steps, defaults: { stack: 'prod', poll: { interval_ms: 1, max_attempts: 20 } } });
   cloud.resetRequests();
 }
 
@@ -54,10 +54,19 @@ function refuseOnce(cloud: Cloud, method: string, path: string): void {
 
 const liveNames = (cloud: Cloud) => Object.keys(cloud.state.resources).join(' ');
 
-function expectOnlyUnrelatedGone(cloud: Cloud): void {
+function expectOnlyLeaverGone(cloud: Cloud): void {
+  expectNeedsKept(cloud);
+  expect(liveNames(cloud)).toContain('topics/unrelated');
+}
+
+function expectNeedsKept(cloud: Cloud): void {
   expect(cloud.membersOf(PROJECT, 'roles/viewer')).toEqual([`serviceAccount:${EMAIL}`]);
   expect(cloud.writes.filter((request) => request.includes('/secrets/old'))).toEqual([]);
   expect(cloud.membersOf(PROJECT, 'roles/browser')).toEqual([]);
+}
+
+function expectOnlyUnrelatedGone(cloud: Cloud): void {
+  expectNeedsKept(cloud);
   expect(liveNames(cloud)).not.toContain('topics/unrelated');
 }
 
@@ -67,7 +76,7 @@ it('keeps what a service needed when its update fails, and prunes it when the sa
   refuseOnce(cloud, 'PATCH', '/services/app');
   const failed = await cloud.converge('--prune');
   expectExit(failed, 7);
-  expectOnlyUnrelatedGone(cloud);
+  expectOnlyLeaverGone(cloud);
   expect(failed.stdout).toContain('it stays, because app still needs it: that update did not succeed.');
 
   cloud.resetRequests();
@@ -95,7 +104,7 @@ it('holds what a service needs while its update is blocked', async () => {
   declare(cloud, ...STAYING, service('new'));
   cloud.deny('/services/app');
   await cloud.converge('--prune');
-  expectOnlyUnrelatedGone(cloud);
+  expectOnlyLeaverGone(cloud);
 });
 
 it.each([[[]], [['--exclude', 'app']]])('revokes a grant of a service that is as declared (%s)', async (flags) => {
@@ -118,7 +127,7 @@ it.each(['CONDITION_FAILED', 'CONDITION_RECONCILING'])(
     refuseOnce(cloud, 'PATCH', '/services/app');
     cloud.resetRequests();
     expect((await cloud.converge('--prune')).code).not.toBe(0);
-    expectOnlyUnrelatedGone(cloud);
+    expectOnlyLeaverGone(cloud);
   },
 );
 

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { foldFacts } from '../../../../src/core/log/fold.ts';
 import { Ownership } from '../../../../src/ownership/identity.ts';
+import { UseGraph } from '../../../../src/ownership/uses.ts';
 import { googleCatalogue } from '../../../../src/providers/google/catalogue.ts';
 import { planCleanUp } from '../../../../src/verbs/orphans/plan-destroy.ts';
 import { ACCOUNT, type Cloud, expectExit, ORG, openCloudInside } from '../../../support/e2e/cloud.ts';
@@ -119,7 +120,8 @@ it('a resource with an invalid name is left out, except at an endpoint that allo
   const removal = (isFree: boolean) =>
     planCleanUp({
       excluded: [],
-      outdated: [],
+      keepers: [],
+      graph: new UseGraph(new Ownership(catalogues, model), []),
       live: new Map(),
       read: async () => null,
       logGap: null,

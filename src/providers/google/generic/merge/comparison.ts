@@ -87,6 +87,13 @@ export function mergeBehind({ change }: PresentObservation): ReturnType<MergedCh
   return change.merge();
 }
 
+/** The settable fields of any kind's live resource, before or after its update, with the values that a plan hides. */
+export function settableValues({ change, actual }: PresentObservation, side: 'before' | 'after'): JsonObject {
+  if (!isMerged(change)) return change?.[side] ?? actual;
+  const { input, merged } = change.merge();
+  return objectOf(input.schema.writablePart(side === 'before' ? input.live : (merged.next ?? null)));
+}
+
 function isMerged(change: Change | undefined): change is MergedChange {
   return change !== undefined && 'merge' in change;
 }

@@ -2,6 +2,10 @@ import type { Conventions } from '../../tables/conventions.ts';
 import { accessRead, accessWrite, authorizedIn, isDataset, memberOn, policyOfDataset } from './dataset-access.ts';
 
 export const conventions: Conventions = {
+  otherNames: [
+    [/^projects\/([^/]+)\/datasets\/(\w+)$/, '$1.$2'],
+    [/^projects\/([^/]+)\/datasets\/(\w+)\/tables\/([^/]+)$/, '$1.$2.$3', '$1:$2.$3'],
+  ],
   selfLink: /^https:\/\/\w+\.googleapis\.com\/bigquery\/\w+\//,
   grantsInField: {
     field: 'access',

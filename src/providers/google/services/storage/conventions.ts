@@ -3,6 +3,9 @@ import type { Conventions } from '../../tables/conventions.ts';
 const BUCKETS = '//storage.googleapis.com/projects/_/buckets/';
 
 export const conventions: Conventions = {
+  otherNames: [
+    [/^b\/([^/]+)$/, 'storage.googleapis.com/$1', '$1.storage.googleapis.com', 'storage.cloud.google.com/$1'],
+  ],
   selfLink: /^https:\/\/\w+\.googleapis\.com\/storage\/\w+\//,
   fullName: (written) =>
     written.replace(/^gs:\/\/|^\/\/storage\.googleapis\.com\/(?:b\/|buckets\/|(?=[^/]+$))/, BUCKETS),

@@ -1,0 +1,45 @@
+// Lets a removal go once phase one has succeeded. plan/deletion/phases.ts has said which steps that is.
+import { blockedBy, type Diagnostic } from '../core/diagnostics.ts';
+import { once } from '../core/values/value.ts';
+import { unmetCondition } from '../plan/decide/until.ts';
+import { waysPast } from '../plan/deletion/phases.ts';
+import type { Results } from '../plan/prepare/references.ts';
+import type { StepRun } from '../plan/step-run.ts';
+import { type Execution, hasFailed } from './execution.ts';
+
+/**
+ * Completes "<step> ..." if the step has not succeeded, and is null if it has. An unchanged step is judged like any
+ * other, so a second run is as careful as the first.
+ */
+export function whyUnsuccessful(run: StepRun, results: Results): string | null {
+  const { end } = run;
+  if (end === null || end.outcome === 'skipped') return 'was not started';
+  if (end.outcome === 'rolled_back') return 'was rolled back';
+  if (end.outcome === 'blocked') return 'is blocked';
+  if (hasFailed(run)) return end.diagnostics.some(({ code }) => code === 'NOT_READY') ? NOT_READY : 'did not succeed';
+  if (run.kind !== 'ensure' || end.resource == null) return null;
+  const isReady =
+    end.readiness?.kind !== 'in_progress' && unmetCondition(run.item.step, end.resource, results) === null;
+  return isReady ? null : NOT_READY;
+}
+
+const NOT_READY = 'is not ready';
+
+/** Returns a function that says why a removal must stay, or gives null. Ask it when the removal's turn has come. */
+export function phaseGate({ prepared, steps }: Execution): (removal: StepRun) => Diagnostic | null {
+  const wayPast = waysPast(prepared, [...steps.values()]);
+  const unsuccessful = once((phaseOne: readonly string[]) =>
+    phaseOne
+      .flatMap((address) => steps.get(address) ?? [])
+      .map((run) => ({ run, state: whyUnsuccessful(run, (address) => steps.get(address)?.result) }))
+      .filter(({ state }) => state !== null)
+      // A step that another failure kept from starting is not the one to fix.
+      .sort((a, b) => Number(a.run.endedAs('skipped')) - Number(b.run.endedAs('skipped'))),
+  );
+  return (removal) => {
+    const [first] = removal.item.phaseOne === undefined ? [] : unsuccessful(removal.item.phaseOne);
+    if (first === undefined) return null;
+    const detail = `it stays, because removals come last and ${first.run.address} ${first.state}.`;
+    return removal.locate(blockedBy('still_needed', detail, { hint: wayPast(removal, first.run) }));
+  };
+}

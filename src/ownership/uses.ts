@@ -1,0 +1,275 @@
+// The one graph that says who uses what, over all resources of all stacks in the log. Its indexes and edges are made
+// on first use, so a plan that removes nothing pays nothing.
+import { isIP } from 'node:net';
+import { append } from '../core/graph.ts';
+import type { Owned } from '../core/log/fold.ts';
+import type { StackRow } from '../core/log/stack-rows.ts';
+import { textsIn } from '../core/paths.ts';
+import type { LiveState, NeedSort, Needs } from '../core/steps/catalogue.ts';
+import type { Identified, Observation, PresentObservation } from '../core/steps/resource.ts';
+import { display, isJsonObject, type JsonObject, lazily, objectOf, omit, once } from '../core/values/value.ts';
+import { Containment, referencesAmong } from './containment.ts';
+import type { Ownership, Placed, ResourceKey } from './identity.ts';
+import { NameIndex, withoutProse } from './mentions.ts';
+
+/** One state of a resource: as its fact has it, as it was read, or as it will be after the apply. */
+export type User = Placed & LiveState & Partial<Pick<Owned, 'stack' | 'dependsOn' | 'resultsOf' | 'formerKeys'>>;
+
+/** The ways in which one resource uses another. */
+export type UseSort =
+  /** It lies inside the other, at any depth. */
+  | 'inside'
+  /** A field that the provider knows names the other, or the other is its API. */
+  | 'reference'
+  /** Any value has a full name, link, unique id, email, URL or reserved address of the other. */
+  | 'mention'
+  /** A live value is a reference or a mention. */
+  | 'live'
+  /** It was written with a result of the other, also through another stack's output. */
+  | 'result'
+  /** Its step depends on the other, or on the data store around the other. That may be for order alone. */
+  | 'dependency'
+  /** Its older data is encrypted with the other. */
+  | 'former key'
+  | NeedSort;
+
+/** The user itself says that it uses the other. */
+export const STATED: readonly UseSort[] = ['reference', 'mention', 'live', 'result'];
+
+/** What a running resource can't lose for a moment. */
+export const RUNS_ON: readonly UseSort[] = ['reference', 'live', 'access', 'parts', 'pinned', 'revision'];
+
+/** What a resource keeps if nobody looks after it any more. */
+export const KEPT_NEEDS: readonly UseSort[] = [...RUNS_ON, 'upkeep'];
+
+/** The uses that lead to the grants with which a resource, or an earlier revision of it, acts. */
+export const ACTS_WITH: readonly UseSort[] = ['access', 'pinned', 'revision'];
+
+const USES: readonly UseSort[] = [...STATED, 'access', 'parts', 'pinned', 'revision', 'upkeep', 'former key'];
+
+export interface Use {
+  readonly key: ResourceKey;
+  readonly sort: UseSort;
+}
+
+type Resource = Placed & Identified & LiveState & Pick<Owned, 'creationMark'>;
+
+/** The fields in which a resource names itself. Another resource may have the same name, in another service or later. */
+const OWN_NAMES = ['name', 'parent', 'selfLink', 'id', 'address'];
+
+const GRAPHS = new WeakMap<Ownership, UseGraph>();
+
+/** The run's graph. All that ask with the same `ownership` share it. */
+export function useGraph({ ownership, stackRows }: { ownership: Ownership; stackRows: readonly StackRow[] }): UseGraph {
+  const graph = GRAPHS.get(ownership) ?? new UseGraph(ownership, stackRows);
+  GRAPHS.set(ownership, graph);
+  return graph;
+}
+
+export class UseGraph {
+  readonly #ownership: Ownership;
+  readonly #stackRows: readonly StackRow[];
+  readonly #containment: Containment;
+  /** The resources that the run may remove. A provider's needs are found only among these. */
+  readonly #candidates = new Map<ResourceKey, Resource>();
+  readonly #read = new Map<string, User>();
+  #references = this.#indexReferences();
+  #needs = this.#indexNeeds();
+  #dependencies = this.#indexDependencies();
+  readonly #edges = new Map<UseSort, WeakMap<User, readonly ResourceKey[]>>();
+
+  constructor(ownership: Ownership, stackRows: readonly StackRow[]) {
+    this.#ownership = ownership;
+    this.#stackRows = stackRows;
+    this.#containment = new Containment(ownership);
+  }
+
+  /** Tells the graph of resources that the run may remove. No stack needs to own them. */
+  addCandidates(resources: readonly Resource[]): void {
+    for (const resource of resources) {
+      const key = this.#ownership.keyOf(resource.urn);
+      const known = this.#candidates.get(key);
+      if (known !== undefined && (known.live !== undefined || resource.live === undefined)) continue;
+      this.#candidates.set(key, resource);
+      if (this.#addNames(this.#names(), resource)) this.#forget('mention', 'live', 'former key');
+      if (!this.#ownership.resources.has(key)) {
+        this.#references = this.#indexReferences();
+        this.#forget('reference', 'live');
+      }
+      this.#needs = this.#indexNeeds();
+      this.#dependencies = this.#indexDependencies();
+      this.#forget('parts');
+      if (known === undefined) this.#forget('access', 'pinned', 'revision', 'upkeep', 'dependency');
+    }
+  }
+
+  /** Adds a read of a candidate. It shows the candidate's addresses, and what the candidate uses if it is kept. */
+  addRead(owned: Owned, seen: Observation | null): void {
+    if (seen?.kind !== 'present') return;
+    const asRead = { ...owned, live: liveStateOf(this.#ownership, owned, seen) };
+    this.#read.set(owned.urn, asRead);
+    this.addCandidates([asRead]);
+  }
+
+  /** The owned resource, with its live values if the run has read it as a candidate. */
+  asRead(owned: Owned): User {
+    return this.#read.get(owned.urn) ?? owned;
+  }
+
+  /** The edges of these sorts that start at `user`, in that order. They include a grant's reference to its member. */
+  usedBy(user: User, sorts: readonly UseSort[]): readonly ResourceKey[] {
+    return sorts.flatMap((sort) => this.#edgesOf(user, sort));
+  }
+
+  /** Each use of a candidate by `user`. A name in a description or a label is none, and neither is a grant's member. */
+  usesOf(user: User): readonly Use[] {
+    const isCandidate = (key: ResourceKey) => this.#candidates.has(key);
+    const sorts = USES.filter((sort) => this.#edgesOf(user, sort).some(isCandidate));
+    if (sorts.length === 0) return [];
+    const plain = { ...user, lastDesired: withoutProse(user.lastDesired) };
+    // Live values also name the resource itself and its parent, whose contents it does not need.
+    const viewFor = (sort: UseSort) => (sort === 'parts' ? { ...plain, live: undefined } : plain);
+    const named = (sort: UseSort) => this.#edgesOf(viewFor(sort), sort).filter(isCandidate);
+    const members = this.membersOf(user);
+    return sorts.flatMap((sort) => named(sort).flatMap((key) => (members.includes(key) ? [] : { key, sort })));
+  }
+
+  /** The accounts and groups to which a grant, a membership or a resource's own access list gives access. */
+  membersOf({ provider, resourceType, lastDesired, live }: User): readonly ResourceKey[] {
+    const catalogue = this.#ownership.catalogues.get(provider);
+    const members = [lastDesired, live].filter(isJsonObject).flatMap((fields) => {
+      const joined = catalogue?.membershipOf?.(resourceType, fields) ?? [];
+      return [catalogue?.grantsIn(resourceType, fields) ?? [], joined].flat().map(({ member }) => display(member));
+    });
+    return this.#names().mentionedIn(members);
+  }
+
+  #edgesOf(user: User, sort: UseSort): readonly ResourceKey[] {
+    const known = this.#edges.get(sort)?.get(user);
+    if (known !== undefined) return known;
+    const own = this.#ownership.keyOf(user.urn);
+    const edges = this.#find(user, sort).filter((key) => key !== own);
+    this.#edges.set(sort, (this.#edges.get(sort) ?? new WeakMap()).set(user, edges));
+    return edges;
+  }
+
+  #find(user: User, sort: UseSort): readonly ResourceKey[] {
+    const keysOf = (urns: readonly string[] = []) => urns.map((urn) => this.#ownership.keyOf(urn));
+    switch (sort) {
+      case 'inside':
+        return this.#containment.around(user);
+      case 'reference':
+        return this.#references()(user);
+      case 'mention':
+        return this.#names().mentionedIn(omit(objectOf(user.lastDesired), OWN_NAMES));
+      case 'live':
+        return this.#namedLive(user);
+      case 'result':
+        return keysOf(user.resultsOf ?? this.#published().get(user.stack)?.mentionedIn(user.lastDesired));
+      case 'dependency':
+        return keysOf(user.dependsOn).flatMap((key) => this.#dependencies().get(key) ?? []);
+      case 'former key':
+        return this.#names().mentionedIn(user.formerKeys ?? []);
+      default:
+        return keysOf(this.#needs(user.provider)[sort]?.(user));
+    }
+  }
+
+  /**
+   * A live resource also lists its own users and contents, as a cluster lists its node pools with their accounts. Those
+   * answer for themselves.
+   */
+  #namedLive(user: User): readonly ResourceKey[] {
+    if (user.live === undefined) return [];
+    const ownership = this.#ownership;
+    const values = withoutProse(omit(objectOf(user.live), OWN_NAMES));
+    const asLive = { ...user, lastDesired: { ...objectOf(withoutProse(user.lastDesired)), ...objectOf(values) } };
+    const contents = ownership.ownedAs(user.urn).flatMap(({ resourceId }) => ownership.deletedWith(resourceId ?? ''));
+    const ofContents = new Set(contents.flatMap((inner) => this.usedBy(inner, ['reference', 'mention'])));
+    const own = ownership.keyOf(user.urn);
+    const isOwnUser = (key: ResourceKey) =>
+      ownership.resources.get(key)?.some((other) => this.usedBy(other, ['inside', 'reference']).includes(own));
+    const members = this.membersOf(user);
+    return this.usedBy(asLive, ['reference', 'mention']).filter(
+      (key) => !ofContents.has(key) && !members.includes(key) && !isOwnUser(key),
+    );
+  }
+
+  #forget(...sorts: readonly UseSort[]): void {
+    for (const sort of sorts) this.#edges.delete(sort);
+  }
+
+  #all(): readonly Resource[] {
+    const unowned = [...this.#candidates].flatMap(([key, one]) => (this.#ownership.resources.has(key) ? [] : one));
+    return [...this.#ownership.model.owned.values(), ...unowned];
+  }
+
+  #indexReferences() {
+    return lazily(() => referencesAmong(this.#ownership, this.#all()));
+  }
+
+  #indexNeeds() {
+    return once((provider: string): Needs => {
+      const isOwn = (one: Resource) => one.provider === provider;
+      const [candidates, all] = [[...this.#candidates.values()].filter(isOwn), this.#all().filter(isOwn)];
+      return this.#ownership.catalogues.get(provider)?.needsAmong?.(candidates, all) ?? {};
+    });
+  }
+
+  /** Lists each candidate under itself, and under the data stores around it. */
+  #indexDependencies() {
+    return lazily(() => {
+      const ownership = this.#ownership;
+      const index = new Map<ResourceKey, ResourceKey[]>();
+      for (const [key, resource] of this.#candidates) {
+        const around = ownership.hasTrait(resource, 'isGrant') ? [] : ownership.containersOf(resource);
+        const stores = around
+          .flatMap((id) => ownership.withId(id))
+          .filter((one) => ownership.hasTrait(one, 'holdsData'));
+        for (const { urn } of [resource, ...stores]) append(index, ownership.keyOf(urn), key);
+      }
+      return index;
+    });
+  }
+
+  readonly #names = lazily(() => {
+    const index = new NameIndex<ResourceKey>();
+    for (const owned of this.#ownership.model.owned.values()) this.#addNames(index, owned);
+    return index;
+  });
+
+  /** Returns whether any name was new. */
+  #addNames(index: NameIndex<ResourceKey>, resource: Resource): boolean {
+    const ownership = this.#ownership;
+    const idOf = (urn: string) => ownership.model.owned.get(urn)?.resourceId ?? null;
+    const names = ownership.catalogues.get(resource.provider)?.namesOf?.(resource, idOf) ?? [];
+    return names.filter((name) => index.add(name, ownership.keyOf(resource.urn))).length > 0;
+  }
+
+  /**
+   * A fact of release 0.6.0 does not say whose results it has. There, the names among the outputs that its stack was
+   * applied with lead to the URNs.
+   */
+  readonly #published = lazily(() => {
+    const byStack = new Map<string | undefined, NameIndex<string>>();
+    for (const { stack, outputs, resources } of this.#stackRows.filter(({ type }) => type === 'stack.needs')) {
+      const index = byStack.get(stack) ?? new NameIndex<string>();
+      byStack.set(stack, index);
+      for (const [output, urns] of Object.entries(resources))
+        for (const source of urns.flatMap((urn) => this.#ownership.ownedAs(urn)))
+          for (const text of textsIn(outputs[output])) if (leadsTo(source, text)) index.add(text, source.urn);
+    }
+    return byStack;
+  });
+}
+
+/** Whether the text is a name, id, URL or address. Other results, such as a subnet's region, lead to no resource. */
+function leadsTo({ urn, resourceId }: Owned, text: string): boolean {
+  const tails = [urn, resourceId ?? urn].map((name) => name.split(/[/:]/).at(-1) ?? name);
+  return isIP(text) !== 0 || tails.some((tail) => tail !== '' && text.includes(tail));
+}
+
+/** All that a read shows of a resource, including the values that a plan hides. Never print it. */
+export function liveStateOf(ownership: Ownership, { provider }: Placed, seen: PresentObservation): JsonObject {
+  return { ...objectOf(seen.resource), ...ownership.catalogues.get(provider)?.liveValues?.(seen, 'before') };
+}

@@ -1,0 +1,85 @@
+// A use that this plan ends only orders the delete: it waits for the update or the delete of its user. No digest covers
+// this order, and no wait is added that would form a cycle. Mere mentions are added last, so a cycle breaks at one.
+
+import { hasPendingWrite } from '../../core/documents/plan.ts';
+import { closureOf } from '../../core/graph.ts';
+import { StepResources } from '../../ownership/step-resources.ts';
+import { ACTS_WITH, RUNS_ON, type User } from '../../ownership/uses.ts';
+import type { Planning } from '../context.ts';
+import { awaiting, graphOf, isByAuthority } from '../prepare/link.ts';
+import { isConverging } from '../prepare/prepare.ts';
+import type { StepRun } from '../step-run.ts';
+import { beforeApply, logEntryOf } from './declared-users.ts';
+import { PlannedRemovals, resourceOfStep, sendsDelete } from './planned-removals.ts';
+
+/** Makes each delete wait for the steps of this `kind` whose resources run on its resource. */
+export function awaitRunningUsers(context: Planning, runs: readonly StepRun[], kind: 'ensure' | 'delete'): void {
+  // The `depends_on` of a deleted user is part of the order among the deletes already.
+  const sorts = kind === 'delete' ? RUNS_ON : [...RUNS_ON, 'dependency' as const];
+  awaitUsers(context, runs, runs.filter(sendsDelete), (removals, { run, user }) => {
+    if (run.kind !== kind) return [];
+    const revoked = removals.usedBy(user, ACTS_WITH);
+    return removals.usedBy(user, sorts).filter((one) => !isByAuthority(one.item) || revoked.includes(one));
+  });
+}
+
+/** Adds the waits for all other uses. A delete that a write needs first gets none: it would pull its users forward. */
+export function awaitOtherUsers(context: Planning, runs: readonly StepRun[]): void {
+  const deletes = runs.filter(sendsDelete);
+  if (deletes.length === 0) return;
+  const early = neededByWrites(runs);
+  const late = deletes.filter(({ address, item }) => !early.has(address) && !isByAuthority(item));
+  for (const isMention of [false, true])
+    awaitUsers(context, runs, late, (removals, { user }) =>
+      removals.among(removals.graph.usesOf(user).filter(({ sort }) => (sort === 'mention') === isMention)),
+    );
+}
+
+/** The addresses of the creates and updates, and of all steps that one of them waits for. */
+export function neededByWrites(runs: readonly StepRun[]): ReadonlySet<string> {
+  const writes = runs.filter((run) => run.kind === 'ensure' && hasPendingWrite(run));
+  return closureOf(
+    writes.map(({ address }) => address),
+    graphOf(runs.map(({ item }) => item)),
+  );
+}
+
+/** A step that updates or deletes a resource, with that resource as it is until then. */
+interface ChangedUser {
+  readonly run: StepRun;
+  readonly user: User;
+}
+
+export function changedUsers(context: Planning, runs: readonly StepRun[]): readonly ChangedUser[] {
+  const resources = new StepResources(context.ownership, context.prepared.declared);
+  return runs
+    .filter((run) => hasPendingWrite(run) && run.live !== null)
+    .flatMap((run) => {
+      if (run.kind === 'delete') return { run, user: resourceOfStep(run) };
+      const user = beforeApply(context, run.item, logEntryOf(run, resources), run.observation);
+      return user === null ? [] : { run, user };
+    });
+}
+
+function awaitUsers(
+  context: Planning,
+  runs: readonly StepRun[],
+  deletes: readonly StepRun[],
+  usedBy: (removals: PlannedRemovals, changed: ChangedUser) => readonly StepRun[],
+): void {
+  if (deletes.length === 0) return;
+  const removals = new PlannedRemovals(context, deletes);
+  const edges = graphOf(runs.map(({ item }) => item));
+  for (const changed of changedUsers(context, runs)) {
+    const { address, item: writer } = changed.run;
+    // The prunes of an apply run after the playbook's own steps, so a delete step can't wait for one.
+    const mayWait = ({ item }: StepRun) => item.isPruned || !writer.isPruned || !isConverging(context.prepared);
+    const waits = ({ item }: StepRun) => item.dependsOn.includes(address) || item.awaits?.includes(address);
+    const unordered = usedBy(removals, changed).filter((one) => mayWait(one) && !waits(one));
+    const earlier = unordered.length === 0 ? new Set() : closureOf([address], edges);
+    for (const deletion of unordered.filter((one) => !earlier.has(one.address))) {
+      edges.get(deletion.address)?.push(address);
+      deletion.item = awaiting(deletion.item, address);
+    }
+  }
+}

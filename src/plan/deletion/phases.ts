@@ -1,0 +1,134 @@
+// An apply has two phases: first it creates and updates, then it removes. This file says which removals wait for which
+// steps, and apply/phases.ts lets them go.
+
+import { advice, type Hint, infra, PLAYBOOK } from '../../core/advice.ts';
+import { append, closureOf, type Edges, groupBy, reversed } from '../../core/graph.ts';
+import { stackName } from '../../core/log/fold.ts';
+import { stackPrefix } from '../../core/steps/address.ts';
+import { phrase } from '../../core/steps/phrases.ts';
+import { displayObject, lazily } from '../../core/values/value.ts';
+import type { User } from '../../ownership/uses.ts';
+import type { Planning } from '../context.ts';
+import { blockersOf } from '../decide/blocked-dependants.ts';
+import type { RemovalHold } from '../decide/decide.ts';
+import { graphOf, isByAuthority, type PreparedStep } from '../prepare/link.ts';
+import type { Prepared } from '../prepare/prepare.ts';
+import type { StepRun } from '../step-run.ts';
+import { pruneAlone } from './delete-first.ts';
+import { neededByWrites } from './ended-uses.ts';
+import { PlannedRemovals, removesResource, sendsDelete } from './planned-removals.ts';
+
+/**
+ * Makes each removal wait for phase one of its stack. Two sorts don't wait: a delete that a write needs first, and a
+ * revocation of access. Returns the holds of the removals whose phase one can't succeed, because a step is blocked.
+ */
+export function awaitPhaseOne(context: Planning, runs: readonly StepRun[]): ReadonlyMap<StepRun, RemovalHold> {
+  const holds = new Map<StepRun, RemovalHold>();
+  const steps = runs.filter(({ kind, item, held }) => kind !== 'delete' && item.held === null && held === null);
+  if (steps.length === 0) return holds;
+  const waiting = phaseTwo(context, runs);
+  // A step without a write may depend on a delete, and so can't come before it.
+  const later = stepsBehind(waiting, runs);
+  const wayPast = waysPast(context.prepared, runs);
+  for (const [stack, removals] of groupBy(waiting, (run) => run.stack)) {
+    const own = steps.filter(isOfPhaseOne(context.prepared, stack));
+    const blocked = own.find(({ change }) => change === 'blocked');
+    const phaseOne = own.map(({ address }) => address).filter((address) => !later.has(address));
+    for (const run of removals) {
+      if (blocked !== undefined)
+        holds.set(run, { why: phrase('successor_blocked', blocked.address), hint: wayPast(run, blocked) });
+      else run.item = { ...run.item, phaseOne, sharedAfter: [...(run.item.sharedAfter ?? []), phaseOne] };
+    }
+  }
+  return holds;
+}
+
+/** Phase one of a stack has its own steps, and those of the selected stacks that need it. */
+function isOfPhaseOne({ playbook: { dependants = [] }, options }: Prepared, stack: string) {
+  const stacks = new Set([stack, ...dependants.flatMap((one) => (one.needs.includes(stack) ? one.stack : []))]);
+  return ({ item: { step } }: StepRun) => stacks.has(step.selectedStack ?? stackName(step.stack ?? options.stack));
+}
+
+function phaseTwo(context: Planning, runs: readonly StepRun[]): readonly StepRun[] {
+  const early = neededByWrites(runs);
+  const deletes = runs.filter((run) => sendsDelete(run) && !early.has(run.address));
+  const inUse = accessInUse(
+    context,
+    runs,
+    deletes.filter(({ item }) => isAccess(item)),
+  );
+  return deletes.filter((run) => !isAccess(run.item) || inUse.has(run));
+}
+
+/** Whether the step's resource is a grant, a membership or an account's key. */
+export function isAccess({ catalogue, spec }: PreparedStep): boolean {
+  const { isGrant, isMembership, isKey } = catalogue.traitsOf(spec.resourceType);
+  return Boolean(isGrant || isMembership || isKey);
+}
+
+/** The `revocations` of a key with users, and of the grants of an account that a resource runs as, before or after. */
+function accessInUse(
+  context: Planning,
+  runs: readonly StepRun[],
+  revocations: readonly StepRun[],
+): ReadonlySet<StepRun> {
+  if (revocations.length === 0) return new Set();
+  const removals = new PlannedRemovals(context, revocations);
+  const read = runs.flatMap(({ kind, item, urn, address, desired, live }): User | [] =>
+    kind === 'ensure'
+      ? { ...item.spec, urn: urn ?? address, lastDesired: displayObject(desired), live: live?.resource }
+      : [],
+  );
+  const users = [...context.ownership.model.owned.values(), ...read];
+  return new Set([
+    ...users.flatMap((user) => removals.usedBy(user, ['access', 'revision', 'mention'])),
+    ...revocations.filter(({ keyUsers }) => keyUsers?.awaited.length),
+  ]);
+}
+
+/** The addresses of these steps, and of all that run after one of them. */
+export function stepsBehind(first: readonly StepRun[], runs: readonly StepRun[]): ReadonlySet<string> {
+  return closureOf(
+    first.map(({ address }) => address),
+    reversed(graphOf(runs.map(({ item }) => item))),
+  );
+}
+
+/** Makes the hint of a removal that a `broken` step holds: one way past that step for a person, and one for a pipeline. */
+export function waysPast({ options }: Prepared, runs: readonly StepRun[]): (removal: StepRun, broken: StepRun) => Hint {
+  const together = lazily(() => prunedTogether(runs));
+  const alone = ({ address, item }: StepRun) => {
+    if (item.isPruned && !isByAuthority(item)) return pruneAlone([...closureOf([address], together())], options);
+    return infra(
+      'plan',
+      PLAYBOOK,
+      '--target',
+      item.isPruned ? stackPrefix(item.step.selectedStack) + item.step.name : address,
+    );
+  };
+  return (removal, { address, kind }) => {
+    const edit = kind === 'ensure' ? 'give that step reconcile: report, or take it' : 'take that step';
+    return advice`Fix ${address}, and apply again. If it stays broken, plan this removal alone: \`${alone(removal)}\`. In a pipeline, ${edit} out of the playbook.`;
+  };
+}
+
+/** For each pruned resource, the others that would keep it if they stayed: its users and its contents. */
+export function prunedTogether(runs: readonly StepRun[]): Edges {
+  const pruned = runs.filter(({ item }) => item.isPruned && !isByAuthority(item));
+  const addresses = new Set(pruned.map(({ address }) => address));
+  const edges = new Map(pruned.map((run) => [run.address, blockersOf(run).filter((one) => addresses.has(one))]));
+  for (const { address, item } of pruned)
+    if (item.verdict?.kind === 'within') append(edges, item.verdict.container, address);
+  return edges;
+}
+
+/** Passes each hold on to the removals that wait for the held one, or that its delete would have taken along. */
+export function withHeldDependants(holds: ReadonlyMap<StepRun, RemovalHold>, runs: readonly StepRun[]) {
+  const all = new Map(holds);
+  const dependants = new Map<string, StepRun[]>();
+  for (const run of runs.filter((one) => one.kind === 'delete' && removesResource(one)))
+    for (const address of blockersOf(run)) append(dependants, address, run);
+  for (const [{ address }, hold] of all)
+    for (const run of dependants.get(address) ?? []) if (!all.has(run)) all.set(run, hold);
+  return all;
+}

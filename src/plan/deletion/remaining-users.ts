@@ -1,0 +1,181 @@
+// Holds a whole plan against the graph of uses. Whatever way of deleting chose a removal, and whatever that way waives,
+// the plan names each resource that loses something.
+
+import { advice, type Hint, infra, PLAYBOOK } from '../../core/advice.ts';
+import { blockedBy, diagnostic } from '../../core/diagnostics.ts';
+import { closureOf, groupBy, reversed } from '../../core/graph.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import { phrase, phraseText } from '../../core/steps/phrases.ts';
+import { once } from '../../core/values/value.ts';
+import { contentsAtAnyDepth } from '../../ownership/containment.ts';
+import type { Keeper } from '../../ownership/deletion.ts';
+import { usesOfKeeper, withRestOfLog } from '../../ownership/sweep.ts';
+import { ACTS_WITH, RUNS_ON, type Use, type User, type UseSort, useGraph } from '../../ownership/uses.ts';
+import type { Planning } from '../context.ts';
+import type { RemovalHold, Revision } from '../decide/decide.ts';
+import { graphOf, isByAuthority } from '../prepare/link.ts';
+import { isConverging } from '../prepare/prepare.ts';
+import type { StepRun } from '../step-run.ts';
+import { declaredUsers } from './declared-users.ts';
+import { changedUsers, neededByWrites } from './ended-uses.ts';
+import { PlannedRemovals, removesResource, resourceOfStep, sendsDelete } from './planned-removals.ts';
+import { recordedBy } from './undeclared.ts';
+
+/** The resources of all stacks that exist after the plan's `removals`. */
+async function remainingUsers(context: Planning, runs: readonly StepRun[], removals: readonly StepRun[]) {
+  const { ownership, prepared } = context;
+  const deleted = removals.filter(({ kind }) => kind === 'delete').map(resourceOfStep);
+  const absent = runs.filter(({ kind, present }) => kind === 'delete' && present === false).map(resourceOfStep);
+  const going = [...deleted, ...absent, ...contentsAtAnyDepth(ownership, deleted)];
+  const keys = new Set(going.map(({ urn }) => ownership.keyOf(urn)));
+  const declared = isConverging(prepared) ? await declaredUsers(context, runs) : [];
+  return withRestOfLog(ownership, useGraph(context), declared, (key) => keys.has(key));
+}
+
+/**
+ * Blocks each of `deletes` whose resource an outdated resource still runs on, with the deletes that depend on it. For
+ * example, a secret's delete step is blocked while the update that makes a service stop using the secret is held.
+ */
+export async function neededDeletes(
+  context: Planning,
+  deletes: readonly StepRun[],
+  all: readonly StepRun[],
+): Promise<readonly Revision[]> {
+  const sent = deletes.filter(sendsDelete);
+  if (sent.length === 0) return [];
+  const removals = new PlannedRemovals(context, sent);
+  const dependants = reversed(new Map(deletes.map(({ address, item }) => [address, item.dependsOn])));
+  const blocks = new Map<StepRun, Revision>();
+  for (const { resource, name, standing } of await declaredUsers(context, all)) {
+    if (standing !== 'outdated') continue;
+    const needed = removals.usedBy(resource, [...RUNS_ON, 'dependency']).map(({ address }) => address);
+    const blocked = closureOf(needed, dependants);
+    const hint = advice`Apply that update first, or in the same plan: ${infra('plan', PLAYBOOK)}`;
+    const why = blockedBy('still_needed', `it is needed by ${phraseText(name)}.`, { hint });
+    for (const run of sent.filter((one) => blocked.has(one.address) && !blocks.has(one)))
+      blocks.set(run, { run, change: 'blocked', diagnostics: [why] });
+  }
+  return [...blocks.values()];
+}
+
+/**
+ * Holds an authoritative step's removal of a grant with which a remaining resource acts, if the account has left the
+ * playbook or the resource has yet to move away from it.
+ */
+export async function neededGrants(context: Planning, runs: readonly StepRun[], undeclared: readonly Owned[]) {
+  const holds = new Map<StepRun, RemovalHold>();
+  const revocations = runs.filter((run) => sendsDelete(run) && isByAuthority(run.item));
+  if (revocations.length === 0) return holds;
+  const removals = new PlannedRemovals(context, revocations);
+  const dropped = new Set(undeclared.map(({ urn }) => context.ownership.keyOf(urn)));
+  const users = await remainingUsers(context, runs, runs.filter(removesResource));
+  const declared = new Map(
+    users.filter(({ standing }) => standing === 'declared').map((one) => [one.address, one.resource]),
+  );
+  for (const keeper of users) {
+    const { resource, name, address, standing } = keeper;
+    const next = standing === 'outdated' ? declared.get(address) : undefined;
+    const isLeftBehind = (run: StepRun) =>
+      next !== undefined &&
+      removals.usedBy(resource, ['access']).includes(run) &&
+      !removals.usedBy(next, ['access']).includes(run);
+    const uses = usesOfKeeper(removals.graph, keeper).filter(({ sort }) => ACTS_WITH.includes(sort));
+    for (const run of removals.among(uses)) {
+      const isOfDropped = removals.graph.membersOf(resourceOfStep(run)).some((key) => dropped.has(key));
+      const hint = advice`${endOfUse(context, resource)} To revoke the role at once, use a delete step.`;
+      if (isOfDropped || isLeftBehind(run)) holds.set(run, { why: phrase('needed_by', name), hint });
+    }
+  }
+  return holds;
+}
+
+/** Tells the user how to make a resource that stays stop using another. */
+export function endOfUse({ ports, prepared, ownership }: Planning, { urn, stack }: User): Hint {
+  const edit = `Point ${urn} elsewhere or remove it, and apply that`;
+  const { playbook, options } = prepared;
+  const author = ownership.entryOf(urn, stack);
+  if (author === null || recordedBy([playbook], options)(author))
+    return advice`${edit}: \`${infra('plan', PLAYBOOK)}\`.`;
+  if (ports.otherPlaybooks?.listsStack(author.stack))
+    return advice`${edit}: \`${infra('plan', '--stack', author.stack)}\`.`;
+  return `${edit} in stack ${author.stack}.`;
+}
+
+const LOSSES = {
+  use: {
+    lead: 'These resources still use it',
+    hint: 'Point them elsewhere or delete them first. Otherwise they may stop working.',
+  },
+  access: {
+    lead: 'These resources run as its member, or rely on it',
+    hint: 'Make sure that they no longer need the role.',
+  },
+  key: {
+    lead: 'These resources were encrypted with it, and their older data may still be',
+    hint: "Rewrite that data with the present key first. Otherwise it can't be read again.",
+  },
+  gap: {
+    lead: 'These resources use it until their own steps have run, which is after its delete',
+    hint: 'To avoid that gap, move them in an earlier apply.',
+  },
+};
+
+type Loss = keyof typeof LOSSES;
+
+/** Warns on each removal of the resources that lose something by it. */
+export async function warnOfUsers(context: Planning, runs: readonly StepRun[]): Promise<void> {
+  const removed = runs.filter(removesResource);
+  if (removed.length === 0) return;
+  const removals = new PlannedRemovals(context, removed);
+  const losers = new Map<StepRun, Map<string, Loss>>();
+  const add = (run: StepRun, { urn, stack }: User, address: string | undefined, loss: Loss) => {
+    const name = address === undefined || address === urn ? `${urn} (stack ${stack})` : `${address} (${urn})`;
+    const known = losers.get(run) ?? new Map<string, Loss>();
+    losers.set(run, known.set(name, known.get(name) ?? loss));
+  };
+  for (const keeper of await remainingUsers(context, runs, removed))
+    for (const { run, sort } of lostBy(context, removals, keeper))
+      add(run, keeper.resource, keeper.address, lossOf(run, sort));
+  for (const { run, user, address } of usedUntilLater(context, removals, runs)) add(run, user, address, 'gap');
+  for (const [run, users] of losers)
+    for (const [loss, names] of groupBy(users.keys(), (name) => users.get(name) ?? 'use')) {
+      const { lead, hint } = LOSSES[loss];
+      run.note(diagnostic('IN_USE', `${lead}: ${names.join(', ')}.`, { severity: 'warning', hint, retryable: null }));
+    }
+}
+
+function lossOf({ item }: StepRun, sort: UseSort): Loss {
+  if (sort === 'former key') return 'key';
+  return sort === 'access' && item.spec.isGrant ? 'access' : 'use';
+}
+
+function lostBy({ ownership, prepared }: Planning, removals: PlannedRemovals, keeper: Keeper) {
+  const { graph } = removals;
+  const containers = ownership.containersOf(keeper.resource).flatMap((id) => ownership.withId(id));
+  const inside = containers.map(({ urn }): Use => ({ key: ownership.keyOf(urn), sort: 'inside' }));
+  return [...usesOfKeeper(graph, keeper), ...inside].flatMap(({ key, sort }) => {
+    const run = removals.of(key);
+    if (run === undefined) return [];
+    // A replacement makes the grants on its resource again, or warns that they are lost.
+    if (run.change === 'replace' && ownership.hasTrait(keeper.resource, 'isGrant')) return [];
+    // That a user of a network needs each subnet is only a guess, and would make every prune warn.
+    const isDeleteStep = run.kind === 'delete' && !run.item.isPruned && isConverging(prepared);
+    return sort === 'parts' && !isDeleteStep ? [] : { run, sort };
+  });
+}
+
+/** The uses that this plan ends, but only after the delete: a write needs that first, or the user is pruned. */
+function usedUntilLater(context: Planning, removals: PlannedRemovals, runs: readonly StepRun[]) {
+  if (!isConverging(context.prepared)) return [];
+  const edges = graphOf(runs.map(({ item }) => item));
+  const early = neededByWrites(runs);
+  const before = once((address) => closureOf([address], edges));
+  return changedUsers(context, runs).flatMap(({ run: { address, item }, user }) => {
+    const isFirst = (run: StepRun) => early.has(run.address) || (item.isPruned && !run.item.isPruned);
+    const uses = item.spec.isGrant ? [] : removals.graph.usesOf(user).filter(({ sort }) => sort !== 'parts');
+    return removals
+      .among(uses)
+      .filter((run) => isFirst(run) && !before(run.address).has(address))
+      .map((run) => ({ run, user, address }));
+  });
+}

@@ -1,0 +1,27 @@
+// The passes that hold all removals of a plan to the two rules: removal comes last, and takes only what nothing uses.
+
+import { holdRemovals } from '../decide/decide.ts';
+import { awaitPhaseOne, withHeldDependants } from '../deletion/phases.ts';
+import { sendsDelete } from '../deletion/planned-removals.ts';
+import { neededGrants, warnOfUsers } from '../deletion/remaining-users.ts';
+import type { PlanDraft } from '../draft.ts';
+import { isConverging } from '../prepare/prepare.ts';
+
+/** Holds the removal, by an authoritative step, of a role that a resource can't give up yet. */
+export async function keepNeededGrants({ context, runs, undeclared }: PlanDraft): Promise<void> {
+  const holds = await neededGrants(context, runs, undeclared?.all ?? []);
+  if (holds.size > 0) holdRemovals(withHeldDependants(holds, runs));
+}
+
+export function splitIntoPhases({ context, runs }: PlanDraft): void {
+  if (isConverging(context.prepared) && runs.some(sendsDelete))
+    holdRemovals(withHeldDependants(awaitPhaseOne(context, runs), runs));
+}
+
+export function nameRemainingUsers({ context, runs }: PlanDraft): Promise<void> {
+  return warnOfUsers(context, runs);
+}
+
+export async function announceReviewedSteps(draft: PlanDraft): Promise<void> {
+  for (const run of draft.runs) if (draft.underReview.has(run.address)) await draft.announce(run);
+}
