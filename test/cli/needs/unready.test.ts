@@ -35,3 +35,18 @@ test.each(['--stack base', '--all'])('a false until holds an output back in each
   await stacks.confirm(`apply ${selection}`);
   expect(published(stacks)).toMatchObject({ topic: 'projects/acme-dev/topics/news' });
 });
+
+test('an unchanged step that is in progress publishes no output', async () => {
+  const stacks = await openNeeds();
+  const name = 'projects/acme-dev/zones/europe-west1-b/disks/data';
+  const steps = [EVENTS, { step: 'disk', action: 'google.compute.disks.ensure', input: { name, sizeGb: 10 } }];
+  writeBase(stacks, OUTPUTS, steps);
+  const { digest } = await stacks.json('plan --stack base');
+  const report = await stacks.json(`apply --confirm ${digest}`);
+  const { resource } = report.steps.find(({ address }: { address: string }) => address === 'disk');
+  const action = { kind: 'respond', status: 200, body: { ...resource, status: 'CREATING' } } as const;
+  stacks.cloud.emulator.addFault({ method: 'GET', path: `/compute/v1/${name}`, action });
+  writeBase(stacks, { ...OUTPUTS, disk: '{{ steps.disk.resource.name }}' }, steps);
+  expect(await stacks.confirm('apply --stack base')).toContain('1 output not published');
+  expect(published(stacks)).toEqual(FORMER);
+});
