@@ -83,11 +83,14 @@ export function hasOlderClaims({ owned }: OwnershipModel): boolean {
 /**
  * The claims that stacks other than `owned.stack` have on the same resource. Claims under the resource's other URNs
  * count too, but only if the newest fact under one of its URNs has the key `shared`. Releases up to 0.3.0 neither wrote
- * that key nor counted such claims.
+ * that key nor counted such claims. A claim under another form of the name always counts: releases up to 0.6.0 took it
+ * for another resource, and so could not write that key.
  */
 export function coOwnersOf(ownership: Ownership, owned: Owned): readonly Owned[] {
   const entries = ownership.ownedAs(owned.urn);
-  const counted = entries.some(({ sharing }) => sharing?.isStated) ? entries : [owned];
+  const counted = entries.some(({ sharing }) => sharing?.isStated)
+    ? entries
+    : [owned, ...ownership.underOtherForms(owned.urn)];
   return counted.flatMap(claimsOn).filter(({ stack }) => stack !== owned.stack);
 }
 

@@ -175,6 +175,14 @@ export class Ownership {
     return logged.filter((other) => this.canonicalUrn(other) === this.canonicalUrn(urn));
   }
 
+  /** The entries whose URN names the project as `urn` does, and has another form of the resource's own name. */
+  underOtherForms(urn: string): readonly Owned[] {
+    const projectOf = (one: string) => this.catalogueOf(one)?.namedWithin?.(one)?.declaration.address;
+    return this.ownedAs(urn)
+      .filter((other) => other.urn !== urn && this.canonicalUrn(other.urn) === this.canonicalUrn(urn))
+      .filter((other) => projectOf(urn) !== undefined && projectOf(other.urn) === projectOf(urn));
+  }
+
   catalogueOf(urn: string): OwnershipCatalogue | undefined {
     return this.catalogues.get(urn.slice(0, urn.indexOf(':')));
   }
@@ -413,8 +421,15 @@ export class Ownership {
     for (const index of indexes) for (const item of after) index?.add(item);
   }
 
-  #sharedProtection({ owned, protection }: OwnershipModel): OwnershipModel['protection'] {
-    const newest = new Map([...protection].map(([urn, value]) => [this.canonicalUrn(urn), value]));
+  #sharedProtection({ owned, tombstones, protection }: OwnershipModel): OwnershipModel['protection'] {
+    // A stack's `protect` under one form of a name does not lift another stack's under the other form.
+    const isProtectedByOther = (urn: string) =>
+      this.underOtherForms(urn).some(
+        (other) => protection.get(other.urn) === true && other.stack !== (owned.get(urn) ?? tombstones.get(urn))?.stack,
+      );
+    const newest = new Map(
+      [...protection].map(([urn, value]) => [this.canonicalUrn(urn), isProtectedByOther(urn) || value]),
+    );
     const shared = new Map(protection);
     for (const urn of [...owned.keys(), ...protection.keys()]) {
       const canonical = this.canonicalUrn(urn);

@@ -1,13 +1,14 @@
 import { expect, it } from 'vitest';
 import { foldFacts } from '../../../src/core/log/fold.ts';
+import { coOwnersOf } from '../../../src/ownership/claims.ts';
 import { Ownership } from '../../../src/ownership/identity.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { mainName } from '../../../src/providers/google/tables/name-forms.ts';
 import { kindsOfPath } from '../../../src/providers/google/tables/names.ts';
 import { serviceNames, tableOf, versionsOf } from '../../../src/providers/google/tables/tables.ts';
 
-/** The keys of these URNs, in a log in which another stack owns each, with its own form of the name as the id. */
-function keysOf(kind: string, names: readonly string[]) {
+/** A log of release 0.6.0, in which another stack owns each name. Only the first stack protects its resource. */
+function logOf(kind: string, names: readonly string[]) {
   const service = kind.replace(/:.*/, '');
   const facts = names.map((name, index) => ({
     urn: `google:${kind}:${name}`,
@@ -19,11 +20,26 @@ function keysOf(kind: string, names: readonly string[]) {
     outcome: 'changed' as const,
     stack: `stack-${index}`,
     desired: { name },
+    protect: index === 0,
     execution_id: index,
   }));
-  const ownership = new Ownership(new Map([['google', googleCatalogue]]), foldFacts(facts));
-  return new Set(facts.map(({ urn }) => ownership.keyOf(urn)));
+  return new Ownership(new Map([['google', googleCatalogue]]), foldFacts(facts));
 }
+
+function keysOf(kind: string, names: readonly string[]) {
+  const ownership = logOf(kind, names);
+  return new Set(names.map((name) => ownership.keyOf(`google:${kind}:${name}`)));
+}
+
+it('two stacks that have logged one form each share the resource, and neither lifts the protection of the other', () => {
+  const ownership = logOf('container:clusters', ['projects/p/locations/z/clusters/a', 'projects/p/zones/z/clusters/a']);
+  const entries = [...ownership.model.owned.values()];
+  expect(entries.map((owned) => coOwnersOf(ownership, owned).map(({ stack }) => stack))).toEqual([
+    ['stack-1'],
+    ['stack-0'],
+  ]);
+  expect(entries.map((owned) => ownership.isProtected(owned))).toEqual([true, true]);
+});
 
 it.each([
   ['container:clusters', 'zones/z/clusters/a', 'locations/z/clusters/a'],
