@@ -25,7 +25,7 @@ import { isInEphemeralStack } from '../facts/creation.ts';
 import { newestEntry, otherClaims, ownEntry, owningStacks } from '../facts/log-entries.ts';
 import { editedDesired, factsWithoutWrite, isAdopted, recordKind } from '../facts/step-facts.ts';
 import type { IntentEvidence } from '../intents/evidence.ts';
-import { noteOpenIntent, unsettledIntent, whyOnlyFound, whyOtherOperation } from '../intents/messages.ts';
+import { forSender, noteOpenIntent, unsettledIntent, whyOnlyFound, whyOtherOperation } from '../intents/messages.ts';
 import { isMadeAgain, settleIntent } from '../intents/settlement.ts';
 import type { VerbOptions } from '../ports.ts';
 import type { IntendedVerdict, PreparedStep } from '../prepare/link.ts';
@@ -250,7 +250,7 @@ async function decideFromEvidence(context: PlanContext, run: Deciding, evidence:
   if (run.settlement !== null) run.ownership = ownershipAfter(run.settlement);
   const unsettled = unsettledIntent(run);
   if (unsettled !== null) {
-    block(run, unsettled);
+    block(run, forSender(run, unsettled));
     return;
   }
 

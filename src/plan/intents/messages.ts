@@ -1,4 +1,4 @@
-import { advice, type Hint, hintOf, infra } from '../../core/advice.ts';
+import { advice, type Hint, hinted, hintOf, infra } from '../../core/advice.ts';
 import { blockedBy, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { LANDING_MINUTES } from '../../core/steps/creation-mark.ts';
@@ -37,6 +37,18 @@ export function unsettledIntent({ settlement, kind, item }: StepRun): Diagnostic
     hint: open.isRunning ? WAIT_FOR_RUN : hint,
     operation: open.operationName,
   });
+}
+
+/** `recover` settles the requests of one stack, so a hint about another stack's request must name that stack. */
+export function forSender({ settlement, stack }: StepRun, found: Diagnostic): Diagnostic {
+  const sender = settlement?.open.intent.stack ?? stack;
+  const hint = hintOf(found);
+  if (sender === stack || hint === null || typeof hint === 'string') return found;
+  const parts = hint.flatMap((part) => {
+    const isRecover = typeof part !== 'string' && 'verb' in part && part.verb === 'recover';
+    return isRecover ? infra('recover', '--stack', sender, ...part.words) : part;
+  });
+  return { ...found, ...hinted(parts) };
 }
 
 /** The hint while the operation that a write's error named is still running. */
@@ -78,20 +90,21 @@ export function whyOtherOperation(run: StepRun): readonly Diagnostic[] {
     ? WAIT_FOR_RUN
     : advice`Plan again when it has ended, or settle it with \`${infra('recover')}\`.`;
   const detail = `${stillRunning(settlement.open)}, and the step has changed since.`;
-  return [blockedBy('open_request', detail, { hint, operation })];
+  return [forSender(run, blockedBy('open_request', detail, { hint, operation }))];
 }
 
 /**
  * The error for a prune that chose its resource by a claim which the settlement of an interrupted create has since
  * replaced: the live resource only counts as found. Empty for any other step.
  */
-export function whyOnlyFound({ settlement, item, change }: StepRun, includeFound: boolean): readonly Diagnostic[] {
+export function whyOnlyFound(run: StepRun, includeFound: boolean): readonly Diagnostic[] {
+  const { settlement, item, change } = run;
   if (settlement === null || !item.isPruned || change !== 'delete' || includeFound) return [];
   const { open, facts } = settlement;
   if (open.intent.operation !== 'create' || !facts.some(({ origin }) => origin === 'found')) return [];
   if (open.isRunning) return [diagnostic('NOT_OURS', `${runningRequest(open)}.`, { hint: WAIT_FOR_RUN })];
   const detail = `${earlierRequest(open)}, and nothing shows that it made the live resource.`;
-  return [diagnostic('NOT_OURS', detail, { hint: advice`Run ${infra('recover')}, then plan again.` })];
+  return [forSender(run, diagnostic('NOT_OURS', detail, { hint: advice`Run ${infra('recover')}, then plan again.` }))];
 }
 
 const MADE_BY_OTHERS = 'The live resource was created at another time, so it does not count as made by this stack';

@@ -133,3 +133,16 @@ test('forget names recover for a resource that is only in an open intent', async
   await stacks.run('recover --stack dev');
   expect((await stacks.run(forget)).code).toBe(0);
 });
+
+test("a step that another stack's open request blocks names the recover of that stack", async () => {
+  const stacks = await openStacks();
+  stacks.write([topic('jobs')]);
+  await stacks.confirm('apply --stack pr-1');
+  stacks.cutAfterCreateIntent();
+  const action = { kind: 'respond', status: 400, body: { error: { code: 400, message: 'No.' } } } as const;
+  stacks.cloud.emulator.addFault({ method: 'GET', path: 'topics', times: 99, action });
+  const hint = expect.stringContaining('infra recover --stack pr-1');
+  expect((await stacks.json('plan --stack dev')).steps).toMatchObject([
+    { diagnostics: [{ code: 'OUTCOME_UNKNOWN', hint }] },
+  ]);
+});
