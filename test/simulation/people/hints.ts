@@ -38,7 +38,8 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   [/with (--replace) '?([^\s']+)/, applyWith],
   [/(--take-over) (dev|prod|pr1)/, applyWith],
   [/protect: false/, setting('protect', false)],
-  [/Keep the live value/, keepLiveValue],
+  [/Keep the live value/, (block) => keepLiveValues(block, (path) => block.error.detail.includes(path))],
+  [/declare the live values/, (block) => keepLiveValues(block, () => true)],
   [/Choose another name|Give it a name of its own/, giveOwnName],
   [/The policy is at/, setting('input.labels.team', 'first')],
   [/Set undelete: true/, setting('input.undelete', true)],
@@ -66,7 +67,10 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
 /** Follows the first remedy that the error offers and that is not in `followed`, and adds it there. */
 export async function followHint(block: Block, followed: Set<string>): Promise<void> {
   const { terminal, story, plan, stack, files } = block;
-  const { address, detail, hint } = block.error;
+  const { address, code, detail, hint } = block.error;
+  const step = stepsOf(plan.document).find((one) => one.address === address);
+  // The plan may have warned of the error, and said what to do then.
+  const warning = step?.diagnostics.find((one) => one.code === code && one.severity === 'warning');
   const isBlocked = (one: Resource) => addressOf(one) === address;
   const playbook = terminal
     .playbooksOf(stack)
@@ -75,12 +79,11 @@ export async function followHint(block: Block, followed: Set<string>): Promise<v
   const resource = playbook && [...playbook.resources, ...playbook.deletions].find(isBlocked);
   if (playbook === undefined || resource === undefined) return;
   for (const [pattern, remedy] of REMEDIES) {
-    const [offer, ...words] = pattern.exec(`${detail} ${hint}`) ?? [];
-    const attempt = `${address} ${detail} ${offer}`;
+    const [offer, ...words] = pattern.exec(`${detail} ${hint} ${warning?.hint}`) ?? [];
+    const attempt = `${playbook.file} ${address} ${detail} ${offer}`;
     if (offer === undefined || followed.has(attempt)) continue;
     followed.add(attempt);
     story.tell(`the team follows "${offer}" for ${address}`);
-    const step = stepsOf(plan.document).find((one) => one.address === address);
     await remedy({ ...block, playbook, resource, step, words, followed });
     terminal.save(playbook);
     return;
@@ -163,13 +166,13 @@ function setting(path: string, value: unknown) {
   return ({ resource }: BlockedStep) => Object.assign(resource.edits, { [path]: value });
 }
 
-function keepLiveValue(block: BlockedStep): void {
-  const { playbook, resource: blocked, step, error } = block;
+function keepLiveValues(block: BlockedStep, isMeant: (path: string) => boolean): void {
+  const { playbook, resource: blocked, step } = block;
   const resource = blocked.form === 'loop' ? outOfLoop(playbook, blocked) : blocked;
   const leaves = step?.leaves.length
     ? step.leaves
     : Object.entries(step?.diff ?? {}).map(([path, { actual }]) => ({ path, actual }));
-  for (const { path, actual } of leaves.filter((leaf) => error.detail.includes(leaf.path))) {
+  for (const { path, actual } of leaves.filter((leaf) => isMeant(leaf.path))) {
     const [, name, stack] =
       /^(.*)(dev|prod|pr1|all)$/.exec(nameIn(String(actual).replace(/^userAccount:aje0*/, '')) ?? '') ?? [];
     if ((path === 'name' || path === 'subject') && name !== undefined)
