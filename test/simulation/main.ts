@@ -1,17 +1,14 @@
 import { parseArgs } from 'node:util';
+import { eventsOf, type RunEvent } from './events.ts';
 import GUARDS from './guards.json' with { type: 'json' };
 import { KINDS, kindWithId } from './kinds/catalogue.ts';
 import { type Kind, LOOPS } from './kinds/kind.ts';
-import { liveWithNeeds, needsSummary } from './needs/run.ts';
 import { Tally } from './oracle/exceptions.ts';
-import { liveWithReleases, releasesSummary } from './releases/run.ts';
-import { eventsOf, live, type Outcome, type RunEvent } from './run.ts';
+import { live, type Outcome } from './run.ts';
 
-const USAGE = `npm run simulate -- [--lives N] [--seed S] [--needs | --releases] [--kinds topic,pg] [--events 0,4,7] [--without GUARD] [--verbose] [--keep-going]
+const USAGE = `npm run simulate -- [--lives N] [--seed S] [--kinds topic,pg] [--events 0,4,7] [--without GUARD] [--verbose] [--keep-going]
   --lives       how many lives to play; their seeds are S, S + 1 and so on (default: 100)
   --seed        the first seed (default: a random one)
-  --needs       play lives of stacks that need each other
-  --releases    play lives of resources that are slow, fail, or wait for an until
   --kinds       draw only these kinds, by their ids in test/simulation/kinds, with all that they need
   --events      play only these events of each life, and print its story
   --without     take a guard of test/simulation/guards.json out of infra, to see a life notice it; shrinks nothing
@@ -22,8 +19,6 @@ const USAGE = `npm run simulate -- [--lives N] [--seed S] [--needs | --releases]
 const OPTIONS = {
   lives: { type: 'string', default: '100' },
   seed: { type: 'string', default: String(Math.floor(Math.random() * 1e9)) },
-  needs: { type: 'boolean', default: false },
-  releases: { type: 'boolean', default: false },
   kinds: { type: 'string' },
   events: { type: 'string' },
   without: { type: 'string' },
@@ -42,7 +37,6 @@ function parse(args: string[]) {
     const events = eventsOf(0).map(({ index }) => String(index));
     if (!/^[1-9]\d{0,8}$/.test(values.lives)) return '--lives takes a number above 0.';
     if (!/^\d{1,9}$/.test(values.seed)) return '--seed takes a number of at most nine digits.';
-    if (values.needs && values.releases) return 'Pass either --needs or --releases.';
     const unknown = values.kinds?.split(',').find((id) => !KINDS.some((kind) => kind.id === id));
     if (unknown !== undefined)
       return `No kind has the id "${unknown}". --kinds takes: ${KINDS.map(({ id }) => id).join(', ')}.`;
@@ -70,29 +64,26 @@ export async function main(args: string[]): Promise<number> {
   }
   const chosen = flags.events?.split(',').map(Number);
   const settings = { isVerbose: flags.verbose, kinds: flags.kinds?.split(',').map(kindWithId) };
-  const play = flags.needs ? liveWithNeeds : flags.releases ? liveWithReleases : live;
   const first = Number(flags.seed);
   const outcomes: Outcome[] = [];
   const startedAt = performance.now();
   for (let seed = first; seed < first + Number(flags.lives); seed += 1) {
     const events = eventsOf(seed).filter(({ index }) => chosen?.includes(index) ?? true);
-    const outcome = await play(seed, events, settings);
+    const outcome = await live(seed, events, settings);
     const isNew = outcomes.every(({ breach }) => breach?.summary !== outcome.breach?.summary);
     outcomes.push({ ...outcome, story: '' });
     if (outcomes.length % PROGRESS_EVERY === 0) process.stderr.write(`${outcomes.length} lives played\n`);
     if (outcome.breach === null) {
-      if (chosen !== undefined || flags.verbose) print(outcome.story);
+      if (chosen !== undefined || flags.verbose) print(`Seed ${seed}:\n${outcome.story}`);
       continue;
     }
     const shrinks = chosen === undefined && flags.without === undefined && !flags['keep-going'];
     if (isNew || flags.verbose)
-      report(seed, shrinks ? await shrink(outcome, (fewer) => play(seed, fewer, settings)) : outcome, flags);
+      report(seed, shrinks ? await shrink(outcome, (fewer) => live(seed, fewer, settings)) : outcome, flags);
     else print(`Seed ${seed}: ${outcome.breach.message.slice(0, 300)}`);
     if (!flags['keep-going']) break;
   }
-  if (flags.needs) print(needsSummary());
-  else if (flags.releases) print(releasesSummary());
-  else summarise(outcomes, settings.kinds ?? KINDS);
+  summarise(outcomes, settings.kinds ?? KINDS);
   printTotal(outcomes, first, (performance.now() - startedAt) / 1000);
   return outcomes.some(({ breach }) => breach !== null) ? 1 : 0;
 }
@@ -110,13 +101,12 @@ async function shrink(failed: Outcome, replay: (events: RunEvent[]) => Promise<O
   return smallest;
 }
 
-function report(seed: number, { breach, story, played }: Outcome, { kinds, without, needs, releases }: Flags): void {
-  const sort = needs ? ['--needs'] : releases ? ['--releases'] : [];
+function report(seed: number, { breach, story, played }: Outcome, { kinds, without }: Flags): void {
   const flags = Object.entries({ lives: 1, seed, kinds, without, events: played.map(({ index }) => index).join() })
     .filter(([, value]) => value !== undefined)
     .map(([name, value]) => `--${name} ${value}`);
   print(`\nSeed ${seed}:\n${story}${breach?.message}`);
-  print(`Repeat it with: npm run simulate -- ${[...sort, ...flags].join(' ')}\n`);
+  print(`Repeat it with: npm run simulate -- ${flags.join(' ')}\n`);
 }
 
 function summarise(outcomes: readonly Outcome[], kinds: readonly Kind[]): void {

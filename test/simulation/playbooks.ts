@@ -2,12 +2,17 @@ import { parse, stringify } from 'yaml';
 import { isYandex } from './kinds/catalogue.ts';
 import type { Kind, Names } from './kinds/kind.ts';
 import { FOLDER_ID, SECOND_FOLDER_ID } from './kinds/yandex.ts';
+import { type Output, outputsOf, type Publishing } from './outputs.ts';
 import { type Fields, listAt, setAt, valueAt } from './values.ts';
 import { labelOf } from './world/things.ts';
 
-export const STACKS = ['dev', 'prod', 'pr1'] as const;
+export const STACKS = ['prod', 'dev', 'pr1'] as const;
 export type Stack = (typeof STACKS)[number];
 export const PREVIEW: Stack = 'pr1';
+/** The stacks that `--all` selects. */
+export const LASTING = STACKS.filter((stack) => stack !== PREVIEW);
+/** In a run with needs, the other stacks need this one. */
+export const BASE: Stack = 'prod';
 
 /** The policy forbids this value of the label `team` on a topic, a bucket and a network of Yandex. */
 export const FORBIDDEN = 'forbidden';
@@ -26,6 +31,8 @@ export interface Resource {
   readonly form: 'plain' | 'loop' | 'module';
   /** By the id of their kind. */
   readonly needs: Readonly<Record<string, Resource>>;
+  /** The numbers of the resources in its `depends_on`. Only those count that stand before it in its playbook. */
+  after?: readonly number[];
   /** The edits of the kind's plain step, by their path in the step, such as `input.description` or `protect`. */
   readonly edits: Fields;
 }
@@ -41,6 +48,8 @@ export interface Declared {
   readonly step: Fields;
   /** The labels of the things that it needs. */
   readonly needs: readonly string[];
+  /** The paths of its input that have the value of another stack's output. */
+  readonly reads?: readonly string[];
 }
 
 const ACCESS = {
@@ -61,6 +70,8 @@ export class Playbook {
   deletions: Resource[] = [];
   /** The steps that were taken out. */
   readonly removed: Resource[] = [];
+  /** Only the first playbook of a needed stack has it. */
+  publishing: Publishing | undefined;
   readonly file: string;
   readonly stacks: readonly Stack[];
 
@@ -73,7 +84,7 @@ export class Playbook {
   texts(): Record<string, string> {
     const steps = this.resources.filter((one) => this.resources.find(({ step }) => step === one.step) === one);
     const workflow = [
-      ...steps.map((one) => this.#written(one)),
+      ...steps.map((one) => ({ ...this.#written(one), ...this.#dependsOn(one) })),
       ...this.deletions.map((one) => deleteStepOf(one, STACK)),
     ];
     const modules = steps
@@ -83,8 +94,23 @@ export class Playbook {
         const module = { inputs: { name: { type: 'string' } }, workflow: [{ ...step, step: INNER }] };
         return [this.#fileOf(one), textOf(one.step, module)];
       });
-    const own = textOf(this.file.replace('.yaml', ''), { defaults: { reconcile: 'enforce' }, workflow });
+    const outputs = this.outputs().map(({ name, template }) => [name, template]);
+    const own = textOf(this.file.replace('.yaml', ''), {
+      defaults: { reconcile: 'enforce' },
+      workflow,
+      ...(outputs.length > 0 && { outputs: Object.fromEntries(outputs) }),
+    });
     return { [this.file]: own, ...Object.fromEntries(modules) };
+  }
+
+  outputs(): Output[] {
+    return this.publishing === undefined ? [] : outputsOf(this.publishing, this.declaredIn(BASE));
+  }
+
+  #dependsOn(resource: Resource): Fields {
+    const earlier = this.resources.slice(0, this.resources.indexOf(resource));
+    const steps = earlier.filter(({ number }) => resource.after?.includes(number)).map(({ step }) => step);
+    return steps.length === 0 ? {} : { depends_on: steps };
   }
 
   #written(resource: Resource): Fields {
@@ -102,7 +128,9 @@ export class Playbook {
   }
 
   declaredIn(stack: Stack): Declared[] {
-    return this.resources.map((resource) => this.#read(resource, stack, stepOf(resource, stack)));
+    return this.resources.map((resource) =>
+      this.#read(resource, stack, { ...stepOf(resource, stack), ...this.#dependsOn(resource) }),
+    );
   }
 
   deleteStepsIn(stack: Stack): Declared[] {
@@ -224,9 +252,11 @@ function stepOf(resource: Resource, stack: string): Fields {
 
 /** The files beside the playbooks. */
 export function configuration(playbooks: readonly Playbook[]): Record<string, string> {
+  const hasNeeds = playbooks.some(({ publishing }) => publishing !== undefined);
   const stacks = STACKS.map((stack) => {
     const files = playbooks.filter((one) => one.stacks.includes(stack)).map(({ file }) => file);
-    return [stack, { playbooks: files, ...(stack === PREVIEW && { ephemeral: true }) }];
+    const needs = hasNeeds && stack !== BASE && { needs: { base: BASE } };
+    return [stack, { playbooks: files, ...needs, ...(stack === PREVIEW && { ephemeral: true }) }];
   });
   const condition = `has(resource.labels) && has(resource.labels.team) && resource.labels.team == '${FORBIDDEN}'`;
   return {

@@ -86,6 +86,7 @@ export const DATA_KINDS: readonly Kind[] = [
     }),
     {
       ...DATA,
+      showsState: true,
       needs: ['network', 'private'],
       mutableFields: [mutable('memorySizeGb', 1, 2, 3), text('displayName'), ...labels()],
     },

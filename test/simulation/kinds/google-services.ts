@@ -10,6 +10,7 @@ const CONTAINERS = { containers: [{ name: 'app', image: IMAGES[0] }] };
 /** The services that run code, monitoring and DNS. */
 export const SERVICE_KINDS: readonly Kind[] = [
   named('service', 'run.services', LOCATION, () => ({ template: CONTAINERS }), {
+    showsState: true,
     mutableFields: [
       mutable('template.containers.0.image', ...IMAGES),
       byHand('template.containers.0.env', [{ name: 'API_KEY', value: TYPED_SECRET }]),

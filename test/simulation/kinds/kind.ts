@@ -57,6 +57,8 @@ export interface Kind {
   readonly holdsData?: true;
   /** It holds data, but the cloud answers nothing that tells it from a namesake. */
   readonly lacksMark?: true;
+  /** The cloud shows when it is in progress, or has failed. */
+  readonly showsState?: true;
   /** A new `revision` makes a new one. */
   readonly rotates?: true;
   /** It is a secret version, and has the secret of this needed key. */
@@ -97,6 +99,11 @@ export function labels(path = 'labels'): MutableField[] {
 export const TYPED_SECRET = 'a-key-that-was-typed-into-the-console';
 
 export const DESCRIPTION = text('description');
+
+/** Whether its input and its resource both have `labels` at the top. */
+export function hasLabels({ mutableFields }: Kind): boolean {
+  return mutableFields.some((field) => field.input === 'labels.tier' && field.live === undefined);
+}
 
 export function livePath({ input, live = input }: MutableField): string {
   return live;

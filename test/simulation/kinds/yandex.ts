@@ -96,6 +96,7 @@ export const YANDEX_KINDS: readonly Kind[] = [
     },
   ),
   yandex('volume', 'compute.disk', ({ name }) => ({ name, zone_id, size_gib: 10, blank: true }), {
+    showsState: true,
     mutableFields: [...COMMON, at('typeId', fixed('type', 'network-ssd', 'network-hdd'))],
   }),
   yandex('boot', 'compute.disk', ({ name }) => ({ name, zone_id, size_gib: 10, image_id: 'fd8example0000000000' })),

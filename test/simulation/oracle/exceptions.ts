@@ -27,13 +27,22 @@ export type Excuse = keyof typeof EXCEPTIONS | Doubt;
 /** What one verdict is about. */
 export type Subject =
   | 'deletes'
+  | 'requests before the judge'
   | 'creates'
   | 'changed fields'
   | 'reverted fields'
   | 'reported steps'
   | 'planned steps'
   | 'owned resources'
-  | 'diagnostics';
+  | 'diagnostics'
+  | 'steps that must be in effect'
+  | 'steps that exit 0 named as not in effect'
+  | 'writes that needed another step'
+  | 'published outputs'
+  | 'outputs that were held back'
+  | "values from another stack's output"
+  | 'removals in a needed stack'
+  | 'commands without the published values';
 
 /** Counts the verdicts, and those that an excuse decided. */
 export class Tally {

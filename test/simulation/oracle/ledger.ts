@@ -60,6 +60,12 @@ export class Biography {
     return this.maker !== 'console' || this.mayBeAdopted;
   }
 
+  /** A stack owns it, or has its create open. */
+  get isInLog(): boolean {
+    const wasLeft = this.wasGivenUp || this.wasLetGo !== undefined || this.landedAfterRepeat;
+    return this.claims.size > 0 || (this.maker !== 'console' && !wasLeft);
+  }
+
   get mayBeDisposable(): boolean {
     return this.maker === PREVIEW && !this.wasLasting;
   }
@@ -97,6 +103,7 @@ export class Ledger {
   /** By stack and label: the playbooks that have ever declared it. */
   readonly #files = new Map<string, Set<string>>();
   readonly #declared = new Map<string, Declared>();
+  readonly #gates = new Set<string>();
   readonly #labels = new Map<string, Set<string>>();
   readonly #living = new Map<string, Biography>();
   readonly #goneUnnoticed = new Map<string, Biography>();
@@ -106,6 +113,7 @@ export class Ledger {
     for (const one of [...declared, ...deleteSteps, ...elsewhere]) {
       const label = declaredLabel(one);
       this.#declared.set(label, one);
+      if (one.step['until'] !== undefined) this.#gates.add(label);
       this.#files.set(`${stack} ${label}`, this.filesOf(stack, label).add(one.file));
     }
     for (const { address, urn } of stepsOf(document as { steps?: PlannedStep[] } | null)) {
@@ -118,8 +126,24 @@ export class Ledger {
     return this.#files.get(`${stack} ${label}`) ?? new Set();
   }
 
+  /** The part of a command that answers for the thing: that of the stack which declares it, plans it, or has its parent. */
+  partFor<Seen extends Command>(command: Seen, thing: Thing, things: Things): Seen {
+    const { parts } = command;
+    if (parts === undefined) return command;
+    const plansIt = (part: Command) =>
+      'shown' in part && stepsOf((part as Confirmed).shown.document).some((step) => this.isStepOf(thing, step, []));
+    const own = parts.find(({ stack }) => this.filesOf(stack, labelOf(thing)).size > 0) ?? parts.find(plansIt);
+    const parent = things.get(thing.parent ?? '');
+    return own ?? (parent === undefined ? command : this.partFor(command, parent, things));
+  }
+
   kindOf(thing: Thing): Kind | undefined {
     return this.#declared.get(labelOf(thing))?.kind;
+  }
+
+  /** Whether a step of the thing has ever had an `until`. */
+  isGate(thing: Thing): boolean {
+    return this.#gates.has(labelOf(thing));
   }
 
   /** The labels of the things that its latest step needed. */
@@ -184,12 +208,13 @@ export class Ledger {
   /** Follows one exchange. `command` is the one that sent it, or else the one that was running. */
   follow(exchange: Exchange, command: Command | undefined): void {
     const { by, before, after, at } = exchange;
-    const actor = by !== 'console' && command !== undefined ? command.stack : 'console';
     for (const thing of before.values())
       if (isUnansweredCreate(exchange, thing)) this.noteUnanswered(labelOf(thing), { from: at, to: at }, before);
     for (const change of changesBetween(before, after)) {
       const { thing } = change;
-      if (change.before === undefined) this.#bear(thing, actor, exchange, command);
+      const part = command && this.partFor(command, thing, before);
+      const actor = by !== 'console' && part !== undefined ? part.stack : 'console';
+      if (change.before === undefined) this.#bear(thing, actor, exchange, part);
       const biography = this.biographyOf(thing);
       const parent = after.get(thing.parent ?? '');
       for (const one of parent === undefined ? [biography] : [biography, this.biographyOf(parent)]) {

@@ -1,14 +1,19 @@
 import type { ApplyReport, DriftReport, Plan, PlannedStep } from '../../../types/library.d.ts';
+import type { Snapshot } from '../../judge/resource.ts';
 import type { Kind } from '../kinds/kind.ts';
-import { STACKS, type Stack } from '../playbooks.ts';
+import { BASE, STACKS, type Stack } from '../playbooks.ts';
+import type { Fields } from '../values.ts';
 import { type Exchange, labelOf, type Things } from '../world/things.ts';
 import { judgeAdopted, judgeWritten } from './adoptions.ts';
 import { judgeDelete, judgeRollback } from './deletes.ts';
 import { judgeDrift } from './drift.ts';
 import { judgeOwnedKeys, judgeStoredKeys, settledKeys } from './keys.ts';
 import { Ledger } from './ledger.ts';
-import { judgeLiveRun, judgeUnlisted, type Owned, type Rows, unlisted } from './ownership.ts';
+import { judgeLosses } from './losses.ts';
+import { judgeNeededDelete, judgePublished, judgeReadValues, judgeWithoutValues, judgeWrittenValue } from './needs.ts';
+import { judgeLiveRun, judgeUnlisted, type Owned, openIntents, type Rows, unlisted } from './ownership.ts';
 import { judgeBystander, judgeEdits, pendingStep } from './plans.ts';
+import { judgeInEffect, judgeOrder } from './readiness.ts';
 import { judgeErrors, judgeReport } from './reports.ts';
 import {
   Breach,
@@ -18,6 +23,8 @@ import {
   changesBetween,
   declaredLabel,
   diagnosticsOf,
+  errorsOf,
+  partsOf,
   stepsOf,
   thingsLabelled,
   wasAlone,
@@ -28,7 +35,11 @@ import { judgeCreate, judgeLateCreate, judgePolicy, judgeUpdate, type Write } fr
 export interface Witness {
   readonly exchanges: readonly Exchange[];
   readonly now: number;
+  readonly hasNeeds: boolean;
   things(): Things;
+  readonly snapshotOf: (things: Things) => Snapshot;
+  /** The needed stack's outputs in the log. */
+  published(): Fields;
   secrets(): readonly string[];
   /** The event log and the stored plans. */
   storedTexts(): readonly string[];
@@ -62,30 +73,37 @@ export class Oracle {
     for (const waiting of this.#running) waiting.overlapped.push(command);
     this.#running.push(command);
     if ('shown' in command || command.argv[0] === 'recover') this.#acting.push(command);
-    if ('shown' in command) this.ledger.expect(command, command.things);
-    else this.ledger.learn(command);
+    if ('shown' in command) this.#expect(command, command.things);
+    else for (const part of partsOf(command)) this.ledger.learn(part);
   }
 
   end(command: Command | Confirmed): void {
     const { ledger } = this;
-    const run = 'shown' in command ? command : null;
-    ledger.learn(run === null ? command : { ...run.shown, document: run.document });
+    const runs = 'shown' in command ? partsOf(command) : [];
+    for (const part of partsOf(command))
+      ledger.learn('shown' in part ? { ...part.shown, document: part.document } : part);
     this.#follow();
     this.#running.pop();
-    if (run !== null) ledger.expect(run, this.#witness.things());
+    for (const run of runs) ledger.expect(run, this.#witness.things());
     if (command.exitCode === 1) throw new Breach(8, 'infra crashed', (command.stdout + command.stderr).slice(0, 1500));
     this.#judgeSecrets([
       command.stdout,
       command.stderr,
       ...command.exchanges.map(({ request }) => (request.startsWith('yc ') ? request : '')),
     ]);
-    if (run !== null) this.#noteOpenWrites(run);
-    else if (command.argv.includes('--rollback')) this.#noteOpenRollback(command);
+    for (const run of runs) this.#noteOpenWrites(run);
+    if (command.argv.includes('--rollback')) this.#noteOpenRollback(command);
+    judgeLosses(ledger, command, this.#witness.snapshotOf);
     judgeErrors(ledger, command, this.#running);
-    if (run !== null) this.#judgeRun(run);
+    for (const run of runs) this.#judgeRun(run);
+    if (this.#witness.hasNeeds) judgeWithoutValues(ledger, command);
     const givenUp = command.argv[command.argv[0] === 'forget' ? 1 : command.argv.indexOf('--abandon') + 1];
     if (command.argv.includes('--abandon') || (command.argv[0] === 'forget' && command.argv.includes('--confirm')))
       ledger.giveUp(givenUp ?? '', this.#witness.things(), command.argv[0] === 'forget' && command.exitCode === 0);
+  }
+
+  #expect(run: Confirmed, things: Things): void {
+    for (const part of partsOf(run)) this.ledger.expect(part, things);
   }
 
   /** Judges what has happened since the last start or end of a command. */
@@ -103,7 +121,7 @@ export class Oracle {
       if (sender !== undefined) judgeLateCreate(this.ledger, exchange, sender, this.#acting);
       // A waiting run may record what it finds afterwards.
       for (const one of exchange.before === exchange.after ? [] : this.#running)
-        if ('shown' in one) this.ledger.expect(one, exchange.after);
+        if ('shown' in one) this.#expect(one, exchange.after);
     }
   }
 
@@ -117,8 +135,11 @@ export class Oracle {
       if (kind !== undefined) this.reached.add(kind);
     }
     if ('shown' in command && command.argv[0] !== 'adopt') {
+      const write = { ledger, exchange, history: this.#witness.exchanges };
       for (const change of changes)
-        judgeChange({ ledger, run: command, exchange, history: this.#witness.exchanges }, change);
+        judgeChange({ ...write, run: ledger.partFor(command, change.thing, exchange.before) }, change);
+      const base = partsOf(command).find(({ stack }) => stack === BASE);
+      if (this.#witness.hasNeeds && base !== undefined) judgeNeededDelete({ ...write, run: base });
       return;
     }
     if (!exchange.isWrite) return;
@@ -158,6 +179,9 @@ export class Oracle {
   #judgeRun(run: Confirmed): void {
     const { ledger } = this;
     judgeReport(ledger, run, this.#witness.things(), this.#witness.exchanges);
+    judgeInEffect(ledger, run);
+    judgeReadValues(ledger, run);
+    if (run.outputs !== undefined) judgePublished(ledger, run, this.#witness.published());
     for (const { address, outcome, urn } of stepsOf(run.document)) {
       const isGone = outcome === 'deleted' || outcome === 'absent';
       if (isGone && run.overlapped.length === 0) ledger.noticeGone(urn);
@@ -178,6 +202,17 @@ export class Oracle {
     );
     if (waiting === undefined || said.length === 0) return;
     judgeLiveRun(waiting, said, (await this.#witness.ask<Rows>(command.stack, 'log', 'show')).document ?? {});
+  }
+
+  /** Rule 8: only a dependant's resource or open request blocks the destroy of the needed stack. */
+  async judgeNeededBlock(command: Command): Promise<void> {
+    const block = errorsOf(command).find(({ code }) => code === 'STACK_NEEDED');
+    if (block === undefined || 'shown' in command || this.#running.length > 0) return;
+    for (const stack of STACKS.filter((one) => one !== BASE))
+      if ((await this.#witness.ask<Owned>(stack, 'log', 'owned', '--stack', stack)).document?.owned?.length) return;
+    const open = openIntents((await this.#witness.ask<Rows>(BASE, 'log', 'show')).document ?? {});
+    if (open.every(({ provider_fact }) => provider_fact?.stack === BASE))
+      throw new Breach(8, 'a stack counts as needed, and its dependants have nothing', block.detail);
   }
 
   #judgeSecrets(texts: readonly string[]): void {
@@ -298,4 +333,6 @@ function judgeChange(write: Write, change: Change): void {
   else if (after === undefined) judgeDelete(write, thing);
   else judgeUpdate(write, before, after);
   judgePolicy(write, change);
+  judgeWrittenValue(write, change);
+  if (after !== undefined) judgeOrder(write, after);
 }

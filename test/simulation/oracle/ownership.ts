@@ -3,7 +3,7 @@ import type { Diagnostic } from '../../../types/library.d.ts';
 import { labelOf, type Thing, type Things } from '../world/things.ts';
 import type { Excuse } from './exceptions.ts';
 import type { Biography, Ledger } from './ledger.ts';
-import { Breach, type Command } from './seen.ts';
+import { Breach, type Command, partsOf } from './seen.ts';
 
 export interface Owned {
   readonly owned?: readonly { readonly urn: string; readonly resource_id: string | null }[];
@@ -31,7 +31,7 @@ export function unlisted(ledger: Ledger, things: Things, { owned = [] }: Owned):
 }
 
 /** A crash can part a `done` outcome from its fact, so only both together close an intent. */
-function openIntents({ rows = [] }: Rows) {
+export function openIntents({ rows = [] }: Rows) {
   return rows.filter(({ type, global_sequence, provider_fact }, index) => {
     if (type !== 'provider.intent') return false;
     const later = rows.slice(index + 1);
@@ -63,7 +63,7 @@ function whyUnowned({ meetsUnansweredCreate, wasLetGo, landedAfterRepeat }: Biog
 export function judgeLiveRun(alive: Command, said: readonly Diagnostic[], rows: Rows): void {
   const open = openIntents(rows);
   const isAlive = ({ recorded_at, provider_fact }: (typeof open)[number]) =>
-    provider_fact?.stack === alive.stack && Date.parse(recorded_at) > alive.startedAt;
+    partsOf(alive).some(({ stack }) => stack === provider_fact?.stack) && Date.parse(recorded_at) > alive.startedAt;
   for (const { urn, detail } of said) {
     const meant = open.filter(
       ({ provider_fact }) => provider_fact?.urn === urn || detail.includes(`${provider_fact?.urn},`),

@@ -1,6 +1,7 @@
 // Rules 3, 4 and 7, judged by a plan.
 import type { Plan, PlannedStep } from '../../../types/library.d.ts';
 import { liveForm, livePath } from '../kinds/kind.ts';
+import { isSpoke } from '../kinds/roles.ts';
 import type { Declared } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';
 import type { Thing } from '../world/things.ts';
@@ -87,9 +88,10 @@ function judgeUnseenEdits(declared: Declared, applied: Applied, step: PlannedSte
     throw new Breach(4, 'an edit of the protection is neither recorded nor named', declared.address);
 }
 
-/** Rule 7, for two plans of one stack around a command of another. What it declares never changes. */
+/** Rule 7, for two plans of one stack around a command of another. Only an output changes what it declares. */
 export function judgeBystander(before: Command<Plan>, after: Command<Plan>): void {
-  const sharesAny = after.declared.some(({ name }) => name.endsWith('all'));
+  if (!isSame(before.published, after.published) && after.declared.some(({ reads }) => reads?.length)) return;
+  const sharesAny = after.declared.some(({ name, kind }) => name.endsWith('all') || isSpoke(kind));
   for (const now of stepsOf(after.document)) {
     const then = stepsOf(before.document).find(({ address }) => address === now.address);
     if (then === undefined || [then, now].some(changesWithTime)) continue;

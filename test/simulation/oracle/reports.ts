@@ -85,12 +85,12 @@ function isPoll({ request }: Exchange): boolean {
 }
 
 /** An apply that names its playbook reads the file as it is now. Its digest may be one that was applied before. */
-function appliedSteps({ argv, declared, shown }: Confirmed): readonly Declared[] {
-  return argv.some((word) => word.endsWith('.yaml')) ? declared : shown.declared;
+export function appliedFrom(run: Confirmed): Command {
+  return run.argv.some((word) => word.endsWith('.yaml') || word === '--all') ? run : run.shown;
 }
 
 function judgeWorld(ledger: Ledger, step: AppliedStep, run: Confirmed, present: readonly Thing[]): void {
-  const declared = appliedSteps(run).find(({ address }) => address === step.address);
+  const declared = appliedFrom(run).declared.find(({ address }) => address === step.address);
   // Plans may have shown such a URN for several resources, so only the id tells.
   const needsId = /^(yandex|google:cloudidentity:groups):/.test(step.urn ?? '');
   const wasDeleted = (thing: Thing) =>

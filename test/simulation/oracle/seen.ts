@@ -1,6 +1,7 @@
 import type { ApplyReport, Diagnostic, Plan, PlannedStep } from '../../../types/library.d.ts';
+import type { Output } from '../outputs.ts';
 import type { Declared, Stack } from '../playbooks.ts';
-import { valueAt } from '../values.ts';
+import { type Fields, valueAt } from '../values.ts';
 import type { Ran } from '../world/machine.ts';
 import { type Exchange, labelOf, type Thing, type Things } from '../world/things.ts';
 
@@ -27,6 +28,16 @@ export interface Command<Document = unknown> extends Scope, Ran {
   readonly exchanges: Exchange[];
   /** The commands that ran while it waited for an answer. */
   readonly overlapped: Command[];
+  /** The outputs that its playbooks declare. Undefined unless it has the playbook that publishes. */
+  readonly outputs: readonly Output[] | undefined;
+  /** The needed stack's outputs in the log when it started. */
+  readonly published: Fields;
+  /** Under `--all`: the command as each stack sees it, with that stack's own steps and addresses. */
+  readonly parts?: readonly this[];
+}
+
+export function partsOf<Seen extends Command>(command: Seen): readonly Seen[] {
+  return command.parts ?? [command];
 }
 
 /** A command that carries out a plan. */

@@ -15,6 +15,7 @@ import {
   changesBetween,
   declaredLabel,
   namesField,
+  partsOf,
   shownFields,
   stepsOf,
   thingsLabelled,
@@ -108,8 +109,9 @@ export function judgeLateCreate(ledger: Ledger, exchange: Exchange, sender: Comm
   for (const { before, thing } of changesBetween(exchange.before, exchange.after)) {
     if (before !== undefined || !ledger.isKnown(thing)) continue;
     ledger.tally.count('creates');
-    const twins = twinsOf(ledger, thing, sender, exchange.before);
-    if (twins.some((twin) => ledger.biographyOf(twin).origin?.command === sender))
+    const part = ledger.partFor(sender, thing, exchange.before);
+    const twins = twinsOf(ledger, thing, part, exchange.before);
+    if (twins.some((twin) => ledger.biographyOf(twin).origin?.command === part))
       throw breach({ exchange }, 1, 'a resource was made twice', thing);
     const makesIt = ({ by, isWrite, request, before: was, after: is }: Exchange) =>
       (by === 'infra' && isWrite && request === exchange.request) ||
@@ -136,7 +138,8 @@ export function judgeUpdate(write: Write, before: Thing, after: Thing): void {
   const { ledger, run } = write;
   const { claims, cameDuringCreate, origin } = ledger.biographyOf(before);
   // A claim that is made while a request is on its way can't stop that request.
-  const claimedBefore = (stack: string) => stack !== PREVIEW && !run.overlapped.some((one) => one.stack === stack);
+  const claimedBefore = (stack: string) =>
+    stack !== PREVIEW && !run.overlapped.flatMap(partsOf).some((one) => one.stack === stack);
   if (before.name !== after.name && isDeclaredElsewhere(write, before))
     throw breach(write, 2, 'a resource was renamed that another playbook of the stack declares', before);
   for (const field of ledger.kindOf(after)?.mutableFields ?? []) {

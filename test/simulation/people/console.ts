@@ -2,9 +2,10 @@
 import type { Plan } from '../../../types/library.d.ts';
 import type { Dice } from '../dice.ts';
 import { type Kind, liveForm, livePath } from '../kinds/kind.ts';
+import { GATE } from '../oracle/readiness.ts';
 import { type Command, declaredLabel, namesField, shownFields, stepsOf, thingsLabelled } from '../oracle/seen.ts';
 import { type Fields, isSame, valueAt } from '../values.ts';
-import { type Handle, isBucket, labelOf, type Thing } from '../world/things.ts';
+import { type Handle, isAttachedTo, isBucket, labelOf, type Thing } from '../world/things.ts';
 import type { World } from '../world/world.ts';
 
 export interface Meddling {
@@ -15,6 +16,7 @@ export interface Meddling {
   /** The plan that is about to be applied, or is being applied. */
   readonly plan: Command<Plan> | null;
   kindOf(thing: Thing): Kind | undefined;
+  isGate(thing: Thing): boolean;
   nextNumber(): number;
 }
 
@@ -81,6 +83,7 @@ function outermostHolder(fields: Fields, path: string): string {
 function isUnused({ world, kindOf }: Meddling, thing: Thing): boolean {
   const uses = (other: Thing) => {
     if (other.parent === thing.key) return !isBucket(thing) && other.type !== 'grant';
+    if (isAttachedTo(other, thing)) return true;
     const isOfItsStack = thing.name.endsWith('all') || other.name.slice(-3) === thing.name.slice(-3);
     const id = kindOf(thing)?.id ?? '';
     return isOfItsStack && kindOf(other)?.needs.includes(id) && kindOf(other)?.stores !== id;
@@ -179,7 +182,25 @@ function grant({ dice, world, things, nextNumber }: Meddling): string | null {
   );
 }
 
+function settingGates(open: 'yes' | 'no') {
+  return ({ world, things, isGate }: Meddling): string | null => {
+    const gates = things.filter((thing) => isGate(thing) && valueAt(thing.fields, GATE) !== open);
+    if (gates.length === 0) return null;
+    return act(world, `sets ${GATE} of ${gates.map(labelOf).join(', ')} to ${open}`, () => {
+      for (const { key } of gates) world.things().get(key)?.edit(GATE, open);
+    });
+  };
+}
+
+function breakDisk({ dice, world, things, kindOf }: Meddling): string | null {
+  const disk = dice.maybe(things.filter((thing) => kindOf(thing)?.id === 'volume'));
+  return disk === undefined ? null : act(world, `breaks ${labelOf(disk)}`, () => disk.edit('status', 'ERROR'));
+}
+
 export const ACTS = {
+  'open gates': settingGates('yes'),
+  'close gates': settingGates('no'),
+  'break disk': breakDisk,
   'edit by hand': edit,
   'set by hand': setAnew,
   'clear by hand': clear,

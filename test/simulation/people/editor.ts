@@ -18,7 +18,7 @@ export interface Editing {
   nextNumber(): number;
 }
 
-const MOST_STEPS = 12;
+export const MOST_STEPS = 12;
 
 function add(editing: Editing, mustShare = false): string | null {
   const { dice, playbook, cast } = editing;
@@ -207,7 +207,7 @@ function renameStep({ dice, playbook, nextNumber }: Editing): string | null {
 }
 
 /** An edit that sets one key of a step. `choices` has the keys that it may set, each with its values. */
-function setting(choices: (resource: Resource, dice: Dice) => readonly (readonly [string, ...unknown[]])[]) {
+export function setting(choices: (resource: Resource, dice: Dice) => readonly (readonly [string, ...unknown[]])[]) {
   return ({ dice, playbook }: Editing): string | null => {
     const all = playbook.resources.flatMap((resource) =>
       choices(resource, dice).map((choice) => ({ resource, choice })),
@@ -243,7 +243,7 @@ const editUnseen = setting(({ kind }) => [
 ]);
 
 /** Then an apply has updates that wait for each other. */
-function editEveryStep(editing: Editing): string | null {
+export function editEveryStep(editing: Editing): string | null {
   const { dice, playbook } = editing;
   const only = (resource: Resource) =>
     Object.assign(new Playbook(playbook.file, playbook.stacks), { resources: [resource] });

@@ -34,6 +34,7 @@ export interface Others {
   overlap(request: string): Promise<void> | undefined;
 }
 
+const NEVER = Number.POSITIVE_INFINITY;
 const YC_DELETE = / (delete|delete-records|remove-access-binding) /;
 const UPDATE = /^(PATCH|PUT) /;
 
@@ -140,4 +141,49 @@ export class RandomFaults implements FaultInjection {
     this.#actsLeft -= 1;
     this.#others.act(moment, this.#latest);
   }
+}
+
+/** Adds the troubles of a release: a gate opens late or never, a migration fails, and a kill ends a wait. */
+export function duringRelease(
+  faults: FaultInjection,
+  dice: Dice,
+  tell: (line: string) => void,
+  openGates: () => void,
+): FaultInjection {
+  const migrationFails = dice.chance(0.25);
+  const opensAt = dice.pick([1, 2, 6, NEVER]);
+  const diesAt = dice.chance(0.12) ? 1 + dice.below(12) : NEVER;
+  let waits = 0;
+  return {
+    killsAtEnd: faults.killsAtEnd,
+    interlude: (request) => faults.interlude?.(request),
+    onWait() {
+      waits += 1;
+      faults.onWait();
+      if (waits >= opensAt) openGates();
+    },
+    troubleOf(request) {
+      if (waits >= diesAt) {
+        tell('killed during a wait');
+        return 'kill before';
+      }
+      if (!migrationFails || !request.text.includes('"runExecutionToken"')) return faults.troubleOf(request);
+      tell('the migration fails');
+      return 'operation half fails';
+    },
+  };
+}
+
+/** Lets a colleague in at one of the first requests. The first read lies between the read of the log and the first row. */
+export function withEarlyColleague(faults: FaultInjection, dice: Dice, overlap: Others['overlap']): FaultInjection {
+  let requestsLeft = dice.pick([0, 0, 1, 2, 4]);
+  return {
+    killsAtEnd: faults.killsAtEnd,
+    onWait: () => faults.onWait(),
+    troubleOf: (request) => faults.troubleOf(request),
+    interlude({ text }) {
+      requestsLeft -= 1;
+      return requestsLeft === -1 ? overlap(text) : undefined;
+    },
+  };
 }

@@ -2,12 +2,16 @@
 import type { Diagnostic, Plan, PlannedStep } from '../../../types/library.d.ts';
 import type { Dice } from '../dice.ts';
 import { isYandex, KINDS } from '../kinds/catalogue.ts';
+import type { Kind } from '../kinds/kind.ts';
+import { isSpoke } from '../kinds/roles.ts';
 import { type Command, declaredLabel, errorsOf, type Scope, stepsOf, thingsLabelled } from '../oracle/seen.ts';
 import { addressOf, type Playbook, type Resource, STACKS, type Stack } from '../playbooks.ts';
 import type { Story } from '../story.ts';
-import { labelOf, nameIn, type Thing } from '../world/things.ts';
+import type { FaultInjection } from '../world/scheduler.ts';
+import { isAttachedTo, labelOf, nameIn, type Thing } from '../world/things.ts';
 import type { World } from '../world/world.ts';
 import { copyInto, declare, isTiedToNeeds, takeOut } from './editor.ts';
+import { renewToken } from './release-edits.ts';
 import type { Terminal } from './terminal.ts';
 
 export interface Team {
@@ -16,6 +20,9 @@ export interface Team {
   readonly world: World;
   readonly story: Story;
   readonly dice: Dice;
+  readonly cast: readonly Kind[];
+  /** No faults: somebody only opens the gates that a run waits for. */
+  readonly calm: FaultInjection;
   nextNumber(): number;
 }
 
@@ -56,6 +63,8 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   [/give it up there/, forgetThere],
   [/give (?:this step|the step in (\S+)) a logical_id/i, giveLogicalId],
   [/Change the "revision" of (\w+)|Change "revision"/, revise],
+  [/runExecutionToken/, ({ resource, nextNumber }) => renewToken(resource, nextNumber)],
+  [/a longer timeout/, setting('timeout', undefined)],
   [/or delete the others/, deleteTwins],
   [
     /Enable a version/,
@@ -94,7 +103,7 @@ export async function followHint(block: Block, followed: Set<string>): Promise<v
 async function applyWith(block: BlockedStep): Promise<void> {
   const { terminal, words, followed } = block;
   const plan = await terminal.plan(block, ...words);
-  if (plan.document?.digest) await terminal.confirm(plan);
+  if (plan.document?.digest) await terminal.confirm(plan, block.calm);
   for (const error of errorsOf(plan).filter(({ detail }) => detail !== block.error.detail))
     await followHint({ ...block, plan, error }, followed);
 }
@@ -177,7 +186,7 @@ function keepLiveValues(block: BlockedStep, isMeant: (path: string) => boolean):
       /^(.*)(dev|prod|pr1|all)$/.exec(nameIn(String(actual).replace(/^userAccount:aje0*/, '')) ?? '') ?? [];
     if ((path === 'name' || path === 'subject') && name !== undefined)
       Object.assign(resource, { name, isShared: stack === 'all' });
-    else if (path === 'network_id') useNetwork(block, resource, String(actual));
+    else if (path === 'network_id' && !isSpoke(resource.kind)) useNetwork(block, resource, String(actual));
     else resource.edits[`input.${path}`] = actual ?? undefined;
   }
 }
@@ -221,7 +230,8 @@ function deleteObstacles({ world, terminal, plan, error }: BlockedStep): void {
   const { ledger } = terminal.oracle;
   const isInTheWay = (thing: Thing, label: string) => {
     const parent = world.things().get(thing.parent ?? '');
-    return (parent !== undefined && labelOf(parent) === label) || ledger.needsOf(thing).includes(label);
+    const isAttached = thingsLabelled(world.things(), label).some((hub) => isAttachedTo(thing, hub));
+    return isAttached || (parent !== undefined && labelOf(parent) === label) || ledger.needsOf(thing).includes(label);
   };
   const clear = (label: string) => {
     const next = () => [...world.things().values()].find((one) => isInTheWay(one, label) && !seen.has(one.key));

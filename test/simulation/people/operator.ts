@@ -5,7 +5,7 @@ import type { Dice } from '../dice.ts';
 import { judgeAcceptedValues } from '../oracle/adoptions.ts';
 import { judgeReverted, judgeRevertPlan } from '../oracle/reverts.ts';
 import { type Command, type Confirmed, type Scope, stepsOf, wasAlone } from '../oracle/seen.ts';
-import { addressOf, type Playbook, PREVIEW, STACKS } from '../playbooks.ts';
+import { addressOf, BASE, LASTING, overlap, type Playbook, PREVIEW, STACKS } from '../playbooks.ts';
 import { type FaultInjection, NO_FAULTS } from '../world/scheduler.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -22,9 +22,9 @@ export interface Operating extends Scope {
 /** Returns the last confirmed run, if the plan had any work. */
 async function carryOut(operating: Operating, shown: Command<Plan>): Promise<Confirmed | undefined> {
   const { dice, terminal, stack } = operating;
-  const hasWork = stepsOf(shown.document).some(
-    ({ change, record }) => record !== null || !/none|blocked|skipped/.test(change),
-  );
+  const hasWork =
+    Boolean(shown.document?.output_changes?.length) ||
+    stepsOf(shown.document).some(({ change, record }) => record !== null || !/none|blocked|skipped/.test(change));
   // A destroy without work still says, by its exit code, whether anything stays.
   if (!shown.document?.digest || !(hasWork || shown.argv[0] === 'destroy')) return undefined;
   const faults = operating.faultsFor(shown);
@@ -36,7 +36,7 @@ async function carryOut(operating: Operating, shown: Command<Plan>): Promise<Con
     // A killed or failed run resumes under its digest.
     return dice.chance(0.5) ? await terminal.confirm(shown, operating.faultsFor(null), isStored) : run;
   };
-  const isWatched = shown.argv.includes('--write') || dice.chance(0.05);
+  const isWatched = shown.argv.includes('--write') || (dice.chance(0.05) && shown.parts === undefined);
   return await (isWatched ? terminal.oracle.judgeNeighbours(stack, confirm) : confirm());
 }
 
@@ -153,7 +153,33 @@ async function recover(operating: Operating, ...flags: string[]): Promise<void> 
   await terminal.oracle.judgeMemory(stack);
 }
 
+/** The oracle can't tell which stack of one run has written a resource that both have ever declared. */
+function canRunTogether({ terminal }: Operating): boolean {
+  const playbooks = LASTING.map((stack) => terminal.playbooksOf(stack));
+  const [first = [], second = []] = playbooks.map((own) =>
+    own.flatMap(({ resources, removed }) => [...resources, ...removed]).map(({ number }) => number),
+  );
+  return !playbooks.some(overlap) && !first.some((number) => second.includes(number));
+}
+
+/** A run that has deferred a stack is mostly followed by the next plan. */
+async function applyAll(operating: Operating): Promise<void> {
+  const { terminal, dice } = operating;
+  const flags = sometimes(operating, 0.6, '--prune');
+  if (!canRunTogether(operating)) return await applying(() => flags)(operating);
+  const round = async () => carryOut(operating, await terminal.planAll(...flags));
+  if ((await round())?.document?.deferred?.length && dice.chance(0.7)) await round();
+}
+
+async function destroyAll(operating: Operating): Promise<void> {
+  if (!canRunTogether(operating)) return await destroy(operating);
+  await carryOut(operating, await operating.terminal.type<Plan>(BASE, ['destroy', '--all', '--prune']));
+}
+
 export const COMMANDS = {
+  'apply all': applyAll,
+  'destroy all': destroyAll,
+  'take down': confirming('destroy', () => ['--prune', '--include-found']),
   apply: applying(() => []),
   prune: applying((operating) => ['--prune', ...found(operating)]),
   target: applying((operating) => aimed('--target', operating)),

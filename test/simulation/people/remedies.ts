@@ -2,9 +2,9 @@
 import type { Diagnostic, Plan } from '../../../types/library.d.ts';
 import { pendingStep } from '../oracle/plans.ts';
 import { Breach, type Command, diagnosticsOf, errorsOf } from '../oracle/seen.ts';
-import type { Playbook, Stack } from '../playbooks.ts';
+import { type Playbook, STACKS } from '../playbooks.ts';
 import { followHint, type Team } from './hints.ts';
-import type { Terminal } from './terminal.ts';
+import { publishAgain } from './needs-edits.ts';
 
 const MOST_ROUNDS = 16;
 const PRINTED =
@@ -22,15 +22,16 @@ function printedCommands(command: Command): string[][] {
 }
 
 /** Runs a printed command, and confirms the plan that it shows. */
-async function obey(terminal: Terminal, stack: Stack, words: readonly string[]): Promise<Command> {
-  const command = await terminal.typeExactly<Plan>(stack, words);
+async function obey({ terminal, stack, calm }: Team, words: readonly string[]): Promise<Command> {
+  const named = STACKS.find((one) => one === words[words.indexOf('--stack') + 1]);
+  const command = await terminal.typeExactly<Plan>(named ?? stack, words);
   if (command.exitCode === 3 || command.exitCode === 4)
     throw new Breach(
       8,
       'a printed command does not run as printed',
       `infra ${words.join(' ')}: ${JSON.stringify(diagnosticsOf(command.document)[0])}`,
     );
-  return command.document?.digest ? await terminal.confirm(command) : command;
+  return command.document?.digest ? await terminal.confirm(command, calm) : command;
 }
 
 /** A step that only reports keeps its dependants from ever being made, so the team first enforces all again. */
@@ -38,6 +39,7 @@ export async function getOn(team: Team): Promise<void> {
   const { terminal, stack } = team;
   const playbooks = terminal.playbooksOf(stack);
   for (const playbook of playbooks) {
+    if (playbook.publishing !== undefined) publishAgain({ ...team, playbook });
     for (const { edits } of playbook.resources) edits['reconcile'] = undefined;
     terminal.save(playbook);
   }
@@ -57,11 +59,13 @@ async function reachCleanPlan(team: Team, playbook: Playbook): Promise<void> {
   let idleRounds = 0;
   for (let round = 0; round < MOST_ROUNDS && idleRounds < 3; round += 1) {
     await terminal.waitMinutes(15);
+    team.calm.onWait();
     // A remedy may make the stack's playbooks overlap, or end that.
     const scope = terminal.scopeOf(stack, playbook, false);
     const plan = await terminal.plan(scope);
-    if (plan.exitCode === 0 && pendingStep(plan.document) === undefined) return;
-    const latest = plan.document?.digest ? await terminal.confirm(plan) : plan;
+    const hasWork = pendingStep(plan.document) !== undefined || Boolean(plan.document?.output_changes?.length);
+    if (plan.exitCode === 0 && !hasWork) return;
+    const latest = plan.document?.digest ? await terminal.confirm(plan, team.calm) : plan;
     errors = [plan, latest].flatMap(errorsOf);
     const fresh = [...[plan, latest].flatMap(printedCommands), ...followUps].filter(
       (words) => !obeyed.has(keyOf(words)),
@@ -70,7 +74,7 @@ async function reachCleanPlan(team: Team, playbook: Playbook): Promise<void> {
     for (const words of fresh.slice(0, 1 + (round >> 1) * fresh.length)) {
       if (obeyed.has(keyOf(words))) continue;
       obeyed.add(keyOf(words));
-      followUps = printedCommands(await obey(terminal, stack, words));
+      followUps = printedCommands(await obey(team, words));
     }
     const before = followed.size;
     const firsts = errors.filter((error) => errors.find(({ address }) => address === error.address) === error);

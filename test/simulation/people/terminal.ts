@@ -2,10 +2,13 @@ import type { ApplyReport, Plan } from '../../../types/library.d.ts';
 import { Dice } from '../dice.ts';
 import { TYPED_SECRET } from '../kinds/kind.ts';
 import { Oracle, type Witness } from '../oracle/oracle.ts';
-import type { Command, Confirmed, Scope } from '../oracle/seen.ts';
-import { overlap, type Playbook, type Stack } from '../playbooks.ts';
+import { type Command, type Confirmed, partsOf, type Scope, stepsOf } from '../oracle/seen.ts';
+import { declaredValues, publishedIn, withValues } from '../outputs.ts';
+import { BASE, LASTING, overlap, type Playbook, type Stack } from '../playbooks.ts';
+import type { Fields } from '../values.ts';
 import { type Machine, SECRET, TOKEN } from '../world/machine.ts';
 import { type FaultInjection, NO_FAULTS } from '../world/scheduler.ts';
+import { keepSnapshots } from '../world/snapshots.ts';
 import type { World } from '../world/world.ts';
 
 const WITHOUT_CLOUD = ['log', 'forget'];
@@ -16,6 +19,7 @@ export class Terminal implements Witness {
   /** It orders the requests of the next commands. */
   dice = new Dice(0);
   commands = 0;
+  readonly snapshotOf: Witness['snapshotOf'];
   readonly #world: World;
   readonly #machine: Machine;
   readonly #playbooks: readonly Playbook[];
@@ -28,6 +32,7 @@ export class Terminal implements Witness {
     onEnd: (command: Command, isAsked: boolean) => void,
   ) {
     this.#world = world;
+    this.snapshotOf = keepSnapshots(world);
     this.#machine = machine;
     this.#playbooks = playbooks;
     this.#onEnd = onEnd;
@@ -55,6 +60,14 @@ export class Terminal implements Witness {
 
   storedTexts(): readonly string[] {
     return this.#machine.storedTexts();
+  }
+
+  get hasNeeds(): boolean {
+    return this.#playbooks.some(({ publishing }) => publishing !== undefined);
+  }
+
+  published(): Fields {
+    return this.hasNeeds ? publishedIn(this.#machine.logText()) : {};
   }
 
   playbooksOf(stack: Stack): Playbook[] {
@@ -99,15 +112,23 @@ export class Terminal implements Witness {
     return plan;
   }
 
+  async planAll(...flags: string[]): Promise<Command<Plan>> {
+    const plan = await this.type<Plan>(BASE, ['plan', '--all', ...flags]);
+    const deferred = plan.document?.deferred?.map(({ stack }) => stack) ?? [];
+    for (const part of partsOf(plan)) if (!deferred.includes(part.stack)) this.oracle.judgePlan(part);
+    return plan;
+  }
+
   /** Types the command again with its digest. With `isStored`, `apply` gets only the digest, and takes the stored plan. */
   async confirm(shown: Command<Plan>, faults = NO_FAULTS, isStored = false): Promise<Confirmed> {
     const { stack, argv, document, files } = shown;
     const [verb = '', ...flags] = argv;
-    const unnamed = files.length > 0 ? [] : this.playbooksOf(stack).map(({ file }) => file);
+    const isOfAll = shown.parts !== undefined;
+    const unnamed = files.length > 0 || isOfAll ? [] : this.playbooksOf(stack).map(({ file }) => file);
     const apply = isStored ? this.#withAccess(['apply']) : ['apply', ...unnamed, ...flags];
     const words = [...(verb === 'plan' || verb === 'apply' ? apply : argv), '--confirm', document?.digest ?? ''];
-    const run = await this.#run({ ...this.#typed<ApplyReport>(stack, words, files), shown }, faults, false);
-    if (verb !== 'forget') await this.oracle.judgeAftermath(run);
+    const run = await this.#run(confirming(this.#typed(stack, words, files, isOfAll), shown), faults, false);
+    for (const part of verb === 'forget' ? [] : partsOf(run)) await this.oracle.judgeAftermath(part);
     return run;
   }
 
@@ -116,16 +137,17 @@ export class Terminal implements Witness {
   }
 
   /** A command at its start. */
-  #typed<Document>(stack: Stack, argv: readonly string[], files = argv.filter((word) => word.endsWith('.yaml'))) {
-    const all = this.playbooksOf(stack);
-    const given = all.filter(({ file }) => files.length === 0 || files.includes(file));
-    const command: Command<Document> = {
+  #typed<Document>(
+    stack: Stack,
+    argv: readonly string[],
+    files = argv.filter((word) => word.endsWith('.yaml')),
+    isOfAll = argv.includes('--all'),
+  ): Command<Document> {
+    const published = this.published();
+    const start = {
       argv,
-      stack,
       files,
-      declared: given.flatMap((one) => one.declaredIn(stack)),
-      deleteSteps: given.flatMap((one) => one.deleteStepsIn(stack)),
-      elsewhere: all.filter((one) => !given.includes(one)).flatMap((one) => one.declaredIn(stack)),
+      published,
       things: this.things(),
       startedAt: this.now,
       exchanges: [],
@@ -135,7 +157,27 @@ export class Terminal implements Witness {
       stderr: '',
       document: null,
     };
-    return command;
+    if (!isOfAll) return { ...start, ...this.#stepsOf({ stack, files }, published) };
+    const values = declaredValues(this.#playbooks.flatMap((one) => one.outputs()));
+    const parts = LASTING.map((each) => ({ ...start, ...this.#stepsOf({ stack: each, files }, values) }));
+    const prefixed = (steps: 'declared' | 'deleteSteps') =>
+      parts.flatMap((part) => part[steps].map((one) => ({ ...one, address: `${part.stack}:${one.address}` })));
+    const steps = { declared: prefixed('declared'), deleteSteps: prefixed('deleteSteps'), elsewhere: [] };
+    return { ...start, ...steps, stack, outputs: undefined, parts };
+  }
+
+  /** `values` are the needed stack's outputs. */
+  #stepsOf({ stack, files }: Scope, values: Fields) {
+    const all = this.playbooksOf(stack);
+    const given = all.filter(({ file }) => files.length === 0 || files.includes(file));
+    const declared = given.flatMap((one) => one.declaredIn(stack));
+    return {
+      stack,
+      declared: this.hasNeeds ? declared.map((one) => withValues(one, values)) : declared,
+      deleteSteps: given.flatMap((one) => one.deleteStepsIn(stack)),
+      elsewhere: all.filter((one) => !given.includes(one)).flatMap((one) => one.declaredIn(stack)),
+      outputs: given.find(({ publishing }) => publishing !== undefined)?.outputs(),
+    };
   }
 
   async #run<Seen extends Command>(command: Seen, faults: FaultInjection, isAsked: boolean): Promise<Seen> {
@@ -144,6 +186,8 @@ export class Terminal implements Witness {
     this.oracle.begin(command);
     const ran = await this.#machine.run([...argv, '--format', 'json'], this.dice, faults);
     Object.assign(command, ran, { document: ran.stdout === '' ? null : JSON.parse(ran.stdout) });
+    for (const part of command.parts ?? [])
+      Object.assign(part, ran, { document: documentOfStack(command.document as Plan | null, part.stack) });
     // The edit of a playbook comes last, so a killed run has not made it.
     for (const playbook of argv.includes('--write') && argv.includes('--confirm') ? this.playbooksOf(stack) : [])
       if (ran.exitCode === null) this.save(playbook);
@@ -154,6 +198,22 @@ export class Terminal implements Witness {
       this.#onEnd(command, isAsked);
     }
     if (!isAsked) await this.oracle.judgeTalkOfLiveRuns(command);
+    if (!isAsked) await this.oracle.judgeNeededBlock(command);
     return command;
   }
+}
+
+function confirming({ parts, ...command }: Command<ApplyReport>, shown: Command<Plan>): Confirmed {
+  if (parts === undefined) return { ...command, shown };
+  return { ...command, shown, parts: parts.map((part, index) => confirming(part, shown.parts?.[index] ?? shown)) };
+}
+
+/** A document of several stacks, as if it were of this one alone. */
+function documentOfStack(document: Plan | null, stack: Stack): Plan | null {
+  if (!document?.steps) return document;
+  const own = (address: string) => address.replace(new RegExp(`^${stack}:`), '');
+  const steps = stepsOf(document)
+    .filter((one) => one.stack === stack)
+    .map((one) => ({ ...one, address: own(one.address), step: own(one.step), depends_on: one.depends_on.map(own) }));
+  return { ...document, steps };
 }

@@ -134,8 +134,11 @@ export class GoogleCloud implements Cloud {
     this.#world.turnKnobs({ readySeconds });
   }
 
-  isInProgress({ key }: Thing): boolean {
-    return [LAG.creating(key), LAG.updating(key)].some((lag) => isLagging(this.#world, lag));
+  inProgress(): string[] {
+    const isBusy = (key: string) => [LAG.creating(key), LAG.updating(key)].some((lag) => isLagging(this.#world, lag));
+    return this.handles()
+      .map(({ key }) => key)
+      .filter(isBusy);
   }
 
   secrets(): readonly string[] {

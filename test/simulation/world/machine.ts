@@ -59,6 +59,10 @@ export class Machine {
     return readFileSync(join(this.folder, file), 'utf8');
   }
 
+  logText(): string {
+    return existsSync(this.#log) ? readFileSync(this.#log, 'utf8') : '';
+  }
+
   /** All that `infra` has stored in the checkout. */
   storedTexts(): string[] {
     const files = readdirSync(this.folder, { recursive: true, withFileTypes: true }).filter((one) => one.isFile());

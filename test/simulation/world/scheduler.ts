@@ -169,6 +169,7 @@ export class Scheduler {
       at: world.now,
       before,
       after: world.things(),
+      inProgress: world.inProgress(),
     };
     world.exchanges.push(sent);
     if (straggles) world.stragglers.push({ request, sent, landsAt: world.now + this.#dice.pick(STRAGGLE_MS) });

@@ -40,6 +40,8 @@ export interface Exchange {
   readonly sent?: Exchange;
   readonly before: Things;
   readonly after: Things;
+  /** The keys of the things that a cloud still works on afterwards. */
+  readonly inProgress: readonly string[];
 }
 
 /** What can go wrong with one request. */
@@ -64,8 +66,8 @@ export interface CloudRequest<Answer> {
 export interface Cloud {
   /** The same object until something changes. */
   handles(): readonly Handle[];
-  /** Whether the cloud still works on the thing. Asking is no read. */
-  isInProgress(thing: Thing): boolean;
+  /** The keys of the things that the cloud still works on. Asking is no read. */
+  inProgress(): string[];
   /** Every secret that the cloud holds. */
   secrets(): readonly string[];
   /** Sends an earlier create of `infra` again, as somebody in the console. */
@@ -100,6 +102,17 @@ export function isAccess({ type }: { readonly type: string | null }): boolean {
 
 export function isBucket({ type }: Thing): boolean {
   return type === 'storage.buckets' || type === 'storage.bucket';
+}
+
+/** Whether the user is a subscription to the topic, or lies in the network. */
+export function isAttachedTo({ fields }: Thing, hub: Thing): boolean {
+  const source = fields['topic'] ?? fields['networkId'];
+  return source !== undefined && source === idOf(hub);
+}
+
+/** What a request names it by. */
+export function idOf({ fields }: Thing): unknown {
+  return fields['id'] ?? fields['name'];
 }
 
 const CREATION_TIME = /^(createTime|creationTime(stamp)?|timeCreated|created_at|createdAt)$/;

@@ -21,6 +21,8 @@ export class World {
   readonly yandex: YandexCloud;
   readonly exchanges: Exchange[] = [];
   stragglers: Straggler[] = [];
+  /** Told of each new map of things, while the clouds are still in that state. */
+  onChange: ((things: Things) => void) | undefined;
   #seen: { readonly google: unknown; readonly yandex: unknown; readonly things: Map<string, Handle> } | undefined;
 
   /** The dice choose how slow the fake `yc` is, and how it spells its answers. */
@@ -39,9 +41,15 @@ export class World {
   /** The same map until something changes. */
   things(): ReadonlyMap<string, Handle> {
     const [google, yandex] = [this.google.handles(), this.yandex.handles()];
-    if (this.#seen?.google !== google || this.#seen.yandex !== yandex)
+    if (this.#seen?.google !== google || this.#seen.yandex !== yandex) {
       this.#seen = { google, yandex, things: new Map([...google, ...yandex].map((thing) => [thing.key, thing])) };
+      this.onChange?.(this.#seen.things);
+    }
     return this.#seen.things;
+  }
+
+  inProgress(): string[] {
+    return [...this.google.inProgress(), ...this.yandex.inProgress()];
   }
 
   cloudOf({ key }: Thing): Cloud {
@@ -64,6 +72,7 @@ export class World {
       isRace,
       before,
       after,
+      inProgress: this.inProgress(),
     });
   }
 
@@ -75,7 +84,15 @@ export class World {
       this.now = Math.max(this.now, landsAt);
       const before = this.things();
       request.serve();
-      this.exchanges.push({ ...sent, by: 'late', sent, at: this.now, before, after: this.things() });
+      this.exchanges.push({
+        ...sent,
+        by: 'late',
+        sent,
+        at: this.now,
+        before,
+        after: this.things(),
+        inProgress: this.inProgress(),
+      });
     }
     this.now = Math.max(this.now, time);
   }

@@ -89,9 +89,9 @@ export class YandexCloud implements Cloud {
   }
 
   /** A status that lags after the operation has ended is only a late read. */
-  isInProgress({ key }: Thing): boolean {
+  inProgress(): string[] {
     const running = Object.values(this.#state.operations).filter(({ pollsLeft }) => pollsLeft > 0);
-    return running.some(({ metadata }) => Object.values(metadata).includes(key));
+    return running.flatMap(({ metadata }) => Object.values(metadata).map(String));
   }
 
   secrets(): readonly string[] {
@@ -137,8 +137,8 @@ export class YandexCloud implements Cloud {
   }
 
   /** From now on, so many reads still show a changed resource as changing, and a deleted one as there. */
-  lag(reads: number): void {
-    this.#state.knobs = { ...this.#state.knobs, statusLagReads: reads, deleteLagReads: reads };
+  lag(statusLagReads: number, deleteLagReads = statusLagReads): void {
+    this.#state.knobs = { ...this.#state.knobs, statusLagReads, deleteLagReads };
   }
 
   /** Somebody else's operation runs on the thing or its parent, for so many reads. False if it takes no long ones. */

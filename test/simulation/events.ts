@@ -1,0 +1,228 @@
+// The events of a simulated run, as its seed draws them.
+import { Dice } from './dice.ts';
+import type { ACTS } from './people/console.ts';
+import { EDITS } from './people/editor.ts';
+import { OUTPUT_EDITS, READER_EDITS } from './people/needs-edits.ts';
+import type { COMMANDS } from './people/operator.ts';
+import { RELEASE_EDITS } from './people/release-edits.ts';
+import { BASE, PREVIEW, STACKS, type Stack } from './playbooks.ts';
+
+export const ALL_EDITS = { ...EDITS, ...OUTPUT_EDITS, ...READER_EDITS, ...RELEASE_EDITS };
+
+type EventName = keyof typeof ALL_EDITS | keyof typeof ACTS | keyof typeof COMMANDS | 'get on';
+type Planned = readonly [EventName, Stack];
+type Weights = Readonly<Partial<Record<EventName, number>>>;
+
+/** An event makes its choices from its own seed, so it still means something when earlier ones are left out. */
+export interface RunEvent {
+  readonly index: number;
+  readonly name: EventName;
+  readonly stack: Stack;
+  /** Where the stack has two playbooks: it is about the second. */
+  readonly isSecond: boolean;
+  /** It belongs to its stack's first apply, which takes all the stack's playbooks. */
+  readonly isOpening: boolean;
+  readonly seed: number;
+}
+
+const WEIGHTS: Weights = {
+  add: 3,
+  'add shared': 1,
+  remove: 4,
+  restore: 1,
+  share: 4,
+  'repeat sibling': 4,
+  'reuse step name': 2,
+  'move step': 1,
+  'delete step': 2,
+  rename: 2,
+  'rename step': 1,
+  'edit field': 5,
+  'edit every step': 6,
+  'edit fixed field': 1,
+  'edit protection': 3,
+  'edit unseen': 2,
+  'release all': 1,
+  'only report': 1,
+  'break policy': 1,
+  'edit by hand': 6,
+  'set by hand': 5,
+  'clear by hand': 2,
+  'delete by hand': 3,
+  'make again': 3,
+  'make first': 2,
+  fill: 3,
+  grant: 2,
+  apply: 12,
+  prune: 5,
+  target: 1,
+  replace: 2,
+  revert: 2,
+  review: 2,
+  'apply later': 2,
+  adopt: 1,
+  'adopt --write': 2,
+  'take over': 1,
+  forget: 1,
+  drift: 4,
+  destroy: 4,
+  recover: 1,
+};
+const NEEDS_WEIGHTS: Weights = {
+  'edit outputs': 8,
+  'renew hub': 8,
+  'drop outputs': 2,
+  'add spoke': 2,
+  'read output': 3,
+  'apply all': 6,
+  'destroy all': 2,
+};
+const RELEASE_WEIGHTS: Weights = {
+  'add release': 3,
+  'add until': 5,
+  'new version': 8,
+  'edit timeout': 3,
+  'close gates': 4,
+  'open gates': 1,
+  'break disk': 2,
+  rename: 8,
+};
+/** The events that often follow an event in the same stack, because the two can collide. */
+const SEQUELS: Readonly<Partial<Record<EventName, readonly EventName[]>>> = {
+  'edit outputs': ['apply', 'apply all'],
+  'renew hub': ['prune', 'apply all', 'apply all'],
+  'drop outputs': ['apply'],
+  'add spoke': ['apply', 'apply all'],
+  'read output': ['apply', 'apply all'],
+  'add release': ['apply'],
+  'add until': ['rename', 'edit field', 'apply'],
+  'new version': ['apply', 'prune'],
+  'edit timeout': ['new version', 'rename'],
+  'close gates': ['edit field', 'rename', 'remove'],
+  'break disk': ['edit field', 'rename'],
+  add: ['apply'],
+  'add shared': ['apply'],
+  share: ['apply', 'adopt'],
+  remove: ['prune', 'destroy'],
+  'repeat sibling': ['apply', 'apply', 'destroy'],
+  'reuse step name': ['apply', 'apply', 'destroy'],
+  'move step': ['prune', 'destroy'],
+  'delete step': ['apply'],
+  rename: ['prune', 'apply'],
+  'edit field': ['apply', 'apply', 'edit by hand', 'adopt --write'],
+  'edit every step': ['apply', 'apply', 'apply', 'adopt --write'],
+  'edit fixed field': ['replace'],
+  'edit protection': ['apply', 'edit protection'],
+  'edit unseen': ['apply'],
+  'release all': ['apply'],
+  'break policy': ['apply'],
+  'edit by hand': ['drift', 'drift', 'adopt --write', 'apply', 'revert'],
+  'set by hand': ['revert'],
+  'clear by hand': ['drift', 'adopt', 'adopt --write', 'apply', 'revert'],
+  'delete by hand': ['drift', 'apply', 'make first'],
+  'make again': ['destroy', 'destroy', 'edit every step', 'edit every step', 'replace'],
+  'make first': ['apply', 'destroy'],
+  fill: ['destroy'],
+  grant: ['drift'],
+  forget: ['apply', 'destroy'],
+  destroy: ['apply'],
+  apply: ['destroy', 'edit every step', 'edit by hand', 'make again', 'remove', 'edit protection'],
+};
+const EVENTS = 40;
+/** Each simulated run ends with one stack being taken down. */
+const FINALES: readonly (readonly EventName[])[] = [
+  ['set by hand', 'set by hand', 'revert', 'destroy'],
+  ['make again', 'edit every step', 'apply', 'destroy'],
+  ['make again', 'fill', 'drift', 'destroy'],
+  ['fill', 'edit every step', 'apply', 'destroy'],
+  ['add shared', 'apply', 'fill', 'destroy'],
+  ['add shared', 'add shared', 'apply', 'destroy'],
+];
+
+/** With needs, a run may instead end with all stacks going, the needed one last. */
+const TEARDOWNS: readonly (readonly Planned[])[] = [
+  [
+    ['apply all', BASE],
+    ['take down', PREVIEW],
+    ['take down', 'dev'],
+    ['take down', BASE],
+  ],
+  [
+    ['renew hub', BASE],
+    ['apply all', BASE],
+    ['take down', PREVIEW],
+    ['destroy all', BASE],
+  ],
+];
+
+/** Each is drawn by itself, so a run may have both. */
+export interface Features {
+  /** The other stacks need `BASE`, and read its outputs. */
+  readonly hasNeeds: boolean;
+  /** Resources are slow, fail, or wait for an `until`. */
+  readonly hasReleases: boolean;
+}
+
+export function featuresOf(seed: number): Features {
+  const dice = new Dice(seed ^ 0xfea7);
+  return { hasNeeds: dice.chance(0.4), hasReleases: dice.chance(0.45) };
+}
+
+/** A run starts with an apply in each stack. It ends with a drift check of each, the faults stopping, and a finale. */
+export function eventsOf(seed: number): RunEvent[] {
+  const dice = new Dice(seed ^ 0x5eed);
+  const features = featuresOf(seed);
+  const opening = STACKS.flatMap((stack) =>
+    openingOf(dice, features, stack).map((name, at) => ({ name, stack, isSecond: at === 1, isOpening: true })),
+  );
+  let isSecond = false;
+  const rest = [...middleOf(dice, features, EVENTS - opening.length), ...endOf(dice, features)].map(([name, stack]) => {
+    // An edit and the command that follows it are mostly about one playbook.
+    if (name in OUTPUT_EDITS) isSecond = false;
+    else if (dice.chance(name in ALL_EDITS ? 0.5 : 0.15)) isSecond = !isSecond;
+    return { name, stack, isSecond, isOpening: false };
+  });
+  return [...opening, ...rest].map((event, index) => ({ ...event, index, seed: dice.seed() }));
+}
+
+function openingOf(dice: Dice, { hasNeeds, hasReleases }: Features, stack: Stack): EventName[] {
+  const names: EventName[] = ['add', dice.pick(['add', 'share'])];
+  if (hasNeeds) names.push(stack === BASE ? 'edit outputs' : dice.pick(['add spoke', 'add spoke', 'read output']));
+  if (hasReleases && dice.chance(0.7)) names.push(dice.pick(['add release', 'add until']));
+  return [...names, 'apply'];
+}
+
+/** Each run leaves out some sorts of event. */
+function middleOf(dice: Dice, { hasNeeds, hasReleases }: Features, length: number): Planned[] {
+  const all = { ...WEIGHTS, ...(hasNeeds && NEEDS_WEIGHTS), ...(hasReleases && RELEASE_WEIGHTS) };
+  const weights = Object.fromEntries(
+    Object.entries(all).map(([name, weight]) => [name, name !== 'apply' && dice.chance(0.2) ? 0 : weight]),
+  );
+  const planned: Planned[] = [];
+  let stack = dice.pick(STACKS);
+  let name: EventName = 'apply';
+  while (planned.length < length) {
+    const sequels: readonly EventName[] = SEQUELS[name] ?? [];
+    const isSequel: boolean = sequels.length > 0 && dice.chance(name === 'apply' ? 0.3 : 0.65);
+    if (!isSequel && dice.chance(0.4)) stack = dice.pick(STACKS);
+    name = isSequel ? dice.pick(sequels) : (dice.weighted(weights) as EventName);
+    if (name in OUTPUT_EDITS) stack = BASE;
+    if (name in READER_EDITS && stack === BASE) stack = dice.pick(['dev', PREVIEW]);
+    planned.push([name, stack]);
+  }
+  return planned;
+}
+
+function endOf(dice: Dice, { hasNeeds }: Features): Planned[] {
+  const isTeardown = hasNeeds && dice.chance(0.6);
+  const last = isTeardown ? 'dev' : dice.pick([PREVIEW, ...STACKS]);
+  return [
+    [last === PREVIEW ? 'edit field' : 'release all', last],
+    ...STACKS.flatMap((stack): Planned[] => [
+      ['drift', stack],
+      ['get on', stack],
+    ]),
+    ['drift', dice.pick(STACKS)],
+    ...(isTeardown ? dice.pick(TEARDOWNS) : dice.pick(FINALES).map((name): Planned => [name, last])),
+  ];
+}

@@ -1,0 +1,98 @@
+// Rule 3: whether a step is in effect, by the clouds' own state.
+import { liveForm, livePath } from '../kinds/kind.ts';
+import type { Declared } from '../playbooks.ts';
+import { isSame, valueAt } from '../values.ts';
+import { type Exchange, labelOf, type Thing } from '../world/things.ts';
+import type { Ledger } from './ledger.ts';
+import { appliedFrom, isCreateOnly, lagsBehindDelete } from './reports.ts';
+import { Breach, type Confirmed, declaredLabel, hasCode, stepsOf, thingsLabelled } from './seen.ts';
+import { breach, stepFor, type Write } from './writes.ts';
+
+/** Each `until` waits for this label to be `yes`. Somebody in the console sets it. */
+export const GATE = 'labels.open';
+
+type Obstacle = 'missing' | 'outdated' | 'closed' | 'never run' | 'failed' | 'in progress';
+
+/** Its fields alone don't say that it works. */
+function canBeUnready({ kind, step }: Declared): boolean {
+  return kind.showsState === true || step['until'] !== undefined;
+}
+
+function isOutdated({ kind, step }: Declared, { fields }: Thing): boolean {
+  return kind.mutableFields.some((field) => {
+    const wanted = liveForm(field, valueAt(step, `input.${field.input}`));
+    return (
+      wanted !== undefined && !isCreateOnly(step, field.input) && !isSame(valueAt(fields, livePath(field)), wanted)
+    );
+  });
+}
+
+function obstacleOf(declared: Declared, thing: Thing, { after, inProgress }: Exchange): Obstacle | null {
+  const { kind, step, name } = declared;
+  if (isOutdated(declared, thing)) return 'outdated';
+  if (step['until'] !== undefined && valueAt(thing.fields, GATE) !== 'yes') return 'closed';
+  if (!kind.showsState) return null;
+  const token = valueAt(step, 'input.runExecutionToken');
+  const decisive = token === undefined ? thing : after.get(`${thing.key}/executions/${name}-${token}`);
+  if (decisive === undefined) return 'never run';
+  const { failedCount, status, terminalCondition } = decisive.fields;
+  if (failedCount || status === 'ERROR' || valueAt(terminalCondition, 'state') === 'CONDITION_FAILED') return 'failed';
+  return inProgress.includes(decisive.key) ? 'in progress' : null;
+}
+
+/**
+ * Why the step was at no moment in effect, from the run's last write of it up to `end`. Null if it was: somebody may
+ * break a resource after `infra` has seen it ready. A step that only reports promises nothing.
+ */
+export function lastingObstacle(ledger: Ledger, run: Confirmed, declared: Declared, end?: Exchange): Obstacle | null {
+  if (declared.step['reconcile'] === 'report') return null;
+  const label = declaredLabel(declared);
+  const moments = run.exchanges.slice(0, end && run.exchanges.indexOf(end));
+  const lastWrite = moments.findLastIndex((exchange) => writes(exchange, label));
+  const obstacles = moments.slice(Math.max(0, lastWrite)).flatMap((moment) => {
+    const things = thingsLabelled(moment.after, label);
+    return things.length === 0 ? ['missing' as const] : things.map((thing) => obstacleOf(declared, thing, moment));
+  });
+  const obstacle = obstacles.includes(null) ? null : (obstacles.at(-1) ?? null);
+  const step = stepsOf(run.shown.document).find(({ address }) => address === declared.address);
+  const isUnseen =
+    obstacle === 'missing' && step?.change === 'none' && lagsBehindDelete(ledger, 'reported steps', step);
+  return isUnseen ? null : obstacle;
+}
+
+function writes({ by, isWrite, before, after }: Exchange, label: string): boolean {
+  if (by !== 'infra' || !isWrite || before === after) return false;
+  const [was, is] = [before, after].map((things) => thingsLabelled(things, label).map(({ fields }) => fields));
+  return JSON.stringify(was) !== JSON.stringify(is);
+}
+
+/** After exit 0, each step is in effect, or the report names it. */
+export function judgeInEffect(ledger: Ledger, run: Confirmed): void {
+  if (run.argv[0] !== 'apply' || run.exitCode !== 0) return;
+  for (const declared of appliedFrom(run).declared.filter(canBeUnready)) {
+    const step = stepsOf(run.document).find(({ address }) => address === declared.address);
+    if (step?.outcome !== 'changed' && step?.outcome !== 'noop') continue;
+    ledger.tally.count('steps that must be in effect');
+    const obstacle = lastingObstacle(ledger, run, declared);
+    if (obstacle === null) continue;
+    if (!hasCode(step, 'NOT_READY', 'ACTION_NEEDED', 'FAILED_STATE', 'STATE_UNKNOWN'))
+      throw new Breach(3, 'exit 0 passes over a step that is not in effect', `${step.address}: ${obstacle}`);
+    ledger.tally.count('steps that exit 0 named as not in effect');
+  }
+}
+
+/** No step is written while one that it needs is in progress, has failed, or has a false `until`. */
+export function judgeOrder(write: Write, thing: Thing): void {
+  const { ledger, run, exchange } = write;
+  const { declared } = run.shown;
+  const written = declared.find((one) => declaredLabel(one) === labelOf(thing));
+  if (written === undefined || !exchange.isWrite || !stepFor(write, thing, 'create', 'update', 'replace')) return;
+  const dependsOn = (written.step['depends_on'] ?? []) as string[];
+  const isNeeded = (one: Declared) => dependsOn.includes(one.address) || written.needs.includes(declaredLabel(one));
+  for (const needed of declared.filter(canBeUnready).filter(isNeeded)) {
+    ledger.tally.count('writes that needed another step');
+    const obstacle = lastingObstacle(ledger, run, needed, exchange);
+    if (obstacle !== null)
+      throw breach(write, 3, 'a step went ahead of one that it needs', thing, `(${needed.address}: ${obstacle})`);
+  }
+}
