@@ -47,7 +47,7 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   [/protect: false/, setting('protect', false)],
   [/Keep the live value/, (block) => keepLiveValues(block, (path) => block.error.detail.includes(path))],
   [/declare the live values/, (block) => keepLiveValues(block, () => true)],
-  [/Choose another name|Give it a name of its own/, giveOwnName],
+  [/Choose another name|Give it a name of its own|A new one needs another name/, giveOwnName],
   [/The policy is at/, setting('input.labels.team', 'first')],
   [/Set undelete: true/, setting('input.undelete', true)],
   [/plan again once it is purged/, ({ world }) => world.byHand('waits a day', () => world.yandex.purgeFolders())],
