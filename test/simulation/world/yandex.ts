@@ -63,8 +63,10 @@ export class YandexCloud implements Cloud {
     if (mishap === undefined) return run();
     if (mishap === 'hollow') return this.#withoutEffect(run);
     if (mishap === 'operation half fails') run();
+    // `infra` takes a command for unsent only if the unknown flag is one of the command's own.
+    const ownFlag = argv.find((word) => word.startsWith('--'));
     const failure =
-      mishap === 'rejected' ? new FlagFailure('unknown flag: --retry') : new RpcFailure(...REFUSALS[mishap]);
+      mishap === 'rejected' ? new FlagFailure(`unknown flag: ${ownFlag}`) : new RpcFailure(...REFUSALS[mishap]);
     return { stdout: '', stderr: reportFailure(failure, line.words, this.#state.knobs), exitCode: 1 };
   }
 
