@@ -5,7 +5,6 @@ import { publishedBy, type StackRow } from '../core/log/stack-rows.ts';
 import { isSecretOutput } from '../core/steps/needs.ts';
 import type { Output } from '../core/steps/step.ts';
 import { isKnown, jsonEquals } from '../core/values/value.ts';
-import { unmetCondition } from '../plan/decide/until.ts';
 import { stepsBehind } from '../plan/facts/result-sources.ts';
 import type { PlanRun } from '../plan/plan-run.ts';
 import { resolveOutput } from '../plan/prepare/outputs.ts';
@@ -13,8 +12,8 @@ import type { Prepared } from '../plan/prepare/prepare.ts';
 import { isLeftOut, type PlannedOutput, showOutputChange, stepsOfOutput } from '../plan/publishing.ts';
 import { type JoinedRun, needsRows, outputsRows, refreshedOutputs } from '../plan/stack-rows.ts';
 import type { StepRun } from '../plan/step-run.ts';
-import { hasFailed } from './execution.ts';
 import type { Journal } from './journal.ts';
+import { whyUnsuccessful } from './phases.ts';
 
 /** The playbooks were rendered before the run had its locks. Empty if the log still has the values that they read. */
 export function changedNeeds({ playbook, target }: Prepared, rows: readonly StackRow[]): readonly Diagnostic[] {
@@ -99,14 +98,8 @@ export class Publishing {
     return !runs.some(isLeftOut) && stepsBehind(runs.flatMap((run) => run ?? [])).every(this.#hasSucceeded);
   }
 
-  /** An unchanged step ends well although its resource is not ready, so its outcome alone does not tell. */
-  readonly #hasSucceeded = (run: StepRun): boolean => {
-    const { end, item } = run;
-    if (end === null || hasFailed(run) || run.endedAs('skipped', 'rolled_back')) return false;
-    if (run.kind !== 'ensure' || end.resource == null) return true;
-    const results = (address: string) => this.#run.steps.get(address)?.result;
-    return end.readiness?.kind !== 'in_progress' && unmetCondition(item.step, end.resource, results) === null;
-  };
+  readonly #hasSucceeded = (run: StepRun): boolean =>
+    whyUnsuccessful(run, (address) => this.#run.steps.get(address)?.result) === null;
 
   async #publish(changes: ReadonlyMap<PlannedOutput, PlannedOutput>): Promise<void> {
     const run = this.#run;

@@ -5,11 +5,13 @@ import type { ProviderFact } from '../core/log/facts.ts';
 import { urnsOfStack } from '../core/log/fold.ts';
 import { phrase, phraseText } from '../core/steps/phrases.ts';
 import { addressInStack } from '../core/steps/step.ts';
+import type { Json } from '../core/values/value.ts';
 import type { Dependant } from '../ownership/deletion.ts';
 import type { Ownership } from '../ownership/identity.ts';
 import type { Reason } from '../ownership/reason.ts';
-import { useGraph } from '../ownership/uses.ts';
+import { type UseGraph, useGraph } from '../ownership/uses.ts';
 import { planDeletions } from '../plan/deletion/plan-deletions.ts';
+import { lossWarning, userName } from '../plan/deletion/remaining-users.ts';
 import { forbiddenRollback } from '../plan/policies.ts';
 import type { LoggedIntent, StepRun } from '../plan/step-run.ts';
 import type { LifecycleProvider, Target, WriteResult } from '../providers/lifecycle-provider.ts';
@@ -79,6 +81,7 @@ async function undoSteps(execution: Execution, created: readonly StepRun[]): Pro
         address,
         loggedAddress: addressInStack(item.step),
         fact: end.fact,
+        resource: end.resource,
         nonce: intent.nonce,
         needs: needsOf(address),
         access,
@@ -96,8 +99,19 @@ async function undoSteps(execution: Execution, created: readonly StepRun[]): Pro
   const staying = built.map(({ address }) => ({ address, needs: needsOf(address) }));
   const ownership = created[0]?.ownership.withFacts(runs.flatMap(({ end }) => end?.fact ?? []));
   if (ownership === undefined) return;
-  for await (const [{ run, end }, undone] of undoCreates(execution, { ownership, creates, uncertain, staying })) {
-    if ('fact' in undone) conclude(execution, run, { ...end, outcome: 'rolled_back', fact: undone.fact });
+  for await (const [{ run, end }, undone, warnings] of undoCreates(execution, {
+    ownership,
+    creates,
+    uncertain,
+    staying,
+  })) {
+    if ('fact' in undone)
+      conclude(execution, run, {
+        ...end,
+        outcome: 'rolled_back',
+        fact: undone.fact,
+        diagnostics: [...end.diagnostics, ...warnings],
+      });
     else {
       const reason = { ...undone.why, detail: `Made by this run and not undone: ${undone.why.detail}` };
       const outcome = undone.kind === 'uncertain' ? 'uncertain' : end.outcome;
@@ -124,6 +138,8 @@ export interface Create {
   readonly loggedAddress?: string;
   readonly fact: ProviderFact;
   readonly nonce: string;
+  /** The resource as its create returned it, if this run made it. */
+  readonly resource?: Json | undefined;
   /** The URNs of the resources that it needs, directly or indirectly. */
   readonly needs: readonly string[];
   /**
@@ -154,8 +170,8 @@ export type Undone =
 type Recorder = Pick<Execution, 'ports' | 'journal'>;
 
 /**
- * Deletes the created resources one by one, and yields each create with its result. A rollback keeps protected
- * resources. It also keeps every resource that a kept resource, or a write with an uncertain outcome, depends on.
+ * Deletes the created resources one by one, and yields each create with its result, and a warning if it had users.
+ * A rollback keeps protected resources. It also keeps every resource that a kept resource, or a write with an uncertain outcome, depends on.
  */
 export async function* undoCreates<T extends Create>(recorder: Recorder, rollback: Rollback<T>) {
   const { ownership, creates, uncertain, staying = [] } = rollback;
@@ -172,8 +188,25 @@ export async function* undoCreates<T extends Create>(recorder: Recorder, rollbac
   );
   for (const { address, needs } of staying) users.push({ name: phrase('user_stays', address), needs: keysOf(needs) });
   const graph = useGraph({ ownership, stackRows: [] });
+  if (ownership.resources.size > candidates.length) await addLiveNames(graph, rollback);
   const judge = () => planDeletions({ way: 'rollback', ownership, graph, candidates, staying: { users } });
   let { outcomes } = await judge();
+  const others = [...ownership.model.owned.values()].filter((one) => !candidates.some(({ owned }) => owned === one));
+  const warningsOf = ({ fact: { urn }, address }: Create) => {
+    const losers = others.filter((one) => graph.usesOf(one).some(({ key }) => key === ownership.keyOf(urn)));
+    return losers.length === 0
+      ? []
+      : [
+          {
+            ...lossWarning(
+              'use',
+              losers.map((one) => userName(one)),
+            ),
+            urn,
+            address,
+          },
+        ];
+  };
   for (const create of creates) {
     const outcome = outcomes.get(create.address);
     const undone = outcome?.kind === 'keep' ? retained(outcome.reason) : await undoCreate(recorder, create, ownership);
@@ -181,7 +214,18 @@ export async function* undoCreates<T extends Create>(recorder: Recorder, rollbac
       users.push({ name: phrase('user_kept', create.address), needs: keysOf(create.needs) });
       ({ outcomes } = await judge());
     }
-    yield [create, undone] as const;
+    yield [create, undone, undone.kind === 'deleted' ? warningsOf(create) : []] as const;
+  }
+}
+
+/** A resource that stays may name a created one by its URL or address, which no fact has. */
+async function addLiveNames(graph: UseGraph, { ownership, creates }: Rollback<Create>): Promise<void> {
+  for (const create of creates) {
+    const owned = ownership.entryOf(create.fact.urn);
+    if (owned === null || !ownership.catalogueOf(owned.urn)?.hasLiveNames?.(owned.resourceType)) continue;
+    const access = create.resource == null ? await create.access() : null;
+    if (access === null) graph.addCandidates([{ ...owned, live: create.resource }]);
+    else if (!('code' in access)) graph.addRead(owned, await access.provider.openSession().observe(access.target));
   }
 }
 

@@ -226,7 +226,7 @@ class DeletionRules {
     const needsOf = (placed: Placed) => [...containment.around(placed), ...this.#usedBy(placed)];
     for (const placed of [...this.#strangers(), ...declared])
       this.retention.keepNeeded(needsOf(placed), phrase('user_declared', placed.urn), placed);
-    for (const placed of excluded) this.retention.keepNeeded(needsOf(placed), this.#excludedName(placed));
+    for (const placed of excluded) this.retention.keepNeeded(needsOf(placed), this.#excludedName(placed), placed);
   }
 
   /**
@@ -291,7 +291,7 @@ class DeletionRules {
     this.retention.passOver(leftovers.flatMap((one) => this.#blockedBy(one)));
     for (const one of leftovers)
       if (!this.#goesAlong(one)) this.retention.keepNeeded(one.needs, one.name, one.resource);
-    for (const placed of excluded) this.retention.keepNeeded(needs(placed), this.#excludedName(placed));
+    for (const placed of excluded) this.retention.keepNeeded(needs(placed), this.#excludedName(placed), placed);
     // A Map's iterator also visits the entries that are added during the loop, so the needs of needs are kept too.
     for (const key of reasons.keys()) {
       const kept = this.#candidates.get(key);

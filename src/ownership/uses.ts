@@ -13,7 +13,9 @@ import type { Ownership, Placed, ResourceKey } from './identity.ts';
 import { NameIndex, withoutProse } from './mentions.ts';
 
 /** One state of a resource: as its fact has it, as it was read, or as it will be after the apply. */
-export type User = Placed & LiveState & Partial<Pick<Owned, 'stack' | 'dependsOn' | 'resultsOf' | 'formerKeys'>>;
+export type User = Placed &
+  LiveState &
+  Partial<Pick<Owned, 'stack' | 'dependsOn' | 'resultsOf' | 'formerKeys' | 'memory'>>;
 
 /** The ways in which one resource uses another. */
 export type UseSort =
@@ -148,7 +150,9 @@ export class UseGraph {
     const known = this.#edges.get(sort)?.get(user);
     if (known !== undefined) return known;
     const own = this.#ownership.keyOf(user.urn);
-    const edges = this.#find(user, sort).filter((key) => key !== own);
+    const serving = user.memory?.serving;
+    const states = serving === undefined ? [user] : [user, { ...user, lastDesired: serving }];
+    const edges = states.flatMap((state) => this.#find(state, sort)).filter((key) => key !== own);
     this.#edges.set(sort, (this.#edges.get(sort) ?? new WeakMap()).set(user, edges));
     return edges;
   }
@@ -165,14 +169,20 @@ export class UseGraph {
       case 'live':
         return this.#namedLive(user);
       case 'result':
-        return keysOf(user.resultsOf ?? this.#published().get(user.stack)?.mentionedIn(user.lastDesired));
+        return keysOf(this.#sourcesOf(user));
       case 'dependency':
         return keysOf(user.dependsOn).flatMap((key) => this.#dependencies().get(key) ?? []);
       case 'former key':
-        return this.#names().mentionedIn(user.formerKeys ?? []);
+        return user.formerKeys && this.#ownership.holdsData(user) ? this.#names().mentionedIn(user.formerKeys) : [];
       default:
         return keysOf(this.#needs(user.provider)[sort]?.(user));
     }
+  }
+
+  #sourcesOf({ resultsOf = [], stack, lastDesired }: User): readonly string[] {
+    const { tombstones } = this.#ownership.model;
+    const published = this.#published().get(stack)?.mentionedIn(lastDesired) ?? [];
+    return [...resultsOf.map((urn) => tombstones.get(urn)?.renamed_to ?? urn), ...published];
   }
 
   /**

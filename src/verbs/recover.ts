@@ -272,9 +272,9 @@ async function rollBackInterrupted(recovering: Recovering, open: readonly OpenIn
   );
   const uncertain = writes.map(({ urn, address }) => ({ address, needs: needsOf(urn) }));
   const results = [];
-  for await (const [create, result] of undoCreates(recovering, { ownership, creates, uncertain })) {
+  for await (const [create, result, [warning = null]] of undoCreates(recovering, { ownership, creates, uncertain })) {
     const undone = result.kind === 'retained' ? notUndone(create, result.why, unresolved) : result;
-    results.push({ kind: undone.kind, why: 'why' in undone ? undone.why : null, entry: entryOf(create, undone) });
+    results.push({ kind: undone.kind, why: 'why' in undone ? undone.why : warning, entry: entryOf(create, undone) });
   }
   return results;
 }

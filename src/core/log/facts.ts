@@ -116,6 +116,8 @@ export type FieldMemory = {
   readonly revisions?: readonly string[];
   /** Set while such a version is being made: the number of the newest version before it. */
   readonly last_version?: number;
+  /** After a failed deployment: the values of the last good one, which still serves. Releases up to 0.6.0 lack it. */
+  readonly serving?: Json;
 };
 
 /** A declared empty value that the cloud has, and whether its responses show it. */

@@ -3,6 +3,7 @@
 
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
+import { formerKeysOf } from '../../core/log/former-keys.ts';
 import { reasonPhrase } from '../../core/steps/hold.ts';
 import { type Phrase, phrase } from '../../core/steps/phrases.ts';
 import type { Observation } from '../../core/steps/resource.ts';
@@ -146,6 +147,6 @@ function afterApply(run: StepRun, owned: Owned | null): User {
     lastDesired: displayObject(desired),
     live: isNew ? undefined : item.catalogue.liveValues?.(live, change === 'adopt' ? 'before' : 'after'),
     resultsOf: resultSources(run),
-    formerKeys: isNew ? undefined : owned?.formerKeys,
+    formerKeys: isNew ? undefined : formerKeysOf({ lastDesired: displayObject(desired) }, owned ?? undefined),
   };
 }

@@ -7,7 +7,6 @@ import { StepResources } from '../../ownership/step-resources.ts';
 import { ACTS_WITH, RUNS_ON, type User } from '../../ownership/uses.ts';
 import type { Planning } from '../context.ts';
 import { awaiting, graphOf, isByAuthority } from '../prepare/link.ts';
-import { isConverging } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 import { beforeApply, logEntryOf } from './declared-users.ts';
 import { PlannedRemovals, resourceOfStep, sendsDelete } from './planned-removals.ts';
@@ -70,10 +69,11 @@ function awaitUsers(
   if (deletes.length === 0) return;
   const removals = new PlannedRemovals(context, deletes);
   const edges = graphOf(runs.map(({ item }) => item));
+  const early = neededByWrites(runs);
   for (const changed of changedUsers(context, runs)) {
     const { address, item: writer } = changed.run;
-    // The prunes of an apply run after the playbook's own steps, so a delete step can't wait for one.
-    const mayWait = ({ item }: StepRun) => item.isPruned || !writer.isPruned || !isConverging(context.prepared);
+    // A delete step that a write needs first must not pull a prune into phase one.
+    const mayWait = (run: StepRun) => run.item.isPruned || !writer.isPruned || !early.has(run.address);
     const waits = ({ item }: StepRun) => item.dependsOn.includes(address) || item.awaits?.includes(address);
     const unordered = usedBy(removals, changed).filter((one) => mayWait(one) && !waits(one));
     const earlier = unordered.length === 0 ? new Set() : closureOf([address], edges);

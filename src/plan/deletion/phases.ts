@@ -28,7 +28,7 @@ export function awaitPhaseOne(context: Planning, runs: readonly StepRun[]): Read
   if (steps.length === 0) return holds;
   const waiting = phaseTwo(context, runs);
   // A step without a write may depend on a delete, and so can't come before it.
-  const later = stepsBehind(waiting, runs);
+  const later = stepsAfter(waiting, runs);
   const wayPast = waysPast(context.prepared, runs);
   for (const [stack, removals] of groupBy(waiting, (run) => run.stack)) {
     const own = steps.filter(isOfPhaseOne(context.prepared, stack));
@@ -87,7 +87,7 @@ function accessInUse(
 }
 
 /** The addresses of these steps, and of all that run after one of them. */
-export function stepsBehind(first: readonly StepRun[], runs: readonly StepRun[]): ReadonlySet<string> {
+export function stepsAfter(first: readonly StepRun[], runs: readonly StepRun[]): ReadonlySet<string> {
   return closureOf(
     first.map(({ address }) => address),
     reversed(graphOf(runs.map(({ item }) => item))),

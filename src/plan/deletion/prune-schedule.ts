@@ -4,8 +4,9 @@ import { displayObject, isUnknown, once } from '../../core/values/value.ts';
 import type { Planning } from '../context.ts';
 import { graphOf, isByAuthority, type PreparedStep } from '../prepare/link.ts';
 import type { StepRun } from '../step-run.ts';
+import { neededByWrites } from './ended-uses.ts';
 import { revokedFirst } from './own-grants.ts';
-import { stepsBehind } from './phases.ts';
+import { stepsAfter } from './phases.ts';
 
 /**
  * Schedules the pruned resources' deletes after the playbook's own writes, with two exceptions. A delete that one of
@@ -17,18 +18,19 @@ export function schedulePruning(context: Planning, planned: readonly StepRun[]):
   const edges = graphOf(planned.map(({ item }) => item));
   const writes = planned.filter(hasPendingWrite);
   const own = writes.flatMap(({ item, address }) => (item.isPruned ? [] : [address]));
-  // One of the playbook's writes may wait for a delete that makes way for it (see delete-first.ts). That delete can't
-  // wait for the writes in turn.
+  const early = neededByWrites(planned);
+  // A prune that one of the playbook's writes or delete steps waits for can't wait for them in turn.
   const awaited = closureOf(own, edges);
-  const late = stepsBehind(
+  const late = stepsAfter(
     writes.filter(({ item }) => item.phaseOne !== undefined || (goesLast(item) && !awaited.has(item.step.address))),
     planned,
   );
   const first = [...own, ...revokedFirst(context, writes).filter((address) => !late.has(address))];
   for (const run of writes.filter(({ item }) => item.isPruned)) {
     const { item } = run;
-    if (awaited.has(run.address)) run.item = { ...item, declaration: { ...item.declaration, successors: [] } };
-    else if (goesLast(item)) run.item = { ...item, sharedAfter: [...(item.sharedAfter ?? []), first] };
+    const before = awaited.has(run.address) ? (item.declaration.successors ?? []) : first;
+    if (early.has(run.address)) run.item = { ...item, declaration: { ...item.declaration, successors: [] } };
+    else if (goesLast(item)) run.item = { ...item, sharedAfter: [...(item.sharedAfter ?? []), before] };
   }
   writePoliciesOnce(
     writes.filter(({ item, address }) => !goesLast(item) && !late.has(address)),

@@ -2,7 +2,7 @@
 // the plan names each resource that loses something.
 
 import { advice, type Hint, infra, PLAYBOOK } from '../../core/advice.ts';
-import { blockedBy, diagnostic } from '../../core/diagnostics.ts';
+import { blockedBy, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { closureOf, groupBy, reversed } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { phrase, phraseText } from '../../core/steps/phrases.ts';
@@ -14,7 +14,7 @@ import { ACTS_WITH, RUNS_ON, type Use, type User, type UseSort, useGraph } from 
 import type { Planning } from '../context.ts';
 import type { RemovalHold, Revision } from '../decide/decide.ts';
 import { graphOf, isByAuthority } from '../prepare/link.ts';
-import { isConverging } from '../prepare/prepare.ts';
+import { isConverging, prunesUndeclared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 import { declaredUsers } from './declared-users.ts';
 import { changedUsers, neededByWrites } from './ended-uses.ts';
@@ -91,14 +91,16 @@ export async function neededGrants(context: Planning, runs: readonly StepRun[], 
 
 /** Tells the user how to make a resource that stays stop using another. */
 export function endOfUse({ ports, prepared, ownership }: Planning, { urn, stack }: User): Hint {
-  const edit = `Point ${urn} elsewhere or remove it, and apply that`;
   const { playbook, options } = prepared;
   const author = ownership.entryOf(urn, stack);
-  if (author === null || recordedBy([playbook], options)(author))
-    return advice`${edit}: \`${infra('plan', PLAYBOOK)}\`.`;
-  if (ports.otherPlaybooks?.listsStack(author.stack))
-    return advice`${edit}: \`${infra('plan', '--stack', author.stack)}\`.`;
-  return `${edit} in stack ${author.stack}.`;
+  const edit = `Point ${urn} elsewhere or remove it, and apply that`;
+  if (author === null || recordedBy([playbook], options)(author)) {
+    const prunes = prunesUndeclared(prepared) ? ['--prune'] : [];
+    return advice`${edit}: \`${infra('plan', PLAYBOOK, ...prunes)}\`.`;
+  }
+  const refresh = author.resultsOf === undefined ? '' : ' Apply it even if the plan has no changes.';
+  if (!ports.otherPlaybooks?.listsStack(author.stack)) return `${edit} in stack ${author.stack}.${refresh}`;
+  return advice`${edit}: \`${infra('plan', '--stack', author.stack)}\`.${refresh}`;
 }
 
 const LOSSES = {
@@ -128,8 +130,8 @@ export async function warnOfUsers(context: Planning, runs: readonly StepRun[]): 
   if (removed.length === 0) return;
   const removals = new PlannedRemovals(context, removed);
   const losers = new Map<StepRun, Map<string, Loss>>();
-  const add = (run: StepRun, { urn, stack }: User, address: string | undefined, loss: Loss) => {
-    const name = address === undefined || address === urn ? `${urn} (stack ${stack})` : `${address} (${urn})`;
+  const add = (run: StepRun, user: User, address: string | undefined, loss: Loss) => {
+    const name = userName(user, address);
     const known = losers.get(run) ?? new Map<string, Loss>();
     losers.set(run, known.set(name, known.get(name) ?? loss));
   };
@@ -138,10 +140,17 @@ export async function warnOfUsers(context: Planning, runs: readonly StepRun[]): 
       add(run, keeper.resource, keeper.address, lossOf(run, sort));
   for (const { run, user, address } of usedUntilLater(context, removals, runs)) add(run, user, address, 'gap');
   for (const [run, users] of losers)
-    for (const [loss, names] of groupBy(users.keys(), (name) => users.get(name) ?? 'use')) {
-      const { lead, hint } = LOSSES[loss];
-      run.note(diagnostic('IN_USE', `${lead}: ${names.join(', ')}.`, { severity: 'warning', hint, retryable: null }));
-    }
+    for (const [loss, names] of groupBy(users.keys(), (name) => users.get(name) ?? 'use'))
+      run.note(lossWarning(loss, names));
+}
+
+export function userName({ urn, stack }: User, address = urn): string {
+  return address === urn ? `${urn} (stack ${stack})` : `${address} (${urn})`;
+}
+
+export function lossWarning(loss: Loss, users: readonly string[]): Diagnostic {
+  const { lead, hint } = LOSSES[loss];
+  return diagnostic('IN_USE', `${lead}: ${users.join(', ')}.`, { severity: 'warning', hint, retryable: null });
 }
 
 function lossOf({ item }: StepRun, sort: UseSort): Loss {
@@ -164,18 +173,17 @@ function lostBy({ ownership, prepared }: Planning, removals: PlannedRemovals, ke
   });
 }
 
-/** The uses that this plan ends, but only after the delete: a write needs that first, or the user is pruned. */
+/** The uses that this plan ends, but only after the delete, because a write needs that first. */
 function usedUntilLater(context: Planning, removals: PlannedRemovals, runs: readonly StepRun[]) {
   if (!isConverging(context.prepared)) return [];
   const edges = graphOf(runs.map(({ item }) => item));
   const early = neededByWrites(runs);
   const before = once((address) => closureOf([address], edges));
   return changedUsers(context, runs).flatMap(({ run: { address, item }, user }) => {
-    const isFirst = (run: StepRun) => early.has(run.address) || (item.isPruned && !run.item.isPruned);
     const uses = item.spec.isGrant ? [] : removals.graph.usesOf(user).filter(({ sort }) => sort !== 'parts');
     return removals
       .among(uses)
-      .filter((run) => isFirst(run) && !before(run.address).has(address))
+      .filter((run) => early.has(run.address) && !before(run.address).has(address))
       .map((run) => ({ run, user, address }));
   });
 }

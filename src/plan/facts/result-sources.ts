@@ -1,6 +1,9 @@
 import type { ProviderFact } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import type { DeclaredStep, StepRun } from '../step-run.ts';
+import { hideLike } from '../../core/secrets/secret-places.ts';
+import { withoutProse } from '../../ownership/mentions.ts';
+import type { DecidedStep, DeclaredStep, StepRun } from '../step-run.ts';
+import { newestEntry } from './log-entries.ts';
 
 /**
  * The sorted URNs of the resources whose results the step's input takes, also by way of a read step or of another
@@ -44,6 +47,18 @@ function mayPassOn({ item: { step, catalogue, declaration }, desired }: StepRun,
 
 /** For a resource that may still have the values of its `former` fact. */
 export function withFormerSources(fact: ProviderFact, former: Owned | null): ProviderFact {
-  if (former?.resultsOf === undefined) return fact;
-  return { ...fact, results_of: [...new Set([...(fact.results_of ?? []), ...former.resultsOf])].sort() };
+  const { resultsOf, memory: { serving } = {} } = former ?? {};
+  return {
+    ...fact,
+    ...(resultsOf && { results_of: [...new Set([...(fact.results_of ?? []), ...resultsOf])].sort() }),
+    ...(serving !== undefined && { memory: { ...fact.memory, serving } }),
+  };
+}
+
+/** After a failed deployment the fact has the new values, while the earlier revision serves with the former ones. */
+export function withServingValues(run: DecidedStep, fact: ProviderFact): ProviderFact {
+  const former = newestEntry(run);
+  if (former === null || run.change !== 'update' || !run.ownership.hasTrait(former, 'hasRevisions')) return fact;
+  const serving = hideLike(withoutProse(former.memory?.serving ?? former.lastDesired), [fact.desired]);
+  return { ...withFormerSources(fact, former), memory: { ...fact.memory, serving } };
 }

@@ -25,7 +25,7 @@ import { type Author, entriesOfStep, formerEntries, newestEntry, ownEntry } from
 import { changesOwnRelease, hasOwnRelease, releasesFromLock } from './own-release.ts';
 import { withPendingRemovals } from './pending-removals.ts';
 import { recordedDependencies } from './recorded-dependencies.ts';
-import { resultSources, withFormerSources } from './result-sources.ts';
+import { resultSources, withFormerSources, withServingValues } from './result-sources.ts';
 
 // Builds the facts that the log records for a step. apply/journal.ts adds the run's id and digest to them, and writes
 // them.
@@ -171,9 +171,10 @@ function ownFactsOfWrite(run: DecidedStep, result: WriteResult): readonly Provid
   if (result.kind !== 'done' && result.kind !== 'noop')
     return result.reached === undefined
       ? []
-      : withRename(run, completed({ ...partialFact(run, result.id), desired: result.reached }));
+      : withRename(run, withServingValues(run, completed({ ...partialFact(run, result.id), desired: result.reached })));
   const fact = completed(writtenFact(run, result.id ?? run.liveId));
-  if (result.kind === 'done') return withRename(run, fact);
+  if (result.kind === 'done')
+    return withRename(run, result.readiness?.kind === 'failed' ? withServingValues(run, fact) : fact);
   if (fact.verb === 'delete') return withRename(run, { ...fact, outcome: 'absent' });
   // No request was needed. After an update, or for a resource that came with its container, the planned origin still
   // holds. Any other create has only found its resource.
@@ -237,9 +238,9 @@ function refreshesClaim(run: DecidedStep, fact: ProviderFact): boolean {
   return endsDisposability || fact.authoritative !== run.owned?.authoritative || changesOwnRelease(run);
 }
 
-/** Like `refreshesClaim`, for `results_of`. An account's key is left alone, because its newest fact tells its age. */
-function refreshesSources(run: DecidedStep, { results_of: sources = [] }: ProviderFact): boolean {
-  if (jsonEquals(sources, run.owned?.resultsOf ?? [])) return false;
+/** Like `refreshesClaim`, for what it uses. An account's key is left alone, because its newest fact tells its age. */
+function refreshesSources(run: DecidedStep, { results_of: sources = [], memory }: ProviderFact): boolean {
+  if (jsonEquals(sources, run.owned?.resultsOf ?? []) && memory?.serving === run.owned?.memory?.serving) return false;
   return ownEntry(run) !== null && run.item.spec.secrets?.issued === undefined;
 }
 

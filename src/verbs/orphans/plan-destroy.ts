@@ -1,3 +1,4 @@
+import { advice, infra, PLAYBOOK } from '../../core/advice.ts';
 import { type Diagnostic, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { type Edges, topologicalOrder } from '../../core/graph.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
@@ -82,14 +83,25 @@ export async function planCleanUp(request: CleanUpRequest): Promise<CleanUp> {
   return {
     steps: namedInOrder(going, graphOf(order(going.map(({ item }) => item)))),
     kept: [...kept].map(([urn, why]) => ({ urn, why })),
-    diagnostics: [...[...outcomes].flatMap(([urn, outcome]) => howToRelease(urn, outcome)), ...staysPublic(catalogues)],
+    diagnostics: [
+      ...[...outcomes].flatMap(([urn, outcome]) => howToRelease(urn, outcome, orphans[0]?.stack)),
+      ...staysPublic(catalogues),
+    ],
   };
 }
 
-/** The content of a locked container may have `protect: false` already, so its reason alone shows no way on. */
-function howToRelease(urn: string, outcome: Outcome): readonly Diagnostic[] {
+/** The way to end a hold whose reason alone shows none. */
+function howToRelease(urn: string, outcome: Outcome, stack: string | undefined): readonly Diagnostic[] {
   if (outcome.kind !== 'keep') return [];
-  const { kind, why, hint } = outcome.reason;
+  const { kind, why, hint, user } = outcome.reason;
+  if (user !== undefined) {
+    const apply =
+      (user.stack ?? stack) === stack ? advice`: \`${infra('plan', PLAYBOOK)}\`` : ` in stack ${user.stack}`;
+    const way = advice`Point ${user.urn} elsewhere or remove it, and apply that${apply}. To keep this resource unmanaged: ${infra('forget', urn)}`;
+    return [
+      diagnostic('IN_USE', `It stays: ${phraseText(why)}.`, { severity: 'warning', urn, hint: way, retryable: null }),
+    ];
+  }
   if (kind !== 'contained' || hint === undefined) return [];
   return [diagnostic('PROTECTED', `It stays: ${phraseText(why)}.`, { severity: 'warning', urn, hint })];
 }

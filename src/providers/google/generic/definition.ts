@@ -97,7 +97,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       yieldsToContainer: rules.deletion.yieldsToContainer === true,
       takesContents: false,
       isGuardEntry: rules.naming.part?.isGuardEntry === true,
-      hasRevisions: rules.order?.revisions?.pinning !== undefined,
+      hasRevisions: rules.order?.revisions !== undefined,
       isKey: rules.secrets.issued !== undefined,
       mayBeBuiltInPart: rules.naming.builtInWhere !== undefined,
       keepsFirstUrn: rules.naming.uniqueBy !== undefined,
