@@ -69,7 +69,7 @@ export const PROVIDERS = {
   IN_USE: entry(
     'provider',
     'The resource is in use',
-    'The cloud deletes this resource only if no other resource uses it, as a network must have no machines. A resource that the same plan deletes, or points elsewhere, is no obstacle. As a warning, it names the resources that a delete step leaves without a resource that they use.',
+    'The cloud deletes this resource only if no other resource uses it, as a network must have no machines. A resource that the same plan deletes, or points elsewhere, is no obstacle. As a warning, it names the resources that a removal leaves without something that they use, or for whose sake a resource is kept.',
   ),
   DELETE_UNCHECKED: warn(
     'The delete may be refused',

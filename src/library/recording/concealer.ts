@@ -74,7 +74,9 @@ export class Concealer {
     // Release 0.2.0 recorded some secrets in clear.
     const owned = hideMovedValues(log.owned, steps).map((one) => {
       const lastDesired = hideLike(one.lastDesired, [inputs.get(one.step ?? '')]);
-      return { ...one, lastDesired: this.withoutCopies(lastDesired) };
+      // A value of an earlier revision may have become a secret since.
+      const { serving: _serving, ...memory } = one.memory ?? {};
+      return { ...one, lastDesired: this.withoutCopies(lastDesired), memory: one.memory && memory };
     });
     const applied = owned
       .filter(({ stack }) => stacks.has(stack))
