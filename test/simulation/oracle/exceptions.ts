@@ -16,6 +16,8 @@ export const EXCEPTIONS = {
   'a create that lands after its repeat':
     'Nothing can withdraw a request, and nothing tells it from one that was dropped.',
   'a read that lags behind an interrupted delete': 'Nothing tells it from a delete that had no effect.',
+  'a delete that succeeds without effect':
+    'Once its run has broken off, nothing tells a Yandex database or user that stayed from one that was made again.',
   'a take-over that a crash cuts in two': 'Older readers of the log need the fact that gives the resource up first.',
 } as const;
 
@@ -28,6 +30,7 @@ export type Excuse = keyof typeof EXCEPTIONS | Doubt;
 export type Subject =
   | 'deletes'
   | 'requests before the judge'
+  | 'removals of the second phase'
   | 'creates'
   | 'changed fields'
   | 'reverted fields'

@@ -32,6 +32,8 @@ export class Biography {
   meetsUnansweredCreate = false;
   /** Its create landed after a later run had sent it again, or had given it up. */
   landedAfterRepeat = false;
+  /** It has no id, and this command's operation to delete it succeeded without effect. */
+  hollowlyDeletedBy: Command | undefined;
   /** The command that made it, with the protection that its step had. */
   origin: { readonly command: Command; readonly isProtected: boolean } | undefined;
   /** The preview's destroy has ended its claim without a delete, or a `--take-over` was killed. A new claim ends this. */
@@ -196,6 +198,12 @@ export class Ledger {
     const biography = this.biographyOf(thing);
     const isInTime = biography.bornAt >= period.from - SKEW_MS && biography.bornAt <= period.to + LANDING_MS + SKEW_MS;
     biography.meetsUnansweredCreate ||= isInTime || !hasCreationTime(thing);
+  }
+
+  noteHollowDelete({ request, after }: Exchange, command: Command): void {
+    for (const thing of after.values())
+      if (thing.parent !== null && request.includes(` delete ${thing.name} `))
+        this.biographyOf(thing).hollowlyDeletedBy = command;
   }
 
   /** A report gives the step a definite outcome. A create that may still land stays open. */

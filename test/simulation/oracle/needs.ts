@@ -17,6 +17,7 @@ import {
   hasCode,
   stepsOf,
   thingsLabelled,
+  withPredecessors,
 } from './seen.ts';
 import { breach, stepFor, type Write } from './writes.ts';
 
@@ -107,11 +108,12 @@ function judgeNewValue(ledger: Ledger, run: Confirmed, output: Output, value: un
     throw new Breach(3, 'a published output is not what the cloud has', `${output.name}: ${value}`);
 }
 
-/** The report calls its step done, and names nothing that it waits for. */
+/** The report calls its step done, and names nothing that it or its dependencies wait for. */
 function isSettled({ document }: Confirmed, { from }: Output): boolean {
   if (from === undefined) return true;
   const step = stepsOf(document).find(({ address }) => address === from.declared.address);
-  return step !== undefined && SUCCEEDED.includes(step.outcome) && !hasCode(step, 'NOT_READY', 'FAILED_STATE');
+  if (step === undefined || !SUCCEEDED.includes(step.outcome)) return false;
+  return ![...withPredecessors([step], stepsOf(document))].some((one) => hasCode(one, 'NOT_READY', 'FAILED_STATE'));
 }
 
 function isTrue(run: Confirmed, { from, template }: Output, value: unknown): boolean {

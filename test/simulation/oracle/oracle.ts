@@ -13,7 +13,7 @@ import { judgeLosses } from './losses.ts';
 import { judgeNeededDelete, judgePublished, judgeReadValues, judgeWithoutValues, judgeWrittenValue } from './needs.ts';
 import { judgeLiveRun, judgeUnlisted, type Owned, openIntents, type Rows, unlisted } from './ownership.ts';
 import { judgeBystander, judgeEdits, pendingStep } from './plans.ts';
-import { judgeInEffect, judgeOrder } from './readiness.ts';
+import { judgeInEffect, judgeOrder, judgePhase } from './readiness.ts';
 import { judgeErrors, judgeReport } from './reports.ts';
 import {
   Breach,
@@ -128,6 +128,7 @@ export class Oracle {
   /** Only a confirmed run, and a rollback, may change the world. */
   #judgeExchange(command: Command | Confirmed, exchange: Exchange): void {
     const { ledger } = this;
+    if (exchange.isHollow) ledger.noteHollowDelete(exchange, command);
     if (exchange.isWrite && exchange.fate === 'lost') this.#senders.set(exchange, command);
     const changes = changesBetween(exchange.before, exchange.after).filter(({ thing }) => ledger.isKnown(thing));
     for (const { thing } of changes) {
@@ -334,5 +335,6 @@ function judgeChange(write: Write, change: Change): void {
   else judgeUpdate(write, before, after);
   judgePolicy(write, change);
   judgeWrittenValue(write, change);
-  if (after !== undefined) judgeOrder(write, after);
+  if (after === undefined) judgePhase(write, thing);
+  else judgeOrder(write, after);
 }

@@ -53,7 +53,9 @@ export function judgeUnlisted(ledger: Ledger, things: readonly Thing[], rows: Ro
   }
 }
 
-function whyUnowned({ meetsUnansweredCreate, wasLetGo, landedAfterRepeat }: Biography): Excuse | undefined {
+function whyUnowned(biography: Biography): Excuse | undefined {
+  const { meetsUnansweredCreate, wasLetGo, landedAfterRepeat, hollowlyDeletedBy } = biography;
+  if (hollowlyDeletedBy?.exitCode === null) return 'a delete that succeeds without effect';
   if (meetsUnansweredCreate && wasLetGo === 'by the preview') return 'a resource that differs from its step';
   if (wasLetGo === 'by a cut take-over') return 'a take-over that a crash cuts in two';
   return landedAfterRepeat ? 'a create that lands after its repeat' : undefined;

@@ -1,11 +1,11 @@
-// Rule 3: whether a step is in effect, by the clouds' own state.
+// Rules 2 and 3: whether a step is in effect, by the clouds' own state.
 import { liveForm, livePath } from '../kinds/kind.ts';
 import type { Declared } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';
-import { type Exchange, labelOf, type Thing } from '../world/things.ts';
+import { type Exchange, isAccess, labelOf, type Thing } from '../world/things.ts';
 import type { Ledger } from './ledger.ts';
 import { appliedFrom, isCreateOnly, lagsBehindDelete } from './reports.ts';
-import { Breach, type Confirmed, declaredLabel, hasCode, stepsOf, thingsLabelled } from './seen.ts';
+import { Breach, type Confirmed, declaredLabel, hasCode, stepsOf, thingsLabelled, withPredecessors } from './seen.ts';
 import { breach, stepFor, type Write } from './writes.ts';
 
 /** Each `until` waits for this label to be `yes`. Somebody in the console sets it. */
@@ -18,18 +18,17 @@ function canBeUnready({ kind, step }: Declared): boolean {
   return kind.showsState === true || step['until'] !== undefined;
 }
 
-function isOutdated({ kind, step }: Declared, { fields }: Thing): boolean {
+/** Whether a declared field has its value in none of these states of the thing. */
+function isOutdated({ kind, step }: Declared, states: readonly Thing[]): boolean {
   return kind.mutableFields.some((field) => {
     const wanted = liveForm(field, valueAt(step, `input.${field.input}`));
-    return (
-      wanted !== undefined && !isCreateOnly(step, field.input) && !isSame(valueAt(fields, livePath(field)), wanted)
-    );
+    const hasIt = ({ fields }: Thing) => isSame(valueAt(fields, livePath(field)), wanted);
+    return wanted !== undefined && !isCreateOnly(step, field.input) && !states.some(hasIt);
   });
 }
 
 function obstacleOf(declared: Declared, thing: Thing, { after, inProgress }: Exchange): Obstacle | null {
   const { kind, step, name } = declared;
-  if (isOutdated(declared, thing)) return 'outdated';
   if (step['until'] !== undefined && valueAt(thing.fields, GATE) !== 'yes') return 'closed';
   if (!kind.showsState) return null;
   const token = valueAt(step, 'input.runExecutionToken');
@@ -48,6 +47,8 @@ export function lastingObstacle(ledger: Ledger, run: Confirmed, declared: Declar
   if (declared.step['reconcile'] === 'report') return null;
   const label = declaredLabel(declared);
   const moments = run.exchanges.slice(0, end && run.exchanges.indexOf(end));
+  const states = [...new Set(moments.map(({ after }) => after))].flatMap((things) => thingsLabelled(things, label));
+  if (states.length > 0 && isOutdated(declared, states)) return 'outdated';
   const lastWrite = moments.findLastIndex((exchange) => writes(exchange, label));
   const obstacles = moments.slice(Math.max(0, lastWrite)).flatMap((moment) => {
     const things = thingsLabelled(moment.after, label);
@@ -94,5 +95,22 @@ export function judgeOrder(write: Write, thing: Thing): void {
     const obstacle = lastingObstacle(ledger, run, needed, exchange);
     if (obstacle !== null)
       throw breach(write, 3, 'a step went ahead of one that it needs', thing, `(${needed.address}: ${obstacle})`);
+  }
+}
+
+/** Removal comes last, unless it revokes access, or a step of the plan comes after it. */
+export function judgePhase(write: Write, thing: Thing): void {
+  const { ledger, run, exchange } = write;
+  const removal = stepFor(write, thing, 'delete');
+  if (run.argv[0] !== 'apply' || removal === undefined || isAccess(thing) || ledger.kindOf(thing)?.rotates) return;
+  const planned = stepsOf(run.shown.document);
+  const selected = planned.filter(({ change, held }) => held === null && change !== 'skipped' && change !== 'delete');
+  if (withPredecessors(selected, planned).has(removal)) return;
+  ledger.tally.count('removals of the second phase');
+  for (const declared of run.shown.declared.filter(({ kind }) => kind.type !== null && !kind.rotates)) {
+    const isSelected = selected.some(({ address }) => address === declared.address);
+    const obstacle = isSelected ? lastingObstacle(ledger, run, declared, exchange) : null;
+    if (obstacle !== null)
+      throw breach(write, 2, 'a removal went ahead of a step', thing, `(${declared.address}: ${obstacle})`);
   }
 }

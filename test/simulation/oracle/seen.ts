@@ -68,6 +68,13 @@ export function stepsOf<Step>(document: { readonly steps?: readonly Step[] } | n
   return document?.steps ?? [];
 }
 
+/** These steps, and those of `all` that they depend on at any depth. */
+export function withPredecessors(steps: readonly PlannedStep[], all: readonly PlannedStep[]): Set<PlannedStep> {
+  const found = new Set(steps);
+  for (const { depends_on } of found) for (const one of all) if (depends_on.includes(one.address)) found.add(one);
+  return found;
+}
+
 export function diagnosticsOf(document: Pick<Plan, 'diagnostics' | 'steps'> | null): Diagnostic[] {
   return [...(document?.diagnostics ?? []), ...stepsOf(document).flatMap(({ diagnostics }) => diagnostics ?? [])];
 }

@@ -43,6 +43,7 @@ interface BlockedStep extends Block {
 /** By the words that offer them. Where a message offers several, the team tries them in this order, one a round. */
 const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] = [
   [/with (--replace) '?([^\s']+)/, applyWith],
+  [/plan with --replace\./, (block) => applyWith({ ...block, words: ['--replace', addressOf(block.resource)] })],
   [/(--take-over) (dev|prod|pr1)/, applyWith],
   [/protect: false/, setting('protect', false)],
   [/Keep the live value/, (block) => keepLiveValues(block, (path) => block.error.detail.includes(path))],
@@ -104,7 +105,8 @@ async function applyWith(block: BlockedStep): Promise<void> {
   const { terminal, words, followed } = block;
   const plan = await terminal.plan(block, ...words);
   if (plan.document?.digest) await terminal.confirm(plan, block.calm);
-  for (const error of errorsOf(plan).filter(({ detail }) => detail !== block.error.detail))
+  const known = [block.error, ...errorsOf(block.plan)].map(({ detail }) => detail);
+  for (const error of errorsOf(plan).filter(({ detail }) => !known.includes(detail)))
     await followHint({ ...block, plan, error }, followed);
 }
 

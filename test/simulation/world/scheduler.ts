@@ -167,6 +167,7 @@ export class Scheduler {
       fate: isLost ? 'lost' : reply?.isError ? 'failed' : 'answered',
       answer: isLost ? '' : (reply?.text ?? ''),
       at: world.now,
+      isHollow: trouble === 'hollow',
       before,
       after: world.things(),
       inProgress: world.inProgress(),

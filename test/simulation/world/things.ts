@@ -36,6 +36,8 @@ export interface Exchange {
   readonly at: number;
   /** An act in the console while a write of `infra` was on its way. */
   readonly isRace?: boolean;
+  /** A delete that reported success, and did nothing. */
+  readonly isHollow?: boolean;
   /** Of a late request: the exchange in which its sender got no answer. */
   readonly sent?: Exchange;
   readonly before: Things;
