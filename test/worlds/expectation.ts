@@ -29,7 +29,8 @@ const RULES: readonly (readonly [Fate, string, (world: SmallWorld) => boolean])[
   ['goes', 'its user goes too', (world) => takesUser(world) && world.step === 'unchanged'],
   ['either', 'its user has moved, and is not ready', ({ step }) => step === 'unready'],
   ['either', 'its user is half made', (world) => createsUser(world) && world.step === 'failing'],
-  ['stays', 'its user did not go', (world) => destroysUser(world)],
+  ['stays', 'its user did not go', destroysUser],
+  ['either', 'undeclared contents may go with their container', destroysLeftover],
   ['goes', 'a waiver only warns', (world) => isWaived(world) && hasNoOtherHold(world)],
   ['either', 'a waiver meets another rule', isWaived],
 ];
@@ -47,6 +48,10 @@ export function failsPhaseOne(world: SmallWorld): boolean {
 
 function destroysNeededStack({ way, place, step }: SmallWorld): boolean {
   return way === 'destroy' && place === 'needing-stack' && step !== 'unchanged';
+}
+
+function destroysLeftover(world: SmallWorld): boolean {
+  return world.way === 'destroy' && world.use === 'inside' && !isUnedited(world);
 }
 
 function takesUser(world: SmallWorld): boolean {
