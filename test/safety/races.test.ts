@@ -75,6 +75,30 @@ describe.each([
     expect(outcomes(await prod.apply())).toEqual({ shared: 'noop' });
   });
 
+  test('a route stays if another stack has just protected a resource that needs it', async () => {
+    const network = `projects/${PROJECT}/global/networks/main`;
+    const route = {
+      name: `projects/${PROJECT}/global/routes/out`,
+      network,
+      destRange: '0.0.0.0/0',
+      nextHopIp: '10.0.0.2',
+    };
+    const { stack, finish } = await duringDestroy([
+      step('network', 'compute.networks.ensure', { name: network, autoCreateSubnetworks: true }),
+      step('route', 'compute.routes.ensure', route),
+    ]);
+    const machine = step('machine', 'compute.instances.ensure', {
+      name: `projects/${PROJECT}/zones/europe-west1-b/instances/web`,
+      machineType: 'zones/europe-west1-b/machineTypes/e2-small',
+      disks: [
+        { boot: true, initializeParams: { sourceImage: 'projects/debian-cloud/global/images/family/debian-12' } },
+      ],
+      networkInterfaces: [{ network }],
+    });
+    expect(await stack('prod', [protecting(machine, true)]).apply()).toMatchObject({ code: 0 });
+    expect(outcomes(await finish())).toEqual({ slow: 'deleted', route: 'STALE', network: 'blocked' });
+  });
+
   test('of a batch of grants only the claimed one stays', async () => {
     const { cloud, stack, finish } = await duringDestroy([grant('ann'), grant('bob')]);
     expect((await stack('prod', [grant('ann'), grant('eve')]).apply()).code).toBe(0);

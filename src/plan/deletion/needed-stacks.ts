@@ -113,7 +113,7 @@ export function deferredUsers({ ownership, stackRows, prepared }: Planning): rea
   return stackRows
     .filter(({ type, stack }) => type === 'stack.needs' && isDeferred(stack))
     .map(({ stack, resources }) => ({
-      name: phrase('verbatim', `stack ${stack}, which is deferred`),
+      name: phrase('user_deferred', stack),
       needs: Object.values(resources).flatMap((urns) => urns.map((urn) => ownership.keyOf(urn))),
     }));
 }

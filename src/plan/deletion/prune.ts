@@ -64,18 +64,17 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
     read,
   );
   const stuck = stuckSuccessors(context.prepared, undeclared.selected, planned);
-  const withRemedy = (urn: string, reason: Reason): Reason => {
-    const successor = stuck.get(urn);
-    if (reason.kind !== 'undeletable' || successor?.change !== 'blocked' || successor.held !== null) return reason;
-    const hint = advice`Fix ${successor.address}. If this resource is in its way, delete it first: ${pruneAlone([urn], context.prepared.options)}`;
-    return { ...reason, hint };
-  };
   const going: PreparedStep[] = [];
   const staying: PreparedStep[] = [];
   for (const { owned, item } of pruned) {
     const outcome = heldToKeep(outcomes.get(owned.urn) ?? { kind: 'delete' }, item);
     if (outcome.kind === 'keep') {
-      const why = notPruned(within, item, withRemedy(owned.urn, outcome.reason), undeletable.get(owned.urn));
+      const why = notPruned(
+        within,
+        item,
+        withWayPast(context.prepared, item, outcome.reason, stuck.get(owned.urn)),
+        undeletable.get(owned.urn),
+      );
       staying.push(keptStep(item, outcome.reason, why));
     } else if (outcome.kind === 'release') staying.push({ ...item, verdict: verdictOf(outcome) });
     else going.push({ ...item, gone, verdict: verdictOf(outcome) });
@@ -85,6 +84,18 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   const deletions = orderOf(ordered).flatMap((address) => byAddress.get(address) ?? []);
   diagnostics.push(...staysPublic(context.ports.catalogues));
   return { steps: [...withSuccessors(deletions, planned), ...staying], diagnostics };
+}
+
+/** Adds the hint for a resource that stays because the step which declared it, its `successor`, is blocked or held. */
+function withWayPast({ options }: Prepared, { step, held }: PreparedStep, reason: Reason, successor?: StepRun): Reason {
+  if (reason.kind !== 'undeletable' || successor === undefined) return reason;
+  // A prune that is held itself would not be sent under `--target` either.
+  if (held !== null && successor.change !== 'blocked') return reason;
+  const mend = `${successor.change === 'blocked' ? 'Fix' : 'Release'} ${successor.address}, or take it out of the playbook.`;
+  return {
+    ...reason,
+    hint: advice`${mend} If this resource is in its way, delete it first: ${pruneAlone([step.address], options)}`,
+  };
 }
 
 /** A destroy from the log gives up what the stack only found, so that nothing of the stack is left in the log. */

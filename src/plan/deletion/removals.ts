@@ -1,6 +1,6 @@
 // Makes the delete steps for undeclared resources. Both `apply --prune` and `destroy --prune` use them.
 
-import { advice, type Hint, infra } from '../../core/advice.ts';
+import { advice, type Hint, infra, PLAYBOOK } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
@@ -133,8 +133,8 @@ const RELEASE: Partial<Record<Reason['kind'], Hint>> = {
   part: 'It is deleted with its container, once no other resource needs that.',
   found: 'Pass --include-found to delete it.',
 };
-const UNPIN =
-  'Send all traffic to the latest revision and drop the tags of earlier ones, apply that, then prune again. Or use a delete step.';
+const UNPIN = advice`Send all traffic to the latest revision and drop the tags of earlier ones, apply that, then prune again: \`${infra('plan', PLAYBOOK, '--prune')}\`. Or use a delete step.`;
+const AFTER_DEFERRAL = advice`Apply this plan, and then the next one, which has that stack: ${infra('plan', PLAYBOOK, '--prune')}`;
 const NAME_PLAYBOOKS = 'List every playbook of the stack in infra.yaml, such as';
 
 /**
@@ -155,6 +155,7 @@ export function notPruned(context: Planning, item: PreparedStep, reason: Reason,
 function hintToDelete({ kind, why, shield, user }: Reason, context: Planning, item: PreparedStep): Hint | undefined {
   const { ownership, prepared } = context;
   const { stack, step, catalogue, declaration } = item;
+  if (mentions(why, 'user_deferred')) return AFTER_DEFERRAL;
   if (kind === 'needed') {
     const way = user
       ? endOfUse(context, user)
