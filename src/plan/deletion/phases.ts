@@ -7,7 +7,8 @@ import { stackName } from '../../core/log/fold.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { phrase } from '../../core/steps/phrases.ts';
 import { displayObject, lazily } from '../../core/values/value.ts';
-import type { User } from '../../ownership/uses.ts';
+import type { ResourceKey } from '../../ownership/identity.ts';
+import { STATED, type User } from '../../ownership/uses.ts';
 import type { Planning } from '../context.ts';
 import { blockersOf } from '../decide/blocked-dependants.ts';
 import type { RemovalHold } from '../decide/decide.ts';
@@ -74,16 +75,22 @@ function accessInUse(
 ): ReadonlySet<StepRun> {
   if (revocations.length === 0) return new Set();
   const removals = new PlannedRemovals(context, revocations);
-  const read = runs.flatMap(({ kind, item, urn, address, desired, live }): User | [] =>
-    kind === 'ensure'
-      ? { ...item.spec, urn: urn ?? address, lastDesired: displayObject(desired), live: live?.resource }
-      : [],
-  );
-  const users = [...context.ownership.model.owned.values(), ...read];
+  const { graph } = removals;
+  const ensured = runs.filter(({ kind }) => kind === 'ensure');
+  const users = [...context.ownership.model.owned.values(), ...ensured.map(asDeclaredAndRead)];
+  // In a retry, no fact shows any more which account an unready resource is moving away from. So it may be any.
+  const typeOf = (key: ResourceKey) => context.ownership.resources.get(key)?.[0]?.resourceType;
+  const unready = ensured.filter(({ diagnostics }) => diagnostics.some(({ code }) => code === 'NOT_READY'));
+  const typesInUse = new Set(unready.flatMap((run) => graph.usedBy(asDeclaredAndRead(run), STATED).map(typeOf)));
+  const mayBeLeft = (run: StepRun) => graph.membersOf(resourceOfStep(run)).some((key) => typesInUse.has(typeOf(key)));
   return new Set([
     ...users.flatMap((user) => removals.usedBy(user, ['access', 'revision', 'mention'])),
-    ...revocations.filter(({ keyUsers }) => keyUsers?.awaited.length),
+    ...revocations.filter((run) => run.keyUsers?.awaited.length || mayBeLeft(run)),
   ]);
+}
+
+function asDeclaredAndRead({ item, urn, address, desired, live }: StepRun): User {
+  return { ...item.spec, urn: urn ?? address, lastDesired: displayObject(desired), live: live?.resource };
 }
 
 /** The addresses of these steps, and of all that run after one of them. */
