@@ -1,0 +1,20 @@
+import { execa } from 'execa';
+import { expect, test } from 'vitest';
+import { ROOT } from '../support/cli-process.ts';
+import { allWorlds, coverOfPairs } from './table.ts';
+
+/** In a process of its own: a world replaces `Date`, and the bundle the network. */
+function worlds(...args: string[]) {
+  return execa(process.execPath, ['scripts/worlds.mjs', ...args], { cwd: ROOT, all: true, reject: false });
+}
+
+test('every pair of choices passes in a small world', { timeout: 900_000 }, async () => {
+  const { exitCode, all } = await worlds('--pairs', '--brief');
+  expect(all).toContain(`${coverOfPairs(allWorlds()).length} worlds, 0 failed`);
+  expect(exitCode).toBe(0);
+});
+
+test('a story has the playbooks, the commands, the writes and the output', async () => {
+  const { all } = await worlds('--story', 'prune/same-playbook/address/moving/first');
+  expect(all).toMatch(/--- base\.yaml.*\$ infra plan --stack base --prune.*> DELETE \S+addresses\/blue.*\[exit 0\]/s);
+});
