@@ -17,7 +17,7 @@ import type { Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 import { pruneAlone } from './delete-first.ts';
 import { neededByWrites } from './ended-uses.ts';
-import { PlannedRemovals, removesResource, sendsDelete } from './planned-removals.ts';
+import { PlannedRemovals, removesResource, resourceOfStep, sendsDelete } from './planned-removals.ts';
 
 /**
  * Makes each removal wait for phase one of its stack. Two sorts don't wait: a delete that a write needs first, and a
