@@ -133,7 +133,19 @@ export class UseGraph {
     const viewFor = (sort: UseSort) => (sort === 'parts' ? { ...plain, live: undefined } : plain);
     const named = (sort: UseSort) => this.#edgesOf(viewFor(sort), sort).filter(isCandidate);
     const members = this.membersOf(user);
-    return sorts.flatMap((sort) => named(sort).flatMap((key) => (members.includes(key) ? [] : { key, sort })));
+    const isUse = (key: ResourceKey) => !members.includes(key) && !this.#isCopyOfKey(user, key);
+    return sorts.flatMap((sort) =>
+      named(sort)
+        .filter(isUse)
+        .map((key) => ({ key, sort })),
+    );
+  }
+
+  /** The secret version that stores an account's key must not keep that key from being revoked. */
+  #isCopyOfKey({ urn }: User, used: ResourceKey): boolean {
+    const ownership = this.#ownership;
+    if (!ownership.resources.get(used)?.some((one) => ownership.hasTrait(one, 'isKey'))) return false;
+    return ownership.ownedAs(urn).some((one) => ownership.declarationOf(one)?.action.secrets?.hasPayload);
   }
 
   /** The accounts and groups to which a grant, a membership or a resource's own access list gives access. */

@@ -49,15 +49,8 @@ const WAIVERS: Readonly<Record<Way, readonly Rule[]>> = {
     'implicitGrants',
     'contentsGoAlong',
   ],
-  rollback: [
-    'claim',
-    'containerProtection',
-    'upkeepOfDeclared',
-    'needsOfStrangers',
-    'otherPlaybooks',
-    'implicitGrants',
-    'contentsGoAlong',
-  ],
+  // It has no plan in which to name another stack's user beforehand, so it does not waive `needsOfStrangers`.
+  rollback: ['claim', 'containerProtection', 'upkeepOfDeclared', 'otherPlaybooks', 'implicitGrants', 'contentsGoAlong'],
   'delete step': [
     'claim',
     'defaultProtection',

@@ -25,6 +25,11 @@ const RULES: readonly (readonly [Fate, string, (world: SmallWorld) => boolean])[
   ['stays', 'its stack is needed', destroysNeededStack],
   ['goes', 'nothing uses it', (world) => has(world, 'no use')],
   ['either', 'a replacement is blocked or warns', ({ way }) => way === 'replacement'],
+  [
+    'either',
+    "Yandex's id inputs hold until the next run",
+    ({ use, step }) => use === 'yandex-account' && step === 'moving',
+  ],
   ['goes', 'its user has moved', ({ step }) => step === 'moving'],
   ['goes', 'its user goes too', (world) => takesUser(world) && world.step === 'unchanged'],
   ['either', 'its user has moved, and is not ready', ({ step }) => step === 'unready'],
@@ -62,7 +67,7 @@ function isWaived(world: SmallWorld): boolean {
   const { way, step } = world;
   const takesRoleOfDeclaredAccount = has(world, 'revocation') && way !== 'destroy';
   const cutsSupplyOfDeclaredUser = has(world, 'supply') && way !== 'destroy';
-  const ignoresOtherStacks = way === 'destroy' || way === 'clean-up' || way === 'rollback';
+  const ignoresOtherStacks = way === 'destroy' || way === 'clean-up';
   const passesOtherStack = ignoresOtherStacks && !isInOwnStack(world) && step !== 'protected';
   return way === 'delete-step' || takesRoleOfDeclaredAccount || cutsSupplyOfDeclaredUser || passesOtherStack;
 }

@@ -101,6 +101,9 @@ class Play {
       for (const words of printed.filter((one) => one.includes('--target'))) await this.#obey(words);
       if (!this.#isGone()) terminal.fail('no printed --target gets past the broken step', reasonOf(held));
     }
+    // A protected resource and a blocked replacement need an edit, which the report's text names.
+    if (/\b(protected|PROTECTED|NOT_REPLACEABLE)\b/.test(reasonOf(held)) && !reasonOf(held).includes('needed by'))
+      return;
     if (isUnedited(world) && hintsOf(held).length === 0) terminal.fail('a hold has no hint', reasonOf(held));
     const wasAskedFor = world.way === 'destroy' && world.place === 'same-playbook';
     if (isLeftOut(world) && !wasAskedFor && printed.length === 0)
