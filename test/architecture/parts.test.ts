@@ -11,16 +11,22 @@ const FILES = readdirSync(join(ROOT, 'test'), { recursive: true, encoding: 'utf8
   .map((name) => ['test', ...name.split(sep)].join('/'))
   .filter((path) => path.endsWith('.test.ts'));
 
-async function filesOf(script: string): Promise<readonly string[]> {
+async function filesOf(script: string, ...filters: readonly string[]): Promise<readonly string[]> {
   const flags = scripts[script].split('vitest run ')[1].split(' ');
-  const argv = ['node_modules/vitest/vitest.mjs', 'list', '--filesOnly', '--json', ...flags];
+  const argv = ['node_modules/vitest/vitest.mjs', 'list', '--filesOnly', '--json', ...flags, ...filters];
   const { stdout } = await execa(process.execPath, argv, { cwd: ROOT });
   return JSON.parse(stdout).map(({ file }: { file: string }) => relative(ROOT, file).replaceAll(sep, '/'));
 }
 
 test('each test file is in exactly one part', async () => {
-  const parts = await Promise.all(['test', 'test:full', 'test:servers'].map(filesOf));
+  const parts = await Promise.all(['test', 'test:full', 'test:servers'].map((script) => filesOf(script)));
   expect(parts.flat().sort()).toEqual(FILES.toSorted());
+});
+
+test("the gate's two stages of the full part have each of its files once", async () => {
+  const lines = readFileSync(join(ROOT, '.ci/run'), 'utf8').matchAll(/ test:full (.+)/g);
+  const stages = Array.from(lines, ([, words = '']) => filesOf('test:full', ...words.replaceAll("'", '').split(' ')));
+  expect((await Promise.all(stages)).flat().sort()).toEqual((await filesOf('test:full')).toSorted());
 });
 
 test('each folder of the quick part has tests', () => {

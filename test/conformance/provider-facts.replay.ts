@@ -17,7 +17,7 @@ const all = readdirSync('src/providers/google/tables/provider-facts').map((file)
 const judged: { readonly probe: Probe; readonly verdict: string }[] = [];
 
 for (const service of services.length > 0 ? services : all)
-  test(`the facts of ${service}`, { timeout: 600_000 }, async () => {
+  test(`the facts of ${service}`, async () => {
     expect(all).toContain(service);
     const outcomes = await planProbes(probesOf(service));
     const own = outcomes.map((outcome) => ({ probe: outcome.probe, verdict: verdictOn(outcome) }));

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-const SLOW_FOLDERS = /\/test\/(e2e|safety|cli\/realistic|cli\/shipped)\//;
+const SLOW_FOLDERS = /\/test\/(bench|e2e|fuzz|released|safety|simulation|worlds|cli\/(realistic|shipped|watching))\//;
 
 /** Shuffles the files by the run's seed, but starts with the slow folders, so that the workers finish together. */
 export class SlowFirst extends BaseSequencer {

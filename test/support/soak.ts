@@ -1,6 +1,7 @@
-const IS_SOAK = process.env['INFRA_TEST_SOAK'] === '1';
+const PERCENT = Number(process.env['INFRA_TEST_PERCENT'] ?? 10);
+if (!(PERCENT > 0)) throw new Error('INFRA_TEST_PERCENT must be a positive number.');
 
-/** How many cases a seeded test tries: all of them under `npm run test:soak`, and a tenth otherwise. */
+/** How many cases a seeded test tries: all of them under `npm run test:soak`, and by default a tenth. */
 export function casesOf(soakLength: number): number {
-  return IS_SOAK ? soakLength : Math.ceil(soakLength / 10);
+  return Math.ceil((soakLength * PERCENT) / 100);
 }
