@@ -24,9 +24,6 @@ interface Site {
 /** Changes take effect at once, and the fake clock keeps a slow machine from ageing any read. */
 const INSTANT = { knobs: { realistic: false }, operationPolls: 0 };
 
-/** How many commands overlapping Yandex steps start depends on their timing. */
-const ONE_AT_A_TIME = ['--parallelism', '1'];
-
 const JOBS = [
   ...GOOGLE_JOBS.map((job) => ({ name: job.name, open: () => openGoogleJob(job) })),
   { name: 'the landing zone', open: openLandingZone },
@@ -102,13 +99,15 @@ async function openYandexJob(): Promise<Site> {
   writeFileSync(join(cwd, 'playbook.yaml'), yandexPlaybook(5));
   const state = join(tools, 'state.json');
   const installed = await infraInside(['emulator', 'yc', '--folder', join(tools, 'bin'), '--state', state]);
+  // An apply repeats a read that is a few seconds old, so the clock stands still.
+  const startedAt = Date.now();
   const commands = `${state}.commands.jsonl`;
   return {
     folder: cwd,
     selection: 'playbook.yaml',
     planFlags: [],
     guard: { require_folder: YANDEX_FOLDER },
-    run: (...argv) => infraInside([...argv, ...ONE_AT_A_TIME], { cwd, env: { INFRA_YC: installed.stdout.trim() } }),
+    run: (...argv) => infraInside(argv, { cwd, now: () => startedAt, env: { INFRA_YC: installed.stdout.trim() } }),
     sent: () => (existsSync(commands) ? readFileSync(commands, 'utf8').split('"event":"start"').length - 1 : 0),
   };
 }
