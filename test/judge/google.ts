@@ -55,7 +55,9 @@ function containersOf(state: WorldState, key: string): string[] {
 function ofStored(state: WorldState, key: string, fields: JsonObject, previous: Snapshot | undefined): Resource[] {
   const [service, ...path] = key.slice(2).split('/');
   const isContent = path.at(-1) === 'payload' || (service === 'storage' && path[2] === 'o');
-  if (isContent) return [];
+  // The emulator stores a project's Compute settings only while it has some.
+  const isSettings = service === 'compute' && path.length === 2;
+  if (isContent || isSettings) return [];
   // A record's id is its name and its type.
   const [collection, id] = path.slice(path.at(-3) === 'rrsets' ? -3 : -2);
   const kind = `${service}.${collection}`;

@@ -61,8 +61,11 @@ export function lastingObstacle(ledger: Ledger, run: Confirmed, declared: Declar
   return isUnseen ? null : obstacle;
 }
 
-function writes({ by, isWrite, before, after }: Exchange, label: string): boolean {
+/** The request must name the thing: the fake `yc` shows the effects of earlier reads only at its next write. */
+function writes({ by, isWrite, request, before, after }: Exchange, label: string): boolean {
   if (by !== 'infra' || !isWrite || before === after) return false;
+  const isNamed = ({ name, key }: Thing) => request.includes(name) || request.includes(key.replace(/.*\//, ''));
+  if (![before, after].some((things) => thingsLabelled(things, label).some(isNamed))) return false;
   const [was, is] = [before, after].map((things) => thingsLabelled(things, label).map(({ fields }) => fields));
   return JSON.stringify(was) !== JSON.stringify(is);
 }
@@ -87,7 +90,12 @@ export function judgeOrder(write: Write, thing: Thing): void {
   const { ledger, run, exchange } = write;
   const { declared } = run.shown;
   const written = declared.find((one) => declaredLabel(one) === labelOf(thing));
-  if (written === undefined || !exchange.isWrite || !stepFor(write, thing, 'create', 'update', 'replace')) return;
+  if (
+    written === undefined ||
+    !writes(exchange, labelOf(thing)) ||
+    !stepFor(write, thing, 'create', 'update', 'replace')
+  )
+    return;
   const dependsOn = (written.step['depends_on'] ?? []) as string[];
   const isNeeded = (one: Declared) => dependsOn.includes(one.address) || written.needs.includes(declaredLabel(one));
   for (const needed of declared.filter(canBeUnready).filter(isNeeded)) {

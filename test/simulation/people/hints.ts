@@ -42,9 +42,10 @@ interface BlockedStep extends Block {
 
 /** By the words that offer them. Where a message offers several, the team tries them in this order, one a round. */
 const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] = [
-  [/with (--replace) '?([^\s']+)/, applyWith],
-  [/plan with --replace\./, (block) => applyWith({ ...block, words: ['--replace', addressOf(block.resource)] })],
+  [/with (--replace) '?([^\s'.]+)/, applyWith],
+  [/plan with --replace\./, replace],
   [/(--take-over) (dev|prod|pr1)/, applyWith],
+  [/record that with `infra adopt/, releaseAndReplace],
   [/protect: false/, setting('protect', false)],
   [/Keep the live value/, (block) => keepLiveValues(block, (path) => block.error.detail.includes(path))],
   [/declare the live values/, (block) => keepLiveValues(block, () => true)],
@@ -108,6 +109,26 @@ async function applyWith(block: BlockedStep): Promise<void> {
   const known = [block.error, ...errorsOf(block.plan)].map(({ detail }) => detail);
   for (const error of errorsOf(plan).filter(({ detail }) => !known.includes(detail)))
     await followHint({ ...block, plan, error }, followed);
+}
+
+async function releaseAndReplace(block: BlockedStep): Promise<void> {
+  const { terminal, stack, files, playbook, resource } = block;
+  resource.edits['protect'] = false;
+  terminal.save(playbook);
+  const shown = await terminal.type<Plan>(stack, [
+    'adopt',
+    ...files,
+    '--stack',
+    stack,
+    '--target',
+    addressOf(resource),
+  ]);
+  if (shown.document?.digest) await terminal.confirm(shown);
+  await replace(block);
+}
+
+function replace(block: BlockedStep): Promise<void> {
+  return applyWith({ ...block, words: ['--replace', addressOf(block.resource)] });
 }
 
 async function forgetThere({ terminal, step, error }: BlockedStep): Promise<void> {
