@@ -48,7 +48,7 @@ const FOLDER_FILES = Object.values(
  * keys.
  */
 function asServiceFile(name: string, entry: SmallService): ServiceFile {
-  const { kinds = {}, successors = {}, regionalHost, preflight, terraform, ...rules } = entry;
+  const { kinds = {}, successors = {}, regionalHost, nameForms, preflight, terraform, ...rules } = entry;
   return {
     service: describeService(name, rules),
     refinement: Object.entries(kinds).map(([kind, kindRules]) => refine(`${name}.${kind}`, kindRules)),

@@ -9,11 +9,13 @@ import type { TerraformRules } from '../definition/terraform-rules.ts';
 import type { KindRules } from '../generic/model/refine.ts';
 import type { RefusedDelete } from '../generic/model/refused-delete.ts';
 import { hostLabel, lettersAnd, PAGE_SIZE, type ServiceRules } from '../generic/model/service-rules.ts';
+import type { NameForms } from '../tables/conventions.ts';
 
 /** `kinds` and `successors` name a kind without its service: `instances.backups` for `looker.instances.backups`. */
 export interface SmallService extends ServiceRules {
   /** As in `Conventions`: `*` is the location. */
   readonly regionalHost?: string;
+  readonly nameForms?: NameForms;
   readonly kinds?: Readonly<Record<string, KindRules>>;
   readonly successors?: Successors;
   readonly preflight?: PreflightRules;
@@ -125,6 +127,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     product: 'Cloud Deploy',
     kinds: { deliveryPipelines: { deletion: { refused: unlessForced('automations', 'releases') } } },
   },
+  clouderrorreporting: { nameForms: { main: '', other: 'locations/global/', collections: ['groups'] } },
   config: {
     product: 'Infrastructure Manager',
     kinds: {
@@ -216,6 +219,18 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     preflight: { isOn: 'in new projects' },
   },
   dialogflow: {
+    nameForms: {
+      main: '',
+      other: 'locations/global/',
+      collections: [
+        'agent',
+        'answerRecords',
+        'conversationModels',
+        'conversationProfiles',
+        'conversations',
+        'knowledgeBases',
+      ],
+    },
     product: 'Dialogflow',
     regionalHost: '*-dialogflow',
     kinds: { conversationDatasets: { deletion: { holdsData: true } } },

@@ -66,6 +66,7 @@ export interface Conventions {
   readonly userFields?: readonly string[];
   /** Live fields that have a resource's address, besides `address`, `host` and `uri`. */
   readonly addressFields?: readonly string[];
+  readonly nameForms?: NameForms;
   /** The kinds whose `address` is a reserved IP address. */
   readonly reservedAddresses?: readonly string[];
   /** For a relative name that matches, the other texts that mean the same resource, such as its public URL. */
@@ -74,6 +75,17 @@ export interface Conventions {
   readonly address?: RegExp;
   /** The API's own sign, besides `reconciling` and `state`, that a change is still rolling out. */
   readonly isRollingOut?: (live: JsonObject) => boolean;
+}
+
+/** The two paths under which an API serves one resource. */
+export interface NameForms {
+  /** The segments between the project or organisation and the collection. `*` is the same id in both forms. */
+  readonly main: string;
+  readonly other: string;
+  /** The outermost collections. Their contents have both forms too. */
+  readonly collections: readonly string[];
+  /** The other path is an older one, and has only some of the methods that update a resource. */
+  readonly lacksUpdates?: true;
 }
 
 const FILES = import.meta.glob('../services/*/conventions.ts', { eager: true }) as Record<
@@ -87,14 +99,18 @@ export const CONVENTIONS: readonly (Conventions & { readonly service: string })[
 
 // A glob like the one above, because an import of the table's types would lead back to this file.
 const TABLES = Object.values(import.meta.glob('../services/small-services.ts', { eager: true })) as {
-  readonly SMALL_SERVICES: Readonly<Record<string, Pick<Conventions, 'regionalHost'>>>;
+  readonly SMALL_SERVICES: Readonly<Record<string, Pick<Conventions, 'regionalHost' | 'nameForms'>>>;
 }[];
 
-const REGIONAL_HOSTS = new Map(
-  [
-    ...CONVENTIONS.map((conventions) => [conventions.service, conventions] as const),
-    ...TABLES.flatMap(({ SMALL_SERVICES }) => Object.entries(SMALL_SERVICES)),
-  ].map(([service, { regionalHost }]) => [service, regionalHost]),
+const BY_SERVICE = [
+  ...CONVENTIONS.map((conventions) => [conventions.service, conventions] as const),
+  ...TABLES.flatMap(({ SMALL_SERVICES }) => Object.entries(SMALL_SERVICES)),
+];
+
+const REGIONAL_HOSTS = new Map(BY_SERVICE.map(([service, { regionalHost }]) => [service, regionalHost]));
+
+export const NAME_FORMS: ReadonlyMap<string, NameForms> = new Map(
+  BY_SERVICE.flatMap(([service, { nameForms }]) => (nameForms === undefined ? [] : [[service, nameForms]])),
 );
 
 export function hostOf(service: string, usualHost: string, name: string): string {

@@ -1,40 +1,7 @@
 // Some APIs serve one resource under two paths. A step and its URN keep the form that was written, as they do with a
 // project's number. Every comparison uses the main form.
 
-interface NameForms {
-  /** The segments between the project or organisation and the collection. `*` is the same id in both forms. */
-  readonly main: string;
-  readonly other: string;
-  /** The outermost collections. Their contents have both forms too. */
-  readonly collections: readonly string[];
-  /** The other path is an older one, and has only some of the methods that update a resource. */
-  readonly lacksUpdates?: true;
-}
-
-const GLOBAL_BY_DEFAULT = { main: '', other: 'locations/global/' };
-
-const FORMS: Readonly<Record<string, NameForms>> = {
-  cloudbuild: { main: 'locations/global/', other: '', collections: ['builds', 'githubEnterpriseConfigs', 'triggers'] },
-  clouderrorreporting: { ...GLOBAL_BY_DEFAULT, collections: ['groups'] },
-  container: { main: 'locations/*/', other: 'zones/*/', collections: ['clusters'], lacksUpdates: true },
-  dataproc: { main: 'regions/*/', other: 'locations/*/', collections: ['autoscalingPolicies', 'workflowTemplates'] },
-  dialogflow: {
-    ...GLOBAL_BY_DEFAULT,
-    collections: [
-      'agent',
-      'answerRecords',
-      'conversationModels',
-      'conversationProfiles',
-      'conversations',
-      'knowledgeBases',
-    ],
-  },
-  dlp: {
-    ...GLOBAL_BY_DEFAULT,
-    collections: ['deidentifyTemplates', 'dlpJobs', 'inspectTemplates', 'jobTriggers', 'storedInfoTypes'],
-  },
-  dns: { ...GLOBAL_BY_DEFAULT, collections: ['managedZones', 'policies', 'responsePolicies'] },
-};
+import { NAME_FORMS } from './conventions.ts';
 
 function converter(from: string, to: string, collections: readonly string[]): (name: string) => string {
   const place = from.replace('*', '([^/]+)');
@@ -44,7 +11,7 @@ function converter(from: string, to: string, collections: readonly string[]): (n
 }
 
 const CONVERTERS = new Map(
-  Object.entries(FORMS).map(([service, { main, other, collections }]) => [
+  [...NAME_FORMS].map(([service, { main, other, collections }]) => [
     service,
     { toMain: converter(other, main, collections), toOther: converter(main, other, collections) },
   ]),
@@ -76,5 +43,5 @@ export function withMainName(urn: string): string {
 
 /** The pattern of the collection that has all the methods for updating the resources of this pattern. */
 export function patternWithUpdates(service: string, pattern: string): string {
-  return FORMS[service]?.lacksUpdates ? mainName(service, pattern) : pattern;
+  return NAME_FORMS.get(service)?.lacksUpdates ? mainName(service, pattern) : pattern;
 }

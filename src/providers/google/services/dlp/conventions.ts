@@ -1,0 +1,9 @@
+import type { Conventions } from '../../tables/conventions.ts';
+
+export const conventions: Conventions = {
+  nameForms: {
+    main: '',
+    other: 'locations/global/',
+    collections: ['deidentifyTemplates', 'dlpJobs', 'inspectTemplates', 'jobTriggers', 'storedInfoTypes'],
+  },
+};
