@@ -53,8 +53,13 @@ function replacedAt(holder: Value | undefined, [key, ...rest]: Keys, value: Valu
  * Every string inside the value, at any depth. Map keys, numbers and the known parts of an unknown value are left out.
  */
 export function textsIn(value: Value | undefined): string[] {
-  if (typeof value === 'string') return [value];
-  return isCollection(value) ? Object.values(value).flatMap(textsIn) : [];
+  const texts: string[] = [];
+  const collect = (inner: Value | undefined): void => {
+    if (typeof inner === 'string') texts.push(inner);
+    else if (isCollection(inner)) Object.values(inner).forEach(collect);
+  };
+  collect(value);
+  return texts;
 }
 
 /** Every string, number and boolean inside the value, at any depth, each as a string. */

@@ -79,6 +79,7 @@ export class Ownership {
   /** The cloud ids that were looked up to make a URN canonical. A fact that changes such an id forces a new index. */
   readonly #spellingIds = new Set<string>();
   readonly #canonical = new Map<string, string>();
+  readonly #containers = new WeakMap<Placed, readonly string[]>();
   readonly #idKeys = new Map<string, string>();
   readonly #byKey: Index<ResourceKey, Owned>;
   readonly #byId: Index<string, Owned>;
@@ -236,8 +237,13 @@ export class Ownership {
   }
 
   /** The URNs or cloud ids of a resource's containers and dependencies. */
-  containersOf({ provider, resourceType, urn, lastDesired }: Placed): readonly string[] {
-    return this.catalogues.get(provider)?.containersOf(resourceType, this.canonicalUrn(urn), lastDesired) ?? [];
+  containersOf(placed: Placed): readonly string[] {
+    const known = this.#containers.get(placed);
+    if (known !== undefined) return known;
+    const { provider, resourceType, urn, lastDesired } = placed;
+    const found = this.catalogues.get(provider)?.containersOf(resourceType, this.canonicalUrn(urn), lastDesired) ?? [];
+    this.#containers.set(placed, found);
+    return found;
   }
 
   /**

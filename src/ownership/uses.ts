@@ -78,7 +78,7 @@ export class UseGraph {
   #references = this.#indexReferences();
   #needs = this.#indexNeeds();
   #dependencies = this.#indexDependencies();
-  readonly #edges = new Map<UseSort, WeakMap<User, readonly ResourceKey[]>>();
+  readonly #edges = new Map<UseSort, Map<User, readonly ResourceKey[]>>();
 
   constructor(ownership: Ownership, stackRows: readonly StackRow[]) {
     this.#ownership = ownership;
@@ -161,11 +161,10 @@ export class UseGraph {
   #edgesOf(user: User, sort: UseSort): readonly ResourceKey[] {
     const known = this.#edges.get(sort)?.get(user);
     if (known !== undefined) return known;
-    const own = this.#ownership.keyOf(user.urn);
     const serving = user.memory?.serving;
-    const states = serving === undefined ? [user] : [user, { ...user, lastDesired: serving }];
-    const edges = states.flatMap((state) => this.#find(state, sort)).filter((key) => key !== own);
-    this.#edges.set(sort, (this.#edges.get(sort) ?? new WeakMap()).set(user, edges));
+    const ofServing = serving === undefined ? [] : this.#find({ ...user, lastDesired: serving }, sort);
+    const edges = [...this.#find(user, sort), ...ofServing].filter((key) => key !== this.#ownership.keyOf(user.urn));
+    this.#edges.set(sort, (this.#edges.get(sort) ?? new Map()).set(user, edges));
     return edges;
   }
 

@@ -138,7 +138,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
         'name' in desired || isOfKey(Resource.find(api, desired), urn)
           ? desired
           : { ...desired, name: urn.split(':').slice(3).join(':') };
-      return Resource.find(api, named) === null ? null : { urn, desired: named };
+      return findResource(api, named) === null ? null : { urn, desired: named };
     },
     containers: (_, desired) => containersOf(of(desired)),
     removal: (desired) => {

@@ -12,6 +12,7 @@ import {
 } from '../../../core/values/value.ts';
 import type { LinkedStep } from '../definition/define-resource.ts';
 import { splitFullName } from '../iam/requests.ts';
+import { PROJECT_URN } from '../names.ts';
 import { CONVENTIONS } from '../tables/conventions.ts';
 import { relativeName } from '../tables/names.ts';
 
@@ -89,7 +90,8 @@ function keysOf(candidate: Known): readonly string[] {
     // A service agent acts for the resources that use the grant's resource: it reads their key, or joins their subnet.
     return [`as ${email}`, ...(holder !== undefined && SERVICE_AGENT.test(email) ? [`in ${holder}`] : [])];
   }
-  const containers = resource?.containers(urn, desired).filter((name) => !LOCATION.test(name)) ?? [];
+  const containers =
+    resource?.containers(urn, desired).filter((name) => !LOCATION.test(name) && !name.startsWith(PROJECT_URN)) ?? [];
   const addresses = addressesIn(ADDRESS_FIELDS.map((key) => objectOf(live)[key] ?? null));
   return [...containers.map((name) => `in ${name}`), ...addresses.map((one) => `at ${one}`)];
 }

@@ -3,6 +3,7 @@ import { append } from '../../../core/graph.ts';
 import { lazily } from '../../../core/values/value.ts';
 import {
   appliesTo,
+  mayServeNetwork,
   networkApisOf,
   networksBehind,
   networksNamedBy,
@@ -20,6 +21,7 @@ export function upkeepIndex(
   candidates: readonly Known[],
   all: () => readonly Known[],
 ): (user: Known) => readonly Known[] {
+  if (!candidates.some((one) => one.resource?.traits?.isUpkeep || mayServeNetwork(recordedOf(one)))) return () => [];
   const urns = new Set(candidates.map(({ urn }) => urn));
   const upkeepOf = lazily(() => upkeepAmong(all()));
   return (user) => upkeepOf()(user.live === undefined ? user : asLive(user)).filter(({ urn }) => urns.has(urn));

@@ -30,7 +30,10 @@ export class SpelledNames {
   readonly #inCode;
 
   constructor(all: readonly References[]) {
-    this.#byText = [WITHOUT_PROJECT, ...all.flatMap(({ byText = [] }) => byText)];
+    this.#byText = [WITHOUT_PROJECT, ...all.flatMap(({ byText = [] }) => byText)].map(([pattern, ...templates]) => ({
+      pattern,
+      templates,
+    }));
     this.#byField = all.flatMap(({ byField = [] }) => byField);
     this.#byMembers = all.flatMap(({ byMembers = {} }) => Object.entries(byMembers));
     this.#inCode = all.flatMap(({ inCode }) => inCode ?? []);
@@ -61,11 +64,13 @@ export class SpelledNames {
     const collections = id === undefined ? [] : this.#byField.filter(([field]) => field.test(path));
     if (collections.length > 0) return collections.map(([, collection]) => `projects/${project}/${collection}/${id}`);
     const name = relativeName(text);
-    return this.#byText.flatMap(([pattern, ...templates]) => {
+    const names: string[] = [];
+    for (const { pattern, templates } of this.#byText) {
       // A link to a bucket object is recognised by its host, which the relative name has lost.
-      const found = (pattern.exec(name) ?? pattern.exec(text))?.[0];
-      return found === undefined ? [] : templates.map((template) => found.replace(pattern, template));
-    });
+      const found = (pattern.exec(name) ?? (name === text ? null : pattern.exec(text)))?.[0];
+      if (found !== undefined) names.push(...templates.map((template) => found.replace(pattern, template)));
+    }
+    return names;
   }
 }
 

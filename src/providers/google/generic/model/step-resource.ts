@@ -8,14 +8,17 @@ const resources = new WeakMap<ValueObject, Resource>();
 
 /** Like `Resource.find`, but reuses the resource that was parsed for the step. */
 export function findResource(api: ApiKind, desired: ValueObject): Resource | null {
-  return resources.get(desired) ?? Resource.find(api, desired);
+  const known = resources.get(desired);
+  if (known !== undefined) return known;
+  const resource = Resource.find(api, desired);
+  if (resource !== null) resources.set(desired, resource);
+  return resource;
 }
 
 /** For a desired value that parsing or `fromForeign` has accepted. */
 export function resourceOf(api: ApiKind, desired: ValueObject): Resource {
   const resource = findResource(api, desired);
   if (resource === null) throw new TypeError(`the name fits no collection of ${api.name}`);
-  resources.set(desired, resource);
   return resource;
 }
 

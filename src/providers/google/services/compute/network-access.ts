@@ -41,6 +41,11 @@ export function networksServedBy(carrier: Recorded): readonly string[] {
   return networksNamedBy({ ...carrier, desired: { network: textAt(carrier.desired, 'network') } });
 }
 
+/** Whether such a resource can be on the way to a network: a carrier, a part of one such as a NAT, or Shared VPC. */
+export function mayServeNetwork({ type }: Recorded): boolean {
+  return [...CARRIERS, ...DNS_POLICIES, 'sharedVpc'].some((carrier) => type.startsWith(carrier));
+}
+
 /** Whether a firewall rule, a router or a route of the workload's network applies to it. */
 export function appliesTo(carrier: Recorded, workload: Recorded): boolean {
   if (!WORKLOADS.test(workload.type) || onlyAdmitsOthers(carrier.desired)) return false;
