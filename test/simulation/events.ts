@@ -129,7 +129,7 @@ const SEQUELS: Readonly<Partial<Record<EventName, readonly EventName[]>>> = {
   apply: ['destroy', 'edit every step', 'edit by hand', 'make again', 'remove', 'edit protection'],
 };
 const EVENTS = 40;
-/** Each simulated run ends with one stack being taken down. */
+/** Most simulated runs end with one stack being taken down. */
 const FINALES: readonly (readonly EventName[])[] = [
   ['set by hand', 'set by hand', 'revert', 'destroy'],
   ['make again', 'edit every step', 'apply', 'destroy'],
@@ -139,7 +139,7 @@ const FINALES: readonly (readonly EventName[])[] = [
   ['add shared', 'add shared', 'apply', 'destroy'],
 ];
 
-/** With needs, a run may instead end with all stacks going, the needed one last. */
+/** With needs, a run may instead end with its dependants going, and mostly the needed stack after them. */
 const TEARDOWNS: readonly (readonly Planned[])[] = [
   [
     ['apply all', BASE],
@@ -153,6 +153,17 @@ const TEARDOWNS: readonly (readonly Planned[])[] = [
     ['take down', PREVIEW],
     ['destroy all', BASE],
   ],
+  [
+    ['drop outputs', BASE],
+    ['apply', BASE],
+    ['drift', 'dev'],
+    ['take down', 'dev'],
+  ],
+];
+/** With releases, it may end with a removal or an output that an unready step holds, and the retry. */
+const RETRIES: readonly (readonly EventName[])[] = [
+  ['add until', 'rename', 'prune', 'prune'],
+  ['add until', 'new version', 'apply', 'apply'],
 ];
 
 /** Each is drawn by itself, so a run may have both. */
@@ -213,9 +224,10 @@ function middleOf(dice: Dice, { hasNeeds, hasReleases }: Features, length: numbe
   return planned;
 }
 
-function endOf(dice: Dice, { hasNeeds }: Features): Planned[] {
-  const isTeardown = hasNeeds && dice.chance(0.6);
-  const last = isTeardown ? 'dev' : dice.pick([PREVIEW, ...STACKS]);
+function endOf(dice: Dice, { hasNeeds, hasReleases }: Features): Planned[] {
+  const isRetry = hasReleases && dice.chance(0.5);
+  const isTeardown = !isRetry && hasNeeds && dice.chance(0.6);
+  const last = isTeardown ? 'dev' : dice.pick(isRetry ? [BASE] : [PREVIEW, ...STACKS]);
   return [
     [last === PREVIEW ? 'edit field' : 'release all', last],
     ...STACKS.flatMap((stack): Planned[] => [
@@ -223,6 +235,8 @@ function endOf(dice: Dice, { hasNeeds }: Features): Planned[] {
       ['get on', stack],
     ]),
     ['drift', dice.pick(STACKS)],
-    ...(isTeardown ? dice.pick(TEARDOWNS) : dice.pick(FINALES).map((name): Planned => [name, last])),
+    ...(isTeardown
+      ? dice.pick(TEARDOWNS)
+      : dice.pick(isRetry ? RETRIES : FINALES).map((name): Planned => [name, last])),
   ];
 }

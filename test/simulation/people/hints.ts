@@ -67,6 +67,7 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   [/Change the "revision" of (\w+)|Change "revision"/, revise],
   [/runExecutionToken/, ({ resource, nextNumber }) => renewToken(resource, nextNumber)],
   [/a longer timeout/, setting('timeout', undefined)],
+  [/The machine \w+ \((\w+)\) has the disk/, deleteMachine],
   [/or delete the others/, deleteTwins],
   [
     /Enable a version/,
@@ -174,6 +175,10 @@ function disconnect(block: BlockedStep): void {
   const { world, error } = block;
   deleteObstacles(block);
   world.byHand('deletes a private services connection', () => world.google.disconnect(nameIn(error.detail) ?? ''));
+}
+
+function deleteMachine({ world, words: [id = ''] }: BlockedStep): void {
+  world.byHand(`deletes the machine ${id}`, () => world.things().get(id)?.remove());
 }
 
 function storeKey(block: BlockedStep): void {
