@@ -160,10 +160,10 @@ const TEARDOWNS: readonly (readonly Planned[])[] = [
     ['take down', 'dev'],
   ],
 ];
-/** With releases, it may end with a removal or an output that an unready step holds, and the retry. */
+/** With releases, it may end with a removal that an unready step holds, and the retry. */
 const RETRIES: readonly (readonly EventName[])[] = [
-  ['add until', 'rename', 'prune', 'prune'],
-  ['add until', 'new version', 'apply', 'apply'],
+  ['remove', 'add until', 'prune', 'prune'],
+  ['rename', 'add until', 'prune', 'prune'],
 ];
 
 /** Each is drawn by itself, so a run may have both. */
