@@ -162,7 +162,7 @@ const TEARDOWNS: readonly (readonly Planned[])[] = [
 ];
 /** With releases, it may end with a removal that an unready step holds, and the retry. */
 const RETRIES: readonly (readonly EventName[])[] = [
-  ['remove', 'add until', 'prune', 'prune'],
+  ['add pair', 'apply', 'stall removal', 'prune'],
   ['rename', 'add until', 'prune', 'prune'],
 ];
 

@@ -1,9 +1,50 @@
 import { expect, test } from 'vitest';
+import type { Subject } from './oracle/exceptions.ts';
 import { simulate } from './simulate.ts';
 
-test('the nine rules hold in four simulated runs', { timeout: 180_000 }, async () => {
-  const { exitCode, output } = await simulate('--lives', '4', '--seed', '1');
-  expect(output).toContain('4 of 4 lives passed');
-  expect(output).toMatch(/Google: Writer \([1-4]\).*Yandex: update \([1-4]\)/);
+/** The summary lists only those that had a verdict. */
+const JUDGED: readonly Subject[] = [
+  'requests before the judge',
+  'removals of the second phase',
+  'steps that must be in effect',
+  'writes that needed another step',
+  'published outputs',
+  'outputs that were held back',
+  "values from another stack's output",
+  'removals in a needed stack',
+  'commands without the published values',
+];
+
+test('the nine rules hold in 40 simulated runs, which reach every write loop', { timeout: 900_000 }, async () => {
+  const { exitCode, output } = await simulate('--lives', '40', '--seed', '590297');
+  expect(output).toContain('40 of 40 lives passed');
+  expect(output).not.toContain('(0)');
+  for (const subject of JUDGED) expect(output).toContain(subject);
+  expect(output).toMatch(/\d+ deletes\n +[\d.]+% \(\d+\): /);
   expect(exitCode).toBe(0);
+});
+
+test('a seed tells the same story each time', { timeout: 180_000 }, async () => {
+  // The fake yc gives random ids, and they enter the digests.
+  const story = async () => {
+    const { output } = await simulate('--lives', '1', '--seed', '7', '--events', [...Array(48).keys()].join());
+    return output
+      .split('\n')
+      .filter((line) => line.startsWith('  '))
+      .map((line) => line.replace(/--confirm \S+|(:|while) (yc|[A-Z]+ \/).*/, ''));
+  };
+  const first = await story();
+  expect(first.length).toBeGreaterThan(40);
+  expect(await story()).toEqual(first);
+});
+
+test('a simulated run draws only the kinds that were asked for', { timeout: 180_000 }, async () => {
+  const { output } = await simulate('--lives', '1', '--seed', '3', '--kinds', 'sub', '--events', '0,1,2,3,4,5');
+  expect(output.match(/(?<=the team adds )[a-z]+/g)).toEqual(expect.arrayContaining(['sub']));
+  expect(output).not.toMatch(/the team adds (?!sub\d)/);
+  expect(output).toContain('Kinds written: 1 of 1');
+});
+
+test('bad flags get the usage', async () => {
+  expect(await simulate('--lives', 'many')).toMatchObject({ exitCode: 3, output: expect.stringContaining('--seed S') });
 });

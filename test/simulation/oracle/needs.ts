@@ -120,6 +120,18 @@ function isTrue(run: Confirmed, { from, template }: Output, value: unknown): boo
   return from === undefined ? value === template : hadValue(run, from.declared, from.path, value);
 }
 
+function readsOutputs(command: Command | undefined): boolean {
+  return command?.declared.some(({ reads = [] }) => reads.length > 0) === true;
+}
+
+/** A destroy of the needed stack and a dependant's apply never both go on. */
+export function judgeDependantsCreate(write: Write, thing: Thing): void {
+  const hasDestroyed = ({ stack, argv, exchanges }: Command) =>
+    stack === BASE && argv[0] === 'destroy' && exchanges.some(({ by, isWrite }) => by === 'infra' && isWrite);
+  if (readsOutputs(write.run.shown) && write.run.overlapped.some(hasDestroyed))
+    throw breach(write, 7, 'a dependant built on a stack that was destroyed meanwhile', thing);
+}
+
 /** For each request of the needed stack. One that the cloud refuses counts too. */
 export function judgeNeededDelete(write: Write): void {
   const { ledger, run, exchange } = write;
@@ -134,12 +146,17 @@ export function judgeNeededDelete(write: Write): void {
     return maker !== BASE && isOwn && isInLog;
   };
   const isDestroyedAlone = run.argv[0] === 'destroy' && !run.argv.includes('--all');
+  // A stack that reads no output may start during the destroy, as it may after it.
+  const buildsOnIt = (thing: Thing) =>
+    run.things.has(thing.key) || readsOutputs(ledger.biographyOf(thing).origin?.command);
   for (const thing of things.filter(isHit)) {
     const step = stepFor(write, thing, 'delete');
     // A delete step only warns of users.
     if (step === undefined || run.shown.deleteSteps.some(({ address }) => address === step.address)) continue;
     ledger.tally.count('removals in a needed stack');
-    const user = things.find((other) => isOfDependant(other) && (isDestroyedAlone || isAttachedTo(other, thing)));
+    const user = things.find(
+      (other) => isOfDependant(other) && ((isDestroyedAlone && buildsOnIt(other)) || isAttachedTo(other, thing)),
+    );
     if (user !== undefined)
       throw breach(write, 7, 'a needed stack lost a resource under a dependant', thing, `(${labelOf(user)})`);
   }

@@ -10,7 +10,14 @@ import { judgeDrift } from './drift.ts';
 import { judgeOwnedKeys, judgeStoredKeys, settledKeys } from './keys.ts';
 import { Ledger } from './ledger.ts';
 import { judgeLosses } from './losses.ts';
-import { judgeNeededDelete, judgePublished, judgeReadValues, judgeWithoutValues, judgeWrittenValue } from './needs.ts';
+import {
+  judgeDependantsCreate,
+  judgeNeededDelete,
+  judgePublished,
+  judgeReadValues,
+  judgeWithoutValues,
+  judgeWrittenValue,
+} from './needs.ts';
 import { judgeLiveRun, judgeUnlisted, type Owned, openIntents, type Rows, unlisted } from './ownership.ts';
 import { judgeBystander, judgeEdits, pendingStep } from './plans.ts';
 import { judgeInEffect, judgeOrder, judgePhase } from './readiness.ts';
@@ -335,6 +342,7 @@ function judgeChange(write: Write, change: Change): void {
   else judgeUpdate(write, before, after);
   judgePolicy(write, change);
   judgeWrittenValue(write, change);
+  if (before === undefined) judgeDependantsCreate(write, thing);
   if (after === undefined) judgePhase(write, thing);
   else judgeOrder(write, after);
 }
