@@ -189,11 +189,6 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned) {
   if (reason.kind === 'found') return [diagnostic('NOT_OURS', detail, { hint: 'Adopt it, or pass --include-found.' })];
   if (reason.kind === 'needed')
     return [diagnostic('NOT_REPLACEABLE', detail, { hint: `It is ${text}. ${renameHint(run)}` })];
-  // A failed resource blocks its step, so no apply records the release.
-  if (run.live?.failure !== undefined) {
-    const hint = advice`Give ${quoteArgument(address)} protect: false, and record that with \`${infra('adopt', '--target', address)}\`. Then replace it.`;
-    return [diagnostic('PROTECTED', detail, { hint })];
-  }
   const hint = `Apply protect: false to ${quoteArgument(address)} first, with its fields as they are live. Then replace it.`;
   const container = ' Its container needs no change, and stays protected.';
   return [diagnostic('PROTECTED', detail, { hint: reason.kind === 'contained' ? hint + container : hint })];
