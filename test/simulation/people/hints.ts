@@ -45,7 +45,7 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   [/with (--replace) '?([^\s'.]+)/, applyWith],
   [/plan with --replace\./, replace],
   [/(--take-over) (dev|prod|pr1)/, applyWith],
-  [/record that with `infra adopt/, releaseAndReplace],
+  [/apply protect: false first if it holds data|This status is final/, releaseAndReplace],
   [/protect: false/, setting('protect', false)],
   [/Keep the live value/, (block) => keepLiveValues(block, (path) => block.error.detail.includes(path))],
   [/declare the live values/, (block) => keepLiveValues(block, () => true)],
@@ -112,19 +112,13 @@ async function applyWith(block: BlockedStep): Promise<void> {
     await followHint({ ...block, plan, error }, followed);
 }
 
+/** The step stays blocked by its failure, but its apply records the release. */
 async function releaseAndReplace(block: BlockedStep): Promise<void> {
-  const { terminal, stack, files, playbook, resource } = block;
+  const { terminal, playbook, resource, calm } = block;
   resource.edits['protect'] = false;
   terminal.save(playbook);
-  const shown = await terminal.type<Plan>(stack, [
-    'adopt',
-    ...files,
-    '--stack',
-    stack,
-    '--target',
-    addressOf(resource),
-  ]);
-  if (shown.document?.digest) await terminal.confirm(shown);
+  const plan = await terminal.plan(block);
+  if (plan.document?.digest) await terminal.confirm(plan, calm);
   await replace(block);
 }
 
