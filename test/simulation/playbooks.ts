@@ -33,6 +33,8 @@ export interface Resource {
   readonly needs: Readonly<Record<string, Resource>>;
   /** The numbers of the resources in its `depends_on`. Only those count that stand before it in its playbook. */
   after?: readonly number[];
+  /** Of a module: further keys beside its `use`. */
+  besideUse?: Fields;
   /** The edits of the kind's plain step, by their path in the step, such as `input.description` or `protect`. */
   readonly edits: Fields;
 }
@@ -117,7 +119,13 @@ export class Playbook {
     const { step, form, name } = resource;
     if (form === 'plain') return writtenStep(resource);
     if (form === 'module')
-      return { step, use: `./${this.#fileOf(resource)}`, with: { name }, auth: accessOf(resource).auth };
+      return {
+        step,
+        use: `./${this.#fileOf(resource)}`,
+        with: { name },
+        auth: accessOf(resource).auth,
+        ...resource.besideUse,
+      };
     const elements = this.resources.filter((one) => one.step === step).map((one) => [keyOf(one), one.name]);
     const loop = { in: Object.fromEntries(elements), iterator: 'one' };
     return { ...writtenStep({ ...resource, name: '{{ iter.one.value }}' }), loop };

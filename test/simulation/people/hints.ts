@@ -116,6 +116,8 @@ async function applyWith(block: BlockedStep): Promise<void> {
 async function releaseAndReplace(block: BlockedStep): Promise<void> {
   const { terminal, playbook, resource, calm } = block;
   resource.edits['protect'] = false;
+  // A module can't lift a protection by itself.
+  resource.besideUse = { protect: false };
   terminal.save(playbook);
   const plan = await terminal.plan(block);
   if (plan.document?.digest) await terminal.confirm(plan, calm);
