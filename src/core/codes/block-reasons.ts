@@ -21,7 +21,8 @@ export const BLOCK_REASONS = {
     remedy: 'Apply again when it is ready. If it has failed, delete or replace it first.',
   },
   still_needed: {
-    explanation: 'The resource would be deleted while another one still uses it, or before the other steps of its stack have succeeded.',
+    explanation:
+      'The resource would be deleted while another one still uses it, or before the other steps of its stack have succeeded.',
     remedy: 'Apply the step that the message names first, or in the same plan.',
   },
   foreign_contents: {

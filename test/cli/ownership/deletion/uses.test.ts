@@ -134,7 +134,10 @@ it('only warns of a preview that merely mentions a pruned resource', async () =>
   const { plan } = await cloud.plan('--prune');
   expect(stepAt(plan, topicUrn('old'))).toMatchObject({
     held: null,
-    diagnostics: [{ code: 'CONTENTS_GO' }, { code: 'IN_USE', detail: expect.stringContaining('services/web (stack pr-1)') }],
+    diagnostics: [
+      { code: 'CONTENTS_GO' },
+      { code: 'IN_USE', detail: expect.stringContaining('services/web (stack pr-1)') },
+    ],
   });
   expect(plan.steps.filter(({ held }) => held !== null).map(({ urn }) => urn)).toEqual([
     expect.stringContaining('web-old'),
