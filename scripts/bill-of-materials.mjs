@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 
 /**
- * The CycloneDX document of the package. The bundled packages are `devDependencies`, so a scanner finds them nowhere
- * else. The document has no time and no path: the same sources always give the same bytes.
+ * The CycloneDX document of the package. The tarball has no `dependencies`, so a scanner finds the bundled packages
+ * nowhere else. The document has no time and no path: the same sources always give the same bytes.
  */
 export function billOfMaterials(manifest, packages, lock) {
   const needed = new Set(packages.flatMap(({ needs }) => needs.map(purlOf)));
-  const isDirect = (found) => manifest.devDependencies[found.name] === found.version || !needed.has(purlOf(found));
+  const isDirect = (found) => manifest.dependencies[found.name] === found.version || !needed.has(purlOf(found));
   const contents = {
     metadata: { component: componentOf(manifest, 'application') },
     components: packages.map((found) => ({

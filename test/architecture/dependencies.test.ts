@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { sourceFiles } from './source-files.ts';
 
 const json = (file: string) => JSON.parse(readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8'));
 const manifest = json('package.json');
@@ -9,13 +10,19 @@ const PERMISSIVE = /^(MIT|Apache-2\.0|ISC|BlueOak-1\.0\.0|BSD-[23]-Clause|0BSD)$
 /** Only tests load Vite's CSS compiler and axe (MPL-2.0), and only js-yaml's own command loads argparse (PSF-2.0). */
 const NEVER_BUNDLED = /\/(lightningcss|axe-core$|argparse$)/;
 
-test('the package has no run-time dependencies, because the build bundles them', () => {
-  expect(manifest.dependencies).toBeUndefined();
+test('the dependencies are the packages that the source imports', () => {
+  const imported = sourceFiles()
+    .flatMap(({ imports }) => imports)
+    .filter(({ target }) => !/^(src\/|types\/|node:)/.test(target))
+    .map(({ target }) => /^(@[^/]+\/)?[^/]+/.exec(target)?.[0]);
+  // @bufbuild/cel has it as a peer.
+  const expected = new Set([...imported, '@bufbuild/protobuf']);
+  expect(Object.keys(manifest.dependencies)).toEqual([...expected].sort());
 });
 
 test('every dependency is pinned to one version', () => {
-  const ranges = Object.entries<string>(manifest.devDependencies).filter(([, pin]) => !/^\d+\.\d+\.\d+$/.test(pin));
-  expect(ranges).toEqual([]);
+  const pins = Object.entries<string>({ ...manifest.dependencies, ...manifest.devDependencies });
+  expect(pins.filter(([, pin]) => !/^\d+\.\d+\.\d+$/.test(pin))).toEqual([]);
 });
 
 test('every package has a permissive licence', () => {

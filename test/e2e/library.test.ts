@@ -10,7 +10,7 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 const GUIDE = readFileSync(join(ROOT, 'docs/guides/library.md'), 'utf8');
 const blockOf = (language: string) => new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, 's').exec(GUIDE)?.[1] ?? '';
 
-let project = '';
+let [project, source, installed] = ['', '', ''];
 
 function run(command: string, argv: readonly string[], { cwd = project, env = {} } = {}) {
   const { status, stdout, stderr } = spawnSync(command, argv, {
@@ -23,17 +23,24 @@ function run(command: string, argv: readonly string[], { cwd = project, env = {}
 
 beforeAll(async () => {
   project = temporaryFolder();
-  const [source, installed] = [temporaryFolder(), join(project, 'node_modules/@stateless-infra/infra')];
-  // Without its scripts, because `prepare` would build again.
-  const { scripts: _scripts, ...manifest } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
-  writeFileSync(join(source, 'package.json'), JSON.stringify(manifest));
-  for (const name of ['bin', 'types']) cpSync(join(ROOT, name), join(source, name), { recursive: true });
+  [source, installed] = [temporaryFolder(), join(project, 'node_modules/@stateless-infra/infra')];
+  for (const name of ['package.json', 'bin', 'types', 'scripts'])
+    cpSync(join(ROOT, name), join(source, name), { recursive: true });
+  // `dist` is copied, so `prepare` need neither install nor build.
+  writeFileSync(join(source, 'scripts/build.mjs'), '');
+  mkdirSync(join(source, 'node_modules/rolldown'), { recursive: true });
   cpSync(dirname(await builtCli()), join(source, 'dist'), { recursive: true });
   const tarball = run('npm', ['pack', '--silent', '--offline'], { cwd: source }).stdout.trim();
   mkdirSync(installed, { recursive: true });
   expect(run('tar', ['-xzf', join(source, tarball), '-C', installed, '--strip-components=1']).status).toBe(0);
   writeFileSync(join(project, 'package.json'), '{ "type": "module" }');
   mkdirSync(join(project, 'deploy'));
+});
+
+it('has no dependencies to install, and packing leaves package.json as it was', () => {
+  const manifestIn = (folder: string) => readFileSync(join(folder, 'package.json'), 'utf8');
+  expect(JSON.parse(manifestIn(installed)).dependencies).toBeUndefined();
+  expect(manifestIn(source)).toBe(manifestIn(ROOT));
 });
 
 const MISTAKES = `

@@ -1,0 +1,3 @@
+import { restoreDependencies } from './packed-manifest.mjs';
+
+restoreDependencies();
