@@ -1,5 +1,6 @@
 import type { FindUndeclared } from '../../../core/changes/baseline.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
+import type { Waiting } from '../../../core/poll-until.ts';
 import type { OwnershipCatalogue, StoppedBy } from '../../../core/steps/catalogue.ts';
 import type {
   ActionSpec,
@@ -280,8 +281,8 @@ export interface Refusal {
   readonly failure: ApiFailure;
   /** Opens reads with an empty cache. */
   readonly reads: () => Reads;
-  /** Ends early when the run is interrupted. */
-  readonly sleep: (ms: number) => Promise<void>;
+  /** The waits between reads with these delays, within the step's `poll` limits. */
+  readonly looks: (delays: readonly number[]) => Waiting;
 }
 
 /** Waits for recent changes to take effect, within one budget. See `writes/patience.ts`. */

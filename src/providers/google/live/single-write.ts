@@ -1,6 +1,7 @@
 import { staleBecause } from '../../../core/changes/as-planned.ts';
 import { managedFields } from '../../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { pollUntil } from '../../../core/poll-until.ts';
 import type { ComparedObservation } from '../../../core/steps/resource.ts';
 import { display, isJsonObject, type Json, type JsonObject, omit, textAt } from '../../../core/values/value.ts';
 import { withChange } from '../../kit/change.ts';
@@ -8,13 +9,13 @@ import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
 import type { Writing } from '../definition/define-resource.ts';
 import { creationTimeIn, mayBeOfLostCreate } from '../reads/creation-time.ts';
-import { LOOKS_MS, looksWithin } from '../reads/observing.ts';
+import { LOOKS_MS } from '../reads/observing.ts';
 import type { ApiFailure, ApiRequest } from '../transport/client.ts';
 import type { Sent, Unfinished } from '../transport/operations.ts';
 import { isCollision } from '../transport/retry.ts';
 import { whyNotToSend } from '../writes/rereading.ts';
 import { done, failed, noop, notSent, partlyDone, stale, uncertain, unfinished } from '../writes/results.ts';
-import { backOff, freshReads, repeatabilityOf, resume, SHORT_LOOKS_MS, send, sleep } from '../writes/writing.ts';
+import { backOff, freshReads, looks, repeatabilityOf, resume, SHORT_LOOKS_MS, send } from '../writes/writing.ts';
 
 /** Attempts at a create whose responses get lost. */
 const MAX_CREATES = 6;
@@ -178,7 +179,7 @@ export class SingleWrite {
       request,
       failure,
       reads: () => freshReads(this.#writing),
-      sleep: (ms) => sleep(this.#writing, ms),
+      looks: (delays) => looks(this.#writing, delays, operation.poll),
     });
     if (explained) return explained;
     const mayBeGone = operation.change === 'delete' && (failure.status === 404 || failure.status === 403);
@@ -205,17 +206,15 @@ export class SingleWrite {
   }
 
   /** Reads the resource after each delay, until it is as desired. */
-  async #read(delays: readonly number[] = [0]): Promise<ComparedObservation> {
+  #read(delays: readonly number[] = [0]): Promise<ComparedObservation> {
     const { declaration, desired, observation, poll } = this.#operation;
     const resourceId = observation?.id ?? null;
     const target = { declaration, desired, resourceId, pending: new Set<string>(), forDelete: false };
-    let seen: ComparedObservation = { kind: 'absent' };
-    for (const delay of looksWithin(delays, poll)) {
-      await sleep(this.#writing, delay);
-      seen = withChange(await kindOf(declaration).observe(target, freshReads(this.#writing)), target);
-      if (isAsDesired(this.#operation, seen)) break;
-    }
-    return seen;
+    return pollUntil(
+      looks(this.#writing, delays, poll),
+      async () => withChange(await kindOf(declaration).observe(target, freshReads(this.#writing)), target),
+      (seen) => isAsDesired(this.#operation, seen),
+    );
   }
 
   #doneIfShown(seen: ComparedObservation): WriteResult | null {

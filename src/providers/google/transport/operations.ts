@@ -1,5 +1,6 @@
 import { type BackoffCurve, backoff } from '../../../core/backoff.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { pollUntil } from '../../../core/poll-until.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
 import { isJsonObject, type JsonObject } from '../../../core/values/value.ts';
 import { isTimeUp } from '../../../http/client.ts';
@@ -92,21 +93,25 @@ async function pollUntilDone(name: string, polling: Polling, expiredAfter: numbe
   const { poll, timing, signal } = polling;
   const deadline = timing.now() + poll.maxWaitSecs * 1000;
   const leftMs = () => deadline - timing.now();
+  function* pauses(): Iterable<number> {
+    for (let attempt = 1; attempt <= poll.maxAttempts && leftMs() > 0; attempt += 1)
+      yield Math.min(leftMs(), pauseBefore(attempt, poll, timing));
+  }
   const inARow = { notFound: 0, failed: 0 };
-  for (let attempt = 1; attempt <= poll.maxAttempts && leftMs() > 0; attempt += 1) {
-    await timing.sleep(Math.min(leftMs(), pauseBefore(attempt, poll, timing)), signal);
-    if (signal?.aborted === true) return interrupted(name, signal);
+  const look = async (attempt: number): Promise<Sent | null> => {
+    // The write's own response was the first look.
+    if (attempt === 0) return null;
     polling.onOperation?.(name, attempt);
-
     const answer = await pollOnce(name, polling, leftMs());
     inARow.notFound = isNotFound(answer) ? inARow.notFound + 1 : 0;
     inARow.failed = answer.kind === 'ok' ? 0 : inARow.failed + 1;
     if (inARow.notFound >= expiredAfter) return expired(name);
     if (inARow.failed >= MOST_FAILED_POLLS) return unanswered(name);
-    const end = endOfPolling(name, answer, polling);
-    if (end !== null) return end;
-  }
-  return stillRunning(name, poll);
+    return endOfPolling(name, answer, polling);
+  };
+  const waiting = { pauses: pauses(), sleep: (ms: number) => timing.sleep(ms, signal), signal };
+  const end = await pollUntil(waiting, look, (sent) => sent !== null);
+  return end ?? (signal?.aborted === true ? interrupted(name, signal) : stillRunning(name, poll));
 }
 
 function pollOnce(name: string, { client, service, signal }: Polling, leftMs: number): Promise<ApiResult> {

@@ -1,11 +1,11 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
+import { pollUntil } from '../../../core/poll-until.ts';
 import type { ComparedResource, Observation } from '../../../core/steps/resource.ts';
 import { displayObject } from '../../../core/values/value.ts';
 import { withChange } from '../../kit/change.ts';
 import { about } from '../../kit/linking.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { ResourceDefinition, Writing } from '../definition/define-resource.ts';
-import { looksWithin } from '../reads/observing.ts';
 import type { Reads } from '../reads/reads.ts';
 import type { ApiRequest } from '../transport/client.ts';
 import type { OperationReader, Sent } from '../transport/operations.ts';
@@ -13,7 +13,7 @@ import { sendWhenFree } from './busy.ts';
 import { operationReader } from './operation-reader.ts';
 import { readAgain, whyNotToSend } from './rereading.ts';
 import { done, partlyDone, uncertain, unfinished } from './results.ts';
-import { freshReads, patientReads, resume, SHORT_LOOKS_MS, sleep } from './writing.ts';
+import { freshReads, looks, patientReads, resume, SHORT_LOOKS_MS } from './writing.ts';
 
 /** Where an API keeps its operations: the start of its paths, and for Compute `projects/p/global`. */
 interface Operations {
@@ -78,11 +78,12 @@ export class CheckedWrite {
       if (this.#isAsDesired(left)) return partlyDone({ kind: 'failed', why }, [], displayObject(desired));
     }
     if (sent.kind !== 'ok' && sent.kind !== 'lost') return unfinished(operation, sent);
-    for (const delay of looksWithin(SHORT_LOOKS_MS, poll)) {
-      await sleep(this.#writing, delay);
-      const seen = await observe(target, freshReads(this.#writing));
-      if (this.#isAsDesired(seen)) return done(seen.kind === 'present' ? seen : { id: resourceId });
-    }
+    const seen = await pollUntil(
+      looks(this.#writing, SHORT_LOOKS_MS, poll),
+      () => observe(target, freshReads(this.#writing)),
+      (read) => this.#isAsDesired(read),
+    );
+    if (this.#isAsDesired(seen)) return done(seen.kind === 'present' ? seen : { id: resourceId });
     const unseen = diagnostic('OUTCOME_UNKNOWN', 'The API said that it is done, but a read does not show it yet.');
     return uncertain(operation, sent.kind === 'lost' ? sent.why : unseen);
   }

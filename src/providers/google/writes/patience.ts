@@ -1,5 +1,6 @@
 import { type BackoffCurve, steadyBackoff } from '../../../core/backoff.ts';
 import { displayObject, textAt } from '../../../core/values/value.ts';
+import { whileIdle } from '../../kit/idle.ts';
 import type { RecentChange, WaitingStep } from '../../lifecycle-provider.ts';
 import type { Patience, Writing } from '../definition/define-resource.ts';
 import { Reads } from '../reads/reads.ts';
@@ -88,8 +89,7 @@ export class StepPatience implements Patience {
     this.#tell(reason, leftMs);
     const ms = Math.min(leftMs, steadyBackoff(this.#pauses, PAUSES));
     this.#pauses += 1;
-    const sleep = () => timing.sleep(ms, stop);
-    await (hooks.idle?.(sleep) ?? sleep());
+    await whileIdle(hooks, () => timing.sleep(ms, stop));
     return !stop.aborted;
   }
 

@@ -1,9 +1,12 @@
 import { backoff } from '../../../core/backoff.ts';
+import type { Waiting } from '../../../core/poll-until.ts';
+import type { PollSpec } from '../../../core/steps/step.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
+import { whileIdle } from '../../kit/idle.ts';
 import type { WriteOperation } from '../../lifecycle-provider.ts';
 import type { Writing } from '../definition/define-resource.ts';
 import { isPolicyWrite } from '../iam/requests.ts';
-import { LOOKS_MS } from '../reads/observing.ts';
+import { LOOKS_MS, looksWithin } from '../reads/observing.ts';
 import { Reads } from '../reads/reads.ts';
 import type { ApiCall, ApiRequest, Repeatability } from '../transport/client.ts';
 import { awaitOperation, type Polling, resumeOperation, type Sent } from '../transport/operations.ts';
@@ -110,8 +113,12 @@ export function patientReads({ client, hooks, patience }: Writing): Reads {
 
 /** The step holds no slot of `--parallelism` meanwhile. */
 export function sleep({ timing, hooks }: Writing, ms: number): Promise<void> {
-  const pause = () => timing.sleep(ms, hooks.signal);
-  return hooks.idle?.(pause) ?? pause();
+  return whileIdle(hooks, () => timing.sleep(ms, hooks.signal));
+}
+
+/** The waits between the reads after a write. `delays` has one for each read, and the first is 0. */
+export function looks(writing: Writing, delays: readonly number[], poll: PollSpec): Waiting {
+  return { pauses: looksWithin(delays, poll).slice(1), sleep: (ms) => sleep(writing, ms) };
 }
 
 export function backOff(writing: Writing, attempt: number): Promise<void> {

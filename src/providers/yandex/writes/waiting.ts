@@ -1,5 +1,7 @@
 import { steadyBackoff } from '../../../core/backoff.ts';
+import type { Waiting } from '../../../core/poll-until.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
+import { whileIdle } from '../../kit/idle.ts';
 import type { WriteHooks } from '../../lifecycle-provider.ts';
 
 export type Sleep = (ms: number, signal?: AbortSignal) => Promise<void>;
@@ -20,17 +22,23 @@ export class Pauses {
     this.#sleep = sleep;
   }
 
-  /** False if the limits are used up, or the run was interrupted. */
-  async next(): Promise<boolean> {
+  /** The waits of one poll. All polls of the write share the limits. */
+  get waiting(): Waiting {
+    const { stop } = this.#hooks;
+    const sleep = (ms: number) => whileIdle(this.#hooks, () => this.#sleep(ms, stop).catch(() => undefined));
+    return { pauses: this.#lengths(), sleep, signal: stop };
+  }
+
+  *#lengths(): Iterable<number> {
     const { maxAttempts, intervalMs, maxWaitSecs } = this.#limits;
-    const { stop, idle } = this.#hooks;
-    const grown = steadyBackoff(this.attempts, { firstMs: FIRST_PAUSE_MS, longestMs: intervalMs });
-    const ms = Math.min(grown, maxWaitSecs * 1000 - this.#sleptMs);
-    this.attempts += 1;
-    if (this.attempts >= maxAttempts || this.#sleptMs >= maxWaitSecs * 1000 || stop?.aborted) return false;
-    this.#sleptMs += ms;
-    const pause = () => this.#sleep(ms, stop).catch(() => undefined);
-    await (idle === undefined ? pause() : idle(pause));
-    return stop?.aborted !== true;
+    for (;;) {
+      const grown = steadyBackoff(this.attempts, { firstMs: FIRST_PAUSE_MS, longestMs: intervalMs });
+      const leftMs = maxWaitSecs * 1000 - this.#sleptMs;
+      this.attempts += 1;
+      if (this.attempts >= maxAttempts || leftMs <= 0 || this.#hooks.stop?.aborted) return;
+      const ms = Math.min(grown, leftMs);
+      this.#sleptMs += ms;
+      yield ms;
+    }
   }
 }

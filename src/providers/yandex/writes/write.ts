@@ -1,6 +1,7 @@
 import { advice, type Hint, infra, onRealCloud, quoteArgument, SOME_URN, type Word } from '../../../core/advice.ts';
 import { departureFrom, type OwnEffects, staleBecause } from '../../../core/changes/as-planned.ts';
 import { causeOf, type Diagnostic, DiagnosticError, diagnostic, failure } from '../../../core/diagnostics.ts';
+import { pollUntil } from '../../../core/poll-until.ts';
 import type { ComparedResource } from '../../../core/steps/resource.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
 import { about } from '../../kit/linking.ts';
@@ -210,26 +211,34 @@ export class Write {
 
   async #await(id: string): Promise<unknown> {
     let unread = 0;
-    do {
+    const look = async () => {
       this.#hooks.onOperation?.(this.operation.declaration.address, id, this.#pauses.attempts + 1);
       const found = await readOperation(this.yc, id);
-      if (found?.state === 'succeeded') return found.response;
       if (found?.state === 'failed') throw this.#failed(operationFailure(found.code), id);
       unread = found === null ? unread + 1 : 0;
-    } while (unread < MOST_UNREAD_POLLS && (await this.#pauses.next()));
-    throw new StillRunning(id);
+      return found;
+    };
+    const last = await pollUntil(
+      this.#pauses.waiting,
+      look,
+      (found) => found?.state === 'succeeded' || unread >= MOST_UNREAD_POLLS,
+    );
+    if (last?.state !== 'succeeded') throw new StillRunning(id);
+    return last.response;
   }
 
   /** Reads a resource until no other operation occupies it. */
   async whenIdle<T extends Live | null>(read: () => Promise<T>): Promise<T> {
-    for (;;) {
+    const look = async () => {
       const live = await read();
-      if (live === null || !BUSY.includes(live.status)) return live;
-      const state = `The ${kindOf(live.kind).noun} ${live.id} is ${live.status}`;
-      this.#hooks.onProgress?.(this.operation.declaration.address, `${state}; waiting`);
-      if (!(await this.#pauses.next()))
-        throw failure('STALE', `${state}, and takes one operation at a time.`, 'Apply again when that has ended.');
-    }
+      if (live === null || !BUSY.includes(live.status)) return { live, busy: null };
+      const busy = `The ${kindOf(live.kind).noun} ${live.id} is ${live.status}`;
+      this.#hooks.onProgress?.(this.operation.declaration.address, `${busy}; waiting`);
+      return { live, busy };
+    };
+    const { live, busy } = await pollUntil(this.#pauses.waiting, look, (seen) => seen.busy === null);
+    if (busy === null) return live;
+    throw failure('STALE', `${busy}, and takes one operation at a time.`, 'Apply again when that has ended.');
   }
 
   /** Whether the resource was busy, or an operation was awaited. */

@@ -1,18 +1,20 @@
 import { staleBecause } from '../../../../core/changes/as-planned.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { valueAt } from '../../../../core/paths.ts';
+import { pollUntil } from '../../../../core/poll-until.ts';
 import { Secret } from '../../../../core/secrets/secret.ts';
 import { isJsonObject, jsonEquals, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import { isTimeUp } from '../../../../http/client.ts';
+import { whileIdle } from '../../../kit/idle.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Writer, Writing } from '../../definition/define-resource.ts';
-import { LOOKS_MS, looksWithin } from '../../reads/observing.ts';
+import { LOOKS_MS } from '../../reads/observing.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import type { OperationReader } from '../../transport/operations.ts';
 import { sendPastCollisions } from '../../writes/busy.ts';
 import { operationReader } from '../../writes/operation-reader.ts';
 import { done, failed, uncertain, unfinished } from '../../writes/results.ts';
-import { awaitAnswered, freshReads, sleep } from '../../writes/writing.ts';
+import { awaitAnswered, freshReads, looks } from '../../writes/writing.ts';
 import { compareLive } from '../merge/comparison.ts';
 import type { IssuedSecret } from '../model/issued-secret.ts';
 import { createWrite, deleteWrite, type Live } from '../model/requests.ts';
@@ -102,8 +104,7 @@ async function awaitSuccessor({ rules }: Resource, { operation, writing }: KeyWr
   if (leftMs <= 0 || client.isInstant?.() === true) return null;
   const { stop = hooks.signal } = hooks;
   hooks.onProgress?.(operation.declaration.address, `waiting ${Math.ceil(leftMs / 1000)} s for the new key to work`);
-  const pause = () => timing.sleep(leftMs, stop);
-  await (hooks.idle?.(pause) ?? pause());
+  await whileIdle(hooks, () => timing.sleep(leftMs, stop));
   if (!stop.aborted) return null;
   const detail = 'The run was stopped before the new key surely worked, so the old key stays.';
   return failed(operation, diagnostic(isTimeUp(stop) ? 'TIMEOUT' : 'INTERRUPTED', detail));
@@ -111,14 +112,14 @@ async function awaitSuccessor({ rules }: Resource, { operation, writing }: KeyWr
 
 async function awaitKey(resource: Resource, id: string, { operation, writing }: KeyWrite): Promise<Live | WriteResult> {
   let why = diagnostic('OUTCOME_UNKNOWN', `Google has made the key ${id}, but no read shows it yet.`);
-  for (const delay of looksWithin(LOOKS_MS, operation.poll)) {
-    if (delay > 0) await sleep(writing, delay);
-    if (writing.hooks.signal.aborted) break;
+  const look = async (): Promise<Live | null> => {
     const read = await readKey(resource, id, freshReads(writing));
-    if (read.kind === 'failed') why = read.why;
-    else if (read.value !== null) return read.value;
-  }
-  return uncertain(operation, why);
+    if (read.kind !== 'failed') return read.value;
+    why = read.why;
+    return null;
+  };
+  const waiting = { ...looks(writing, LOOKS_MS, operation.poll), signal: writing.hooks.signal };
+  return (await pollUntil(waiting, look, (key) => key !== null)) ?? uncertain(operation, why);
 }
 
 /** Returns null once all the keys are deleted. */

@@ -1,13 +1,13 @@
 import { departureFrom, staleBecause, whyNamesake } from '../../../../core/changes/as-planned.ts';
 import type { Diagnostic } from '../../../../core/diagnostics.ts';
 import type { Keys } from '../../../../core/paths.ts';
+import { pollUntil } from '../../../../core/poll-until.ts';
 import type { CreationMark } from '../../../../core/steps/creation-mark.ts';
 import type { ComparedResource } from '../../../../core/steps/resource.ts';
 import type { Target, WriteOperation } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
-import { looksWithin } from '../../reads/observing.ts';
 import type { Reads } from '../../reads/reads.ts';
-import { freshReads, patientReads, sleep } from '../../writes/writing.ts';
+import { freshReads, looks, patientReads } from '../../writes/writing.ts';
 import { creationMarkIn } from '../deletion/creation-marks.ts';
 import { compareLive, mergeBehind } from '../merge/comparison.ts';
 import { SpellingLearner } from '../merge/spelling-learner.ts';
@@ -92,15 +92,9 @@ export class LiveReader {
     return { kind: 'found', live, seen: this.lastSeen };
   }
 
-  async readUntil(isEnough: (read: Read) => boolean, delays: readonly number[], waitsForAccess = false): Promise<Read> {
-    let read: Read | null = null;
-    for (const delay of looksWithin(delays, this.#operation.poll)) {
-      if (delay > 0) await sleep(this.#writing, delay);
-      if (this.#writing.hooks.signal.aborted) break;
-      read = await this.read(waitsForAccess);
-      if (isEnough(read)) break;
-    }
-    return read ?? this.read();
+  readUntil(isEnough: (read: Read) => boolean, delays: readonly number[], waitsForAccess = false): Promise<Read> {
+    const waiting = { ...looks(this.#writing, delays, this.#operation.poll), signal: this.#writing.hooks.signal };
+    return pollUntil(waiting, () => this.read(waitsForAccess), isEnough);
   }
 
   /** Compares only the UID, so that a delete still carries the etag that the plan read. */

@@ -1,6 +1,7 @@
 import { advice, hinted, infra, PLAYBOOK } from '../../../../core/advice.ts';
 import { type Diagnostic, type DiagnosticFields, diagnostic } from '../../../../core/diagnostics.ts';
 import { groupBy } from '../../../../core/graph.ts';
+import { pollUntil } from '../../../../core/poll-until.ts';
 import type {
   ChangeContext,
   Identified,
@@ -56,7 +57,6 @@ import {
   isActive,
   isInsidePending,
   knownPlace,
-  looksWithin,
   placeUnknown,
   stateOf,
   stillCreating,
@@ -304,7 +304,7 @@ function requests(context: ChangeContext): readonly ApiRequest[] {
 /**
  * Looks for the sibling that has the name. After a lost response to a create, that sibling is the step's own folder.
  */
-async function onRefused({ operation, request, failure, reads, sleep }: Refusal): Promise<WriteResult | null> {
+async function onRefused({ operation, request, failure, reads, looks }: Refusal): Promise<WriteResult | null> {
   const { change, observation } = operation;
   const { code } = failure.diagnostic;
   // An operation's quota error does not name the kind, and the transport assumes a project.
@@ -314,16 +314,16 @@ async function onRefused({ operation, request, failure, reads, sleep }: Refusal)
   const isClash = code === 'FOLDER_NAME_TAKEN' || failure.canonical === 'FAILED_PRECONDITION' || failure.status === 409;
   if (change === 'delete' || !(isClash || (isRepeat && failure.status === 403))) return null;
   const { parent, name } = placeAfter(request, operation);
-  for (const delay of looksWithin(isRepeat ? CLASH_LOOKS_MS : [0], operation.poll)) {
-    await sleep(delay);
-    const sibling = await namesake(parent, name, observation?.id ?? null, reads());
-    if (sibling === undefined) continue;
-    if (isRepeat) return { kind: 'done', id: textAt(sibling, 'name'), resource: sibling, warnings: [] };
-    const why = nameTaken(textAt(sibling, 'name'), parent, name);
-    const hint = advice`Plan again to take it as it is, or adopt it: ${infra('adopt', PLAYBOOK, '--target', { placeholder: '<step>' })}.`;
-    return failed(operation, change === 'create' ? { ...why, ...hinted(hint) } : why);
-  }
-  return isRepeat ? stillCreating(operation, `the folder "${name}" in ${parent}`) : null;
+  const sibling = await pollUntil(
+    looks(isRepeat ? CLASH_LOOKS_MS : [0]),
+    () => namesake(parent, name, observation?.id ?? null, reads()),
+    (found) => found !== undefined,
+  );
+  if (sibling === undefined) return isRepeat ? stillCreating(operation, `the folder "${name}" in ${parent}`) : null;
+  if (isRepeat) return { kind: 'done', id: textAt(sibling, 'name'), resource: sibling, warnings: [] };
+  const why = nameTaken(textAt(sibling, 'name'), parent, name);
+  const hint = advice`Plan again to take it as it is, or adopt it: ${infra('adopt', PLAYBOOK, '--target', { placeholder: '<step>' })}.`;
+  return failed(operation, change === 'create' ? { ...why, ...hinted(hint) } : why);
 }
 
 /** The folder's parent and name after this request. A rename with a move takes two requests. */

@@ -1,6 +1,7 @@
 import { advice, onRealCloud } from '../../../../core/advice.ts';
 import { droppedKeys } from '../../../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import { pollUntil } from '../../../../core/poll-until.ts';
 import type { AccessWrite } from '../../../../core/steps/access.ts';
 import type { ChangeContext, FieldRule, Observation, PresentObservation } from '../../../../core/steps/resource.ts';
 import { sameAsInput } from '../../../../core/steps/result-shape.ts';
@@ -54,7 +55,6 @@ import {
   invisible,
   isActive,
   isInsidePending,
-  looksWithin,
   stateOf,
   stillCreating,
 } from '../../reads/observing.ts';
@@ -315,17 +315,14 @@ function patch(
 }
 
 /** Reads the project after "already exists": it is ours, in another parent, pending deletion, or someone else's. */
-async function onRefused({ operation, failure, reads, sleep }: Refusal): Promise<WriteResult | null> {
+async function onRefused({ operation, failure, reads, looks }: Refusal): Promise<WriteResult | null> {
   const { change, desired, repeat } = operation;
   const isTaken = failure.status === 409 && failure.canonical !== 'ABORTED';
   if (change !== 'create' || !(isTaken || (repeat && failure.status === 403))) return null;
   const id = projectIdIn(desired);
-  let seen = await reads().project(id);
-  for (const delay of repeat ? looksWithin(CLASH_LOOKS_MS, operation.poll) : []) {
-    if (seen.kind === 'ok') break;
-    await sleep(delay);
-    seen = await reads().project(id);
-  }
+  const read = () => reads().project(id);
+  let seen = await read();
+  if (repeat && seen.kind !== 'ok') seen = await pollUntil(looks(CLASH_LOOKS_MS), read, ({ kind }) => kind === 'ok');
   if (seen.kind === 'failed' && repeat) return stillCreating(operation, id);
   if (seen.kind === 'ok' && isActive(seen.value) && textAt(seen.value, 'parent') === textAt(desired, 'parent'))
     return { kind: 'done', id: textAt(seen.value, 'name'), resource: seen.value, warnings: [] };

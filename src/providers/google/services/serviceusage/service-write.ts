@@ -1,10 +1,11 @@
 import { diagnostic } from '../../../../core/diagnostics.ts';
 import { groupBy } from '../../../../core/graph.ts';
+import { pollUntil } from '../../../../core/poll-until.ts';
 import { type Json, listAt, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import type { WriteOperation } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import { projectUrn, segment } from '../../names.ts';
-import { LOOKS_MS, looksWithin } from '../../reads/observing.ts';
+import { LOOKS_MS } from '../../reads/observing.ts';
 import type { ApiFailure, ApiRequest } from '../../transport/client.ts';
 import { isActivationBusy } from '../../transport/failure-details.ts';
 import type { Sent } from '../../transport/operations.ts';
@@ -12,12 +13,12 @@ import { done, failed, noop, type Results, uncertain, unfinished } from '../../w
 import {
   type Batch,
   freshReads,
+  looks,
   patientReads,
   resume,
   SHORT_LOOKS_MS,
   send,
   sendOnce,
-  sleep,
 } from '../../writes/writing.ts';
 import { ENABLE_BATCH, enabledServices } from './service.ts';
 
@@ -169,17 +170,19 @@ export class ServiceWrite {
 
   /** Reads the enabled services after each delay, and marks the changes that show as done. False if a read fails. */
   async #verify(batch: Batch, delays: readonly number[]): Promise<boolean> {
-    for (const delay of batch[0] === undefined ? [] : looksWithin(delays, batch[0].poll)) {
-      if (this.#open(batch).length === 0) break;
-      await sleep(this.#writing, delay);
+    const [first] = batch;
+    if (first === undefined || this.#open(batch).length === 0) return true;
+    const look = async (): Promise<boolean> => {
       const list = await enabledServices(this.#project, patientReads(this.#writing));
       if (list.kind === 'failed') return false;
       for (const operation of this.#open(batch)) {
         const resource = list.value.get(serviceOf(operation)) ?? null;
         if ((operation.change === 'delete') === (resource === null)) this.#results.set(operation, done({ resource }));
       }
-    }
-    return true;
+      return true;
+    };
+    const isEnough = (isReadable: boolean) => !isReadable || this.#open(batch).length === 0;
+    return await pollUntil(looks(this.#writing, delays, first.poll), look, isEnough);
   }
 
   #request(suffix: string, body: Json): ApiRequest {

@@ -1,0 +1,6 @@
+import type { WriteHooks } from '../lifecycle-provider.ts';
+
+/** Waits without holding the step's slot of `--parallelism`. */
+export function whileIdle({ idle }: Partial<WriteHooks>, wait: () => Promise<void>): Promise<void> {
+  return idle === undefined ? wait() : idle(wait);
+}
