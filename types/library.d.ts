@@ -5117,15 +5117,15 @@ interface InfraProjectCall {
   with?: {
     /** The project's id. */
     project?: Scalar;
-    /** The project's parent: `organizations/<id>`, `folders/<id>`, or a path such as `folders/by-display-name/web`. */
+    /** The project's parent: `organizations/<id>`, `folders/<id>`, or a path such as `folders/by-display-name/web`. Leave it out if the project exists, or if you have no organisation. */
     parent?: Scalar;
     /** The project's name in Google's console. */
     display_name?: Scalar;
     /** The project's labels. */
     labels?: Mapping<unknown> | Open;
-    /** The billing account's id. */
+    /** The billing account's id. Leave it out if the project has billing, unless you set a `budget`. */
     billing_account?: Scalar;
-    /** The APIs to enable. `run` is short for `run.googleapis.com`. */
+    /** The APIs to enable. `run` is short for `run.googleapis.com`. A new project has none. */
     services?: List<Scalar>;
     /** The roles to grant on the project, each with its members: `{ roles/viewer: ["group:web@acme.example"] }`. */
     grants?: Mapping<unknown> | Open;
@@ -5698,7 +5698,6 @@ interface GoogleCloudresourcemanagerProjectsEnsureInput {
   project_id?: Scalar;
   /** The same as project_id. */
   projectId?: Scalar;
-  /** Required. */
   parent?: Scalar;
   display_name?: Scalar;
   /** The same as display_name. */

@@ -173,7 +173,10 @@ export const FLAGS = {
   project: single('--project <id>', 'the Google Cloud project'),
   ci: single('--ci <forge>', 'also write a pipeline and its bootstrap playbook: github or gitlab'),
   repositoryId: single('--repository-id <n>', 'the numeric id of the repository that may sign in'),
-  parent: single('--parent <name>', "the project's parent: organizations/N or folders/N"),
+  parent: single(
+    '--parent <name>',
+    'create the projects in organizations/N or folders/N (default: use one that exists)',
+  ),
   billingAccount: single('--billing-account <id>', 'link the project to this billing account'),
   location: single('--location <location>', "the location of the log's bucket (default US)"),
   branch: single('--branch <name>', 'the branch whose merges are applied (default main)'),

@@ -45,7 +45,10 @@ const SHARED_GRANT = 'The grant stays until each stack has given it up.';
 export function contestedWarning(state: LogState, ownership: Ownership, urn: string): readonly Diagnostic[] {
   const stacks = claimantsOf(state, urn);
   if (stacks.length < 2) return [];
-  const isGrant = ownership.ownedAs(urn).some((owned) => ownership.hasTrait(owned, 'isGrant'));
+  const entries = ownership.ownedAs(urn);
+  // Stacks in one project are meant to share its APIs.
+  if (entries.some((owned) => ownership.hasTrait(owned, 'isProjectWide'))) return [];
+  const isGrant = entries.some((owned) => ownership.hasTrait(owned, 'isGrant'));
   const effect = isGrant ? SHARED_GRANT : "They will undo each other's changes.";
   const detail = `The stacks ${stacks.join(' and ')} claim ${urn}. ${effect}`;
   const hint = advice`Remove it from one stack's playbook. Then plan the other with --take-over <stack>, or give it up: ${infra('forget', urn, '--stack', { placeholder: '<stack>' })}`;
@@ -112,4 +115,10 @@ export function twoOwnersWarning(other: string, isGrant: boolean): Diagnostic {
   const detail = `stack ${JSON.stringify(other)} owns this resource too. ${effect}`;
   const hint = `To move it to this stack, plan with --take-over ${quoteArgument(other)}, and remove it from that stack's playbook.`;
   return diagnostic('OTHER_STACK', detail, { hint });
+}
+
+/** For a stack's first claim on what all stacks of a project need, such as an enabled API. */
+export function sharingNote(other: string): Diagnostic {
+  const detail = `stack ${JSON.stringify(other)} owns this resource too. It stays until each stack has given it up.`;
+  return diagnostic('OTHER_STACK', detail, { severity: 'note' });
 }

@@ -28,7 +28,7 @@ export const command: CommandSpec = {
     ...ANSWER_FLAGS,
   ],
   examples: [
-    'infra init',
+    'infra init --project acme-shop',
     'infra init --ci github --project acme-ci --parent organizations/123456789012 --repository-id 4711',
     'infra init --ci gitlab --previews',
   ],

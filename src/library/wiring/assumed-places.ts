@@ -2,6 +2,7 @@ import { groupBy } from '../../core/graph.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import type { EmulatorSeed, ProjectSeed } from '../../emulator/google/options.ts';
+import { needsBilling } from '../../emulator/google/serviceusage/catalog.ts';
 import { actionNamed } from '../../providers/google/actions.ts';
 import { placesOf } from '../../providers/google/guard.ts';
 import { link } from '../../providers/google/link/link.ts';
@@ -17,6 +18,7 @@ interface Use {
   /** The step creates the place, enables an API in it, links its billing, or needs those. */
   readonly stage: string;
   readonly api: string | undefined;
+  readonly namesParent?: boolean;
 }
 
 /**
@@ -25,7 +27,7 @@ interface Use {
  */
 export function assumedBy(steps: readonly Step[], roots: EmulatorSeed): EmulatorSeed {
   const uses = groupBy(usesIn(steps), ({ place }) => place);
-  const places = [...uses].filter(([, own]) => own.every(({ stage }) => stage !== 'creation'));
+  const places = [...uses].filter(([, own]) => mustExist(own));
   const idsOf = (kind: string) => places.flatMap(([place]) => (place.startsWith(kind) ? place.slice(kind.length) : []));
   const folders = idsOf('folders/').filter((id) => /^\d+$/.test(id));
   const organization = roots.organizations?.[0] ?? (folders.length > 0 ? ANY_ORGANIZATION : undefined);
@@ -45,6 +47,14 @@ export function assumedBy(steps: readonly Step[], roots: EmulatorSeed): Emulator
   };
 }
 
+/** A new project has no billing. So one that is declared with a paid API, and with no parent or billing, is not new. */
+function mustExist(uses: readonly Use[]): boolean {
+  const declaring = uses.find(({ stage }) => stage === 'creation');
+  if (declaring === undefined) return true;
+  const isPaid = uses.some(({ api = '' }) => needsBilling(api));
+  return isPaid && !declaring.namesParent && uses.every(({ stage }) => stage !== 'billing');
+}
+
 /** A delete step proves nothing: its resource may be gone. */
 function usesIn(steps: readonly Step[]): readonly Use[] {
   return [...link(steps, () => 'warning').declarations.values()].flatMap((declaration): readonly Use[] => {
@@ -55,7 +65,8 @@ function usesIn(steps: readonly Step[]): readonly Use[] {
     const stage = action.kind === 'read' ? 'read' : (order?.stage ?? '');
     const api = stage === 'apis' ? String(desired['service']) : order?.api;
     const named = placesOf(declaration, desired, null).map((place) => ({ place, stage: 'named', api: undefined }));
-    return project === '' ? named : [...named, { place: `projects/${project}`, stage, api }];
+    const own = { place: `projects/${project}`, stage, api, namesParent: 'parent' in desired };
+    return project === '' ? named : [...named, own];
   });
 }
 

@@ -11,7 +11,7 @@ import { type Phrase, phraseText } from '../../core/steps/phrases.ts';
 import { type Readiness, readinessWarnings } from '../../core/steps/readiness.ts';
 import type { ComparedObservation, ComparedResource } from '../../core/steps/resource.ts';
 import { displayObject, isJsonObject, jsonEquals } from '../../core/values/value.ts';
-import { coOwnersOf, twoOwnersWarning } from '../../ownership/claims.ts';
+import { coOwnersOf, sharingNote, twoOwnersWarning } from '../../ownership/claims.ts';
 import { hasOtherMark } from '../../ownership/identity.ts';
 import type { OpenedProvider } from '../../providers/lifecycle-provider.ts';
 import type { PlanContext } from '../context.ts';
@@ -481,7 +481,10 @@ function decideEnsure(run: Deciding, seen: ComparedObservation): void {
   const namesake = namesakeWarning(run);
   if (namesake !== null) run.note(namesake);
   const other = otherClaims(run).find((claim) => !run.takenClaims.includes(claim));
-  if (other !== undefined) run.note(twoOwnersWarning(other.stack, run.item.spec.isGrant === true));
+  if (other === undefined) return;
+  if (!run.ownership.hasTrait(run.item.spec, 'isProjectWide'))
+    run.note(twoOwnersWarning(other.stack, run.item.spec.isGrant === true));
+  else if (ownEntry(run) === null) run.note(sharingNote(other.stack));
 }
 
 function leaveNamesake(run: Deciding): void {

@@ -85,7 +85,9 @@ export function placesOf(declaration: Declaration, desired: ValueObject, actual:
 export function createdPlace(declaration: Declaration, desired: ValueObject): string | null {
   const kind = actionNamed(declaration.action.name)?.resource;
   if (declaration.action.generic === undefined)
-    return kind?.traits?.isContainer ? (kind.policyOf?.(displayObject(desired), null) ?? null) : null;
+    return kind?.traits?.isContainer && 'parent' in desired
+      ? (kind.policyOf?.(displayObject(desired), null) ?? null)
+      : null;
   const [name, places] = [kind?.order.name?.(desired) ?? null, namedPlaces(declaration, desired)];
   return 'parent' in places || places['name'] !== name ? name : null;
 }

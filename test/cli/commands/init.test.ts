@@ -15,6 +15,8 @@ const read = (path: string) => readFileSync(join(cwd, path), 'utf8');
 
 test.each([
   ['init', 'playbook.yaml'],
+  ['init --parent folders/7 --billing-account 0A1B2C-3D4E5F-6A7B8C', 'playbook.yaml'],
+  ['init --billing-account 0A1B2C-3D4E5F-6A7B8C', 'playbook.yaml'],
   ['init --ci github', 'bootstrap.yaml'],
   ['init --ci github --previews', 'bootstrap.yaml'],
   ['init --ci gitlab --billing-account 0A1B2C-3D4E5F-6A7B8C', 'bootstrap.yaml'],
@@ -30,7 +32,7 @@ test.each([
 });
 
 test('a pipeline that is added later takes the project over, and its first plan prunes nothing', async () => {
-  await succeed('init', { cwd });
+  await succeed('init --parent folders/7', { cwd });
   await planAndApply('playbook.yaml --emulator', { cwd });
   expect(await succeed('init --ci github', { cwd })).toContain('--take-over prod');
   edit(cwd, 'playbook.yaml', /- step: project.*(?=- step: topic)/s, '');
@@ -204,12 +206,18 @@ test('the advice about placeholders names only the new files for deletion', asyn
   expect(await succeed('init --ci gitlab', { cwd })).toContain('delete bootstrap.yaml, .gitlab-ci.yml and run');
 });
 
-test('dev and prod stand side by side, and share no resource', async () => {
-  await succeed('init', { cwd });
+test.each([
+  ['init --parent folders/7', 'your-project-id-dev'],
+  ['init', 'your-project-id'],
+  ['init --billing-account 0A1B2C-3D4E5F-6A7B8C', 'your-project-id'],
+])('after %s, dev is in the project %s, and prod does not contest its resources', async (line, project) => {
+  await succeed(line, { cwd });
+  expect(parse(read('envs/dev.yaml'))).toEqual({ project });
   expect(parse(read('infra.yaml')).exclusive).toBe(true);
   for (const stack of ['dev', 'prod']) await planAndApply(`--stack ${stack} --emulator`, { cwd });
   for (const stack of ['dev', 'prod'])
     expect(await succeed(`plan --stack ${stack} --emulator --detailed-exitcode`, { cwd })).not.toContain('OTHER_STACK');
+  expect(await succeed('drift --all --emulator', { cwd })).not.toContain('OTHER_STACK');
 });
 
 test("the pipeline's matrix has the lasting stacks of infra.yaml", async () => {

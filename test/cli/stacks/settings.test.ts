@@ -135,7 +135,7 @@ test('the library needs only the stack', async () => {
   const infra = await openInstance(fakeHost({ cwd: cloud.folder }), { emulator: true });
   const stack = 'pr-1';
   const applied = await infra.apply({ stack, confirm: (await infra.plan({ stack })).digest ?? '' });
-  expect(applied.summary).toMatchObject({ changed: 4 });
+  expect(applied.summary).toMatchObject({ changed: 3 });
   expect((await infra.output({ stack })).outputs).toEqual({});
   await infra.destroy({ stack, confirm: (await infra.destroy({ stack })).digest ?? '' });
   expect((await infra.drift({ stack })).resources.map(({ drift }) => drift)).toEqual(Array(4).fill('not_managed'));

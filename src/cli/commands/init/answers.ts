@@ -44,18 +44,16 @@ const QUESTIONS = {
     needsPipeline: true,
   },
   parent: {
-    prompt: "The project's organisation or folder",
-    pattern: /^(organizations|folders)\/\d{1,25}$/,
+    prompt: 'Organisation or folder, if infra is to create the project',
+    pattern: /^((organizations|folders)\/\d{1,25})?$/,
     expected: 'organizations/<number> or folders/<number>',
-    fallback: 'organizations/123456789012',
-    isPlaceholder: true,
+    fallback: '',
   },
   billingAccount: {
     prompt: 'Billing account, if the project has none yet',
     pattern: /^([0-9A-F]{6}(-[0-9A-F]{6}){2})?$/,
     expected: 'an id such as 0A1B2C-3D4E5F-6A7B8C',
     fallback: '',
-    needsPipeline: true,
   },
   location: {
     prompt: "Location of the log's bucket",

@@ -72,8 +72,14 @@ interface Part extends Pick<Scaffold, 'nextSteps'> {
 }
 
 async function withoutPipeline(answers: Answers, playbooks: readonly string[]): Promise<Part> {
-  const steps = await fill({ projectSteps: `${TEMPLATES}/project-steps.yaml` }, answers);
-  return { templates: {}, values: { ...steps, bucket: 'BUCKET' }, nextSteps: [tryOut(playbooks)] };
+  const { parent, billingAccount, project, stack } = answers;
+  const names = [...(parent === '' ? [] : ['project']), ...(billingAccount === '' ? [] : ['billing']), 'api'];
+  const fragments = Object.fromEntries(names.map((name) => [name, `${TEMPLATES}/${name}-step.yaml`]));
+  // Stacks that share a project can't both own its billing link.
+  const billingWhen = parent === '' ? `\n    when: "{{ infra.stack == '${stack}' }}"` : '';
+  const projectSteps = Object.values(await fill(fragments, { ...answers, billingWhen })).join('\n');
+  const check = advice`Check your login: ${finished(`infra doctor --from ${parent || `projects/${project}`}`)}`;
+  return { templates: {}, values: { projectSteps, bucket: 'BUCKET' }, nextSteps: [tryOut(playbooks), check] };
 }
 
 async function withPipeline(request: Request, playbooks: readonly string[]): Promise<Part> {
@@ -106,6 +112,7 @@ async function withPipeline(request: Request, playbooks: readonly string[]): Pro
       bootstrap,
       bucket,
       pipelineFile: file,
+      parent: answers.parent || 'null',
       billingAccount: answers.billingAccount || 'null',
       projectSteps,
     },

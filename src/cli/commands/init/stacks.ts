@@ -21,12 +21,13 @@ export function previewStack(answers: Answers): NewStack {
   return { key: 'pr-*', file: 'envs/preview.yaml', project: projectFor('preview', answers), isEphemeral: true };
 }
 
-/** The example playbook makes each stack's project. With a pipeline the bootstrap makes one, which they share. */
+/** With a parent, the example playbook makes a project for each stack. Without one, or with a pipeline, they share one. */
 export function lastingStacks(answers: Answers): readonly NewStack[] {
+  const sharesProject = answers.parent === '' || answers.ci !== 'none';
   return ['dev', answers.stack === 'dev' ? 'prod' : answers.stack].map((key) => ({
     key,
     file: `envs/${key}.yaml`,
-    project: key === answers.stack || answers.ci !== 'none' ? answers.project : projectFor(key, answers),
+    project: key === answers.stack || sharesProject ? answers.project : projectFor(key, answers),
     isEphemeral: false,
   }));
 }

@@ -6,16 +6,21 @@ inputs:
   project: { type: string, description: The project's id. }
   parent:
     type: string
+    default: null
     description: >-
       The project's parent: `organizations/<id>`, `folders/<id>`, or a path such as `folders/by-display-name/web`.
+      Leave it out if the project exists, or if you have no organisation.
   display_name: { type: string, default: null, description: The project's name in Google's console. }
   labels: { type: object, default: {}, description: The project's labels. }
-  billing_account: { type: string, description: The billing account's id. }
+  billing_account:
+    type: string
+    default: null
+    description: The billing account's id. Leave it out if the project has billing, unless you set a `budget`.
   services:
     type: array
     items: { type: string }
     default: []
-    description: The APIs to enable. `run` is short for `run.googleapis.com`.
+    description: The APIs to enable. `run` is short for `run.googleapis.com`. A new project has none.
   grants:
     type: object
     default: {}
@@ -36,15 +41,17 @@ inputs:
       E-mail addresses for alerts. Each address gets a notification channel, which the output `alert_channels` lists.
       The first five addresses also get the budget's warnings.
 # An optional step loops once or never. With `when`, it would still declare its resource, and --prune would keep that.
+# The billing link is meant to stay: without it, everything in the project stops.
 workflow:
   - step: project
     action: google.cloudresourcemanager.projects.ensure
     input:
       project_id: "{{ workload.project }}"
-      parent: "{{ workload.parent }}"
+      parent: "{{ omit if workload.parent is none else workload.parent }}"
       display_name: "{{ omit if workload.display_name is none else workload.display_name }}"
       labels: "{{ workload.labels | default(omit, true) }}"
   - step: billing
+    when: "{{ workload.billing_account is not none }}"
     action: google.cloudbilling.projects.link
     input: { project_id: "{{ workload.project }}", billing_account: "{{ workload.billing_account }}" }
   - step: services

@@ -117,7 +117,7 @@ export function pathOf(names: readonly string[]): string {
 export function parentFormat(name: string): FormatProblem | null {
   if (/^(?:(?:organizations|folders)\/[0-9]+|folders\/by-display-name(?:\/[^/]+)+)$/.test(name)) return null;
   const detail = `"${name}" is not a parent; expected organizations/<number> or folders/<number>.`;
-  return { detail, hint: parentHint(name), certain: meantParent(name) !== null };
+  return { detail, hint: parentHint(name), certain: name === '' || meantParent(name) !== null };
 }
 
 function parentHint(name: string): Hint {

@@ -138,10 +138,10 @@ it('a resource that two stacks own under different aliases is reported to both',
   const cloud = await openedWith([webRow, ...rowsInside('net')]);
   expectExit(await cloud.converge(), 0);
   const { plan } = await cloud.plan();
-  expect(codesOf(stepAt(plan, 'dns').diagnostics)).toEqual(['OTHER_STACK']);
+  expect(codesOf(stepAt(plan, 'billing').diagnostics)).toEqual(['OTHER_STACK']);
   cloud.write({ defaults: { stack: 'net' }, steps: INSIDE });
   const theirs = (await cloud.plan()).plan;
-  expect(codesOf(stepAt(theirs, 'dns').diagnostics)).toEqual(['OTHER_STACK']);
+  expect(codesOf(stepAt(theirs, 'billing').diagnostics)).toEqual(['OTHER_STACK']);
 });
 
 it('adopting under the id releases the URN with the number', async () => {

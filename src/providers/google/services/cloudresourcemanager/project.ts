@@ -84,7 +84,8 @@ export const kind: ResourceDefinition = {
   service: 'cloudresourcemanager',
   noun: 'project',
   example: { project_id: 'acme-logs', parent: 'folders/123', labels: { team: 'security' } },
-  notes: 'Labels that others have set stay, unless `labels_authoritative` is true.',
+  notes:
+    'Without `parent`, an existing project stays where it is, and a new one gets no folder. Labels that others have set stay, unless `labels_authoritative` is true.',
   fields: FIELDS,
   accessEffect,
   result: RESULT,
@@ -101,7 +102,8 @@ export const kind: ResourceDefinition = {
       derivedResults,
       input: [
         identityField('project_id', { aliases: ['projectId'], format: newIdFormat }),
-        parentField,
+        // An empty string is refused: a variable without a value must not make a project outside its folder.
+        { ...parentField, required: false, mayBeEmpty: true },
         textField('display_name', { aliases: ['displayName'], format: nameFormat }),
         mapField('labels', readLabels),
         asOption(booleanField('labels_authoritative')),
@@ -284,7 +286,12 @@ function requests(context: ChangeContext): readonly ApiRequest[] {
   const service = 'crm';
   const path = `projects/${segment(String(projectId))}`;
   // The display name defaults to the id, as in gcloud.
-  const body = { projectId, displayName: display_name ?? projectId, parent, ...(labels !== undefined && { labels }) };
+  const body = {
+    projectId,
+    displayName: display_name ?? projectId,
+    ...(parent !== null && { parent }),
+    ...(labels !== undefined && { labels }),
+  };
   if (change === 'create') return [{ service, method: 'POST', path: 'projects', body }];
   if (change === 'delete') return [{ service, method: 'DELETE', path }];
   const diff = diffToWrite(context);
@@ -324,7 +331,8 @@ async function onRefused({ operation, failure, reads, looks }: Refusal): Promise
   let seen = await read();
   if (repeat && seen.kind !== 'ok') seen = await pollUntil(looks(CLASH_LOOKS_MS), read, ({ kind }) => kind === 'ok');
   if (seen.kind === 'failed' && repeat) return stillCreating(operation, id);
-  if (seen.kind === 'ok' && isActive(seen.value) && textAt(seen.value, 'parent') === textAt(desired, 'parent'))
+  const isInPlace = (project: JsonObject) => desired['parent'] === undefined || project['parent'] === desired['parent'];
+  if (seen.kind === 'ok' && isActive(seen.value) && isInPlace(seen.value))
     return { kind: 'done', id: textAt(seen.value, 'name'), resource: seen.value, warnings: [] };
   return failed(operation, whyTaken(seen, desired));
 }
@@ -339,7 +347,7 @@ function whyTaken(seen: Answer<JsonObject>, { project_id: id, parent }: ValueObj
     const detail = `${id} exists already, in ${actual['parent'] || 'no parent'} and not in ${parent}; the next plan shows the move.`;
     return diagnostic('ALREADY_EXISTS', detail, { hint: 'Plan again.' });
   }
-  const detail = `${id} in ${actual['parent']} is pending deletion${purgeTime === null ? '' : ` and is gone for good after ${purgeTime}`}.`;
+  const detail = `${id}${actual['parent'] ? ` in ${actual['parent']}` : ''} is pending deletion${purgeTime === null ? '' : ` and is gone for good after ${purgeTime}`}.`;
   return diagnostic('PENDING_DELETION', detail, { hint: 'Set undelete: true to restore it.' });
 }
 

@@ -2,7 +2,3 @@
   - step: project
     action: google.cloudresourcemanager.projects.ensure
     input: { project_id: "{{ workload.project }}", parent: __parent__ }
-
-  - step: apis
-    action: google.serviceusage.services.enable
-    input: { project_id: "{{ workload.project }}", services: [pubsub.googleapis.com] }
