@@ -145,7 +145,7 @@ export interface PlanOptions extends CallOptions {
   readonly guardOrg?: string | undefined;
   /** `--policy <file|folder>`: also hold to these policies, without exemptions (repeatable) */
   readonly policy?: string | readonly string[] | undefined;
-  /** `--rules-from <file>`: take policies, exempt and ephemeral from this infra.yaml, such as the main branch's */
+  /** `--rules-from <file>`: take policies, exempt, ephemeral and environments from this infra.yaml, such as the main branch's */
   readonly rulesFrom?: string | undefined;
   /** `--allow-self-lockout`: allow removing your own last grant on a policy */
   readonly allowSelfLockout?: boolean | undefined;
@@ -159,6 +159,8 @@ export interface PlanOptions extends CallOptions {
   readonly all?: boolean | undefined;
   /** `--stacks <a,b>`: some of those stacks, with commas between them */
   readonly stacks?: string | readonly string[] | undefined;
+  /** `--env <environment>`: the stacks of this environment of infra.yaml (repeatable) */
+  readonly env?: string | readonly string[] | undefined;
   /** `--prune`: also delete owned resources that the playbook no longer declares */
   readonly prune?: boolean | undefined;
   /** The opposite of `--prune`: also delete owned resources that the playbook no longer declares */
@@ -236,7 +238,7 @@ export interface ApplyOptions extends CallOptions {
   readonly guardOrg?: string | undefined;
   /** `--policy <file|folder>`: also hold to these policies, without exemptions (repeatable) */
   readonly policy?: string | readonly string[] | undefined;
-  /** `--rules-from <file>`: take policies, exempt and ephemeral from this infra.yaml, such as the main branch's */
+  /** `--rules-from <file>`: take policies, exempt, ephemeral and environments from this infra.yaml, such as the main branch's */
   readonly rulesFrom?: string | undefined;
   /** `--allow-self-lockout`: allow removing your own last grant on a policy */
   readonly allowSelfLockout?: boolean | undefined;
@@ -250,6 +252,8 @@ export interface ApplyOptions extends CallOptions {
   readonly all?: boolean | undefined;
   /** `--stacks <a,b>`: some of those stacks, with commas between them */
   readonly stacks?: string | readonly string[] | undefined;
+  /** `--env <environment>`: the stacks of this environment of infra.yaml (repeatable) */
+  readonly env?: string | readonly string[] | undefined;
   /** `--prune`: also delete owned resources that the playbook no longer declares */
   readonly prune?: boolean | undefined;
   /** The opposite of `--prune`: also delete owned resources that the playbook no longer declares */
@@ -317,7 +321,7 @@ export interface AdoptOptions extends CallOptions {
   readonly guardOrg?: string | undefined;
   /** `--policy <file|folder>`: also hold to these policies, without exemptions (repeatable) */
   readonly policy?: string | readonly string[] | undefined;
-  /** `--rules-from <file>`: take policies, exempt and ephemeral from this infra.yaml, such as the main branch's */
+  /** `--rules-from <file>`: take policies, exempt, ephemeral and environments from this infra.yaml, such as the main branch's */
   readonly rulesFrom?: string | undefined;
   /** `--allow-self-lockout`: allow removing your own last grant on a policy */
   readonly allowSelfLockout?: boolean | undefined;
@@ -392,7 +396,7 @@ export interface DestroyOptions extends CallOptions {
   readonly guardOrg?: string | undefined;
   /** `--policy <file|folder>`: also hold to these policies, without exemptions (repeatable) */
   readonly policy?: string | readonly string[] | undefined;
-  /** `--rules-from <file>`: take policies, exempt and ephemeral from this infra.yaml, such as the main branch's */
+  /** `--rules-from <file>`: take policies, exempt, ephemeral and environments from this infra.yaml, such as the main branch's */
   readonly rulesFrom?: string | undefined;
   /** `--allow-self-lockout`: allow removing your own last grant on a policy */
   readonly allowSelfLockout?: boolean | undefined;
@@ -406,6 +410,8 @@ export interface DestroyOptions extends CallOptions {
   readonly all?: boolean | undefined;
   /** `--stacks <a,b>`: some of those stacks, with commas between them */
   readonly stacks?: string | readonly string[] | undefined;
+  /** `--env <environment>`: the stacks of this environment of infra.yaml (repeatable) */
+  readonly env?: string | readonly string[] | undefined;
   /** `--prune`: also delete owned resources that the playbook no longer declares */
   readonly prune?: boolean | undefined;
   /** `--preflight`: ask the cloud first whether it would take each write; a "no" exits with 4 */
@@ -423,6 +429,8 @@ export interface DriftOptions extends CallOptions {
   readonly all?: boolean | undefined;
   /** `--stacks <a,b>`: some of those stacks, with commas between them */
   readonly stacks?: string | readonly string[] | undefined;
+  /** `--env <environment>`: the stacks of this environment of infra.yaml (repeatable) */
+  readonly env?: string | readonly string[] | undefined;
   /** `--target <address>`: only this URN, or this address or step of the playbook (repeatable) */
   readonly target?: string | readonly string[] | undefined;
   /** `--step <address>`: the same as --target */
@@ -439,7 +447,7 @@ export interface DriftOptions extends CallOptions {
   readonly leaveOut?: string | readonly string[] | undefined;
   /** `--policy <file|folder>`: also hold to these policies, without exemptions (repeatable) */
   readonly policy?: string | readonly string[] | undefined;
-  /** `--rules-from <file>`: take policies, exempt and ephemeral from this infra.yaml, such as the main branch's */
+  /** `--rules-from <file>`: take policies, exempt, ephemeral and environments from this infra.yaml, such as the main branch's */
   readonly rulesFrom?: string | undefined;
   /** `--set <path=value>`: set a workload value, such as projects[0].id=p1 (repeatable) */
   readonly set?: string | readonly string[] | undefined;
@@ -484,6 +492,8 @@ export interface OrphansOptions extends CallOptions {
   readonly all?: boolean | undefined;
   /** `--stacks <a,b>`: some of those stacks, with commas between them */
   readonly stacks?: string | readonly string[] | undefined;
+  /** `--env <environment>`: the stacks of this environment of infra.yaml (repeatable) */
+  readonly env?: string | readonly string[] | undefined;
   /** `--unmanaged`: also list the live resources that no stack owns */
   readonly unmanaged?: boolean | undefined;
   /** `--from <scope>`: with --unmanaged: search this organisation, folder, project or Yandex folder instead */

@@ -1,8 +1,8 @@
-// Lets a removal go once phase one has succeeded. plan/deletion/phases.ts has said which steps that is.
+// Lets a removal, or a write of a later environment, go once phase one has succeeded. plan/deletion/phases.ts has said which steps that is.
 import { blockedBy, type Diagnostic } from '../core/diagnostics.ts';
 import { once } from '../core/values/value.ts';
 import { unmetCondition } from '../plan/decide/until.ts';
-import { waysPast } from '../plan/deletion/phases.ts';
+import { wayPastEnvironment, waysPast } from '../plan/deletion/phases.ts';
 import type { Results } from '../plan/prepare/references.ts';
 import type { StepRun } from '../plan/step-run.ts';
 import { type Execution, hasFailed } from './execution.ts';
@@ -25,8 +25,8 @@ export function whyUnsuccessful(run: StepRun, results: Results): string | null {
 
 const NOT_READY = 'is not ready';
 
-/** Returns a function that says why a removal must stay, or gives null. Ask it when the removal's turn has come. */
-export function phaseGate({ prepared, steps }: Execution): (removal: StepRun) => Diagnostic | null {
+/** Returns a function that says why a step must not start, or gives null. Ask it when the step's turn has come. */
+export function phaseGate({ prepared, steps }: Execution): (step: StepRun) => Diagnostic | null {
   const wayPast = waysPast(prepared, [...steps.values()]);
   const unsuccessful = once((phaseOne: readonly string[]) =>
     phaseOne
@@ -36,10 +36,17 @@ export function phaseGate({ prepared, steps }: Execution): (removal: StepRun) =>
       // A step that another failure kept from starting is not the one to fix.
       .sort((a, b) => Number(a.run.endedAs('skipped')) - Number(b.run.endedAs('skipped'))),
   );
-  return (removal) => {
-    const [first] = removal.item.phaseOne === undefined ? [] : unsuccessful(removal.item.phaseOne);
+  return (step) => {
+    const [earlier] = step.item.earlierPhase === undefined ? [] : unsuccessful(step.item.earlierPhase);
+    if (earlier !== undefined) {
+      const dependency = earlier.run.address;
+      const detail = `its environment comes after that of ${dependency}, which ${earlier.state}.`;
+      const hint = wayPastEnvironment(dependency);
+      return step.locate(blockedBy('earlier_environment', detail, { dependency, hint }));
+    }
+    const [first] = step.item.phaseOne === undefined ? [] : unsuccessful(step.item.phaseOne);
     if (first === undefined) return null;
     const detail = `it stays, because removals come last and ${first.run.address} ${first.state}.`;
-    return removal.locate(blockedBy('still_needed', detail, { hint: wayPast(removal, first.run) }));
+    return step.locate(blockedBy('still_needed', detail, { hint: wayPast(step, first.run) }));
   };
 }

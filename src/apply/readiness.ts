@@ -55,7 +55,7 @@ function isOwnWrite({ resumed }: Execution, run: StepRun): boolean {
 
 const NEEDED = new WeakMap<Execution['steps'], ReadonlySet<string>>();
 
-/** Whether a step with work depends on this one, directly or through others, or is a removal that waits for it. */
+/** Whether a step with work depends on this one, directly or through others, or waits for its phase. */
 function isNeeded({ steps, prepared }: Execution, run: StepRun): boolean {
   // `exec` plans each step in its turn, so it can't know which later ones have work.
   if (prepared.verb === 'exec')
@@ -65,7 +65,9 @@ function isNeeded({ steps, prepared }: Execution, run: StepRun): boolean {
     const runs = [...steps.values()];
     const edges = new Map(runs.map(({ address, item }) => [address, item.dependsOn]));
     const ofWrites = runs.filter(hasPendingWrite).flatMap(({ item }) => item.dependsOn);
-    const phases = new Set(runs.filter(hasPendingWrite).map(({ item }) => item.phaseOne ?? []));
+    const phases = new Set(
+      runs.filter(hasPendingWrite).flatMap(({ item }) => [item.phaseOne ?? [], item.earlierPhase ?? []]),
+    );
     needed = new Set([...closureOf(ofWrites, edges), ...[...phases].flat()]);
     NEEDED.set(steps, needed);
   }

@@ -23,10 +23,13 @@ export function stackName(text: string): string {
   return text;
 }
 
-export function stackNames(text: string): readonly string[] {
-  const names = text.split(',').map((name) => name.trim());
-  if (names.includes('')) throw new InvalidFlagValue('Name the stacks with commas between them, as in org,prod.');
-  return names;
+/** For a flag that takes names with commas between them, and can be repeated. */
+export function nameList(what: string, example: string) {
+  return (text: string, previous: readonly string[] = []): readonly string[] => {
+    const names = text.split(',').map((name) => name.trim());
+    if (names.includes('')) throw new InvalidFlagValue(`Name the ${what} with commas between them, as in ${example}.`);
+    return [...previous, ...names];
+  };
 }
 
 export function serviceAccounts(value: string): string {

@@ -1,5 +1,5 @@
 import { withoutPassword } from '../core/text/urls.ts';
-import { digest, parseDuration, serviceAccounts, stackName, stackNames, wholeNumber } from './flag-values.ts';
+import { digest, nameList, parseDuration, serviceAccounts, stackName, wholeNumber } from './flag-values.ts';
 
 export interface Flag<Value = unknown> {
   /** As commander reads it: `-q, --quiet`, `--stack <stack>`. */
@@ -49,7 +49,11 @@ const COMMON_FLAGS = {
   all: toggle('--all', 'every lasting stack that infra.yaml names, in one run'),
   stacks: {
     ...repeated('--stacks <a,b>', 'some of those stacks, with commas between them'),
-    parse: (text: string, previous: readonly string[] = []): readonly string[] => [...previous, ...stackNames(text)],
+    parse: nameList('stacks', 'org,prod'),
+  },
+  environments: {
+    ...repeated('--env <environment>', 'the stacks of this environment of infra.yaml (repeatable)'),
+    parse: nameList('environments', 'staging,prod'),
   },
   reconcile: oneOf(
     '--reconcile <mode>',
@@ -113,7 +117,7 @@ const COMMON_FLAGS = {
   policies: repeated('--policy <file|folder>', 'also hold to these policies, without exemptions (repeatable)'),
   rulesFrom: single(
     '--rules-from <file>',
-    "take policies, exempt and ephemeral from this infra.yaml, such as the main branch's",
+    "take policies, exempt, ephemeral and environments from this infra.yaml, such as the main branch's",
   ),
   maxAgeMs: single('--max-age <duration>', 'refuse a plan older than this', parseDuration),
 
@@ -234,7 +238,7 @@ export const LOG_FLAGS = ['eventlog', 'readEventlogs', 'skipInvalid'] as const;
 export const INPUT_FLAGS = ['sets', 'workloads', ...LOG_FLAGS] as const;
 const ACCESS_FLAGS = ['allowEndpoints', 'impersonate', 'yc'] as const;
 const STEP_FLAGS = ['stack', 'reconcile', 'targets', 'steps', 'excludes'] as const;
-export const STACKS_FLAGS = ['all', 'stacks'] as const;
+export const STACKS_FLAGS = ['all', 'stacks', 'environments'] as const;
 const RUN_FLAGS = ['timeoutMs', 'offline', 'emulator', 'parallelism', 'failFast', 'lockTimeoutMs'] as const;
 export const POLICY_FLAGS = ['policies', 'rulesFrom'] as const;
 /** Each lifts a safety check. A stored plan keeps them. */
@@ -410,7 +414,7 @@ export function flagWords(flags: Flags, ...names: readonly FlagName[]): readonly
   });
 }
 
-/** Whether the run is under `--all` or `--stacks`. */
-export function hasSeveralStacks({ all, stacks }: Flags): boolean {
-  return all || stacks.length > 0;
+/** Whether the run is under `--all`, `--stacks` or `--env`. */
+export function hasSeveralStacks({ all, stacks, environments }: Flags): boolean {
+  return all || stacks.length > 0 || environments.length > 0;
 }

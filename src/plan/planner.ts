@@ -7,6 +7,7 @@ import {
   awaitUpdatedUsers,
   deleteCollidingFirst,
   findLeavingResources,
+  orderEnvironments,
   removeOwnGrantsLast,
   schedulePrunes,
   warnOfOutages,
@@ -72,6 +73,8 @@ const PASSES: readonly Pass[] = [
   // A hold passes on along the order, so that must be known.
   keepNeededGrants,
   splitIntoPhases,
+  // It must know which removals are revocations.
+  orderEnvironments,
   // It must know each delete that a write waits for, and each grant that waits for an update.
   schedulePrunes,
   // It adds no wait that would form a cycle, so it must know all the others.

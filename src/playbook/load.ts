@@ -3,6 +3,7 @@ import type { ActionCatalogue, Catalogues } from '../core/steps/catalogue.ts';
 import type { NeededStacks } from '../core/steps/needs.ts';
 import { type GuardSpec, NO_GUARD, type PartialPlaybook, type Playbook, type Step } from '../core/steps/step.ts';
 import type { JsonObject } from '../core/values/value.ts';
+import { environmentOf } from './config/environments.ts';
 import type { ProjectConfig } from './config/project.ts';
 import { entryOfStack } from './config/stacks.ts';
 import {
@@ -148,11 +149,16 @@ async function readSources(file: ParsedFile, source: PlanSource, settings: LoadS
   return { file, written, settings, variables, used, dataFiles: read?.files };
 }
 
-/** `infra.stack` is the stack of a step that sets none. It is undefined if there is no such stack. */
+/** `infra.stack` is the stack of a step that sets none. It is undefined if there is none, and so is `infra.environment`. */
 function infraVariable(defaults: MapNode | null, settings: LoadSettings): JsonObject {
   const stated = scalarOf(child(mergeDefaults(settings.project?.defaults ?? null, defaults), 'stack'));
   const stack = stated == null || isTemplate(String(stated)) ? (settings.stack ?? null) : String(stated);
-  return { ...(stack !== null && { stack }), ephemeral: settingsOf(settings, stack)?.isEphemeral === true };
+  const environment = environmentIn(settings, stack)?.name;
+  return {
+    ...(stack !== null && { stack }),
+    ...(environment !== undefined && { environment }),
+    ephemeral: settingsOf(settings, stack)?.isEphemeral === true,
+  };
 }
 
 function needsVariable(settings: LoadSettings): Needs | undefined {
@@ -162,6 +168,15 @@ function needsVariable(settings: LoadSettings): Needs | undefined {
 
 function settingsOf({ project }: LoadSettings, stack: string | null = null) {
   return project == null || stack === null ? null : entryOfStack(project.stacks, stack);
+}
+
+function environmentIn({ project }: LoadSettings, stack: string | null) {
+  return project == null || stack === null ? null : environmentOf(project, stack);
+}
+
+/** The guards of a stack and of its environment. */
+function guardsOfStack(settings: LoadSettings, stack: string | null = null) {
+  return [settingsOf(settings, stack), environmentIn(settings, stack)].flatMap((level) => level?.guard ?? []);
 }
 
 function hasOwnName({ file, written: { name, root } }: Unrendered, others: readonly Unrendered[]): boolean {
@@ -216,7 +231,7 @@ function openPlaybook(playbook: Unrendered, compiler: TemplateCompiler, shared: 
   const guards = [
     readGuard(written.defaults, 'defaults', findings),
     readGuard(project?.defaults ?? null, 'defaults of infra.yaml', findings),
-    settingsOf(playbook.settings, playbook.settings.stack)?.guard,
+    ...guardsOfStack(playbook.settings, playbook.settings.stack),
     project?.guard,
     callerGuard && { source: 'the caller', spec: callerGuard, node: null },
   ];
@@ -276,12 +291,12 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
   return { playbook, partial: null, diagnostics, data: open.dataFiles, modules: open.used?.files, scope: context };
 }
 
-/** A step that names its own stack is under that stack's guard too. */
+/** A step that names its own stack is under that stack's guards too. */
 function withStackGuard(step: Step, { settings, file, written }: OpenPlaybook): Step {
-  const level = step.stack === settings.stack ? null : settingsOf(settings, step.stack)?.guard;
-  if (level == null) return step;
+  const levels = step.stack === settings.stack ? [] : guardsOfStack(settings, step.stack);
+  if (levels.length === 0) return step;
   const own = step.guard === null ? [] : [{ source: 'the step', spec: step.guard, node: null }];
-  return { ...step, guard: addGuards([level, ...own], step.address, written.root, file.findings) };
+  return { ...step, guard: addGuards([...levels, ...own], step.address, written.root, file.findings) };
 }
 
 function partialOf(built: readonly Step[], open: OpenPlaybook, tokens: StepTokens): PartialPlaybook {

@@ -22,6 +22,7 @@ const SURFACE = [
   'version.ts',
   // infra.yaml, for `ci`, `init`, `emulator` and `completion`.
   'workspace/configuration.ts',
+  'workspace/selected-names.ts',
   'workspace/workspace.ts',
   // The providers' offline knowledge, for `explain`, `schema`, `completion` and the pictures.
   'wiring/catalogues.ts',

@@ -11,7 +11,7 @@ export const command: CommandSpec = {
   operands: [
     [
       '[playbook...]',
-      'the playbooks; without any, those of --stack, --all or --stacks, else the stored plan of the digest',
+      'the playbooks; without any, those of --stack, --all, --stacks or --env, else the stored plan of the digest',
     ],
   ],
   flags: [...METHOD_FLAGS.apply, ...PLAN_OUTPUT_FLAGS, 'out'],

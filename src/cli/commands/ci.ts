@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { failure } from '../../core/diagnostics.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import type { ExitCode } from '../../library/exit-codes.ts';
-import { type Flags, flagWords, hasSeveralStacks, reworded } from '../../library/flags.ts';
+import { type Flags, flagWords, hasSeveralStacks, reworded, STACKS_FLAGS } from '../../library/flags.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import type { Host } from '../host/host.ts';
 import type { JobRunner } from './ci/job.ts';
@@ -21,6 +21,7 @@ export const command: CommandSpec = {
     reworded('stack', 'a stack of infra.yaml, which also names the comment and the issue'),
     reworded('all', 'every lasting stack of infra.yaml, with one comment and one digest'),
     reworded('stacks', 'these stacks of infra.yaml, with one comment and one digest'),
+    reworded('environments', "this environment's stacks, with one comment and one digest"),
     'name',
     reworded('confirm', 'apply: this digest, instead of the one on the merged pull request'),
     reworded('color', 'no colour'),
@@ -28,6 +29,7 @@ export const command: CommandSpec = {
   examples: [
     'infra ci plan --stack prod -- --prune',
     'infra ci plan --stacks org,prod -- --prune',
+    'infra ci plan --env staging -- --prune',
     'infra ci apply --name prod -- prod.yaml --prune',
     'infra ci preview',
   ],
@@ -37,7 +39,7 @@ export const command: CommandSpec = {
 async function ci(invocation: Invocation): Promise<ExitCode> {
   const { host, flags } = invocation;
   const [verb = '', ...given] = invocation.operands;
-  const words = [...given, ...flagWords(flags, 'stack', 'all', 'stacks')];
+  const words = [...given, ...flagWords(flags, 'stack', ...STACKS_FLAGS)];
   const name = flags.name ?? defaultName(flags);
   if (!/^\w[\w./-]{0,99}$/.test(name))
     throw failure('USAGE', '--name takes letters, digits, dots, slashes and hyphens.');
@@ -46,14 +48,18 @@ async function ci(invocation: Invocation): Promise<ExitCode> {
   if (flags.confirm !== null && verb !== 'apply')
     throw failure('USAGE', `--confirm is for infra ci apply, not for ${verb}.`);
   if (hasSeveralStacks(flags) && (verb === 'preview' || verb === 'destroy'))
-    throw failure('USAGE', `infra ci ${verb} is for the one stack of a pull request.`, 'leave --all and --stacks out');
+    throw failure(
+      'USAGE',
+      `infra ci ${verb} is for the one stack of a pull request.`,
+      'leave --all, --stacks and --env out',
+    );
   return runJob({ host, flags, name, words, runner: runnerOf(invocation) }, verb);
 }
 
 /** The plan job and the apply job must get the same name, in whatever order they list their stacks. */
-function defaultName({ stack, all, stacks }: Flags): string {
-  if (stacks.length === 0) return stack ?? (all ? 'all' : 'default');
-  const name = stacks.toSorted().join('/');
+function defaultName({ stack, all, stacks, environments }: Flags): string {
+  if (stacks.length + environments.length === 0) return stack ?? (all ? 'all' : 'default');
+  const name = [...environments.toSorted(), ...stacks.toSorted()].join('/');
   return name.length <= 100 ? name : `${name.slice(0, 80)}/${sha256Hex(name).slice(0, 12)}`;
 }
 

@@ -15,6 +15,7 @@ export const command: CommandSpec = {
     'stack',
     reworded('all', 'draw every lasting stack that infra.yaml names, and their needs'),
     'stacks',
+    'environments',
     'targets',
     'steps',
     'excludes',

@@ -14,6 +14,7 @@ export const command: CommandSpec = {
     'infra plan org/*.yaml',
     'infra plan --stack prod',
     'infra plan --all',
+    'infra plan --env staging',
     'infra plan org.yaml --preflight',
     'infra plan org.yaml --revert',
     'infra plan org.yaml --emulator --out json=plan.json',

@@ -12,6 +12,10 @@ export const BLOCK_REASONS = {
     explanation: 'Another step has failed, under `--fail-fast` or in a stack that is rolled back.',
     remedy: 'Fix that step, and run the same command again.',
   },
+  earlier_environment: {
+    explanation: "A step has not succeeded in an environment that `after` puts before this step's.",
+    remedy: 'Fix that step, and apply again. `--env` with only the later environment does not look at it.',
+  },
   unknown_value: {
     explanation: "The step's name, parent or another input is still unknown.",
     remedy: 'Apply the step that gives the value, and plan again.',

@@ -31,7 +31,7 @@ export const COMMAND_LINE = {
   ),
   CONFIG_UNUSED: warn(
     'An infra.yaml is not used',
-    'A run uses only the infra.yaml that is nearest to its playbook. The run goes on without the policies, guard and settings of the other infra.yaml that the message names.',
+    'A run uses only the infra.yaml that is nearest to its playbook. The run goes on without the policies, guard and settings of the other infra.yaml that the message names. The code is also given if `--rules-from` keeps a stack in its former environment.',
   ),
   FILE_UNREADABLE: entry(
     'usage',

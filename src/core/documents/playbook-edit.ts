@@ -17,6 +17,8 @@ export interface EditedValue {
   readonly leftAlone: EditObstacle | null;
   /** If the value is left alone as `shared`: the other stacks of infra.yaml that read it too, by name or pattern. */
   readonly sharedWith: readonly string[];
+  /** The value is a variable, but the stack shares each workload file that could override it. */
+  readonly lacksOwnFile?: boolean;
   readonly dangers: readonly DescribedDanger[];
   /** No step declares the field, so no apply reverts it. Not part of the JSON. */
   readonly isUndeclared?: boolean;

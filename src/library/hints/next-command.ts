@@ -80,7 +80,7 @@ function completeCommand(run: HintContext, { verb, words: given }: Command): Com
   return { verb, words: [...words, ...contextWords(run, verb, hasOperand || hasOwnStacks)] };
 }
 
-const STACK_WORDS: readonly Word[] = ['--stack', '--stacks', '--all'];
+const STACK_WORDS: readonly Word[] = ['--stack', '--stacks', '--env', '--all'];
 
 /** `recover` stays in one stack: the run's, unless the words start with `--stack <stack>`. */
 function recoverWords(run: HintContext, given: readonly Word[]): readonly Word[] {

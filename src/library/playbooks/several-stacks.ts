@@ -104,6 +104,7 @@ class StackLoader {
       await this.#loadWave(wave);
       if (run !== null) await this.#deferUnplannable(run, wave);
     }
+    this.#deferLaterEnvironments();
     const loaded = this.#joined();
     const readers =
       this.#isPlanning && this.#loaded.size > 1 ? usersOfReads(loaded.playbook, this.#call.catalogues) : [];
@@ -143,6 +144,18 @@ class StackLoader {
       if (need !== undefined) this.#deferred.set(stack, `It needs the stack ${need}, which is deferred.`);
     }
     return open.filter((stack) => this.#selectedNeeds(stack).every((one) => this.#loaded.has(one)));
+  }
+
+  /** A deferred stack has not succeeded, so the environments after its own wait too. An offline plan applies nothing. */
+  #deferLaterEnvironments(): void {
+    if (this.#options.offline) return;
+    for (const [stack] of this.#inOrder()) {
+      const earlier = settingsOfStack(this.#selected.config, stack)?.earlier ?? [];
+      const awaited = [...earlier, ...this.#selectedNeeds(stack)].find((one) => this.#deferred.has(one));
+      if (awaited === undefined) continue;
+      this.#deferred.set(stack, `It comes after the stack ${awaited}, which is deferred.`);
+      this.#loaded.delete(stack);
+    }
   }
 
   /** Only `plan` and `apply` compute outputs. Under any other command, each stack reads the log, as it would alone. */

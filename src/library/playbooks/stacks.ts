@@ -49,9 +49,9 @@ export async function inStack<Given extends Call>(call: Given): Promise<Given> {
 }
 
 function refuseFlagsOfOneStack({ flags, playbooks }: Call): void {
-  const [word] = flagWords(flags, ...STACKS_FLAGS);
-  if (flags.all && flags.stacks.length > 0)
-    throw failure('USAGE', '--all and --stacks both select stacks.', 'give only one of the two');
+  const [word, second] = flagWords(flags, ...STACKS_FLAGS);
+  if (flags.all && second !== undefined)
+    throw failure('USAGE', `--all and ${second} both select stacks.`, 'give only one of the two');
   if (playbooks.length > 0)
     throw failure('USAGE', `${word} takes the playbooks of each stack from infra.yaml.`, 'leave the playbooks out');
   const given = (...names: readonly (keyof typeof flags)[]) => names.flatMap((name) => flagWords(flags, name)[0] ?? []);
@@ -110,7 +110,8 @@ export async function stackWorkloads(cwd: string, { file, selected }: Configurat
   for (const pattern of selected.workloads) {
     const found = await expandGlobs(dirname(file), [pattern]);
     if (found.length === 0) {
-      const detail = `In the workload of stack ${selected.name} in infra.yaml, "${pattern}" matches no file.`;
+      const or = selected.environment === null ? '' : ` or its environment ${selected.environment}`;
+      const detail = `In the workload of stack ${selected.name}${or} in infra.yaml, "${pattern}" matches no file.`;
       throw failure('CONFIG_INVALID', detail, 'correct the entry; a symbolic link is not followed');
     }
     paths.push(...found.map((path) => relative(cwd, join(dirname(file), path))));

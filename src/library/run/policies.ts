@@ -1,7 +1,8 @@
-// The policies of a run: those of `--policy`, of infra.yaml, and of its stacks.
+// The policies of a run: those of `--policy`, of infra.yaml, and of its stacks and their environments.
 import { dirname } from 'node:path';
 import { type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import type { Policies } from '../../core/policies/findings.ts';
+import { environmentOf } from '../../playbook/config/environments.ts';
 import type { Exemption, ProjectConfig } from '../../playbook/config/project.ts';
 import { entryOfStack } from '../../playbook/config/stacks.ts';
 import { readTime } from '../../playbook/syntax/scalars.ts';
@@ -21,10 +22,11 @@ export interface OpenedPolicies {
 export async function openPolicies(
   call: Call,
   config: Configuration,
-  stacks: readonly string[],
+  names: readonly string[],
 ): Promise<OpenedPolicies> {
   const { host, flags } = call;
   const { project, rules } = config;
+  const stacks = [...new Set(names)].map((name) => ({ name, environment: project && environmentOf(project, name) }));
   const hasPolicies = (one: ProjectConfig | null) =>
     [null, ...stacks].some((stack) => patternsOf(one, stack).length > 0);
   if (flags.policies.length === 0 && !hasPolicies(rules) && !hasPolicies(project))
@@ -65,7 +67,7 @@ export async function openPolicies(
 
 /** Null if a file is missing or broken: that stops only the runs of its own stack. */
 async function readEveryStack(sources: PolicySources, project: ProjectConfig | null) {
-  const levels = project === null ? [] : [project, ...project.stacks.values()];
+  const levels = project === null ? [] : [project, ...project.stacks.values(), ...project.environments.values()];
   const all: Policy[] = [];
   try {
     for (const pattern of new Set(levels.flatMap(({ policies }) => policies)))
@@ -78,14 +80,22 @@ async function readEveryStack(sources: PolicySources, project: ProjectConfig | n
   }
 }
 
-/** Null: those of the top level. */
-function patternsOf(project: ProjectConfig | null, stack: string | null): readonly string[] {
-  if (project === null) return [];
-  return stack === null ? project.policies : (entryOfStack(project.stacks, stack)?.policies ?? []);
+/** A stack of the run. Its environment's name is the same for both files of a run under `--rules-from`. */
+interface RunStack {
+  readonly name: string;
+  readonly environment: { readonly name: string } | null;
 }
 
-async function readProject(sources: PolicySources, project: ProjectConfig | null, stacks: readonly string[]) {
-  const read = async (stack: string | null) => {
+/** Null: those of the top level. */
+function patternsOf(project: ProjectConfig | null, stack: RunStack | null): readonly string[] {
+  if (project === null) return [];
+  if (stack === null) return project.policies;
+  const levels = [project.environments.get(stack.environment?.name ?? ''), entryOfStack(project.stacks, stack.name)];
+  return [...new Set(levels.flatMap((level) => level?.policies ?? []))];
+}
+
+async function readProject(sources: PolicySources, project: ProjectConfig | null, stacks: readonly RunStack[]) {
+  const read = async (stack: RunStack | null) => {
     const policies: Policy[] = [];
     for (const pattern of patternsOf(project, stack))
       policies.push(...(await sources.ofPattern(pattern, dirname(project?.path ?? ''))));
@@ -93,7 +103,7 @@ async function readProject(sources: PolicySources, project: ProjectConfig | null
   };
   const ofProject = await read(null);
   const ofStacks = new Map<string, readonly Policy[]>();
-  for (const stack of new Set(stacks)) ofStacks.set(stack, await read(stack));
+  for (const stack of stacks) ofStacks.set(stack.name, await read(stack));
   return { ofProject, ofStacks, all: [...ofProject, ...[...ofStacks.values()].flat()] };
 }
 

@@ -7,6 +7,7 @@ import { type Json, type JsonObject, once } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { type CallerConfig, loadCallerConfig, NO_CALLER_CONFIG } from '../../playbook/config/caller.ts';
 import type { ConfigResult } from '../../playbook/config/config-file.ts';
+import { cycleIn, layoutUnder } from '../../playbook/config/environments.ts';
 import { CONFIG_NAME, type DriftIgnore, loadProjectConfig, type ProjectConfig } from '../../playbook/config/project.ts';
 import { entryOfStack, type StackSettings } from '../../playbook/config/stacks.ts';
 import { expandGlobs } from '../../playbook/files/globs.ts';
@@ -60,8 +61,9 @@ export async function readConfiguration(
   const { config: rules, diagnostics } =
     flags.rulesFrom === null ? { ...project, diagnostics: [] } : await readRules(host, flags.rulesFrom);
   const own = project.config === rules ? rules : project.config && withEphemeralOf(rules, project.config);
-  const combined = combine(host.env, own, caller.config ?? NO_CALLER_CONFIG);
-  const config = { ...combined, rules, notices: [...notices, ...diagnostics] };
+  const placed = own && rules && own !== rules ? withEnvironmentsOf(rules, own) : { project: own, warnings: [] };
+  const combined = combine(host.env, placed.project, caller.config ?? NO_CALLER_CONFIG);
+  const config = { ...combined, rules, notices: [...notices, ...diagnostics, ...placed.warnings] };
   return selectStack(config, flags.stack ?? config.stack);
 }
 
@@ -91,6 +93,23 @@ function withEphemeralOf(rules: ProjectConfig | null, project: ProjectConfig): P
     if (fallback?.isEphemeral === true) stacks.set(name, { ...fallback, isEphemeral: false });
   }
   return { ...project, stacks };
+}
+
+/** Warns of each stack that the change moves into or out of an environment. Throws DiagnosticError. */
+function withEnvironmentsOf(rules: ProjectConfig, proposed: ProjectConfig) {
+  const project = { ...proposed, ...layoutUnder(rules, proposed) };
+  const cycle = cycleIn(project);
+  if (cycle !== null) {
+    const hint = 'change the environments in one pull request, and the needs in the next';
+    throw failure('CONFIG_INVALID', `With the environments of --rules-from: ${cycle.detail}`, hint);
+  }
+  const warnings = [...project.stacks].flatMap(([stack, { environment }]) => {
+    if (environment === proposed.stacks.get(stack)?.environment) return [];
+    const place = environment === null ? 'no environment' : `the environment ${environment}`;
+    const detail = `The stack ${stack} stays in ${place}, because --rules-from supplies each environment's stacks.`;
+    return diagnostic('CONFIG_UNUSED', detail, { hint: 'merge this change; the next plan has the new place' });
+  });
+  return { project, warnings };
 }
 
 /** The configuration of a run in this stack. */

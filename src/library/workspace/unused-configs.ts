@@ -96,7 +96,8 @@ async function hasRules(path: string): Promise<boolean> {
   const tree = readYaml(file.text, path, new Findings());
   if (tree === null) return /^(policies|guard):/m.test(file.text);
   const root = objectOf(literalValue(tree));
-  const levels = 'workflow' in root ? [] : [root, ...Object.values(objectOf(root['stacks'])).map(objectOf)];
+  const entries = ['stacks', 'environments'].flatMap((key) => Object.values(objectOf(root[key])).map(objectOf));
+  const levels = 'workflow' in root ? [] : [root, ...entries];
   return levels.some(({ policies, guard = null }) => guard !== null || listOf(policies).length > 0);
 }
 

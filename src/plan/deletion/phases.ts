@@ -1,12 +1,14 @@
 // An apply has two phases: first it creates and updates, then it removes. This file says which removals wait for which
-// steps, and apply/phases.ts lets them go.
+// steps, and apply/phases.ts lets them go. The writes of a later environment wait for phase one in the same way.
 
 import { advice, type Hint, infra, PLAYBOOK } from '../../core/advice.ts';
+import { blockedBy, type Diagnostic, failure } from '../../core/diagnostics.ts';
+import { hasPendingWrite, isPending } from '../../core/documents/plan.ts';
 import { append, closureOf, type Edges, groupBy, reversed } from '../../core/graph.ts';
 import { stackName } from '../../core/log/fold.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { phrase } from '../../core/steps/phrases.ts';
-import { displayObject, lazily } from '../../core/values/value.ts';
+import { displayObject, lazily, once } from '../../core/values/value.ts';
 import type { ResourceKey } from '../../ownership/identity.ts';
 import { STATED, type User } from '../../ownership/uses.ts';
 import type { Planning } from '../context.ts';
@@ -25,7 +27,7 @@ import { PlannedRemovals, removesResource, resourceOfStep, sendsDelete } from '.
  */
 export function awaitPhaseOne(context: Planning, runs: readonly StepRun[]): ReadonlyMap<StepRun, RemovalHold> {
   const holds = new Map<StepRun, RemovalHold>();
-  const steps = runs.filter(({ kind, item, held }) => kind !== 'delete' && item.held === null && held === null);
+  const steps = runs.filter(mustSucceed);
   if (steps.length === 0) return holds;
   const waiting = phaseTwo(context, runs);
   // A step without a write may depend on a delete, and so can't come before it.
@@ -42,6 +44,64 @@ export function awaitPhaseOne(context: Planning, runs: readonly StepRun[]): Read
     }
   }
   return holds;
+}
+
+function mustSucceed({ kind, item, held }: StepRun): boolean {
+  return kind !== 'delete' && item.held === null && held === null;
+}
+
+/**
+ * Makes the work of each environment wait for phase one of the environments that `after` puts before it. Revocations
+ * don't wait. Returns a warning for each blocked step that stops an environment. Throws DiagnosticError (CYCLE).
+ */
+export function awaitEarlierEnvironments({ ports }: Planning, runs: readonly StepRun[]): readonly Diagnostic[] {
+  const earlierThan = once((stack: string) => ports.earlierStacks?.(stack) ?? []);
+  const ordered = runs.filter((run) => earlierThan(run.stack).length > 0 && isPending(run));
+  if (ordered.length === 0) return [];
+  const early = neededByWrites(runs);
+  const isRevocation = ({ kind, item, address }: StepRun) =>
+    kind === 'delete' && isAccess(item) && item.phaseOne === undefined && !early.has(address);
+  const removals = runs.filter(({ item }) => item.phaseOne !== undefined);
+  const work = ordered.filter((run) => !isRevocation(run));
+  const blocked = new Set<StepRun>();
+  for (const [stacks, waiting] of groupBy(work, (run) => earlierThan(run.stack))) {
+    const steps = runs.filter((run) => mustSucceed(run) && stacks.includes(run.stack));
+    refuseBackwardNeed(steps, waiting.filter(hasPendingWrite), runs);
+    const gated = waiting.filter(notNeededBy(steps, runs));
+    // A step without a write may depend on one that waits, and so can't come before it.
+    const later = stepsAfter([...gated, ...removals], runs);
+    const earlierPhase = steps.map(({ address }) => address).filter((address) => !later.has(address));
+    for (const run of earlierPhase.length === 0 ? [] : gated)
+      run.item = { ...run.item, earlierPhase, sharedAfter: [...(run.item.sharedAfter ?? []), earlierPhase] };
+    const first = steps.find(({ change }) => change === 'blocked');
+    if (first !== undefined) blocked.add(first);
+  }
+  return [...blocked].map(({ address }) => {
+    const detail = `The apply won't start the writes of later environments, because ${address} is blocked.`;
+    return { ...blockedBy('earlier_environment', detail, { hint: wayPastEnvironment(address) }), severity: 'warning' };
+  });
+}
+
+/** A claim sends no request, so it may go ahead of an earlier environment's write that depends on its resource. */
+function notNeededBy(steps: readonly StepRun[], runs: readonly StepRun[]) {
+  const writes = steps.filter(hasPendingWrite).map(({ address }) => address);
+  const needed = closureOf(writes, graphOf(runs.map(({ item }) => item)));
+  return ({ address }: StepRun) => !needed.has(address);
+}
+
+/** Throws DiagnosticError (CYCLE) if a write of an earlier environment needs one of these later writes first. */
+function refuseBackwardNeed(earlier: readonly StepRun[], writes: readonly StepRun[], runs: readonly StepRun[]): void {
+  const later = stepsAfter(writes, runs);
+  const user = earlier.find((run) => hasPendingWrite(run) && later.has(run.address));
+  if (user === undefined) return;
+  const needed = closureOf([user.address], graphOf(runs.map(({ item }) => item)));
+  const write = writes.find(({ address }) => needed.has(address))?.address;
+  const detail = `${user.address} needs ${write} first, but after in infra.yaml puts that step's environment later.`;
+  throw failure('CYCLE', detail, `Apply one --env at a time, or move ${write} to a stack that is in no environment.`);
+}
+
+export function wayPastEnvironment(broken: string): string {
+  return `Fix ${broken}, and apply again. To go on without it, select only the later environment with --env.`;
 }
 
 /** Phase one of a stack has its own steps, and those of the selected stacks that need it. */

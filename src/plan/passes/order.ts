@@ -4,6 +4,7 @@ import { pruneGrantsAfterReplacements } from '../decide/replacement.ts';
 import { findCollisions, leavingResources } from '../deletion/collisions.ts';
 import { resolveCollisions } from '../deletion/delete-first.ts';
 import { awaitOtherUsers, awaitRunningUsers } from '../deletion/ended-uses.ts';
+import { awaitEarlierEnvironments } from '../deletion/phases.ts';
 import { warnOfIdleSuccessors } from '../deletion/warm-up.ts';
 import type { PlanDraft } from '../draft.ts';
 import { isConverging } from '../prepare/prepare.ts';
@@ -39,6 +40,11 @@ export async function deleteCollidingFirst(draft: PlanDraft): Promise<void> {
 export function awaitUpdatedUsers({ context, runs }: PlanDraft): void {
   awaitRunningUsers(context, runs, 'ensure');
   awaitOtherUsers(context, runs);
+}
+
+/** Makes the writes of each environment wait for phase one of the environments before it. Throws DiagnosticError. */
+export function orderEnvironments({ context, runs, diagnostics }: PlanDraft): void {
+  if (isConverging(context.prepared)) diagnostics.push(...awaitEarlierEnvironments(context, runs));
 }
 
 /**

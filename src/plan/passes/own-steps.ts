@@ -44,8 +44,13 @@ function asManaged({ item, urn, desired }: StepRun, ownership: Ownership) {
 /** Lets the steps of several stacks for one resource run one after the other, if they may share it. */
 export function orderSharedSteps({ own, context: { ownership, prepared, ports } }: PlanDraft): void {
   if (prepared.playbook.selectedStacks === undefined) return;
+  const stacks = [...prepared.playbook.selectedStacks];
+  const runs = own.filter(({ item }) => item.held === null);
+  // The step of an earlier environment does the work, because the later one's waits for it.
+  if (stacks.some((stack) => ports.earlierStacks?.(stack).length))
+    runs.sort((a, b) => stacks.indexOf(a.stack) - stacks.indexOf(b.stack));
   const sharing = new Map<string, readonly StepRun[]>();
-  for (const run of own.filter(({ item }) => item.held === null)) {
+  for (const run of runs) {
     const { urn, futureUrn } = asManaged(run, ownership);
     const name = urn ?? futureUrn;
     if (name === null) continue;

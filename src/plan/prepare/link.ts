@@ -48,6 +48,8 @@ export interface PreparedStep extends LinkedStep {
   readonly awaits?: readonly string[];
   /** For a removal: the list in `sharedAfter` whose steps must all have succeeded, and be ready. */
   readonly phaseOne?: readonly string[];
+  /** For a write: the same for phase one of the environments that go before its own. */
+  readonly earlierPhase?: readonly string[];
   /** The address in `after` of another selected stack's step for the same resource. */
   readonly sharesWith?: string;
   readonly verdict: IntendedVerdict | null;

@@ -14,6 +14,7 @@ import { lacksLogicalId, withLoggedKeys } from '../../ownership/keys.ts';
 import { withReleasedUrns } from '../../ownership/released-urns.ts';
 import type { EnginePorts, VerbOptions } from '../ports.ts';
 import { cycles, duplicateUrns, impossibleReferences, refusedAuthorities } from './checks.ts';
+import { withoutLaterEnvironments } from './environment-order.ts';
 import { graphOf, type Linked, type LinkRequest, linkSteps, nodeOf, type PreparedStep, whyHeld } from './link.ts';
 import { outputAsStep } from './outputs.ts';
 import { inputDiagnostic } from './references.ts';
@@ -43,7 +44,7 @@ export interface Prepared extends LinkRequest {
  * the mistakes.
  */
 export function prepare(
-  { catalogues }: Pick<EnginePorts, 'catalogues'>,
+  { catalogues, earlierStacks }: Pick<EnginePorts, 'catalogues' | 'earlierStacks'>,
   playbook: Playbook,
   options: VerbOptions,
   verb: Prepared['verb'],
@@ -51,10 +52,11 @@ export function prepare(
   const request = { catalogues, options, verb };
   const runnable = playbook.steps.filter((step) => step.skip === null);
   const linked = linkSteps(request, runnable, playbook.name);
+  const items = isConverging(request) ? withoutLaterEnvironments(linked.items, earlierStacks) : linked.items;
   const declared =
     playbook.selectedStacks === undefined
-      ? withPlaybookStacks(linked.items, playbook, options)
-      : withoutStrangersGrants(linked.items, playbook, request);
+      ? withPlaybookStacks(items, playbook, options)
+      : withoutStrangersGrants(items, playbook, request);
   const addresses = new Set(runnable.map(({ address }) => address));
   const unlinked = (step: Step) => ({
     ...nodeOf(step, undefined, addresses),

@@ -13,7 +13,8 @@ import { MAPPING } from '../syntax/value-types.ts';
 import { optional, type ValuesOf, valueType } from '../yaml/key-table.ts';
 import { child, entryOf, type MapNode } from '../yaml/tree.ts';
 import { ConfigFile, type ConfigResult, someText, textThat, unreadableConfig } from './config-file.ts';
-import { GLOBS, readStacks, STACKS, type StackSettings, SWITCH } from './stacks.ts';
+import { ENVIRONMENTS, readLayout, type StackLayout } from './environments.ts';
+import { GLOBS, readStacks, STACKS, SWITCH } from './stacks.ts';
 
 export const CONFIG_NAME = 'infra.yaml';
 
@@ -34,15 +35,13 @@ export interface Exemption extends Omit<DriftIgnore, 'field'> {
 }
 
 /** infra.yaml. It may be untrusted, so it can't choose credentials. */
-export interface ProjectConfig {
+export interface ProjectConfig extends StackLayout {
   /** Absolute. */
   readonly path: string;
   /** The folder that `.infra` and relative paths belong to; absolute. */
   readonly folder: string;
   readonly playbooks: readonly string[];
   readonly stack: string | null;
-  /** By name or pattern. */
-  readonly stacks: ReadonlyMap<string, StackSettings>;
   /** No stack changes or claims another stack's resource without `--take-over`. */
   readonly isExclusive: boolean;
   readonly defaults: MapNode | null;
@@ -108,7 +107,11 @@ const EXEMPTIONS = valueType('a list', () => z.array(z.strictObject({ policy: so
 export const PROJECT_KEYS = {
   playbooks: optional(GLOBS, "The repository's playbooks: `[org/*.yaml]`."),
   stack: optional(TEXT, 'The stack for steps that set none.'),
-  stacks: optional(STACKS, 'The environments, by name or pattern: `{ prod: { workload: [envs/prod.yaml] } }`.'),
+  stacks: optional(STACKS, 'The stacks, by name or pattern: `{ prod: { workload: [envs/prod.yaml] } }`.'),
+  environments: optional(
+    ENVIRONMENTS,
+    'Groups of stacks, in an order: `{ prod: { stacks: ["prod-*"], after: [staging] } }`.',
+  ),
   exclusive: optional(SWITCH, "`true`: no stack changes another stack's resource without `--take-over`."),
   defaults: optional(MAPPING, 'Tool keys for every playbook, except `auth` and `endpoint`.'),
   ignore: optional(IGNORES, 'Drift to ignore: `[{ urn, field, reason, until }]`.'),
@@ -130,7 +133,7 @@ export async function parseProjectConfig(path: string, text: string): Promise<Co
     folder: dirname(path),
     playbooks: file.setting('playbooks') ?? [],
     stack: file.setting('stack'),
-    stacks: readStacks(file),
+    ...readLayout(file, readStacks(file)),
     isExclusive: file.setting('exclusive') ?? false,
     defaults: readDefaults(file),
     ignore: readIgnores(file),

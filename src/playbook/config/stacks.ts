@@ -14,6 +14,7 @@ import { type ConfigFile, someText } from './config-file.ts';
 export interface StackSettings {
   /** Null: those of the top level. */
   readonly playbooks: readonly string[] | null;
+  /** Those of its environment, and then its own. */
   readonly workloads: readonly string[];
   /** Hold beside the top level's. */
   readonly policies: readonly string[];
@@ -22,6 +23,9 @@ export interface StackSettings {
   readonly isEphemeral: boolean;
   /** The stacks whose outputs it reads, by the names that its templates use. */
   readonly needs: ReadonlyMap<string, string>;
+  readonly environment: string | null;
+  /** The stacks of the environments that go before its own, directly or through others. */
+  readonly earlier: readonly string[];
 }
 
 export const STACK_PATTERN = /^[\w*][\w.*-]{0,99}$/;
@@ -67,15 +71,21 @@ export function entryOfStack<Entry>(entries: ReadonlyMap<string, Entry>, stack: 
   return best?.[1] ?? null;
 }
 
-/** The named, lasting stacks, each after those that it needs, and otherwise sorted by name. */
+/** The named, lasting stacks, each after those that it needs and those of earlier environments, and otherwise sorted by name. */
 export function orderOfStacks(stacks: ReadonlyMap<string, StackSettings>): readonly string[] {
   const ordering = orderingOf(stacks);
   return ordering.kind === 'ordered' ? ordering.order : [];
 }
 
+export function cyclesOfStacks(stacks: ReadonlyMap<string, StackSettings>): readonly (readonly string[])[] {
+  const ordering = orderingOf(stacks);
+  return ordering.kind === 'cycles' ? ordering.cycles : [];
+}
+
 function orderingOf(stacks: ReadonlyMap<string, StackSettings>) {
   const lasting = new Map([...stacks].filter(([key, { isEphemeral }]) => !isPattern(key) && !isEphemeral));
-  const edgesOf = ({ needs }: StackSettings) => [...needs.values()].filter((stack) => lasting.has(stack));
+  const edgesOf = ({ needs, earlier }: StackSettings) =>
+    [...needs.values(), ...earlier].filter((stack) => lasting.has(stack));
   return topologicalOrder(new Map([...lasting].map(([name, settings]) => [name, edgesOf(settings)])));
 }
 
@@ -130,8 +140,7 @@ function checkNeeds({ root, findings }: ConfigFile<unknown>, stacks: ReadonlyMap
       if (problem !== null)
         findings.add('CONFIG_INVALID', `Stack ${name} needs ${problem.what}.`, node, { hint: problem.hint });
     }
-  const ordering = orderingOf(stacks);
-  for (const cycle of ordering.kind === 'cycles' ? ordering.cycles : []) {
+  for (const cycle of cyclesOfStacks(stacks)) {
     const place = needsOf(cycle[0] ?? '').find(({ stack }) => stack === cycle[1])?.node ?? null;
     const hint = 'move the resources that both need to a stack of their own';
     findings.add('CONFIG_INVALID', `Stacks need each other in a cycle: ${cycle.join(' -> ')}.`, place, { hint });
@@ -165,5 +174,7 @@ function readStack(file: ConfigFile<unknown>, what: string, map: MapNode): Stack
     guard: readGuard(map, `${what} of infra.yaml`, file.findings),
     isEphemeral: read('ephemeral', SWITCH.schema()) ?? false,
     needs: readNeeds(file, what, filled(map, 'needs')),
+    environment: null,
+    earlier: [],
   };
 }

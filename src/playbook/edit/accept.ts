@@ -29,6 +29,8 @@ interface Verdict {
   readonly obstacle: EditObstacle | null;
   /** The other stacks that read the value. */
   readonly sharedWith: readonly string[];
+  /** True if an override would have done, but the stack has no workload file that may take it. */
+  readonly lacksOwnFile: boolean;
 }
 
 export interface Acceptance<D extends StepDifference> {
@@ -50,6 +52,8 @@ export interface OtherStacks {
 
 export interface Editing extends Reader {
   readonly cwd: string;
+  /** The workload files of the stack's environment. */
+  readonly environmentFiles?: readonly string[];
   /** The other stacks that read one of these files. */
   othersReading(paths: readonly string[]): Promise<OtherStacks>;
 }
@@ -77,7 +81,7 @@ export async function acceptLiveValues<D extends StepDifference>(
     const attempt = attemptFor(difference, inputOf(difference.step), paths);
     return { difference, ...attempt, ...(isDisplaced(difference) && { proposal: 'not_written' as const }) };
   });
-  const { trial, made, readers } = await prove(editing, files, attempts);
+  const { trial, made, readers, homeless } = await prove(editing, files, attempts);
   const values = attempts.map((attempt): D & Verdict => {
     const { difference, proposal, source } = attempt;
     const [edit] = made.get(attempt)?.nodeEdits ?? [];
@@ -88,12 +92,13 @@ export async function acceptLiveValues<D extends StepDifference>(
       source: place === null ? placeOfField(step, path, inputOf(step)) : positionOf(place),
       obstacle: edit !== undefined ? null : typeof proposal === 'string' ? proposal : 'shared',
       sharedWith: edit !== undefined || typeof proposal === 'string' ? [] : readers(proposal),
+      lacksOwnFile: homeless.has(attempt),
     };
   });
   return { values, files: trial.filesWith([...made.values()]) };
 }
 
-/** Tries each edit in its place. If another stack reads that place, it tries an override for this stack. */
+/** Tries each edit in its place. If another stack reads that place, it tries an override for this stack or its environment. */
 async function prove(editing: Editing, files: readonly EditableFile[], attempts: readonly Attempt[]) {
   const proposed = new Map(attempts.flatMap((one) => (typeof one.proposal === 'string' ? [] : [[one, one.proposal]])));
   const workloads = editing.source.workloads.flatMap(({ path }) => files.find((file) => file.path === path) ?? []);
@@ -107,20 +112,27 @@ async function prove(editing: Editing, files: readonly EditableFile[], attempts:
   ];
   const made = new Map([...proposed].filter(([, one]) => !refused.has(one) && readers(one).length === 0));
 
-  const own = workloads.findLast(({ path }) => ![...loaded, ...unloaded].some((other) => other.files.includes(path)));
+  const isReadBy = (stacks: readonly Pick<UnloadedStack, 'files'>[], { path }: EditableFile) =>
+    stacks.some((other) => other.files.includes(path));
+  const own = workloads.findLast((file) => !isReadBy([...loaded, ...unloaded], file));
+  // The trial shows whether an override changes the environment's other stacks, so they must all load.
+  const home =
+    own ?? workloads.findLast((file) => editing.environmentFiles?.includes(file.path) && !isReadBy(unloaded, file));
   const shared = [...proposed].filter(([, proposal]) => readers(proposal).length > 0);
-  const tree = own === undefined || shared.length === 0 ? null : readYaml(own.text, own.path, new Findings());
-  if (tree === null) return { trial, made, readers };
+  const file = home ?? workloads.at(-1);
+  const tree = file === undefined || shared.length === 0 ? null : readYaml(file.text, file.path, new Findings());
   const overrides = shared.flatMap(([attempt, proposal]) => {
-    const nodeEdits = attempt.traces.flatMap(({ trace, edit }) => overrideOf(trace, edit, tree) ?? []);
+    const nodeEdits = attempt.traces.flatMap(({ trace, edit }) => (tree && overrideOf(trace, edit, tree)) ?? []);
     return nodeEdits.length === attempt.traces.length ? { attempt, override: { ...proposal, nodeEdits } } : [];
   });
+  const tried = home === undefined ? [] : overrides;
   const unproven = await trial.refusedAmong(
-    overrides.map(({ override }) => override),
+    tried.map(({ override }) => override),
     [...made.values()],
   );
-  for (const { attempt, override } of overrides) if (!unproven.has(override)) made.set(attempt, override);
-  return { trial, made, readers };
+  for (const { attempt, override } of tried) if (!unproven.has(override)) made.set(attempt, override);
+  const homeless = overrides.flatMap(({ attempt }) => (own === undefined && !made.has(attempt) ? attempt : []));
+  return { trial, made, readers, homeless: new Set(homeless) };
 }
 
 /** No edit adds a member to a map. A label that has left the playbook looks the same, but is pending. */

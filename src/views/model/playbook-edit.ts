@@ -63,16 +63,18 @@ function valueEntry(value: EditedValue): Entry {
   });
 }
 
-function whyLeftAlone({ sharedWith, accepted, isUndeclared }: EditedValue, obstacle: EditObstacle): string {
-  if (isUndeclared)
+function whyLeftAlone(value: EditedValue, obstacle: EditObstacle): string {
+  if (value.isUndeclared)
     return 'Once it is adopted, neither the playbook nor drift shows it. Declare it by hand to keep it in view.';
-  return sharedWith.length > 0 ? sharedWords(sharedWith, accepted) : WHY_LEFT_ALONE[obstacle];
+  return value.sharedWith.length > 0 ? sharedWords(value) : WHY_LEFT_ALONE[obstacle];
 }
 
-function sharedWords(stacks: readonly string[], accepted: EditedValue['accepted']): string {
+function sharedWords({ sharedWith: stacks, accepted, lacksOwnFile }: EditedValue): string {
   const names = escapeText(stacks.join(', '));
   if (accepted === null) return `Removing it would remove it for ${names} too.`;
   const readers = stacks.length === 1 ? `The stack ${names} reads` : `The stacks ${names} read`;
+  if (lacksOwnFile)
+    return `${readers} its source too, and this stack shares its workload files. Give it a workload file of its own, which then takes the override.`;
   return `${readers} its source too. Give this field a variable of its own, and set it in this stack's workload file.`;
 }
 

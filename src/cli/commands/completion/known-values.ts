@@ -11,6 +11,7 @@ import {
   selectStack,
   stackNames,
 } from '../../../library/workspace/configuration.ts';
+import { selectedNames } from '../../../library/workspace/selected-names.ts';
 import { workspaceOf } from '../../../library/workspace/workspace.ts';
 import { isPattern, orderOfStacks } from '../../../playbook/config/stacks.ts';
 import { expandGlobs } from '../../../playbook/files/globs.ts';
@@ -33,6 +34,7 @@ const SOURCES: Readonly<Record<string, Source>> = {
   '<address>': steps,
   '<stack>': stacks,
   '<a,b>': stackLists,
+  '<environment>': async (request) => [...((await workspaceFor(request)).config.project?.environments.keys() ?? [])],
   '<digest>': digests,
   '<service>': async () => (await googleNames()).services(),
   '<kind>': async ({ typed }) => (await googleNames()).listableKinds(typed),
@@ -113,14 +115,16 @@ async function stackLists(request: Request): Promise<readonly string[]> {
   );
 }
 
-/** Under `--all` and `--stacks`, an address starts with its stack. */
+/** Under `--all`, `--stacks` and `--env`, an address starts with its stack. */
 async function stepsOfStacks(request: Request): Promise<readonly string[]> {
   const { host, flags } = request;
   const { config } = await workspaceFor(request);
-  const selected = (await lastingStacks(request)).filter((stack) => flags.all || flags.stacks.includes(stack));
+  const selected = selectedNames(flags, config);
   const ofStack = async (stack: string) => {
     const operands = await configuredPaths(host.cwd, selectStack(config, stack));
-    const own = await orNone(steps({ ...request, operands, flags: { ...flags, all: false, stacks: [] } }));
+    const own = await orNone(
+      steps({ ...request, operands, flags: { ...flags, all: false, stacks: [], environments: [] } }),
+    );
     return own.map((address) => `${stack}:${address}`);
   };
   return (await Promise.all(selected.map(ofStack))).flat();

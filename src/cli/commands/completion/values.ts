@@ -19,12 +19,14 @@ function listedIn(placeholder: string, help: string): readonly string[] | undefi
 
 function requestOf({ host, flags }: Invocation, { operands, given, typed }: Line) {
   const last = (flag: string) => given.get(flag)?.at(-1) ?? null;
+  const names = (flag: string) => (given.get(flag) ?? []).flatMap((list) => list.split(','));
   const onLine = {
     config: last('--config'),
     eventlog: last('--eventlog'),
     emulator: given.has('--emulator'),
     all: given.has('--all'),
-    stacks: (given.get('--stacks') ?? []).flatMap((names) => names.split(',')),
+    stacks: names('--stacks'),
+    environments: names('--env'),
   };
   return { host, operands, typed, flags: { ...flags, ...onLine } };
 }

@@ -26,7 +26,8 @@ export async function explainPolicies(cwd: string, subject: string) {
 /** Among those of infra.yaml, of all its stacks, and of the baseline. */
 async function policiesNamed(sources: PolicySources, cwd: string, name: string): Promise<readonly Policy[]> {
   const { config } = await loadProjectConfig({ cwd, playbook: null, override: null });
-  const patterns = [config, ...(config?.stacks.values() ?? [])].flatMap((level) => level?.policies ?? []);
+  const levels = config ? [config, ...config.stacks.values(), ...config.environments.values()] : [];
+  const patterns = levels.flatMap(({ policies }) => policies);
   const all = new Set<Policy>();
   for (const pattern of [...patterns, BASELINE])
     for (const policy of await sources.ofPattern(pattern, config?.folder ?? cwd)) all.add(policy);

@@ -21,6 +21,7 @@ import type { TokenOf } from '../../../playbook/secrets/tokens.ts';
 import { knownTokens } from '../../playbooks/credentials.ts';
 import { loadPlaybook } from '../../playbooks/load-playbook.ts';
 import { otherStacksReading } from '../../playbooks/other-stacks.ts';
+import { stackWorkloads } from '../../playbooks/stacks.ts';
 import type { PlaybookRun } from '../../run/playbook-run.ts';
 import { checkReplaceable, checkWritable, replaceFile } from '../../system/new-files.ts';
 
@@ -46,7 +47,13 @@ async function workOutEdit(run: PlaybookRun, shown: Plan | ApplyReport) {
   const load = (source: PlanSource) => loadIfValid(run, source, tokens);
   const othersReading = (paths: readonly string[]) => otherStacksReading(run, paths, tokens);
   const editing = { playbook: loaded.playbook, source: loaded.fullSource, cwd: host.cwd, load, othersReading };
-  return acceptLiveValues(editing, differences);
+  return acceptLiveValues({ ...editing, environmentFiles: await environmentFiles(run) }, differences);
+}
+
+function environmentFiles({ host, loaded: { config } }: PlaybookRun): Promise<readonly string[]> {
+  const { selected, project } = config;
+  const workloads = project?.environments.get(selected?.environment ?? '')?.workloads ?? [];
+  return stackWorkloads(host.cwd, { ...config, selected: selected && { ...selected, workloads } });
 }
 
 /** The adoption accepts these fields into the baseline. No edit declares them, since infra would then manage them. */
@@ -106,9 +113,19 @@ export async function editPlaybook(run: PlaybookRun, shown: Plan | ApplyReport):
   const isConfirmed = flags.confirm !== null;
   if (isConfirmed) await writeFiles(files);
   else for (const file of files) await checkWritable(file.fullPath, file.path);
-  const ofSteps = values.map(({ step, path, source, desired, actual, obstacle, sharedWith, dangers }) => {
+  const ofSteps = values.map(({ step, path, source, desired, actual, obstacle, sharedWith, lacksOwnFile, dangers }) => {
     const [declared, accepted] = obstacle === 'secret' ? [null, null] : [desired, actual];
-    return { address: step.address, path, source, declared, accepted, leftAlone: obstacle, sharedWith, dangers };
+    return {
+      address: step.address,
+      path,
+      source,
+      declared,
+      accepted,
+      leftAlone: obstacle,
+      sharedWith,
+      lacksOwnFile,
+      dangers,
+    };
   });
   const listed = new Set(ofSteps.map(({ address, path }) => `${address} ${path}`));
   return {
