@@ -3,7 +3,7 @@ import { PLAYBOOK_TYPE_EXPORTS, playbookTypes } from './playbook-types.mjs';
 
 export const LIBRARY_EXPORTS = `${PLAYBOOK_TYPE_EXPORTS}
 export { toJSONSchema } from 'zod/mini';
-export { RESULT_SCHEMAS } from './src/cli/commands/schema/results.ts';
+export { RESULT_SCHEMAS } from './src/core/documents/schemas/results.ts';
 export { FLAGS, METHOD_FLAGS } from './src/library/flags.ts';
 export { INSTANCE_FLAGS, optionsOfFlags } from './src/library/instance/options.ts';
 `;

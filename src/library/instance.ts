@@ -7,7 +7,7 @@ import { DiagnosticError, diagnostic, failure, messageOf } from '../core/diagnos
 import type { StreamEvent } from '../core/documents/events.ts';
 import { omit } from '../core/values/value.ts';
 import { adoptDocument } from '../views/json/adopt.ts';
-import { failureDocument, withDiagnostics } from '../views/json/diagnostic.ts';
+import { diagnosticDocument, failureDocument, withDiagnostics } from '../views/json/diagnostic.ts';
 import { failureEvents } from '../views/json/events.ts';
 import { planOrApplyDocument } from '../views/json/plan.ts';
 import { driftDocument, orphansDocument, outputDocument, whyDocument } from '../views/json/reports.ts';
@@ -174,7 +174,7 @@ function rejectWithInfraError(error: unknown): never {
   if (error instanceof InfraError) throw error;
   const isBug = !(error instanceof DiagnosticError);
   const reasons = isBug ? [diagnostic('BUG', messageOf(error))] : error.diagnostics;
-  const document = failureDocument('infra', reasons) as FailureDocument;
+  const document = { diagnostics: reasons.map(diagnosticDocument) } as FailureDocument;
   const isAborted = reasons.some(({ code }) => code === 'INTERRUPTED');
   throw new InfraError(document, isAborted ? EXIT.sigint : exitOfDiagnostics(reasons), isBug ? { cause: error } : {});
 }

@@ -1,13 +1,7 @@
 import { distinctHints, joinHints } from '../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
-import {
-  FORMAT_VERSION,
-  hasPendingWrite,
-  type Plan,
-  type PlannedBatch,
-  type PlanVerb,
-  summarize,
-} from '../core/documents/plan.ts';
+import { FORMAT_VERSION } from '../core/documents/enums.ts';
+import { hasPendingWrite, type Plan, type PlannedBatch, type PlanVerb, summarize } from '../core/documents/plan.ts';
 import { groupBy } from '../core/graph.ts';
 import { uncheckedIn } from '../core/steps/needs.ts';
 import { playbooksIn } from '../core/steps/step.ts';

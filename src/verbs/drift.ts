@@ -1,5 +1,6 @@
+import { FORMAT_VERSION, VERDICTS } from '../core/documents/enums.ts';
 import { gapsOf } from '../core/documents/gaps.ts';
-import { countEach, FORMAT_VERSION, VERDICTS } from '../core/documents/plan.ts';
+import { countEach } from '../core/documents/plan.ts';
 import type { DriftReport } from '../core/documents/reports.ts';
 import { contestedWarning } from '../ownership/claims.ts';
 import { readSessions } from '../ownership/readers.ts';

@@ -1,4 +1,4 @@
-import { FORMAT_VERSION } from '../core/documents/plan.ts';
+import { FORMAT_VERSION } from '../core/documents/enums.ts';
 import type { OwnedReport } from '../core/documents/reports.ts';
 import { forStack } from '../core/log/fold.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';

@@ -1,7 +1,7 @@
 import { advice, infra } from '../core/advice.ts';
 import { blockedBy, type Diagnostic, DiagnosticError, throwErrors } from '../core/diagnostics.ts';
+import { FORMAT_VERSION } from '../core/documents/enums.ts';
 import { gapsOf } from '../core/documents/gaps.ts';
-import { FORMAT_VERSION } from '../core/documents/plan.ts';
 import type { FoundGrants, OrphansReport } from '../core/documents/reports.ts';
 import { forStack, type Owned, type OwnershipModel, type StackConflict, stackConflicts } from '../core/log/fold.ts';
 import { withoutMovedValues } from '../core/secrets/moved-values.ts';

@@ -2,7 +2,7 @@ import { Journal, requireWritable } from '../apply/journal.ts';
 import { type Create, type Undone, undoCreates } from '../apply/rollback.ts';
 import { advice, type Hint, hinted, hintOf, infra, joinHints } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts';
-import { FORMAT_VERSION } from '../core/documents/plan.ts';
+import { FORMAT_VERSION } from '../core/documents/enums.ts';
 import type { RecoverEntry, RecoverReport } from '../core/documents/reports.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { claimsOn } from '../core/log/fold.ts';

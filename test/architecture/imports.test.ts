@@ -137,10 +137,19 @@ test('other code only asks for a digest, or has a reviewed plan compared', () =>
   expect([...entered].sort()).toEqual(['entries.ts', 'older-plans.ts', 'review.ts'].map((file) => folder + file));
 });
 
+const SCHEMAS = 'src/core/documents/schemas/';
+
+test('only `infra schema` loads the schemas of the documents; other code imports their types', () => {
+  const breaks = ({ file, target, isTypeOnly }: ImportSite) =>
+    target.startsWith(SCHEMAS) && !isTypeOnly && !file.startsWith(SCHEMAS) && file !== 'src/cli/commands/schema.ts';
+  expect(offending(breaks)).toEqual([]);
+});
+
 test('core and views do no I/O: they know only a hash, the line diff, IP addresses and the layout of a graph', () => {
   const breaks = ({ file, target }: ImportSite) =>
     ['core', 'views'].includes(layerOf(file)) &&
     !target.startsWith('src/') &&
+    !(file.startsWith(SCHEMAS) && target === 'zod/mini') &&
     !['node:crypto', 'diff/lib/diff/array.js', '@dagrejs/dagre', 'ipaddr.js'].includes(target);
   expect(offending(breaks)).toEqual([]);
 });

@@ -1,11 +1,11 @@
 import { failure } from '../../core/diagnostics.ts';
+import { RESULT_SCHEMAS } from '../../core/documents/schemas/results.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { reworded } from '../../library/flags.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { convert, schemaText } from './schema/convert.ts';
 import { configSchemaText, playbookSchemaText } from './schema/playbook.ts';
-import { RESULT_SCHEMAS } from './schema/results.ts';
 
 const SUBJECTS = new Map<string, (services: readonly string[]) => string | Promise<string>>([
   ['playbook', playbookSchemaText],

@@ -1,4 +1,4 @@
-import { FORMAT_VERSION } from '../../core/documents/plan.ts';
+import { FORMAT_VERSION } from '../../core/documents/enums.ts';
 import { fitted } from '../../views/human/fit.ts';
 import { jsonLine, renderJson } from '../../views/json/render.ts';
 import type { Invocation } from '../command.ts';

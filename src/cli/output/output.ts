@@ -1,8 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { type Diagnostic, diagnostic, messageOf } from '../../core/diagnostics.ts';
+import { FORMAT_VERSION } from '../../core/documents/enums.ts';
 import type { Difference, EngineEvent, StreamEvent } from '../../core/documents/events.ts';
-import { FORMAT_VERSION } from '../../core/documents/plan.ts';
 import type { Listener } from '../../library/caller.ts';
 import { checkWritable, refuseExisting, writeNew } from '../../library/system/new-files.ts';
 import { VERSION } from '../../library/version.ts';

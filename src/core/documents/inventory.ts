@@ -2,26 +2,18 @@ import type { Diagnostic } from '../diagnostics.ts';
 import { withValue } from '../paths.ts';
 import type { Identified } from '../steps/resource.ts';
 import type { Json, JsonObject, Value, ValueObject } from '../values/value.ts';
+import type { Printed } from './schemas/parts.ts';
+import type { discovered } from './schemas/reports.ts';
 
 /** The status of a resource for which the cloud reports none. */
 export const UNKNOWN_STATUS = 'UNKNOWN';
 
 /** Identifies one resource by its provider, its scope (such as a project or a Yandex folder), its kind and its id. */
-export interface ResourceReference {
-  readonly provider_id: string;
-  readonly scope_id: string;
-  readonly kind: string;
-  readonly id: string;
-}
+export type ResourceReference = Pick<ProviderResource, 'provider_id' | 'scope_id' | 'kind' | 'id'>;
 
-/** One resource of an inventory, with the keys that the JSON output has. It holds no raw cloud JSON and no secrets. */
-export interface ProviderResource extends ResourceReference {
+/** One resource of an inventory. It holds no raw cloud JSON and no secrets. */
+export interface ProviderResource extends Printed<typeof discovered> {
   readonly name: string;
-  /** The status in the cloud's own words, or `UNKNOWN` if the cloud reports none. */
-  readonly status: string;
-  readonly zone_id: string | null;
-  readonly labels: Readonly<Record<string, string>>;
-  readonly public_addresses: readonly string[];
 }
 
 /** All resources of a scope, such as a project. They are grouped by kind in the provider's order, and sorted by id. */

@@ -1,31 +1,15 @@
-import type { Diff, FieldDetails } from '../changes/change.ts';
+import type { FieldDetails } from '../changes/change.ts';
 import type { Danger } from '../changes/dangers.ts';
-import type { Diagnostic, SourcePosition } from '../diagnostics.ts';
-import type { ExecutionId, ProviderFact } from '../log/facts.ts';
+import type { Diagnostic } from '../diagnostics.ts';
+import type { ProviderFact } from '../log/facts.ts';
 import type { Hold, ShownHold } from '../steps/hold.ts';
 import type { PlannedRequest, Words, WriteChange } from '../steps/resource.ts';
-import type { DeferredStack, Reconcile } from '../steps/step.ts';
-import type { Json, JsonObject } from '../values/value.ts';
+import { type CHANGES, OUTCOMES, SUMMARY_KEYS, type VERDICTS } from './enums.ts';
 import type { Gap } from './gaps.ts';
 import type { LeftOut } from './inventory.ts';
+import type { Printed } from './schemas/parts.ts';
+import type { applied, OUTCOME_KEYS, outputChange, PLAN_KEYS, plannedStep, undeclaredEntry } from './schemas/plans.ts';
 
-/** The version of the JSON output's format. The documents' keys are snake_case because they are printed as they are. */
-export const FORMAT_VERSION = '1.0';
-
-export const CHANGES = [
-  'create',
-  'update',
-  'move',
-  'undelete',
-  'replace',
-  'delete',
-  'adopt',
-  'none',
-  'read',
-  'blocked',
-  'unknown',
-  'skipped',
-] as const;
 export type ChangeKind = (typeof CHANGES)[number];
 
 interface ChangeTraits {
@@ -57,83 +41,19 @@ export const CHANGE_TRAITS: Readonly<Record<ChangeKind, ChangeTraits>> = {
   skipped: { write: null, makesResource: false, isGradual: false, differs: false },
 };
 
-export const OUTCOMES = [
-  'changed',
-  'noop',
-  'deleted',
-  'absent',
-  'adopted',
-  'read',
-  'held',
-  'blocked',
-  'failed',
-  'uncertain',
-  'pending',
-  'refused',
-  'rolled_back',
-  'skipped',
-] as const;
 export type Outcome = (typeof OUTCOMES)[number];
 
-export const VERDICTS = ['in_sync', 'missing', 'modified', 'untracked', 'not_managed', 'unchecked'] as const;
 export type Verdict = (typeof VERDICTS)[number];
 
-/** The kinds of fact that a step can record in the log without writing to the cloud. */
-export type RecordKind = 'own' | 'protect' | 'tombstone' | 'rename' | 'release';
-export type PlanVerb = 'plan' | 'apply' | 'adopt' | 'destroy';
+export type RecordKind = NonNullable<PlanStep['record']>;
+export type PlanVerb = Plan['command'];
 
-export interface PlanStep extends FieldDetails {
-  readonly address: string;
-  readonly step: string;
-  readonly action: string;
-  readonly provider: string;
-  readonly backend: string;
-  readonly urn: string | null;
-  readonly stack: string | null;
-  readonly reconcile: Reconcile | null;
-  readonly change: ChangeKind;
-  /** Whether the resource exists. `"unknown"` if it was not read, or is not visible to the caller. */
-  readonly present: boolean | 'unknown';
-  readonly record: RecordKind | null;
-  readonly depends_on: readonly string[];
-  /** The step's input, with its secrets redacted. */
-  readonly input: JsonObject;
-  readonly desired: JsonObject | null;
-  readonly actual: JsonObject | null;
-  readonly recorded: Json;
-  readonly diff: Diff;
-  /** The top-level fields of `desired` whose values are known only after another step has run. */
-  readonly unknown: readonly string[];
+/** The keys of a step's JSON that are made from other members, or from richer ones. */
+type DerivedStepKeys = keyof FieldDetails | 'would_call' | 'diagnostics' | 'dangers' | 'danger_details' | 'import';
+
+export interface PlanStep extends Omit<Printed<typeof plannedStep>, DerivedStepKeys>, FieldDetails {
   readonly would_call: readonly PlannedRequest['call'][];
-  readonly converge: string;
-  /** The digest with which the user confirms this single delete or adopt step under `infra exec`. */
-  readonly plan_digest: string | null;
-  /**
-   * Why the change is shown but will not be applied, such as "reconcile is report", "dry_run" or "no auth". Else null.
-   */
-  readonly held: string | null;
-  readonly drift: Verdict | null;
-  /**
-   * Whether the cloud would accept the step's write. Null without `--preflight`, and for a step that writes nothing.
-   */
-  readonly preflight: {
-    readonly answer: 'yes' | 'no' | 'unknown';
-    readonly missing: readonly string[];
-    /** The first of `roles`, which are the smallest roles that together have the `missing` permissions. */
-    readonly role: string | null;
-    readonly roles?: readonly string[];
-    /** The cloud has validated the request itself, and not only the caller's permissions. */
-    readonly validated?: boolean;
-    readonly notes?: readonly string[];
-  } | null;
-  readonly source: SourcePosition;
   readonly diagnostics: readonly Diagnostic[];
-  /** The cloud's own id of the resource, if a read showed it. */
-  readonly resource_id: string | null;
-  readonly state: string | null;
-  readonly desc: string | null;
-  /** The resource's type, as in a fact's `resource_type`. Null for a skipped step without an action. */
-  readonly kind: string | null;
   /** The effects of the step that a reviewer must see, gravest first. */
   readonly dangers: readonly Danger[];
   /** How the text views word the step's resource. Not part of the JSON. */
@@ -150,79 +70,28 @@ export interface PlanStep extends FieldDetails {
   readonly hold?: ShownHold | null;
 }
 
-/** The keys of a plan's summary, in the order in which they are printed. */
-export const SUMMARY_KEYS = CHANGES.flatMap<ChangeKind | 'held'>((change) =>
-  change === 'blocked' ? ['held', change] : [change],
-);
-
 export type PlanSummary = Readonly<Record<ChangeKind | 'held', number>>;
 
-export interface PlannedBatch {
-  readonly request: string;
-  readonly addresses: readonly string[];
-}
+export type PlannedBatch = Plan['batches'][number];
 
 /** A resource that a stack of the plan owns and no playbook declares any more. */
-export interface UndeclaredEntry {
-  readonly urn: string;
-  readonly stack: string;
-  readonly resource_type: string;
-  /** The step address and the playbook that last declared the resource. Null if the log does not say. */
-  readonly step: string | null;
-  readonly playbook: string | null;
-  readonly last_desired: Json;
-  readonly protected: boolean;
-}
+export type UndeclaredEntry = Printed<typeof undeclaredEntry>;
 
 /** A change of an output that a stack publishes for the stacks that need it. */
-export interface OutputChange {
-  readonly stack: string;
-  readonly name: string;
-  readonly change: (typeof OUTPUT_CHANGES)[number];
-  /** Null where there is no value. */
-  readonly before: Json;
-  readonly after: Json;
-  /** `after` has placeholders, because the value is known only after apply. */
-  readonly unknown: boolean;
-  /** The log gets or has only the output's name. */
-  readonly secret: boolean;
-  /** Names and patterns of infra.yaml. */
-  readonly needed_by: readonly string[];
-  /** After an apply. `kept`: the output's steps did not succeed, so the log has the value from before. */
-  readonly outcome?: 'done' | 'kept';
-}
+export type OutputChange = Printed<typeof outputChange>;
 
-export const OUTPUT_CHANGES = ['publish', 'update', 'withdraw'] as const;
+/** The keys of a plan's JSON that are made from other members, or from richer ones. */
+type DerivedPlanKeys = 'other_stacks' | 'not_checked' | 'kept' | 'replay' | 'write' | 'diagnostics';
 
-export interface Plan {
-  readonly format_version: typeof FORMAT_VERSION;
-  readonly command: PlanVerb;
-  readonly mode: 'live' | 'offline' | 'mixed';
-  /** The run's destination: `cloud`, `emulator`, or the origin of a custom endpoint. */
-  readonly target: string;
-  /** The plan's digest, 64 hex digits. Null if the change of an ensure step that is not held could not be decided. */
-  readonly digest: string | null;
-  readonly stack: string | null;
-  readonly stacks: readonly string[];
-  readonly playbook: { readonly path: string; readonly name: string; readonly sha256: string };
-  /** All playbooks of the plan, in the order given. `playbook` is the first of them. */
-  readonly playbooks: readonly Plan['playbook'][];
+export interface Plan extends Omit<Printed<typeof PLAN_KEYS>, DerivedPlanKeys> {
   readonly summary: PlanSummary;
   readonly steps: readonly PlanStep[];
-  readonly undeclared: readonly UndeclaredEntry[];
-  readonly batches: readonly PlannedBatch[];
-  /** The values of the playbook's `outputs`. Plans that earlier versions stored lack this key. */
-  readonly outputs?: JsonObject;
-  /** Missing if no stack of the plan publishes outputs. */
-  readonly output_changes?: readonly OutputChange[] | undefined;
   /** The things that the plan did not check. Plans that earlier versions stored lack this key. */
   readonly gaps?: readonly Gap[];
   /**
    * The grants and settings of IAM policies that authoritative steps leave alone. Missing if the plan has no such step.
    */
   readonly kept?: readonly LeftOut[];
-  /** The selected stacks that the plan leaves out. Present only under `--all` and `--stacks`. */
-  readonly deferred?: readonly DeferredStack[] | undefined;
   /** The names of folders, projects and other resources with opaque ids, by those ids. Not part of the JSON. */
   readonly place_names?: Readonly<Record<string, string>>;
   /** Under `--replay`: the recording that served the plan's reads in place of the cloud. */
@@ -231,22 +100,16 @@ export interface Plan {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-export interface AppliedStep extends PlanStep {
-  readonly outcome: Outcome;
-  readonly resource: Json;
+export interface AppliedStep extends PlanStep, Omit<Printed<typeof OUTCOME_KEYS>, 'provider_fact'> {
   readonly provider_fact: ProviderFact | null;
-  /** The name of the step's long-running operation, finished or not. */
-  readonly operation: string | null;
-  readonly duration_ms: number;
 }
 
 /** The confirmed plan, with each step's outcome. */
-export interface ApplyReport extends Omit<Plan, 'steps' | 'summary'> {
+export interface ApplyReport
+  extends Omit<Plan, 'steps' | 'summary'>,
+    Pick<Printed<typeof applied>, 'execution_id' | 'head'> {
   readonly summary: Readonly<Record<Outcome, number>>;
   readonly steps: readonly AppliedStep[];
-  readonly execution_id: ExecutionId;
-  /** The log's last row after the run, as `<sequence>:<hash>`. Null if the log is empty. */
-  readonly head: string | null;
 }
 
 /** The fields that a `PlanStep` and a `StepRun` share, so that the functions below accept either. */

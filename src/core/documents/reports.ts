@@ -1,37 +1,27 @@
 import type { Hint, Hinted } from '../advice.ts';
-import type { FieldDetails, FieldDiff, UnmanagedField } from '../changes/change.ts';
+import type { FieldDetails, UnmanagedField } from '../changes/change.ts';
 import type { DescribedDanger } from '../changes/dangers.ts';
 import type { Code, Diagnostic, SourcePosition } from '../diagnostics.ts';
-import type { ExecutionId, ProviderFact } from '../log/facts.ts';
-import { forbids, type Violation } from '../policies/findings.ts';
+import type { ProviderFact } from '../log/facts.ts';
+import { forbids } from '../policies/findings.ts';
 import type { LiveMembership } from '../steps/authority.ts';
 import type { WriteChange } from '../steps/resource.ts';
-import type { ExactJson, Json, JsonObject } from '../values/value.ts';
+import type { ExactJson, JsonObject } from '../values/value.ts';
 import { type Gap, gapsOf } from './gaps.ts';
 import type { LeftOut } from './inventory.ts';
-import type { FORMAT_VERSION, PlanStep, UndeclaredEntry, Verdict } from './plan.ts';
-import type { Authored, UnmanagedReport } from './watching.ts';
+import type { PlanStep, Verdict } from './plan.ts';
+import type { Printed, SEARCHED } from './schemas/parts.ts';
+import type { drifted, grant, orphan, owned, Report, request } from './schemas/reports.ts';
+import type { UnmanagedReport } from './watching.ts';
 
-/** One resource of a drift report, with the keys that the JSON output has. */
-export interface DriftEntry extends FieldDetails, Authored {
-  readonly urn: string;
-  readonly stack: string;
-  readonly drift: Verdict;
-  /** The names of the fields that differ. */
-  readonly fields: readonly string[];
-  readonly diff: Readonly<Record<string, FieldDiff>>;
-  readonly desired: Json;
-  readonly actual: Json;
+/** The keys that a report of the engine shares with its JSON, without the `Derived` ones. */
+type SharedKeys<Document, Derived extends keyof Document = never> = Omit<Document, Derived | 'diagnostics'> & {
+  readonly diagnostics: readonly Diagnostic[];
+};
+
+/** One resource of a drift report. */
+export interface DriftEntry extends Omit<Printed<typeof drifted>, 'unmanaged_fields'>, FieldDetails {
   readonly unmanaged_fields: readonly UnmanagedField[];
-  /** Why the resource could not be checked, if `drift` is `unchecked`. */
-  readonly why: string | null;
-  /** If `ignore` in infra.yaml covers every difference of the resource: the reason that it gives. Otherwise null. */
-  readonly ignored: string | null;
-  /**
-   * By field, the reason that infra.yaml gives for ignoring it. Filled in even if other differences are not ignored.
-   */
-  readonly ignored_fields: Readonly<Record<string, string>>;
-  readonly purge_time: string | null;
   /** The dangers of the drift itself, and the fields that left the playbook but are still set. Not part of the JSON. */
   readonly dangers?: readonly DescribedDanger[];
   /** The file position of the step that declares the resource, if a playbook was given. Not part of the JSON. */
@@ -40,29 +30,20 @@ export interface DriftEntry extends FieldDetails, Authored {
 
 export type DriftSummary = Readonly<Record<Verdict | 'ignored' | 'no_baseline', number>>;
 
-export interface DriftReport {
-  readonly format_version: typeof FORMAT_VERSION;
-  readonly command: 'drift';
-  readonly target: string;
-  readonly stack: string | null;
-  /** Present only under `--all` and `--stacks`, which leave `stack` null. */
-  readonly stacks?: readonly string[];
+export interface DriftReport
+  extends SharedKeys<Report<'drift'>, 'summary' | 'not_checked' | 'left_out' | 'resources' | 'grants'> {
   readonly resources: readonly DriftEntry[];
-  readonly undeclared: readonly UndeclaredEntry[];
   readonly summary: DriftSummary;
   /** The things that the comparison of resources left unchecked. `driftGaps` adds the other gaps of the report. */
   readonly gaps?: readonly Gap[];
   /** The fields, keys and grants that `drift` deliberately does not compare. */
   readonly leftOut?: readonly LeftOut[];
-  /** The live resources' violations of policies. Present only if the run has policies. */
-  readonly violations?: readonly Violation[] | undefined;
   /**
    * The live grants that no stack owns. Present only under `--grants`, or if the playbook has an authoritative step.
    */
   readonly grants?: readonly UncoveredGrant[] | undefined;
   /** As in a plan. Not part of the JSON. */
   readonly place_names?: Readonly<Record<string, string>>;
-  readonly diagnostics: readonly Diagnostic[];
 }
 
 /**
@@ -79,22 +60,10 @@ export function hasDrift(report: DriftReport): boolean {
   );
 }
 
-export interface OrphanEntry extends Authored {
-  readonly urn: string;
-  readonly stack: string;
-  readonly resource_type: string;
-  readonly last_desired: Json;
-  readonly last_execution_id: ExecutionId;
-  /** The time at which the stack began to own the resource. Null if the log's rows have no times. */
-  readonly since: string | null;
-  readonly protected: boolean;
-}
+export type OrphanEntry = Printed<typeof orphan>;
 
 /** A live IAM grant that no stack owns, on a resource that a stack manages. */
-export interface UncoveredGrant extends Authored {
-  readonly resource: string;
-  readonly role: string;
-  readonly member: string;
+export interface UncoveredGrant extends Omit<Printed<typeof grant>, 'group'> {
   readonly condition: JsonObject | null;
   /** The URN that the grant would have if a step declared it. This key and the next four are not part of the JSON. */
   readonly urn: string;
@@ -136,27 +105,15 @@ export interface UnownedExemptions {
   readonly texts: readonly string[];
 }
 
-export interface OrphansReport {
-  readonly format_version: typeof FORMAT_VERSION;
-  readonly command: 'orphans';
+export interface OrphansReport
+  extends SharedKeys<Report<'orphans'>, 'not_checked' | 'grants' | 'unmanaged' | keyof typeof SEARCHED> {
   /**
    * The things left unchecked because of the log, the selection or the IAM policies. `orphansGaps` adds the other gaps.
    */
   readonly gaps?: readonly Gap[];
-  readonly target: string;
-  readonly stack: string | null;
-  /** Present only under `--all` and `--stacks`, which leave `stack` null. */
-  readonly stacks?: readonly string[];
-  readonly orphans: readonly OrphanEntry[];
-  readonly conflicts: readonly { readonly urn: string; readonly stacks: readonly string[] }[];
-  /**
-   * Groups of owned URNs that name the same resource. If the log has no cloud id, `resource_id` is the name in the URN.
-   */
-  readonly aliases: readonly { readonly resource_id: string; readonly urns: readonly string[] }[];
   readonly grants: readonly UncoveredGrant[];
   /** The live resources that no stack owns. Present only under `--unmanaged`. */
   readonly unmanaged?: UnmanagedReport | undefined;
-  readonly diagnostics: readonly Diagnostic[];
 }
 
 export function driftGaps({ gaps = [], summary, diagnostics }: DriftReport): readonly Gap[] {
@@ -174,23 +131,8 @@ export function orphansGaps({ gaps = [], unmanaged, diagnostics }: OrphansReport
   return [...gaps, ...gapsOf({ unread_assets }), ...unsearched];
 }
 
-export interface OwnedEntry extends OrphanEntry {
-  readonly provider: string;
-  readonly resource_id: string | null;
-}
-
-export interface OwnedReport {
-  readonly format_version: typeof FORMAT_VERSION;
-  readonly command: 'log owned';
-  readonly target: string;
-  readonly stack: string | null;
-  /** The past time, in RFC 3339, for which ownership is listed. Null means now. */
-  readonly at: string | null;
-  readonly owned: readonly OwnedEntry[];
-  /** The number of forgotten or deleted resources. */
-  readonly tombstoned: number;
-  readonly diagnostics: readonly Diagnostic[];
-}
+export type OwnedEntry = Printed<typeof owned>;
+export type OwnedReport = SharedKeys<Report<'log owned'>>;
 
 type PrintedInGraph = 'address' | 'step' | 'action' | 'provider' | 'urn' | 'stack' | 'depends_on' | 'source';
 type DescribesResource = 'words' | 'input' | 'desired' | 'actual' | 'resource_id';
@@ -243,53 +185,31 @@ export interface HistoryEntry {
   readonly json: ExactJson;
 }
 
-export type CheckStatus = 'ok' | 'warn' | 'fail' | 'skipped';
+export type CheckStatus = Check['status'];
 
-export interface Check {
-  readonly name: string;
-  readonly status: CheckStatus;
+export interface Check extends Omit<Report<'doctor'>['checks'][number], 'detail'> {
   readonly detail: Hint;
 }
 
-export interface DoctorReport {
-  readonly format_version: typeof FORMAT_VERSION;
-  readonly command: 'doctor';
+/** Its diagnostics are those of the checks that failed or warned. */
+export interface DoctorReport extends SharedKeys<Report<'doctor'>, 'checks'> {
   readonly checks: readonly Check[];
-  /** The diagnostics of the checks that failed or warned. */
-  readonly diagnostics: readonly Diagnostic[];
 }
 
-/**
- * The result of `recover`'s last search for the resource of an interrupted request, whether a create, update or delete.
- */
-export type RecoverVerdict = 'found' | 'not_found' | 'unreadable' | 'conflict';
+export type RecoverVerdict = RecoverEntry['verdict'];
 
 /** One interrupted request in the report of `recover`. Its `hint` is null if the user has nothing left to do. */
-export interface RecoverEntry extends Hinted {
-  readonly urn: string;
-  readonly address: string;
-  /** The nonce of the request: the random id that its intent has in the log. */
-  readonly operation_id: string;
-  readonly verdict: RecoverVerdict;
-  /** The cloud's id of the resource, from the read or from the log. */
-  readonly resource_id: string | null;
+export interface RecoverEntry extends Omit<Printed<typeof request>, 'hint'>, Hinted {
   /** The kind of write that the request was. Not part of the JSON. */
   readonly operation: WriteChange;
   /** Whether the request took effect, or null if that is unknown. Not part of the JSON. */
   readonly happened: boolean | null;
 }
 
-export interface RecoverReport {
-  readonly format_version: typeof FORMAT_VERSION;
-  readonly command: 'recover';
-  readonly target: string;
-  readonly resolved: readonly RecoverEntry[];
-  readonly unresolved: readonly RecoverEntry[];
-  readonly rolled_back: readonly RecoverEntry[];
-  readonly abandoned: readonly RecoverEntry[];
-  readonly head: string | null;
-  readonly diagnostics: readonly Diagnostic[];
-}
+type RecoverLists = 'resolved' | 'unresolved' | 'rolled_back' | 'abandoned';
+
+export type RecoverReport = SharedKeys<Report<'recover'>, RecoverLists> &
+  Readonly<Record<RecoverLists, readonly RecoverEntry[]>>;
 
 /** The result of `infra explain` for a provider, a service, a kind or a field. It is also the command's JSON. */
 export interface Explanation {

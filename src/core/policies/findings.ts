@@ -1,5 +1,8 @@
 // The interface between the engine and the policies: the resource to judge, and the findings about it.
+
 import { type Diagnostic, diagnostic } from '../diagnostics.ts';
+import type { Printed } from '../documents/schemas/parts.ts';
+import type { violation } from '../documents/schemas/reports.ts';
 import type { StepResource } from './catalogue.ts';
 
 export type Method = 'CREATE' | 'UPDATE' | 'DELETE';
@@ -48,12 +51,7 @@ export interface Policies {
 }
 
 /** A policy's finding about a live resource, as `drift` prints it in JSON. */
-export interface Violation extends Omit<PolicyFinding, 'verdict' | 'place'> {
-  readonly code: 'POLICY_VIOLATED' | 'POLICY_UNDECIDED';
-  readonly urn: string;
-  readonly stack: string;
-  readonly address: string | null;
-}
+export type Violation = Printed<typeof violation>;
 
 export function forbids({ severity, exempted }: Pick<PolicyFinding, 'severity' | 'exempted'>): boolean {
   return severity === 'error' && exempted === null;

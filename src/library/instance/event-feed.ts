@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { type Diagnostic, diagnostic, messageOf } from '../../core/diagnostics.ts';
+import { FORMAT_VERSION } from '../../core/documents/enums.ts';
 import type { StreamEvent } from '../../core/documents/events.ts';
-import { FORMAT_VERSION } from '../../core/documents/plan.ts';
 import { eventDocument } from '../../views/json/events.ts';
 import type { Listener } from '../caller.ts';
 import { VERSION } from '../version.ts';

@@ -2,7 +2,7 @@ import { access, constants, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { infra } from '../../core/advice.ts';
 import { causeOf, diagnostic } from '../../core/diagnostics.ts';
-import { FORMAT_VERSION } from '../../core/documents/plan.ts';
+import { FORMAT_VERSION } from '../../core/documents/enums.ts';
 import type { DoctorReport } from '../../core/documents/reports.ts';
 import { describeLease } from '../../eventlog/leases/lease.ts';
 import { listLocks } from '../../eventlog/leases/lock.ts';

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import * as z from 'zod/mini';
 import { advice, infra, PLAYBOOK } from '../../core/advice.ts';
 import { failure, messageOf } from '../../core/diagnostics.ts';
-import { FORMAT_VERSION } from '../../core/documents/plan.ts';
+import { FORMAT_VERSION } from '../../core/documents/enums.ts';
 import type { JsonObject } from '../../core/values/value.ts';
 import { readNonEmptyFile } from '../../playbook/files/playbook-files.ts';
 import { renderJson } from '../../views/json/render.ts';

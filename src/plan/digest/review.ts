@@ -1,5 +1,6 @@
+import { CHANGES } from '../../core/documents/enums.ts';
 import type { Difference } from '../../core/documents/events.ts';
-import { CHANGE_TRAITS, CHANGES, type DigestEntry, type DigestInput } from '../../core/documents/plan.ts';
+import { CHANGE_TRAITS, type DigestEntry, type DigestInput } from '../../core/documents/plan.ts';
 import { closureOf, reversed } from '../../core/graph.ts';
 import {
   canonicalJson,

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
-import { CHANGES, type Plan } from '../../core/documents/plan.ts';
+import { CHANGES } from '../../core/documents/enums.ts';
+import type { Plan } from '../../core/documents/plan.ts';
 import { digestOf, type Json } from '../../core/values/value.ts';
 
 /** Accepts any value but undefined. The input comes from `JSON.parse`, so every value in it is already valid JSON. */

@@ -1,8 +1,10 @@
 import { type Diagnostic, detailWithUses } from '../../core/diagnostics.ts';
+import { FORMAT_VERSION } from '../../core/documents/enums.ts';
 import type { Difference } from '../../core/documents/events.ts';
-import { FORMAT_VERSION } from '../../core/documents/plan.ts';
+import type { diagnostic, Printed } from '../../core/documents/schemas/parts.ts';
+import type { difference, failure } from '../../core/documents/schemas/plans.ts';
 
-export function diagnosticDocument(item: Diagnostic): object {
+export function diagnosticDocument(item: Diagnostic): Printed<typeof diagnostic> {
   const { code, severity, summary, address, urn, hint, operation, retryable } = item;
   const source = item.source && { file: item.source.file, line: item.source.line, column: item.source.column };
   const detail = detailWithUses(item);
@@ -11,8 +13,17 @@ export function diagnosticDocument(item: Diagnostic): object {
 }
 
 /** Puts a command's own keys between those that every report has. */
-export function envelope(command: string, keys: object, diagnostics: readonly Diagnostic[]): object {
-  return { format_version: FORMAT_VERSION, command, ...keys, diagnostics: diagnostics.map(diagnosticDocument) };
+export function envelope<Command extends string, const Keys extends object>(
+  command: Command,
+  keys: Keys,
+  diagnostics: readonly Diagnostic[],
+) {
+  return {
+    format_version: FORMAT_VERSION,
+    command,
+    ...keys,
+    diagnostics: diagnostics.map(diagnosticDocument),
+  } as const;
 }
 
 /** `differences` is set when a digest is stale and the reviewed plan is in the store. */
@@ -20,12 +31,12 @@ export function failureDocument(
   command: string,
   diagnostics: readonly Diagnostic[],
   differences: readonly Difference[] | null = null,
-): object {
+): Printed<typeof failure> {
   const document = envelope(command, { error: true }, diagnostics);
   return differences === null ? document : { ...document, differences: differences.map(differenceDocument) };
 }
 
-export function differenceDocument({ address, field, then, now }: Difference): object {
+export function differenceDocument({ address, field, then, now }: Difference): Printed<typeof difference> {
   return { address, field, then, now };
 }
 

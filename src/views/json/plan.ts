@@ -1,20 +1,16 @@
-import type { FieldDetails } from '../../core/changes/change.ts';
+import type { FieldDetails, UnmanagedField } from '../../core/changes/change.ts';
 import { dangerNames, otherStacksOf } from '../../core/changes/dangers.ts';
+import { OUTCOMES, SUMMARY_KEYS } from '../../core/documents/enums.ts';
 import type { Gap } from '../../core/documents/gaps.ts';
-import {
-  type AppliedStep,
-  type ApplyReport,
-  OUTCOMES,
-  type Plan,
-  type PlanStep,
-  SUMMARY_KEYS,
-} from '../../core/documents/plan.ts';
+import type { AppliedStep, ApplyReport, Plan, PlanStep } from '../../core/documents/plan.ts';
+import type { Printed } from '../../core/documents/schemas/parts.ts';
+import type { applied, appliedStep, planned, plannedStep } from '../../core/documents/schemas/plans.ts';
 import { gapText } from '../model/all-clear.ts';
 import { dangerWording } from '../model/dangers.ts';
 import { diagnosticDocument, envelope } from './diagnostic.ts';
 
 /** Key order is part of the output format: add new keys at the end. */
-export function stepDocument(step: PlanStep): object {
+export function stepDocument(step: PlanStep): Printed<typeof plannedStep> {
   return {
     address: step.address,
     step: step.step,
@@ -47,6 +43,7 @@ export function stepDocument(step: PlanStep): object {
     desc: step.desc,
     ...(step.reconcile === 'adopt' ? { import: step.change === 'adopt' && step.recorded === null } : {}),
     ...fieldDetails(step),
+    ...(step.unmanaged_fields && { unmanaged_fields: unmanagedFields(step.unmanaged_fields) }),
     kind: step.kind,
     dangers: dangerNames(step.dangers),
     danger_details: step.dangers.map((danger) => ({
@@ -58,33 +55,33 @@ export function stepDocument(step: PlanStep): object {
   };
 }
 
-export function fieldDetails({
-  dropped = [],
-  leaves: all = [],
-  spellings = [],
-  unmanaged_fields: unmanaged,
-}: FieldDetails): object {
-  const leaves = all.map(({ unsetPath: _unsetPath, ...leaf }) => leaf);
-  if (unmanaged === undefined) return { dropped, leaves, spellings };
-  const unmanaged_fields = unmanaged.map(({ path, before, actual, danger }) => ({ path, before, actual, danger }));
-  return { dropped, leaves, spellings, unmanaged_fields };
+export function fieldDetails({ dropped = [], leaves = [], spellings = [] }: FieldDetails) {
+  return { dropped, leaves: leaves.map(({ unsetPath: _unsetPath, ...leaf }) => leaf), spellings };
 }
 
-export function appliedStepDocument(step: AppliedStep): object {
+export function unmanagedFields(fields: readonly UnmanagedField[]) {
+  return fields.map(({ path, before, actual, danger }) => ({ path, before, actual, danger }));
+}
+
+export function appliedStepDocument(step: AppliedStep): Printed<typeof appliedStep> {
   const { outcome, resource, provider_fact, operation, duration_ms } = step;
   return Object.assign(stepDocument(step), { outcome, resource, provider_fact, operation, duration_ms });
 }
 
-export function planSummary({ summary, undeclared }: Pick<Plan, 'summary' | 'undeclared'>): object {
-  return { ...Object.fromEntries(SUMMARY_KEYS.map((key) => [key, summary[key]])), undeclared: undeclared.length };
+export function planSummary({ summary, undeclared }: Pick<Plan, 'summary' | 'undeclared'>) {
+  return { ...inOrder(SUMMARY_KEYS, summary), undeclared: undeclared.length };
+}
+
+function inOrder<Key extends string>(keys: readonly Key[], counts: Readonly<Record<Key, number>>) {
+  return Object.fromEntries(keys.map((key) => [key, counts[key]])) as Record<Key, number>;
 }
 
 /** The JSON of plan, and of adopt and destroy without `--confirm`. */
-export function planOrApplyDocument(report: Plan | ApplyReport): object {
+export function planOrApplyDocument(report: Plan | ApplyReport): Printed<typeof planned | typeof applied> {
   return 'execution_id' in report ? applyDocument(report) : planDocument(report);
 }
 
-export function planDocument(plan: Plan): object {
+export function planDocument(plan: Plan): Printed<typeof planned> {
   return {
     ...sharedKeys(plan, planSummary(plan), plan.steps.map(stepDocument)),
     undeclared: plan.undeclared,
@@ -98,10 +95,9 @@ export function planDocument(plan: Plan): object {
 }
 
 /** The JSON of apply, and of adopt and destroy with `--confirm`: the plan's, each step with its outcome. */
-export function applyDocument(report: ApplyReport): object {
+export function applyDocument(report: ApplyReport): Printed<typeof applied> {
   const { execution_id, head, undeclared, outputs = {} } = report;
-  const counts = Object.fromEntries(OUTCOMES.map((outcome) => [outcome, report.summary[outcome]]));
-  const summary = { ...counts, undeclared: undeclared.length };
+  const summary = { ...inOrder(OUTCOMES, report.summary), undeclared: undeclared.length };
   return {
     ...sharedKeys(report, summary, report.steps.map(appliedStepDocument)),
     execution_id,
@@ -115,25 +111,25 @@ export function applyDocument(report: ApplyReport): object {
   };
 }
 
-export function deferredKeys({ deferred }: Pick<Plan, 'deferred'>): object {
+export function deferredKeys({ deferred }: Pick<Plan, 'deferred'>) {
   return deferred === undefined ? {} : { deferred: deferred.map(({ stack, reason }) => ({ stack, reason })) };
 }
 
-function keptKeys({ kept }: Pick<Plan, 'kept'>): object {
+function keptKeys({ kept }: Pick<Plan, 'kept'>) {
   return kept === undefined
     ? {}
     : { kept: kept.map(({ why, what }) => ({ reason: why, count: what.length, entries: what })) };
 }
 
-export function outputChangeKeys({ output_changes }: Pick<Plan, 'output_changes'>): object {
+export function outputChangeKeys({ output_changes }: Pick<Plan, 'output_changes'>) {
   return output_changes === undefined ? {} : { output_changes };
 }
 
-export function notChecked(gaps: readonly Gap[] = []): object {
+export function notChecked(gaps: readonly Gap[] = []) {
   return { not_checked: gaps.map((gap) => ({ reason: gap.reason, count: gap.count, text: gapText(gap) })) };
 }
 
-function sharedKeys(plan: Plan | ApplyReport, summary: object, steps: readonly object[]): object {
+function sharedKeys<Summary, Step>(plan: Plan | ApplyReport, summary: Summary, steps: readonly Step[]) {
   const { mode, target, digest, stack, stacks, playbooks } = plan;
   const { path, name, sha256 } = plan.playbook;
   const keys = { mode, target, digest, stack, stacks, playbook: { path, name, sha256 }, playbooks, summary, steps };

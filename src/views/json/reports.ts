@@ -18,19 +18,20 @@ import {
   type RecoverReport,
   type UncoveredGrant,
 } from '../../core/documents/reports.ts';
+import type { Printed } from '../../core/documents/schemas/parts.ts';
+import type { drifted, grant, Report, request } from '../../core/documents/schemas/reports.ts';
 import type { Authored, SearchCoverage, UnmanagedEntry } from '../../core/documents/watching.ts';
-import { omit } from '../../core/values/value.ts';
 import type { Forgotten } from '../model/verbs/forget.ts';
 import type { ImportReport } from '../model/verbs/import.ts';
 import type { CopiedLog, VerifyReport } from '../model/verbs/log.ts';
 import type { Outputs } from '../model/verbs/output.ts';
 import { envelope } from './diagnostic.ts';
-import { fieldDetails, notChecked } from './plan.ts';
+import { fieldDetails, notChecked, unmanagedFields } from './plan.ts';
 
 // The JSON of commands without a plan. Each key is named here, so that no internal field is printed and the order
 // stays.
 
-export function driftDocument(report: DriftReport): object {
+export function driftDocument(report: DriftReport): Report<'drift'> {
   const { target, stack, undeclared, diagnostics } = report;
   const { in_sync, missing, modified, untracked, not_managed, unchecked, ignored, no_baseline } = report.summary;
   const counts = { in_sync, missing, modified, untracked, not_managed, unchecked, ignored };
@@ -47,7 +48,7 @@ export function driftDocument(report: DriftReport): object {
   };
 }
 
-function driftEntryDocument(entry: DriftEntry): object {
+function driftEntryDocument(entry: DriftEntry): Printed<typeof drifted> {
   const { urn, stack, drift, fields, diff, desired, actual, why, ignored, ignored_fields, purge_time } = entry;
   return {
     urn,
@@ -62,36 +63,37 @@ function driftEntryDocument(entry: DriftEntry): object {
     ignored_fields,
     purge_time,
     ...fieldDetails(entry),
+    unmanaged_fields: unmanagedFields(entry.unmanaged_fields),
     ...authorsOf(entry),
   };
 }
 
-function authorsOf({ changed_by: authors }: Authored): object {
+function authorsOf({ changed_by: authors }: Authored): Authored {
   if (authors === undefined) return {};
   return { changed_by: authors?.map(({ who, via, time, method, tool }) => ({ who, via, time, method, tool })) ?? null };
 }
 
-export function grantDocument(grant: UncoveredGrant): object {
-  const { resource, role, member, condition, membership } = grant;
-  return { resource, role, member, condition, ...(membership && { group: membership.group }), ...authorsOf(grant) };
+export function grantDocument(found: UncoveredGrant): Printed<typeof grant> {
+  const { resource, role, member, condition, membership } = found;
+  return { resource, role, member, condition, ...(membership && { group: membership.group }), ...authorsOf(found) };
 }
 
-export function unmanagedDocument(entry: UnmanagedEntry): object {
+export function unmanagedDocument(entry: UnmanagedEntry): UnmanagedEntry {
   const { urn, name, kind } = entry;
   return { urn, name, kind, ...authorsOf(entry) };
 }
 
-export function searchedKeys(search: SearchCoverage): object {
+export function searchedKeys(search: SearchCoverage) {
   const keys = { not_searched: search.notSearched };
   if (!('managed' in search)) return keys;
   return { managed: search.managed, ...leftOutKeys(search.leftOut), ...keys };
 }
 
-export function leftOutKeys(leftOut: readonly LeftOut[]): object {
+export function leftOutKeys(leftOut: readonly LeftOut[]) {
   return { left_out: leftOut.map(({ why, what }) => ({ reason: why, count: what.length })) };
 }
 
-export function orphansDocument(report: OrphansReport): object {
+export function orphansDocument(report: OrphansReport): Report<'orphans'> {
   const { target, stack, diagnostics } = report;
   const orphans = report.orphans.map(orphanDocument);
   const conflicts = report.conflicts.map(({ urn, stacks }) => ({ urn, stacks }));
@@ -107,7 +109,7 @@ export function orphansDocument(report: OrphansReport): object {
   };
 }
 
-function orphanDocument(entry: OrphanEntry): object {
+function orphanDocument(entry: OrphanEntry): OrphanEntry {
   const { urn, stack, resource_type, last_desired, last_execution_id, since } = entry;
   return {
     urn,
@@ -121,32 +123,40 @@ function orphanDocument(entry: OrphanEntry): object {
   };
 }
 
-export function ownedDocument({ target, stack, at, owned, tombstoned, diagnostics }: OwnedReport): object {
+export function ownedDocument({ target, stack, at, owned, tombstoned, diagnostics }: OwnedReport): Report<'log owned'> {
   return envelope('log owned', { target, stack, at, owned: owned.map(ownedEntryDocument), tombstoned }, diagnostics);
 }
 
-function ownedEntryDocument(entry: OwnedEntry): object {
-  const { urn, stack, resource_type, provider, resource_id } = entry;
-  return { urn, stack, resource_type, provider, resource_id, ...orphanDocument(entry) };
+function ownedEntryDocument(entry: OwnedEntry): OwnedEntry {
+  const { urn, stack, resource_type, ...rest } = orphanDocument(entry);
+  return { urn, stack, resource_type, provider: entry.provider, resource_id: entry.resource_id, ...rest };
 }
 
-export function verifyDocument({ ok, rows, unsealed, firstBad, head, headFound, diagnostics }: VerifyReport): object {
+export function verifyDocument({
+  ok,
+  rows,
+  unsealed,
+  firstBad,
+  head,
+  headFound,
+  diagnostics,
+}: VerifyReport): Report<'log verify'> {
   const first_bad = firstBad && { line: firstBad.line, sequence: firstBad.sequence, why: firstBad.why };
   return envelope('log verify', { ok, rows, unsealed, first_bad, head, head_found: headFound }, diagnostics);
 }
 
-export function rowsDocument(entries: readonly HistoryEntry[], diagnostics: readonly Diagnostic[]): object {
+export function rowsDocument(entries: readonly HistoryEntry[], diagnostics: readonly Diagnostic[]): Report<'log show'> {
   return envelope('log show', { rows: entries.map(({ json }) => json) }, diagnostics);
 }
 
-export function copiedDocument({ from, to, rows, copied, head, diagnostics }: CopiedLog): object {
+export function copiedDocument({ from, to, rows, copied, head, diagnostics }: CopiedLog): Report<'log copy'> {
   return envelope('log copy', { from, to, rows, copied, head }, diagnostics);
 }
 
 /** Releases took a member for a URN without a history, so its document has those two keys as well. */
 export function whyDocument(
   report: AccessReport | { subject: string; entries: readonly HistoryEntry[]; diagnostics: readonly Diagnostic[] },
-): object {
+): Report<'why'> {
   if ('subject' in report)
     return envelope(
       'why',
@@ -162,7 +172,7 @@ export function whyDocument(
 export function forgetDocument(
   { target, digest, owned, fact, head }: Forgotten,
   notices: readonly Diagnostic[],
-): object {
+): Report<'forget'> {
   const resource = {
     urn: owned.urn,
     stack: owned.stack,
@@ -175,7 +185,7 @@ export function forgetDocument(
   return envelope('forget', { target, digest, ...resource, ...outcome }, notices);
 }
 
-export function recoverDocument({ target, head, diagnostics, ...report }: RecoverReport): object {
+export function recoverDocument({ target, head, diagnostics, ...report }: RecoverReport): Report<'recover'> {
   const resolved = report.resolved.map(requestDocument);
   const unresolved = report.unresolved.map(requestDocument);
   const rolled_back = report.rolled_back.map(requestDocument);
@@ -183,29 +193,36 @@ export function recoverDocument({ target, head, diagnostics, ...report }: Recove
   return envelope('recover', { target, resolved, unresolved, rolled_back, abandoned, head }, diagnostics);
 }
 
-function requestDocument({ urn, address, operation_id, verdict, resource_id, hint }: RecoverEntry): object {
+function requestDocument({
+  urn,
+  address,
+  operation_id,
+  verdict,
+  resource_id,
+  hint,
+}: RecoverEntry): Printed<typeof request> {
   return { urn, address, operation_id, verdict, resource_id, hint };
 }
 
 export function inventoryDocument(
   { resources, notSearched = [] }: Inventory,
   diagnostics: readonly Diagnostic[],
-): object {
+): Report<'inventory'> {
   const keys = { resources: resources.map(resourceDocument), ...searchedKeys({ notSearched }) };
   return envelope('inventory', keys, diagnostics);
 }
 
-function resourceDocument(resource: ProviderResource): object {
+function resourceDocument(resource: ProviderResource): ProviderResource {
   const { provider_id, scope_id, kind, id, name, status, zone_id, labels, public_addresses } = resource;
   return { provider_id, scope_id, kind, id, name, status, zone_id, labels, public_addresses };
 }
 
-export function doctorDocument(report: DoctorReport): object {
+export function doctorDocument(report: DoctorReport): Report<'doctor'> {
   const checks = report.checks.map(({ name, status, detail }) => ({ name, status, detail: hintText(detail) }));
   return envelope('doctor', { checks }, report.diagnostics);
 }
 
-export function graphDocument({ playbooks, steps, stacks, diagnostics }: GraphReport): object {
+export function graphDocument({ playbooks, steps, stacks, diagnostics }: GraphReport): Report<'graph'> {
   const documents = steps.map(({ address, step, action, provider, urn, stack, depends_on, after, source }) => {
     const { file, line, column } = source;
     return { address, step, action, provider, urn, stack, depends_on, after, source: { file, line, column } };
@@ -217,21 +234,21 @@ export function graphDocument({ playbooks, steps, stacks, diagnostics }: GraphRe
   );
 }
 
-export function outputDocument({ outputs, diagnostics }: Outputs): object {
+export function outputDocument({ outputs, diagnostics }: Outputs): Report<'output'> {
   return envelope('output', { outputs }, diagnostics);
 }
 
-export function importDocument(report: ImportReport): object {
+export function importDocument(report: ImportReport): Report<'import'> {
   const { provider, scope, text: playbook, steps, warnings } = report;
   const left_out = report.leftOut.map(({ why, what }) => ({ why, what }));
   return envelope('import', { provider, scope, playbook, steps, left_out, ...originKeys(report) }, warnings);
 }
 
-function originKeys({ terraform, notSearched = [] }: ImportReport): object {
+function originKeys({ terraform, notSearched = [] }: ImportReport) {
   if (terraform === undefined) return searchedKeys({ notSearched });
   const { resources, held, partial, removed, plan } = terraform;
-  const standings =
-    partial.length === 0 ? { resources: omit(resources, ['partial']), held } : { resources, held, partial };
+  const { partial: _partial, ...others } = resources;
+  const standings = partial.length === 0 ? { resources: others, held } : { resources, held, partial };
   if (plan === null) return { ...standings, removed };
   const { steps, differing, gaps } = plan;
   const counts = { steps, as_declared: steps - differing.length, differing };

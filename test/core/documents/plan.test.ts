@@ -1,14 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { CHANGES, OUTCOMES } from '../../../src/core/documents/enums.ts';
 import {
   type AppliedStep,
-  CHANGES,
   type ChangeKind,
   hasChanges,
   hasPendingWrite,
   isHeldChange,
   isPending,
-  OUTCOMES,
   type Plan,
   type PlanStep,
   type RecordKind,

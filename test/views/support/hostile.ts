@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
+import { CHANGES, OUTCOMES } from '../../../src/core/documents/enums.ts';
 import type { EngineEvent } from '../../../src/core/documents/events.ts';
-import { CHANGES, OUTCOMES, type Plan, type PlanStep } from '../../../src/core/documents/plan.ts';
+import type { Plan, PlanStep } from '../../../src/core/documents/plan.ts';
 import type { ProviderFact } from '../../../src/core/log/facts.ts';
 import { appliedStep, planOf, planStep, reportOf } from './plans.ts';
 

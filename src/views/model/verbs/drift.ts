@@ -1,5 +1,6 @@
 import { ranked } from '../../../core/changes/dangers.ts';
-import { countEach, VERDICTS, type Verdict } from '../../../core/documents/plan.ts';
+import { VERDICTS } from '../../../core/documents/enums.ts';
+import { countEach, type Verdict } from '../../../core/documents/plan.ts';
 import { type DriftEntry, type DriftReport, driftGaps, hasDrift } from '../../../core/documents/reports.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { pendingWords } from '../../../core/steps/readiness.ts';

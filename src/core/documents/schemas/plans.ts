@@ -1,18 +1,9 @@
 // The schemas of facts, plans and apply reports.
 import * as z from 'zod/mini';
-import { DANGER_KINDS } from '../../../core/changes/dangers.ts';
-import {
-  CHANGES,
-  FORMAT_VERSION,
-  OUTCOMES,
-  OUTPUT_CHANGES,
-  type OutputChange,
-  type PlanStep,
-  SUMMARY_KEYS,
-  VERDICTS,
-} from '../../../core/documents/plan.ts';
-import { EDIT_OBSTACLES } from '../../../core/documents/playbook-edit.ts';
-import type { ProviderFact } from '../../../core/log/facts.ts';
+import { DANGER_KINDS } from '../../changes/dangers.ts';
+import type { ProviderFact } from '../../log/facts.ts';
+import { CHANGES, FORMAT_VERSION, OUTCOMES, OUTPUT_CHANGES, SUMMARY_KEYS, VERDICTS } from '../enums.ts';
+import { EDIT_OBSTACLES } from '../playbook-edit.ts';
 import {
   count,
   countsOf,
@@ -31,7 +22,8 @@ import {
   texts,
 } from './parts.ts';
 
-export const differences = z.optional(listOf({ address: text, field: text, then: text, now: text }));
+export const difference = z.object({ address: text, field: text, then: text, now: text });
+export const differences = z.optional(z.array(difference));
 const spellings = listOf({ path: text, sent: text, answered: text });
 export const unmanagedFields = listOf({
   path: text,
@@ -100,34 +92,44 @@ const STEP_KEYS = {
   stack: maybeText,
   reconcile: z.nullable(z.enum(['report', 'enforce', 'adopt'])),
   change: z.enum(CHANGES),
+  /** Whether the resource exists. `"unknown"` if it was not read, or is not visible to the caller. */
   present: z.union([z.boolean(), z.literal('unknown')]),
+  /** The kind of fact that the step records in the log without writing to the cloud. */
   record: z.nullable(z.enum(['own', 'protect', 'tombstone', 'rename', 'release'])),
   depends_on: texts,
+  /** The step's input, with its secrets redacted. */
   input: object,
   desired: z.nullable(object),
   actual: z.nullable(object),
   recorded: json,
   diff,
+  /** The top-level fields of `desired` whose values are known only after another step has run. */
   unknown: texts,
   would_call: z.array(
     z.union([z.object({ method: text, url: text, body: z.optional(json) }), z.object({ argv: texts })]),
   ),
   converge: text,
+  /** The digest with which the user confirms this single delete or adopt step under `infra exec`. */
   plan_digest: z.nullable(digest),
+  /** Why the change is shown but will not be applied, such as "reconcile is report", "dry_run" or "no auth". */
   held: maybeText,
   drift: z.nullable(z.enum(VERDICTS)),
+  /** Whether the cloud would accept the write. Null without `--preflight`, and for a step that writes nothing. */
   preflight: z.nullable(
     z.object({
       answer: z.enum(['yes', 'no', 'unknown']),
       missing: texts,
+      /** The first of `roles`, which are the smallest roles that together have the `missing` permissions. */
       role: maybeText,
       roles: z.optional(texts),
+      /** The cloud has validated the request itself, and not only the caller's permissions. */
       validated: z.optional(z.boolean()),
       notes: z.optional(texts),
     }),
   ),
   source,
   diagnostics,
+  /** The cloud's own id of the resource, if a read showed it. */
   resource_id: maybeText,
   state: maybeText,
   desc: maybeText,
@@ -142,15 +144,17 @@ const STEP_KEYS = {
   }),
   spellings,
   unmanaged_fields: z.optional(unmanagedFields),
+  /** The resource's type, as in a fact's `resource_type`. Null for a skipped step without an action. */
   kind: maybeText,
   dangers: z.array(z.enum(DANGER_KINDS)),
   danger_details: listOf({ name: z.enum(DANGER_KINDS), path: maybeText, text }),
   reverted: z.optional(z.array(text)),
-} satisfies Partial<Shape<keyof PlanStep | 'import' | 'danger_details'>>;
-const OUTCOME_KEYS = {
+};
+export const OUTCOME_KEYS = {
   outcome: z.enum(OUTCOMES),
   resource: json,
   provider_fact: z.nullable(fact),
+  /** The name of the step's long-running operation, finished or not. */
   operation: maybeText,
   duration_ms: z.number(),
 };
@@ -164,25 +168,35 @@ export const RESOURCE_KEYS = {
   last_desired: json,
   protected: z.boolean(),
 };
-export const undeclared = listOf({ ...RESOURCE_KEYS, step: maybeText, playbook: maybeText });
+export const undeclaredEntry = z.object({
+  ...RESOURCE_KEYS,
+  /** The step address and the playbook that last declared the resource. Null if the log does not say. */
+  step: maybeText,
+  playbook: maybeText,
+});
+export const undeclared = z.array(undeclaredEntry);
 const playbook = z.object({ path: text, name: text, sha256: text });
 export const planSummary = countsOf([...SUMMARY_KEYS, 'undeclared']);
 
-export const outputChanges = z.optional(
-  listOf({
-    stack: text,
-    name: text,
-    change: z.enum(OUTPUT_CHANGES),
-    before: json,
-    after: json,
-    unknown: z.boolean(),
-    secret: z.boolean(),
-    needed_by: texts,
-    outcome: z.optional(z.enum(['done', 'kept'])),
-  } satisfies Shape<keyof OutputChange>),
-);
+export const outputChange = z.object({
+  stack: text,
+  name: text,
+  change: z.enum(OUTPUT_CHANGES),
+  /** Null where there is no value. */
+  before: json,
+  after: json,
+  /** `after` has placeholders, because the value is known only after apply. */
+  unknown: z.boolean(),
+  /** The log gets or has only the output's name. */
+  secret: z.boolean(),
+  /** Names and patterns of infra.yaml. */
+  needed_by: texts,
+  /** After an apply. `kept`: the output's steps did not succeed, so the log has the value from before. */
+  outcome: z.optional(z.enum(['done', 'kept'])),
+});
+export const outputChanges = z.optional(z.array(outputChange));
 
-const playbookEdit = z.object({
+export const playbookEdit = z.object({
   values: listOf({
     address: text,
     path: text,
@@ -201,37 +215,42 @@ const playbookEdit = z.object({
 export const deferred = z.optional(listOf({ stack: text, reason: text }));
 
 export const ENVELOPE = { format_version: z.literal(FORMAT_VERSION), command: text, diagnostics };
-const PLAN_KEYS = {
+export const PLAN_KEYS = {
   ...ENVELOPE,
   command: z.enum(['plan', 'apply', 'adopt', 'destroy']),
   mode: z.enum(['live', 'offline', 'mixed']),
+  /** The run's destination: `cloud`, `emulator`, or the origin of a custom endpoint. */
   target: text,
+  /** Null if the change of an ensure step that is not held could not be decided. */
   digest: z.nullable(digest),
   stack: maybeText,
   stacks: texts,
   playbook,
+  /** All playbooks of the plan, in the order given. `playbook` is the first of them. */
   playbooks: z.array(playbook),
   other_stacks: z.optional(texts),
   batches: listOf({ request: text, addresses: texts }),
   undeclared,
+  /** The values of the playbook's `outputs`. Plans that earlier versions stored lack this key. */
   outputs: z.optional(object),
+  /** Missing if no stack of the plan publishes outputs. */
   output_changes: outputChanges,
   not_checked: z.optional(notChecked),
   kept: z.optional(listOf({ reason: text, count, entries: texts })),
   replay: z.optional(z.object({ file: text, recorded_at: text })),
   write: z.optional(playbookEdit),
+  /** The selected stacks that the plan leaves out. Present only under `--all` and `--stacks`. */
   deferred,
 };
 
 export const failure = named('failure', { ...ENVELOPE, error: z.literal(true), differences });
-export const plan = z.union([
-  named('plan', { ...PLAN_KEYS, summary: planSummary, steps: z.array(plannedStep) }),
-  named('applied', {
-    ...PLAN_KEYS,
-    summary: countsOf([...OUTCOMES, 'undeclared']),
-    steps: z.array(appliedStep),
-    execution_id: executionId,
-    head: maybeText,
-  }),
-  failure,
-]);
+export const planned = named('plan', { ...PLAN_KEYS, summary: planSummary, steps: z.array(plannedStep) });
+export const applied = named('applied', {
+  ...PLAN_KEYS,
+  summary: countsOf([...OUTCOMES, 'undeclared']),
+  steps: z.array(appliedStep),
+  execution_id: executionId,
+  /** The log's last row after the run, as `<sequence>:<hash>`. Null if the log is empty. */
+  head: maybeText,
+});
+export const plan = z.union([planned, applied, failure]);

@@ -1,7 +1,8 @@
 // The schemas of the NDJSON stream and of the log's rows.
+
 import * as z from 'zod/mini';
-import type { StreamEvent } from '../../../core/documents/events.ts';
-import { FORMAT_VERSION } from '../../../core/documents/plan.ts';
+import { FORMAT_VERSION } from '../enums.ts';
+import type { Printed } from './parts.ts';
 import {
   count,
   diagnostic,
@@ -28,7 +29,7 @@ import {
 } from './plans.ts';
 import { access, discovered, drifted, grant, orphan, owned, unmanaged, violation } from './reports.ts';
 
-const STREAM: Record<StreamEvent['type'], Shape> = {
+const STREAM = {
   version: { infra: text, format_version: z.literal(FORMAT_VERSION) },
   plan_start: { playbook: text, steps: count },
   step_planned: { step: plannedStep },
@@ -55,6 +56,7 @@ const STREAM: Record<StreamEvent['type'], Shape> = {
   unmanaged_result: { resource: unmanaged },
   owned_result: { resource: owned },
   inventory_result: { resource: discovered },
+  /** `playbook` is the generated playbook as YAML text. */
   import_result: { playbook: text },
   output_result: { outputs: object },
   // A command without events prints its whole result as a summary, and that of `explain` is plain text.
@@ -66,7 +68,13 @@ const STREAM: Record<StreamEvent['type'], Shape> = {
     not_checked: z.optional(notChecked),
     ...SEARCHED,
   },
-};
+} satisfies Record<string, Shape>;
+
+/** An event of the stream, without its time and level. */
+export type PrintedEvent<Type extends keyof typeof STREAM> = Type extends unknown
+  ? { readonly type: Type } & Printed<(typeof STREAM)[Type]>
+  : never;
+
 const STREAM_KEYS = { '@timestamp': text, '@level': z.enum(['info', 'warn', 'error']) };
 
 const ROWS: Record<string, Shape> = {

@@ -1,4 +1,5 @@
 // The schemas of what infra prints and logs. Later versions add keys, so no object here refuses unknown ones.
+// The documents' types are inferred from them, so a new key starts here.
 
 import * as z from 'zod/mini';
 import { event } from './events.ts';

@@ -1,6 +1,9 @@
 // The schemas of the results of the commands without a plan.
+
 import * as z from 'zod/mini';
-import { VERDICTS } from '../../../core/documents/plan.ts';
+import type { ExactJson } from '../../values/value.ts';
+import { VERDICTS } from '../enums.ts';
+import type { Printed } from './parts.ts';
 import {
   count,
   countsOf,
@@ -20,15 +23,27 @@ import {
 } from './parts.ts';
 import { diff, ENVELOPE, fact, failure, RESOURCE_KEYS, undeclared, unmanagedFields } from './plans.ts';
 
-const ORPHAN_KEYS = { ...RESOURCE_KEYS, last_execution_id: executionId, since: maybeText };
-const author = named('author', {
+const ORPHAN_KEYS = {
+  ...RESOURCE_KEYS,
+  last_execution_id: executionId,
+  /** The time at which the stack began to own the resource. Null if the log's rows have no times. */
+  since: maybeText,
+};
+export const author = named('author', {
+  /** The person, service account or federated identity that made the change. */
   who: text,
+  /** The service account that `who` impersonated for the change, if any. */
   via: maybeText,
+  /** The time of the change, in RFC 3339. */
   time: text,
   method: text,
+  /** The tool that made the change, according to the request itself. The cloud does not verify it. */
   tool: z.nullable(z.enum(['console', 'gcloud', 'Terraform', 'Google', 'infra'])),
 });
-const AUTHORED = { changed_by: z.optional(z.nullable(z.array(author))) };
+export const AUTHORED = {
+  /** The changes, newest first. Null if the cloud's audit log can't be read. Missing without `--who`. */
+  changed_by: z.optional(z.nullable(z.array(author))),
+};
 export const orphan = named('orphan', { ...ORPHAN_KEYS, ...AUTHORED });
 export const grant = named('grant', {
   resource: text,
@@ -42,8 +57,11 @@ export const access = named('access', {
   role: text,
   resource: text,
   condition: json,
+  /** For a membership: `resource` as a member, such as `group:admins@acme.example`. Null if the address is not known. */
   group: z.optional(maybeText),
+  /** The groups that lead from the member to this role, the member's own group first. Empty for a direct one. */
   through: texts,
+  /** These four are null if no stack owns it. */
   stack: maybeText,
   playbook: maybeText,
   step: maybeText,
@@ -55,12 +73,16 @@ export const drifted = named('drifted', {
   urn: text,
   stack: text,
   drift: z.enum(VERDICTS),
+  /** The names of the fields that differ. */
   fields: texts,
   diff,
   desired: json,
   actual: json,
+  /** Why the resource could not be checked, if `drift` is `unchecked`. */
   why: maybeText,
+  /** If `ignore` in infra.yaml covers every difference of the resource: the reason that it gives. Otherwise null. */
   ignored: maybeText,
+  /** By field, the reason that infra.yaml gives for ignoring it. Filled in even if other differences are not ignored. */
   ignored_fields: z.record(text, text),
   purge_time: maybeText,
   unmanaged_fields: unmanagedFields,
@@ -83,24 +105,33 @@ export const discovered = named('discovered', {
   kind: text,
   id: text,
   name: maybeText,
+  /** The status in the cloud's own words, or `UNKNOWN` if the cloud reports none. */
   status: text,
   zone_id: maybeText,
   labels: z.record(text, text),
   public_addresses: texts,
 });
 
-const requests = listOf({
+export const request = z.object({
   urn: text,
   address: text,
+  /** The nonce of the request: the random id that its intent has in the log. */
   operation_id: text,
+  /** The result of the last search for the request's resource. */
   verdict: z.enum(['found', 'not_found', 'unreadable', 'conflict']),
+  /** The cloud's id of the resource, from the read or from the log. */
   resource_id: maybeText,
   hint: maybeText,
 });
+const requests = z.array(request);
+
+/** Rows of the log, with every digit of their integers. */
+const rows = z.array<z.ZodMiniType<ExactJson>>(json);
 
 /** The JSON of the commands without a plan, by `command`. */
-const REPORTS: Record<string, Shape> = {
+const REPORTS = {
   drift: {
+    /** Present only under `--all` and `--stacks`, which leave `stack` null. */
     stacks: z.optional(texts),
     target: text,
     stack: maybeText,
@@ -110,6 +141,7 @@ const REPORTS: Record<string, Shape> = {
     left_out: SEARCHED.left_out,
     undeclared,
     grants: z.optional(z.array(grant)),
+    /** The live resources' violations of policies. Present only if the run has policies. */
     violations: z.optional(z.array(violation)),
   },
   orphans: {
@@ -119,6 +151,7 @@ const REPORTS: Record<string, Shape> = {
     stacks: z.optional(texts),
     orphans: z.array(orphan),
     conflicts: listOf({ urn: text, stacks: texts }),
+    /** Owned URNs that name the same resource. If the log has no cloud id, `resource_id` is the name in the URN. */
     aliases: listOf({ resource_id: text, urns: texts }),
     grants: z.array(grant),
     unmanaged: z.optional(z.array(unmanaged)),
@@ -174,12 +207,20 @@ const REPORTS: Record<string, Shape> = {
     ),
   },
   'log copy': { from: text, to: text, rows: count, copied: count, head: maybeText },
-  'log show': { rows: z.array(json) },
+  'log show': { rows },
   'log verify': { ok: z.boolean(), rows: count, first_bad: z.nullable(object), head: maybeText },
-  'log owned': { target: text, stack: maybeText, at: maybeText, owned: z.array(owned), tombstoned: count },
+  'log owned': {
+    target: text,
+    stack: maybeText,
+    /** The past time, in RFC 3339, for which ownership is listed. Null means now. */
+    at: maybeText,
+    owned: z.array(owned),
+    /** The number of forgotten or deleted resources. */
+    tombstoned: count,
+  },
   why: {
     urn: text,
-    history: z.array(json),
+    history: rows,
     member: z.optional(text),
     target: z.optional(text),
     roles: z.optional(z.array(access)),
@@ -189,7 +230,12 @@ const REPORTS: Record<string, Shape> = {
     not_checked: z.optional(notChecked),
   },
   doctor: { checks: listOf({ name: text, status: z.enum(['ok', 'warn', 'fail', 'skipped']), detail: text }) },
-};
+} satisfies Record<string, Shape>;
+
+/** The JSON of a command without a plan. */
+export type Report<Command extends keyof typeof REPORTS> = Printed<typeof ENVELOPE> &
+  Printed<(typeof REPORTS)[Command]> & { readonly command: Command };
+
 const reports = Object.entries(REPORTS).map(([command, shape]) =>
   z.object({ ...ENVELOPE, command: z.literal(command), ...shape }),
 );

@@ -1,21 +1,28 @@
 // The building blocks of the schemas of results.
+
 import * as z from 'zod/mini';
-import { GAP_REASONS } from '../../../core/documents/gaps.ts';
+import type { Json } from '../../values/value.ts';
+import { GAP_REASONS } from '../gaps.ts';
 
 export type Shape<Key extends PropertyKey = string> = Record<Key, z.ZodMiniType>;
+
+/** The type of the values that a schema, or the keys of an object's schema, describe. */
+export type Printed<Schema> = Frozen<z.output<Schema extends Shape ? z.ZodMiniObject<Schema> : Schema>>;
+type Frozen<Value> = Json extends Value ? Value : { readonly [Key in keyof Value]: Frozen<Value[Key]> };
 
 export const text = z.string();
 export const texts = z.array(text);
 export const maybeText = z.nullable(text);
 export const count = z.int().check(z.gte(0));
-export const json = z.unknown();
+export const json = z.unknown() as z.ZodMiniType<Json>;
 export const object = z.record(text, json);
 export const digest = text.check(z.regex(/^[0-9a-f]{64}$/));
 /** Other tools' ids have 64 bits, which is beyond `z.int()`. */
 export const executionId = z.union([z.number(), text]);
-export const listOf = (shape: Shape) => z.array(z.object(shape));
-export const countsOf = (keys: readonly string[]) => z.object(Object.fromEntries(keys.map((key) => [key, count])));
-export const named = (id: string, shape: Shape) => z.object(shape).check(z.meta({ id }));
+export const listOf = <Keys extends Shape>(shape: Keys) => z.array(z.object(shape));
+export const countsOf = <Key extends string>(keys: readonly Key[]) =>
+  z.object(Object.fromEntries(keys.map((key) => [key, count])) as Record<Key, typeof count>);
+export const named = <Keys extends Shape>(id: string, shape: Keys) => z.object(shape).check(z.meta({ id }));
 
 export const source = z.object({ file: text, line: count, column: count });
 export const diagnostic = named('diagnostic', {
