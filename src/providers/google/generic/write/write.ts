@@ -1,4 +1,3 @@
-import { backoff } from '../../../../core/backoff.ts';
 import { departureFrom, type OwnEffects, staleBecause } from '../../../../core/changes/as-planned.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { type Keys, memberAt } from '../../../../core/paths.ts';
@@ -14,7 +13,7 @@ import type { Unfinished } from '../../transport/operations.ts';
 import { scrub } from '../../transport/vendor-text.ts';
 import { done, failed, noop, notSent, partlyDone, uncertain } from '../../writes/results.ts';
 import { type OpenSecrets, openSecrets } from '../../writes/secrets.ts';
-import { longestWaitSecs, SHORT_LOOKS_MS } from '../../writes/writing.ts';
+import { backOff, longestWaitSecs, SHORT_LOOKS_MS } from '../../writes/writing.ts';
 import { answeredMark, isAnsweredBy } from '../deletion/creation-marks.ts';
 import { boundTo, unbindWrite } from '../deletion/unbinding.ts';
 import { mergeBehind } from '../merge/comparison.ts';
@@ -338,7 +337,8 @@ class Writer {
 
   /** Reads again after a conflict, and goes on only if the difference is still the planned one. */
   async #afterConflict(read: Found, sent: Unfinished, tries: number): Promise<Found | WriteResult> {
-    const now = await this.#reader.readUntil(() => true, [backoff(tries, this.#writing.timing.random)]);
+    await backOff(this.#writing, tries);
+    const now = await this.#reader.read();
     if (now.kind === 'failed' || tries + 1 === MAX_TRIES) return this.#ended(sent);
     const stale = this.#whyStale(read.seen, now);
     if (stale !== null) return notSent(this.#operation, stale);
