@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type Cloud, codesOf, expectExit, openCloudInside } from '../../support/e2e/cloud.ts';
+import { type Cloud, codesOf, expectExit, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
 import { drift, owned } from '../../support/e2e/ownership.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applied, at, changes, dangerTexts, declare, group, joinByHand, member, membersOf, nameOf } from './support.ts';
@@ -145,6 +145,10 @@ test("a preview is authoritative on its own group, although it could not poll th
   cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml]\nstacks:\n  pr-1: { ephemeral: true }\n');
   declare(cloud, [group('admins', ONLY), ANN], { stack: 'pr-1' });
   cloud.deny('/operations/');
+  for (const step of ['admins', 'ann_in_admins']) {
+    const { code, report } = await cloud.converge();
+    expect([code, stepAt(report, step).outcome]).toEqual([7, 'pending']);
+  }
   expectExit(await cloud.converge(), 0);
   expect(changes(await cloud.plan())).toEqual([]);
 });

@@ -6,7 +6,8 @@ import { Untranslatable, WHY } from './terraform-attributes.ts';
 export function answered<T>(answer: Answer<T>): T {
   if (answer.kind === 'ok') return answer.value;
   if (answer.status === 404) return gone();
-  if ([400, 403, 501].includes(answer.status ?? 0)) throw new Untranslatable(WHY.unreadable, answer.why.detail);
+  if ([400, 403, 501].includes(answer.refusal?.status ?? 0))
+    throw new Untranslatable(WHY.unreadable, answer.why.detail);
   return given(answer, 'A resource of the state');
 }
 

@@ -8,7 +8,7 @@ import { listRequest } from '../generic/model/requests.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { isGone, listResources } from '../generic/read/observe.ts';
 import { HIERARCHY, idOf } from '../names.ts';
-import type { Answer, FailedRead, Reads } from '../reads/reads.ts';
+import { type Answer, type FailedRead, isApiOff, type Reads } from '../reads/reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
 import { mainName } from '../tables/name-forms.ts';
 import { idsIn, kindsOfPath, relativeName } from '../tables/names.ts';
@@ -74,7 +74,7 @@ export class GenericFinder implements Finder {
   accept<T>(answer: Answer<T>, kind: string, place: string): T | null {
     if (answer.kind === 'ok') return answer.value;
     const { status, why } = answer;
-    if (status === 404 || (why.code === 'API_DISABLED' && place.startsWith('projects/'))) return null;
+    if (status === 404 || isApiOff(answer)) return null;
     if (!isRefused(answer)) return given(answer, `The ${kind} of ${place}`);
     const refusal = this.#refusals.get(kind) ?? { places: new Set(), why };
     refusal.places.add(place);
@@ -150,7 +150,8 @@ export class GenericFinder implements Finder {
 }
 
 /** Unlike an outage or a damaged response, a refusal would recur, so the listing goes on without that kind. */
-function isRefused({ status, why, isErrorPage }: FailedRead): boolean {
+function isRefused({ refusal, why, isErrorPage }: FailedRead): boolean {
+  const status = why.code === 'THROTTLED' ? null : refusal?.status;
   return isErrorPage || [400, 403, 405, 412, 501].includes(status ?? 0) || why.code === 'ENDPOINT_NOT_ALLOWED';
 }
 

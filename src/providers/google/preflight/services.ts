@@ -118,11 +118,11 @@ export class Services {
     if (needsProjectNumber !== true || !exists) return null;
     const numbered = await numberedName(`projects/${project}`, this.#reads);
     if (numbered.kind === 'ok') return null;
-    const { why, status } = numbered;
+    const { why, refusal } = numbered;
     const isOff = why.code === 'API_DISABLED';
     if (isOff && this.#willEnableAnywhere('cloudresourcemanager.googleapis.com')) return null;
     // Any other refusal may be cured by a grant of this plan.
-    const isCertain = isOff || (status === 403 && !this.#hasGrants);
+    const isCertain = isOff || (refusal?.status === 403 && !this.#hasGrants);
     return { answer: isCertain ? 'no' : 'unknown', detail: why.detail, hint: hintOf(why) };
   }
 

@@ -6,7 +6,7 @@ import { display, type JsonObject, textAt } from '../../../core/values/value.ts'
 import { about } from '../../kit/linking.ts';
 import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { creationTimeIn } from './creation-time.ts';
-import type { FailedRead, Reads } from './reads.ts';
+import { type FailedRead, isApiOff, isProject, type Reads } from './reads.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -42,13 +42,35 @@ export async function afterFailedRead(
   reads: Reads,
   project: string,
 ): Promise<Observation> {
-  const awaitsApi = answer.why.code === 'API_DISABLED' && target.pending.size > 0;
-  return awaitsApi || (await reads.isBeingDeleted(project)) ? ABSENT : unreadable(answer, target);
+  const isEmpty = (await awaitsApi(answer, target, reads)) || (await reads.isBeingDeleted(project));
+  return isEmpty ? ABSENT : unreadable(answer, target);
 }
 
-/** A 403 or 404 may mean that the resource does not exist. Any other failure leaves it unreadable. */
+/**
+ * Whether the read was refused for an API that this plan has yet to enable. In a quota project, only a step that
+ * enables it there counts. Then the resource may exist after all, and `apply` reads it before it writes.
+ */
+export async function awaitsApi(answer: FailedRead, { pending, peers = [] }: Target, reads: Reads): Promise<boolean> {
+  if (answer.why.code !== 'API_DISABLED' || pending.size === 0) return false;
+  if (isApiOff(answer)) return true;
+  const { service, consumer = '' } = answer.refusal?.metadata ?? {};
+  const named = consumer.replace(/^projects\//, '');
+  for (const { address, desired } of peers) {
+    if (!pending.has(address) || service === undefined || desired['service'] !== service) continue;
+    const id = textAt(desired, 'project_id');
+    if (id === named) return true;
+    const project = /^\d+$/.test(named) ? await reads.project(id) : null;
+    if (project !== null && (project.kind === 'failed' || isProject(project.value, named))) return true;
+  }
+  return false;
+}
+
+/** A 403 or 404 about the resource may mean that the resource does not exist. Any other failure leaves it unreadable. */
 export function invisible(answer: FailedRead, target: Target, name: string): Observation {
-  if (answer.status !== 403 && answer.status !== 404) return unreadable(answer, target);
+  return answer.status === 403 || answer.status === 404 ? notVisible(answer, target, name) : unreadable(answer, target);
+}
+
+export function notVisible(answer: FailedRead, target: Target, name: string): Observation {
   const [{ detail }, hint] = [answer.why, hintOf(answer.why)];
   const why = diagnostic('NOT_VISIBLE', `${name}: ${detail}`, { severity: 'warning', hint });
   return { kind: 'not_visible', why: about(target.declaration, why) };

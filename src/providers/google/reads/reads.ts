@@ -1,14 +1,16 @@
 import { type Code, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import { nameSegments, segment } from '../names.ts';
-import type { ApiCall, GoogleClient } from '../transport/client.ts';
+import type { ApiCall, ApiFailure, GoogleClient } from '../transport/client.ts';
 
 export type ReadRequest = Pick<ApiCall, 'service' | 'method' | 'path' | 'query' | 'body' | 'hasFallback'>;
 
 export type FailedRead = {
   readonly kind: 'failed';
-  /** Null if no response of the API came. */
+  /** The status of a refusal about the resource. Null for any other failure, which can't mean "absent" or "empty". */
   readonly status: number | null;
+  /** Google's refusal, whomever it concerns. */
+  readonly refusal?: ApiFailure;
   readonly why: Diagnostic;
   /** A proxy, or a server that lacks the API, refused the read. That says nothing about the resource. */
   readonly isErrorPage?: true;
@@ -179,7 +181,9 @@ export class Reads {
     if (result.kind === 'lost' && result.isErrorPage)
       return { kind: 'failed', status: null, why: result.diagnostic, isErrorPage: true };
     if (result.kind !== 'refused') return { kind: 'failed', status: null, why: result.diagnostic };
-    return { kind: 'failed', status: result.failure.status, why: result.failure.diagnostic };
+    const { failure: refusal } = result;
+    const status = refusal.concerns === 'resource' ? refusal.status : null;
+    return { kind: 'failed', status, refusal, why: refusal.diagnostic };
   }
 }
 
@@ -222,6 +226,11 @@ function hasType(value: Json | undefined, type: Shape[string] | undefined): bool
 
 function badAnswer(code: Code, detail: string): FailedRead {
   return { kind: 'failed', status: null, why: diagnostic(code, detail, { retryable: false }) };
+}
+
+/** Whether the API is off in the resource's own project, which therefore has none of its resources. */
+export function isApiOff({ status, why }: FailedRead): boolean {
+  return status !== null && why.code === 'API_DISABLED';
 }
 
 export function mapAnswer<T, U>(answer: Answer<T>, convert: (value: T) => U): Answer<U> {

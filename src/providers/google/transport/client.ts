@@ -63,8 +63,16 @@ export interface ApiRequest extends Pick<ApiCall, 'ifMatch'> {
   readonly polledAt?: GoogleService;
 }
 
+/**
+ * Whom a refusal is about. Only one about the `resource` can mean that it is absent, or that a list is empty. The
+ * `caller` has a bad token, is over a rate limit or outside a perimeter. Its `quota project` lacks the API, or can't be
+ * used.
+ */
+export type Concern = 'caller' | 'quota project' | 'resource';
+
 /** A decoded refusal of the API. */
 export interface ApiFailure {
+  readonly concerns: Concern;
   /** HTTP status; for an operation's error the status its gRPC code maps to. */
   readonly status: number;
   /** Canonical status: PERMISSION_DENIED, ABORTED, ...; null where the body is not Google's. */

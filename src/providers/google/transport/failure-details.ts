@@ -5,13 +5,15 @@ import type { ApiCall, ApiFailure, GoogleService } from './client.ts';
 export interface FailureSource {
   readonly service: GoogleService;
   /** Null for an operation's error. */
-  readonly call: Pick<ApiCall, 'method' | 'path'> | null;
+  readonly call: Pick<ApiCall, 'method' | 'path' | 'query'> | null;
   /** The x-goog-user-project that was sent. */
   readonly quotaProject: string | null;
+  /** The number of the project that the call names by its id, if it is known. */
+  readonly projectNumber?: string | undefined;
 }
 
 /** A parsed refusal, with the call that got it. All messages are safe to print. */
-export interface Details extends Omit<ApiFailure, 'diagnostic'>, FailureSource {
+export interface Details extends Omit<ApiFailure, 'diagnostic' | 'concerns'>, FailureSource {
   /** BadRequest.fieldViolations, each as `field: description`. */
   readonly fields: readonly string[];
   readonly hasQuotaFailure: boolean;
@@ -60,7 +62,7 @@ export function asksForHours({ status, retryDelayMs }: Pick<Details, 'status' | 
  * Whether a quota of resources is used up. Unlike a rate limit, waiting does not help. Its status may be 400, 403 or
  * 429.
  */
-export function isAllocationQuota(failure: Omit<ApiFailure, 'diagnostic'>): boolean {
+export function isAllocationQuota(failure: Omit<ApiFailure, 'diagnostic' | 'concerns'>): boolean {
   const { status, reason, legacyReason, message, metadata, violations, canonical, isOfOperation, retryDelayMs } =
     failure;
   if (asksForHours(failure)) return true;
@@ -95,9 +97,32 @@ export function mayNotExist({ call, message }: Details): boolean {
 }
 
 /** The project that Google counted the call against. */
-export function consumerOf({ metadata, message, quotaProject }: Details): string | undefined {
+export function consumerOf(details: Pick<Details, 'metadata' | 'message' | 'quotaProject'>): string | undefined {
+  const { metadata, message, quotaProject } = details;
   const named = metadata['consumer']?.replace(/^projects\//, '') ?? metadata['containerInfo'];
   return named ?? /has not been used in project (\S+) before/.exec(message)?.[1] ?? quotaProject ?? undefined;
+}
+
+/** The id or number of the project that the call is about. Undefined if it names none. */
+export function projectOf(call: FailureSource['call']): string | undefined {
+  const inPath = /(?:^|\/)projects\/([^/:]{2,})/.exec(call?.path ?? '')?.[1]?.replace(/%3A/i, ':');
+  return inPath ?? [call?.query?.['project'] ?? call?.query?.['projectId']].flat()[0];
+}
+
+export function isNumber(project: string): boolean {
+  return /^\d+$/.test(project);
+}
+
+/**
+ * Whether the project that Google counted the call against is the one that the call is about. If one is an id and the
+ * other an unknown number, they count as the same unless another quota project was sent.
+ */
+export function namesOwnProject(details: Details): boolean {
+  const [own, named] = [projectOf(details.call), consumerOf(details)];
+  if (own === undefined) return false;
+  if (named === undefined || named === own || named === details.projectNumber) return true;
+  const canTell = details.projectNumber !== undefined || isNumber(named) === isNumber(own);
+  return !canTell && (details.quotaProject ?? own) === own;
 }
 
 /** Without a quota project, calls are counted against the projects of gcloud's own client ids. */

@@ -37,6 +37,8 @@ export interface ServiceFailures {
   readonly ownDenial?: RegExp;
   /** A refusal with these words is the caller's, even if it names an agent. */
   readonly callerDenial?: RegExp;
+  /** Whether a project may have the service's resources although the refusal says that its API is off there. */
+  readonly hidesResources?: (details: Details) => boolean;
   /** The reason in the service's 409 while a resource is between two states. A later retry succeeds. */
   readonly transitionReason?: string;
   /** By permission: the smallest predefined role that has it. */

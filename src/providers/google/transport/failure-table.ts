@@ -11,6 +11,8 @@ import {
   lacksQuotaProject,
   mayNotExist,
   missingMember,
+  namesOwnProject,
+  projectOf,
   servicesNamed,
   unbilledProject,
   unsupportedRole,
@@ -45,7 +47,8 @@ const API_DISABLED: Meaning = {
   cause: (details) => {
     const consumer = consumerOf(details);
     // Most other APIs must be enabled in the resource's own project.
-    const isQuotaProject = isShortName(details.service) || consumer === details.quotaProject;
+    const isQuotaProject =
+      isShortName(details.service) || consumer === details.quotaProject || !namesOwnProject(details);
     const role = isQuotaProject ? ', which is the quota project of this credential' : '';
     return `The API ${details.metadata['service'] ?? ''} is disabled in the project ${consumer ?? '(not named)'}${role}. If it was enabled just now, it takes a few minutes.`;
   },
@@ -88,6 +91,12 @@ const TABLE: readonly FailureRule[] = [
   { when: [{ reason: /^SERVICE_DISABLED$/, test: lacksQuotaProject }], ...NO_QUOTA_PROJECT },
   { when: [{ reason: /^SERVICE_DISABLED$/ }], ...API_DISABLED },
   ...CALLER_FAILURES,
+  {
+    when: [{ reason: /^CONSUMER_(INVALID|SUSPENDED)$/, test: isOwnProjectInvalid }],
+    code: 'PERMISSION_DENIED',
+    cause: ({ call }) => `The project ${projectOf(call)} does not exist, was deleted or is suspended.`,
+    hint: "check the project's id",
+  },
   {
     when: [{ reason: /^CONSUMER_(INVALID|SUSPENDED)$/ }],
     code: 'QUOTA_PROJECT',
@@ -259,6 +268,12 @@ const TABLE: readonly FailureRule[] = [
     cause: 'The service returned a server error.',
   },
 ];
+
+/** Google has the same words for a project that a step names and for a quota project. */
+function isOwnProjectInvalid(details: Details): boolean {
+  const isNamed = !isShortName(details.service) || consumerOf(details) === projectOf(details.call);
+  return isNamed && namesOwnProject(details) && projectOf(details.call) !== details.quotaProject;
+}
 
 function isBillingQuota({ hasQuotaFailure, violations }: Details): boolean {
   return hasQuotaFailure && violations.some(({ subject, description }) => /billing/i.test(`${subject} ${description}`));

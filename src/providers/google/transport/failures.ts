@@ -1,6 +1,7 @@
-import { type Code, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { type Code, diagnostic } from '../../../core/diagnostics.ts';
 import { isJsonObject, type Json, type JsonObject, mapAt, textAt } from '../../../core/values/value.ts';
 import type { ApiFailure, GoogleService } from './client.ts';
+import { concernOf } from './concern.ts';
 import type { Details, FailureSource } from './failure-details.ts';
 import { meaningOf } from './failure-table.ts';
 import { vendorText } from './vendor-text.ts';
@@ -86,7 +87,12 @@ export function failureOf(status: number, error: JsonObject, context: FailureCon
     .slice(0, MAX_VIOLATIONS)
     .map(({ field, description }) => `${show(field)}: ${show(description)}`);
   const hasQuotaFailure = entryOf('QuotaFailure') !== undefined;
-  return { diagnostic: explain({ fields, hasQuotaFailure, ...parsed, ...source }), ...parsed };
+  return { ...explain({ fields, hasQuotaFailure, ...parsed, ...source }), ...parsed };
+}
+
+/** Judges a refusal that names a project again, once `source` has the number of the call's own project. */
+export function reconsidered(failure: ApiFailure, source: FailureSource): ApiFailure {
+  return { ...failure, ...explain({ fields: [], hasQuotaFailure: false, ...failure, ...source }) };
 }
 
 function typeOf(entry: JsonObject): string | undefined {
@@ -108,15 +114,16 @@ function violationsIn(entry: JsonObject, show: (text: unknown) => string): ApiFa
 }
 
 /** Quotes every violation, because Google's message alone is often just "Precondition check failed." */
-function explain(details: Details): Diagnostic {
+function explain(details: Details): Pick<ApiFailure, 'diagnostic' | 'concerns'> {
   const { code, cause, hint = null } = meaningOf(details);
   const head = [details.canonical ?? `HTTP ${details.status}`, details.reason].filter(Boolean).join('/');
   const violations = details.violations.map((one) =>
     [one.type, one.subject, one.description].filter(Boolean).join(': '),
   );
   const quote = [`${head}: ${details.message}`, ...violations, ...details.fields].join(' | ');
-  return diagnostic(code, `${typeof cause === 'function' ? cause(details) : cause} Google says: ${quote}`.trim(), {
+  const why = diagnostic(code, `${typeof cause === 'function' ? cause(details) : cause} Google says: ${quote}`.trim(), {
     hint: typeof hint === 'function' ? hint(details) : hint,
     retryable: RETRYABLE.includes(code),
   });
+  return { diagnostic: why, concerns: concernOf(details, code) };
 }

@@ -16,10 +16,12 @@ import {
   MOST_AT_ONCE,
   type Renew,
 } from './client.ts';
+import { projectInDoubt } from './concern.ts';
 import { callUrl, isCloud } from './endpoints.ts';
 import { type JsonAnswer, Transport } from './exchange.ts';
 import { quotaOf } from './failure-details.ts';
-import { decodeFailure, type FailureContext, failureOf } from './failures.ts';
+import { decodeFailure, type FailureContext, failureOf, reconsidered } from './failures.ts';
+import { ProjectNumbers } from './project-numbers.ts';
 import { type Attempt, isFolderQuota, isRateLimit, Retries, retryAfterMs } from './retry.ts';
 import { Stall } from './stall.ts';
 import { ConcurrencyLimit, Throttle } from './throttle.ts';
@@ -64,6 +66,7 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
   const throttleOf = once((_quota: string) => new Throttle(concurrency, timing));
   const stallOf = once((_quota: string) => new Stall());
   const reportWait = waitReporter(options.onWait, timing);
+  const numbers = new ProjectNumbers(send);
   let isInstant = false;
 
   async function sendOnce(call: ApiCall, url: URL): Promise<{ attempt: Attempt; token: string }> {
@@ -134,18 +137,32 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
     return retries.result({ kind: 'unsent', trouble: INTERRUPTED });
   }
 
+  async function send(call: ApiCall): Promise<ApiResult> {
+    const signal = call.signal ?? options.signal;
+    if (isTimeUp(signal)) {
+      const detail = 'The time given by --timeout is over; nothing more was sent.';
+      return { kind: 'unsent', diagnostic: diagnostic('TIMEOUT', detail, { retryable: true }) };
+    }
+    const url = callUrl(call, options.endpoints, credential.reach);
+    if (!(url instanceof URL)) return { kind: 'unsent', diagnostic: url };
+    // One signal serves a whole run, and every request listens to it.
+    if (signal !== undefined) setMaxListeners(0, signal);
+    return sendWithRetries({ ...call, signal }, url);
+  }
+
+  async function withConcern(call: ApiCall, failure: ApiFailure): Promise<ApiFailure> {
+    const source = { service: call.service, call, quotaProject };
+    const id = projectInDoubt(failure, source);
+    return id === null
+      ? failure
+      : reconsidered(failure, { ...source, projectNumber: await numbers.of(id, call.signal) });
+  }
+
   return {
     call: async (call) => {
-      const signal = call.signal ?? options.signal;
-      if (isTimeUp(signal)) {
-        const detail = 'The time given by --timeout is over; nothing more was sent.';
-        return { kind: 'unsent', diagnostic: diagnostic('TIMEOUT', detail, { retryable: true }) };
-      }
-      const url = callUrl(call, options.endpoints, credential.reach);
-      if (!(url instanceof URL)) return { kind: 'unsent', diagnostic: url };
-      // One signal serves a whole run, and every request listens to it.
-      if (signal !== undefined) setMaxListeners(0, signal);
-      return sendWithRetries({ ...call, signal }, url);
+      const result = await send(call);
+      if (result.kind === 'ok') numbers.note(call, result.body);
+      return result.kind === 'refused' ? { ...result, failure: await withConcern(call, result.failure) } : result;
     },
     isInstant: () => isInstant,
     shareOf: (api) => throttleOf(api).share,

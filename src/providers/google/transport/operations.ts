@@ -1,3 +1,4 @@
+import { type Hint, hintOf } from '../../../core/advice.ts';
 import { type BackoffCurve, backoff } from '../../../core/backoff.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { pollUntil } from '../../../core/poll-until.ts';
@@ -18,7 +19,7 @@ export type Unfinished =
   /** Only a read can tell whether it took effect. `accepted`: the API started an operation that can't be polled. */
   | { readonly kind: 'lost'; readonly accepted: boolean; readonly why: Diagnostic }
   | { readonly kind: 'unsent'; readonly why: Diagnostic }
-  /** Polling stopped early: it reached its limit, the run was interrupted, or the credential failed. */
+  /** Polling stopped early: it reached its limit, the run was interrupted, or a poll was refused. */
   | { readonly kind: 'pending'; readonly operation: string; readonly why: Diagnostic };
 
 /** The name of a running operation is the path to poll. */
@@ -139,13 +140,13 @@ function afterAnswer(body: JsonObject, { service, read = readOperation }: Pollin
 function afterRefusal(name: string, { status, diagnostic: why }: ApiFailure): Sent | null {
   const isTransient = status >= 500 || [404, 408, 429].includes(status) || why.code === 'THROTTLED';
   if (isTransient) return null;
-  return status === 401 ? signedOut(name, why) : unconfirmed(why);
+  return status === 401 || status === 403 ? refusedPoll(name, why) : unconfirmed(why);
 }
 
 /** Null if a later poll may succeed, also after a token could not be renewed for a moment. */
 function afterNoAnswer(name: string, why: Diagnostic): Sent | null {
   if (why.code === 'INTERRUPTED') return interrupted(name);
-  if (why.code === 'AUTHENTICATION' && why.retryable !== true) return signedOut(name, why);
+  if (why.code === 'AUTHENTICATION' && why.retryable !== true) return refusedPoll(name, why);
   return NEVER_SENDABLE.includes(why.code) ? unconfirmed(why) : null;
 }
 
@@ -164,8 +165,10 @@ function interrupted(name: string, signal?: AbortSignal): Sent {
   return pending(name, `${why} while waiting for the operation ${name}; it runs on, and the next run picks it up.`);
 }
 
-function signedOut(name: string, { detail }: Diagnostic): Sent {
-  return pending(name, `The operation ${name} was started and can't be polled: ${detail} The next run picks it up.`);
+/** A read of the resource is no way round: it may show the new values while the operation goes on to fail. */
+function refusedPoll(name: string, why: Diagnostic): Sent {
+  const detail = `The operation ${name} was started and can't be polled, so the next run picks it up: ${why.detail}`;
+  return pending(name, detail, hintOf(why));
 }
 
 function expired(name: string): Sent {
@@ -173,8 +176,8 @@ function expired(name: string): Sent {
   return unconfirmed(diagnostic('OUTCOME_UNKNOWN', detail, { operation: name }));
 }
 
-function pending(operation: string, detail: string): Sent {
-  return { kind: 'pending', operation, why: diagnostic('OPERATION_PENDING', detail, { operation }) };
+function pending(operation: string, detail: string, hint: Hint | null = null): Sent {
+  return { kind: 'pending', operation, why: diagnostic('OPERATION_PENDING', detail, { operation, hint }) };
 }
 
 function unconfirmed(why: Diagnostic): Sent {

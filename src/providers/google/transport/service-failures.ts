@@ -1,6 +1,7 @@
 /// <reference types="vite/types/importMeta.d.ts" />
 
 import type { Advice } from '../../../core/advice.ts';
+import { apiAt } from './client.ts';
 import { type Details, deniedPermission, parameter, speaksOfAccess } from './failure-details.ts';
 import type { ServiceFailures } from './failure-rule.ts';
 import { grantCommand } from './gcloud-command.ts';
@@ -39,6 +40,10 @@ export function isAgentDenied(details: Details): boolean {
     ([name, { ownDenial }]) => ownDenial?.test(message) && !service.startsWith(`${name}.`),
   );
   return (namesAgent(details) || isPassedOn) && speaksOfAccess(details) && !isOfCaller && !isOfRead;
+}
+
+export function hidesResources(details: Details): boolean {
+  return BY_SERVICE.get(apiAt(details.service))?.hidesResources?.(details) === true;
 }
 
 /** The smallest predefined role that carries a permission of the hierarchy, of billing or of services. */

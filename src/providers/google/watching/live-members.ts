@@ -11,6 +11,7 @@ import type { Resource } from '../generic/model/resource.ts';
 import { resourceOf } from '../generic/model/step-resource.ts';
 import { listResources, lookUp } from '../generic/read/observe.ts';
 import { GROUP_ROLES } from '../iam/field-grants.ts';
+import { awaitsApi } from '../reads/observing.ts';
 import type { Answer, Reads } from '../reads/reads.ts';
 import { MEMBERSHIP, membershipOf, rolesOf } from '../services/cloudidentity/membership.ts';
 
@@ -40,8 +41,8 @@ export async function surveyMembers(target: Target, query: PolicyQuery, reads: R
   const grantsCreator = group !== false && group.options['initialGroupConfig'] === 'WITH_INITIAL_OWNER';
   if (group === false || group.urn === null) return { kind: 'absent', grantsCreator };
   const found = await lookUp(group, reads, group.name, isOfGroup ? resourceId : null);
-  const awaitsApi = found.kind === 'failed' && found.why.code === 'API_DISABLED' && target.pending.size > 0;
-  if (found.kind === 'failed' && !awaitsApi) return { kind: 'unreadable', why: about(declaration, found.why) };
+  if (found.kind === 'failed' && !(await awaitsApi(found, target, reads)))
+    return { kind: 'unreadable', why: about(declaration, found.why) };
   if (found.kind !== 'found') return { kind: 'absent', grantsCreator };
   const read = await liveMembers(found.live.name, query, reads);
   if (read.kind === 'failed') return { kind: 'unreadable', why: about(declaration, read.why) };

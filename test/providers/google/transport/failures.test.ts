@@ -719,7 +719,13 @@ describe('failures, decoded', () => {
 it("does not call a resource's own project the quota project", () => {
   const service = 'compute.googleapis.com';
   const disabled = errorInfo('SERVICE_DISABLED', { consumer: 'projects/acme-net', service });
-  const { diagnostic } = decode({ ...READ, service }, 403, 'PERMISSION_DENIED', 'x', disabled);
+  const { diagnostic } = decode(
+    { ...READ, service, path: 'projects/acme-net' },
+    403,
+    'PERMISSION_DENIED',
+    'x',
+    disabled,
+  );
   expect(diagnostic.detail).toContain('is disabled in the project acme-net.');
   expect(diagnostic.summary).not.toContain('quota');
 });

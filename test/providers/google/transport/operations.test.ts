@@ -149,11 +149,11 @@ describe('polling', () => {
     expect(result).toMatchObject({ kind: 'pending', operation: NAME });
   });
 
-  it('stops when polling is forbidden', async () => {
+  it('is left pending when polling is forbidden', async () => {
     const { result, urls } = await run({ name: NAME }, [
       refuse(403, 'PERMISSION_DENIED', 'The caller does not have permission'),
     ]);
-    expect(result).toMatchObject({ kind: 'lost', accepted: true, why: { code: 'PERMISSION_DENIED' } });
+    expect(result).toMatchObject({ kind: 'pending', why: { detail: expect.stringContaining('not have permission') } });
     expect(urls).toHaveLength(1);
   });
 

@@ -5,7 +5,7 @@ import type { Observation } from '../../../../core/steps/resource.ts';
 import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import type { WriteResult } from '../../../lifecycle-provider.ts';
 import { mapSome } from '../../definition/listing.ts';
-import type { FailedRead, ListAnswer, Reads } from '../../reads/reads.ts';
+import { type FailedRead, isApiOff, type ListAnswer, type Reads } from '../../reads/reads.ts';
 import { relativeName } from '../../tables/names.ts';
 import { ApiKind } from '../model/collections.ts';
 import { NO_RULES } from '../model/refine.ts';
@@ -28,7 +28,7 @@ type Found = Occupant | FailedRead;
 export async function withOccupants(resource: Resource, seen: Observation, reads: Reads): Promise<Observation> {
   if (seen.kind !== 'present') return seen;
   const found = await occupantsOf(resource, { name: seen.id ?? resource.name, body: objectOf(seen.resource) }, reads);
-  const failure = found.find((one) => 'why' in one && !NO_SUCH_LIST.has(one.status) && one.why.code !== 'API_DISABLED');
+  const failure = found.find((one) => 'why' in one && !NO_SUCH_LIST.has(one.status) && !isApiOff(one));
   const warnings = failure !== undefined && 'why' in failure ? [...seen.warnings, unlisted(failure)] : seen.warnings;
   return { ...seen, warnings, occupants: withoutFailures(found) };
 }

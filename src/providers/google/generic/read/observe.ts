@@ -5,7 +5,7 @@ import type { Observation } from '../../../../core/steps/resource.ts';
 import { type JsonObject, lazily, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { about } from '../../../kit/linking.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
-import { ABSENT, invisible, isInsidePending, placeUnknown, unreadable } from '../../reads/observing.ts';
+import { ABSENT, awaitsApi, invisible, isInsidePending, placeUnknown, unreadable } from '../../reads/observing.ts';
 import { type Answer, mapAnswer, type Reads } from '../../reads/reads.ts';
 import { whyBuiltIn } from '../deletion/built-in-parts.ts';
 import { isMadeBy } from '../deletion/creation-marks.ts';
@@ -97,7 +97,7 @@ async function underOtherName(resource: Resource, name: string, reads: Reads): P
 
 /** Some APIs return 403 for the contents of a parent that is gone, as Cloud SQL does for an instance's users. */
 async function missingOrFailed(resource: Resource, failure: Failure, reads: Reads): Promise<Lookup> {
-  const isDenied = failure.why.code === 'PERMISSION_DENIED' || failure.why.code === 'NOT_VISIBLE';
+  const isDenied = failure.status !== null && ['PERMISSION_DENIED', 'NOT_VISIBLE'].includes(failure.why.code);
   return failure.status === 404 || (isDenied && (await isParentGone(resource, reads))) ? MISSING : failure;
 }
 
@@ -166,7 +166,7 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
     case 'deleted':
       return absent(resource, target, canRestore(resource) ? [RESTORED] : []);
     case 'failed':
-      if (lookup.why.code === 'API_DISABLED' && waits) return absent(resource, target);
+      if (await awaitsApi(lookup, target, reads)) return absent(resource, target);
       return observeFailure(resource, lookup, target, reads);
     case 'found':
       return observeLive(resource, lookup.live, target, reads);

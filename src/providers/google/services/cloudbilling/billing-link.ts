@@ -7,7 +7,7 @@ import { type Foreign, IN_PROJECT, type ResourceDefinition, resultShape } from '
 import { BILLING_ACCOUNT, projectIdField, projectIdIn, refuseWildcards } from '../../definition/inputs.ts';
 import { given, type Listed, mapSome, type Survey } from '../../definition/listing.ts';
 import { nameSegments, segment } from '../../names.ts';
-import { ABSENT, found, invisible, isInsidePending, knownPlace } from '../../reads/observing.ts';
+import { ABSENT, awaitsApi, found, invisible, isInsidePending, knownPlace, notVisible } from '../../reads/observing.ts';
 import { type Answer, BILLING_INFO, type ListAnswer, type Reads, valueOr } from '../../reads/reads.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 
@@ -80,7 +80,12 @@ function requests({ change, desired }: ChangeContext): readonly ApiRequest[] {
 async function observe(target: Target, reads: Reads): Promise<Observation> {
   const [project, wanted] = [projectIdIn(target.desired), knownPlace(target, 'billing_account')];
   const answer = isInsidePending(target) ? null : await readLink(project, wanted, reads);
-  if (answer?.kind === 'failed') return invisible(answer, target, `The billing link of the project ${project}`);
+  if (answer?.kind === 'failed') {
+    const name = `The billing link of the project ${project}`;
+    return (await awaitsApi(answer, target, reads))
+      ? notVisible(answer, target, name)
+      : invisible(answer, target, name);
+  }
   const link = answer?.value ?? {};
   const live = accountOf(link);
   const warnings = target.forDelete || wanted === null ? [] : await linkWarnings(link, wanted, target, reads);
