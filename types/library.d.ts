@@ -151,8 +151,8 @@ export interface PlanOptions extends CallOptions {
   readonly allowSelfLockout?: boolean | undefined;
   /** `--allow-used-services`: disable services without the check for recent use */
   readonly allowUsedServices?: boolean | undefined;
-  /** `--take-over <stack>`: take over resources that this other stack owns */
-  readonly takeOver?: string | undefined;
+  /** `--take-over <stack>`: take over resources that this other stack owns (repeatable) */
+  readonly takeOver?: string | readonly string[] | undefined;
   /** `--include-found`: also delete resources that existed before the stack declared them */
   readonly includeFound?: boolean | undefined;
   /** `--all`: every lasting stack that infra.yaml names, in one run */
@@ -244,8 +244,8 @@ export interface ApplyOptions extends CallOptions {
   readonly allowSelfLockout?: boolean | undefined;
   /** `--allow-used-services`: disable services without the check for recent use */
   readonly allowUsedServices?: boolean | undefined;
-  /** `--take-over <stack>`: take over resources that this other stack owns */
-  readonly takeOver?: string | undefined;
+  /** `--take-over <stack>`: take over resources that this other stack owns (repeatable) */
+  readonly takeOver?: string | readonly string[] | undefined;
   /** `--include-found`: also delete resources that existed before the stack declared them */
   readonly includeFound?: boolean | undefined;
   /** `--all`: every lasting stack that infra.yaml names, in one run */
@@ -327,8 +327,8 @@ export interface AdoptOptions extends CallOptions {
   readonly allowSelfLockout?: boolean | undefined;
   /** `--allow-used-services`: disable services without the check for recent use */
   readonly allowUsedServices?: boolean | undefined;
-  /** `--take-over <stack>`: take over resources that this other stack owns */
-  readonly takeOver?: string | undefined;
+  /** `--take-over <stack>`: take over resources that this other stack owns (repeatable) */
+  readonly takeOver?: string | readonly string[] | undefined;
   /** `--include-found`: also delete resources that existed before the stack declared them */
   readonly includeFound?: boolean | undefined;
   /** `--preflight`: ask the cloud first whether it would take each write; a "no" exits with 4 */
@@ -402,8 +402,8 @@ export interface DestroyOptions extends CallOptions {
   readonly allowSelfLockout?: boolean | undefined;
   /** `--allow-used-services`: disable services without the check for recent use */
   readonly allowUsedServices?: boolean | undefined;
-  /** `--take-over <stack>`: take over resources that this other stack owns */
-  readonly takeOver?: string | undefined;
+  /** `--take-over <stack>`: take over resources that this other stack owns (repeatable) */
+  readonly takeOver?: string | readonly string[] | undefined;
   /** `--include-found`: also delete resources that existed before the stack declared them */
   readonly includeFound?: boolean | undefined;
   /** `--all`: every lasting stack that infra.yaml names, in one run */
@@ -412,6 +412,8 @@ export interface DestroyOptions extends CallOptions {
   readonly stacks?: string | readonly string[] | undefined;
   /** `--env <environment>`: the stacks of this environment of infra.yaml (repeatable) */
   readonly env?: string | readonly string[] | undefined;
+  /** `--retired`: destroy a stack that has left infra.yaml, from the log */
+  readonly retired?: boolean | undefined;
   /** `--prune`: also delete owned resources that the playbook no longer declares */
   readonly prune?: boolean | undefined;
   /** `--preflight`: ask the cloud first whether it would take each write; a "no" exits with 4 */
@@ -616,6 +618,8 @@ export interface WhyOptions extends CallOptions {
   readonly emulator?: boolean | undefined;
   /** `--parallelism <n>`: requests at once, in all (default: 10 writes for each Google project and API, 10 for Yandex, 50 in all) */
   readonly parallelism?: number | undefined;
+  /** `--allow-path <dir>`: let the playbook read files in this folder too (repeatable) */
+  readonly allowPath?: string | readonly string[] | undefined;
   /** `--config <file>`: use this infra.yaml instead of the nearest one */
   readonly config?: string | undefined;
 }
@@ -656,6 +660,7 @@ export interface Fact {
   step?: string;
   playbook?: string;
   playbook_stack?: string;
+  offered_to?: string;
   digest?: string;
   credential?: string;
   forgotten?: boolean;
@@ -804,7 +809,7 @@ export interface PlannedStep {
   reconcile: 'report' | 'enforce' | 'adopt' | null;
   change: 'create' | 'update' | 'move' | 'undelete' | 'replace' | 'delete' | 'adopt' | 'none' | 'read' | 'blocked' | 'unknown' | 'skipped';
   present: boolean | 'unknown';
-  record: 'own' | 'protect' | 'tombstone' | 'rename' | 'release' | null;
+  record: 'own' | 'protect' | 'tombstone' | 'rename' | 'release' | 'offer' | null;
   depends_on: Array<string>;
   input: Record<string, unknown>;
   desired: Record<string, unknown> | null;
@@ -991,7 +996,7 @@ export interface AppliedStep {
   reconcile: 'report' | 'enforce' | 'adopt' | null;
   change: 'create' | 'update' | 'move' | 'undelete' | 'replace' | 'delete' | 'adopt' | 'none' | 'read' | 'blocked' | 'unknown' | 'skipped';
   present: boolean | 'unknown';
-  record: 'own' | 'protect' | 'tombstone' | 'rename' | 'release' | null;
+  record: 'own' | 'protect' | 'tombstone' | 'rename' | 'release' | 'offer' | null;
   depends_on: Array<string>;
   input: Record<string, unknown>;
   desired: Record<string, unknown> | null;

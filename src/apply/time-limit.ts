@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import type { ActionSpec } from '../core/steps/resource.ts';
 import { DEFAULT_POLL, type PollSpec, type Step } from '../core/steps/step.ts';
 
@@ -48,6 +49,8 @@ export function firstOf(one: AbortSignal, other: AbortSignal): AbortSignal {
   const joined = new AbortController();
   for (const signal of [one, other]) {
     if (signal.aborted) joined.abort(signal.reason);
+    // A run's deadline is joined once for each stack.
+    setMaxListeners(0, signal);
     signal.addEventListener('abort', () => joined.abort(signal.reason), { once: true, signal: joined.signal });
   }
   return joined.signal;

@@ -51,6 +51,11 @@ export class ForeignSteps {
 
   /** The steps of other stacks than the claim's that declare its resource, or may do so. */
   matching(claim: Owned): readonly Match[] {
+    return this.declaring(claim).filter(({ item }) => item.stack !== claim.stack);
+  }
+
+  /** The same, for the steps of any stack. */
+  declaring(claim: Owned): readonly Match[] {
     const named = this.#byKey.get(this.#ownership.keyOf(claim.urn)) ?? [];
     const alike = (this.#unmatched.get(claim.resourceType) ?? []).filter((item) => this.#mayMean(item, claim));
     const hasKnownIdentity = (item: LinkedStep) =>
@@ -58,7 +63,7 @@ export class ForeignSteps {
     return [
       ...named.map((item) => ({ item, isCertain: true })),
       ...alike.map((item) => ({ item, isCertain: hasKnownIdentity(item) })),
-    ].filter(({ item }) => item.stack !== claim.stack);
+    ];
   }
 
   /** The owned resource that the step's own plan would find: by URN, by `resource_id`, or by a unique name. */

@@ -4,15 +4,17 @@ import { advice, type Hint, infra } from '../core/advice.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, isError } from '../core/diagnostics.ts';
 import { claimsOn, type Owned, stackName } from '../core/log/fold.ts';
 import { uncheckedIn } from '../core/steps/needs.ts';
-import { type Phrase, phrase } from '../core/steps/phrases.ts';
-import { localAddress } from '../core/steps/step.ts';
+import { type Phrase, phrase, phraseText } from '../core/steps/phrases.ts';
+import { localAddress, type Playbook } from '../core/steps/step.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { coOwnersOf } from '../ownership/claims.ts';
 import { ForeignSteps, type Match } from '../ownership/foreign-steps.ts';
 import type { Ownership } from '../ownership/identity.ts';
 import type { LinkedStep } from '../ownership/step-resources.ts';
-import { linkedSteps } from './declarations.ts';
+import type { Planning } from './context.ts';
+import { linkedSteps, stacksOfPlaybooks } from './declarations.ts';
 import { DEFAULT_OPTIONS, type EnginePorts, type ListedStack } from './ports.ts';
+import type { IntendedVerdict } from './prepare/link.ts';
 import { targetsOfStep } from './prepare/prepare.ts';
 
 export interface PruningRun {
@@ -42,14 +44,12 @@ export async function declaredByListedStacks(
   run: PruningRun,
   candidates: readonly Owned[],
 ): Promise<ListedDeclarations> {
-  const { ports, ownership, stackRows, declared = new Map() } = run;
+  const { ports, ownership, declared = new Map() } = run;
   const claims = candidates.filter((claim) => coOwnersOf(ownership, claim).length === 0);
   const kept = new Map<string, Phrase>();
   if (claims.length === 0 || ports.listedStacks === undefined) return { kept, diagnostics: [] };
 
-  const logged = new Set([...ownership.model.owned.values()].flatMap(claimsOn).map(({ stack }) => stack));
-  const listed = await ports.listedStacks({ except: run.stacks, logged, stackRows });
-  const others = listed.map((stack) => linkStack(run, stack));
+  const others = await loadOthers(run);
   const selected = new ForeignSteps(ownership, declared, ({ step }) => step.selectedStack !== undefined);
   for (const claim of claims) {
     const matches = [
@@ -61,6 +61,25 @@ export async function declaredByListedStacks(
     if (match !== undefined) kept.set(claim.urn, declaredBy(match));
   }
   return { kept, diagnostics: others.flatMap(({ warning }) => warning ?? []) };
+}
+
+const OTHERS_OF_RUN = new WeakMap<Playbook, ReturnType<typeof loadOthers>>();
+
+/** Whether infra.yaml lists the claim's stack beside the run's, and that stack certainly no longer declares the resource. */
+export async function hasLeftListedStack(context: Planning, claim: Owned): Promise<boolean> {
+  const { playbook, options, target } = context.prepared;
+  const loading =
+    OTHERS_OF_RUN.get(playbook) ?? loadOthers({ ...context, target, stacks: stacksOfPlaybooks([playbook], options) });
+  OTHERS_OF_RUN.set(playbook, loading);
+  const stack = (await loading).find(({ name }) => name === claim.stack);
+  return stack?.warning === null && stack.parts.every((steps) => steps.declaring(claim).length === 0);
+}
+
+async function loadOthers(run: PruningRun) {
+  const { ports, ownership, stackRows } = run;
+  const logged = new Set([...ownership.model.owned.values()].flatMap(claimsOn).map(({ stack }) => stack));
+  const listed = (await ports.listedStacks?.({ except: run.stacks, logged, stackRows })) ?? [];
+  return listed.map((stack) => ({ name: stack.name, ...linkStack(run, stack) }));
 }
 
 function linkStack({ ports, ownership, target }: PruningRun, listed: ListedStack) {
@@ -98,6 +117,18 @@ function whyIncomplete({ name, playbooks, errors: [error] }: ListedStack): Diagn
 function declaredBy({ item, isCertain }: Match): Phrase {
   const key = isCertain ? 'declared_by_stack' : 'maybe_declared_by_stack';
   return phrase(key, stackName(item.stack), localAddress(item.step));
+}
+
+/**
+ * The verdict of a prune that offers the claim to the stack which `why` names. Null if the offer stands already, and
+ * that stack may mean another resource: the prune is then held, so that somebody looks at it.
+ */
+export function offerVerdict(claim: Owned, why: Phrase): IntendedVerdict | null {
+  const offeredTo = String(why.parts[0]);
+  const isOffered = claim.offeredTo === offeredTo;
+  if (isOffered && why.key !== 'declared_by_stack') return null;
+  const text = `${phraseText(why)}, whose next plan takes the claim`;
+  return { kind: 'shared', claims: isOffered ? [] : [claim], text, offeredTo };
 }
 
 /** How to end a hold of `declaredByListedStacks`. Null if `why` is another reason. */

@@ -112,7 +112,7 @@ export interface VerbOptions extends Selection {
   readonly allowSelfLockout: boolean;
   /** True under `--allow-used-services`: an API may be disabled although it was used recently. */
   readonly allowUsedServices: boolean;
-  readonly takeOver: string | null;
+  readonly takeOver: readonly string[];
   readonly includeFound: boolean;
   /** True under `--prune`, false under `--no-prune`. If undefined, the playbook's `defaults.prune` decides. */
   readonly prune?: boolean | undefined;
@@ -137,7 +137,7 @@ export const DEFAULT_OPTIONS: VerbOptions = {
   guard: null,
   allowSelfLockout: false,
   allowUsedServices: false,
-  takeOver: null,
+  takeOver: [],
   includeFound: false,
   rollback: true,
 };
@@ -215,3 +215,8 @@ export interface Refusal {
 }
 
 export type ApplyResult = { readonly kind: 'applied'; readonly report: ApplyReport } | Refusal;
+
+/** `--take-over` as stored plans and digests have it. Releases up to 0.6.0 know only null and a single stack. */
+export function releasedTakeOver({ takeOver }: VerbOptions): string | readonly string[] | null {
+  return takeOver.length > 1 ? takeOver : (takeOver[0] ?? null);
+}

@@ -209,7 +209,7 @@ export class StepRun {
   readonly diff: Diff = {};
   readonly held: Hold | null;
   readonly diagnostics: Diagnostic[] = [];
-  /** The other stack's claims that `--take-over` ends. */
+  /** The other stacks' claims that the step ends, by `--take-over` or because it has moved here. */
   readonly takenClaims: readonly Owned[] = [];
   /** The other stacks' claims on the resources that the step's delete takes along. */
   readonly otherContents: readonly Owned[] = [];

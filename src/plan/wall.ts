@@ -51,11 +51,11 @@ export function reachedStacks(run: DecidedStep): DangerContext['otherStacks'] {
 
 /**
  * The `NOT_OURS` error under `exclusive`, for a step that would write or claim another stack's resource. A second
- * claim would block the owner's own next update. `takeOver` is the stack of `--take-over`.
+ * claim would block the owner's own next update. `takeOver` has the stacks of `--take-over`.
  */
-export function whyNotExclusive(run: StepRun, takeOver: string | null): readonly Diagnostic[] {
+export function whyNotExclusive(run: StepRun, takeOver: readonly string[]): readonly Diagnostic[] {
   if (run.kind === 'read') return [];
-  const isStaying = ({ stack }: Owned) => stack !== takeOver;
+  const isStaying = (claim: Owned) => !takeOver.includes(claim.stack) && !run.takenClaims.includes(claim);
   const reaches = (hasPendingWrite(run) || claimsWithoutWrite(run)) && !(run.kind === 'ensure' && isShareable(run));
   const claims = reaches ? otherClaims(run).filter(isStaying) : [];
   const contents = run.otherContents.filter(isStaying);

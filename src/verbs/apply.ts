@@ -39,7 +39,7 @@ export async function applyPlaybook(ports: EnginePorts, request: ApplyRequest): 
   const journal = new Journal(ports, { target: prepared.target, settings: request.settings, digest: request.confirm });
   const { takeOver } = prepared.options;
   const publishers = (prepared.playbook.publishers ?? []).map(({ stack }) => stack);
-  const stacks = [...stacksToLock(prepared), ...publishers, ...(takeOver === null ? [] : [takeOver])];
+  const stacks = [...stacksToLock(prepared), ...publishers, ...takeOver];
   const result = await journal.locked(stacks, () => applyLocked(ports, request, prepared, journal));
   if (result.kind === 'refused') return result;
   // Releasing a lease adds a row, so the head is read last.

@@ -1,12 +1,13 @@
 import { Journal, type JournalPorts, requireWritable } from '../apply/journal.ts';
 import { advice, type Hint, infra } from '../core/advice.ts';
-import { blockedBy, type Code, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
+import { blockedBy, type Code, DiagnosticError, diagnostic, failure } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { claimsOn, type Owned } from '../core/log/fold.ts';
 import { digestOf } from '../core/values/value.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { claimantsOf } from '../ownership/claims.ts';
 import { Ownership } from '../ownership/identity.ts';
+import { byUrn } from '../ownership/orphans.ts';
 import { runningRequest, WAIT_FOR_RUN } from '../plan/intents/messages.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
 
@@ -45,11 +46,71 @@ export async function forget(ports: ForgetPorts, request: ForgetRequest): Promis
     const state = await log.read(target);
     const owned = ownedEntry(ports, state, request);
     if (forgetDigest(target, owned) !== confirm) throw stale(owned);
-    const hasCoOwners = claimsOn(state.model.owned.get(owned.urn)).some(({ stack }) => stack !== owned.stack);
-    const fact = { ...forgottenFact(owned, journal.executionId, confirm), ...(hasCoOwners && { shared: true }) };
+    const fact = endOfClaim(state, owned, journal.executionId, confirm);
     await journal.record([[fact]]);
     return { digest: confirm, owned, fact, head: await log.head(), already: false };
   });
+}
+
+export interface ForgottenStack {
+  readonly digest: string;
+  readonly stack: string;
+  readonly urns: readonly string[];
+  /** Empty in a preview. */
+  readonly facts: readonly ProviderFact[];
+  readonly head: string | null;
+}
+
+/** Gives up all of a stack's claims under one digest. Throws DiagnosticError. */
+export async function forgetStack(ports: ForgetPorts, request: StackRequest): Promise<ForgottenStack> {
+  const { log } = ports;
+  const { stack, target, confirm, settings } = request;
+  const before = await log.read(target);
+  const earlier = (confirm === null ? [] : await before.factsOf(confirm)).filter((fact) => fact.stack === stack);
+  if (confirm !== null && earlier.length > 0 && claimsOfStack(before, stack).length === 0)
+    return { digest: confirm, stack, urns: earlier.map(({ urn }) => urn), facts: earlier, head: before.head };
+  const preview = previewOfStack(before, request);
+  if (confirm === null) return preview;
+  requireWritable(ports, 'forget');
+  const journal = new Journal(ports, { target, settings, digest: confirm });
+  return await journal.locked([stack], async () => {
+    const state = await log.read(target);
+    if (previewOfStack(state, request).digest !== confirm) {
+      const detail = `The digest does not match what stack ${JSON.stringify(stack)} owns now. Nothing was written.`;
+      throw failure('DIGEST_STALE', detail, advice`${infra('forget', '--stack', stack)} shows the digest`);
+    }
+    const facts = claimsOfStack(state, stack).map((claim) => endOfClaim(state, claim, journal.executionId, confirm));
+    await journal.record([facts]);
+    return { digest: confirm, stack, urns: facts.map(({ urn }) => urn), facts, head: await log.head() };
+  });
+}
+
+type StackRequest = Omit<ForgetRequest, 'urn' | 'stack'> & { readonly stack: string };
+
+function previewOfStack(state: LogState, { stack, target }: StackRequest): ForgottenStack {
+  const open = state.openIntents.find(({ intent }) => intent.provider_fact.stack === stack);
+  if (open?.isRunning)
+    throw cannotForget('BLOCKED', open.intent, `${runningRequest(open, open.intent.urn)}.`, WAIT_FOR_RUN);
+  if (open !== undefined) {
+    const detail = `an earlier run was interrupted while changing ${open.intent.urn}, and the outcome is not known yet.`;
+    throw cannotForget('BLOCKED', open.intent, detail, advice`Settle it with ${infra('recover', '--stack', stack)}.`);
+  }
+  const claims = claimsOfStack(state, stack);
+  if (claims.length === 0)
+    throw failure(
+      'NOT_OURS',
+      `Stack ${JSON.stringify(stack)} owns nothing.`,
+      advice`${infra('log owned')} lists what is owned`,
+    );
+  const digest = digestOf({ verb: 'forget', stack, claims: claims.map((claim) => forgetDigest(target, claim)) });
+  return { digest, stack, urns: claims.map(({ urn }) => urn), facts: [], head: state.head };
+}
+
+function claimsOfStack({ model }: LogState, stack: string): readonly Owned[] {
+  return [...model.owned.values()]
+    .flatMap(claimsOn)
+    .filter((claim) => claim.stack === stack)
+    .sort(byUrn);
 }
 
 /** The resource to forget, or the one that an earlier run forgot under the same digest. */
@@ -122,7 +183,8 @@ function forgetDigest(target: string, { urn, stack, lastDesired, resourceId, las
   return digestOf({ verb: 'forget', target, urn, stack, ...newestFact });
 }
 
-function forgottenFact(owned: Owned, executionId: number, digest: string): ProviderFact {
+function endOfClaim({ model }: LogState, owned: Owned, executionId: number, digest: string): ProviderFact {
+  const hasCoOwners = claimsOn(model.owned.get(owned.urn)).some(({ stack }) => stack !== owned.stack);
   return {
     urn: owned.urn,
     provider: owned.provider,
@@ -136,5 +198,6 @@ function forgottenFact(owned: Owned, executionId: number, digest: string): Provi
     ...(owned.resourceId === null ? {} : { resource_id: owned.resourceId }),
     digest,
     forgotten: true,
+    ...(hasCoOwners && { shared: true }),
   };
 }

@@ -138,10 +138,11 @@ function gapsOfPlan({ prepared, logGap }: Planning, { steps, excluded }: PlanRun
 }
 
 async function intendAnyDestroy(base: Planning): Promise<Planning> {
-  const { isFromLog, ephemeralStack, selectedStacks } = base.prepared.playbook;
+  const { isFromLog, selectedStacks } = base.prepared.playbook;
+  const { stack } = base.prepared.options;
   if (selectedStacks !== undefined) return (await import('./destroy/several-stacks.ts')).intendDestroyOfStacks(base);
-  if (!isFromLog || ephemeralStack === undefined) return intendDestroy(base);
-  return (await import('./destroy/from-log.ts')).intendDestroyFromLog(base, ephemeralStack);
+  if (!isFromLog || stack === null) return intendDestroy(base);
+  return (await import('./destroy/from-log.ts')).intendDestroyFromLog(base, stack);
 }
 
 /** A target may name a step that has left the playbook, so this check needs the log. */

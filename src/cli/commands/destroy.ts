@@ -10,7 +10,12 @@ import { showPlanOrApply } from '../show-plan.ts';
 export const command: CommandSpec = {
   operands: [['[playbook...]', "the playbooks whose resources to delete (default: the stack's in infra.yaml)"]],
   flags: [...refusingOffline(METHOD_FLAGS.destroy), ...PLAN_OUTPUT_FLAGS, 'out'],
-  examples: ['infra destroy org.yaml', 'infra destroy org.yaml --confirm <digest>', 'infra destroy --stack pr-12'],
+  examples: [
+    'infra destroy org.yaml',
+    'infra destroy org.yaml --confirm <digest>',
+    'infra destroy --stack pr-12',
+    'infra destroy --stack old --retired',
+  ],
   run: calling('destroy', asPlaybooks, show),
 };
 

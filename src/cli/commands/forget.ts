@@ -1,14 +1,14 @@
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { LOG_FLAGS, reworded } from '../../library/flags.ts';
 import type { ResultOf } from '../../library/methods.ts';
-import { forgetDocument } from '../../views/json/reports.ts';
-import { forgetView } from '../../views/model/verbs/forget.ts';
+import { forgetDocument, forgetStackDocument } from '../../views/json/reports.ts';
+import { forgetStackView, forgetView } from '../../views/model/verbs/forget.ts';
 import type { CommandSpec } from '../command.ts';
 import { OUTPUT_FLAGS } from '../formats.ts';
 import { calling, type MethodRun } from '../run-method.ts';
 
 export const command: CommandSpec = {
-  operands: [['<urn>', 'the resource to stop owning']],
+  operands: [['[urn]', 'the resource to stop owning (default: all of --stack)']],
   flags: [
     reworded('stack', 'the stack that gives it up; refuse if it has no claim'),
     reworded('confirm', 'the digest that this command prints without --confirm'),
@@ -26,14 +26,16 @@ export const command: CommandSpec = {
   examples: [
     'infra forget google:cloudresourcemanager:project:acme-dns-prod',
     'infra forget google:cloudresourcemanager:project:acme-dns-prod --confirm <digest>',
+    'infra forget --stack old',
   ],
-  run: calling('forget', ({ operands: [urn = ''] }) => ({ urn }), show),
+  run: calling('forget', ({ operands: [urn = null] }) => ({ urn }), show),
 };
 
 async function show(report: ResultOf<'forget'>, { output }: MethodRun): Promise<ExitCode> {
   await output.result(report, {
-    view: () => forgetView(report),
-    json: () => forgetDocument(report, report.diagnostics),
+    view: () => ('owned' in report ? forgetView(report) : forgetStackView(report)),
+    json: () =>
+      'owned' in report ? forgetDocument(report, report.diagnostics) : forgetStackDocument(report, report.diagnostics),
   });
   return EXIT.done;
 }

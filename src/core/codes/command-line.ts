@@ -29,6 +29,11 @@ export const COMMAND_LINE = {
     'The configuration is not valid',
     "infra.yaml or config.yaml has an invalid key or value. Credentials can't be set in infra.yaml, because anybody may have written that file. Set credentials in your own config.yaml, by flag or in the environment.",
   ),
+  OTHER_RELEASE: entry(
+    'usage',
+    'This repository needs another release of infra',
+    'The version of this `infra` is outside the range in `requires` of infra.yaml. No playbook was read.',
+  ),
   CONFIG_UNUSED: warn(
     'An infra.yaml is not used',
     'A run uses only the infra.yaml that is nearest to its playbook. The run goes on without the policies, guard and settings of the other infra.yaml that the message names. The code is also given if `--rules-from` keeps a stack in its former environment.',

@@ -177,6 +177,10 @@ export const REFUSALS = {
     'This destroy leaves a resource behind',
     'The stack owns this resource, or was interrupted while creating it, but this `destroy` has no step that deletes the resource. After you confirm it, `destroy` exits 2.',
   ),
+  STEP_MOVED: warn(
+    'The step has moved to another stack',
+    'The stack that owns this resource no longer declares it, and this stack does. The claim moves once the old stack is pruned.',
+  ),
   OTHER_STACK: warn(
     'Another stack owns this resource',
     'The event log shows that another stack has created, adopted or also applied this resource.',

@@ -12,6 +12,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   FLAG_UNUSED: 'Remove the flag from the command.',
   LISTENER_FAILED: 'Catch the error inside `onEvent`.',
   STACK_NOT_NAMED: 'Correct `--stack`, or add the stack to `stacks` in infra.yaml.',
+  OTHER_RELEASE: 'Install a release in that range, or change `requires`.',
   STEP_IN_OTHER_STACK: 'Remove `stack` from the step and its `defaults`, or run the playbook with that stack.',
   USAGE: 'Compare the command with the examples in `infra <command> --help`.',
   CONFIG_INVALID: 'Correct the key at the position shown. `infra schema config` lists the keys of infra.yaml.',
@@ -110,6 +111,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   STACK_NEEDED: 'Destroy the stacks that need it first. If such a stack keeps resources, give them up with `infra forget`, or remove its need from infra.yaml.',
   STILL_OWNED: 'To delete the resource, follow the hint and run `destroy` again. To keep it without owning it, run `infra forget <urn>`.',
   FORMER_RESOURCE: 'Delete the former resource with `--prune`, or keep it without owning it with `infra forget <urn>`.',
+  STEP_MOVED: 'Apply the old stack with `--prune`, before the new stack or in the same plan.',
   OTHER_STACK: 'Declare the resource in only one stack. To move the resource to this stack, pass `--take-over <stack>` with the other stack\'s name.',
   ADOPT_ABSENT: 'Correct the name, or create the resource with `reconcile: enforce`.',
 

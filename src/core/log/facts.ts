@@ -77,6 +77,8 @@ export interface ProviderFact {
   readonly creation_mark?: CreationMark;
   /** For a grant: its step's input `authoritative`. Releases up to 0.5.0 did not write this key. */
   readonly authoritative?: Authority;
+  /** The stack that declares the resource now, and may take this claim. Releases up to 0.6.0 did not write this key. */
+  readonly offered_to?: string;
   readonly renamed_to?: string;
   readonly renamed_from?: string;
   /**

@@ -59,6 +59,8 @@ export interface Owned {
   readonly authoritative?: Authority | undefined;
   /** This claim's newest fact has `own_release`. */
   readonly hasOwnRelease?: true | undefined;
+  /** The stack that may take this claim, as the claim's newest fact has it. */
+  readonly offeredTo?: string | undefined;
   readonly sharing?: Sharing | undefined;
   /**
    * The `protect` that this claim's stack applied. Set only for a shared resource; otherwise see
@@ -377,6 +379,7 @@ function claimOf(fact: ProviderFact, before: Owned | undefined): Owned {
     authoritative: fact.authoritative,
     playbookStack: fact.playbook_stack,
     hasOwnRelease: fact.own_release || undefined,
+    offeredTo: fact.offered_to,
   };
 }
 
@@ -415,15 +418,15 @@ export function recordedProtection({ owned, protection }: OwnershipModel, urn: s
 
 /**
  * Whether `fact` says something new about ownership, and so must be written to the log. A delete does if it ends a
- * claim. Another fact does if the resource is not owned yet, or gets another stack, cloud id, playbook or desired
- * values. A new `protect` always counts. A difference only in the step's address, `depends_on` or `memory` does not.
+ * claim. Another fact does if the resource is not owned yet, or gets another stack, cloud id, playbook, offer or
+ * desired values. A new `protect` always counts. A difference only in the step's address, `depends_on` or `memory` does not.
  */
 export function altersFold(model: OwnershipModel, fact: ProviderFact): boolean {
   if (fact.protect !== undefined && recordedProtection(model, fact.urn) !== fact.protect) return true;
   const owned = model.owned.get(fact.urn);
   if (fact.verb === 'delete')
     return claimsOn(owned).some(({ stack }) => stack === fact.stack || !endsOneClaim(fact, owned));
-  if (owned === undefined || owned.stack !== fact.stack) return true;
+  if (owned === undefined || owned.stack !== fact.stack || owned.offeredTo !== fact.offered_to) return true;
   if (fact.resource_id !== undefined && owned.resourceId !== fact.resource_id) return true;
   // A move to another playbook is worth a fact. Filling in a playbook name that older facts lack is not.
   if (fact.playbook !== undefined && owned.playbook !== null && owned.playbook !== fact.playbook) return true;

@@ -39,6 +39,7 @@ const SHOWN = {
   declared_by: (playbook: string) => `declared by ${playbook}`,
   declared_by_stack: (stack: string, address: string) => `declared by stack "${stack}" (step ${address})`,
   maybe_declared_by_stack: (stack: string, address: string) => `perhaps declared by stack "${stack}" (step ${address})`,
+  awaits_offer: (stack: string) => `stack "${stack}" has not offered it yet`,
   maybe_declared: () => 'perhaps declared by a playbook that does not load',
   takes_declared_along: (urn: string, why: string) => `it would take ${urn} along, which is ${why}`,
   needed_by: (user: string) => `needed by ${user}`,

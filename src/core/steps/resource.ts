@@ -164,6 +164,8 @@ export interface Declaration {
    * roles.
    */
   readonly authority?: { readonly role: string | null };
+  /** The cloud id of the resource of a step that has moved here. The step may replace its old stack's labels. */
+  readonly movedId?: string;
   /** Set for a grant that an authoritative step removes. */
   readonly isByAuthority?: boolean;
   /** For a grant that an authoritative step removes: the grant's URN under each name of its resource. */

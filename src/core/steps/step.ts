@@ -273,7 +273,7 @@ export interface Playbook {
   /** The name of the run's stack, if infra.yaml marks that stack as ephemeral. */
   readonly ephemeralStack?: string | undefined;
   /**
-   * The playbook is a placeholder without steps. It stands for every resource that `ephemeralStack` owns in the log.
+   * The playbook is a placeholder without steps. It stands for every resource that the run's stack owns in the log.
    */
   readonly isFromLog?: true;
   /**

@@ -4,7 +4,7 @@ import type { Mark } from '../event-log.ts';
 import type { Checkpoint } from './fold-log.ts';
 
 /** Raise this when the stored fields or the reading of rows change. */
-export const CHECKPOINT_FORMAT = 20;
+export const CHECKPOINT_FORMAT = 21;
 const BATCH = 512;
 
 type Resources = Pick<Checkpoint, 'model' | 'marks'>;
@@ -78,6 +78,7 @@ function packOwned(owned: Owned) {
     owned.resultsOf ?? null,
     owned.formerKeys ?? null,
     owned.hasOwnRelease ?? null,
+    owned.offeredTo ?? null,
   ] as const;
   return [...identity, lastDesired, lastExecutionId, origin, began, credential, step, playbook, ...optional] as const;
 }
@@ -109,6 +110,7 @@ function unpackOwned(urn: string, fields: ReturnType<typeof packOwned>): Owned {
     resultsOf: fields[21] ?? undefined,
     formerKeys: fields[22] ?? undefined,
     hasOwnRelease: fields[23] ?? undefined,
+    offeredTo: fields[24] ?? undefined,
   };
 }
 

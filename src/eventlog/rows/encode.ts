@@ -27,6 +27,7 @@ const FACT_KEYS = [
   'ephemeral',
   'remade',
   'authoritative',
+  'offered_to',
   'renamed_to',
   'renamed_from',
   'desired',

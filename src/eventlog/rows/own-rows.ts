@@ -125,6 +125,7 @@ const OPTIONAL_TEXTS = [
   'playbook_stack',
   'digest',
   'credential',
+  'offered_to',
   'renamed_to',
   'renamed_from',
   'creation_mark',

@@ -244,6 +244,7 @@ export function applyCommandFor(planned: PlanVerb, { flags, loaded, host }: Appl
     'excludes',
     'replaces',
     ...OVERRIDE_FLAGS,
+    'retired',
     'prune',
     'revert',
     'rollback',

@@ -1,4 +1,5 @@
 import type { Advice } from '../../core/advice.ts';
+import { diagnosticsOf } from '../../core/diagnostics.ts';
 import { type DriftEntry, type DriftReport, driftGaps } from '../../core/documents/reports.ts';
 import { stackName } from '../../core/log/fold.ts';
 import { overtakenClaims } from '../../ownership/claims.ts';
@@ -27,8 +28,8 @@ import { openPolicies } from '../run/policies.ts';
 import { requireSomeLog, withLogs } from '../wiring/logs.ts';
 import { withReaders } from '../wiring/providers.ts';
 import { authorityOf } from '../workspace/authority.ts';
-import { withEphemeralStacks } from '../workspace/configuration.ts';
-import { openWorkspace } from '../workspace/workspace.ts';
+import { readConfiguration, withEphemeralStacks } from '../workspace/configuration.ts';
+import { type LoadedPlaybook, openWorkspace } from '../workspace/workspace.ts';
 
 interface DriftResult {
   readonly report: DriftReport;
@@ -109,8 +110,20 @@ export async function drift(given: Call): Promise<DriftResult> {
 }
 
 async function openOne(call: Call) {
-  const loaded = call.playbooks.length === 0 ? null : await openPlaybook(call);
+  const loaded = call.playbooks.length === 0 ? await openDefaultStack(call) : await openPlaybook(call);
   return { loaded, each: new Map([[call.flags.stack, loaded]]) };
+}
+
+/** The playbooks that a bare `plan` takes. The log alone still serves a `drift`, so one that does not load only warns. */
+async function openDefaultStack(call: Call): Promise<LoadedPlaybook | null> {
+  if (call.flags.stack !== null || (await readConfiguration(call)).selected === null) return null;
+  try {
+    const stacked = await inStack(call);
+    return stacked.playbooks.length === 0 ? null : await openPlaybook(stacked);
+  } catch (error) {
+    for (const found of diagnosticsOf(error).slice(0, 1)) call.listener.warnNow({ ...found, severity: 'warning' });
+    return null;
+  }
 }
 
 async function checkDrift({ flags }: Call, request: DriftRequest, sessions: Sessions): Promise<DriftReport> {

@@ -1,6 +1,6 @@
-import type { Diagnostic } from '../../core/diagnostics.ts';
-import { forget as forgetResource } from '../../verbs/forget.ts';
-import type { Forgotten } from '../../views/model/verbs/forget.ts';
+import { type Diagnostic, failure } from '../../core/diagnostics.ts';
+import { forget as forgetResource, forgetStack } from '../../verbs/forget.ts';
+import type { Forgotten, ForgottenWhole } from '../../views/model/verbs/forget.ts';
 import { shellCommand } from '../../views/shell.ts';
 import { flagWords } from '../flags.ts';
 import { contextWords } from '../hints/next-command.ts';
@@ -10,11 +10,17 @@ import { withLogs } from '../wiring/logs.ts';
 import { logPorts } from '../wiring/providers.ts';
 import { localLogWarning, openWorkspace } from '../workspace/workspace.ts';
 
-type ForgetReport = Forgotten & { readonly diagnostics: readonly Diagnostic[] };
+type ForgetReport = (Forgotten | ForgottenWhole) & { readonly diagnostics: readonly Diagnostic[] };
 
-export async function forget(call: Call, { urn }: { readonly urn: string }): Promise<ForgetReport> {
+export async function forget(call: Call, { urn }: { readonly urn: string | null }): Promise<ForgetReport> {
   const { host, flags } = call;
   const { confirm, stack } = flags;
+  if (urn === null && stack === null)
+    throw failure(
+      'USAGE',
+      'infra forget needs a URN, or --stack to give up a whole stack.',
+      'infra log owned lists both',
+    );
   const mustWrite = confirm !== null;
   const workspace = await openWorkspace(call, { mustWrite });
   const diagnostics = mustWrite ? localLogWarning(host, workspace, flags.emulator) : [];
@@ -22,8 +28,17 @@ export async function forget(call: Call, { urn }: { readonly urn: string }): Pro
   return withLogs(call, workspace, async ({ log }) => {
     const { target } = await readTargetState(call, log);
     const settings = runSettings(call, workspace, interrupts);
-    const result = await forgetResource(logPorts(call, log), { urn, target, stack, confirm, settings });
-    const words = [urn, ...contextWords(call, 'forget'), ...flagWords(flags, 'stack'), '--confirm', result.digest];
+    const [ports, request] = [logPorts(call, log), { target, confirm, settings }];
+    const result = await (urn === null
+      ? forgetStack(ports, { ...request, stack: stack ?? '' })
+      : forgetResource(ports, { ...request, urn, stack }));
+    const words = [
+      ...(urn === null ? [] : [urn]),
+      ...contextWords(call, 'forget'),
+      ...flagWords(flags, 'stack'),
+      '--confirm',
+      result.digest,
+    ];
     return { ...result, target, diagnostics, command: shellCommand(['infra', 'forget', ...words]) };
   }).finally(interrupts.dispose);
 }

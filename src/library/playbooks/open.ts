@@ -186,7 +186,7 @@ export function optionsOf(flags: Flags, config: Configuration): VerbOptions {
     guard: callerGuard(flags, config),
     allowSelfLockout: flags.allowSelfLockout,
     allowUsedServices: flags.allowUsedServices,
-    takeOver: flags.takeOver,
+    takeOver: [...new Set(flags.takeOver)],
     includeFound: flags.includeFound,
     prune: flags.prune,
     replaces: flags.replaces,

@@ -22,7 +22,7 @@ export function overruledByPlaybook(call: Call, loaded: Loaded): readonly Diagno
 
 export function overruledByStoredPlan(flags: Flags, planned: VerbOptions): readonly Diagnostic[] {
   const names = (['allowSelfLockout', 'takeOver', 'includeFound', 'revert'] as const).filter(
-    (name) => flags[name] !== planned[name],
+    (name) => String(flags[name]) !== String(planned[name]),
   );
   const hint = 'plan again with that flag, and confirm the new digest';
   return withoutEffect(flags, names, 'on a stored plan that was made without it').map((found) => ({ ...found, hint }));
@@ -72,7 +72,7 @@ function unusedPermissions({ flags, command, catalogues }: Call, { playbook, opt
   if (options.prune ?? playbook.prune) return [];
   const mayReplace = flags.replaces.length > 0 || playbook.steps.some(({ replace }) => replace);
   const found = mayReplace ? [] : withoutEffect(flags, ['includeFound'], 'without --prune');
-  if (flags.takeOver === null) return found;
+  if (flags.takeOver.length === 0) return found;
   if (stepsOfKind(catalogues, playbook, 'ensure').length + stepsOfKind(catalogues, playbook, 'delete').length > 0)
     return found;
   return [...found, ...withoutEffect(flags, ['takeOver'], 'here: no step ensures or deletes')];

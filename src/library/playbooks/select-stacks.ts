@@ -1,17 +1,16 @@
 // The files of the stacks that `--all`, `--stacks` and `--env` select.
 import { failure } from '../../core/diagnostics.ts';
-import { type PlanSource, readPlaybookFiles } from '../../playbook/files/playbook-files.ts';
+import type { PlanSource } from '../../playbook/files/playbook-files.ts';
 import type { Call } from '../run/call.ts';
 import {
   type Configuration,
-  configuredPaths,
   readConfiguration,
   refuseMissedPlaybooks,
   selectStack,
 } from '../workspace/configuration.ts';
 import { selectedNames } from '../workspace/selected-names.ts';
 import { warnOfUnusedConfigs } from '../workspace/unused-configs.ts';
-import { readWorkloads } from './open.ts';
+import { readStackSource } from './stack-source.ts';
 
 export interface SelectedStacks {
   /** It selects no stack. */
@@ -35,16 +34,11 @@ export async function selectStacks(call: Call): Promise<SelectedStacks> {
 }
 
 async function readStack(call: Call, unselected: Configuration, stack: string): Promise<PlanSource> {
-  const { cwd } = call.host;
   const config = selectStack(unselected, stack);
-  const [paths, workloads] = await Promise.all([
-    configuredPaths(cwd, config),
-    readWorkloads(call, config),
-    refuseMissedPlaybooks(config),
-  ]);
-  if (paths.length === 0)
+  await refuseMissedPlaybooks(config);
+  const { files, workloads } = await readStackSource(call, config);
+  if (files.length === 0)
     throw failure('CONFIG_INVALID', `infra.yaml has no playbook for the stack ${stack}.`, 'add playbooks: [app.yaml]');
-  const files = await readPlaybookFiles(cwd, paths);
   const ofStack = <File>(file: File) => ({ ...file, stack });
   return { files: files.map(ofStack), sets: [], workloads: workloads.map(ofStack) };
 }

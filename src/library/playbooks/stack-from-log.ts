@@ -1,15 +1,18 @@
 // A destroy from the log takes no step from a playbook. It still needs auth, endpoint and guard, which no fact may give.
-import { DiagnosticError } from '../../core/diagnostics.ts';
+import { failure } from '../../core/diagnostics.ts';
 import type { Playbook, Step } from '../../core/steps/step.ts';
-import { objectPath, type PlanSource, readPlaybookFiles } from '../../playbook/files/playbook-files.ts';
+import { jsonEquals } from '../../core/values/value.ts';
+import { orderOfStacks } from '../../playbook/config/stacks.ts';
+import { objectPath } from '../../playbook/files/playbook-files.ts';
+import { hasSeveralStacks } from '../flags.ts';
 import type { Call } from '../run/call.ts';
 import { authorityOf } from '../workspace/authority.ts';
-import { type Configuration, configuredPaths } from '../workspace/configuration.ts';
+import { type Configuration, readConfiguration } from '../workspace/configuration.ts';
 import { warnOfUnusedConfigs } from '../workspace/unused-configs.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
-import { knownTokens } from './credentials.ts';
-import { loadPlaybook } from './load-playbook.ts';
-import { openSource, optionsOf, readWorkloads } from './open.ts';
+import { openSource, optionsOf } from './open.ts';
+import { loadWhatLoads } from './stack-source.ts';
+import { isInLog } from './stacks.ts';
 
 /** Gets the defaults of infra.yaml and the guards. Its one step only routes. */
 const EMPTY =
@@ -23,35 +26,65 @@ export async function openStackFromLog(call: Call, config: Configuration): Promi
   const source = { files: [{ path, fullPath: config.file ?? path, text: EMPTY }], sets: [], workloads: [] };
   const options = optionsOf(call.flags, config);
   const empty = await openSource({ ...call, flags: { ...call.flags, stack: null } }, { config, source, options });
-  const checkedOut = await lendingPlaybook(call, empty);
-  const steps = checkedOut?.steps.filter(({ skip }) => skip === null) ?? [];
-  const candidates = [...steps, ...(checkedOut?.defaults ?? []), ...(empty.playbook.defaults ?? [])];
-  const lenders = (empty.playbook.defaults ?? []).map((fallback): Step => {
+  const fallbacks = empty.playbook.defaults ?? [];
+  const candidates = [...lendingSteps(await loadWhatLoads(call, config, options.stack)), ...fallbacks];
+  const neighbours = call.flags.retired ? await stepsOfListedStacks(call, config) : [];
+  const lenders = fallbacks.map((fallback): Step => {
     const own = candidates.filter(({ provider }) => provider === fallback.provider);
-    const lender = own.find(({ auth }) => auth !== null) ?? own[0] ?? fallback;
+    const lender = own.find(({ auth }) => auth !== null) ?? {
+      ...(own[0] ?? fallback),
+      ...commonAccess(neighbours, fallback),
+    };
     const { auth, settings } = authorityOf(call, empty).authOf(options.stack ?? '', lender.provider, lender);
-    return { ...lender, auth: lender.auth ?? auth, settings, stack: options.stack, reconcile: 'enforce', dryRun: null };
+    const isOwnAuth = own.some((one) => one.auth !== null);
+    return {
+      ...lender,
+      auth: isOwnAuth ? lender.auth : auth,
+      settings,
+      stack: options.stack,
+      reconcile: 'enforce',
+      dryRun: null,
+    };
   });
   const playbook: Playbook = { ...empty.playbook, path: 'infra.yaml', steps: [], defaults: lenders, isFromLog: true };
   return { ...empty, playbook, typedSource: { ...source, files: [] } };
 }
 
-/** The steps may need values that only the branch had. Then `defaults` must do, or the caller's config.yaml. */
-async function lendingPlaybook(call: Call, { config, options }: LoadedPlaybook): Promise<Playbook | null> {
-  const { cwd } = call.host;
-  const tokenOf = await knownTokens(call, config.credentials);
-  const read = async (): Promise<PlanSource> => ({
-    files: await readPlaybookFiles(cwd, await configuredPaths(cwd, config)),
-    sets: call.flags.sets,
-    workloads: await readWorkloads(call, config),
-  });
-  for (const isDefaultsOnly of [false, true]) {
-    try {
-      const inputs = { config, source: await read(), options, isBystander: true, isDefaultsOnly };
-      return (await loadPlaybook(call, inputs, tokenOf)).playbook;
-    } catch (error) {
-      if (!(error instanceof DiagnosticError)) throw error;
-    }
+/** The stack of `destroy --retired`. Throws DiagnosticError unless it has left infra.yaml, and the log knows it. */
+export async function openRetiredStack(call: Call): Promise<LoadedPlaybook> {
+  const { flags, playbooks } = call;
+  const { stack } = flags;
+  if (stack === null || playbooks.length > 0 || hasSeveralStacks(flags)) {
+    const detail = '--retired destroys one stack from the log, so it takes --stack and no playbook.';
+    throw failure('USAGE', detail, 'infra destroy --stack NAME --retired');
   }
-  return null;
+  const config = await readConfiguration(call);
+  if (config.selected !== null || config.stack === stack) {
+    const detail = `infra.yaml still has the stack ${stack}, so it is not retired.`;
+    throw failure('USAGE', detail, 'leave --retired out, or remove the stack from infra.yaml first');
+  }
+  if (!(await isInLog(call, config, stack))) {
+    const detail = `The event log does not know a stack ${JSON.stringify(stack)}.`;
+    throw failure('STACK_NOT_NAMED', detail, 'infra log owned lists the stacks');
+  }
+  return openStackFromLog(call, config);
+}
+
+function lendingSteps(loaded: readonly LoadedPlaybook[]): readonly Step[] {
+  const playbooks = loaded.map(({ playbook }) => playbook);
+  const steps = playbooks.flatMap(({ steps }) => steps.filter(({ skip }) => skip === null));
+  return [...steps, ...playbooks.flatMap(({ defaults = [] }) => defaults)];
+}
+
+async function stepsOfListedStacks(call: Call, config: Configuration): Promise<readonly Step[]> {
+  const stacks = orderOfStacks(config.project?.stacks ?? new Map());
+  return lendingSteps((await Promise.all(stacks.map((stack) => loadWhatLoads(call, config, stack)))).flat());
+}
+
+/** A retired stack's playbooks may be gone. It then borrows from the other stacks, but only if they all agree. */
+function commonAccess(steps: readonly Step[], { provider }: Step): Partial<Step> {
+  const [first, ...others] = steps
+    .filter((step) => step.provider === provider && step.auth !== null)
+    .map(({ auth, endpoint }) => ({ auth, endpoint }));
+  return first !== undefined && others.every((one) => jsonEquals(one, first)) ? first : {};
 }

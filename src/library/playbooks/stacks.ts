@@ -1,6 +1,7 @@
 // A stack of infra.yaml stands for its playbooks and workload, and a run stays inside it.
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
+import { advice, infra } from '../../core/advice.ts';
 import { diagnostic, failure, shortList, throwErrors } from '../../core/diagnostics.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import { claimsOn, type OwnershipModel } from '../../core/log/fold.ts';
@@ -38,8 +39,11 @@ export async function inStack<Given extends Call>(call: Given): Promise<Given> {
   const stack = chosenStack(call, config);
   await refuseMissedPlaybooks(config);
   const paths = await configuredPaths(host.cwd, config);
-  if (paths.length === 0 && command !== 'drift')
-    throw failure('CONFIG_INVALID', `infra.yaml has no playbook for the stack ${stack}.`, 'add playbooks: [app.yaml]');
+  if (paths.length === 0 && command !== 'drift') {
+    const retire = advice`To destroy a stack that has left infra.yaml: ${infra('destroy', '--stack', stack, '--retired')}`;
+    const hint = config.selected === null ? retire : 'add playbooks: [app.yaml]';
+    throw failure('CONFIG_INVALID', `infra.yaml has no playbook for the stack ${stack}.`, hint);
+  }
   const playbooks = paths.map((path) => ({ path, fullPath: resolve(host.cwd, path) }));
   await warnOfUnusedConfigs(call, config, playbooks);
   // A playbook in a subfolder may have another infra.yaml nearer to it, or find none.
@@ -76,21 +80,24 @@ function chosenStack({ flags, command }: Call, config: Configuration): string {
 export async function requireKnownStack(call: Call, config: Configuration): Promise<void> {
   const { stack } = call.flags;
   if (stack === null || stackNames(config).length === 0 || settingsOfStack(config, stack) !== null) return;
+  if (await isInLog(call, config, stack)) return;
+  const names = stackNames(config);
+  const detail = `infra.yaml has no stack ${JSON.stringify(stack)}, and the event log does not know it. Its stacks are ${shortList(names)}.`;
+  throw failure('STACK_NOT_NAMED', detail, didYouMean(stack, names) ?? 'add it to stacks: in infra.yaml');
+}
+
+export async function isInLog(call: Call, config: Configuration, stack: string): Promise<boolean> {
   const workspace = workspaceOf(call.host, call.flags, config, false);
   // Stdin can be read only once, and no command that writes takes its log from there.
-  if ([workspace.eventlog, ...workspace.readEventlogs].some(({ kind }) => kind === 'stdin')) return;
+  if ([workspace.eventlog, ...workspace.readEventlogs].some(({ kind }) => kind === 'stdin')) return true;
   await call.catalogues.loadAll();
-  const isLogged = await withLogs(call, workspace, async ({ log }) => {
+  return withLogs(call, workspace, async ({ log }) => {
     for (const target of new Set(['cloud', ...(await log.read('cloud')).targets])) {
       const { model, openIntents } = await log.read(target);
       if (knows(model, stack) || openIntents.some(({ intent }) => intent.provider_fact.stack === stack)) return true;
     }
     return false;
   });
-  if (isLogged) return;
-  const names = stackNames(config);
-  const detail = `infra.yaml has no stack ${JSON.stringify(stack)}, and the event log does not know it. Its stacks are ${shortList(names)}.`;
-  throw failure('STACK_NOT_NAMED', detail, didYouMean(stack, names) ?? 'add it to stacks: in infra.yaml');
 }
 
 function knows({ owned, tombstones }: OwnershipModel, stack: string): boolean {

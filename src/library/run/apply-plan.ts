@@ -53,13 +53,15 @@ async function coveringFiles({ host }: Call, loaded: LoadedPlaybook): Promise<Lo
   return { ...loaded, options: { ...loaded.options, editedFiles: Object.fromEntries(hashes) } };
 }
 
-/** An ephemeral stack is destroyed from the log, unless playbooks are given: its branch may be gone. */
+/** A retired stack is destroyed from the log. So is an ephemeral one, unless playbooks are given: its branch may be gone. */
 async function open(given: Call) {
+  const fromLog = () => import('../playbooks/stack-from-log.ts');
+  if (given.flags.retired) return { call: given, loaded: await (await fromLog()).openRetiredStack(given) };
   const isOfOneStack = given.playbooks.length === 0 && !hasSeveralStacks(given.flags);
   const config = given.command === 'destroy' && isOfOneStack ? await readConfiguration(given) : null;
   if (config?.selected?.isEphemeral) {
     const call = { ...given, flags: { ...given.flags, stack: config.selected.name } };
-    return { call, loaded: await (await import('../playbooks/stack-from-log.ts')).openStackFromLog(call, config) };
+    return { call, loaded: await (await fromLog()).openStackFromLog(call, config) };
   }
   const call = await inStack(given);
   return { call, loaded: await openSelected(call) };

@@ -126,8 +126,9 @@ export function otherPlaybooksPort(call: Call, loaded: LoadedPlaybook | null): P
 }
 
 export function listedStacksPort(call: Call, loaded: LoadedPlaybook): Pick<EnginePorts, 'listedStacks'> {
-  // A destroy from the log takes all of its stack, and is no prune.
-  if (stackNames(loaded.config).length === 0 || loaded.playbook.isFromLog) return {};
+  // No step moves from a preview to another stack.
+  const isOfPreview = loaded.playbook.isFromLog && loaded.playbook.ephemeralStack !== undefined;
+  if (stackNames(loaded.config).length === 0 || isOfPreview) return {};
   return { listedStacks: async (query) => (await reader()).loadListedStacks(call, loaded, query) };
 }
 

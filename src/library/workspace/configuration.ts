@@ -15,6 +15,7 @@ import { literalValue } from '../../playbook/yaml/shape.ts';
 import { child } from '../../playbook/yaml/tree.ts';
 import type { Flags } from '../flags.ts';
 import type { System } from '../system/system.ts';
+import { VERSION } from '../version.ts';
 
 /** infra.yaml, the caller's config.yaml and the environment, combined. */
 export interface Configuration {
@@ -53,7 +54,7 @@ export async function readConfiguration(
   playbook?: string,
 ): Promise<Configuration> {
   const [project, caller] = await Promise.all([
-    loadProjectConfig({ cwd: host.cwd, playbook: playbook ?? null, override: flags.config }),
+    loadProjectConfig({ cwd: host.cwd, playbook: playbook ?? null, override: flags.config, version: VERSION }),
     loadCallerConfig({ env: host.env, home: host.home, uid: host.uid }),
   ]);
   const notices = [...project.diagnostics, ...caller.diagnostics];

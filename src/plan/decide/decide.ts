@@ -27,6 +27,7 @@ import { editedDesired, factsWithoutWrite, isAdopted, recordKind } from '../fact
 import type { IntentEvidence } from '../intents/evidence.ts';
 import { forSender, noteOpenIntent, unsettledIntent, whyOnlyFound, whyOtherOperation } from '../intents/messages.ts';
 import { isMadeAgain, settleIntent } from '../intents/settlement.ts';
+import { awaitedOffer, claimsToTake } from '../moved-steps.ts';
 import type { VerbOptions } from '../ports.ts';
 import type { IntendedVerdict, PreparedStep } from '../prepare/link.ts';
 import type { Prepared } from '../prepare/prepare.ts';
@@ -254,9 +255,7 @@ async function decideFromEvidence(context: PlanContext, run: Deciding, evidence:
     return;
   }
 
-  const { takeOver } = prepared.options;
-  if (takeOver !== null && run.kind === 'ensure')
-    run.takenClaims = otherClaims(run).filter(({ stack }) => stack === takeOver);
+  run.takenClaims = claimsToTake(context, run);
   if (item.verdict?.kind === 'unowned') decideUnowned(run, seen, item.verdict);
   else if (run.kind === 'delete' && isMadeAgain(run, seen)) leaveNamesake(run);
   else if (run.kind === 'delete') decideDelete(prepared, run, seen);
@@ -268,10 +267,18 @@ async function decideFromEvidence(context: PlanContext, run: Deciding, evidence:
   noteOpenIntent(run);
   if (run.change === 'delete') await guardDeletion(context, run);
   releaseIdleHold(run);
+  await holdUntilOffered(context, run);
   publishLive(run);
   warnOfCondition(run);
   if (run.change === 'update' && context.olderLateValues === undefined)
     run.result = { ...run.result, stable: stableResults(run) };
+}
+
+async function holdUntilOffered(context: PlanContext, run: Deciding): Promise<void> {
+  const awaited = await awaitedOffer(context, run);
+  if (awaited === null) return;
+  decide(run, run.change, awaited.warning, ...run.diagnostics.filter(({ code }) => code !== 'OTHER_STACK'));
+  run.held = awaited.hold;
 }
 
 /** Warns if an unchanged step's `until` is false. Its resource may then get further members while the apply waits. */
@@ -517,7 +524,7 @@ function decideDelete({ verb, options }: Prepared, run: Deciding, seen: Compared
   const entry = run.ownership.entryOf(run.urn ?? '', run.stack);
   const coOwners = entry === null ? [] : coOwnersOf(run.ownership, entry).map(({ stack }) => stack);
   const others = [...(owners.includes(run.stack) ? [] : owners), ...coOwners];
-  const other = others.find((stack) => stack !== options.takeOver && stack !== run.stack);
+  const other = others.find((stack) => !options.takeOver.includes(stack) && stack !== run.stack);
   if (run.change !== 'delete' || other === undefined) return;
   const takeOver = isInEphemeralStack(run) ? '' : ` --take-over ${quoteArgument(other)} deletes it from here.`;
   // The step may name the resource by its id, and the owner's entry by its name.
@@ -551,7 +558,9 @@ function decideUnowned(
 
 function decideAdopt(prepared: Prepared, run: Deciding, seen: ComparedObservation): void {
   const { item } = run;
-  const other = owningStacks(run).find((stack) => stack !== run.stack && stack !== prepared.options.takeOver);
+  const other = owningStacks(run).find(
+    (stack) => stack !== run.stack && !run.takenClaims.some((claim) => claim.stack === stack),
+  );
   run.present = presence(seen);
   if (seen.kind === 'unreadable' || seen.kind === 'not_visible') block(run, seen.why);
   else if (seen.kind === 'absent' || run.present === false) {

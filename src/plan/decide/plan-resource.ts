@@ -2,6 +2,7 @@ import type { PlanContext } from '../context.ts';
 import { isDisposableOrNew, withoutCloudGuard } from '../ephemeral.ts';
 import { withDroppedLabels } from '../facts/step-facts.ts';
 import { doneBeforeEdit } from '../intents/settlement.ts';
+import { moveNotes, remarking } from '../moved-steps.ts';
 import type { PreparedStep } from '../prepare/link.ts';
 import { type Settlement, StepRun } from '../step-run.ts';
 import { decideReplacement } from './decide.ts';
@@ -19,10 +20,13 @@ export async function planResource(context: PlanContext, item: PreparedStep): Pr
   const unguarded = withoutCloudGuard(item, context.ownership);
   let run = await planPastInterruption(context, unguarded ?? item);
   if (unguarded !== null && !isDisposableOrNew(run)) run = await planPastInterruption(context, item);
+  const moved = await remarking(context, run);
+  if (moved !== null) run = await planPastInterruption(context, moved);
   if (wantsReplacement(context, run))
     decideReplacement(run, await checkReplacement(context, run), context.prepared.options);
   run = await withUndeclaredDrift(context, run);
   noteLateWarnings(run);
+  for (const note of moveNotes(run, context.prepared.options)) run.note(note);
   return run;
 }
 

@@ -15,8 +15,9 @@ import type { Reason } from '../../ownership/reason.ts';
 import { stepNameOf } from '../../ownership/selection.ts';
 import { useGraph } from '../../ownership/uses.ts';
 import type { Planning } from '../context.ts';
+import { offerVerdict } from '../listed-stacks.ts';
 import { fullStepName, orderOf, type PreparedStep, statedAfter } from '../prepare/link.ts';
-import type { Prepared } from '../prepare/prepare.ts';
+import { isConverging, type Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 import { declaredUsers } from './declared-users.ts';
 import { pruneAlone } from './delete-first.ts';
@@ -35,7 +36,7 @@ import { playbookOf, type Undeclared } from './undeclared.ts';
  * playbook's own steps, which must be planned already.
  */
 export async function pruneSteps(context: Planning, undeclared: Undeclared, planned: readonly StepRun[]) {
-  const { ownership, pruned, undeletable, diagnostics } = await removalsOf(
+  const { ownership, pruned, undeletable, moved, diagnostics } = await removalsOf(
     context,
     undeclared,
     unsafeToPrune(context, undeclared.selected, planned),
@@ -68,7 +69,9 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   const staying: PreparedStep[] = [];
   for (const { owned, item } of pruned) {
     const outcome = heldToKeep(outcomes.get(owned.urn) ?? { kind: 'delete' }, item);
-    if (outcome.kind === 'keep') {
+    const offer = offerOf(context, owned, item, moved.get(owned.urn));
+    if (offer !== null) staying.push({ ...item, verdict: offer });
+    else if (outcome.kind === 'keep') {
       const why = notPruned(
         within,
         item,
@@ -84,6 +87,12 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   const deletions = orderOf(ordered).flatMap((address) => byAddress.get(address) ?? []);
   diagnostics.push(...staysPublic(context.ports.catalogues));
   return { steps: [...withSuccessors(deletions, planned), ...staying], diagnostics };
+}
+
+/** A preview's resource never moves to a lasting stack by itself, and a destroy must not end with a claim left. */
+function offerOf({ prepared, ownership }: Planning, owned: Owned, { held }: PreparedStep, why: Phrase | undefined) {
+  const mayOffer = held === null && isConverging(prepared) && !ownership.model.isEphemeral?.(owned.stack);
+  return mayOffer && why !== undefined ? offerVerdict(owned, why) : null;
 }
 
 /** Adds the hint for a resource that stays because the step which declared it, its `successor`, is blocked or held. */

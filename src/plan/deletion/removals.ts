@@ -27,7 +27,7 @@ import { playbookOf, type Undeclared } from './undeclared.ts';
 /**
  * Makes a delete step for each resource in `undeclared.selected`, without ordering the steps. A resource that no action
  * can delete gets a diagnostic instead. The returned `undeletable` says by URN why a resource must stay, and includes
- * the caller's reasons from `unsafe`. The returned `ownership` also knows the other URNs of these resources. Throws
+ * the caller's reasons from `unsafe`. `moved` has those that another stack declares. The returned `ownership` also knows the other URNs of these resources. Throws
  * DiagnosticError if another playbook in infra.yaml does not load.
  */
 export async function removalsOf(context: Planning, undeclared: Undeclared, unsafe: ReadonlyMap<string, Phrase>) {
@@ -42,10 +42,9 @@ export async function removalsOf(context: Planning, undeclared: Undeclared, unsa
       if (playbook === null) undeletable.set(urn, phrase('no_playbook_named'));
   const { playbook, options, target, declared } = context.prepared;
   const run = { ...context, ownership, target, declared, stacks: stacksOfPlaybooks([playbook], options) };
-  const deletable = undeclared.selected.filter(({ urn }) => !undeletable.has(urn));
-  const listed = await declaredByListedStacks(run, deletable);
-  for (const [urn, why] of listed.kept) undeletable.set(urn, why);
-  return { ownership, pruned, undeletable, diagnostics: [...diagnostics, ...listed.diagnostics] };
+  const listed = await declaredByListedStacks(run, undeclared.selected);
+  for (const [urn, why] of listed.kept) if (!undeletable.has(urn)) undeletable.set(urn, why);
+  return { ownership, pruned, undeletable, moved: listed.kept, diagnostics: [...diagnostics, ...listed.diagnostics] };
 }
 
 function deleteSteps(prepared: Prepared, resources: readonly Owned[]) {
@@ -174,8 +173,9 @@ function hintToDelete({ kind, why, shield, user }: Reason, context: Planning, it
       : ` To release all the contents, ${liftingEdit(shield.container, shield.guard, stack)}, and apply that.`;
   // A destroy from the log has read no playbook, so the resource's step may still exist. Its hint must not say "declare
   // it again".
+  const relist = prepared.playbook.ephemeralStack === undefined ? 'list the stack in infra.yaml again, ' : '';
   if (prepared.playbook.isFromLog)
-    return advice`To delete it, give its step protect: false${where}, apply that in stack ${stack ?? ''}, and destroy again.${forAll} To keep it unmanaged: ${infra('forget', step.address)}`;
+    return advice`To delete it, ${relist}give its step protect: false${where}, apply that in stack ${stack ?? ''}, and destroy again.${forAll} To keep it unmanaged: ${infra('forget', step.address)}`;
   const again = `it again with protect: false${where}, apply that, then remove the step.`;
   return kind === 'protected' ? `Declare ${again}` : `To delete it alone, declare ${again}${forAll}`;
 }

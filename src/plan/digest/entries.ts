@@ -9,7 +9,8 @@ import { reasonPhrase } from '../../core/steps/hold.ts';
 import { phrase } from '../../core/steps/phrases.ts';
 import { digestOf, displayObject, type JsonObject } from '../../core/values/value.ts';
 import { onlyRefreshesClaim } from '../facts/step-facts.ts';
-import type { VerbOptions } from '../ports.ts';
+import { formerStacks } from '../moved-steps.ts';
+import { releasedTakeOver, type VerbOptions } from '../ports.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import { firmDependencies } from '../prepare/soft-dependencies.ts';
 import type { PlannedOutput } from '../publishing.ts';
@@ -85,7 +86,8 @@ function sectionOf({ item }: PlannedStep): string {
 export function digestEntry(run: PlannedStep, options: VerbOptions): DigestEntry {
   const { item, address, held } = run;
   if (held !== null) return { address, why: `held: ${hashedText(reasonPhrase(held))}` };
-  const { allowSelfLockout, allowUsedServices, takeOver, includeFound } = options;
+  const { allowSelfLockout, allowUsedServices, includeFound } = options;
+  const [takeOver, movedFrom] = [releasedTakeOver(options), formerStacks(run, options)];
   return {
     address,
     action: item.step.action,
@@ -99,6 +101,8 @@ export function digestEntry(run: PlannedStep, options: VerbOptions): DigestEntry
     guard: item.step.guard,
     ...(run.kind === 'ensure' && item.step.until && { until: item.step.until.fingerprint }),
     flags: { allowSelfLockout, takeOver, includeFound, ...(allowUsedServices ? { allowUsedServices } : {}) },
+    ...(movedFrom.length > 0 && { moved_from: movedFrom }),
+    ...(item.verdict?.kind === 'shared' && item.verdict.offeredTo && { offered_to: item.verdict.offeredTo }),
     ...digestedResource(run),
     ...digestedExpressions(run),
     ...digestedAcceptance(run),

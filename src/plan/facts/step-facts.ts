@@ -3,7 +3,15 @@ import { managedFields, withDroppedKeys } from '../../core/changes/diff.ts';
 import { withoutReverted } from '../../core/changes/reverts.ts';
 import { CHANGE_TRAITS, type RecordKind } from '../../core/documents/plan.ts';
 import type { FactOutcome, Origin, ProviderFact } from '../../core/log/facts.ts';
-import { altersFold, claimsOn, type Owned, originOf, recordedProtection, stackName } from '../../core/log/fold.ts';
+import {
+  altersFold,
+  claimsOn,
+  jointProtection,
+  type Owned,
+  originOf,
+  recordedProtection,
+  stackName,
+} from '../../core/log/fold.ts';
 import { hideLike } from '../../core/secrets/secret-places.ts';
 import type { Declaration } from '../../core/steps/resource.ts';
 import { localAddress } from '../../core/steps/step.ts';
@@ -22,6 +30,7 @@ import {
   wasMadeWhileEphemeral,
 } from './creation.ts';
 import { type Author, entriesOfStep, formerEntries, newestEntry, ownEntry } from './log-entries.ts';
+import { offerFact } from './offer.ts';
 import { changesOwnRelease, hasOwnRelease, releasesFromLock } from './own-release.ts';
 import { withPendingRemovals } from './pending-removals.ts';
 import { recordedDependencies } from './recorded-dependencies.ts';
@@ -40,6 +49,7 @@ export function stepFact(run: DecidedStep, outcome: FactOutcome, overrides: Fact
   const { step, spec, playbook } = run.item;
   const { desired = run.declared, resourceId = run.liveId, origin = null } = overrides;
   const dependsOn = recordedDependencies(run);
+  const protect = step.protect ?? takenProtection(run);
   return {
     urn: overrides.urn ?? run.urn ?? '',
     provider: spec.provider,
@@ -52,7 +62,7 @@ export function stepFact(run: DecidedStep, outcome: FactOutcome, overrides: Fact
     outcome,
     ...(resourceId === null ? {} : { resource_id: resourceId }),
     ...(origin === null ? {} : { origin }),
-    ...(step.protect === null || run.kind === 'delete' ? {} : { protect: step.protect }),
+    ...(protect === undefined || run.kind === 'delete' ? {} : { protect }),
     ...(run.kind === 'delete' ? {} : claimKeys(run)),
     step: localAddress(step),
     ...(step.auth?.credential == null ? {} : { credential: step.auth.credential }),
@@ -98,6 +108,13 @@ function isShared(run: DecidedStep, all: readonly Owned[]): boolean {
 function madeOrigin(claim: Owned): Origin | null {
   if (originOf(claim) === 'found' && claim.sharing?.wasMade !== true) return null;
   return claim.origin === 'adopted' ? 'adopted' : 'created';
+}
+
+/** The log keeps protection by URN, so a claim that is taken under another URN must bring its own. */
+function takenProtection(run: DecidedStep): boolean | undefined {
+  const renamed = isCreate(run) ? [] : run.takenClaims.filter(({ urn }) => urn !== run.urn);
+  if (renamed.length === 0) return undefined;
+  return jointProtection(renamed.map(({ urn }) => ({ protect: run.ownership.model.protection.get(urn) })));
 }
 
 function takenOrigin({ takenClaims, observation }: DecidedStep): Origin | null {
@@ -210,7 +227,10 @@ export function factsWithoutWrite(run: DecidedStep): readonly ProviderFact[] {
   if (run.change === 'adopt') return adoptionFacts(run);
   if (run.change === 'blocked') return protectionOfFailed(run);
   if (run.change !== 'none') return [];
-  if (item.verdict?.kind === 'shared') return item.verdict.claims.map((claim) => releaseFact(run, claim));
+  if (item.verdict?.kind === 'shared') {
+    const { claims, offeredTo } = item.verdict;
+    return claims.map((claim) => (offeredTo === undefined ? releaseFact(run, claim) : offerFact(claim, offeredTo)));
+  }
   if (run.kind === 'delete') return tombstoneFacts(run);
   if (item.reconcile === 'adopt') return newProtection(run);
   const desired = run.live?.asRecorded ?? run.declared;
@@ -263,6 +283,7 @@ export function onlyRefreshesClaim(run: DecidedStep & Pick<PlannedStep, 'facts'>
 export function recordKind(run: DecidedStep & Pick<PlannedStep, 'facts'>): RecordKind | null {
   const fact = ownFact(run.facts);
   if (fact === null) return null;
+  if (fact.offered_to !== undefined) return 'offer';
   if (fact.verb === 'delete') return fact.shared === true ? 'release' : 'tombstone';
   if (formerEntries(run, fact).length > 0) return 'rename';
   // A fact that only refreshes the claim is not shown as a record, unless it lets the resource be deleted.
@@ -319,7 +340,7 @@ function adoptedAgain(run: DecidedStep, owned: Owned): ProviderFact {
 }
 
 /**
- * The facts by which other stacks give up their claims under `--take-over`. They are logged before the step's own fact.
+ * The facts that end the claims which the step takes from other stacks. They are logged before the step's own fact.
  */
 function takeOverFacts(run: DecidedStep): readonly ProviderFact[] {
   return run.takenClaims.map((claim) => {

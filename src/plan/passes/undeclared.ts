@@ -7,6 +7,7 @@ import { neededDeletes } from '../deletion/remaining-users.ts';
 import { askAboutRenames } from '../deletion/renames.ts';
 import { findUndeclared, isPruning } from '../deletion/undeclared.ts';
 import type { PlanDraft } from '../draft.ts';
+import { movedWithPlaybook } from '../moved-steps.ts';
 import { isConverging } from '../prepare/prepare.ts';
 import { leaveTogether, releasingAll, undeclaredShares } from '../shared-steps.ts';
 import type { StepRun } from '../step-run.ts';
@@ -68,7 +69,7 @@ export async function planPrunes(draft: PlanDraft): Promise<void> {
     return ({ urn }: Owned) => !keys.has(context.ownership.keyOf(urn));
   };
   const revoked = runs.slice(own.length);
-  const selected = resourcesToPrune(draft).filter(lacksStepIn(revoked));
+  const selected = [...resourcesToPrune(draft), ...(await movedWithPlaybook(context))].filter(lacksStepIn(revoked));
   if (undeclared === null || selected.length === 0) return;
   const { pruneSteps } = await import('../deletion/prune.ts');
   // A grant that an authoritative step removes must not keep `--prune` from deleting the resources that the grant

@@ -81,9 +81,10 @@ export type IntendedVerdict =
   | { readonly kind: 'gone' }
   /**
    * The resource stays for another stack, and this stack only gives up its claim. `claims` has that claim once for each
-   * URN of the resource, and is empty if the stack has given it up already.
+   * URN of the resource, and is empty if the stack has given it up already. With `offeredTo`, that stack has no claim
+   * yet, and this stack keeps its own until that one takes it.
    */
-  | { readonly kind: 'shared'; readonly claims: readonly Owned[]; readonly text: string }
+  | { readonly kind: 'shared'; readonly claims: readonly Owned[]; readonly text: string; readonly offeredTo?: string }
   /** The resource needs no request, because the delete of `container` deletes it too. */
   | { readonly kind: 'within'; readonly container: string };
 

@@ -30,7 +30,7 @@ const options = z.object({
   allowSelfLockout: z.boolean(),
   // Older stored plans lack this key, so it has a default.
   allowUsedServices: z._default(z.boolean(), false),
-  takeOver: nullableText,
+  takeOver: z.union([nullableText, texts]),
   includeFound: z.boolean(),
   prune: z.optional(z.boolean()),
   replaces: z.optional(texts),
@@ -128,7 +128,7 @@ export function parseStoredPlan(text: string, digest: string) {
   // The cast to `Plan` is safe enough, because the keys that the schema does not check are only printed.
   return {
     verb,
-    options,
+    options: { ...options, takeOver: [options.takeOver ?? []].flat() },
     source: { files, sets, workloads, ...(secretAt && { secretAt }) },
     savedAt,
     plan: file.plan as unknown as Plan,

@@ -62,6 +62,8 @@ export interface ProjectConfigRequest {
   readonly playbook: string | null;
   /** `--config`. */
   readonly override: string | null;
+  /** The running release, which `requires` must admit. Without it, that key is not checked. */
+  readonly version?: string;
 }
 
 /** Reads infra.yaml from beside the playbook or above it, up to the repository's root. No config if there is none. */
@@ -72,7 +74,7 @@ export async function loadProjectConfig(request: ProjectConfigRequest): Promise<
   if (path === null) return { config: null, diagnostics: [] };
   try {
     if (override === null) await requireSameOwner(path, request);
-    return await parseProjectConfig(path, (await readTextFile(path)).text);
+    return await parseProjectConfig(path, (await readTextFile(path)).text, request.version);
   } catch (error) {
     return unreadableConfig(error);
   }
@@ -105,6 +107,7 @@ const IGNORES = valueType('a list', () => z.array(z.strictObject({ ...exception(
 const EXEMPTIONS = valueType('a list', () => z.array(z.strictObject({ policy: someText(), ...exception() })));
 
 export const PROJECT_KEYS = {
+  requires: optional(TEXT, 'The releases of infra that may work here, as a semver range: `">=0.7"`.'),
   playbooks: optional(GLOBS, "The repository's playbooks: `[org/*.yaml]`."),
   stack: optional(TEXT, 'The stack for steps that set none.'),
   stacks: optional(STACKS, 'The stacks, by name or pattern: `{ prod: { workload: [envs/prod.yaml] } }`.'),
@@ -126,8 +129,16 @@ type ProjectFile = ConfigFile<ValuesOf<typeof PROJECT_KEYS>>;
 /** A file that is picked up automatically must not choose where credentials go. */
 export const REFUSED_DEFAULTS = ['auth', 'endpoint'];
 
-export async function parseProjectConfig(path: string, text: string): Promise<ConfigResult<ProjectConfig>> {
+export async function parseProjectConfig(
+  path: string,
+  text: string,
+  version?: string,
+): Promise<ConfigResult<ProjectConfig>> {
   const file = new ConfigFile(CONFIG_NAME, PROJECT_KEYS, path, text);
+  const range = child(file.root, 'requires');
+  // Another release's keys would only hide the cause, so this error stands alone.
+  const refusal = range && version ? await (await import('./requires.ts')).whyOtherRelease(range, version) : [];
+  if (refusal.length > 0) return { config: null, diagnostics: refusal };
   return file.result({
     path,
     folder: dirname(path),

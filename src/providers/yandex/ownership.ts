@@ -154,6 +154,7 @@ export function positionalIds({ segments }: Step): readonly string[] {
 
 /** False where the labels give the resource to another step or another owner. */
 export function mayManage(live: Live, declaration: Declaration): boolean {
+  if (live.id === declaration.movedId) return true;
   const standing = standingOf(live.labels, ownerOf(declaration));
   if (standing !== 'sibling') return standing !== 'foreign';
   // The step may have made the resource under a position of its loop, which no step has any more.

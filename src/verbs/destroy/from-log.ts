@@ -1,4 +1,4 @@
-// `infra destroy --stack` of an ephemeral stack: a prune of all that the log gives to it.
+// `infra destroy --stack` of an ephemeral or retired stack: a prune of all that the log gives to it.
 
 import { advice, infra } from '../../core/advice.ts';
 import { blockedFailure, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';

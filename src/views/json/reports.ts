@@ -21,7 +21,7 @@ import {
 import type { Printed } from '../../core/documents/schemas/parts.ts';
 import type { drifted, grant, Report, request } from '../../core/documents/schemas/reports.ts';
 import type { Authored, SearchCoverage, UnmanagedEntry } from '../../core/documents/watching.ts';
-import type { Forgotten } from '../model/verbs/forget.ts';
+import type { Forgotten, ForgottenWhole } from '../model/verbs/forget.ts';
 import type { ImportReport } from '../model/verbs/import.ts';
 import type { CopiedLog, VerifyReport } from '../model/verbs/log.ts';
 import type { Outputs } from '../model/verbs/output.ts';
@@ -169,6 +169,14 @@ export function whyDocument(
 }
 
 /** `provider_fact` is null in a preview. */
+export function forgetStackDocument(
+  { target, digest, stack, urns, facts, head }: ForgottenWhole,
+  notices: readonly Diagnostic[],
+): Report<'forget'> {
+  const outcome = { forgotten: facts.length > 0, provider_fact: null, provider_facts: facts, head };
+  return envelope('forget', { target, digest, urn: null, urns, stack, ...outcome }, notices);
+}
+
 export function forgetDocument(
   { target, digest, owned, fact, head }: Forgotten,
   notices: readonly Diagnostic[],

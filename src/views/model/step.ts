@@ -23,6 +23,7 @@ const RECORDS: Readonly<Record<RecordKind, string>> = {
   tombstone: 'record that it is gone',
   rename: 'record its new identity',
   release: "give up this stack's claim",
+  offer: "offer this stack's claim",
 };
 
 const VERDICTS: Readonly<Record<Verdict, string | null>> = {

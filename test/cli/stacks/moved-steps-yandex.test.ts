@@ -42,14 +42,14 @@ async function afterMoving(steps: readonly object[]) {
   return { cloud, json, apply };
 }
 
-test('resources whose steps have moved to another stack stay, until the hints hand them over', async () => {
+test('a destroy keeps resources whose steps have moved to another stack, until the hints hand them over', async () => {
   const { cloud, json, apply } = await afterMoving(named('shop'));
   expect((await json('plan --all --prune')).summary.delete).toBe(0);
   expect((await json('destroy --stack old --prune')).summary.delete).toBe(1);
   expect((await json('orphans --stack old --plan-destroy clean.yaml')).orphans).toHaveLength(4);
   expect(() => cloud.readText('clean.yaml')).toThrow('ENOENT');
 
-  const steps: { held: string | null; diagnostics: { hint: string }[] }[] = (await json('plan --stack old --prune'))
+  const steps: { held: string | null; diagnostics: { hint: string }[] }[] = (await json('destroy --stack old --prune'))
     .steps;
   expect(steps.flatMap(({ held }) => held ?? []).sort()).toEqual(
     ['files', 'grant', 'sa', 'vpc'].map((name) => `declared by stack "new" (step ${name})`),
@@ -67,6 +67,25 @@ test('resources whose steps have moved to another stack stay, until the hints ha
     expectExit(await cloud.run(['plan', '--stack', stack, '--prune', '--detailed-exitcode']), 0);
   }
   expect((await json('destroy --stack new')).summary.delete).toBe(4);
+});
+
+test.each([
+  ['one plan', ['plan --all --prune']],
+  ['two jobs', ['plan --stack old --prune', 'plan --stack new']],
+])('steps move in %s: their resources get the new labels, and keep their protection', async (_, lines) => {
+  const [vpc, ...others] = named('shop');
+  const { cloud, json, apply } = await afterMoving([{ ...vpc, protect: true }, ...others]);
+  cloud.writeText('new.yaml', cloud.readText('new.yaml').replace(/^ *protect: \w+\n/gm, ''));
+  const early = await json('plan --stack new');
+  expect(early.summary, JSON.stringify(early)).toMatchObject({ blocked: 0, create: 0, update: 0 });
+
+  for (const line of lines) expect((await apply(line)).summary).toMatchObject({ create: 0, delete: 0, blocked: 0 });
+
+  expect((await json('log owned --stack old')).owned).toHaveLength(1);
+  expect((await json('log owned --stack new')).owned).toHaveLength(4);
+  expectExit(await cloud.run(['plan', '--all', '--prune', '--detailed-exitcode']), 0);
+  const { steps } = await json('destroy --stack new');
+  expect(steps.filter(({ held }: { held: string | null }) => held !== null)).toMatchObject([{ step: 'vpc' }]);
 });
 
 test('the same steps with other names keep nothing, whether or not they are applied', async () => {
@@ -102,5 +121,8 @@ test('a name with an unpublished output keeps the resources that fit it', async 
   );
   const plan = await json('plan --stack old --prune');
   expect(plan).toMatchObject({ summary: { delete: 1 }, diagnostics: [] });
-  expect(plan.steps).toContainEqual(expect.objectContaining({ held: 'perhaps declared by stack "new" (step a)' }));
+  expect(plan.steps).toContainEqual(expect.objectContaining({ record: 'offer' }));
+  expectExit(await cloud.run(['apply', '--confirm', plan.digest]), 0);
+  const { steps } = await json('plan --stack old --prune');
+  expect(steps).toContainEqual(expect.objectContaining({ held: 'perhaps declared by stack "new" (step a)' }));
 });

@@ -27,11 +27,13 @@ interface Report {
   readonly diagnostics: readonly { readonly code: string; readonly hint: string | null }[];
 }
 
+/** `held` has the reason for each resource that is held, or offered to the other stack. */
 async function prune(stacks: Stacks, flags = '--stack old') {
   const plan = await stacks.json(`plan --prune ${flags}`);
   expect(plan.digest, JSON.stringify(plan)).toEqual(expect.any(String));
   const { steps = [], diagnostics }: Report = plan;
-  const held = steps.flatMap((step) => step.held ?? []);
+  const offered = (step: Report) => /it is (.*), whose next plan/.exec(JSON.stringify(step.diagnostics))?.[1];
+  const held = steps.flatMap((step) => step.held ?? offered(step)?.replaceAll('\\', '') ?? []);
   return { deletes: plan.summary.delete, held, warnings: diagnostics.map(({ code }) => code) };
 }
 
@@ -45,6 +47,10 @@ async function followHints(stacks: Stacks, report: Report): Promise<void> {
     expect(plan.summary, JSON.stringify(plan)).toMatchObject({ create: 0, delete: 0 });
     expect((await stacks.run(`apply --confirm ${plan.digest}`)).code).toBe(0);
   }
+  await expectSettled(stacks);
+}
+
+async function expectSettled(stacks: Stacks): Promise<void> {
   for (const stack of ['old', 'new']) {
     expect(await prune(stacks, `--stack ${stack}`)).toEqual({ deletes: 0, held: [], warnings: [] });
     expect((await stacks.run(`plan --stack ${stack} --prune --detailed-exitcode`)).code).toBe(0);
@@ -53,8 +59,6 @@ async function followHints(stacks: Stacks, report: Report): Promise<void> {
 
 describe('a resource whose step has moved to another stack', () => {
   test.each([
-    'plan --stack old --prune',
-    'plan --stacks old --prune',
     'destroy --stack old --prune',
     'destroy --stacks old --prune',
     'orphans --stack old --plan-destroy clean.yaml',
@@ -73,8 +77,109 @@ describe('a resource whose step has moved to another stack', () => {
       input: { display_name: step, parent },
     });
     const stacks = await afterMoving([folder('teams', ORG), folder('blue', '{{ steps.teams.resource.name }}')]);
-    await stacks.confirm('apply --stack old --prune', 2);
-    await followHints(stacks, await stacks.json('plan --stack old --prune'));
+    await stacks.confirm('apply --stack old --prune');
+    await stacks.confirm('apply --stack new');
+    await expectSettled(stacks);
+  });
+
+  test('moves with its origin and protection in one plan that prunes both stacks, without a write', async () => {
+    const stacks = await afterMoving([{ ...JOBS, protect: true }]);
+    stacks.write([JOBS], {}, 'new.yaml');
+    const { output } = await stacks.run('plan --all --prune');
+    expect(output).toContain('Its claim moves here from stack "old"');
+    const plan = await stacks.json('plan --all --prune');
+    expect(plan).toMatchObject({ undeclared: [], summary: { blocked: 0, delete: 0, create: 0 } });
+    expect(plan.digest).not.toBe((await stacks.json('plan --all')).digest);
+
+    const before = stacks.cloud.emulator.requests.length;
+    await stacks.confirm('apply --all --prune');
+    expect(stacks.cloud.emulator.requests.slice(before).filter(({ method }) => method !== 'GET')).toEqual([]);
+    await expectSettled(stacks);
+    expect((await stacks.json('destroy --stack new')).steps).toMatchObject([{ held: 'protected' }]);
+  });
+
+  test('moves and changes in that one plan', async () => {
+    const stacks = await afterMoving();
+    stacks.write([topicNamed('jobs', 'jobs', { labels: { tier: 'gold' } })], {}, 'new.yaml');
+    expect((await stacks.json('plan --all --prune')).summary).toMatchObject({ update: 1, blocked: 0 });
+    await stacks.confirm('apply --all --prune');
+    await expectSettled(stacks);
+    expect((await stacks.json('destroy --stack new')).summary.delete).toBe(1);
+  });
+
+  test('moves between two jobs: the new step is held until the old stack has offered the claim', async () => {
+    const stacks = await afterMoving();
+    const held = { held: 'stack "old" has not offered it yet', diagnostics: [{ code: 'STEP_MOVED' }] };
+    for (const line of ['plan --stack new --prune', 'plan --all'])
+      expect((await stacks.json(line)).steps).toContainEqual(expect.objectContaining({ held: held.held }));
+    expect((await stacks.json('plan --stack new')).steps).toMatchObject([held]);
+    await stacks.confirm('apply --stack new', 2);
+    expect((await stacks.json('log owned --stack new')).owned).toEqual([]);
+
+    expect((await stacks.run('plan --stack old --prune')).output).toContain("offer this stack's claim");
+    await stacks.confirm('apply --stack old --prune');
+    expect((await stacks.json('log owned --stack old')).owned).toHaveLength(2);
+    expect((await stacks.run('plan --stack old --prune --detailed-exitcode')).code).toBe(0);
+
+    await stacks.confirm('apply --stack new');
+    await expectSettled(stacks);
+    expect((await stacks.json('log owned --stack old')).owned).toHaveLength(1);
+    expect((await stacks.json('destroy --stack new')).summary.delete).toBe(1);
+  });
+
+  test.each([[['apply --all --prune']], [['apply --stack old --prune', 'apply --stack new']]])(
+    'moves with its whole playbook by %s',
+    async (lines) => {
+      const stacks = await afterMoving([topicNamed('mail', 'mail')]);
+      stacks.write([JOBS], {}, 'jobs.yaml');
+      const entries = (old: string, next: string) =>
+        `exclusive: true\nstacks:\n  old: { playbooks: [old.yaml${old}] }\n  new: { playbooks: [new.yaml${next}] }\n`;
+      stacks.cloud.writeText('infra.yaml', entries(', jobs.yaml', ''));
+      await stacks.confirm('apply --stack old');
+      stacks.cloud.writeText('infra.yaml', entries('', ', jobs.yaml'));
+      for (const line of lines) await stacks.confirm(line);
+      await expectSettled(stacks);
+      expect((await stacks.json('destroy --stack new')).summary.delete).toBe(2);
+    },
+  );
+
+  test('is offered also if the old stack now reads it', async () => {
+    const stacks = await afterMoving();
+    stacks.write(
+      [REST, { ...JOBS, action: 'google.pubsub.topics.describe', input: { name: 'projects/acme-dev/topics/jobs' } }],
+      {},
+      'old.yaml',
+    );
+    await stacks.confirm('apply --stack old --prune');
+    await stacks.confirm('apply --stack new');
+    await expectSettled(stacks);
+  });
+
+  test('is blocked while the old stack declares it too, and a step that returns withdraws the offer', async () => {
+    const stacks = await afterMoving();
+    await stacks.confirm('apply --stack old --prune');
+    stacks.write([REST, JOBS], {}, 'old.yaml');
+    await stacks.confirm('apply --stack old');
+    expect((await stacks.json('plan --stack new')).steps).toMatchObject([{ change: 'blocked' }]);
+  });
+
+  test('is deleted by the old stack if the new one drops the step before it takes the offer', async () => {
+    const stacks = await afterMoving();
+    await stacks.confirm('apply --stack old --prune');
+    stacks.write([topicNamed('other', 'other')], {}, 'new.yaml');
+    expect(await prune(stacks)).toEqual(PRUNED);
+  });
+
+  test('--take-over counts each time that it is given, also in a stored plan', async () => {
+    const stacks = await afterMoving();
+    const mail = topicNamed('mail', 'mail');
+    list(stacks, 'new: { playbooks: [new.yaml] }\n  third: { playbooks: [third.yaml] }');
+    stacks.write([mail], {}, 'third.yaml');
+    await stacks.confirm('apply --stack third');
+    stacks.write([JOBS, mail], {}, 'new.yaml');
+    const { digest } = await stacks.json('plan --stack new --take-over old --take-over third');
+    expect((await stacks.run(`apply --confirm ${digest}`)).code).toBe(0);
+    expect((await stacks.json('log owned --stack new')).owned).toHaveLength(2);
   });
 
   test('is only given up once the other stack claims it', async () => {
@@ -146,9 +251,10 @@ describe('the other stack', () => {
       'new.yaml',
     );
     expect(await prune(stacks)).toEqual({ ...PRUNED, held: [`perhaps ${DECLARED}`] });
-    await stacks.confirm('apply --stack old --prune', 2);
+    await stacks.confirm('apply --stack old --prune');
     expect(await prune(stacks)).toEqual(HELD);
-    await followHints(stacks, await stacks.json('plan --stack old --prune'));
+    await stacks.confirm('apply --stack new');
+    await expectSettled(stacks);
   });
 
   test('may mean the resource by the result of a read, also with other settings', async () => {
@@ -207,7 +313,8 @@ describe('the other stack', () => {
     list(stacks, 'new: { playbooks: [broken.yaml, new.yaml] }');
     expect(await prune(stacks)).toEqual({ ...HELD, warnings: ['OTHER_PLAYBOOK_INVALID'] });
     stacks.write([topicNamed('mended', 'mended', {}, { enabled: false })], {}, 'broken.yaml');
-    await followHints(stacks, await stacks.json('plan --stack old --prune'));
+    await stacks.confirm('apply --all --prune');
+    await expectSettled(stacks);
   });
 
   test('declares nothing at another endpoint, or by a delete step', async () => {

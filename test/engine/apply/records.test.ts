@@ -106,7 +106,7 @@ test('a take-over writes two facts: one stack releases the resource, the other a
   house.cloud.addBox('a', { id: 'folders/7' });
   house.log.remember(boxFact('a', { stack: 'other', resource_id: 'folders/7' }));
   const { facts } = await recorded(house, [box('a', {}, { reconcile: 'adopt', stack: 'mine' })], {
-    options: { takeOver: 'other' },
+    options: { takeOver: ['other'] },
   });
   expect(facts).toMatchObject([
     { verb: 'delete', outcome: 'absent', stack: 'other', forgotten: true },

@@ -90,7 +90,7 @@ async function play(house: Stacks, expected: Expected, [verb, stack, other]: rea
     expected.exists = true;
   } else if (verb === 'ensure' || verb === 'takeOver') {
     const takes = verb === 'takeOver' && other !== stack && claims.has(other);
-    await house.ensure(stack, {}, { takeOver: verb === 'takeOver' ? other : null });
+    await house.ensure(stack, {}, { takeOver: verb === 'takeOver' ? [other] : [] });
     expected.claim(stack, !expected.exists || (takes && claims.get(other) === true));
     if (takes) expected.leave(other, { forgets: true });
   } else if (verb === 'adopt') {
@@ -188,7 +188,7 @@ test('a take-over moves a resource that it also changes', async () => {
   const house = new Stacks();
   await house.ensure('a');
   const report = await house.applied(playbookOf([box('x', { title: 'new' })]), {
-    options: { stack: 'b', takeOver: 'a' },
+    options: { stack: 'b', takeOver: ['a'] },
   });
   expect(at(report, 'x')).toMatchObject({ outcome: 'changed', diagnostics: [] });
   expect(outcomesOf(await house.destroy('b'))).toEqual({ x: 'deleted' });

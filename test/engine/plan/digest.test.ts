@@ -104,7 +104,7 @@ describe('the digest changes', () => {
     'with dry_run': { overrides: { dryRun: true } },
     'with the flag that allows a lockout': { run: { options: { allowSelfLockout: true } } },
     'with the flag that allows used services': { run: { options: { allowUsedServices: true } } },
-    'with a stack to take over': { run: { options: { takeOver: 'x' } } },
+    'with a stack to take over': { run: { options: { takeOver: ['x'] } } },
     'with found things included': { run: { options: { includeFound: true } } },
     'with the target': { run: { options: { emulator: true } } },
     'with the verb': { run: { verb: 'destroy' } },

@@ -34,6 +34,7 @@ const RELEASED: Record<keyof Wording, readonly [words: string, ...parts: Phrase[
   kept_with_protected: ['kept with CONTAINER, which is protected', 'CONTAINER'],
   takes_protected_along: ['it would take URN along, which is protected', 'URN'],
   declared_by: ['declared by shop', 'shop'],
+  awaits_offer: ['stack "s" has not offered it yet', 's'],
   declared_by_stack: ['declared by stack "s" (step a)', 's', 'a'],
   maybe_declared_by_stack: ['perhaps declared by stack "s" (step a)', 's', 'a'],
   maybe_declared: ['perhaps declared by a playbook that does not load'],

@@ -51,6 +51,7 @@ export const FACT_KEYS = {
   step: z.optional(text),
   playbook: z.optional(text),
   playbook_stack: z.optional(text),
+  offered_to: z.optional(text),
   digest: z.optional(digest),
   credential: z.optional(text),
   forgotten: z.optional(z.boolean()),
@@ -95,7 +96,7 @@ const STEP_KEYS = {
   /** Whether the resource exists. `"unknown"` if it was not read, or is not visible to the caller. */
   present: z.union([z.boolean(), z.literal('unknown')]),
   /** The kind of fact that the step records in the log without writing to the cloud. */
-  record: z.nullable(z.enum(['own', 'protect', 'tombstone', 'rename', 'release'])),
+  record: z.nullable(z.enum(['own', 'protect', 'tombstone', 'rename', 'release', 'offer'])),
   depends_on: texts,
   /** The step's input, with its secrets redacted. */
   input: object,

@@ -160,10 +160,12 @@ const REPORTS = {
   forget: {
     target: text,
     digest,
-    urn: text,
+    urn: maybeText,
+    urns: z.optional(z.array(text)),
     stack: text,
     forgotten: z.boolean(),
     provider_fact: z.nullable(fact),
+    provider_facts: z.optional(z.array(fact)),
     head: maybeText,
   },
   recover: {

@@ -2,7 +2,6 @@ import { DiagnosticError } from '../../../core/diagnostics.ts';
 import type { AccessReport } from '../../../core/documents/access.ts';
 import type { FoundGrants } from '../../../core/documents/reports.ts';
 import { groupBy } from '../../../core/graph.ts';
-import { UNSCOPED } from '../../../core/log/facts.ts';
 import { claimsOn, type Owned } from '../../../core/log/fold.ts';
 import type { LogState } from '../../../eventlog/event-log.ts';
 import { Ownership } from '../../../ownership/identity.ts';
@@ -12,13 +11,13 @@ import { findAccess } from '../../../verbs/why.ts';
 import { completeHints } from '../../hints/next-command.ts';
 import { declaredUrns } from '../../playbooks/declared-urns.ts';
 import { openPlaybook } from '../../playbooks/open.ts';
+import { loadWhatLoads } from '../../playbooks/stack-source.ts';
 import { requireKnownStack } from '../../playbooks/stacks.ts';
 import type { Call } from '../../run/call.ts';
 import { authorityAt, readTargetState } from '../../run/log-target.ts';
 import { withLogs } from '../../wiring/logs.ts';
 import { withReaders } from '../../wiring/providers.ts';
 import { authorityOf } from '../../workspace/authority.ts';
-import { configuredPaths, selectStack } from '../../workspace/configuration.ts';
 import { type LoadedPlaybook, openWorkspace, type Workspace } from '../../workspace/workspace.ts';
 
 interface Logged {
@@ -75,7 +74,7 @@ async function unownedGrants(call: Call, logged: Logged): Promise<readonly Found
   const found: FoundGrants[] = [];
   for (const [stack, mine] of groupBy(claims, (claim) => claim.stack)) {
     if ((flags.stack ?? stack) !== stack) continue;
-    const lenders = given === null ? await playbooksOfStack(call, workspace, stack) : [given];
+    const lenders = given === null ? await loadWhatLoads(call, workspace.config, stack) : [given];
     const { authOf } = authorityOf(call, workspace, lenders, target);
     const search = withReaders(call, workspace, lenders, (readers) =>
       findGrants({ state, catalogues, readers, authOf }, stack, { ...query, mine }),
@@ -88,17 +87,4 @@ async function unownedGrants(call: Call, logged: Logged): Promise<readonly Found
 function expected(error: unknown): DiagnosticError {
   if (error instanceof DiagnosticError) return error;
   throw error;
-}
-
-/** The stack's playbooks in infra.yaml, which lend their auth. One that does not load here lends none. */
-async function playbooksOfStack(call: Call, { config }: Workspace, name: string): Promise<readonly LoadedPlaybook[]> {
-  if (config.file === null) return [];
-  const stack = name === UNSCOPED ? null : name;
-  const inStack = { ...call, flags: { ...call.flags, stack, config: config.file } };
-  const tried = (paths: readonly string[]) => openPlaybook(inStack, paths).catch(expected);
-  const paths = await configuredPaths(call.host.cwd, selectStack(config, stack));
-  const together = await tried(paths);
-  if (!(together instanceof DiagnosticError)) return [together];
-  const each = await Promise.all(paths.map((path) => tried([path])));
-  return each.flatMap((one) => (one instanceof DiagnosticError ? [] : [one]));
 }

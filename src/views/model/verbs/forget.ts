@@ -1,6 +1,6 @@
 import type { ProviderFact } from '../../../core/log/facts.ts';
 import type { Owned } from '../../../core/log/fold.ts';
-import { escapeText } from '../../text.ts';
+import { count, escapeText } from '../../text.ts';
 import { type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 
@@ -32,4 +32,24 @@ export function forgetView({ target, digest, owned, fact, head, command, already
     ? 'Its ownership was already given up under this digest; nothing was written.'
     : 'Its ownership was given up; the resource was not touched.';
   return view({ summary, closing: [`  ${owner}`, '', effect, `Log head: ${head ?? 'none'}`] });
+}
+
+export interface ForgottenWhole extends Pick<Forgotten, 'target' | 'digest' | 'head' | 'command'> {
+  readonly stack: string;
+  readonly urns: readonly string[];
+  /** Empty in a preview. */
+  readonly facts: readonly ProviderFact[];
+}
+
+export function forgetStackView({ target, digest, stack, urns, facts, head, command }: ForgottenWhole): View {
+  const isDone = facts.length > 0;
+  const summary = `Stack ${escapeText(stack)} ${isDone ? 'has given up' : 'owns'} ${count(urns.length, 'resource')} on ${targetWords(target)}:`;
+  const resources = [...urns.map((urn) => `  ${escapeText(urn)}`), ''];
+  if (isDone)
+    return view({ summary, closing: [...resources, 'No resource was touched.', `Log head: ${head ?? 'none'}`] });
+  const effect = 'The stack would give up all of them. No resource would be touched.';
+  return view({
+    summary,
+    closing: [...resources, effect, `Digest: ${digest}`, '', 'To do exactly this:', { command }],
+  });
 }

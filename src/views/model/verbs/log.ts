@@ -75,8 +75,9 @@ function factWords(fact: ProviderFact): readonly string[] {
   ];
 }
 
-function factVerb({ verb, outcome, forgotten, renamed_to, origin }: ProviderFact): string {
+function factVerb({ verb, outcome, forgotten, renamed_to, offered_to, origin }: ProviderFact): string {
   if (forgotten === true) return 'given up';
+  if (offered_to !== undefined) return `offered to stack ${offered_to}:`;
   if (renamed_to !== undefined) return 'renamed';
   if (outcome === 'planned') return `planned: ${verb}`;
   if (outcome === 'changed') return origin === 'created' ? 'created or changed' : 'changed';

@@ -76,9 +76,9 @@ test("another stack's resource is refused unless that stack is named", async () 
   expect(refused.change).toBe('blocked');
   expect(refused.diagnostics[0]).toMatchObject({ code: 'NOT_OURS' });
   expect(refused.diagnostics[0]?.detail).toContain('--take-over other');
-  const wrong = await house.plan(playbook, { options: { takeOver: 'third' } });
+  const wrong = await house.plan(playbook, { options: { takeOver: ['third'] } });
   expect(at(wrong.plan, 'alpha').change).toBe('blocked');
-  const right = await house.plan(playbook, { options: { takeOver: 'other' } });
+  const right = await house.plan(playbook, { options: { takeOver: ['other'] } });
   expect(at(right.plan, 'alpha').change).toBe('adopt');
 });
 
@@ -91,7 +91,7 @@ test("another stack's resource under an alias is refused too, and can be taken o
   const refused = at((await house.plan(playbook)).plan, 'alpha');
   expect(refused.change).toBe('blocked');
   expect(refused.diagnostics[0]).toMatchObject({ code: 'NOT_OURS' });
-  await house.applied(playbook, { options: { takeOver: 'other' } });
+  await house.applied(playbook, { options: { takeOver: ['other'] } });
   expect(house.log.facts.slice(1)).toEqual([
     expect.objectContaining({ urn: elsewhere, stack: 'other', verb: 'delete', outcome: 'absent', forgotten: true }),
     expect.objectContaining({ stack: 'mine', verb: 'adopt', outcome: 'adopted' }),

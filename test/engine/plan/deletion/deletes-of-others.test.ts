@@ -39,7 +39,7 @@ test('exec blocks it too, dry or not', async () => {
 });
 
 test('a take-over deletes it, and so does the stack that owns it', async () => {
-  for (const run of [{ options: { takeOver: 'other' } }, { options: { stack: 'other' } }]) {
+  for (const run of [{ options: { takeOver: ['other'] } }, { options: { stack: 'other' } }]) {
     const house = withThree();
     expect(outcomesOf(await house.applied(playbookOf([dropBox('theirs')]), run))).toEqual({ drop_theirs: 'deleted' });
     expect([...(await house.log.read('cloud')).model.owned.keys()]).toEqual([boxUrn('ours')]);

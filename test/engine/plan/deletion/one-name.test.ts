@@ -78,5 +78,5 @@ test("another stack's ownership counts under either URN", async () => {
   expect(codesOf(at(going.plan, 'g').diagnostics)).toEqual(['NOT_OURS']);
   const adopting = (options: object) => house.plan(SITE, { verb: 'adopt', options });
   expect(at((await adopting({})).plan, 'g').change).toBe('blocked');
-  expect(at((await adopting({ takeOver: 'net' })).plan, 'g').change).toBe('adopt');
+  expect(at((await adopting({ takeOver: ['net'] })).plan, 'g').change).toBe('adopt');
 });
