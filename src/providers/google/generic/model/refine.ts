@@ -340,7 +340,7 @@ interface CreateRules {
   };
   /**
    * The parent's list may show that a resource is absent. Set it only if the step chooses the name, the name is unique
-   * within the listed parent alone, no deleted resource keeps it, and Google refuses a second create with 409.
+   * within the listed parent alone, no deleted resource keeps it, and Google refuses a second create.
    */
   readonly refusesDuplicate?: boolean;
   /** The create is synchronous, and returns the resource just as the next read would. */

@@ -10,6 +10,8 @@ interface WholeLists {
   /** The query for a large page that the API allows. */
   readonly page: Readonly<Record<string, string>>;
   readonly kinds: readonly string[];
+  /** Of those, the kinds of which a parent may have millions. Their list takes a `prefix` of the ids. */
+  readonly byPrefix?: readonly string[];
 }
 
 export const PAGE_SIZE = { pageSize: '500' };

@@ -12,6 +12,9 @@ import { resourceIn } from '../model/step-resource.ts';
 
 /** One page is read per this many declared resources, so a huge collection costs at most a fifth more requests. */
 const RESOURCES_WORTH_A_PAGE = 5;
+/** The pages stay in memory, so a plan does not read far into a bucket that is full of other objects. */
+const RESOURCES_WORTH_A_FULL_PAGE = 100;
+const SPARE_PAGES = 4;
 /** With fewer declared resources, only a resource's own read shows that it is absent. */
 const FEWEST_FOR_ABSENCE = 8;
 
@@ -30,10 +33,11 @@ export async function findInWholeList(
   // A deletion, and the verdict on an interrupted write, rest on a read of the resource itself.
   if (name === '' || target.forDelete || target.interrupted !== undefined) return null;
   const siblings = siblingsOf(resource, target);
-  const mostPages = Math.floor(siblings.length / RESOURCES_WORTH_A_PAGE);
+  const isVast = lists.byPrefix?.includes(collection.kind) === true;
+  const mostPages = mostPagesFor(siblings.length, isVast);
   if (mostPages === 0 || !isAnsweredByList(resource)) return null;
   const request = listRequest(resource);
-  let query = { ...request.query, ...lists.page };
+  let query = { ...request.query, ...lists.page, ...(isVast && prefixQuery(resource, siblings)) };
   const pages: Page[] = [];
   while (pages.length < mostPages && pages.at(-1)?.next !== '') {
     const page = await readPage(resource, { ...request, query }, reads);
@@ -46,6 +50,29 @@ export async function findInWholeList(
   if (!isComplete || siblings.length < FEWEST_FOR_ABSENCE || !isSafeIfWrong(resource, target)) return null;
   const check = () => passesSpotCheck(resource, siblings, pages, reads);
   return (await reads.cached(`spot check ${JSON.stringify(request)}`, check)) ? 'absent' : null;
+}
+
+function mostPagesFor(declared: number, isVast: boolean): number {
+  const worthwhile = Math.floor(declared / RESOURCES_WORTH_A_PAGE);
+  return isVast ? Math.min(worthwhile, SPARE_PAGES + Math.floor(declared / RESOURCES_WORTH_A_FULL_PAGE)) : worthwhile;
+}
+
+const sharedStarts = new WeakMap<readonly Declaration[], string>();
+
+/** Narrows the list to the start that the declared names share, such as `site/`. */
+function prefixQuery({ collectionName, name }: Resource, siblings: readonly Declaration[]) {
+  const start =
+    sharedStarts.get(siblings) ?? siblings.map(({ desired }) => textAt(desired, 'name')).reduce(sharedStart);
+  sharedStarts.set(siblings, start);
+  // The name may have come from a result, and a list without it would show it as absent.
+  const prefix = name.startsWith(start) ? start.slice(collectionName.length + 1) : '';
+  return prefix === '' ? {} : { prefix };
+}
+
+function sharedStart(one: string, other: string): string {
+  const characters = [...other];
+  const differs = [...one].findIndex((character, at) => character !== characters[at]);
+  return differs < 0 ? one : characters.slice(0, differs).join('');
 }
 
 /**

@@ -7,6 +7,7 @@ import { withContent } from './object-content.ts';
 export const refinement = refine('storage.buckets.objects', {
   noun: 'bucket object',
   naming: { updateRecreates: true },
+  create: { refusesDuplicate: true },
   input: { normalize: withFullName, extraKeys: ['bucket'] },
   dangers: { '@options.predefinedAcl': PUBLIC_ACL },
   grants: { lists: ['acl'], member: ['entity', 'domain'] },

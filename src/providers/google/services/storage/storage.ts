@@ -10,7 +10,12 @@ const BUCKET_NAME: IdForm = {
 export const service = describeService('storage', {
   product: 'Cloud Storage',
   idForms: { buckets: BUCKET_NAME },
-  wholeLists: { version: 'v1', page: MAX_RESULTS, kinds: ['buckets'] },
+  wholeLists: {
+    version: 'v1',
+    page: MAX_RESULTS,
+    kinds: ['buckets', 'buckets.objects'],
+    byPrefix: ['buckets.objects'],
+  },
   agent: /gs-project-accounts/,
   roots: { names: /^b\//, version: 'storage/v1' },
   referredTo: {
