@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
+import { omit } from '../../core/values/value.ts';
 import type { StepEntry } from '../model/view.ts';
 import { namingKeys } from '../model/words.ts';
 import { isUnsafe } from '../text.ts';
@@ -80,12 +81,46 @@ export function ownDiagnostics(group: StepGroup, { step }: StepEntry): readonly 
 const LISTED = 25;
 const FOLDABLE: ReadonlySet<string> = new Set(['create', 'none', 'unknown', 'skipped', 'blocked']);
 
-/** Leaves a step out only when the first steps of its group differ from it in nothing but their names. */
+/** Leaves a step out only when listed steps of its group differ from it in nothing but their names and files. */
 export function listedSteps(group: StepGroup, verbose: boolean): readonly StepEntry[] {
-  if (verbose || group.steps.length <= LISTED) return group.steps;
+  if (verbose) return group.steps;
+  if (group.steps.every(isUpload)) return listedUploads(group.steps);
+  if (group.steps.length <= LISTED) return group.steps;
   const [first, ...others] = group.steps.slice(0, LISTED).map(likeness);
   if (first === null || others.some((other) => other !== first)) return group.steps;
   return group.steps.filter((item, index) => index < LISTED || likeness(item) !== first);
+}
+
+const LISTED_UPLOADS = 5;
+
+function isUpload({ step: { input, desired, action } }: StepEntry): boolean {
+  return action.endsWith('.ensure') && typeof input['file'] === 'string' && desired?.['content'] !== undefined;
+}
+
+/** The first few, and each later one that differs from those before it in more than its name and its content. */
+function listedUploads(steps: readonly StepEntry[]): readonly StepEntry[] {
+  // The line that counts a single step might as well name it.
+  if (steps.length <= LISTED_UPLOADS + 1) return steps;
+  const seen = new Set<string>();
+  const listed = steps.filter(({ step, sequel }, index) => {
+    const fields = [step.desired ?? {}, step.diff].map((values) => omit<unknown>(values, ['name', 'content']));
+    // The full name starts with the collection and the id of the object's container.
+    const container = String(step.desired?.['name']).split('/', 2);
+    const remarks = [step.record, step.drift, step.preflight, step.diagnostics.map(remarkKey), sequel];
+    const key = JSON.stringify([container, fields, step.stack, remarks]);
+    const isNew = !seen.has(key);
+    seen.add(key);
+    return index < LISTED_UPLOADS || isNew || isUnsafe(step.address);
+  });
+  // The checksums of a few files among many tell a reader nothing.
+  return listed.map((item) => ({
+    ...item,
+    details: fieldBlocks(item.details).filter((one) => !/^content\b/.test(one)),
+  }));
+}
+
+function remarkKey(item: Diagnostic): string {
+  return item.severity === 'note' ? item.code : diagnosticKey(item);
 }
 
 /** Everything about a step but its name. Null for grants, services and links, which have no name of their own. */
@@ -97,6 +132,6 @@ function likeness({ step, details, sequel }: StepEntry): string | null {
   const fields = Object.entries(step.desired ?? step.input).filter(
     ([field, value]) => !names.includes(field) || String(value).includes('/'),
   );
-  const diagnostics = step.diagnostics.map((item) => (item.severity === 'note' ? item.code : diagnosticKey(item)));
+  const diagnostics = step.diagnostics.map(remarkKey);
   return JSON.stringify([fields, step.stack, details, diagnostics, sequel]);
 }
