@@ -9,19 +9,28 @@ import type { ApiCall, ApiRequest } from '../../transport/client.ts';
 const BINARY = 'application/octet-stream';
 /** A browser needs the right type for these. */
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
+  '.avif': 'image/avif',
   '.css': 'text/css',
   '.csv': 'text/csv',
   '.gif': 'image/gif',
+  '.htm': 'text/html',
   '.html': 'text/html',
+  '.ico': 'image/vnd.microsoft.icon',
   '.jpeg': 'image/jpeg',
   '.jpg': 'image/jpeg',
   '.js': 'text/javascript',
   '.json': 'application/json',
+  '.mjs': 'text/javascript',
+  '.mp4': 'video/mp4',
   '.pdf': 'application/pdf',
   '.png': 'image/png',
   '.svg': 'image/svg+xml',
   '.txt': 'text/plain',
+  '.wasm': 'application/wasm',
+  '.webmanifest': 'application/manifest+json',
   '.webp': 'image/webp',
+  '.woff': 'font/woff',
+  '.woff2': 'font/woff2',
   '.xml': 'application/xml',
   '.zip': 'application/zip',
 };
