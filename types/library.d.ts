@@ -1519,6 +1519,15 @@ export interface TypedPlaybook {
   data?: Mapping<string | ReadonlyArray<string>> | null;
   /** Text files that templates read as `files.<name>`: `{ startup: scripts/startup.sh }`. */
   files?: Mapping<string | ReadonlyArray<string>> | null;
+  /** Folders whose files steps upload or pack, and that templates read as `filesets.<name>`: `{ site: { folder: public } }`. */
+  filesets?: Mapping<{
+    /** A folder, from the playbook's. */
+    folder: string;
+    /** Patterns of the files to take. By default all. */
+    include?: ReadonlyArray<string>;
+    /** Patterns of the files to leave out. */
+    exclude?: ReadonlyArray<string>;
+  }> | null;
   /** Your variables, which templates read as `workload.<name>`: `{ org: "123456789012" }`. */
   workload?: Mapping<unknown> | null;
   /** Settings that every step gets unless it has its own: `{ stack: prod, reconcile: enforce }`. */
@@ -8617,6 +8626,7 @@ interface GoogleStorageBucketsObjects {
   zonalAvailabilityInfo?: StorageV1ObjectZonalAvailabilityInfo | Open;
   content?: Scalar;
   file?: Scalar;
+  archive?: Scalar;
   parent?: Scalar;
 }
 
@@ -9461,9 +9471,9 @@ interface YandexServerlessFunctionEnsureInput {
   entrypoint?: Scalar;
   package_bucket_name?: Scalar;
   package_object_name?: Scalar;
-  /** Required. */
   package_sha256?: Scalar;
   source_path?: Scalar;
+  archive?: Mapping<unknown> | Open;
   memory_mib?: number | Numeral | Open;
   execution_timeout_seconds?: number | Numeral | Open;
   concurrency?: number | Numeral | Open;

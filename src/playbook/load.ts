@@ -1,5 +1,6 @@
 import { type Diagnostic, hasErrors } from '../core/diagnostics.ts';
 import type { ActionCatalogue, Catalogues } from '../core/steps/catalogue.ts';
+import type { AllowedFolder } from '../core/steps/local-files.ts';
 import type { NeededStacks } from '../core/steps/needs.ts';
 import { type GuardSpec, NO_GUARD, type PartialPlaybook, type Playbook, type Step } from '../core/steps/step.ts';
 import type { JsonObject } from '../core/values/value.ts';
@@ -35,8 +36,9 @@ import { child, type MapNode, nodeAt, scalarOf } from './yaml/tree.ts';
 
 export interface LoadSettings {
   readonly catalogues: Catalogues<ActionCatalogue>;
-  /** The absolute folders of `--allow-path`. */
-  readonly allowedFolders?: readonly string[];
+  readonly allowedFolders?: readonly AllowedFolder[];
+  /** False for a command that uploads and prunes nothing, and so works without the folders of filesets. */
+  readonly needsFilesets?: boolean;
   /** The variables that the caller exposes. */
   readonly env?: JsonObject;
   /** False for a command that sends no secret, and so works without them. */
@@ -127,21 +129,27 @@ async function readSources(file: ParsedFile, source: PlanSource, settings: LoadS
   const { findings } = file;
   const whole = readPlaybook(file.tree, findings);
   if (whole === null) return null;
-  const written = settings.isDefaultsOnly ? { ...whole, steps: [], outputs: null } : whole;
-  const { allowedFolders = [], executionId = null, isUntrusted = false } = settings;
+  const written = settings.isDefaultsOnly ? { ...whole, steps: [], outputs: null, filesets: null } : whole;
+  const { allowedFolders = [], executionId = null, isUntrusted = false, needsFilesets = true } = settings;
   const workload = readWorkload(written, { ...source, isExec: executionId !== null }, findings);
-  const access = { allowedFolders, isUntrusted };
+  const access = { allowedFolders, isUntrusted, needsFilesets };
   const namesFiles = written.data !== null || written.files !== null;
   const read = namesFiles ? await (await import('./files/data-files.ts')).readData(written, file, access) : undefined;
   const used = written.steps.some(({ tool }) => tool.kind === 'module')
     ? await (await import('./modules/read.ts')).readModules(file, written, access)
     : undefined;
-  if (read === null || used === null) return null;
+  const before = findings.reports;
+  const filesets =
+    written.filesets === null
+      ? undefined
+      : (await import('./files/filesets.ts')).listFilesets(written, { playbook: file, findings }, access);
+  if (read === null || used === null || findings.reports > before) return null;
   const variables = {
     origin: written.root.origin,
     workload,
     data: read?.data ?? null,
     files: read?.texts,
+    filesets,
     environment,
     infra: infraVariable(written.defaults, settings),
     needs: needsVariable(settings),
@@ -286,9 +294,18 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
     ...(outputs.length > 0 && { outputs }),
     ...defaults,
     ...(stack !== null && settingsOf(open.settings, stack)?.isEphemeral && { ephemeralStack: stack }),
+    ...listedFilesOf(open),
     ...(context.variables.hasWrittenSecret && { hasWrittenSecret: true }),
   };
   return { playbook, partial: null, diagnostics, data: open.dataFiles, modules: open.used?.files, scope: context };
+}
+
+function listedFilesOf({ variables, used, context }: OpenPlaybook): Pick<Playbook, 'listedFiles'> {
+  const filesets = [variables.filesets ?? {}, ...(used?.filesets ?? [])].flatMap((all) => Object.values(all));
+  if (filesets.length === 0) return {};
+  const paths = new Set(filesets.flatMap((fileset) => Object.values(fileset)));
+  const unlistedLoops = entriesOf(context).flatMap((entry) => (entry.isUnlisted ? entry.name : []));
+  return { listedFiles: { paths, unlistedLoops } };
 }
 
 /** A step that names its own stack is under that stack's guards too. */

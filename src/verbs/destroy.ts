@@ -183,8 +183,9 @@ function judge(planning: Planning, one: Teardown, findings: Findings): Pick<Tear
   return { verdict: isRemoved && blocked !== undefined ? blocked : verdictOf(outcome) };
 }
 
-function remarkOn(planning: Planning, { item, owned, whyUndeletable }: Teardown, kept: Reason): Diagnostic | undefined {
-  if (item.isPruned) return notPruned(planning, item, kept, whyUndeletable);
+function remarkOn(planning: Planning, one: Teardown, kept: Reason): Diagnostic | undefined {
+  const { item, owned, whyUndeletable, isUnlisted } = one;
+  if (item.isPruned && !isUnlisted) return notPruned(planning, item, kept, whyUndeletable);
   if (kept.user !== undefined) {
     const hint = advice`${endOfUse(planning, kept.user)} To keep this resource unmanaged: ${infra('forget', owned?.urn ?? SOME_URN)}`;
     return diagnostic('IN_USE', `It stays: ${phraseText(kept.why)}.`, { severity: 'warning', hint, retryable: null });

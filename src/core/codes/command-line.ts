@@ -43,6 +43,11 @@ export const COMMAND_LINE = {
     'A file could not be read',
     'The file is missing, is a folder, is not UTF-8 or UTF-16 text, or is too large, or you have no permission to read it.',
   ),
+  FILESET_UNREADABLE: entry(
+    'usage',
+    'A fileset could not be read',
+    'Its folder is missing, has no file, is beyond a limit, or has a link that leaves the allowed folders. Or one of its files changed while `apply` ran. `infra` never takes such a folder for an empty one, so an unbuilt site deletes nothing.',
+  ),
   LOG_READ_ONLY: entry(
     'usage',
     'The event log can only be read',

@@ -10,6 +10,7 @@ import type { Secrets } from '../secrets/secret.ts';
 import type { Json, JsonObject, ValueObject } from '../values/value.ts';
 import type { CreationMark } from './creation-mark.ts';
 import type { ExclusiveUses } from './exclusive-uses.ts';
+import type { FileInput, InputFile } from './local-files.ts';
 import type { Occupant } from './occupants.ts';
 import type { Readiness } from './readiness.ts';
 import type { ResultSources } from './result-shape.ts';
@@ -39,8 +40,8 @@ export interface ActionSpec extends ResultSources {
   readonly waitsLong?: boolean;
   /** Every key that the step's `input` accepts, including aliases. */
   readonly inputKeys: readonly string[];
-  /** The action has the input `file`, a path relative to the playbook's folder. */
-  readonly takesFile?: boolean | undefined;
+  /** The inputs that name local files, which are read before the plan. */
+  readonly fileInputs?: readonly FileInput[] | undefined;
   /** The `MODIFIER_KEYS`, such as `revision`, that this action accepts although it is not a generic action. */
   readonly modifiers?: readonly string[] | undefined;
   /** The inputs that may list several values, which `expandInput` splits into one step each. */
@@ -123,6 +124,8 @@ export interface Declaration {
    * none.
    */
   readonly secrets?: Secrets | undefined;
+  /** See `Step.file`. */
+  readonly file?: InputFile | undefined;
   readonly fields: Readonly<Record<string, FieldRule>>;
   /** By field, why it can't be changed in place. Each text continues a sentence that starts with the field's name. */
   readonly hindrances?: Readonly<Record<string, string>>;

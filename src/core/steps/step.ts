@@ -3,6 +3,7 @@ import { compareText, groupBy } from '../graph.ts';
 import type { Secrets } from '../secrets/secret.ts';
 import type { Json, JsonObject, ReferenceLookup, Value, ValueObject } from '../values/value.ts';
 import { type Address, withinStack } from './address.ts';
+import type { InputFile, ListedFiles } from './local-files.ts';
 import type { Phrase } from './phrases.ts';
 import type { ServiceUrls } from './services.ts';
 import type { Sources } from './sources.ts';
@@ -148,11 +149,8 @@ export interface Step {
   /** The action's full name. Empty if this is not a provider step. */
   readonly action: string;
   readonly input: ValueObject;
-  /**
-   * The contents of the file that `input.file` names. Loaded only if the action takes a file and the command may upload
-   * it.
-   */
-  readonly file?: Buffer;
+  /** The content that `input.file` or `input.archive` names. Loaded only if the command may upload it. */
+  readonly file?: InputFile;
   /**
    * Set if other steps' results were known in advance and are already filled into `input`. Returns the input with the
    * references to those results still in place.
@@ -266,6 +264,8 @@ export interface Playbook {
   readonly dependants?: readonly Dependant[];
   /** A secret's value is written out in the playbook, one of its data files, `--workload` or `--set`. */
   readonly hasWrittenSecret?: boolean;
+  /** Set if it has filesets. */
+  readonly listedFiles?: ListedFiles;
   /** The playbook's `defaults.prune`. */
   readonly prune?: boolean;
   /** For each provider, a dummy step without an action that carries only the playbook's `defaults`, such as `auth`. */

@@ -1,4 +1,3 @@
-import { resolve } from 'node:path';
 import { byPlace, DiagnosticError } from '../../core/diagnostics.ts';
 import type { NeededStacks } from '../../core/steps/needs.ts';
 import { combinePlaybooks } from '../../core/steps/step.ts';
@@ -7,6 +6,7 @@ import { mentions } from '../../playbook/files/playbook-files.ts';
 import { type LoadSettings, loadPlaybooks } from '../../playbook/load.ts';
 import type { TokenOf } from '../../playbook/secrets/tokens.ts';
 import type { Call, VerbName } from '../run/call.ts';
+import { allowedFoldersOf } from '../workspace/allowed-folders.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { publisherOf, readNeeds } from './needs.ts';
 import { playbooksReading } from './shared-workloads.ts';
@@ -23,6 +23,8 @@ export type PlaybookInputs = Pick<LoadedPlaybook, 'config' | 'source' | 'options
 };
 
 const NEEDS_SECRETS: readonly VerbName[] = ['plan', 'apply', 'adopt', 'exec'];
+/** Without a fileset's folder, these would take its objects for undeclared, or show a playbook without them. */
+const NEEDS_FILESETS: readonly VerbName[] = [...NEEDS_SECRETS, 'orphans', 'graph', 'console'];
 
 /** Loads the source's playbooks as one, and adds their data files to it. Throws DiagnosticError with every error. */
 export async function loadPlaybook(call: Call, inputs: PlaybookInputs, tokenOf: TokenOf) {
@@ -55,7 +57,9 @@ async function loadWithNeeds(
   const { host, flags, command, catalogues } = call;
   const settings: LoadSettings = {
     catalogues,
-    allowedFolders: flags.allowPaths.map((path) => resolve(host.cwd, path)),
+    allowedFolders: allowedFoldersOf(call, config),
+    // A destroy prunes what the stack's other playbooks don't declare.
+    needsFilesets: NEEDS_FILESETS.includes(command) || (command === 'destroy' && isBystander === true),
     env: config.env,
     needsSecrets: NEEDS_SECRETS.includes(command),
     project: config.project,

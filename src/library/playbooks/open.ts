@@ -18,6 +18,7 @@ import { type Flags, flagWords } from '../flags.ts';
 import { applyCommandFor, asPlanned } from '../hints/next-command.ts';
 import type { Call, VerbName } from '../run/call.ts';
 import type { System } from '../system/system.ts';
+import { allowedFoldersOf } from '../workspace/allowed-folders.ts';
 import { type Configuration, readConfiguration, selectStack } from '../workspace/configuration.ts';
 import { warnOfUnusedConfigs } from '../workspace/unused-configs.ts';
 import { type LoadedPlaybook, localLogWarning, workspaceOf } from '../workspace/workspace.ts';
@@ -144,7 +145,7 @@ export async function openSource(call: Call, inputs: PlaybookInputs, storedDiges
   const tokens = writtenTokens(playbook.steps, tokenOf);
   const storable = storableSource(source, playbook, tokens);
   const opensFiles = RUNS_STEPS.has(command) && command !== 'destroy' && !flags.untrusted;
-  const allowedFolders = flags.allowPaths.map((path) => resolve(host.cwd, path));
+  const allowedFolders = allowedFoldersOf(call, config);
   const access = { catalogues, files: source.files, allowedFolders, tokens };
   if (flags.untrusted) notices.push(...unreadFileNotes(playbook, catalogues));
   return {

@@ -1,4 +1,4 @@
-import { dirname, resolve } from 'node:path';
+import { dirname } from 'node:path';
 import { advice, infra } from '../../core/advice.ts';
 import { causeOf, type Diagnostic, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
 import type { PlanToShare, SharedPlans } from '../../eventlog/shared/plans.ts';
@@ -6,6 +6,7 @@ import type { PlanResult } from '../../plan/ports.ts';
 import { loadPlan, loadSharedPlan, type StoredPlan, savePlan, sharePlan } from '../../plan/store/plan-store.ts';
 import type { Call } from '../run/call.ts';
 import { withLog } from '../wiring/logs.ts';
+import { allowedFoldersOf } from '../workspace/allowed-folders.ts';
 import type { Configuration } from '../workspace/configuration.ts';
 import { infraFolder } from '../workspace/infra-folder.ts';
 import { type LoadedPlaybook, type Workspace, workspaceOf } from '../workspace/workspace.ts';
@@ -79,7 +80,7 @@ const MOST_NAMED = 10;
 /** Null if the files on disk are as the plan stored them. */
 export async function changedPlaybookWarning({ host, flags, loaded }: PlanPlaces): Promise<Diagnostic | null> {
   const { changedFiles } = await import('../../playbook/files/changed-files.ts');
-  const allowedFolders = flags.allowPaths.map((path) => resolve(host.cwd, path));
+  const allowedFolders = allowedFoldersOf({ host, flags }, loaded.config);
   const changes = await changedFiles(loaded.fullSource, { cwd: host.cwd, allowedFolders });
   if (changes.length === 0) return null;
   const more = changes.length > MOST_NAMED ? [`${changes.length - MOST_NAMED} more files differ.`] : [];
@@ -91,6 +92,8 @@ export async function changedPlaybookWarning({ host, flags, loaded }: PlanPlaces
 /** The playbook was valid when the plan was stored, so an error now means that the file was changed. */
 export function asDamagedPlan(error: unknown, digest: string): unknown {
   if (!(error instanceof DiagnosticError)) return error;
+  // The files of a fileset are not stored.
+  if (error.diagnostics.some(({ code }) => code === 'FILESET_UNREADABLE')) return error;
   const why = 'The playbook stored with this plan has errors.';
   return new DiagnosticError([damaged(digest, why), ...error.diagnostics]);
 }

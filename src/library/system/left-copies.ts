@@ -3,7 +3,7 @@ import { lstat, open, readdir, rmdir, unlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { livenessOf, parseHolder, thisProcess } from '../../eventlog/leases/lock-holder.ts';
-import { CLAIM_FILE, COPY_FILE, COPY_PREFIX } from '../../providers/private-copy.ts';
+import { ARCHIVE_FILE, CLAIM_FILE, COPY_FILE, COPY_PREFIX } from '../../providers/private-copy.ts';
 import type { System } from './system.ts';
 
 type Here = Pick<System, 'hostname' | 'uid' | 'user'>;
@@ -25,7 +25,7 @@ async function removeLeft(folder: string, here: Here): Promise<void> {
   if (info === null || !info.isDirectory() || here.uid === null || info.uid !== here.uid) return;
   const holder = parseHolder(await claimIn(folder));
   if (holder === null || livenessOf(holder, here.hostname) !== 'dead') return;
-  for (const file of [COPY_FILE, CLAIM_FILE]) await unlink(join(folder, file)).catch(() => undefined);
+  for (const file of [COPY_FILE, ARCHIVE_FILE, CLAIM_FILE]) await unlink(join(folder, file)).catch(() => undefined);
   await rmdir(folder).catch(() => undefined);
 }
 

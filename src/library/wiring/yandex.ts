@@ -1,5 +1,5 @@
 import { tmpdir } from 'node:os';
-import { dirname, resolve } from 'node:path';
+import { dirname } from 'node:path';
 import { once } from '../../core/values/value.ts';
 import { KeyedMutex } from '../../providers/kit/keyed-mutex.ts';
 import type { OpenedProvider, ProviderRequest } from '../../providers/lifecycle-provider.ts';
@@ -9,6 +9,7 @@ import type { ResolvedExecutable } from '../../providers/yandex/yc/executable.ts
 import type { CommandTrees } from '../../providers/yandex/yc/trees.ts';
 import type { EmulatedYc } from '../emulators/yc.ts';
 import { claimOf, removeLeftCopies } from '../system/left-copies.ts';
+import { allowedFoldersOf } from '../workspace/allowed-folders.ts';
 import { type Cloud, type CloudContext, modeOf, OFFLINE, openOnce } from './cloud.ts';
 
 export interface YandexCloud extends Cloud {
@@ -77,7 +78,7 @@ async function findYc({ call, workspace, playbooks }: CloudContext): Promise<Res
   return resolveExecutable({ given: call.flags.yc ?? (env['INFRA_YC'] || null), path: env['PATH'], cwd, untrusted });
 }
 
-function userDataPlace({ call: { host, flags }, playbooks }: CloudContext): UserDataPlace {
+function userDataPlace({ call: { host, flags }, workspace, playbooks }: CloudContext): UserDataPlace {
   const folders = () => playbooks[0]?.source.files.map(({ fullPath }) => dirname(fullPath)) ?? [];
   return {
     folder: folders()[0] ?? null,
@@ -87,7 +88,7 @@ function userDataPlace({ call: { host, flags }, playbooks }: CloudContext): User
       const module = loaded?.playbook.steps.find((step) => step.address === address)?.module;
       return module?.folder ?? folders()[index ?? 0] ?? null;
     },
-    allowed: flags.allowPaths.map((path) => resolve(host.cwd, path)),
+    allowed: allowedFoldersOf({ host, flags }, workspace.config),
     uid: host.uid,
     tempFolder: tmpdir(),
     claim: () => claimOf(host),

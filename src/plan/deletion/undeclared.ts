@@ -6,7 +6,7 @@ import { type Playbook, playbooksIn } from '../../core/steps/step.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
 import type { Ownership } from '../../ownership/identity.ts';
 import { byUrn } from '../../ownership/orphans.ts';
-import { isNameOf, isSelected } from '../../ownership/selection.ts';
+import { isNameOf, isSelected, stepNameOf } from '../../ownership/selection.ts';
 import { mayBeOf, stacksOfPlaybooks } from '../declarations.ts';
 import type { VerbOptions } from '../ports.ts';
 import type { Prepared } from '../prepare/prepare.ts';
@@ -21,6 +21,11 @@ export interface Undeclared {
    */
   readonly selected: readonly Owned[];
   readonly entries: readonly UndeclaredEntry[];
+  /**
+   * The selected resources that a loop has uploaded from a fileset whose folder the run does without. `entries` leaves
+   * them out, because the loop may well declare them. Only `drift` and `destroy` have any.
+   */
+  readonly unlisted: ReadonlySet<Owned>;
   /** The playbooks' owned resources that are still declared, even if only by a held or skipped step. */
   readonly declared: readonly Owned[];
   readonly declaredUrns: readonly string[];
@@ -55,12 +60,25 @@ export async function findUndeclared(
   const rank = (owned: Owned) => (ownership.hasTrait(owned, 'isGrant') ? 0 : 1);
   const all = left.toSorted((a, b) => rank(a) - rank(b) || byUrn(a, b));
   const selected = all.filter((owned) => isSelected(options, (word) => isNameOf(ownership, owned, word, options)));
-  const entries = selected.map((owned): UndeclaredEntry => {
-    const { urn, stack, resourceType: resource_type, step, playbook, lastDesired: last_desired } = owned;
-    return { urn, stack, resource_type, step, playbook, last_desired, protected: ownership.isProtected(owned) };
-  });
+  const unlisted = new Set(selected.filter(isUnlistedUpload(playbooks, ownership)));
+  const entries = selected
+    .filter((owned) => !unlisted.has(owned))
+    .map((owned): UndeclaredEntry => {
+      const { urn, stack, resourceType: resource_type, step, playbook, lastDesired: last_desired } = owned;
+      return { urn, stack, resource_type, step, playbook, last_desired, protected: ownership.isProtected(owned) };
+    });
   const diagnostics = errors.slice(0, 1).map(invalidPlaybook);
-  return { all, selected, entries, declared, declaredUrns, errors, diagnostics };
+  return { all, selected, entries, unlisted, declared, declaredUrns, errors, diagnostics };
+}
+
+function isUnlistedUpload(playbooks: readonly Playbook[], ownership: Ownership): (owned: Owned) => boolean {
+  const parts = playbooks.flatMap(playbooksIn);
+  const loops = parts.flatMap((part) => (part.listedFiles?.unlistedLoops ?? []).map((name) => ({ part, name })));
+  return (owned) =>
+    loops.some(
+      ({ part, name }) =>
+        part.name === owned.playbook && mayBeOf(part, owned.stack) && `${stepNameOf(owned)}/`.startsWith(`${name}/`),
+    ) && ownership.declarationOf(owned)?.action.fileInputs !== undefined;
 }
 
 /**

@@ -14,7 +14,7 @@ import { positionOf } from './references.ts';
  * Matches the inputs that name a local file. No read step may supply them, or the cloud could choose which local file
  * is uploaded.
  */
-const LOCAL_FILE = /[._]file$|\.source_path$/;
+const LOCAL_FILE = /[._]file$|\.source_path$|^input\.archive(?:$|[.[])/;
 
 export function isRefusedResult({ code }: Diagnostic): boolean {
   return code === 'STATIC_REQUIRED';

@@ -50,6 +50,8 @@ export interface ProjectConfig extends StackLayout {
   /** Patterns of files, and `infra/baseline`. */
   readonly policies: readonly string[];
   readonly exempt: readonly Exemption[];
+  /** Folders below this file in which playbooks may read files. */
+  readonly allowPaths: readonly string[];
   readonly parallelism: number | null;
   /** An absolute path inside the folder. */
   readonly eventlog: string | null;
@@ -105,6 +107,12 @@ const exception = () => {
 };
 const IGNORES = valueType('a list', () => z.array(z.strictObject({ ...exception(), field: z.optional(someText()) })));
 const EXEMPTIONS = valueType('a list', () => z.array(z.strictObject({ policy: someText(), ...exception() })));
+const isPlainFolder = (path: string) => !/^$|^~|(^|\/)[./]|[\\*?:]/.test(path.replace(/^\.\//, ''));
+const FOLDERS = valueType('a list of folders', () =>
+  z.array(
+    textThat(isPlainFolder, 'must be a folder below infra.yaml, without a wildcard or a name that starts with a dot'),
+  ),
+);
 
 export const PROJECT_KEYS = {
   requires: optional(TEXT, 'The releases of infra that may work here, as a semver range: `">=0.7"`.'),
@@ -121,6 +129,7 @@ export const PROJECT_KEYS = {
   policies: optional(GLOBS, 'The rules that no write may break: `[infra/baseline, policies/*.yaml]`.'),
   exempt: optional(EXEMPTIONS, 'Resources that may break a policy: `[{ policy, urn, reason, until }]`.'),
   guard: optional(GUARD, 'Pins the target. A playbook can only tighten it.'),
+  allow_paths: optional(FOLDERS, 'Folders below this file in which playbooks may read files too: `[functions]`.'),
   parallelism: optional(PARALLELISM, 'The number of requests at once, in all. It replaces the default bounds.'),
   eventlog: optional(TEXT, 'The event log: a file inside this folder, or a `gs://` or `s3://` bucket.'),
 };
@@ -151,6 +160,7 @@ export async function parseProjectConfig(
     policies: file.setting('policies') ?? [],
     exempt: (file.setting('exempt') ?? []).map(({ until = null, ...exemption }) => ({ ...exemption, until })),
     guard: readGuard(file.root, CONFIG_NAME, file.findings),
+    allowPaths: file.setting('allow_paths') ?? [],
     parallelism: file.setting('parallelism'),
     eventlog: await readEventlog(file, dirname(path)),
   });

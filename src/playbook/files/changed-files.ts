@@ -1,15 +1,16 @@
 // Compares the files of a stored plan with the files on disk.
+
 import { realpath, stat } from 'node:fs/promises';
 import { dirname, isAbsolute, join, normalize, relative, resolve, sep } from 'node:path';
 import { causeOf } from '../../core/diagnostics.ts';
+import type { AllowedFolder } from '../../core/steps/local-files.ts';
 import { findFiles } from './data-files.ts';
 import { type DataFiles, isObjectPath, type PlanSource, type PlaybookFile, readTextFile } from './playbook-files.ts';
 import { SHELL_PIPE } from './read-bytes.ts';
 
 interface Disk {
   readonly cwd: string;
-  /** The absolute folders of `--allow-path`. */
-  readonly allowedFolders: readonly string[];
+  readonly allowedFolders: readonly AllowedFolder[];
 }
 
 /** `path` is how messages name the file. */

@@ -1,25 +1,23 @@
-import { realpath, stat } from 'node:fs/promises';
-import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { stat } from 'node:fs/promises';
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { type DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
+import { type AllowedFolder, hiddenNamesIn } from '../../core/steps/local-files.ts';
 import { isTemplate } from '../template/compiler.ts';
 import { readDataFile } from '../yaml/read.ts';
 import { literalText } from '../yaml/shape.ts';
 import { type Entry, type MapNode, mapNode, positionOf, type TreeNode } from '../yaml/tree.ts';
-import { expandGlobs, isInside } from './globs.ts';
+import { confinement, type FolderOwner, refuseHidden } from './confinement.ts';
+import { expandGlobs } from './globs.ts';
 import { type ParsedFile, readNonEmptyFile, readTextFile, type TextFile } from './playbook-files.ts';
 import { MAX_BYTES } from './read-bytes.ts';
 
 export const DATA_ENDING = /\.(?:ya?ml|json)$/;
 const WILDCARD = /[*?]/;
 
-/** Whose folder paths must stay in. */
-type FolderOwner = 'playbook' | 'module' | 'package';
-
 interface DataReading {
   readonly owner: FolderOwner;
   readonly playbook: ParsedFile;
-  /** The absolute folders of `--allow-path`. */
-  readonly allowedFolders: readonly string[];
+  readonly allowedFolders: readonly AllowedFolder[];
   readonly isUntrusted: boolean;
   readonly files: Map<string, readonly TextFile[]>;
   bytes: number;
@@ -123,25 +121,12 @@ async function readDataFiles(pattern: string, reading: DataReading): Promise<rea
 async function readText(written: string, reading: DataReading): Promise<readonly TextFile[]> {
   if (WILDCARD.test(written)) throw unreadable(`${written} is a pattern.`, 'give each text file a name of its own');
   const folder = dirname(reading.playbook.fullPath);
-  const confine = await confinement(folder, reading.allowedFolders, reading.owner);
-  await confine(written);
-  if (reading.isUntrusted && (await isHidden(written, folder)))
-    throw unreadable(`${written} is a hidden file, which an untrusted playbook may not read.`, 'rename or move it');
+  confinement(folder, reading.allowedFolders, reading.owner)(written);
+  if (reading.isUntrusted) refuseHidden(written, folder);
   const path = shownPath(written, reading);
   const { bytes, text } = await readTextFile(resolve(folder, written), path);
   countBytes(bytes, reading);
   return [{ path, text }];
-}
-
-/** A checkout's `.env` and `.git/config` hold the caller's credentials. */
-async function isHidden(path: string, folder: string): Promise<boolean> {
-  const names = relative(await real(folder), await real(resolve(folder, path))).split(/[\\/]/);
-  return names.some((name) => name.startsWith('.') && name !== '..');
-}
-
-/** Follows the links of a path whose end may not exist. */
-function real(path: string): Promise<string> {
-  return realpath(path).catch(async () => join(await real(dirname(path)), basename(path)));
 }
 
 /** Messages name a file from the playbook's folder as the caller wrote it. */
@@ -155,37 +140,27 @@ function countBytes({ length }: Buffer, reading: DataReading): void {
     throw unreadable('The data files together are larger than 64 MiB.', 'split the playbook');
 }
 
-/** A check that throws DiagnosticError if a path, with its links followed, leaves these folders. */
-export async function confinement(folder: string, allowedFolders: readonly string[], owner: FolderOwner = 'playbook') {
-  const roots = await Promise.all([folder, ...allowedFolders].map(real));
-  return async (path: string): Promise<void> => {
-    const target = await real(resolve(folder, path));
-    if (roots.some((root) => root === target || isInside(target, root))) return;
-    const hint = 'move the file, or allow its folder with --allow-path DIR';
-    throw unreadable(`${path} leads outside the ${owner}'s folder.`, hint);
-  };
-}
-
 /** The paths that a pattern matches. Throws DiagnosticError before it looks into any folder that is not allowed. */
 export async function findFiles(
   pattern: string,
   folder: string,
   { allowedFolders, owner }: Pick<DataReading, 'allowedFolders' | 'owner'>,
 ): Promise<string[]> {
-  const confine = await confinement(folder, allowedFolders, owner);
+  const confine = confinement(folder, allowedFolders, owner);
   const wildcard = pattern.search(WILDCARD);
   const base = wildcard === -1 ? pattern : pattern.slice(0, pattern.lastIndexOf('/', wildcard) + 1);
-  await confine(base);
+  confine(base);
   if (wildcard === -1) return [pattern];
   // Skipping a link would silently leave its resources undeclared.
   const followLink = async (link: string) => {
     const path = join(base, link);
-    await confine(path);
+    confine(path);
     return stat(resolve(folder, path)).catch(() =>
       Promise.reject(unreadable(`${path} is a broken symbolic link.`, null)),
     );
   };
   const paths = await expandGlobs(resolve(folder, base), [pattern.slice(base.length)], followLink);
+  for (const path of paths) if (hiddenNamesIn(path).length > 0) confine(join(base, path));
   return paths.map((path) => join(base, path));
 }
 

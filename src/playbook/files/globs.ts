@@ -3,7 +3,7 @@ import { isAbsolute, join, relative, sep } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
 
 /** No repository of playbooks comes near this. */
-const MOST_FOLDERS = 20_000;
+export const MOST_FOLDERS = 20_000;
 
 /**
  * The files that patterns match, sorted, relative to `folder`. `*` and `?` match within a name and `**` any folders;

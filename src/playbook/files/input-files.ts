@@ -1,63 +1,69 @@
-// Files that a step's input names, such as the content of a bucket object. They are read once, before the plan, so the
-// bytes that a run sends are the bytes under its digest.
+// Files that a step's input names, such as the content of a bucket object. They are read before the plan, and a run
+// sends only bytes that have the checksums under its digest.
 
-import { dirname, resolve } from 'node:path';
-import { type Diagnostic, diagnostic, diagnosticsOf, failure, throwErrors } from '../../core/diagnostics.ts';
+import { dirname } from 'node:path';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { ActionCatalogue, Catalogues } from '../../core/steps/catalogue.ts';
 import { isPartOf, type Playbook, type Step } from '../../core/steps/step.ts';
-import { once, textAt } from '../../core/values/value.ts';
+import { isKnown, isMap, textAt } from '../../core/values/value.ts';
+import type { FileAccess, FileRequest } from './input-reader.ts';
 import type { PlaybookFile } from './playbook-files.ts';
-import { readBytes } from './read-bytes.ts';
 
-interface FileAccess {
-  readonly catalogues: Catalogues<ActionCatalogue>;
-  readonly files: readonly PlaybookFile[];
-  /** The absolute folders of `--allow-path`. */
-  readonly allowedFolders: readonly string[];
-  /** The bearer tokens of the run, which no file may carry away. */
-  readonly tokens: ReadonlySet<string>;
-}
+type NamedFiles = Pick<FileRequest, 'step' | 'named' | 'place'>;
 
-function namedFiles({ steps }: Playbook, catalogues: Catalogues<ActionCatalogue>) {
-  return steps.flatMap((step) => {
-    const path = step.skip === null ? textAt(step.input, 'file') : '';
-    if (path === '' || catalogues.get(step.provider)?.findAction(step.action, null)?.takesFile !== true) return [];
-    return { step, path, place: { address: step.address, source: step.positions.get('input.file') ?? step.source } };
+/** The provider reports an input of another type, or one that waits for a result. */
+function namedFiles({ steps }: Playbook, catalogues: Catalogues<ActionCatalogue>): readonly NamedFiles[] {
+  return steps.flatMap((step): readonly NamedFiles[] => {
+    const { file, archive } = step.input;
+    if (step.skip !== null || (file ?? archive) == null) return [];
+    const inputs = catalogues.get(step.provider)?.findAction(step.action, null)?.fileInputs ?? [];
+    const placeOf = (key: string) => ({
+      address: step.address,
+      source: step.positions.get(`input.${key}`) ?? step.source,
+    });
+    if (inputs.includes('archive') && isMap(archive) && isKnown(archive))
+      return [{ step, named: archive, place: placeOf('archive') }];
+    const path = textAt(step.input, 'file');
+    return inputs.includes('file') && path !== '' ? [{ step, named: path, place: placeOf('file') }] : [];
   });
 }
 
-/** An untrusted playbook must not learn which files the caller has. */
+/** An untrusted playbook must not learn which files the caller has. The steps of a loop get one note. */
 export function unreadFileNotes(playbook: Playbook, catalogues: Catalogues<ActionCatalogue>): readonly Diagnostic[] {
-  return namedFiles(playbook, catalogues).map(({ path, place }) =>
-    diagnostic('FILE_NOT_READ', `${path} is not opened for an untrusted playbook.`, place),
-  );
+  const listed = (step: Step) => partOf(playbook, step).listedFiles?.paths;
+  const noted = new Set<string>();
+  return namedFiles(playbook, catalogues).flatMap(({ step, named, place }) => {
+    if (typeof named === 'string' && listed(step)?.has(named) !== true)
+      return diagnostic('FILE_NOT_READ', `${named} is not opened for an untrusted playbook.`, place);
+    if (noted.has(step.name)) return [];
+    noted.add(step.name);
+    const detail = `The files of ${step.name} are not opened for an untrusted playbook.`;
+    return diagnostic('FILE_NOT_READ', detail, { source: place.source });
+  });
 }
 
-/** Gives each step the bytes of its `file`. Throws DiagnosticError with every file that can't be used. */
-export async function withInputFiles(playbook: Playbook, access: FileAccess): Promise<Playbook> {
-  const readerIn = once((folder) => once((path) => readInputFile(path, folder, access)));
-  const read = new Map<Step, Step>();
-  const errors: Diagnostic[] = [];
-  for (const { step, path, place } of namedFiles(playbook, access.catalogues)) {
-    const own = playbook.parts?.find((part) => isPartOf(part, step)) ?? playbook;
-    const folder =
-      step.module?.folder ?? dirname(access.files.find((file) => file.path === own.path)?.fullPath ?? own.path);
-    try {
-      read.set(step, { ...step, file: await readerIn(folder)(path) });
-    } catch (error) {
-      errors.push(...diagnosticsOf(error).map((problem) => ({ ...problem, ...place })));
-    }
-  }
-  throwErrors(errors);
-  return read.size === 0 ? playbook : { ...playbook, steps: playbook.steps.map((step) => read.get(step) ?? step) };
+function partOf(playbook: Playbook, step: Step): Playbook {
+  return playbook.parts?.find((part) => isPartOf(part, step)) ?? playbook;
 }
 
-async function readInputFile(path: string, folder: string, { allowedFolders, tokens }: FileAccess): Promise<Buffer> {
-  const { confinement } = await import('./data-files.ts');
-  const confine = await confinement(folder, allowedFolders);
-  await confine(path);
-  const bytes = await readBytes(resolve(folder, path), path);
-  if ([...tokens].some((token) => bytes.includes(token)))
-    throw failure('UNSAFE_FILE', `${path} contains an auth token of this run.`, 'take the token out of the file');
-  return bytes;
+interface RunFiles extends FileAccess {
+  readonly catalogues: Catalogues<ActionCatalogue>;
+  readonly files: readonly PlaybookFile[];
+}
+
+/** Gives each step the content of its `file` or `archive`. Throws DiagnosticError with every file that can't be used. */
+export async function withInputFiles(playbook: Playbook, run: RunFiles): Promise<Playbook> {
+  const requests = namedFiles(playbook, run.catalogues).map((named): FileRequest => {
+    const { path, listedFiles } = partOf(playbook, named.step);
+    const playbookFolder = dirname(run.files.find((file) => file.path === path)?.fullPath ?? path);
+    return { ...named, playbookFolder, listed: listedFiles?.paths };
+  });
+  if (requests.length === 0) return playbook;
+  const { readInputFiles } = await import('./input-reader.ts');
+  const files = await readInputFiles(requests, run);
+  const withFile = (step: Step): Step => {
+    const file = files.get(step);
+    return file === undefined ? step : { ...step, file };
+  };
+  return { ...playbook, steps: playbook.steps.map(withFile) };
 }

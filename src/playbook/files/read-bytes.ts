@@ -1,5 +1,5 @@
 import { createReadStream, readFileSync, type Stats, statSync } from 'node:fs';
-import { failure } from '../../core/diagnostics.ts';
+import { type DiagnosticError, failure } from '../../core/diagnostics.ts';
 import { withoutPassword } from '../../core/text/urls.ts';
 
 export const MAX_BYTES = 64 * 1024 * 1024;
@@ -20,19 +20,38 @@ export const SHELL_PIPE = /^\/dev\/(stdin|fd\/\d+)$|^\/proc\/(self|\d+)\/fd\/\d+
 
 /** Reads a file or a shell's pipe, up to the size limit. Throws DiagnosticError, which calls the file `shownAs`. */
 export async function readBytes(path: string, shownAs: string): Promise<Buffer> {
-  const result = await bytesOrReason(path).catch(
-    ({ code = 'unknown reason' }: NodeJS.ErrnoException) => READ_ERRORS[code] ?? `could not be read (${code})`,
-  );
-  if (typeof result === 'string') throw failure('FILE_UNREADABLE', `${withoutPassword(shownAs)} ${result}.`);
-  return result;
+  const isFile = fileInfo(path, shownAs).isFile();
+  let bytes: Buffer | null;
+  try {
+    bytes = isFile ? readFileSync(path) : await limitedBytes(createReadStream(path));
+  } catch (error) {
+    throw unreadable(shownAs, reasonOf(error));
+  }
+  if (bytes === null) throw unreadable(shownAs, TOO_LARGE);
+  return bytes;
 }
 
-async function bytesOrReason(path: string): Promise<Buffer | string> {
-  const info = statSync(path);
-  if (info.isDirectory()) return 'is a folder';
-  if (info.isFile()) return info.size > MAX_BYTES ? TOO_LARGE : readFileSync(path);
-  if (!SHELL_PIPE.test(path)) return `is a ${specialKind(info)}, not a file`;
-  return (await limitedBytes(createReadStream(path))) ?? TOO_LARGE;
+/** Makes the checks of `readBytes` that open nothing. */
+export function fileInfo(path: string, shownAs: string): Stats {
+  let info: Stats;
+  try {
+    info = statSync(path);
+  } catch (error) {
+    throw unreadable(shownAs, reasonOf(error));
+  }
+  if (info.isDirectory()) throw unreadable(shownAs, 'is a folder');
+  if (!info.isFile() && !SHELL_PIPE.test(path)) throw unreadable(shownAs, `is a ${specialKind(info)}, not a file`);
+  if (info.size > MAX_BYTES) throw unreadable(shownAs, TOO_LARGE);
+  return info;
+}
+
+function reasonOf(error: unknown): string {
+  const { code = 'unknown reason' } = error as NodeJS.ErrnoException;
+  return READ_ERRORS[code] ?? `could not be read (${code})`;
+}
+
+function unreadable(shownAs: string, reason: string): DiagnosticError {
+  return failure('FILE_UNREADABLE', `${withoutPassword(shownAs)} ${reason}.`);
 }
 
 /** Null above the size limit. */

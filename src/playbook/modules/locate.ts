@@ -1,9 +1,11 @@
 // Finds the file that `use` names. Nothing is downloaded.
+
 import { realpath, stat } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
+import type { AllowedFolder } from '../../core/steps/local-files.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
-import { confinement } from '../files/data-files.ts';
+import { confinement } from '../files/confinement.ts';
 import { isInside } from '../files/globs.ts';
 import { type ModuleFile, readNonEmptyFile } from '../files/playbook-files.ts';
 import { shippedNames, shippedText } from './shipped-modules.ts';
@@ -19,7 +21,7 @@ export interface Search {
   readonly root: string;
   /** The module that has the `use`; null for that playbook. */
   readonly from: ModuleFile | null;
-  readonly allowedFolders: readonly string[];
+  readonly allowedFolders: readonly AllowedFolder[];
   readonly isUntrusted: boolean;
 }
 
@@ -33,8 +35,8 @@ export async function readModuleFile(use: string, search: Search): Promise<Modul
   const { home, path } = RELATIVE.test(use)
     ? { home: resolve(root, search.from?.home ?? '.'), path: resolve(folder, use) }
     : await findInPackage(use, folder, { ...search, root });
-  const confine = await confinement(home, search.allowedFolders, home === root ? 'playbook' : 'package');
-  await confine(relative(home, path));
+  const confine = confinement(home, search.allowedFolders, home === root ? 'playbook' : 'package');
+  confine(relative(home, path));
   const { text } = await readNonEmptyFile(path, use);
   return { path: relative(root, await realpath(path)), home: relative(root, home), text };
 }
@@ -56,8 +58,8 @@ async function findInPackage(use: string, start: string, { root, allowedFolders,
     const home = join(folder, 'node_modules', name);
     if (isUntrusted) {
       // An untrusted playbook must not learn what is installed elsewhere.
-      if (![root, ...allowedFolders].some((allowed) => allowed === home || isInside(home, allowed))) continue;
-      await (await confinement(root, allowedFolders))(relative(root, home));
+      if (![{ path: root }, ...allowedFolders].some(({ path }) => path === home || isInside(home, path))) continue;
+      confinement(root, allowedFolders)(relative(root, home));
     }
     if (await stat(home).catch(() => null)) return { home, path: join(home, file) };
   }

@@ -1,15 +1,18 @@
 // Reads and parses the modules of one playbook, each once, before anything is rendered.
+
 import { dirname, join, normalize, resolve } from 'node:path';
 import { diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import { readData } from '../files/data-files.ts';
+import { type FilesetAccess, listFilesets } from '../files/filesets.ts';
 import { type ModuleFile, type ParsedFile, parseFile } from '../files/playbook-files.ts';
 import { MAX_BYTES } from '../files/read-bytes.ts';
+import type { Filesets } from '../render/fileset-values.ts';
 import type { VariableSources } from '../render/variables.ts';
 import { ownWorkload } from '../render/workload.ts';
 import { readPlaybook, type WrittenPlaybook } from '../syntax/workflow.ts';
 import type { Findings } from '../yaml/findings.ts';
 import { nodeAt, positionOf, type TreeNode } from '../yaml/tree.ts';
-import { readModuleFile, type Search } from './locate.ts';
+import { readModuleFile } from './locate.ts';
 import { refuseCallersKeys } from './use-step.ts';
 
 const MAX_DEPTH = 16;
@@ -36,24 +39,23 @@ interface User {
   readonly findings: Findings;
 }
 
-type Access = Pick<Search, 'allowedFolders' | 'isUntrusted'>;
-
 /** The modules by the text of `use`, and their files for a stored plan. Null: an error was reported. */
-export async function readModules(playbook: ParsedFile, written: WrittenPlaybook, access: Access) {
+export async function readModules(playbook: ParsedFile, written: WrittenPlaybook, access: FilesetAccess) {
   const reader = new ModuleReader(playbook, access);
   const { path, findings } = playbook;
   const modules = await reader.usedBy(written, { file: null, chain: [normalize(path)], findings });
-  return modules && { modules, files: Object.fromEntries(reader.files) };
+  return modules && { modules, files: Object.fromEntries(reader.files), filesets: reader.filesets };
 }
 
 class ModuleReader {
   readonly files = new Map<string, ModuleFile>();
+  readonly filesets: Filesets[] = [];
   readonly #playbook: ParsedFile;
-  readonly #access: Access;
+  readonly #access: FilesetAccess;
   readonly #parsed = new Map<string, Module | null>();
   #size = 0;
 
-  constructor(playbook: ParsedFile, access: Access) {
+  constructor(playbook: ParsedFile, access: FilesetAccess) {
     this.#playbook = playbook;
     this.#access = access;
   }
@@ -109,12 +111,20 @@ class ModuleReader {
     const read = await readData(written, parsed, this.#access, 'module');
     const dataFiles = Object.values(read?.files ?? {}).flat();
     for (const { text } of dataFiles) this.#count(text);
+    const filesets = listFilesets(written, { playbook: this.#playbook, modulePath: file.path, findings }, this.#access);
+    if (filesets !== undefined) this.filesets.push(filesets);
     const modules = await this.usedBy(written, user);
     if (read === null || modules === null || findings.reports > before) return null;
     return {
       file: { ...file, data: read.files },
       written,
-      sources: { origin: written.root.origin, workload: ownWorkload(written), data: read.data, files: read.texts },
+      sources: {
+        origin: written.root.origin,
+        workload: ownWorkload(written),
+        data: read.data,
+        files: read.texts,
+        filesets,
+      },
       paths: new Set([path, ...dataFiles.map((one) => one.path)]),
       folder: file.home === null ? null : dirname(fullPath),
       modules,

@@ -26,6 +26,7 @@ import {
 import { defer } from './deferring.ts';
 import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './elements.ts';
 import type { Environment } from './environment.ts';
+import { type Filesets, isInUnlisted, traitsOf } from './fileset-values.ts';
 import { Needs } from './needs.ts';
 import { Reads } from './reads.ts';
 
@@ -37,6 +38,7 @@ export interface VariableSources {
   readonly data: MapNode | null;
   /** The contents of `files` by name. */
   readonly files?: Readonly<Record<string, string>> | undefined;
+  readonly filesets?: Filesets | undefined;
   readonly environment: Environment;
   /** The variable `infra`. A module has that of its `root`. */
   readonly infra?: JsonObject;
@@ -56,8 +58,8 @@ export interface InputSource {
   declarationOf(name: string): TreeNode | null;
 }
 
-const USES_FILE = /(?<![\w.])files\s*[.[]/;
-const USES_VARIABLE = /(?<![\w.])(?:workload|data|files|env)\s*[.[|}]/;
+const USES_FILE = /(?<![\w.])files(?:ets)?\s*[.[]/;
+const USES_VARIABLE = /(?<![\w.])(?:workload|data|files|filesets|env)\s*[.[|}]/;
 const USES_NEEDS = /(?<!\$)\{\{[^}]*(?<![\w.])needs\s*[.[]/;
 const NO_NEEDS = new Needs(new Map(), new Map());
 
@@ -103,7 +105,7 @@ export class Variables implements Scope {
   #workloadSources = NO_SOURCES;
 
   constructor(sources: VariableSources, compiler: TemplateCompiler, isTracing = false) {
-    const { workload, data, files, environment, inputs, root } = sources;
+    const { workload, data, files, filesets, environment, inputs, root } = sources;
     this.budget = (isTracing ? root?.tracing : root)?.budget ?? new Budget();
     this.attributes = root && !isTracing ? root.attributes : new AttributeUses();
     this.#dataValues = root ? root.#dataValues : new Map();
@@ -120,6 +122,8 @@ export class Variables implements Scope {
     this.#roots.set('env', root ? {} : environment.values(isTracing));
     if (data !== null) this.#roots.set('data', this.#dataValue(data));
     if (files !== undefined) this.#roots.set('files', files);
+    if (filesets !== undefined) this.#roots.set('filesets', filesets);
+    for (const text of traitsOf(filesets).bracedTexts) this.#fileTexts.add(text);
   }
 
   /** The same variables with all of `env` secret. A result's sources then tell which of them it came from. */
@@ -179,6 +183,7 @@ export class Variables implements Scope {
     const standIn = name === 'env' && path.length === 1 && this.environment.standIn(String(path[0]), this.isTracing);
     if (standIn) return standIn;
     if (name === 'workload') return this.#readWorkload(path);
+    if (name === 'filesets' && isInUnlisted(this.#sources.filesets, path)) return String(path[1]);
     const root = name === 'infra' ? (this.#sources.root ?? this).#sources.infra : this.#roots.get(name);
     if (root !== undefined) return this.read(root, name, path);
     const hint = 'a workload value can use workload, env, infra, needs, and data if the playbook has `data:`';
@@ -190,6 +195,10 @@ export class Variables implements Scope {
     const value = this.read(this.#roots.get('workload') ?? null, 'workload', path);
     this.#reads.addValue(value, () => sourcesAt(this.#workloadSources, path));
     return value;
+  }
+
+  get hasUnlistedFileset(): boolean {
+    return traitsOf(this.#sources.filesets).unlisted.length > 0 || this.#sources.root?.hasUnlistedFileset === true;
   }
 
   get hasUnreadNeeds(): boolean {

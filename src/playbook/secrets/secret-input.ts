@@ -71,7 +71,9 @@ export class SecretInput {
 
   /** Null if the value is public, or is a literal that the kind will refuse. */
   #secretByPlace(leaf: Value, keys: Keys): Secret | null {
-    const { generic } = this.#of.action;
+    const { generic, fileInputs } = this.#of.action;
+    // The keys of an archive are the names of files, and its values their paths.
+    if (keys[0] === 'archive' && fileInputs?.includes('archive')) return null;
     if (isUnknown(leaf)) return this.#resultByPlace(leaf, keys);
     if ((typeof leaf !== 'string' && typeof leaf !== 'number') || leaf === REDACTED) return null;
     const isSecret =

@@ -125,6 +125,11 @@ export class WorkflowEntry {
     return this.written.node.entries.has('loop') ? this.#once('loop', read) : read();
   }
 
+  /** Its loop may be empty only because the run does without the folder of a fileset. */
+  get isUnlisted(): boolean {
+    return this.context.variables.hasUnlistedFileset && this.skip === null && this.iterations()?.length === 0;
+  }
+
   /** Iterations share one tool, unless a template chooses the action. */
   toolOf(iteration: Iteration): ChosenTool | null {
     const { defaults, findings, tools } = this.context;
@@ -215,6 +220,8 @@ function pick<T extends Keyed>(items: readonly T[], path: Path, address: string,
   throw new TemplateError('UNKNOWN_STEP', `"${matched}" is a ${what}${problem}.`, hint);
 }
 
+const UNLISTED = { kind: 'unreachable', why: 'the folder of its fileset could not be listed' } as const;
+
 /** The workflow entries of every playbook in a plan, by step name and by `<playbook>/<step>`. */
 export type SharedSteps = Map<string, WorkflowEntry[]>;
 
@@ -282,6 +289,7 @@ export class StepIndex implements StepResults {
       throw new TemplateError('TEMPLATE_INVALID', '`steps` alone is not a value.', 'write steps.<step>.<path>');
     const entry = this.find(String(name));
     if (entry.skip !== null && !this.allowsSkipped) throw new SkippedResult(String(name), entry.skip);
+    if (entry.isUnlisted) throw new SkippedResult(String(name), UNLISTED);
     return { entry, rest };
   }
 }

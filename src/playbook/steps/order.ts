@@ -78,7 +78,7 @@ export class Order {
     const starts = [...name.matchAll(/[[/]|$/g)].map(({ index }) => name.slice(0, index));
     const stepName = starts.findLast((start) => context.results.has(start)) ?? name.replace(/\[.*/, '');
     const entry = context.results.find(stepName);
-    if (stepName === name) return [entry];
+    if (stepName === name || entry.isUnlisted) return [entry];
     const address = entry.address + name.slice(stepName.length);
     if (this.#addresses.has(address)) return [address];
     const local = entry.written.name + name.slice(stepName.length);

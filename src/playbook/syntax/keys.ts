@@ -20,6 +20,7 @@ import {
   choice,
   DRY_RUN,
   DURATION,
+  FILESETS,
   FLAG,
   ITERATOR,
   MAPPING,
@@ -51,6 +52,10 @@ export const ROOT_KEYS = {
   files: optional(
     PATHS_BY_NAME,
     'Text files that templates read as `files.<name>`: `{ startup: scripts/startup.sh }`.',
+  ),
+  filesets: optional(
+    FILESETS,
+    'Folders whose files steps upload or pack, and that templates read as `filesets.<name>`: `{ site: { folder: public } }`.',
   ),
   workload: optional(MAPPING, 'Your variables, which templates read as `workload.<name>`: `{ org: "123456789012" }`.'),
   defaults: optional(

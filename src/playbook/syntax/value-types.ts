@@ -29,6 +29,36 @@ export const COLLECTION = valueType('a list or a map', () => z.union([z.array(z.
 export const METADATA = valueType('a mapping', () => z.looseObject({ name: TEXT.schema() }));
 export const PATHS_BY_NAME = valueType('a mapping', () => z.record(z.string(), oneOrMany(z.string())));
 
+export interface FilesetSpec {
+  readonly folder: string;
+  readonly include?: readonly string[] | undefined;
+  readonly exclude?: readonly string[] | undefined;
+}
+
+export const FILESET = valueType<FilesetSpec>('a mapping', () => {
+  const path = z.string().check(
+    z.minLength(1),
+    z.refine(
+      (text) => !text.includes('{{'),
+      "a path can't be a template: list each folder, and choose one by its name",
+    ),
+  );
+  const isInside = (text: string) => !/^\/|(^|\/)\.\.(\/|$)/.test(text);
+  const patterns = z.array(
+    path.check(
+      z.refine(isInside, 'a pattern names files inside the folder: no leading "/" and no ".."'),
+      // Other tools read these as syntax. An exclude that matched nothing would upload what it was meant to keep.
+      z.refine((text) => !/^!|\{.*,.*\}|\\/.test(text), 'a pattern has only *, ? and **: no !, {a,b} or \\'),
+    ),
+  );
+  return z.strictObject({
+    folder: path.check(z.describe("A folder, from the playbook's.")),
+    include: z.optional(patterns).check(z.describe('Patterns of the files to take. By default all.')),
+    exclude: z.optional(patterns).check(z.describe('Patterns of the files to leave out.')),
+  });
+});
+export const FILESETS = valueType('a mapping', () => z.record(z.string(), FILESET.schema()));
+
 const MAX_NAME = 300;
 export const NAME = valueType('a string of one line', () => scalar(z.refine((text) => isOneLine(text, MAX_NAME))));
 

@@ -61,12 +61,13 @@ export function readPlaybook(tree: TreeNode | null, findings: Findings) {
   checkDefaultsKeys(defaults, findings);
   if (workflow.items.length === 0) findings.invalid('workflow has no steps.', workflow);
   const isNoetl = scalarOf(child(root, 'apiVersion')) === 'noetl.io/v2';
-  const variables = ['data', 'files'].filter((key) => filled(root, key) !== null);
+  const variables = ['data', 'files', 'filesets'].filter((key) => filled(root, key) !== null);
   const steps = readSteps(workflow.items, { variables, isNoetl }, findings);
   const [declarations, outputs] = [part('inputs'), part('outputs')];
   const inputs = declarations && readInputs(declarations, findings);
   if (inputs?.size !== declarations?.entries.size) return null;
-  return { root, inputs, outputs, name: name ?? '', workload, defaults, data, files: part('files'), steps };
+  const [files, filesets] = [part('files'), part('filesets')];
+  return { root, inputs, outputs, name: name ?? '', workload, defaults, data, files, filesets, steps };
 }
 
 function checkVersion(root: MapNode, findings: Findings): void {

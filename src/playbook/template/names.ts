@@ -9,6 +9,7 @@ const OUT_OF_SCOPE: ReadonlyMap<string, string> = new Map([
   ['execution_id', '`execution_id` is only available under `infra exec` and in `desc`.'],
   ['data', '`data` is only available in a playbook that names files under `data:`.'],
   ['files', '`files` is only available in a playbook that names text files under `files:`.'],
+  ['filesets', '`filesets` is only available in a playbook that names folders under `filesets:`.'],
 ]);
 
 /** Hints for names that a module's author may mistake for variables. */

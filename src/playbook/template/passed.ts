@@ -45,8 +45,8 @@ export class SkippedResult extends TemplateError {
   /** An output that reads a skipped step is left out. One that reads a disabled step needs a default. */
   readonly isDisabled: boolean;
 
-  constructor(step: string, { kind, why }: Skip) {
-    super('UNKNOWN_STEP', `The step "${step}" has no result here: ${phraseText(why)}.`);
+  constructor(step: string, { kind, why }: Pick<Skip, 'kind'> & { readonly why: Skip['why'] | string }) {
+    super('UNKNOWN_STEP', `The step "${step}" has no result here: ${typeof why === 'string' ? why : phraseText(why)}.`);
     this.isDisabled = kind === 'disabled';
     this.isOptional = kind === 'unreachable' || this.isDisabled;
   }

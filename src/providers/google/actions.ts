@@ -113,7 +113,7 @@ function actionsOf(definition: Kind): readonly (readonly [string, GoogleAction])
       words: planWordsFor(definition, action, RULE_BOOK),
       stableResults: { ...SET_AT_CREATION, ...RULE_BOOK.ofService(definition.service).stableResults },
       inputKeys: [...new Set([...inputKeysOf(action.input), ...(action.expand?.keys ?? [])])],
-      takesFile: action.takesFile,
+      fileInputs: action.fileInputs,
       listKeys: action.expand?.keys,
       declaredResults: action.declaredResults,
       derivedResults: action.derivedResults,

@@ -3,7 +3,15 @@ import type { Hint } from '../../core/advice.ts';
 import type { Code } from '../../core/diagnostics.ts';
 import type { InputProblem } from '../../core/steps/resource.ts';
 import { nearest } from '../../core/text/nearest.ts';
-import { isMap, isUnknown, jsonEquals, lazily, type Value, type ValueObject } from '../../core/values/value.ts';
+import {
+  isKnown,
+  isMap,
+  isUnknown,
+  jsonEquals,
+  lazily,
+  type Value,
+  type ValueObject,
+} from '../../core/values/value.ts';
 
 export type InputPath = readonly string[];
 
@@ -254,6 +262,14 @@ type MapReader = (value: ValueObject, path: InputPath) => Reading;
 /** A map whose keys the playbook chooses. */
 export function mapField(key: string, finish: MapReader): InputField {
   return field(key, DECISIVE, { schema: anyMap, expected: 'a map', finish });
+}
+
+/** The files to pack, by their names in the archive. Their reader checks the names and the paths. */
+export function archiveField(): InputField {
+  const key = 'archive';
+  const finish: MapReader = (value, path) =>
+    isKnown(value) ? accepted(value) : { value: null, problems: [notStatic(key, path)] };
+  return asStatic(mapField(key, finish));
 }
 
 /** A map of `members`. `finish` checks them against each other once each is valid. */

@@ -79,6 +79,7 @@ function defineAction(
     resourceType,
     converge: { ensure: `ensure_${resourceType}`, delete: 'destroy', read: 'single' }[kind],
     inputKeys: inputKeysOf(input),
+    fileInputs: verb === 'ensure' && definition?.archive !== undefined ? ['archive'] : undefined,
     stableResults: { ...SET_AT_CREATION, ...definition?.stableResults },
     ...(definition === null ? {} : { words: planWordsFor(definition, verb === 'ensure') }),
     ...(definition !== null && kind !== 'read' ? writeTraits(definition, input) : {}),

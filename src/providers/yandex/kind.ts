@@ -312,7 +312,8 @@ export function protectionObstacle(isOn: boolean): Live['deletionObstacle'] {
 }
 
 /** How a field changes, for `explain` and the docs. */
-export function changeText({ change, file, secret }: Field, { noun }: KindTraits): string {
+export function changeText({ input, change, file, secret }: Field, { noun, archive }: KindTraits): string {
+  if (archive !== undefined && input.key === 'archive') return 'a fileset, which is packed and deployed';
   if (file !== undefined) return `the path of a local ${file.noun}`;
   if (change === null) return 'an option of the step, not a field of the resource';
   // The log has no secret to compare with.

@@ -1,8 +1,10 @@
 // The caller's files that a step sends: user data, a function's archive, a certificate and its key.
+
 import { constants } from 'node:fs';
 import { open, realpath } from 'node:fs/promises';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
+import { type AllowedFolder, hiddenNamesIn } from '../../core/steps/local-files.ts';
 import type { Declaration, InputProblem } from '../../core/steps/resource.ts';
 import { textAt } from '../../core/values/value.ts';
 import { problem } from '../kit/inputs.ts';
@@ -16,8 +18,7 @@ export interface FilePlace {
   readonly folder: string | null;
   /** In a plan of several playbooks: the folder of the step's own. */
   readonly folderOf?: (address: string | undefined) => string | null;
-  /** `--allow-path`. */
-  readonly allowed: readonly string[];
+  readonly allowed: readonly AllowedFolder[];
   /** The caller's user id; null where the system has none. */
   readonly uid: number | null;
 }
@@ -105,15 +106,17 @@ function unsafe(wanted: WantedFile, flaw: string, hint?: string): FileError {
 }
 
 /** The path without symlinks, below the playbook's folder or an allowed one. */
-async function confinedPath(wanted: WantedFile, folder: string | null, allowed: readonly string[]): Promise<string> {
+async function confinedPath(wanted: WantedFile, folder: string | null, allowed: FilePlace['allowed']): Promise<string> {
   const { file } = wanted;
   if (file.split('/').includes('..')) throw unsafe(wanted, 'has ".." in its path.');
   if (folder === null && !isAbsolute(file))
     throw unsafe(wanted, 'has a relative path, but the playbook has no folder.');
   const written = folder === null ? file : resolve(folder, file);
-  for (const base of folder === null ? allowed : [folder, ...allowed]) {
+  const own = folder === null ? [] : [{ path: folder, allowsHidden: true }];
+  for (const { path: base, allowsHidden } of [...own, ...allowed]) {
     const below = relative(base, written);
     if (below === '' || below.startsWith('..') || isAbsolute(below)) continue;
+    if (!allowsHidden && hiddenNamesIn(below).length > 0) continue;
     const realBase = await realpath(base).catch(() => null);
     if (realBase === null) continue;
     const path = join(realBase, below);

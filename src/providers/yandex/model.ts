@@ -1,6 +1,7 @@
 // The types from which a kind is defined. kind.ts has the functions.
 
 import type { Diagnostic } from '../../core/diagnostics.ts';
+import type { InputFile } from '../../core/steps/local-files.ts';
 import type { FieldRule, InputProblem, PresentObservation } from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
 import type { Succession } from '../../core/steps/succession.ts';
@@ -222,6 +223,15 @@ export interface KindTraits {
   readonly check?: (values: ValueObject) => readonly InputProblem[];
   /** Checks the contents of its local files, by input, against the other inputs. */
   readonly checkFiles?: (contents: ReadonlyMap<string, Buffer>, desired: ValueObject) => readonly InputProblem[];
+  /** The kind has the input `archive`, whose ZIP a command gets in place of the file of `sentAs`. */
+  readonly archive?: {
+    readonly sentAs: Field;
+    /** The values that follow from the ZIP. A command that deploys nothing has not made one. */
+    readonly read: (
+      zip: InputFile | undefined,
+      values: ValueObject,
+    ) => { readonly values: ValueObject; readonly problems: readonly InputProblem[] };
+  };
   /** Checks all ensure steps of the kind against each other and against their dependencies. */
   readonly checkLinks?: (steps: readonly LinkedStep[]) => readonly Diagnostic[];
   /** Why these values don't fit the declared ones of a step that they name, or null. `holder` may be a list's item. */

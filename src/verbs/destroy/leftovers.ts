@@ -89,13 +89,22 @@ function isSelectedBy({ skipped }: Prepared): (owned: Owned) => boolean {
 
 async function prunedResources(planning: Planning, undeclared: Undeclared) {
   const pruned = new Map<string, Teardown>();
-  if (!prunesUndeclared(planning.prepared) || undeclared.selected.length === 0)
-    return { ownership: planning.ownership, pruned, diagnostics: undeclared.diagnostics };
-  const removals = await removalsOf(planning, undeclared, describedResources(planning));
+  const { unlisted } = undeclared;
+  const selected = prunesUndeclared(planning.prepared) ? undeclared.selected : [...unlisted];
+  if (selected.length === 0) return { ownership: planning.ownership, pruned, diagnostics: undeclared.diagnostics };
+  const removals = await removalsOf(planning, { ...undeclared, selected }, describedResources(planning));
   for (const { owned, item } of removals.pruned) {
     const { urn } = owned;
     const whyUndeletable = item.held === null ? removals.undeletable.get(urn) : reasonPhrase(item.held);
-    pruned.set(urn, { item, urn, owned, tombstone: null, verdict: null, whyUndeletable });
+    pruned.set(urn, {
+      item,
+      urn,
+      owned,
+      tombstone: null,
+      verdict: null,
+      whyUndeletable,
+      isUnlisted: unlisted.has(owned),
+    });
   }
   return { ...removals, pruned };
 }

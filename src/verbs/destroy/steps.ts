@@ -30,6 +30,8 @@ export interface Teardown {
   /** The fact that ended an earlier ownership. */
   readonly tombstone: ProviderFact | null;
   readonly whyUndeletable?: Phrase | undefined;
+  /** See `Undeclared.unlisted`. Its step is made as for a prune, though the playbook still declares it. */
+  readonly isUnlisted?: boolean;
   readonly held?: Hold;
   readonly verdict: IntendedVerdict | null;
 }

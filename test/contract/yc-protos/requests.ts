@@ -269,6 +269,7 @@ export const DELIBERATE: Readonly<Record<string, string>> = {
   'infra or yc uses it, and no request has it.': `*.revision:unsent *.allow_restart:unsent *.*_file:unsent
     *.*_entry:unsent access_key.lockbox_id:unsent authorized_key.lockbox_id:unsent lockbox_version.*generate:unsent
     instance.user_data_sha256:unsent certificate.serial:unsent serverless_function.source_path:unsent
+    serverless_function.archive:unsent
     disk.image_family:unsent disk.image_folder_id:unsent`,
   'It becomes part of the metadata.': 'instance.ssh_*:unsent',
   'It says which members the request has.': `*.nat:unsent disk.blank:unsent dns_zone.visibility:unsent

@@ -142,8 +142,9 @@ describe('a file of user data', () => {
     expect(await refusal(cloud, '../outside/u', { folder })).toMatch(/^UNSAFE_FILE/);
     expect(await refusal(cloud, path, { folder })).toMatch(/^UNSAFE_FILE/);
     expect(await refusal(cloud, 'u', { folder: null })).toMatch(/^UNSAFE_FILE/);
-    expect(await refusal(cloud, path, { folder, allowed: [join(cloud.folder, 'outside')] })).toBe('ok');
-    expect(await refusal(cloud, path, { folder: null, allowed: [join(cloud.folder, 'outside')] })).toBe('ok');
+    const allowed = [{ path: join(cloud.folder, 'outside'), allowsHidden: true }];
+    expect(await refusal(cloud, path, { folder, allowed })).toBe('ok');
+    expect(await refusal(cloud, path, { folder: null, allowed })).toBe('ok');
   });
 
   it('may not be a symlink, nor be reached through one', async () => {

@@ -1,5 +1,5 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect } from 'vitest';
 import { infraInside } from '../cli-host.ts';
 import type { Ended } from '../cli-process.ts';
@@ -14,7 +14,10 @@ export function emulatedFolder(env: Readonly<Record<string, string>> = {}) {
   writeFileSync(join(cwd, '.config/infra/config.yaml'), `expose_env: [${Object.keys(env)}]`);
   const run = (verb: string, ...flags: string[]) =>
     infraInside([verb, 'playbook.yaml', '--emulator', ...flags], { cwd, env });
-  const write = (text: string, file = 'playbook.yaml') => writeFileSync(join(cwd, file), text);
+  const write = (text: string, file = 'playbook.yaml') => {
+    mkdirSync(dirname(join(cwd, file)), { recursive: true });
+    writeFileSync(join(cwd, file), text);
+  };
 
   /** Expects a plan that holds and blocks no step. */
   async function plan(verb: 'plan' | 'destroy' = 'plan'): Promise<PlanDocument> {

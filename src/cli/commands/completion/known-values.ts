@@ -90,6 +90,7 @@ async function renderedSteps(request: Request) {
     catalogues: await new ProviderCatalogues().loadAll(),
     project,
     needsSecrets: false,
+    needsFilesets: false,
   });
   return results.flatMap(({ playbook, partial }) => (playbook ?? partial)?.steps ?? []);
 }

@@ -50,7 +50,7 @@ export interface ActionDefinition extends ResultSources {
   readonly input: readonly InputField[];
   readonly generic?: ActionSpec['generic'];
   readonly secrets?: ActionSpec['secrets'];
-  readonly takesFile?: boolean;
+  readonly fileInputs?: ActionSpec['fileInputs'];
   readonly expand?: ListInputs;
   /** Makes the resource's fields from the inputs that are not options. Default: they are the same. */
   readonly desired?: (values: ValueObject) => ValueObject;

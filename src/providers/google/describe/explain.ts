@@ -23,6 +23,7 @@ const NOT_RUN_LIVE = 'No kind was run against the live cloud.';
 const CONTENT_ROWS = [
   { name: 'content', type: 'text', traits: ["the object's content"] },
   { name: 'file', type: 'text', traits: ['the path of a file to upload, instead of content'] },
+  { name: 'archive', type: 'map', traits: ['a fileset to upload as one ZIP, instead of content'] },
 ];
 
 const examples = examplesIn(EXAMPLES_TEXT);
@@ -152,7 +153,7 @@ function explainGeneric(
   }));
   const name = ['google', api.name, ...path].join('.');
   if (path.length > 0) return { name, facts: {}, fields, ...NO_EXAMPLE };
-  const takesFile = actions.some((action) => action.takesFile);
+  const takesFile = actions.some((action) => action.fileInputs !== undefined);
   if (takesFile) fields.unshift(...CONTENT_ROWS);
   const methods = collections.flatMap((one) => [one.get, one.list, one.create, one.update, one.delete]);
   const facts = {

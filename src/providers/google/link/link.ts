@@ -166,6 +166,7 @@ function declare(draft: Draft, identity: Identity | undefined, places: FolderRes
     options,
     fields,
     secrets: draft.step.secrets,
+    file: draft.step.file,
     dependsOn: order.inferredFor(draft),
     softDependsOn: order.softFor(draft),
     needs: order.containersOf(draft),

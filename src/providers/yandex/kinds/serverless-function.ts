@@ -1,8 +1,9 @@
 import * as z from 'zod/mini';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import type { InputFile } from '../../../core/steps/local-files.ts';
 import type { InputProblem } from '../../../core/steps/resource.ts';
 import { sha256Hex, textAt, type ValueObject } from '../../../core/values/value.ts';
-import { problem, textField } from '../../kit/inputs.ts';
+import { archiveField, problem, textField } from '../../kit/inputs.ts';
 import { runsAs } from '../../kit/widening.ts';
 import type { PlannedUpdate, Update } from '../inputs/changes.ts';
 import { fileField, fileFlag } from '../inputs/fields.ts';
@@ -31,7 +32,11 @@ const VERSIONS = ['serverless', 'function', 'version'];
 /** No response names a version's package, so infra writes it into the version's description. */
 const PACKAGE = /^infra (?:package=([^/]+)\/(\S+) )?sha256=([0-9a-f]{64})$/;
 /** The cloud takes a larger archive only from a bucket. */
-const SOURCE = fileField('source_path', { flag: '--source-path', noun: 'archive', maxBytes: 3.5 * 2 ** 20 });
+const MAX_BYTES = 3.5 * 2 ** 20;
+const SOURCE = fileField('source_path', { flag: '--source-path', noun: 'archive', maxBytes: MAX_BYTES });
+/** Stands for the checksum in a command that deploys nothing, and so packs no files. */
+const UNREAD = '(the files were not read)';
+const ANOTHER_DIGEST = 'The archive has another digest than package_sha256.';
 const IN_BUCKET = ['package_bucket_name', 'package_object_name'];
 
 const objectRule = matches(
@@ -52,7 +57,7 @@ const versionRows = z.array(
   }),
 );
 
-/** A function with its latest version, whose code is a ZIP archive: a local one, or one in a bucket. */
+/** A function with its latest version, whose code is a ZIP archive: one that infra packs, a local one, or one in a bucket. */
 export const serverlessFunction = defineKind({
   kind: 'serverless_function',
   service: 'serverless',
@@ -71,14 +76,16 @@ export const serverlessFunction = defineKind({
     { input: textField('entrypoint', { required: true, rule: wordRule }), change: 'deploy' },
     { input: textField('package_bucket_name', { rule: domainRule }), change: 'deploy' },
     { input: textField('package_object_name', { rule: objectRule }), change: 'deploy' },
-    { input: textField('package_sha256', { required: true, rule: digestRule }), change: 'deploy' },
+    { input: textField('package_sha256', { rule: digestRule }), change: 'deploy' },
     SOURCE,
+    { input: archiveField(), change: null },
     ...runtimeFields(serviceAccount, network),
   ],
   // Recorded, so that a move between a local archive and a bucket is a change.
   defaults: () => ({ ...RUNTIME_DEFAULTS, package_bucket_name: '', package_object_name: '' }),
   check: checkSource,
   checkFiles: checkArchive,
+  archive: { sentAs: SOURCE, read: readPacked },
   updateCommands: ({ update, changes, ...change }) => (changes('deploy') ? [...update, createVersion(change)] : update),
   updateNotes: versionNotes,
   row: z.object({ ...anyBase, status: z.optional(word), http_invoke_url: freeText }),
@@ -92,12 +99,33 @@ export const serverlessFunction = defineKind({
 });
 
 function checkSource(values: ValueObject): readonly InputProblem[] {
-  const given = IN_BUCKET.filter((key) => (values[key] ?? '') !== '');
-  const detail = 'A function needs either "source_path", or "package_bucket_name" and "package_object_name".';
-  if (!('source_path' in values)) return given.length === IN_BUCKET.length ? [] : [problem([], detail, 'MISSING_KEY')];
-  if (given.length > 0) return [problem(['source_path'], detail, 'INPUT_CONFLICT', 'Keep one of them.')];
-  const notZip = '"source_path" names a ZIP archive, and ends with .zip. Pack a folder or a single file first.';
+  const inBucket = IN_BUCKET.filter((key) => (values[key] ?? '') !== '');
+  const [local, otherLocal] = ['archive', 'source_path'].filter((key) => key in values);
+  const detail =
+    'A function needs either "archive", "source_path", or "package_bucket_name" and "package_object_name".';
+  if (local === undefined && inBucket.length < IN_BUCKET.length) return [problem([], detail, 'MISSING_KEY')];
+  if (local !== undefined && (otherLocal !== undefined || inBucket.length > 0))
+    return [problem([otherLocal ?? local], detail, 'INPUT_CONFLICT', 'Keep one of them.')];
+  if (local !== 'archive' && !('package_sha256' in values))
+    return [problem([], 'The input "package_sha256" is missing.', 'MISSING_KEY')];
+  if (local !== 'source_path') return [];
+  const notZip = '"source_path" names a ZIP archive, and ends with .zip. For a folder, use "archive".';
   return textAt(values, 'source_path').endsWith('.zip') ? [] : [problem(['source_path'], notZip)];
+}
+
+/** The checksum of the packed files is the function's `package_sha256`. */
+function readPacked(archive: InputFile | undefined, { package_sha256: pinned }: ValueObject) {
+  const problems: InputProblem[] = [];
+  if (archive !== undefined && archive.size > MAX_BYTES) {
+    const detail = `The archive has ${(archive.size / 2 ** 20).toFixed(2)} MiB, and the cloud takes at most 3.5 MiB without a bucket.`;
+    const hint = 'Leave the dependencies out, because the cloud installs them. Or deploy a package from a bucket.';
+    problems.push(problem(['archive'], detail, 'INVALID_VALUE', hint));
+  }
+  if (archive !== undefined && pinned !== undefined && pinned !== archive.sha256) {
+    const hint = 'Remove package_sha256: an archive needs none.';
+    problems.push(problem(['package_sha256'], ANOTHER_DIGEST, 'INVALID_VALUE', hint));
+  }
+  return { values: { package_sha256: archive?.sha256 ?? UNREAD }, problems };
 }
 
 function checkArchive(contents: ReadonlyMap<string, Buffer>, desired: ValueObject): readonly InputProblem[] {
@@ -105,7 +133,7 @@ function checkArchive(contents: ReadonlyMap<string, Buffer>, desired: ValueObjec
   const digest = textAt(desired, 'package_sha256');
   if (digest === '' || digest === sha256Hex(contents.get('source_path') ?? '')) return [];
   const hint = 'Review the archive, then set package_sha256 to what sha256sum prints for it.';
-  return [problem(['package_sha256'], 'The archive has another digest than package_sha256.', 'INVALID_VALUE', hint)];
+  return [problem(['package_sha256'], ANOTHER_DIGEST, 'INVALID_VALUE', hint)];
 }
 
 function versionNotes({ live: { otherSettings = {} }, changes }: PlannedUpdate): readonly Diagnostic[] {

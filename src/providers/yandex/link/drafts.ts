@@ -87,7 +87,9 @@ function readValues(step: Step, { verb, input, definition }: YandexAction, repor
     const hint = `A new ${definition.noun} needs one of ${needed.join(', ')}.`;
     report('input', problem([], `The input "${needed[0]}" is missing.`, 'MISSING_KEY', hint));
   }
-  return { ...definition.defaults?.(values), ...values };
+  const packed = 'archive' in values ? definition.archive?.read(step.file, values) : undefined;
+  report('input', ...(packed?.problems ?? []));
+  return { ...definition.defaults?.(values), ...values, ...packed?.values };
 }
 
 function readOwner({ step, folderId, action }: Draft, stack: string | null, report: Report): Owner {

@@ -102,6 +102,7 @@ function declareResource(draft: ResourceDraft, declaredIds: readonly string[], d
     needs: [...new Set(targets.map(addressOf))],
     fields: fieldRulesOf(draft),
     batchKey: parent === null ? null : `yandex:${parent}`,
+    file: step.file,
     ...(step.secrets === undefined ? {} : { secrets: step.secrets }),
   };
 }

@@ -64,15 +64,16 @@ interface PrivateCopy {
 
 /** Makes a copy that only the caller can read. Without `content`, `yc` writes the file. Throws DiagnosticError. */
 export async function privateCopy(
-  content: string | null,
+  content: string | Buffer | null,
   { tempFolder, claim, sweep }: UserDataPlace,
   noun = 'user data',
+  name = COPY_FILE,
 ): Promise<PrivateCopy> {
   const noCopy = () => failure('UNSAFE_PATH', `No private copy of the ${noun} could be made.`);
   await sweep?.();
   const folder = await mkdtemp(`${tempFolder}${sep}${COPY_PREFIX}`).catch(() => null);
   if (folder === null) throw noCopy();
-  const path = join(folder, COPY_FILE);
+  const path = join(folder, name);
   const remove = () =>
     rm(folder, { recursive: true, force: true }).then(
       () => true,

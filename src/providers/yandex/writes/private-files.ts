@@ -2,9 +2,11 @@
 
 import { readFile } from 'node:fs/promises';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import type { InputFile } from '../../../core/steps/local-files.ts';
 import { canonicalJson, type ValueObject } from '../../../core/values/value.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
-import { ANSWER_FILE } from '../inputs/fields.ts';
+import { ARCHIVE_FILE } from '../../private-copy.ts';
+import { ANSWER_FILE, fileFlag } from '../inputs/fields.ts';
 import { fieldKey } from '../kind.ts';
 import type { KindDefinition, Words } from '../model.ts';
 import { privateCopy, type UserDataPlace } from '../user-data/file.ts';
@@ -12,26 +14,46 @@ import { privateCopy, type UserDataPlace } from '../user-data/file.ts';
 interface Sending {
   readonly definition: KindDefinition;
   readonly desired: ValueObject;
+  readonly archive: InputFile | undefined;
   readonly place: UserDataPlace;
   /** Runs the command, and gives its stdout. */
   readonly run: (words: Words) => Promise<string>;
   readonly warn: (warning: Diagnostic) => void;
 }
 
+/** A file that stands in a command as the value of `flag`. */
+interface PrivateFile {
+  readonly flag: string;
+  readonly placeholder: string;
+  readonly noun: string;
+  readonly name?: string;
+  /** Null for the file that takes the response. */
+  readonly content: () => Promise<string | Buffer | null>;
+}
+
+function privateFileOf({ definition, desired, archive }: Sending): PrivateFile {
+  if (definition.archive !== undefined && archive !== undefined) {
+    const [flag = '', placeholder = ''] = fileFlag(definition.archive.sentAs);
+    return { flag, placeholder, noun: 'archive', name: ARCHIVE_FILE, content: () => archive.read() };
+  }
+  const key = definition.fields.filter(({ isSentAsFile }) => isSentAsFile).map(fieldKey)[0];
+  const [flag, placeholder] = key === undefined ? ANSWER_FILE : [`--${key}`, PLACEHOLDERS.inputFile(key)];
+  const content = async () => (key === undefined ? null : canonicalJson(desired[key]));
+  return { flag, placeholder, noun: key ?? definition.noun, content };
+}
+
 /**
  * Runs the command with a private file in place of its placeholder, if it has one. Returns the text of its response.
  */
 export async function runWithPrivateFile(words: Words, sending: Sending): Promise<string> {
-  const { definition, desired, place, run, warn } = sending;
-  const key = definition.fields.filter(({ isSentAsFile }) => isSentAsFile).map(fieldKey)[0];
-  const [flag, placeholder] = key === undefined ? ANSWER_FILE : [`--${key}`, PLACEHOLDERS.inputFile(key)];
+  const { place, run, warn } = sending;
+  const { flag, placeholder, noun, name, content } = privateFileOf(sending);
   const at = words.findIndex((word, index) => word === placeholder && words[index - 1] === flag);
   if (at < 0) return await run(words);
-  const noun = key ?? definition.noun;
-  const file = await privateCopy(key === undefined ? null : canonicalJson(desired[key]), place, noun);
+  const file = await privateCopy(await content(), place, noun, name);
   try {
     const stdout = await run(words.with(at, file.path));
-    return key === undefined ? await readFile(file.path, 'utf8').catch(() => '') : stdout;
+    return placeholder === PLACEHOLDERS.answerFile ? await readFile(file.path, 'utf8').catch(() => '') : stdout;
   } finally {
     // The file may hold a secret, so a removal that fails is tried once more.
     if (!((await file.remove()) || (await file.remove()))) {

@@ -143,6 +143,7 @@ export class Write {
     const text = await runWithPrivateFile(asSent(this.definition, command), {
       definition: this.definition,
       desired: this.operation.desired,
+      archive: this.operation.declaration.file,
       place: this.yc.userData,
       run: (words) => this.#dispatch(words, secret),
       warn: (warning) => this.#warnings.push(warning),

@@ -1,9 +1,12 @@
-import { generateKeyPairSync, sign } from 'node:crypto';
+import { generateKeyPairSync, randomBytes, sign } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { sha256Hex } from '../../../../src/core/values/value.ts';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import { everythingIn, type YcCloud } from '../../../support/e2e/yandex.ts';
-import { changes, declare, intercepted, openCloud, settled, theOne, writesOf } from './support.ts';
+import { changes, declare, destroy, intercepted, openCloud, settled, stored, theOne, writesOf } from './support.ts';
 
 async function refusal(cloud: YcCloud): Promise<string> {
   const ended = await cloud.run(['plan', 'playbook.yaml']);
@@ -52,6 +55,56 @@ describe("a function's local archive", () => {
     });
     expect((await rebuilding.converge()).stdout).toContain('has another digest');
     expect(writesOf(cloud)).toEqual(['serverless function create']);
+  });
+});
+
+describe("a function's fileset", () => {
+  const declareJob = (cloud: YcCloud, more: object = {}) => {
+    const input = { name: 'job', runtime: 'bash', entrypoint: 'a.sh', archive: '{{ filesets.code }}', ...more };
+    declare(cloud, { job: ['serverless.function', input] }, { filesets: { code: { folder: 'job' } } });
+  };
+
+  test('is deployed without a checksum, again when a file changes, and is not needed to drift or destroy', async () => {
+    const cloud = await openCloud({ operationPolls: 0 });
+    const sent: { path: string; names: string[]; sha256: string }[] = [];
+    const watched = intercepted(cloud, (run) => (command, ...rest) => {
+      const path = command[command.indexOf('--source-path') + 1] ?? '';
+      if (command.includes('--source-path')) {
+        const bytes = readFileSync(path);
+        sent.push({ path, names: Object.keys(unzipSync(bytes)), sha256: sha256Hex(bytes) });
+      }
+      return run(command, ...rest);
+    });
+    declareJob(cloud);
+    mkdirSync(join(cloud.folder, 'job'));
+    for (const code of ['one', 'one', 'two']) {
+      cloud.writeText('job/a.sh', code, 0o755);
+      await settled(watched);
+    }
+    const archive = { path: expect.stringMatching(/\.zip$/), names: ['a.sh'] };
+    expect(sent).toMatchObject([archive, archive]);
+    expect(sent.filter(({ path }) => existsSync(path))).toEqual([]);
+    const versions = theOne(cloud, 'serverless function').parts['deployments'];
+    expect(versions?.map((one) => one['description'])).toEqual(sent.map(({ sha256 }) => `infra sha256=${sha256}`));
+
+    rmSync(join(cloud.folder, 'job'), { recursive: true });
+    expectExit(await cloud.run(['drift', 'playbook.yaml']), 0);
+    expectExit(await destroy(cloud), 0);
+    expect(stored(cloud, 'serverless function')).toEqual([]);
+  });
+
+  test.each([
+    ['has another digest', { package_sha256: 'a'.repeat(64) }, 1],
+    ['needs either', { source_path: 'job.zip' }, 1],
+    ['needs either', { package_bucket_name: 'files' }, 1],
+    ['"package_sha256" is missing', { archive: undefined, source_path: 'job.zip' }, 1],
+    ['at most 3.5 MiB', {}, 3_700_000],
+  ])('is refused: %s', async (text, more, size) => {
+    const cloud = await openCloud();
+    declareJob(cloud, more);
+    mkdirSync(join(cloud.folder, 'job'));
+    writeFileSync(join(cloud.folder, 'job/a.sh'), randomBytes(size));
+    expect(await refusal(cloud)).toContain(text);
   });
 });
 

@@ -187,6 +187,13 @@ function locate(kind: ApiKind, verb: Verb, written: ValueObject, validator: Vali
     return refuse('MISSING_KEY', [], `The input of google.${kind.name}.${verb} needs "${key}".`);
   const given = () => JSON.stringify(display(written[key] ?? null));
   const path = resource === null ? '' : resource.name || resource.collectionName;
+  if (/[?#]/.test(path))
+    return validator.report(
+      'INVALID_VALUE',
+      [key],
+      `${given()} is not a ${key} of google.${kind.name}.`,
+      'rename it: infra takes no name with ? or #',
+    );
   if (resource === null || LEAVES_ITS_PATH.test(path))
     return refuse('INVALID_VALUE', [key], `${given()} is not a ${key} of google.${kind.name}.`);
   const writes = verb === 'ensure' || verb === 'delete';

@@ -9,6 +9,7 @@ import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-source
 import type {
   ChangeContext,
   ComparedResource,
+  Declaration,
   Observation,
   PresentObservation,
 } from '../../../../core/steps/resource.ts';
@@ -45,9 +46,14 @@ const NO_CONTENT = diagnostic(
   { hint: 'Add "file" or "content" to the input. For an empty object, write content: "".' },
 );
 
+const FILE_CHANGED = diagnostic('FILESET_UNREADABLE', 'The file has changed since the plan, so it was not uploaded.', {
+  hint: 'Let the build end, then plan again.',
+});
+
 export function withContent(generic: BuiltKind): Partial<BuiltKind> {
   return {
-    notes: 'Give "bucket", "name", and the text as "content" or a path as "file". The content is compared by checksum.',
+    notes:
+      'Give "bucket", "name", and the text as "content", a path as "file" or a fileset as "archive". The content is compared by checksum.',
     actions: generic.actions.map(takingContent),
     removal: (desired, urn) => generic.removal?.(omit(desired, ['content']), urn) ?? {},
     observe: (target, reads) => observe(generic, target, reads),
@@ -158,11 +164,17 @@ function liveContent(seen: PresentObservation, target: Target, plain: Json | und
 /** Two files can be made to have one MD5, so the digest gets a stronger hash. */
 function plannedUpload({ desired, declaration, observation }: ChangeContext): ApiRequest {
   const declared = displayObject(desired);
-  const sha256 = sha256Hex(textAt(declaration.options, 'base64'));
+  const sha256 = declaration.file?.sha256OfBase64 ?? sha256Hex(textAt(declaration.options, 'base64'));
   return {
     ...uploadRequest(declared, observation && objectOf(observation.resource)),
     logical: { upload: textAt(declared, 'name'), sha256 },
   };
+}
+
+/** Null if the step's file is no longer the planned one. */
+async function bytesOf({ file, options: { base64 } }: Declaration, content: Json): Promise<Buffer | null> {
+  if (file !== undefined) return file.read();
+  return typeof base64 === 'string' ? Buffer.from(base64, 'base64') : Buffer.from(scalarText(content));
 }
 
 /** Changed fields are patched first, and the upload then carries the live ones. `plain` has the step's secrets. */
@@ -176,6 +188,9 @@ async function upload(
   const { readAgain } = await import('../../writes/rereading.ts');
   const checked = new CheckedWrite(operation, writing);
   const { declaration, observation } = operation;
+  const { content = '', ...fields } = plain;
+  const bytes = await bytesOf(declaration, content);
+  if (bytes === null) return failed(operation, FILE_CHANGED);
   const patched = changesFields(operation) ? await generic.write(ofFields(operation), writing) : null;
   if (patched !== null && 'why' in patched) return patched;
   const { recorded: applied, history } = observation === null ? {} : mergeBehind(observation).mergeHistory;
@@ -184,9 +199,6 @@ async function upload(
   const now = patched === null ? observation : await readAgain(operation, observeFields, checked.reads());
   if (now !== null && 'why' in now) return failed(operation, now.why);
 
-  const { content = '', ...fields } = plain;
-  const { base64 } = declaration.options;
-  const bytes = typeof base64 === 'string' ? Buffer.from(base64, 'base64') : Buffer.from(scalarText(content));
   const request = uploadRequest(fields, observation && objectOf(observation.resource));
   const carrying = (live: Observation | null) =>
     withBytes(request, bytes, live?.kind === 'present' ? mergeBehind(live).input.live : {});

@@ -1,23 +1,25 @@
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
+import type { InputFile } from '../../../../core/steps/local-files.ts';
 import type { Step } from '../../../../core/steps/step.ts';
 import { omit, type Value, type ValueObject } from '../../../../core/values/value.ts';
-import { problem, readInput, textField } from '../../../kit/inputs.ts';
+import { archiveField, problem, readInput, textField } from '../../../kit/inputs.ts';
 import type { ActionDefinition, ParsedInput } from '../../definition/define-resource.ts';
 import { checksumOf } from './upload.ts';
 
-const INPUT = [{ ...textField('content'), mayBeEmpty: true }, textField('file', { isStatic: true })];
+const INPUT = [{ ...textField('content'), mayBeEmpty: true }, textField('file', { isStatic: true }), archiveField()];
+const CONTENT_KEYS = INPUT.map(({ key }) => key);
 /** A placeholder for the content: commands that upload nothing don't open the file. */
 const UNREAD = '(the file was not read)';
 
-/** Lets a generic action take `content` or `file`. A delete may repeat them, and ignores them. */
+/** Lets a generic action take `content`, `file` or `archive`. A delete may repeat them, and ignores them. */
 export function takingContent(action: ActionDefinition): ActionDefinition {
   const { parse, reparse, kind } = action;
   if (kind === 'read' || parse === undefined || reparse === undefined) return action;
-  const parseFields = (step: Step) => parse({ ...step, input: omit(step.input, ['content', 'file']) });
+  const parseFields = (step: Step) => parse({ ...step, input: omit(step.input, CONTENT_KEYS) });
   if (kind === 'delete') return { ...action, parse: parseFields };
   return {
     ...action,
-    takesFile: true,
+    fileInputs: ['file', 'archive'],
     input: [...action.input, ...INPUT],
     parse: (step) => parseContent(step, parseFields(step)),
     reparse: ({ content, ...fields }) => {
@@ -28,14 +30,16 @@ export function takingContent(action: ActionDefinition): ActionDefinition {
 }
 
 function parseContent(step: Step, parsed: ParsedInput): ParsedInput {
-  const { content = null, file = null } = step.input;
-  if (content === null && file === null) return parsed;
-  const { values, problems } = readInput(INPUT, { content, file });
+  const { content = null, file = null, archive = null } = step.input;
+  const [given, other] = CONTENT_KEYS.filter((key) => step.input[key] != null);
+  if (given === undefined) return parsed;
+  const { values, problems } = readInput(INPUT, { content, file, archive });
   const all = [...parsed.problems, ...problems];
   if (file === '')
     all.push(problem(['file'], '"file" is empty.', 'INVALID_VALUE', "write a path from the playbook's folder"));
-  if (content !== null && file !== null)
-    all.push(problem(['file'], 'An object has either "content" or "file".', 'INPUT_CONFLICT', 'Keep one of them.'));
+  if (archive === '') all.push(problem(['archive'], '"archive" must be a map.'));
+  if (other !== undefined)
+    all.push(problem([other], `An object has either "${given}" or "${other}".`, 'INPUT_CONFLICT', 'Keep one of them.'));
   const { shown, options } = contentOf(values['content'], step.file);
   return {
     desired: { ...parsed.desired, content: shown },
@@ -46,8 +50,9 @@ function parseContent(step: Step, parsed: ParsedInput): ParsedInput {
 }
 
 /** Plans and facts get the checksum of known bytes. A secret, and text that waits for a result, stay as they are. */
-function contentOf(text: Value | undefined, file: Buffer | undefined): { shown: Value; options: ValueObject } {
-  const bytes = typeof text === 'string' && text !== REDACTED ? Buffer.from(text) : file;
-  if (bytes === undefined) return { shown: text ?? UNREAD, options: {} };
+function contentOf(text: Value | undefined, file: InputFile | undefined): { shown: Value; options: ValueObject } {
+  if (file !== undefined) return { shown: { md5Hash: file.md5, size: String(file.size) }, options: {} };
+  if (typeof text !== 'string' || text === REDACTED) return { shown: text ?? UNREAD, options: {} };
+  const bytes = Buffer.from(text);
   return { shown: checksumOf(bytes), options: { base64: bytes.toString('base64') } };
 }

@@ -1,0 +1,38 @@
+// The caller's files that steps send, and the folders that they may come from.
+
+/** A folder outside its own in which a playbook may read files. */
+export interface AllowedFolder {
+  /** Absolute. */
+  readonly path: string;
+  /** True for `--allow-path`, and false for `allow_paths` of infra.yaml, which anyone may have written. */
+  readonly allowsHidden: boolean;
+}
+
+/** The names in a relative path that start with a dot. A checkout's `.env` and `.git/config` hold credentials. */
+export function hiddenNamesIn(path: string): readonly string[] {
+  return path.split(/[\\/]/).filter((name) => name.startsWith('.') && name !== '.' && name !== '..');
+}
+
+/** The file that a step's `file` names, or the ZIP that its `archive` makes. */
+export interface InputFile {
+  readonly size: number;
+  /** In base64, as Cloud Storage returns it. */
+  readonly md5: string;
+  /** In hex, as `sha256sum` prints it. */
+  readonly sha256: string;
+  /** The SHA-256 of the bytes' base64 text, which the digest of an upload has. */
+  readonly sha256OfBase64: string;
+  /** The bytes that have these checksums. Null if the file has changed since. */
+  read(): Promise<Buffer | null>;
+}
+
+/** An input that names local files: `file` has one path, and `archive` a map of them. */
+export type FileInput = 'file' | 'archive';
+
+/** The result of listing the filesets of a playbook and of its modules. */
+export interface ListedFiles {
+  /** Every value of a fileset. Such a path starts at the playbook's folder, whichever module's step has it. */
+  readonly paths: ReadonlySet<string>;
+  /** If the run does without the folder of a fileset: the names of the steps whose loops are empty. */
+  readonly unlistedLoops: readonly string[];
+}

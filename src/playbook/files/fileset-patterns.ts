@@ -1,0 +1,69 @@
+// The `include` and `exclude` of a fileset, matched one name at a time while its folder is walked.
+import { matches } from './globs.ts';
+
+const PACKAGES = 'node_modules';
+
+interface Pattern {
+  /** The segments that the names so far have not used up. */
+  readonly rest: readonly string[];
+  /** A wildcard matches a leading dot. */
+  readonly takesHidden: boolean;
+  /** `**` enters node_modules. */
+  readonly takesPackages: boolean;
+}
+
+/** The patterns that the path so far can still match. */
+export type Patterns = readonly Pattern[];
+
+/** Without patterns: every file but the hidden ones. As in `data`, `**` skips node_modules, unless its pattern names it. */
+export function including(globs: readonly string[] | undefined): Patterns {
+  if (globs === undefined) return [{ rest: ['**', '*'], takesHidden: false, takesPackages: true }];
+  return globs.flatMap(formsOf).map((rest) => ({ rest, takesHidden: false, takesPackages: rest.includes(PACKAGES) }));
+}
+
+/** These wildcards skip no name, or an excluded ending would get through in an included `.well-known`. */
+export function excluding(globs: readonly string[] = []): Patterns {
+  return globs.flatMap(formsOf).map((rest) => ({ rest, takesHidden: true, takesPackages: true }));
+}
+
+/** `lib`, `lib/` and `lib/**` all stand for the contents of that folder. */
+function formsOf(glob: string): readonly (readonly string[])[] {
+  const segments = glob.split('/').filter((segment) => segment !== '' && segment !== '.');
+  const last = segments.at(-1) ?? '';
+  if (last === '**') return [[...segments, '*']];
+  const contents = [...segments, '**', '*'];
+  if (glob.endsWith('/')) return [contents];
+  return /[*?]/.test(last) ? [segments] : [segments, contents];
+}
+
+/** The patterns that remain after the next name of a path. */
+export function after(patterns: Patterns, name: string): Patterns {
+  // Several `**` reach the same rest in many ways.
+  const remaining = new Map<string, Pattern>();
+  for (const pattern of patterns)
+    for (const [at, segment] of pattern.rest.entries()) {
+      const rest = pattern.rest.slice(segment === '**' ? at : at + 1);
+      if (takes(pattern, segment, name))
+        remaining.set([pattern.takesPackages, ...rest].join('/'), { ...pattern, rest });
+      // Only `**` may match no name at all.
+      if (segment !== '**') break;
+    }
+  return [...remaining.values()];
+}
+
+function takes({ takesHidden, takesPackages }: Pattern, segment: string, name: string): boolean {
+  if (name.startsWith('.') && !segment.startsWith('.') && !takesHidden) return false;
+  return segment === '**' ? takesPackages || name !== PACKAGES : matches(segment, name);
+}
+
+export function matchesFile(patterns: Patterns): boolean {
+  return patterns.some(({ rest }) => rest.length === 0);
+}
+
+export function mayMatchInside(patterns: Patterns): boolean {
+  return patterns.some(({ rest }) => rest.length > 0);
+}
+
+export function matchesAllInside(patterns: Patterns): boolean {
+  return patterns.some(({ rest }) => rest.join('/') === '**/*');
+}

@@ -1,0 +1,196 @@
+// Lists the folders that `filesets` names. No file is opened here, and no list is stored with a plan: `apply` lists
+// again, so that a new file makes the digest stale.
+
+import { type Dirent, readdirSync, type Stats, statSync } from 'node:fs';
+import { dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
+import { hintOf } from '../../core/advice.ts';
+import { type DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
+import { compareText } from '../../core/graph.ts';
+import { type AllowedFolder, hiddenNamesIn } from '../../core/steps/local-files.ts';
+import type { Filesets } from '../render/fileset-values.ts';
+import { FILESET, type FilesetSpec } from '../syntax/value-types.ts';
+import type { WrittenPlaybook } from '../syntax/workflow.ts';
+import type { Findings } from '../yaml/findings.ts';
+import { checkShape, literalValue } from '../yaml/shape.ts';
+import { nodeAt } from '../yaml/tree.ts';
+import { confinement, realPathOf, refuseHidden } from './confinement.ts';
+import {
+  after,
+  excluding,
+  including,
+  matchesAllInside,
+  matchesFile,
+  mayMatchInside,
+  type Patterns,
+} from './fileset-patterns.ts';
+import { MOST_FOLDERS } from './globs.ts';
+import { MAX_BYTES, TOO_LARGE } from './read-bytes.ts';
+
+const MOST_FILES = 20_000;
+const MOST_BYTES = 2 ** 30;
+
+export interface FilesetAccess {
+  readonly allowedFolders: readonly AllowedFolder[];
+  readonly isUntrusted: boolean;
+  /** False for a command that uploads and prunes nothing, and so works without the folders. */
+  readonly needsFilesets: boolean;
+}
+
+interface Owner {
+  /** The playbook that is run. */
+  readonly playbook: { readonly fullPath: string };
+  /** From that playbook's folder, if the filesets are a module's. */
+  readonly modulePath?: string;
+  readonly findings: Findings;
+}
+
+/** Reports each fileset that is not valid, or that the command needs and can't have. */
+export function listFilesets(written: WrittenPlaybook, owner: Owner, access: FilesetAccess): Filesets | undefined {
+  if (written.filesets === null) return undefined;
+  const { findings, modulePath } = owner;
+  const ownFolder = modulePath === undefined ? '.' : dirname(modulePath);
+  const home = resolve(realPathOf(dirname(owner.playbook.fullPath)), ownFolder);
+  const confine = confinement(home, access.allowedFolders, modulePath === undefined ? 'playbook' : 'module');
+  const check = (path: string) => {
+    confine(path);
+    if (access.isUntrusted) refuseHidden(path, home);
+  };
+  // A module's own paths start at its folder. `/./` keeps a fileset's path from being equal to one of those.
+  const hasModules = modulePath !== undefined || written.steps.some(({ tool }) => tool.kind === 'module');
+  const pathOf = (folder: string, key: string) => {
+    const start = (isAbsolute(folder) ? folder : join(ownFolder, folder)).split(sep).join('/');
+    return hasModules ? `${start.replace(/\/$/, '')}/./${key}` : posix.join(start, key);
+  };
+  const filesets = [...written.filesets.entries.values()].map(({ key: name, value: node }) => {
+    const what = `filesets.${name}`;
+    const spec = checkShape(FILESET.schema(), { key: what, value: literalValue(node), node, findings });
+    if (spec === null) return [name, {}] as const;
+    try {
+      const keys = new Walk(spec, home, check).keys();
+      return [name, Object.fromEntries(keys.map((key) => [key, pathOf(spec.folder, key)]))] as const;
+    } catch (error) {
+      const place = nodeAt(node, ['folder']);
+      for (const problem of diagnosticsOf(error))
+        if (access.needsFilesets)
+          findings.add('FILESET_UNREADABLE', `${what}: ${problem.detail}`, place, { hint: hintOf(problem) });
+      return [name, {}] as const;
+    }
+  });
+  return Object.fromEntries(filesets);
+}
+
+function unlisted(detail: string, hint: string | null = null): DiagnosticError {
+  return failure('FILESET_UNREADABLE', detail, hint);
+}
+
+/** A file or folder inside the fileset's folder. */
+interface Visit {
+  readonly key: string;
+  readonly include: Patterns;
+  readonly exclude: Patterns;
+}
+
+/** Synchronous, because a trip through the thread pool takes longer than listing a folder. */
+class Walk {
+  readonly #spec: FilesetSpec;
+  readonly #root: string;
+  /** Throws DiagnosticError if a path from the owner's folder may not be read. */
+  readonly #check: (path: string) => void;
+  readonly #keys: string[] = [];
+  /** The real paths of the folders around the current name. */
+  readonly #open = new Set<string>();
+  #folders = 0;
+  #bytes = 0;
+
+  constructor(spec: FilesetSpec, home: string, check: (path: string) => void) {
+    this.#spec = spec;
+    this.#root = resolve(home, spec.folder);
+    this.#check = check;
+  }
+
+  /** Sorted, and never empty. Throws DiagnosticError. */
+  keys(): readonly string[] {
+    const { folder, include, exclude } = this.#spec;
+    this.#check(folder);
+    this.#enter({ key: '', include: including(include), exclude: excluding(exclude) });
+    if (this.#keys.length > 0) return this.#keys.sort(compareText);
+    if (include === undefined && exclude === undefined) throw unlisted(`${folder} has no file.`, 'build it first');
+    throw unlisted(`${folder} has no file that fits the patterns.`, 'build it first, or correct include and exclude');
+  }
+
+  #enter(folder: Visit): void {
+    const real = realPathOf(join(this.#root, folder.key));
+    if (this.#open.has(real)) throw unlisted(`${this.#shown(folder)} is a link to a folder around it.`, 'exclude it');
+    this.#folders += 1;
+    if (this.#folders > MOST_FOLDERS) throw this.#tooLarge(`more than ${MOST_FOLDERS} folders`);
+    this.#open.add(real);
+    for (const entry of this.#entriesOf(folder)) {
+      const key = folder.key === '' ? entry.name : `${folder.key}/${entry.name}`;
+      this.#visit(entry, {
+        key,
+        include: after(folder.include, entry.name),
+        exclude: after(folder.exclude, entry.name),
+      });
+    }
+    this.#open.delete(real);
+  }
+
+  #visit(entry: Dirent, visit: Visit): void {
+    const wantsFile = matchesFile(visit.include) && !matchesFile(visit.exclude);
+    const wantsFolder = mayMatchInside(visit.include) && !matchesAllInside(visit.exclude);
+    // Nothing tells a link's kind before it is followed, so a pattern that excludes its name excludes it.
+    const wantsLink = (wantsFile || wantsFolder) && !matchesFile(visit.exclude);
+    if (!(entry.isSymbolicLink() ? wantsLink : entry.isDirectory() ? wantsFolder : wantsFile)) return;
+    if (entry.isSymbolicLink() || entry.name.startsWith('.')) this.#check(this.#shown(visit));
+    if (entry.isSymbolicLink()) this.#refuseHiddenTarget(visit);
+    const info = this.#infoOf(visit);
+    if (info.isDirectory() && wantsFolder) this.#enter(visit);
+    else if (info.isFile() && wantsFile) this.#add(visit, info.size);
+  }
+
+  #refuseHiddenTarget(link: Visit): void {
+    const target = relative(realPathOf(this.#root), realPathOf(join(this.#root, link.key)));
+    const spelled = hiddenNamesIn(link.key);
+    if (hiddenNamesIn(target).every((name) => spelled.includes(name))) return;
+    throw unlisted(`${this.#shown(link)} is a link to a name that starts with a dot.`, 'copy the file, or exclude it');
+  }
+
+  #add(file: Visit, size: number): void {
+    if (size > MAX_BYTES) throw unlisted(`${this.#shown(file)} ${TOO_LARGE}.`, 'exclude it');
+    this.#keys.push(file.key);
+    this.#bytes += size;
+    if (this.#keys.length > MOST_FILES) throw this.#tooLarge(`more than ${MOST_FILES} files`);
+    if (this.#bytes > MOST_BYTES) throw this.#tooLarge('more than 1 GiB');
+  }
+
+  #entriesOf(folder: Visit): readonly Dirent[] {
+    try {
+      return readdirSync(join(this.#root, folder.key), { withFileTypes: true });
+    } catch (error) {
+      const [{ code }, path] = [error as NodeJS.ErrnoException, this.#shown(folder)];
+      if (code === 'ENOENT')
+        throw unlisted(`The folder ${path} does not exist.`, 'build it first, or correct the path');
+      if (code === 'ENOTDIR')
+        throw unlisted(`${path} is a file, not a folder.`, 'name its folder, and include the file');
+      throw unlisted(`${path} can't be listed (${code}).`);
+    }
+  }
+
+  #infoOf(visit: Visit): Stats {
+    try {
+      return statSync(join(this.#root, visit.key));
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      const why = code === 'ENOENT' || code === 'ELOOP' ? 'is a broken symbolic link' : `can't be read (${code})`;
+      throw unlisted(`${this.#shown(visit)} ${why}.`, 'mend it, or exclude it');
+    }
+  }
+
+  #tooLarge(amount: string): DiagnosticError {
+    return unlisted(`${this.#spec.folder} has ${amount}.`, 'narrow it with include or exclude');
+  }
+
+  #shown({ key }: Visit): string {
+    return join(this.#spec.folder, key);
+  }
+}

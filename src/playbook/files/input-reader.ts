@@ -1,0 +1,157 @@
+// Reads the `file` and the `archive` of steps. All paths and sizes are checked before the first file is opened.
+
+import { createHash } from 'node:crypto';
+import { resolve } from 'node:path';
+import { type Diagnostic, DiagnosticError, diagnosticsOf, failure, throwErrors } from '../../core/diagnostics.ts';
+import { compareText } from '../../core/graph.ts';
+import type { AllowedFolder, InputFile } from '../../core/steps/local-files.ts';
+import type { Step } from '../../core/steps/step.ts';
+import { type JsonObject, once, sha256Hex } from '../../core/values/value.ts';
+import { confinement } from './confinement.ts';
+import { fileInfo, readBytes } from './read-bytes.ts';
+
+/** An archive is packed in memory. */
+const MOST_PACKED_BYTES = 256 * 2 ** 20;
+const OWNER_EXECUTES = 0o100;
+
+export interface FileAccess {
+  readonly allowedFolders: readonly AllowedFolder[];
+  /** The bearer tokens of the run, which no file may carry away. */
+  readonly tokens: ReadonlySet<string>;
+}
+
+export interface FileRequest {
+  readonly step: Step;
+  /** A path, or the paths by their names in an archive. */
+  readonly named: string | JsonObject;
+  readonly place: Pick<Diagnostic, 'address' | 'source'>;
+  readonly playbookFolder: string;
+  /** See `ListedFiles.paths`. */
+  readonly listed: ReadonlySet<string> | undefined;
+}
+
+/** A file that may be read. */
+interface Located {
+  /** As the step has it. */
+  readonly path: string;
+  readonly fullPath: string;
+  readonly size: number;
+  readonly isExecutable: boolean;
+  readonly isOfFileset: boolean;
+}
+
+/** With its name in an archive. */
+type Member = Located & { readonly name: string };
+
+/** Throws DiagnosticError with every file that can't be used. */
+export async function readInputFiles(
+  requests: readonly FileRequest[],
+  { allowedFolders, tokens }: FileAccess,
+): Promise<ReadonlyMap<Step, InputFile>> {
+  const confinementOf = once((folder) => confinement(folder, allowedFolders));
+  const locate = ({ step, playbookFolder, listed }: FileRequest, path: string): Located => {
+    const isOfFileset = listed?.has(path) === true;
+    const folder = isOfFileset ? playbookFolder : (step.module?.folder ?? playbookFolder);
+    // A fileset's files were confined when they were listed, to the folders of the playbook or module that has it.
+    if (!isOfFileset) confinementOf(folder)(path);
+    const fullPath = resolve(folder, path);
+    const { size, mode } = fileInfo(fullPath, path);
+    return { path, fullPath, size, isExecutable: (mode & OWNER_EXECUTES) !== 0, isOfFileset };
+  };
+  const sources = await forEach(requests, (request) => {
+    const { named } = request;
+    return typeof named === 'string' ? locate(request, named) : membersOf(named, (path) => locate(request, path));
+  });
+  const read = new Map<string, Promise<InputFile>>();
+  return forEach(requests, ({ step }) => {
+    const source = sources.get(step) ?? [];
+    const key = JSON.stringify(source);
+    const file = read.get(key) ?? ('path' in source ? readFile(source, tokens) : pack(source, tokens));
+    read.set(key, file);
+    return file;
+  });
+}
+
+/** One at a time, so that only one file is in memory. Throws the errors of all, each at its step. */
+async function forEach<T>(requests: readonly FileRequest[], work: (request: FileRequest) => T | Promise<T>) {
+  const results = new Map<Step, T>();
+  const errors: Diagnostic[] = [];
+  for (const request of requests) {
+    try {
+      results.set(request.step, await work(request));
+    } catch (error) {
+      errors.push(...diagnosticsOf(error).map((problem) => ({ ...problem, ...request.place })));
+    }
+  }
+  throwErrors(errors);
+  return results;
+}
+
+/** Sorted, so that the order of a map's keys does not change the archive. */
+function membersOf(archive: JsonObject, locate: (path: string) => Located): readonly Member[] {
+  const names = Object.keys(archive).sort(compareText);
+  if (names.length === 0) throw failure('INVALID_VALUE', 'The archive has no file.', ARCHIVE_FORM);
+  const members = names.map((name) => {
+    const path = archive[name];
+    refuseBadName(name, archive);
+    if (typeof path === 'string' && path !== '') return { ...locate(path), name };
+    throw failure('INVALID_VALUE', `${JSON.stringify(name)} of the archive has no path as its value.`, ARCHIVE_FORM);
+  });
+  if (members.reduce((sum, { size }) => sum + size, 0) <= MOST_PACKED_BYTES) return members;
+  throw failure('FILE_UNREADABLE', 'The files of the archive are together larger than 256 MiB.', 'leave some out');
+}
+
+const ARCHIVE_FORM = 'write "{{ filesets.NAME }}", or a map such as { index.js: build/index.js }';
+
+/** Such a name would be unpacked outside the target folder, or not at all. */
+function refuseBadName(name: string, archive: JsonObject): void {
+  const parts = name.split('/');
+  const quoted = JSON.stringify(name);
+  if (/[\\\p{Cc}]|^[a-z]:/iu.test(name) || parts.some((part) => ['', '.', '..'].includes(part)))
+    throw failure('INVALID_VALUE', `${quoted} can't be a name in an archive.`, 'write a plain path, as in lib/a.js');
+  const folder = parts.map((_, at) => parts.slice(0, at).join('/')).find((one) => Object.hasOwn(archive, one));
+  if (folder === undefined) return;
+  throw failure('INVALID_VALUE', `The archive has both ${quoted} and a file "${folder}".`, 'rename one of them');
+}
+
+async function checkedBytes({ path, fullPath }: Located, tokens: ReadonlySet<string>): Promise<Buffer> {
+  const bytes = await readBytes(fullPath, path);
+  if (![...tokens].some((token) => bytes.includes(token))) return bytes;
+  throw failure('UNSAFE_FILE', `${path} contains an auth token of this run.`, 'take the token out of the file');
+}
+
+async function readFile(file: Located, tokens: ReadonlySet<string>): Promise<InputFile> {
+  const bytes = await checkedBytes(file, tokens);
+  return file.isOfFileset ? onDisk(file, checksumsOf(bytes)) : inMemory(bytes);
+}
+
+async function pack(members: readonly Member[], tokens: ReadonlySet<string>): Promise<InputFile> {
+  const { zipOf } = await import('./zip.ts');
+  const entries = [];
+  for (const member of members) entries.push({ ...member, bytes: await checkedBytes(member, tokens) });
+  return inMemory(zipOf(entries));
+}
+
+function checksumsOf(bytes: Buffer): Omit<InputFile, 'read'> {
+  return {
+    size: bytes.length,
+    md5: createHash('md5').update(bytes).digest('base64'),
+    sha256: sha256Hex(bytes),
+    sha256OfBase64: sha256Hex(bytes.toString('base64')),
+  };
+}
+
+function inMemory(bytes: Buffer): InputFile {
+  return { ...checksumsOf(bytes), read: async () => bytes };
+}
+
+/** A fileset may be larger than the memory, and most of its files need no upload. */
+function onDisk({ path, fullPath }: Located, checksums: Omit<InputFile, 'read'>): InputFile {
+  const read = async () => {
+    const bytes = await readBytes(fullPath, path).catch((error: unknown) =>
+      error instanceof DiagnosticError ? null : Promise.reject(error),
+    );
+    return bytes !== null && sha256Hex(bytes) === checksums.sha256 ? bytes : null;
+  };
+  return { ...checksums, read };
+}
