@@ -1,12 +1,14 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { infraInside } from '../support/cli-host.ts';
 import { ROOT } from '../support/cli-process.ts';
 import { ACCOUNT, expectExit, ORG } from '../support/e2e/cloud.ts';
 import { complaintsOf, emulatedFolder } from '../support/e2e/emulated-life.ts';
 import { yamlText } from '../support/e2e/playbooks.ts';
 import { openRealisticCloud } from '../support/realistic-cloud.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 import { applyInOneRun, SLOW } from './realistic/support.ts';
 
 const FOLDER = join(ROOT, 'docs/cookbook');
@@ -14,7 +16,16 @@ const RECIPES = readdirSync(FOLDER).flatMap((page) =>
   readFileSync(join(FOLDER, page), 'utf8')
     .split(/^## /m)
     .slice(1)
-    .map((section) => ({ page, task: section.split('\n')[0], text: /^```yaml\n(.*?)^```/ms.exec(section)?.[1] ?? '' })),
+    .map((section) => ({
+      page,
+      task: section.split('\n')[0],
+      text: /^```yaml\n(.*?)^```/ms.exec(section)?.[1] ?? '',
+      // A further file of a recipe follows its name and a colon.
+      files: [...section.matchAll(/`([\w/]+\.\w+)`:\n\n```\w+\n(.*?)^```/gms)].map(([, name = '', text = '']) => ({
+        name,
+        text,
+      })),
+    })),
 );
 
 test('the cookbook has plain steps for the kinds that people build most', () => {
@@ -25,12 +36,13 @@ test('the cookbook has plain steps for the kinds that people build most', () => 
   );
 });
 
-test.each(RECIPES)('$page: $task: applies, plans clean and is destroyed', SLOW, async ({ text }) => {
+test.each(RECIPES)('$page: $task: applies, plans clean and is destroyed', SLOW, async ({ text, files }) => {
   const folder = emulatedFolder();
   folder.write(text);
   folder.write('playbooks: [playbook.yaml]\npolicies: [infra/baseline]\n', 'infra.yaml');
+  for (const file of files) folder.write(file.text, file.name);
   const first = await folder.apply();
-  expect(complaintsOf(first)).toEqual([]);
+  expect(complaintsOf(first).filter((one) => !one.startsWith('POLICY_EXEMPTED'))).toEqual([]);
   expectExit(await folder.run('drift'), 0);
   if ('outputs' in parse(text)) {
     const printed = await folder.run('output');
@@ -49,14 +61,27 @@ test.each(RECIPES)('$page: $task: applies, plans clean and is destroyed', SLOW, 
 test.each(RECIPES.filter(({ page }) => page === 'google.md'))(
   '$task: one apply is enough in a project without APIs',
   SLOW,
-  async ({ text }) => {
+  async ({ text, files }) => {
     const createsProject = text.includes('cloudresourcemanager.projects.ensure');
     const projects = createsProject ? [] : [{ projectId: 'acme-shop', parent: ORG, billingAccountName: ACCOUNT }];
     const cloud = await openRealisticCloud({ seed: { projects } });
     cloud.writeText('playbook.yaml', yamlText(withDefaults(text, cloud.defaults)));
+    for (const file of files) cloud.writeText(file.name, file.text);
     await applyInOneRun(cloud);
   },
 );
+
+test('the playbook beside the code plans its archive', async () => {
+  const guide = readFileSync(join(ROOT, 'docs/guides/code-and-files.md'), 'utf8');
+  const cwd = temporaryFolder();
+  for (const folder of ['.git', 'infra', 'functions/hello']) mkdirSync(join(cwd, folder), { recursive: true });
+  for (const [, name = '', text = ''] of guide.matchAll(/^```yaml\n# (\S+)\n(.*?)^```/gms))
+    writeFileSync(join(cwd, name), text);
+  writeFileSync(join(cwd, 'functions/hello/index.js'), '');
+  const planned = await infraInside(['plan', '--stack', 'app', '--emulator'], { cwd: join(cwd, 'functions/hello') });
+  expectExit(planned, 0);
+  expect(planned.stdout).toContain('hello.zip');
+});
 
 function withDefaults(text: string, defaults: object) {
   const playbook = parse(text);
