@@ -12,6 +12,7 @@ import { authoritative } from './support/authoritative.mjs';
 import { baselines } from './support/baselines.mjs';
 import { bindings } from './support/bindings.mjs';
 import { dataFile } from './support/data-file.mjs';
+import { fileset } from './support/fileset.mjs';
 import { fold } from './support/fold.mjs';
 import { genericStep } from './support/generic-step.mjs';
 import { livePlan } from './support/live-plan.mjs';
@@ -48,6 +49,7 @@ const SUITES = {
   'start-up': startUp,
   'data-file': dataFile,
   'many-resources': manyResources,
+  fileset,
   rename,
   uses,
   'slow-apply': slowApply,
