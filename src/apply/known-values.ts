@@ -3,7 +3,7 @@ import { dangersBetween } from '../core/changes/dangers.ts';
 import { comparableSides } from '../core/changes/diff.ts';
 import type { PlanStep } from '../core/documents/plan.ts';
 import { mapLeaves } from '../core/paths.ts';
-import { REDACTED } from '../core/secrets/redaction.ts';
+import { REDACTED } from '../core/values/hidden.ts';
 import {
   display,
   displayObject,

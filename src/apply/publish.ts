@@ -2,7 +2,6 @@
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { OutputChange } from '../core/documents/plan.ts';
 import { publishedBy, type StackRow } from '../core/log/stack-rows.ts';
-import { isSecretOutput } from '../core/steps/needs.ts';
 import type { Output } from '../core/steps/step.ts';
 import { isKnown, jsonEquals } from '../core/values/value.ts';
 import { stepsBehind } from '../plan/facts/result-sources.ts';
@@ -87,9 +86,8 @@ export class Publishing {
     if (output === null || change.secret) return change;
     if (!this.#isReady(output)) return null;
     if (!change.unknown) return change;
-    const { value, errors } = resolveOutput(output, (address) => steps.get(address)?.result);
+    const { value, isSecret: secret, errors } = resolveOutput(output, (address) => steps.get(address)?.result);
     if (errors.length > 0 || !isKnown(value)) return null;
-    const secret = isSecretOutput(output.name, value);
     return { ...change, after: secret ? null : value, unknown: false, secret };
   }
 

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type Diagnostic, diagnostic, failure, shortList, throwErrors } from '../core/diagnostics.ts';
-import { REDACTED } from '../core/secrets/redaction.ts';
 import { hideCopies } from '../core/secrets/secret-places.ts';
+import { REDACTED } from '../core/values/hidden.ts';
 import type { Json } from '../core/values/value.ts';
 import type { FileLog, FileLogOptions } from './file/file-log.ts';
 import { historyRow } from './history.ts';

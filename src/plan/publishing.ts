@@ -2,7 +2,6 @@
 import { CHANGE_TRAITS, type OutputChange } from '../core/documents/plan.ts';
 import { compareText } from '../core/graph.ts';
 import { type OutputsRow, publishedBy } from '../core/log/stack-rows.ts';
-import { isSecretOutput } from '../core/steps/needs.ts';
 import { flattened, NO_SOURCES } from '../core/steps/sources.ts';
 import type { Output, Publisher } from '../core/steps/step.ts';
 import { display, isKnown, jsonEquals, memberOf, referencesIn } from '../core/values/value.ts';
@@ -81,9 +80,8 @@ function changeOf(
   const wasSecret = published?.secrets.includes(name) === true;
   const change = before === undefined && !wasSecret ? 'publish' : 'update';
   const common = { stack, name, change, before: before ?? null, needed_by: neededBy, output } as const;
-  const { value, errors } = resolveOutput(output, (address) => steps.get(address)?.result);
-  if (output.isSecret || isSecretOutput(name, display(value)))
-    return wasSecret ? null : { ...common, after: null, unknown: false, secret: true };
+  const { value, isSecret, errors } = resolveOutput(output, (address) => steps.get(address)?.result);
+  if (isSecret) return wasSecret ? null : { ...common, after: null, unknown: false, secret: true };
   const runs = stepsOfOutput(output).map((address) => steps.get(address));
   if (output.needsSkipped || errors.length > 0 || runs.some(isLeftOut)) return null;
   const mayStayUnknown = runs.some((run) => run?.held != null || run?.change === 'unknown');

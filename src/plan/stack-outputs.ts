@@ -6,10 +6,10 @@ import { hasPendingWrite } from '../core/documents/plan.ts';
 import type { OutputsRow } from '../core/log/stack-rows.ts';
 import { mapLeaves, memberAt } from '../core/paths.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
-import { isSecretOutput, publishedSources } from '../core/steps/needs.ts';
+import { publishedSources } from '../core/steps/needs.ts';
 import type { Output, Playbook, Step } from '../core/steps/step.ts';
+import { unknownTest } from '../core/values/placeholders.ts';
 import {
-  display,
   isKnown,
   isUnknown,
   type Json,
@@ -54,12 +54,13 @@ export async function resultsFor(ports: EnginePorts, request: PlanRequest, outpu
 export function withResults(output: Output, results: Results, reviewed?: Json): Output {
   const value = mapLeaves(output.value, (leaf, keys) => {
     const unknown = leaf as Value;
-    if (!isUnknown(unknown) || String(memberAt(reviewed, keys)).includes('(known after apply: ')) return leaf;
+    if (!isUnknown(unknown)) return leaf;
+    if (unknownTest(unknown)(String(memberAt(reviewed, keys)))) return leaf;
     const { value, errors } = resolveOutput({ ...output, value: unknown }, results);
     return errors.length === 0 && isKnown(value) ? value : leaf;
   }) as Value;
   const after = [...(output.after ?? []), ...referencesIn(output.value).map(({ address }) => address)];
-  const isSecret = isSecretOutput(output.name, display(value));
+  const { isSecret } = resolveOutput(output, results);
   return { ...output, value, after: [...new Set(after)], ...(isSecret && { isSecret }) };
 }
 

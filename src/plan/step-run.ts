@@ -10,6 +10,7 @@ import {
 } from '../core/documents/plan.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { type Owned, stackName, urnsOfStack } from '../core/log/fold.ts';
+import { withoutFreeValues } from '../core/secrets/named-values.ts';
 import { hideLike } from '../core/secrets/secret-places.ts';
 import { keysUsedBy } from '../core/secrets/secret-sources.ts';
 import type { Wanted } from '../core/steps/exclusive-uses.ts';
@@ -17,7 +18,15 @@ import type { Hold } from '../core/steps/hold.ts';
 import type { Readiness } from '../core/steps/readiness.ts';
 import type { ComparedObservation, ComparedResource, PlannedRequest, WriteChange } from '../core/steps/resource.ts';
 import type { StepKind } from '../core/steps/step.ts';
-import { display, displayObject, isKnown, type Json, type JsonObject, type ValueObject } from '../core/values/value.ts';
+import {
+  display,
+  displayObject,
+  isKnown,
+  type Json,
+  type JsonObject,
+  lazily,
+  type ValueObject,
+} from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import type { Ownership } from '../ownership/identity.ts';
 import type {
@@ -28,7 +37,7 @@ import type {
   Target,
 } from '../providers/lifecycle-provider.ts';
 import type { PreparedStep } from './prepare/link.ts';
-import { inputDiagnostic, NO_RESULT, type Results, resolveReferences, type StepResult } from './prepare/references.ts';
+import { inputDiagnostic, NO_RESULT, type Results, resolveInput, type StepResult } from './prepare/references.ts';
 
 /**
  * The conclusion that a read allows about an open intent, which is a request that an earlier run sent without recording
@@ -408,7 +417,7 @@ export class StepRun {
   desiredWith(results: Results): ValueObject {
     if (isKnown(this.desired)) return this.desired;
     const { step, catalogue, declaration } = this.item;
-    const resolved = resolveReferences(step, this.desired, results) as ValueObject;
+    const resolved = resolveInput(step, this.desired, results) as ValueObject;
     const problems = catalogue.validateResolved(declaration, resolved);
     if (problems.length > 0) throw new DiagnosticError(problems.map((problem) => inputDiagnostic(step, problem)));
     return catalogue.complete?.(declaration, resolved) ?? resolved;
@@ -441,6 +450,8 @@ export class StepRun {
   publish(resource: Json, complete = true): void {
     const { provider, action } = this.item.step;
     const urn = this.kind === 'read' ? null : this.urn;
-    this.result = { data: { provider, action, backend: this.item.catalogue.backend, urn, resource }, complete };
+    const data = { provider, action, backend: this.item.catalogue.backend, urn, resource };
+    const shown = lazily(() => ({ ...data, resource: withoutFreeValues(resource) }));
+    this.result = this.kind === 'read' ? { data, complete, shown } : { data, complete };
   }
 }

@@ -12,7 +12,7 @@ import { type AppliedStep, type ApplyReport, type PlanStep, summarizeOutcomes } 
 import { UNSCOPED } from '../core/log/facts.ts';
 import { stackName } from '../core/log/fold.ts';
 import { policyErrorsOf } from '../core/policies/findings.ts';
-import { hideAt, innerValuesIn, namedValuesIn, undeclaredPayloads } from '../core/secrets/named-values.ts';
+import { withoutFreeValues } from '../core/secrets/named-values.ts';
 import { isUrn, stackPrefix } from '../core/steps/address.ts';
 import { isAboutReadiness } from '../core/steps/readiness.ts';
 import { placeNames } from '../ownership/place-names.ts';
@@ -181,10 +181,7 @@ function showApplied(shown: PlanStep, end: StepEnd, urn: string | null): Applied
     urn: shown.urn ?? urn,
     outcome: end.outcome,
     // Other steps may use the variables, arguments and payloads that a read step finds. A report does not print them.
-    resource:
-      shown.change === 'read'
-        ? hideAt(resource, [...namedValuesIn(resource), ...innerValuesIn(resource), ...undeclaredPayloads(resource)])
-        : resource,
+    resource: shown.change === 'read' ? withoutFreeValues(resource) : resource,
     provider_fact: end.fact ?? null,
     operation: end.operation ?? null,
     duration_ms: end.durationMs ?? 0,

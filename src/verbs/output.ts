@@ -1,6 +1,7 @@
 import { type Diagnostic, diagnostic, failure, onePerCause, shortList } from '../core/diagnostics.ts';
 import type { Output } from '../core/steps/step.ts';
 import { didYouMean } from '../core/text/nearest.ts';
+import { isHidden, REDACTED } from '../core/values/hidden.ts';
 import { isKnown, type JsonObject, referencesIn } from '../core/values/value.ts';
 import { Ownership } from '../ownership/identity.ts';
 import { prepareWithReads } from '../plan/decide/early-reads.ts';
@@ -28,8 +29,10 @@ export async function readOutputs(
   const { results, failures } = await liveResults({ ports, prepared, ownership }, new Set(needed));
   const diagnostics = [...log.diagnostics, ...onePerCause(failures)];
   const entries = wanted.map((output) => {
-    const { value, errors } = resolveOutput(output, results);
+    const { value, isSecret, errors } = resolveOutput(output, results);
     diagnostics.push(...errors);
+    // A script would take the mark for the value.
+    if (name !== null && isSecret && isHidden(value)) diagnostics.push(secretOutput(name));
     if (isKnown(value)) return [output.name, value] as const;
     const awaited = [...new Set(referencesIn(value).map(({ address }) => address))].filter((one) => !results(one));
     // A script that asks for one value can't go on without it.
@@ -52,4 +55,11 @@ function choose(all: readonly Output[], name: string | null): readonly Output[] 
 function notYet({ name, source }: Output, steps: readonly string[]): Diagnostic {
   const detail = `The output "${name}" needs what does not exist yet: ${shortList(steps)}.`;
   return diagnostic('NOT_FOUND', detail, { source, hint: 'apply the playbook first' });
+}
+
+function secretOutput(name: string): Diagnostic {
+  const detail = `The output "${name}" is a secret (${REDACTED}), and infra prints none.`;
+  return diagnostic('SECRET_MISPLACED', detail, {
+    hint: "output the secret's name, and read it from the secret manager",
+  });
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { valueAt } from '../../src/core/paths.ts';
-import { REDACTED } from '../../src/core/secrets/redaction.ts';
+import { REDACTED } from '../../src/core/values/hidden.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../src/core/values/value.ts';
 import { GENERIC_KINDS } from '../../src/providers/google/actions.ts';
 import { type Collection, kindNames } from '../../src/providers/google/generic/model/collections.ts';

@@ -32,7 +32,14 @@ export function renderTemplate(text: string) {
   const noStep = () => {
     throw new Error('there are no steps');
   };
-  const results = { has: () => false, names: () => [], isOutput: () => false, resolve: noStep, output: noStep };
+  const results = {
+    has: () => false,
+    names: () => [],
+    ofLoop: () => null,
+    isOutput: () => false,
+    resolve: noStep,
+    output: noStep,
+  };
   const renderer = new Renderer({ variables, results, findings, executionId: null });
   return { value: renderer.shown(scalarNode(text, { origin, offset: 0 })), diagnostics: findings.list() };
 }

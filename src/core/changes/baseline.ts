@@ -1,6 +1,6 @@
 import type { Baseline } from '../log/facts.ts';
 import { type Keys, mapLeaves, textsIn, withValue } from '../paths.ts';
-import { REDACTED } from '../secrets/redaction.ts';
+import { REDACTED } from '../values/hidden.ts';
 import { canonicalJson, type Json, type JsonObject, listOf, omit, sha256Hex } from '../values/value.ts';
 import type { UnmanagedField } from './change.ts';
 import { type Danger, type DangerCatalogue, type DangerKind, dangersBetween, described, ranked } from './dangers.ts';

@@ -1,5 +1,5 @@
-import { OTHER_SECRET, REDACTED } from '../secrets/redaction.ts';
 import { redactedPlaces } from '../secrets/secret-places.ts';
+import { OTHER_SECRET, REDACTED } from '../values/hidden.ts';
 import type { Json } from '../values/value.ts';
 
 /** The reasons for which a run leaves something unchecked. views/model/all-clear.ts has the text for each. */

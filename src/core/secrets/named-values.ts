@@ -3,8 +3,8 @@
 // payloads: request bodies, messages and scripts.
 
 import { eachLeaf, type Keys, mapLeaves, memberAt, placeText } from '../paths.ts';
+import { REDACTED } from '../values/hidden.ts';
 import type { Json } from '../values/value.ts';
-import { REDACTED } from './redaction.ts';
 import type { Rendered } from './secret.ts';
 
 /** The names of the fields that hold named values, either as a map or as a list of name-value pairs. */
@@ -189,6 +189,11 @@ export function hideAt(value: Json, places: readonly Pick<NamedValue, 'keys'>[])
   if (places.length === 0) return value;
   const paths = new Set(places.map(({ keys }) => keys.join('\n')));
   return mapLeaves(value, (leaf, keys) => (paths.has(keys.join('\n')) ? REDACTED : leaf)) as Json;
+}
+
+/** A resource that no step declares, without the values of its variables, headers, arguments and payloads. */
+export function withoutFreeValues(resource: Json): Json {
+  return hideAt(resource, [...namedValuesIn(resource), ...innerValuesIn(resource), ...undeclaredPayloads(resource)]);
 }
 
 /**

@@ -1,11 +1,6 @@
+import { REDACTED } from '../values/hidden.ts';
 import type { ExactJson, Json } from '../values/value.ts';
 import { secretWords } from './secret-words.ts';
-
-/** The placeholder that stands for a secret in all printed and stored data. */
-export const REDACTED = '***redacted***';
-
-/** The placeholder for a live secret whose value differs from the declared secret. */
-export const OTHER_SECRET = `${REDACTED} (differs)`;
 
 const SENSITIVE = new RegExp(secretWords('key'));
 /** Nothing below these keys is redacted, even under a key that is named like a secret. */

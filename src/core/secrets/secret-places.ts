@@ -2,8 +2,8 @@
 // these rules.
 
 import { elementName, type Keys, mapLeaves, memberAt } from '../paths.ts';
+import { REDACTED } from '../values/hidden.ts';
 import { isJsonObject, type Json, listOf, objectOf, type Value } from '../values/value.ts';
-import { REDACTED } from './redaction.ts';
 import { isCollection, type Rendered } from './secret.ts';
 import { secretWords } from './secret-words.ts';
 

@@ -1,6 +1,6 @@
 import { Decimal } from '../values/decimal.ts';
+import { REDACTED } from '../values/hidden.ts';
 import { isUnknown, type Json, type Reference, type ReferenceLookup, type Value } from '../values/value.ts';
-import { REDACTED } from './redaction.ts';
 
 /**
  * The name in `Secret.sources` for a secret that is written out in a playbook, a data file, `--workload` or `--set`.

@@ -1,7 +1,8 @@
 // The outputs that pass between stacks that are joined by `needs`.
 
 import type { OutputsRow } from '../log/stack-rows.ts';
-import { hideSecretPlaces, isPublicText, isSecretField, redactedPlaces } from '../secrets/secret-places.ts';
+import { eachLeaf } from '../paths.ts';
+import { isPublicText, isSecretField, isSecretLeaf } from '../secrets/secret-places.ts';
 import type { Json, Value } from '../values/value.ts';
 import { joinSources, NO_SOURCES, placedAt, type Sources } from './sources.ts';
 import { type Output, type Playbook, playbooksIn } from './step.ts';
@@ -66,8 +67,13 @@ export function uncheckedIn(playbook: Playbook): number {
   return playbooksIn(playbook).reduce((sum, { unchecked = 0 }) => sum + unchecked, 0);
 }
 
-/** Whether the value has a secret, or would be hidden in a log: by the output's name, its keys or its form. */
+/** Whether a value without a hidden part is a secret all the same: by the output's name, its keys or its form. */
 export function isSecretOutput(name: string, value: Json): boolean {
   if (typeof value === 'string' && isSecretField(name) && !isPublicText(value)) return true;
-  return redactedPlaces(hideSecretPlaces({ output: value })).length > 0;
+  const root = { output: value };
+  let isSecret = false;
+  eachLeaf(root, (leaf, keys) => {
+    isSecret ||= isSecretLeaf(leaf, root, keys);
+  });
+  return isSecret;
 }

@@ -1,4 +1,5 @@
 import crypto from 'node:crypto';
+import { holdsHidden, REDACTED } from './hidden.ts';
 
 /** A JSON value as `JSON.parse` gives it; treated as immutable everywhere. */
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
@@ -289,16 +290,17 @@ export function leadingType(text: string): string {
  * The placeholder that a plan shows for a template's unknown value. Its hash tells apart two expressions on the same
  * result. The template's text is left out, because it may contain `)`, which would end the placeholder.
  */
-function expressionPlaceholder({ text, fingerprint }: DeferredTemplate, refs: readonly Reference[]): string {
+export function expressionPlaceholder({ fingerprint }: DeferredTemplate, refs: readonly Reference[]): string {
   const sources = [...new Set(refs.map(referenceText))].join(', ');
-  return `${leadingType(text)}(known after apply: ${sources}, expression ${fingerprint.slice(0, 8)})`;
+  return `(known after apply: ${sources}, expression ${fingerprint.slice(0, 8)})`;
 }
 
 /** The value as plain JSON, with each unknown value replaced by `(known after apply: <address>.<path>)`. */
 export function display(value: Value): Json {
   if (typeof value !== 'object' || value === null) return value;
   if (isUnknown(value)) {
-    if (value.template !== null) return expressionPlaceholder(value.template, value.refs);
+    if (value.template !== null)
+      return leadingType(value.template.text) + expressionPlaceholder(value.template, value.refs);
     return (value.parts ?? []).map((part) => (typeof part === 'string' ? part : knownAfterApply(part))).join('');
   }
   return Array.isArray(value) ? value.map((item: Value) => display(item)) : displayObject(value as ValueObject);
@@ -333,13 +335,14 @@ function resolveUnknown(value: Unknown, lookup: ReferenceLookup, evaluate: Templ
   if (value.parts === null) return orElse(value.template === null ? undefined : evaluate(value.template), value);
   const [first] = value.parts;
   if (value.parts.length === 1 && typeof first === 'object') return orElse(readReference(first, lookup), value);
-  const parts = value.parts.map((part) => (typeof part === 'string' ? part : resolvePart(part, lookup)));
+  const parts: (string | Reference)[] = [];
+  for (const part of value.parts) {
+    const found = typeof part === 'string' ? part : readReference(part, lookup);
+    // A string that is made of a hidden value is hidden as a whole.
+    if (typeof part !== 'string' && holdsHidden(found)) return REDACTED;
+    parts.push(found === undefined ? part : scalarText(found));
+  }
   return parts.every((part) => typeof part === 'string') ? parts.join('') : unknownOf(parts);
-}
-
-function resolvePart(ref: Reference, lookup: ReferenceLookup): string | Reference {
-  const found = readReference(ref, lookup);
-  return found === undefined ? ref : scalarText(found);
 }
 
 export function readReference(ref: Reference, lookup: ReferenceLookup): Json | undefined {

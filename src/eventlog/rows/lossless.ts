@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import { REDACTED, redactRow } from '../../core/secrets/redaction.ts';
+import { redactRow } from '../../core/secrets/redaction.ts';
+import { REDACTED } from '../../core/values/hidden.ts';
 import type { Json } from '../../core/values/value.ts';
 import { bytesOf, type Line } from './lines.ts';
 

@@ -1,6 +1,4 @@
-import { failure, throwErrors } from '../../core/diagnostics.ts';
-import { REDACTED } from '../../core/secrets/redaction.ts';
-import type { JsonObject } from '../../core/values/value.ts';
+import { throwErrors } from '../../core/diagnostics.ts';
 import { type OutputReport, readOutputs } from '../../verbs/output.ts';
 import { completeHints } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
@@ -37,18 +35,8 @@ async function read(run: PlaybookRun, name: string | null): Promise<OutputReport
   const { ports, request, listener, loaded } = run;
   const { outputs, diagnostics: found } = await readOutputs(ports, request, name);
   const diagnostics = [...loaded.notices.filter(({ severity }) => severity !== 'note'), ...completeHints(run, found)];
-  if (name !== null) {
-    throwErrors(diagnostics);
-    refuseSecret(outputs, name);
-  }
+  if (name !== null) throwErrors(diagnostics);
   listener.stream({ type: 'output_result', outputs });
   streamCounts(listener, { outputs: Object.keys(outputs) });
   return { outputs, diagnostics };
-}
-
-/** A script would take the placeholder for the value. */
-function refuseSecret(outputs: JsonObject, name: string): void {
-  if (outputs[name] !== REDACTED) return;
-  const detail = `The output "${name}" is a secret (${REDACTED}), and infra prints none.`;
-  throw failure('SECRET_MISPLACED', detail, "output the secret's name, and read it from the secret manager");
 }

@@ -1,5 +1,6 @@
 // Loads the stacks of `--all` and `--stacks` as one playbook. A stack is loaded after those that it needs, with their
 // outputs as far as the plan knows them.
+
 import { type Diagnostic, DiagnosticError, diagnosticsOf, failure, shortList } from '../../core/diagnostics.ts';
 import type { Plan } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -8,6 +9,7 @@ import { stackPrefix } from '../../core/steps/address.ts';
 import { joinStacks } from '../../core/steps/join-stacks.ts';
 import { neededFromPlan } from '../../core/steps/needs.ts';
 import type { DeferredStack, Output, Step } from '../../core/steps/step.ts';
+import { withDeclared } from '../../core/values/declared.ts';
 import { isKnown } from '../../core/values/value.ts';
 import type { VerbOptions } from '../../plan/ports.ts';
 import { targetsOfStep } from '../../plan/prepare/prepare.ts';
@@ -75,6 +77,7 @@ class StackLoader {
   /** The outputs of loaded stacks, with the values filled in that the plan knows. */
   readonly #planned = new Map<string, readonly Output[]>();
   /** The reason for each deferred stack. */
+  readonly #withNames = new Set<string>();
   readonly #deferred = new Map<string, string>();
 
   constructor(call: Call, selected: SelectedStacks, options: VerbOptions, storedDigest?: string) {
@@ -203,7 +206,7 @@ class StackLoader {
         const found = diagnosticsOf(error);
         const decisive = found.find((one) => this.#awaitsNeed(stack, one));
         if (decisive === undefined) return found.map((one) => namingStack(stack, one));
-        this.#defer(stack, decisive);
+        this.#retryOrDefer(stack, decisive);
         return [];
       }
     };
@@ -219,7 +222,7 @@ class StackLoader {
       config: selectStack(config, stack),
       source: sources.get(stack) ?? NO_SOURCE,
       options: { ...options, stack },
-      needed: new Map(this.#selectedNeeds(stack).map((need) => [need, neededFromPlan(this.#outputsOf(need))])),
+      needed: new Map(this.#selectedNeeds(stack).map((need) => [need, neededFromPlan(this.#neededBy(stack, need))])),
       addressPrefix: stackPrefix(stack),
     };
     const loaded = await openSource(call, inputs, this.#storedDigest);
@@ -240,7 +243,8 @@ class StackLoader {
       const found = steps.length === 0 ? [] : await unplannable(ports, await requestFor(loaded), steps);
       if (found.length === 0) return;
       const stackAt = new Map<string | null, string | null>(steps.map(({ address, stack }) => [address, stack]));
-      for (const one of found.toReversed()) this.#defer(stackAt.get(one.address) ?? '', one);
+      const firsts = new Map(found.toReversed().map((one) => [stackAt.get(one.address) ?? '', one]));
+      for (const [stack, why] of firsts) this.#retryOrDefer(stack, why);
     }
   }
 
@@ -257,6 +261,18 @@ class StackLoader {
       return true;
     }
     return false;
+  }
+
+  /** A stack that can't wait for its needs is loaded once more, with the names that they declare. */
+  #retryOrDefer(stack: string, why: Diagnostic): void {
+    if (this.#withNames.has(stack)) this.#defer(stack, why);
+    this.#withNames.add(stack);
+    this.#loaded.delete(stack);
+  }
+
+  #neededBy(stack: string, need: string): readonly Output[] {
+    const outputs = this.#outputsOf(need);
+    return this.#withNames.has(stack) ? outputs.map((one) => ({ ...one, value: withDeclared(one.value) })) : outputs;
   }
 
   #defer(stack: string, { detail, source }: Diagnostic, awaited = this.#selectedNeeds(stack)): void {

@@ -4,7 +4,6 @@ import { eachLeaf, type Keys, mapLeaves, memberAt } from '../../core/paths.ts';
 import { isCredentialText } from '../../core/secrets/credential-texts.ts';
 import { hideMovedValues } from '../../core/secrets/moved-values.ts';
 import { namedValueAt } from '../../core/secrets/named-values.ts';
-import { REDACTED } from '../../core/secrets/redaction.ts';
 import type { Rendered } from '../../core/secrets/secret.ts';
 import {
   hideCopies,
@@ -15,6 +14,7 @@ import {
   redactedPlaces,
 } from '../../core/secrets/secret-places.ts';
 import type { Step } from '../../core/steps/step.ts';
+import { REDACTED } from '../../core/values/hidden.ts';
 import { display, type Json, type JsonObject } from '../../core/values/value.ts';
 import type { LogSnapshot } from './log.ts';
 

@@ -1,8 +1,8 @@
 import type { Danger } from '../../core/changes/dangers.ts';
 import { type Difference, differencesOf, isModifier } from '../../core/changes/differences.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
-import { REDACTED } from '../../core/secrets/redaction.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
+import { REDACTED } from '../../core/values/hidden.ts';
 import { isJsonObject, type Json, jsonEquals, memberOf, objectOf } from '../../core/values/value.ts';
 
 /**

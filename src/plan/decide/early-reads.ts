@@ -2,6 +2,7 @@
 // the step's URN, order and guard are worked out. A name that only the cloud can resolve, such as a folder's path, gets
 // its id. A read step whose result identifies a resource, such as a looked-up project id in a bucket's name, is sent.
 // The steps are then linked again, and treat those values like literals.
+
 import { DiagnosticError } from '../../core/diagnostics.ts';
 import { stackName } from '../../core/log/fold.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
@@ -10,10 +11,10 @@ import { isKnown, lazily, type Value, type ValueObject } from '../../core/values
 import { Ownership } from '../../ownership/identity.ts';
 import { type CloudAccess, openReader, readSessions, type Sessions } from '../../ownership/readers.ts';
 import { type EnginePorts, type PlanRequest, readLog } from '../ports.ts';
+import { lateIdentities } from '../prepare/awaited-reads.ts';
 import type { PreparedStep } from '../prepare/link.ts';
 import { type Prepared, prepare, withKeysOf } from '../prepare/prepare.ts';
 import { resolveReferences, type StepResult } from '../prepare/references.ts';
-import { lateIdentities } from './late-results.ts';
 import { accessOfSteps, LiveSteps, prepareAll } from './live-steps.ts';
 
 type Access = Omit<CloudAccess, 'catalogues'> & { readonly catalogues: Catalogues };

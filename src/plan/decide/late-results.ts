@@ -1,5 +1,6 @@
 // Rules for unknown values: the results that a step has only after the apply has written it. They say which results the
 // plan knows all the same, and which inputs may wait for an unknown value.
+
 import { differencesOf } from '../../core/changes/differences.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import { memberAt } from '../../core/paths.ts';
@@ -11,14 +12,13 @@ import {
   type Json,
   jsonEquals,
   type Reference,
-  referencesIn,
   referenceText,
-  undecidedIn,
   unknownsIn,
   type ValueObject,
 } from '../../core/values/value.ts';
 import { lateWarnings } from '../../playbook/render/deferring.ts';
 import { withDroppedLabels } from '../facts/step-facts.ts';
+import { lateIdentities } from '../prepare/awaited-reads.ts';
 import type { PreparedStep } from '../prepare/link.ts';
 import { positionOf, type Results, resolveReferences } from '../prepare/references.ts';
 import type { DecidedStep, DeclaredStep, StepRun } from '../step-run.ts';
@@ -69,22 +69,6 @@ export function refuseLateIdentity(run: DeclaredStep, isLate: (ref: Reference) =
     return diagnostic('TEMPLATE_DECIDES', detail, { hint, source });
   });
   throwErrors(errors);
-}
-
-/**
- * The fields of `desired` that identify the resource and may not wait, with the unknown results that they are made of.
- */
-export function lateIdentities(
-  { catalogue, declaration }: PreparedStep,
-  desired: ValueObject,
-  isLate: (ref: Reference) => boolean,
-): readonly { readonly field: string; readonly late: readonly Reference[] }[] {
-  return Object.entries(desired).flatMap(([field, value]) => {
-    const late = referencesIn(value).filter(isLate);
-    if (late.length === 0 || (catalogue.mayWait?.(declaration, field, value) ?? undecidedIn(value).length === 0))
-      return [];
-    return catalogue.urnOf(declaration, { ...displayObject(desired), [field]: value }) === null ? { field, late } : [];
-  });
 }
 
 /** The error for a step whose resource is identified by a read step that can't run yet. */

@@ -1,8 +1,8 @@
 import { advice, infra, quoteArgument } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, isError, shortList, throwErrors } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import { REDACTED } from '../../core/secrets/redaction.ts';
 import { phraseText } from '../../core/steps/phrases.ts';
+import { REDACTED } from '../../core/values/hidden.ts';
 import { displayObject, isJsonObject, type Json, jsonEquals, objectOf, referencesIn } from '../../core/values/value.ts';
 import { Containment } from '../../ownership/containment.ts';
 import { namesakeOf, type Placed } from '../../ownership/identity.ts';

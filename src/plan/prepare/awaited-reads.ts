@@ -7,7 +7,15 @@ import type { Catalogues, ProviderCatalogue } from '../../core/steps/catalogue.t
 import { isUnreadAddress } from '../../core/steps/needs.ts';
 import type { ActionSpec, Declaration } from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { jsonEquals, unknownsIn } from '../../core/values/value.ts';
+import {
+  displayObject,
+  jsonEquals,
+  type Reference,
+  referencesIn,
+  undecidedIn,
+  unknownsIn,
+  type ValueObject,
+} from '../../core/values/value.ts';
 import { positionOf } from './references.ts';
 
 /**
@@ -77,4 +85,20 @@ export function standIn(step: Step, action: ActionSpec, real: ProviderCatalogue,
     readRequests: () => [],
   };
   return { declaration, catalogue };
+}
+
+/**
+ * The fields of `desired` that identify the resource and may not wait, with the unknown results that they are made of.
+ */
+export function lateIdentities(
+  { catalogue, declaration }: { readonly catalogue: ProviderCatalogue; readonly declaration: Declaration },
+  desired: ValueObject,
+  isLate: (ref: Reference) => boolean,
+): readonly { readonly field: string; readonly late: readonly Reference[] }[] {
+  return Object.entries(desired).flatMap(([field, value]) => {
+    const late = referencesIn(value).filter(isLate);
+    if (late.length === 0 || (catalogue.mayWait?.(declaration, field, value) ?? undecidedIn(value).length === 0))
+      return [];
+    return catalogue.urnOf(declaration, { ...displayObject(desired), [field]: value }) === null ? { field, late } : [];
+  });
 }

@@ -9,10 +9,12 @@ import type { Catalogues, ProviderCatalogue } from '../../core/steps/catalogue.t
 import type { Hold } from '../../core/steps/hold.ts';
 import type { ActionSpec, Declaration, FormatStrictness, LinkResult } from '../../core/steps/resource.ts';
 import type { Reconcile, Step } from '../../core/steps/step.ts';
+import { withDeclared } from '../../core/values/declared.ts';
+import { display, jsonEquals, type ValueObject } from '../../core/values/value.ts';
 import type { ResourceKey } from '../../ownership/identity.ts';
 import type { LinkedStep } from '../../ownership/step-resources.ts';
 import type { VerbOptions } from '../ports.ts';
-import { awaitedReads, isRefusedResult, standIn } from './awaited-reads.ts';
+import { awaitedReads, isRefusedResult, lateIdentities, standIn } from './awaited-reads.ts';
 import { cycles } from './checks.ts';
 import { linkKeys } from './keys.ts';
 import { withSoftDependencies } from './soft-dependencies.ts';
@@ -105,7 +107,31 @@ export interface Linked {
  * their declarations with URNs and dependencies. Mistakes are returned as diagnostics, not thrown. `playbook` is the
  * playbook's name, for the steps that don't carry it themselves.
  */
-export function linkSteps({ catalogues, options, verb }: LinkRequest, steps: readonly Step[], playbook = ''): Linked {
+export function linkSteps(request: LinkRequest, steps: readonly Step[], playbook = ''): Linked {
+  const linked = linkAsWritten(request, steps, playbook);
+  const named = withDeclaredNames(steps, linked);
+  return named === null ? linked : linkAsWritten(request, named, playbook);
+}
+
+/** Gives other steps' declared names to the steps that can't be planned without them. Null if no step gains one. */
+function withDeclaredNames(steps: readonly Step[], { items, diagnostics }: Linked): readonly Step[] | null {
+  const refused = new Set(diagnostics.filter(isRefusedResult).map(({ address }) => address));
+  const needsValues = ({ address }: Step) => {
+    const item = items.get(address);
+    if (refused.has(address) || item === undefined) return refused.has(address);
+    const { declaration, spec } = item;
+    if (spec.kind === 'read' || declaration.urn !== null) return false;
+    return lateIdentities(item, declaration.desired, () => true).length > 0;
+  };
+  const named = steps.map((step) => {
+    if (!needsValues(step)) return step;
+    const input = withDeclared(step.input) as ValueObject;
+    return jsonEquals(display(input), display(step.input)) ? step : { ...step, input };
+  });
+  return named.some((step, index) => step !== steps[index]) ? named : null;
+}
+
+function linkAsWritten({ catalogues, options, verb }: LinkRequest, steps: readonly Step[], playbook: string): Linked {
   const isDry = (step: Step) => verb === 'exec' && step.dryRun !== false;
   const stackOf = (step: Step) => step.stack ?? options.stack;
   const strictnessOf = (step: Step): FormatStrictness =>

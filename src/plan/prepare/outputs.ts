@@ -1,9 +1,9 @@
 import { type Diagnostic, diagnosticsOf } from '../../core/diagnostics.ts';
-import { REDACTED } from '../../core/secrets/redaction.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { isSecretOutput, isUnreadAddress } from '../../core/steps/needs.ts';
 import { BLANK_STEP, type Output, type Playbook, type Step } from '../../core/steps/step.ts';
-import { display, type JsonObject, memberOf, OMITTED, referencesIn, type Value } from '../../core/values/value.ts';
+import { holdsHidden, REDACTED } from '../../core/values/hidden.ts';
+import { display, OMITTED, referencesIn, unknownsIn, type Value } from '../../core/values/value.ts';
 import type { LinkRequest } from './link.ts';
 import { type Results, resolveReferences, type StepResult } from './references.ts';
 
@@ -25,18 +25,39 @@ export function outputAsStep({ name, value, source }: Output): Step {
   };
 }
 
+interface ResolvedOutput {
+  readonly value: Value;
+  /** Some part of the value is hidden, or is a secret by its name or form. No stack publishes such an output. */
+  readonly isSecret: boolean;
+  readonly errors: readonly Diagnostic[];
+}
+
 /**
  * The output's value, with the results filled in that are known by now. If resolving fails, the value is null and
- * `errors` says why. A secret is redacted.
+ * `errors` says why. It reads each result as a report shows it, so whatever it makes of a hidden value is hidden.
  */
-export function resolveOutput(output: Output, results: Results): { value: Value; errors: readonly Diagnostic[] } {
+export function resolveOutput(output: Output, results: Results): ResolvedOutput {
+  const step = outputAsStep(output);
+  const shown: Results = (address) => {
+    const result = results(address);
+    return result?.shown === undefined ? result : { ...result, data: result.shown() };
+  };
+  let isSecret = output.isSecret === true;
+  const resolve = (part: Value): Value => {
+    try {
+      return resolveReferences(step, part, shown);
+    } catch (error) {
+      if (diagnosticsOf(error).every(({ code }) => code === 'SECRET_MISPLACED')) return REDACTED;
+      throw error;
+    }
+  };
   try {
-    const value = resolveReferences(outputAsStep(output), output.value, results);
-    return { value: value === OMITTED ? null : value, errors: [] };
+    isSecret ||= unknownsIn(output.value).some(({ unknown }) => holdsHidden(resolve(unknown)));
+    const resolved = resolve(output.value);
+    const value = resolved === OMITTED ? null : resolved;
+    return { value, isSecret: isSecret || isSecretOutput(output.name, display(value)), errors: [] };
   } catch (error) {
-    const errors = diagnosticsOf(error);
-    const isSecret = errors.every(({ code }) => code === 'SECRET_MISPLACED');
-    return isSecret ? { value: REDACTED, errors: [] } : { value: null, errors };
+    return { value: null, isSecret, errors: diagnosticsOf(error) };
   }
 }
 
@@ -53,22 +74,18 @@ export function showOutputs(
     referencesIn(value).every(({ address }) => steps.has(address) || isUnreadAddress(address));
   const all = verb === 'destroy' ? [] : (playbook.outputs ?? []).filter(isCovered);
   const resolved = all.map((one) => ({ ...one, ...resolveOutput(one, (address) => steps.get(address)?.result) }));
-  const outputs = withoutSecrets(
-    playbook,
-    Object.fromEntries(resolved.map(({ name, value }) => [name, display(value)])),
+  const published = publishedNames(playbook);
+  const outputs = Object.fromEntries(
+    resolved.map(({ name, value, isSecret }) => [name, isSecret && published.has(name) ? REDACTED : display(value)]),
   );
   const warnings = resolved.flatMap(({ errors }) => errors).map((one): Diagnostic => ({ ...one, severity: 'warning' }));
   return { outputs, warnings };
 }
 
-/** Hides the outputs that their stack does not publish because they are secrets. */
-function withoutSecrets({ publishers = [], selectedStacks }: Playbook, outputs: JsonObject): JsonObject {
-  const hidden = publishers.flatMap(({ stack, outputs: own }) =>
-    own.flatMap(({ name }) => {
-      const key = selectedStacks === undefined ? name : stackPrefix(stack) + name;
-      const value = memberOf(outputs, key);
-      return value !== undefined && isSecretOutput(name, value) ? [[key, REDACTED] as const] : [];
-    }),
+/** The outputs that their stacks publish, by the names that a plan shows. */
+function publishedNames({ publishers = [], selectedStacks }: Playbook): ReadonlySet<string> {
+  const names = publishers.flatMap(({ stack, outputs }) =>
+    outputs.map(({ name }) => (selectedStacks === undefined ? name : stackPrefix(stack) + name)),
   );
-  return { ...outputs, ...Object.fromEntries(hidden) };
+  return new Set(names);
 }

@@ -5,12 +5,13 @@ import {
   diagnosticsOf,
   failure,
   type SourcePosition,
+  shortList,
 } from '../../core/diagnostics.ts';
 import { memberAt, pathKeys } from '../../core/paths.ts';
-import { REDACTED } from '../../core/secrets/redaction.ts';
 import type { InputProblem } from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
+import { holdsHidden, isHidden } from '../../core/values/hidden.ts';
 import {
   type DeferredTemplate,
   type Json,
@@ -18,6 +19,7 @@ import {
   type LateExpression,
   objectOf,
   type Reference,
+  referenceText,
   resolveValue,
   unknownsIn,
   type Value,
@@ -26,8 +28,13 @@ import {
 /** The data that other steps can refer to as `steps.<address>`. */
 export interface StepResult {
   readonly data: JsonObject;
-  /** False while the step's write or read is still to come. Until then, a key that `data` lacks may yet appear. */
+  /**
+   * False while the step's write or read is still to come. Until then, a key that `data` lacks may yet appear, so no
+   * list or map of the resource is known as a whole.
+   */
   readonly complete: boolean;
+  /** Set for a read step: `data` with the values hidden that other steps may use, but that no output may have. */
+  readonly shown?: () => JsonObject;
   /**
    * Set for a step that will be updated. Returns the live value at these keys of the resource if the update can't
    * change that value, else undefined.
@@ -56,6 +63,22 @@ export function resolveReferences(step: Step, value: Value, results: Results): V
   return resolveValue(value, resolve, resolve);
 }
 
+/**
+ * Like `resolveReferences`, for values that go to the cloud. It also throws if a value is made of a hidden part of a
+ * result, because the cloud would get the mark in its place.
+ */
+export function resolveInput(step: Step, value: Value, results: Results): Value {
+  const resolved = resolveReferences(step, value, results);
+  for (const { unknown } of holdsHidden(resolved) ? unknownsIn(value) : []) {
+    if (!holdsHidden(resolveReferences(step, unknown, results))) continue;
+    const detail = `A value that is made of ${shortList(unknown.refs.map(referenceText))} has a secret, which a result does not hold.`;
+    const source = positionOfPart(step, unknown.template ?? unknown.refs[0] ?? { address: '', path: '' });
+    const hint = 'read only the members that are no secrets';
+    throw new DiagnosticError([diagnostic('SECRET_MISPLACED', detail, { address: step.address, source, hint })]);
+  }
+  return resolved;
+}
+
 function positionOfPart(step: Step, part: Reference | DeferredTemplate): SourcePosition {
   const tool = { input: step.input, ...step.modifiers, known_desired: step.knownDesired, confirm: step.confirm };
   const found = unknownsIn(tool).find(({ unknown: { template, refs } }) => {
@@ -73,7 +96,7 @@ export function lookUp(result: StepResult | undefined, { address, path }: Refere
   if (result === undefined) return undefined;
   const keys = pathKeys(path);
   const found = resultAt(result, path);
-  if (found === REDACTED) {
+  if (isHidden(found)) {
     const hint = 'give both steps the same variable, or the value of a secret version';
     throw failure('SECRET_MISPLACED', `${path} of step ${address} is a secret, which a result does not hold.`, hint);
   }
@@ -90,8 +113,13 @@ export function lookUp(result: StepResult | undefined, { address, path }: Refere
  */
 export function resultAt(result: StepResult | undefined, path: string): Json | undefined {
   const keys = pathKeys(path);
-  const found = result && memberAt(result.data, keys);
-  return found === undefined && keys[0] === 'resource' ? result?.stable?.(keys.slice(1)) : found;
+  if (result === undefined) return undefined;
+  const found = memberAt(result.data, keys);
+  // The line of a dry step under `exec` is all that such a step will ever give.
+  const isOfResource =
+    keys.length === 0 ? !('dry_run' in result.data || 'reconcile' in result.data) : keys[0] === 'resource';
+  const isPartial = !result.complete && typeof found === 'object' && found !== null;
+  return isOfResource && (found === undefined || isPartial) ? result.stable?.(keys.slice(1)) : found;
 }
 
 /**

@@ -1,9 +1,10 @@
 import { basename } from 'node:path';
 import { eachLeaf } from '../../core/paths.ts';
 import { isCredentialText } from '../../core/secrets/credential-texts.ts';
-import { containsSecret, isSensitiveKey, REDACTED } from '../../core/secrets/redaction.ts';
+import { containsSecret, isSensitiveKey } from '../../core/secrets/redaction.ts';
 import { isNamedLikeSecret, isPublicText, isSecretField } from '../../core/secrets/secret-places.ts';
 import { type Playbook, playbooksIn } from '../../core/steps/step.ts';
+import { REDACTED } from '../../core/values/hidden.ts';
 
 /** A YAML key whose value is neither a template nor empty, and the start of that value. */
 const MEMBER =

@@ -10,7 +10,7 @@ import { closePayload } from '../secrets/late-secrets.ts';
 import { TemplateError } from '../template/expression.ts';
 import { withoutDecimals } from '../template/known.ts';
 import { follow, Missing, type Path } from '../template/paths.ts';
-import { redacted } from '../template/secrecy.ts';
+import { holdsSecret, redacted } from '../template/secrecy.ts';
 import { type Entry, type MapNode, positionOf } from '../yaml/tree.ts';
 import { Passing } from './passing.ts';
 
@@ -31,12 +31,13 @@ export class Outputs {
     const renderer = new Renderer(this.#context);
     return [...this.#entries].map(([name, { value: node }]) => {
       const passed = renderer.attempt(node, () => this.#passing.read(node, false));
-      const value = redacted(mapLeaves(withoutDecimals(passed?.value ?? null), closePayload));
+      const closed = mapLeaves(withoutDecimals(passed?.value ?? null), closePayload);
+      const value = redacted(closed);
       const sources = sourcesOfOutput(value, passed?.sources);
       return {
         name,
         value,
-        ...(isSecretOutput(name, display(value)) && { isSecret: true }),
+        ...((holdsSecret(closed) || isSecretOutput(name, display(value))) && { isSecret: true }),
         ...(passed?.needsSkipped && { needsSkipped: true }),
         ...(passed !== undefined && passed.after.length > 0 && { after: passed.after }),
         ...(sources !== NO_SOURCES && { sources }),

@@ -2,17 +2,23 @@
 
 import { type Diagnostic, DiagnosticError, failure } from '../../core/diagnostics.ts';
 import { mapLeaves } from '../../core/paths.ts';
-import { isCollection, type Rendered, Secret } from '../../core/secrets/secret.ts';
-import type { Reference, ReferenceLookup, Unknown, Value } from '../../core/values/value.ts';
+import { isCollection, type Rendered, type RenderedObject, Secret } from '../../core/secrets/secret.ts';
+import { holdsHidden, REDACTED } from '../../core/values/hidden.ts';
 import {
   DeferredTemplate,
   deferred,
   lazily,
+  mapMembers,
   OMITTED,
+  type Reference,
+  type ReferenceLookup,
   readReference,
   referenceText,
   resolveValue,
+  type Unknown,
   undecidedIn,
+  unknownOf,
+  type Value,
 } from '../../core/values/value.ts';
 import { closePayload, lateSecret, sourceOfResult } from '../secrets/late-secrets.ts';
 import type { Template } from '../template/compiler.ts';
@@ -20,7 +26,7 @@ import { evaluateTemplate, type Operand, type Scope } from '../template/evaluato
 import { type Expression, TemplateError, unlessFailing } from '../template/expression.ts';
 import { type Known, withoutDecimals } from '../template/known.ts';
 import { fingerprintOf, readPaths, requiredResults } from '../template/lookahead.ts';
-import { follow, Missing, type Path } from '../template/paths.ts';
+import { asLoopResult, follow, Missing, type Path, readerOf } from '../template/paths.ts';
 import { awaitedBy, isPending, NeedsResult } from '../template/pending.ts';
 import { markedSources, revealed, sourcesIn } from '../template/secrecy.ts';
 
@@ -40,13 +46,13 @@ interface Deferral {
   readonly steps?: {
     /** The results that the template names. */
     readonly refs: readonly Reference[];
-    /** The outputs of modules that it names. They are looked up like variables. */
+    /** The outputs of modules, and the results of whole loops, that it names. */
     readonly outputs: readonly Rendered[];
     /** The values of the results that it names, and that are known beforehand. */
     readonly declared: readonly string[];
     has(name: string): boolean;
-    isOutput(name: string, path: Path): boolean;
-    lookup(name: string, path: Path, results: ReferenceLookup): Operand;
+    /** Null unless the path leads into the result of a single step. Any other value is looked up like a variable. */
+    resolve(name: string, path: Path): ResolvedReference | null;
   };
 }
 
@@ -137,30 +143,61 @@ export function markedIn({ parts }: Template): readonly string[] {
   return parts.flatMap((part) => (typeof part === 'string' ? [] : markedSources(part)));
 }
 
+/** The source of each secret that stands for a hidden part of a result. */
+const HIDDEN_PART = "a step's result";
+const HIDDEN = Secret.of(REDACTED, HIDDEN_PART);
+
+/** Makes secrets of the hidden parts of a result, so that whatever a template computes from one is hidden too. */
+function withMarks<T extends Operand>(value: T): T | Rendered {
+  if (value instanceof Missing || !holdsHidden(value)) return value;
+  return mapLeaves(value, (leaf) => (holdsHidden(leaf) ? HIDDEN : leaf));
+}
+
+/** Undefined while any part of the value is unknown. Throws DiagnosticError. */
 function evaluateLater(deferral: Deferral, results: ReferenceLookup): Known | undefined {
+  const value = evaluateInPart(deferral, results);
+  if (value === undefined || awaitedBy(value).length > 0) return undefined;
+  if (value === OMITTED) return OMITTED;
+  return revealed(
+    mapLeaves(value, (leaf) => (leaf instanceof Secret && leaf.sources.includes(HIDDEN_PART) ? REDACTED : leaf)),
+  );
+}
+
+/** The template's value, of which some members may still be unknown. Undefined if it needs an unknown result. */
+function evaluateInPart(deferral: Deferral, results: ReferenceLookup): Rendered | undefined {
   const { template, scope, steps, hideTokens } = deferral;
   const { budget } = scope;
   const warnings: Diagnostic[] = [];
   const noteAttribute: Scope['noteAttribute'] = ({ warning }) => {
     if (warning !== null) warnings.push({ ...warning, ...hideTokens({ detail: warning.detail, hint: warning.hint }) });
   };
+  const withoutToken = (leaf: Rendered) => (hideTokens(leaf) === leaf ? leaf : HIDDEN);
   const lookup: Scope['lookup'] = (name, path) => {
-    if (steps?.has(name) && !steps.isOutput(name, path)) return steps.lookup(name, path, results);
-    const value = resolvedAt((upTo) => scope.lookup(name, upTo), path, results);
-    return value instanceof Missing ? value : hideTokens(value);
+    const resolved = steps?.resolve(name, path);
+    if (resolved) return resultSoFar(resolved, results);
+    const value = filledAt((upTo) => scope.lookup(name, upTo), path, results);
+    return value instanceof Missing ? value : exceptResults(value, withoutToken);
   };
   try {
     return budget.template(() => {
-      const value = evaluateTemplate(template, { lookup, budget, noteAttribute });
+      const value = evaluateTemplate(template, { lookup, budget, noteAttribute, isEntrywise: true });
       WARNINGS.set(deferral, warnings);
       budget.charge(value);
-      return value === OMITTED ? OMITTED : revealed(value);
+      return value;
     });
   } catch (error) {
     if (error instanceof NeedsResult) return undefined;
     if (!(error instanceof TemplateError)) throw error;
     throw failure(error.code, hideTokens(error.message), error.hint);
   }
+}
+
+/** Changes the leaves of a value. A loop's results stay as they are, because a copy of one would lack its reader. */
+function exceptResults(value: Rendered, change: (leaf: Rendered) => Rendered): Rendered {
+  if (readerOf(value) !== undefined || value === OMITTED) return value;
+  if (!isCollection(value)) return change(value);
+  const inner = (member: Rendered) => exceptResults(member, change);
+  return Array.isArray(value) ? value.map(inner) : mapMembers(value as RenderedObject, inner);
 }
 
 /** The value at a path, or the pending value that the path leads into. */
@@ -175,32 +212,56 @@ export function reachedAt(read: (path: Path) => Operand, path: Path): Operand {
 
 /** The value at a path with all results filled in. The path may lead into a result. Throws NeedsResult. */
 export function resolvedAt(read: (path: Path) => Operand, path: Path, results: ReferenceLookup): Operand {
+  const value = filledAt(read, path, results);
+  if (value instanceof Missing || awaitedBy(value).length === 0) return value;
+  throw new NeedsResult();
+}
+
+/** Like `resolvedAt`, but the results that are still unknown stay in their places. */
+function filledAt(read: (path: Path) => Operand, path: Path, results: ReferenceLookup): Operand {
   let value: Operand;
   try {
     value = read(path);
   } catch (error) {
     if (!(error instanceof NeedsResult) || path.length === 0) throw error;
-    const parent = resolvedAt(read, path.slice(0, -1), results);
+    const parent = filledAt(read, path.slice(0, -1), results);
     return parent instanceof Missing ? parent : follow(parent, path.slice(-1), null, null);
   }
   if (value instanceof Missing || awaitedBy(value).length === 0) return value;
-  const resolved = mapLeaves(value, (leaf) => (isPending(leaf) ? resolve(closePayload(leaf), results) : leaf));
-  return resolved === OMITTED ? new Missing(`"${path.at(-1)}" is omitted`) : resolved;
+  const filled = mapLeaves(value, (leaf) => (isPending(leaf) ? fill(closePayload(leaf), results) : leaf));
+  return filled === OMITTED ? new Missing(`"${path.at(-1)}" is omitted`) : filled;
 }
 
-function resolve(pending: Rendered, results: ReferenceLookup): Rendered {
+function fill(pending: Rendered, results: ReferenceLookup): Rendered {
   if (pending instanceof Secret) {
     const plain = pending.reveal(results);
-    if (plain !== undefined) return Secret.of(plain, ...pending.sources);
-  } else {
-    const { template } = pending as Unknown;
-    const deferral = template && DEFERRALS.get(template);
-    const value = deferral
-      ? evaluateLater(deferral, results)
-      : resolveValue(pending as Value, results, (inner) => inner.evaluate(results));
-    if (value !== undefined && awaitedBy(value).length === 0) return value;
+    return plain === undefined ? pending : Secret.of(plain, ...pending.sources);
   }
-  throw new NeedsResult();
+  const { template } = pending as Unknown;
+  const deferral = template && DEFERRALS.get(template);
+  if (deferral) {
+    const value = evaluateInPart(deferral, results);
+    return value === undefined ? pending : value;
+  }
+  const value = withMarks(resolveValue(pending as Value, results, (inner) => inner.evaluate(results)));
+  const read = readerOf(pending);
+  if (read === undefined) return value;
+  // A copy, because the entry of a loop's results must keep its own reader.
+  return asLoopResult({ ...(value as object) } as RenderedObject, (path) => {
+    const member = read(path);
+    const [reference] = member instanceof Missing ? [] : awaitedBy(member);
+    return reference === undefined ? member : resultSoFar({ reference }, results);
+  });
+}
+
+/** Like `resultOf`, but a result that is still unknown stays a reference. */
+function resultSoFar(resolved: ResolvedReference, results: ReferenceLookup): Operand {
+  try {
+    return withMarks(resultOf(resolved, results));
+  } catch (error) {
+    if (error instanceof NeedsResult) return closePayload(unknownOf([resolved.reference]));
+    throw error;
+  }
 }
 
 /** A path that the finished step lacks is Missing, which `default` and `is defined` can handle. */

@@ -2,6 +2,8 @@
 
 import { isCollection, type Rendered, type RenderedObject, Secret } from '../../core/secrets/secret.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
+import { withDeclared } from '../../core/values/declared.ts';
+import type { Value } from '../../core/values/value.ts';
 import { ITERATOR } from '../syntax/value-types.ts';
 import type { Budget } from '../template/budget.ts';
 import { isTemplate } from '../template/compiler.ts';
@@ -105,7 +107,8 @@ function decided(node: TreeNode, what: string, value: Rendered | undefined): Ren
     const detail = `${what} can't use the secret from ${value.sources.join(', ')}: the list would give it away.`;
     throw new TemplateError('SECRET_MISPLACED', detail, 'use a public value, or ask `is defined`', node);
   }
-  if (!isPending(value)) return value;
+  const declared = isPending(value) ? withDeclared(value as Value) : value;
+  if (!isPending(declared)) return declared;
   const detail = `${what} can't wait for another step's result; it must be known before anything runs.`;
   throw new TemplateError('STATIC_REQUIRED', detail, 'use the result in $value', node);
 }

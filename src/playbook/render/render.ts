@@ -9,6 +9,7 @@ import {
   type Sources,
   sourcesAt,
 } from '../../core/steps/sources.ts';
+import { withDeclared } from '../../core/values/declared.ts';
 import type { Json, Reference, Value, ValueObject } from '../../core/values/value.ts';
 import { isKnown, OMITTED, unknownOf } from '../../core/values/value.ts';
 import { closePayload } from '../secrets/late-secrets.ts';
@@ -26,7 +27,7 @@ import { awaitedBy, NeedsResult } from '../template/pending.ts';
 import { holdsSecret, redacted, revealed, secretsIn, sourcesIn } from '../template/secrecy.ts';
 import { Findings } from '../yaml/findings.ts';
 import { type ListNode, type MapNode, mayOmit, positionText, scalarOf, type TreeNode } from '../yaml/tree.ts';
-import { defer, markedIn, outlineOf, reachedAt, resultOf } from './deferring.ts';
+import { defer, markedIn, outlineOf, reachedAt } from './deferring.ts';
 import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './elements.ts';
 import { findText } from './positions.ts';
 import { Reads } from './reads.ts';
@@ -79,9 +80,11 @@ export class Renderer implements Scope {
   readonly needsSecrets: boolean;
   /** Of the current template. */
   noteAttribute: Scope['noteAttribute'];
+  isEntrywise = false;
   readonly #context: RenderContext;
   readonly #loop: LoopVariables;
   readonly #unknown: Reference[] = [];
+  #isLoopList = false;
   #reads = new Reads();
   #sources = NO_SOURCES;
   /** The step's iterators, and those of the `$loop`s around the current node. */
@@ -146,7 +149,8 @@ export class Renderer implements Scope {
   /** A value that must be known before anything runs. */
   static(node: TreeNode, what: string): Json | undefined {
     const value = what === 'auth' ? this.#auth(node) : this.value(node, what);
-    return value === undefined || isKnown(value) ? value : this.#refuseUnknown(node, what, value);
+    const declared = value && withDeclared(value);
+    return declared === undefined || isKnown(declared) ? declared : this.#refuseUnknown(node, what, declared);
   }
 
   /**
@@ -154,8 +158,13 @@ export class Renderer implements Scope {
    * The value may hold secrets, and results below its keys.
    */
   lazy(node: TreeNode, what: string): Known | undefined {
+    this.#isLoopList = true;
+    const isUsable = (list: Rendered) => awaitedBy(list).length === 0 || hasKnownKeys(list);
     const value = outlineOf(this.#render(node, false));
-    if (value === undefined || awaitedBy(value).length === 0 || hasKnownKeys(value)) return value as Known;
+    if (value === undefined || isUsable(value)) return value as Known;
+    const declared = withDeclared(value as Value);
+    for (const { address } of awaitedBy(value)) this.dependencies.add(address);
+    if (isUsable(declared)) return declared as Known;
     return holdsSecret(value) ? this.refuseSecret(node, what, value) : this.#refuseUnknown(node, what, value);
   }
 
@@ -195,6 +204,7 @@ export class Renderer implements Scope {
     const reads = new Reads();
     this.#reads = reads;
     this.templates += 1;
+    this.isEntrywise = false;
     this.noteAttribute = (use) => this.#context.variables.attributes.note(node, use);
     try {
       const result = this.#context.variables.run(this.#reads, work);
@@ -226,6 +236,10 @@ export class Renderer implements Scope {
     if (!this.isResult(name)) return this.#noteAwaited(this.#variable(name, path));
     const { results, variables } = this.#context;
     if (results.isOutput(name, path)) return this.#noteAwaited(results.output(name, path, variables));
+    const ofLoop = results.ofLoop(name, path);
+    this.isEntrywise ||= ofLoop !== null;
+    // An element of a loop over these results waits only for its own entry.
+    if (ofLoop !== null) return this.#isLoopList ? ofLoop : this.#noteAwaited(ofLoop);
     const { reference, declared } = results.resolve(name, path);
     if (declared !== undefined) {
       this.declaredBy.push(reference.address);
@@ -374,12 +388,13 @@ export class Renderer implements Scope {
     const { variables, results } = this.#context;
     const [from, iter] = [this.#unknown.length, this.#iter];
     const has = (name: string) => this.isResult(name);
-    const isOutput = (name: string, path: Path) => has(name) && results.isOutput(name, path);
+    const isSingle = (name: string, path: Path) =>
+      has(name) && !results.isOutput(name, path) && results.ofLoop(name, path) === null;
     const [outputs, declared]: [Rendered[], string[]] = [[], []];
     const visit: Scope['lookup'] = (name, path) => {
-      const ofModule = isOutput(name, path);
-      const value = ofModule ? reachedAt((upTo) => this.lookup(name, upTo), path) : this.lookup(name, path);
-      if (ofModule && !(value instanceof Missing)) outputs.push(value);
+      const isWhole = has(name) && !isSingle(name, path);
+      const value = isWhole ? reachedAt((upTo) => this.lookup(name, upTo), path) : this.lookup(name, path);
+      if (isWhole && !(value instanceof Missing)) outputs.push(value);
       else if (typeof value === 'string') declared.push(value);
       return value;
     };
@@ -393,11 +408,10 @@ export class Renderer implements Scope {
       hideTokens: (value) => variables.hideTokens(value),
       steps: {
         has,
-        isOutput,
         outputs,
         declared,
         refs: this.#unknown.slice(from),
-        lookup: (name, path, known) => resultOf(results.resolve(name, path), known),
+        resolve: (name, path) => (isSingle(name, path) ? results.resolve(name, path) : null),
       },
     });
   }

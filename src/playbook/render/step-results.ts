@@ -1,3 +1,4 @@
+import type { RenderedObject } from '../../core/secrets/secret.ts';
 import type { Operand } from '../template/evaluator.ts';
 import type { Path } from '../template/paths.ts';
 import type { ResolvedReference } from './deferring.ts';
@@ -9,6 +10,8 @@ export interface StepResults {
   names(): Iterable<string>;
   /** `root` is `steps` or a step's name. Throws TemplateError. */
   resolve(root: string, path: Path): ResolvedReference;
+  /** The results of a loop, as a map by its keys. Null if the path chooses one of them. */
+  ofLoop(root: string, path: Path): RenderedObject | null;
   /** Whether the step uses a module, so that `output` answers in place of `resolve`. */
   isOutput(root: string, path: Path): boolean;
   output(root: string, path: Path, reader: Variables): Operand;

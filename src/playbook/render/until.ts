@@ -1,9 +1,10 @@
 // A step's `until`: a condition that is checked when the playbook is read, and evaluated for each read of the resource.
 import { failure } from '../../core/diagnostics.ts';
 import { mapLeaves } from '../../core/paths.ts';
-import { containsSecret, isSensitiveKey, REDACTED, redact } from '../../core/secrets/redaction.ts';
+import { containsSecret, isSensitiveKey, redact } from '../../core/secrets/redaction.ts';
 import type { Rendered } from '../../core/secrets/secret.ts';
 import type { Until } from '../../core/steps/step.ts';
+import { REDACTED } from '../../core/values/hidden.ts';
 import type { Json, ReferenceLookup } from '../../core/values/value.ts';
 import { isTemplate, type Template } from '../template/compiler.ts';
 import { evaluateTemplate, type Operand, type Scope } from '../template/evaluator.ts';

@@ -1,11 +1,11 @@
 import { compareText } from '../../core/graph.ts';
 import { eachLeaf, type Keys, mapLeaves, memberAt, placeText } from '../../core/paths.ts';
-import { REDACTED } from '../../core/secrets/redaction.ts';
 import { type Rendered, Secret, WRITTEN } from '../../core/secrets/secret.ts';
 import { isSecretLeaf, isSecretPlace } from '../../core/secrets/secret-places.ts';
 import { placedSecrets } from '../../core/secrets/secret-sources.ts';
 import type { ActionSpec } from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
+import { REDACTED } from '../../core/values/hidden.ts';
 import { isUnknown, type Unknown, type Value, type ValueObject } from '../../core/values/value.ts';
 import type { Environment } from '../render/environment.ts';
 import type { Renderer } from '../render/render.ts';

@@ -1,8 +1,9 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { mapLeaves } from '../../core/paths.ts';
-import { containsSecret, REDACTED } from '../../core/secrets/redaction.ts';
+import { containsSecret } from '../../core/secrets/redaction.ts';
 import { type Rendered, Secret } from '../../core/secrets/secret.ts';
 import type { AuthSpec, Step } from '../../core/steps/step.ts';
+import { REDACTED } from '../../core/values/hidden.ts';
 import type { Findings } from '../yaml/findings.ts';
 
 /** A shorter secret could appear in other strings by chance. */

@@ -3,7 +3,8 @@ import { closureOf, reversed } from '../../core/graph.ts';
 import { isUnreadAddress } from '../../core/steps/needs.ts';
 import { type Phrase, phrase, phraseText } from '../../core/steps/phrases.ts';
 import type { Skip } from '../../core/steps/step.ts';
-import type { Json } from '../../core/values/value.ts';
+import { withDeclared } from '../../core/values/declared.ts';
+import type { Json, Value } from '../../core/values/value.ts';
 import { Renderer } from '../render/render.ts';
 import type { Route } from '../syntax/routes.ts';
 import { FLAG } from '../syntax/value-types.ts';
@@ -11,7 +12,7 @@ import type { WrittenStep } from '../syntax/workflow.ts';
 import { isTemplate } from '../template/compiler.ts';
 import type { Known } from '../template/known.ts';
 import { conditionHolds } from '../template/operators.ts';
-import { awaitedBy } from '../template/pending.ts';
+import { awaitedBy, isPending } from '../template/pending.ts';
 import { Findings } from '../yaml/findings.ts';
 import { parseAs, readValue } from '../yaml/key-table.ts';
 import { child, childrenOf, describe, scalarOf, type TreeNode } from '../yaml/tree.ts';
@@ -149,7 +150,8 @@ function conditionValue(node: TreeNode, entry: WorkflowEntry): Known | undefined
   const written = String(node.value).trim();
   const text = isTemplate(written) ? written : `{{ ${written} }}`;
   const findings = new Findings();
-  const value = new Renderer({ ...entry.context, findings }).withDecimals({ ...node, value: text }, 'A condition');
+  const rendered = new Renderer({ ...entry.context, findings }).withDecimals({ ...node, value: text }, 'A condition');
+  const value = isPending(rendered) ? withDeclared(rendered as Value) : rendered;
   const awaits = awaitedBy(value).map(({ address }) => address);
   if (awaits.length > 0 && awaits.every(isUnreadAddress)) {
     entry.isUndecided = true;

@@ -1,9 +1,12 @@
 import { shortList } from '../../core/diagnostics.ts';
+import { groupBy } from '../../core/graph.ts';
+import type { Rendered, RenderedObject } from '../../core/secrets/secret.ts';
 import { type Address, brackets } from '../../core/steps/address.ts';
 import type { ActionCatalogue, Catalogues } from '../../core/steps/catalogue.ts';
 import type { Skip, Step, StepModule } from '../../core/steps/step.ts';
 import { didYouMean, nearest } from '../../core/text/nearest.ts';
-import type { ValueObject } from '../../core/values/value.ts';
+import { declaring, withDeclared } from '../../core/values/declared.ts';
+import { type Unknown, unknownOf, type Value, type ValueObject } from '../../core/values/value.ts';
 import type { Outputs } from '../modules/outputs.ts';
 import type { Safeguards } from '../modules/use-step.ts';
 import type { ResolvedReference } from '../render/deferring.ts';
@@ -15,10 +18,10 @@ import { checkToolKeys, onlyKeys, withDefaults } from '../syntax/keys.ts';
 import type { Route } from '../syntax/routes.ts';
 import type { WrittenStep } from '../syntax/workflow.ts';
 import { isTemplate } from '../template/compiler.ts';
-import type { Operand } from '../template/evaluator.ts';
+import { defined, type Operand } from '../template/evaluator.ts';
 import { TemplateError } from '../template/expression.ts';
 import { SkippedResult } from '../template/passed.ts';
-import { formatPath, type Path } from '../template/paths.ts';
+import { asLoopResult, formatPath, type Path } from '../template/paths.ts';
 import { child, type MapNode, scalarOf } from '../yaml/tree.ts';
 import { type ChosenAction, chooseAction } from './actions.ts';
 import { type Iteration, iterationsOf } from './loops.ts';
@@ -110,6 +113,9 @@ export class WorkflowEntry {
   /** Follows the path after the name of a step that uses a module. */
   output(path: Path, reader: Variables): Operand {
     const iterations = this.iterations();
+    const open = iterations && below(iterations, path, this.address, 'loop');
+    if (open)
+      return byKeys(open, path.length, ({ keys }) => ({ outputs: defined(this.output([...keys, 'outputs'], reader)) }));
     const iteration = iterations && pick(iterations, path, this.address, 'loop');
     const use = iteration && this.useOf(iteration);
     if (iteration === null || use === null) {
@@ -158,16 +164,12 @@ export class WorkflowEntry {
     const tool = iteration && this.toolOf(iteration);
     // The step has an error of its own, or the reference closes a cycle. Both are reported elsewhere.
     if (iteration === null || tool === null) return { reference: { address: this.address, path: formatPath(path) } };
-    const { action, catalogue } = tool;
+    const { action } = tool;
     const instance = this.address + brackets(iteration.keys);
-    const parts = this.#once(`parts ${instance}`, () => {
-      const lists = action.listKeys === undefined ? null : this.#inputs(iteration, tool, action.listKeys);
-      const expansion = lists && catalogue.expandInput(action, lists);
-      return expansion === null || 'problem' in expansion ? null : expansion.parts;
-    });
-    const below = path.slice(iteration.keys.length);
-    const keys = parts === null ? [] : pick(parts, below, instance, `list of ${action.resourceType}s`).keys;
-    const reference = { address: instance + brackets(keys), path: toResultPath(below.slice(keys.length)) };
+    const parts = this.#partsOf(iteration, tool);
+    const rest = path.slice(iteration.keys.length);
+    const keys = parts === null ? [] : pick(parts, rest, instance, `list of ${action.resourceType}s`).keys;
+    const reference = { address: instance + brackets(keys), path: toResultPath(rest.slice(keys.length)) };
     if (action.secrets?.hasPayload && reference.path === 'value')
       return { reference: { ...reference, isPayload: true } };
     if (reference.path === action.secrets?.issued)
@@ -175,8 +177,47 @@ export class WorkflowEntry {
     const tailOf = action.derivedResults?.find((result) => result.path === reference.path)?.tailOf;
     if (tailOf !== undefined) return { reference: { ...reference, tailOf } };
     const given = action.declaredResults?.find((result) => result.path === reference.path);
-    const inputs = given && this.#once(`${given.path} ${instance}`, () => this.#inputs(iteration, tool, given.inputs));
-    return { reference, declared: inputs ? given?.read(inputs) : undefined };
+    if (given === undefined) return { reference };
+    const read = (fill: (inputs: ValueObject) => Value) => {
+      const inputs = this.#once(`${given.path} ${instance}`, () => this.#inputs(iteration, tool, given.inputs));
+      return inputs === null ? undefined : given.read(fill(inputs) as ValueObject);
+    };
+    // A name may be made of another step's name. `#once` ends a circle of them.
+    const readWhole = () =>
+      this.#once(`whole ${given.path} ${instance}`, () => read(withDeclared) ?? null) ?? undefined;
+    declaring(reference, readWhole);
+    return { reference, declared: given.onlyIfNeeded ? undefined : read((inputs) => inputs) };
+  }
+
+  /** The results of the instances whose keys begin with `path`, by their further keys. Null if it has all the keys. */
+  resultsBelow(path: Path): RenderedObject | null {
+    const iterations = this.iterations();
+    if (iterations === null) return null;
+    const open = below(iterations, path, this.address, 'loop');
+    const ofInstance = ({ keys }: Keyed) => this.resultsBelow(keys) ?? this.#resultOf(keys);
+    if (open !== null) return this.#once(`results ${brackets(path)}`, () => byKeys(open, path.length, ofInstance));
+    const iteration = pick(iterations, path, this.address, 'loop');
+    const tool = this.toolOf(iteration);
+    const parts = tool && this.#partsOf(iteration, tool);
+    const rest = path.slice(iteration.keys.length);
+    const what = `list of ${tool?.action.resourceType}s`;
+    const openParts = parts && below(parts, rest, this.address + brackets(iteration.keys), what);
+    return openParts && byKeys(openParts, rest.length, ({ keys }) => this.#resultOf([...iteration.keys, ...keys]));
+  }
+
+  #resultOf(keys: Path): Unknown {
+    const referTo = (path: Path) => unknownOf([this.resolve([...keys, ...path], formatPath).reference]);
+    return asLoopResult(referTo([]), referTo);
+  }
+
+  /** The steps that one instance stands for, if its input is a list, as that of `services` is. */
+  #partsOf(iteration: Iteration, tool: ChosenTool): readonly Keyed[] | null {
+    const { action, catalogue } = tool;
+    return this.#once(`parts ${brackets(iteration.keys)}`, () => {
+      const lists = action.listKeys === undefined ? null : this.#inputs(iteration, tool, action.listKeys);
+      const expansion = lists && catalogue.expandInput(action, lists);
+      return expansion === null || 'problem' in expansion ? null : expansion.parts;
+    });
   }
 
   /** Renders some keys of the input. The other keys may refer back to the step that asks. */
@@ -199,6 +240,24 @@ interface Keyed {
 
 const POSITIONS = new WeakMap<readonly Keyed[], ReadonlyMap<string, number>>();
 const SHOWN_KEYS = 8;
+
+/** The items whose keys begin with `path`. Null if the path has all the keys of one. Throws TemplateError. */
+function below<T extends Keyed>(items: readonly T[], path: Path, address: string, what: string): readonly T[] | null {
+  if (path.length >= (items[0]?.keys.length ?? 1)) return null;
+  const found = items.filter(({ keys }) => path.every((key, depth) => keys[depth] === String(key)));
+  return found.length > 0 || path.length === 0 ? found : [pick(items, path, address, what)];
+}
+
+/** A map for each of the items' keys from `depth` on. */
+function byKeys<T extends Keyed>(items: readonly T[], depth: number, resultOf: (item: T) => Rendered): RenderedObject {
+  const groups = [...groupBy(items, ({ keys }) => keys[depth] ?? '')];
+  return Object.fromEntries(
+    groups.map(([key, group]) => {
+      const last = group.find(({ keys }) => keys.length === depth + 1);
+      return [key, last === undefined ? byKeys(group, depth + 1, resultOf) : resultOf(last)];
+    }),
+  );
+}
 
 /** The item whose keys `path` begins with. Throws TemplateError, naming the first key that is wrong. */
 function pick<T extends Keyed>(items: readonly T[], path: Path, address: string, what: string): T {
@@ -271,6 +330,12 @@ export class StepIndex implements StepResults {
   resolve(root: string, path: Path): ResolvedReference {
     const { entry, rest } = this.#referred(root, path);
     return entry.resolve(rest, root === 'steps' ? formatPath : (below) => noetlPath(root, below));
+  }
+
+  ofLoop(root: string, path: Path): RenderedObject | null {
+    if (root !== 'steps') return null;
+    const { entry, rest } = this.#referred(root, path);
+    return entry.resultsBelow(rest);
   }
 
   isOutput(root: string, [first]: Path): boolean {

@@ -11,6 +11,8 @@ import type { WrittenStep } from '../syntax/workflow.ts';
 import { TemplateError, unlessFailing } from '../template/expression.ts';
 import { asWritten, isKnownMap, type Known, withoutDecimals } from '../template/known.ts';
 import { isScalar } from '../template/operators.ts';
+import { loopResultsIn } from '../template/paths.ts';
+import { awaitedBy } from '../template/pending.ts';
 import { holdsSecret, secretsIn } from '../template/secrecy.ts';
 import type { Findings } from '../yaml/findings.ts';
 import { readLiteral } from '../yaml/key-table.ts';
@@ -133,8 +135,14 @@ function iterate(loop: Loop, outer: Iteration, context: RenderContext): readonly
     isPositional: outer.isPositional || key === null,
     sources,
     iterSources: iterSources(element, index),
-    dependencies,
+    dependencies: withOwnResults(dependencies, element),
   }));
+}
+
+/** A pass of a loop over another loop's results comes after its own entry. */
+function withOwnResults(dependencies: readonly string[], element: Known): readonly string[] {
+  const own = awaitedBy(loopResultsIn(element)).map(({ address }) => address);
+  return own.length === 0 ? dependencies : [...dependencies, ...own];
 }
 
 /** A loop over a map has the elements `{ key, value }`. */

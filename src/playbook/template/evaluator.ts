@@ -5,12 +5,13 @@ import { type AttributeUse, attributeUse } from './attributes.ts';
 import type { Budget } from './budget.ts';
 import { isRenderedMap } from './combine.ts';
 import { compileFile, type Template } from './compiler.ts';
+import { leavesPendingUnread, READS_OUTLINE } from './entries.ts';
 import { type Expression, invalid, partsOf, TemplateError, unlessFailing } from './expression.ts';
 import { filterNamed, ternaryBranches } from './filters.ts';
 import { asWritten, type Known } from './known.ts';
 import { exact, numberOf, operatorNamed, toText, truthy, typeName } from './operators.ts';
 import { SkippedResult } from './passed.ts';
-import { follow, Lacking, Missing, type Path, type Segment, withPaidHint } from './paths.ts';
+import { follow, Lacking, loopResultsIn, Missing, type Path, type Segment, withPaidHint } from './paths.ts';
 import { awaitedBy, isPending, NeedsResult } from './pending.ts';
 import {
   derive,
@@ -38,6 +39,8 @@ export interface Scope {
   readonly isProse?: boolean;
   /** The template is part of a string that the filter `render` fills. */
   readonly isInText?: boolean;
+  /** The template may pass on unknown results: it has read those of a loop, or it has waited and is evaluated again. */
+  readonly isEntrywise?: boolean;
   /** The value at a path below a variable or a step's result. Throws TemplateError for an unknown name. */
   lookup(name: string, path: Path): Operand;
   /** Runs a read that only asks whether a value exists, and so takes no result. */
@@ -211,7 +214,16 @@ export function member(expression: Expression, scope: Scope): Operand {
   if (root.kind === 'name' && root.name === 'omit' && path.length === 0) return OMIT;
   if (root.kind === 'name') return withPaidHint(scope.lookup(root.name, path), scope.budget);
   const base = evaluate(root, scope);
-  return base instanceof Missing ? base : withPaidHint(follow(known(base), path, null, null), scope.budget);
+  if (base instanceof Missing) return base;
+  return withPaidHint(follow(isEntrywise(base, scope) ? base : known(base), path, null, null), scope.budget);
+}
+
+/**
+ * Whether the known entries of a list or map can be used while others are unknown. On its first evaluation a template
+ * with other results waits as a whole, because the digests of stored plans have it so.
+ */
+function isEntrywise(value: Rendered, scope: Scope): boolean {
+  return awaitedBy(value).length > 0 && (scope.isEntrywise === true || loopResultsIn(value).length > 0);
 }
 
 /** These operators refuse `false`, and an error would also end the rest of an `until`. `not in` is the negation. */
@@ -298,7 +310,6 @@ function keepsPending({ name, operand }: Of<'filter'>, { deferMember }: Scope): 
   return ['combine', '[:]', 'zip', 'product'].includes(name);
 }
 
-const READS_OUTLINE = ['first', 'last', 'list', 'items', 'dict2items', 'length'];
 /** As in Jinja, these give an undefined value for an empty list. */
 const PICKS_ITEM = ['first', 'last', 'min', 'max'];
 
@@ -309,7 +320,9 @@ function filter(expression: Of<'filter'>, scope: Scope): Operand {
   const { apply, parameters } = filterNamed(name);
   const args = argumentsOf(expression, parameters, scope);
   const operands = [value, ...args.values()];
-  if (!keepsPending(expression, scope)) operands.forEach(known);
+  const isUnread =
+    keepsPending(expression, scope) || (isEntrywise(value, scope) && leavesPendingUnread(name, value, args));
+  if (!isUnread) operands.forEach(known);
   for (const one of operands) scope.budget.read(PER_VALUE * secretsIn(one).length);
   if (PICKS_ITEM.includes(name) && Array.isArray(value) && value.length === 0)
     return new Missing(`${name} of an empty list`);

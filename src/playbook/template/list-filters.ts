@@ -3,7 +3,8 @@ import type { Budget } from './budget.ts';
 import { invalid, TemplateError } from './expression.ts';
 import { asNumber, asWritten, isKnownMap, type Known } from './known.ts';
 import { compare, identityOf, operatorNamed, toText, truthy, typeName } from './operators.ts';
-import { itemOf, type Path } from './paths.ts';
+import { itemOf, Missing, type Path, readerOf } from './paths.ts';
+import { isPending, NeedsResult } from './pending.ts';
 import { textLength } from './weight.ts';
 
 /** A filter's arguments by parameter name. */
@@ -81,7 +82,15 @@ export function attributePath(attribute: Known): Path {
 }
 
 export function attributeOf(item: Known, attribute: Known): Known | undefined {
-  return attributePath(attribute).reduce<Known | undefined>(itemOf, item);
+  const path = attributePath(attribute);
+  let member: Known | undefined = item;
+  for (const [index, key] of path.entries()) {
+    const found = readerOf(member)?.(path.slice(index));
+    if (found !== undefined) return found instanceof Missing ? undefined : (found as Known);
+    if (isPending(member)) throw new NeedsResult();
+    member = itemOf(member, key);
+  }
+  return member;
 }
 
 /** The item itself if the filter has no `attribute`. */

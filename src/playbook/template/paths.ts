@@ -3,6 +3,7 @@ import { didYouMean } from '../../core/text/nearest.ts';
 import type { SourceLocation } from '../yaml/tree.ts';
 import type { Budget } from './budget.ts';
 import { invalid } from './expression.ts';
+import { gatherer } from './gather.ts';
 import { isKnownMap, type Known, type KnownMap } from './known.ts';
 import { SURROGATE, typeName } from './operators.ts';
 import { isPending, NeedsResult } from './pending.ts';
@@ -48,6 +49,25 @@ export function similarKey(name: string, maps: readonly KnownMap[], budget?: Bud
   return didYouMean(name, new Set(maps.flatMap(Object.keys)));
 }
 
+type MemberReader = (path: Path) => Rendered | Missing;
+
+const LOOP_RESULTS = new WeakMap<object, MemberReader>();
+
+/** Makes `result` an entry of a loop's results. `read` gives each of its members, even while the whole is unknown. */
+export function asLoopResult<T extends object>(result: T, read: MemberReader): T {
+  LOOP_RESULTS.set(result, read);
+  return result;
+}
+
+/** Undefined unless the value is an entry of a loop's results. */
+export function readerOf(value: Rendered | undefined): MemberReader | undefined {
+  return typeof value === 'object' && value !== null ? LOOP_RESULTS.get(value) : undefined;
+}
+
+const NONE: readonly Rendered[] = [];
+
+export const loopResultsIn = gatherer((leaf) => (leaf !== undefined && readerOf(leaf) ? [leaf] : NONE));
+
 /** Follows a path from a variable, or from the value of an expression if `variable` is null. */
 export function follow(
   base: Rendered,
@@ -58,6 +78,8 @@ export function follow(
   const upTo = (length: number) => formatPath([variable ?? 'value', ...path.slice(0, length)]);
   let current = base;
   for (const [index, key] of path.entries()) {
+    const read = readerOf(current);
+    if (read !== undefined) return read(path.slice(index));
     if (isPending(current)) throw new NeedsResult();
     if (current instanceof Secret) return followSecret(current, path.slice(index));
     const next = itemOf(current as Known, key);

@@ -1,8 +1,8 @@
 // Whatever a template computes from a secret is a secret.
 
 import { mapLeaves, memberAt } from '../../core/paths.ts';
-import { REDACTED } from '../../core/secrets/redaction.ts';
 import { isCollection, type Rendered, Secret, WRITTEN } from '../../core/secrets/secret.ts';
+import { REDACTED } from '../../core/values/hidden.ts';
 import type { Json, Value } from '../../core/values/value.ts';
 import type { Budget } from './budget.ts';
 import { type Expression, partsOf, TemplateError } from './expression.ts';

@@ -12,7 +12,7 @@ import {
   Parser,
   type Scalar,
 } from 'yaml';
-import { isSecretField } from '../../core/secrets/secret-places.ts';
+import { isSecretPlace } from '../../core/secrets/secret-places.ts';
 import type { Decimal } from '../../core/values/decimal.ts';
 import type { Findings } from './findings.ts';
 import { isRefusedKey, MAX_DEPTH, numberOrText, refuseKey, refuseRepeatedKey } from './rules.ts';
@@ -142,11 +142,16 @@ export class FullReader {
     const values: TreeNode[] = [];
     for (const [index, pair] of pairs.entries()) {
       const before = pairs[index - 1];
-      if (pair.value === null && before !== undefined && hasPlainSecret(before)) {
+      if (pair.value === null && before !== undefined && hasPlainSecret(before, pairs)) {
         this.#splitSecret(this.#at(before.value.range?.[0]));
         break;
       }
       const keyPlace = isScalar(pair.key) ? this.#at(pair.key.range?.[0]) : place;
+      if (hasSecretInKey(pair, pairs)) {
+        const detail = 'YAML reads this key and its value as one key, because no colon and space are between them.';
+        this.#invalid(detail, keyPlace, 'write `key: value`, with a space after the colon');
+        break;
+      }
       const key = this.#keyOf(pair, keyPlace);
       if (key === null) continue;
       const value = pair.value === null ? scalarNode(null, keyPlace) : this.#convert(pair.value);
@@ -206,11 +211,24 @@ export class FullReader {
   }
 }
 
-/** `data` is the secret of a Secret Manager version. */
-function hasPlainSecret(pair: Pair): pair is Pair & { readonly value: Scalar } {
+function hasPlainSecret(pair: Pair, siblings: readonly Pair[]): pair is Pair & { readonly value: Scalar } {
   const { key, value } = pair;
-  if (!isScalar(key) || !isScalar(value) || value.type !== 'PLAIN') return false;
-  return key.value === 'data' || isSecretField(String(key.value));
+  return isScalar(key) && isScalar(value) && value.type === 'PLAIN' && takesSecret(String(key.value), siblings);
+}
+
+/** As in `{ password:hunter2 }`. Plans and errors quote keys. */
+function hasSecretInKey({ key, value }: Pair, siblings: readonly Pair[]): boolean {
+  if (value !== null || !isScalar(key) || key.type !== 'PLAIN') return false;
+  const [, meant] = /^([\w.-]+)\s*[:= ]\S/.exec(String(key.value)) ?? [];
+  return meant !== undefined && takesSecret(meant, siblings);
+}
+
+/** Whether the key's value is a secret, in a map with these pairs. `data` is the secret of a Secret Manager version. */
+function takesSecret(key: string, pairs: readonly Pair[]): boolean {
+  const scalars = pairs.flatMap((pair) =>
+    isScalar(pair.key) && isScalar(pair.value) ? [[String(pair.key.value), String(pair.value.value)]] : [],
+  );
+  return key === 'data' || isSecretPlace(Object.fromEntries(scalars), [key]);
 }
 
 function quoteHint(sign: string): string {

@@ -1,7 +1,7 @@
 // The values of a condition, and a resource's JSON as such values.
 import type { CelValue } from '@bufbuild/cel';
 import type { FieldDefaults, FieldShape } from '../../core/policies/catalogue.ts';
-import { REDACTED } from '../../core/secrets/redaction.ts';
+import { REDACTED } from '../../core/values/hidden.ts';
 import { isJsonObject, type Json, type JsonObject, memberOf } from '../../core/values/value.ts';
 
 /** A value that the library's functions take as it is. */

@@ -1,4 +1,4 @@
-import { REDACTED } from '../../core/secrets/redaction.ts';
+import { REDACTED } from '../../core/values/hidden.ts';
 import { type Json, objectOf } from '../../core/values/value.ts';
 import type { DangerRule } from './dangers.ts';
 import { widening } from './widening.ts';

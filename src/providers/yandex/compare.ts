@@ -5,10 +5,10 @@ import type { Diff } from '../../core/changes/change.ts';
 import { droppedKeys } from '../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic, isError } from '../../core/diagnostics.ts';
 import { type Keys, mapLeaves, memberAt } from '../../core/paths.ts';
-import { OTHER_SECRET, REDACTED } from '../../core/secrets/redaction.ts';
 import type { Rendered } from '../../core/secrets/secret.ts';
 import { hideLike } from '../../core/secrets/secret-places.ts';
 import type { ComparedResource } from '../../core/steps/resource.ts';
+import { OTHER_SECRET, REDACTED } from '../../core/values/hidden.ts';
 import {
   displayObject,
   isUnknown,

@@ -3,7 +3,7 @@ import * as z from 'zod/mini';
 import { PRESENT } from '../../core/changes/baseline.ts';
 import { diagnostic } from '../../core/diagnostics.ts';
 import type { Baseline } from '../../core/log/facts.ts';
-import { REDACTED } from '../../core/secrets/redaction.ts';
+import { REDACTED } from '../../core/values/hidden.ts';
 import type { JsonObject, ValueObject } from '../../core/values/value.ts';
 import { discovery } from '../kit/reading.ts';
 import type { Target } from '../lifecycle-provider.ts';

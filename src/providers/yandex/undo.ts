@@ -9,7 +9,7 @@ import {
 } from '../../core/changes/reverts.ts';
 import { groupBy } from '../../core/graph.ts';
 import { textsIn, withValue } from '../../core/paths.ts';
-import { REDACTED } from '../../core/secrets/redaction.ts';
+import { REDACTED } from '../../core/values/hidden.ts';
 import { isJsonObject, type Json, type JsonObject, mapMembers } from '../../core/values/value.ts';
 import { DESCRIPTION, fieldKey } from './kind.ts';
 import type { Field } from './model.ts';

@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { formatsOf } from '../../../src/cli/formats.ts';
-import { REDACTED } from '../../../src/core/secrets/redaction.ts';
+import { REDACTED } from '../../../src/core/values/hidden.ts';
 import { digestOf, type JsonObject } from '../../../src/core/values/value.ts';
 import { GENERIC_KINDS } from '../../../src/providers/google/actions.ts';
 import { merging } from '../../providers/google/support/merging.ts';

@@ -1,10 +1,10 @@
 import { baselineOf, changesSince } from '../../../src/core/changes/baseline.ts';
 import { diffFields } from '../../../src/core/changes/diff.ts';
 import type { Baseline } from '../../../src/core/log/facts.ts';
-import { REDACTED } from '../../../src/core/secrets/redaction.ts';
 import { Secret } from '../../../src/core/secrets/secret.ts';
 import type { WriteChange } from '../../../src/core/steps/resource.ts';
 import { DEFAULT_POLL } from '../../../src/core/steps/step.ts';
+import { REDACTED } from '../../../src/core/values/hidden.ts';
 import {
   canonicalJson,
   displayObject,

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isSensitiveKey, REDACTED, redact } from '../../../src/core/secrets/redaction.ts';
+import { isSensitiveKey, redact } from '../../../src/core/secrets/redaction.ts';
+import { REDACTED } from '../../../src/core/values/hidden.ts';
 import { canonicalJson, type Json, sha256Hex } from '../../../src/core/values/value.ts';
 import { redactForDigest } from '../../../src/plan/digest/values.ts';
 

@@ -1,8 +1,8 @@
 import { inspect } from 'node:util';
 import { expect, it } from 'vitest';
-import { REDACTED } from '../../../src/core/secrets/redaction.ts';
 import { Secret } from '../../../src/core/secrets/secret.ts';
 import { hideLike, hideSecretPlaces, isNamedLikeSecret } from '../../../src/core/secrets/secret-places.ts';
+import { REDACTED } from '../../../src/core/values/hidden.ts';
 import { canonicalJson, type Json } from '../../../src/core/values/value.ts';
 
 it('gives a secret to no way of printing', () => {

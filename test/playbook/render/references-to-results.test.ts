@@ -93,7 +93,7 @@ describe('a reference', () => {
     ['{{ steps.foldr.id }}', 'UNKNOWN_STEP: There is no step "foldr". (did you mean "folder"?)'],
     ["{{ steps.foldr.id | default('x') }}", 'UNKNOWN_STEP'],
     ['{{ steps.many.id }}', 'UNKNOWN_STEP: "many" is a loop without "id". (keys: \'a\', \'b-c\')'],
-    ['{{ steps.many }}', "UNKNOWN_STEP: \"many\" is a loop: say which one. (keys: 'a', 'b-c')"],
+    ['{{ many.data }}', 'UNKNOWN_STEP: "many" is a loop without "data".'],
     ["{{ steps.many['b'].id }}", 'UNKNOWN_STEP: "many" is a loop without "b".'],
     ["{{ steps.apis['p1'].id }}", 'UNKNOWN_STEP: "apis[p1]" is a list of things without "id".'],
     ['{{ folder.resource.name }}', 'write steps.folder.resource.name'],

@@ -1,7 +1,7 @@
 // Cases for the source, and for the built program.
 import { CelScalar, isCelError, run } from '@bufbuild/cel';
 import { strings } from '@bufbuild/cel/ext';
-import { REDACTED } from '../../../src/core/secrets/redaction.ts';
+import { REDACTED } from '../../../src/core/values/hidden.ts';
 import type { JsonObject } from '../../../src/core/values/value.ts';
 
 const isAgent = (account: string) =>

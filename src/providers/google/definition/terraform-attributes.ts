@@ -1,4 +1,4 @@
-import { REDACTED } from '../../../core/secrets/redaction.ts';
+import { REDACTED } from '../../../core/values/hidden.ts';
 import type { Json, JsonObject } from '../../../core/values/value.ts';
 import { memberOrNull } from '../../kit/terraform/json.ts';
 

@@ -15,7 +15,7 @@ import { parseStep, shortInputs, type Verb, type Written, writtenAs } from './in
 import { type ApiKind, type Collection, mayOmitName } from './model/collections.ts';
 import { Field } from './model/field.ts';
 import { getRequest, listMember, listRequest } from './model/requests.ts';
-import { REVISION, type Resource } from './model/resource.ts';
+import { REVISION, Resource } from './model/resource.ts';
 import { resourceOf } from './model/step-resource.ts';
 import { listResources, lookUp } from './read/observe.ts';
 import { fieldsAlong, withoutSecrets } from './secrets/live-secrets.ts';
@@ -101,14 +101,26 @@ function marksOf(api: ApiKind): NonNullable<ActionDefinition['generic']> {
 
 function declaredResults(api: ApiKind): DeclaredResult[] {
   const inputs = ['name', ...shortInputs(api.rules).flatMap(({ keys }) => keys)];
-  return Object.entries(api.rules.naming.fromName ?? {}).map(([field, derive]) => ({
+  const result = (field: string, derive: (name: string) => string | undefined): DeclaredResult => ({
     path: `resource.${field}`,
     inputs,
     read: (input) => {
       const { name } = parseStep(api, 'describe', { input }).desired;
       return typeof name === 'string' ? derive(name) : undefined;
     },
-  }));
+  });
+  const ofRules = Object.entries(api.rules.naming.fromName ?? {}).map(([field, derive]) => result(field, derive));
+  return [...ofRules, { ...result('name', (name) => returnedName(api, name)), onlyIfNeeded: true }];
+}
+
+/** The `name` that Google returns. Undefined if that can't be told: many APIs put the project's number into it. */
+function returnedName(api: ApiKind, name: string): string | undefined {
+  const resource = Resource.find(api, { name });
+  if (resource === null) return undefined;
+  const sent = resource.collection.create?.carries?.['name'];
+  if (sent === '{id}') return resource.idsOf(name).at(-1);
+  const isKept = CONVENTIONS.some(({ service, keepsNames }) => keepsNames && service === api.service);
+  return isKept && !/^\d+$/.test(resource.project) ? name : undefined;
 }
 
 function resultShape(api: ApiKind): ResultShape {

@@ -2,7 +2,7 @@ import { UNKNOWN_STATUS } from '../../../core/documents/inventory.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { mapLeaves, valueAt } from '../../../core/paths.ts';
 import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
-import { REDACTED } from '../../../core/secrets/redaction.ts';
+import { REDACTED } from '../../../core/values/hidden.ts';
 import {
   isJsonObject,
   type Json,

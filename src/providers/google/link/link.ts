@@ -1,8 +1,8 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { REDACTED } from '../../../core/secrets/redaction.ts';
 import { SOURCES, sourcesOf } from '../../../core/secrets/secret-sources.ts';
 import type { Declaration, FormatStrictness, LinkResult } from '../../../core/steps/resource.ts';
 import type { Step } from '../../../core/steps/step.ts';
+import { REDACTED } from '../../../core/values/hidden.ts';
 import { displayObject, isUnknown, omit, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { type DraftResult, draftAll, stepDiagnostic } from '../../kit/linking.ts';

@@ -1,5 +1,5 @@
 import { hintOf } from '../../../core/advice.ts';
-import { REDACTED } from '../../../core/secrets/redaction.ts';
+import { REDACTED } from '../../../core/values/hidden.ts';
 import { isKnown, objectOf } from '../../../core/values/value.ts';
 import type { PlannedWrite, PreflightFinding } from '../../preflight.ts';
 import { mergeBehind } from '../generic/merge/comparison.ts';

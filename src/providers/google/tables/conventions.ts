@@ -40,6 +40,8 @@ export interface Conventions {
   readonly selfLink?: RegExp;
   /** Normalises the API's other forms of a full name to the one that URNs have. Leaves any other string alone. */
   readonly fullName?: (written: string) => string;
+  /** The API returns each resource's `name` as it was declared, with the project's id and not its number. */
+  readonly keepsNames?: true;
   /** In requests, the prefix `full` of a full name is replaced by `path`. */
   readonly shortPaths?: { readonly full: string; readonly path: string };
   /** The paths that write a policy, where they don't end in `setIamPolicy`. */

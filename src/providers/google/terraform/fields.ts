@@ -1,4 +1,4 @@
-import { REDACTED } from '../../../core/secrets/redaction.ts';
+import { REDACTED } from '../../../core/values/hidden.ts';
 import { isJsonObject, type Json, type JsonObject, mapMembers, objectOf } from '../../../core/values/value.ts';
 import { argumentAt } from '../../kit/terraform/arguments.ts';
 import {

@@ -1,6 +1,6 @@
 import type { Translator } from '../../../core/documents/translation.ts';
 import { mapLeaves } from '../../../core/paths.ts';
-import { REDACTED } from '../../../core/secrets/redaction.ts';
+import { REDACTED } from '../../../core/values/hidden.ts';
 import { type Json, type JsonObject, mapMembers, objectOf, omit } from '../../../core/values/value.ts';
 import { Configuration } from '../../kit/terraform/configuration.ts';
 import type { Instance, LiveImport } from '../../kit/terraform/document.ts';

@@ -2,7 +2,7 @@
 // contradict.
 
 import { eachLeaf, mapLeaves } from '../../../core/paths.ts';
-import { REDACTED } from '../../../core/secrets/redaction.ts';
+import { REDACTED } from '../../../core/values/hidden.ts';
 import { isJsonObject, type Json, type JsonObject, listOf, memberOf, objectOf } from '../../../core/values/value.ts';
 import { type Attribute, type Attributes, WHY } from '../definition/terraform-attributes.ts';
 import { isUnspecified } from '../generic/merge/scalars.ts';

@@ -1,7 +1,7 @@
 import { elementName, type Keys, mapLeaves, memberAt, placeText } from '../../../core/paths.ts';
 import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
-import { REDACTED } from '../../../core/secrets/redaction.ts';
 import { isNamedLikeSecret } from '../../../core/secrets/secret-places.ts';
+import { REDACTED } from '../../../core/values/hidden.ts';
 import { type JsonObject, objectOf } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
 import { type Attributes, LATE, type TranslatedStep, Untranslatable, WHY } from '../definition/terraform-attributes.ts';

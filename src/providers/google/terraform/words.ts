@@ -1,5 +1,5 @@
 // Describes Terraform's Google types for `infra explain`, by the same rules that the import follows.
-import { REDACTED } from '../../../core/secrets/redaction.ts';
+import { REDACTED } from '../../../core/values/hidden.ts';
 import { omit } from '../../../core/values/value.ts';
 import { type Argument, asTemplate, markOf, sampleOf } from '../../kit/terraform/arguments.ts';
 import type { Counterpart, Dictionary } from '../../kit/terraform/words.ts';

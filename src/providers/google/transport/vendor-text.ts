@@ -1,4 +1,4 @@
-import { REDACTED } from '../../../core/secrets/redaction.ts';
+import { REDACTED } from '../../../core/values/hidden.ts';
 
 const MAX_TEXT = 1000;
 /** Shorter values are words rather than secrets; replacing them would garble messages. */

@@ -1,9 +1,9 @@
 import { hinted, hintOf, reword } from '../../../core/advice.ts';
 import { causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { mapLeaves, scalarTextsIn } from '../../../core/paths.ts';
-import { REDACTED } from '../../../core/secrets/redaction.ts';
 import type { Secrets } from '../../../core/secrets/secret.ts';
 import { ResolvedSecrets } from '../../../core/secrets/secret-sources.ts';
+import { REDACTED } from '../../../core/values/hidden.ts';
 import { type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { Writing } from '../definition/define-resource.ts';

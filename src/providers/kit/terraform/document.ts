@@ -1,6 +1,6 @@
 import { failure } from '../../../core/diagnostics.ts';
 import type { DraftRequest } from '../../../core/documents/inventory.ts';
-import { REDACTED } from '../../../core/secrets/redaction.ts';
+import { REDACTED } from '../../../core/values/hidden.ts';
 import { type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import { memberOrNull, nonEmptyTextsIn, objectsIn } from './json.ts';
 import { asShown } from './raw-state.ts';

@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
 import { CODES } from '../../../core/diagnostics.ts';
 import { mapLeaves } from '../../../core/paths.ts';
-import { REDACTED } from '../../../core/secrets/redaction.ts';
 import { hideSecretPlaces } from '../../../core/secrets/secret-places.ts';
+import { REDACTED } from '../../../core/values/hidden.ts';
 import type { Json } from '../../../core/values/value.ts';
 import type { TapedRead } from '../../tape.ts';
 import type { Words } from '../model.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { hintText, onRealCloud } from '../../../../src/core/advice.ts';
-import { REDACTED } from '../../../../src/core/secrets/redaction.ts';
+import { REDACTED } from '../../../../src/core/values/hidden.ts';
 import type { ApiCall, ApiFailure } from '../../../../src/providers/google/transport/client.ts';
 import { missingMember, unsupportedRole } from '../../../../src/providers/google/transport/failure-details.ts';
 import {

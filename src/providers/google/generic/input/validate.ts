@@ -1,8 +1,8 @@
 import { advice, finished, type Hint } from '../../../../core/advice.ts';
 import type { Code } from '../../../../core/diagnostics.ts';
-import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { MODIFIER_KEYS } from '../../../../core/steps/step.ts';
 import { didYouMean } from '../../../../core/text/nearest.ts';
+import { REDACTED } from '../../../../core/values/hidden.ts';
 import { isMap, isUnknown, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import type { LinkProblem } from '../../../kit/inputs.ts';
 import type { Field, FieldType } from '../model/field.ts';

@@ -181,7 +181,7 @@ export function joinMembers(members: readonly (readonly [string, Merged])[]): Me
 export function shownLive(input: MergeInput, { live, field }: FieldNode): Json | undefined {
   if (live === undefined) return undefined;
   const shown = input.conceal(field.writablePart(live), field);
-  return typeof shown === 'object' ? withoutPayloads(shown, field.path, input.declared, input.applied ?? null) : shown;
+  return withoutPayloads(shown, field.path, input.declared, input.applied ?? null);
 }
 
 /** The part of a resource at `path`, without the payloads in fields that none of `declared` has. */

@@ -1,4 +1,4 @@
-import { OTHER_SECRET, REDACTED } from '../../../../core/secrets/redaction.ts';
+import { OTHER_SECRET, REDACTED } from '../../../../core/values/hidden.ts';
 import {
   isJsonObject,
   type Json,

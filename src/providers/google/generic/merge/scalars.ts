@@ -1,5 +1,5 @@
-import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { parseCidr } from '../../../../core/values/cidr.ts';
+import { REDACTED } from '../../../../core/values/hidden.ts';
 import { canonicalJson, isJsonObject, type Json } from '../../../../core/values/value.ts';
 import { areFormsOfOneName } from '../../tables/name-forms.ts';
 import { relativeName } from '../../tables/names.ts';

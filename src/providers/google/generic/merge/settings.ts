@@ -17,7 +17,7 @@ import {
   optionOf,
   pairName,
 } from '../../../../core/secrets/named-values.ts';
-import { REDACTED } from '../../../../core/secrets/redaction.ts';
+import { REDACTED } from '../../../../core/values/hidden.ts';
 import { isJsonObject, type Json, listOf, mapMembers, memberOf, objectOf } from '../../../../core/values/value.ts';
 import { hasChoices } from '../../../kit/dangers.ts';
 import type { Field } from '../model/field.ts';

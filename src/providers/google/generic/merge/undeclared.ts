@@ -1,5 +1,5 @@
 import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
-import { REDACTED } from '../../../../core/secrets/redaction.ts';
+import { REDACTED } from '../../../../core/values/hidden.ts';
 import { isJsonObject, type Json, objectOf } from '../../../../core/values/value.ts';
 import { isAppliedSwitch } from './empty-values.ts';
 import {

@@ -7,7 +7,7 @@ import { SOURCE_CONTENT } from '../../../../core/changes/differences.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { Copy } from '../../../../core/log/facts.ts';
 import type { Keys } from '../../../../core/paths.ts';
-import { REDACTED } from '../../../../core/secrets/redaction.ts';
+import { REDACTED } from '../../../../core/values/hidden.ts';
 import {
   isJsonObject,
   isKnown,

@@ -1,9 +1,9 @@
 import { eachLeaf, type Keys, memberAt } from '../../../../core/paths.ts';
 import { isCredentialText } from '../../../../core/secrets/credential-texts.ts';
 import { namedValuesIn, undeclaredPayloads, undeclaredValues } from '../../../../core/secrets/named-values.ts';
-import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { hideCopies, hideLike, hideSecretPlaces, redactedPlaces } from '../../../../core/secrets/secret-places.ts';
 import { secretWords } from '../../../../core/secrets/secret-words.ts';
+import { REDACTED } from '../../../../core/values/hidden.ts';
 import { isJsonObject, type Json, type JsonObject, mapMembers } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
 

@@ -1,5 +1,5 @@
 import { type Keys, withValue } from '../../../../core/paths.ts';
-import { REDACTED } from '../../../../core/secrets/redaction.ts';
+import { REDACTED } from '../../../../core/values/hidden.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf, omit } from '../../../../core/values/value.ts';
 import { mergePatch } from '../../tables/tables.ts';
 import { type Changed, type Merged, type MergeInput, ofKind, sentBack } from '../merge/field-node.ts';

@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import { REDACTED } from '../../../../core/secrets/redaction.ts';
+import { REDACTED } from '../../../../core/values/hidden.ts';
 import { sha256Hex } from '../../../../core/values/value.ts';
 import type { WriteOperation } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';

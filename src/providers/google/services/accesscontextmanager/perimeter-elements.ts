@@ -3,9 +3,9 @@
 import { advice, infra, SOME_URN } from '../../../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { textsIn, valueAt } from '../../../../core/paths.ts';
-import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import type { ChangeContext, Declaration, Observation } from '../../../../core/steps/resource.ts';
 import { inlineValue } from '../../../../core/text/inline-value.ts';
+import { REDACTED } from '../../../../core/values/hidden.ts';
 import {
   displayObject,
   isKnown,

@@ -3,6 +3,7 @@ import type { Conventions } from '../../tables/conventions.ts';
 const FORMATS = ['docker', 'go', 'maven', 'npm', 'python'];
 
 export const conventions: Conventions = {
+  keepsNames: true,
   otherNames: [
     [
       /^projects\/([^/]+)\/locations\/([^/]+)\/repositories\/([^/]+)$/,

@@ -1,9 +1,9 @@
 import { diagnostic } from '../../../../core/diagnostics.ts';
 import { undeclaredValues } from '../../../../core/secrets/named-values.ts';
-import { OTHER_SECRET, REDACTED } from '../../../../core/secrets/redaction.ts';
 import { isSecretLeaf } from '../../../../core/secrets/secret-places.ts';
 import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import type { ChangeContext, Observation } from '../../../../core/steps/resource.ts';
+import { OTHER_SECRET, REDACTED } from '../../../../core/values/hidden.ts';
 import {
   displayObject,
   type Json,

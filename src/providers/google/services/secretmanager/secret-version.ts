@@ -2,9 +2,9 @@ import { randomInt } from 'node:crypto';
 import { type Advice, advice, infra, onRealCloud, SOME_URN } from '../../../../core/advice.ts';
 import type { InputEdit, Unsent } from '../../../../core/changes/edits.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import type { ChangeContext, Observation } from '../../../../core/steps/resource.ts';
+import { REDACTED } from '../../../../core/values/hidden.ts';
 import {
   display,
   displayObject,

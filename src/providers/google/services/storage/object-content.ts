@@ -4,7 +4,6 @@ import type { Change } from '../../../../core/changes/change.ts';
 import { diffFields, withDiff } from '../../../../core/changes/diff.ts';
 import { type InputEdit, LEFT_AS_IT_IS } from '../../../../core/changes/edits.ts';
 import { diagnostic } from '../../../../core/diagnostics.ts';
-import { OTHER_SECRET, REDACTED } from '../../../../core/secrets/redaction.ts';
 import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import type {
   ChangeContext,
@@ -13,6 +12,7 @@ import type {
   Observation,
   PresentObservation,
 } from '../../../../core/steps/resource.ts';
+import { OTHER_SECRET, REDACTED } from '../../../../core/values/hidden.ts';
 import {
   displayObject,
   isJsonObject,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { REDACTED } from '../../../../../src/core/secrets/redaction.ts';
 import { Secret } from '../../../../../src/core/secrets/secret.ts';
 import { DEFAULT_POLL, type Step } from '../../../../../src/core/steps/step.ts';
+import { REDACTED } from '../../../../../src/core/values/hidden.ts';
 import {
   apply,
   type Cloud,
