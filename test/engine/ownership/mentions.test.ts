@@ -13,6 +13,8 @@ it.each([
   [encodeURIComponent(`?t=/${TOPIC}`), [TOPIC]],
   [JSON.stringify({ as: EMAIL, peer: '10.0.0.0:80' }), [EMAIL, '10.0.0.0']],
   ['10.0.0.0/32', ['10.0.0.0']],
+  ['https://10.0.0.0.nip.io', ['10.0.0.0']],
+  ['app.10-0-0-0.sslip.io', ['10.0.0.0']],
   ['cp gs://files/a.txt .', ['gs://files']],
 ])('finds the names in %s', (text, names) => {
   expect(index.mentionedIn({ args: [text] })).toEqual(names);
@@ -29,4 +31,9 @@ it('passes over descriptions and labels at any depth', () => {
     template: { userLabels: { a: TOPIC }, rules: [{ description: TOPIC, as: EMAIL }] },
   };
   expect(index.mentionedIn(withoutProse(values))).toEqual([EMAIL]);
+});
+
+it('takes no variable for a description, whatever its name', () => {
+  const values = { userEnvVars: { title: TOPIC }, serviceConfig: { environmentVariables: { description: EMAIL } } };
+  expect(index.mentionedIn(withoutProse(values))).toEqual([TOPIC, EMAIL]);
 });
