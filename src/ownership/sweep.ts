@@ -45,11 +45,24 @@ export class Sweep {
       if (goingAlong.has(ownership.keyOf(resource.urn))) continue;
       const held = usesOfKeeper(graph, keeper).filter((use) => this.#holds(keeper, use, guarded));
       this.#marks.keepNeeded(
-        held.map(({ key }) => key),
+        [...held.map(({ key }) => key), ...this.#waysInto(held, resource)],
         name,
         keeper.standing === 'kept' ? undefined : resource,
       );
     }
+  }
+
+  /** A resource that stays only for its user is of no use to that user without its public grants. */
+  #waysInto(held: readonly Use[], user: User): readonly ResourceKey[] {
+    const { ownership, graph } = this.#deletion;
+    if (ownership.hasTrait(user, 'isGrant')) return [];
+    return held.flatMap(({ key, sort }) => {
+      const used = this.#candidates.get(key);
+      const staysForUser = (this.#marks.reasons.get(key)?.kind ?? 'needed') === 'needed';
+      return used !== undefined && staysForUser && STATED.includes(sort)
+        ? graph.usedBy(used.owned, ['public grant'])
+        : [];
+    });
   }
 
   #kept(): readonly Keeper[] {
@@ -75,7 +88,8 @@ export class Sweep {
     if (standing === 'kept') return true;
     if (standing === 'logged' && this.#isWaived(resource, sort, candidate, guarded)) return false;
     if (sort === 'upkeep') return !waives(way, 'upkeepOfDeclared');
-    const isIndirect = sort === 'parts' || this.#deletion.ownership.hasTrait(candidate.owned, 'isGrant');
+    const isIndirect =
+      sort === 'parts' || sort === 'access' || this.#deletion.ownership.hasTrait(candidate.owned, 'isGrant');
     return isIndirect && sort !== 'result' ? this.#belongsToKept(candidate) : true;
   }
 

@@ -1,14 +1,26 @@
 // The one graph that says who uses what, over all resources of all stacks in the log. Its indexes and edges are made
 // on first use, so a plan that removes nothing pays nothing.
 import { isIP } from 'node:net';
+import type { FieldGrant } from '../core/changes/field-dangers.ts';
 import { append } from '../core/graph.ts';
 import type { Owned } from '../core/log/fold.ts';
+import { runningAs } from '../core/log/former-accounts.ts';
 import type { StackRow } from '../core/log/stack-rows.ts';
 import { textsIn } from '../core/paths.ts';
 import type { LiveState, NeedSort, Needs } from '../core/steps/catalogue.ts';
 import type { Identified, Observation, PresentObservation } from '../core/steps/resource.ts';
-import { display, isJsonObject, type JsonObject, lazily, objectOf, omit, once } from '../core/values/value.ts';
+import {
+  display,
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  lazily,
+  objectOf,
+  omit,
+  once,
+} from '../core/values/value.ts';
 import { Containment, referencesAmong } from './containment.ts';
+import { enclosing } from './enclosing.ts';
 import type { Ownership, Placed, ResourceKey } from './identity.ts';
 import { NameIndex, withoutProse } from './mentions.ts';
 
@@ -33,6 +45,10 @@ export type UseSort =
   | 'dependency'
   /** Its older data is encrypted with the other. */
   | 'former key'
+  /** The other is a grant of an account that it ran as before an update. */
+  | 'former account'
+  /** The other is a grant that opens it to everybody. */
+  | 'public grant'
   | NeedSort;
 
 /** The user itself says that it uses the other. */
@@ -54,10 +70,13 @@ export interface Use {
   readonly sort: UseSort;
 }
 
-type Resource = Placed & Identified & LiveState & Pick<Owned, 'creationMark'>;
+type Resource = Placed & Identified & LiveState & Pick<Owned, 'creationMark' | 'memory'>;
 
 /** The fields in which a resource names itself. Another resource may have the same name, in another service or later. */
-const OWN_NAMES = ['name', 'parent', 'selfLink', 'id', 'address'];
+const OWN_NAMES = ['name', 'parent', 'selfLink', 'id'];
+
+/** The sorts whose edges are found only among the candidates. */
+const AMONG_CANDIDATES: readonly UseSort[] = [...ACTS_WITH, 'upkeep', 'dependency', 'former account', 'public grant'];
 
 const GRAPHS = new WeakMap<Ownership, UseGraph>();
 
@@ -78,6 +97,7 @@ export class UseGraph {
   #references = this.#indexReferences();
   #needs = this.#indexNeeds();
   #dependencies = this.#indexDependencies();
+  #publicGrants = this.#indexPublicGrants();
   readonly #edges = new Map<UseSort, Map<User, readonly ResourceKey[]>>();
 
   constructor(ownership: Ownership, stackRows: readonly StackRow[]) {
@@ -100,8 +120,9 @@ export class UseGraph {
       }
       this.#needs = this.#indexNeeds();
       this.#dependencies = this.#indexDependencies();
+      this.#publicGrants = this.#indexPublicGrants();
       this.#forget('parts');
-      if (known === undefined) this.#forget('access', 'pinned', 'revision', 'upkeep', 'dependency');
+      if (known === undefined) this.#forget(...AMONG_CANDIDATES);
     }
   }
 
@@ -141,6 +162,12 @@ export class UseGraph {
     );
   }
 
+  /** What a stack uses whose steps are not known: the source of each output that it was applied with. */
+  usedByStack(name: string): readonly ResourceKey[] {
+    const rows = this.#stackRows.filter(({ type, stack }) => type === 'stack.needs' && stack === name);
+    return rows.flatMap(({ resources }) => Object.values(resources).flat()).map((urn) => this.#ownership.keyOf(urn));
+  }
+
   /** The secret version that stores an account's key must not keep that key from being revoked. */
   #isCopyOfKey({ urn }: User, used: ResourceKey): boolean {
     const ownership = this.#ownership;
@@ -176,7 +203,7 @@ export class UseGraph {
       case 'reference':
         return this.#references()(user);
       case 'mention':
-        return this.#names().mentionedIn(omit(objectOf(user.lastDesired), OWN_NAMES));
+        return this.#names().mentionedIn(this.#withoutOwnNames(user, user.lastDesired));
       case 'live':
         return this.#namedLive(user);
       case 'result':
@@ -185,9 +212,21 @@ export class UseGraph {
         return keysOf(user.dependsOn).flatMap((key) => this.#dependencies().get(key) ?? []);
       case 'former key':
         return user.formerKeys && this.#ownership.holdsData(user) ? this.#names().mentionedIn(user.formerKeys) : [];
+      case 'former account':
+        return (user.memory?.former_accounts ?? []).flatMap((account) =>
+          this.#find({ ...user, lastDesired: runningAs(account, user.lastDesired) }, 'access'),
+        );
+      case 'public grant':
+        return this.#publicGrants().get(this.#ownership.keyOf(user.urn)) ?? [];
       default:
         return keysOf(this.#needs(user.provider)[sort]?.(user));
     }
+  }
+
+  #withoutOwnNames({ provider, resourceType }: User, values: Json): JsonObject {
+    const fields = omit(objectOf(values), OWN_NAMES);
+    const isOwnAddress = 'address' in fields && this.#ownership.catalogues.get(provider)?.hasLiveNames?.(resourceType);
+    return isOwnAddress ? omit(fields, ['address']) : fields;
   }
 
   #sourcesOf({ resultsOf = [], stack, lastDesired }: User): readonly string[] {
@@ -203,7 +242,7 @@ export class UseGraph {
   #namedLive(user: User): readonly ResourceKey[] {
     if (user.live === undefined) return [];
     const ownership = this.#ownership;
-    const values = withoutProse(omit(objectOf(user.live), OWN_NAMES));
+    const values = withoutProse(this.#withoutOwnNames(user, user.live));
     const asLive = { ...user, lastDesired: { ...objectOf(withoutProse(user.lastDesired)), ...objectOf(values) } };
     const contents = ownership.ownedAs(user.urn).flatMap(({ resourceId }) => ownership.deletedWith(resourceId ?? ''));
     const ofContents = new Set(contents.flatMap((inner) => this.usedBy(inner, ['reference', 'mention'])));
@@ -253,6 +292,21 @@ export class UseGraph {
     });
   }
 
+  /** Lists each candidate that is a grant to everybody under the resource that it opens. */
+  #indexPublicGrants() {
+    return lazily(() => {
+      const ownership = this.#ownership;
+      const index = new Map<ResourceKey, ResourceKey[]>();
+      for (const key of this.#candidates.keys())
+        for (const grant of ownership.resources.get(key) ?? []) {
+          if (!ownership.hasTrait(grant, 'isGrant') || publicGrantsIn(ownership.catalogues, grant).length === 0)
+            continue;
+          for (const { urn } of enclosing(ownership, grant).slice(0, 1)) append(index, ownership.keyOf(urn), key);
+        }
+      return index;
+    });
+  }
+
   readonly #names = lazily(() => {
     const index = new NameIndex<ResourceKey>();
     for (const owned of this.#ownership.model.owned.values()) this.#addNames(index, owned);
@@ -263,7 +317,10 @@ export class UseGraph {
   #addNames(index: NameIndex<ResourceKey>, resource: Resource): boolean {
     const ownership = this.#ownership;
     const idOf = (urn: string) => ownership.model.owned.get(urn)?.resourceId ?? null;
-    const names = ownership.catalogues.get(resource.provider)?.namesOf?.(resource, idOf) ?? [];
+    // Until a rotation has ended, the step's old keys are the same resource as its new one.
+    const olderKeys = resource.memory?.keys?.older.map((resourceId) => ({ ...resource, resourceId })) ?? [];
+    const catalogue = ownership.catalogues.get(resource.provider);
+    const names = [resource, ...olderKeys].flatMap((one) => catalogue?.namesOf?.(one, idOf) ?? []);
     return names.filter((name) => index.add(name, ownership.keyOf(resource.urn))).length > 0;
   }
 
@@ -288,6 +345,18 @@ export class UseGraph {
 function leadsTo({ urn, resourceId }: Owned, text: string): boolean {
   const tails = [urn, resourceId ?? urn].map((name) => name.split(/[/:]/).at(-1) ?? name);
   return isIP(text) !== 0 || tails.some((tail) => tail !== '' && text.includes(tail));
+}
+
+export function userName({ urn, stack }: User, address = urn): string {
+  return address === urn ? `${urn} (stack ${stack})` : `${address} (${urn})`;
+}
+
+export function publicGrantsIn(
+  catalogues: Ownership['catalogues'],
+  { provider, resourceType, lastDesired }: Owned,
+): readonly FieldGrant[] {
+  const grants = catalogues.get(provider)?.grantsIn(resourceType, objectOf(lastDesired)) ?? [];
+  return grants.filter(({ isPublic }) => isPublic);
 }
 
 /** All that a read shows of a resource, including the values that a plan hides. Never print it. */

@@ -120,6 +120,8 @@ export type FieldMemory = {
   readonly last_version?: number;
   /** After a failed deployment: the values of the last good one, which still serves. Releases up to 0.6.0 lack it. */
   readonly serving?: Json;
+  /** The accounts that an update has moved the resource away from. Releases up to 0.6.0 lack it. */
+  readonly former_accounts?: readonly string[];
 };
 
 /** A declared empty value that the cloud has, and whether its responses show it. */

@@ -1,9 +1,10 @@
 // An old key works for its users until their own updates give them the new key. So it is deleted only after them.
 
 import { blockedBy, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
-import { stackName } from '../../core/log/fold.ts';
+import { type Owned, stackName } from '../../core/log/fold.ts';
 import { isKnown } from '../../core/values/value.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
+import { useGraph, userName } from '../../ownership/uses.ts';
 import type { PlanContext } from '../context.ts';
 import type { LinkedDeclarer } from '../declarations.ts';
 import { awaiting, fullStepName, type PreparedStep } from '../prepare/link.ts';
@@ -38,12 +39,12 @@ export async function orderOldKeys(context: PlanContext, run: StepRun): Promise<
 }
 
 export function notUpdated(users: readonly string[]): string {
-  return `${shortList(users)} may still use it, and this run does not give ${users.length === 1 ? 'that step' : 'those steps'} the new key`;
+  return `${shortList(users)} may still use it, and this run does not give ${users.length === 1 ? 'that user' : 'those users'} the new key`;
 }
 
 export function oldKeysStay(keys: readonly string[], reason: string): Diagnostic {
   const hint =
-    "Apply the whole playbook again, and skip none of the key's users. That deletes the old key once they have the new one.";
+    "Apply the key's users, in whichever stack they are, and this step again. That deletes the old key once they have the new one.";
   return diagnostic('KEY_STAYS', `The old key ${shortList(keys)} stays, because ${reason}.`, { hint });
 }
 
@@ -110,19 +111,59 @@ async function findUsers(context: PlanContext, keys: readonly PreparedStep[], is
     return isCurrent ? [] : [user.step.address];
   };
   const times = keys.flatMap((key) => marks?.get(resources.ownedOf(key)?.urn ?? '')?.decidedAt ?? []);
+  const skipped = skippedUsers(context, carriers);
+  const known = [...carriers, ...users.map(({ step }) => step.address)];
+  const others = otherUsers(context, keys, isNew, known).filter(({ user }) => !skipped.has(user.urn));
+  const written = [...users, ...others.flatMap(({ item }) => item ?? [])].filter(isWritten);
+  const unwritten = others.filter(({ item }) => item === undefined || !isWritten(item));
   return {
     successors,
     recordedAt: times.length === 0 ? null : Math.max(...times),
-    awaited: users.filter(isWritten).map(({ step }) => step.address),
+    awaited: written.map(({ step }) => step.address),
     lagging: [
       ...(await Promise.all(users.filter((user) => !isWritten(user)).map(lags))).flat(),
-      ...skippedUsers(context, carriers),
+      ...skipped.values(),
+      ...unwritten.map(({ user }) => userName(user)),
     ],
   };
 }
 
-/** The steps that a condition skips, and whose resources took a result of a carrier. No read shows which key they have. */
-function skippedUsers(context: PlanContext, carriers: ReadonlySet<string>): readonly string[] {
+/**
+ * The users that only the graph shows, such as those of other stacks, unless they were applied since the `keys` were
+ * made. Each has its step, if the run has loaded one. `known` has the addresses of the steps that `usersOf` has found.
+ */
+function otherUsers(context: PlanContext, keys: readonly PreparedStep[], isNew: boolean, known: readonly string[]) {
+  const { prepared, ownership } = context;
+  if (keys.length === 0) return [];
+  const graph = useGraph(context);
+  const resources = new StepResources(ownership, prepared.declared);
+  const ensured = [...prepared.declared.values()].filter(({ spec }) => spec.kind === 'ensure');
+  const steps = new Map(ensured.map((item) => [resources.ownedOf(item)?.urn, item]));
+  const loggedAt = (address: string) => {
+    const item = prepared.declared.get(address);
+    return (item && resources.ownedOf(item)) ?? [];
+  };
+  const own = keys.flatMap(({ step }) => loggedAt(step.address));
+  const copies = keys.flatMap(({ declaration }) => declaration.storedBy ?? []).flatMap(loggedAt);
+  const uses = (user: Owned, sort: 'result' | 'mention', used: readonly Owned[]) =>
+    used.some(({ urn }) => graph.usedBy(user, [sort]).includes(ownership.keyOf(urn)));
+  const isBehind = (user: Owned) =>
+    isNew ||
+    own.length < keys.length ||
+    user.memory?.serving !== undefined ||
+    own.some((key) => Number(key.lastExecutionId) > Number(user.lastExecutionId));
+  return [...ownership.model.owned.values()]
+    .filter((user) => uses(user, 'result', [...own, ...copies]) || uses(user, 'mention', own))
+    .filter((user) => !ownership.hasTrait(user, 'isGrant') && isBehind(user))
+    .map((user) => ({ user, item: steps.get(user.urn) }))
+    .filter(({ item }) => item === undefined || !known.includes(item.step.address));
+}
+
+/**
+ * By URN, the steps that a condition skips, and whose resources took a result of a carrier. No read shows which key they
+ * have, and a fact of release 0.6.0 does not show the graph whose results it has.
+ */
+function skippedUsers(context: PlanContext, carriers: ReadonlySet<string>): ReadonlyMap<string | null, string> {
   const { prepared, ownership } = context;
   const isUser = ({ step, item: { spec }, urn }: LinkedDeclarer) =>
     !prepared.declared.has(step.address) &&
@@ -130,8 +171,6 @@ function skippedUsers(context: PlanContext, carriers: ReadonlySet<string>): read
     spec.isGrant !== true &&
     step.dependsOn.some((address) => carriers.has(address)) &&
     ownership.entryOf(urn ?? '') !== null;
-  return stackOf(context)
-    .given()
-    .declarers.filter(isUser)
-    .map(({ step }) => step.address);
+  const { declarers } = stackOf(context).given();
+  return new Map(declarers.filter(isUser).map(({ urn, step }) => [urn, step.address]));
 }

@@ -63,7 +63,9 @@ async function ofUnselected(context: Planning, item: PreparedStep, owned: Owned 
   if (recorded === null || !mayUseCandidate(context, recorded)) return [declared];
   const { desired, seen } = await readAsDeclared(context, address);
   const lag = isOutdated(item, desired, owned, seen) ? phrase('update_unselected') : null;
-  const resolved = { ...declared, resource: { ...resource, lastDesired: displayObject(desired) } };
+  // An outdated resource has its live values as it is now.
+  const live = lag === null && seen.kind === 'present' ? item.catalogue.liveValues?.(seen, 'before') : undefined;
+  const resolved = { ...declared, resource: { ...resource, lastDesired: displayObject(desired), live } };
   return [resolved, ...asItIsNow(context, item, { owned, desired, seen, lag })];
 }
 

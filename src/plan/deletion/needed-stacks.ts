@@ -2,11 +2,10 @@
 import { advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import { compareText } from '../../core/graph.ts';
-import { claimsOn, stackName, stacksOf } from '../../core/log/fold.ts';
+import { claimsOn, stackName } from '../../core/log/fold.ts';
 import { isUnreadAddress } from '../../core/steps/needs.ts';
 import { phrase } from '../../core/steps/phrases.ts';
 import type { Publisher } from '../../core/steps/step.ts';
-import type { Dependant } from '../../ownership/deletion.ts';
 import { isTargeted } from '../../ownership/selection.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
 import type { Planning } from '../context.ts';
@@ -103,17 +102,4 @@ function whyNeeded(stack: string, users: readonly string[], own: ReadonlySet<str
       ? 'This plan keeps those resources, and says why. For a protected one, first apply protect: false.'
       : advice`Destroy ${outside} first: ${infra('destroy', '--stack', outside)}`;
   return diagnostic('STACK_NEEDED', `Stack ${stack} is needed by ${who} resources.`, { hint });
-}
-
-/** A deferred stack's steps are not known, so it may use the source of any output that it was applied with. */
-export function deferredUsers({ ownership, stackRows, prepared }: Planning): readonly Dependant[] {
-  const { deferred = [] } = prepared.playbook;
-  const owners = deferred.length === 0 ? [] : stacksOf(ownership.model);
-  const isDeferred = (stack: string) => owners.includes(stack) && deferred.some((one) => one.stack === stack);
-  return stackRows
-    .filter(({ type, stack }) => type === 'stack.needs' && isDeferred(stack))
-    .map(({ stack, resources }) => ({
-      name: phrase('user_deferred', stack),
-      needs: Object.values(resources).flatMap((urns) => urns.map((urn) => ownership.keyOf(urn))),
-    }));
 }

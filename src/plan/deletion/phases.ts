@@ -2,19 +2,18 @@
 // steps, and apply/phases.ts lets them go. The writes of a later environment wait for phase one in the same way.
 
 import { advice, type Hint, infra, PLAYBOOK } from '../../core/advice.ts';
-import { blockedBy, type Diagnostic, failure } from '../../core/diagnostics.ts';
+import { blockedBy, type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
 import { hasPendingWrite, isPending } from '../../core/documents/plan.ts';
 import { append, closureOf, type Edges, groupBy, reversed } from '../../core/graph.ts';
 import { stackName } from '../../core/log/fold.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { phrase } from '../../core/steps/phrases.ts';
 import { displayObject, lazily, once } from '../../core/values/value.ts';
-import type { ResourceKey } from '../../ownership/identity.ts';
-import { STATED, type User } from '../../ownership/uses.ts';
+import type { User } from '../../ownership/uses.ts';
 import type { Planning } from '../context.ts';
 import { blockersOf } from '../decide/blocked-dependants.ts';
 import type { RemovalHold } from '../decide/decide.ts';
-import { graphOf, isByAuthority, type PreparedStep } from '../prepare/link.ts';
+import { fullStepName, graphOf, isByAuthority, type PreparedStep } from '../prepare/link.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 import { pruneAlone } from './delete-first.ts';
@@ -29,9 +28,10 @@ export function awaitPhaseOne(context: Planning, runs: readonly StepRun[]): Read
   const holds = new Map<StepRun, RemovalHold>();
   const steps = runs.filter(mustSucceed);
   if (steps.length === 0) return holds;
-  const waiting = phaseTwo(context, runs);
+  const { waiting, revocations } = splitDeletes(context, runs);
   // A step without a write may depend on a delete, and so can't come before it.
   const later = stepsAfter(waiting, runs);
+  for (const run of revocations) run.item = goingRegardlessOf(later, run.item);
   const wayPast = waysPast(context.prepared, runs);
   for (const [stack, removals] of groupBy(waiting, (run) => run.stack)) {
     const own = steps.filter(isOfPhaseOne(context.prepared, stack));
@@ -110,15 +110,25 @@ function isOfPhaseOne({ playbook: { dependants = [] }, options }: Prepared, stac
   return ({ item: { step } }: StepRun) => stacks.has(step.selectedStack ?? stackName(step.stack ?? options.stack));
 }
 
-function phaseTwo(context: Planning, runs: readonly StepRun[]): readonly StepRun[] {
+/** The deletes of phase two, and the revocations that wait for no phase. A delete that a write needs is in neither. */
+function splitDeletes(context: Planning, runs: readonly StepRun[]) {
   const early = neededByWrites(runs);
   const deletes = runs.filter((run) => sendsDelete(run) && !early.has(run.address));
-  const inUse = accessInUse(
-    context,
-    runs,
-    deletes.filter(({ item }) => isAccess(item)),
-  );
-  return deletes.filter((run) => !isAccess(run.item) || inUse.has(run));
+  const inUse = accessInUse(context, runs, deletes);
+  const waits = (run: StepRun) => !isAccess(run.item) || inUse.has(run);
+  return { waiting: deletes.filter(waits), revocations: deletes.filter((run) => !waits(run)) };
+}
+
+/**
+ * The log orders a revocation after the deletes of whatever depended on it, such as the secret version of a key. It
+ * keeps that order, but goes even if those are not sent.
+ */
+function goingRegardlessOf(later: ReadonlySet<string>, item: PreparedStep): PreparedStep {
+  const loose = item.soft?.filter((address) => later.has(address)) ?? [];
+  if (loose.length === 0) return item;
+  const without = (addresses: readonly string[] = []) => addresses.filter((address) => !loose.includes(address));
+  const after = [...without(item.after), ...loose].sort();
+  return { ...item, dependsOn: without(item.dependsOn), soft: without(item.soft), after };
 }
 
 /** Whether the step's resource is a grant, a membership or an account's key. */
@@ -127,30 +137,47 @@ export function isAccess({ catalogue, spec }: PreparedStep): boolean {
   return Boolean(isGrant || isMembership || isKey);
 }
 
-/** The `revocations` of a key with users, and of the grants of an account that a resource runs as, before or after. */
-function accessInUse(
-  context: Planning,
-  runs: readonly StepRun[],
-  revocations: readonly StepRun[],
-): ReadonlySet<StepRun> {
-  if (revocations.length === 0) return new Set();
-  const removals = new PlannedRemovals(context, revocations);
-  const { graph } = removals;
+/**
+ * The revocations among `deletes` that a resource may still need: a key with users, the grants of an account that a
+ * resource runs as, before or after, and the public grants of a resource that is deleted itself.
+ */
+function accessInUse(context: Planning, runs: readonly StepRun[], deletes: readonly StepRun[]): ReadonlySet<StepRun> {
+  if (!deletes.some(({ item }) => isAccess(item))) return new Set();
+  const { ownership } = context;
+  const removals = new PlannedRemovals(context, deletes);
   const ensured = runs.filter(({ kind }) => kind === 'ensure');
-  const users = [...context.ownership.model.owned.values(), ...ensured.map(asDeclaredAndRead)];
-  // In a retry, no fact shows any more which account an unready resource is moving away from. So it may be any.
-  const typeOf = (key: ResourceKey) => context.ownership.resources.get(key)?.[0]?.resourceType;
-  const unready = ensured.filter(({ diagnostics }) => diagnostics.some(({ code }) => code === 'NOT_READY'));
-  const typesInUse = new Set(unready.flatMap((run) => graph.usedBy(asDeclaredAndRead(run), STATED).map(typeOf)));
-  const mayBeLeft = (run: StepRun) => graph.membersOf(resourceOfStep(run)).some((key) => typesInUse.has(typeOf(key)));
+  const users = [...ownership.model.owned.values(), ...ensured.map(asDeclaredAndRead)];
+  const uses = users.flatMap((user) => removals.graph.usesOf(user));
+  const used = new Set(removals.among(uses).map(({ address }) => address));
+  // Whoever reads the secret version that stores a key has that key.
+  const hasUsers = ({ item, keyUsers }: StepRun) =>
+    keyUsers?.awaited.length || item.dependsOn.some((copy) => used.has(copy));
   return new Set([
-    ...users.flatMap((user) => removals.usedBy(user, ['access', 'revision', 'mention'])),
-    ...revocations.filter((run) => run.keyUsers?.awaited.length || mayBeLeft(run)),
+    ...removals.among(uses.filter(({ sort }) => sort === 'access' || sort === 'revision' || sort === 'mention')),
+    ...ensured.filter(isUnready).flatMap((run) => removals.usedBy(resourceOfStep(run), ['former account'])),
+    ...deletes.flatMap((run) => removals.usedBy(resourceOfStep(run), ['public grant'])),
+    ...deletes.filter((run) => ownership.hasTrait(run.item.spec, 'isKey') && hasUsers(run)),
   ]);
+}
+
+function isUnready({ diagnostics }: StepRun): boolean {
+  return diagnostics.some(({ code }) => code === 'NOT_READY');
 }
 
 function asDeclaredAndRead({ item, urn, address, desired, live }: StepRun): User {
   return { ...item.spec, urn: urn ?? address, lastDesired: displayObject(desired), live: live?.resource };
+}
+
+/** A step that only reports delays no removal, so the resource that it declared before goes with a warning. */
+export function warnOfUnreadySuccessors(runs: readonly StepRun[]): void {
+  const passedOver = runs.filter((run) => run.kind === 'ensure' && !mustSucceed(run) && isUnready(run));
+  const successors = new Map(passedOver.map((run) => [fullStepName(run.item), run]));
+  for (const run of runs.filter((one) => one.item.isPruned && sendsDelete(one))) {
+    const successor = successors.get(fullStepName(run.item));
+    if (successor?.item.spec.resourceType !== run.item.spec.resourceType) continue;
+    const detail = `It is deleted although its successor ${successor.address} is not ready, because that step is held.`;
+    run.note(diagnostic('SUCCESSOR_NOT_READY', detail, { hint: 'To keep it, declare it in a step of its own.' }));
+  }
 }
 
 /** The addresses of these steps, and of all that run after one of them. */

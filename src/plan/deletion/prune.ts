@@ -2,7 +2,7 @@ import { advice } from '../../core/advice.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite, isHeldChange } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
-import type { Owned } from '../../core/log/fold.ts';
+import { type Owned, stacksOf } from '../../core/log/fold.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { reasonPhrase } from '../../core/steps/hold.ts';
 import { type Phrase, phrase } from '../../core/steps/phrases.ts';
@@ -21,7 +21,6 @@ import { isConverging, type Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 import { declaredUsers } from './declared-users.ts';
 import { pruneAlone } from './delete-first.ts';
-import { deferredUsers } from './needed-stacks.ts';
 import { uniqueName } from './obstacles.ts';
 import { isAccess } from './phases.ts';
 import { enterCandidates, type Outcome, planDeletions, verdictOf } from './plan-deletions.ts';
@@ -130,13 +129,18 @@ async function stayingBeside(
   // An outdated resource may name any candidate by an address that only a read shows, such as a database's.
   if (keepers.some(({ standing }) => standing === 'outdated'))
     await Promise.all(selected.map(async (owned) => useGraph(context).addRead(owned, await read(owned))));
+  const { deferred = [] } = context.prepared.playbook;
+  const owning = deferred.filter(({ stack }) => stacksOf(context.ownership.model).includes(stack));
   return {
     declared: planned.flatMap(placeAfterApply),
     excluded: all.filter((owned) => !pruned.has(owned)),
     whyExcluded: 'user_not_pruned',
     updated: new Set(planned.filter((run) => run.change === 'update' && run.held === null).map(({ urn }) => urn)),
     keepers,
-    users: deferredUsers(context),
+    users: owning.map(({ stack }) => ({
+      name: phrase('user_deferred', stack),
+      needs: useGraph(context).usedByStack(stack),
+    })),
   };
 }
 

@@ -10,7 +10,7 @@ import { once } from '../../core/values/value.ts';
 import { contentsAtAnyDepth } from '../../ownership/containment.ts';
 import type { Keeper } from '../../ownership/deletion.ts';
 import { usesOfKeeper, withRestOfLog } from '../../ownership/sweep.ts';
-import { ACTS_WITH, RUNS_ON, type Use, type User, type UseSort, useGraph } from '../../ownership/uses.ts';
+import { ACTS_WITH, RUNS_ON, type Use, type User, type UseSort, useGraph, userName } from '../../ownership/uses.ts';
 import type { Planning } from '../context.ts';
 import type { RemovalHold, Revision } from '../decide/decide.ts';
 import { graphOf, isByAuthority } from '../prepare/link.ts';
@@ -18,6 +18,7 @@ import { isConverging, prunesUndeclared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 import { declaredUsers } from './declared-users.ts';
 import { changedUsers, neededByWrites } from './ended-uses.ts';
+import { isAccess } from './phases.ts';
 import { PlannedRemovals, removesResource, resourceOfStep, sendsDelete } from './planned-removals.ts';
 import { recordedBy } from './undeclared.ts';
 
@@ -82,7 +83,7 @@ export async function neededGrants(context: Planning, runs: readonly StepRun[], 
     const uses = usesOfKeeper(removals.graph, keeper).filter(({ sort }) => ACTS_WITH.includes(sort));
     for (const run of removals.among(uses)) {
       const isOfDropped = removals.graph.membersOf(resourceOfStep(run)).some((key) => dropped.has(key));
-      const hint = advice`${endOfUse(context, resource)} To revoke the role at once, use a delete step.`;
+      const hint = advice`${endOfUse(context, resource)} In an emergency, revoke the role by hand.`;
       if (isOfDropped || isLeftBehind(run)) holds.set(run, { why: phrase('needed_by', name), hint });
     }
   }
@@ -99,8 +100,14 @@ export function endOfUse({ ports, prepared, ownership }: Planning, { urn, stack 
     return advice`${edit}: \`${infra('plan', PLAYBOOK, ...prunes)}\`.`;
   }
   const refresh = author.resultsOf === undefined ? '' : ' Apply it even if the plan has no changes.';
-  if (!ports.otherPlaybooks?.listsStack(author.stack)) return `${edit} in stack ${author.stack}.${refresh}`;
-  return advice`${edit}: \`${infra('plan', '--stack', author.stack)}\`.${refresh}`;
+  const isListed = ports.otherPlaybooks?.listsStack(author.stack);
+  const plan = isListed ? infra('plan', '--stack', author.stack) : planElsewhere(author.stack);
+  return advice`${edit}: \`${plan}\`.${refresh}`;
+}
+
+/** The command that plans a stack whose playbooks the run does not know. */
+export function planElsewhere(stack: string): Hint {
+  return infra('plan', { placeholder: '<its playbook>' }, '--stack', stack);
 }
 
 const LOSSES = {
@@ -144,10 +151,6 @@ export async function warnOfUsers(context: Planning, runs: readonly StepRun[]): 
       run.note(lossWarning(loss, names));
 }
 
-export function userName({ urn, stack }: User, address = urn): string {
-  return address === urn ? `${urn} (stack ${stack})` : `${address} (${urn})`;
-}
-
 export function lossWarning(loss: Loss, users: readonly string[]): Diagnostic {
   const { lead, hint } = LOSSES[loss];
   return diagnostic('IN_USE', `${lead}: ${users.join(', ')}.`, { severity: 'warning', hint, retryable: null });
@@ -155,7 +158,7 @@ export function lossWarning(loss: Loss, users: readonly string[]): Diagnostic {
 
 function lossOf({ item }: StepRun, sort: UseSort): Loss {
   if (sort === 'former key') return 'key';
-  return sort === 'access' && item.spec.isGrant ? 'access' : 'use';
+  return sort === 'access' && isAccess(item) ? 'access' : 'use';
 }
 
 function lostBy({ ownership, prepared }: Planning, removals: PlannedRemovals, keeper: Keeper) {

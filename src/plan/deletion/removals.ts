@@ -159,7 +159,8 @@ function hintToDelete({ kind, why, shield, user }: Reason, context: Planning, it
     const way = user
       ? endOfUse(context, user)
       : 'Change or prune the resource that needs it; with --target, name both.';
-    return advice`${way} To keep this resource unmanaged: ${infra('forget', step.address)}`;
+    const together = user && mentions(why, 'user_not_pruned') ? ' With --target, name both.' : '';
+    return advice`${way}${together} To keep this resource unmanaged: ${infra('forget', step.address)}`;
   }
   if (why.key === 'built_in_part' || (kind === 'found' && catalogue.lacksDelete?.(declaration) === true))
     return advice`The cloud has no way to delete it. To keep it unmanaged: ${infra('forget', step.address)}`;

@@ -1,5 +1,4 @@
 // Whoever removes a public site expects it to go offline. A protection keeps it, together with what opens it.
-import type { FieldGrant } from '../../core/changes/field-dangers.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
@@ -7,6 +6,7 @@ import { objectOf } from '../../core/values/value.ts';
 import type { Deletion } from '../../ownership/deletion.ts';
 import { enclosing } from '../../ownership/enclosing.ts';
 import type { Ownership } from '../../ownership/identity.ts';
+import { publicGrantsIn } from '../../ownership/uses.ts';
 
 /**
  * Warns of each grant or field that leaves a kept resource open to everybody, by the last applied values. `outcomes`
@@ -32,11 +32,6 @@ export function whatStaysPublic(
   return [...kept, ...grantsOnKept].flatMap((owned) =>
     isGrant(owned) ? openByGrant(catalogues, ownership, owned) : openByFields(catalogues, owned),
   );
-}
-
-function publicGrantsIn(catalogues: Catalogues, { provider, resourceType, lastDesired }: Owned): readonly FieldGrant[] {
-  const grants = catalogues.get(provider)?.grantsIn(resourceType, objectOf(lastDesired)) ?? [];
-  return grants.filter(({ isPublic }) => isPublic);
 }
 
 /** It advises a delete step, because that removes a grant for whatever reason the other ways keep it. */

@@ -1,5 +1,6 @@
 import type { ProviderFact } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
+import { formerAccountsOf } from '../../core/log/former-accounts.ts';
 import { hideLike } from '../../core/secrets/secret-places.ts';
 import { withoutProse } from '../../ownership/mentions.ts';
 import type { DecidedStep, DeclaredStep, StepRun } from '../step-run.ts';
@@ -53,6 +54,19 @@ export function withFormerSources(fact: ProviderFact, former: Owned | null): Pro
     ...(resultsOf && { results_of: [...new Set([...(fact.results_of ?? []), ...resultsOf])].sort() }),
     ...(serving !== undefined && { memory: { ...fact.memory, serving } }),
   };
+}
+
+/**
+ * Lets a retry know whose grants an unready resource may still need. A step with `until` carries the list on, because
+ * no fact says when that became true.
+ */
+export function withFormerAccounts(run: DecidedStep, fact: ProviderFact): ProviderFact {
+  const hasCondition = run.item.step.until !== undefined;
+  const former = hasCondition || run.change === 'update' ? newestEntry(run) : null;
+  if (former === null) return fact;
+  const earlier = hasCondition ? former.memory?.former_accounts : [];
+  const accounts = formerAccountsOf(fact.desired, former.lastDesired, earlier);
+  return accounts.length === 0 ? fact : { ...fact, memory: { ...fact.memory, former_accounts: accounts } };
 }
 
 /** After a failed deployment the fact has the new values, while the earlier revision serves with the former ones. */

@@ -34,7 +34,7 @@ import { offerFact } from './offer.ts';
 import { changesOwnRelease, hasOwnRelease, releasesFromLock } from './own-release.ts';
 import { withPendingRemovals } from './pending-removals.ts';
 import { recordedDependencies } from './recorded-dependencies.ts';
-import { resultSources, withFormerSources, withServingValues } from './result-sources.ts';
+import { resultSources, withFormerAccounts, withFormerSources, withServingValues } from './result-sources.ts';
 
 // Builds the facts that the log records for a step. apply/journal.ts adds the run's id and digest to them, and writes
 // them.
@@ -157,7 +157,7 @@ function originAfterWrite(run: DecidedStep): Origin | null {
 function withKeptBaseline(run: DecidedStep, fact: ProviderFact, written?: FindUndeclared): ProviderFact {
   if (run.kind === 'delete') return fact;
   if (run.change === 'create' || run.change === 'replace') return withFreshBaseline(fact, written);
-  return withCarriedBaseline(run, withoutRevert(run, fact), newestEntry(run), written);
+  return withCarriedBaseline(run, withFormerAccounts(run, withoutRevert(run, fact)), newestEntry(run), written);
 }
 
 /** A reverted field stays undeclared, although the provider has seen it as declared. */

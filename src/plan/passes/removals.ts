@@ -1,7 +1,7 @@
 // The passes that hold all removals of a plan to the two rules: removal comes last, and takes only what nothing uses.
 
 import { holdRemovals } from '../decide/decide.ts';
-import { awaitPhaseOne, withHeldDependants } from '../deletion/phases.ts';
+import { awaitPhaseOne, warnOfUnreadySuccessors, withHeldDependants } from '../deletion/phases.ts';
 import { sendsDelete } from '../deletion/planned-removals.ts';
 import { neededGrants, warnOfUsers } from '../deletion/remaining-users.ts';
 import type { PlanDraft } from '../draft.ts';
@@ -14,8 +14,9 @@ export async function keepNeededGrants({ context, runs, undeclared }: PlanDraft)
 }
 
 export function splitIntoPhases({ context, runs }: PlanDraft): void {
-  if (isConverging(context.prepared) && runs.some(sendsDelete))
-    holdRemovals(withHeldDependants(awaitPhaseOne(context, runs), runs));
+  if (!isConverging(context.prepared) || !runs.some(sendsDelete)) return;
+  holdRemovals(withHeldDependants(awaitPhaseOne(context, runs), runs));
+  warnOfUnreadySuccessors(runs);
 }
 
 export function nameRemainingUsers({ context, runs }: PlanDraft): Promise<void> {

@@ -14,6 +14,7 @@ import type { LiveResources } from '../../ownership/live-guards.ts';
 import type { UseGraph } from '../../ownership/uses.ts';
 import { refusedByLogGap } from '../../plan/deletion/log-gap.ts';
 import { type Outcome, planDeletions } from '../../plan/deletion/plan-deletions.ts';
+import { planElsewhere } from '../../plan/deletion/remaining-users.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { linkRemovals, type Removal } from '../../plan/prepare/delete-steps.ts';
 import { graphOf, type LinkRequest } from '../../plan/prepare/link.ts';
@@ -95,9 +96,8 @@ function howToRelease(urn: string, outcome: Outcome, stack: string | undefined):
   if (outcome.kind !== 'keep') return [];
   const { kind, why, hint, user } = outcome.reason;
   if (user !== undefined) {
-    const apply =
-      (user.stack ?? stack) === stack ? advice`: \`${infra('plan', PLAYBOOK)}\`` : ` in stack ${user.stack}`;
-    const way = advice`Point ${user.urn} elsewhere or remove it, and apply that${apply}. To keep this resource unmanaged: ${infra('forget', urn)}`;
+    const plan = user.stack === undefined || user.stack === stack ? infra('plan', PLAYBOOK) : planElsewhere(user.stack);
+    const way = advice`Point ${user.urn} elsewhere or remove it, and apply that: \`${plan}\`. To keep this resource unmanaged: ${infra('forget', urn)}`;
     return [
       diagnostic('IN_USE', `It stays: ${phraseText(why)}.`, { severity: 'warning', urn, hint: way, retryable: null }),
     ];

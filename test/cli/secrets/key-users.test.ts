@@ -14,6 +14,7 @@ import {
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
 import { openRealisticCloud } from '../../support/realistic-cloud.ts';
+import { Stacks } from '../../support/stacks.ts';
 import {
   cloudWith,
   declare as declareYandex,
@@ -100,6 +101,29 @@ describe("Google's old key", () => {
     declare(cloud, [...storedKey(2), user]);
     expectExit(await cloud.converge(), 0);
     await expectSettled(cloud);
+  });
+
+  it.each([
+    ['each stack alone', ['apply --stack app', 'apply --stack base']],
+    ['both stacks together', ['apply --all']],
+  ])("stays for another stack's user until that has the new key: %s", async (_, lines) => {
+    const stacks = new Stacks(await openProject());
+    const { cloud } = stacks;
+    const listed = 'base: { playbooks: [base.yaml] }, app: { playbooks: [app.yaml], needs: [base] }';
+    cloud.writeText('infra.yaml', `stacks: { ${listed} }\n`);
+    const outputs = { version: "v{{ steps.version.resource.name | split('/') | last }}" };
+    const labels = { version: '{{ needs.base.outputs.version }}' };
+    stacks.write([google('user', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/user`, labels })]);
+    stacks.write(storedKey(1), { outputs }, 'base.yaml');
+    for (const stack of ['base', 'app']) await stacks.confirm(`apply --stack ${stack}`);
+    stacks.write(storedKey(2), { outputs }, 'base.yaml');
+    for (const _ of [1, 2]) {
+      expect((await stacks.run('plan --stack base')).output).toMatch(/KEY_STAYS.*topics\/user \(stack app\)/);
+      await stacks.confirm('apply --stack base');
+      expect(liveKeys(cloud)).toHaveLength(2);
+    }
+    for (const line of lines) await stacks.confirm(line);
+    expect(liveKeys(cloud)).toEqual([keyInSecret(cloud)]);
   });
 
   it('is pruned only after the user of its successor, however often that fails', async () => {

@@ -1,4 +1,5 @@
 import { append } from '../../../core/graph.ts';
+import { textsIn } from '../../../core/paths.ts';
 import type { LiveState, NeedSort } from '../../../core/steps/catalogue.ts';
 import type { CreationMark } from '../../../core/steps/creation-mark.ts';
 import {
@@ -32,6 +33,7 @@ const NOT_NEEDS = ['name', 'parent', 'selfLink', ...CONVENTIONS.flatMap(({ userF
 const ADDRESS_FIELDS = ['address', ...CONVENTIONS.flatMap(({ addressFields = [] }) => addressFields), 'host', 'uri'];
 const IDENTITY_FIELD = /service_?account|identity/i;
 const ACCOUNT = /[\w.-]+@[\w.-]+\.gserviceaccount\.com/g;
+const DEFAULT_ACCOUNT = /^\d+-compute@developer\.gserviceaccount\.com$/;
 const SERVICE_AGENT = /^service-|@(cloudservices|gcp-sa-[\w.-]+)\./;
 const LOCATION = /^(projects|folders|organizations)\/[^/]+(\/global|\/(locations|regions|zones)\/[^/]+)?$/;
 const IP_ADDRESS = /\b\d{1,3}(?:\.\d{1,3}){3}\b/;
@@ -44,13 +46,17 @@ type FindNeeds = (user: Known) => readonly Known[];
 export function needsIndex(candidates: readonly Known[]): Record<Exclude<NeedSort, 'upkeep'>, FindNeeds> {
   const isGrant = ({ resource }: Known) => resource?.traits?.isGrant === true;
   const inNamed = (view: Known) => namesIn(view).map((name) => `in ${name}`);
-  const asAccounts = (view: Known) => accountsOf(view).map((email) => `as ${email}`);
+  const asAccounts = (view: Known, user: Known) => [
+    ...accountsOf(view).map((email) => `as ${email}`),
+    ...(runsAsDefault(user) ? [`as default of ${projectOf(user)}`] : []),
+  ];
   const atAddresses = ({ live, desired }: Known) =>
     live === undefined ? [] : addressesIn(desired).map((one) => `at ${one}`);
   return {
-    access: byKeys(candidates.filter(isGrant), (view) => [...asAccounts(view), ...inNamed(view)]),
+    access: byKeys(candidates, accessKeysOf, (view, user) => [...asAccounts(view, user), ...inNamed(view)]),
     parts: byKeys(
       candidates.filter((one) => !isGrant(one)),
+      partKeysOf,
       (view) => [...inNamed(view), ...atAddresses(view)],
     ),
     pinned: (user) => (pinsRevision(user) ? candidates.filter((one) => pinnedMayNeed(user, one)) : []),
@@ -59,13 +65,17 @@ export function needsIndex(candidates: readonly Known[]): Record<Exclude<NeedSor
   };
 }
 
-function byKeys(candidates: readonly Known[], wantedBy: (view: Known) => readonly string[]): FindNeeds {
+function byKeys(
+  candidates: readonly Known[],
+  keysOf: (candidate: Known) => readonly string[],
+  wantedBy: (view: Known, user: Known) => readonly string[],
+): FindNeeds {
   const index = new Map<string, Known[]>();
   for (const candidate of candidates) for (const key of keysOf(candidate)) append(index, key, candidate);
   return (user) => {
     if (index.size === 0 || user.resource?.order.stage !== 'resource') return [];
     const views = user.live === undefined ? [user] : [user, asLive(user)];
-    return views.flatMap(wantedBy).flatMap((key) => index.get(key) ?? []);
+    return views.flatMap((view) => wantedBy(view, user)).flatMap((key) => index.get(key) ?? []);
   };
 }
 
@@ -80,16 +90,22 @@ export function isRollingOut(live: Json): boolean {
   return CONVENTIONS.some((api) => api.isRollingOut?.(fields));
 }
 
-/** A candidate is found by the account that it grants to, by the resource that it is inside, or by its address. */
-function keysOf(candidate: Known): readonly string[] {
-  const { resource, desired, urn, live } = candidate;
-  if (resource?.traits?.isGrant) {
-    const email = memberAccount(candidate);
-    const holder = splitFullName(textAt(desired, 'resource'))?.name;
-    if (email === null) return [];
-    // A service agent acts for the resources that use the grant's resource: it reads their key, or joins their subnet.
-    return [`as ${email}`, ...(holder !== undefined && SERVICE_AGENT.test(email) ? [`in ${holder}`] : [])];
-  }
+/** A grant or a membership is found by the account that it is for. */
+function accessKeysOf(candidate: Known): readonly string[] {
+  const { resource, desired } = candidate;
+  const joined = resource?.membershipOf?.(desired).member;
+  if (typeof joined === 'string') return [`as ${joined.toLowerCase()}`];
+  const email = resource?.traits?.isGrant ? memberAccount(candidate) : null;
+  if (email === null) return [];
+  // The email has only the project's number, so the grant's own project stands in for the account's.
+  if (DEFAULT_ACCOUNT.test(email)) return [`as ${email}`, `as default of ${projectOf(candidate)}`];
+  const holder = splitFullName(textAt(desired, 'resource'))?.name;
+  // A service agent acts for the resources that use the grant's resource: it reads their key, or joins their subnet.
+  return [`as ${email}`, ...(holder !== undefined && SERVICE_AGENT.test(email) ? [`in ${holder}`] : [])];
+}
+
+/** A part is found by the resource that it is inside, or by its address. */
+function partKeysOf({ resource, desired, urn, live }: Known): readonly string[] {
   const containers =
     resource?.containers(urn, desired).filter((name) => !LOCATION.test(name) && !name.startsWith(PROJECT_URN)) ?? [];
   const addresses = addressesIn(ADDRESS_FIELDS.map((key) => objectOf(live)[key] ?? null));
@@ -116,13 +132,20 @@ function namesIn({ resource, desired }: Known): readonly string[] {
 
 /** The accounts that a resource acts as. One that an access list names is not among them. */
 function accountsOf({ desired }: Known): readonly string[] {
-  const inIdentityFields = (value: Json): readonly string[] => {
-    if (!isJsonObject(value)) return listOf(value).flatMap(inIdentityFields);
-    return Object.entries(value).flatMap(([key, inner]) =>
-      IDENTITY_FIELD.test(key) ? (JSON.stringify(inner).toLowerCase().match(ACCOUNT) ?? []) : inIdentityFields(inner),
-    );
-  };
-  return inIdentityFields(desired);
+  return identitiesIn(desired).flatMap((text) => text.toLowerCase().match(ACCOUNT) ?? []);
+}
+
+/** A machine asks for Compute's default account by that word. A service or function gets it if it names no other. */
+function runsAsDefault({ resource, desired, live = null }: Known): boolean {
+  const named = [desired, live].flatMap(identitiesIn);
+  return named.includes('default') || (resource?.order.revisions !== undefined && named.every((text) => text === ''));
+}
+
+function identitiesIn(value: Json): readonly string[] {
+  if (!isJsonObject(value)) return listOf(value).flatMap(identitiesIn);
+  return Object.entries(value).flatMap(([key, inner]) =>
+    IDENTITY_FIELD.test(key) ? textsIn(inner) : identitiesIn(inner),
+  );
 }
 
 function addressesIn(value: Json): readonly string[] {

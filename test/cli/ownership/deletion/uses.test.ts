@@ -170,3 +170,37 @@ it('names the bucket whose key is changed and pruned in one plan, or in two', as
   expectExit(await cloud.converge(), 0);
   expect((await cloud.plan('--prune')).stdout).toContain('their older data may still be: files (');
 });
+
+it('keeps what the live value of a left-out step names, if the run has read it', async () => {
+  const cloud = await openProject();
+  const web = google('web', 'run.services.ensure', {
+    name: serviceName('web'),
+    template: { containers: [{ image: 'shop/app' }] },
+  });
+  await applySteps(cloud, [topic('old'), web]);
+  const containers = [{ image: 'shop/app', env: [{ name: 'TOPIC', value: `${PROJECT}/topics/old` }] }];
+  await cloud.outOfBand('PATCH', `/v2/${serviceName('web')}`, { template: { containers } }, 'run');
+  declare(cloud, [web]);
+  const { plan } = await cloud.plan('--prune', '--exclude', 'web');
+  expect(stepAt(plan, topicUrn('old')).held).toContain('a live value still names it');
+});
+
+it("keeps a reserved address that is in another kind's field `address`", async () => {
+  const cloud = await openProject();
+  const name = `${PROJECT}/regions/europe-west1/addresses/ip`;
+  await applySteps(cloud, [google('ip', 'compute.addresses.ensure', { name }), topic('stays')]);
+  const { address } = Object(await cloud.outOfBand('GET', `/compute/v1/${name}`, undefined, 'compute'));
+  const space = `${PROJECT}/locations/europe-west1/namespaces/n`;
+  const directory = [
+    google('space', 'servicedirectory.namespaces.ensure', { name: space }),
+    google('api', 'servicedirectory.namespaces.services.ensure', { name: `${space}/services/s` }),
+    google('end', 'servicedirectory.namespaces.services.endpoints.ensure', {
+      name: `${space}/services/s/endpoints/e`,
+      address,
+    }),
+  ];
+  await applySteps(cloud, directory, { stack: 'app' });
+  declare(cloud, [topic('stays')]);
+  const { plan } = await cloud.plan('--prune');
+  expect(stepAt(plan, `google:compute:addresses:${name}`).held).toContain('endpoints/e');
+});
