@@ -6,7 +6,7 @@ import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
 import { closureOf } from '../core/graph.ts';
 import { readinessWarnings } from '../core/steps/readiness.ts';
-import type { ComparedObservation } from '../core/steps/resource.ts';
+import type { Observation } from '../core/steps/resource.ts';
 import { unmetCondition } from '../plan/decide/until.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
 import { conclude, type Execution, providerOf, whyStopped } from './execution.ts';
@@ -135,7 +135,7 @@ function givenUp(execution: Execution, { kind, why }: Obstacle): Obstacle {
   return { kind, why: diagnostic('NOT_READY', detail, { hint }) };
 }
 
-function readAgain(run: StepRun, { fact }: StepEnd): Promise<ComparedObservation> {
+function readAgain(run: StepRun, { fact }: StepEnd): Promise<Observation> {
   const { target } = run;
   return providerOf(run)
     .openSession()

@@ -1,19 +1,16 @@
-import { departureFrom } from '../core/changes/as-planned.ts';
-import { blockedBy, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
+import { departureFrom, furtherLosses } from '../core/changes/as-planned.ts';
+import { blockedBy, type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { isKnown, type ValueObject } from '../core/values/value.ts';
+import type { WriteContext } from '../plan/checks/check.ts';
+import { whyNotSent } from '../plan/checks/judge.ts';
 import { isPartOfNew } from '../plan/decide/built-in-parts.ts';
-import { compareWithLive } from '../plan/decide/decide.ts';
-import { changedEarlyRead, dropLateLabels, noteLateWarnings } from '../plan/decide/late-results.ts';
-import { clearObstacles } from '../plan/deletion/obstacles.ts';
-import { whyTouchesOtherStack } from '../plan/ephemeral.ts';
-import { otherClaims } from '../plan/facts/log-entries.ts';
+import { assessWrite, compareWithLive } from '../plan/decide/decide.ts';
+import { dropLateLabels, noteLateWarnings } from '../plan/decide/late-results.ts';
+import { clearObstacles, clearTakenName } from '../plan/deletion/obstacles.ts';
 import { factsWithoutWrite, ownFact } from '../plan/facts/step-facts.ts';
 import { fulfilledFact, isCertain, settleIntent } from '../plan/intents/settlement.ts';
-import { forbiddenWrite } from '../plan/policies.ts';
-import { checkGuardOffline } from '../plan/prepare/prepare.ts';
 import { type StepEnd, StepRun } from '../plan/step-run.ts';
-import { whyNotExclusive } from '../plan/wall.ts';
 import type { ReadSession, Target } from '../providers/lifecycle-provider.ts';
 import {
   dependenciesOf,
@@ -29,55 +26,70 @@ import { guardLatePlaces } from './guard.ts';
 // The reads that an apply makes: the last check before each write, and the read steps that had to wait for a write.
 
 /**
- * Prepares a step for its write: fills in the results of earlier steps, and checks the step's guard and the policies
- * again. It also reads the resource again if the plan's read is older than `FRESH_MS` or came from a list, unless the
- * write makes its own read, as a grant's may. Returns null if the write may be sent. Otherwise it returns how the step
- * ends without a write: for example, refused as `STALE`, or as `noop` if the change has happened meanwhile. Throws
- * DiagnosticError.
+ * Prepares a step for its write: fills in the results of earlier steps, and runs the checks of plan/checks/table.ts. It
+ * also reads the resource again if the plan's read is older than `FRESH_MS` or came from a list, unless the write makes
+ * its own read, as a grant's may. Returns null if the write may be sent. Otherwise it returns how the step ends without
+ * a write: for example, refused as `STALE`, or as `noop` if the change has happened meanwhile. Throws DiagnosticError.
  */
 export async function refresh(execution: Execution, run: StepRun): Promise<StepEnd | null> {
-  const { item } = run;
-  const results = (address: string) => execution.steps.get(address)?.result;
-  const changedRead = changedEarlyRead(item, results);
-  if (changedRead !== null) return ended('refused', changedRead);
-  const desired = run.desiredWith(results);
+  const context: WriteContext = {
+    ports: execution.ports,
+    prepared: execution.prepared,
+    results: (address) => execution.steps.get(address)?.result,
+    checkLatePlaces: ({ desired }) => guardLatePlaces(execution, run, desired),
+  };
+  const desired = run.desiredWith(context.results);
   dropLateLabels(run, desired);
   noteLateWarnings(run);
-  const offline = checkGuardOffline(item, desired);
-  const outside = offline.length > 0 ? offline : await guardLatePlaces(execution, run, desired);
-  if (outside.length > 0) return ended('refused', ...outside);
-  const foreign = whyLateNameIsForeign(execution, run, desired);
-  if (foreign.length > 0) return ended('refused', ...foreign);
-  // A step that makes a key always reads again, because its intent records the keys that exist just before the create.
-  // Another stack's step has just written a shared resource.
-  const isShared = item.sharesWith !== undefined;
-  const wasRead = run.live?.isListed !== true && !run.isNamedByLateRead && !run.issuesKey && !isShared;
-  const isFresh = wasRead && execution.ports.clock.now() - run.observedAt <= FRESH_MS;
-  // A replacement needs no read here: the step that deletes its old resource makes that read.
-  const isReadLater = run.deletion !== null || item.catalogue.readsBeforeWrite?.(item.declaration) === true;
-  if (isFresh || (isReadLater && !isShared)) run.desired = desired;
-  else {
-    const now = await observeAgain(execution, run, desired);
-    // If a list said "absent" and the resource exists, the list may have lagged. The resource may then be older than
-    // the plan, and nobody has reviewed taking it over. So that case goes on, and is refused as stale.
-    if (now.change === 'none' && (isShared || !isAbsentByList(run)))
-      return await recordAlreadyDone(execution, run, now);
-    if (now.observation?.kind === 'unreadable') return ended('failed', ...now.diagnostics);
-    const isNewPart = cameWithContainer(run, now);
-    const difference = isNewPart ? null : differenceFromPlan(execution, run, now);
-    if (difference !== null) {
-      const detail = `the plan wanted to ${run.change} this resource, but a read just before the write shows that ${difference}. It was not touched.`;
-      const stale = diagnostic('STALE', detail, { hint: 'Plan again and review what changed.' });
-      return ended('refused', stale, ...now.diagnostics);
-    }
-    run.desired = now.desired;
-    if (!isNewPart) run.observation = now.observation;
-    run.observedAt = now.observedAt;
-  }
+  const ofValues = await whyNotSent(context, run.withValues(desired), 'values');
+  if (ofValues.length > 0) return ended('refused', ...ofValues);
+  if (needsNewRead(execution, run)) {
+    const now = await (run.deletion === null ? observeAgain : assessAgain)(execution, run, desired);
+    const end = await compareWithPlan(execution, context, run, now);
+    if (end !== null) return end;
+  } else run.desired = desired;
   if (run.urn === null || !isKnown(run.desired))
     return ended('blocked', blockedBy('unknown_value', 'a value that it needs is still not known.'));
-  const forbidden = forbiddenWrite(execution.ports.policies, run);
-  return forbidden.length > 0 ? ended('refused', ...forbidden) : null;
+  const ofRequest = await whyNotSent(context, run, 'request');
+  return ofRequest.length > 0 ? ended('refused', ...ofRequest) : null;
+}
+
+function needsNewRead({ ports }: Execution, run: StepRun): boolean {
+  const { item } = run;
+  const isOld = ports.clock.now() - run.observedAt > FRESH_MS;
+  // The cloud would refuse the create only once the old resource is gone.
+  if (run.deletion !== null) return isOld || !isKnown(run.desired);
+  // Another stack's step has just written a shared resource.
+  if (item.sharesWith !== undefined) return true;
+  if (item.catalogue.readsBeforeWrite?.(item.declaration) === true) return false;
+  // The intent of a step that makes a key records the keys that exist just before the create.
+  return isOld || run.live?.isListed === true || run.isNamedByLateRead || run.issuesKey;
+}
+
+/** Returns null, and gives the step the new read, if `now` still allows the planned write. */
+async function compareWithPlan(execution: Execution, context: WriteContext, run: StepRun, now: StepRun) {
+  // If a list said "absent" and the resource exists, the list may have lagged. The resource may then be older than the
+  // plan, and nobody has reviewed taking it over. So that case goes on, and is refused as stale.
+  if (now.change === 'none' && (run.item.sharesWith !== undefined || !isAbsentByList(run)))
+    return await recordAlreadyDone(execution, run, now);
+  if (now.observation?.kind === 'unreadable') return ended('failed', ...now.diagnostics);
+  const objections = now.change === 'blocked' ? now.diagnostics : await whyNotSent(context, now, 'read');
+  if (objections.length > 0) return stale(run, 'it is blocked', objections);
+  if (!cameWithContainer(run, now)) {
+    const difference = differenceFromPlan(execution, run, now);
+    if (difference !== null) return stale(run, difference, [...now.diagnostics, ...now.assessment.obstacles]);
+    run.observation = now.observation;
+    run.assessment = now.assessment;
+  }
+  run.desired = now.desired;
+  run.observedAt = now.observedAt;
+  return null;
+}
+
+function stale(run: StepRun, difference: string, found: readonly Diagnostic[]): StepEnd {
+  const detail = `the plan wanted to ${run.change} this resource, but a read just before the write shows that ${difference}. It was not touched.`;
+  const why = diagnostic('STALE', detail, { hint: 'Plan again and review what changed.' });
+  return ended('refused', why, ...found.map((one) => run.locate(one)));
 }
 
 /** Such a part exists as soon as its container does. Its planned create reads it, and sets the declared fields. */
@@ -85,18 +97,6 @@ function cameWithContainer(run: StepRun, now: StepRun): boolean {
   if (run.change !== 'create' || now.change !== 'update') return false;
   const containers = run.dependencies.filter(({ address }) => run.item.declaration.needs.includes(address));
   return isPartOfNew(run, containers);
-}
-
-/** The plan could not tell who owns a resource whose name it did not know. */
-function whyLateNameIsForeign({ ports, prepared }: Execution, run: StepRun, desired: ValueObject) {
-  if (run.urn !== null) return [];
-  const named = new StepRun(run.item, run.ownership);
-  named.desired = desired;
-  named.dependencies = run.dependencies;
-  if (otherClaims(named).length === 0) return [];
-  compareWithLive(named, { kind: 'absent' });
-  const ofPreview = whyTouchesOtherStack(named);
-  return ofPreview.length > 0 || !ports.isExclusive ? ofPreview : whyNotExclusive(named, prepared.options.takeOver);
 }
 
 /** Runs a read step that the plan could not run, because it depends on a write. Throws DiagnosticError. */
@@ -138,13 +138,25 @@ async function observeAgain(execution: Execution, run: StepRun, desired: ValueOb
   now.observation = await session.observe(target);
   // The first read goes through the shared session. Only if it fails after a recent change does the step wait and
   // retry, in a session of its own, so that other steps are not delayed.
-  if (now.observation.kind === 'unreadable' && execution.recent.hasAny(run.stack))
-    now.observation = (await patientSession(execution, run, target.desired)?.observe(target)) ?? now.observation;
+  const isTooEarly = now.observation.kind === 'unreadable' && execution.recent.hasAny(run.stack);
+  const patient = isTooEarly ? patientSession(execution, run, target.desired) : undefined;
+  if (patient !== undefined) now.observation = await patient.observe(target);
   now.observedAt = execution.ports.clock.now();
   now.lastFactAt = run.lastFactAt;
   // A cached list may still show a name as taken, although an earlier step of this run has freed that name.
-  if (run.kind === 'ensure') clearObstacles(now, dependenciesOf(execution, run));
+  if (run.kind === 'ensure') clearTakenName(now, dependenciesOf(execution, run));
   compareWithLive(now, now.observation);
+  await assessWrite(now, patient ?? session, target);
+  if (run.kind === 'ensure') clearObstacles(now, dependenciesOf(execution, run));
+  return now;
+}
+
+/** Assesses the create of a replacement again. The step that deletes the old resource reads that one. */
+async function assessAgain(execution: Execution, run: StepRun, desired: ValueObject): Promise<StepRun> {
+  const now = run.withValues(desired);
+  const urnsOf = (id: string) => run.ownership.withId(id).map(({ urn }) => urn);
+  await assessWrite(now, providerOf(run).openSession(), { ...now.target, urnsOf });
+  clearObstacles(now, dependenciesOf(execution, run));
   return now;
 }
 
@@ -155,13 +167,14 @@ async function observeAgain(execution: Execution, run: StepRun, desired: ValueOb
  * contents.
  */
 function differenceFromPlan({ deletedUrns }: Execution, run: StepRun, now: StepRun): string | null {
-  if (now.change !== run.change)
-    return now.change === 'blocked' ? 'it is blocked' : `the change would be ${now.change}`;
+  if (now.change !== run.change) return `the change would be ${now.change}`;
   const [before, after] = [run.live, now.live];
-  if (before === null || after === null) return null;
+  if (before === null || after === null || before === after) return null;
   if (now.issuesKey !== run.issuesKey) return 'its keys have changed';
-  const departure = departureFrom({ change: run.write, observation: before }, after, { deletedUrns });
+  const departure = departureFrom({ change: run.write, observation: before }, after);
   if (departure !== null || run.change !== 'delete') return departure?.words ?? null;
+  const losses = furtherLosses(run.assessment, now.assessment, deletedUrns);
+  if (losses !== null) return losses.words;
   // This run may have changed the etag itself, by deleting a cluster's node pools or an instance's databases.
   const weMovedTheEtag = run.item.spec.generic !== undefined && run.dependencies.some((one) => one.endedAs('deleted'));
   const compared = weMovedTheEtag ? (['state'] as const) : (['state', 'etag'] as const);
@@ -182,11 +195,12 @@ async function recordAlreadyDone({ journal }: Execution, run: StepRun, now: Step
   } else {
     const { open } = settlement;
     const settled = settleIntent(run, open, { seen: now.observation, finding: null });
-    if (settled.verdict === 'done' || settled.isOthers) facts = settled.facts;
+    const isOthers = settled.verdict === 'not_applied' && settled.isOthers;
+    if (settled.verdict === 'done' || isOthers) facts = settled.facts;
     // Always record a fact here, because readers of the log keep an intent open until a fact follows its outcome.
-    if (facts.length === 0 && !settled.isOthers) facts = [fulfilledFact(open, now.liveId)];
+    if (facts.length === 0 && !isOthers) facts = [fulfilledFact(open, now.liveId)];
     // Somebody else's resource ends the create as failed, and gets the facts of one that was found.
-    await journal.resolveIntents([settled.isOthers ? settled : { open, verdict: 'done', facts }]);
+    await journal.resolveIntents([isOthers ? settled : { open, verdict: 'done', facts }]);
   }
   const resource = now.live?.resource ?? null;
   run.desired = now.desired;

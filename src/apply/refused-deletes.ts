@@ -72,7 +72,7 @@ export function mayOvertake(execution: Execution, run: StepRun, earlier: StepRun
   // step is meant for the delete, and always holds.
   const isMirrored = execution.prepared.verb === 'destroy' || run.item.isPruned === true;
   if (!isMirrored || run.change !== 'delete' || traitsOf(run).hasListedUsers !== true) return false;
-  return run.live?.occupants !== undefined && !isOccupiedBy(run, earlier) && waitsForCloud(execution, earlier);
+  return run.assessment.occupants !== undefined && !isOccupiedBy(run, earlier) && waitsForCloud(execution, earlier);
 }
 
 /**
@@ -85,8 +85,8 @@ export function stillNeeds(user: StepRun, run: StepRun): boolean {
   return hasFailed(user) && (!isHeld(user) || isOccupiedBy(run, user));
 }
 
-function isOccupiedBy({ live }: StepRun, { liveId, urn }: StepRun): boolean {
-  return live?.occupants?.some((occupant) => occupant.id === liveId || occupant.urn === urn) === true;
+function isOccupiedBy({ assessment }: StepRun, { liveId, urn }: StepRun): boolean {
+  return assessment.occupants?.some((occupant) => occupant.id === liveId || occupant.urn === urn) === true;
 }
 
 function isHeld({ end }: StepRun): boolean {

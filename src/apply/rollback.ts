@@ -257,7 +257,12 @@ async function undoCreate({ ports, journal }: Recorder, create: Create, { model 
   if ('code' in intents) return { kind: 'failed', why: intents };
 
   ports.emit({ type: 'step_progress', address, message: 'undoing what the run made' });
-  const target = { ...access.target, resourceId: id, forDelete: true, stackUrns: () => urnsOfStack(model, fact.stack) };
+  const target: Target = {
+    ...access.target,
+    resourceId: id,
+    purpose: 'delete',
+    stackUrns: () => urnsOfStack(model, fact.stack),
+  };
   let result = await provider.recovery.rollBack(target, { id, nonce: create.nonce }, timeoutMs);
   // No later apply resumes the operation of a rollback. So an unfinished operation is logged as uncertain, not as
   // pending.

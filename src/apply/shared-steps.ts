@@ -1,4 +1,4 @@
-import { planWork } from '../plan/decide/decide.ts';
+import { planWork } from '../plan/decide/decision.ts';
 import { seenByStack } from '../plan/shared-steps.ts';
 import type { StepRun } from '../plan/step-run.ts';
 import type { Execution } from './execution.ts';

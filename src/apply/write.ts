@@ -299,6 +299,7 @@ function operationOf(execution: Execution, run: StepRun, nonce = execution.nonce
     ...waitingStep(execution, run),
     change: run.write,
     observation: run.live,
+    assessment: run.assessment,
     nonce,
     poll: pollLimits(item.step, item.spec, verb),
     repeat: settlement !== null && settlement.verdict !== 'done' && settlement.open.intent.operation === run.write,

@@ -100,10 +100,9 @@ function wentWith(container: Read | undefined, contents: Owned): boolean {
 
 /**
  * Whether the read `seen` shows that `owned` is absent, soft-deleted, or replaced by a new resource of the same name.
- * False if the read failed or was not made. An absent resource that can't be created again, such as a disabled secret
- * version, still exists in some form and is not gone.
+ * False if the read failed or was not made. A remnant, such as a disabled secret version, is not gone.
  */
 export function isGone({ owned, seen }: Read): boolean {
-  if (seen?.kind === 'absent') return seen.uncreatable === undefined;
-  return seen?.kind === 'present' && (seen.softDeleted === true || namesakeOf(owned, seen) !== null);
+  if (seen?.kind === 'absent') return seen.remnant === undefined;
+  return seen?.kind === 'present' && (seen.softDeleted !== undefined || namesakeOf(owned, seen) !== null);
 }

@@ -1,9 +1,11 @@
 import type { Owned } from '../core/log/fold.ts';
 import type { Declaration, PresentObservation } from '../core/steps/resource.ts';
+import { type Assessment, NO_OBJECTION } from '../core/steps/write.ts';
 import { type Json, objectOf } from '../core/values/value.ts';
+import type { Target } from '../providers/lifecycle-provider.ts';
 import { Containment } from './containment.ts';
 import type { Ownership, ResourceKey } from './identity.ts';
-import { declaredTarget, type OpenedReader, readTarget, type Sessions } from './readers.ts';
+import { declaredTarget, type OpenedReader, readTarget, resolveTarget, type Sessions } from './readers.ts';
 
 /** The cloud's current JSON of each resource that may have the cloud's own deletion protection turned on. */
 export type LiveResources = ReadonlyMap<ResourceKey, Json>;
@@ -49,21 +51,27 @@ export function liveFields({ actual, resource }: PresentObservation): Json {
   return { ...actual, ...objectOf(resource) };
 }
 
-/**
- * Reads an owned resource from the cloud, as its last fact describes it. With `forDelete`, it also reads the obstacles
- * to a delete. Null for a kind that this version does not know.
- */
-export async function readOwned(
+/** Reads an owned resource from the cloud, as its last fact describes it. Null for a kind that this version does not know. */
+export async function readOwned(ownership: Ownership, { owned, open }: Deleted, sessionOf: Sessions) {
+  const declaration = ownership.declarationOf(owned);
+  if (declaration === null) return null;
+  return await readTarget(await open(declaration), declaredTarget(declaration, owned.resourceId), sessionOf);
+}
+
+/** What the delete of an owned resource would meet. Nothing, if the resource is gone or can't be read. */
+export async function assessDeleteOf(
   ownership: Ownership,
   { owned, open }: Deleted,
   sessionOf: Sessions,
-  forDelete = false,
-) {
+): Promise<Assessment> {
   const declaration = ownership.declarationOf(owned);
-  if (declaration === null) return null;
-  return await readTarget(
-    await open(declaration),
-    { ...declaredTarget(declaration, owned.resourceId), forDelete },
-    sessionOf,
-  );
+  if (declaration === null) return NO_OBJECTION;
+  const asked: Target = { ...declaredTarget(declaration, owned.resourceId), purpose: 'delete' };
+  const resolved = await resolveTarget(await open(declaration), asked, sessionOf);
+  if (resolved.kind !== 'ready') return NO_OBJECTION;
+  const { session, target } = resolved;
+  const live = await session.observe(target);
+  if (live.kind !== 'present' || live.softDeleted) return NO_OBJECTION;
+  const assessment = await session.assess({ kind: 'delete', live }, target);
+  return 'why' in assessment ? NO_OBJECTION : assessment;
 }

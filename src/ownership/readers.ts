@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { FieldMemory } from '../core/log/facts.ts';
 import type { Catalogues, OwnershipCatalogue } from '../core/steps/catalogue.ts';
-import type { ComparedObservation, Declaration } from '../core/steps/resource.ts';
+import type { Declaration, Observation, Unreadable } from '../core/steps/resource.ts';
 import type { Step } from '../core/steps/step.ts';
 import { once } from '../core/values/value.ts';
 import type { CloudProvider, ProviderRequest, ReadSession, Target } from '../providers/lifecycle-provider.ts';
@@ -54,10 +54,8 @@ export function openReader(access: CloudAccess, stack: string, declaration: Decl
 }
 
 export function declaredTarget(declaration: Declaration, resourceId: string | null = null): Target {
-  return { declaration, desired: declaration.desired, resourceId, pending: new Set(), forDelete: false };
+  return { declaration, desired: declaration.desired, resourceId, pending: new Set(), purpose: 'compare' };
 }
-
-export type Unreadable = Extract<ComparedObservation, { kind: 'unreadable' }>;
 
 /** A resource that is ready to be read: display names in `target` are replaced by ids, and `session` is open. */
 export type ReadyToRead = { readonly kind: 'ready'; readonly session: ReadSession; readonly target: Target };
@@ -74,11 +72,7 @@ export async function resolveTarget(
   return { kind: 'ready', session, target: { ...target, desired: resolved.desired } };
 }
 
-export async function readTarget(
-  opened: OpenedReader,
-  target: Target,
-  sessionOf: Sessions,
-): Promise<ComparedObservation> {
+export async function readTarget(opened: OpenedReader, target: Target, sessionOf: Sessions): Promise<Observation> {
   const resolved = await resolveTarget(opened, target, sessionOf);
   return resolved.kind === 'ready' ? await resolved.session.observe(resolved.target) : resolved;
 }

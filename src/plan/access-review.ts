@@ -8,7 +8,7 @@ import type { AccessWrite } from '../core/steps/access.ts';
 import { lazily, objectOf } from '../core/values/value.ts';
 import type { PlanContext } from './context.ts';
 import { withDependants } from './decide/blocked-dependants.ts';
-import type { Revision } from './decide/decide.ts';
+import type { Revision } from './decide/decision.ts';
 import { awaiting, graphOf, type PreparedStep } from './prepare/link.ts';
 import type { StepRun } from './step-run.ts';
 

@@ -16,8 +16,9 @@ import { keysUsedBy } from '../core/secrets/secret-sources.ts';
 import type { Wanted } from '../core/steps/exclusive-uses.ts';
 import type { Hold } from '../core/steps/hold.ts';
 import type { Readiness } from '../core/steps/readiness.ts';
-import type { ComparedObservation, ComparedResource, PlannedRequest, WriteChange } from '../core/steps/resource.ts';
+import type { Observation, PlannedRequest, PresentObservation, WriteChange } from '../core/steps/resource.ts';
 import type { StepKind } from '../core/steps/step.ts';
+import { type Assessment, NO_OBJECTION, type Write } from '../core/steps/write.ts';
 import {
   display,
   displayObject,
@@ -43,32 +44,47 @@ import { inputDiagnostic, NO_RESULT, type Results, resolveInput, type StepResult
  * The conclusion that a read allows about an open intent, which is a request that an earlier run sent without recording
  * how it ended.
  */
-export interface Settlement {
-  readonly open: OpenIntent;
-  /**
-   * The state of the intent's write:
-   * - `done`: the write happened.
-   * - `not_applied`: the write had no effect, and may be sent again.
-   * - `hidden`: the write was a create, and its resource is either absent or not visible yet. Sending the create again
-   *   shows which.
-   * - `pending`: the write's long-running operation may still be running.
-   * - `unresolved`: no read could tell whether the write happened.
-   */
-  readonly verdict: 'done' | 'not_applied' | 'hidden' | 'pending' | 'unresolved';
-  /** For the verdict `not_applied`: the read shows a resource of that name, although not as the write intended it. */
-  readonly exists?: boolean;
-  /** For the verdict `not_applied` on a create: its operation or the resource's age shows that it did not make it. */
-  readonly isOthers?: boolean;
-  /** For the verdict `unresolved`: the provider's explanation, with a hint on how to settle the intent. */
-  readonly doubt?: Diagnostic;
-  /** For the verdict `unresolved`: the state of the operation that the write's error named, if it could be read. */
-  readonly namedState?: OperationState;
-  /**
-   * The facts to record. For `done`, they are the facts of the write. For `not_applied`, they record a resource that a
-   * create has left half-made, if there is any.
-   */
-  readonly facts: readonly ProviderFact[];
-}
+export type Settlement = { readonly open: OpenIntent } & Conclusion;
+
+export type Conclusion =
+  /** The write happened, and these are its facts. */
+  | { readonly verdict: 'done'; readonly facts: readonly ProviderFact[] }
+  /** The write had no effect, and may be sent again. */
+  | {
+      readonly verdict: 'not_applied';
+      /** They record a resource that a create has left half-made, if there is any. */
+      readonly facts: readonly ProviderFact[];
+      /** The read shows a resource of that name, although not as the write intended it. */
+      readonly exists: boolean;
+      /** The write was a create, and its operation or the resource's age shows that it did not make that resource. */
+      readonly isOthers: boolean;
+    }
+  | {
+      /**
+       * - `hidden`: the write was a create, and its resource is either absent or not visible yet. Sending the create
+       *   again shows which.
+       * - `pending`: the write's long-running operation may still be running.
+       * - `unresolved`: no read could tell whether the write happened.
+       */
+      readonly verdict: 'hidden' | 'pending' | 'unresolved';
+      readonly facts: readonly never[];
+      /** The provider's explanation, with a hint on how to settle the intent. */
+      readonly doubt?: Diagnostic;
+      /** The state of the operation that the write's error named, if it could be read. */
+      readonly namedState?: OperationState;
+    };
+
+/** What a step does unless a check objects. `remarks` are the diagnostics that hold only for this proposal. */
+export type Proposal = { readonly remarks: readonly Diagnostic[] } & (
+  | { readonly change: Exclude<ChangeKind, 'blocked' | 'replace'> }
+  /** `deletion` is the delete step of the old resource. The step's own requests then create the new resource. */
+  | { readonly change: 'replace'; readonly deletion: StepRun }
+);
+
+/** A blocked step stays blocked: decide/decision.ts has no way back. */
+export type Decision =
+  | (Proposal & { readonly held: Hold | null; readonly requests: readonly PlannedRequest[] })
+  | { readonly change: 'blocked' };
 
 interface Acceptance {
   /**
@@ -148,6 +164,7 @@ export type DecidedStep = ObservedStep &
     | 'present'
     | 'diff'
     | 'held'
+    | 'assessment'
     | 'diagnostics'
     | 'settlement'
     | 'takenClaims'
@@ -163,21 +180,18 @@ export type PlannedStep = DecidedStep & Filled<'requests' | 'facts' | 'record' |
 
 /** The fields of `StepRun` that make up a step's decision, and the work that follows from it. */
 type DecisionField =
-  | 'change'
+  | 'decision'
   | 'present'
   | 'diff'
-  | 'held'
   | 'diagnostics'
   | 'takenClaims'
   | 'otherContents'
   | 'acceptance'
   | 'edited'
-  | 'requests'
-  | 'deletion'
   | 'facts'
   | 'record';
 
-/** A step whose decision may be set. Only decide/decide.ts may use this type; test/architecture checks that. */
+/** A step whose decision may be set. Only decide/decide.ts and decide/decision.ts may use this type; test/architecture checks that. */
 export type Deciding = StepRun & { -readonly [Key in DecisionField]: StepRun[Key] };
 
 /**
@@ -200,7 +214,9 @@ export class StepRun {
   // Observed: set while the step is planned, and again by apply/refresh.ts just before the write.
   /** The step's open provider. Null if the plan is offline, or if the step has no usable auth. */
   provider: LifecycleProvider | null = null;
-  observation: ComparedObservation | null = null;
+  observation: Observation | null = null;
+  /** What the provider foresees for the step's write. Empty if the step proposes none. */
+  assessment: Assessment = NO_OBJECTION;
   history: Target['history'];
   entries: Target['entries'];
   /** When the resource was last read, in milliseconds since the epoch. */
@@ -211,12 +227,11 @@ export class StepRun {
   /** The ownership that the log had before this run, plus the facts of this step's `settlement`. */
   ownership: Ownership;
 
-  // Decided: only decide/decide.ts sets these fields, and applying does not change the decision. Any file may add a
-  // diagnostic with `note`.
-  readonly change: ChangeKind = 'unknown';
+  // Decided: only decide/decide.ts and decide/decision.ts set these fields, and applying does not change the decision.
+  // Any file may add a diagnostic with `note`.
+  readonly decision: Decision;
   readonly present: boolean | 'unknown' = 'unknown';
   readonly diff: Diff = {};
-  readonly held: Hold | null;
   readonly diagnostics: Diagnostic[] = [];
   /** The other stacks' claims that the step ends, by `--take-over` or because it has moved here. */
   readonly takenClaims: readonly Owned[] = [];
@@ -232,12 +247,6 @@ export class StepRun {
    */
   readonly edited: JsonObject | null = null;
 
-  // Planned: decide/decide.ts derives these fields from the decision.
-  readonly requests: readonly PlannedRequest[] = [];
-  /**
-   * For a replacement: the delete step of the old resource. This step's own `requests` then create the new resource.
-   */
-  readonly deletion: StepRun | null = null;
   /**
    * The facts that the step records without sending a request. `record` is the word that the plan shows for them, such
    * as `own`.
@@ -265,7 +274,7 @@ export class StepRun {
   constructor(item: PreparedStep, ownership: Ownership) {
     this.item = item;
     this.desired = item.declaration.desired;
-    this.held = item.held;
+    this.decision = { change: 'unknown', remarks: [], held: item.held, requests: [] };
     this.ownership = ownership;
   }
 
@@ -275,6 +284,34 @@ export class StepRun {
 
   get kind(): StepKind {
     return this.item.spec.kind;
+  }
+
+  get change(): ChangeKind {
+    return this.decision.change;
+  }
+
+  get held(): Hold | null {
+    return this.decision.change === 'blocked' ? null : this.decision.held;
+  }
+
+  /** A blocked step has none, except that a read step still shows its reads. */
+  get requests(): readonly PlannedRequest[] {
+    if (this.decision.change !== 'blocked') return this.decision.requests;
+    const { catalogue, declaration, step } = this.item;
+    return this.kind === 'read' ? catalogue.readRequests(declaration, this.desired, step) : [];
+  }
+
+  /** For a replacement: the delete step of the old resource. */
+  get deletion(): StepRun | null {
+    return this.decision.change === 'replace' ? this.decision.deletion : null;
+  }
+
+  /** The write that the step proposes, also if it is held. For a replacement it is the create. */
+  get proposedWrite(): Write | null {
+    const [{ write }, { live }] = [CHANGE_TRAITS[this.change], this];
+    if (write === 'create') return { kind: 'create', replaces: live };
+    if (write === null || live === null) return null;
+    return { kind: write === 'delete' ? 'delete' : 'update', live };
   }
 
   /** The step's desired values without those that `--revert` has added. The log records these. */
@@ -315,7 +352,7 @@ export class StepRun {
   }
 
   /** The live resource, if it was read and exists. */
-  get live(): ComparedResource | null {
+  get live(): PresentObservation | null {
     return this.observation?.kind === 'present' ? this.observation : null;
   }
 
@@ -325,9 +362,7 @@ export class StepRun {
 
   /** The things that only one resource can have, and that the step's planned or held write would take. */
   get wanted(): readonly Wanted[] {
-    const { observation: seen, change } = this;
-    const uses = seen !== null && 'exclusiveUses' in seen ? seen.exclusiveUses : undefined;
-    return uses === undefined || CHANGE_TRAITS[change].write === null ? [] : uses.wanted;
+    return this.change === 'blocked' ? [] : (this.assessment.exclusiveUses?.wanted ?? []);
   }
 
   /**
@@ -362,7 +397,7 @@ export class StepRun {
       desired: this.desired,
       resourceId: this.liveId ?? owned?.resourceId ?? null,
       pending: new Set(),
-      forDelete: this.kind === 'delete',
+      purpose: this.kind === 'delete' ? 'delete' : 'compare',
       recorded: owned?.lastDesired,
       history: this.history,
       checksUndeclared: this.makesBaseline,
@@ -421,6 +456,11 @@ export class StepRun {
     const problems = catalogue.validateResolved(declaration, resolved);
     if (problems.length > 0) throw new DiagnosticError(problems.map((problem) => inputDiagnostic(step, problem)));
     return catalogue.complete?.(declaration, resolved) ?? resolved;
+  }
+
+  /** A copy of the step with other desired values. Its notes go to this step. */
+  withValues(desired: ValueObject): StepRun {
+    return Object.assign(new StepRun(this.item, this.ownership), this, { desired });
   }
 
   endedAs(...outcomes: readonly Outcome[]): boolean {

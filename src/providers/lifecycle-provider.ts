@@ -19,12 +19,15 @@ import type { CreationMark } from '../core/steps/creation-mark.ts';
 import type { Readiness } from '../core/steps/readiness.ts';
 import type {
   ChangeContext,
-  ComparedObservation,
   Declaration,
   Identified,
+  Observation,
+  PresentObservation,
+  Unreadable,
   WriteChange,
 } from '../core/steps/resource.ts';
 import type { AuthSpec, EndpointSpec, GuardSpec, PollSpec } from '../core/steps/step.ts';
+import type { Assessment, Write } from '../core/steps/write.ts';
 import type { Json, JsonObject, ValueObject } from '../core/values/value.ts';
 import type { LiveImport } from './kit/terraform/document.ts';
 import type { CheckWrites } from './preflight.ts';
@@ -57,8 +60,14 @@ export interface Target {
   readonly resourceId: string | null;
   /** Addresses of dependencies that are yet to be created, and so have no contents. */
   readonly pending: ReadonlySet<string>;
-  /** Also read what would block a deletion. */
-  readonly forDelete: boolean;
+  /**
+   * What follows from the read:
+   * - `enforce`: an apply would create the resource if it is absent, and nothing else follows from its absence.
+   * - `adopt`: the step accepts the live resource as it is, and writes nothing.
+   * - `delete`: the resource is to be deleted.
+   * - `compare`: any other read, as for a report or just before a write.
+   */
+  readonly purpose: 'enforce' | 'adopt' | 'delete' | 'compare';
   /** Read the resource itself: no other step would share a list, or a write is about to rely on the response. */
   readonly readsAlone?: boolean | undefined;
   /**
@@ -66,8 +75,6 @@ export interface Target {
    * than single reads.
    */
   readonly peers?: readonly Declaration[] | undefined;
-  /** An apply would create the resource if it is absent, and nothing else follows from its absence. */
-  readonly createsIfAbsent?: boolean | undefined;
   /** The last desired state, if the log owns the resource. */
   readonly recorded?: Json | undefined;
   readonly history?: FieldHistory | undefined;
@@ -81,8 +88,6 @@ export interface Target {
   readonly operationState?: OperationState | null | undefined;
   /** The fact that an earlier run's create or update intended, if the log has no outcome for it. */
   readonly interrupted?: ProviderFact | undefined;
-  /** The open intent's request, if `findLostOperation` did not find its operation. */
-  readonly untraced?: LostRequest | undefined;
   /** The desired values of the grants and list elements that a stack owns or the playbook declares. */
   readonly entries?: (() => readonly JsonObject[]) | undefined;
   /** The id that the resource had when the log recorded its deletion. */
@@ -93,8 +98,6 @@ export interface Target {
   readonly stackUrns?: (() => readonly string[]) | undefined;
   /** The ownership model of all stacks. Only a plan passes it. */
   readonly logged?: OwnershipModel | undefined;
-  /** The step accepts the live resource as it is, and writes nothing. */
-  readonly adopts?: boolean | undefined;
   /** This run makes a key whose secret the step stores. So the step writes, whatever is live. */
   readonly storesNewKey?: boolean | undefined;
   /**
@@ -131,7 +134,10 @@ export interface ReadSession {
   lookUp?(declaration: Declaration, name: string): Promise<string | null>;
   /** Replaces the names that were not looked up before the plan, such as a path in another step's result, by ids. */
   resolve(target: Target): Promise<Resolution>;
-  observe(target: Target): Promise<ComparedObservation>;
+  /** Says what exists. */
+  observe(target: Target): Promise<Observation>;
+  /** Says what a write would meet. It shares the reads of an `observe` that got the same `target`. */
+  assess(write: Write, target: Target): Promise<Assessment | Unreadable>;
   read(declaration: Declaration, desired: ValueObject): Promise<ReadResult>;
   /** The policy that an authoritative step covers. Only for clouds whose grants take that input. */
   surveyPolicy?(target: Target, query: PolicyQuery): Promise<PolicySurvey>;
@@ -193,6 +199,8 @@ export interface WaitingStep extends Pick<ChangeContext, 'declaration' | 'desire
 
 /** One write of a batch. All operations of a batch share the declaration's batch key. */
 export interface WriteOperation extends ChangeContext, WaitingStep {
+  /** The assessment that the write has passed. */
+  readonly assessment: Assessment;
   /** 32 hex digits, in the log before the request leaves. */
   readonly nonce: string;
   readonly poll: PollSpec;
@@ -388,6 +396,11 @@ export interface Recovery {
   stateOf?(operation: string): Promise<OperationState | null>;
   /** Null if the cloud's lists of operations don't tell. */
   findLostOperation?(request: LostRequest): Promise<TracedOperation | null>;
+  /**
+   * For a request whose operation `findLostOperation` did not find: why the read `seen` does not show how it ended. Null
+   * if the read decides.
+   */
+  whyUndecided?(request: LostRequest, seen: PresentObservation, declaration: Declaration): Diagnostic | null;
   /** Deletes the resource if it carries the nonce and nothing uses it; `noop` if it is gone. Call it newest first. */
   rollBack(target: Target, made: CreatedResource, timeoutMs: number | null): Promise<WriteResult>;
 }

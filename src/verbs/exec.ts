@@ -20,9 +20,8 @@ import type { Step } from '../core/steps/step.ts';
 import { display, type Reference, referencesIn, type Value, type ValueObject } from '../core/values/value.ts';
 import type { Ownership } from '../ownership/identity.ts';
 import { readSessions } from '../ownership/readers.ts';
-import { reviewAccess } from '../plan/access-review.ts';
 import { blockUnresolved, type PlanContext, type Planning, startPlanning } from '../plan/context.ts';
-import { planRequests, revise } from '../plan/decide/decide.ts';
+import { planRequests } from '../plan/decide/decision.ts';
 import { dropWarningsForLiveValues } from '../plan/decide/live-value-warnings.ts';
 import { planStep } from '../plan/decide/plan-step.ts';
 import { ownDigest } from '../plan/digest/entries.ts';
@@ -128,7 +127,6 @@ async function execStep(exec: Exec, run: StepRun): Promise<StepEnd> {
   // Planning a read sends it, so the guard comes first. It runs again below, for names that were looked up.
   if (run.kind === 'read') await guardStep(run, session);
   await planStep(context, run);
-  revise((await reviewAccess(context, [run])).revisions);
   await recordSettlement(exec, run);
   const why =
     run.diagnostics.find(isError) ?? run.diagnostics[0] ?? blockedBy('unknown_value', "the step can't be done.");

@@ -21,7 +21,7 @@ import { isOnItsWay } from '../plan/intents/unanswered-creates.ts';
 import { forbiddenRollback } from '../plan/policies.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
 import type { Settlement } from '../plan/step-run.ts';
-import type { LifecycleProvider } from '../providers/lifecycle-provider.ts';
+import type { LifecycleProvider, Target } from '../providers/lifecycle-provider.ts';
 
 export interface RecoverRequest {
   readonly target: string;
@@ -48,14 +48,14 @@ interface Recovering {
 }
 
 /** A settlement, with its entry in the report and the read's error, if any. */
-interface Inspection extends Settlement {
+type Inspection = Settlement & {
   readonly entry: RecoverEntry;
   readonly why: Diagnostic | null;
   /** Warnings about a resource that exists, but is not ready. */
   readonly warnings: readonly Diagnostic[];
   /** No read shows the create's resource, but it may still appear. */
   readonly staysOpen?: boolean;
-}
+};
 
 /**
  * `infra recover`: settles open intents by reading. It records what is certain and reports the rest. It never creates,
@@ -191,9 +191,9 @@ async function accessTo({ ports, request }: Recovering, fact: ProviderFact): Ret
   if (declaration === null) return unknownKind(urn);
   const opened = await ports.pool.open(providerRequest(ports.catalogues, declaration, request.authOf(stack, provider)));
   if (opened.kind === 'unusable') return { ...opened.why, urn };
-  const target = {
+  const target: Target = {
     ...recordedTarget(declaration, fact.resource_id ?? null, fact.memory),
-    forDelete: fact.verb === 'delete',
+    purpose: fact.verb === 'delete' ? 'delete' : 'compare',
   };
   return { provider: opened.provider, target, timeoutMs: request.settings.timeoutMs };
 }

@@ -114,7 +114,7 @@ async function checkEdit(collection: Collection, author: Author): Promise<boolea
   const context = JSON.stringify({ kind: `${collection.service}.${collection.kind}`, live, before, declared, prunes });
   const inDiff = Object.keys(declared).filter((key) => !jsonEquals(declared[key], seen.change?.normalized[key]));
   expect(inDiff, context).toEqual(Object.keys(declared).filter((key) => leaves.some(({ field }) => field === key)));
-  if (seen.blockers.length > 0 || sent.length !== 1 || sent[0] === undefined) return false;
+  if (seen.change.refusals.length > 0 || sent.length !== 1 || sent[0] === undefined) return false;
 
   const after = serve(collection, live, sent[0]);
   // A reordered list is shown whole, beside the leaves of its elements.

@@ -1,6 +1,7 @@
 import { type Diagnostic, diagnostic } from '../diagnostics.ts';
 import { type CreationMark, isOtherMark } from '../steps/creation-mark.ts';
-import type { ChangeContext, ComparedResource } from '../steps/resource.ts';
+import type { ChangeContext, PresentObservation } from '../steps/resource.ts';
+import type { Assessment } from '../steps/write.ts';
 import { isJsonObject, type Json, jsonEquals, objectOf } from '../values/value.ts';
 import type { Change, Leaf } from './change.ts';
 
@@ -23,10 +24,6 @@ type LiveValue = Pick<Leaf, 'field' | 'path' | 'actual'>;
 export interface OwnEffects {
   /** Whether an earlier request of the same step may have caused this live value. */
   readonly hasMoved?: (value: LiveValue) => boolean;
-  /**
-   * For a delete: the URNs that this run has already deleted. A lagging list may still show them as contents or users.
-   */
-  readonly deletedUrns?: ReadonlySet<string>;
 }
 
 /**
@@ -37,38 +34,40 @@ export interface OwnEffects {
  */
 export function departureFrom(
   { change, observation: planned }: Pick<ChangeContext, 'change' | 'observation'>,
-  now: ComparedResource | null,
+  now: PresentObservation | null,
   own: OwnEffects = {},
 ): Departure | null {
   const ofWhole = (words: string) => ({ words, fields: [] });
   if (now === null) return planned === null || change === 'delete' ? null : ofWhole('it is gone');
   if (planned === null) return ofWhole('it exists by now');
   if (now.id !== planned.id || isOtherMark(planned.creationMark, now.creationMark)) return ofWhole(REPLACED);
-  if (now.softDeleted === true && planned.softDeleted !== true) return ofWhole('it is being deleted');
+  if (now.softDeleted && !planned.softDeleted) return ofWhole('it is being deleted');
   const fields =
     change === 'delete' ? editedFields(planned.change, now.change) : unplannedFields(planned.change, now.change, own);
   if (fields.length > 0) return { words: `${fields.join(', ')} changed`, fields };
-  if (change !== 'delete')
-    return now.restart === 'needed' && planned.restart !== 'needed' ? ofWhole('it would have to be stopped') : null;
-  const losses = [...unplannedLosses(planned, now, own), ...unplannedParts(planned, now.lostParts)];
-  return losses.length === 0 ? null : ofWhole(affectsMore(losses));
+  const needsStop = change !== 'delete' && now.restart === 'needed' && planned.restart !== 'needed';
+  return needsStop ? ofWhole('it would have to be stopped') : null;
 }
 
-function affectsMore(losses: readonly string[]): string {
-  return `it affects more than the plan said (${losses.join(', ')})`;
-}
-
-function unplannedParts({ lostParts: planned = [] }: ComparedResource, live: readonly string[] = []): string[] {
-  return live.filter((part) => !planned.includes(part));
-}
-
-/** A `STALE` error if a delete would end one of the `live` parts that the plan did not name, else null. */
-export function whyLosesMore(
-  { observation }: Partial<Pick<ChangeContext, 'observation'>>,
-  live: readonly string[] | undefined,
-): Diagnostic | null {
-  const parts = observation ? unplannedParts(observation, live) : [];
-  return parts.length === 0 ? null : staleBecause({ words: affectsMore(parts) });
+/**
+ * Compares a new assessment of a delete with the plan's. Null if the delete affects no more than the plan showed.
+ * `deletedUrns` are those that this run has deleted: a lagging list may still show them as contents or users.
+ */
+export function furtherLosses(
+  planned: Assessment,
+  now: Assessment,
+  deletedUrns?: ReadonlySet<string>,
+): Departure | null {
+  const reviewed = new Set(planned.obstacles.map(({ code, detail }) => `${code} ${detail}`));
+  const isNew = ({ code, detail, urn }: Diagnostic) =>
+    !reviewed.has(`${code} ${detail}`) && deletedUrns?.has(urn ?? '') !== true;
+  const losses = [
+    ...new Set(now.obstacles.filter(isNew).map(({ code }) => code)),
+    ...(now.lostParts ?? []).filter((part) => !planned.lostParts?.includes(part)),
+  ];
+  return losses.length === 0
+    ? null
+    : { words: `it affects more than the plan said (${losses.join(', ')})`, fields: [] };
 }
 
 export function staleBecause({ words }: Pick<Departure, 'words'>): Diagnostic {
@@ -133,15 +132,4 @@ function editedFields({ normalized: before }: Change, { normalized: now }: Chang
     const [then, live] = [before[field] ?? null, now[field] ?? null];
     return !(Array.isArray(live) ? isBetween(then, [], live) : jsonEquals(then, live));
   });
-}
-
-/**
- * The codes of the diagnostics about contents and obstacles that the new read has for a delete, and the plan did not
- * show.
- */
-function unplannedLosses(planned: ComparedResource, now: ComparedResource, { deletedUrns }: OwnEffects): string[] {
-  const reviewed = new Set(planned.blockers.map(({ code, detail }) => `${code} ${detail}`));
-  const isNew = ({ code, detail, urn }: Diagnostic) =>
-    !reviewed.has(`${code} ${detail}`) && deletedUrns?.has(urn ?? '') !== true;
-  return [...new Set(now.blockers.filter(isNew).map(({ code }) => code))];
 }

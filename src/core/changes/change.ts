@@ -65,8 +65,8 @@ export interface Change {
   readonly dropped: readonly DroppedField[];
   /** The paths of the differing fields that no update can change, so that the resource would have to be replaced. */
   readonly fixed: readonly string[];
-  /** Why no update can make this change, or null. This is in addition to the observation's `blockers`. */
-  readonly refusal: Diagnostic | null;
+  /** The errors that say why no update can make this change. */
+  readonly refusals: readonly Diagnostic[];
   readonly dangers: readonly Danger[];
   /**
    * The observation's `actual`, but with the declared value wherever the live value satisfies the step. For example, it

@@ -1,6 +1,7 @@
 import type { Verdict } from '../documents/plan.ts';
 import type { OwnershipModel } from '../log/fold.ts';
-import type { ComparedObservation, ComparedResource, FieldRule } from '../steps/resource.ts';
+import { failureOf } from '../steps/readiness.ts';
+import type { FieldRule, Observation, PresentObservation } from '../steps/resource.ts';
 import {
   display,
   isJsonObject,
@@ -150,7 +151,7 @@ export function driftBetween(desired: Json, actual: JsonObject, rules: FieldRule
 }
 
 /** The `recorded` fields that the live resource no longer satisfies, each with its recorded and its live value. */
-export function driftFrom(recorded: Json, { actual, change }: ComparedResource, rules: FieldRules): Diff {
+export function driftFrom(recorded: Json, { actual, change }: PresentObservation, rules: FieldRules): Diff {
   const live = managedFields(objectOf(recorded), actual, rules);
   const differing = Object.entries(driftBetween(recorded, change.normalized, rules));
   return Object.fromEntries(differing.map(([field, { desired }]) => [field, { desired, actual: live[field] ?? null }]));
@@ -182,9 +183,9 @@ function compareLive(recorded: Json | undefined, actual: JsonObject | null, rule
  * owned. A read that failed or was denied gives `unchecked`, and a soft-deleted resource counts as absent. An owned
  * resource that the cloud reports as failed is `modified` even if all its fields match.
  */
-export function driftVerdict(recorded: Json, seen: ComparedObservation, rules: FieldRules): Verdict {
+export function driftVerdict(recorded: Json, seen: Observation, rules: FieldRules): Verdict {
   if (seen.kind === 'unreadable' || seen.kind === 'not_visible') return 'unchecked';
   const live = seen.kind === 'present' && !seen.softDeleted ? seen.change.normalized : null;
   const { kind } = compareLive(recorded ?? undefined, live, rules);
-  return kind === 'in_sync' && seen.kind === 'present' && seen.failure !== undefined ? 'modified' : kind;
+  return kind === 'in_sync' && seen.kind === 'present' && failureOf(seen) !== undefined ? 'modified' : kind;
 }

@@ -1,6 +1,6 @@
 // The information that a provider gives to policies: its kinds, their fields, and a step's resource in the form that a
 // policy's condition reads.
-import type { ComparedResource, Declaration } from '../steps/resource.ts';
+import type { Declaration, PresentObservation } from '../steps/resource.ts';
 import type { Json, JsonObject, ValueObject } from '../values/value.ts';
 
 type ScalarType = 'text' | 'integer' | 'int64' | 'number' | 'boolean' | 'time' | 'duration' | 'bytes' | 'enum' | 'any';
@@ -66,7 +66,7 @@ export interface KindFields {
 export interface StepResource {
   readonly declaration: Declaration;
   readonly desired: ValueObject;
-  readonly live: ComparedResource | null;
+  readonly live: PresentObservation | null;
 }
 
 /**

@@ -2,7 +2,7 @@
 // together.
 import type { Diagnostic } from '../diagnostics.ts';
 import type { JsonObject, ValueObject } from '../values/value.ts';
-import type { ComparedResource, Declaration } from './resource.ts';
+import type { Declaration, PresentObservation } from './resource.ts';
 
 export interface AccessWrite {
   readonly address: string;
@@ -10,7 +10,7 @@ export interface AccessWrite {
   readonly desired: ValueObject;
   /** A replacement counts as a delete: the new resource is another identity. */
   readonly change: 'create' | 'update' | 'delete';
-  readonly live: ComparedResource | null;
+  readonly live: PresentObservation | null;
   /** The step uses the credential of the session that reviews. Findings are only about such steps. */
   readonly isOwn: boolean;
 }

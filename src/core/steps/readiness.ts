@@ -30,9 +30,18 @@ const CODES = {
   failed: 'FAILED_STATE',
 } as const satisfies Record<Readiness['kind'], Code>;
 
+/** The readiness of a resource that does not work. Undefined for any other resource. */
+export function failureOf(seen: { readonly readiness?: Readiness | undefined } | null): Readiness | undefined {
+  return seen?.readiness?.kind === 'failed' ? seen.readiness : undefined;
+}
+
 export function readinessWarnings(readiness: Readiness | undefined): Diagnostic[] {
   if (readiness === undefined) return [];
   return [diagnostic(CODES[readiness.kind], readiness.reason, { hint: readiness.hint ?? null, severity: 'warning' })];
+}
+
+export function readinessErrors(readiness: Readiness | undefined): Diagnostic[] {
+  return readinessWarnings(readiness).map((warning) => ({ ...warning, severity: 'error' }));
 }
 
 export function isAboutReadiness({ code }: Diagnostic): boolean {

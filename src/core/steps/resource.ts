@@ -9,9 +9,7 @@ import type { Keys } from '../paths.ts';
 import type { Secrets } from '../secrets/secret.ts';
 import type { Json, JsonObject, ValueObject } from '../values/value.ts';
 import type { CreationMark } from './creation-mark.ts';
-import type { ExclusiveUses } from './exclusive-uses.ts';
 import type { FileInput, InputFile } from './local-files.ts';
-import type { Occupant } from './occupants.ts';
 import type { Readiness } from './readiness.ts';
 import type { ResultSources } from './result-shape.ts';
 import type { StepKind } from './step.ts';
@@ -174,7 +172,7 @@ export interface Declaration {
   /** For a grant that an authoritative step removes: the grant's URN under each name of its resource. */
   readonly sameAs?: readonly string[];
   /**
-   * Set on the delete half of a replacement. The provider's read then also reports any obstacles to the replacement.
+   * Set on the delete half of a replacement. The provider's assessment then has the obstacles to replacing too.
    */
   readonly replacedBy?: Replacement;
   /**
@@ -192,7 +190,7 @@ export interface Replacement {
   readonly grants: readonly ValueObject[];
 }
 
-/** The result of reading one resource. */
+/** What a read has found of one resource. What a write would meet is in its `Assessment`. */
 export type Observation =
   | {
       readonly kind: 'present';
@@ -207,31 +205,17 @@ export type Observation =
       readonly etag: string | null;
       /** The lifecycle state in the cloud's words, such as `ACTIVE`, `DELETE_REQUESTED` or `ENABLED`. */
       readonly state: string | null;
-      /** The resource was deleted, but it keeps its name until the cloud purges it. */
-      readonly softDeleted?: boolean;
-      /** The hint for a soft-deleted resource, if its step takes no `undelete: true`. */
-      readonly restoreHint?: string;
-      /** The time, in ISO 8601, at which the cloud purges a soft-deleted resource for good. */
-      readonly purgeTime: string | null;
+      /**
+       * Set if the resource was deleted, but keeps its name until the cloud purges it. `purgeTime` is in ISO 8601, or
+       * null if the cloud does not say.
+       */
+      readonly softDeleted?: { readonly purgeTime: string | null } | undefined;
       /** The cloud's JSON of the resource, which templates see as `steps.<step>.resource`. */
       readonly resource: Json;
+      /** About the resource and its differences from the step. They never block a step. */
       readonly warnings: readonly Diagnostic[];
-      /**
-       * Obstacles to the change, such as a folder's contents, a lien or a taken name. Any error here blocks the step.
-       */
-      readonly blockers: readonly Diagnostic[];
-      /**
-       * Only in a read for a delete: the names of the parts that end with the resource, even if its step does not declare
-       * them, such as a gateway's domains. The digest covers them.
-       */
-      readonly lostParts?: readonly string[];
-      /** Only in a read for a delete: the contents and users because of which the cloud would refuse the delete. */
-      readonly occupants?: readonly Occupant[];
-      /**
-       * How the live resource differs from the step. If a kind leaves it out, the read session computes it from the
-       * rules in `Declaration.fields`.
-       */
-      readonly change?: Change;
+      /** How the live resource differs from the step. */
+      readonly change: Change;
       /**
        * Finds the live fields that the step does not declare. Left out by a kind whose steps declare all settable
        * fields.
@@ -251,11 +235,8 @@ export type Observation =
        * it.
        */
       readonly restart?: 'needed' | 'interrupted';
-      readonly exclusiveUses?: ExclusiveUses | undefined;
       /** Unset if the resource is ready. */
       readonly readiness?: Readiness;
-      /** The `readiness`, if its kind is `failed`. */
-      readonly failure?: Readiness;
       /**
        * The resource may have been found by its name or its labels. It may then have been recreated out of band, so the
        * caller must compare `id` with the id in the log.
@@ -282,11 +263,6 @@ export type Observation =
        */
       readonly asRecorded?: JsonObject;
       /**
-       * The field to change first, if the usual order would collide with another resource. For example, a folder is
-       * moved before it is renamed if its new name is taken in its old parent.
-       */
-      readonly first?: string;
-      /**
        * Set if the resource can't be deleted and created again: the advice that a hint gives instead of offering
        * `--replace`.
        */
@@ -296,24 +272,23 @@ export type Observation =
       /** Set if the update deletes older keys of the step. `makesKey`: it first makes a new key. */
       readonly rotation?: { readonly makesKey: boolean; readonly oldKeys: readonly string[] } | undefined;
     }
-  /**
-   * The resource does not exist. `warnings` are about creating it, and `uncreatable` says why it can't be created.
-   * `isListed`: only the parent's list, which may be out of date, shows it as absent.
-   */
   | {
       readonly kind: 'absent';
+      /** About what the read met in the resource's place, such as a missing container. */
       readonly warnings?: readonly Diagnostic[];
-      readonly uncreatable?: Diagnostic;
-      readonly exclusiveUses?: ExclusiveUses | undefined;
+      /**
+       * Set if the resource still exists in a form that no step can use, such as a disabled secret version. It is the
+       * error of a step that wants the resource.
+       */
+      readonly remnant?: Diagnostic;
+      /** Only the parent's list, which may be out of date, shows it as absent. */
       readonly isListed?: boolean;
       readonly issuing?: KeyMemory;
       /** For a grant: the member has the role already, without a condition or under a wider condition. */
       readonly gainsNothing?: boolean;
     }
-  /**
-   * The cloud returned 403, which may also mean "does not exist". `uncreatable`: why a create would be refused anyway.
-   */
-  | { readonly kind: 'not_visible'; readonly why: Diagnostic; readonly uncreatable?: Diagnostic }
+  /** The cloud returned 403, which may also mean "does not exist". */
+  | { readonly kind: 'not_visible'; readonly why: Diagnostic }
   | {
       readonly kind: 'unreadable';
       readonly why: Diagnostic;
@@ -330,10 +305,7 @@ export type Observation =
     };
 
 export type PresentObservation = Extract<Observation, { kind: 'present' }>;
-
-/** An existing resource as a provider's read session returns it: always with its `change` from the step. */
-export type ComparedResource = PresentObservation & { readonly change: Change };
-export type ComparedObservation = ComparedResource | Exclude<Observation, PresentObservation>;
+export type Unreadable = Extract<Observation, { kind: 'unreadable' }>;
 
 export type WriteChange = 'create' | 'update' | 'move' | 'undelete' | 'delete';
 
@@ -368,7 +340,7 @@ export interface ChangeContext {
   readonly desired: ValueObject;
   readonly change: WriteChange;
   /** The live resource. Null if it was not read or does not exist. */
-  readonly observation: ComparedResource | null;
+  readonly observation: PresentObservation | null;
   /** For a create: the resource comes with a container that this run creates. So an update is sent. */
   readonly isBuiltInPart?: boolean;
   /** `--allow-used-services`: an API is disabled without the check of whether it was used recently. */

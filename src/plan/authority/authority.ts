@@ -11,7 +11,7 @@ import { displayObject, objectOf } from '../../core/values/value.ts';
 import { namesakeOf } from '../../ownership/identity.ts';
 import type { PlanContext } from '../context.ts';
 import { withDependants } from '../decide/blocked-dependants.ts';
-import type { Revision } from '../decide/decide.ts';
+import type { Revision } from '../decide/decision.ts';
 import { readAsDeclared } from '../decide/live-steps.ts';
 import { isInEphemeralStack } from '../facts/creation.ts';
 import { fullStepName, type PreparedStep } from '../prepare/link.ts';

@@ -2,7 +2,7 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { closureOf, reversed } from '../../core/graph.ts';
 import type { StepRun } from '../step-run.ts';
-import type { Revision } from './decide.ts';
+import type { Revision } from './decision.ts';
 import { behindBlocked } from './dependencies.ts';
 
 /** The steps whose block would pass on to this one. A resource that is kept has no work to block. */

@@ -1,67 +1,70 @@
-// The only file that sets a step's decision: its change, its hold, its block, and the requests and facts that follow.
-// Other files find the reasons and return them as data. `StepRun` has those fields read-only for them.
+// Proposes a step's change from its read and from the log. checks/table.ts then judges the writes of that proposal.
 
 import { advice, type Hint, hinted, hintOf, infra, joinHints, quoteArgument, SOME_URN } from '../../core/advice.ts';
 import type { Diff } from '../../core/changes/change.ts';
 import { driftFrom } from '../../core/changes/diff.ts';
-import { blockedBy, type Code, type Diagnostic, diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
+import { blockedBy, type Code, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { ChangeKind } from '../../core/documents/plan.ts';
 import { claimsOn } from '../../core/log/fold.ts';
-import { type Phrase, phraseText } from '../../core/steps/phrases.ts';
-import { type Readiness, readinessWarnings } from '../../core/steps/readiness.ts';
-import type { ComparedObservation, ComparedResource } from '../../core/steps/resource.ts';
+import { failureOf, type Readiness, readinessErrors } from '../../core/steps/readiness.ts';
+import type { Observation, PresentObservation } from '../../core/steps/resource.ts';
 import { displayObject, isJsonObject, jsonEquals } from '../../core/values/value.ts';
-import { coOwnersOf, sharingNote, twoOwnersWarning } from '../../ownership/claims.ts';
+import { sharingNote, twoOwnersWarning } from '../../ownership/claims.ts';
 import { hasOtherMark } from '../../ownership/identity.ts';
-import type { OpenedProvider } from '../../providers/lifecycle-provider.ts';
+import type { OpenedProvider, ReadSession, Target } from '../../providers/lifecycle-provider.ts';
+import { judge } from '../checks/judge.ts';
 import type { PlanContext } from '../context.ts';
-import { whyDeleteIsHeld, whyTakesLogAlong } from '../deletion/deletion-guards.ts';
-import { refusedByLogGap } from '../deletion/log-gap.ts';
-import { whyOccupied } from '../deletion/occupants.ts';
-import { adviseBoth, warmUpOf } from '../deletion/warm-up.ts';
-import { whyTouchesOtherStack } from '../ephemeral.ts';
+import { whyDeleteIsHeld } from '../deletion/deletion-guards.ts';
+import { addDeletionRisks, clearObstacles } from '../deletion/obstacles.ts';
 import { changesToAccept, valuesToAccept } from '../facts/baselines.ts';
-import { isInEphemeralStack } from '../facts/creation.ts';
 import { newestEntry, otherClaims, ownEntry, owningStacks } from '../facts/log-entries.ts';
-import { editedDesired, factsWithoutWrite, isAdopted, recordKind } from '../facts/step-facts.ts';
+import { editedDesired, isAdopted } from '../facts/step-facts.ts';
 import type { IntentEvidence } from '../intents/evidence.ts';
-import { forSender, noteOpenIntent, unsettledIntent, whyOnlyFound, whyOtherOperation } from '../intents/messages.ts';
+import { forSender, noteOpenIntent, unsettledIntent } from '../intents/messages.ts';
 import { isMadeAgain, settleIntent } from '../intents/settlement.ts';
 import { awaitedOffer, claimsToTake } from '../moved-steps.ts';
-import type { VerbOptions } from '../ports.ts';
-import type { IntendedVerdict, PreparedStep } from '../prepare/link.ts';
+import type { PreparedStep } from '../prepare/link.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import { NO_RESULT } from '../prepare/references.ts';
 import { isNamed } from '../prepare/selection.ts';
 import type { Deciding, ObservedStep, StepRun } from '../step-run.ts';
-import { claimsOnContents, whyNotExclusive } from '../wall.ts';
-import { blockingDependency, whyAfterFailedExecution, whyStopped } from './dependencies.ts';
-import { orderOldKeys } from './key-users.ts';
-import { publishKey, trackSettledKey, whyKeyIsUnsafe } from './keys.ts';
+import { claimsOnContents } from '../wall.ts';
+import { block, propose, remark, setHold } from './decision.ts';
+import { blockingDependency, plannedSteps } from './dependencies.ts';
+import { publishKey, trackSettledKey } from './keys.ts';
 import { stableResults, unreadIdentity } from './late-results.ts';
 import { namesakeOfGone, namesakeWarning } from './namesakes.ts';
-import { type Reading, type Unusable, wayToRead } from './observe.ts';
-import { judgeByOtherPlaybooks } from './other-playbooks.ts';
-import { requestsOf } from './requests.ts';
-import { secretNotes } from './secret-notes.ts';
+import { type Observed, type Reading, type Unowned, type Unusable, wayToRead } from './observe.ts';
 import { unmetCondition } from './until.ts';
 
-/** The result of checking a replacement: the planned delete of the old resource, or the errors that forbid it. */
-export type Replacement = { readonly deletion: StepRun } | { readonly obstacles: readonly Diagnostic[] };
+/** Plans the delete of the resource that the step is to replace. Null if the step wants no replacement. */
+export type PlanReplacement = (run: StepRun) => Promise<Replacement | null>;
 
-/** A new decision for a step that is planned already, from a check that needs the plans of all steps. */
-export interface Revision {
-  readonly run: StepRun;
-  readonly change: 'blocked' | 'unknown';
-  readonly diagnostics: readonly Diagnostic[];
-}
+/** The planned delete of the old resource, or the error that says why there is none. */
+export type Replacement = { readonly deletion: StepRun } | { readonly why: Diagnostic };
 
-/** Decides a step's change from the result of its read and from the log. Throws DiagnosticError. */
-export async function decideStep(context: PlanContext, run: Deciding, reading: Reading): Promise<void> {
+/**
+ * Decides a step's change from the result of its read and from the log. Without `planReplacement` it replaces nothing.
+ * Throws DiagnosticError.
+ */
+export async function decideStep(
+  context: PlanContext,
+  run: Deciding,
+  reading: Reading,
+  planReplacement?: PlanReplacement,
+): Promise<void> {
   switch (reading.kind) {
     case 'observed':
-      await decideFromEvidence(context, run, reading.evidence);
-      return run.item.verdict === null ? await guardWrite(context, run) : passBlockOn(run);
+      if (settle(context, run, reading.evidence))
+        await proposeChange(context, run, reading.evidence.seen, planReplacement);
+      await judgeProposal(context, run, reading);
+      noteOnResource(run);
+      return publishResult(context, run);
+    case 'unowned':
+      if (settle(context, run, reading.evidence)) decideUnowned(run, reading.evidence.seen, reading.verdict);
+      noteOnResource(run);
+      releaseIdleHold(run);
+      return passBlockOn(run);
     case 'judged':
       await followVerdict(context, run, reading.opened);
       return passBlockOn(run);
@@ -97,83 +100,12 @@ export async function decideStep(context: PlanContext, run: Deciding, reading: R
   }
 }
 
-/** Turns a planned step into a replacement, or blocks the step if its resource can't be replaced. */
-export function decideReplacement(run: Deciding, replacement: Replacement, options: VerbOptions): void {
-  dropWork(run);
-  if ('obstacles' in replacement) block(run, ...replacement.obstacles);
-  else {
-    decide(run, 'replace', ...replacement.deletion.diagnostics, ...secretNotes(run.item.step));
-    run.deletion = replacement.deletion;
-    run.held = run.item.held;
-  }
-  planRequests(run, options);
-}
-
-/** Overrules the decisions of planned steps. A step that becomes blocked loses its requests, facts and result. */
-export function revise(revisions: readonly Revision[]): void {
-  for (const revision of revisions) {
-    const run: Deciding = revision.run;
-    decide(run, revision.change, ...revision.diagnostics);
-    if (revision.change === 'blocked') dropWork(run);
-    else run.held = run.item.held;
-  }
-}
-
-/** Why a planned removal must wait for a later run, and how to end that. */
-export interface RemovalHold {
-  readonly why: Phrase;
-  readonly hint: Hint;
-}
-
-/** Holds removals that are planned already, for a reason that only the whole plan shows. */
-export function holdRemovals(holds: ReadonlyMap<Deciding, RemovalHold>): void {
-  for (const [run, { why, hint }] of holds) {
-    const detail = `It stays: ${phraseText(why)}.`;
-    const warning = run.item.isPruned
-      ? diagnostic('NOT_PRUNED', detail, { hint })
-      : blockedBy('still_needed', detail, { hint, severity: 'warning' });
-    decide(run, 'delete', warning);
-    dropWork(run);
-    run.held = { reason: 'retained', why };
-  }
-}
-
-/** Derives from a decided step the requests that the apply will send, and the facts that it records without a request. */
-export function planWork(run: Deciding, options: VerbOptions): void {
-  planRequests(run, options);
-  run.facts = factsWithoutWrite(run);
-  run.record = recordKind(run);
-}
-
-export function planRequests(run: Deciding, options: VerbOptions): void {
-  run.requests = requestsOf(run, options);
-}
-
-/**
- * Clears what the step's earlier decision led to: its requests, its facts, the delete of a replacement, and its result.
- * Other steps can then no longer refer to this step's live values.
- */
-function dropWork(run: Deciding): void {
-  run.requests = [];
-  run.facts = [];
-  run.record = null;
-  run.deletion = null;
-  run.result = NO_RESULT;
-}
-
-/** Sets the step's change. The given diagnostics replace all that the step had before. */
-function decide(run: Deciding, change: ChangeKind, ...diagnostics: readonly Diagnostic[]): void {
-  run.change = change;
-  run.diagnostics = diagnostics.map((found) => run.locate(found));
-  if (change === 'blocked') run.held = null;
-}
-
-function block(run: Deciding, ...why: readonly Diagnostic[]): void {
-  decide(run, 'blocked', ...why);
-}
-
-function blockIfAny(run: Deciding, why: readonly Diagnostic[]): void {
-  if (why.length > 0) block(run, ...why);
+function decide(
+  run: StepRun,
+  change: Exclude<ChangeKind, 'blocked' | 'replace'>,
+  ...remarks: readonly Diagnostic[]
+): void {
+  propose(run, { change, remarks });
 }
 
 /**
@@ -181,14 +113,14 @@ function blockIfAny(run: Deciding, why: readonly Diagnostic[]): void {
  * held. A `dry_run` step stays held.
  */
 function releaseIdleHold(run: Deciding): void {
-  if (run.change === 'none' && run.item.step.dryRun !== true) run.held = null;
+  if (run.change === 'none' && run.item.step.dryRun !== true) setHold(run, null);
 }
 
 /** Holds a read step that can't be sent for lack of auth. Any other step is left as it is, with the change `unknown`. */
 function holdForAuth(run: Deciding): void {
   if (run.kind !== 'read') return;
   decide(run, 'read');
-  run.held ??= { reason: 'no_auth' };
+  setHold(run, run.held ?? { reason: 'no_auth' });
 }
 
 /**
@@ -234,51 +166,117 @@ async function followVerdict(context: PlanContext, run: Deciding, opened: Opened
  */
 function passBlockOn(run: Deciding): void {
   const blocker = run.change === 'none' ? blockingDependency(run) : null;
-  if (blocker !== null) block(run, blocker, ...run.diagnostics);
+  if (blocker !== null) block(run, blocker);
 }
 
 /**
- * Decides the change of an ensure or delete step from the read in `evidence`. If an earlier run left a request for the
- * resource without an outcome, it first works out whether that request took effect, and blocks the step if it can't go
- * on without knowing.
+ * Works out whether an earlier run's request for the resource took effect, if that request has no outcome. Returns
+ * false, and blocks the step, if the step can't go on without knowing.
  */
-async function decideFromEvidence(context: PlanContext, run: Deciding, evidence: IntentEvidence): Promise<void> {
-  const { prepared, openIntents, ownershipAfter } = context;
-  const { item } = run;
-  const { seen } = evidence;
+function settle({ openIntents, ownershipAfter }: PlanContext, run: Deciding, evidence: IntentEvidence): boolean {
   const open = openIntents.get(run.urn ?? '');
   if (open !== undefined) run.settlement ??= settleIntent(run, open, evidence);
   if (run.settlement !== null) run.ownership = ownershipAfter(run.settlement);
   const unsettled = unsettledIntent(run);
-  if (unsettled !== null) {
-    block(run, forSender(run, unsettled));
-    return;
-  }
+  if (unsettled !== null) block(run, forSender(run, unsettled));
+  return unsettled === null;
+}
 
+async function proposeChange(
+  context: PlanContext,
+  run: Deciding,
+  seen: Observation,
+  planReplacement: PlanReplacement | undefined,
+): Promise<void> {
+  const { prepared } = context;
   run.takenClaims = claimsToTake(context, run);
-  if (item.verdict?.kind === 'unowned') decideUnowned(run, seen, item.verdict);
-  else if (run.kind === 'delete' && isMadeAgain(run, seen)) leaveNamesake(run);
+  if (run.kind === 'delete' && isMadeAgain(run, seen)) leaveNamesake(run);
   else if (run.kind === 'delete') decideDelete(prepared, run, seen);
-  else if (item.reconcile === 'adopt') decideAdopt(prepared, run, seen);
-  else decideEnsure(run, seen);
-
-  blockIfAny(run, whyOtherOperation(run));
-  blockIfAny(run, whyOnlyFound(run, prepared.options.includeFound));
-  noteOpenIntent(run);
-  if (run.change === 'delete') await guardDeletion(context, run);
+  else if (run.item.reconcile === 'adopt') decideAdopt(prepared, run, seen);
+  else {
+    const replacement = await planReplacement?.(run);
+    if (replacement != null) proposeReplacement(run, replacement);
+    else if (!presumeUnchanged(run, seen)) compareWithLive(run, seen);
+  }
   releaseIdleHold(run);
   await holdUntilOffered(context, run);
+}
+
+function proposeReplacement(run: Deciding, replacement: Replacement): void {
+  run.present = true;
+  run.diff = run.live?.change.diff ?? {};
+  if ('why' in replacement) block(run, replacement.why);
+  else propose(run, { change: 'replace', ...replacement, remarks: replacement.deletion.diagnostics });
+}
+
+/** Gathers what the checks need to know of the step's writes, and runs the checks. */
+async function judgeProposal(context: PlanContext, run: Deciding, { session, target }: Observed): Promise<void> {
+  if (run.proposedWrite !== null) {
+    await assessWrite(run, session, target);
+    clearObstacles(run, [...run.dependencies, ...(await plannedSteps(context, run.item.after))]);
+  }
+  if (run.change === 'delete') {
+    addDeletionRisks(context, run);
+    await holdIfKept(context, run);
+  }
+  run.otherContents = claimsOnContents(context, run);
+  run.failedExecution ??= run.dependencies.find((other) => other.failedExecution !== null)?.failedExecution ?? null;
+  trackSettledKey(run);
+  await judge(context, run);
+}
+
+/** Asks the provider what the step's write would meet. If it can't tell, the resource counts as unreadable. */
+export async function assessWrite(run: Deciding, session: ReadSession, target: Target): Promise<void> {
+  const write = run.proposedWrite;
+  if (write === null) return;
+  const assessment = await session.assess(write, target);
+  if ('why' in assessment) {
+    run.observation = assessment;
+    run.diff = {};
+    compareWithLive(run, assessment);
+  } else run.assessment = assessment;
+}
+
+async function holdIfKept(context: PlanContext, run: Deciding): Promise<void> {
+  const kept = await whyDeleteIsHeld(context, run);
+  if (kept === null) return;
+  remark(run, kept.warning);
+  setHold(run, run.held ?? kept.held);
+}
+
+/** Adds what the log says of the resource, whatever was decided. */
+function noteOnResource(run: StepRun): void {
+  const isToldOf = (code: Code) => run.diagnostics.some((found) => found.code === code);
+  if (run.kind === 'ensure' && run.item.reconcile !== 'adopt' && !isToldOf('NOT_OURS')) {
+    const namesake = namesakeWarning(run);
+    if (namesake !== null) run.note(namesake);
+    const other = otherClaims(run).find((claim) => !run.takenClaims.includes(claim));
+    if (other !== undefined && !isToldOf('STEP_MOVED')) noteOtherOwner(run, other.stack);
+  }
+  // The delete of a replacement has that note.
+  if (run.deletion === null && unsettledIntent(run) === null) noteOpenIntent(run);
+}
+
+function noteOtherOwner(run: StepRun, stack: string): void {
+  if (!run.ownership.hasTrait(run.item.spec, 'isProjectWide'))
+    run.note(twoOwnersWarning(stack, run.item.spec.isGrant === true));
+  else if (ownEntry(run) === null) run.note(sharingNote(stack));
+}
+
+function publishResult(context: PlanContext, run: Deciding): void {
+  if (run.change === 'replace') return;
   publishLive(run);
   warnOfCondition(run);
   if (run.change === 'update' && context.olderLateValues === undefined)
     run.result = { ...run.result, stable: stableResults(run) };
+  publishKey(run);
 }
 
 async function holdUntilOffered(context: PlanContext, run: Deciding): Promise<void> {
   const awaited = await awaitedOffer(context, run);
   if (awaited === null) return;
-  decide(run, run.change, awaited.warning, ...run.diagnostics.filter(({ code }) => code !== 'OTHER_STACK'));
-  run.held = awaited.hold;
+  remark(run, awaited.warning);
+  setHold(run, awaited.hold);
 }
 
 /** Warns if an unchanged step's `until` is false. Its resource may then get further members while the apply waits. */
@@ -292,91 +290,45 @@ function warnOfCondition(run: Deciding): void {
   run.publish(live.resource, false);
 }
 
-/** Holds the delete of a resource that must stay. While part of the log is unreadable, any other delete is blocked. */
-async function guardDeletion(context: PlanContext, run: Deciding): Promise<void> {
-  const kept = await whyDeleteIsHeld(context, run);
-  if (kept !== null) {
-    decide(run, 'delete', kept.warning, ...run.diagnostics);
-    run.held ??= kept.held;
-  }
-  if (run.held === null && context.logGap !== null) block(run, refusedByLogGap(context.logGap));
-}
-
 /**
- * Blocks a decided write that would do harm, or that the cloud would refuse. It checks for a write that would lose a
- * key's secret, reach from an ephemeral stack into another stack, delete the event log, delete a resource that still
- * has contents or users, or go into a container that this plan stops. It also sets the result of a step that writes a
- * key.
+ * Proposes the change of an ensure or delete step by comparing the step with the read `seen`. It does not check which
+ * stack owns the resource, or whether the cloud would take the write.
  */
-async function guardWrite(context: PlanContext, run: Deciding): Promise<void> {
-  blockIfAny(run, whyAfterFailedExecution(run));
-  trackSettledKey(run);
-  publishKey(run);
-  blockIfAny(run, whyKeyIsUnsafe(context.prepared, run));
-  blockIfAny(run, await orderOldKeys(context, run));
-  run.otherContents = claimsOnContents(context, run);
-  blockIfAny(run, whyTouchesOtherStack(run));
-  if (context.ports.isExclusive) blockIfAny(run, whyNotExclusive(run, context.prepared.options.takeOver));
-  blockIfAny(run, await whyTakesLogAlong(run, context.ports.log));
-  const occupied = await whyOccupied(context, run);
-  if (run.held !== null) for (const found of occupied) run.note({ ...found, severity: 'warning' });
-  else if (hasErrors(occupied)) block(run, ...occupied);
-  blockIfAny(run, await whyStopped(context, run));
-  const foreign = await judgeByOtherPlaybooks(context, run);
-  if (run.item.held === null && hasErrors(foreign)) block(run, ...foreign);
-  else for (const found of foreign) run.note({ ...found, severity: 'warning' });
-}
-
-/**
- * Sets the change of an ensure or delete step by comparing the step with the read `seen`. It does not check which stack
- * owns the resource.
- */
-export function compareWithLive(run: Deciding, seen: ComparedObservation): void {
+export function compareWithLive(run: Deciding, seen: Observation): void {
   run.present = presence(seen);
   if (seen.kind === 'unreadable') block(run, seen.why);
   else if (run.kind === 'delete') compareForDelete(run, seen);
   else if (seen.kind === 'present') decideUpdate(run, seen);
-  else if (seen.uncreatable !== undefined) block(run, seen.uncreatable);
-  else if (seen.kind === 'absent') decide(run, 'create', ...(seen.warnings ?? []));
-  else
+  else if (seen.kind === 'not_visible')
     decide(run, 'create', notVisible(seen.why, 'That is normal before a first apply. The create shows which it is.'));
+  else if (seen.remnant !== undefined) block(run, seen.remnant);
+  else decide(run, 'create', ...(seen.warnings ?? []));
 }
 
-function presence(seen: ComparedObservation): StepRun['present'] {
+function presence(seen: Observation): StepRun['present'] {
   if (seen.kind === 'present') return !seen.softDeleted;
   return seen.kind === 'absent' ? false : 'unknown';
 }
 
-function decideUpdate(run: Deciding, live: ComparedResource): void {
+function decideUpdate(run: Deciding, live: PresentObservation): void {
   const { options } = run.item.declaration;
   // A soft-deleted resource counts as present here, because it still occupies its name.
   run.present = true;
   if (live.softDeleted && options['undelete'] !== true) {
-    const why = softDeleted('PENDING_DELETION', live, "Its name can't be used for a new one until then.");
+    const why = softDeleted('PENDING_DELETION', run, "Its name can't be used for a new one until then.");
     block(run, why, ...live.warnings);
     return;
   }
-  const { kind: change, diff, refusal } = live.change;
-  run.diff = diff;
+  run.diff = live.change.diff;
+  const change = live.restart === 'interrupted' ? 'update' : live.change.kind;
+  const failure = failureOf(live);
   if (live.softDeleted) decide(run, 'undelete', ...live.warnings);
-  else if (change !== 'none' && hasErrors(live.blockers))
-    block(run, ...live.blockers.filter(isError), ...live.warnings);
-  else if (refusal !== null) block(run, refusal, ...live.warnings);
-  else decide(run, live.restart === 'interrupted' ? 'update' : change, ...live.warnings);
-  if (run.change === 'blocked' && live.change.fixed.length > 0) offerReplacement(run);
-  const { failure } = live;
-  if (failure === undefined) return;
-  if (failure.isOfExecution) blockByExecution(run, failure);
-  else if (run.change === 'none') decideFailedResource(run, failure, live.warnings);
-  else if (run.change === 'update' && !failure.isRepairable) run.diagnostics = run.diagnostics.map(withWayOut);
-}
-
-/** No update may go out under the same token: it would hide the failure, and run nothing. */
-function blockByExecution(run: Deciding, failure: Readiness): void {
-  if (run.item.reconcile === 'report' || run.change === 'blocked') return;
-  if (run.change === 'none') run.failedExecution = run.address;
-  const errors = readinessWarnings(failure).map((warning) => ({ ...warning, severity: 'error' as const }));
-  block(run, ...errors, ...run.diagnostics.filter(({ code }) => code !== 'FAILED_STATE'));
+  else if (change === 'none' && failure !== undefined) decideFailedResource(run, failure, live.warnings);
+  else {
+    const mayBeRefused =
+      change === 'update' && failure !== undefined && !failure.isRepairable && !failure.isOfExecution;
+    decide(run, change, ...(mayBeRefused ? live.warnings.map(withWayOut) : live.warnings));
+  }
 }
 
 /**
@@ -394,16 +346,17 @@ function withWayOut(found: Diagnostic): Diagnostic {
  * Decides a step whose resource has all the declared values but is in a failed state. Plans an update if deploying
  * again can repair the resource. Otherwise blocks the step, unless the step only reports.
  */
-function decideFailedResource(
-  run: Deciding,
-  { reason, isRepairable }: Readiness,
-  warnings: readonly Diagnostic[],
-): void {
+function decideFailedResource(run: Deciding, failure: Readiness, warnings: readonly Diagnostic[]): void {
+  const { reason, isRepairable, isOfExecution } = failure;
   const others = warnings.filter(({ code }) => code !== 'FAILED_STATE');
-  if (isRepairable) {
+  if (isRepairable && !isOfExecution) {
     const hint = "If that fails too, look at the resource's logs.";
     decide(run, 'update', diagnostic('FAILED_STATE', `${reason} The update deploys it again.`, { hint }), ...others);
-  } else if (run.item.reconcile !== 'report') {
+  } else if (run.item.reconcile === 'report') decide(run, 'none', ...warnings);
+  else if (isOfExecution) {
+    run.failedExecution = run.address;
+    block(run, ...readinessErrors(failure), ...others);
+  } else {
     const hint = advice`${wayOutOfFailure(run)} To apply the steps that need it meanwhile, give it reconcile: report.`;
     block(run, diagnostic('FAILED_STATE', `${reason} No update repairs that.`, { hint, severity: 'error' }), ...others);
   }
@@ -425,39 +378,21 @@ function wayOutOfFailure({ ownership, item, live, address, urn }: StepRun): Hint
 /**
  * Decides `none`, with a warning, for a resource that can't be read because its container is stopped, such as a
  * database in a stopped instance. It does so only if the step is unchanged since its last apply. The steps that depend
- * on it can then go on.
+ * on it can then go on. Returns whether it has decided.
  */
-function presumeUnchanged(run: Deciding, seen: ComparedObservation): void {
-  if (seen.kind !== 'unreadable' || seen.presumed === undefined) return;
+function presumeUnchanged(run: Deciding, seen: Observation): boolean {
+  if (seen.kind !== 'unreadable' || seen.presumed === undefined) return false;
   const isAsApplied = run.owned?.stack === run.stack && jsonEquals(run.recorded, displayObject(run.desired));
-  if (!isAsApplied) return;
+  if (!isAsApplied) return false;
   const detail = `It was not checked, and is taken to be as last applied. ${seen.why.detail}`;
   decide(run, 'none', { ...seen.why, severity: 'warning', detail, hint: null });
   run.publish(seen.presumed);
+  return true;
 }
 
-/**
- * Adds a hint to each of the step's errors about a field that can't be updated. The hint offers `--replace`, or gives
- * the provider's advice if the resource can't be deleted and created again. An error that has its own hint keeps it:
- * there the cloud could make the change, and only infra has no method for it.
- */
-function offerReplacement(run: Deciding): void {
-  const offer = `Keep the live value, or plan with --replace ${quoteArgument(run.address)} to delete the resource and create it again.`;
-  const warmUp = warmUpOf(run);
-  const replacing = warmUp === null ? offer : `${offer} ${warmUp.reason} ${adviseBoth(warmUp)}`;
-  const instead = run.live?.insteadOfReplacement;
-  const hint = instead === undefined ? replacing : `Keep the live value. ${instead}`;
-  const isOfFixedField = (found: Diagnostic) => found.code === 'UNSUPPORTED' && isError(found) && found.hint === null;
-  run.diagnostics = run.diagnostics.map((found) => (isOfFixedField(found) ? { ...found, hint } : found));
-}
-
-function compareForDelete(run: Deciding, seen: ComparedObservation): void {
-  if (seen.kind === 'present' && run.present === true) {
-    const outside = liveOutsideGuard(run.item, seen);
-    const warnings = seen.warnings.filter(({ code }) => code !== 'OUT_OF_SERVICE');
-    const found = outside.length > 0 ? outside : [...seen.blockers, ...warnings];
-    decide(run, hasErrors(found) ? 'blocked' : 'delete', ...found);
-  } else if (seen.kind === 'not_visible' && !run.ownership.model.tombstones.has(run.urn ?? '')) {
+function compareForDelete(run: Deciding, seen: Observation): void {
+  if (run.present === true) decide(run, 'delete');
+  else if (seen.kind === 'not_visible' && !run.ownership.model.tombstones.has(run.urn ?? '')) {
     block(run, {
       ...seen.why,
       hint: seen.why.hint ?? "It may be someone else's. infra deletes only what it can read.",
@@ -467,31 +402,6 @@ function compareForDelete(run: Deciding, seen: ComparedObservation): void {
     const warnings = seen.kind === 'absent' ? (seen.warnings ?? []) : [];
     decide(run, 'none', ...warnings.filter(({ code }) => code === 'ROLE_REMAINS'));
   }
-}
-
-/**
- * The errors for a live resource that the step's `guard` does not allow. Empty if the step has no guard. It checks the
- * fields of `live`, because a delete step declares only the resource's identity. The guard's organisation is not
- * checked here: apply/guard.ts does that.
- */
-function liveOutsideGuard({ step, catalogue, declaration }: PreparedStep, live: ComparedResource): Diagnostic[] {
-  if (step.guard === null) return [];
-  const guard = { ...step.guard, requireOrg: null, requireOrgDisplayName: null };
-  return catalogue
-    .checkGuard(guard, declaration, live.change.normalized)
-    .map(({ code, detail, hint }) => diagnostic(code, detail, { hint: hint ?? null }));
-}
-
-function decideEnsure(run: Deciding, seen: ComparedObservation): void {
-  compareWithLive(run, seen);
-  presumeUnchanged(run, seen);
-  const namesake = namesakeWarning(run);
-  if (namesake !== null) run.note(namesake);
-  const other = otherClaims(run).find((claim) => !run.takenClaims.includes(claim));
-  if (other === undefined) return;
-  if (!run.ownership.hasTrait(run.item.spec, 'isProjectWide'))
-    run.note(twoOwnersWarning(other.stack, run.item.spec.isGrant === true));
-  else if (ownEntry(run) === null) run.note(sharingNote(other.stack));
 }
 
 function leaveNamesake(run: Deciding): void {
@@ -508,7 +418,7 @@ function forgetByAll({ owned, urn }: Deciding): Hint {
   return joinHints(commands, ', then ');
 }
 
-function decideDelete({ verb, options }: Prepared, run: Deciding, seen: ComparedObservation): void {
+function decideDelete({ verb }: Prepared, run: Deciding, seen: Observation): void {
   // Under `exec`, the digest that confirms a delete covers the live id. So whoever confirmed it has seen a resource
   // that was recreated with another id, and only a different UID stops the delete.
   const namesake = verb === 'exec' && !hasOtherMark(run.owned, seen) ? null : namesakeWarning(run);
@@ -520,19 +430,6 @@ function decideDelete({ verb, options }: Prepared, run: Deciding, seen: Compared
     return;
   }
   compareWithLive(run, seen);
-  const owners = owningStacks(run);
-  const entry = run.ownership.entryOf(run.urn ?? '', run.stack);
-  const coOwners = entry === null ? [] : coOwnersOf(run.ownership, entry).map(({ stack }) => stack);
-  const others = [...(owners.includes(run.stack) ? [] : owners), ...coOwners];
-  const other = others.find((stack) => !options.takeOver.includes(stack) && stack !== run.stack);
-  if (run.change !== 'delete' || other === undefined) return;
-  const takeOver = isInEphemeralStack(run) ? '' : ` --take-over ${quoteArgument(other)} deletes it from here.`;
-  // The step may name the resource by its id, and the owner's entry by its name.
-  const claim = otherClaims(run).find(({ stack }) => stack === other);
-  const forget = infra('forget', claim?.urn ?? run.urn ?? SOME_URN, '--stack', other);
-  const hint = advice`Delete it in that stack, or give it up there (${forget}).${takeOver}`;
-  const detail = `stack ${JSON.stringify(other)} owns it, so this one does not delete it.`;
-  block(run, diagnostic('NOT_OURS', detail, { hint }));
 }
 
 /** The error codes that a cloud may return for a read of a resource that has been deleted. */
@@ -543,11 +440,7 @@ const DENIED: ReadonlySet<string> = new Set(['PERMISSION_DENIED', 'NOT_FOUND', '
  * `why` if the resource exists, and has nothing to do if the resource is absent or not visible. A failed read blocks it
  * too, unless the log has the resource as deleted (`wasOurs`) and the error is "denied" or "not found".
  */
-function decideUnowned(
-  run: Deciding,
-  seen: ComparedObservation,
-  { why, wasOurs }: IntendedVerdict & { kind: 'unowned' },
-): void {
+function decideUnowned(run: Deciding, seen: Observation, { why, wasOurs }: Unowned['verdict']): void {
   run.present = presence(seen);
   if (run.present === true) block(run, why);
   else if (seen.kind === 'unreadable' && !(wasOurs && DENIED.has(seen.why.code))) block(run, seen.why);
@@ -556,7 +449,7 @@ function decideUnowned(
   else decide(run, 'none');
 }
 
-function decideAdopt(prepared: Prepared, run: Deciding, seen: ComparedObservation): void {
+function decideAdopt(prepared: Prepared, run: Deciding, seen: Observation): void {
   const { item } = run;
   const other = owningStacks(run).find(
     (stack) => stack !== run.stack && !run.takenClaims.some((claim) => claim.stack === stack),
@@ -564,8 +457,7 @@ function decideAdopt(prepared: Prepared, run: Deciding, seen: ComparedObservatio
   run.present = presence(seen);
   if (seen.kind === 'unreadable' || seen.kind === 'not_visible') block(run, seen.why);
   else if (seen.kind === 'absent' || run.present === false) {
-    const absent =
-      seen.kind === 'absent' ? NOTHING_TO_ADOPT : softDeleted('ADOPT_ABSENT', seen, "It can't be adopted.");
+    const absent = seen.kind === 'absent' ? NOTHING_TO_ADOPT : softDeleted('ADOPT_ABSENT', run, "It can't be adopted.");
     // When `infra adopt` covers several resources, a missing resource is only a warning, so that the others are still
     // adopted.
     if (prepared.verb === 'adopt' && !isOnlyTarget(prepared, item))
@@ -583,7 +475,7 @@ function decideAdopt(prepared: Prepared, run: Deciding, seen: ComparedObservatio
  * with those values already, no undeclared field has changed, and `--take-over` ends no claim. Under `exec` the change
  * is always `adopt`.
  */
-function decideAcceptance(prepared: Prepared, run: Deciding, seen: ComparedResource): void {
+function decideAcceptance(prepared: Prepared, run: Deciding, seen: PresentObservation): void {
   run.diff = diffToAdopt(run, seen);
   if (prepared.options.editedFiles !== undefined) run.edited = editedDesired(run);
   const isRecorded = isAdopted(run) && run.takenClaims.length === 0;
@@ -614,7 +506,7 @@ function decideBaseline(run: Deciding): void {
  * The declared fields whose live values differ from the step's. If the step has `known_desired`, the live values are
  * compared with that instead.
  */
-function diffToAdopt({ item, desired, recorded }: ObservedStep, live: ComparedResource): Diff {
+function diffToAdopt({ item, desired, recorded }: ObservedStep, live: PresentObservation): Diff {
   if (item.step.knownDesired !== null && isJsonObject(recorded))
     return driftFrom(recorded, live, item.declaration.fields);
   return Object.fromEntries(Object.entries(live.change.diff).filter(([field]) => field in desired));
@@ -654,8 +546,11 @@ function notVisible({ retryable }: Diagnostic, consequence: string): Diagnostic 
   return diagnostic('NOT_VISIBLE', detail, { severity: 'note', retryable });
 }
 
-function softDeleted(code: Code, { purgeTime, restoreHint }: ComparedResource, consequence: string): Diagnostic {
+function softDeleted(code: Code, { live, item }: StepRun, consequence: string): Diagnostic {
+  const purgeTime = live?.softDeleted?.purgeTime ?? null;
   const when = purgeTime === null ? 'within about 30 days' : `on ${purgeTime}`;
-  const hint = restoreHint ?? "Set undelete: true in the step's input, under reconcile: enforce, to restore it.";
+  const hint = item.spec.inputKeys.includes('undelete')
+    ? "Set undelete: true in the step's input, under reconcile: enforce, to restore it."
+    : 'Cancel the deletion in the console to restore it, or plan again once it is purged.';
   return diagnostic(code, `it was deleted and will be purged ${when}. ${consequence}`, { hint });
 }

@@ -45,9 +45,8 @@ export function behindBlocked(dependency: string): Diagnostic {
   return blockedBy('dependency', `it depends on ${dependency}, which is blocked.`, { hint, dependency });
 }
 
-/** The error for a write that needs a step whose execution has failed. A step without work only passes that on. */
+/** The error for a write that needs a step whose execution has failed, directly or through steps without work. */
 export function whyAfterFailedExecution(run: StepRun): readonly Diagnostic[] {
-  run.failedExecution ??= run.dependencies.find((other) => other.failedExecution !== null)?.failedExecution ?? null;
   const address = run.failedExecution;
   if (address === null || !hasPendingWrite(run)) return [];
   return [behindBlocked(address)];

@@ -11,7 +11,7 @@ import { isPruning } from '../deletion/undeclared.ts';
 import { graphOf } from '../prepare/link.ts';
 import type { StepRun } from '../step-run.ts';
 import { withDependants } from './blocked-dependants.ts';
-import type { Revision } from './decide.ts';
+import type { Revision } from './decision.ts';
 
 interface Handover {
   readonly taker: StepRun;
@@ -105,12 +105,12 @@ const LOSES_DATA = 'is not deleted first, because it holds data';
 
 /** Null if the step's write frees the thing. */
 function whyKept(giver: StepRun, { what, taker }: Handover): Refusal | null {
-  const { address, change, held, live } = giver;
+  const { address, change, held, assessment } = giver;
   if (held !== null || change === 'blocked')
     return [`its step ${address} is ${held === null ? 'blocked' : 'held'}`, `Let ${address} give it up first.`];
   if (change === 'delete' && losesData(giver) && !taker.item.dependsOn.includes(address))
     return [LOSES_DATA, `Save the data, and add ${address} to this step's depends_on.`];
-  const { declared = [], released = [] } = live?.exclusiveUses ?? {};
+  const { declared = [], released = [] } = assessment.exclusiveUses ?? {};
   const frees = change === 'update' ? released.includes(what) : !declared.includes(what);
   return hasPendingWrite(giver) && frees
     ? null

@@ -5,9 +5,10 @@ import { type Owned, stackName } from '../../core/log/fold.ts';
 import { isKnown } from '../../core/values/value.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
 import { useGraph, userName } from '../../ownership/uses.ts';
+import type { Judgement } from '../checks/check.ts';
 import type { PlanContext } from '../context.ts';
 import type { LinkedDeclarer } from '../declarations.ts';
-import { awaiting, fullStepName, type PreparedStep } from '../prepare/link.ts';
+import { fullStepName, type PreparedStep } from '../prepare/link.ts';
 import { isConverging } from '../prepare/prepare.ts';
 import { stackOf } from '../stack-declarations.ts';
 import type { KeyUsers, StepRun } from '../step-run.ts';
@@ -15,27 +16,25 @@ import { readAsDeclared } from './live-steps.ts';
 import { isOutdated } from './outdated.ts';
 
 /**
- * For a step that deletes an old key, by a rotation or a prune: sets `run.keyUsers`, and notes the users for which a
- * rotation leaves the old key. Returns the errors for a prune or a replacement that would leave a user without a
- * working key.
+ * For a step that deletes an old key, by a rotation or a prune: sets `run.keyUsers`, and warns of the users for which a
+ * rotation leaves the old key. Refuses a prune or a replacement that would leave a user without a working key.
  */
-export async function orderOldKeys(context: PlanContext, run: StepRun): Promise<readonly Diagnostic[]> {
+export async function judgeOldKeys(run: StepRun, context: PlanContext): Promise<Judgement> {
   const { item, live, change } = run;
-  if (run.held !== null || !run.ownership.hasTrait(item.spec, 'isKey')) return [];
+  if (run.held !== null || !run.ownership.hasTrait(item.spec, 'isKey')) return { findings: [] };
   if (change === 'update' && live?.rotation !== undefined) {
     run.keyUsers = await findUsers(context, [item], live.rotation.makesKey);
-    if (run.keyUsers.lagging.length > 0) run.note(oldKeysStay(live.rotation.oldKeys, notUpdated(run.keyUsers.lagging)));
-    return [];
+    const { lagging } = run.keyUsers;
+    return { findings: lagging.length === 0 ? [] : [oldKeysStay(live.rotation.oldKeys, notUpdated(lagging))] };
   }
-  if (change !== 'delete' || !isConverging(context.prepared)) return [];
-  if (item.declaration.replacedBy !== undefined) return whyNotReplaced(context, run);
-  if (!item.isPruned) return [];
+  if (change !== 'delete' || !isConverging(context.prepared)) return { findings: [] };
+  if (item.declaration.replacedBy !== undefined) return { findings: whyNotReplaced(context, run) };
+  if (!item.isPruned) return { findings: [] };
   run.keyUsers = await findUsers(context, successorsOf(context, run), false);
-  const { awaited, lagging } = run.keyUsers;
-  for (const address of awaited) run.item = awaiting(run.item, address);
-  if (lagging.length === 0) return [];
+  const { awaited: awaits, lagging } = run.keyUsers;
+  if (lagging.length === 0) return { findings: [], awaits };
   const hint = 'Apply that update first, or in the same plan.';
-  return [blockedBy('still_needed', `it stays, because ${notUpdated(lagging)}.`, { hint })];
+  return { findings: [blockedBy('still_needed', `it stays, because ${notUpdated(lagging)}.`, { hint })], awaits };
 }
 
 export function notUpdated(users: readonly string[]): string {

@@ -48,7 +48,7 @@ export function publishKey(run: StepRun): void {
  * unless `run` is an ensure step that will make a key or store a key's secret.
  */
 export function whyKeyIsUnsafe(prepared: Prepared, run: StepRun): readonly Diagnostic[] {
-  if (run.kind !== 'ensure' || !hasPendingWrite(run)) return [];
+  if (!hasPendingWrite(run)) return [];
   const [key] = keysUsedBy(run.item.step);
   if (key !== undefined && !run.storesNewKey) return [secretIsGone(key)];
   return run.issuesKey ? [...whyNotStored(prepared, run), ...whyOldKeyStays(run)] : [];
@@ -59,7 +59,7 @@ export function whyKeyIsUnsafe(prepared: Prepared, run: StepRun): readonly Diagn
  * it is left out of the plan or would not write, or the command is `exec`. It does not check whether the step does make
  * a new key. Empty if the step's kind issues no secret.
  */
-export function whyNotStored({ verb, steps }: Prepared, { item, address }: StepRun): readonly Diagnostic[] {
+function whyNotStored({ verb, steps }: Prepared, { item, address }: StepRun): readonly Diagnostic[] {
   const { storedBy = [] } = item.declaration;
   const issued = item.spec.secrets?.issued;
   if (issued === undefined) return [];
@@ -93,7 +93,8 @@ export function whyNotStored({ verb, steps }: Prepared, { item, address }: StepR
  * create or adopt the key. Empty if there is no old key.
  */
 function whyOldKeyStays(run: StepRun): readonly Diagnostic[] {
-  if (run.live === null) return [];
+  // The delete of a replacement has its own rules.
+  if (run.live === null || run.change === 'replace') return [];
   const other = otherClaims(run).find((claim) => !run.takenClaims.includes(claim));
   const adopt = (claim: Owned | undefined) =>
     advice`Adopt it first: ${infra('adopt', '--target', run.address, ...(claim ? ['--take-over', claim.stack] : []))}`;

@@ -1,7 +1,7 @@
 import { causeOf, type Diagnostic, isError } from '../../core/diagnostics.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
-import type { ComparedObservation } from '../../core/steps/resource.ts';
+import type { Observation, Unreadable } from '../../core/steps/resource.ts';
 import { BLANK_STEP, type Playbook } from '../../core/steps/step.ts';
 import {
   isKnown,
@@ -21,7 +21,6 @@ import {
   readSessions,
   resolveTarget,
   type Sessions,
-  type Unreadable,
 } from '../../ownership/readers.ts';
 import type { Selection } from '../../ownership/selection.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
@@ -53,7 +52,7 @@ interface Located {
   readonly why: Diagnostic | null;
 }
 
-const ABSENT: ComparedObservation = { kind: 'absent' };
+const ABSENT: Observation = { kind: 'absent' };
 /**
  * The error codes which mean that a step names no existing resource: its parent's path of display names matches
  * nothing, or the read step that would identify the resource has no result.
@@ -75,7 +74,7 @@ export class LiveSteps {
   }
 
   /** Reads the resource of an ensure step. */
-  readonly observe = once(async (item: PreparedStep): Promise<ComparedObservation> => {
+  readonly observe = once(async (item: PreparedStep): Promise<Observation> => {
     const { hiddenIsAbsent } = this.#request;
     const resolved = await this.resolve(item);
     if (resolved.kind === 'unreadable')
@@ -169,7 +168,7 @@ export class LiveSteps {
    * ensure step, returns what the read saw. For a read step, returns an `unreadable` observation if the read fails.
    * Returns null in every other case.
    */
-  async readReferred(address: string): Promise<ComparedObservation | null> {
+  async readReferred(address: string): Promise<Observation | null> {
     const item = this.#request.prepared.declared.get(address);
     if (item === undefined || item.spec.kind === 'delete') return null;
     if (item.spec.kind === 'ensure') return await this.observe(item);
@@ -241,7 +240,7 @@ export function liveStepsOf(planning: Planning): LiveSteps {
 export async function readAsDeclared(
   planning: Planning,
   address: string,
-): Promise<{ desired: ValueObject; seen: ComparedObservation }> {
+): Promise<{ desired: ValueObject; seen: Observation }> {
   const item = planning.prepared.declared.get(address);
   if (item === undefined) throw new TypeError(`${address} is not a step of the playbook`);
   const live = liveStepsOf(planning);
@@ -262,7 +261,7 @@ export interface DeclaredResource {
   readonly urn: string | null;
   readonly owned: Owned | null;
   locate(): Promise<Located>;
-  observe(): Promise<ComparedObservation>;
+  observe(): Promise<Observation>;
 }
 
 type PlaybookAccess = CloudAccess & Selection & { readonly catalogues: Catalogues; readonly options: VerbOptions };

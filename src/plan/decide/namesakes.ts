@@ -4,7 +4,7 @@
 import { advice, type Hint, infra, SOME_URN } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { type CreationMark, isMarkInside, isOtherMark, markInside } from '../../core/steps/creation-mark.ts';
-import type { ComparedObservation, Observation } from '../../core/steps/resource.ts';
+import type { Observation } from '../../core/steps/resource.ts';
 import { hasOtherId, hasOtherMark } from '../../ownership/identity.ts';
 import { readOwned } from '../../ownership/live-guards.ts';
 import type { PlanContext } from '../context.ts';
@@ -31,7 +31,7 @@ export function namesakeWarning(run: DecidedStep, seen: Observation | null = run
   }
   // With `FOLDER_NAME_TAKEN`, the read found a folder that is still to be renamed. That folder does not have the name,
   // so it was not recreated out of band.
-  if (!hasOtherId(owned, seen) || seen.blockers.some(({ code }) => code === 'FOLDER_NAME_TAKEN')) return null;
+  if (!hasOtherId(owned, seen) || seen.change.refusals.some(({ code }) => code === 'FOLDER_NAME_TAKEN')) return null;
   const detail = `the log knows ${owned?.resourceId}, which is gone; its name now belongs to ${seen.id}, which ${byId}.`;
   return diagnostic('NAMESAKE', detail, { severity: 'warning' });
 }
@@ -66,8 +66,8 @@ export async function namesakeOfGone({ open, sessionOf }: PlanContext, run: Step
 export async function withContainersMark(
   { open, sessionOf }: PlanContext,
   run: StepRun,
-  seen: ComparedObservation,
-): Promise<ComparedObservation> {
+  seen: Observation,
+): Promise<Observation> {
   const { ownership, item } = run;
   const needsMark = run.kind === 'delete' ? run.owned?.creationMark !== undefined : item.reconcile === 'adopt';
   if (!needsMark || seen.kind !== 'present') return seen;

@@ -1,4 +1,5 @@
 // Reads the resource of a step, and reports the result as a `Reading`. decide.ts turns that into the step's change.
+
 import { type Hint, hintOf, hintText, joinHints } from '../../core/advice.ts';
 import type { FieldHistory } from '../../core/changes/change.ts';
 import { type Diagnostic, faultOf } from '../../core/diagnostics.ts';
@@ -6,13 +7,14 @@ import { type Owned, originOf, stackName, urnsOfStack } from '../../core/log/fol
 import { namesNobody } from '../../core/steps/authority.ts';
 import { displayObject, type JsonObject, type Reference, referencesIn } from '../../core/values/value.ts';
 import { isEntry, ownedEntries } from '../../ownership/entries.ts';
-import type { Ownership } from '../../ownership/identity.ts';
+import { isNameTaken, type Ownership } from '../../ownership/identity.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
-import type { OpenedProvider, Target } from '../../providers/lifecycle-provider.ts';
+import type { OpenedProvider, ReadSession, Target } from '../../providers/lifecycle-provider.ts';
 import type { PlanContext } from '../context.ts';
-import { addDeletionRisks, clearObstacles } from '../deletion/obstacles.ts';
+import { clearTakenName } from '../deletion/obstacles.ts';
 import { isPruning } from '../deletion/undeclared.ts';
-import { findByNonce, type IntentEvidence, traceOperation } from '../intents/evidence.ts';
+import { findByNonce, type IntentEvidence, traceOperation, unlessUndecided } from '../intents/evidence.ts';
+import type { IntendedVerdict } from '../prepare/link.ts';
 import { checkGuardOffline, isConverging } from '../prepare/prepare.ts';
 import type { DeclaredStep, StepRun } from '../step-run.ts';
 import { blockingDependency, lacksAuth, plannedSteps } from './dependencies.ts';
@@ -24,10 +26,25 @@ import { isNotThereYet, type ReadStepReading, sendRead } from './read-steps.ts';
 /** A provider that can't be used, because the plan is offline or the step's auth does not work. */
 export type Unusable = Extract<OpenedProvider, { kind: 'unusable' }>;
 
+/** The cloud was asked about the resource of an ensure or delete step. An assessment of its write shares those reads. */
+export interface Observed {
+  readonly kind: 'observed';
+  readonly evidence: IntentEvidence;
+  readonly session: ReadSession;
+  readonly target: Target;
+}
+
+/** `destroy` has looked for a resource that the playbook declares and the stack does not own. */
+export interface Unowned {
+  readonly kind: 'unowned';
+  readonly evidence: IntentEvidence;
+  readonly verdict: IntendedVerdict & { kind: 'unowned' };
+}
+
 /** The result of trying to read a step's resource, or the reason why no read was sent. */
 export type Reading =
-  /** The cloud was asked about the resource of an ensure or delete step. */
-  | { readonly kind: 'observed'; readonly evidence: IntentEvidence }
+  | Observed
+  | Unowned
   /** `destroy` or `--prune` has judged the step from the log, so no read was needed: see `PreparedStep.verdict`. */
   | { readonly kind: 'judged'; readonly opened: OpenedProvider }
   | Unusable
@@ -91,13 +108,13 @@ export async function observeStep(context: PlanContext, run: StepRun, opened: Op
   const open = run.settlement === null ? context.openIntents.get(run.urn ?? '') : undefined;
   const trace = await traceOperation(open, opened.provider);
   const target = { ...named, desired: run.desired, ...trace };
-  const seen = await withContainersMark(context, run, await session.observe(target));
+  const read = unlessUndecided(await session.observe(target), trace, opened.provider, target);
+  const seen = await withContainersMark(context, run, read);
   if (seen.kind === 'unreadable' && isRejectedAuth(run, seen.why)) return { kind: 'auth_rejected', why: seen.why };
   const finding = await findByNonce(open, opened.provider, target);
   run.observation = seen;
-  clearObstacles(run, [...run.dependencies, ...(await plannedSteps(context, item.after))]);
-  addDeletionRisks(context, run);
-  return { kind: 'observed', evidence: { seen: run.observation, finding, ...trace } };
+  if (isNameTaken(seen)) clearTakenName(run, [...run.dependencies, ...(await plannedSteps(context, item.after))]);
+  return { kind: 'observed', evidence: { seen: run.observation, finding, ...trace }, session, target };
 }
 
 /**
@@ -105,12 +122,13 @@ export async function observeStep(context: PlanContext, run: StepRun, opened: Op
  * does not own the resource, to learn whether that resource exists.
  */
 async function observeJudged(context: PlanContext, run: StepRun, opened: OpenedProvider): Promise<Reading> {
-  if (run.item.verdict?.kind !== 'unowned') return { kind: 'judged', opened };
+  const { verdict } = run.item;
+  if (verdict?.kind !== 'unowned') return { kind: 'judged', opened };
   if (opened.kind === 'unusable') return opened;
   const { desired, seen } = await readAsDeclared(context, run.address);
   run.desired = desired;
   run.observation = seen;
-  return { kind: 'observed', evidence: { seen, finding: null } };
+  return { kind: 'unowned', evidence: { seen, finding: null }, verdict };
 }
 
 /**
@@ -146,10 +164,9 @@ function targetOf(context: PlanContext, run: StepRun): Target {
   return {
     declaration: run.item.declaration,
     desired: run.desired,
-    forDelete: run.kind === 'delete',
+    purpose: purposeOf(context, run),
     readsAlone,
     peers,
-    createsIfAbsent: isConverging(prepared) && run.item.reconcile === 'enforce' && run.item.held === null,
     resourceId: owned?.resourceId ?? updated?.resource_id ?? null,
     pending: new Set(pending.map(({ address }) => address)),
     recorded: owned?.lastDesired,
@@ -163,11 +180,16 @@ function targetOf(context: PlanContext, run: StepRun): Target {
     urnsOf: (id) => ownership.withId(id).map(({ urn }) => urn),
     stackUrns: () => [...urnsOfStack(ownership.model, run.stack), ...declaredUrns(context, run.stack)],
     logged: ownership.model,
-    adopts: run.item.reconcile === 'adopt',
     storesNewKey: run.storesNewKey,
     dependencies: () => run.plannedDependencies,
     entries: () => [...ownedEntries(ownership), ...declaredEntries(context, ownership)],
   };
+}
+
+function purposeOf({ prepared }: PlanContext, { kind, item }: DeclaredStep): Target['purpose'] {
+  if (kind === 'delete') return 'delete';
+  if (item.reconcile === 'adopt') return 'adopt';
+  return isConverging(prepared) && item.reconcile === 'enforce' && item.held === null ? 'enforce' : 'compare';
 }
 
 function declaredUrns({ prepared }: PlanContext, stack: string): readonly string[] {

@@ -43,7 +43,7 @@ function renamedBy(run: DecidedStep): readonly Renamed[] {
     const same = isOther ? [{ urn: run.urn ?? '', claim: run.owned, isByAddress: true }] : [];
     return [...same, ...formerClaims().map(byClaim)];
   }
-  if (!isRenamable(declaration) || (run.change !== 'update' && run.change !== 'move')) return [];
+  if (!isRenamable(declaration) || !['update', 'move', 'replace'].includes(run.change)) return [];
   const former = formerClaims();
   if (former.length > 0 || run.owned !== undefined) return former.map(byClaim);
   const urn = placeOf(catalogue, declaration, valuesBefore(run));

@@ -1,4 +1,5 @@
 import type { Owned } from '../../core/log/fold.ts';
+import { failureOf } from '../../core/steps/readiness.ts';
 import type { Observation } from '../../core/steps/resource.ts';
 import {
   isJsonObject,
@@ -18,7 +19,7 @@ import type { PreparedStep } from '../prepare/link.ts';
  */
 export function isOutdated(item: PreparedStep, desired: ValueObject, owned: Owned | null, seen: Observation | null) {
   if (seen?.kind === 'absent') return false;
-  const differs = seen?.kind === 'present' && (seen.change?.leaves.length ?? 0) > 0;
+  const differs = seen?.kind === 'present' && seen.change.leaves.length > 0;
   return differs || !mayEqual(desired, owned?.lastDesired) || isUnfinished(item, seen);
 }
 
@@ -28,7 +29,7 @@ export function isOutdated(item: PreparedStep, desired: ValueObject, owned: Owne
  */
 export function isUnfinished({ catalogue }: PreparedStep, seen: Observation | null): boolean {
   if (seen?.kind !== 'present') return false;
-  return seen.failure !== undefined || catalogue.isRollingOut?.(seen.resource) === true;
+  return failureOf(seen) !== undefined || catalogue.isRollingOut?.(seen.resource) === true;
 }
 
 /** Whether a declared value may equal the recorded value. Any part of it that is still unknown is assumed to match. */

@@ -5,10 +5,9 @@ import { doneBeforeEdit } from '../intents/settlement.ts';
 import { moveNotes, remarking } from '../moved-steps.ts';
 import type { PreparedStep } from '../prepare/link.ts';
 import { type Settlement, StepRun } from '../step-run.ts';
-import { decideReplacement } from './decide.ts';
 import { noteLateWarnings } from './late-results.ts';
 import { planStep } from './plan-step.ts';
-import { checkReplacement, wantsReplacement } from './replacement.ts';
+import { planReplacement } from './replacement.ts';
 import { planRevert, wantsRevert, withoutBaseline } from './revert.ts';
 import { dangerousDrift, undeclaredDriftOf } from './undeclared-drift.ts';
 
@@ -22,8 +21,6 @@ export async function planResource(context: PlanContext, item: PreparedStep): Pr
   if (unguarded !== null && !isDisposableOrNew(run)) run = await planPastInterruption(context, item);
   const moved = await remarking(context, run);
   if (moved !== null) run = await planPastInterruption(context, moved);
-  if (wantsReplacement(context, run))
-    decideReplacement(run, await checkReplacement(context, run), context.prepared.options);
   run = await withUndeclaredDrift(context, run);
   noteLateWarnings(run);
   for (const note of moveNotes(run, context.prepared.options)) run.note(note);
@@ -55,6 +52,6 @@ async function planOnce(context: PlanContext, item: PreparedStep, settlement: Se
   const declaration = dropsLabels ? withDroppedLabels(run) : item.declaration;
   if (declaration !== item.declaration) run.item = { ...item, declaration };
   run.settlement = settlement;
-  await planStep(context, run);
+  await planStep(context, run, (read) => planReplacement(context, read));
   return run;
 }

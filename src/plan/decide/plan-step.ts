@@ -3,7 +3,8 @@ import type { PlanContext } from '../context.ts';
 import { markDisposable } from '../ephemeral.ts';
 import { newestEntry } from '../facts/log-entries.ts';
 import type { StepRun } from '../step-run.ts';
-import { decideStep, planWork } from './decide.ts';
+import { decideStep, type PlanReplacement } from './decide.ts';
+import { planWork } from './decision.ts';
 import { plannedSteps } from './dependencies.ts';
 import { observeStep } from './observe.ts';
 import { secretNotes } from './secret-notes.ts';
@@ -11,16 +12,16 @@ import { unsentEdits } from './unsent-edits.ts';
 
 /**
  * Plans one step: waits for its dependencies' plans, reads its resource, decides its change, and derives its requests
- * and facts. A problem with the step blocks the step and is not thrown.
+ * and facts. A problem with the step blocks the step and is not thrown. Without `planReplacement` it replaces nothing.
  */
-export async function planStep(context: PlanContext, run: StepRun): Promise<void> {
+export async function planStep(context: PlanContext, run: StepRun, planReplacement?: PlanReplacement): Promise<void> {
   markDisposable(run);
   const { item } = run;
   run.dependencies = await plannedSteps(context, item.dependsOn);
   const opened = await context.open(item);
   if (opened.kind === 'open') run.provider = opened.provider;
   try {
-    await decideStep(context, run, await observeStep(context, run, opened));
+    await decideStep(context, run, await observeStep(context, run, opened), planReplacement);
   } catch (error) {
     run.desired = item.declaration.desired;
     await decideStep(context, run, { kind: 'refused', why: diagnosticsOf(error) });
@@ -29,5 +30,5 @@ export async function planStep(context: PlanContext, run: StepRun): Promise<void
   run.observedAt = context.ports.clock.now();
   run.lastFactAt = context.marks?.get(newestEntry(run)?.urn ?? '')?.decidedAt ?? null;
   planWork(run, context.prepared.options);
-  for (const found of unsentEdits(run)) run.note(found);
+  if (run.deletion === null) for (const found of unsentEdits(run)) run.note(found);
 }

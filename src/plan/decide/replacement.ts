@@ -1,26 +1,17 @@
 import { advice, infra, quoteArgument } from '../../core/advice.ts';
-import { type Diagnostic, diagnostic, isError, shortList, throwErrors } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import { phraseText } from '../../core/steps/phrases.ts';
 import { REDACTED } from '../../core/values/hidden.ts';
-import { displayObject, isJsonObject, type Json, jsonEquals, objectOf, referencesIn } from '../../core/values/value.ts';
+import { displayObject, isJsonObject, type Json, jsonEquals, objectOf } from '../../core/values/value.ts';
 import { Containment } from '../../ownership/containment.ts';
-import { namesakeOf, type Placed } from '../../ownership/identity.ts';
-import { readLiveGuards } from '../../ownership/live-guards.ts';
-import type { Reason } from '../../ownership/reason.ts';
-import { stepNameOf } from '../../ownership/selection.ts';
-import { useGraph } from '../../ownership/uses.ts';
+import { namesakeOf } from '../../ownership/identity.ts';
+import { isGrantOn } from '../checks/replacement.ts';
 import type { PlanContext } from '../context.ts';
-import { planDeletions } from '../deletion/plan-deletions.ts';
-import { adviseBoth, warmUpOf } from '../deletion/warm-up.ts';
-import { fullStepName, linkSteps, type PreparedStep } from '../prepare/link.ts';
+import { linkSteps, type PreparedStep } from '../prepare/link.ts';
 import { isConverging, type Prepared } from '../prepare/prepare.ts';
 import { isNamed, unknownTargets } from '../prepare/selection.ts';
-import { declaredElsewhere } from '../stack-declarations.ts';
 import { StepRun } from '../step-run.ts';
 import type { Replacement } from './decide.ts';
-import { whyNotStored } from './keys.ts';
-import { readAsDeclared } from './live-steps.ts';
 import { planStep } from './plan-step.ts';
 
 // A replacement is two writes under one step address. First `run.deletion`, an ordinary delete step, deletes the old
@@ -50,11 +41,10 @@ function isReplaceable({ spec, reconcile }: PreparedStep): boolean {
  * Always false unless the command is `plan` or `apply`, the resource exists, and the step is an ensure step that does
  * not adopt. False too if an interrupted apply of the same plan has written the step already.
  */
-export function wantsReplacement({ prepared, alreadyWritten }: PlanContext, run: StepRun): boolean {
+function wantsReplacement({ prepared, alreadyWritten }: PlanContext, run: StepRun): boolean {
   const { item, live } = run;
   if (live === null || live.softDeleted || !isReplaceable(item)) return false;
   if (!isConverging(prepared) || alreadyWritten?.has(run.address)) return false;
-  if (run.diagnostics.some((found) => found.code === 'OTHER_PLAYBOOK' && found.severity === 'error')) return false;
   if (prepared.options.replaces?.some((word) => isNamed(item, word))) return true;
   return item.step.replace === true && live.change.fixed.some((path) => isEdited(run, path));
 }
@@ -79,30 +69,19 @@ function isEdited(run: StepRun, path: string): boolean {
 }
 
 /**
- * Checks whether the step's live resource may be replaced. Returns the planned delete of the old resource, or else the
- * errors that forbid the replacement: for example, the stack does not own the resource, it is protected, or other
- * resources need it.
+ * Plans the delete of the step's live resource, if the step wants a replacement and the stack owns the resource.
+ * checks/replacement.ts says whether the replacement may go ahead.
  */
-export async function checkReplacement(context: PlanContext, run: StepRun): Promise<Replacement> {
+export async function planReplacement(context: PlanContext, run: StepRun): Promise<Replacement | null> {
+  if (!wantsReplacement(context, run)) return null;
   const owned = run.ownership.entryOf(run.urn ?? '', run.stack);
-  if (owned?.stack !== run.stack || namesakeOf(owned, run.live) !== null) return { obstacles: [notOurs(run, owned)] };
+  if (owned?.stack !== run.stack || namesakeOf(owned, run.live) !== null) return { why: notOurs(run, owned) };
   const item = deleteStep(context, run, owned);
-  if (item === null)
-    return { obstacles: [diagnostic('NOT_REPLACEABLE', 'infra has no step that deletes this resource.')] };
+  if (item === null) return { why: diagnostic('NOT_REPLACEABLE', 'infra has no step that deletes this resource.') };
   const deletion = new StepRun(item, run.ownership);
   deletion.settlement = run.settlement;
   await planStep(context, deletion);
-  const obstacles = [
-    ...(await whyRetained(context, run, owned)),
-    ...(await whyNeeded(context, run, owned)),
-    ...(await whyOnlyMoved(context, run, owned)),
-    ...whyNotCreatable(run),
-    ...whyNotStored(context.prepared, run),
-    ...deletion.diagnostics.filter(isError),
-  ];
-  if (obstacles.length > 0) return { obstacles };
-  if (deletion.change === 'delete' && deletion.held === null) return { deletion };
-  return { obstacles: [diagnostic('NOT_REPLACEABLE', "The old resource can't be deleted."), ...deletion.diagnostics] };
+  return { deletion };
 }
 
 /**
@@ -144,138 +123,4 @@ function deleteStep(context: PlanContext, run: StepRun, owned: Owned): PreparedS
     .filter((other) => isGrantOn(other, run) && other.reconcile === 'enforce' && other.held === null)
     .map(({ declaration }) => declaration.desired);
   return { ...item, declaration: { ...item.declaration, urn: run.urn, replacedBy: { desired: run.desired, grants } } };
-}
-
-function isGrantOn({ spec, declaration }: PreparedStep, { address }: StepRun): boolean {
-  if (spec.isGrant !== true) return false;
-  // If the cloud chooses the resource's name, the grant's `resource` is still a reference to the step, and is not among
-  // its `needs`.
-  const referenced = referencesIn(declaration.desired['resource'] ?? null).map((ref) => ref.address);
-  return [...declaration.needs, ...referenced].includes(address);
-}
-
-/**
- * The error if `destroy` would keep `owned`, the resource to replace: for example, it is protected, another stack
- * claims it too, or the stack never created or adopted it. As under `--prune`, a container that is protected only by
- * default does not protect the resources inside it.
- */
-async function whyRetained(context: PlanContext, run: StepRun, owned: Owned) {
-  const { prepared, open, sessionOf } = context;
-  const { ownership, address, item } = run;
-  const { outcomes } = await planDeletions({
-    way: 'replacement',
-    ownership,
-    graph: useGraph(context),
-    candidates: [
-      {
-        owned,
-        name: address,
-        step: { isProtected: item.step.protect === true, hasOwnRelease: item.step.hasOwnRelease },
-      },
-    ],
-    staying: { elsewhere: await declaredElsewhere(context) },
-    live: await readLiveGuards(ownership, [{ owned, open: () => open(item) }], sessionOf),
-    found: prepared.options.includeFound ? 'delete' : 'keep',
-  });
-  const outcome = outcomes.get(address);
-  if (outcome?.kind !== 'keep' && outcome?.kind !== 'release') return [];
-  const reason: Reason = outcome.kind === 'keep' ? outcome.reason : { kind: 'shared', why: outcome.why };
-  const text = phraseText(reason.why);
-  const detail = `A replacement deletes the resource, but destroy would keep it: ${text}.`;
-  if (reason.hint !== undefined)
-    return [diagnostic(reason.kind === 'declared' ? 'OTHER_PLAYBOOK' : 'PROTECTED', detail, { hint: reason.hint })];
-  if (reason.kind === 'shared')
-    return [diagnostic('NOT_OURS', detail, { hint: 'Apply with --take-over for that stack first. Then replace it.' })];
-  if (reason.kind === 'found') return [diagnostic('NOT_OURS', detail, { hint: 'Adopt it, or pass --include-found.' })];
-  if (reason.kind === 'needed')
-    return [diagnostic('NOT_REPLACEABLE', detail, { hint: `It is ${text}. ${renameHint(run)}` })];
-  const hint = `Apply protect: false to ${quoteArgument(address)} first, with its fields as they are live. Then replace it.`;
-  const container = ' Its container needs no change, and stays protected.';
-  return [diagnostic('PROTECTED', detail, { hint: reason.kind === 'contained' ? hint + container : hint })];
-}
-
-function renameHint(run: StepRun): string {
-  const warmUp = warmUpOf(run);
-  if (warmUp === null) return 'To create the new resource first, give it another name and use --prune.';
-  return `Give the new resource another name. ${warmUp.reason} ${adviseBoth(warmUp)}`;
-}
-
-/**
- * The error if other resources lie inside `owned`, the resource to replace, or use it, such as subnets in a network. It
- * looks at the resources that any stack owns, and at the existing resources of the steps that depend on `run`. Grants
- * on `owned` don't count: the plan creates them again, or warns that they are lost.
- */
-async function whyNeeded(context: PlanContext, run: StepRun, owned: Owned): Promise<readonly Diagnostic[]> {
-  const { ownership } = run;
-  const key = ownership.keyOf(owned.urn);
-  const graph = useGraph({ ...context, ownership });
-  const needsIt = (other: Placed) =>
-    graph.usedBy(other, ['inside']).includes(key)
-      ? !ownership.hasTrait(other, 'isGrant')
-      : graph.usedBy(other, ['reference']).includes(key);
-  const users = [...ownership.model.owned.values(), ...(await liveDependants(context, run))].filter(needsIt);
-  if (users.length === 0) return [];
-  const names = shortList([...new Set(users.map(({ step, urn }) => step ?? urn))]);
-  const detail = `Other resources are inside it or use it: ${shortList([...new Set(users.map(({ urn }) => urn))])}.`;
-  return [diagnostic('NOT_REPLACEABLE', detail, { hint: `It is needed by ${names}. ${renameHint(run)}` })];
-}
-
-/**
- * Reads the resources of the ensure steps that depend directly on `run` and that the log does not have, and returns
- * those that may exist. Grants on the resource of `run` are left out. The log alone would miss a declared resource that
- * no stack has applied.
- */
-async function liveDependants(context: PlanContext, run: StepRun) {
-  const unrecorded = [...context.prepared.declared.values()]
-    .filter((item) => item.spec.kind === 'ensure' && item.dependsOn.includes(run.address) && !isGrantOn(item, run))
-    .filter(({ declaration }) => run.ownership.entryOf(declaration.urn ?? '') === null);
-  const reads = unrecorded.map(async ({ step: { address }, spec, catalogue, declaration }) => {
-    const { desired, seen } = await readAsDeclared(context, address);
-    // A resource in a failed state may refuse reads of contents that it never had. So there an unreadable dependant
-    // counts as absent.
-    if (seen.kind === 'absent' || (seen.kind !== 'present' && run.live?.failure !== undefined)) return [];
-    const urn = catalogue.urnOf(declaration, desired) ?? address;
-    return [{ ...spec, urn, step: address, lastDesired: displayObject(desired) }];
-  });
-  return (await Promise.all(reads)).flat();
-}
-
-/**
- * The error if the step is a loop element without a key, and the list has only shifted: another element declares
- * `owned`, the resource to replace, or another position owns the new resource already. A replacement would then delete
- * a resource that is still declared.
- */
-async function whyOnlyMoved(context: PlanContext, run: StepRun, owned: Owned): Promise<readonly Diagnostic[]> {
-  const { declaration, step } = run.item;
-  if (declaration.options['is_positional'] !== true || run.live?.change.fixed.length === 0) return [];
-  const identifying = Object.keys(run.desired).filter((key) => key === 'name' || declaration.fields[key] === 'fixed');
-  const isSame = (one: Json, other: Json) =>
-    identifying.every((key) => jsonEquals(objectOf(one)[key], objectOf(other)[key]));
-  const siblings = [...context.prepared.declared.values()].filter(
-    (item) => fullStepName(item) === fullStepName(run.item) && item.step.address !== step.address,
-  );
-  const declared = await Promise.all(siblings.map((item) => readAsDeclared(context, item.step.address)));
-  const recorded = [...run.ownership.model.owned.values()].filter(
-    (other) => other.urn !== owned.urn && other.stack === owned.stack && stepNameOf(other) === step.name,
-  );
-  const hasMoved =
-    declared.some(({ desired }) => isSame(displayObject(desired), owned.lastDesired)) ||
-    recorded.some(({ lastDesired }) => isSame(lastDesired, displayObject(run.desired)));
-  if (!hasMoved) return [];
-  const detail = 'This loop element has no key, so its position identifies it, and the elements have changed places.';
-  const hint = 'Give every element a key, and plan without --replace.';
-  return [diagnostic('NOT_REPLACEABLE', detail, { hint })];
-}
-
-/**
- * The codes of errors that forbid only an update, and so don't stop a replacement. Any other error, such as a taken
- * name, would stop the create too.
- */
-const ABOUT_UPDATES: readonly string[] = ['UNSUPPORTED', 'DOUBTFUL_MATCH', 'FAILED_STATE'];
-
-function whyNotCreatable({ item, live }: StepRun): readonly Diagnostic[] {
-  const blockers = (live?.blockers ?? []).filter((found) => isError(found) && !ABOUT_UPDATES.includes(found.code));
-  if (item.step.resourceId === null) return blockers;
-  const detail = 'The step names the old resource by resource_id, and the new one gets another id.';
-  return [...blockers, diagnostic('NOT_REPLACEABLE', detail, { hint: 'Remove resource_id from the step.' })];
 }

@@ -18,7 +18,7 @@ import { claimsOn, type Owned, withOwnProtection } from '../../core/log/fold.ts'
 import { memberAt } from '../../core/paths.ts';
 import { hideLike } from '../../core/secrets/secret-places.ts';
 import { reasonText } from '../../core/steps/hold.ts';
-import type { ComparedResource, FieldRule } from '../../core/steps/resource.ts';
+import type { FieldRule, PresentObservation } from '../../core/steps/resource.ts';
 import { displayObject, jsonEquals } from '../../core/values/value.ts';
 import { isCreate } from '../facts/creation.ts';
 import { newestEntry } from '../facts/log-entries.ts';
@@ -101,7 +101,7 @@ function keptLabels(run: PlannedStep): readonly Diagnostic[] {
  */
 function byFieldRules(
   run: PlannedStep,
-  { change, undeclared }: ComparedResource,
+  { change, undeclared }: PresentObservation,
   claim: Owned,
   edit: InputEdit,
 ): Unsent | null {

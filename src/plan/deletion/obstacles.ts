@@ -46,27 +46,34 @@ export function uniqueName(
   return catalogue.uniqueName?.({ resourceType: spec.resourceType, urn, lastDesired: displayObject(desired) }) ?? null;
 }
 
-/**
- * Removes from the step's read each blocker about a resource that one of the `earlier` steps takes out of the way. For
- * example, a folder that has the wanted name no longer blocks the step if an earlier step, which is not held, deletes
- * or renames that folder. If the step merely ran after a blocker's step, it now depends on that step's success.
- */
+/** Takes the step's resource for absent, if one of the `earlier` steps frees the name that another resource has. */
+export function clearTakenName(run: StepRun, earlier: readonly StepRun[]): void {
+  const { observation: seen } = run;
+  if (seen?.kind !== 'unreadable' || seen.takenBy === undefined) return;
+  const remaining = remainingObstacles(run, [{ ...seen.why, urn: seen.takenBy }], earlier);
+  if (remaining.length === 0) run.observation = { kind: 'absent' };
+}
+
+/** Drops the obstacles to the step's write that one of the `earlier` steps takes out of the way. */
 export function clearObstacles(run: StepRun, earlier: readonly StepRun[]): void {
-  const { item, live, observation: seen } = run;
-  const isTaken = seen?.kind === 'unreadable' && seen.takenBy !== undefined;
-  const obstacles = isTaken ? [{ ...seen.why, urn: seen.takenBy ?? null }] : (live?.blockers ?? []);
-  if (obstacles.length === 0) return;
+  const { assessment } = run;
+  if (assessment.obstacles.length > 0)
+    run.assessment = { ...assessment, obstacles: remainingObstacles(run, assessment.obstacles, earlier) };
+}
+
+/**
+ * For example, a folder that has the wanted name no longer blocks the step if an earlier step, which is not held,
+ * deletes or renames that folder. If the step merely ran after an obstacle's step, it now depends on that step's success.
+ */
+function remainingObstacles(run: StepRun, obstacles: readonly Diagnostic[], earlier: readonly StepRun[]) {
   const urnsById = new Map(earlier.map(({ liveId, urn }) => [liveId, urn]));
   const urnOf = ({ urn, resourceId = '' }: Diagnostic) => urnsById.get(resourceId) ?? urn;
   const urns = new Set(obstacles.map(urnOf));
   const inTheWay = earlier.filter((other) => urnsOf(other).some((urn) => urns.has(urn)));
   const cleared = new Set<string | null>(inTheWay.filter((other) => removesObstacle(other, run)).flatMap(urnsOf));
-  const blockers = obstacles.filter((obstacle) => !cleared.has(urnOf(obstacle)));
-  if (live !== null) run.observation = { ...live, blockers };
-  else if (blockers.length === 0) run.observation = { kind: 'absent' };
-
   const doubts = obstacles.filter((obstacle) => !isError(obstacle));
-  run.item = dependingOnUsers(item, inTheWay, doubts);
+  run.item = dependingOnUsers(run.item, inTheWay, doubts);
+  return obstacles.filter((obstacle) => !cleared.has(urnOf(obstacle)));
 }
 
 /**
@@ -105,14 +112,12 @@ function removesObstacle(other: StepRun, run: StepRun): boolean {
 }
 
 /**
- * Adds to the blockers in a delete step's read the warnings about the owned resources that its delete would take along:
+ * Adds to a delete's obstacles the warnings about the owned resources that it would take along:
  * those of other stacks, those without a step, and the data stores in a container such as a project.
  */
 export function addDeletionRisks(context: PlanContext, run: StepRun): void {
-  const { live } = run;
-  if (live === null || run.kind !== 'delete') return;
-  const blockers = [...live.blockers, ...contentsWarnings(context, run)];
-  if (blockers.length > 0) run.observation = { ...live, blockers };
+  const { assessment } = run;
+  run.assessment = { ...assessment, obstacles: [...assessment.obstacles, ...contentsWarnings(context, run)] };
 }
 
 function contentsWarnings(context: PlanContext, run: StepRun): readonly Diagnostic[] {

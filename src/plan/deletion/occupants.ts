@@ -1,43 +1,44 @@
-import type { Diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { closureOf, groupBy } from '../../core/graph.ts';
 import { type Occupant, occupiedBy } from '../../core/steps/occupants.ts';
 import { displayObject } from '../../core/values/value.ts';
 import type { ResourceKey } from '../../ownership/identity.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
+import { asWarnings, type Judgement } from '../checks/check.ts';
 import type { PlanContext } from '../context.ts';
-import { awaiting, graphOf, type PreparedStep } from '../prepare/link.ts';
+import { graphOf, type PreparedStep } from '../prepare/link.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 
 /**
- * The errors for a planned delete that the cloud would refuse because the resource still has contents or users, its
- * occupants. An occupant that this plan deletes or detaches does not count; instead the delete is made to wait for that
- * occupant's step. The delete of a replacement can't wait, so there every occupant counts. Empty for a delete that is
- * held as protected.
+ * Refuses a delete that the cloud would refuse because the resource still has contents or users, its occupants. An
+ * occupant that this plan deletes or detaches does not count; instead the delete awaits that occupant's step.
  */
-export async function whyOccupied(context: PlanContext, run: StepRun): Promise<readonly Diagnostic[]> {
-  const occupants = run.live?.occupants ?? [];
+export async function judgeOccupants(run: StepRun, context: PlanContext): Promise<Judgement> {
+  const { occupants = [] } = run.assessment;
   // A protected resource gets no such error, because its hint would tell the user to empty the resource.
-  if (run.change !== 'delete' || occupants.length === 0 || run.held?.reason === 'protected') return [];
+  if (run.held?.reason === 'protected') return { findings: [] };
   // The delete of a replacement can't wait for other steps, so every occupant counts against it.
   const canWait = run.item.declaration.replacedBy === undefined;
-  const staying: Occupant[] = [];
-  for (const occupant of occupants)
-    if (!canWait || !(await awaitRemoval(context, run, occupant))) staying.push(occupant);
-  return occupiedBy(staying);
+  const [staying, awaits]: [Occupant[], string[]] = [[], []];
+  for (const occupant of occupants) {
+    const removers = canWait ? await removersOf(context, run, occupant) : [];
+    if (removers.length === 0) staying.push(occupant);
+    awaits.push(...removers.filter((address) => !run.item.dependsOn.includes(address)));
+  }
+  const found = occupiedBy(staying);
+  return { findings: run.held === null ? found : asWarnings(found), awaits };
 }
 
 /**
- * Makes the delete step `run` wait for the steps that delete `occupant`, a resource inside or using the resource of
- * `run`, or that make it stop using that resource. Returns false if the plan has no such step, or only steps that are
- * held or themselves wait for `run`.
+ * The addresses of the steps that delete `occupant`, a resource inside or using the resource of the delete step `run`,
+ * or that make it stop using that resource. A step that is held, or that itself waits for `run`, does not count.
  */
-async function awaitRemoval(context: PlanContext, run: StepRun, occupant: Occupant): Promise<boolean> {
+async function removersOf(context: PlanContext, run: StepRun, occupant: Occupant): Promise<readonly string[]> {
   const { byKey, edges } = stepIndex(context);
   const dependencies = run.dependencies.filter(({ liveId }) => liveId !== null && liveId === occupant.id);
   const steps = keysOf(run, occupant).flatMap((key) => byKey.get(key) ?? []);
-  let isRemoved = false;
+  const removers: string[] = [];
   for (const address of new Set([
     ...dependencies.map((one) => one.address),
     ...steps.map(({ step }) => step.address),
@@ -48,11 +49,9 @@ async function awaitRemoval(context: PlanContext, run: StepRun, occupant: Occupa
     // wait for each other.
     edges.set(run.address, [...earlier, address]);
     const other = await context.planned(address);
-    if (other === undefined || !removesOccupant(other, run, occupant)) continue;
-    if (!run.item.dependsOn.includes(address)) run.item = awaiting(run.item, address);
-    isRemoved = true;
+    if (other !== undefined && removesOccupant(other, run, occupant)) removers.push(address);
   }
-  return isRemoved;
+  return removers;
 }
 
 /**

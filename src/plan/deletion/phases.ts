@@ -12,7 +12,7 @@ import { displayObject, lazily, once } from '../../core/values/value.ts';
 import type { User } from '../../ownership/uses.ts';
 import type { Planning } from '../context.ts';
 import { blockersOf } from '../decide/blocked-dependants.ts';
-import type { RemovalHold } from '../decide/decide.ts';
+import type { RemovalHold } from '../decide/decision.ts';
 import { fullStepName, graphOf, isByAuthority, type PreparedStep } from '../prepare/link.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';

@@ -12,7 +12,7 @@ import type { Keeper } from '../../ownership/deletion.ts';
 import { usesOfKeeper, withRestOfLog } from '../../ownership/sweep.ts';
 import { ACTS_WITH, RUNS_ON, type Use, type User, type UseSort, useGraph, userName } from '../../ownership/uses.ts';
 import type { Planning } from '../context.ts';
-import type { RemovalHold, Revision } from '../decide/decide.ts';
+import type { RemovalHold, Revision } from '../decide/decision.ts';
 import { graphOf, isByAuthority } from '../prepare/link.ts';
 import { isConverging, prunesUndeclared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';

@@ -116,14 +116,14 @@ export function digestEntry(run: PlannedStep, options: VerbOptions): DigestEntry
  * So the entry names the run that recorded the old resource, which keeps one digest from confirming a second
  * replacement.
  */
-function digestedDeletion({ ownership, urn, live, requests, diagnostics }: PlannedStep): JsonObject {
+function digestedDeletion({ ownership, urn, live, assessment, requests, diagnostics }: PlannedStep): JsonObject {
   const lost = diagnostics.find(({ code }) => code === 'GRANTS_LOST');
   return {
     recorded_by: ownership.entryOf(urn ?? '')?.lastExecutionId ?? null,
     etag: live?.etag ?? null,
     requests: redactForDigest(requests.map((request) => request.logical)),
     lost_grants: lost === undefined ? null : hashedText(lost.phrase ?? phrase('verbatim', lost.detail)),
-    ...digestedParts(live),
+    ...digestedParts(assessment),
   };
 }
 
@@ -147,10 +147,10 @@ function digestedResource(run: PlannedStep): JsonObject {
     actual,
     requests: redactForDigest(logical),
     ...(kind === 'delete' || change === 'adopt' ? { etag: live?.etag ?? null } : {}),
-    ...digestedParts(live),
+    ...digestedParts(run.assessment),
   };
 }
 
-function digestedParts(live: PlannedStep['live']): JsonObject {
-  return live?.lostParts === undefined ? {} : { lost_parts: live.lostParts };
+function digestedParts({ lostParts }: PlannedStep['assessment']): JsonObject {
+  return lostParts === undefined ? {} : { lost_parts: lostParts };
 }

@@ -11,11 +11,11 @@ import {
   type Value,
   type ValueObject,
 } from '../../core/values/value.ts';
-import { planRequests } from '../decide/decide.ts';
+import { planRequests } from '../decide/decision.ts';
 import type { VerbOptions } from '../ports.ts';
 import type { PreparedStep } from '../prepare/link.ts';
 import { followPath, resolveReferences } from '../prepare/references.ts';
-import { StepRun } from '../step-run.ts';
+import type { StepRun } from '../step-run.ts';
 
 /**
  * Returns the step as the digest sees it, and leaves `run` unchanged. In the inputs that `writtenFields` selects, a
@@ -54,10 +54,10 @@ export function asDigested(
   const changing = Object.entries(fields).filter(([field]) => isNew || field in run.diff);
   const written = resolveValue(Object.fromEntries(changing), lookup, () => undefined);
   const restored = (value: Value) => restore(value, written) as ValueObject;
-  const copy = Object.assign(new StepRun(run.item, run.ownership), run);
-  copy.desired =
+  const copy = run.withValues(
     catalogue.defer?.(declaration, run.desired, restored(resolveReferences(step, step.input, resultOf))) ??
-    restored(run.desired);
+      restored(run.desired),
+  );
   planRequests(copy, options);
   return copy;
 }

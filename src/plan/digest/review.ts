@@ -2,6 +2,7 @@ import { CHANGES } from '../../core/documents/enums.ts';
 import type { Difference } from '../../core/documents/events.ts';
 import { CHANGE_TRAITS, type DigestEntry, type DigestInput } from '../../core/documents/plan.ts';
 import { closureOf, reversed } from '../../core/graph.ts';
+import { failureOf } from '../../core/steps/readiness.ts';
 import {
   canonicalJson,
   digestOf,
@@ -232,7 +233,7 @@ function isHalfDone(then: JsonObject, now: JsonObject): boolean {
  * the resource in a failed state.
  */
 function isRepairOf(then: JsonObject, now: JsonObject, run: StepRun | undefined): boolean {
-  if (run?.change !== 'update' || run.live?.failure === undefined || Object.keys(run.diff).length > 0) return false;
+  if (run?.change !== 'update' || failureOf(run.live) === undefined || Object.keys(run.diff).length > 0) return false;
   const progress = ['change', 'record', 'id', 'present', 'state', 'actual', 'requests', 'replaces'];
   return jsonEquals(omit(then, progress), omit(now, progress));
 }

@@ -13,6 +13,7 @@ import {
   stackName,
 } from '../../core/log/fold.ts';
 import { hideLike } from '../../core/secrets/secret-places.ts';
+import { failureOf } from '../../core/steps/readiness.ts';
 import type { Declaration } from '../../core/steps/resource.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import { displayObject, type Json, type JsonObject, jsonEquals, objectOf, omit } from '../../core/values/value.ts';
@@ -383,7 +384,7 @@ function newProtection(run: DecidedStep): readonly ProviderFact[] {
  * and if the step states no `protect` or the value that the log has.
  */
 function protectionOfFailed(run: DecidedStep): readonly ProviderFact[] {
-  const ours = run.kind === 'ensure' && run.live?.failure !== undefined ? ownEntry(run) : null;
+  const ours = run.kind === 'ensure' && failureOf(run.live) !== undefined ? ownEntry(run) : null;
   const { protect } = run.item.step;
   if (ours === null || protect === null || recordedProtection(run.ownership.model, ours.urn) === protect) return [];
   return [withKeptBaseline(run, { ...partialFact(run, ours.resourceId), outcome: 'noop', desired: ours.lastDesired })];

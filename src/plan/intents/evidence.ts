@@ -1,9 +1,10 @@
-import type { ComparedObservation } from '../../core/steps/resource.ts';
+import type { Observation } from '../../core/steps/resource.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import { ownedEntries } from '../../ownership/entries.ts';
 import { recordedTarget } from '../../ownership/readers.ts';
 import type {
   LifecycleProvider,
+  LostRequest,
   OperationFinding,
   OperationState,
   Target,
@@ -20,12 +21,14 @@ import type { StepRun } from '../step-run.ts';
  * of searching for a create's nonce; if it is set, `seen` is ignored.
  */
 export interface IntentEvidence extends OperationTrace {
-  readonly seen: ComparedObservation;
+  readonly seen: Observation;
   readonly finding: OperationFinding | null;
 }
 
 /** The known state of the cloud's long-running operation for an open intent's request. */
-interface OperationTrace extends Pick<Target, 'operationState' | 'pendingCreate' | 'untraced'> {
+interface OperationTrace extends Pick<Target, 'operationState' | 'pendingCreate'> {
+  /** The request, if the search did not find its operation. */
+  readonly untraced?: LostRequest;
   /** The operation's name, if the log lacks it and it was found in the cloud's list of operations. */
   readonly lostOperation?: string | null;
   /** The state of the operation that the write's error named. No run resumes such an operation. */
@@ -65,6 +68,17 @@ export async function traceOperation(
 async function stateOfNamed({ operationName, namedOperation }: OpenIntent, recovery: LifecycleProvider['recovery']) {
   if (namedOperation === null || namedOperation === operationName) return null;
   return (await recovery?.stateOf?.(namedOperation)) ?? null;
+}
+
+/** Takes a live resource for unreadable, if it does not show how an untraced request ended. */
+export function unlessUndecided(
+  seen: Observation,
+  { untraced }: OperationTrace,
+  { recovery }: LifecycleProvider,
+  { declaration }: Target,
+): Observation {
+  const why = untraced && seen.kind === 'present' && recovery?.whyUndecided?.(untraced, seen, declaration);
+  return why ? { kind: 'unreadable', why } : seen;
 }
 
 /**
@@ -155,7 +169,6 @@ export async function readEvidence(
   };
   const finding = await findByNonce(open, provider, target);
   // Use a new session, because a cached read may be older than the operation's state that was just fetched.
-  const seen: ComparedObservation =
-    finding === null ? await provider.openSession().observe(target) : { kind: 'absent' };
-  return { seen, finding, ...trace };
+  const seen: Observation = finding === null ? await provider.openSession().observe(target) : { kind: 'absent' };
+  return { seen: unlessUndecided(seen, trace, provider, target), finding, ...trace };
 }

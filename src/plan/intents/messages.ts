@@ -13,7 +13,7 @@ import { mayStillLand } from './unanswered-creates.ts';
  * update may still be running, or if the resource of an earlier create is not visible. Otherwise null.
  */
 export function unsettledIntent({ settlement, kind, item }: StepRun): Diagnostic | null {
-  if (settlement === null) return null;
+  if (settlement === null || settlement.verdict === 'done' || settlement.verdict === 'not_applied') return null;
   const { open, verdict, doubt, namedState } = settlement;
   const hint = advice`\`${infra('recover')}\` shows what is known about the request, and how to check it.`;
   if (verdict === 'unresolved' || (verdict === 'hidden' && kind === 'delete')) {
@@ -74,12 +74,12 @@ function abandonHint(
 
 /**
  * The error for a step that wants another write than an earlier run's operation, which may still be running on its
- * resource. For example, the step was edited since that request. Empty if the step asks for the same write, has nothing
- * to change, or is blocked already.
+ * resource. For example, the step was edited since that request. Empty if the step asks for the same write.
  */
 export function whyOtherOperation(run: StepRun): readonly Diagnostic[] {
   const { settlement, change } = run;
-  if (settlement?.verdict !== 'pending' || change === 'none' || change === 'blocked') return [];
+  // Of a replacement, only the delete can meet the operation.
+  if (settlement?.verdict !== 'pending' || ['none', 'blocked', 'replace'].includes(change)) return [];
   const { intent, operationName: operation } = settlement.open;
   // An interrupted restart is `pending` but has no operation. It blocks nothing, because any update finishes the
   // restart.
@@ -111,7 +111,8 @@ const MADE_BY_OTHERS = 'The live resource was created at another time, so it doe
 
 export function noteOpenIntent(run: StepRun): void {
   if (run.settlement === null) return;
-  const { open, verdict, isOthers } = run.settlement;
+  const { open, verdict } = run.settlement;
+  const isOthers = run.settlement.verdict === 'not_applied' && run.settlement.isOthers;
   // `runningNotes` tells of it.
   if (open.isRunning) return;
   const isSentAgain = (open.intent.operation === 'delete') === (run.kind === 'delete');

@@ -1,6 +1,6 @@
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { claimsOn } from '../../core/log/fold.ts';
-import type { ComparedObservation, ComparedResource } from '../../core/steps/resource.ts';
+import type { Observation, PresentObservation } from '../../core/steps/resource.ts';
 import { jsonEquals, objectOf, omit } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import { namesakeOf, type Ownership } from '../../ownership/identity.ts';
@@ -10,7 +10,7 @@ import { asCreated, asNotCreated } from '../facts/creation.ts';
 import type { Author } from '../facts/log-entries.ts';
 import { withFormerSources } from '../facts/result-sources.ts';
 import { withRename } from '../facts/step-facts.ts';
-import type { Settlement, StepRun } from '../step-run.ts';
+import type { Conclusion, Settlement, StepRun } from '../step-run.ts';
 import { type IntentEvidence, readAsSent } from './evidence.ts';
 import { wasAnswered } from './unanswered-creates.ts';
 import { isGone, isMadeByOthers, verdictOn } from './verdicts.ts';
@@ -24,28 +24,20 @@ interface Inquiry extends IntentEvidence {
   readonly logged: OpenIntent;
 }
 
-type Consequences = Omit<Settlement, 'open' | 'verdict'>;
-
-const CONSEQUENCES: Record<Settlement['verdict'], (inquiry: Inquiry) => Consequences> = {
-  done: whenDone,
-  not_applied: whenNotApplied,
-  hidden: whileUndecided,
-  pending: whileUndecided,
-  unresolved: whileUndecided,
-};
-
 export function settleIntent(author: Author, logged: OpenIntent, evidence: IntentEvidence): Settlement {
   const open = evidence.lostOperation == null ? logged : { ...logged, operationName: evidence.lostOperation };
   const verdict = verdictOn(author, open, evidence);
-  return { open, verdict, ...CONSEQUENCES[verdict]({ ...evidence, author, logged }) };
+  const inquiry = { ...evidence, author, logged };
+  if (verdict === 'done') return { open, ...whenDone(inquiry) };
+  return { open, ...(verdict === 'not_applied' ? whenNotApplied(inquiry) : whileUndecided(verdict, inquiry)) };
 }
 
 /** Records the write, without the fields that the search could not confirm. */
-function whenDone(inquiry: Inquiry): Consequences {
+function whenDone(inquiry: Inquiry): Conclusion {
   const { unappliedFields, unproven } = inquiry.finding?.kind === 'found' ? inquiry.finding : {};
   const written = factOfWrite(inquiry, unappliedFields);
   const fact = unproven === undefined ? written : asFound(withoutFields(written, unproven.unreadFields));
-  return { facts: withRename(inquiry.author, fact) };
+  return { verdict: 'done', facts: withRename(inquiry.author, fact) };
 }
 
 /**
@@ -53,11 +45,11 @@ function whenDone(inquiry: Inquiry): Consequences {
  * intent would lose track of it, so it is recorded with its live values. It counts as created only if the cloud accepted
  * the create, which then took several requests, or whose resource was edited since.
  */
-function whenNotApplied(inquiry: Inquiry): Consequences {
+function whenNotApplied(inquiry: Inquiry): Conclusion {
   const { logged, seen } = inquiry;
   const isOthers = isMadeByOthers(logged, seen);
-  const nothing = { exists: isGone(seen) === false, ...(isOthers && { isOthers }), facts: [] };
-  if (logged.intent.operation !== 'create' || seen.kind !== 'present' || seen.softDeleted === true) return nothing;
+  const nothing = { verdict: 'not_applied', exists: isGone(seen) === false, isOthers, facts: [] } as const;
+  if (logged.intent.operation !== 'create' || seen.kind !== 'present' || seen.softDeleted) return nothing;
   const isOurs = wasAnswered(logged) && !isOthers;
   if (keepsLoggedClaim(inquiry, seen, isOurs)) return nothing;
   const fact = { ...factOfWrite(inquiry), desired: seen.change.normalized };
@@ -65,14 +57,17 @@ function whenNotApplied(inquiry: Inquiry): Consequences {
 }
 
 /** Records nothing. A provider that knows why no read can tell says so in `doubt`. */
-function whileUndecided({ finding, seen, namedState }: Inquiry): Consequences {
+function whileUndecided(
+  verdict: 'hidden' | 'pending' | 'unresolved',
+  { finding, seen, namedState }: Inquiry,
+): Conclusion {
   const answer = finding ?? seen;
   const isExplained = answer.kind === 'unreadable' && answer.why.code === 'OUTCOME_UNKNOWN';
-  return { facts: [], ...(isExplained && { doubt: answer.why }), ...(namedState && { namedState }) };
+  return { verdict, facts: [], ...(isExplained && { doubt: answer.why }), ...(namedState && { namedState }) };
 }
 
 /** Whether the log has a claim under the create's URN that must stay as it is. `isOurs`: the create made `seen`. */
-function keepsLoggedClaim({ author, logged }: Inquiry, seen: ComparedResource, isOurs: boolean): boolean {
+function keepsLoggedClaim({ author, logged }: Inquiry, seen: PresentObservation, isOurs: boolean): boolean {
   const fact = logged.intent.provider_fact;
   const owned = author.ownership.model.owned.get(fact.urn);
   if (owned === undefined) return false;
@@ -130,7 +125,7 @@ function withLaterClaims({ ownership }: Author, fact: ProviderFact): ProviderFac
  * back as a full path. The interrupted run never saw those values, so they come from the read `seen`. A fact without
  * `memory` is returned unchanged.
  */
-function withSpellings(fact: ProviderFact, seen: ComparedObservation): ProviderFact {
+function withSpellings(fact: ProviderFact, seen: Observation): ProviderFact {
   const spellings = seen.kind === 'present' ? seen.change.memory.spellings : undefined;
   return spellings === undefined || fact.memory === undefined
     ? fact
@@ -146,7 +141,7 @@ export function isCertain({ verdict }: Settlement): boolean {
  * Whether an earlier run's delete has succeeded although the read shows a resource. That resource was then created
  * afterwards, under the same name.
  */
-export function isMadeAgain({ settlement }: StepRun, seen: ComparedObservation): boolean {
+export function isMadeAgain({ settlement }: StepRun, seen: Observation): boolean {
   return settlement?.verdict === 'done' && settlement.open.intent.operation === 'delete' && isGone(seen) === false;
 }
 

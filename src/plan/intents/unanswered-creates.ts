@@ -72,8 +72,8 @@ export function nonceToRepeat(run: StepRun): string | undefined {
  */
 export function mayStillLand({ settlement, provider }: Settled): boolean {
   if (settlement === null || (provider?.recovery !== undefined && wasAnswered(settlement.open))) return false;
-  const { verdict, exists, facts, open } = settlement;
-  const isUnseen = verdict === 'hidden' || (verdict === 'not_applied' && !exists && facts.length === 0);
+  const { verdict, facts, open } = settlement;
+  const isUnseen = verdict === 'hidden' || (verdict === 'not_applied' && !settlement.exists && facts.length === 0);
   const isRefused = open.answer !== undefined && open.answer !== 'ALREADY_EXISTS';
   return open.intent.operation === 'create' && isUnseen && !isRefused;
 }

@@ -1,7 +1,7 @@
 // The table that says from the cloud's evidence whether the request of an open intent took effect. settlement.ts
 // derives the facts of each verdict.
 import { driftFrom, withCleared } from '../../core/changes/diff.ts';
-import type { ComparedObservation, Declaration } from '../../core/steps/resource.ts';
+import type { Declaration, Observation } from '../../core/steps/resource.ts';
 import { displayObject, isJsonObject } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import { hasOtherMark } from '../../ownership/identity.ts';
@@ -22,7 +22,7 @@ interface Signs {
   readonly isOfKey: boolean;
   /** The search for a create's nonce. Null if there was none. */
   readonly search: OperationFinding | null;
-  readonly read: ComparedObservation['kind'];
+  readonly read: Observation['kind'];
   /** Whether the read shows what the request was to bring about. Null if the read can't tell. */
   readonly showsEffect: boolean | null;
   /** The request was a delete, and a resource of that name exists that may be a later one. */
@@ -85,14 +85,14 @@ export function verdictOn(author: Author, open: OpenIntent, evidence: IntentEvid
  * Whether the live id proves that this is the resource of the intent. A cloud may report a delete that did nothing.
  * The id of a child, such as a database, is made of its name, so it proves nothing.
  */
-function isSameResource({ ownership }: Author, { intent }: OpenIntent, seen: ComparedObservation): boolean {
+function isSameResource({ ownership }: Author, { intent }: OpenIntent, seen: Observation): boolean {
   if (seen.kind !== 'present' || seen.byName !== true || seen.id !== intent.provider_fact.resource_id) return false;
   const owned = ownership.model.owned.get(intent.urn);
   if (owned !== undefined && ownership.catalogueOf(owned.urn)?.parentOf?.(owned) !== undefined) return false;
   return !hasOtherMark(owned, seen);
 }
 
-export function isMadeByOthers(open: OpenIntent, seen: ComparedObservation): boolean {
+export function isMadeByOthers(open: OpenIntent, seen: Observation): boolean {
   const exists = seen.kind === 'present' && isGone(seen) === false;
   return open.intent.operation === 'create' && exists && isSomebodyElses(open, seen);
 }
@@ -101,14 +101,14 @@ export function isMadeByOthers(open: OpenIntent, seen: ComparedObservation): boo
  * Whether the read shows that the resource is deleted, which includes soft-deleted. Null if the read can't tell: it
  * failed, the cloud returned "not visible", or the resource is still being deleted.
  */
-export function isGone(seen: ComparedObservation): boolean | null {
+export function isGone(seen: Observation): boolean | null {
   if (seen.kind === 'absent') return true;
   if (seen.kind !== 'present' || seen.state === 'DELETING') return null;
-  return seen.softDeleted === true;
+  return seen.softDeleted !== undefined;
 }
 
 /** Whether the read shows the resource with the values that the intent's request sent. Null if the read can't tell. */
-function isAsIntended({ fields }: Declaration, { intent }: OpenIntent, seen: ComparedObservation): boolean | null {
+function isAsIntended({ fields }: Declaration, { intent }: OpenIntent, seen: Observation): boolean | null {
   if (seen.kind === 'absent') return false;
   // "Not visible" may mean "absent" only after a create. A resource that was being updated did exist, so there the read
   // tells nothing.

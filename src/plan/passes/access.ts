@@ -1,7 +1,7 @@
 // The pass that judges the playbook's steps, its revocations and its prunes together.
 
 import { reviewAccess } from '../access-review.ts';
-import { revise } from '../decide/decide.ts';
+import { revise } from '../decide/decision.ts';
 import type { PlanDraft } from '../draft.ts';
 
 /** Blocks the steps after which nobody could set an IAM policy, and warns of a policy that gets too large. */

@@ -5,7 +5,7 @@ import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import { playbooksIn } from '../../core/steps/step.ts';
 import type { Ownership } from '../../ownership/identity.ts';
-import { revise } from '../decide/decide.ts';
+import { revise } from '../decide/decision.ts';
 import { checkReplaceFlags } from '../decide/replacement.ts';
 import { neededDeletes } from '../deletion/remaining-users.ts';
 import type { PlanDraft } from '../draft.ts';

@@ -1,6 +1,6 @@
 // The passes that hold all removals of a plan to the two rules: removal comes last, and takes only what nothing uses.
 
-import { holdRemovals } from '../decide/decide.ts';
+import { holdRemovals } from '../decide/decision.ts';
 import { awaitPhaseOne, warnOfUnreadySuccessors, withHeldDependants } from '../deletion/phases.ts';
 import { sendsDelete } from '../deletion/planned-removals.ts';
 import { neededGrants, warnOfUsers } from '../deletion/remaining-users.ts';

@@ -2,7 +2,7 @@
 
 import type { Owned } from '../../core/log/fold.ts';
 import { referencesIn } from '../../core/values/value.ts';
-import { revise } from '../decide/decide.ts';
+import { revise } from '../decide/decision.ts';
 import { neededDeletes } from '../deletion/remaining-users.ts';
 import { askAboutRenames } from '../deletion/renames.ts';
 import { findUndeclared, isPruning } from '../deletion/undeclared.ts';

@@ -7,10 +7,10 @@ import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import type {
   ChangeContext,
-  ComparedObservation,
   Declaration,
   FieldRule,
   Observation,
+  PresentObservation,
 } from '../../core/steps/resource.ts';
 import {
   display,
@@ -23,19 +23,18 @@ import {
 } from '../../core/values/value.ts';
 import type { Target } from '../lifecycle-provider.ts';
 
-type Declared = Pick<Target, 'declaration' | 'desired'>;
+export type Declared = Pick<Target, 'declaration' | 'desired'>;
 
-/** A kind's read with its change. A kind that compares only by its field rules leaves the change to this function. */
-export function withChange(seen: Observation, step: Declared): ComparedObservation {
-  return seen.kind === 'present' ? { ...seen, change: seen.change ?? changeOfFields(step, seen.actual) } : seen;
-}
-
-/** Completes a kind's read as a session returns it: with the change, and with the change's dangers. */
-export function compared(read: Observation, step: Declared, catalogue: DangerCatalogue): ComparedObservation {
-  const seen = withChange(read, step);
+/** Completes a kind's read as a session returns it: with the dangers of its change. */
+export function withDangers(seen: Observation, step: Declared, catalogue: DangerCatalogue): Observation {
   if (seen.kind !== 'present' || seen.change.kind === 'none') return seen;
   const dangers = dangersBetween(catalogue, step.declaration.action.resourceType, comparableSides(seen.change));
   return { ...seen, change: { ...seen.change, dangers } };
+}
+
+/** Adds reasons why no update can make the change. */
+export function withRefusals(seen: PresentObservation, ...refusals: readonly Diagnostic[]): PresentObservation {
+  return { ...seen, change: { ...seen.change, refusals: [...seen.change.refusals, ...refusals] } };
 }
 
 /** Computes the change of a kind whose declaration has a rule for each top-level field. */
@@ -51,7 +50,7 @@ export function changeOfFields({ declaration, desired }: Declared, actual: JsonO
     leaves: [],
     dropped: [],
     fixed: unreachable.filter((field) => !changedByHand.includes(field)),
-    refusal: unreachable.length === 0 ? null : immutableFields(unreachable, hindrances),
+    refusals: unreachable.length === 0 ? [] : [immutableFields(unreachable, hindrances)],
     dangers: [],
     normalized,
     memory: {},

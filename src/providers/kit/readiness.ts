@@ -4,10 +4,5 @@ import type { PresentObservation } from '../../core/steps/resource.ts';
 /** Adds a readiness to an observation, with its warning. */
 export function withReadiness(seen: PresentObservation, readiness: Readiness | undefined): PresentObservation {
   if (readiness === undefined) return seen;
-  return {
-    ...seen,
-    readiness,
-    warnings: [...readinessWarnings(readiness), ...seen.warnings],
-    ...(readiness.kind === 'failed' && { failure: readiness }),
-  };
+  return { ...seen, readiness, warnings: [...readinessWarnings(readiness), ...seen.warnings] };
 }

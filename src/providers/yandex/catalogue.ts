@@ -92,7 +92,7 @@ export const yandexCatalogue: ProviderCatalogue = {
   needsAmong: (candidates) => ({ access: grantsAmong(candidates) }),
   namesOf,
   hasLiveNames: (resourceType) => liveNameKeys(resourceType).length > 0,
-  liveValues: ({ undeclared, change, actual }, side) => ({ ...undeclared?.({}).live, ...(change?.[side] ?? actual) }),
+  liveValues: ({ undeclared, change }, side) => ({ ...undeclared?.({}).live, ...change[side] }),
   scopeOf: ({ lastDesired }) => scopeOf(objectOf(lastDesired)),
   successionOf: (resourceType) => findKind(resourceType)?.succession,
   uniqueName: ({ resourceType, urn, lastDesired }) => {

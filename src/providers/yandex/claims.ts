@@ -16,11 +16,16 @@ interface Claims {
   readonly blocker: Diagnostic | undefined;
 }
 
-/** Null for a kind that claims nothing. `live` is null for a create. */
-export async function readClaims(target: Target, live: Live | null, reads: Reads): Promise<Claims | null> {
+/** Null for a kind that claims nothing. `live` is null for a create, and `own` then the id of a replaced resource. */
+export async function readClaims(
+  target: Target,
+  live: Live | null,
+  reads: Reads,
+  own = live?.id,
+): Promise<Claims | null> {
   const definition = kindOf(target.declaration.action.resourceType);
   const { claims, noun } = definition;
-  if (claims === undefined || target.forDelete) return null;
+  if (claims === undefined) return null;
   const desired = displayObject(target.desired);
   const unknown = unknownsIn(target.desired).map((one) => String(display(one.unknown)));
   const known = (values: JsonObject) => claims(values).filter((what) => !unknown.some((text) => what.includes(text)));
@@ -28,7 +33,7 @@ export async function readClaims(target: Target, live: Live | null, reads: Reads
   const added = without(declared, held);
   const others = added.length === 0 ? [] : await listInStack(definition, reads, target);
   const wanted = added.map((what) => {
-    const rival = others.find(({ id, fields }) => id !== live?.id && claims(fields).includes(what));
+    const rival = others.find(({ id, fields }) => id !== own && claims(fields).includes(what));
     const holder = rival ? { id: rival.id, text: `The ${noun} ${rival.name} (${rival.id}) has ${what}` } : null;
     return { what, holder, isStrangers: rival !== undefined && isStrangers(rival, target) };
   });

@@ -7,7 +7,7 @@ import { type Diagnostic, diagnostic, isError } from '../../core/diagnostics.ts'
 import { type Keys, mapLeaves, memberAt } from '../../core/paths.ts';
 import type { Rendered } from '../../core/secrets/secret.ts';
 import { hideLike } from '../../core/secrets/secret-places.ts';
-import type { ComparedResource } from '../../core/steps/resource.ts';
+import type { PresentObservation } from '../../core/steps/resource.ts';
 import { OTHER_SECRET, REDACTED } from '../../core/values/hidden.ts';
 import {
   displayObject,
@@ -42,7 +42,7 @@ type Compared = Pick<Target, 'declaration' | 'desired' | 'recorded' | 'wasRestar
 export function compare(
   live: Live,
   target: Compared,
-): Pick<ComparedResource, 'actual' | 'change' | 'warnings' | 'restart' | 'undeclared' | 'asRecorded'> {
+): Pick<PresentObservation, 'actual' | 'change' | 'warnings' | 'restart' | 'undeclared' | 'asRecorded'> {
   const { declaration, desired } = target;
   const { fields, noun, hidden, hiddenNoun } = kindOf(live.kind);
   const unset = fields.filter((field) => field.onlyIfSet && !(fieldKey(field) in desired)).map(fieldKey);
@@ -61,6 +61,7 @@ export function compare(
   const hiddenFields = state === 'changed' ? hidden.filter((key) => key in desired) : [];
   const restart = restartOf(live, target, Object.keys(change.diff));
   const notes = updateNotesOf(live, desired, Object.keys(change.diff));
+  const refusal = change.refusals[0] ?? refusalOf(fields, change.diff) ?? notes.find(isError);
   const warnings: string[] = [];
   if (state === 'changed')
     warnings.push(
@@ -76,7 +77,7 @@ export function compare(
     change: {
       ...change,
       fixed: [...hiddenFields, ...change.fixed],
-      refusal: change.refusal ?? refusalOf(fields, change.diff) ?? notes.find(isError) ?? null,
+      refusals: refusal === undefined ? [] : [refusal],
     },
     warnings: [
       ...warnings.map((detail) => diagnostic('UNSUPPORTED', detail, { severity: 'warning' })),

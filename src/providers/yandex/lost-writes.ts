@@ -3,7 +3,7 @@
 import { advice, infra } from '../../core/advice.ts';
 import { driftFrom, withCleared } from '../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import type { ComparedObservation, ComparedResource } from '../../core/steps/resource.ts';
+import type { Declaration, PresentObservation } from '../../core/steps/resource.ts';
 import { displayObject, type JsonObject, objectOf } from '../../core/values/value.ts';
 import type { LostRequest, OperationFinding, Target, TracedOperation } from '../lifecycle-provider.ts';
 import { findKind, kindOf } from './actions.ts';
@@ -22,13 +22,11 @@ export async function traceLostWrite(yc: Yc, request: LostRequest): Promise<Trac
 }
 
 /** Keeps an untraced write's intent open, until a read shows its effect or the user abandons it. */
-export function unlessUndecided(seen: ComparedObservation, target: Target): ComparedObservation {
-  const { untraced: lost } = target;
-  if (lost === undefined || seen.kind !== 'present') return seen;
+export function whyUndecided(lost: LostRequest, seen: PresentObservation, declaration: Declaration): Diagnostic | null {
   const definition = kindOfLost(lost);
-  if (definition === null || !needsOperation(definition, lost)) return seen;
-  const isUndecided = lost.change === 'delete' ? isUnsafeToDelete(seen, lost) : !showsUpdate(seen, lost, target);
-  return isUndecided ? { kind: 'unreadable', why: undecided(lost) } : seen;
+  if (definition === null || !needsOperation(definition, lost)) return null;
+  const isUndecided = lost.change === 'delete' ? isUnsafeToDelete(seen, lost) : !showsUpdate(seen, lost, declaration);
+  return isUndecided ? undecided(lost) : null;
 }
 
 /** Null if the kind is unknown, or has no further command that could have been lost. */
@@ -74,12 +72,12 @@ function needsOperation(definition: KindDefinition, { change }: Pick<LostRequest
 }
 
 /** The version that takes an entry out may still appear. Once a read shows it, the rest of that delete can go on. */
-function isUnsafeToDelete({ resource }: ComparedResource, { fact }: LostRequest): boolean {
+function isUnsafeToDelete({ resource }: PresentObservation, { fact }: LostRequest): boolean {
   return kindOf(fact.resource_type).child?.removalOf === undefined || ENTRIES_TO_REMOVE in objectOf(resource);
 }
 
 /** The derived fields follow from later commands, so they don't say whether the first one has arrived. */
-function showsUpdate(seen: ComparedResource, { fact }: LostRequest, { declaration }: Target): boolean {
+function showsUpdate(seen: PresentObservation, { fact }: LostRequest, declaration: Declaration): boolean {
   const derived = kindOf(fact.resource_type).child?.derived ?? [];
   const intended = displayObject(withCleared(objectOf(fact.desired), seen.change));
   return Object.keys(driftFrom(intended, seen, declaration.fields)).every((key) => derived.includes(key));

@@ -26,7 +26,7 @@ import { draftFolder } from './import/steps.ts';
 import { surveyNamed } from './import/survey.ts';
 import { withArticle } from './kind.ts';
 import type { Live } from './live.ts';
-import { traceLostWrite, withCompletion } from './lost-writes.ts';
+import { traceLostWrite, whyUndecided, withCompletion } from './lost-writes.ts';
 import type { KindDefinition } from './model.ts';
 import { summaryOf } from './results.ts';
 import { Search } from './search.ts';
@@ -114,6 +114,7 @@ export function createYandexProvider(yc: YandexOptions): LifecycleProvider & Inv
         findCreated(yc, target, nonce).catch((error: unknown) => ({ kind: 'unreadable', why: causeOf(error) })),
       stateOf: async (operation) => (await readOperation(yc, operation))?.state ?? null,
       findLostOperation: (request) => traceLostWrite(yc, request),
+      whyUndecided,
       rollBack: (target, made, timeoutMs) =>
         carryOut(
           new Write(yc, { ...target, ...made, change: 'delete', timeoutMs, isRollback: true }, { hooks: {}, sleep }),

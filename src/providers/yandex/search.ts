@@ -83,9 +83,9 @@ export class Search {
 
   /**
    * Why the cloud would refuse the create. A conflicting resource in the log is left to the plan, which may replace or
-   * prune it.
+   * prune it. `replaced` is the id of the resource that the step deletes first.
    */
-  async createBlocker(): Promise<Diagnostic | undefined> {
+  async createBlocker(replaced: string | null): Promise<Diagnostic | undefined> {
     const { succession } = this.#definition;
     await this.#checkHome();
     const namesake = await this.#namesakeElsewhere();
@@ -93,7 +93,7 @@ export class Search {
     if (succession?.clashes === undefined) return undefined;
     const found = await listInStack(this.#definition, this.#reads, this.#wanted);
     return found
-      .filter((live) => isStrangers(live, this.#wanted))
+      .filter((live) => live.id !== replaced && isStrangers(live, this.#wanted))
       .flatMap((rival) => this.#conflictWith(rival) ?? [])[0];
   }
 
@@ -149,7 +149,7 @@ export class Search {
     });
   }
 
-  async renameBlockers(live: Live): Promise<readonly Diagnostic[]> {
+  async renameBlockers(live: Pick<Live, 'id' | 'name'>): Promise<readonly Diagnostic[]> {
     if (!this.#hasOtherName(live)) return [];
     const { found } = await listWithName(this.#reads, this.#definition, this.#name);
     const holder = found.find((item) => item.name === this.#name && item.id !== live.id);
@@ -241,7 +241,7 @@ export class Search {
     return list.filter((live) => standingOf(live.labels, this.#owner) === 'ours');
   }
 
-  #hasOtherName(live: Live): boolean {
+  #hasOtherName(live: Pick<Live, 'name'>): boolean {
     return this.#name !== '' && this.#name !== live.name;
   }
 

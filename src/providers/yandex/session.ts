@@ -1,45 +1,50 @@
-import { causeOf, diagnosticsOf, failure, isError } from '../../core/diagnostics.ts';
+import { causeOf, failure } from '../../core/diagnostics.ts';
 import { UNKNOWN_STATUS } from '../../core/documents/inventory.ts';
-import type { ComparedObservation, Declaration, Observation, PresentObservation } from '../../core/steps/resource.ts';
-import { type Json, objectOf, textAt, type ValueObject } from '../../core/values/value.ts';
-import { compared } from '../kit/change.ts';
+import type { Declaration, Observation, PresentObservation, Unreadable } from '../../core/steps/resource.ts';
+import { type Assessment, NO_OBJECTION, type Write } from '../../core/steps/write.ts';
+import { type Json, lazily, objectOf, textAt, type ValueObject } from '../../core/values/value.ts';
+import { withDangers } from '../kit/change.ts';
 import { about } from '../kit/linking.ts';
+import { withReadiness } from '../kit/readiness.ts';
 import type { ReadSession, Target } from '../lifecycle-provider.ts';
 import { actionNamed, BASIC_KINDS, kindOf } from './actions.ts';
+import { assessCreate, assessDelete, assessUpdate } from './assess.ts';
 import { yandexCatalogue } from './catalogue.ts';
+import { assessChild } from './children/assess.ts';
 import { isChild } from './children/child.ts';
 import { observeChild } from './children/observe.ts';
-import { readClaims } from './claims.ts';
 import { compare } from './compare.ts';
-import { addressIdOf, deletionBlockers, foreignUsers, heldWarnings, logWriterWarnings } from './deletion.ts';
-import { getUsed, listInStack, readsOfStep } from './folders.ts';
+import { addressIdOf } from './deletion.ts';
+import { getUsed, readsOfStep } from './folders.ts';
 import { checkGuard } from './guard.ts';
 import { isId } from './inputs/formats.ts';
 import { leavesOf } from './leaves.ts';
 import type { Live } from './live.ts';
-import { checkLiveNeighbours } from './live-neighbours.ts';
-import { unlessUndecided } from './lost-writes.ts';
 import { withMetadata } from './metadata.ts';
-import type { KindDefinition } from './model.ts';
 import { urnOfLive } from './ownership.ts';
 import { resourceOf } from './results.ts';
 import { NameTaken, Search } from './search.ts';
-import { withStatus } from './statuses.ts';
+import { readinessOf } from './statuses.ts';
 import { listAll, openReads, type Reads, requireVersion, type Yc } from './yc/reads.ts';
 
 export function openSession(yc: Yc): ReadSession {
   const reads = openReads(yc);
+  // `assess` goes on from what `observe` has read for the same target.
+  const lookups = new WeakMap<Target, Lookup>();
+  const lookUp = (target: Target) => {
+    const known = lookups.get(target) ?? lookupOf(target, needsOwnReads(target) ? openReads(yc) : reads);
+    lookups.set(target, known);
+    return known;
+  };
   return {
     resolve: async (target) => ({ kind: 'resolved', desired: withResets(target) }),
     observe: (target) =>
-      observe(target, readsOfStep(needsOwnReads(target) ? openReads(yc) : reads, target)).then(
-        (seen) => unlessUndecided(withLeaves(compared(seen, target, yandexCatalogue), target), target),
-        (error: unknown) => ({
-          kind: 'unreadable',
-          why: about(target.declaration, causeOf(error)),
-          ...(error instanceof NameTaken ? { takenBy: urnOfLive(error.holder) } : {}),
-        }),
+      observe(target, lookUp(target)).then(
+        (seen) => withLeaves(withDangers(seen, target, yandexCatalogue), target),
+        (error: unknown) => unreadable(target, error),
       ),
+    assess: (write, target) =>
+      assess(write, target, lookUp(target)).catch((error: unknown) => unreadable(target, error)),
     read: (declaration, desired) =>
       read(declaration, desired, reads).then(
         (resource) => ({ kind: 'done', resource }),
@@ -50,8 +55,8 @@ export function openSession(yc: Yc): ReadSession {
 }
 
 /** Adds the default of each `isResetIfDropped` field that the stack has applied, and that the step no longer declares. */
-function withResets({ declaration, desired, recorded, history, adopts }: Target): ValueObject {
-  if (!history?.isOurs || adopts) return desired;
+function withResets({ declaration, desired, recorded, history, purpose }: Target): ValueObject {
+  if (!history?.isOurs || purpose === 'adopt') return desired;
   const isDropped = (key: string) => key in objectOf(recorded) && !(key in desired);
   const resets = kindOf(declaration.action.resourceType)
     .fields.filter(({ isResetIfDropped, input }) => isResetIfDropped && isDropped(input.key))
@@ -59,7 +64,7 @@ function withResets({ declaration, desired, recorded, history, adopts }: Target)
   return resets.length === 0 ? desired : { ...desired, ...Object.fromEntries(resets) };
 }
 
-function withLeaves(seen: ComparedObservation, { declaration }: Target): ComparedObservation {
+function withLeaves(seen: Observation, { declaration }: Target): Observation {
   if (seen.kind !== 'present') return seen;
   const leaves = leavesOf(kindOf(declaration.action.resourceType), seen.change, declaration.fields);
   return { ...seen, change: { ...seen.change, leaves } };
@@ -73,75 +78,67 @@ function needsOwnReads({ readsAlone, declaration }: Target): boolean {
   );
 }
 
-const RESTORE_HINT = 'Cancel the deletion in the console to restore it, or plan again once it is purged.';
+function unreadable({ declaration }: Target, error: unknown): Unreadable {
+  const why = about(declaration, causeOf(error));
+  return { kind: 'unreadable', why, ...(error instanceof NameTaken ? { takenBy: urnOfLive(error.holder) } : {}) };
+}
 
-async function observe(target: Target, reads: Reads): Promise<Observation> {
-  const { declaration, desired, forDelete } = target;
-  const definition = kindOf(declaration.action.resourceType);
-  const { noun, createNotes } = definition;
-  await requireVersion(reads, definition, desired);
-  if (target.pendingCreate != null && target.operationState === 'running') return { kind: 'absent' };
-  if (isChild(definition)) return await observeChild(definition, target, reads);
-  const search = new Search(reads, target);
-  // Without the further reads, the cloud itself still refuses.
-  const listOf = (kind: KindDefinition) => listInStack(kind, reads, target);
-  const obstacleOf = async (live: Live | null, mayWrite = true) =>
-    (await definition.obstacle?.(target, live, listOf).catch(() => null)) ??
-    (mayWrite ? await checkLiveNeighbours(target, live, listOf).catch(() => null) : null);
-  const found = await search.find();
-  if (found === null) {
-    const { blocker, exclusiveUses } = (await readClaims(target, null, reads)) ?? {};
-    const obstacle = forDelete ? null : ((await search.createBlocker()) ?? blocker ?? (await obstacleOf(null)));
-    const uncreatable = obstacle && isError(obstacle) ? obstacle : null;
-    const warnings = [...(createNotes?.(desired) ?? []), ...(obstacle && !uncreatable ? [obstacle] : [])];
-    return {
-      kind: 'absent',
-      ...(warnings.length > 0 && { warnings }),
-      ...(uncreatable && { uncreatable }),
-      ...(exclusiveUses && { exclusiveUses }),
-    };
-  }
-  if (found.status === 'DELETING' && !forDelete && !found.isDeleted)
-    throw failure('CONFLICT', `The ${noun} ${found.id} is being deleted.`, 'Plan again when it is gone.');
-  const whole = await withAddressId(await reads.whole(definition, found), desired, reads);
-  const live = definition.hasMetadata ? await withMetadata(whole, target, reads.yc) : whole;
-  const { blocker, exclusiveUses } = (await readClaims(target, live, reads)) ?? {};
-  const comparison = compare(live, target);
+/** One step's reads. `live` finds its resource, and reads it once. It is not for a child. */
+interface Lookup {
+  readonly reads: Reads;
+  live(): Promise<Live | null>;
+}
+
+function lookupOf(target: Target, shared: Reads): Lookup {
+  const reads = readsOfStep(shared, target);
+  return { reads, live: lazily(() => findLive(target, reads)) };
+}
+
+async function findLive(target: Target, reads: Reads): Promise<Live | null> {
+  const definition = kindOf(target.declaration.action.resourceType);
+  const found = await new Search(reads, target).find();
+  if (found === null) return null;
+  if (found.status === 'DELETING' && target.purpose !== 'delete' && !found.isDeleted)
+    throw failure('CONFLICT', `The ${definition.noun} ${found.id} is being deleted.`, 'Plan again when it is gone.');
+  const whole = await withAddressId(await reads.whole(definition, found), target.desired, reads);
+  return definition.hasMetadata ? await withMetadata(whole, target, reads.yc) : whole;
+}
+
+function isBeingCreated(target: Target): boolean {
+  return target.pendingCreate != null && target.operationState === 'running';
+}
+
+async function observe(target: Target, lookup: Lookup): Promise<Observation> {
+  const definition = kindOf(target.declaration.action.resourceType);
+  await requireVersion(lookup.reads, definition, target.desired);
+  if (isBeingCreated(target)) return { kind: 'absent' };
+  if (isChild(definition)) return await observeChild(definition, target, lookup.reads);
+  const live = await lookup.live();
+  if (live === null) return { kind: 'absent' };
   const seen: PresentObservation = {
     kind: 'present',
     id: live.id,
-    ...comparison,
-    ...(live.isDeleted ? { softDeleted: true, restoreHint: RESTORE_HINT } : {}),
+    ...compare(live, target),
+    ...(live.isDeleted && { softDeleted: { purgeTime: null } }),
     etag: null,
     state: live.status === UNKNOWN_STATUS ? null : live.status,
-    purgeTime: null,
     resource: resourceOf(live),
-    blockers: await (forDelete && !live.isDeleted
-      ? deletionBlockers(live, target, reads)
-      : search.renameBlockers(live)
-    ).catch(diagnosticsOf),
     // Labels can be copied, so only the id tells the owned resource from one that was recreated out of band.
     byName: true,
     creationMark: live.creationMark,
-    ...(exclusiveUses && { exclusiveUses }),
   };
-  if (!forDelete) {
-    const obstacle = blocker ?? (await obstacleOf(live, comparison.change.kind !== 'none'));
-    const list = obstacle && isError(obstacle) ? 'blockers' : 'warnings';
-    return withStatus(obstacle ? { ...seen, [list]: [...seen[list], obstacle] } : seen, live);
-  }
-  const held = await heldWarnings(live, target, reads);
-  // Among the blockers, so that the planner drops the writers that it deletes first.
-  const writers = await logWriterWarnings(live, target, reads);
-  const foreign = live.isDeleted ? [] : await foreignUsers(live, target, reads);
-  const notes = definition.deleteNotes?.(live, declaration.replacedBy?.desired) ?? [];
-  const lostParts = definition.lostParts?.(live) ?? [];
-  return {
-    ...seen,
-    blockers: [...seen.blockers, ...foreign.filter(isError), ...writers],
-    warnings: [...seen.warnings, ...foreign.filter((one) => !isError(one)), ...held, ...notes],
-    ...(lostParts.length > 0 && { lostParts }),
-  };
+  return target.purpose === 'delete' ? seen : withReadiness(seen, readinessOf(live));
+}
+
+async function assess(write: Write, target: Target, { reads, live: find }: Lookup): Promise<Assessment> {
+  const definition = kindOf(target.declaration.action.resourceType);
+  // The cloud has accepted this create, and its resource would count as an obstacle to itself.
+  if (isBeingCreated(target)) return NO_OBJECTION;
+  if (isChild(definition)) return await assessChild(definition, write, target, reads);
+  if (write.kind === 'create') return await assessCreate(write.replaces, target, reads);
+  const live = await find();
+  if (live === null) throw failure('STALE', `The ${definition.noun} ${write.live.id} is gone.`, 'Plan again.');
+  return await (write.kind === 'update' ? assessUpdate : assessDelete)(live, target, reads);
 }
 
 /** A machine shows only its IP address. This adds the id of the address resource, where the step declares one. */

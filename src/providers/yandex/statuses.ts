@@ -1,7 +1,5 @@
 // The statuses in which a resource is not ready.
-import { type Readiness, readinessWarnings } from '../../core/steps/readiness.ts';
-import type { PresentObservation } from '../../core/steps/resource.ts';
-import { withReadiness } from '../kit/readiness.ts';
+import type { Readiness } from '../../core/steps/readiness.ts';
 import type { Live } from './live.ts';
 
 /** No update helps in these statuses, so they block the step. The text says what does help. */
@@ -43,11 +41,4 @@ export function readinessOf(live: Live): Readiness | undefined {
   if (hint === undefined) return unknownStatus === undefined ? undefined : { kind: 'unknown', reason };
   const failure = `Yandex Cloud reports a failure: its ${isUnhealthy ? `health is ${health}` : `status is ${status}`}.`;
   return { kind: FAILED[status] === undefined ? 'ailing' : 'failed', reason: failure, hint };
-}
-
-export function withStatus(seen: PresentObservation, live: Live): PresentObservation {
-  const readiness = readinessOf(live);
-  if (readiness?.kind !== 'failed') return withReadiness(seen, readiness);
-  const errors = readinessWarnings(readiness).map((warning) => ({ ...warning, severity: 'error' as const }));
-  return withReadiness({ ...seen, blockers: [...seen.blockers, ...errors] }, readiness);
 }

@@ -11,7 +11,7 @@ import { localAddress } from '../../core/steps/step.ts';
 import { displayObject, once, textAt } from '../../core/values/value.ts';
 import type { Staying } from '../../ownership/deletion.ts';
 import type { Ownership, ResourceKey } from '../../ownership/identity.ts';
-import { readOwned } from '../../ownership/live-guards.ts';
+import { assessDeleteOf } from '../../ownership/live-guards.ts';
 import { isTargeted } from '../../ownership/selection.ts';
 import { KEPT_NEEDS, useGraph } from '../../ownership/uses.ts';
 import type { Planning } from '../../plan/context.ts';
@@ -195,10 +195,10 @@ function obstacleTest({ ownership, sessionOf, open }: Planning, all: Teardowns) 
   const byKey = new Map(ownedOnes(all).map((one) => [ownership.keyOf(one.owned.urn) as string, one]));
   const obstaclesTo = once(async (key) => {
     const one = byKey.get(key);
-    const seen = one && (await readOwned(ownership, { owned: one.owned, open: () => open(one.item) }, sessionOf, true));
-    if (seen?.kind !== 'present') return [];
-    const blockers = seen.blockers.filter(isError).map(({ urn, resourceId = null }) => ({ urn, id: resourceId }));
-    return [...(seen.occupants ?? []), ...blockers];
+    if (one === undefined) return [];
+    const deleted = { owned: one.owned, open: () => open(one.item) };
+    const { obstacles, occupants = [] } = await assessDeleteOf(ownership, deleted, sessionOf);
+    return [...occupants, ...obstacles.filter(isError).map(({ urn, resourceId = null }) => ({ urn, id: resourceId }))];
   });
   return async ({ urn, resourceId }: Owned, key: ResourceKey) =>
     (await obstaclesTo(key)).some((one) => one.urn === urn || (one.id !== null && one.id === resourceId));

@@ -8,7 +8,7 @@ import type { Diagnostic } from '../../core/diagnostics.ts';
 import { uncomparedPlaces } from '../../core/documents/gaps.ts';
 import type { DriftEntry } from '../../core/documents/reports.ts';
 import type { Violation } from '../../core/policies/findings.ts';
-import type { ComparedObservation, ComparedResource, Declaration } from '../../core/steps/resource.ts';
+import type { Declaration, Observation, PresentObservation } from '../../core/steps/resource.ts';
 import { matchesPattern } from '../../core/text/pattern.ts';
 import type { Ownership } from '../../ownership/identity.ts';
 import { droppedFields, unmanagedDangers } from '../../plan/dangers/step-dangers.ts';
@@ -70,7 +70,7 @@ export async function checkSubject(request: DriftRequest, subject: Subject, arou
 function compare(
   request: DriftRequest,
   subject: Subject,
-  seen: ComparedObservation,
+  seen: Observation,
   unmanaged: readonly UnmanagedField[],
 ): DriftEntry {
   const { urn, stack, desired, owned } = subject;
@@ -97,7 +97,7 @@ function compare(
     ignored,
     ignored_fields: { ...ignored_fields, ...excused },
     unmanaged_fields: unmanaged,
-    purge_time: live?.purgeTime ?? null,
+    purge_time: live?.softDeleted?.purgeTime ?? null,
     leaves: ofDeclared === 'modified' ? live?.change.leaves : undefined,
     dropped: live?.change.dropped,
     spellings: live?.change.memory.spellings,
@@ -125,7 +125,7 @@ function pathsOf(fields: readonly UnmanagedField[]): readonly string[] {
 }
 
 /** The dangers of the change from the recorded values to the live ones, which is the reverse of the step's change. */
-function dangersOfDrift({ catalogues }: DriftRequest, { declaration }: Subject, live: ComparedResource | null) {
+function dangersOfDrift({ catalogues }: DriftRequest, { declaration }: Subject, live: PresentObservation | null) {
   if (declaration === null || live === null) return [];
   const { provider, resourceType } = declaration.action;
   const [now, recorded] = comparableSides(live.change);

@@ -1,5 +1,6 @@
 import { type Code, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
+import { failureOf } from '../../core/steps/readiness.ts';
 import type { Observation } from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { hasOtherMark } from '../../ownership/identity.ts';
@@ -49,5 +50,5 @@ export function remarksOn({ urn, step, owned }: Checked, seen: Observation, decl
 /** Why the live resource does not work, or null. */
 export function faultOf(seen: Observation): string | null {
   if (seen.kind !== 'present') return null;
-  return seen.failure?.reason ?? seen.warnings.find(({ code }) => FAULTS.includes(code))?.detail ?? null;
+  return failureOf(seen)?.reason ?? seen.warnings.find(({ code }) => FAULTS.includes(code))?.detail ?? null;
 }

@@ -1,7 +1,7 @@
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { withoutMovedValues } from '../../core/secrets/moved-values.ts';
 import { printAddress } from '../../core/steps/address.ts';
-import type { ComparedObservation, Declaration } from '../../core/steps/resource.ts';
+import type { Declaration, Observation } from '../../core/steps/resource.ts';
 import type { Playbook, Step } from '../../core/steps/step.ts';
 import { displayObject, type Json } from '../../core/values/value.ts';
 import { resolveAliases } from '../../ownership/aliases.ts';
@@ -34,7 +34,7 @@ export interface Subject {
   readonly declaration: Declaration | null;
   /** The step of the run's playbooks that declares it. */
   readonly declaredBy: Step | undefined;
-  observe(peers: readonly Declaration[]): Promise<ComparedObservation>;
+  observe(peers: readonly Declaration[]): Promise<Observation>;
 }
 
 export interface Subjects {
@@ -93,7 +93,7 @@ function ownedSubject(
   const { urn, stack, step, resourceId } = owned;
   const fromFact = ownership.declarationOf(owned);
   const declaration = fromFact && withSecretsOf(declaredBy, fromFact);
-  const observe: Subject['observe'] = async (peers): Promise<ComparedObservation> => {
+  const observe: Subject['observe'] = async (peers): Promise<Observation> => {
     if (declaration === null) return { kind: 'unreadable', why: unknownKind(urn) };
     const opened = await openReader(request, stack, declaration);
     const target = { ...recordedTarget(declaration, resourceId, owned.memory), entries: () => ownedEntries(ownership) };

@@ -1,7 +1,7 @@
 import type { DriftReport } from '../../core/documents/reports.ts';
 import type { Policies, PolicySubject, Violation } from '../../core/policies/findings.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
-import type { ComparedObservation, Declaration } from '../../core/steps/resource.ts';
+import type { Declaration, Observation } from '../../core/steps/resource.ts';
 import { displayObject } from '../../core/values/value.ts';
 
 interface Checked extends Pick<PolicySubject, 'urn' | 'stack'> {
@@ -18,10 +18,10 @@ interface Judging {
 export async function violationsOf(
   policies: Policies,
   checked: Checked,
-  seen: ComparedObservation,
+  seen: Observation,
 ): Promise<readonly Violation[]> {
   const { urn, stack, step: address, declaration } = checked;
-  if (declaration === null || seen.kind !== 'present' || seen.softDeleted === true) return [];
+  if (declaration === null || seen.kind !== 'present' || seen.softDeleted) return [];
   return await judged(policies, { declaration, live: seen, address, stack, urn });
 }
 

@@ -251,6 +251,13 @@ describe('a job with runExecutionToken', () => {
     expect(await executions(cloud)).toBe(3);
   });
 
+  it('blocks the replacement of such a step too', async () => {
+    const cloud = await withFailedMigration();
+    const { plan } = await cloud.plan('--replace', 'web');
+    expect(stepAt(plan, 'web')).toMatchObject({ change: 'blocked', would_call: [] });
+    expect(stepAt(plan, 'web').diagnostics[0]?.detail).toContain('depends on migrate');
+  });
+
   it('stays blocked after somebody has run the job by hand', async () => {
     const cloud = await withFailedMigration();
     await cloud.outOfBand('POST', `/v2/${AT}/jobs/migrate:run`, {}, 'run');

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
-import { converged, DISK, declare, ensure, MACHINE, NET, SUB } from './support.ts';
+import { converged, DISK, declare, ensure, MACHINE, NET, SUB, SUBNET } from './support.ts';
 
 function machine(input: object = {}, tool: object = {}) {
   const vm = ensure('vm', 'compute.instance', { ...MACHINE, ...input });
@@ -43,4 +43,18 @@ it('keeps the new resource when recover rolls its run back', async () => {
   cloud.fake.clearFaults();
   await cloud.recover('--rollback');
   expect((await cloud.apply(plan.digest, '--replace', 'net')).report.steps).toMatchObject([{ outcome: 'noop' }]);
+});
+
+it("blocks a new range that overlaps a stranger's subnet, but not one that overlaps the old subnet", async () => {
+  const subnet = (ipv4_cidr: string) => ensure('sub', 'vpc.subnet', { ...SUBNET, ipv4_cidr });
+  const overlap = { code: 'CONFLICT', detail: expect.stringContaining('theirs') };
+  const cloud = await converged([NET, SUB]);
+  const [network = ''] = Object.keys(cloud.fake.state().resources.network);
+  const place = ['--network-id', network, '--zone', SUBNET.zone_id];
+  await cloud.yc('vpc', 'subnet', 'create', '--name', 'theirs', ...place, '--range', '10.2.0.0/24');
+  declare(cloud, [NET, subnet('10.2.0.0/24')]);
+  const { plan } = await cloud.plan('--replace', 'sub');
+  expect(stepAt(plan, 'sub')).toMatchObject({ change: 'blocked', would_call: [], diagnostics: [overlap] });
+  declare(cloud, [NET, subnet('10.0.0.0/23')]);
+  expect(stepAt((await cloud.plan('--replace', 'sub')).plan, 'sub').change).toBe('replace');
 });

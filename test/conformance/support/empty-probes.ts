@@ -129,8 +129,8 @@ async function fateOf(collection: Collection, declared: JsonObject, body: JsonOb
   const name = collection.pattern.replace(/^\*\/\*/, 'projects/*').replaceAll('*', 'probe');
   const resource = new Resource(collection, { ...declared, name });
   const seen = await compareLive(resource, { name, body }, history, NO_READS);
-  const isUpdated = seen.change.kind === 'update' && seen.blockers.length === 0;
+  const isUpdated = seen.change.kind === 'update' && seen.change.refusals.length === 0;
   if (isUpdated && updateWrites(resource, editToShow(resource, mergeBehind(seen))).length > 0) return 'sent';
-  const remarks = [...seen.blockers, ...seen.warnings].filter(({ code }) => code !== 'WRITE_ONLY');
+  const remarks = [...seen.change.refusals, ...seen.warnings].filter(({ code }) => code !== 'WRITE_ONLY');
   return remarks.length > 0 ? 'named' : 'passed over';
 }

@@ -4,6 +4,7 @@ import type { Baseline } from '../../../src/core/log/facts.ts';
 import { Secret } from '../../../src/core/secrets/secret.ts';
 import type { WriteChange } from '../../../src/core/steps/resource.ts';
 import { DEFAULT_POLL } from '../../../src/core/steps/step.ts';
+import { NO_OBJECTION } from '../../../src/core/steps/write.ts';
 import { REDACTED } from '../../../src/core/values/hidden.ts';
 import {
   canonicalJson,
@@ -180,7 +181,7 @@ async function plan(recording: Recording, verb: string, input: JsonObject, given
     desired,
     resourceId: null,
     pending: new Set(),
-    forDelete: verb === 'delete',
+    purpose: verb === 'delete' ? 'delete' : 'compare',
     ...facts.get(recording),
   });
   const observation = seen.kind === 'present' ? seen : null;
@@ -191,6 +192,7 @@ async function plan(recording: Recording, verb: string, input: JsonObject, given
       desired,
       change,
       observation,
+      assessment: NO_OBJECTION,
       nonce: 'a'.repeat(32),
       poll: DEFAULT_POLL,
       timeoutMs: null,

@@ -1,21 +1,20 @@
 import { expect, test } from 'vitest';
 import { departureFrom } from '../../../src/core/changes/as-planned.ts';
-import type { ComparedResource, Declaration } from '../../../src/core/steps/resource.ts';
+import type { Declaration, PresentObservation } from '../../../src/core/steps/resource.ts';
 import type { JsonObject } from '../../../src/core/values/value.ts';
 import { found } from '../../../src/providers/google/reads/observing.ts';
-import { changeOfFields } from '../../../src/providers/kit/change.ts';
 
 const fields = { size: 'mutable', note: 'mutable', hosts: 'mutable', labels: 'merged' };
 const declaration = { fields } as unknown as Declaration;
 const BEFORE = { size: 1, note: 'same', hosts: ['a', 'b'], labels: { team: 'x', tier: 'x' } };
 const desired = { size: 2, note: 'same', hosts: ['b', 'c'], labels: { team: 'y', tier: 'y' } };
 
-function read(edit: JsonObject = {}, more: Partial<ComparedResource> = {}): ComparedResource {
+function read(edit: JsonObject = {}, more: Partial<PresentObservation> = {}): PresentObservation {
   const actual = { ...BEFORE, ...edit };
-  return { ...found(actual, { id: 'one', actual }), change: changeOfFields({ declaration, desired }, actual), ...more };
+  return found({ declaration, desired }, actual, { id: 'one', actual, ...more });
 }
 
-const after = (change: 'update' | 'delete', now: ComparedResource | null) =>
+const after = (change: 'update' | 'delete', now: PresentObservation | null) =>
   departureFrom({ change, observation: read() }, now)?.words ?? null;
 
 test.each([
@@ -42,7 +41,12 @@ test.each([
 });
 
 test('an update stops if the resource is gone, is another one, or would need a restart that was not shown', () => {
-  const reads = [null, read({}, { id: 'two' }), read({}, { softDeleted: true }), read({}, { restart: 'needed' })];
+  const reads = [
+    null,
+    read({}, { id: 'two' }),
+    read({}, { softDeleted: { purgeTime: null } }),
+    read({}, { restart: 'needed' }),
+  ];
   expect(reads.map((now) => after('update', now))).toEqual([
     'it is gone',
     'another resource has taken its place',

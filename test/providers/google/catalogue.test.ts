@@ -755,10 +755,8 @@ describe('requests of changes', () => {
       actual,
       etag: 'e',
       state: 'ACTIVE',
-      purgeTime: null,
       resource: {},
       warnings: [],
-      blockers: [],
       change: changeOfFields({ declaration, desired: declaration.desired }, actual),
     } as const;
     return (change: 'update' | 'move' | 'undelete') =>

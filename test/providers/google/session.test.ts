@@ -1,6 +1,16 @@
 import { describe, expect, it, test } from 'vitest';
 import type { Json } from '../../../src/core/values/value.ts';
-import { ACCOUNT, type Cloud, cloudOf, ORG, OTHER_ACCOUNT, see, sent, targetOf } from './support/cloud.ts';
+import {
+  ACCOUNT,
+  assessDelete,
+  type Cloud,
+  cloudOf,
+  ORG,
+  OTHER_ACCOUNT,
+  see,
+  sent,
+  targetOf,
+} from './support/cloud.ts';
 import { declared, guardOf, stepOf } from './support/steps.ts';
 
 const folders = [
@@ -106,13 +116,12 @@ describe('a folder', () => {
 
   it('to be deleted lists its contents by their playbook names', async () => {
     const cloud = await cloudOf({ seed });
-    const { observation } = await see(
+    const assessment = await assessDelete(
       cloud,
       stepOf('d', 'cloudresourcemanager.folders.delete', { parent: ORG, display_name: 'shared' }),
     );
-    expect(observation).toMatchObject({
-      kind: 'present',
-      blockers: [
+    expect(assessment).toMatchObject({
+      obstacles: [
         { code: 'FOLDER_NOT_EMPTY', urn: `google:cloudresourcemanager:folder:${ORG}/shared/dev` },
         { code: 'FOLDER_NOT_EMPTY', urn: 'google:cloudresourcemanager:project:acme-prod' },
       ],
@@ -154,7 +163,7 @@ describe('a project', () => {
     const cloud = await cloudOf({ seed });
     const { observation } = await see(cloud, project('acme-gone'));
     expect(observation).toMatchObject({ kind: 'present', state: 'DELETE_REQUESTED' });
-    const purgeTime = observation.kind === 'present' ? Date.parse(observation.purgeTime ?? '') : 0;
+    const purgeTime = observation.kind === 'present' ? Date.parse(observation.softDeleted?.purgeTime ?? '') : 0;
     expect(purgeTime - Date.now()).toBeGreaterThan(29 * 86_400_000);
   });
 
@@ -167,11 +176,11 @@ describe('a project', () => {
 
   it('to be deleted shows its billing link in a note', async () => {
     const cloud = await cloudOf({ seed });
-    const { observation } = await see(
+    const assessment = await assessDelete(
       cloud,
       stepOf('d', 'cloudresourcemanager.projects.delete', { project_id: 'acme-prod' }),
     );
-    expect(observation).toMatchObject({ kind: 'present', blockers: [{ code: 'BILLING_LINKED', severity: 'note' }] });
+    expect(assessment).toMatchObject({ obstacles: [{ code: 'BILLING_LINKED', severity: 'note' }] });
   });
 
   it('whose read fails is unreadable, not absent', async () => {
@@ -276,7 +285,7 @@ describe('a billing link', () => {
       project_id: 'acme-prod',
       billing_account: OTHER_ACCOUNT,
     });
-    expect((await see(cloud, step)).observation).toMatchObject({ blockers: [{ code: 'NOT_OURS', severity: 'error' }] });
+    expect(await assessDelete(cloud, step)).toMatchObject({ obstacles: [{ code: 'NOT_OURS', severity: 'error' }] });
   });
 });
 

@@ -19,7 +19,7 @@ test.each([
 ] as const)("a diff of %j asks for %s, %j can't be changed in place", (names, kind, fixed) => {
   const change = changeTo(1, names);
   expect(change).toMatchObject({ kind, fixed });
-  expect(change.refusal !== null).toBe(fixed.length > 0);
+  expect(change.refusals.length > 0).toBe(fixed.length > 0);
 });
 
 test('a growing field may only rise', () => {
@@ -28,7 +28,7 @@ test('a growing field may only rise', () => {
 });
 
 test('a field that can be changed by hand is refused, and calls for no replacement', () => {
-  expect(changeTo(1, ['zone'])).toMatchObject({ fixed: [], refusal: { code: 'UNSUPPORTED' } });
+  expect(changeTo(1, ['zone'])).toMatchObject({ fixed: [], refusals: [{ code: 'UNSUPPORTED' }] });
 });
 
 test("a write takes its read's diff, without a late value that turns out to be the live one", () => {

@@ -100,8 +100,8 @@ describe('a deletion', () => {
     const drop = stepOf('drop', 'vpc.address.delete', {}, { logicalId: 'address' });
     const [turn] = await run(cloud, [drop]);
     expect(turn?.change).toBe('blocked');
-    expect(turn?.seen).toMatchObject({
-      blockers: [{ code: 'CONFLICT', urn: 'yandex:compute:instance:b1gexamplefolder0001/acme/gateway/instance' }],
+    expect(turn?.assessment).toMatchObject({
+      obstacles: [{ code: 'CONFLICT', urn: 'yandex:compute:instance:b1gexamplefolder0001/acme/gateway/instance' }],
     });
   });
 

@@ -58,6 +58,8 @@ export class MemoryCloud {
   /** Names whose reads fail with something that says nothing about existence. */
   readonly unreadable = new Map<string, Diagnostic>();
   readonly blockers = new Map<string, Diagnostic>();
+  /** Obstacles to a create, by the resource's name or title. */
+  readonly uncreatable = new Map<string, Diagnostic>();
   readonly organizations = new Map<string, string>([['organizations/1', 'acme.example']]);
   readonly creations: string[] = [];
   readonly nonces: string[] = [];

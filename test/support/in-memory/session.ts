@@ -1,8 +1,9 @@
 import { type Diagnostic, diagnostic } from '../../../src/core/diagnostics.ts';
-import type { ComparedObservation, Declaration, Observation } from '../../../src/core/steps/resource.ts';
+import type { Declaration, Observation } from '../../../src/core/steps/resource.ts';
 import type { GuardSpec } from '../../../src/core/steps/step.ts';
+import { type Assessment, NO_OBJECTION, obstructed, type Write } from '../../../src/core/steps/write.ts';
 import { displayObject, type JsonObject, type ValueObject } from '../../../src/core/values/value.ts';
-import { compared } from '../../../src/providers/kit/change.ts';
+import { changeOfFields, withDangers } from '../../../src/providers/kit/change.ts';
 import type { ReadResult, ReadSession, Resolution, Target } from '../../../src/providers/lifecycle-provider.ts';
 import { memoryCatalogue } from './catalogue.ts';
 import type { Box, MemoryCloud, Shelf } from './cloud.ts';
@@ -27,15 +28,23 @@ export class MemorySession implements ReadSession {
     return { kind: 'resolved', desired: { ...desired, parent: box.id } };
   }
 
-  async observe(target: Target): Promise<ComparedObservation> {
+  async observe(target: Target): Promise<Observation> {
     const { declaration, desired } = target;
     if (declaration.needs.some((address) => target.pending.has(address)) && declaration.action.resourceType !== 'box')
       return { kind: 'absent' };
     const key = memoryCatalogue.urnOf(declaration, desired) ?? JSON.stringify(displayObject(desired));
-    const asked = `${target.forDelete} ${key}`;
+    const asked = `${target.purpose === 'delete'} ${key}`;
     const seen = this.#seen.get(asked) ?? this.#look(target, key);
     this.#seen.set(asked, seen);
-    return compared(seen, target, memoryCatalogue);
+    // Steps that share a resource share its read, and each has its own change.
+    const own = seen.kind === 'present' ? { ...seen, change: changeOfFields(target, seen.actual) } : seen;
+    return withDangers(own, target, memoryCatalogue);
+  }
+
+  async assess({ kind }: Write, { declaration, desired }: Target): Promise<Assessment> {
+    const obstacles = kind === 'delete' ? this.#cloud.blockers : this.#cloud.uncreatable;
+    const obstacle = kind === 'update' ? undefined : obstacles.get(nameOf(declaration, desired));
+    return obstacle === undefined ? NO_OBJECTION : obstructed(obstacle);
   }
 
   #look(target: Target, key: string): Observation {
@@ -83,34 +92,33 @@ function rootOf(cloud: MemoryCloud, place: string): string {
 
 /** The current state of a resource, without counting as a read. */
 export function observe(cloud: MemoryCloud, target: Target): Observation {
-  const { declaration, desired, resourceId, forDelete } = target;
+  const { declaration, desired, resourceId } = target;
   switch (declaration.action.resourceType) {
     case 'box': {
       const box = cloud.boxes.get(String(desired['name']));
       if (box === undefined) return { kind: 'absent' };
-      const blocker = forDelete ? cloud.blockers.get(box.name) : undefined;
-      return present(box.id, boxActual(box), box.etag, box.state, boxResource(box), blocker);
+      return present(target, box.id, boxActual(box), box.etag, box.state, boxResource(box));
     }
     case 'shelf': {
       const shelf = shelfOf(cloud, desired, resourceId);
       if (shelf === null) return { kind: 'absent' };
-      return present(shelf.id, shelfActual(shelf), shelf.etag, 'ACTIVE', shelfResource(shelf), undefined);
+      return present(target, shelf.id, shelfActual(shelf), shelf.etag, 'ACTIVE', shelfResource(shelf));
     }
     default: {
       const urn = memoryCatalogue.urnOf(declaration, desired) ?? '';
       if (!cloud.grants.has(urn)) return { kind: 'absent' };
-      return present(null, displayObject(desired), null, 'bound', displayObject(desired), undefined);
+      return present(target, null, displayObject(desired), null, 'bound', displayObject(desired));
     }
   }
 }
 
 function present(
+  target: Target,
   id: string | null,
   actual: JsonObject,
   etag: number | null,
   state: string,
   resource: JsonObject,
-  blocker: Diagnostic | undefined,
 ): Observation {
   return {
     kind: 'present',
@@ -118,11 +126,10 @@ function present(
     actual,
     etag: etag === null ? null : String(etag),
     state,
-    softDeleted: state === 'DELETE_REQUESTED',
-    purgeTime: state === 'DELETE_REQUESTED' ? '2026-02-01T00:00:00Z' : null,
+    softDeleted: state === 'DELETE_REQUESTED' ? { purgeTime: '2026-02-01T00:00:00Z' } : undefined,
     resource,
     warnings: [],
-    blockers: blocker === undefined ? [] : [blocker],
+    change: changeOfFields(target, actual),
   };
 }
 

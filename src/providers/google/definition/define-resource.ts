@@ -17,6 +17,7 @@ import type {
 } from '../../../core/steps/resource.ts';
 import type { ResultShape, ResultSources } from '../../../core/steps/result-shape.ts';
 import type { Step, StepKind } from '../../../core/steps/step.ts';
+import type { Assessment, Write } from '../../../core/steps/write.ts';
 import type { Json, JsonObject, Value, ValueObject } from '../../../core/values/value.ts';
 import type { DangerRules } from '../../kit/dangers.ts';
 import type { FormatProblem, InputField, LinkProblem } from '../../kit/inputs.ts';
@@ -245,6 +246,8 @@ export interface ResourceDefinition extends ReadDefinition {
   /** Finds resources of this kind for `inventory` and `import`. */
   readonly listing?: Listing;
   readonly observe: (target: Target, reads: Reads) => Promise<Observation>;
+  /** Says what a write would meet. Default: nothing. */
+  readonly assess?: Assess;
   /**
    * Finds the undeclared fields in a write's response. For a kind that has optional fields and no writer of its own.
    */
@@ -271,6 +274,8 @@ export interface LinkedStep {
   /** Null if the kind can only be read. */
   readonly resource: ResourceDefinition | null;
 }
+
+export type Assess = (write: Write, target: Target, reads: Reads) => Promise<Assessment>;
 
 export type Writer = (operation: WriteOperation, writing: Writing) => Promise<WriteResult>;
 

@@ -1,5 +1,6 @@
 import { textsIn } from '../../../core/paths.ts';
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
+import { obstructed } from '../../../core/steps/write.ts';
 import { nearest } from '../../../core/text/nearest.ts';
 import { isKnown, omit, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { type DangerRules, protects } from '../../kit/dangers.ts';
@@ -8,10 +9,9 @@ import { nameForms } from '../tables/name-forms.ts';
 import { projectOf, relativeName, singular } from '../tables/names.ts';
 import { serviceNames } from '../tables/tables.ts';
 import { isBuiltInPart } from './deletion/built-in-parts.ts';
-import { withDataLoss } from './deletion/data-loss.ts';
 import { GUARD_IS_ON } from './deletion/data-state.ts';
 import { hasDelete } from './deletion/obstacles.ts';
-import { explainRefusedDelete, withOccupants } from './deletion/occupants.ts';
+import { explainRefusedDelete } from './deletion/occupants.ts';
 import { writtenAs } from './input/parse.ts';
 import { asKey, takingLogicalIds } from './keys/key-kind.ts';
 import { actionsOf, fieldRules } from './kind-actions.ts';
@@ -20,7 +20,8 @@ import { type BuiltKind, type Refinement, type Rules, usualPermissions } from '.
 import { MODIFIER, Resource } from './model/resource.ts';
 import type { RuleBook } from './model/rule-book.ts';
 import { findResource, resourceOf } from './model/step-resource.ts';
-import { withEarlyLinks } from './read/back-links.ts';
+import { assessCreate, assessDelete } from './read/assess.ts';
+import { earlyLinksOfUpdate } from './read/back-links.ts';
 import { observe } from './read/observe.ts';
 import { lockOf } from './write/locks.ts';
 import { plannedRequests } from './write/planned-requests.ts';
@@ -145,12 +146,13 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       const { input, modifiers } = writtenAs(omit(desired, [SOURCES]));
       return { action: `google.${type}.delete`, input, tool: modifiers };
     },
-    observe: async (target, reads) => {
+    observe: (target, reads) => observe(of(target.desired), target, reads),
+    assess: async (write, target, reads) => {
       const resource = of(target.desired);
-      const seen = await observe(resource, target, reads);
-      if (!target.forDelete) return withEarlyLinks(resource, seen, target, reads);
-      const innerKinds = book.dataKindsIn(`${service}.${resource.collection.kind}`);
-      return withOccupants(resource, await withDataLoss(resource, seen, innerKinds, reads), reads);
+      if (write.kind === 'create') return assessCreate(resource, write.replaces);
+      if (write.kind === 'update')
+        return obstructed(...(await earlyLinksOfUpdate(resource, write.live, target, reads)));
+      return assessDelete(resource, write.live, book.dataKindsIn(`${service}.${resource.collection.kind}`), reads);
     },
     requests: (context) => plannedRequests(of(context.desired), context),
     batchKey: (desired) => lockOf(of(desired)),

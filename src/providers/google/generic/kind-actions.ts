@@ -170,7 +170,7 @@ async function list(resource: Resource, reads: Reads): Promise<Answer<JsonObject
   return { kind: 'ok', value: { [listMember(resource)]: items } };
 }
 
-/** No field is marked `fixed` here: the observation reports changes of immutable fields, at any depth, as blockers. */
+/** No field is marked `fixed` here: the comparison refuses changes of immutable fields, at any depth. */
 export function fieldRules({ desired, fields, schema }: Resource): Record<string, FieldRule> {
   const rules = Object.keys(desired).map((key) => [
     key,

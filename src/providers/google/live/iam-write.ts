@@ -2,7 +2,6 @@ import { staleBecause } from '../../../core/changes/as-planned.ts';
 import { type Diagnostic, diagnostic, isError } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { type JsonObject, textAt } from '../../../core/values/value.ts';
-import { withChange } from '../../kit/change.ts';
 import type { WriteOperation } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
 import type { Writing } from '../definition/define-resource.ts';
@@ -110,7 +109,7 @@ function closeRemovals(progress: Progress): void {
 
 function closeStale(progress: Progress, policy: JsonObject): void {
   for (const { operation, observe } of openEntries(progress)) {
-    const whyNot = observe && whyNotToSend(operation, withChange(observe(policy), operation));
+    const whyNot = observe && whyNotToSend(operation, observe(policy));
     if (whyNot) giveUp(progress, whyNot, [operation]);
   }
 }

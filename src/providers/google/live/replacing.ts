@@ -81,10 +81,8 @@ function whyNotCreatable({ next, rules, name, live }: Replacing): readonly Diagn
   const { create } = next.collection;
   if (create === undefined || next.isSingleton)
     return [refusal('Google has no way to create this resource again.', 'Keep the live value.')];
-  if (next.name !== '' && create.carries === undefined) {
-    const detail = `A create can't choose the name ${name}: Google gives it.`;
-    return [refusal(detail, `Leave "name" out, write parent: ${next.parent}, and apply that first.`)];
-  }
+  // The assessment of the create refuses this.
+  if (next.name !== '' && create.carries === undefined) return [];
   // The request also has the defaults, and the fields that follow from the name.
   const sent = { name, ...next.fields, ...objectOf(createWrite(next).build({ name, body: {} }).body) };
   const needed = [

@@ -1,8 +1,9 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
 import { hideLike } from '../../../core/secrets/secret-places.ts';
-import type { Declaration, Observation } from '../../../core/steps/resource.ts';
+import type { Declaration } from '../../../core/steps/resource.ts';
+import { type Assessment, NO_OBJECTION, type Write } from '../../../core/steps/write.ts';
 import { display, listAt, textAt } from '../../../core/values/value.ts';
-import { compared } from '../../kit/change.ts';
+import { withDangers } from '../../kit/change.ts';
 import { about } from '../../kit/linking.ts';
 import type { ReadSession, Resolution, Target } from '../../lifecycle-provider.ts';
 import { actionNamed, kindOf } from '../actions.ts';
@@ -18,7 +19,9 @@ export function openGoogleSession(reads: Reads): ReadSession {
   return {
     lookUp: async (declaration, path) => valueOr<string | null>(await lookUp(declaration, path, reads), null),
     resolve: (target) => resolve(target, reads),
-    observe: async (target) => compared(await observe(target, reads), target, googleCatalogue),
+    observe: async (target) =>
+      withDangers(await kindOf(target.declaration).observe(target, reads), target, googleCatalogue),
+    assess: (write, target) => assess(write, target, reads),
     read: async (declaration, desired) => {
       const read = actionNamed(declaration.action.name)?.action.read;
       if (read === undefined) throw new TypeError(`${declaration.action.name} is no read`);
@@ -38,13 +41,13 @@ export function openGoogleSession(reads: Reads): ReadSession {
   };
 }
 
-async function observe(target: Target, reads: Reads): Promise<Observation> {
+async function assess(write: Write, target: Target, reads: Reads): Promise<Assessment> {
   const { declaration } = target;
-  const seen = await kindOf(declaration).observe(target, reads);
-  if (seen.kind !== 'present' || declaration.replacedBy === undefined) return seen;
+  const own = (await kindOf(declaration).assess?.(write, target, reads)) ?? NO_OBJECTION;
+  if (write.kind !== 'delete' || declaration.replacedBy === undefined) return own;
   const { replacementBlockers } = await import('./replacing.ts');
-  const blockers = await replacementBlockers(declaration, declaration.replacedBy, seen, reads);
-  return { ...seen, blockers: [...seen.blockers, ...blockers] };
+  const ofReplacement = await replacementBlockers(declaration, declaration.replacedBy, write.live, reads);
+  return { ...own, obstacles: [...own.obstacles, ...ofReplacement] };
 }
 
 /** Looks up the remaining folder paths, and normalises values that came from other steps' results. */

@@ -2,9 +2,8 @@ import { staleBecause } from '../../../core/changes/as-planned.ts';
 import { managedFields } from '../../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { pollUntil } from '../../../core/poll-until.ts';
-import type { ComparedObservation } from '../../../core/steps/resource.ts';
+import type { Observation } from '../../../core/steps/resource.ts';
 import { display, isJsonObject, type Json, type JsonObject, omit, textAt } from '../../../core/values/value.ts';
-import { withChange } from '../../kit/change.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
 import type { Writing } from '../definition/define-resource.ts';
@@ -129,7 +128,7 @@ export class SingleWrite {
   }
 
   /** Null if the read is within the plan. The next requests then take their etag and other people's labels from it. */
-  #goOnFrom(seen: ComparedObservation): WriteResult | null {
+  #goOnFrom(seen: Observation): WriteResult | null {
     const whyNot = this.#whyNotToSend(seen);
     if (whyNot !== null) return notSent(this.#operation, whyNot);
     if (seen.kind === 'present') [this.#operation, this.#etag] = [{ ...this.#operation, observation: seen }, seen.etag];
@@ -137,7 +136,7 @@ export class SingleWrite {
   }
 
   /** Repeating a request whose work is done does no harm. A delete also needs the etag that the plan read. */
-  #whyNotToSend(seen: ComparedObservation): Diagnostic | null {
+  #whyNotToSend(seen: Observation): Diagnostic | null {
     const { change, observation } = this.#operation;
     if (isAsDesired(this.#operation, seen)) return null;
     const isEdited = change === 'delete' && seen.kind === 'present' && seen.etag !== observation?.etag;
@@ -206,35 +205,32 @@ export class SingleWrite {
   }
 
   /** Reads the resource after each delay, until it is as desired. */
-  #read(delays: readonly number[] = [0]): Promise<ComparedObservation> {
+  #read(delays: readonly number[] = [0]): Promise<Observation> {
     const { declaration, desired, observation, poll } = this.#operation;
     const resourceId = observation?.id ?? null;
-    const target = { declaration, desired, resourceId, pending: new Set<string>(), forDelete: false };
+    const target = { declaration, desired, resourceId, pending: new Set<string>(), purpose: 'compare' } as const;
     return pollUntil(
       looks(this.#writing, delays, poll),
-      async () => withChange(await kindOf(declaration).observe(target, freshReads(this.#writing)), target),
+      async () => await kindOf(declaration).observe(target, freshReads(this.#writing)),
       (seen) => isAsDesired(this.#operation, seen),
     );
   }
 
-  #doneIfShown(seen: ComparedObservation): WriteResult | null {
+  #doneIfShown(seen: Observation): WriteResult | null {
     if (!isAsDesired(this.#operation, seen)) return null;
     if (seen.kind !== 'present') return done({ id: this.#operation.observation?.id ?? null });
     return { kind: 'done', id: seen.id, resource: seen.resource, warnings: seen.warnings };
   }
 }
 
-function isAsDesired({ change }: WriteOperation, seen: ComparedObservation): boolean {
+function isAsDesired({ change }: WriteOperation, seen: Observation): boolean {
   const isThere = seen.kind === 'present' && seen.state !== 'DELETE_REQUESTED';
   if (change === 'delete') return seen.kind === 'absent' || (seen.kind === 'present' && !isThere);
   return isThere && seen.change.kind === 'none';
 }
 
 /** The fields after the partial write, or null if unknown. A field that someone else changed keeps its old value. */
-function reachedFields(
-  { desired, declaration, observation }: WriteOperation,
-  seen: ComparedObservation,
-): JsonObject | null {
+function reachedFields({ desired, declaration, observation }: WriteOperation, seen: Observation): JsonObject | null {
   if (seen.kind !== 'present' || observation === null || seen.id !== observation.id) return null;
   const then = managedFields(desired, observation.actual, declaration.fields);
   const left = seen.change.diff;

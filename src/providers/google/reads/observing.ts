@@ -3,6 +3,7 @@ import { blockedBy, diagnostic } from '../../../core/diagnostics.ts';
 import type { Observation, PresentObservation } from '../../../core/steps/resource.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
 import { display, type JsonObject, textAt } from '../../../core/values/value.ts';
+import { changeOfFields, type Declared } from '../../kit/change.ts';
 import { about } from '../../kit/linking.ts';
 import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { creationTimeIn } from './creation-time.ts';
@@ -12,7 +13,9 @@ const DAY_MS = 86_400_000;
 
 export const ABSENT: Observation = { kind: 'absent' };
 
+/** A live resource. Unless `seen` has a `change`, the rules in the step's `fields` compare the two. */
 export function found(
+  step: Declared,
   resource: JsonObject,
   seen: Partial<PresentObservation> & Pick<PresentObservation, 'actual'>,
 ): PresentObservation {
@@ -21,13 +24,11 @@ export function found(
     id: null,
     etag: null,
     state: null,
-    softDeleted: seen.state === 'DELETE_REQUESTED',
-    purgeTime: null,
     createdAt: creationTimeIn(resource),
     resource,
     warnings: [],
-    blockers: [],
     ...seen,
+    change: seen.change ?? changeOfFields(step, seen.actual),
   };
 }
 
@@ -103,15 +104,21 @@ export function isActive(resource: JsonObject): boolean {
 /** A deleted folder or project can be restored for this long. */
 export const CONTAINER_RETENTION = { days: 30, undelete: true };
 
-/** The observation of a live folder or project. */
-export function foundContainer(resource: JsonObject, actual: JsonObject): PresentObservation {
+/** When Google purges a deleted folder or project. */
+export function purgeTimeOf(resource: JsonObject): string | null {
   const purged = Date.parse(textAt(resource, 'deleteTime')) + CONTAINER_RETENTION.days * DAY_MS;
-  return found(resource, {
+  return Number.isNaN(purged) ? null : new Date(purged).toISOString();
+}
+
+/** The observation of a live folder or project. */
+export function foundContainer(step: Declared, resource: JsonObject, actual: JsonObject): PresentObservation {
+  const state = stateOf(resource);
+  return found(step, resource, {
     id: textAt(resource, 'name'),
     actual,
     etag: textAt(resource, 'etag') || null,
-    state: stateOf(resource),
-    purgeTime: isActive(resource) || Number.isNaN(purged) ? null : new Date(purged).toISOString(),
+    state,
+    softDeleted: state === 'DELETE_REQUESTED' ? { purgeTime: purgeTimeOf(resource) } : undefined,
   });
 }
 

@@ -1,10 +1,9 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
 import { pollUntil } from '../../../core/poll-until.ts';
-import type { ComparedResource, Observation } from '../../../core/steps/resource.ts';
+import type { Observation, PresentObservation } from '../../../core/steps/resource.ts';
 import { displayObject } from '../../../core/values/value.ts';
-import { withChange } from '../../kit/change.ts';
 import { about } from '../../kit/linking.ts';
-import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
+import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { ResourceDefinition, Writing } from '../definition/define-resource.ts';
 import type { Reads } from '../reads/reads.ts';
 import type { ApiRequest } from '../transport/client.ts';
@@ -26,7 +25,7 @@ interface Sending {
   readonly observe: ResourceDefinition['observe'];
   readonly operations?: Operations;
   /** Builds the request anew from a later read, if it carries live values. */
-  readonly rebuild?: (now: ComparedResource) => ApiRequest;
+  readonly rebuild?: (now: PresentObservation) => ApiRequest;
 }
 
 function readerOf({ prefix, scope = '' }: Operations): OperationReader {
@@ -69,8 +68,8 @@ export class CheckedWrite {
     const operation = this.#operation;
     const { declaration, desired, observation, poll } = operation;
     const resourceId = observation?.id ?? null;
-    const forDelete = operation.change === 'delete';
-    const target = { declaration, desired, resourceId, forDelete, pending: new Set<string>() };
+    const purpose = operation.change === 'delete' ? 'delete' : 'compare';
+    const target: Target = { declaration, desired, resourceId, purpose, pending: new Set<string>() };
     if (sent.kind === 'refused' && sent.failure.isOfOperation === true && operation.change === 'create') {
       // The stack owns a resource that a failed operation has left behind.
       const left = await observe(target, freshReads(this.#writing));
@@ -88,8 +87,7 @@ export class CheckedWrite {
     return uncertain(operation, sent.kind === 'lost' ? sent.why : unseen);
   }
 
-  #isAsDesired(read: Observation): boolean {
-    const seen = withChange(read, this.#operation);
+  #isAsDesired(seen: Observation): boolean {
     if (this.#operation.change === 'delete') return seen.kind === 'absent';
     return seen.kind === 'present' && seen.change.kind === 'none';
   }

@@ -1,7 +1,6 @@
 import { departureFrom, staleBecause } from '../../../core/changes/as-planned.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { ComparedObservation } from '../../../core/steps/resource.ts';
-import { withChange } from '../../kit/change.ts';
+import type { Observation } from '../../../core/steps/resource.ts';
 import type { WriteOperation } from '../../lifecycle-provider.ts';
 import type { ResourceDefinition } from '../definition/define-resource.ts';
 import type { Reads } from '../reads/reads.ts';
@@ -11,17 +10,17 @@ export async function readAgain(
   operation: WriteOperation,
   observe: ResourceDefinition['observe'],
   reads: Reads,
-): Promise<ComparedObservation> {
+): Promise<Observation> {
   const { declaration, desired, change, observation, deletedId } = operation;
   const known = { resourceId: observation?.id ?? null, recorded: observation?.actual, deletedId };
-  const target = { declaration, desired, ...known, forDelete: change === 'delete', pending: new Set<string>() };
-  return withChange(await observe(target, reads), operation);
+  const purpose = change === 'delete' ? 'delete' : 'compare';
+  return await observe({ declaration, desired, ...known, purpose, pending: new Set() }, reads);
 }
 
 /**
  * Why the step's request must not be sent after this read, or null. The container of a create may not be readable yet.
  */
-export function whyNotToSend(operation: WriteOperation, now: ComparedObservation): Diagnostic | null {
+export function whyNotToSend(operation: WriteOperation, now: Observation): Diagnostic | null {
   if ('why' in now) return operation.observation === null ? null : { ...now.why, severity: 'error' };
   const departure = departureFrom(operation, now.kind === 'present' ? now : null);
   return departure && staleBecause(departure);

@@ -1,8 +1,7 @@
 import { diffFields } from '../../../core/changes/diff.ts';
-import { type Diagnostic, diagnostic, failure, isError } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, failure } from '../../../core/diagnostics.ts';
 import { compareText } from '../../../core/graph.ts';
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
-import { phrase } from '../../../core/steps/phrases.ts';
 import type { Observation, PresentObservation } from '../../../core/steps/resource.ts';
 import {
   displayObject,
@@ -13,7 +12,7 @@ import {
   objectOf,
   textAt,
 } from '../../../core/values/value.ts';
-import { grantsLost } from '../../kit/lost-grants.ts';
+import { changeOfFields } from '../../kit/change.ts';
 import type { OperationFinding, Target } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS } from '../actions.ts';
 import { undeclaredOf } from '../compare.ts';
@@ -21,13 +20,11 @@ import { folderOfField } from '../folders.ts';
 import { isId } from '../inputs/formats.ts';
 import { fieldKey } from '../kind.ts';
 import type { Item, Live, Removal } from '../live.ts';
-import type { Inspected, KindDefinition, Parent, PlannedChildChange } from '../model.ts';
+import type { Inspected, KindDefinition, Parent } from '../model.ts';
 import { RESOURCE_LABEL } from '../ownership.ts';
 import type { Reads } from '../yc/reads.ts';
 import { type ChildKind, isIssued } from './child.ts';
-import { entryClaims } from './entry-claims.ts';
 import { childId, declaredKey, declaredParent, markerOf, parentsOf, parseChildId, shortDigest } from './identity.ts';
-import { listersOf, misfitInParent, missingListed, protectionOf } from './obstacles.ts';
 import { type Child, itemsIn, type LiveParent, readParent } from './parents.ts';
 
 export type ChildTarget = Pick<
@@ -86,87 +83,35 @@ async function inParent(
 
 export async function observeChild(definition: ChildKind, target: Target, reads: Reads): Promise<Observation> {
   const found = await findChild(definition, target, reads);
-  if (found === null) return target.forDelete ? { kind: 'absent' } : await observeAbsent(definition, target, reads);
+  if (found === null) return { kind: 'absent' };
   const seen = await describeChild(definition, target, reads, found);
-  return await (target.forDelete ? withDeletion : withUpdate)(definition, target, reads, { ...found, seen });
+  if (target.purpose !== 'delete') return withRotation(definition, target, seen, found);
+  const { entries = [] } = (await removalOf(definition, found, reads)) ?? {};
+  const resource = entries.length === 0 ? seen.resource : { ...objectOf(seen.resource), [ENTRIES_TO_REMOVE]: entries };
+  return { ...seen, resource, warnings: [] };
 }
 
-type Described = Child & { readonly seen: PresentObservation };
-
-/** Adds the obstacles and the further effects of the update. */
-async function withUpdate(definition: ChildKind, target: Target, reads: Reads, found: Described) {
-  const { seen } = found;
-  const changed = Object.keys(diffFields(target.desired, seen.actual, definition.fieldRules));
-  if (target.adopts && changed.some((field) => definition.child.derived?.includes(field))) {
+/** Adds the keys that the update makes and deletes. */
+function withRotation(definition: ChildKind, target: Target, seen: PresentObservation, found: Child): Observation {
+  const changed = changedFields(definition, target, seen);
+  if (target.purpose === 'adopt' && changed.some((field) => definition.child.derived?.includes(field))) {
     const detail = `The ${definition.noun} is not in its declared entries, or an earlier one is still to be deleted. An adoption can't accept that.`;
     throw failure('CONFLICT', detail, 'Plan and apply this step first.');
   }
-  const writesEntries = mayWrite(target) && changed.some((field) => field !== 'older');
-  const said = [
-    ...(await problemsOfWrite(definition, target, reads, writesEntries)),
-    ...(await changeNotes(definition, target, reads, { ...found, changed })),
-  ];
-  const warnings = [
-    ...(writesEntries ? seen.warnings.map(asMended) : seen.warnings),
-    ...said.filter((one) => !isError(one)),
-  ];
+  const warnings = writesEntries(target, changed) ? seen.warnings.map(asMended) : seen.warnings;
   const makesKey = definition.child.keys?.needsNew(changed);
   const oldKeys = [...found.older, ...(makesKey ? [found.item] : [])].map(({ key }) => key);
   const rotation = makesKey === undefined || oldKeys.length === 0 ? undefined : { makesKey, oldKeys };
-  return { ...seen, rotation, warnings, blockers: said.filter(isError) };
+  return { ...seen, rotation, warnings };
 }
 
-/** Adds the obstacles and the further effects of the delete. */
-async function withDeletion(definition: ChildKind, target: Target, reads: Reads, found: Described) {
-  const { seen } = found;
-  const protection = await protectionOf(definition, found, reads, target.peers);
-  const lost = await (target.declaration.replacedBy === undefined
-    ? listersOf(definition, found, reads, target.peers)
-    : lostPermissions(definition, found, reads));
-  const { entries = [], blockers = [], warnings = [] } = (await removalOf(definition, found, reads)) ?? {};
-  return {
-    ...seen,
-    resource: entries.length === 0 ? seen.resource : { ...objectOf(seen.resource), [ENTRIES_TO_REMOVE]: entries },
-    warnings: [...warnings, ...(await changeNotes(definition, target, reads, { ...found, changed: null }))],
-    blockers: [...(await possessionsOf(definition, found, reads)), ...protection, ...lost, ...blockers],
-  };
+export function changedFields({ fieldRules }: ChildKind, { desired }: Target, seen: PresentObservation): string[] {
+  return Object.keys(diffFields(desired, seen.actual, fieldRules));
 }
 
-/** Whether this read may lead to a write. False for drift and for an adoption. */
-function mayWrite({ logged, adopts }: Target): boolean {
-  return logged !== undefined && !adopts;
-}
-
-async function changeNotes(
-  { child }: ChildKind,
-  target: Target,
-  reads: Reads,
-  { item, seen, changed }: Described & Pick<PlannedChildChange, 'changed'>,
-) {
-  if (child.changeNotes === undefined || !mayWrite(target)) return [];
-  const itemsOf = (kind: KindDefinition, id: string) => itemsIn(kind, id, reads);
-  return await child.changeNotes({
-    item,
-    desired: displayObject(target.desired),
-    actual: seen.actual,
-    changed,
-    itemsOf,
-  });
-}
-
-async function observeAbsent(definition: ChildKind, target: Target, reads: Reads): Promise<Observation> {
-  const given = textAt(target.declaration.options, 'resource_id');
-  const detail = `resource_id names ${given}, but there is no such ${definition.noun}, or another step has made it.`;
-  const problems =
-    given === '' ? await problemsOfWrite(definition, target, reads, true) : [diagnostic('NOT_FOUND', detail)];
-  const [uncreatable, warnings] = [problems.find(isError), problems.filter((one) => !isError(one))];
-  return { kind: 'absent', ...(uncreatable && { uncreatable }), ...(warnings.length > 0 && { warnings }) };
-}
-
-async function problemsOfWrite(definition: ChildKind, target: Target, reads: Reads, writesEntries: boolean) {
-  const missing = (await misfitInParent(definition, target, reads)) ?? (await missingListed(definition, target, reads));
-  const claims = writesEntries && target.logged ? await entryClaims(target, target.logged, reads) : [];
-  return [...(missing === null ? [] : [missing]), ...claims];
+/** Whether a plan proposes an update that writes the step's entries. False for drift and for an adoption. */
+export function writesEntries({ logged, purpose }: Target, changed: readonly string[]): boolean {
+  return logged !== undefined && purpose !== 'adopt' && changed.some((field) => field !== 'older');
 }
 
 function asMended(warning: Diagnostic): Diagnostic {
@@ -179,33 +124,6 @@ export const ENTRIES_TO_REMOVE = 'entries_to_remove';
 
 export async function removalOf(definition: ChildKind, found: Child, reads: Reads): Promise<Removal | undefined> {
   return definition.child.removalOf?.(found.item, await reads.items(definition, found.parent), found.parent);
-}
-
-/** A warning that names the users, other than its owner, whose permission goes with a replaced database. */
-async function lostPermissions({ child, noun }: ChildKind, { parent, item }: Child, reads: Reads) {
-  const [users, { listedIn }] = [CHILD_KINDS.find(({ kind }) => kind === child.ownerKind), child];
-  if (users === undefined || listedIn === undefined) return [];
-  const names = (await reads.items(users, parent))
-    .filter(({ key, fields }) => key !== item.fields['owner'] && listAt(fields, listedIn).includes(item.key))
-    .map(({ key }) => key);
-  const hint = `A step of this plan that has ${item.key} in its ${listedIn} gives it again. Apply the others afterwards.`;
-  return names.length === 0 ? [] : [grantsLost(phrase('permissions_lost', noun, item.key, names), hint)];
-}
-
-/**
- * The sibling children that this one owns, such as a user's databases. The engine drops those that the plan deletes
- * first.
- */
-async function possessionsOf({ kind }: ChildKind, { parent, item }: Child, reads: Reads): Promise<Diagnostic[]> {
-  const blockers: Diagnostic[] = [];
-  for (const other of CHILD_KINDS.filter(({ child }) => child.ownerKind === kind))
-    for (const { key } of (await reads.items(other, parent)).filter(({ fields }) => fields['owner'] === item.key)) {
-      const hint = `Give the ${other.noun} another owner and apply that, or delete it first.`;
-      blockers.push(
-        diagnostic('CONFLICT', `It owns the ${other.noun} ${key}.`, { resourceId: childId(parent, key), hint }),
-      );
-    }
-  return blockers;
 }
 
 export async function describeChild(
@@ -244,7 +162,6 @@ export async function describeChild(
     actual,
     etag: null,
     state: null,
-    purgeTime: null,
     // The child's id includes its parent's, so the same key in a later parent means that it was recreated out of band.
     byName: keyOf !== undefined,
     ...(keyOf === undefined && markerOf(item) !== null && { isMadeByStep: true }),
@@ -254,7 +171,7 @@ export async function describeChild(
       : undefined,
     omitted: own.omitted,
     warnings: own.warnings ?? [],
-    blockers: [],
+    change: changeOfFields(target, actual),
   };
 }
 

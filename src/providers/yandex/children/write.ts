@@ -1,7 +1,6 @@
 import { failure, throwErrors } from '../../../core/diagnostics.ts';
-import type { ComparedResource } from '../../../core/steps/resource.ts';
+import type { PresentObservation } from '../../../core/steps/resource.ts';
 import { displayObject, listAt } from '../../../core/values/value.ts';
-import { changeOfFields } from '../../kit/change.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { getUsed } from '../folders.ts';
 import { without } from '../inputs/fields.ts';
@@ -18,7 +17,7 @@ import { type ChildTarget, describeChild, findChild, removalOf } from './observe
 import { protectionOf } from './obstacles.ts';
 import { type Child, itemsIn } from './parents.ts';
 
-type Seen = { readonly child: Child; readonly observation: ComparedResource; readonly removal: Removal | undefined };
+type Seen = { readonly child: Child; readonly observation: PresentObservation; readonly removal: Removal | undefined };
 
 /** Waits for the parent to be idle, reads, sends the commands, and confirms the result by another read. */
 export async function writeChild(write: Write, definition: ChildKind): Promise<WriteResult> {
@@ -123,8 +122,7 @@ async function read(
   const child = await findChild(definition, change === 'delete' ? { ...target, desired: {} } : target, reads);
   if (child === null) return null;
   const removal = change === 'delete' ? await removalOf(definition, child, reads) : undefined;
-  const seen = await describeChild(definition, target, reads, child);
-  return { child, observation: { ...seen, change: changeOfFields(target, seen.actual) }, removal };
+  return { child, observation: await describeChild(definition, target, reads, child), removal };
 }
 
 /** The result if the fresh read leaves nothing to send. Throws for a child that somebody else has made. */

@@ -1,6 +1,7 @@
-import { whyLosesMore, whyNamesake } from '../../../core/changes/as-planned.ts';
+import { furtherLosses, staleBecause, whyNamesake } from '../../../core/changes/as-planned.ts';
 import { causeOf, DiagnosticError, failure, throwErrors } from '../../../core/diagnostics.ts';
-import type { WriteResult } from '../../lifecycle-provider.ts';
+import { type Assessment, NO_OBJECTION } from '../../../core/steps/write.ts';
+import type { Target, WriteResult } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS } from '../actions.ts';
 import { childrenOfDeleted } from '../children/observe.ts';
 import { folderContents, usersOf } from '../deletion.ts';
@@ -28,9 +29,9 @@ export async function remove(write: Write): Promise<WriteResult> {
   if (live === null)
     return write.isResumed ? { kind: 'done', id, resource: null, warnings: [] } : { kind: 'noop', id, resource: null };
 
-  const stale =
-    whyNamesake(write.operation, live.creationMark) ?? whyLosesMore(write.operation, definition.lostParts?.(live));
+  const stale = whyNamesake(write.operation, live.creationMark);
   if (stale !== null) throw new DiagnosticError([stale]);
+  checkLosses(write, { ...NO_OBJECTION, lostParts: definition.lostParts?.(live) ?? [] });
   const subject = `The ${live.kind} ${live.id}`;
   if (standingOf(live.labels, owner) !== 'ours')
     throw failure('NOT_OURS', `${subject} lacks the ownership labels of this step; nothing was deleted.`);
@@ -59,10 +60,22 @@ async function checkEmpty({ yc }: Write, live: Live): Promise<void> {
 /** The operation that kept the resource busy may have changed it, or added to its contents. */
 async function checkAfterWait(write: Write): Promise<void> {
   const { declaration, desired, id, observation } = write.operation;
-  const target = { declaration, desired, resourceId: id, recorded: observation?.actual, pending: new Set<string>() };
-  const now = await openSession(write.yc).observe({ ...target, forDelete: true });
+  const known = { declaration, desired, resourceId: id, recorded: observation?.actual };
+  const target: Target = { ...known, pending: new Set(), purpose: 'delete' };
+  const session = openSession(write.yc);
+  const now = await session.observe(target);
   if ('why' in now) throw new DiagnosticError([now.why]);
   write.checkPlan(now.kind === 'present' ? now : null);
+  if (now.kind === 'absent') return;
+  const assessment = await session.assess({ kind: 'delete', live: now }, target);
+  if ('why' in assessment) throw new DiagnosticError([assessment.why]);
+  checkLosses(write, assessment);
+}
+
+/** Throws STALE if the delete would affect more than the plan said. A rollback has no plan. */
+function checkLosses({ operation }: Write, now: Assessment): void {
+  const departure = operation.assessment && furtherLosses(operation.assessment, now);
+  if (departure) throw new DiagnosticError([staleBecause(departure)]);
 }
 
 async function checkUnused({ yc, owner, operation }: Write, live: Live): Promise<void> {

@@ -1,6 +1,6 @@
 import type { Change } from '../../../core/changes/change.ts';
 import { blockedFailure, failure } from '../../../core/diagnostics.ts';
-import type { ComparedResource } from '../../../core/steps/resource.ts';
+import type { PresentObservation } from '../../../core/steps/resource.ts';
 import { displayObject, type JsonObject, jsonEquals, objectOf, omit } from '../../../core/values/value.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
 import { compare, spelledAsDeclared, undeclaredOf } from '../compare.ts';
@@ -63,7 +63,7 @@ export async function update(write: Write): Promise<WriteResult> {
 }
 
 /** Compares a new read with the step, as the plan compared its own. */
-function asPlanRead({ definition, operation }: Write, planned: ComparedResource, live: Live): ComparedResource {
+function asPlanRead({ definition, operation }: Write, planned: PresentObservation, live: Live): PresentObservation {
   const { declaration, desired } = operation;
   // The id of a machine's address is taken from the plan: no response shows it, and no update changes it.
   const addresses = definition.dependencies.filter(({ kind, field }) => kind.isUsedByIp && field in planned.actual);

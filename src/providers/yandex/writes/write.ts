@@ -2,7 +2,7 @@ import { advice, type Hint, infra, onRealCloud, quoteArgument, SOME_URN, type Wo
 import { departureFrom, type OwnEffects, staleBecause } from '../../../core/changes/as-planned.ts';
 import { causeOf, type Diagnostic, DiagnosticError, diagnostic, failure } from '../../../core/diagnostics.ts';
 import { pollUntil } from '../../../core/poll-until.ts';
-import type { ComparedResource } from '../../../core/steps/resource.ts';
+import type { PresentObservation } from '../../../core/steps/resource.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
 import { about } from '../../kit/linking.ts';
 import type { Target, WriteHooks, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
@@ -26,7 +26,9 @@ type Operation = Pick<WriteOperation, 'declaration' | 'change' | 'desired' | 'no
   /** The resource's id; null for a create. */
   readonly id: string | null;
   readonly isRollback?: true;
-} & Partial<Pick<WriteOperation, 'observation' | 'poll' | 'pendingOperation' | 'afterIssue' | 'keepsOldKeys'>> &
+} & Partial<
+    Pick<WriteOperation, 'observation' | 'assessment' | 'poll' | 'pendingOperation' | 'afterIssue' | 'keepsOldKeys'>
+  > &
   Pick<Target, 'stackUrns'>;
 
 type WritingYc = Yc & { readonly userData: UserDataPlace };
@@ -248,7 +250,7 @@ export class Write {
   }
 
   /** Throws STALE unless a new read is still within the planned change. A rollback has no plan. */
-  checkPlan(now: ComparedResource | null, own?: OwnEffects): void {
+  checkPlan(now: PresentObservation | null, own?: OwnEffects): void {
     const { change, observation = null, isRollback } = this.operation;
     const departure = isRollback ? null : departureFrom({ change, observation }, now, own);
     if (departure !== null) throw new DiagnosticError([staleBecause(departure)]);

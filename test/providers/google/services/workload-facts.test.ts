@@ -16,7 +16,7 @@ function withOnly(path: string, value: Json): JsonObject {
 
 async function verdictOn(kind: string, declared: JsonObject, live: JsonObject): Promise<Verdict> {
   const { seen, leaves, codes } = await merging(kind, declared, live, applied(live));
-  if (seen.blockers.length > 0) return seen.change.fixed.length > 0 ? 'fixed' : 'elsewhere';
+  if (seen.change.refusals.length > 0) return seen.change.fixed.length > 0 ? 'fixed' : 'elsewhere';
   if (leaves.length === 0) return codes.includes('FIELD_MOVED') ? 'moved' : 'same';
   return leaves.every(({ changeable }) => changeable === 'yes') ? 'update' : 'uncertain';
 }

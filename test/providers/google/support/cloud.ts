@@ -1,7 +1,8 @@
 import { onTestFinished } from 'vitest';
-import type { ComparedObservation, Declaration, WriteChange } from '../../../../src/core/steps/resource.ts';
+import type { Declaration, Observation, WriteChange } from '../../../../src/core/steps/resource.ts';
 import type { Step } from '../../../../src/core/steps/step.ts';
 import { DEFAULT_POLL } from '../../../../src/core/steps/step.ts';
+import { NO_OBJECTION } from '../../../../src/core/steps/write.ts';
 import type { JsonObject, ValueObject } from '../../../../src/core/values/value.ts';
 import {
   type GoogleEmulator,
@@ -98,7 +99,7 @@ export function targetOf(declaration: Declaration, more: Partial<Target> = {}): 
     desired: declaration.desired,
     resourceId: null,
     pending: new Set(),
-    forDelete: declaration.action.kind === 'delete',
+    purpose: declaration.action.kind === 'delete' ? 'delete' : 'compare',
     ...more,
   };
 }
@@ -110,7 +111,7 @@ export async function see(
   more: Partial<Target> = {},
   session: ReadSession = cloud.provider.openSession(),
 ): Promise<{
-  readonly observation: ComparedObservation;
+  readonly observation: Observation;
   readonly desired: ValueObject;
   readonly declaration: Declaration;
 }> {
@@ -125,8 +126,16 @@ export async function see(
   };
 }
 
+/** What the delete of a step's live resource would meet. */
+export async function assessDelete(cloud: Cloud, step: Step) {
+  const session = cloud.provider.openSession();
+  const { declaration, desired, observation: live } = await see(cloud, step, {}, session);
+  if (live.kind !== 'present') throw new Error(`the resource is ${live.kind}`);
+  return await session.assess({ kind: 'delete', live }, targetOf(declaration, { desired }));
+}
+
 /** The change that the engine would make; null: none. */
-export function changeFor(declaration: Declaration, observation: ComparedObservation): WriteChange | null {
+export function changeFor(declaration: Declaration, observation: Observation): WriteChange | null {
   const isPresent = observation.kind === 'present';
   if (declaration.action.kind === 'delete') return isPresent ? 'delete' : null;
   if (!isPresent) return 'create';
@@ -138,7 +147,7 @@ export function changeFor(declaration: Declaration, observation: ComparedObserva
 export function operationOf(
   declaration: Declaration,
   desired: ValueObject,
-  observation: ComparedObservation,
+  observation: Observation,
   change: WriteChange,
   more: Partial<WriteOperation> = {},
 ): WriteOperation {
@@ -147,6 +156,7 @@ export function operationOf(
     desired,
     change,
     observation: observation.kind === 'present' ? observation : null,
+    assessment: NO_OBJECTION,
     nonce: '0'.repeat(32),
     poll: DEFAULT_POLL,
     timeoutMs: null,

@@ -35,7 +35,7 @@ export async function merging(
   );
   const { leaves, dropped, memory } = seen.change;
   const changes = Object.fromEntries(leaves.map(({ path, actual, desired }) => [path, [actual, desired]]));
-  const codes = [...seen.blockers, ...seen.warnings].map(({ code }) => code);
+  const codes = [...seen.change.refusals, ...seen.warnings].map(({ code }) => code);
   return { seen, leaves, changes, dropped, memory, codes, sent, shown, next: decided.merged.next };
 }
 

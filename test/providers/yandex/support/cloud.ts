@@ -2,8 +2,9 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import type { ComparedObservation, Declaration, WriteChange } from '../../../../src/core/steps/resource.ts';
+import type { Declaration, Observation, WriteChange } from '../../../../src/core/steps/resource.ts';
 import { DEFAULT_POLL, type Step } from '../../../../src/core/steps/step.ts';
+import { type Assessment, NO_OBJECTION, type Write } from '../../../../src/core/steps/write.ts';
 import { isKnown, resolveValue, type ValueObject } from '../../../../src/core/values/value.ts';
 import { installFakeYc } from '../../../../src/emulator/yc/install.ts';
 import type { FakeYcSeed } from '../../../../src/emulator/yc/options.ts';
@@ -15,6 +16,7 @@ import type { CommandRunner } from '../../../../src/providers/command-runner.ts'
 import type {
   InventoryProvider,
   LifecycleProvider,
+  ReadSession,
   Target,
   WriteOperation,
   WriteResult,
@@ -77,7 +79,7 @@ export function targetOf(declaration: Declaration, more: Partial<Target> = {}): 
     desired: declaration.desired,
     resourceId: null,
     pending: new Set(),
-    forDelete: declaration.action.kind === 'delete',
+    purpose: declaration.action.kind === 'delete' ? 'delete' : 'compare',
     ...more,
   };
 }
@@ -87,7 +89,8 @@ export interface Turn {
   readonly step: Step;
   readonly declaration: Declaration;
   readonly desired: ValueObject;
-  readonly seen: ComparedObservation;
+  readonly seen: Observation;
+  readonly assessment: Assessment;
   readonly change: WriteChange | 'none' | 'blocked';
   readonly result: WriteResult | null;
 }
@@ -131,24 +134,45 @@ async function turn(
   const target = targetOf(declaration, { desired: known, resourceId: options.recorded?.[step.address] ?? null });
   const resolved = await session.resolve(target);
   if (resolved.kind === 'failed') {
-    const seen: ComparedObservation = { kind: 'unreadable', why: resolved.why };
-    return { step, declaration, desired: known, seen, change: 'blocked', result: null };
+    const seen: Observation = { kind: 'unreadable', why: resolved.why };
+    return { step, declaration, desired: known, seen, assessment: NO_OBJECTION, change: 'blocked', result: null };
   }
   const { desired } = resolved;
-  const seen = await session.observe({ ...target, desired });
-  const change = changeFor(declaration, seen);
-  const base = { step, declaration, desired, seen, change };
+  const { seen, assessment } = await lookAt(session, { ...target, desired });
+  const change = changeFor(declaration, seen, assessment);
+  const base = { step, declaration, desired, seen, assessment, change };
   if (change === 'none' || change === 'blocked' || options.dry === true || !isKnown(desired))
     return { ...base, result: null };
   const [result] = await provider.write([operationOf(base, options.nonces?.[step.address])], HOOKS);
   return { ...base, result: result ?? null };
 }
 
+/** Reads a resource, and assesses the write that follows from that. */
+async function lookAt(session: ReadSession, target: Target): Promise<Pick<Turn, 'seen' | 'assessment'>> {
+  const seen = await session.observe(target);
+  const write = writeFor(target, seen);
+  const assessment = write === null ? NO_OBJECTION : await session.assess(write, target);
+  return 'why' in assessment ? { seen: assessment, assessment: NO_OBJECTION } : { seen, assessment };
+}
+
+function writeFor({ purpose }: Target, seen: Observation): Write | null {
+  if (seen.kind !== 'present')
+    return seen.kind === 'absent' && purpose !== 'delete' ? { kind: 'create', replaces: null } : null;
+  if (purpose === 'delete') return { kind: 'delete', live: seen };
+  return seen.change.kind === 'none' ? null : { kind: 'update', live: seen };
+}
+
 export const HOOKS = { signal: new AbortController().signal, onOperation: () => undefined };
 export const NONCE = 'a'.repeat(32);
 
 export function operationOf(
-  { declaration, desired, seen, change }: Pick<Turn, 'declaration' | 'desired' | 'seen' | 'change'>,
+  {
+    declaration,
+    desired,
+    seen,
+    change,
+    assessment = NO_OBJECTION,
+  }: Pick<Turn, 'declaration' | 'desired' | 'seen' | 'change'> & Partial<Turn>,
   nonce = NONCE,
 ): WriteOperation {
   return {
@@ -156,6 +180,7 @@ export function operationOf(
     desired,
     change: change as WriteChange,
     observation: seen.kind === 'present' ? seen : null,
+    assessment,
     nonce,
     poll: DEFAULT_POLL,
     timeoutMs: null,
@@ -172,12 +197,12 @@ function resourceOf(turns: readonly Turn[], address: string) {
   return found?.seen.kind === 'present' ? found.seen.resource : null;
 }
 
-function changeFor(declaration: Declaration, seen: ComparedObservation): Turn['change'] {
+function changeFor(declaration: Declaration, seen: Observation, { obstacles }: Assessment): Turn['change'] {
   if (seen.kind === 'unreadable' || seen.kind === 'not_visible') return 'blocked';
   const isDelete = declaration.action.kind === 'delete';
   if (seen.kind === 'absent') return isDelete ? 'none' : 'create';
-  if (isDelete) return seen.blockers.some(({ severity }) => severity === 'error') ? 'blocked' : 'delete';
-  return seen.change.refusal === null ? seen.change.kind : 'blocked';
+  if (isDelete) return obstacles.some(({ severity }) => severity === 'error') ? 'blocked' : 'delete';
+  return seen.change.refusals.length === 0 ? seen.change.kind : 'blocked';
 }
 
 export function changes(turns: readonly Turn[]): Readonly<Record<string, string>> {
@@ -196,7 +221,8 @@ export function whyOf(turns: readonly Turn[], address: string): string {
   if (found?.seen.kind === 'unreadable')
     return `${found.seen.why.code} ${found.seen.why.detail} ${found.seen.why.hint ?? ''}`;
   if (found?.seen.kind !== 'present') return '';
-  return [...found.seen.blockers, ...found.seen.warnings].map(({ code, detail }) => `${code} ${detail}`).join('\n');
+  const { obstacles, warnings } = found.assessment;
+  return [...obstacles, ...found.seen.warnings, ...warnings].map(({ code, detail }) => `${code} ${detail}`).join('\n');
 }
 
 export function idOf(turns: readonly Turn[], address: string): string {

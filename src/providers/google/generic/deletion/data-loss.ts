@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
-import type { Observation, PresentObservation } from '../../../../core/steps/resource.ts';
+import type { PresentObservation } from '../../../../core/steps/resource.ts';
 import { objectOf } from '../../../../core/values/value.ts';
 import type { Reads } from '../../reads/reads.ts';
 import { ApiKind } from '../model/collections.ts';
@@ -13,17 +13,7 @@ import { dataStateOf } from './data-state.ts';
  * Warns of the data that a delete destroys. It lists the live resources of `innerKinds`, because no step may declare
  * them.
  */
-export async function withDataLoss(
-  resource: Resource,
-  seen: Observation,
-  innerKinds: readonly string[],
-  reads: Reads,
-): Promise<Observation> {
-  if (seen.kind !== 'present') return seen;
-  return { ...seen, warnings: [...seen.warnings, ...(await dataLoss(resource, seen, innerKinds, reads))] };
-}
-
-async function dataLoss(
+export async function dataLoss(
   { name, options, rules }: Resource,
   seen: PresentObservation,
   innerKinds: readonly string[],

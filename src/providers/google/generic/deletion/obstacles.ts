@@ -123,14 +123,14 @@ export function findObstacles(resource: Resource, decided: Decided) {
     ...(resent.every((field) => field.mayBeFixed) ? resent : []),
   ];
   const elsewhere = resource.rules.changes.changedElsewhere ?? {};
-  const blockers = [
+  const refusals = [
     ...[...fixed].map((path) => (path in elsewhere ? needsOtherTool(path, elsewhere[path]) : isFixed(path))),
     ...[...new Set(unwritable)].map((path) => hasNoMethod(resource, path)),
     ...[...new Set(unconfirmable.map(({ path }) => path))].map(cannotBeConfirmed),
     ...ofKind(merged.findings, 'doubtful').map(isDoubtful),
     ...(changes.length > 0 ? refusedUpdate(resource, decided) : []),
   ];
-  return { fixed: [...fixed].filter((path) => !(path in elsewhere)), blockers };
+  return { fixed: [...fixed].filter((path) => !(path in elsewhere)), refusals };
 }
 
 function refusedUpdate({ rules, name }: Resource, { input: { live }, merged }: Decided): Diagnostic[] {

@@ -1,7 +1,7 @@
 import { type Hint, hintOf, joinHints } from '../../../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { type Occupant, occupiedBy } from '../../../../core/steps/occupants.ts';
-import type { Observation } from '../../../../core/steps/resource.ts';
+import type { PresentObservation } from '../../../../core/steps/resource.ts';
 import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import type { WriteResult } from '../../../lifecycle-provider.ts';
 import { mapSome } from '../../definition/listing.ts';
@@ -25,12 +25,11 @@ export const NO_SUCH_LIST: ReadonlySet<number | null> = new Set([400, 404, 409, 
 type Found = Occupant | FailedRead;
 
 /** A list that can't be read gives a warning: Google still refuses the delete if it has to. */
-export async function withOccupants(resource: Resource, seen: Observation, reads: Reads): Promise<Observation> {
-  if (seen.kind !== 'present') return seen;
+export async function findOccupants(resource: Resource, seen: PresentObservation, reads: Reads) {
   const found = await occupantsOf(resource, { name: seen.id ?? resource.name, body: objectOf(seen.resource) }, reads);
   const failure = found.find((one) => 'why' in one && !NO_SUCH_LIST.has(one.status) && !isApiOff(one));
-  const warnings = failure !== undefined && 'why' in failure ? [...seen.warnings, unlisted(failure)] : seen.warnings;
-  return { ...seen, warnings, occupants: withoutFailures(found) };
+  const warnings = failure !== undefined && 'why' in failure ? [unlisted(failure)] : [];
+  return { warnings, occupants: withoutFailures(found) };
 }
 
 function unlisted({ why }: FailedRead): Diagnostic {

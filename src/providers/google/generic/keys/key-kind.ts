@@ -34,6 +34,11 @@ export function asKey(
       const { observeKey } = await import('./observe.ts');
       return observeKey(resourceOf(target.desired), target, reads);
     },
+    assess: async (write, target, reads) => {
+      const resource = resourceOf(target.desired);
+      if (write.kind !== 'create' || resource.name !== '') return built.assess(write, target, reads);
+      return (await import('./observe.ts')).assessNewKey(resource, write.replaces, target, reads);
+    },
     requests: (context) => plannedRequests(built, resourceOf(context.desired), context),
     write: async (operation, writing) => {
       const { writeKey } = await import('./write.ts');

@@ -5,10 +5,11 @@ import { withDiff } from '../../../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { KeyMemory } from '../../../../core/log/facts.ts';
 import type { Observation, PresentObservation } from '../../../../core/steps/resource.ts';
+import { type Assessment, NO_OBJECTION, obstructed } from '../../../../core/steps/write.ts';
 import { display, isJsonObject, type Json, jsonEquals, mapMembers, objectOf } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import { afterFailedRead, isInsidePending, unreadable } from '../../reads/observing.ts';
-import type { Answer, Reads } from '../../reads/reads.ts';
+import { type Answer, type Reads, valueOr } from '../../reads/reads.ts';
 import { reservesName } from '../deletion/obstacles.ts';
 import { hasDeclaredKey } from '../merge/comparison.ts';
 import type { Live } from '../model/requests.ts';
@@ -22,21 +23,39 @@ export async function observeKey(resource: Resource, target: Target, reads: Read
   if (resource.name !== '') return observeNamed(resource, target, reads);
   if (resource.urn === null || isInsidePending(target)) {
     const seen = await observe(resource, target, reads);
-    return seen.kind === 'absent' ? absent(resource, []) : seen;
+    return seen.kind === 'absent' ? absent([]) : seen;
   }
   const listed = await listKeys(resource, reads);
   if (listed.kind === 'failed') return afterFailedRead(listed, target, reads, resource.project);
-  const alike = await withLookups(resource, reads, (lookupsFor) =>
-    listed.value.filter(({ body }) => hasDeclaredKey(resource, body, lookupsFor(body))),
-  );
+  const alike = await withDeclaredFields(resource, listed.value, reads);
   const own = ownKeys(resource, target, alike);
   if ('code' in own) return unreadable({ why: own }, target);
   const live = await readOwnKeys(resource, own, reads);
   if (live.kind === 'failed') return unreadable(live, target);
   const [newest] = live.value;
-  if (newest === undefined) return absent(resource, alike);
+  if (newest === undefined) return absent(alike);
   const seen = await observeLive(resource, newest, asLastApplied(resource, target, own.applied), reads);
   return seen.kind === 'present' ? withNextWrite(resource, target, seen, { own, live: live.value, alike }) : seen;
+}
+
+function withDeclaredFields(resource: Resource, keys: readonly Live[], reads: Reads): Promise<readonly Live[]> {
+  return withLookups(resource, reads, (lookupsFor) =>
+    keys.filter(({ body }) => hasDeclaredKey(resource, body, lookupsFor(body))),
+  );
+}
+
+/** For a key that Google names. A failed list blocks nothing: Google still refuses a second key if it has to. */
+export async function assessNewKey(
+  resource: Resource,
+  replaces: PresentObservation | null,
+  target: Target,
+  reads: Reads,
+): Promise<Assessment> {
+  const mayClash = resource.rules.secrets.issued?.uniqueField !== undefined && resource.urn !== null;
+  const listed = mayClash && !isInsidePending(target) ? valueOr(await listKeys(resource, reads), []) : [];
+  const others = listed.filter(({ name }) => name !== replaces?.id);
+  const obstacle = whyNotCreatable(resource, await withDeclaredFields(resource, others, reads));
+  return obstacle === undefined ? NO_OBJECTION : obstructed(obstacle);
 }
 
 /** The step's keys that still exist, newest first. */
@@ -70,24 +89,28 @@ function withNextWrite(resource: Resource, target: Target, seen: PresentObservat
   const diff = keyDiff(target, own.applied, keys);
   const shown = withKeys(seen, keys, diff);
   // An older key is deleted only if the newer one still matches the declaration.
-  const isEditedMeanwhile = older.length > 0 && seen.change?.kind === 'update';
-  const needsNewKey = !target.forDelete && (REVISION in diff || !keys.is_stored || isEditedMeanwhile);
+  const isEditedMeanwhile = older.length > 0 && seen.change.kind === 'update';
+  const needsNewKey = target.purpose !== 'delete' && (REVISION in diff || !keys.is_stored || isEditedMeanwhile);
   const oldKeys = needsNewKey ? namesOf(live) : older;
   const rotation = oldKeys.length === 0 ? undefined : { makesKey: needsNewKey, oldKeys };
   if (!needsNewKey) return { ...shown, rotation, warnings: [...seen.warnings, ...keysThatGo(older, false, own)] };
-  const uncreatable = whyNotCreatable(resource, alike);
-  if (uncreatable !== undefined) return { ...shown, blockers: [uncreatable] };
+  const refusal = whyNotCreatable(resource, alike);
+  if (refusal !== undefined) return refusedOnlyFor(shown, refusal);
   const warnings = [...seen.warnings, ...keysThatGo(namesOf(live), true, own)];
-  return { ...shown, rotation, warnings, blockers: [], issuing: intentOf(namesOf(live), [...alike, ...live]) };
+  return { ...refusedOnlyFor(shown), rotation, warnings, issuing: intentOf(namesOf(live), [...alike, ...live]) };
 }
 
 function intentOf(older: readonly string[], existing: readonly Live[]): KeyMemory {
   return { is_stored: false, older, before: { names: [...new Set(namesOf(existing))], at: Date.now() } };
 }
 
-function absent(resource: Resource, existing: readonly Live[]): Observation {
-  const uncreatable = whyNotCreatable(resource, existing);
-  return { kind: 'absent', issuing: intentOf([], existing), ...(uncreatable && { uncreatable }) };
+/** A new key is made from the step's fields, so it does not matter that no update could change the old one. */
+function refusedOnlyFor(seen: PresentObservation, ...refusals: readonly Diagnostic[]): PresentObservation {
+  return { ...seen, change: { ...seen.change, refusals } };
+}
+
+function absent(existing: readonly Live[]): Observation {
+  return { kind: 'absent', issuing: intentOf([], existing) };
 }
 
 function whyNotCreatable(resource: Resource, [namesake]: readonly Live[]): Diagnostic | undefined {
@@ -127,7 +150,7 @@ function withKeys(seen: PresentObservation, keys: KeyMemory, added: Diff): Prese
   const { change, id, whyUnsent } = seen;
   // A secret version's step records the key by this name. own-keys.ts has already checked the key's age.
   const named = { ...seen, byName: false, createdAt: undefined, resource: { ...objectOf(seen.resource), name: id } };
-  if (change === undefined || Object.keys(added).length === 0) return named;
+  if (Object.keys(added).length === 0) return named;
   const live = mapMembers(added, ({ actual }) => actual);
   const isComplete = keys.is_stored && keys.older.length === 0;
   const before = { ...change.before, ...live };
@@ -171,12 +194,12 @@ async function observeNamed(resource: Resource, target: Target, reads: Reads): P
   const keys = { is_stored: (interrupted?.memory ?? history?.memory)?.keys?.is_stored !== false, older: [] };
   const diff = keyDiff(target, recorded, keys);
   const shown = withKeys(seen, keys, diff);
-  if (target.forDelete || Object.keys(diff).length === 0) return shown;
+  if (target.purpose === 'delete' || Object.keys(diff).length === 0) return shown;
   const reason = keys.is_stored
     ? 'A new revision needs a new key'
     : "The key's secret may not be stored, so a new key is needed";
   const detail = `${reason}, and two keys of one name can't exist together.`;
   const replacing = reservesName(resource) ? '' : ` --replace ${target.declaration.address} deletes the old key first.`;
   const hint = `Give the key another "name", and apply with --prune: the old key then goes after the new one is stored.${replacing}`;
-  return { ...shown, blockers: [diagnostic('UNSUPPORTED', detail, { hint })] };
+  return refusedOnlyFor(shown, diagnostic('UNSUPPORTED', detail, { hint }));
 }

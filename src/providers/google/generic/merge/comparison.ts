@@ -4,7 +4,7 @@ import type { Copy, FieldMemory, Spelling } from '../../../../core/log/facts.ts'
 import { hideAt, undeclaredPayloads } from '../../../../core/secrets/named-values.ts';
 import { hideLike } from '../../../../core/secrets/secret-places.ts';
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
-import type { ComparedResource, PresentObservation } from '../../../../core/steps/resource.ts';
+import type { PresentObservation } from '../../../../core/steps/resource.ts';
 import {
   canonicalJson,
   display,
@@ -21,7 +21,7 @@ import {
 } from '../../../../core/values/value.ts';
 import { withReadiness } from '../../../kit/readiness.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
-import { found } from '../../reads/observing.ts';
+import { creationTimeIn } from '../../reads/creation-time.ts';
 import type { Reads } from '../../reads/reads.ts';
 import { creationMarkIn } from '../deletion/creation-marks.ts';
 import {
@@ -88,14 +88,14 @@ export function mergeBehind({ change }: PresentObservation): ReturnType<MergedCh
 }
 
 /** The settable fields of any kind's live resource, before or after its update, with the values that a plan hides. */
-export function settableValues({ change, actual }: PresentObservation, side: 'before' | 'after'): JsonObject {
-  if (!isMerged(change)) return change?.[side] ?? actual;
+export function settableValues({ change }: PresentObservation, side: 'before' | 'after'): JsonObject {
+  if (!isMerged(change)) return change[side];
   const { input, merged } = change.merge();
   return objectOf(input.schema.writablePart(side === 'before' ? input.live : (merged.next ?? null)));
 }
 
-function isMerged(change: Change | undefined): change is MergedChange {
-  return change !== undefined && 'merge' in change;
+function isMerged(change: Change): change is MergedChange {
+  return 'merge' in change;
 }
 
 /** Merges a live resource with its declaration and its history. */
@@ -104,7 +104,7 @@ export async function compareLive(
   live: Live,
   mergeHistory: MergeHistory,
   reads: Reads,
-): Promise<ComparedResource> {
+): Promise<PresentObservation> {
   const execution = await readExecution(resource, live, reads);
   const leftOut = await notYetSet(resource, live, mergeHistory, reads);
   const { input, merged, former } = await withLookups(resource, reads, (lookupsFor) => {
@@ -125,7 +125,7 @@ export async function compareLive(
     REVISION in resource.desired && !jsonEquals(display(resource.desired[REVISION] ?? null), actual[REVISION]);
   const redeployed = hasNewRevision ? deployableSources(resource) : (unsent?.outdated ?? []);
   const decided = { input, merged, mergeHistory, isRevised: resource.isRevised(actual), redeployed };
-  const { fixed, blockers } = findObstacles(resource, decided);
+  const { fixed, refusals } = findObstacles(resource, decided);
   const clashes = resource.rules.lists.clashes?.(objectOf(merged.next), mergeHistory.shared ?? {}) ?? [];
   const payloads = undeclaredPayloads(live.body, input.declared, input.applied ?? null);
   const before = objectOf(hideAt(input.conceal(live.body, resource.schema), payloads));
@@ -139,18 +139,21 @@ export async function compareLive(
     leaves: leavesOf(resource, merged),
     dropped: ofKind(merged.findings, 'dropped').map(({ path, actual }) => ({ path, actual })),
     fixed,
-    refusal: null,
+    refusals: [...refusals, ...clashes],
     dangers: [],
     normalized: liveSide('normalized'),
     memory: memoryOf(merged.findings, (isWritten && copies?.written) || copies?.remembered),
     merge: () => decided,
   };
-  const seen = found(before, {
+  const seen: PresentObservation = {
+    kind: 'present',
+    state: null,
+    resource: before,
     id: live.name,
     byName: resource.name === '',
     creationMark: creationMarkIn(live.body, resource),
     // No request creates a singleton, so its age says nothing about a request.
-    ...(resource.isSingleton && { createdAt: undefined }),
+    createdAt: resource.isSingleton ? undefined : creationTimeIn(before),
     actual,
     etag: textAt(live.body, 'etag') || textAt(live.body, 'fingerprint') || null,
     comparedSecrets: [...(mergeHistory.secrets?.compared ?? [])],
@@ -158,13 +161,12 @@ export async function compareLive(
       ...remarksOn(resource, decided, mergeHistory.secrets?.compared ?? []),
       ...(hasNewRevision && redeployed.length > 0 ? [] : (unsent?.remarks ?? [])),
     ],
-    blockers: [...blockers, ...clashes],
-  });
+    change,
+  };
   const isStarted = execution !== null && (execution.exists || !(execution.field in diff));
   const circumstances = { changing: Object.keys(diff), execution: isStarted ? execution.readiness : undefined };
   return {
     ...withReadiness(seen, readinessOf(resource, live.body, circumstances)),
-    change,
     insteadOfReplacement: insteadOfReplacement(resource),
     undeclared: (desired) => undeclaredFields(input, desired),
     whyUnsent: (edit) => whyUnsent(resource, decided, change, edit),

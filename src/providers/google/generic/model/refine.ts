@@ -5,7 +5,7 @@ import type { Words } from '../../../../core/steps/resource.ts';
 import type { Json, JsonObject, Value, ValueObject } from '../../../../core/values/value.ts';
 import type { DangerRules } from '../../../kit/dangers.ts';
 import type { LinkProblem } from '../../../kit/inputs.ts';
-import type { OrderRules, Permissions, ResourceDefinition, Writer } from '../../definition/define-resource.ts';
+import type { Assess, OrderRules, Permissions, ResourceDefinition, Writer } from '../../definition/define-resource.ts';
 import type { AccessRule } from '../../iam/access-effect.ts';
 import type { GrantFields } from '../../iam/field-grants.ts';
 import type { Answer } from '../../reads/reads.ts';
@@ -52,7 +52,7 @@ export interface Setter {
 }
 
 /** A kind as the API tables and its rules make it. */
-export type BuiltKind = ResourceDefinition & { readonly write: Writer };
+export type BuiltKind = ResourceDefinition & { readonly assess: Assess; readonly write: Writer };
 
 /** How a step names the resource, and how it is found. */
 interface NamingRules {

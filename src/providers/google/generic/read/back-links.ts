@@ -2,7 +2,7 @@
 // name the other until it exists.
 
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import type { Observation } from '../../../../core/steps/resource.ts';
+import type { PresentObservation } from '../../../../core/steps/resource.ts';
 import { displayObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import type { Reads } from '../../reads/reads.ts';
@@ -13,26 +13,28 @@ import { lookUp } from './observe.ts';
 
 type Link = ReturnType<BackLink['linksIn']>[number];
 
-/** Blocks a write that would add a link to a resource which does not exist yet. A link that is live is left alone. */
-export async function withEarlyLinks(
+/** The error for a create that would link to a resource which can only follow it. */
+export function earlyLinkOfCreate({ rules, fields, name }: Resource): Diagnostic | null {
+  const { backLink } = rules.create;
+  const [first] = backLink?.linksIn(fields, name) ?? [];
+  return backLink === undefined || first === undefined ? null : tooEarly(backLink, first, IS_NEW);
+}
+
+/** The error for an update that would add a link to a resource which does not exist yet. A live link is left alone. */
+export async function earlyLinksOfUpdate(
   resource: Resource,
-  seen: Observation,
+  seen: PresentObservation,
   target: Target,
   reads: Reads,
-): Promise<Observation> {
+): Promise<readonly Diagnostic[]> {
   const { backLink } = resource.rules.create;
-  if (backLink === undefined) return seen;
+  if (backLink === undefined || !(backLink.field in seen.change.diff)) return [];
   const declared = backLink.linksIn(resource.fields, resource.name);
-  const [first] = declared;
-  if (first === undefined) return seen;
-  if (seen.kind === 'absent') return { ...seen, uncreatable: seen.uncreatable ?? tooEarly(backLink, first, IS_NEW) };
-  if (seen.kind !== 'present' || !(backLink.field in (seen.change?.diff ?? {}))) return seen;
   const live = backLink.linksIn(objectOf(seen.resource), resource.name).map(({ name }) => name);
   const earlier = (target.dependencies?.() ?? []).map(({ desired }) => textAt(displayObject(desired), 'name'));
   for (const link of declared.filter(({ name }) => !live.includes(name) && !earlier.includes(name)))
-    if (await isMissing(link, reads))
-      return { ...seen, blockers: [...seen.blockers, tooEarly(backLink, link, IS_MISSING)] };
-  return seen;
+    if (await isMissing(link, reads)) return [tooEarly(backLink, link, IS_MISSING)];
+  return [];
 }
 
 const IS_NEW = 'which can be created only after this resource. Google would refuse the create.';

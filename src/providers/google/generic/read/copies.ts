@@ -104,7 +104,7 @@ function uploaderOf({ object, store }: Source, { dependencies }: Pick<Target, 'd
 
 /** Starts the reads that `compareCopies` will need, so that they run beside the read of the resource. */
 export function readSourcesEarly(resource: Resource, target: Target, reads: Reads): void {
-  if (target.history === undefined || target.forDelete) return;
+  if (target.history === undefined || target.purpose === 'delete') return;
   for (const source of sourcesOf(resource))
     if (uploaderOf(source, target) === undefined) void readObject(source, reads);
 }
@@ -125,7 +125,7 @@ export async function compareCopies(
   target: Target,
   reads: Reads,
 ): Promise<Copies | undefined> {
-  const sources = target.forDelete ? [] : sourcesOf(resource);
+  const sources = target.purpose === 'delete' ? [] : sourcesOf(resource);
   if (sources.length === 0) return undefined;
   const logged = target.interrupted?.memory?.copies ?? target.history?.memory?.copies ?? [];
   const states = await Promise.all(
@@ -134,7 +134,7 @@ export async function compareCopies(
       return { source, copy, newer: await newerContent(source, copy, live, target, reads) };
     }),
   );
-  const mayDeploy = resource.rules.copies.isFinal !== true && target.adopts !== true;
+  const mayDeploy = resource.rules.copies.isFinal !== true && target.purpose !== 'adopt';
   const behind = states.flatMap(({ newer, ...state }) =>
     newer === null ? [] : [{ ...state, ...newer, isDeployed: mayDeploy && newer.step !== null }],
   );

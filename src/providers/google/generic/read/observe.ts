@@ -7,10 +7,7 @@ import { about } from '../../../kit/linking.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import { ABSENT, awaitsApi, invisible, isInsidePending, placeUnknown, unreadable } from '../../reads/observing.ts';
 import { type Answer, mapAnswer, type Reads } from '../../reads/reads.ts';
-import { whyBuiltIn } from '../deletion/built-in-parts.ts';
 import { isMadeBy } from '../deletion/creation-marks.ts';
-import { hasDelete } from '../deletion/obstacles.ts';
-import { unbindingWarnings } from '../deletion/unbinding.ts';
 import { compareLive, hasDeclaredKey, type MergeHistory, mergeBehind } from '../merge/comparison.ts';
 import { spellingsOfUnanswered } from '../merge/spelling-learner.ts';
 import { ApiKind } from '../model/collections.ts';
@@ -23,7 +20,6 @@ import { noteRestart } from '../write/restart.ts';
 import { compareCopies, readSourcesEarly } from './copies.ts';
 import { unfinishedCreate } from './follow-ups.ts';
 import { numberedName, projectNumber, withLookups } from './lookups.ts';
-import { writeOnlyNotes } from './remarks.ts';
 import { findInWholeList, mayBeSummary } from './whole-lists.ts';
 
 type Failure = Extract<Answer<unknown>, { kind: 'failed' }>;
@@ -33,8 +29,6 @@ export type Lookup =
   | { readonly kind: 'found' | 'deleted'; readonly live: Live }
   | { readonly kind: 'missing'; readonly holder?: JsonObject }
   | Failure;
-
-type Absence = Extract<Observation, { kind: 'absent' }>;
 
 const MISSING = { kind: 'missing' } as const;
 
@@ -152,7 +146,7 @@ function failedRead(why: Diagnostic): Failure {
 
 export async function observe(resource: Resource, target: Target, reads: Reads): Promise<Observation> {
   const waits = target.pending.size > 0;
-  if (isInsidePending(target) || (resource.urn === null && waits)) return absent(resource, target);
+  if (isInsidePending(target) || (resource.urn === null && waits)) return ABSENT;
   if (resource.urn === null) return placeUnknown(target, resource.name === '' ? 'parent' : 'name');
   if (isNameLost(resource, target)) return unreadable(failedRead(nameLost(resource)), target);
   readSourcesEarly(resource, target, reads);
@@ -162,11 +156,11 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
     (await byLoggedId(resource, target, reads)) ?? (await lookUp(resource, reads, resource.name, target.resourceId));
   switch (lookup.kind) {
     case 'missing':
-      return absent(resource, target);
+      return ABSENT;
     case 'deleted':
-      return absent(resource, target, canRestore(resource) ? [RESTORED] : []);
+      return canRestore(resource) ? { kind: 'absent', warnings: [RESTORED] } : ABSENT;
     case 'failed':
-      if (await awaitsApi(lookup, target, reads)) return absent(resource, target);
+      if (await awaitsApi(lookup, target, reads)) return ABSENT;
       return observeFailure(resource, lookup, target, reads);
     case 'found':
       return observeLive(resource, lookup.live, target, reads);
@@ -189,7 +183,7 @@ async function byLoggedId(resource: Resource, target: Target, reads: Reads): Pro
 /** Null if the parent's list can't stand in for a read of the resource. */
 async function observeInList(resource: Resource, target: Target, reads: Reads): Promise<Observation | null> {
   const listed = await findInWholeList(resource, target, reads);
-  if (listed === 'absent') return { isListed: true, ...absent(resource, target) };
+  if (listed === 'absent') return { kind: 'absent', isListed: true };
   if (listed === null || isGone(resource, listed.body)) return null;
   const seen = await observeLive(resource, listed, target, reads);
   return seen.kind === 'present' && !mayBeSummary(listed, seen, target) ? { ...seen, isListed: true } : null;
@@ -208,21 +202,15 @@ async function observeFailure(resource: Resource, read: Failure, target: Target,
 export async function observeLive(resource: Resource, live: Live, target: Target, reads: Reads): Promise<Observation> {
   const create = target.pendingCreate ? await readOperation(resource, target.pendingCreate, reads) : null;
   // Many APIs show a resource while its create is still running, and may yet fail.
-  if (create?.isRunning) return absent(resource, target);
+  if (create?.isRunning) return ABSENT;
   const foreign = await inOtherProject(resource, live, reads);
   if (foreign !== null) return unreadable(failedRead(foreign), target);
   const compared = await compareWithLog(resource, live, target, reads);
   const seen = create === null ? compared : { ...compared, isOfOperation: isMadeBy(create.body, live.body) };
-  if (!target.forDelete) {
-    const warnings = [...seen.warnings, ...unfinishedCreate(resource, live, target.stackUrns)];
-    return noteRestart(resource, { ...seen, warnings }, target.wasRestarting === true);
-  }
-  const blockers = [
-    ...deleteBlockers(resource, live.body),
-    ...(await whyBuiltIn(resource, reads)),
-    ...unbindingWarnings(resource, live.body),
-  ];
-  return { ...seen, warnings: [], blockers };
+  // The warnings are about the fields, which a delete does not care for.
+  if (target.purpose === 'delete') return { ...seen, warnings: [] };
+  const warnings = [...seen.warnings, ...unfinishedCreate(resource, live, target.stackUrns)];
+  return noteRestart(resource, { ...seen, warnings }, target.wasRestarting === true);
 }
 
 async function compareWithLog(resource: Resource, live: Live, target: Target, reads: Reads) {
@@ -280,20 +268,6 @@ const RESTORED = diagnostic(
   'A deleted resource still has this name. `apply` undeletes it and then sets the declared fields.',
 );
 
-function absent(resource: Resource, target: Target, warnings: readonly Diagnostic[] = []): Absence {
-  const { name, collection, isSingleton, rules, fields } = resource;
-  const refusal = target.forDelete ? null : rules.create.refusal?.(fields, name);
-  if (refusal != null)
-    return { kind: 'absent', uncreatable: diagnostic('INVALID_VALUE', refusal.detail, { hint: refusal.hint }) };
-  const doubt = target.forDelete ? null : rules.create.doubt?.(fields);
-  const doubts = doubt == null ? [] : [diagnostic('DOUBTFUL_VALUE', doubt.detail, { hint: doubt.hint })];
-  if (name === '' || isSingleton || collection.create?.carries !== undefined || target.forDelete)
-    return { kind: 'absent', warnings: [...warnings, ...doubts, ...writeOnlyNotes(resource)] };
-  const detail = `${name} does not exist, and a create can't choose its name: Google gives it.`;
-  const hint = `Leave "name" out${resource.parent === '' ? '' : ` and write parent: ${resource.parent}`}.`;
-  return { kind: 'absent', uncreatable: diagnostic('NOT_FOUND', detail, { hint }) };
-}
-
 /** A bucket's name is global, so a bucket of that name may be another project's. */
 export async function inOtherProject(
   { rules, project }: Resource,
@@ -304,22 +278,6 @@ export async function inOtherProject(
   if (live === '' || project === '' || live === ((await projectNumber(project, reads)) ?? live)) return null;
   const detail = `${name} belongs to projects/${live}, not to ${project}, and its project can't be changed in place.`;
   return diagnostic('ALREADY_EXISTS', detail, { hint: 'Choose another name, or correct "project".' });
-}
-
-function deleteBlockers(resource: Resource, live: JsonObject): Diagnostic[] {
-  const { rules, urn } = resource;
-  const refusal = rules.deletion.refusal?.(live);
-  if (refusal != null) return [diagnostic('UNSUPPORTED', refusal.detail, { hint: refusal.hint })];
-  if (!hasDelete(resource))
-    return [
-      diagnostic('UNSUPPORTED', 'Google has no way to delete this resource.', {
-        hint: advice`Remove its delete step, if it has one. To give it up: ${infra('forget', urn ?? SOME_URN)}`,
-      }),
-    ];
-  if (rules.deletion.alsoDeletes === undefined) return [];
-  return [
-    diagnostic('CONTENTS_GO', `Deleting it also deletes ${rules.deletion.alsoDeletes}.`, { severity: 'warning' }),
-  ];
 }
 
 /** Null if the operation can't be read. */

@@ -31,7 +31,7 @@ export async function findInWholeList(
   const lists = resource.rules.service.wholeLists;
   if (lists?.version !== collection.version || !lists.kinds.includes(collection.kind)) return null;
   // A deletion, and the verdict on an interrupted write, rest on a read of the resource itself.
-  if (name === '' || target.forDelete || target.interrupted !== undefined) return null;
+  if (name === '' || target.purpose === 'delete' || target.interrupted !== undefined) return null;
   const siblings = siblingsOf(resource, target);
   const isVast = lists.byPrefix?.includes(collection.kind) === true;
   const mostPages = mostPagesFor(siblings.length, isVast);
@@ -79,9 +79,9 @@ function sharedStart(one: string, other: string): string {
  * Whether wrongly taking the resource for absent can only lead to a create that Google refuses. For an owned resource,
  * a report or an adoption, the absence is itself the result.
  */
-function isSafeIfWrong({ rules }: Resource, { createsIfAbsent, recorded, resourceId }: Target): boolean {
+function isSafeIfWrong({ rules }: Resource, { purpose, recorded, resourceId }: Target): boolean {
   const isKnownToLog = recorded !== undefined || resourceId !== null;
-  return rules.create.refusesDuplicate === true && createsIfAbsent === true && !isKnownToLog;
+  return rules.create.refusesDuplicate === true && purpose === 'enforce' && !isKnownToLog;
 }
 
 /**
@@ -114,7 +114,7 @@ function isAnsweredByList(resource: Resource): boolean {
 export function mayBeSummary({ body }: Live, { change }: PresentObservation, { history }: Target): boolean {
   const isLacking = ({ field, actual }: Leaf) => actual === null && !(field === 'labels' && field in body);
   const remembered = Object.keys(history?.memory?.baseline ?? {}).map((path) => path.replace(/[.[].*/s, ''));
-  return change?.leaves.some(isLacking) === true || remembered.some((field) => !(field in body));
+  return change.leaves.some(isLacking) || remembered.some((field) => !(field in body));
 }
 
 /** For each list of peers: by action, the declarations in each collection. */

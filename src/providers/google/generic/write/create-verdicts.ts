@@ -1,7 +1,8 @@
 import type { Leaf } from '../../../../core/changes/change.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { CLOCK_SKEW_MS } from '../../../../core/steps/creation-mark.ts';
-import type { ComparedResource } from '../../../../core/steps/resource.ts';
+import { failureOf } from '../../../../core/steps/readiness.ts';
+import type { PresentObservation } from '../../../../core/steps/resource.ts';
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Reads } from '../../reads/reads.ts';
@@ -33,24 +34,24 @@ export async function confirmByAnswer(
 }
 
 /** The plan showed a create, so a resource that somebody else has made is not changed. */
-export function alreadyThere(operation: WriteOperation, seen: ComparedResource): WriteResult {
+export function alreadyThere(operation: WriteOperation, seen: PresentObservation): WriteResult {
   if (operation.isAbsentByList === true) return hiddenByList(seen);
   const fields = differing(seen);
-  if (fields.length === 0)
-    return seen.failure === undefined ? noop(seen) : failed(operation, stillFailed(seen.failure));
+  const failure = failureOf(seen);
+  if (fields.length === 0) return failure === undefined ? noop(seen) : failed(operation, stillFailed(failure));
   const detail = `${seen.id} exists already, with other values of ${fields.join(', ')}.`;
   return failed(operation, diagnostic('ALREADY_EXISTS', detail, { hint: 'Plan again to see the update.' }));
 }
 
 /** The result for a singleton that its container brought along as declared. Null if it needs an update. */
-export function cameAsDeclared(seen: ComparedResource): WriteResult | null {
-  if (isPending(seen) || seen.failure !== undefined) return null;
+export function cameAsDeclared(seen: PresentObservation): WriteResult | null {
+  if (isPending(seen) || failureOf(seen) !== undefined) return null;
   const { id, resource, undeclared } = seen;
   return { kind: 'noop', id, resource, undeclared, cameWithContainer: true };
 }
 
 /** Whether a create that began at `startedAt` can't have made this resource: it differs, has more labels, or is older. */
-export function isSomebodyElses({ fields }: Resource, seen: ComparedResource, startedAt: number): boolean {
+export function isSomebodyElses({ fields }: Resource, seen: PresentObservation, startedAt: number): boolean {
   const live = objectOf(seen.resource);
   const hasOtherLabels = Object.keys(objectOf(live['labels'])).some((key) => !(key in objectOf(fields['labels'])));
   const isOlder = seen.createdAt !== undefined && seen.createdAt < startedAt - CLOCK_SKEW_MS;
@@ -58,7 +59,7 @@ export function isSomebodyElses({ fields }: Resource, seen: ComparedResource, st
 }
 
 /** The fields that a create sends, and in which the resource differs by more than normalisation. */
-export function fieldsNotAsCreated(resource: Resource, seen: ComparedResource): string[] {
+export function fieldsNotAsCreated(resource: Resource, seen: PresentObservation): string[] {
   const { merged, mergeHistory } = mergeBehind(seen);
   const respelled = spellingsOfUnanswered(merged.findings, { ...mergeHistory, unanswered: 'create' }, resource.fields);
   const isSpelling = ({ actual }: Leaf) => respelled.some(({ answered }) => answered === actual);
@@ -69,13 +70,13 @@ export function fieldsNotAsCreated(resource: Resource, seen: ComparedResource): 
   ];
 }
 
-export function mayBeNamesake({ id }: ComparedResource, fields: readonly string[]): Diagnostic {
+export function mayBeNamesake({ id }: PresentObservation, fields: readonly string[]): Diagnostic {
   const detail = `It is not known how the create ended, and ${id} exists with other values of ${fields.join(', ')}. Somebody else may have made it, so it was not changed.`;
   return diagnostic('OUTCOME_UNKNOWN', detail, { hint: 'Plan again to see the update.' });
 }
 
 /** The create met a resource that its parent's list did not show. It may be older than the plan, and somebody else's. */
-export function hiddenByList({ id }: ComparedResource): WriteResult {
+export function hiddenByList({ id }: PresentObservation): WriteResult {
   const detail = `The plan wanted to create ${id}, which exists although its parent's list did not show it. It was not touched.`;
   const hint = 'Plan again. If the list still lags, give --target with this step alone.';
   return { kind: 'stale', why: diagnostic('STALE', detail, { hint }) };

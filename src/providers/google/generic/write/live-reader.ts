@@ -3,7 +3,8 @@ import type { Diagnostic } from '../../../../core/diagnostics.ts';
 import type { Keys } from '../../../../core/paths.ts';
 import { pollUntil } from '../../../../core/poll-until.ts';
 import type { CreationMark } from '../../../../core/steps/creation-mark.ts';
-import type { ComparedResource } from '../../../../core/steps/resource.ts';
+import { failureOf } from '../../../../core/steps/readiness.ts';
+import type { PresentObservation } from '../../../../core/steps/resource.ts';
 import type { Target, WriteOperation } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import type { Reads } from '../../reads/reads.ts';
@@ -19,7 +20,7 @@ import { DeclaredSecrets } from '../secrets/declared-secrets.ts';
 import { editToShow } from './edit.ts';
 import { stillFailed } from './write-verdicts.ts';
 
-export type Found = { readonly kind: 'found'; readonly live: Live; readonly seen: ComparedResource };
+export type Found = { readonly kind: 'found'; readonly live: Live; readonly seen: PresentObservation };
 export type Read = Exclude<Lookup, { live: Live }> | { readonly kind: 'deleted'; readonly live: Live } | Found;
 
 function emptyValuesOfCreate({ reportsAtOnce, isBuiltInPart }: WriteOperation): Target['emptyValues'] {
@@ -32,7 +33,7 @@ export class LiveReader {
   readonly spellings: SpellingLearner;
   /** The resource's name; '' until Google has assigned one. */
   name: string;
-  lastSeen: ComparedResource | null;
+  lastSeen: PresentObservation | null;
   /** The UID from the first read that found the resource. A later read may find one that was recreated out of band. */
   creationMark: CreationMark | undefined;
   readonly #resource: Resource;
@@ -114,7 +115,7 @@ export class LiveReader {
     const now = await this.read(then !== null && this.#operation.change !== 'delete');
     if (now.kind === 'failed') return then === null && !isPart ? before : now.why;
     const change = this.#operation.change === 'delete' ? 'delete' : 'update';
-    const failure = now.kind === 'found' && change === 'update' ? now.seen.failure : undefined;
+    const failure = now.kind === 'found' && change === 'update' ? failureOf(now.seen) : undefined;
     // A failed resource that no update repairs will never become ready.
     if (then !== null && failure !== undefined && !failure.isRepairable) return stillFailed(failure);
     if (now.kind === 'missing' && this.#operation.change !== 'update') return { ...before, holder: now.holder ?? {} };

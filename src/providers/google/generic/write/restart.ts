@@ -2,6 +2,7 @@ import { type Advice, advice, type Hint, hinted, onRealCloud } from '../../../..
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../../core/steps/resource.ts';
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
+import { withRefusals } from '../../../kit/change.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Sent } from '../../transport/operations.ts';
 import { done, uncertain, unfinished } from '../../writes/results.ts';
@@ -44,10 +45,7 @@ export function noteRestart(resource: Resource, seen: PresentObservation, wasRes
   const overlap = (a: string, b: string) => isWithin([a], b) || isWithin([b], a);
   const causes = needsStop.filter((path) => changed.some((other) => overlap(path, other))).join(', ');
   if (causes === '') return seen;
-  const blocked = (detail: string, hint: Hint) => ({
-    ...seen,
-    blockers: [...seen.blockers, diagnostic('UNSUPPORTED', detail, { hint })],
-  });
+  const blocked = (detail: string, hint: Hint) => withRefusals(seen, diagnostic('UNSUPPORTED', detail, { hint }));
   const needs = `Google changes ${causes} only while the machine is stopped.`;
   const refusal = isAllowed ? restartRefusal?.(live, resource.options) : null;
   if (refusal != null) return blocked(`${needs} ${refusal.detail}`, refusal.hint);

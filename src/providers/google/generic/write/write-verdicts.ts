@@ -2,7 +2,7 @@ import { type Departure, type OwnEffects, staleBecause } from '../../../../core/
 import type { Change } from '../../../../core/changes/change.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
 import type { Readiness } from '../../../../core/steps/readiness.ts';
-import type { ComparedResource } from '../../../../core/steps/resource.ts';
+import type { PresentObservation } from '../../../../core/steps/resource.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { ApiFailure } from '../../transport/client.ts';
 import type { Unfinished } from '../../transport/operations.ts';
@@ -41,16 +41,16 @@ function refusalHint(
 }
 
 /** The top-level fields that are not as declared. */
-export function differing({ change }: ComparedResource): string[] {
+export function differing({ change }: PresentObservation): string[] {
   return [...new Set(change.leaves.map(({ field }) => field))];
 }
 
-export function isPending(seen: ComparedResource): boolean {
+export function isPending(seen: PresentObservation): boolean {
   return differing(seen).length > 0 || sendsAgain(seen);
 }
 
 /** Whether the update sends values whose arrival no read can confirm. */
-export function sendsAgain(seen: ComparedResource): boolean {
+export function sendsAgain(seen: PresentObservation): boolean {
   const { isRevised, redeployed } = mergeBehind(seen);
   return isRevised || redeployed.length > 0;
 }
@@ -59,7 +59,7 @@ export function sendsAgain(seen: ComparedResource): boolean {
  * The effects of an update's first requests: Google may have normalised a planned value, or they removed it to add it
  * again.
  */
-export function effectsOfRequests(planned: ComparedResource, written: readonly string[]): OwnEffects {
+export function effectsOfRequests(planned: PresentObservation, written: readonly string[]): OwnEffects {
   const isInside = (inner: string, outer: string) =>
     inner.startsWith(outer) && /^([.[]|$)/.test(inner.slice(outer.length));
   const wasPlanned = (path: string) =>

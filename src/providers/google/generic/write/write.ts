@@ -2,7 +2,8 @@ import { departureFrom, type OwnEffects, staleBecause } from '../../../../core/c
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { type Keys, memberAt } from '../../../../core/paths.ts';
 import { isOtherMark } from '../../../../core/steps/creation-mark.ts';
-import type { ComparedResource } from '../../../../core/steps/resource.ts';
+import { failureOf } from '../../../../core/steps/readiness.ts';
+import type { PresentObservation } from '../../../../core/steps/resource.ts';
 import { displayObject, type JsonObject, jsonEquals } from '../../../../core/values/value.ts';
 import { about } from '../../../kit/linking.ts';
 import type { Creation, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
@@ -153,7 +154,7 @@ class Writer {
     const stale = isEnough ? await this.#reader.whyNotDeletable() : this.#whyStale(observation, read);
     if (stale !== null) return notSent(this.#operation, stale);
     if (change === 'delete' || read.kind !== 'found') return this.#unbindAndDelete(read);
-    return this.#update(read, { repairs: observation.failure?.isRepairable === true });
+    return this.#update(read, { repairs: failureOf(observation)?.isRepairable === true });
   }
 
   async #create(): Promise<WriteResult> {
@@ -216,7 +217,7 @@ class Writer {
     this.#reader.spellings.created(sentInCreate(this.#resource));
     const left = await this.#reader.read();
     const request = createWrite(this.#resource).build({ name: this.#reader.name, body: {} });
-    const isRepairable = left.kind === 'found' && left.seen.failure?.isRepairable === true;
+    const isRepairable = left.kind === 'found' && failureOf(left.seen)?.isRepairable === true;
     if (!isRepairable || !(await this.#writing.patience.outlasts(sent.failure, request))) return this.#ended(sent);
     const now = await this.#reader.read();
     return now.kind === 'found' ? this.#update(now, { repairs: true }) : this.#ended(sent);
@@ -313,9 +314,9 @@ class Writer {
    */
   async #update(first: Found, { rounds = 2, repairs = false } = {}): Promise<WriteResult> {
     let read = first;
-    const awaitsRepair = (round: number) => repairs && round === 0 && read.seen.failure !== undefined;
+    const awaitsRepair = (round: number) => repairs && round === 0 && failureOf(read.seen) !== undefined;
     for (let round = 0, tries = 0; isPending(read.seen) || awaitsRepair(round); ) {
-      const [blocker] = read.seen.blockers;
+      const [blocker] = read.seen.change.refusals;
       if (blocker !== undefined && this.#sender.done.length === 0) return failed(this.#operation, blocker);
       if (blocker !== undefined || round === rounds) return failed(this.#operation, notKept(differing(read.seen)));
       const sent = await this.#sendUpdates(read);
@@ -326,7 +327,8 @@ class Writer {
       if (isOvertaken) tries += 1;
       else round += 1;
     }
-    if (read.seen.failure !== undefined) return failed(this.#operation, stillFailed(read.seen.failure));
+    const failure = failureOf(read.seen);
+    if (failure !== undefined) return failed(this.#operation, stillFailed(failure));
     const isUntouched =
       read === first && this.#operation.change === 'update' && this.#operation.pendingOperation === null;
     if (isUntouched) return noop(read.seen);
@@ -352,7 +354,7 @@ class Writer {
       return this.#ended(sent, differing(read.seen));
     if (sent === null) this.#reader.spellings.updated(decided.merged.findings);
     const isDone = (now: Read) => now.kind === 'found' && !isPending(now.seen);
-    const isSound = (now: Read) => isDone(now) && now.kind === 'found' && now.seen.failure === undefined;
+    const isSound = (now: Read) => isDone(now) && now.kind === 'found' && failureOf(now.seen) === undefined;
     const now = await this.#reader.readUntil(isSound, SHORT_LOOKS_MS, true);
     if (sent !== null && !isDone(now)) return this.#ended(sent);
     if (now.kind !== 'found') return uncertain(this.#operation, UNCONFIRMED);
@@ -440,7 +442,7 @@ class Writer {
    * Why the write is stale. Null if `now` needs no change beyond that of `then`, the read that the requests were built
    * from.
    */
-  #whyStale(then: ComparedResource, now: Read, own?: OwnEffects): Diagnostic | null {
+  #whyStale(then: PresentObservation, now: Read, own?: OwnEffects): Diagnostic | null {
     const change = this.#operation.change === 'delete' ? 'delete' : 'update';
     const departure = departureFrom({ change, observation: then }, now.kind === 'found' ? now.seen : null, own);
     return departure && staleBecause(departure);

@@ -1,9 +1,11 @@
 // A perimeter's projects, networks and rules as steps of their own. Google has no method for one element, so a step
 // reads the perimeter and writes the whole list back under its etag.
+
 import { advice, infra, SOME_URN } from '../../../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { textsIn, valueAt } from '../../../../core/paths.ts';
 import type { ChangeContext, Declaration, Observation } from '../../../../core/steps/resource.ts';
+import { NO_OBJECTION, obstructed } from '../../../../core/steps/write.ts';
 import { inlineValue } from '../../../../core/text/inline-value.ts';
 import { REDACTED } from '../../../../core/values/hidden.ts';
 import {
@@ -32,6 +34,7 @@ import {
 import { guardsUntilDeleted, isEmptySide, wideningOfWhole } from '../../../kit/widening.ts';
 import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import { apiAction, linkName } from '../../definition/api-action.ts';
+import type { Assess } from '../../definition/define-resource.ts';
 import {
   type LinkedStep,
   type ResourceDefinition,
@@ -47,6 +50,7 @@ import { numberedName } from '../../generic/read/lookups.ts';
 import { nameSegments, projectUrn } from '../../names.ts';
 import { ABSENT, found, invisible, isInsidePending, placeUnknown, unreadable } from '../../reads/observing.ts';
 import type { Answer, Reads } from '../../reads/reads.ts';
+import { valueOr } from '../../reads/reads.ts';
 import { relativeName } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { failed, noop, notSent } from '../../writes/results.ts';
@@ -172,6 +176,7 @@ function elementKind(list: List, key: InputField, sides: readonly InputField[], 
     containers: (_urn, desired) => [perimeterOf(desired)],
     removal: (desired) => ({ input: omit(desired, sideKeys) }),
     observe: element.observe,
+    assess: element.assess,
     requests: (context) => [element.shownRequest(context)],
     // Shares the lock of the access policy's other kinds.
     batchKey: () => `${SERVICE}:accessPolicies`,
@@ -227,11 +232,16 @@ class Element {
       return [side, side in declared && jsonEquals(plainRule(ours), plainRule(theirs)) ? ours : theirs];
     });
     const actual = { ...declared, ...Object.fromEntries(sides) };
-    return found(this.#list === 'resources' ? { ...actual, resource: key.value } : actual, {
+    return found(target, this.#list === 'resources' ? { ...actual, resource: key.value } : actual, {
       id: idOf(perimeterOf(desired), textAt(desired, 'config'), this.#list, key.value),
       actual,
-      blockers: this.#whyOfPerimeter(target, key.value),
     });
+  };
+
+  readonly assess: Assess = async (write, target, reads) => {
+    if (write.kind === 'create') return NO_OBJECTION;
+    const key = await liveKey(target.desired, target.resourceId, reads);
+    return obstructed(...this.#whyOfPerimeter(target, valueOr(key, '')));
   };
 
   /** Refuses an element that the perimeter's own step lists, because it belongs to that step. */

@@ -1,5 +1,6 @@
 import { type Code, type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { ChangeContext, Observation } from '../../../../core/steps/resource.ts';
+import { type Assessment, NO_OBJECTION, type Write } from '../../../../core/steps/write.ts';
 import { display, type JsonObject, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { textField } from '../../../kit/inputs.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
@@ -61,6 +62,7 @@ export const kind: ResourceDefinition = {
     read: ['resourcemanager.projects.get'],
   },
   observe,
+  assess,
   listing: { name: 'billing_link', list },
   answerProblem: ({ change, desired }, resource) => {
     const wanted = change === 'delete' ? '' : accountIn(desired);
@@ -88,11 +90,16 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
   }
   const link = answer?.value ?? {};
   const live = accountOf(link);
-  const warnings = target.forDelete || wanted === null ? [] : await linkWarnings(link, wanted, target, reads);
+  const warnings =
+    target.purpose === 'delete' || wanted === null ? [] : await linkWarnings(link, wanted, target, reads);
   if (live === '') return warnings.length === 0 ? ABSENT : { kind: 'absent', warnings };
-  const seen = found(link, { actual: { project_id: project, billing_account: live }, state: 'linked', warnings });
-  if (!target.forDelete) return seen;
-  return { ...seen, warnings: [stopsWorkloads(target, 'Unlinking billing')], blockers: otherAccount(live, target) };
+  return found(target, link, { actual: { project_id: project, billing_account: live }, state: 'linked', warnings });
+}
+
+async function assess(write: Write, target: Target): Promise<Assessment> {
+  if (write.kind !== 'delete') return NO_OBJECTION;
+  const obstacles = otherAccount(textAt(write.live.actual, 'billing_account'), target);
+  return { obstacles, warnings: [stopsWorkloads(target, 'Unlinking billing')] };
 }
 
 /**

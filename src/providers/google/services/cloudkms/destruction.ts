@@ -5,6 +5,7 @@ import { advice, infra, SOME_URN } from '../../../../core/advice.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
 import { compareText } from '../../../../core/graph.ts';
 import type { Observation, PresentObservation } from '../../../../core/steps/resource.ts';
+import type { Assessment } from '../../../../core/steps/write.ts';
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import type { BuiltKind } from '../../generic/model/refine.ts';
@@ -13,7 +14,7 @@ import { type ListAnswer, mapAnswer, type Reads } from '../../reads/reads.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { kmsRequest, listVersions, numberOf, versionCommand } from './versions.ts';
 
-type DeletingChange = NonNullable<PresentObservation['change']> & { readonly versions?: readonly JsonObject[] };
+type DeletingChange = PresentObservation['change'] & { readonly versions?: readonly JsonObject[] };
 
 const SECONDS_A_DAY = 86_400;
 
@@ -54,8 +55,12 @@ export function withDestruction(built: BuiltKind): BuiltKind {
     observe: async (target, reads) => {
       const seen = await built.observe(target, reads);
       if (seen.kind !== 'present') return seen;
-      if (target.forDelete) return observeDelete(seen, target, reads);
+      if (target.purpose === 'delete') return observeDelete(seen, target, reads);
       return { ...seen, warnings: [...(await destructionWarnings(seen, reads)), ...seen.warnings] };
+    },
+    assess: async (write, target, reads) => {
+      const usual = await built.assess(write, target, reads);
+      return write.kind === 'delete' ? withLostVersions(usual, write.live, target) : usual;
     },
     requests: (context) => {
       const { change, observation } = context;
@@ -90,18 +95,21 @@ export function scheduledDestruction(versions: readonly JsonObject[]): Diagnosti
   return [diagnostic('DESTRUCTION_SCHEDULED', `Google destroys ${dates}.`, { hint })];
 }
 
+/** The delete's requests are made from the versions. */
 async function observeDelete(seen: PresentObservation, target: Target, reads: Reads): Promise<Observation> {
-  if (seen.change === undefined) return seen;
   const listed = await versionsIn(seen.id ?? '', reads);
   if (listed.kind === 'failed') return unreadable(listed, target);
-  const versions = listed.value;
-  const warnings = [...scheduledDestruction(versions), ...seen.warnings];
+  const change: DeletingChange = { ...seen.change, versions: listed.value };
+  return { ...seen, change, warnings: [...scheduledDestruction(listed.value), ...seen.warnings] };
+}
+
+function withLostVersions(usual: Assessment, live: PresentObservation, target: Target): Assessment {
+  const versions = plannedVersions(live);
   const imported = versions.find(wasImported);
-  if (imported !== undefined) return { ...seen, warnings, blockers: [neverDeleted(imported, target)] };
-  const change: DeletingChange = { ...seen.change, versions };
+  if (imported !== undefined) return { ...usual, obstacles: [neverDeleted(imported, target)] };
   const losses = versions.filter(hasMaterial).map(destroyed);
   const waits = losses.length > 0 || versions.some(isScheduled);
-  return { ...seen, change, warnings: [...warnings, ...losses, ...(waits ? [takesTwoRuns(seen)] : [])] };
+  return { ...usual, warnings: [...usual.warnings, ...losses, ...(waits ? [takesTwoRuns(live)] : [])] };
 }
 
 /** Such a delete could never end, so it must not begin by destroying the versions. */

@@ -6,6 +6,7 @@ import type { FieldMemory } from '../../../../core/log/facts.ts';
 import { valueAt } from '../../../../core/paths.ts';
 import type { Observation, PresentObservation } from '../../../../core/steps/resource.ts';
 import { display, isJsonObject, type JsonObject, objectOf, scalarText } from '../../../../core/values/value.ts';
+import { withRefusals } from '../../../kit/change.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import { withFields, withMask } from '../../generic/model/common-rules.ts';
 import type { BuiltKind, Completion } from '../../generic/model/refine.ts';
@@ -37,7 +38,7 @@ export interface Rotation {
   readonly newest: number;
 }
 
-type RotatingChange = NonNullable<PresentObservation['change']> & { readonly rotation?: Rotation };
+type RotatingChange = PresentObservation['change'] & { readonly rotation?: Rotation };
 
 export function rotationOf(observation: PresentObservation | null): Rotation | undefined {
   const change: RotatingChange | undefined = observation?.change;
@@ -49,7 +50,7 @@ export function withRevisions(built: BuiltKind): BuiltKind {
     ...built,
     observe: async (target, reads) => {
       const seen = await built.observe(target, reads);
-      return seen.kind === 'present' && !target.forDelete ? observeRevision(seen, target, reads) : seen;
+      return seen.kind === 'present' && target.purpose !== 'delete' ? observeRevision(seen, target, reads) : seen;
     },
     requests: (context) => {
       const { create, promote } = rotationOf(context.observation) ?? {};
@@ -62,13 +63,13 @@ export function withRevisions(built: BuiltKind): BuiltKind {
 /** A revision is new if the log has the key, and has never had that revision for it. */
 async function observeRevision(seen: PresentObservation, target: Target, reads: Reads): Promise<Observation> {
   const { desired, recorded, history, interrupted } = target;
-  if (!isJsonObject(recorded) || seen.change === undefined) return seen;
+  if (!isJsonObject(recorded)) return seen;
   const wanted = REVISION in desired ? scalarText(display(desired[REVISION] ?? null)) : null;
   const applied = recorded[REVISION] == null ? [] : [scalarText(recorded[REVISION])];
   const logged = [...new Set([...(history?.memory?.revisions ?? []), ...applied])];
   const revisions = logged.filter((revision) => revision !== wanted);
   const remembering = withMemory(seen, revisions.length === 0 ? {} : { revisions });
-  if (wanted === null || target.adopts === true) return remembering;
+  if (wanted === null || target.purpose === 'adopt') return remembering;
   if (logged.includes(wanted)) return { ...remembering, whyUnsent: whyUnsent(seen, LOGGED) };
 
   const versions = await listVersions(seen.id ?? '', reads);
@@ -94,7 +95,7 @@ function whyUnsent(seen: PresentObservation, ofRevision: typeof LOGGED | null) {
 
 function withMemory(seen: PresentObservation, memory: FieldMemory): PresentObservation {
   const { change } = seen;
-  return change === undefined ? seen : { ...seen, change: { ...change, memory: { ...change.memory, ...memory } } };
+  return { ...seen, change: { ...change, memory: { ...change.memory, ...memory } } };
 }
 
 function rotationFor({ id, resource }: PresentObservation, newest: number, isMade: boolean): Rotation {
@@ -110,7 +111,6 @@ function rotationFor({ id, resource }: PresentObservation, newest: number, isMad
 }
 
 function rotating(seen: PresentObservation, rotation: Rotation, { desired, recorded }: Target): Observation {
-  if (seen.change === undefined) return seen;
   const applied = { [REVISION]: objectOf(recorded)[REVISION] ?? null };
   const before = { ...seen.change.before, ...applied };
   const revision = { [REVISION]: { desired: display(desired[REVISION] ?? null), actual: applied[REVISION] } };
@@ -123,8 +123,8 @@ function rotating(seen: PresentObservation, rotation: Rotation, { desired, recor
     normalized: { ...seen.change.normalized, ...applied },
     rotation,
   };
-  const blockers = [...seen.blockers, ...whyGoogleMakesNone(objectOf(seen.resource))];
-  return { ...seen, actual: { ...seen.actual, ...applied }, change, blockers };
+  const revised = { ...seen, actual: { ...seen.actual, ...applied }, change };
+  return withRefusals(revised, ...whyGoogleMakesNone(objectOf(seen.resource)));
 }
 
 function whyGoogleMakesNone(key: JsonObject): Diagnostic[] {

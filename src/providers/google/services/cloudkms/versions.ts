@@ -2,6 +2,7 @@
 
 import { onRealCloud } from '../../../../core/advice.ts';
 import { diagnostic } from '../../../../core/diagnostics.ts';
+import { NO_OBJECTION, obstructed } from '../../../../core/steps/write.ts';
 import { displayObject, type JsonObject, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import type { BuiltKind } from '../../generic/model/refine.ts';
 import { type ListAnswer, mapAnswer, type Reads } from '../../reads/reads.ts';
@@ -46,15 +47,15 @@ export function previousVersion(desired: ValueObject): readonly string[] {
 export function withNamedCreate(built: BuiltKind): BuiltKind {
   return {
     ...built,
-    observe: async (target, reads) => {
-      const [seen, named] = [await built.observe(target, reads), namedVersion(target.desired)];
-      if (seen.kind !== 'absent' || seen.uncreatable === undefined || named === null) return seen;
+    assess: async (write, target, reads) => {
+      const [usual, named] = [await built.assess(write, target, reads), namedVersion(target.desired)];
+      if (write.kind !== 'create' || write.replaces !== null || named === null) return usual;
       // The key or the previous version is yet to be made, so the write checks the number.
-      if (target.pending.size > 0) return { kind: 'absent' };
+      if (target.pending.size > 0) return NO_OBJECTION;
       const versions = await listVersions(named.key, reads);
-      if (versions.kind === 'failed') return seen;
+      if (versions.kind === 'failed') return usual;
       const last = lastNumber(versions.value);
-      return named.number === last + 1 ? { kind: 'absent' } : { ...seen, uncreatable: notNext(named.number, last) };
+      return named.number === last + 1 ? NO_OBJECTION : obstructed(notNext(named.number, last));
     },
   };
 }

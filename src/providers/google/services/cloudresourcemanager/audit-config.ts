@@ -142,14 +142,15 @@ function logsOf(policy: JsonObject, service: string): readonly JsonObject[] {
   return canonical(configs.flatMap((config) => listAt(config, 'auditLogConfigs')));
 }
 
-function observe(policy: JsonObject, { desired, entries }: Pick<Target, 'desired' | 'entries'>): Observation {
+function observe(policy: JsonObject, target: Pick<Target, 'declaration' | 'desired' | 'entries'>): Observation {
+  const { desired, entries } = target;
   const [resource, service] = [textAt(desired, 'resource'), textAt(desired, 'service')];
   const own = { resource, service, auditLogConfigs: logsOf(policy, service) };
   if (own.auditLogConfigs.length === 0) return ABSENT;
   const actual =
     EXEMPTIONS in desired ? { ...own, [EXEMPTIONS]: remainingExemptions(policy, displayObject(desired)) } : own;
   const undeclared = undeclaredExemptions(policy, service, auditedServices(entries?.() ?? [], resource));
-  return { ...found(own, { actual }), undeclared };
+  return found(target, own, { actual, undeclared });
 }
 
 /** The services whose audit configuration on `resource` is among these desired values. */
@@ -177,7 +178,7 @@ function requests({ change, desired }: ChangeContext): readonly ApiRequest[] {
   return [policyWrite(String(resource), { auditConfigs }, ['auditConfigs'])];
 }
 
-function policyEdit({ change, desired }: ChangeContext): PolicyEdit {
+function policyEdit({ change, declaration, desired }: ChangeContext): PolicyEdit {
   const service = textAt(desired, 'service');
   const auditLogConfigs = change === 'delete' ? [] : canonical(listAt(desired, 'auditLogConfigs'));
   const shown = displayObject(desired);
@@ -192,7 +193,7 @@ function policyEdit({ change, desired }: ChangeContext): PolicyEdit {
     isDone: (policy) =>
       jsonEquals(logsOf(policy, service), auditLogConfigs) &&
       !Object.values(remainingExemptions(policy, shown)).some(Boolean),
-    observe: (policy) => observe(policy, { desired }),
+    observe: (policy) => observe(policy, { declaration, desired }),
     result: omit(shown, [EXEMPTIONS]),
     undeclaredIn: (policy) => undeclaredExemptions(policy, service),
   };

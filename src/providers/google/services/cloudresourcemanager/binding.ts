@@ -292,8 +292,8 @@ async function observe(policy: JsonObject, target: Target, reads: Reads): Promis
   if (isDowngraded(policy)) return unreadable({ why: policyDowngraded(resource) }, target);
   const grant = hasGrant(policy, declared) ? declared : storedGrant(target.desired, target.resourceId);
   const isAlias = grant.member !== declared.member;
-  if (isAlias && target.forDelete && hasOwnStep(grant, target)) return ABSENT;
-  const deleted = target.forDelete ? formsToRemove(policy, grant, target.declaration) : [];
+  if (isAlias && target.purpose === 'delete' && hasOwnStep(grant, target)) return ABSENT;
+  const deleted = target.purpose === 'delete' ? formsToRemove(policy, grant, target.declaration) : [];
   if (!hasGrant(policy, grant) && deleted.length === 0) return missing(policy, declared, target);
   if (resource.startsWith('projects/') && (await reads.isBeingDeleted(idOf(resource)))) return ABSENT;
   const actual = {
@@ -302,8 +302,9 @@ async function observe(policy: JsonObject, target: Target, reads: Reads): Promis
     ...(deleted.length > 0 && { deleted_members: deleted }),
   };
   const id = isAlias ? target.resourceId : idAfterAlias(target);
-  const warnings = target.forDelete ? otherForms(declared, isAlias ? [grant.member, ...deleted] : deleted) : [];
-  return found(actual, { actual, state: 'bound', id, warnings });
+  const warnings =
+    target.purpose === 'delete' ? otherForms(declared, isAlias ? [grant.member, ...deleted] : deleted) : [];
+  return found(target, actual, { actual, state: 'bound', id, warnings });
 }
 
 /** Whether some step declares or owns the grant under the address that Google stores. */
@@ -330,8 +331,8 @@ function otherForms({ member }: Grant, forms: readonly string[]): readonly Diagn
   ];
 }
 
-function missing(policy: JsonObject, grant: Grant, { forDelete }: Target): Observation {
-  const remaining = forDelete ? remainingRole(policy, grant) : null;
+function missing(policy: JsonObject, grant: Grant, { purpose }: Target): Observation {
+  const remaining = purpose === 'delete' ? remainingRole(policy, grant) : null;
   if (remaining !== null) return { kind: 'absent', warnings: [remaining] };
   return coversGrant(policy, grant) ? { kind: 'absent', gainsNothing: true } : ABSENT;
 }

@@ -10,6 +10,7 @@ import type {
   PresentObservation,
 } from '../../../../core/steps/resource.ts';
 import { sameAsInput } from '../../../../core/steps/result-shape.ts';
+import { type Assessment, NO_OBJECTION, obstructed, type Write } from '../../../../core/steps/write.ts';
 import { refusedCharacter } from '../../../../core/text/characters.ts';
 import {
   display,
@@ -22,7 +23,7 @@ import {
   type Value,
   type ValueObject,
 } from '../../../../core/values/value.ts';
-import { diffToWrite } from '../../../kit/change.ts';
+import { diffToWrite, withRefusals } from '../../../kit/change.ts';
 import {
   type FormatProblem,
   type InputPath,
@@ -132,6 +133,7 @@ export const kind: ResourceDefinition = {
   containers,
   listing: { name: 'folder', list },
   observe,
+  assess,
   requests,
   onRefused,
 };
@@ -161,9 +163,13 @@ function readWas(value: Value, path: InputPath): Reading {
 
 async function observe(target: Target, reads: Reads): Promise<Observation> {
   const seen = await find(target, reads);
-  if (seen.kind !== 'present') return seen;
-  if (target.forDelete) return { ...seen, blockers: await contentsOf(String(seen.id), target, reads) };
-  return orderRenameAndMove(seen, target, reads);
+  return seen.kind === 'present' && target.purpose !== 'delete' ? orderRenameAndMove(seen, target, reads) : seen;
+}
+
+async function assess(write: Write, target: Target, reads: Reads): Promise<Assessment> {
+  return write.kind === 'delete'
+    ? obstructed(...(await contentsOf(String(write.live.id), target, reads)))
+    : NO_OBJECTION;
 }
 
 /** Finds the step's folder by its declared name, by `was`, or by the id in the log. */
@@ -178,7 +184,7 @@ async function find(target: Target, reads: Reads): Promise<Observation> {
   const recorded = await findRecorded(target, reads);
   const own = recorded ?? (await findFormer(target, reads));
   if (own?.kind !== 'present') return recorded ?? named;
-  return own.id === named.id ? own : { ...own, blockers: [nameTaken(String(named.id), String(parent), name)] };
+  return own.id === named.id ? own : withRefusals(own, nameTaken(String(named.id), String(parent), name));
 }
 
 async function findNamed(parent: string, name: string, target: Target, reads: Reads): Promise<Observation | null> {
@@ -186,7 +192,7 @@ async function findNamed(parent: string, name: string, target: Target, reads: Re
   if (listed.kind === 'failed') return unreadable(listed, target);
   const matches = activeNamed(listed.value, name);
   if (matches[0] === undefined) return null;
-  if (matches.length === 1) return foundFolder(matches[0]);
+  if (matches.length === 1) return foundFolder(target, matches[0]);
   const detail = `More than one active folder has the display name "${name}" there: ${matches.map((one) => one['name']).join(', ')}.`;
   return unreadable({ why: diagnostic('AMBIGUOUS', detail) }, target);
 }
@@ -211,8 +217,8 @@ async function findRecorded(target: Target, reads: Reads): Promise<Observation |
   if (!target.resourceId?.startsWith('folders/')) return null;
   const read = await reads.folder(target.resourceId);
   if (read.kind === 'failed') return read.status === 403 || read.status === 404 ? null : unreadable(read, target);
-  const mayRestore = !target.forDelete && target.declaration.options['undelete'] === true;
-  return isActive(read.value) || mayRestore ? foundFolder(read.value) : null;
+  const mayRestore = target.purpose !== 'delete' && target.declaration.options['undelete'] === true;
+  return isActive(read.value) || mayRestore ? foundFolder(target, read.value) : null;
 }
 
 /** An interrupted run may have done only the rename or the move. A match may also be unrelated, so the user decides. */
@@ -231,9 +237,9 @@ async function findHalfWay(target: Target, reads: Reads): Promise<Observation> {
   return ABSENT;
 }
 
-function foundFolder(resource: JsonObject): PresentObservation {
+function foundFolder(target: Target, resource: JsonObject): PresentObservation {
   const actual = { parent: textAt(resource, 'parent'), display_name: textAt(resource, 'displayName') };
-  return { byName: true, ...foundContainer(resource, actual) };
+  return { byName: true, ...foundContainer(target, resource, actual) };
 }
 
 /** Another active folder with this name. Undefined also if the parent can't be listed. */
@@ -247,6 +253,13 @@ function nameTaken(holder: string, parent: string, name: string): Diagnostic {
   return diagnostic('FOLDER_NAME_TAKEN', detail, { hint });
 }
 
+type FolderChange = PresentObservation['change'] & { readonly movesFirst?: true };
+
+function isMovedFirst(observation: PresentObservation | null): boolean {
+  const change: FolderChange | undefined = observation?.change;
+  return change?.movesFirst === true;
+}
+
 /** The rename goes first, unless the new name is taken in the old parent. If both orders clash, the step is blocked. */
 async function orderRenameAndMove(seen: PresentObservation, target: Target, reads: Reads): Promise<Observation> {
   const [oldParent, oldName] = [textAt(seen.actual, 'parent'), nameOf(seen.actual)];
@@ -255,10 +268,11 @@ async function orderRenameAndMove(seen: PresentObservation, target: Target, read
   const atStart = await namesake(oldParent, name, seen.id, reads);
   if (atStart === undefined) return seen;
   const atEnd = await namesake(parent, oldName, seen.id, reads);
-  if (atEnd === undefined) return { ...seen, first: 'parent' };
+  const change: FolderChange = { ...seen.change, movesFirst: true };
+  if (atEnd === undefined) return { ...seen, change };
   const detail = `The folder can't be renamed first: ${atStart['name']} in ${oldParent} is named "${name}". It can't be moved first either: ${atEnd['name']} in ${parent} is named "${oldName}".`;
   const why = diagnostic('FOLDER_NAME_TAKEN', detail, { hint: 'Rename one of the two first, or choose another name.' });
-  return { ...seen, blockers: [about(target.declaration, why), ...seen.blockers] };
+  return withRefusals(seen, about(target.declaration, why));
 }
 
 /** The contents that block a delete, each with its URN, so that the planner can drop those that it deletes too. */
@@ -296,7 +310,7 @@ function requests(context: ChangeContext): readonly ApiRequest[] {
     writes.push({ service, method: 'PATCH', path, query: { updateMask: 'displayName' }, body: { displayName } });
   if ('parent' in diff)
     writes.push({ service, method: 'POST', path: `${path}:move`, body: { destinationParent: parent } });
-  if (observation?.first === 'parent') writes.reverse();
+  if (isMovedFirst(observation)) writes.reverse();
   if (change === 'undelete') writes.push({ service, method: 'POST', path: `${path}:undelete`, body: {} });
   return writes;
 }
@@ -330,7 +344,7 @@ async function onRefused({ operation, request, failure, reads, looks }: Refusal)
 function placeAfter(request: ApiRequest | null, { desired, observation }: WriteOperation) {
   const [parent, name] = [textAt(desired, 'parent'), nameOf(desired)];
   if (request === null || observation === null) return { parent, name };
-  const movesFirst = observation.first === 'parent';
+  const movesFirst = isMovedFirst(observation);
   if (request.method === 'PATCH') return { parent: movesFirst ? parent : textAt(observation.actual, 'parent'), name };
   return { parent, name: movesFirst ? nameOf(observation.actual) : name };
 }

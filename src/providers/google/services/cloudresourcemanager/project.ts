@@ -5,6 +5,7 @@ import { pollUntil } from '../../../../core/poll-until.ts';
 import type { AccessWrite } from '../../../../core/steps/access.ts';
 import type { ChangeContext, FieldRule, Observation, PresentObservation } from '../../../../core/steps/resource.ts';
 import { sameAsInput } from '../../../../core/steps/result-shape.ts';
+import { type Assessment, NO_OBJECTION, obstructed, type Write } from '../../../../core/steps/write.ts';
 import { refusedCharacter } from '../../../../core/text/characters.ts';
 import {
   displayObject,
@@ -55,6 +56,7 @@ import {
   invisible,
   isActive,
   isInsidePending,
+  purgeTimeOf,
   stateOf,
   stillCreating,
 } from '../../reads/observing.ts';
@@ -154,6 +156,7 @@ export const kind: ResourceDefinition = {
   removal: (desired) => ({ input: { project_id: projectIdIn(desired) } }),
   listing: { name: 'project', list },
   observe,
+  assess,
   requests,
   undeclaredIn,
   onRefused,
@@ -218,14 +221,18 @@ function labelFormat(value: string, key: string): FormatProblem | null {
 async function observe(target: Target, reads: Reads): Promise<Observation> {
   const id = textAt(target.desired, 'project_id');
   const answer = await read(id, target, reads);
-  if (answer.kind === 'ok')
-    return target.forDelete ? observeForDelete(answer.value, target, reads) : foundProject(answer.value);
-  const unseen = invisible(answer, target, `The project ${id}`);
-  const why = whyNotCreatable(id);
-  if (unseen.kind !== 'not_visible' || why === null) return unseen;
+  if (answer.kind === 'failed') return invisible(answer, target, `The project ${id}`);
+  return target.purpose === 'delete' && !isActive(answer.value) ? ABSENT : foundProject(target, answer.value);
+}
+
+async function assess(write: Write, target: Target, reads: Reads): Promise<Assessment> {
+  if (write.kind === 'delete') return assessDelete(objectOf(write.live.resource), target, reads);
+  const id = textAt(target.desired, 'project_id');
+  const why = write.kind === 'create' ? whyNotCreatable(id) : null;
+  if (why === null) return NO_OBJECTION;
   const detail = `No project "${id}" is visible, and a new project can't have this id: ${why}.`;
   const hint = 'Choose another project_id. If the project exists, ask for access to it.';
-  return { ...unseen, uncreatable: diagnostic('INVALID_VALUE', detail, { hint }) };
+  return obstructed(diagnostic('INVALID_VALUE', detail, { hint }));
 }
 
 /** Tries the parent's list first, which thousands of steps may share. */
@@ -238,9 +245,9 @@ async function read(id: string, target: Target, reads: Reads): Promise<Answer<Js
   return listed === undefined ? reads.project(id) : { kind: 'ok', value: listed };
 }
 
-function foundProject(resource: JsonObject): PresentObservation {
+function foundProject(target: Target, resource: JsonObject): PresentObservation {
   const { projectId = '', parent = '', displayName = '', labels = {} } = resource;
-  const seen = foundContainer(resource, { project_id: projectId, parent, display_name: displayName, labels });
+  const seen = foundContainer(target, resource, { project_id: projectId, parent, display_name: displayName, labels });
   return { ...seen, undeclared: undeclaredIn(resource) };
 }
 
@@ -250,17 +257,15 @@ function undeclaredIn({ parent = '', displayName = '', labels = {} }: JsonObject
 }
 
 /** A lien blocks the delete. A billing link gets a note, because the delete removes it. */
-async function observeForDelete(resource: JsonObject, target: Target, reads: Reads): Promise<Observation> {
-  if (!isActive(resource)) return ABSENT;
+async function assessDelete(resource: JsonObject, target: Target, reads: Reads): Promise<Assessment> {
   const { address } = target.declaration;
   const id = textAt(resource, 'projectId');
   const [liens, billing] = await Promise.all([liensOn(resource, address, reads), reads.billingInfo(id)]);
   const account = textAt(valueOr(billing, {}), 'billingAccountName');
-  if (account === '') return { ...foundProject(resource), blockers: liens };
+  if (account === '') return obstructed(...liens);
   const detail = `The project is linked to ${account}; the deletion cuts that link and an undelete does not bring it back.`;
   return {
-    ...foundProject(resource),
-    blockers: [...liens, diagnostic('BILLING_LINKED', detail, { address })],
+    obstacles: [...liens, diagnostic('BILLING_LINKED', detail, { address })],
     warnings: [diagnostic('STOPS_WORKLOADS', `Deleting ${id} stops all its workloads.`, { address })],
   };
 }
@@ -342,12 +347,12 @@ function whyTaken(seen: Answer<JsonObject>, { project_id: id, parent }: ValueObj
     const detail = `The id ${id} is taken: someone else has it, or it was deleted within 30 days. Ids are unique for ever.`;
     return diagnostic('PROJECT_ID_TAKEN', detail, { hint: 'Choose another project_id.' });
   }
-  const { actual, purgeTime } = foundProject(seen.value);
+  const [liveParent, purgeTime] = [textAt(seen.value, 'parent'), purgeTimeOf(seen.value)];
   if (isActive(seen.value)) {
-    const detail = `${id} exists already, in ${actual['parent'] || 'no parent'} and not in ${parent}; the next plan shows the move.`;
+    const detail = `${id} exists already, in ${liveParent || 'no parent'} and not in ${parent}; the next plan shows the move.`;
     return diagnostic('ALREADY_EXISTS', detail, { hint: 'Plan again.' });
   }
-  const detail = `${id}${actual['parent'] ? ` in ${actual['parent']}` : ''} is pending deletion${purgeTime === null ? '' : ` and is gone for good after ${purgeTime}`}.`;
+  const detail = `${id}${liveParent ? ` in ${liveParent}` : ''} is pending deletion${purgeTime === null ? '' : ` and is gone for good after ${purgeTime}`}.`;
   return diagnostic('PENDING_DELETION', detail, { hint: 'Set undelete: true to restore it.' });
 }
 

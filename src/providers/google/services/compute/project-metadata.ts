@@ -169,6 +169,7 @@ async function observe(target: Target, reads: Reads, secret = knownSecret(target
   const applied = recorded ?? (target.declaration.secrets?.has('value') ? {} : desired);
   const sources = secret === undefined && SOURCES in desired && { [SOURCES]: objectOf(applied)[SOURCES] ?? null };
   return found(
+    target,
     { key: textAt(desired, 'key'), value },
     {
       id: nameOf(desired),

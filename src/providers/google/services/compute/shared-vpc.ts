@@ -120,7 +120,9 @@ async function observe(role: Role, target: Target, reads: Reads): Promise<Observ
   const answer = await reads.get({ service, method: 'GET', path: pathOf(projectIdIn(desired)) + role.read });
   if (answer.kind === 'failed') return afterFailedRead(answer, target, reads, projectIdIn(desired));
   const id = role.name(desired);
-  return role.isOn(answer.value, desired) ? found({ name: id }, { id, actual: displayObject(desired) }) : ABSENT;
+  return role.isOn(answer.value, desired)
+    ? found(target, { name: id }, { id, actual: displayObject(desired) })
+    : ABSENT;
 }
 
 async function list(role: Role, { reads }: Survey, finder: Finder): Promise<Listed> {

@@ -203,7 +203,7 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
   }
   const versions = listed.value.map((answer) => versionOf(secret, answer)).sort((a, b) => b.number - a.number);
   const own = versions.find(({ number }) => number === numberOf(target.resourceId));
-  if (target.forDelete) return own !== undefined && isEnabled(own) ? inUse(own, target) : ABSENT;
+  if (target.purpose === 'delete') return own !== undefined && isEnabled(own) ? inUse(own, target) : ABSENT;
   const usable = usableVersions(versions, target);
   if (usable.length === 0) return ABSENT;
   return chooseVersion(own, usable.find(isEnabled), target);
@@ -222,22 +222,22 @@ function chooseVersion(own: Version | undefined, newest: Version | undefined, ta
     interrupted !== undefined && newest !== undefined && newest.number > numberOf(interrupted.resource_id);
   if (wasAdded) return rotation(newest, interrupted.desired, target) ?? inUse(newest, target);
   if (own === undefined)
-    return newest === undefined ? { kind: 'absent', uncreatable: allDisabled(target) } : inUse(newest, target);
+    return newest === undefined ? { kind: 'absent', remnant: allDisabled(target) } : inUse(newest, target);
   const rotating = rotation(newest ?? own, recorded, target);
   if (rotating !== null) return rotating;
-  if (!isEnabled(own)) return { kind: 'absent', uncreatable: notEnabled(own, target) };
+  if (!isEnabled(own)) return { kind: 'absent', remnant: notEnabled(own, target) };
   return inUse(own, target, newest === undefined || newest === own ? [] : [superseded(own, newest, target)]);
 }
 
 function inUse({ id, state, resource }: Version, target: Target, warnings: Diagnostic[] = []): Observation {
   const { desired, storesNewKey } = target;
   // A new key may have the name of the old one, or meet a secret that has versions already.
-  if (storesNewKey) return found({}, { id, state, actual: { ...displayObject(desired), [SOURCES]: null } });
+  if (storesNewKey) return found(target, {}, { id, state, actual: { ...displayObject(desired), [SOURCES]: null } });
   const notes = 'data' in desired ? [diagnostic('WRITE_ONLY', 'data: write-only, not compared')] : [];
   const etag = textAt(resource, 'etag') || null;
   const whyUnsent = ({ field }: InputEdit) => (/^(generate|data)\b/.test(field) ? NEXT_VERSION : null);
   const actual = displayObject(desired);
-  return found(resource, { id, state, etag, actual, warnings: [...warnings, ...notes], whyUnsent });
+  return found(target, resource, { id, state, etag, actual, warnings: [...warnings, ...notes], whyUnsent });
 }
 
 const NEXT_VERSION: Unsent = {
@@ -249,14 +249,14 @@ const NEXT_VERSION: Unsent = {
  * Null unless the step asks for a new version. The intent then records the newest version so far, by which a resumed
  * run tells whether one was added. The resource is empty, so that other steps wait for the new name.
  */
-function rotation({ id, state }: Version, applied: Json | undefined, { desired }: Target): Observation | null {
+function rotation({ id, state }: Version, applied: Json | undefined, target: Target): Observation | null {
   if (!isJsonObject(applied)) return null;
-  const declared = displayObject(desired);
+  const declared = displayObject(target.desired);
   const changed = ['revision', SOURCES].filter((key) => key in declared && !jsonEquals(declared[key], applied[key]));
   const before = Object.fromEntries(changed.map((key) => [key, applied[key] ?? null]));
   return changed.length === 0
     ? null
-    : found({}, { id, state, actual: { ...declared, ...before }, whyUnsent: () => null });
+    : found(target, {}, { id, state, actual: { ...declared, ...before }, whyUnsent: () => null });
 }
 
 function allDisabled({ desired }: Target): Diagnostic {

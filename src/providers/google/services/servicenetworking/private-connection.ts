@@ -178,7 +178,7 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
   const asDeclared = { ...displayObject(desired), peering: textAt(live, 'peering') };
   const actual = { ...asDeclared, [RANGES]: rangesOf(live) };
   const change = changeOfFields(target, actual, isSameSet ? asDeclared : actual);
-  return found(live, { id: nameOf(desired), actual, change });
+  return found(target, live, { id: nameOf(desired), actual, change });
 }
 
 /** The list may show a connection whose create has not ended. */

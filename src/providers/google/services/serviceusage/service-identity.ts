@@ -68,8 +68,8 @@ function resultOf(id: string): JsonObject {
 /** A delete finds nothing to do, so it only ends the ownership. */
 async function observe(target: Target): Promise<Observation> {
   const id = target.resourceId;
-  if (id === null || target.forDelete || isInsidePending(target)) return ABSENT;
-  return found(resultOf(id), { id, actual: displayObject(target.desired) });
+  if (id === null || target.purpose === 'delete' || isInsidePending(target)) return ABSENT;
+  return found(target, resultOf(id), { id, actual: displayObject(target.desired) });
 }
 
 async function generate(operation: WriteOperation, writing: Writing): Promise<WriteResult> {

@@ -1,5 +1,6 @@
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { ChangeContext, Observation } from '../../../../core/steps/resource.ts';
+import { type Assessment, NO_OBJECTION, type Write } from '../../../../core/steps/write.ts';
 import { isMap, type JsonObject, textAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import {
@@ -112,6 +113,7 @@ export const kind: ResourceDefinition = {
     read: ['serviceusage.services.list'],
   },
   observe,
+  assess,
   listing: { name: 'service', list },
 };
 
@@ -154,10 +156,15 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
   if (enabled.kind === 'failed') return unreadable(enabled, target);
   const resource = enabled.value.get(name);
   if (resource === undefined || (await reads.isBeingDeleted(project))) return ABSENT;
-  const seen = found(resource, { actual: { project_id: project, service: name }, state: 'ENABLED' });
-  if (!target.forDelete) return seen;
-  const dependants = (NEEDED_BY[name] ?? []).filter((dependant) => enabled.value.has(dependant));
-  return { ...seen, warnings: disableWarnings(target), blockers: dependants.map((one) => neededBy(one, target)) };
+  return found(target, resource, { actual: { project_id: project, service: name }, state: 'ENABLED' });
+}
+
+async function assess(write: Write, target: Target, reads: Reads): Promise<Assessment> {
+  if (write.kind !== 'delete') return NO_OBJECTION;
+  const enabled = await enabledServices(projectIdIn(target.desired), reads);
+  const isEnabled = (name: string) => enabled.kind === 'ok' && enabled.value.has(name);
+  const dependants = (NEEDED_BY[textAt(target.desired, 'service')] ?? []).filter(isEnabled);
+  return { obstacles: dependants.map((one) => neededBy(one, target)), warnings: disableWarnings(target) };
 }
 
 function disableWarnings({ desired: { service, project_id }, declaration: { address, urn } }: Target): Diagnostic[] {

@@ -2,7 +2,6 @@
 
 import { whyNamesake } from '../../../../core/changes/as-planned.ts';
 import { diagnostic } from '../../../../core/diagnostics.ts';
-import type { Observation } from '../../../../core/steps/resource.ts';
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
@@ -31,9 +30,10 @@ const ALL_VERSIONS = { versions: 'true' };
 
 export function withEmptying(built: BuiltKind): Partial<BuiltKind> {
   return {
-    observe: async (target, reads) => {
-      const seen = await built.observe(target, reads);
-      return target.declaration.isDisposable ? asEmptied(seen) : seen;
+    assess: async (write, target, reads) => {
+      const usual = await built.assess(write, target, reads);
+      if (write.kind !== 'delete' || !target.declaration.isDisposable) return usual;
+      return { ...usual, occupants: [], warnings: [...usual.warnings, EMPTIED] };
     },
     // The digest of a plain delete must not confirm the loss of the objects.
     requests: (context) =>
@@ -49,10 +49,6 @@ export function withEmptying(built: BuiltKind): Partial<BuiltKind> {
       return (deletion && (await empty(deletion, operation, writing))) ?? built.write(operation, writing);
     },
   };
-}
-
-function asEmptied(seen: Observation): Observation {
-  return seen.kind === 'present' ? { ...seen, occupants: [], warnings: [...seen.warnings, EMPTIED] } : seen;
 }
 
 /** Returns null once the bucket is empty or gone. */

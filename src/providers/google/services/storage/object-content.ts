@@ -5,13 +5,8 @@ import { diffFields, withDiff } from '../../../../core/changes/diff.ts';
 import { type InputEdit, LEFT_AS_IT_IS } from '../../../../core/changes/edits.ts';
 import { diagnostic } from '../../../../core/diagnostics.ts';
 import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
-import type {
-  ChangeContext,
-  ComparedResource,
-  Declaration,
-  Observation,
-  PresentObservation,
-} from '../../../../core/steps/resource.ts';
+import type { ChangeContext, Declaration, Observation, PresentObservation } from '../../../../core/steps/resource.ts';
+import { obstructed } from '../../../../core/steps/write.ts';
 import { OTHER_SECRET, REDACTED } from '../../../../core/values/hidden.ts';
 import {
   displayObject,
@@ -25,7 +20,6 @@ import {
   sha256Hex,
   textAt,
 } from '../../../../core/values/value.ts';
-import { withChange } from '../../../kit/change.ts';
 import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import { mergeBehind } from '../../generic/merge/comparison.ts';
@@ -40,11 +34,9 @@ import { checksumOf, isUploadOption, uploadRequest, withBytes } from './upload.t
 /** A difference in one of these keys of `desired` needs an upload. */
 const UPLOADED = ['content', SOURCES, REVISION];
 
-const NO_CONTENT = diagnostic(
-  'MISSING_KEY',
-  'The object does not exist, and the step has neither "content" nor "file" to create it from.',
-  { hint: 'Add "file" or "content" to the input. For an empty object, write content: "".' },
-);
+const NO_CONTENT = diagnostic('MISSING_KEY', 'The step has neither "content" nor "file" to create the object from.', {
+  hint: 'Add "file" or "content" to the input. For an empty object, write content: "".',
+});
 
 const FILE_CHANGED = diagnostic('FILESET_UNREADABLE', 'The file has changed since the plan, so it was not uploaded.', {
   hint: 'Let the build end, then plan again.',
@@ -57,6 +49,10 @@ export function withContent(generic: BuiltKind): Partial<BuiltKind> {
     actions: generic.actions.map(takingContent),
     removal: (desired, urn) => generic.removal?.(omit(desired, ['content']), urn) ?? {},
     observe: (target, reads) => observe(generic, target, reads),
+    assess: async (write, target, reads) => {
+      const lacksContent = write.kind === 'create' && !('content' in target.desired) && target.purpose === 'enforce';
+      return lacksContent ? obstructed(NO_CONTENT) : generic.assess(write, ofFields(target), reads);
+    },
     requests: (context) => {
       if (!needsUpload(context)) return generic.requests(ofFields(context));
       return [...(changesFields(context) ? generic.requests(ofFields(context)) : []), plannedUpload(context)];
@@ -114,16 +110,14 @@ async function observe(
   const { desired, recorded } = target;
   const applied = isJsonObject(recorded) ? omit(recorded, ['content']) : recorded;
   const ofObject = { ...ofFields(target), recorded: applied };
-  const seen = withChange(await generic.observe(ofObject, reads), ofObject);
-  const isMissing = seen.kind === 'absent' || seen.kind === 'not_visible';
-  if (isMissing && !('content' in desired) && target.createsIfAbsent) return { ...seen, uncreatable: NO_CONTENT };
+  const seen = await generic.observe(ofObject, reads);
   if (seen.kind !== 'present') return seen;
   const ofField = (edit: InputEdit) => seen.whyUnsent?.(edit) ?? null;
   if (!('content' in desired))
     return { ...seen, whyUnsent: (edit) => (edit.keys[0] === 'content' ? LEFT_AS_IT_IS : ofField(edit)) };
   const { [REVISION]: revision = null } = isJsonObject(recorded) ? recorded : displayObject(desired);
   const uploaded = { content: liveContent(seen, target, plain), ...(REVISION in desired && { [REVISION]: revision }) };
-  const observation: ComparedResource = {
+  const observation: PresentObservation = {
     ...withoutSecretHashes(seen, target),
     actual: { ...seen.actual, ...uploaded },
     change: withUpload(seen, target, uploaded),
@@ -137,7 +131,7 @@ async function observe(
 }
 
 /** Adds the content and its revision to the change of the object's fields. */
-function withUpload(seen: ComparedResource, target: Target, uploaded: JsonObject): Change {
+function withUpload(seen: PresentObservation, target: Target, uploaded: JsonObject): Change {
   const { desired, declaration } = target;
   const { change } = seen;
   const normalized = { ...change.normalized, ...uploaded };

@@ -37,7 +37,7 @@ describe('a field that the provider calls immutable', () => {
       { code: 'FIELD_MAY_BE_FIXED', detail: expect.stringContaining('nccGateway') },
     ]);
     expect(leaves).toMatchObject([{ changeable: 'unknown' }]);
-    expect([seen.blockers, seen.change.fixed, sent.length]).toEqual([[], [], 1]);
+    expect([seen.change.refusals, seen.change.fixed, sent.length]).toEqual([[], [], 1]);
   });
 
   it('is named although a method writes the object around it', async () => {
@@ -74,7 +74,7 @@ describe('a field that the provider calls immutable', () => {
       {},
       applied(tagged('tagValues/2')),
     );
-    expect(seen.blockers).toMatchObject([{ detail: expect.stringContaining('params.resourceManagerTags') }]);
+    expect(seen.change.refusals).toMatchObject([{ detail: expect.stringContaining('params.resourceManagerTags') }]);
     expect([seen.change.fixed, leaves[0]?.changeable]).toEqual([[], 'no']);
   });
 
@@ -87,7 +87,7 @@ describe('a field that the provider calls immutable', () => {
     const live = { postgresqlProfile: { sslConfig: {} } };
     const { seen } = await merging('datastream.connectionProfiles', step(2), live, applied(step(1)));
     const warning = seen.warnings.find(({ code }) => code === 'FIELD_MAY_BE_FIXED');
-    expect([seen.blockers, warning?.detail]).toEqual([[], expect.stringContaining('Verification.clientKey')]);
+    expect([seen.change.refusals, warning?.detail]).toEqual([[], expect.stringContaining('Verification.clientKey')]);
   });
 
   it('is marked by explain', () => {

@@ -1,7 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../../../src/core/values/value.ts';
 import type { WriteOperation } from '../../../../../src/providers/lifecycle-provider.ts';
-import { ACCOUNT, apply, type Cloud, cloudOf, ORG, operationOf, see, sent, writeAll } from '../../support/cloud.ts';
+import {
+  ACCOUNT,
+  apply,
+  assessDelete,
+  type Cloud,
+  cloudOf,
+  ORG,
+  operationOf,
+  see,
+  sent,
+  writeAll,
+} from '../../support/cloud.ts';
 import { stepOf } from '../../support/steps.ts';
 
 const ensure = (more: Record<string, Json> = {}) =>
@@ -228,8 +239,8 @@ describe('deleting a project', () => {
         origin: 'tests',
       }),
     });
-    const { observation } = await see(cloud, remove);
-    expect(observation).toMatchObject({ blockers: [{ code: 'LIEN', severity: 'error' }] });
+    const assessment = await assessDelete(cloud, remove);
+    expect(assessment).toMatchObject({ obstacles: [{ code: 'LIEN', severity: 'error' }] });
     expect(await apply(cloud, remove)).toMatchObject({ kind: 'failed', why: { code: 'LIEN' } });
   });
 
@@ -247,9 +258,9 @@ describe('deleting a project', () => {
         },
       ],
     });
-    const { observation } = await see(cloud, remove);
-    expect(observation).toMatchObject({
-      blockers: [{ code: 'LIEN', severity: 'warning', detail: expect.stringContaining("can't be read") }],
+    const assessment = await assessDelete(cloud, remove);
+    expect(assessment).toMatchObject({
+      obstacles: [{ code: 'LIEN', severity: 'warning', detail: expect.stringContaining("can't be read") }],
     });
     expect(await apply(cloud, remove)).toMatchObject({ kind: 'done' });
   });

@@ -1,0 +1,58 @@
+// The checks that rest on the cloud's answers: the read of the resource, and the assessment of the write.
+
+import { quoteArgument } from '../../core/advice.ts';
+import { type Diagnostic, diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
+import { failureOf, readinessErrors } from '../../core/steps/readiness.ts';
+import { adviseBoth, warmUpOf } from '../deletion/warm-up.ts';
+import type { StepRun } from '../step-run.ts';
+
+export function judgeCreate({ assessment: { obstacles, warnings } }: StepRun): readonly Diagnostic[] {
+  return hasErrors(obstacles) ? obstacles : [...obstacles, ...warnings];
+}
+
+/** A blocked update still shows the read's warnings, which may explain its errors. */
+export function judgeUpdate(run: StepRun): readonly Diagnostic[] {
+  const { assessment, live } = run;
+  const errors = [...assessment.obstacles, ...(live?.change.refusals ?? [])].filter(isError);
+  if (live === null || errors.length === 0) return assessment.warnings;
+  const hinted = live.change.fixed.length > 0 ? offeringReplacement(run, errors) : errors;
+  return [...hinted, ...live.warnings, ...assessment.warnings];
+}
+
+export function judgeDelete({ assessment, live }: StepRun): readonly Diagnostic[] {
+  const ofResource = (live?.warnings ?? []).filter(({ code }) => code !== 'OUT_OF_SERVICE');
+  return [...assessment.obstacles, ...ofResource, ...assessment.warnings];
+}
+
+/**
+ * Adds a hint to each error about a field that can't be updated. The hint offers `--replace`, or gives the provider's
+ * advice if the resource can't be deleted and created again. An error that has its own hint keeps it: there the cloud
+ * could make the change, and only infra has no method for it.
+ */
+function offeringReplacement(run: StepRun, errors: readonly Diagnostic[]): readonly Diagnostic[] {
+  const offer = `Keep the live value, or plan with --replace ${quoteArgument(run.address)} to delete the resource and create it again.`;
+  const warmUp = warmUpOf(run);
+  const replacing = warmUp === null ? offer : `${offer} ${warmUp.reason} ${adviseBoth(warmUp)}`;
+  const instead = run.live?.insteadOfReplacement;
+  const hint = instead === undefined ? replacing : `Keep the live value. ${instead}`;
+  return errors.map((found) => (found.code === 'UNSUPPORTED' && found.hint === null ? { ...found, hint } : found));
+}
+
+/** No update may go out under the token of a failed execution: it would hide the failure, and run nothing. */
+export function whyHidesFailure({ live, item }: StepRun): readonly Diagnostic[] {
+  const failure = failureOf(live);
+  if (live === null || !failure?.isOfExecution || item.reconcile === 'report') return [];
+  return [...readinessErrors(failure), ...live.warnings.filter(({ code }) => code !== 'FAILED_STATE')];
+}
+
+/**
+ * The errors for a live resource that the step's `guard` does not allow. It checks the live fields, because a delete
+ * step declares only the resource's identity. The guard's organisation is not checked here: apply/guard.ts does that.
+ */
+export function liveOutsideGuard({ item: { step, catalogue, declaration }, live }: StepRun): readonly Diagnostic[] {
+  if (step.guard === null || live === null) return [];
+  const guard = { ...step.guard, requireOrg: null, requireOrgDisplayName: null };
+  return catalogue
+    .checkGuard(guard, declaration, live.change.normalized)
+    .map(({ code, detail, hint }) => diagnostic(code, detail, { hint: hint ?? null }));
+}

@@ -1,0 +1,64 @@
+// Runs the checks of table.ts over a step's writes.
+
+import { type Diagnostic, hasErrors } from '../../core/diagnostics.ts';
+import type { PlanContext } from '../context.ts';
+import { block, remark } from '../decide/decision.ts';
+import { awaiting } from '../prepare/link.ts';
+import type { StepRun } from '../step-run.ts';
+import type { AnyCheck, Contexts, Judgement, Moment, Stage, Subject, WriteContext } from './check.ts';
+import { CHECKS } from './table.ts';
+
+/** Judges what the step proposes, in a plan or under `exec`. The step is blocked if any check has an error. */
+export async function judge(context: PlanContext, run: StepRun): Promise<void> {
+  const judgements = await judgeAll(checksAt(context.prepared.verb === 'exec' ? 'exec' : 'plan'), run, context);
+  run.item = judgements.flatMap(({ awaits = [] }) => awaits).reduce(awaiting, run.item);
+  const why = objectionsIn(judgements);
+  if (why.length > 0) block(run, ...why);
+  else if (run.change === 'blocked') for (const found of findingsIn(judgements)) run.note(found);
+  else remark(run, ...findingsIn(judgements));
+}
+
+/** The findings of the checks of this stage that forbid the step's write. Empty if it may go on. */
+export async function whyNotSent(context: WriteContext, run: StepRun, stage: Stage): Promise<readonly Diagnostic[]> {
+  const checks = checksAt('beforeWrite').filter((one) => (one.stage ?? 'values') === stage);
+  return objectionsIn(await judgeAll(checks, run, context));
+}
+
+const ROWS = Object.values(CHECKS);
+
+function checksAt(moment: Moment): readonly AnyCheck[] {
+  return ROWS.filter(({ waived }) => waived?.[moment] === undefined);
+}
+
+function subjectsOf({ proposedWrite, deletion, kind }: StepRun): readonly Subject[] {
+  const subjects: Subject[] = deletion === null ? [] : ['replace'];
+  if (proposedWrite !== null) subjects.push(proposedWrite.kind);
+  return kind === 'ensure' ? [...subjects, 'claim'] : subjects;
+}
+
+/**
+ * Each subject is judged until a check refuses it. The hints of later checks would be advice on a write that must not
+ * happen, such as to empty another stack's bucket.
+ */
+async function judgeAll(checks: readonly AnyCheck[], run: StepRun, context: Contexts[Moment]) {
+  const judged = new Map<AnyCheck, Judgement>();
+  for (const subject of subjectsOf(run))
+    for (const one of checks) {
+      if (!one.on.includes(subject) || judged.has(one)) continue;
+      const verdict = await one.judge(run, context);
+      const judgement = 'findings' in verdict ? verdict : { findings: verdict };
+      judged.set(one, judgement);
+      if (hasErrors(judgement.findings)) break;
+    }
+  return [...judged.values()];
+}
+
+function findingsIn(judgements: readonly Judgement[]): readonly Diagnostic[] {
+  return judgements.flatMap(({ findings }) => findings);
+}
+
+/** The two halves of a replacement may have the same error. */
+function objectionsIn(judgements: readonly Judgement[]): readonly Diagnostic[] {
+  const all = findingsIn(judgements.filter(({ findings }) => hasErrors(findings)));
+  return [...new Map(all.map((found) => [`${found.code} ${found.detail}`, found])).values()];
+}

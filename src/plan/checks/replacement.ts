@@ -1,0 +1,171 @@
+// What only a replacement can get wrong. Its delete and its create also pass the checks of any other.
+
+import { quoteArgument } from '../../core/advice.ts';
+import { type Diagnostic, diagnostic, isError, shortList } from '../../core/diagnostics.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import { phraseText } from '../../core/steps/phrases.ts';
+import { failureOf } from '../../core/steps/readiness.ts';
+import { displayObject, type Json, jsonEquals, objectOf, referencesIn } from '../../core/values/value.ts';
+import type { Placed } from '../../ownership/identity.ts';
+import { readLiveGuards } from '../../ownership/live-guards.ts';
+import type { Reason } from '../../ownership/reason.ts';
+import { stepNameOf } from '../../ownership/selection.ts';
+import { useGraph } from '../../ownership/uses.ts';
+import type { PlanContext } from '../context.ts';
+import { readAsDeclared } from '../decide/live-steps.ts';
+import { planDeletions } from '../deletion/plan-deletions.ts';
+import { adviseBoth, warmUpOf } from '../deletion/warm-up.ts';
+import { fullStepName, type PreparedStep } from '../prepare/link.ts';
+import { declaredElsewhere } from '../stack-declarations.ts';
+import type { StepRun } from '../step-run.ts';
+
+/** The errors that forbid the step's replacement: for example, its resource is protected, or other resources need it. */
+export async function whyNotReplaced(run: StepRun, context: PlanContext): Promise<readonly Diagnostic[]> {
+  const { deletion } = run;
+  const owned = run.ownership.entryOf(run.urn ?? '', run.stack);
+  if (deletion === null || owned === null) throw new TypeError(`${run.address} replaces no owned resource`);
+  const errors = [
+    ...(await whyRetained(context, run, owned)),
+    ...(await whyNeeded(context, run, owned)),
+    ...(await whyOnlyMoved(context, run, owned)),
+    ...whyNotCreatable(run),
+    ...deletion.diagnostics.filter(isError),
+  ];
+  if (errors.length > 0 || (deletion.change === 'delete' && deletion.held === null)) return errors;
+  return [diagnostic('NOT_REPLACEABLE', "The old resource can't be deleted."), ...deletion.diagnostics];
+}
+
+export function isGrantOn({ spec, declaration }: PreparedStep, { address }: StepRun): boolean {
+  if (spec.isGrant !== true) return false;
+  // If the cloud chooses the resource's name, the grant's `resource` is still a reference to the step, and is not among
+  // its `needs`.
+  const referenced = referencesIn(declaration.desired['resource'] ?? null).map((ref) => ref.address);
+  return [...declaration.needs, ...referenced].includes(address);
+}
+/**
+ * The error if `destroy` would keep `owned`, the resource to replace: for example, it is protected, another stack
+ * claims it too, or the stack never created or adopted it. As under `--prune`, a container that is protected only by
+ * default does not protect the resources inside it.
+ */
+async function whyRetained(context: PlanContext, run: StepRun, owned: Owned) {
+  const { prepared, open, sessionOf } = context;
+  const { ownership, address, item } = run;
+  const { outcomes } = await planDeletions({
+    way: 'replacement',
+    ownership,
+    graph: useGraph(context),
+    candidates: [
+      {
+        owned,
+        name: address,
+        step: { isProtected: item.step.protect === true, hasOwnRelease: item.step.hasOwnRelease },
+      },
+    ],
+    staying: { elsewhere: await declaredElsewhere(context) },
+    live: await readLiveGuards(ownership, [{ owned, open: () => open(item) }], sessionOf),
+    found: prepared.options.includeFound ? 'delete' : 'keep',
+  });
+  const outcome = outcomes.get(address);
+  if (outcome?.kind !== 'keep' && outcome?.kind !== 'release') return [];
+  const reason: Reason = outcome.kind === 'keep' ? outcome.reason : { kind: 'shared', why: outcome.why };
+  const text = phraseText(reason.why);
+  const detail = `A replacement deletes the resource, but destroy would keep it: ${text}.`;
+  if (reason.hint !== undefined)
+    return [diagnostic(reason.kind === 'declared' ? 'OTHER_PLAYBOOK' : 'PROTECTED', detail, { hint: reason.hint })];
+  if (reason.kind === 'shared')
+    return [diagnostic('NOT_OURS', detail, { hint: 'Apply with --take-over for that stack first. Then replace it.' })];
+  if (reason.kind === 'found') return [diagnostic('NOT_OURS', detail, { hint: 'Adopt it, or pass --include-found.' })];
+  if (reason.kind === 'needed')
+    return [diagnostic('NOT_REPLACEABLE', detail, { hint: `It is ${text}. ${renameHint(run)}` })];
+  const hint = `Apply protect: false to ${quoteArgument(address)} first, with its fields as they are live. Then replace it.`;
+  const container = ' Its container needs no change, and stays protected.';
+  return [diagnostic('PROTECTED', detail, { hint: reason.kind === 'contained' ? hint + container : hint })];
+}
+
+function renameHint(run: StepRun): string {
+  const warmUp = warmUpOf(run);
+  if (warmUp === null) return 'To create the new resource first, give it another name and use --prune.';
+  return `Give the new resource another name. ${warmUp.reason} ${adviseBoth(warmUp)}`;
+}
+
+/**
+ * The error if other resources lie inside `owned`, the resource to replace, or use it, such as subnets in a network. It
+ * looks at the resources that any stack owns, and at the existing resources of the steps that depend on `run`. Grants
+ * on `owned` don't count: the plan creates them again, or warns that they are lost.
+ */
+async function whyNeeded(context: PlanContext, run: StepRun, owned: Owned): Promise<readonly Diagnostic[]> {
+  const { ownership } = run;
+  const key = ownership.keyOf(owned.urn);
+  const graph = useGraph({ ...context, ownership });
+  const needsIt = (other: Placed) =>
+    graph.usedBy(other, ['inside']).includes(key)
+      ? !ownership.hasTrait(other, 'isGrant')
+      : graph.usedBy(other, ['reference']).includes(key);
+  const users = [...ownership.model.owned.values(), ...(await liveDependants(context, run))].filter(needsIt);
+  if (users.length === 0) return [];
+  const names = shortList([...new Set(users.map(({ step, urn }) => step ?? urn))]);
+  const detail = `Other resources are inside it or use it: ${shortList([...new Set(users.map(({ urn }) => urn))])}.`;
+  return [diagnostic('NOT_REPLACEABLE', detail, { hint: `It is needed by ${names}. ${renameHint(run)}` })];
+}
+
+/**
+ * Reads the resources of the ensure steps that depend directly on `run` and that the log does not have, and returns
+ * those that may exist. Grants on the resource of `run` are left out. The log alone would miss a declared resource that
+ * no stack has applied.
+ */
+async function liveDependants(context: PlanContext, run: StepRun) {
+  const unrecorded = [...context.prepared.declared.values()]
+    .filter((item) => item.spec.kind === 'ensure' && item.dependsOn.includes(run.address) && !isGrantOn(item, run))
+    .filter(({ declaration }) => run.ownership.entryOf(declaration.urn ?? '') === null);
+  const reads = unrecorded.map(async ({ step: { address }, spec, catalogue, declaration }) => {
+    const { desired, seen } = await readAsDeclared(context, address);
+    // A resource in a failed state may refuse reads of contents that it never had. So there an unreadable dependant
+    // counts as absent.
+    if (seen.kind === 'absent' || (seen.kind !== 'present' && failureOf(run.live) !== undefined)) return [];
+    const urn = catalogue.urnOf(declaration, desired) ?? address;
+    return [{ ...spec, urn, step: address, lastDesired: displayObject(desired) }];
+  });
+  return (await Promise.all(reads)).flat();
+}
+
+/**
+ * The error if the step is a loop element without a key, and the list has only shifted: another element declares
+ * `owned`, the resource to replace, or another position owns the new resource already. A replacement would then delete
+ * a resource that is still declared.
+ */
+async function whyOnlyMoved(context: PlanContext, run: StepRun, owned: Owned): Promise<readonly Diagnostic[]> {
+  const { declaration, step } = run.item;
+  if (declaration.options['is_positional'] !== true || run.live?.change.fixed.length === 0) return [];
+  const identifying = Object.keys(run.desired).filter((key) => key === 'name' || declaration.fields[key] === 'fixed');
+  const isSame = (one: Json, other: Json) =>
+    identifying.every((key) => jsonEquals(objectOf(one)[key], objectOf(other)[key]));
+  const siblings = [...context.prepared.declared.values()].filter(
+    (item) => fullStepName(item) === fullStepName(run.item) && item.step.address !== step.address,
+  );
+  const declared = await Promise.all(siblings.map((item) => readAsDeclared(context, item.step.address)));
+  const recorded = [...run.ownership.model.owned.values()].filter(
+    (other) => other.urn !== owned.urn && other.stack === owned.stack && stepNameOf(other) === step.name,
+  );
+  const hasMoved =
+    declared.some(({ desired }) => isSame(displayObject(desired), owned.lastDesired)) ||
+    recorded.some(({ lastDesired }) => isSame(lastDesired, displayObject(run.desired)));
+  if (!hasMoved) return [];
+  const detail = 'This loop element has no key, so its position identifies it, and the elements have changed places.';
+  const hint = 'Give every element a key, and plan without --replace.';
+  return [diagnostic('NOT_REPLACEABLE', detail, { hint })];
+}
+
+/**
+ * The codes of errors that forbid only an update, and so don't stop a replacement. Any other refusal is
+ * about the declared values.
+ */
+const ABOUT_UPDATES: readonly string[] = ['UNSUPPORTED', 'DOUBTFUL_MATCH', 'FAILED_STATE'];
+
+function whyNotCreatable({ item, live }: StepRun): readonly Diagnostic[] {
+  const refusals = (live?.change.refusals ?? []).filter(
+    (found) => isError(found) && !ABOUT_UPDATES.includes(found.code),
+  );
+  if (item.step.resourceId === null) return refusals;
+  const detail = 'The step names the old resource by resource_id, and the new one gets another id.';
+  return [...refusals, diagnostic('NOT_REPLACEABLE', detail, { hint: 'Remove resource_id from the step.' })];
+}

@@ -1,0 +1,74 @@
+// What a write would meet. children/assess.ts does the same for a resource without labels.
+
+import { type Diagnostic, diagnosticsOf } from '../../core/diagnostics.ts';
+import { failureOf, readinessErrors } from '../../core/steps/readiness.ts';
+import type { PresentObservation } from '../../core/steps/resource.ts';
+import { type Assessment, bySeverity } from '../../core/steps/write.ts';
+import { objectOf, textAt } from '../../core/values/value.ts';
+import type { Target } from '../lifecycle-provider.ts';
+import { kindOf } from './actions.ts';
+import { readClaims } from './claims.ts';
+import { deletionBlockers, foreignUsers, heldWarnings, logWriterWarnings } from './deletion.ts';
+import { listInStack } from './folders.ts';
+import type { Live } from './live.ts';
+import { checkLiveNeighbours } from './live-neighbours.ts';
+import type { KindDefinition } from './model.ts';
+import { Search } from './search.ts';
+import { readinessOf } from './statuses.ts';
+import type { Reads } from './yc/reads.ts';
+
+/** The resource that the create `replaces` is deleted first, so it is no obstacle. */
+export async function assessCreate(
+  replaces: PresentObservation | null,
+  target: Target,
+  reads: Reads,
+): Promise<Assessment> {
+  const { createNotes } = kindOf(target.declaration.action.resourceType);
+  const search = new Search(reads, target);
+  const old = replaces && { id: replaces.id ?? '', name: textAt(objectOf(replaces.resource), 'name') };
+  // For any other create, the search has shown that the name is free.
+  const namesakes = old === null ? [] : await search.renameBlockers(old);
+  const { blocker, exclusiveUses } = (await readClaims(target, null, reads, old?.id)) ?? {};
+  const found = (await search.createBlocker(old?.id ?? null)) ?? blocker ?? (await misfit(null, target, reads));
+  const { obstacles, warnings } = bySeverity(found === null ? [] : [found]);
+  return {
+    obstacles: [...namesakes, ...obstacles],
+    warnings: [...(createNotes?.(target.desired) ?? []), ...warnings],
+    exclusiveUses,
+  };
+}
+
+export async function assessUpdate(live: Live, target: Target, reads: Reads): Promise<Assessment> {
+  const { blocker, exclusiveUses } = (await readClaims(target, live, reads)) ?? {};
+  const namesakes = await new Search(reads, target).renameBlockers(live).catch(diagnosticsOf);
+  const found = blocker ?? (await misfit(live, target, reads));
+  const { obstacles, warnings } = bySeverity(found === null ? [] : [found]);
+  const ofStatus = readinessErrors(failureOf({ readiness: readinessOf(live) }));
+  return { obstacles: [...namesakes, ...obstacles, ...ofStatus], warnings, exclusiveUses };
+}
+
+export async function assessDelete(live: Live, target: Target, reads: Reads): Promise<Assessment> {
+  const definition = kindOf(live.kind);
+  const blockers = await deletionBlockers(live, target, reads).catch(diagnosticsOf);
+  const held = await heldWarnings(live, target, reads);
+  // Among the obstacles, so that the planner drops the writers that it deletes first.
+  const writers = await logWriterWarnings(live, target, reads);
+  const foreign = bySeverity(await foreignUsers(live, target, reads));
+  const notes = definition.deleteNotes?.(live, target.declaration.replacedBy?.desired) ?? [];
+  const lostParts = definition.lostParts?.(live) ?? [];
+  return {
+    obstacles: [...blockers, ...foreign.obstacles, ...writers],
+    warnings: [...foreign.warnings, ...held, ...notes],
+    ...(lostParts.length > 0 && { lostParts }),
+  };
+}
+
+/** Why the step's values don't fit other live resources. If those can't be read, the cloud itself still refuses. */
+async function misfit(live: Live | null, target: Target, reads: Reads): Promise<Diagnostic | null> {
+  const { obstacle } = kindOf(target.declaration.action.resourceType);
+  const listOf = (kind: KindDefinition) => listInStack(kind, reads, target);
+  return (
+    (await obstacle?.(target, live, listOf).catch(() => null)) ??
+    (await checkLiveNeighbours(target, live, listOf).catch(() => null))
+  );
+}
