@@ -50,6 +50,8 @@ export interface ProviderStatus {
   readonly errorCode: string | null;
   /** Advice on the error. */
   readonly hint?: Hint | null;
+  /** The cloud took the credential, and refused the call all the same. An error if no other call can succeed either. */
+  readonly refusal?: Diagnostic;
 }
 
 /** A declaration with the desired values that are known so far. */

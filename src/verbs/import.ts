@@ -63,7 +63,7 @@ export async function runImport(request: ImportRequest): Promise<ImportResult> {
   if (drafted.kind === 'failed') throw new DiagnosticError([drafted.why]);
   const { provider, scope, steps, leftOut } = drafted.found;
   const { warnings = [], notSearched = [] } = drafted;
-  if (steps.length === 0) throw new DiagnosticError([nothingIn(drafted.found, request, notSearched), ...warnings]);
+  if (steps.length === 0) throw new DiagnosticError([nothingIn(drafted.found, request, drafted), ...warnings]);
   const names = nameSteps(steps);
   const hasShortSteps = request.hasShortSteps === true || unmanaged !== undefined;
   const gaps = [...partialListLines(notSearched), ...warnings.map(({ detail }) => detail)];
@@ -88,10 +88,15 @@ function refuseTooLarge(scope: string, steps: readonly StepDraft[], text: string
   throw failure('YAML_LIMIT', detail, 'import one folder at a time: --from folders/ID');
 }
 
-function nothingIn({ scope, leftOut }: DraftedScope, { unmanaged }: ImportRequest, notSearched: readonly string[]) {
+function nothingIn(
+  { scope, leftOut }: DraftedScope,
+  { unmanaged }: ImportRequest,
+  { notSearched = [], warnings = [] }: Partial<Pick<ImportResult, 'notSearched' | 'warnings'>>,
+) {
+  const place = warnings.length === 0 ? scope : `What could be listed of ${scope}`;
   const reasons = leftOut.map(({ why, what }) => `${why} (${what.length})`);
   const hint = reasons.length === 0 ? null : `Left out: ${reasons.join('; ')}.`;
-  const nothing = `${scope} has nothing ${unmanaged === undefined ? '' : 'unmanaged '}that a playbook could declare.`;
+  const nothing = `${place} has nothing ${unmanaged === undefined ? '' : 'unmanaged '}that a playbook could declare.`;
   return diagnostic('NOT_FOUND', [nothing, ...partialListLines(notSearched)].join(' '), { hint, retryable: false });
 }
 

@@ -40,6 +40,9 @@ export function findAccess(request: AccessRequest): AccessReport {
   ];
   const granted = all.map(({ holder }) => holder.toLowerCase()).filter((holder) => holder.startsWith('group:'));
   const known = new Set([member.toLowerCase(), ...(searched ?? groups.values()), ...reached.map(({ group }) => group)]);
+  const diagnostics = [
+    ...new Map((live ?? []).flatMap((found) => found.diagnostics).map((one) => [one.detail, one])).values(),
+  ];
   return {
     member,
     target,
@@ -48,10 +51,12 @@ export function findAccess(request: AccessRequest): AccessReport {
     memberships: reached.filter(({ group }) => group !== undefined),
     searched: searched?.sort() ?? null,
     unsearchedGroups: [...new Set(granted)].filter((group) => !known.has(group)).sort(),
-    gaps: gapsOf({ no_log: Number(owned.size + tombstones.size === 0), grants: Number(live === null) }),
-    diagnostics: [
-      ...new Map((live ?? []).flatMap(({ diagnostics }) => diagnostics).map((one) => [one.detail, one])).values(),
-    ],
+    gaps: gapsOf({
+      no_log: Number(owned.size + tombstones.size === 0),
+      unread_policies: diagnostics.length,
+      grants: Number(live === null),
+    }),
+    diagnostics,
   };
 }
 

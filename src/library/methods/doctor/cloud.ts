@@ -1,4 +1,4 @@
-import { CODES, type Code, diagnostic } from '../../../core/diagnostics.ts';
+import { CODES, type Code, diagnostic, isError } from '../../../core/diagnostics.ts';
 import type { InventoryProvider, ProviderRequest, ProviderStatus } from '../../../providers/lifecycle-provider.ts';
 import type { Flags } from '../../flags.ts';
 import type { Call } from '../../run/call.ts';
@@ -100,6 +100,10 @@ async function identityOf(provider: string, reader: InventoryProvider): Promise<
   const who = `${provider} identity`;
   const status = await reader.checkAuthentication();
   const identity = `${authenticationSource}${scopeId === '' ? '' : `, on ${scopeId}`}`;
+  if (status.refusal !== undefined) {
+    const why = { ...status.refusal, detail: `${identity}: ${status.refusal.detail}` };
+    return isError(why) ? failed(who, why) : warned(who, why);
+  }
   if (status.authenticated === true) return ok(who, identity);
   const code = codeOf(status.errorCode, status.authenticated === false ? 'AUTHENTICATION' : 'UNAVAILABLE');
   return failed(who, diagnostic(code, `${identity}: ${identityReason(code)}`, { hint: status.hint ?? null }));

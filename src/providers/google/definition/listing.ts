@@ -17,6 +17,8 @@ export interface Listing {
 export interface Finder {
   /** The containers in which it is worth asking a service, such as `compute`. */
   containersFor(service: string): Promise<readonly { readonly name: string }[]>;
+  /** The live resources of a generic kind. If that list is incomplete, so is the kind `dependant`. */
+  findFor(dependant: string, kind: string): Promise<readonly { name: string; body: JsonObject; home: string }[]>;
   /** Null if there is nothing, or if Google refuses, which becomes a warning. Throws ReadFailed on other failures. */
   accept<T>(answer: Answer<T>, kind: string, place: string): T | null;
 }

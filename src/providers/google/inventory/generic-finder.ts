@@ -1,5 +1,5 @@
-import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { compareText } from '../../../core/graph.ts';
+import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
+import { compareText, groupBy } from '../../../core/graph.ts';
 import { type JsonObject, once, textAt } from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { type Finder, given, mapSome, type Survey } from '../definition/listing.ts';
@@ -8,7 +8,7 @@ import { listRequest } from '../generic/model/requests.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { isGone, listResources } from '../generic/read/observe.ts';
 import { HIERARCHY, idOf } from '../names.ts';
-import { type Answer, type FailedRead, isApiOff, type Reads } from '../reads/reads.ts';
+import { type Answer, type FailedRead, isApiOff, type ListAnswer, type Reads } from '../reads/reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
 import { mainName } from '../tables/name-forms.ts';
 import { idsIn, kindsOfPath, relativeName } from '../tables/names.ts';
@@ -26,7 +26,6 @@ export interface Found {
 }
 
 type Parent = Pick<Found, 'name' | 'home'> & Partial<Pick<Found, 'body'>>;
-type Items = Answer<readonly JsonObject[]>;
 
 /**
  * A few APIs also work in projects that have not enabled them. So every project is asked, unless the scope has more
@@ -35,11 +34,30 @@ type Items = Answer<readonly JsonObject[]>;
 const ASK_ALL_UP_TO = 100;
 const LOCATION = /\/(?:locations|regions|zones)\/\*$/;
 
-/** Finds the resources of generic kinds in a scope. A refused list becomes a warning. */
+const SKIPPED_APIS = 'the kinds of an API that is off in a project (--kind lists them there too)';
+/** With these statuses, an API says that it has no such list. */
+const NO_LIST: readonly (number | null)[] = [400, 404, 501];
+
+/** `place` is set if the list covers only one location of its parent. */
+interface PlacedList {
+  readonly place?: string;
+  readonly answer: ListAnswer;
+}
+
+interface Refusal {
+  readonly kind: string;
+  readonly place: string;
+  readonly why: Diagnostic;
+}
+
+/** Finds the resources of generic kinds in a scope. A refused list becomes a warning, and its kind is not searched. */
 export class GenericFinder implements Finder {
   readonly #survey: Survey;
   readonly #asksAll: boolean;
-  readonly #refusals = new Map<string, { readonly places: Set<string>; readonly why: Diagnostic }>();
+  readonly #refusals: Refusal[] = [];
+  /** The kinds of which a resource may have been missed. */
+  readonly #incomplete = new Set<string>();
+  #hasSkippedApis = false;
 
   /** `isSelected` says that the user has named the kinds. */
   constructor(survey: Survey, isSelected: boolean) {
@@ -60,48 +78,65 @@ export class GenericFinder implements Finder {
     return [...byName.values()].filter((item) => !repeatsMain(item)).sort((a, b) => compareText(a.name, b.name));
   });
 
-  /** One warning for each kind that could not be listed. */
+  get notSearched(): readonly string[] {
+    return [...[...this.#incomplete].sort(compareText), ...(this.#hasSkippedApis ? [SKIPPED_APIS] : [])];
+  }
+
+  /** One warning for each kind that could not be listed, or for all kinds that got the same refusal. */
   get warnings(): readonly Diagnostic[] {
-    return [...this.#refusals]
-      .sort(([a], [b]) => compareText(a, b))
-      .map(([kind, { places, why }]) => {
-        const [first, ...others] = places;
-        const where = others.length === 0 ? first : `${first} and ${others.length} more`;
-        return { ...why, severity: 'warning', detail: `The ${kind} of ${where} are not listed: ${why.detail}` };
-      });
+    const sorted = this.#refusals.toSorted((a, b) => compareText(a.kind, b.kind) || compareText(a.place, b.place));
+    const firstOfKind = new Map(sorted.toReversed().map(({ kind, why }) => [kind, why]));
+    return [...groupBy(sorted, ({ kind }) => firstOfKind.get(kind)?.detail).values()].flatMap((group) => {
+      const [first, ...others] = new Set(group.map(({ place }) => place));
+      const where = others.length === 0 ? first : `${first} and ${others.length} more`;
+      const what = `The ${shortList([...new Set(group.map(({ kind }) => kind))])} of ${where}`;
+      return group
+        .slice(0, 1)
+        .map(({ why }) => ({ ...why, severity: 'warning', detail: `${what} are not listed: ${why.detail}` }));
+    });
   }
 
   accept<T>(answer: Answer<T>, kind: string, place: string): T | null {
     if (answer.kind === 'ok') return answer.value;
-    const { status, why } = answer;
-    if (status === 404 || isApiOff(answer)) return null;
+    if (answer.status === 404 || isApiOff(answer)) return null;
     if (!isRefused(answer)) return given(answer, `The ${kind} of ${place}`);
-    const refusal = this.#refusals.get(kind) ?? { places: new Set(), why };
-    refusal.places.add(place);
-    this.#refusals.set(kind, refusal);
+    this.#refuse({ kind, place, why: answer.why });
     return null;
   }
 
-  async #parentsOf({ service, parentPattern, rules, list }: Collection): Promise<readonly Parent[]> {
-    if (rules.import.listedIn?.includes('customers/*')) return this.#customer();
+  async findFor(dependant: string, kind: string): Promise<readonly Found[]> {
+    const found = await this.find(kind);
+    if (this.#incomplete.has(kind)) this.#incomplete.add(dependant);
+    return found;
+  }
+
+  #refuse(refusal: Refusal): void {
+    this.#refusals.push(refusal);
+    this.#incomplete.add(refusal.kind);
+  }
+
+  async #parentsOf(collection: Collection): Promise<readonly Parent[]> {
+    const { parentPattern, rules, list } = collection;
+    if (rules.import.listedIn?.includes('customers/*')) return this.#customer(kindOf(collection));
     const own = parentPattern.replace(LOCATION, '').replace(/(^locations|\/locations)?\/global$/, '');
     const byQuery = ['project', 'projectId'].some((key) => list?.options?.[key]) ? ['projects/*'] : ['*/*'];
     const patterns = own === '' ? (rules.import.listedIn ?? byQuery) : [own];
     const parents = patterns.map(async (pattern) => {
-      const candidates = await this.#candidates(service, pattern);
+      const candidates = await this.#candidates(collection, pattern);
       return candidates.filter(({ name }) => idsIn(name, pattern) !== null);
     });
     return (await Promise.all(parents)).flat();
   }
 
-  async #candidates(service: string, pattern: string): Promise<readonly Parent[]> {
-    if (pattern === 'billingAccounts/*') return this.#billingAccounts();
+  async #candidates(inner: Collection, pattern: string): Promise<readonly Parent[]> {
+    const { service } = inner;
+    if (pattern === 'billingAccounts/*') return this.#billingAccounts(kindOf(inner));
     if (/^(\*|projects|folders|organizations)\/\*$/.test(pattern)) return this.containersFor(service);
     const kind = GENERIC_KINDS.named(`${service}.${kindsOfPath(pattern)[0]}`);
-    if (kind !== null && listable(kind.api).length > 0) return this.find(kind.type);
+    if (kind !== null && listable(kind.api).length > 0) return this.findFor(kindOf(inner), kind.type);
     // Parents that have no list of their own are all asked at once, as `-`.
     const [, outer, word] = /^(.+)\/(\w+)\/\*$/.exec(pattern) ?? [];
-    const above = outer === undefined ? [] : await this.#candidates(service, outer);
+    const above = outer === undefined ? [] : await this.#candidates(inner, outer);
     return above.map(({ name, home }) => ({ name: `${name}/${word}/-`, home }));
   }
 
@@ -109,24 +144,26 @@ export class GenericFinder implements Finder {
     const { containers, reads } = this.#survey;
     const asked = await mapSome(containers, async (name) => {
       const enabled = this.#asksAll || !name.startsWith('projects/') ? null : await enabledServices(idOf(name), reads);
-      return enabled?.kind === 'ok' && !enabled.value.has(`${service}.googleapis.com`) ? [] : [{ name, home: name }];
+      const isOff = enabled?.kind === 'ok' && !enabled.value.has(`${service}.googleapis.com`);
+      this.#hasSkippedApis ||= isOff;
+      return isOff ? [] : [{ name, home: name }];
     });
     return asked.flat();
   });
 
-  async #billingAccounts(): Promise<readonly Parent[]> {
+  async #billingAccounts(kind: string): Promise<readonly Parent[]> {
     const home = this.#survey.containers.find((name) => name.startsWith('organizations/'));
     if (home === undefined) return [];
     const request = { service: 'billing', method: 'GET', path: 'billingAccounts', query: { parent: home } } as const;
-    const accounts = this.accept(await this.#survey.reads.list(request, 'billingAccounts'), 'billing accounts', home);
+    const accounts = this.accept(await this.#survey.reads.list(request, 'billingAccounts'), kind, home);
     return (accounts ?? []).map((account) => ({ name: textAt(account, 'name'), home }));
   }
 
   /** The groups of an organisation belong to its Cloud Identity customer. */
-  async #customer(): Promise<readonly Parent[]> {
+  async #customer(kind: string): Promise<readonly Parent[]> {
     const home = this.#survey.containers.find((name) => name.startsWith('organizations/'));
     if (home === undefined) return [];
-    const organization = this.accept(await this.#survey.reads.organization(home), 'groups', home);
+    const organization = this.accept(await this.#survey.reads.organization(home), kind, home);
     const id = textAt(organization ?? {}, 'directoryCustomerId');
     return id === '' ? [] : [{ name: `customers/${id}`, home }];
   }
@@ -138,26 +175,40 @@ export class GenericFinder implements Finder {
 
   async #list(collection: Collection, { name: parent, home, body: above = {} }: Parent): Promise<readonly Found[]> {
     const list = listIn(collection, collection.rules.import.listedByFullName ? this.#fullName(parent) : parent);
-    const read = LOCATION.test(collection.parentPattern) ? inAllLocations : listResources;
     const { listOptions } = collection.rules.import;
     const asked = listOptions ? new Resource(collection, { ...list.desired, '@options': listOptions }) : list;
-    const answer = await read(asked, this.#survey.reads);
-    const items = this.accept(answer, `${collection.service}.${collection.kind}`, parent) ?? [];
+    const [kind, { reads }] = [kindOf(collection), this.#survey];
+    const lists: readonly PlacedList[] = LOCATION.test(collection.parentPattern)
+      ? await inAllLocations(asked, reads)
+      : [{ answer: await listResources(asked, reads) }];
+    const items = lists.flatMap(({ answer, place = parent }) => {
+      if (answer.kind === 'ok' && answer.unreachable?.length)
+        this.#refuse({
+          kind,
+          place,
+          why: diagnostic('UNAVAILABLE', `Google could not reach ${shortList(answer.unreachable)}.`),
+        });
+      return this.accept(answer, kind, place) ?? [];
+    });
     return items
       .filter((body) => !isGone(list, body))
       .map((body) => ({ name: list.nameOf(body), body, list, above, home }));
   }
 }
 
+function kindOf({ service, kind }: Collection): string {
+  return `${service}.${kind}`;
+}
+
 /** Unlike an outage or a damaged response, a refusal would recur, so the listing goes on without that kind. */
-function isRefused({ refusal, why, isErrorPage }: FailedRead): boolean {
+export function isRefused({ refusal, why, isErrorPage }: FailedRead): boolean {
   const status = why.code === 'THROTTLED' ? null : refusal?.status;
   return isErrorPage || [400, 403, 405, 412, 501].includes(status ?? 0) || why.code === 'ENDPOINT_NOT_ALLOWED';
 }
 
 /** A kind's collections in the newest API version that lists them without a location, else in the newest one. */
 export function listable(api: ApiKind): readonly Collection[] {
-  const own = api.collections().filter(({ service, kind }) => `${service}.${kind}` === api.name);
+  const own = api.collections().filter((collection) => kindOf(collection) === api.name);
   const all = own.filter(({ list, type }) => list !== undefined && type !== undefined);
   const version = (all.find(({ pattern }) => !pattern.includes('/locations/')) ?? all[0])?.version;
   return all.filter((collection) => collection.version === version);
@@ -174,26 +225,24 @@ function listIn(collection: Collection, parent: string): Resource {
 }
 
 /** Most APIs without aggregated lists take `-` for all locations; the rest is asked location by location. */
-async function inAllLocations(list: Resource, reads: Reads): Promise<Items> {
+async function inAllLocations(list: Resource, reads: Reads): Promise<readonly PlacedList[]> {
   const request = listRequest(list);
   const { word, pattern, rules } = list.collection;
-  const inOne = (location: string) =>
-    listResources(new Resource(list.collection, { parent: list.parent.replace(/-$/, location) }), reads);
-  if (rules.import.locations !== undefined) return joined(await mapSome(rules.import.locations, inOne));
+  const inOne = async (location: string): Promise<PlacedList> => {
+    const place = list.parent.replace(/-$/, location);
+    return { place, answer: await listResources(new Resource(list.collection, { parent: place }), reads) };
+  };
+  if (rules.import.locations !== undefined) return mapSome(rules.import.locations, inOne);
   if (rules.service.hasAggregatedLists) {
     const path = request.path.replace(/\w+\/-\//, 'aggregated/');
     const all = await reads.list({ ...request, path }, `items.*.${word}`);
     const fits = (item: JsonObject) => idsIn(relativeName(textAt(item, 'selfLink')), pattern) !== null;
-    return all.kind === 'ok' ? { ...all, value: all.value.filter(fits) } : all;
+    return [{ answer: all.kind === 'ok' ? { ...all, value: all.value.filter(fits) } : all }];
   }
-  const atOnce = await inOne('-');
-  if (atOnce.kind === 'ok' || ![400, 404, 501].includes(atOnce.status ?? 0)) return atOnce;
+  const { answer } = await inOne('-');
+  if (answer.kind === 'ok' || !NO_LIST.includes(answer.status)) return [{ answer }];
   const locations = await reads.list({ ...request, query: {}, path: request.path.replace(/\/-\/.*/, '') }, 'locations');
-  if (locations.kind === 'failed') return atOnce;
-  return joined(await mapSome(locations.value, (location) => inOne(textAt(location, 'name').replace(/.*\//, ''))));
-}
-
-function joined(lists: readonly Items[]): Items {
-  const failed = lists.find(({ kind }) => kind === 'failed');
-  return failed ?? { kind: 'ok', value: lists.flatMap((one) => (one.kind === 'ok' ? one.value : [])) };
+  if (locations.kind === 'failed')
+    return [{ answer: locations.isErrorPage || NO_LIST.includes(locations.status) ? answer : locations }];
+  return mapSome(locations.value, (location) => inOne(textAt(location, 'name').replace(/.*\//, '')));
 }

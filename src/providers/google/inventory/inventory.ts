@@ -41,6 +41,12 @@ const STAGES: readonly Stage[] = ['hierarchy', 'creation', 'billing', 'apis', 'a
 const BY_STAGE = STAGES.flatMap((stage) => RESOURCES.filter(({ order }) => order.stage === stage));
 export const LISTINGS = [...new Set(BY_STAGE.flatMap(({ listing }) => listing ?? []))];
 export const DEFAULT_KINDS = [...LISTINGS.map(({ name }) => name), ...CURATED, RESOURCE_GRANTS];
+/** An asset search finds only generic kinds, so nothing finds a written-out kind that has no listing. */
+const UNLISTED = RESOURCES.flatMap(({ listing, actions }) => (listing === undefined ? kindOfActions(actions) : []));
+
+function kindOfActions(actions: readonly { readonly name: string }[]): readonly string[] {
+  return actions.slice(0, 1).map(({ name }) => name.replace(/\.\w+$/, ''));
+}
 
 /** Lists one scope. Each call reads anew. */
 export function discoverer(scopeId: string, open: () => Reads, search: Search): Pick<InventoryProvider, Discovering> {
@@ -78,6 +84,8 @@ export function discoverer(scopeId: string, open: () => Reads, search: Search): 
       if (all.kind === 'failed') return all;
       const found = all.found.find((resource) => resource.id === id);
       if (found !== undefined) return { kind: 'complete', found };
+      const [refusal] = all.warnings ?? [];
+      if (refusal !== undefined) return { kind: 'failed', why: { ...refusal, severity: 'error' } };
       return { kind: 'failed', why: diagnostic('NOT_FOUND', `${scopeId} has no ${kind} "${id}".`) };
     },
     draftSteps: (request) =>
@@ -112,12 +120,18 @@ async function listKinds(
   const listed = await Promise.all(
     kinds.map(async (kind) => ({ kind, ...(await listKind(kind, kinds, survey, finder)) })),
   );
-  if (searchRest === null) return { listed, notSearched: [OTHER_KINDS], warnings: finder.warnings };
+  if (searchRest === null)
+    return { listed, notSearched: [...finder.notSearched, OTHER_KINDS], warnings: finder.warnings };
   const rest = await searchRest(listed);
   const warnings = [...finder.warnings, ...rest.warnings];
   return {
     listed: [...listed, ...rest.listed.filter(({ kind }) => !LISTINGS.some(({ name }) => name === kind))],
-    notSearched: rest.notSearched.filter((kind) => !kinds.includes(kind)),
+    notSearched: [
+      ...new Set([
+        ...finder.notSearched,
+        ...[...rest.notSearched, ...UNLISTED].filter((kind) => !kinds.includes(kind)),
+      ]),
+    ],
     warnings: [...new Map(warnings.map((warning) => [warning.detail, warning])).values()],
   };
 }
@@ -149,7 +163,7 @@ async function listKind(kind: string, all: readonly string[], survey: Survey, fi
   if (listing !== undefined) return listing.list(survey, finder);
   const generic = GENERIC_KINDS.named(kind);
   if (generic !== null) return listedGeneric(generic, await finder.find(kind));
-  return grantsOn(all.length === 1 ? CURATED : all, finder, survey, `google.${RESOURCE_GRANTS}.ensure`);
+  return grantsOn(all.length === 1 ? CURATED : all, finder, survey);
 }
 
 function described(scope: string, { kind, resources }: ListedKind): readonly ProviderResource[] {

@@ -1,5 +1,5 @@
 import { hintOf } from '../../../core/advice.ts';
-import { diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { append } from '../../../core/graph.ts';
 import { isJsonObject, textAt } from '../../../core/values/value.ts';
 import { KeyedMutex } from '../../kit/keyed-mutex.ts';
@@ -96,13 +96,10 @@ async function checkStatus(client: GoogleClient, identity: ProviderIdentity): Pr
   const why = answer.kind === 'refused' ? answer.failure.diagnostic : answer.diagnostic;
   if (why.code === 'AUTHENTICATION')
     return { identity, available: true, authenticated: false, errorCode: why.code, hint: hintOf(why) };
-  return {
-    identity,
-    available: answer.kind === 'refused' && answer.failure.status < 500,
-    authenticated: answer.kind === 'refused' ? true : null,
-    errorCode: why.code,
-    hint: hintOf(why),
-  };
+  const status = { identity, errorCode: why.code, hint: hintOf(why) };
+  if (answer.kind !== 'refused') return { ...status, available: false, authenticated: null };
+  const refusal: Diagnostic = { ...why, severity: answer.failure.concerns === 'resource' ? 'warning' : 'error' };
+  return { ...status, available: answer.failure.status < 500, authenticated: true, refusal };
 }
 
 /** The part of `Writing` that all steps of a run share. */

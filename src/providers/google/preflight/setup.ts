@@ -12,7 +12,7 @@ import { testPermissions } from './test-permissions.ts';
 /** The preflight's checks that need no plan, as `doctor` runs them. Each diagnostic is null if all is well. */
 export interface Setup {
   readonly quotaProject: string | null;
-  /** Reports the APIs that are disabled in the quota project. */
+  /** Reports the APIs that are disabled in the quota project, or that they can't be listed. */
   readonly disabled: Diagnostic | null;
   /** Null without a scope. */
   readonly permissions: {
@@ -36,7 +36,11 @@ export async function checkSetup(
 
 async function disabledApis(client: GoogleClient, project: string): Promise<Diagnostic | null> {
   const enabled = await enabledServices(project, new Reads(client));
-  if (enabled.kind === 'failed') return enabled.why.code === 'API_DISABLED' ? enabled.why : null;
+  if (enabled.kind === 'failed')
+    return {
+      ...enabled.why,
+      detail: `The APIs of the quota project ${project} can't be listed: ${enabled.why.detail}`,
+    };
   const off = BASE_APIS.filter((api) => !enabled.value.has(api));
   if (off.length === 0) return null;
   const detail = `Not enabled in the quota project ${project}: ${off.join(', ')}.`;

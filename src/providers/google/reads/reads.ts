@@ -1,5 +1,5 @@
 import { type Code, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
+import { isJsonObject, type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import { nameSegments, segment } from '../names.ts';
 import type { ApiCall, ApiFailure, GoogleClient } from '../transport/client.ts';
 
@@ -16,7 +16,8 @@ export type FailedRead = {
   readonly isErrorPage?: true;
 };
 export type Answer<T> = { readonly kind: 'ok'; readonly value: T } | FailedRead;
-export type ListAnswer = Answer<readonly JsonObject[]>;
+/** `unreachable` has the locations that a list of several left out, because Google could not reach them. */
+export type ListAnswer = Answer<readonly JsonObject[]> & { readonly unreachable?: readonly string[] };
 
 /**
  * The members of a response that infra relies on. A member with a pattern must be a matching string; the others may be
@@ -30,6 +31,9 @@ export const FOLDER: Shape = { name: /^folders\/\d+$/, parent: 'string', display
 const PROJECT: Shape = { ...FOLDER, name: /^projects\/\d+$/, projectId: NOT_EMPTY, labels: 'labels' };
 const ACCOUNT: Shape = { name: NOT_EMPTY, open: 'boolean', parent: 'string', masterBillingAccount: 'string' };
 export const BILLING_INFO: Shape = { projectId: 'string', billingAccountName: 'string', billingEnabled: 'boolean' };
+
+/** Each API has one of these names for the locations that are missing from a list. */
+const UNREACHABLE = ['unreachable', 'unreachables', 'unreachableLocations', 'failedLocations', 'missingZones'];
 
 interface ReadOptions {
   readonly signal?: AbortSignal | undefined;
@@ -85,11 +89,13 @@ export class Reads {
   list(request: ReadRequest, member: string, shape: Shape = {}): Promise<ListAnswer> {
     return this.cached(JSON.stringify([request, member]), async (): Promise<ListAnswer> => {
       const items: JsonObject[] = [];
+      const unreachable = new Set<string>();
       for await (const page of this.pages(request, member, shape)) {
         if (page.kind === 'failed') return page;
         items.push(...page.value);
+        for (const location of page.unreachable ?? []) unreachable.add(location);
       }
-      return { kind: 'ok', value: items };
+      return { kind: 'ok', value: items, ...(unreachable.size > 0 && { unreachable: [...unreachable] }) };
     });
   }
 
@@ -105,7 +111,8 @@ export class Reads {
       const items = itemsAt(answer.value, member);
       if (!Array.isArray(items) || !items.every((item) => hasShape(item, shape)))
         return yield malformed('has malformed entries');
-      yield { kind: 'ok', value: items };
+      const unreachable = UNREACHABLE.flatMap((key) => listOf(answer.value[key]).map(String));
+      yield { kind: 'ok', value: items, ...(unreachable.length > 0 && { unreachable }) };
       pageToken = textAt(answer.value, 'nextPageToken');
       if (pageToken === '') return;
     }

@@ -5,7 +5,7 @@ import { CURATED, GENERIC_KINDS } from '../actions.ts';
 import type { Asset } from '../definition/audit-names.ts';
 import { given, type Survey } from '../definition/listing.ts';
 import { Resource } from '../generic/model/resource.ts';
-import { type Found, GenericFinder } from '../inventory/generic-finder.ts';
+import { type Found, GenericFinder, isRefused } from '../inventory/generic-finder.ts';
 import { assetPages, SEARCH_NEEDS } from '../services/cloudasset/cloudasset.ts';
 import { idsIn, kindsOfPath } from '../tables/names.ts';
 import { tableOf, versionsOf } from '../tables/tables.ts';
@@ -21,7 +21,6 @@ export interface ScopeAssets {
   readonly warnings: readonly Diagnostic[];
 }
 
-const REFUSED = [400, 403, 404, 405, 501];
 const NOTHING: JsonObject = {};
 
 /** The scope's assets by one search, or else by lists. Throws ReadFailed. */
@@ -29,7 +28,7 @@ export async function assetsOf(scope: string, survey: Survey): Promise<ScopeAsse
   const withId = projectIds(survey);
   const found: Asset[] = [];
   for await (const page of assetPages(scope, survey.reads)) {
-    if (page.kind === 'failed' && (REFUSED.includes(page.status ?? 0) || page.why.code === 'ENDPOINT_NOT_ALLOWED'))
+    if (page.kind === 'failed' && (page.status === 404 || isRefused(page)))
       return listedAssets(scope, survey, page.why);
     found.push(...given(page, `The assets of ${scope}`).map((result) => assetOf(result, scope, withId)));
   }
@@ -80,10 +79,7 @@ async function listedAssets(scope: string, survey: Survey, why: Diagnostic): Pro
   const detail = `Cloud Asset Inventory can't search ${scope}, so only the kinds that infra knows in depth are listed: ${why.detail}`;
   return {
     assets: [...containers, ...listed],
-    notSearched: [
-      'the kinds that infra does not know in depth',
-      ...(finder.warnings.length > 0 ? ['the lists that Google refused'] : []),
-    ],
+    notSearched: ['the kinds that infra does not know in depth', ...finder.notSearched],
     warnings: [diagnostic('PARTIAL_SEARCH', detail, { hint: `The search needs ${SEARCH_NEEDS}.` }), ...finder.warnings],
   };
 }

@@ -1,3 +1,4 @@
+import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { type Inventory, type ProviderResource, partialListLines } from '../../../core/documents/inventory.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { count, escapeText } from '../../text.ts';
@@ -7,7 +8,7 @@ import { type Entry, entry, type Section, type View, view } from '../view.ts';
 const ORDINARY = new Set(['ACTIVE', 'ENABLED', 'READY', 'RUNNING', 'IN_USE', 'UNKNOWN']);
 
 /** One table per kind, then the counts. */
-export function inventoryView(inventory: Inventory): View {
+export function inventoryView(inventory: Inventory & { readonly diagnostics?: readonly Diagnostic[] }): View {
   const sections: Section[] = [];
   const counts: string[] = [];
   for (const [kind, resources] of groupBy(inventory.resources, (resource) => resource.kind)) {
@@ -16,10 +17,11 @@ export function inventoryView(inventory: Inventory): View {
     // An API's name for a kind, such as storage.buckets, is a plural already.
     counts.push(count(resources.length, noun, kind.includes('.') ? noun : `${noun}s`));
   }
-  const { scope, notSearched = [] } = inventory;
+  const { scope, notSearched = [], diagnostics = [] } = inventory;
+  const place = `${diagnostics.length === 0 ? '' : 'what could be listed of '}${escapeText(scope)}`;
   return view({
     sections,
-    summary: `${counts.join(', ') || 'Nothing'} in ${escapeText(scope)}.`,
+    summary: `${counts.join(', ') || 'Nothing'} in ${place}.`,
     closing: partialListLines(notSearched).map(escapeText),
   });
 }

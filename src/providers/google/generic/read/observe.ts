@@ -6,7 +6,7 @@ import { type JsonObject, lazily, listOf, objectOf, textAt } from '../../../../c
 import { about } from '../../../kit/linking.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import { ABSENT, awaitsApi, invisible, isInsidePending, placeUnknown, unreadable } from '../../reads/observing.ts';
-import { type Answer, mapAnswer, type Reads } from '../../reads/reads.ts';
+import { type Answer, type ListAnswer, mapAnswer, type Reads } from '../../reads/reads.ts';
 import { isMadeBy } from '../deletion/creation-marks.ts';
 import { compareLive, hasDeclaredKey, type MergeHistory, mergeBehind } from '../merge/comparison.ts';
 import { spellingsOfUnanswered } from '../merge/spelling-learner.ts';
@@ -210,7 +210,8 @@ export async function observeLive(resource: Resource, live: Live, target: Target
   // The warnings are about the fields, which a delete does not care for.
   if (target.purpose === 'delete') return { ...seen, warnings: [] };
   const warnings = [...seen.warnings, ...unfinishedCreate(resource, live, target.stackUrns)];
-  return noteRestart(resource, { ...seen, warnings }, target.wasRestarting === true);
+  const members = resource.rules.compare.hasUnreadMembers?.(live.body) === true && { omitted: [UNREAD_MEMBERS] };
+  return noteRestart(resource, { ...seen, ...members, warnings }, target.wasRestarting === true);
 }
 
 async function compareWithLog(resource: Resource, live: Live, target: Target, reads: Reads) {

@@ -1,5 +1,14 @@
 import type { ChangeContext, Observation } from '../../../../core/steps/resource.ts';
-import { display, displayObject, jsonEquals, listAt, textAt, type ValueObject } from '../../../../core/values/value.ts';
+import {
+  display,
+  displayObject,
+  jsonEquals,
+  listAt,
+  listOf,
+  objectOf,
+  textAt,
+  type ValueObject,
+} from '../../../../core/values/value.ts';
 import { changeOfFields } from '../../../kit/change.ts';
 import { type FormatProblem, type LinkProblem, listField, problem, textField } from '../../../kit/inputs.ts';
 import { about } from '../../../kit/linking.ts';
@@ -7,6 +16,7 @@ import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-pro
 import { apiAction, linkName } from '../../definition/api-action.ts';
 import { type ResourceDefinition, resultShape, type Writing } from '../../definition/define-resource.ts';
 import { projectField, serviceNameFormat } from '../../definition/inputs.ts';
+import { type Finder, type Listed, mapSome, type Survey } from '../../definition/listing.ts';
 import { numberedName } from '../../generic/read/lookups.ts';
 import { projectUrn, segment } from '../../names.ts';
 import { ABSENT, afterFailedRead, found, isInsidePending, placeUnknown } from '../../reads/observing.ts';
@@ -94,6 +104,7 @@ export const kind: ResourceDefinition = {
   places: (desired) => ({ network: networkOf(desired) }),
   fromForeign: (urn, desired) => (urn.startsWith(URN) && NETWORK.test(networkOf(desired)) ? { urn, desired } : null),
   containers: (_urn, desired) => [networkOf(desired), projectUrn(projectIn(desired))],
+  listing: { name: TYPE, list },
   observe,
   requests: (context) => [request(context, String(display(context.desired['network'] ?? null)))],
   // Google changes one peering of a network at a time.
@@ -164,6 +175,28 @@ export async function listConnections(network: string, service: string, reads: R
       ? await reads.list({ ...request, query: { network: numbered.value } }, 'connections')
       : numbered;
   return listed.kind === 'failed' && (await isNetworkGone(network, reads)) ? { kind: 'ok', value: [] } : listed;
+}
+
+/** A connection shows as a peering of its network, so no other network is asked. */
+async function list({ reads }: Survey, finder: Finder): Promise<Listed> {
+  const networks = (await finder.findFor(TYPE, 'compute.networks')).filter(({ body }) =>
+    listOf(body['peerings']).some((peering) => objectOf(peering)['name'] === API.replaceAll('.', '-')),
+  );
+  const byNetwork = await mapSome(networks, async ({ name: network, home }) => {
+    const listed = await listConnections(network, API, reads);
+    // The peering proves that there is a connection, even if the API is off now.
+    const live = finder.accept(listed.kind === 'ok' ? listed : { ...listed, status: null }, TYPE, network) ?? [];
+    const title = network.replace(/.*\//, '');
+    return live.map((connection) => ({
+      key: nameOf({ network, service: API }),
+      names: [`connection ${title}`, `connection ${projectOf(network)} ${title}`],
+      home,
+      action: `google.${TYPE}.ensure`,
+      input: { network, [RANGES]: rangesOf(connection) },
+    }));
+  });
+  const steps = byNetwork.flat();
+  return { steps, resources: steps.map(({ key }) => ({ id: key, name: API })) };
 }
 
 async function observe(target: Target, reads: Reads): Promise<Observation> {
