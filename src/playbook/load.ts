@@ -28,6 +28,7 @@ import { decideFlow } from './steps/flow.ts';
 import { type PlaybookContext, type SharedSteps, StepIndex, WorkflowEntry } from './steps/instances.ts';
 import { Order } from './steps/order.ts';
 import { withUnreadNeeds } from './steps/unread-needs.ts';
+import { warnOfUnusedKeys } from './steps/unused-keys.ts';
 import { addGuards, readGuard } from './syntax/guard.ts';
 import { mergeDefaults } from './syntax/keys.ts';
 import { readPlaybook } from './syntax/workflow.ts';
@@ -277,6 +278,7 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
   }
   const checked = built.map((step) => tokens.check(withStackGuard(step, open), findings));
   context.variables.hideTokens = (value) => tokens.hideIn(value);
+  warnOfUnusedKeys(written.steps, context.defaults, findings);
   for (const warning of context.variables.attributes.takeWarnings()) findings.push(warning);
   const found = findings.list().map((item) => tokens.scrub(item));
   const undecided = () => entriesOf(context).filter((entry) => entry.isUndecided || builder.broken.has(entry.name));

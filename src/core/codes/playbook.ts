@@ -148,6 +148,10 @@ export const PLAYBOOK = {
     "The caller's setting overrules a module's",
     "A module may make `dry_run`, `reconcile` and `protect` stricter than the playbook that uses the module, but not looser. For example, a module's `protect: false` has no effect if that playbook says `protect: true`.",
   ),
+  UNUSED_KEY: warn(
+    "No template reads a key of a loop's entry",
+    'An entry that is written out under `loop.in` has a key that the step never reads, so the key changes nothing. The `key`, `id` or `name` that names the entry is exempt.',
+  ),
   UNUSED_VARIABLE: warn(
     'The playbook never mentions a given key',
     '`--set` or `--workload` gives a variable that the playbook never reads, so its name may be misspelt. If the playbook declares `inputs`, such a variable is an error.',

@@ -58,6 +58,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   KEY_IGNORED: 'Remove the key, unless NoETL runs the playbook too.',
   CREDENTIAL_NAME_UNUSED: 'Add the credential to your config.yaml, or remove its name from `auth`.',
   MODULE_OVERRULED: 'If you want the module\'s looser setting, write that setting on the step that has `use`, or in the `defaults` of your playbook.',
+  UNUSED_KEY: 'Read the key in the step, as in `{{ iter.each.value.KEY | default(omit) }}`, or remove it.',
   UNUSED_VARIABLE: 'Correct the variable\'s name, or remove the variable from `--set` or the workload file.',
   INLINE_TOKEN: 'Revoke the token. Put a new token into an environment variable, and name that variable in `token_env`.',
   ID_AS_LINK: 'Refer to `resource.selfLink` instead of `resource.id`.',

@@ -24,7 +24,7 @@ export const MAX_STEPS = 250_000;
 export const SPLIT_HINT = advice`split the playbook; ${finished('infra import --from folders/ID')} writes one folder at a time`;
 
 const MAX_KEY = 300;
-const KEY_FIELDS = ['key', 'id', 'name'];
+export const KEY_FIELDS = ['key', 'id', 'name'];
 const INDEX = 'iter.index';
 const USES_INDEX = /\biter\W+index\b/;
 

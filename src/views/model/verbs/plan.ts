@@ -258,6 +258,7 @@ const LEFT_ALONE: Readonly<Partial<Record<Code, readonly [string, string]>>> = {
   ROLE_REMAINS: ['role that is held under another condition', 'roles that are held under another condition'],
   BILLING_DISABLED: ['project whose billing is disabled', 'projects whose billing is disabled'],
   BILLING_CLOSED: ['link to a closed billing account', 'links to a closed billing account'],
+  UNUSED_KEY: ["key of a loop's entry that nothing reads", "keys of loops' entries that nothing reads"],
   KEY_STAYS: ['old key', 'old keys'],
   COVERS_NOTHING: ['authoritative step that covers nothing', 'authoritative steps that cover nothing'],
 };
