@@ -439,7 +439,7 @@ export interface DriftOptions extends CallOptions {
   readonly step?: string | readonly string[] | undefined;
   /** `--exclude <address>`: not this URN, address or step (repeatable) */
   readonly exclude?: string | readonly string[] | undefined;
-  /** `--strict`: also count harmless changes of undeclared fields as drift */
+  /** `--strict`: also count harmless changes of undeclared fields, and stacks that infra.yaml lacks */
   readonly strict?: boolean | undefined;
   /** `--who`: say who changed each finding, from Google's audit logs or Yandex's operations */
   readonly who?: boolean | undefined;
@@ -743,7 +743,7 @@ export interface Plan {
     outcome?: 'done' | 'kept';
   }>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
     count: number;
     text: string;
   }>;
@@ -927,7 +927,7 @@ export interface ApplyReport {
     outcome?: 'done' | 'kept';
   }>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1152,7 +1152,7 @@ export interface DriftReport {
     no_baseline: number;
   };
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1201,7 +1201,7 @@ export interface OrphansReport {
   command: 'orphans';
   diagnostics: Array<Diagnostic>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1271,7 +1271,7 @@ export interface WhyReport {
   searched?: Array<string> | null;
   unsearched_groups?: Array<string>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1332,7 +1332,7 @@ export type InfraEvent = {
     playbook: string | null;
   }>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1490,7 +1490,7 @@ export type InfraEvent = {
     reason: string;
   }>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
     count: number;
     text: string;
   }>;
@@ -2435,6 +2435,8 @@ type Call =
   | GoogleComputeImagesListCall
   | GoogleComputeInstanceGroupManagersEnsureCall
   | GoogleComputeInstanceGroupManagersListCall
+  | GoogleComputeInstanceGroupsEnsureCall
+  | GoogleComputeInstanceGroupsListCall
   | GoogleComputeInstanceTemplatesEnsureCall
   | GoogleComputeInstanceTemplatesListCall
   | GoogleComputeInstancesEnsureCall
@@ -2705,7 +2707,7 @@ type Call =
   | GenericCall<'cloudscheduler', WithVerb<'cmekConfig'>>
   | GenericCall<'cloudtasks', WithVerb<'cmekConfig' | 'queues.tasks'>>
   | GenericCall<'composer', WithVerb<'environments.userWorkloadsConfigMaps' | 'environments.userWorkloadsSecrets'>>
-  | GenericCall<'compute', WithVerb<'projects' | 'crossSiteNetworks' | 'crossSiteNetworks.wireGroups' | 'externalVpnGateways' | 'globalFrontendSettings' | 'httpHealthChecks' | 'httpsHealthChecks' | 'images.family' | 'interconnectAttachmentGroups' | 'interconnectGroups' | 'interconnectLocations' | 'interconnectRemoteLocations' | 'licenseCodes' | 'licenses' | 'machineImages' | 'managedRulesets' | 'networkProfiles' | 'previewFeatures' | 'publicAdvertisedPrefixes' | 'publicDelegatedPrefixes' | 'reliabilityRisks' | 'rolloutPlans' | 'rollouts' | 'snapshotSettings' | 'snapshots' | 'sslPolicies' | 'targetGrpcProxies' | 'vmExtensionPolicies' | 'regions' | 'commitments' | 'compositeHealthChecks' | 'diskTypes' | 'healthAggregationPolicies' | 'healthCheckServices' | 'healthSources' | 'imageViews' | 'instanceGroupManagers.resizeRequests' | 'instanceGroups' | 'instantSnapshotGroups' | 'instantSnapshots' | 'interconnectAttachments' | 'networkAttachments' | 'networkEdgeSecurityServices' | 'nodeTemplates' | 'notificationEndpoints' | 'packetMirrorings' | 'resourcePolicies' | 'targetPools' | 'targetVpnGateways' | 'vpnGateways' | 'zones' | 'hosts' | 'acceleratorTypes' | 'imageFamilyViews' | 'instanceSettings' | 'machineTypes' | 'nodeGroups' | 'nodeTypes' | 'reservations.reservationBlocks' | 'reservations.reservationBlocks.reservationSubBlocks' | 'reservations.reservationBlocks.reservationSubBlocks.reservationSlots' | 'storagePoolTypes' | 'storagePools' | 'targetInstances' | 'snapshotRecycleBinPolicy' | 'recoverableSnapshots' | 'snapshotGroups' | 'dhcpOptionsConfigs' | 'diskSettings' | 'multiMigs' | 'multiMigs.multiMigMembers' | 'networkPolicies' | 'instances.vmExtensionStates'>>
+  | GenericCall<'compute', WithVerb<'projects' | 'crossSiteNetworks' | 'crossSiteNetworks.wireGroups' | 'externalVpnGateways' | 'globalFrontendSettings' | 'httpHealthChecks' | 'httpsHealthChecks' | 'images.family' | 'interconnectAttachmentGroups' | 'interconnectGroups' | 'interconnectLocations' | 'interconnectRemoteLocations' | 'licenseCodes' | 'licenses' | 'machineImages' | 'managedRulesets' | 'networkProfiles' | 'previewFeatures' | 'publicAdvertisedPrefixes' | 'publicDelegatedPrefixes' | 'reliabilityRisks' | 'rolloutPlans' | 'rollouts' | 'snapshotSettings' | 'snapshots' | 'sslPolicies' | 'targetGrpcProxies' | 'vmExtensionPolicies' | 'regions' | 'commitments' | 'compositeHealthChecks' | 'diskTypes' | 'healthAggregationPolicies' | 'healthCheckServices' | 'healthSources' | 'imageViews' | 'instanceGroupManagers.resizeRequests' | 'instantSnapshotGroups' | 'instantSnapshots' | 'interconnectAttachments' | 'networkAttachments' | 'networkEdgeSecurityServices' | 'nodeTemplates' | 'notificationEndpoints' | 'packetMirrorings' | 'resourcePolicies' | 'targetPools' | 'targetVpnGateways' | 'vpnGateways' | 'zones' | 'hosts' | 'acceleratorTypes' | 'imageFamilyViews' | 'instanceSettings' | 'machineTypes' | 'nodeGroups' | 'nodeTypes' | 'reservations.reservationBlocks' | 'reservations.reservationBlocks.reservationSubBlocks' | 'reservations.reservationBlocks.reservationSubBlocks.reservationSlots' | 'storagePoolTypes' | 'storagePools' | 'targetInstances' | 'snapshotRecycleBinPolicy' | 'recoverableSnapshots' | 'snapshotGroups' | 'dhcpOptionsConfigs' | 'diskSettings' | 'multiMigs' | 'multiMigs.multiMigMembers' | 'networkPolicies' | 'instances.vmExtensionStates'>>
   | GenericCall<'containeranalysis', WithVerb<'notes'>>
   | GenericCall<'datastream', WithVerb<'connectionProfiles' | 'privateConnections' | 'privateConnections.routes' | 'streams.objects'>>
   | GenericCall<'dns', WithVerb<'managedZones.dnsKeys' | 'policies' | 'responsePolicies' | 'projects' | 'outboundEndpoints'>>
@@ -3489,6 +3491,18 @@ interface GoogleComputeInstanceGroupManagersEnsureCall {
 interface GoogleComputeInstanceGroupManagersListCall {
   action: 'google.compute.instanceGroupManagers.list' | 'instanceGroupManagers.list';
   input?: GoogleComputeInstanceGroupManagersListInput | Open;
+  service?: Service<'compute'>;
+}
+
+interface GoogleComputeInstanceGroupsEnsureCall {
+  action: 'google.compute.instanceGroups.ensure' | 'google.compute.instanceGroups.delete' | 'google.compute.instanceGroups.describe' | 'instanceGroups.ensure' | 'instanceGroups.delete' | 'instanceGroups.describe';
+  input?: GoogleComputeInstanceGroups | Open;
+  service?: Service<'compute'>;
+}
+
+interface GoogleComputeInstanceGroupsListCall {
+  action: 'google.compute.instanceGroups.list' | 'instanceGroups.list';
+  input?: GoogleComputeInstanceGroupsListInput | Open;
   service?: Service<'compute'>;
 }
 
@@ -6856,6 +6870,18 @@ interface GoogleComputeInstanceGroupManagers {
 }
 
 interface GoogleComputeInstanceGroupManagersListInput {
+  parent?: Scalar;
+}
+
+interface GoogleComputeInstanceGroups {
+  name?: Scalar;
+  parent?: Scalar;
+  description?: Scalar;
+  namedPorts?: List<ComputeV1NamedPort>;
+  network?: unknown;
+}
+
+interface GoogleComputeInstanceGroupsListInput {
   parent?: Scalar;
 }
 

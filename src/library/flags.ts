@@ -131,7 +131,7 @@ const COMMON_FLAGS = {
   record: single('--record <file>', 'also write the reads of the cloud and the log to a file, without secrets'),
   replay: single('--replay <file>', 'plan from such a file: offline, and without a digest'),
   grants: toggle('--grants', 'also list IAM grants on managed resources that the log does not record'),
-  strict: toggle('--strict', 'also count harmless changes of undeclared fields as drift'),
+  strict: toggle('--strict', 'also count harmless changes of undeclared fields, and stacks that infra.yaml lacks'),
   who: toggle('--who', "say who changed each finding, from Google's audit logs or Yandex's operations"),
   unmanaged: toggle('--unmanaged', 'also list the live resources that no stack owns'),
   planDestroy: single('--plan-destroy <file>', 'write a playbook that would delete the orphans, to be reviewed'),

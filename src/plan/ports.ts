@@ -72,6 +72,8 @@ export interface EnginePorts {
   readonly policies?: Policies | undefined;
   /** `exclusive` of infra.yaml: no step writes or claims another stack's resource without `--take-over`. */
   readonly isExclusive?: boolean;
+  /** Whether infra.yaml marks a stack as ephemeral. */
+  readonly isEphemeral?: (stack: string) => boolean;
   /** The stacks of the environments that `after` puts before this stack's. One environment's stacks share the array. */
   readonly earlierStacks?: (stack: string) => readonly string[];
   /** `ignore` of infra.yaml. A plan neither reverts such a field nor warns of it. */

@@ -2,6 +2,7 @@ import { FORMAT_VERSION, VERDICTS } from '../core/documents/enums.ts';
 import { gapsOf } from '../core/documents/gaps.ts';
 import { countEach } from '../core/documents/plan.ts';
 import type { DriftReport } from '../core/documents/reports.ts';
+import { groupBy } from '../core/graph.ts';
 import { contestedWarning } from '../ownership/claims.ts';
 import { readSessions } from '../ownership/readers.ts';
 import { unansweredClaims, withUnanswered } from '../plan/deletion/unanswered-claims.ts';
@@ -9,15 +10,21 @@ import { findUndeclared } from '../plan/deletion/undeclared.ts';
 import { checkSubject } from './drift/check.ts';
 import { countOmissions } from './drift/omissions.ts';
 import type { DriftRequest } from './drift/request.ts';
+import { checkResults, mayHaveOldAddress } from './drift/results.ts';
 import { findSubjects, isOfStack } from './drift/subjects.ts';
 import { logGaps, stackNotice } from './watching/owned.ts';
 
 /** `infra drift`: compares the owned resources in the log with the live ones. It writes nothing. */
 export async function findDrift(request: DriftRequest, sessions = readSessions()): Promise<DriftReport> {
   const { state, stack, options } = request;
-  const { selected, total, ownership, playbooks, located } = await findSubjects(request, sessions);
+  const subjects = await findSubjects(request, sessions);
+  const { selected, total, ownership, playbooks, located } = subjects;
+  const results = await checkResults(request, subjects, sessions);
+  const stale = groupBy(results.stale, ({ urn }) => urn);
   const peers = selected.flatMap(({ declaration }) => declaration ?? []);
-  const checks = await Promise.all(selected.map((subject) => checkSubject(request, subject, { ownership, peers })));
+  const checks = await Promise.all(
+    selected.map((subject) => checkSubject(request, subject, { ownership, peers, stale })),
+  );
   const resolved = new Map([...located, ...checks.flatMap((check) => (check.resolved ? [check.resolved] : []))]);
   const undeclared = await findUndeclared(request, ownership, { playbooks, resolved, options });
   const unanswered = await unansweredClaims(request, ownership, { playbooks, resolved, options });
@@ -25,6 +32,11 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
   const resources = checks.flatMap(({ entry }) => entry ?? []);
   const verdicts = resources.map(({ ignored, drift }) => (ignored === null ? drift : 'ignored'));
   const secrets = checks.reduce((sum, check) => sum + check.uncomparedSecrets, 0);
+  const live = new Map(checks.map(({ entry, resource }) => [entry?.urn, resource]));
+  const doubtful = selected.filter(
+    ({ owned, declaredBy }) => owned && !declaredBy && mayHaveOldAddress(owned, (urn) => live.get(urn) ?? null),
+  );
+  const unread_results = results.unread + doubtful.length;
   const { gaps, leftOut } = countOmissions(
     checks.flatMap(({ omissions }) => omissions),
     request.now,
@@ -41,7 +53,11 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
       ...countEach([...VERDICTS, 'ignored'], verdicts),
       no_baseline: checks.filter(({ lacksBaseline }) => lacksBaseline).length,
     },
-    gaps: [...gapsOf({ unselected_resources: total - selected.length, secrets }), ...gaps, ...logGaps(state)],
+    gaps: [
+      ...gapsOf({ unselected_resources: total - selected.length, secrets, unread_results }),
+      ...gaps,
+      ...logGaps(state),
+    ],
     leftOut,
     diagnostics: [
       ...state.diagnostics,

@@ -23,6 +23,7 @@ import { refreshesLog } from '../plan/stack-rows.ts';
 import type { StepRun } from '../plan/step-run.ts';
 import { intendAdopt } from './adopt.ts';
 import { intendDestroy } from './destroy.ts';
+import { unlistedStacks } from './watching/owned.ts';
 
 /** `infra plan`, and `adopt` and `destroy` without `--confirm`. Writes nothing. Throws DiagnosticError. */
 export async function planPlaybook(ports: EnginePorts, request: PlanRequest): Promise<PlanResult> {
@@ -124,17 +125,20 @@ export function emitSummary(ports: EnginePorts, plan: Plan): void {
   ports.emit({ type: 'plan_summary', summary, digest, undeclared, output_changes, deferred, gaps });
 }
 
-function gapsOfPlan({ prepared, logGap }: Planning, { steps, excluded }: PlanRun): readonly Gap[] {
+function gapsOfPlan({ prepared, logGap, ownership, ports }: Planning, { steps, excluded }: PlanRun): readonly Gap[] {
   const runs = [...steps.values()];
   const secretsOf = ({ kind, change, desired, live }: StepRun) =>
     kind === 'ensure' && change === 'none' && live !== null ? uncomparedPlaces(displayObject(desired), live) : [];
   const isUnread = ({ change, observation }: StepRun) => change === 'unknown' || observation?.kind === 'unreadable';
-  return gapsOf({
+  const { all, stacks = [] } = prepared.options;
+  const unlisted = all ? unlistedStacks(ownership.model, stacks, ports.isEphemeral) : [];
+  const counted = gapsOf({
     unselected_steps: prepared.skipped.filter(({ why }) => why.reason === 'unselected').length + excluded.length,
     secrets: isConverging(prepared) ? runs.flatMap(secretsOf).length : 0,
     unread: runs.filter(isUnread).length + uncheckedIn(prepared.playbook),
     unread_log: Number(logGap !== null),
   });
+  return [...unlisted, ...counted];
 }
 
 async function intendAnyDestroy(base: Planning): Promise<Planning> {

@@ -1,4 +1,3 @@
-import { hasDrift } from '../../core/documents/reports.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../../library/exit-codes.ts';
 import { METHOD_FLAGS } from '../../library/flags.ts';
 import type { ResultOf } from '../../library/methods.ts';
@@ -22,11 +21,14 @@ export const command: CommandSpec = {
   run: calling('drift', asPlaybooks, show),
 };
 
-async function show({ report, owned, next }: ResultOf<'drift'>, { output, host }: MethodRun): Promise<ExitCode> {
+async function show(
+  { report, owned, next, hasFindings }: ResultOf<'drift'>,
+  { output, host }: MethodRun,
+): Promise<ExitCode> {
   await output.result(report, {
     view: (detail) =>
       withOwned(withWaysOut(driftView(report, detail, host.now()), next), owned.model, owned.dependencies),
     json: () => driftDocument(report),
   });
-  return strongest([exitOfDiagnostics(report.diagnostics), hasDrift(report) ? EXIT.pending : EXIT.done]);
+  return strongest([exitOfDiagnostics(report.diagnostics), hasFindings ? EXIT.pending : EXIT.done]);
 }

@@ -6,10 +6,13 @@ import type { Json } from '../values/value.ts';
 export const GAP_REASONS = [
   'unselected_steps',
   'unselected_resources',
+  'unlisted_stacks',
   'secrets',
   'no_baseline',
   'unread',
   'unread_metadata',
+  'unread_results',
+  'unread_members',
   'unread_policies',
   'unsearched_grants',
   'unread_assets',
@@ -30,7 +33,7 @@ export type GapReason = (typeof GAP_REASONS)[number];
 
 /**
  * Something that a run did not check, and lists under "Not checked". A gap changes neither the digest nor the exit
- * code.
+ * code, except that `drift --strict` counts an unlisted stack.
  */
 export interface Gap {
   readonly reason: GapReason;
@@ -42,6 +45,11 @@ export interface Gap {
 /** Turns counts by reason into gaps, and leaves out the reasons whose count is zero. */
 export function gapsOf(counts: Readonly<Partial<Record<GapReason, number>>>): readonly Gap[] {
   return GAP_REASONS.flatMap((reason) => (counts[reason] ? [{ reason, count: counts[reason] }] : []));
+}
+
+/** A gap with the names of what it counts. None without names. */
+export function namedGap(reason: GapReason, names: readonly string[]): readonly Gap[] {
+  return names.length === 0 ? [] : [{ reason, count: names.length, names }];
 }
 
 /**

@@ -7,7 +7,7 @@ import { forbids } from '../policies/findings.ts';
 import type { LiveMembership } from '../steps/authority.ts';
 import type { WriteChange } from '../steps/resource.ts';
 import type { ExactJson, JsonObject } from '../values/value.ts';
-import { type Gap, gapsOf } from './gaps.ts';
+import { type Gap, gapsOf, namedGap } from './gaps.ts';
 import type { LeftOut } from './inventory.ts';
 import type { PlanStep, Verdict } from './plan.ts';
 import type { Printed, SEARCHED } from './schemas/parts.ts';
@@ -26,7 +26,14 @@ export interface DriftEntry extends Omit<Printed<typeof drifted>, 'unmanaged_fie
   readonly dangers?: readonly DescribedDanger[];
   /** The file position of the step that declares the resource, if a playbook was given. Not part of the JSON. */
   readonly source?: SourcePosition | undefined;
+  /** Whether a step of the run's playbook enforces the resource. Unset without a playbook. Not part of the JSON. */
+  readonly isEnforced?: boolean | undefined;
+  /** A field or an output was written with another step's result, which has changed since. Not part of the JSON. */
+  readonly hasStaleResult?: boolean;
 }
+
+/** The numbers of findings that the command which undoes a report's changes leaves as they are. */
+export type NotUndone = Readonly<Record<'grants' | 'unenforced' | 'others' | 'violations', number>>;
 
 export type DriftSummary = Readonly<Record<Verdict | 'ignored' | 'no_baseline', number>>;
 
@@ -42,6 +49,8 @@ export interface DriftReport
    * The live grants that no stack owns. Present only under `--grants`, or if the playbook has an authoritative step.
    */
   readonly grants?: readonly UncoveredGrant[] | undefined;
+  /** The URNs of the `grants` that an authoritative step removes. Not part of the JSON. */
+  readonly unallowed?: readonly string[];
   /** As in a plan. Not part of the JSON. */
   readonly place_names?: Readonly<Record<string, string>>;
 }
@@ -125,10 +134,8 @@ export function driftGaps({ gaps = [], summary, diagnostics }: DriftReport): rea
 }
 
 export function orphansGaps({ gaps = [], unmanaged, diagnostics }: OrphansReport): readonly Gap[] {
-  const names = unmanaged?.notSearched ?? [];
   const unread_assets = Number(diagnostics.some(({ code }) => code === 'PARTIAL_SEARCH'));
-  const unsearched = gapsOf({ not_searched: names.length }).map((gap) => ({ ...gap, names }));
-  return [...gaps, ...gapsOf({ unread_assets }), ...unsearched];
+  return [...gaps, ...gapsOf({ unread_assets }), ...namedGap('not_searched', unmanaged?.notSearched ?? [])];
 }
 
 export type OwnedEntry = Printed<typeof owned>;

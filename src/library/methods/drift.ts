@@ -1,6 +1,6 @@
 import type { Advice } from '../../core/advice.ts';
 import { diagnosticsOf } from '../../core/diagnostics.ts';
-import { type DriftEntry, type DriftReport, driftGaps } from '../../core/documents/reports.ts';
+import { type DriftEntry, type DriftReport, driftGaps, hasDrift } from '../../core/documents/reports.ts';
 import { stackName } from '../../core/log/fold.ts';
 import { overtakenClaims } from '../../ownership/claims.ts';
 import { placeNames } from '../../ownership/place-names.ts';
@@ -13,8 +13,9 @@ import { withGrantViolations } from '../../verbs/drift/violations.ts';
 import { findDrift } from '../../verbs/drift.ts';
 import { withDriftAuthors } from '../../verbs/watching/authors.ts';
 import { joinDrift } from '../../verbs/watching/join-reports.ts';
-import { refuseUnknown } from '../../verbs/watching/owned.ts';
+import { refuseUnknown, unlistedStacks } from '../../verbs/watching/owned.ts';
 import { withGrants, withoutGrants } from '../../verbs/watching/unmanaged.ts';
+import type { WaysOut } from '../../views/model/verbs/drift.ts';
 import { hasSeveralStacks } from '../flags.ts';
 import { completeCommands, completeHints } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
@@ -34,8 +35,10 @@ import { type LoadedPlaybook, openWorkspace } from '../workspace/workspace.ts';
 interface DriftResult {
   readonly report: DriftReport;
   readonly owned: OwnedResources;
+  /** There is drift, or `--strict` has met a stack that infra.yaml does not list. */
+  readonly hasFindings: boolean;
   /** The commands that undo and accept the changes, if there are any. */
-  readonly next: { readonly undo: string; readonly accept: string } | null;
+  readonly next: WaysOut | null;
 }
 
 export async function drift(given: Call): Promise<DriftResult> {
@@ -93,8 +96,10 @@ export async function drift(given: Call): Promise<DriftResult> {
   const found = isOfStacks ? joinDrift(stacks.toSorted(), first, others) : first;
   if (named.length > 0 && found.resources.length === 0) await requireSomeLog(workspace, named.join(', '));
   const notices = [...(loaded ?? workspace.config).notices, ...opened.notices];
+  const unlisted = flags.all ? unlistedStacks(withEphemeralStacks(state, workspace.config).model, stacks) : [];
   const report = {
     ...found,
+    gaps: [...unlisted, ...(found.gaps ?? [])],
     place_names: placeNames(state.model.owned.values(), providers),
     diagnostics: [...notices, ...completeHints({ ...call, loaded }, found.diagnostics)],
   };
@@ -105,8 +110,13 @@ export async function drift(given: Call): Promise<DriftResult> {
   listener.stream({ type: 'summary', summary, gaps: driftGaps(report), leftOut: report.leftOut });
   const commands = nextCommands(report, flags.targets);
   const typed = (command: Advice) => completeCommands({ ...call, loaded }, command);
-  const next = commands && { undo: typed(commands.undo), accept: typed(commands.accept) };
-  return { report, owned: ownedResources(catalogues, state.model), next };
+  const next = commands && { ...commands, undo: typed(commands.undo), accept: typed(commands.accept) };
+  return {
+    report,
+    owned: ownedResources(catalogues, state.model),
+    next,
+    hasFindings: hasDrift(report) || (flags.strict && unlisted.length > 0),
+  };
 }
 
 async function openOne(call: Call) {

@@ -7,7 +7,7 @@ import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { type FoundOrphans, findOrphans, type OrphansRequest } from '../../verbs/orphans.ts';
 import { withOrphanAuthors } from '../../verbs/watching/authors.ts';
 import { joinOrphans } from '../../verbs/watching/join-reports.ts';
-import { refuseUnknown } from '../../verbs/watching/owned.ts';
+import { refuseUnknown, unlistedStacks } from '../../verbs/watching/owned.ts';
 import { findGrants, findUnmanaged, type UnmanagedRequest } from '../../verbs/watching/unmanaged.ts';
 import type { WrittenRemoval } from '../../views/model/verbs/orphans.ts';
 import { type Flags, hasSeveralStacks } from '../flags.ts';
@@ -88,7 +88,8 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
       [joined, cleanUp, removal].flatMap((part) => part?.diagnostics ?? []),
     );
     const diagnostics = [...playbooks.flatMap(({ notices }) => notices), ...remarks];
-    const report = { ...joined, diagnostics };
+    const unlisted = flags.all ? unlistedStacks(state.model, stacks ?? []) : [];
+    const report = { ...joined, gaps: [...unlisted, ...(joined.gaps ?? [])], diagnostics };
     streamReport(call, report);
     return keep({ report, removal: removal?.written ?? null, owned: ownedResources(catalogues, state.model) });
   }).catch((error: unknown) => {

@@ -15,7 +15,13 @@ import type { SignalName } from '../exit-codes.ts';
 import { applyCommandFor, completeEvent, completeHints, completeReport } from '../hints/next-command.ts';
 import { keepPlan, keepSharedPlan, reviewedPlan } from '../playbooks/stored-plan.ts';
 import { withPorts } from '../wiring/providers.ts';
-import { type Configuration, selectStack, settingsOfStack, stackNames } from '../workspace/configuration.ts';
+import {
+  type Configuration,
+  isEphemeralIn,
+  selectStack,
+  settingsOfStack,
+  stackNames,
+} from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { type Call, keepingResult, runSettings } from './call.ts';
 import { openPolicies } from './policies.ts';
@@ -83,7 +89,13 @@ export async function withPlaybookRun<T>(
       };
       const others = { ...otherPlaybooksPort(call, loaded), ...listedStacksPort(call, loaded) };
       const earlierStacks = (stack: string) => settingsOfStack(opened.config, stack)?.earlier ?? [];
-      const rules = { policies, isExclusive, earlierStacks, ignores: opened.config.ignore };
+      const rules = {
+        policies,
+        isExclusive,
+        earlierStacks,
+        ignores: opened.config.ignore,
+        isEphemeral: isEphemeralIn(opened.config),
+      };
       return await body({ ...run, sharedPlans, ports: { ...ports, ...rules, ...others, emit } });
     } catch (error) {
       if (error instanceof MethodFailure) throw error;

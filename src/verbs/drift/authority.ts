@@ -23,19 +23,19 @@ import type { DriftRequest } from './request.ts';
 export async function withUnallowedGrants(request: DriftRequest, report: DriftReport, sessions: Sessions) {
   const { playbook } = request;
   if (playbook === null || !playbook.steps.some(isAuthoritative)) return report;
-  const found = await findUnallowedGrants(request, playbook, sessions);
+  const { unallowed, ...found } = await findUnallowedGrants(request, playbook, sessions);
   // The comparison may have warned of the same playbook that does not load.
   const diagnostics = found.diagnostics.filter(({ detail }) =>
     report.diagnostics.every((one) => one.detail !== detail),
   );
-  return withFoundGrants(request, report, [{ ...found, diagnostics }]);
+  return { ...withFoundGrants(request, report, [{ ...found, diagnostics }]), unallowed };
 }
 
 async function findUnallowedGrants(
   request: DriftRequest,
   playbook: Playbook,
   sessions: Sessions,
-): Promise<FoundGrants> {
+): Promise<FoundGrants & { readonly unallowed: readonly string[] }> {
   const ownership = new Ownership(request.catalogues, request.state.model);
   const answered = await withEarlyReads(request, ownership, playbook, sessions);
   const { prepared, live } = openLiveSteps(request, ownership, answered, sessions);
@@ -87,6 +87,9 @@ async function findUnallowedGrants(
   );
   return {
     grants,
+    unallowed: reviews
+      .flatMap(({ undeclared, lead }) => (lead.item.reconcile === 'enforce' ? undeclared : []))
+      .flatMap(({ kept, urn }) => (kept === null ? urn : [])),
     leftOut: keptIn(reviews, (grant) => (isFinding(grant) ? null : grant.urn)),
     diagnostics: [...new Map(diagnostics.map((one) => [one.detail, one])).values(), ...unloaded, ...unknownRoles],
   };

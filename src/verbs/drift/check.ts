@@ -10,12 +10,15 @@ import type { DriftEntry } from '../../core/documents/reports.ts';
 import type { Violation } from '../../core/policies/findings.ts';
 import type { Declaration, Observation, PresentObservation } from '../../core/steps/resource.ts';
 import { matchesPattern } from '../../core/text/pattern.ts';
+import type { Json } from '../../core/values/value.ts';
 import type { Ownership } from '../../ownership/identity.ts';
 import { droppedFields, unmanagedDangers } from '../../plan/dangers/step-dangers.ts';
 import type { Resolved } from '../../plan/declarations.ts';
 import { ignoredOf } from '../../plan/ignores.ts';
+import { reconcileOf } from '../../plan/prepare/link.ts';
 import { faultOf, remarksOn } from './remarks.ts';
 import type { DriftRequest } from './request.ts';
+import type { StaleResult } from './results.ts';
 import { uncomparedSecrets } from './secrets.ts';
 import { isOfStack, type Subject } from './subjects.ts';
 import { undeclaredDrift } from './undeclared.ts';
@@ -25,6 +28,8 @@ import { violationsOf } from './violations.ts';
 export interface Check {
   /** Null for a declared resource that turns out to be owned under another URN, and is reported under that one. */
   readonly entry: DriftEntry | null;
+  /** The live resource, or null. */
+  readonly resource: Json;
   readonly remarks: readonly Diagnostic[];
   readonly violations: readonly Violation[];
   readonly omissions: readonly (Omission & { readonly urn: string })[];
@@ -38,6 +43,8 @@ interface Surroundings {
   readonly ownership: Ownership;
   /** The declarations of all the resources that the run reads. */
   readonly peers: readonly Declaration[];
+  /** By URN. */
+  readonly stale: ReadonlyMap<string, readonly StaleResult[]>;
 }
 
 /** Reads one resource, and compares it with the log. */
@@ -50,11 +57,19 @@ export async function checkSubject(request: DriftRequest, subject: Subject, arou
   const undeclared = undeclaredDrift(request.catalogues, subject, seen, playbook === null || declaredBy !== undefined);
   const isOwnedElsewhere = owned === null && around.ownership.withId(id).some((one) => isOfStack(request, one));
   const ownedLive = owned === null ? null : live;
+  const stale = around.stale.get(urn) ?? [];
+  const isEnforced =
+    playbook === null ? undefined : declaredBy !== undefined && reconcileOf(declaredBy, request.options) === 'enforce';
   return {
     violations: isOwnedElsewhere || policies === undefined ? [] : await violationsOf(policies, subject, seen),
     entry: isOwnedElsewhere
       ? null
-      : { ...compare(request, subject, seen, undeclared.changes), source: declaredBy?.source },
+      : {
+          ...compare(request, subject, seen, { unmanaged: undeclared.changes, stale }),
+          source: declaredBy?.source,
+          isEnforced,
+        },
+    resource: live?.resource ?? null,
     remarks: [
       ...remarksOn(subject, seen, declaredBy),
       ...undeclared.warnings,
@@ -71,18 +86,19 @@ function compare(
   request: DriftRequest,
   subject: Subject,
   seen: Observation,
-  unmanaged: readonly UnmanagedField[],
+  { unmanaged, stale }: { readonly unmanaged: readonly UnmanagedField[]; readonly stale: readonly StaleResult[] },
 ): DriftEntry {
   const { urn, stack, desired, owned } = subject;
   const fields = subject.declaration?.fields ?? {};
   const ofDeclared = driftVerdict(owned && desired, seen, fields);
   const counted = unmanaged.filter(({ danger }) => danger !== null || request.strict === true);
   const fault = faultOf(seen);
-  const drift = ofDeclared === 'in_sync' && (counted.length > 0 || fault !== null) ? 'modified' : ofDeclared;
+  const reasons = [...(fault === null ? [] : [fault]), ...stale.map(({ why }) => why)];
+  const drift = ofDeclared === 'in_sync' && (counted.length > 0 || reasons.length > 0) ? 'modified' : ofDeclared;
   const live = seen.kind === 'present' ? seen : null;
   const diff = ofDeclared === 'modified' && live !== null ? driftFrom(desired, live, fields) : {};
   const declared = differingPaths(request, urn, { diff, leaves: live?.change.leaves });
-  const differing = [...declared, ...(fault === null ? [] : ['state']), ...pathsOf(counted)];
+  const differing = [...declared, ...(fault === null ? [] : ['state']), ...pathsOf([...counted, ...stale])];
   const { ignored, ignored_fields } = ignoredOf(request, urn, drift, differing);
   const excused = ignoredOf(request, urn, 'modified', pathsOf(unmanaged)).ignored_fields;
   const entry: DriftEntry = {
@@ -93,7 +109,8 @@ function compare(
     diff,
     desired,
     actual: live?.actual ?? null,
-    why: 'why' in seen ? seen.why.detail : fault,
+    why: 'why' in seen ? seen.why.detail : reasons.join(' ') || null,
+    hasStaleResult: stale.length > 0,
     ignored,
     ignored_fields: { ...ignored_fields, ...excused },
     unmanaged_fields: unmanaged,
@@ -120,7 +137,7 @@ function differingPaths({ ignores }: DriftRequest, urn: string, { diff, leaves }
   });
 }
 
-function pathsOf(fields: readonly UnmanagedField[]): readonly string[] {
+function pathsOf(fields: readonly { readonly path: string }[]): readonly string[] {
   return fields.map(({ path }) => path);
 }
 

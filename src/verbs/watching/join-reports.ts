@@ -18,6 +18,7 @@ export function joinDrift(stacks: readonly string[], first: DriftReport, others:
     summary: mapMembers(first.summary, total) as DriftSummary,
     gaps: joinGaps(all),
     leftOut: joinLeftOut(all.flatMap(({ leftOut = [] }) => leftOut)),
+    unallowed: all.flatMap(({ unallowed = [] }) => unallowed),
     violations: first.violations && all.flatMap(({ violations = [] }) => violations),
     grants: all.some(({ grants }) => grants)
       ? distinct(

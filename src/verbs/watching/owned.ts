@@ -1,7 +1,7 @@
 // The parts that the reports on owned resources share: `drift`, `orphans` and `log owned`.
 import { advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
-import { type Gap, gapsOf } from '../../core/documents/gaps.ts';
+import { type Gap, gapsOf, namedGap } from '../../core/documents/gaps.ts';
 import type { OrphanEntry } from '../../core/documents/reports.ts';
 import { type Owned, type OwnershipModel, stacksOf } from '../../core/log/fold.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
@@ -48,6 +48,16 @@ export function stackNotice(model: OwnershipModel, stack: string | null): readon
 export function logGaps({ model, targets, diagnostics }: LogState): readonly Gap[] {
   const isEmpty = targets.length + model.owned.size + model.tombstones.size === 0;
   return gapsOf({ no_log: Number(isEmpty), unread_log: Number(diagnostics.some(({ hidesFacts }) => hidesFacts)) });
+}
+
+/** For `--all`: the lasting stacks that own something in the log, less those that the run has `checked`. */
+export function unlistedStacks(
+  model: OwnershipModel,
+  checked: readonly string[],
+  isEphemeral = model.isEphemeral,
+): readonly Gap[] {
+  const unlisted = stacksOf(model).filter((stack) => !checked.includes(stack) && isEphemeral?.(stack) !== true);
+  return namedGap('unlisted_stacks', unlisted);
 }
 
 /** A mistyped `--target` would otherwise give an empty report, which reads as "all is well". */

@@ -1,19 +1,25 @@
+import { shortList } from '../../core/diagnostics.ts';
 import type { Gap, GapReason } from '../../core/documents/gaps.ts';
 import { count, escapeText } from '../text.ts';
 
 /** Each completes "Not checked: ...". */
-const WORDS: Readonly<Record<GapReason, (number: number, names: string) => string>> = {
+const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[]) => string>> = {
   unselected_steps: (number) => `${count(number, 'step')} that --target or --exclude left out`,
   unselected_resources: (number) => `${count(number, 'resource')} that --target or --exclude left out`,
+  unlisted_stacks: (number, names) =>
+    `${count(number, 'stack')} that infra.yaml does not list (${shortList(names)}; destroy --stack NAME --retired removes one)`,
   secrets: (number) => `${count(number, 'secret')} that can't be compared (a new revision sends a secret again)`,
   no_baseline: (number) =>
     `the undeclared fields of ${count(number, 'resource')} without a baseline (adopt --baseline records one)`,
   unread: (number) => `${count(number, 'resource')} that could not be read`,
   unread_metadata: (number) => `the metadata of ${count(number, 'machine')}, which could not be read`,
+  unread_results: (number) =>
+    `the results of other steps in ${count(number, 'resource or output', 'resources or outputs')}`,
+  unread_members: (number) => `the members of ${count(number, 'instance or endpoint group')}`,
   unread_policies: (number) => `the grants of ${count(number, 'resource')} whose policy could not be read`,
   unsearched_grants: (number) => `the grants on ${count(number, 'Yandex resource')} that no iam.grant step can name`,
   unread_assets: () => 'the resources that the search could not read',
-  not_searched: (_, names) => `${names} (not searched)`,
+  not_searched: (_, names) => `${names.join(', ')} (not searched)`,
   no_log: () => 'anything that was applied, because there is no event log or it is empty',
   unread_log: () => 'the part of the event log that could not be read',
   skipped_checks: (number) => count(number, 'skipped check'),
@@ -50,5 +56,5 @@ export function withGapTexts(line: string, texts: readonly string[]): string {
 }
 
 export function gapText({ reason, count: number, names = [] }: Gap): string {
-  return WORDS[reason](number, escapeText(names.join(', ')));
+  return WORDS[reason](number, names.map(escapeText));
 }

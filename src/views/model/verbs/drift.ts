@@ -1,10 +1,16 @@
 import { ranked } from '../../../core/changes/dangers.ts';
 import { VERDICTS } from '../../../core/documents/enums.ts';
 import { countEach, type Verdict } from '../../../core/documents/plan.ts';
-import { type DriftEntry, type DriftReport, driftGaps, hasDrift } from '../../../core/documents/reports.ts';
+import {
+  type DriftEntry,
+  type DriftReport,
+  driftGaps,
+  hasDrift,
+  type NotUndone,
+} from '../../../core/documents/reports.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { pendingWords } from '../../../core/steps/readiness.ts';
-import { escapeText, nonZero } from '../../text.ts';
+import { count, escapeText, nonZero } from '../../text.ts';
 import { verdictLine } from '../all-clear.ts';
 import { authorTexts } from '../authors.ts';
 import { driftDangerLines } from '../dangers.ts';
@@ -69,14 +75,31 @@ export function driftView(report: DriftReport, detail: Detail, now = 0): View {
   return withPlaceNames(whole, report.place_names);
 }
 
+export interface WaysOut {
+  readonly undo: string;
+  readonly accept: string;
+  readonly notUndone: NotUndone;
+}
+
 /** Ends the report with the commands that undo and accept its changes. */
-export function withWaysOut(shown: View, next: { readonly undo: string; readonly accept: string } | null): View {
+export function withWaysOut(shown: View, next: WaysOut | null): View {
   if (next === null) return shown;
   return withClosing(shown, [
+    ...notUndoneLines(next.notUndone),
     'To undo the changes, or to accept them:',
     { command: next.undo },
     { command: next.accept },
   ]);
+}
+
+function notUndoneLines({ grants, unenforced, others, violations }: NotUndone): readonly string[] {
+  const parts = [
+    grants > 0 && `${count(grants, 'unrecorded grant')} (an authoritative step removes such grants)`,
+    unenforced > 0 && `${count(unenforced, 'resource')} that no step enforces`,
+    others > 0 && `${count(others, 'resource')} without a changed field`,
+    violations > 0 && count(violations, 'policy violation'),
+  ].filter((part) => part !== false);
+  return parts.length === 0 ? [] : [`The undo below does not cover ${parts.join(', nor ')}.`];
 }
 
 function ofStack(report: DriftReport, name: string): DriftReport {

@@ -167,6 +167,8 @@ interface CompareRules {
   readonly commands?: ByPath<(resource: JsonObject) => boolean>;
   /** Undeclared fields that Google or other resources change, so baselines leave them out. */
   readonly unwatched?: Paths;
+  /** Whether the resource has members that only a method of its own lists. Nothing reads them, and `drift` says so. */
+  readonly hasUnreadMembers?: (resource: JsonObject) => boolean;
   /** Top-level fields that a part's step may manage, each with the part's name below this resource. */
   readonly ofParts?: ByPath<string>;
   /** Google never returns these fields, so they are compared with the last applied value. */

@@ -30,9 +30,10 @@ export type Lookup =
   | { readonly kind: 'missing'; readonly holder?: JsonObject }
   | Failure;
 
+const UNREAD_MEMBERS = { reason: 'unread_members', path: 'members' } as const;
 const MISSING = { kind: 'missing' } as const;
 
-export async function listResources(resource: Resource, reads: Reads): Promise<Answer<readonly JsonObject[]>> {
+export async function listResources(resource: Resource, reads: Reads): Promise<ListAnswer> {
   if (resource.rules.naming.part?.single !== undefined)
     return mapAnswer(await reads.get(listRequest(resource)), (holder) => partsIn(holder, resource));
   const numbered = await withProjectNumber(resource, reads);

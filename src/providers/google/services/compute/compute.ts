@@ -82,7 +82,10 @@ export const refinement = [
   refine('compute.snapshotGroups', { deletion: { holdsData: true } }),
   refine('compute.snapshots', { deletion: { holdsData: true } }),
   refine('compute.storagePools', { deletion: { holdsData: true } }),
-  refine('compute.instanceGroups', { deletion: { refused: { users: usersAmong(['backendServices']) } } }),
+  refine('compute.instanceGroups', {
+    compare: { hasUnreadMembers: () => true },
+    deletion: { refused: { users: usersAmong(['backendServices']) } },
+  }),
   refine('compute.futureReservations', {
     update: { repeats: ['name'] },
     compare: { same: { 'shareSettings.projectMap': sameProjects } },

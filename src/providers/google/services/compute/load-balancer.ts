@@ -199,6 +199,9 @@ function warnOfFullNames(group: ValueObject): LinkProblem[] {
 const endpointGroup = refine('compute.networkEndpointGroups', {
   input: { check: warnOfFullNames },
   changes: { knownInDepth: true },
+  compare: {
+    hasUnreadMembers: ({ networkEndpointType: type }) => type !== 'SERVERLESS' && type !== 'PRIVATE_SERVICE_CONNECT',
+  },
   deletion: { refused: { users: usersAmong(['backendServices']) } },
 });
 

@@ -1,0 +1,241 @@
+// A report names what it was asked for and has not read. test/safety/refused-reads.test.ts refuses every read in turn.
+import { describe, expect, it } from 'vitest';
+import { type Cloud, expectExit, stepAt } from '../../support/e2e/cloud.ts';
+import { google } from '../../support/e2e/playbooks.ts';
+import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
+import { openStacks, topic } from '../../support/stacks.ts';
+import { rewinding } from '../shared-set-up.ts';
+
+const flat = (text: string) => text.replace(/\s+/g, ' ');
+
+async function report(cloud: Cloud, line: string) {
+  const { code, stdout } = await cloud.run([...line.split(' '), '--format', 'json']);
+  return { code, ...JSON.parse(stdout) };
+}
+
+function respond(cloud: Cloud, path: string, status: number, body: object): void {
+  cloud.emulator.addFault({ method: 'GET', path, action: { kind: 'respond', status, body } });
+}
+
+function disable(cloud: Cloud, path: string, service: string, project: string): void {
+  const metadata = { service, consumer: `projects/${project}` };
+  const details = [{ '@type': 'type.googleapis.com/google.rpc.ErrorInfo', reason: 'SERVICE_DISABLED', metadata }];
+  respond(cloud, path, 403, { error: { code: 403, message: 'Off.', details } });
+}
+
+it('names a lasting stack that owns something and has left infra.yaml', async () => {
+  const stacks = await openStacks();
+  stacks.write([topic('of-{{ infra.stack }}')]);
+  await stacks.confirm('apply --all');
+  await stacks.confirm('apply --stack pr-1');
+  expect((await stacks.json('drift --all --grants')).not_checked).toEqual([]);
+
+  stacks.cloud.writeText('infra.yaml', stacks.cloud.readText('infra.yaml').replace(/ {2}dev: .*\n/, ''));
+  for (const line of ['plan --all --detailed-exitcode', 'drift --all --grants', 'orphans --all']) {
+    const { code, output } = await stacks.run(line);
+    expect([code, output]).toEqual([
+      0,
+      expect.stringContaining('Not checked: 1 stack that infra.yaml does not list (dev;'),
+    ]);
+  }
+  expect((await stacks.run('drift --all --strict')).code).toBe(2);
+  expect((await stacks.json('drift --stacks prod --grants --strict')).not_checked).toEqual([]);
+});
+
+describe('an inventory and an import', () => {
+  const network = `${PROJECT}/global/networks/main`;
+  const open = rewinding(async () => {
+    const cloud = await openProject();
+    await applySteps(cloud, [
+      google('network', 'compute.networks.ensure', { name: network, autoCreateSubnetworks: false }),
+      google('range', 'compute.addresses.ensure', {
+        name: `${PROJECT}/global/addresses/services`,
+        purpose: 'VPC_PEERING',
+        addressType: 'INTERNAL',
+        prefixLength: 16,
+        network,
+      }),
+      google('connection', 'servicenetworking.services.connections.ensure', {
+        network,
+        reservedPeeringRanges: ['services'],
+      }),
+      google('queue', 'cloudtasks.queues.ensure', { name: `${PROJECT}/locations/europe-west1/queues/mail` }),
+    ]);
+    cloud.writeText(
+      '.config/infra/config.yaml',
+      'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }',
+    );
+    return cloud;
+  });
+  const list = (cloud: Cloud, verb: string) =>
+    report(cloud, `${verb} --from ${PROJECT} --credential reader --endpoint ${cloud.emulator.url}`);
+
+  it('have the private services connection of a network', async () => {
+    const cloud = await open();
+    cloud.writeText('imported.yaml', (await list(cloud, 'import')).playbook);
+    const { steps } = (await cloud.planOf('imported.yaml')).plan;
+    expect(steps.filter(({ action }) => action.includes('connections'))).toMatchObject([{ change: 'none' }]);
+  });
+
+  it('name the kinds of an API that is off in the quota project, and those inside them, with one warning', async () => {
+    const cloud = await open();
+    disable(cloud, '^/compute/', 'compute.googleapis.com', 'sandbox');
+    const { not_searched, diagnostics } = await list(cloud, 'inventory');
+    expect(not_searched).toEqual(
+      expect.arrayContaining(['compute.networks', 'servicenetworking.services.connections']),
+    );
+    expect(diagnostics).toMatchObject([{ code: 'API_DISABLED', hint: expect.stringContaining('--project=sandbox') }]);
+  });
+
+  it('keep the other locations if one is refused', async () => {
+    const cloud = await open();
+    const locations = ['europe-west1', 'me-central2'].map((id) => ({ name: `${PROJECT}/locations/${id}` }));
+    respond(cloud, '/locations/-/queues', 400, { error: { code: 400, message: 'Name a location.' } });
+    respond(cloud, '/locations$', 200, { locations });
+    cloud.deny('/me-central2/');
+    expect(await list(cloud, 'inventory --kind cloudtasks.queues')).toMatchObject({
+      resources: [{ name: 'mail' }],
+      not_searched: expect.arrayContaining(['cloudtasks.queues']),
+      diagnostics: [{ detail: expect.stringContaining('locations/me-central2 are not listed') }],
+    });
+  });
+
+  it('name a location that Google could not reach', async () => {
+    const cloud = await open();
+    respond(cloud, '/locations/-/queues', 200, { unreachable: ['us-east1'] });
+    expect(await list(cloud, 'inventory --kind cloudtasks.queues')).toMatchObject({
+      not_searched: expect.arrayContaining(['cloudtasks.queues']),
+      diagnostics: [{ detail: expect.stringContaining('could not reach us-east1') }],
+    });
+  });
+
+  it('go on by lists if the asset search is off in the quota project', async () => {
+    const cloud = await open();
+    disable(cloud, 'searchAllResources', 'cloudasset.googleapis.com', 'sandbox');
+    expect(await list(cloud, 'inventory --kind all')).toMatchObject({
+      code: 0,
+      not_searched: expect.arrayContaining(['compute.projects.metadata']),
+      diagnostics: [{ code: 'PARTIAL_SEARCH' }],
+    });
+  });
+});
+
+it.each([
+  ['their-project', 'create'],
+  ['acme-logs', 'blocked'],
+])('a plan that enables an API in %s, which is off in the quota project, says %s', async (project_id, change) => {
+  const cloud = await openProject();
+  const enable = google('api', 'serviceusage.services.enable', { project_id, service: 'pubsub.googleapis.com' });
+  const orders = google('orders', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/orders` });
+  cloud.write({ steps: [enable, { ...orders, depends_on: ['api'] }] });
+  disable(cloud, '/topics', 'pubsub.googleapis.com', cloud.projectOf('their-project').name.replace('projects/', ''));
+  expect(stepAt((await cloud.plan()).plan, 'orders').change).toBe(change);
+});
+
+describe('drift', () => {
+  const SOURCE = 'projects/acme-dev/topics/source';
+  const TAKEN = '{{ steps.source.resource.labels.ip }}';
+  const user = (value: string) => ({
+    step: 'user',
+    action: 'google.pubsub.topics.ensure',
+    input: { name: 'projects/acme-dev/topics/user', labels: { to: value } },
+  });
+  const open = rewinding(async () => {
+    const stacks = await openStacks();
+    const { cloud } = stacks;
+    await cloud.outOfBand('PUT', `/v1/${SOURCE}`, { labels: { ip: 'a1' } }, 'pubsub');
+    cloud.writeText(
+      'infra.yaml',
+      'stacks:\n  base: { playbooks: [app.yaml] }\n  shop: { playbooks: [app.yaml], needs: [base] }\n',
+    );
+    const write = (value: string) =>
+      stacks.write([{ step: 'source', action: 'google.pubsub.topics.ensure', input: { name: SOURCE } }, user(value)], {
+        outputs: { ip: TAKEN },
+      });
+    write(`at-${TAKEN}`);
+    await stacks.confirm('apply --stack base');
+    const relabel = (id: string, labels: object) =>
+      cloud.outOfBand(
+        'PATCH',
+        `/v1/projects/acme-dev/topics/${id}`,
+        { topic: { labels }, updateMask: 'labels' },
+        'pubsub',
+      );
+    return { cloud, stacks, write, relabel };
+  });
+
+  it('finds a field and an output whose result has changed, until the next apply', async () => {
+    const { stacks, relabel } = await open();
+    await relabel('source', { ip: 'a12' });
+    const { resources } = await stacks.json('drift --stack base');
+    expect(resources).toMatchObject([
+      { drift: 'modified', why: expect.stringContaining('The output ip was published with resource.labels.ip') },
+      {
+        drift: 'modified',
+        why: expect.stringContaining('labels was applied with resource.labels.ip of the step source'),
+      },
+    ]);
+    await stacks.confirm('apply --stack base');
+    expect((await stacks.run('drift --stack base')).code).toBe(0);
+  });
+
+  it('finds a result that is gone', async () => {
+    const { stacks, relabel } = await open();
+    await relabel('source', {});
+    expect((await stacks.json('drift --stack base')).summary.modified).toBe(2);
+  });
+
+  it('does not take an edit around a result for drift', async () => {
+    const { stacks, write } = await open();
+    write(`near-${TAKEN}`);
+    expect(await stacks.json('drift --stack base --grants')).toMatchObject({
+      summary: { in_sync: 2 },
+      not_checked: [],
+    });
+  });
+
+  it('doubts an address without a playbook, if the source has only another one', async () => {
+    const cloud = await openProject();
+    const [zone, address] = [`${PROJECT}/managedZones/shop`, `${PROJECT}/global/addresses/web`];
+    const record = {
+      name: `${zone}/rrsets/www.shop.example./A`,
+      rrdatas: ['{{ steps.web.resource.address }}'],
+      ttl: 60,
+    };
+    await applySteps(cloud, [
+      google('web', 'compute.addresses.ensure', { name: address }),
+      google('zone', 'dns.managedZones.ensure', { name: zone, dnsName: 'shop.example.', description: 'shop' }),
+      google('www', 'dns.managedZones.rrsets.ensure', record),
+    ]);
+    cloud.writeText(
+      '.config/infra/config.yaml',
+      'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }',
+    );
+    const line = `drift --stack prod --grants --credential reader --endpoint ${cloud.emulator.url}`;
+    expect((await report(cloud, line)).not_checked).toEqual([]);
+    const live = (await cloud.outOfBand('GET', `/compute/v1/${address}`)) as object;
+    respond(cloud, '/addresses/web', 200, { ...live, address: '203.0.113.99' });
+    expect((await report(cloud, line)).not_checked).toMatchObject([{ reason: 'unread_results', count: 1 }]);
+  });
+
+  it('says what its undo does not cover', async () => {
+    const { cloud, stacks, relabel } = await open();
+    await relabel('user', { to: 'elsewhere' });
+    expect((await stacks.run('drift --stack base --grants')).output).not.toContain('does not cover');
+    const policy = { bindings: [{ role: 'roles/pubsub.admin', members: ['user:bo@acme.example'] }] };
+    await cloud.outOfBand('POST', '/v1/projects/acme-dev/topics/user:setIamPolicy', { policy }, 'pubsub');
+    cloud.writeText('app.yaml', cloud.readText('app.yaml').replace('enforce', 'report'));
+    expect((await stacks.run('drift --stack base --grants')).output).toMatch(
+      /does not cover 1 unrecorded grant \(.*\), nor 1 resource that no step enforces\./,
+    );
+  });
+
+  it("names an instance group's members as not checked", async () => {
+    const cloud = await openProject();
+    const name = `${PROJECT}/zones/europe-west1-b/instanceGroups/front`;
+    await applySteps(cloud, [google('front', 'compute.instanceGroups.ensure', { name })]);
+    const ended = await cloud.run(['drift', 'playbook.yaml']);
+    expectExit(ended, 0);
+    expect(flat(ended.stdout)).toContain('Not checked: the members of 1 instance or endpoint group');
+  });
+});
