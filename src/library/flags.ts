@@ -83,7 +83,7 @@ const COMMON_FLAGS = {
   emulator: toggle('--emulator', 'use the embedded emulator, with its own log and plans'),
   credential: single(
     '--credential <name>',
-    "a credential from your config.yaml (default: the stack's, or the playbook's)",
+    "a credential from your config.yaml, or gcp_adc for your gcloud login (default: the stack's, or the playbook's)",
   ),
   impersonate: single(
     '--impersonate <account>',
@@ -278,7 +278,7 @@ export const SCOPE_FLAGS: FlagList = [
   'from',
   'kinds',
   'folder',
-  reworded('stack', "use this stack's credential (stacks.<stack> in your config.yaml)"),
+  reworded('stack', "use this stack's credential, or the auth of its playbooks"),
   ...CONNECTION_FLAGS,
   'config',
 ];

@@ -13,7 +13,7 @@ export const command: CommandSpec = {
     reworded('provider', 'only this cloud'),
     reworded('from', 'check permissions on organizations/N, folders/N, projects/p, or a Yandex folder id'),
     reworded('folder', 'a folder of Yandex Cloud'),
-    reworded('stack', "use this stack's credential (stacks.<stack> in your config.yaml)"),
+    reworded('stack', "use this stack's credential, or the auth of its playbooks"),
     ...LOG_FLAGS,
     ...CONNECTION_FLAGS,
     'config',
@@ -22,6 +22,7 @@ export const command: CommandSpec = {
   ],
   examples: [
     'infra doctor',
+    'infra doctor --credential gcp_adc --from projects/acme-shop',
     'infra doctor --provider google --credential admin --from organizations/123456789012',
     'infra doctor --provider yandex --stack gateway --format json',
   ],

@@ -12,7 +12,7 @@ export const command: CommandSpec = {
   flags: [...SCOPE_FLAGS, ...OUTPUT_FLAGS, 'out'],
   examples: [
     'infra inventory --from folders/123456789012 --credential reader',
-    'infra inventory --from projects/acme-shop --kind all --credential reader',
+    'infra inventory --from projects/acme-shop --kind all --credential gcp_adc',
     'infra inventory --provider yandex --folder b1gexamplefolder0001 --credential sandbox',
   ],
   run: calling('inventory', () => ({}), show),

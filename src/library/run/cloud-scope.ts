@@ -5,9 +5,10 @@ import type { OwnAuthority } from '../../ownership/readers.ts';
 import type { InventoryProvider } from '../../providers/lifecycle-provider.ts';
 import { unmanagedQuery } from '../../verbs/watching/unmanaged.ts';
 import type { Flags } from '../flags.ts';
+import { scopeAuthority } from '../playbooks/scope-authority.ts';
 import { withLogs } from '../wiring/logs.ts';
 import { withReaders } from '../wiring/providers.ts';
-import { noAuth, stackAuthority, targetOf } from '../workspace/authority.ts';
+import { noAuth } from '../workspace/authority.ts';
 import { literalDefault } from '../workspace/configuration.ts';
 import { openWorkspace, type Workspace } from '../workspace/workspace.ts';
 import type { Call } from './call.ts';
@@ -29,12 +30,12 @@ export async function withScope<T>(call: Call, body: (scope: OpenedScope) => Pro
   const provider = flags.provider ?? 'google';
   const kinds = flags.kinds.length === 0 ? undefined : flags.kinds.flatMap((word) => word.split(','));
   const workspace = await openWorkspace(call);
-  const own = stackAuthority(call, workspace, provider);
+  const { own, target } = await scopeAuthority(call, workspace, provider);
   const scope = provider === 'yandex' ? yandexScope(flags, own) : googleScope(flags);
   const settings = provider === 'yandex' ? { ...own.settings, folder_id: scope } : own.settings;
   if (own.auth === null && !flags.emulator)
-    throw new DiagnosticError([noAuth(call.command, 'or --stack <stack> with stacks.<stack>.credential there')]);
-  const unmanaged = flags.unmanaged ? await readOwned(call, workspace, provider) : undefined;
+    throw new DiagnosticError([noAuth(call.command, provider, 'or list a playbook with an auth in infra.yaml')]);
+  const unmanaged = flags.unmanaged ? await readOwned(call, workspace, provider, target) : undefined;
   return withReaders(call, workspace, [], async (readers) => {
     const opened = await readers.openOn(scope, { ...own, provider, settings });
     if (opened.kind === 'unusable') throw new DiagnosticError([{ ...opened.why, severity: 'error' }]);
@@ -50,8 +51,8 @@ export async function withScope<T>(call: Call, body: (scope: OpenedScope) => Pro
   });
 }
 
-async function readOwned(call: Call, workspace: Workspace, provider: string): Promise<UnmanagedQuery> {
-  const state = await withLogs(call, workspace, ({ log }) => log.read(targetOf(call)));
+async function readOwned(call: Call, workspace: Workspace, provider: string, target: string): Promise<UnmanagedQuery> {
+  const state = await withLogs(call, workspace, ({ log }) => log.read(target));
   throwErrors(state.diagnostics);
   if (state.model.owned.size === 0)
     call.listener.note('The event log records no owned resource here, so everything is unmanaged.');

@@ -110,7 +110,7 @@ function unknownCloud(provider: string): Cloud {
 }
 
 /** Without a playbook, missing auth gets its own error: the provider's would tell the user to edit a step. */
-function missingAuth({ call, playbooks }: CloudContext, { auth }: ProviderRequest): Unusable | null {
+function missingAuth({ call, playbooks }: CloudContext, { auth, provider }: ProviderRequest): Unusable | null {
   if (auth !== null || playbooks.length > 0 || call.flags.offline || call.flags.emulator) return null;
-  return { kind: 'unusable', why: noAuth(call.command, 'stacks.<stack>.credential there, or the playbook') };
+  return { kind: 'unusable', why: noAuth(call.command, provider, 'stacks.<stack>.credential there, or the playbook') };
 }

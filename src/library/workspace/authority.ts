@@ -13,6 +13,10 @@ import { endpointOrigin, literalDefault } from './configuration.ts';
 import type { LoadedPlaybook, Workspace } from './workspace.ts';
 
 type Caller = Pick<Call, 'flags' | 'catalogues'>;
+type Lender = Pick<LoadedPlaybook, 'playbook' | 'options'>;
+
+/** The one credential that needs no config.yaml: Google's application default credentials. */
+const LOGIN = 'gcp_adc';
 
 /** The auth, endpoint and settings with which a command reads resources that it knows from the log. */
 export interface Authority {
@@ -29,7 +33,7 @@ export interface Authority {
 export function authorityOf(
   call: Caller,
   workspace: Workspace,
-  playbooks: readonly LoadedPlaybook[] = [],
+  playbooks: readonly Lender[] = [],
   logTarget: string | null = null,
 ): Authority {
   const { flags } = call;
@@ -71,14 +75,22 @@ export function authorityOf(
 
 /** The authority of a command that has only `--stack`, or the stack of infra.yaml, to go by. */
 export function stackAuthority(call: Caller, workspace: Workspace, provider: string): Required<OwnAuthority> {
-  return authorityOf(call, workspace).authOf(call.flags.stack ?? workspace.config.stack ?? UNSCOPED, provider);
+  return authorityOf(call, workspace).authOf(stackOf(call, workspace), provider);
+}
+
+export function stackOf({ flags }: Caller, { config }: Workspace): string {
+  return flags.stack ?? config.stack ?? UNSCOPED;
+}
+
+export function suitsProvider(auth: AuthSpec | null, provider: string): boolean {
+  return (auth?.type === 'yc_profile') === (provider === 'yandex');
 }
 
 /** `stacks.<stack>.credential`, if its type suits the provider. */
 function stackCredential(workspace: Workspace, stack: string, provider: string | undefined, forOwnEndpoint: boolean) {
   const name = entryOfStack(workspace.config.stacks, stack)?.credential ?? null;
   const auth = name === null ? null : credentialSpec(name, workspace, forOwnEndpoint);
-  return provider === undefined || (auth?.type === 'yc_profile') === (provider === 'yandex') ? auth : null;
+  return provider === undefined || suitsProvider(auth, provider) ? auth : null;
 }
 
 /** The caller's settings override the playbook's, which override those of infra.yaml. */
@@ -96,13 +108,15 @@ function mergedSettings({ config }: Workspace, stack: string, declared: Step['se
 function credentialSpec(name: string, { config }: Workspace, forOwnEndpoint: boolean): AuthSpec {
   const names = Object.keys(config.credentials);
   const credential = names.includes(name) ? config.credentials[name] : undefined;
+  if (credential === undefined && name === LOGIN)
+    return { type: LOGIN, credential: null, scopes: [], token: null, tokenEnv: null };
   if (credential === undefined) {
     const known = names.length === 0 ? 'none is configured' : `there are ${names.join(', ')}`;
     const detail = `The credential ${name} is not in your config.yaml: ${known}.`;
     throw failure(
       'UNKNOWN_CREDENTIAL',
       detail,
-      didYouMean(name, names) ?? 'add it under credentials in your config.yaml',
+      didYouMean(name, names) ?? `add it under credentials in ~/.config/infra/config.yaml, such as ${name}: { type: ${LOGIN} }`,
     );
   }
   const tokenEnv = forOwnEndpoint ? (credential.token_env ?? null) : null;
@@ -123,7 +137,7 @@ function endpointSpec(word: string): EndpointSpec {
 }
 
 /** The target that the flags or the playbooks select; by default the real cloud. Throws DiagnosticError (USAGE). */
-export function targetOf({ flags, catalogues }: Caller, playbooks: readonly LoadedPlaybook[] = []): string {
+export function targetOf({ flags, catalogues }: Caller, playbooks: readonly Lender[] = []): string {
   const { emulator, endpoint } = flags;
   const origin = endpoint === null ? null : baseUrl(endpoint).origin;
   if (emulator) return 'emulator';
@@ -163,9 +177,14 @@ export function endpointText(endpoint: EndpointSpec): JsonObject {
   return Object.fromEntries(Object.entries(endpoint).filter(([, url]) => url !== null));
 }
 
+export function credentialWays(provider: string): string {
+  const named = '--credential <name> of your own config.yaml';
+  return provider === 'google' ? `--credential ${LOGIN} for your gcloud login, ${named}` : named;
+}
+
 /** The error of a command that has neither a playbook nor a credential. */
-export function noAuth(command: string, otherWays: string): Diagnostic {
+export function noAuth(command: string, provider: string, otherWays: string): Diagnostic {
   const detail = `infra ${command} has no playbook to take an auth from, and there is no ambient fallback.`;
-  const hint = `give --credential <name> of your own config.yaml, ${otherWays}`;
+  const hint = `give ${credentialWays(provider)}, ${otherWays}`;
   return diagnostic('AUTH_REQUIRED', detail, { hint, retryable: false });
 }

@@ -210,7 +210,7 @@ function destinationOf(items: Prepared['steps'], { defaults = [], isFromLog }: P
 
 const originOf = once((url) => new URL(url).origin);
 
-export function targetsOfStep({ endpoint }: Step): readonly string[] {
+export function targetsOfStep({ endpoint }: Pick<Step, 'endpoint'>): readonly string[] {
   return endpoint === null ? ['cloud'] : namedUrls(endpoint).map(originOf);
 }
 

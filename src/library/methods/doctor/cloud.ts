@@ -1,10 +1,11 @@
 import { CODES, type Code, diagnostic, isError } from '../../../core/diagnostics.ts';
 import type { InventoryProvider, ProviderRequest, ProviderStatus } from '../../../providers/lifecycle-provider.ts';
 import type { Flags } from '../../flags.ts';
+import { scopeAuthority } from '../../playbooks/scope-authority.ts';
 import type { Call } from '../../run/call.ts';
 import { googleScopeName } from '../../wiring/google.ts';
 import { type Readers, withReaders } from '../../wiring/providers.ts';
-import { stackAuthority } from '../../workspace/authority.ts';
+import { credentialWays } from '../../workspace/authority.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { type Finding, failed, ok, skipped, warned } from './finding.ts';
 
@@ -20,23 +21,25 @@ export async function checkCloud(call: Call, workspace: Workspace, provider: str
   const { flags } = call;
   if (provider === 'yandex' && flags.provider === null && /^(organizations|folders|projects)\//.test(flags.from ?? ''))
     return [skipped('yandex availability', '--from names a scope of Google Cloud.')];
-  const request = { ...stackAuthority(call, workspace, provider), provider };
+  const request = { ...(await scopeAuthority(call, workspace, provider)).own, provider };
   const scope = await scopeOf(flags, workspace, request);
   const hasAuth = request.auth !== null || flags.emulator;
-  if (!hasAuth && flags.provider !== provider) return [skipped(`${provider} availability`, NO_CREDENTIAL)];
+  if (!hasAuth && flags.provider !== provider) return [skipped(`${provider} availability`, noCredential(provider))];
   const check = provider === 'google' ? checkGoogle : checkYandex;
   return withReaders(call, workspace, [], (readers) => check({ readers, request, scope, hasAuth }));
 }
 
-const NO_CREDENTIAL =
-  'No credential: give --credential, or --stack with stacks.<stack>.credential of your config.yaml.';
+function noCredential(provider: string): string {
+  return `No credential: give ${credentialWays(provider)}, or list a playbook with an auth in infra.yaml.`;
+}
+
 const NO_FOLDER = 'No folder: give --folder, or stacks.<stack>.settings.folder_id of your config.yaml.';
 
 /** Without a credential, not even the connection can be checked. */
 async function checkGoogle(probe: Probe): Promise<readonly Finding[]> {
   const { readers, request, scope, hasAuth } = probe;
   const what = 'google availability';
-  if (!hasAuth) return [failed(what, diagnostic('AUTH_REQUIRED', NO_CREDENTIAL))];
+  if (!hasAuth) return [failed(what, diagnostic('AUTH_REQUIRED', noCredential('google')))];
   const opened = await readers.openOn(scope ?? '', request);
   if (opened.kind === 'unusable') return [failed(what, opened.why)];
   const available = await opened.provider.checkAvailability();
@@ -52,7 +55,7 @@ async function checkGoogle(probe: Probe): Promise<readonly Finding[]> {
 async function checkYandex({ readers, request, scope, hasAuth }: Probe): Promise<readonly Finding[]> {
   const who = 'yandex identity';
   const program = await checkYc(readers);
-  if (!hasAuth) return [program, failed(who, diagnostic('AUTH_REQUIRED', NO_CREDENTIAL))];
+  if (!hasAuth) return [program, failed(who, diagnostic('AUTH_REQUIRED', noCredential('yandex')))];
   // A program that is not yc gets no further command.
   if (program.status === 'fail') return [program];
   if (scope === null) return [program, skipped(who, NO_FOLDER)];
@@ -143,7 +146,7 @@ async function checkGoogleAccess({ readers, request, scope }: Probe): Promise<re
     quotaProject === null ? skipped(quota, "None is set: the credential's own is used.") : ok(quota, quotaProject),
     ...(disabled === null ? [] : [warned('google APIs', disabled)]),
   ];
-  if (permissions === null) return [...findings, skipped(access, 'No scope: give --from organizations/<number>.')];
+  if (permissions === null) return [...findings, skipped(access, 'No scope: give --from projects/<id> or organizations/<number>.')];
   const { asked, unanswered, missing } = permissions;
   if (unanswered !== null) return [...findings, failed(access, unanswered)];
   return [...findings, missing === null ? ok(access, `All of ${asked} on ${scope}.`) : warned(access, missing)];

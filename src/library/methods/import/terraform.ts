@@ -14,11 +14,12 @@ import type { ImportReport } from '../../../views/model/verbs/import.ts';
 import { flagWords } from '../../flags.ts';
 import { completeCommands } from '../../hints/next-command.ts';
 import { openSource, optionsOf, readText } from '../../playbooks/open.ts';
+import { scopeAuthority } from '../../playbooks/scope-authority.ts';
 import type { Call } from '../../run/call.ts';
 import { withPlaybookRun } from '../../run/playbook-run.ts';
 import { offlineTranslator, readTerraform } from '../../wiring/catalogues.ts';
 import { withReaders } from '../../wiring/providers.ts';
-import { authText, endpointText, noAuth, stackAuthority } from '../../workspace/authority.ts';
+import { authText, endpointText, noAuth, stackAuthority, suitsProvider } from '../../workspace/authority.ts';
 import { literalDefault } from '../../workspace/configuration.ts';
 import { openWorkspace, type Workspace } from '../../workspace/workspace.ts';
 
@@ -86,19 +87,18 @@ async function sourceOf(
 ): Promise<TerraformSource> {
   const { flags } = call;
   const isYandex = provider === 'yandex';
-  const given = stackAuthority(call, workspace, provider);
-  // One --credential serves one of the two clouds. The other takes the stack's.
-  const suitsCloud = (given.auth?.type === 'yc_profile') === isYandex;
-  const { auth } = suitsCloud
-    ? given
-    : stackAuthority({ ...call, flags: { ...flags, credential: null } }, workspace, provider);
   const resources = request.document.instances.filter(({ type, isData }) => type.startsWith(`${provider}_`) && !isData);
+  const isRead = flags.live && resources.length > 0;
+  const authorityFor = async (caller: Call) =>
+    isRead ? (await scopeAuthority(caller, workspace, provider)).own : stackAuthority(caller, workspace, provider);
+  const given = await authorityFor(call);
+  // One --credential serves one of the two clouds. The other takes the stack's.
+  const { auth } = suitsProvider(given.auth, provider) ? given : await authorityFor({ ...call, flags: { ...flags, credential: null } });
   const folder = flags.folder ?? resources.map(({ values }) => textAt(values, 'folder_id')).find(Boolean) ?? '';
   const own = isYandex
     ? { auth, endpoint: null, settings: { ...given.settings, folder_id: folder } }
     : { ...given, auth };
   const connection = isYandex && auth === null ? { auth: { type: 'yc_profile' } } : connectionOf(own);
-  const isRead = flags.live && resources.length > 0;
   const translate = await (isRead
     ? liveTranslator(call, workspace, { ...own, provider }, request)
     : offlineTranslator(provider, request));
@@ -121,7 +121,7 @@ function liveTranslator(
 ): Promise<Translator> {
   if (own.auth === null && !call.flags.emulator)
     throw new DiagnosticError([
-      noAuth(call.command, `or --stack <stack> with stacks.<stack>.credential there, for ${own.provider}`),
+      noAuth(call.command, own.provider, `or --stack <stack> with stacks.<stack>.credential there, for ${own.provider}`),
     ]);
   return withReaders(call, workspace, [], async (readers) => {
     const opened = await readers.openOn('', own);
