@@ -469,7 +469,7 @@ export interface DriftOptions extends CallOptions {
   readonly yc?: string | undefined;
   /** `--timeout <duration>`: the time limit of the whole run, such as 30s, 5m or 1h */
   readonly timeout?: string | undefined;
-  /** `--credential <name>`: a credential from your config.yaml (default: the stack's, or the playbook's) */
+  /** `--credential <name>`: a credential from your config.yaml, or gcp_adc for your gcloud login (default: the stack's, or the playbook's) */
   readonly credential?: string | undefined;
   /** `--endpoint <url>`: the base URL of the cloud's APIs; implies --allow-endpoint */
   readonly endpoint?: string | undefined;
@@ -534,7 +534,7 @@ export interface OrphansOptions extends CallOptions {
   readonly yc?: string | undefined;
   /** `--timeout <duration>`: the time limit of the whole run, such as 30s, 5m or 1h */
   readonly timeout?: string | undefined;
-  /** `--credential <name>`: a credential from your config.yaml (default: the stack's, or the playbook's) */
+  /** `--credential <name>`: a credential from your config.yaml, or gcp_adc for your gcloud login (default: the stack's, or the playbook's) */
   readonly credential?: string | undefined;
   /** `--endpoint <url>`: the base URL of the cloud's APIs; implies --allow-endpoint */
   readonly endpoint?: string | undefined;
@@ -610,7 +610,7 @@ export interface WhyOptions extends CallOptions {
   readonly yc?: string | undefined;
   /** `--timeout <duration>`: the time limit of the whole run, such as 30s, 5m or 1h */
   readonly timeout?: string | undefined;
-  /** `--credential <name>`: a credential from your config.yaml (default: the stack's, or the playbook's) */
+  /** `--credential <name>`: a credential from your config.yaml, or gcp_adc for your gcloud login (default: the stack's, or the playbook's) */
   readonly credential?: string | undefined;
   /** `--endpoint <url>`: the base URL of the cloud's APIs; implies --allow-endpoint */
   readonly endpoint?: string | undefined;

@@ -5,6 +5,7 @@ import { closureOf, groupBy } from '../core/graph.ts';
 import { once } from '../core/values/value.ts';
 import type { PlannedWrite, PreflightFinding, WriteCheck } from '../providers/preflight.ts';
 import { comesWithContainer } from './decide/built-in-parts.ts';
+import { isUnread } from './missing-apis.ts';
 import type { PlanRun } from './plan-run.ts';
 import type { VerbOptions } from './ports.ts';
 import { graphOf } from './prepare/link.ts';
@@ -18,7 +19,7 @@ export async function withPreflight({ plan, steps }: PlanRun, options: VerbOptio
   const checks = await checkWrites(steps, options);
   const answered = (step: PlanStep): PlanStep => {
     const run = steps.get(step.address);
-    const own = run && (checks.get(run) ?? checkOfUnread(run, options));
+    const own = run && (checks.get(run) ?? checkOfUnread(run, step, options));
     return run === undefined || own === undefined ? step : withAnswer(step, run, own);
   };
   return { ...plan, steps: plan.steps.map(answered) };
@@ -78,10 +79,9 @@ function checkOf(finding: PreflightFinding): WriteCheck {
  * The preflight result for an ensure or delete step whose resource could not be read: `no` if its API is disabled, else
  * `unknown`. Undefined for a step whose resource was read, for a read step, and for a held step.
  */
-function checkOfUnread(run: StepRun, { offline }: VerbOptions): readonly WriteCheck[] | undefined {
-  const isUnread = run.change === 'unknown' || (run.change === 'blocked' && run.present === 'unknown');
-  if (!isUnread || run.kind === 'read' || run.item.held !== null || run.held !== null) return undefined;
-  const disabled = run.diagnostics.find(({ code }) => code === 'API_DISABLED');
+function checkOfUnread(run: StepRun, shown: PlanStep, { offline }: VerbOptions): readonly WriteCheck[] | undefined {
+  if (!isUnread(run) || run.kind === 'read' || run.item.held !== null || run.held !== null) return undefined;
+  const disabled = shown.diagnostics.find(({ code }) => code === 'API_DISABLED');
   if (disabled !== undefined) return [checkOf({ answer: 'no', detail: disabled.detail, hint: hintOf(disabled) })];
   const detail = offline
     ? 'The plan is offline, so nothing was asked.'

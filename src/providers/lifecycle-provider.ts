@@ -30,7 +30,7 @@ import type { AuthSpec, EndpointSpec, GuardSpec, PollSpec } from '../core/steps/
 import type { Assessment, Write } from '../core/steps/write.ts';
 import type { Json, JsonObject, ValueObject } from '../core/values/value.ts';
 import type { LiveImport } from './kit/terraform/document.ts';
-import type { CheckWrites } from './preflight.ts';
+import type { CheckWrites, FindMissingApis } from './preflight.ts';
 import type { Watcher } from './watcher.ts';
 
 /** The identity that a provider acts as. Holds no secrets. */
@@ -342,6 +342,8 @@ export interface LifecycleProvider extends CloudProvider {
   isCaller?(member: string): 'maybe' | 'unlikely' | 'no';
   /** Only for clouds that can say whether they would take a write. */
   readonly preflight?: CheckWrites;
+  /** Only for clouds whose APIs have to be enabled. */
+  readonly missingApis?: FindMissingApis;
   /** Only for clouds that store the nonce of a create on the resource. */
   readonly recovery?: Recovery;
 }

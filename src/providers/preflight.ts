@@ -1,6 +1,9 @@
 import type { Hint } from '../core/advice.ts';
 import type { ChangeContext } from '../core/steps/resource.ts';
 
+/** A step that writes, or that may write once its resource can be read. */
+export type PlannedStep = Pick<ChangeContext, 'declaration' | 'desired' | 'change' | 'observation'>;
+
 /** A write of a plan, as a preflight sees it. */
 export interface PlannedWrite extends ChangeContext {
   /** The write creates a resource that an earlier write of the same step deletes. */
@@ -32,3 +35,23 @@ export type CheckWrites = (
   writes: readonly PlannedWrite[],
   plan: readonly PlannedWrite[],
 ) => Promise<readonly WriteCheck[]>;
+
+/** The APIs that a plan needs, that are off, and that it does not enable. */
+export interface MissingApis {
+  /** Names them all, each with its project. */
+  readonly detail: string;
+  /** One command that enables them all. */
+  readonly hint: Hint;
+  readonly count: number;
+  /** The steps that call them, by address. */
+  readonly steps: ReadonlyMap<string, Outlook>;
+}
+
+/** What becomes of a step's write while the APIs stay off. */
+export type Outlook = 'fails' | 'may fail' | 'unknown';
+
+/** Null if it finds none. `plan` has all pending writes to the same cloud. */
+export type FindMissingApis = (
+  steps: readonly PlannedStep[],
+  plan: readonly PlannedStep[],
+) => Promise<MissingApis | null>;

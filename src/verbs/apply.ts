@@ -22,6 +22,7 @@ import { stacksOfPlaybooks } from '../plan/declarations.ts';
 import { planAsConfirmed } from '../plan/digest/older-plans.ts';
 import { newPlaces } from '../plan/guard.ts';
 import { staysOpen } from '../plan/intents/unanswered-creates.ts';
+import { checkApis } from '../plan/missing-apis.ts';
 import type { ApplyRequest, ApplyResult, EnginePorts } from '../plan/ports.ts';
 import { showOutputs } from '../plan/prepare/outputs.ts';
 import { checkLocally, type Prepared, prunesUndeclared } from '../plan/prepare/prepare.ts';
@@ -104,9 +105,12 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
   const created = newPlaces(runs);
   const outside = await guardApply(planned, created);
   if (hasErrors(outside)) return refusal([...outside, ...brokenLeases]);
+  const apis = await checkApis(planned);
+  if (hasErrors(apis.diagnostics) && !settings.preflight) return refusal([...apis.diagnostics, ...brokenLeases]);
+  const withApis = { ...planned, plan: { ...planned.plan, steps: apis.steps } };
   const plan = settings.preflight
-    ? await (await import('../plan/preflight.ts')).withPreflight(planned, prepared.options)
-    : planned.plan;
+    ? await (await import('../plan/preflight.ts')).withPreflight(withApis, prepared.options)
+    : withApis.plan;
   const refused = plan.steps.flatMap((step) => step.diagnostics.filter(({ code }) => code === 'PREFLIGHT_REFUSED'));
   if (refused.length > 0) return refusal([...refused, ...brokenLeases]);
   if (plan.digest === confirm) await request.keepPlan({ plan, digestInput });

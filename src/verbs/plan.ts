@@ -14,6 +14,7 @@ import { orderByFreedNames } from '../plan/deletion/obstacles.ts';
 import { unansweredClaims, withUnanswered } from '../plan/deletion/unanswered-claims.ts';
 import { guardPlan, newPlaces } from '../plan/guard.ts';
 import { earlierRequest, runningNotes } from '../plan/intents/messages.ts';
+import { checkApis } from '../plan/missing-apis.ts';
 import type { PlanRun } from '../plan/plan-run.ts';
 import { runPlan } from '../plan/planner.ts';
 import { type EnginePorts, type PlanRequest, type PlanResult, readLog } from '../plan/ports.ts';
@@ -49,17 +50,25 @@ export async function planPlaybook(ports: EnginePorts, request: PlanRequest): Pr
 }
 
 /**
- * Plans, and refuses the whole plan as an apply would if a step acts outside its guard. A place that can't be read
- * gets a warning, because the apply may run under an identity that can read it.
+ * Plans, and refuses the whole plan as an apply would if a step acts outside its guard, or if a write lacks its
+ * API. A place that can't be read gets a warning, because the apply may run under an identity that can read it.
  */
-async function planForReview(planning: Planning, verb: PlanVerb): Promise<PlanRun> {
+async function planForReview(planning: Planning, verb: PlanVerb, hasPreflight = false): Promise<PlanRun> {
   const planned = await planVerb(planning, verb);
   const isReplayed = planned.plan.replay !== undefined;
   const found = isReplayed ? [] : await guardPlan(planned, newPlaces([...planned.steps.values()]));
   throwErrors(found);
   const hint = 'An apply is refused unless its own identity can verify this.';
   const warnings = found.map((one) => ({ ...one, hint }));
-  const plan = { ...planned.plan, diagnostics: [...planned.plan.diagnostics, ...warnings] };
+  const apis = await checkApis(planned);
+  // The preflight gives the same findings step by step, beside its others.
+  const ofApis = hasPreflight ? [] : apis.diagnostics;
+  throwErrors(ofApis);
+  const plan = {
+    ...planned.plan,
+    steps: apis.steps,
+    diagnostics: [...planned.plan.diagnostics, ...warnings, ...ofApis],
+  };
   emitSummary(planning.ports, plan);
   return { ...planned, plan };
 }
@@ -70,7 +79,7 @@ async function planWithPreflight(planning: Planning, verb: PlanVerb): Promise<Pl
   const emit: EnginePorts['emit'] = (event) => {
     if (event.type !== 'step_planned' && event.type !== 'plan_summary') ports.emit(event);
   };
-  const run = await planForReview({ ...planning, ports: { ...ports, emit } }, verb);
+  const run = await planForReview({ ...planning, ports: { ...ports, emit } }, verb, true);
   const plan = await (await import('../plan/preflight.ts')).withPreflight(run, prepared.options);
   for (const step of plan.steps) if (run.steps.has(step.address)) ports.emit({ type: 'step_planned', step });
   emitSummary(ports, plan);

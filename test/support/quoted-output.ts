@@ -17,3 +17,8 @@ export function sideOf(diff: string, without: '+' | '-'): string {
   const lines = diff.split('\n').filter((line) => !line.startsWith(without));
   return lines.map((line) => line.slice(1)).join('\n');
 }
+
+/** The digest of the command that an output suggests, for a page's `DIGEST`. */
+export function digestIn(output: string): string {
+  return /--confirm\s[\s\\]*(\w{64})/.exec(output)?.[1] ?? '';
+}

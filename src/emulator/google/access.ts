@@ -11,6 +11,9 @@ export type Caller = Pick<Call, 'world' | 'principal'>;
 const ROLES: Readonly<Record<string, RegExp>> = {
   'roles/owner':
     /^(?!billing\.|orgpolicy\.polic\w+\.(create|update|delete)|resourcemanager\.(folders\.|organizations\.|projects\.create$))/,
+  'roles/viewer':
+    /^(?!billing\.|resourcemanager\.(folders|organizations)\.|storage\.objects\.).*\.(get|list|search)\w*$/,
+  'roles/serviceusage.serviceUsageConsumer': /^serviceusage\.\w+\.(get|list|use)$/,
   'roles/resourcemanager.folderAdmin': /^resourcemanager\.(folders\.|projects\.(get|list|move|[gs]etIamPolicy)$)/,
   'roles/resourcemanager.folderEditor': /^resourcemanager\.folders\.(get|list|update|delete|undelete|getIamPolicy)$/,
   'roles/resourcemanager.folderCreator': /^resourcemanager\.folders\.(create|get|list)$/,

@@ -1,5 +1,5 @@
 import { type JsonObject, ownEntry } from '../json.ts';
-import { type Caller, isHidden } from './access.ts';
+import { type Caller, holds, isHidden } from './access.ts';
 import type { Principal } from './options.ts';
 import { isLagging, LAG } from './realistic/delays.ts';
 import { titleOf } from './serviceusage/catalog.ts';
@@ -17,6 +17,14 @@ const DOMAIN = 'googleapis.com';
 const UNAUTHENTICATED =
   'Request had invalid authentication credentials. Expected OAuth 2 access token, login cookie or other valid ' +
   'authentication credential. See https://developers.google.com/identity/sign-in/web/devconsole-project.';
+
+/** The project of the OAuth client with which `gcloud auth application-default login` signs in. */
+const SHARED_PROJECT = '764086051850';
+/** The APIs that are off in that project. */
+const NEEDS_QUOTA_PROJECT =
+  /^(accesscontextmanager|apikeys|billingbudgets|cloudasset|cloudidentity|essentialcontacts|orgpolicy)$/;
+/** Google's "Quota project overview" gives it as an API that always counts a call against the resource's project. */
+const RESOURCE_BASED = 'compute.googleapis.com';
 
 export interface Authority {
   readonly world: World;
@@ -40,9 +48,11 @@ export function authenticate(
   if (token === undefined) throw unauthenticated('CREDENTIALS_MISSING');
   const principal = tokens === undefined ? ALL_POWERFUL : ownEntry(tokens, token);
   if (principal === undefined) throw unauthenticated('ACCESS_TOKEN_EXPIRED');
-  const quotaProject =
-    request.headers['x-goog-user-project'] ?? ownQuotaProject({ world, principal }, service, request.path);
+  const sent = request.headers['x-goog-user-project'];
+  if (sent) checkMayUse({ world, principal }, String(sent), api);
+  const quotaProject = sent ?? ownQuotaProject({ world, principal }, service, request.path);
   if (quotaProject) checkQuotaProject({ world, principal }, String(quotaProject), api);
+  else if (principal.login === true && NEEDS_QUOTA_PROJECT.test(service)) throw noQuotaProject(api);
   return principal;
 }
 
@@ -51,6 +61,12 @@ function ownQuotaProject({ world, principal }: Caller, service: string, path: st
   const isCounted = service === 'sqladmin' || (service === 'servicenetworking' && path.includes('/operations/'));
   if (!world.knobs.realistic || !isCounted) return undefined;
   return world.findProject(/^serviceAccount:.+@([^.]+)\.iam\./.exec(principal.name)?.[1] ?? '')?.projectId;
+}
+
+function checkMayUse(caller: Caller, id: string, service: string): void {
+  const project = caller.world.findProject(id);
+  if (!caller.world.knobs.enforceQuotaProject || project === undefined) return;
+  if (!holds(caller, project.name, 'serviceusage.services.use')) throw userProjectDenied(id, service);
 }
 
 function checkQuotaProject(caller: Caller, id: string, service: string): void {
@@ -62,7 +78,8 @@ function checkQuotaProject(caller: Caller, id: string, service: string): void {
     throw new ApiError('PERMISSION_DENIED', `Project #${number} has been deleted.`, [info]);
   }
   const isUsable = isEnabled(project, service) && !isLagging(caller.world, LAG.api(project, service));
-  if (caller.world.knobs.enforceQuotaProject && !isUsable) throw serviceDisabled(number, service);
+  if (caller.world.knobs.enforceQuotaProject && !isUsable && service !== RESOURCE_BASED)
+    throw serviceDisabled(number, service);
 }
 
 function consumerInfo(reason: string, project: string, metadata: JsonObject): JsonObject {
@@ -80,6 +97,13 @@ function userProjectDenied(project: string, service: string): ApiError {
     localized(text),
     help('Google developer console IAM admin', consoleUrl),
   ]);
+}
+
+function noQuotaProject(service: string): ApiError {
+  const text =
+    `Your application is authenticating by using local Application Default Credentials. The ${service} API requires ` +
+    'a quota project, which is not set by default.';
+  return new ApiError('PERMISSION_DENIED', text, [consumerInfo('SERVICE_DISABLED', SHARED_PROJECT, { service })]);
 }
 
 export function serviceDisabled(number: string, service: string): ApiError {

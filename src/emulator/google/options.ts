@@ -29,6 +29,8 @@ export interface ProjectSeed {
   /** `billingAccounts/X`. */
   readonly billingAccountName?: string;
   readonly services?: readonly string[];
+  /** It also has the APIs that the console and gcloud enable in a new project. Google's API itself enables none. */
+  readonly defaultApis?: boolean;
 }
 
 export interface BillingAccountSeed {
@@ -86,7 +88,7 @@ export const KNOBS = {
   assetSeconds: 'number',
   /** With `realistic`: a project's SSD and balanced disks in one region. */
   diskQuotaGb: 'number',
-  /** Return SERVICE_DISABLED when the quota project lacks the called API. */
+  /** Refuse a call whose quota project lacks the API, or whose caller may not use that project. */
   enforceQuotaProject: 'boolean',
   /** Application kinds get more of Google's refusals and additions. docs/reference/emulator.md lists them. */
   strictWorkloads: 'boolean',
@@ -158,6 +160,8 @@ export interface Principal {
   readonly resources?: Readonly<Record<string, readonly string[] | '*'>>;
   /** Resources (exact names; projects by id or number) that this principal has no permission on at all. */
   readonly hidden?: readonly string[];
+  /** The token is from `gcloud auth application-default login`, so some APIs need a quota project. */
+  readonly login?: boolean;
 }
 
 /** google.rpc.Status, as an operation carries it: `code` is the gRPC number. */

@@ -3,10 +3,9 @@ import { targetsOfStep } from '../../plan/prepare/prepare.ts';
 import type { Call } from '../run/call.ts';
 import { authorityOf, stackAuthority, stackOf, suitsProvider, targetOf } from '../workspace/authority.ts';
 import type { Workspace } from '../workspace/workspace.ts';
-import { optionsOf } from './open.ts';
-import { emptySource, lendingPlaybook } from './stack-from-log.ts';
+import { loadWhatLoads } from './stack-source.ts';
 
-export interface ScopeAuthority {
+interface ScopeAuthority {
   readonly own: Required<OwnAuthority>;
   /** Only log rows of this target count. */
   readonly target: string;
@@ -17,18 +16,14 @@ export interface ScopeAuthority {
  * lists do. The playbooks' endpoint comes only with their auth.
  */
 export async function scopeAuthority(call: Call, workspace: Workspace, provider: string): Promise<ScopeAuthority> {
-  const { flags } = call;
-  const { config } = workspace;
   const ofCaller = { own: stackAuthority(call, workspace, provider), target: targetOf(call) };
-  if (ofCaller.own.auth !== null || flags.emulator || config.file === null) return ofCaller;
-  const options = optionsOf(flags, config);
-  const source = config.playbooks.length === 0 ? emptySource(config) : undefined;
-  const playbook = await lendingPlaybook(call, { config, options }, source);
-  if (playbook === null) return ofCaller;
-  const { authOf } = authorityOf(call, workspace, [{ playbook, options }], ofCaller.target);
-  const own = authOf(stackOf(call, workspace), provider);
+  if (ofCaller.own.auth !== null || call.flags.emulator) return ofCaller;
+  const stack = stackOf(call, workspace);
+  const playbooks = await loadWhatLoads(call, workspace.config, stack);
+  const own = authorityOf(call, workspace, playbooks, ofCaller.target).authOf(stack, provider);
   // `defaults` stand for every cloud. Without steps, they are taken for the one that the command asks for.
-  const isInUse = playbook.steps.length > 0 || provider === (flags.provider ?? 'google');
+  const hasSteps = playbooks.some(({ playbook }) => playbook.steps.length > 0);
+  const isInUse = hasSteps || provider === (call.flags.provider ?? 'google');
   if (own.auth === null || !isInUse || !suitsProvider(own.auth, provider)) return ofCaller;
   return { own, target: targetsOfStep(own)[0] ?? ofCaller.target };
 }

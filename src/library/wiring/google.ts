@@ -5,6 +5,7 @@ import type { GoogleEmulator } from '../../emulator/google/server.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
 import type { Setup } from '../../providers/google/preflight/setup.ts';
 import type { GoogleClient } from '../../providers/google/transport/client.ts';
+import type { Quota } from '../../providers/google/transport/quota-project.ts';
 import type { Tape } from '../../providers/tape.ts';
 import type { System } from '../system/system.ts';
 import { AGENT } from '../version.ts';
@@ -14,9 +15,8 @@ import { type Cloud, type CloudContext, modeOf, OFFLINE, openOnce, type Unusable
 interface Connection {
   readonly kind: 'open';
   readonly client: GoogleClient;
-  readonly about: {
+  readonly about: Quota & {
     readonly authenticationSource: string;
-    readonly quotaProject: string | null;
     readonly account?: string | undefined;
     readonly isPerson?: boolean | undefined;
   };
@@ -72,7 +72,7 @@ export function googleCloud(context: CloudContext): GoogleCloud {
       const opened = await connect(authority);
       if (opened.kind === 'unusable') return null;
       const { checkSetup } = await import('../../providers/google/preflight/setup.ts');
-      return checkSetup(opened.client, opened.about.quotaProject, scope);
+      return checkSetup(opened.client, opened.about, scope);
     },
     close: async () => {
       for (const result of await Promise.allSettled(connections.values()))
@@ -90,8 +90,8 @@ async function connectToCloud(context: CloudContext, { auth, endpoint }: OwnAuth
   const { resolveCredential } = await import('../../providers/google/transport/credentials.ts');
   const credential = await resolveCredential({ auth, endpoint, ...caller });
   if (credential.kind === 'unusable') return credential;
-  const { tokenSource, quotaProject, endpoints, proxy } = credential;
-  return openClient(context, { endpoints, credential: tokenSource, quotaProject, proxy });
+  const { tokenSource, quotaProject, isQuotaOfLogin, endpoints, proxy } = credential;
+  return openClient(context, { endpoints, credential: tokenSource, quotaProject, isQuotaOfLogin, proxy });
 }
 
 async function connectToEmulator(context: CloudContext, { url }: GoogleEmulator): Promise<Connection> {
@@ -123,13 +123,14 @@ async function openClient(
   });
   const allowed = readOnly ? (await import('../../providers/google/live/reader.ts')).readOnlyClient(full) : full;
   const client = call.tape === undefined ? allowed : await taped(call.tape, allowed);
-  const { credential, quotaProject } = options;
+  const { credential, quotaProject, isQuotaOfLogin } = options;
   return {
     kind: 'open',
     client,
     about: {
       authenticationSource: credential.description,
       quotaProject,
+      isQuotaOfLogin,
       account: credential.account,
       isPerson: credential.isPerson,
     },

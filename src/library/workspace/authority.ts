@@ -13,7 +13,6 @@ import { endpointOrigin, literalDefault } from './configuration.ts';
 import type { LoadedPlaybook, Workspace } from './workspace.ts';
 
 type Caller = Pick<Call, 'flags' | 'catalogues'>;
-type Lender = Pick<LoadedPlaybook, 'playbook' | 'options'>;
 
 /** The one credential that needs no config.yaml: Google's application default credentials. */
 const LOGIN = 'gcp_adc';
@@ -33,7 +32,7 @@ export interface Authority {
 export function authorityOf(
   call: Caller,
   workspace: Workspace,
-  playbooks: readonly Lender[] = [],
+  playbooks: readonly LoadedPlaybook[] = [],
   logTarget: string | null = null,
 ): Authority {
   const { flags } = call;
@@ -116,7 +115,8 @@ function credentialSpec(name: string, { config }: Workspace, forOwnEndpoint: boo
     throw failure(
       'UNKNOWN_CREDENTIAL',
       detail,
-      didYouMean(name, names) ?? `add it under credentials in ~/.config/infra/config.yaml, such as ${name}: { type: ${LOGIN} }`,
+      didYouMean(name, names) ??
+        `add it under credentials in ~/.config/infra/config.yaml, such as ${name}: { type: ${LOGIN} }`,
     );
   }
   const tokenEnv = forOwnEndpoint ? (credential.token_env ?? null) : null;
@@ -137,7 +137,7 @@ function endpointSpec(word: string): EndpointSpec {
 }
 
 /** The target that the flags or the playbooks select; by default the real cloud. Throws DiagnosticError (USAGE). */
-export function targetOf({ flags, catalogues }: Caller, playbooks: readonly Lender[] = []): string {
+export function targetOf({ flags, catalogues }: Caller, playbooks: readonly LoadedPlaybook[] = []): string {
   const { emulator, endpoint } = flags;
   const origin = endpoint === null ? null : baseUrl(endpoint).origin;
   if (emulator) return 'emulator';

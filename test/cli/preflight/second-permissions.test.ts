@@ -60,6 +60,20 @@ it('a new image needs two small roles, though the playbook does not name the acc
   expect(stdout.replace(/\s+/g, ' ')).toContain(`(${roles.join(', ')})`);
 });
 
+it("switching a service's check of invokers needs the right to set its policy, and a new image does not", async () => {
+  const cloud = await openAs({ lacks: ['run.services.setIamPolicy'] }, SEED);
+  const name = `${PROJECT}/locations/europe-west1/services/web`;
+  const web = (image: string, more = {}) =>
+    google('web', 'run.services.ensure', { name, template: { containers: [{ image }] }, ...more });
+  const open = { invokerIamDisabled: true };
+  const refused = { answer: 'no', missing: ['run.services.setIamPolicy'], role: 'roles/run.admin' };
+  expect((await preflight(cloud, [web('web:1', open)])).first).toMatchObject(refused);
+  expect((await preflight(cloud, [web('web:1', { invokerIamDisabled: false })])).answers).toEqual({ web: 'yes' });
+  await given(cloud, [web('web:1', open)]);
+  expect((await preflight(cloud, [web('web:2', open)])).answers).toEqual({ web: 'yes' });
+  expect((await preflight(cloud, [web('web:1', { invokerIamDisabled: false })])).first).toMatchObject(refused);
+});
+
 describe('a tag binding', () => {
   const tags = [
     google('key', 'cloudresourcemanager.tagKeys.ensure', { parent: ORG, shortName: 'environment' }),

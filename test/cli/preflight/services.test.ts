@@ -35,6 +35,14 @@ describe('an API', () => {
     expect((await preflight(cloud, [...fresh, api('eventarc', 'acme-app')])).answers).toMatchObject({ events: 'yes' });
   });
 
+  it('that the console enables by default is off in a new project too', async () => {
+    const cloud = await openAs();
+    const sales = google('sales', 'bigquery.datasets.ensure', { name: 'projects/acme-app/datasets/sales' });
+    expect((await preflight(cloud, [...fresh, sales])).answers).toMatchObject({ sales: 'no' });
+    const withDefaults = [...fresh, sales, api('cloudapis', 'acme-app')];
+    expect((await preflight(cloud, withDefaults)).answers).toMatchObject({ sales: 'yes' });
+  });
+
   it("can't be told without the list of services", async () => {
     const cloud = await openAs({ lacks: ['serviceusage.services.list'] });
     expect((await preflight(cloud, [topic('audit')])).answers).toEqual({ audit: 'unknown' });

@@ -15,6 +15,7 @@ const caller = z.strictObject({
   lacks: z.optional(texts),
   resources: z.optional(z.record(z.string(), permissions)),
   hidden: z.optional(texts),
+  login: z.optional(z.boolean()),
 });
 
 const seed = z.strictObject({
@@ -45,6 +46,7 @@ const seed = z.strictObject({
         state,
         billingAccountName: text,
         services: z.optional(z.array(z.string())),
+        defaultApis: z.optional(z.boolean()),
       }),
     ),
   ),

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type JsonObject, objectAt } from '../../json.ts';
 import { holds } from '../access.ts';
+import { requireHeld } from '../store/access.ts';
 import { refusal, valueAt } from '../store/fields.ts';
 import { kindOf, type StoreRequest, stored, storedBelow } from '../store/request.ts';
 import { ApiError, OperationFailure } from '../wire/errors.ts';
@@ -25,6 +26,7 @@ export function checkRequest(request: StoreRequest): void {
 export function checkResource(resource: JsonObject, request: StoreRequest): void {
   if (!request.world.knobs.realistic) return;
   checkStop(resource, stored(request));
+  checkInvokerSwitch(resource, request);
   checkAccounts(resource, request);
   checkConstraints(resource, request);
   checkAgent(resource, request);
@@ -64,6 +66,13 @@ function checkStop(instance: JsonObject, live: JsonObject | undefined): void {
   const others = (one: JsonObject) => ({ ...objectAt(one, 'settings'), activationPolicy: null, settingsVersion: null });
   if (isStopped(instance) === isStopped(live) || !isDeepStrictEqual(others(instance), others(live)))
     throw refusal(STAYS_STOPPED);
+}
+
+/** Whoever switches a Cloud Run service's check of invokers must be allowed to set its policy. */
+function checkInvokerSwitch(service: JsonObject, request: StoreRequest): void {
+  const isOpen = (one: JsonObject | undefined) => one?.['invokerIamDisabled'] === true;
+  if (kindOf(request) === 'run.services' && isOpen(service) !== isOpen(stored(request)))
+    requireHeld(request, 'run.services.setIamPolicy');
 }
 
 /** Users and databases live in the database server. */

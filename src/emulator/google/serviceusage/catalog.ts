@@ -123,6 +123,9 @@ export function withDependencies(services: readonly string[]): readonly string[]
   return [...all];
 }
 
+/** The console and gcloud enable `cloudapis` in a new project, which brings the others. */
+export const DEFAULT_APIS = withDependencies(['cloudapis', 'storage'].map((name) => name + SUFFIX));
+
 /** Whether `service` needs `other`, directly or not. */
 export function dependsOn(service: string, other: string): boolean {
   return service !== other && withDependencies([service]).includes(other);

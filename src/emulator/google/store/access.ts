@@ -58,6 +58,15 @@ function isHeld(request: StoreRequest, permission: string): boolean {
   return holds(request, withNumber(world, container), permission, inside);
 }
 
+function denied(permission: string, path: string): ApiError {
+  const text = `Permission '${permission}' denied on resource '${path}' (or it may not exist).`;
+  return new ApiError('PERMISSION_DENIED', text);
+}
+
+export function requireHeld(request: StoreRequest, permission: string): void {
+  if (!isHeld(request, permission)) throw denied(permission, placeOf(request).path);
+}
+
 export function checkAccess(request: StoreRequest): void {
   const { world, service } = request;
   const { path, owner } = placeOf(request);
@@ -66,11 +75,7 @@ export function checkAccess(request: StoreRequest): void {
   const isMissing = owner !== undefined && (!world.exists(owner) || project?.state === 'DELETE_REQUESTED');
   const needed = [permission, ...ALSO_CHECKED.filter(([own]) => own.test(permission)).map(([, second]) => second)];
   const lacking = isMissing ? permission : needed.find((one) => !isHeld(request, one));
-  if (lacking !== undefined)
-    throw new ApiError(
-      'PERMISSION_DENIED',
-      `Permission '${lacking}' denied on resource '${path}' (or it may not exist).`,
-    );
+  if (lacking !== undefined) throw denied(lacking, path);
   const api = `${service}.googleapis.com`;
   if (!world.knobs.strictResources || project === undefined || ALWAYS_ON.test(service)) return;
   if (!isEnabled(project, api) || isLagging(world, LAG.api(project, api)))

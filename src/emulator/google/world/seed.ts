@@ -7,6 +7,7 @@ import type {
   PolicySeed,
   ProjectSeed,
 } from '../options.ts';
+import { DEFAULT_APIS } from '../serviceusage/catalog.ts';
 import { type Binding, emptyState } from './state.ts';
 import type { World } from './world.ts';
 
@@ -101,6 +102,7 @@ function addProject(world: World, seed: ProjectSeed): void {
   if (world.findProject(seed.projectId) !== undefined) return;
   const time = world.now();
   const name = `projects/${seed.number ?? world.nextNumber()}`;
+  const services = [...(seed.defaultApis === true ? DEFAULT_APIS : []), ...(seed.services ?? [])];
   world.state.projectIds[seed.projectId] = name;
   world.state.projects[name] = {
     name,
@@ -114,7 +116,7 @@ function addProject(world: World, seed: ProjectSeed): void {
     ...(seed.state === 'DELETE_REQUESTED' ? { deleteTime: time } : {}),
     etag: world.nextEtag(),
     billingAccountName: seed.billingAccountName ?? '',
-    services: Object.fromEntries((seed.services ?? []).map((service) => [service, { state: 'ENABLED' as const }])),
+    services: Object.fromEntries(services.map((service) => [service, { state: 'ENABLED' as const }])),
   };
 }
 

@@ -140,13 +140,16 @@ function identityReason(code: Code): string {
 async function checkGoogleAccess({ readers, request, scope }: Probe): Promise<readonly Finding[]> {
   const setup = await readers.google.checkSetup(request, scope);
   if (setup === null) return [];
-  const { quotaProject, disabled, permissions } = setup;
+  const { quotaProject, unusable, disabled, permissions } = setup;
   const [quota, access] = ['google quota project', 'google permissions'];
+  const named =
+    quotaProject === null ? skipped(quota, "None is set: the credential's own is used.") : ok(quota, quotaProject);
   const findings = [
-    quotaProject === null ? skipped(quota, "None is set: the credential's own is used.") : ok(quota, quotaProject),
+    unusable === null ? named : warned(quota, unusable),
     ...(disabled === null ? [] : [warned('google APIs', disabled)]),
   ];
-  if (permissions === null) return [...findings, skipped(access, 'No scope: give --from projects/<id> or organizations/<number>.')];
+  if (permissions === null)
+    return [...findings, skipped(access, 'No scope: give --from projects/<id> or organizations/<number>.')];
   const { asked, unanswered, missing } = permissions;
   if (unanswered !== null) return [...findings, failed(access, unanswered)];
   return [...findings, missing === null ? ok(access, `All of ${asked} on ${scope}.`) : warned(access, missing)];

@@ -93,7 +93,9 @@ async function sourceOf(
     isRead ? (await scopeAuthority(caller, workspace, provider)).own : stackAuthority(caller, workspace, provider);
   const given = await authorityFor(call);
   // One --credential serves one of the two clouds. The other takes the stack's.
-  const { auth } = suitsProvider(given.auth, provider) ? given : await authorityFor({ ...call, flags: { ...flags, credential: null } });
+  const { auth } = suitsProvider(given.auth, provider)
+    ? given
+    : await authorityFor({ ...call, flags: { ...flags, credential: null } });
   const folder = flags.folder ?? resources.map(({ values }) => textAt(values, 'folder_id')).find(Boolean) ?? '';
   const own = isYandex
     ? { auth, endpoint: null, settings: { ...given.settings, folder_id: folder } }
@@ -121,7 +123,11 @@ function liveTranslator(
 ): Promise<Translator> {
   if (own.auth === null && !call.flags.emulator)
     throw new DiagnosticError([
-      noAuth(call.command, own.provider, `or --stack <stack> with stacks.<stack>.credential there, for ${own.provider}`),
+      noAuth(
+        call.command,
+        own.provider,
+        `or --stack <stack> with stacks.<stack>.credential there, for ${own.provider}`,
+      ),
     ]);
   return withReaders(call, workspace, [], async (readers) => {
     const opened = await readers.openOn('', own);

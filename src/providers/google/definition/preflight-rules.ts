@@ -11,6 +11,8 @@ interface AlsoNeeded {
   readonly field?: string;
   /** An update needs the permission only if one of its requests has a field that matches. */
   readonly ifSent?: RegExp;
+  /** The permission is needed only if the write turns this switch on or off. */
+  readonly ifSwitched?: string;
 }
 
 /** A planned write, as a service's own rule sees it. */
@@ -56,13 +58,15 @@ export interface PreflightRules {
   readonly doctorAsks?: { readonly project?: readonly string[]; readonly parent?: readonly string[] };
 
   /**
-   * Where the API has to be enabled. Default: in the resource's project. The caller's project is the quota project,
-   * or else that of the calling service account. `both projects`: in the resource's and in the caller's.
+   * Where the API has to be enabled. Default: in the resource's project, and in the quota project if its calls carry one.
+   * The caller's project is the quota project, or else that of the calling service account. `both projects`: in the
+   * resource's and in the caller's. `own project`: Google ignores the quota project.
    */
-  readonly enabledIn?: 'quota project' | "caller's project" | 'both projects';
+  readonly enabledIn?: 'quota project' | "caller's project" | 'both projects' | 'own project';
   /** The service's requests name a project by its number, which `apply` has to read first. */
   readonly needsProjectNumber?: boolean;
-  readonly isOn?: 'always' | 'in new projects';
+  /** The API works in a project where nobody enabled it. */
+  readonly isAlwaysOn?: boolean;
   /** The services that Google enables together with this one. */
   readonly alsoEnables?: readonly string[];
   /** Google enables the service only in a project with an open billing account. */

@@ -15,9 +15,11 @@ import type {
 import { actionNamed, kindOf, RULE_BOOK } from '../actions.ts';
 import type { Writing } from '../definition/define-resource.ts';
 import { isCaller } from '../iam/callers.ts';
+import { ApiTrials } from '../reads/api-trials.ts';
 import { Reads } from '../reads/reads.ts';
 import { ServiceWrite } from '../services/serviceusage/service-write.ts';
 import type { GoogleClient } from '../transport/client.ts';
+import type { Quota } from '../transport/quota-project.ts';
 import { SYSTEM_TIMING, type Timing } from '../transport/timing.ts';
 import { StepPatience } from '../writes/patience.ts';
 import { failed, type Results } from '../writes/results.ts';
@@ -28,13 +30,11 @@ import { lanesOf } from './lanes.ts';
 import { openGoogleSession } from './session.ts';
 import { SingleWrite } from './single-write.ts';
 
-export interface GoogleProviderOptions {
+export interface GoogleProviderOptions extends Partial<Quota> {
   /** Shown by `doctor`: `application default credentials (authorized_user)`. */
   readonly authenticationSource?: string;
   /** The scope of an inventory. */
   readonly scopeId?: string;
-  /** Sent as x-goog-user-project by the client. */
-  readonly quotaProject?: string | null;
   /** The caller's e-mail address, if it is known to be a service account. */
   readonly account?: string | undefined;
   /** The credential is known to be a person's own. */
@@ -53,12 +53,15 @@ export function createGoogleProvider(client: GoogleClient, options: GoogleProvid
   const mutex = new KeyedMutex();
   const seenPlaces = new Map<string, string>();
   const shared = { client, timing, quotaProject: options.quotaProject ?? null, caller: options.account };
+  const quota = { quotaProject: shared.quotaProject, isQuotaOfLogin: options.isQuotaOfLogin };
+  const trials = new ApiTrials(client, quota);
+  const apiContext = () => ({ reads: new Reads(client), quota, trials, account: options.account });
   return {
     identity,
     capabilities: ALL_CAPABILITIES,
     checkAvailability: () => checkStatus(client, identity),
     checkAuthentication: () => checkStatus(client, identity),
-    openSession: () => openGoogleSession(new Reads(client, { caller: options.account, seenPlaces })),
+    openSession: () => openGoogleSession(new Reads(trials.client, { caller: options.account, seenPlaces })),
     seenPlaces,
     openPatientSession: (step, hooks) => openGoogleSession(patientReads(writingOf([step], { ...shared, hooks }))),
     write: (operations, hooks) => write(operations, { ...shared, hooks }, mutex),
@@ -70,14 +73,12 @@ export function createGoogleProvider(client: GoogleClient, options: GoogleProvid
     },
     preflight: async (writes, plan) => {
       const { checkWrites } = await import('../preflight/preflight.ts');
-      return checkWrites({
-        client,
-        reads: new Reads(client),
-        quotaProject: shared.quotaProject,
-        account: options.account,
-        writes,
-        plan,
-      });
+      return checkWrites({ ...apiContext(), client, writes, plan });
+    },
+    missingApis: async (steps, plan) => {
+      if (quota.quotaProject === null && trials.refused.length === 0) return null;
+      const { Apis } = await import('../preflight/apis.ts');
+      return new Apis({ ...apiContext(), plan }).missing(steps);
     },
     close: () => client.close(),
   };

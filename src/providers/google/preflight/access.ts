@@ -5,9 +5,10 @@ import { listOf, objectOf, once, textAt } from '../../../core/values/value.ts';
 import type { PlannedWrite, PreflightFinding } from '../../preflight.ts';
 import { kindOf } from '../actions.ts';
 import { policyResource, readPolicy, takesGrants } from '../iam/requests.ts';
-import { type Reads, valueOr } from '../reads/reads.ts';
+import { valueOr } from '../reads/reads.ts';
 import type { GoogleClient } from '../transport/client.ts';
 import { grantCommand } from '../transport/gcloud-command.ts';
+import type { ApiContext } from './apis.ts';
 import { type Need, needsOf } from './needs.ts';
 import { containerName, isContainer, isKnownName, type ResourceScope, ScopeFinder } from './places.ts';
 import { roleHas, roleMayHave, smallestRole } from './roles.ts';
@@ -15,12 +16,8 @@ import { preflightRulesOf } from './service-rules.ts';
 import { type Held, testPermissions } from './test-permissions.ts';
 
 /** The shared context of the checks of one identity's writes. */
-export interface Preflight {
+export interface Preflight extends ApiContext {
   readonly client: GoogleClient;
-  readonly reads: Reads;
-  readonly quotaProject: string | null;
-  /** The caller's e-mail address, if it is known to be a service account. */
-  readonly account?: string | undefined;
   readonly writes: readonly PlannedWrite[];
   /** All writes of the plan, including those of other identities. */
   readonly plan: readonly PlannedWrite[];

@@ -128,11 +128,19 @@ function furtherNeeds(
   const isSent = (field: RegExp) => requests.some(({ body }) => field.test(JSON.stringify(body ?? {})));
   return (preflightRulesOf(resourceType).alsoNeeded?.[resourceType] ?? [])
     .filter(({ on, ifSent }) => on.includes(verb) && (verb !== 'update' || ifSent === undefined || isSent(ifSent)))
+    .filter(({ ifSwitched }) => ifSwitched === undefined || isSwitched(write, resource, ifSwitched))
     .map(({ permission, field = '' }) => {
       const name = relativeName(textAt(resource.fields, field));
       const named = places.of(`//${resource.collection.service}.googleapis.com/${name}`, write.desired[field]);
       return { permission, place: named.container === null ? places.around(write) : named };
     });
+}
+
+/** A value that is unknown until apply counts as on. */
+function isSwitched({ observation }: PlannedWrite, { fields }: Resource, key: string): boolean {
+  const { live = {}, applied = {} } = observation === null ? {} : mergeBehind(observation).input;
+  const isDeclared = key in fields || key in objectOf(applied);
+  return isDeclared && Boolean(fields[key]) !== Boolean(objectOf(live)[key]);
 }
 
 /** The needs by the service's own rule. Undefined if the service has none for this kind. */

@@ -1,5 +1,5 @@
 import { referencesIn, textAt, type Value } from '../../../core/values/value.ts';
-import type { PlannedWrite } from '../../preflight.ts';
+import type { PlannedStep, PlannedWrite } from '../../preflight.ts';
 import { GENERIC_KINDS, kindOf } from '../actions.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { splitFullName } from '../iam/requests.ts';
@@ -32,12 +32,12 @@ export function genericResource({ declaration, desired }: PlannedWrite): Resourc
 }
 
 /** The name of a folder or project. A new folder has none yet. */
-export function containerName({ declaration, desired, observation }: PlannedWrite): string | undefined {
+export function containerName({ declaration, desired, observation }: PlannedStep): string | undefined {
   const project = kindOf(declaration).order.project?.(desired);
   return project ? `projects/${project}` : (observation?.id ?? undefined);
 }
 
-export function isContainer({ declaration }: PlannedWrite): boolean {
+export function isContainer({ declaration }: PlannedStep): boolean {
   return ['hierarchy', 'creation'].includes(kindOf(declaration).order.stage);
 }
 

@@ -15,7 +15,7 @@ export async function checkWrites(preflight: Preflight): Promise<readonly WriteC
   const check = async (write: PlannedWrite, findings: readonly PreflightFinding[]): Promise<WriteCheck> => {
     const roles = smallestRoles(findings.flatMap(({ missing }) => missing ?? []));
     const isRefused = findings.some(({ answer }) => answer === 'no');
-    const validation = isRefused || services.isProjectUnready(write) ? null : await validate(write, preflight);
+    const validation = isRefused || services.apis.isProjectUnready(write) ? null : await validate(write, preflight);
     if (validation === null) return { findings, roles, validated: false };
     if (validation !== 'accepted') return { findings: [...findings, validation], roles, validated: false };
     // Google has checked this request's permissions and API itself.

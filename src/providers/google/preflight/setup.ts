@@ -3,15 +3,18 @@ import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { Reads } from '../reads/reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
 import type { GoogleClient } from '../transport/client.ts';
-import { enableCommand, grantCommand } from '../transport/gcloud-command.ts';
+import { enableCommand, grantCommand, SET_QUOTA_PROJECT } from '../transport/gcloud-command.ts';
+import type { Quota } from '../transport/quota-project.ts';
+import { BASE_APIS } from './apis.ts';
 import { smallestRole, smallestRoles } from './roles.ts';
 import { ALL_PREFLIGHT_RULES } from './service-rules.ts';
-import { BASE_APIS } from './services.ts';
 import { testPermissions } from './test-permissions.ts';
 
 /** The preflight's checks that need no plan, as `doctor` runs them. Each diagnostic is null if all is well. */
 export interface Setup {
   readonly quotaProject: string | null;
+  /** Why the caller may not use the quota project, or why that is not known. */
+  readonly unusable: Diagnostic | null;
   /** Reports the APIs that are disabled in the quota project, or that they can't be listed. */
   readonly disabled: Diagnostic | null;
   /** Null without a scope. */
@@ -22,16 +25,25 @@ export interface Setup {
   } | null;
 }
 
-export async function checkSetup(
-  client: GoogleClient,
-  quotaProject: string | null,
-  scope: string | null,
-): Promise<Setup> {
+export async function checkSetup(client: GoogleClient, quota: Quota, scope: string | null): Promise<Setup> {
+  const { quotaProject, isQuotaOfLogin } = quota;
+  // A login's quota project needs none of the base APIs, and no other call of doctor carries it.
   return {
     quotaProject,
-    disabled: quotaProject === null ? null : await disabledApis(client, quotaProject),
+    unusable: quotaProject !== null && isQuotaOfLogin ? await whyUnusable(client, quotaProject) : null,
+    disabled: quotaProject !== null && !isQuotaOfLogin ? await disabledApis(client, quotaProject) : null,
     permissions: scope === null ? null : await permissionsOn(client, scope),
   };
+}
+
+const USE = 'serviceusage.services.use';
+
+async function whyUnusable(client: GoogleClient, project: string): Promise<Diagnostic | null> {
+  const held = (await testPermissions(client, `projects/${project}`, [USE])).get(USE) ?? false;
+  if (held === true) return null;
+  if (held !== false) return { ...held, detail: `The quota project ${project} can't be checked: ${held.detail}` };
+  const detail = `You lack ${USE} on ${project}, the quota project of your login.`;
+  return diagnostic('QUOTA_PROJECT', detail, { hint: SET_QUOTA_PROJECT });
 }
 
 async function disabledApis(client: GoogleClient, project: string): Promise<Diagnostic | null> {

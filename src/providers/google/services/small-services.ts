@@ -32,7 +32,7 @@ const unlessForced = (...contents: readonly string[]): RefusedDelete => ({ conte
 
 export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   agentregistry: { product: 'Agent Registry', kinds: { skills: { deletion: { refused: unlessForced('revisions') } } } },
-  analyticshub: { product: 'BigQuery Sharing', preflight: { isOn: 'in new projects' } },
+  analyticshub: { product: 'BigQuery Sharing' },
   apigee: {
     product: 'Apigee',
     terraform: { parts: { apigee_addons_config: { holder: 'apigee_organization', fields: ['addonsConfig'] } } },
@@ -104,7 +104,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   bigqueryconnection: {
     product: 'BigQuery',
-    preflight: { permissionPrefix: 'bigquery', isOn: 'in new projects' },
+    preflight: { permissionPrefix: 'bigquery' },
   },
   bigquerydatapolicy: {
     terraform: { types: { bigquery_datapolicy_data_policy: { version: 'v1' } } },
@@ -122,7 +122,20 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     },
   },
   // A bundle of other APIs, without kinds of its own.
-  cloudapis: { preflight: { alsoEnables: ['bigquery', 'monitoring'] } },
+  cloudapis: {
+    preflight: {
+      // The default APIs, which the console and gcloud enable in a new project.
+      alsoEnables: [
+        'analyticshub',
+        'bigquery',
+        'bigqueryconnection',
+        'bigqueryreservation',
+        'dataform',
+        'dataplex',
+        'monitoring',
+      ],
+    },
+  },
   clouddeploy: {
     product: 'Cloud Deploy',
     kinds: { deliveryPipelines: { deletion: { refused: unlessForced('automations', 'releases') } } },
@@ -180,7 +193,6 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
         },
       },
     },
-    preflight: { isOn: 'in new projects' },
   },
   datafusion: {
     product: 'Data Fusion',
@@ -216,7 +228,6 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
       dataProducts: { deletion: { refused: { contents: ['dataAssets'] } } },
       glossaries: { deletion: { refused: { contents: ['categories', 'terms'] } } },
     },
-    preflight: { isOn: 'in new projects' },
   },
   dialogflow: {
     nameForms: {

@@ -15,6 +15,7 @@ import {
 import { type Environment, readDefaultCredentials, readKeyFile, readTokenFile, unusable } from './credential-files.ts';
 import type { Reach } from './endpoints.ts';
 import { commandLine, SIGN_IN, safeId } from './gcloud-command.ts';
+import type { Quota } from './quota-project.ts';
 
 /** A credential of the caller's own configuration. */
 export interface CallerCredential {
@@ -42,10 +43,9 @@ export interface CredentialRequest {
   readonly exchange?: typeof fetch;
 }
 
-interface Usable {
+interface Usable extends Quota {
   readonly kind: 'ok';
   readonly tokenSource: TokenSource;
-  readonly quotaProject: string | null;
   readonly proxy: HttpProxy | null;
   readonly endpoints: EndpointSpec;
 }
@@ -130,7 +130,8 @@ async function forCloud(request: CredentialRequest, auth: AuthSpec, caller?: Cal
       proxy,
       exchange,
     });
-  return { kind: 'ok', tokenSource, quotaProject, proxy, endpoints: CLOUD_ENDPOINTS };
+  const isQuotaOfLogin = named === null && login.file?.type === 'authorized_user';
+  return { kind: 'ok', tokenSource, quotaProject, isQuotaOfLogin, proxy, endpoints: CLOUD_ENDPOINTS };
 }
 
 function impersonationChain(chosen: string | undefined, environment: Environment): readonly string[] {

@@ -18,7 +18,7 @@ import {
   unsupportedRole,
 } from './failure-details.ts';
 import type { FailureRule, Match, Meaning } from './failure-rule.ts';
-import { enableCommand, LIST_OPEN_ACCOUNTS, linkCommand, SIGN_IN } from './gcloud-command.ts';
+import { enableCommand, LIST_OPEN_ACCOUNTS, linkCommand, SET_QUOTA_PROJECT, SIGN_IN } from './gcloud-command.ts';
 import { CALLER_FAILURES, deniedResource, isAgentDenied, missingGrant, SERVICE_FAILURES } from './service-failures.ts';
 
 /** The first rule of the table that has a match decides. */
@@ -40,7 +40,7 @@ const QUOTAS = onRealCloud('https://console.cloud.google.com/iam-admin/quotas');
 const NO_QUOTA_PROJECT: Meaning = {
   code: 'QUOTA_PROJECT',
   cause: 'No quota project is set: Google needs one for calls with user credentials.',
-  hint: harmless('gcloud auth application-default set-quota-project PROJECT_ID'),
+  hint: SET_QUOTA_PROJECT,
 };
 const API_DISABLED: Meaning = {
   code: 'API_DISABLED',

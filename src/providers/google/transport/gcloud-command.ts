@@ -35,6 +35,7 @@ export function commandLine(...words: readonly string[]): string {
 }
 
 export const SIGN_IN = harmless('gcloud auth application-default login');
+export const SET_QUOTA_PROJECT = harmless('gcloud auth application-default set-quota-project PROJECT_ID');
 export const LIST_OPEN_ACCOUNTS = harmless('gcloud billing accounts list --filter=open=true');
 
 export function enableCommand(apis: readonly (string | undefined)[], project: string | undefined): Advice {

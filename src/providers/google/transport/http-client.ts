@@ -22,17 +22,16 @@ import { type JsonAnswer, Transport } from './exchange.ts';
 import { quotaOf } from './failure-details.ts';
 import { decodeFailure, type FailureContext, failureOf, reconsidered } from './failures.ts';
 import { ProjectNumbers } from './project-numbers.ts';
+import { type Quota, quotaProjectFor } from './quota-project.ts';
 import { type Attempt, isFolderQuota, isRateLimit, Retries, retryAfterMs } from './retry.ts';
 import { Stall } from './stall.ts';
 import { ConcurrencyLimit, Throttle } from './throttle.ts';
 import { SYSTEM_TIMING, type Timing } from './timing.ts';
 
-export interface GoogleClientOptions {
+export interface GoogleClientOptions extends Quota {
   /** Base URL of each service with its version segment; calls of a service that is null are refused. */
   readonly endpoints: EndpointSpec;
   readonly credential: TokenSource;
-  /** Sent as x-goog-user-project. */
-  readonly quotaProject: string | null;
   /** `infra/<version>`. */
   readonly userAgent: string;
   readonly proxy?: HttpProxy | null;
@@ -59,7 +58,7 @@ const REPORTED_WAIT_MS = 3000;
 
 /** Authenticates and retries calls, and decodes refusals. Network and API failures are results, never exceptions. */
 export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
-  const { credential, quotaProject, proxy = null, timing = SYSTEM_TIMING } = options;
+  const { credential, proxy = null, timing = SYSTEM_TIMING } = options;
   const concurrency = options.concurrency ?? (options.readOnly === true ? MOST_READS_AT_ONCE : MOST_AT_ONCE);
   const transport = new Transport({ connections: concurrency, ...options.limits }, proxy, () => credential.issued());
   const everyService = new ConcurrencyLimit(() => options.concurrency ?? Number.POSITIVE_INFINITY);
@@ -76,7 +75,12 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
     if (fenced) return { attempt: { kind: 'withheld', why: fenced }, token: '' };
     const exchange = await transport.send(call, url, headersOf(options, call, result.token));
     if (exchange.kind === 'answered') isInstant = exchange.headers['x-emulator-effects'] === 'instant';
-    const context = { service: call.service, call, quotaProject, secrets: credential.issued() };
+    const context = {
+      service: call.service,
+      call,
+      quotaProject: quotaProjectOf(options, call),
+      secrets: credential.issued(),
+    };
     return { attempt: exchange.kind === 'answered' ? readAnswer(exchange, context) : exchange, token: result.token };
   }
 
@@ -151,7 +155,7 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
   }
 
   async function withConcern(call: ApiCall, failure: ApiFailure): Promise<ApiFailure> {
-    const source = { service: call.service, call, quotaProject };
+    const source = { service: call.service, call, quotaProject: quotaProjectOf(options, call) };
     const id = projectInDoubt(failure, source);
     return id === null
       ? failure
@@ -210,18 +214,22 @@ function isOverQuota(attempt: Attempt): boolean {
   return attempt.kind === 'refused' && isRateLimit(attempt.failure);
 }
 
+function quotaProjectOf(quota: Quota, call: ApiCall): string | null {
+  return call.omitQuotaProject === true ? null : quotaProjectFor(quota, call.service);
+}
+
 function headersOf(options: GoogleClientOptions, call: ApiCall, token: string): Record<string, string> {
-  const { quotaProject, userAgent } = options;
+  const quotaProject = quotaProjectOf(options, call);
   return {
     accept: 'application/json',
     authorization: `Bearer ${token}`,
-    'user-agent': userAgent,
+    'user-agent': options.userAgent,
     // An endpoint stands in for many hosts, and their paths overlap.
     ...(isGoogleHost(call.service) && !isCloud(options.endpoints) ? { 'x-forwarded-host': call.service } : {}),
     ...(call.body === undefined ? {} : { 'content-type': 'application/json; charset=utf-8' }),
     ...(call.media === undefined ? {} : { 'content-type': call.media.type }),
     ...(call.ifMatch === undefined ? {} : { 'if-match': call.ifMatch }),
-    ...(quotaProject === null || call.omitQuotaProject === true ? {} : { 'x-goog-user-project': quotaProject }),
+    ...(quotaProject === null ? {} : { 'x-goog-user-project': quotaProject }),
   };
 }
 

@@ -48,7 +48,7 @@ describe('testPermissions', () => {
 it("doctor's setup names the role of a missing permission, and the quota project's disabled APIs", async () => {
   const me = { name: 'user:me@acme.example', permissions: '*', lacks: ['serviceusage.services.enable'] } as const;
   const { client } = await connect({ tokens: { 'the-token': me } });
-  expect(await checkSetup(client, 'acme-web', PROJECT)).toMatchObject({
+  expect(await checkSetup(client, { quotaProject: 'acme-web' }, PROJECT)).toMatchObject({
     disabled: { hint: 'gcloud services enable cloudbilling.googleapis.com --project=acme-web' },
     permissions: {
       unanswered: null,

@@ -12,5 +12,4 @@ export const preflight: PreflightRules = {
     ],
   },
   creatorMayGet: { 'bigquery.datasets': 'roles/bigquery.dataOwner' },
-  isOn: 'in new projects',
 };

@@ -1,3 +1,3 @@
 import type { PreflightRules } from '../../definition/preflight-rules.ts';
 
-export const preflight: PreflightRules = { permissionPrefix: 'bigquery', isOn: 'in new projects' };
+export const preflight: PreflightRules = { permissionPrefix: 'bigquery' };

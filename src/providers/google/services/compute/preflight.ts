@@ -18,5 +18,6 @@ export const preflight: PreflightRules = {
   },
   runsAsAccount: true,
   runsNewCode: /\/instances\/[^/]+\/(setMetadata|setServiceAccount|attachDisk)$/,
+  enabledIn: 'own project',
   needsBilling: true,
 };

@@ -1,3 +1,3 @@
 import type { PreflightRules } from '../../definition/preflight-rules.ts';
 
-export const preflight: PreflightRules = { collections: { 'logging.metrics': 'logging.logMetrics' }, isOn: 'always' };
+export const preflight: PreflightRules = { collections: { 'logging.metrics': 'logging.logMetrics' }, isAlwaysOn: true };

@@ -2,5 +2,4 @@ import type { PreflightRules } from '../../definition/preflight-rules.ts';
 
 export const preflight: PreflightRules = {
   collections: { 'monitoring.serviceLevelObjectives': 'monitoring.slos' },
-  isOn: 'in new projects',
 };

@@ -4,5 +4,5 @@ export const preflight: PreflightRules = {
   collections: { 'storage.b': 'storage.buckets', 'storage.o': 'storage.objects' },
   methods: [[/^storage\.notificationConfigs\..*/, 'storage.buckets.update']],
   creatorMayGet: { 'storage.buckets': 'roles/storage.legacyBucketOwner' },
-  isOn: 'always',
+  isAlwaysOn: true,
 };

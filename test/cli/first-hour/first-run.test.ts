@@ -1,0 +1,45 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { ACCOUNT, ACCOUNT_ID } from '../../support/e2e/cloud.ts';
+import { PERSON, signIn } from '../../support/personal-login.ts';
+import { digestIn } from '../../support/quoted-output.ts';
+
+const README = readFileSync(new URL('../../../README.md', import.meta.url), 'utf8');
+const [, PROSE = '', BLOCK = ''] = /## A first run.*?\n(.*?)```sh\n(.*?)```/s.exec(README) ?? [];
+const COMMANDS = [...BLOCK.matchAll(/^infra (.*?) *(?:#.*)?$/gm)].map(([, command = '']) => command);
+const TOPIC = '/v1/projects/acme-shop/topics/orders';
+const SERVICES = '/v2/projects/acme-shop/locations/europe-west1/services';
+
+const bindings = PROSE.match(/roles\/[\w.]+/g)?.map((role) => ({ role, members: [PERSON] })) ?? [];
+const services = ['pubsub.googleapis.com', 'run.googleapis.com'];
+const seed = {
+  organizations: [],
+  billingAccounts: [{ id: ACCOUNT_ID }],
+  projects: [{ projectId: 'acme-shop', billingAccountName: ACCOUNT, defaultApis: true, services }],
+  policies: [{ resource: 'projects/acme-shop', policy: { bindings } }],
+};
+
+test.each([
+  { who: 'only the roles that it names', permissions: [] },
+  { who: 'every permission', permissions: '*' as const },
+])("with $who, the README's first run names a change's author, and sends no write", async ({ permissions }) => {
+  const quotaProject = /set-quota-project (\S+)/.exec(BLOCK)?.[1];
+  const { cloud, run, calls, writes } = await signIn({ seed, quotaProject, permissions });
+  await cloud.outOfBand('PUT', TOPIC, { labels: { team: 'shop' } }, 'pubsub');
+  await cloud.outOfBand('POST', `${SERVICES}?serviceId=web`, { template: { containers: [{ image: 'web' }] } }, 'run');
+  cloud.clock.advance(600_000);
+  let digest = '';
+  for (const command of COMMANDS.slice(0, -1)) {
+    const { code, stdout, stderr } = await run(command.replace('DIGEST', digest));
+    expect(code, `${command}\n${stdout}${stderr}`).toBe(0);
+    digest = digestIn(stdout);
+  }
+  expect(cloud.readText('shop.yaml')).toContain('google.run.services.ensure');
+
+  cloud.clock.advance(60_000);
+  await cloud.outOfBand('PATCH', TOPIC, { topic: { labels: { team: 'data' } }, updateMask: 'labels' }, 'pubsub');
+  const { code, stdout } = await run(COMMANDS.at(-1) ?? '');
+  expect([code, stdout]).toEqual([2, expect.stringMatching(/team: shop → data\s+by colleague@example.com/)]);
+  expect(calls.length).toBeGreaterThan(20);
+  expect(writes()).toEqual([]);
+});
