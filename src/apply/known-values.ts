@@ -3,7 +3,7 @@ import { dangersBetween } from '../core/changes/dangers.ts';
 import { comparableSides } from '../core/changes/diff.ts';
 import type { PlanStep } from '../core/documents/plan.ts';
 import { mapLeaves } from '../core/paths.ts';
-import { REDACTED } from '../core/values/hidden.ts';
+import { isHidden } from '../core/values/hidden.ts';
 import {
   display,
   displayObject,
@@ -74,7 +74,7 @@ function knownResults({ item }: PlannedStep, results: Results): ReadonlyMap<stri
       ...referencesIn(values).map((ref) => [knownAfterApply(ref), resultAt(results(ref.address), ref.path)] as const),
       ...undecidedIn(values).map((one) => [String(display(one)), expressionValue(one, results)] as const),
     ].flatMap(([placeholder, value]) =>
-      value === undefined || value === REDACTED ? [] : [[placeholder, value] as const],
+      value === undefined || isHidden(value) ? [] : [[placeholder, value] as const],
     );
   // From the raw input, take scalars only. A whole resource may have variables and payloads that a report must hide.
   const plain = resultsIn(item.step.input).filter(([, value]) => typeof value !== 'object');

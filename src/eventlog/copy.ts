@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type Diagnostic, diagnostic, failure, shortList, throwErrors } from '../core/diagnostics.ts';
 import { hideCopies } from '../core/secrets/secret-places.ts';
-import { REDACTED } from '../core/values/hidden.ts';
+import { countMarks } from '../core/values/hidden.ts';
 import type { Json } from '../core/values/value.ts';
 import type { FileLog, FileLogOptions } from './file/file-log.ts';
 import { historyRow } from './history.ts';
@@ -115,9 +115,8 @@ async function inspect(source: Source, options: CopyOptions): Promise<readonly D
 
 /** Reading a row hides its secrets, so such a row has more placeholders than its line. */
 function holdsSecret(line: Line, rows: readonly ParsedRow[], secrets: readonly string[]): boolean {
-  const placeholdersIn = (text: string) => text.split(REDACTED).length;
   const hidden = losslessText(hideCopies(rows.map(contentOf), secrets));
-  return placeholdersIn(hidden) > placeholdersIn(bytesOf(line).toString());
+  return countMarks(hidden) > countMarks(bytesOf(line).toString());
 }
 
 function contentOf(row: ParsedRow): Json {

@@ -1,10 +1,12 @@
 // Judges resources by the policies of one run.
+
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type Diagnostic, failure } from '../core/diagnostics.ts';
 import type { Holder, KindFields, PolicyCatalogue, ResourceView } from '../core/policies/catalogue.ts';
 import type { Policies, PolicyFinding, PolicySubject } from '../core/policies/findings.ts';
 import { matchesPattern } from '../core/text/pattern.ts';
-import { isKnown, type JsonObject, lazily, once } from '../core/values/value.ts';
+import { type UnknownTest, unknownTest } from '../core/values/placeholders.ts';
+import { display, isKnown, type JsonObject, lazily, once, unknownOf } from '../core/values/value.ts';
 import type { Exemption } from '../playbook/config/project.ts';
 import { Budget, OverBudget } from './condition/budget.ts';
 import { Compiler, type Evaluate, type Variables } from './condition/compile.ts';
@@ -47,7 +49,7 @@ const STEPS_PER_FINDING = 500;
 /** About a tenth of a second. */
 const STEPS_PER_TURN = 1_000_000;
 /** Makes `step.dangers` incomplete. */
-const MORE_DANGERS = '(known after apply)';
+const MORE_DANGERS = unknownOf([{ address: 'dangers', path: '' }]);
 
 export class Judge implements Policies {
   readonly #run: RunPolicies;
@@ -217,6 +219,7 @@ function appliesTo(policy: Policy, methods: readonly string[]): boolean {
 /** The variables for one subject. Each is made when a condition first reads it, and all policies share it. */
 class SubjectValues {
   readonly hasUnknowns: boolean;
+  readonly #isUnknown: UnknownTest | null;
   readonly #subject: PolicySubject;
   readonly #kind: string;
   readonly #view: ResourceView;
@@ -233,6 +236,7 @@ class SubjectValues {
 
   constructor(subject: PolicySubject, kind: string, view: ResourceView, functions: Functions) {
     this.hasUnknowns = !isKnown(subject.desired);
+    this.#isUnknown = this.hasUnknowns ? unknownTest([subject.desired, MORE_DANGERS]) : null;
     this.#subject = subject;
     this.#kind = kind;
     this.#view = view;
@@ -296,13 +300,13 @@ class SubjectValues {
   #step(change: string): Fields {
     const { address, stack, dangers } = this.#subject;
     const { project, location } = this.#view.place();
-    const more = this.hasUnknowns ? [MORE_DANGERS] : [];
+    const more = this.hasUnknowns ? [display(MORE_DANGERS)] : [];
     const json = { address, stack, kind: this.#kind, change, project, location, dangers: [...dangers(), ...more] };
     return this.#fields(json, { shape: STEP_SHAPE, defaults: {} }, false);
   }
 
   #fields(json: JsonObject, { shape, defaults }: KindFields, isPartial: boolean): Fields {
     const { convert } = this.#functions;
-    return new Fields(json, shape, { defaults, hasUnknowns: this.hasUnknowns, isPartial, convert });
+    return new Fields(json, shape, { defaults, isUnknown: this.#isUnknown, isPartial, convert });
   }
 }

@@ -91,7 +91,7 @@ export interface Target {
   /** The fact that an earlier run's create or update intended, if the log has no outcome for it. */
   readonly interrupted?: ProviderFact | undefined;
   /** The desired values of the grants and list elements that a stack owns or the playbook declares. */
-  readonly entries?: (() => readonly JsonObject[]) | undefined;
+  readonly entries?: (() => readonly ValueObject[]) | undefined;
   /** The id that the resource had when the log recorded its deletion. */
   readonly deletedId?: string | undefined;
   /** The URNs that the log has for a cloud id. */

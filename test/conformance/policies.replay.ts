@@ -56,7 +56,7 @@ test.each(policies)('$name is decided, unless its service has another shape', (p
   const evaluate = new Compiler(budget, functions).compile(policy.expression);
   const reading = {
     defaults: { location: 'europe-west1' },
-    hasUnknowns: false,
+    isUnknown: null,
     isPartial: false,
     convert: functions.convert,
   };

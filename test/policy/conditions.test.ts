@@ -33,7 +33,7 @@ function evaluate(condition: string, json: JsonObject = {}) {
   const { convert } = functions;
   const resource = new Fields(json, SHAPE, {
     defaults: { direction: 'INGRESS' },
-    hasUnknowns: true,
+    isUnknown: (text) => text.includes('(known after apply'),
     isPartial: false,
     convert,
   });

@@ -26,7 +26,7 @@ const SHAPE = shapeOf({ text: 'text', almost: 'text', digits: 'text', script: 't
 function evaluate(condition: string): Value {
   const budget = new Budget();
   const functions = new Functions(budget, googlePolicies.functions ?? {});
-  const reading = { defaults: {}, hasUnknowns: false, isPartial: false, convert: functions.convert };
+  const reading = { defaults: {}, isUnknown: null, isPartial: false, convert: functions.convert };
   const resource = new Fields(RESOURCE, SHAPE, reading);
   return new Compiler(budget, functions).compile(parseExpression(condition))(() => resource);
 }

@@ -1,6 +1,6 @@
 import type { Baseline } from '../log/facts.ts';
 import { type Keys, mapLeaves, textsIn, withValue } from '../paths.ts';
-import { REDACTED } from '../values/hidden.ts';
+import { holdsHiddenSetting, REDACTED } from '../values/hidden.ts';
 import { canonicalJson, type Json, type JsonObject, listOf, omit, sha256Hex } from '../values/value.ts';
 import type { UnmanagedField } from './change.ts';
 import { type Danger, type DangerCatalogue, type DangerKind, dangersBetween, described, ranked } from './dangers.ts';
@@ -75,7 +75,7 @@ export function fingerprint(text: string): string {
  * `isChoice`, the string is one of a few known words, such as an enum value, and is stored as it is.
  */
 export function markOfText(text: string, isChoice: boolean): string {
-  if (text.includes(REDACTED)) return PRESENT;
+  if (holdsHiddenSetting(text)) return PRESENT;
   return isChoice || text === '' ? text : fingerprint(text);
 }
 
@@ -134,7 +134,7 @@ export function unrecordedKeys(baseline: Baseline, { settings }: UndeclaredField
 /** The parts of the resource that a comparison with this baseline can't check, such as secret values. */
 export function omissionsOf(baseline: Baseline, now: UndeclaredFields): readonly Omission[] {
   const hasHiddenValue = ({ value, mark }: Setting) =>
-    textsIn(value).some((text) => text.includes(REDACTED)) && !textsIn(mark).every((text) => FINGERPRINT.test(text));
+    holdsHiddenSetting(value) && !textsIn(mark).every((text) => FINGERPRINT.test(text));
   const read = now.settings.filter(({ path }) => !now.presumed?.some((outer) => isAtOrBelow(path, outer)));
   return [
     ...now.omitted,

@@ -1,5 +1,5 @@
 import { redactedPlaces } from '../secrets/secret-places.ts';
-import { OTHER_SECRET, REDACTED } from '../values/hidden.ts';
+import { holdsHidden } from '../values/hidden.ts';
 import type { Json } from '../values/value.ts';
 
 /** The reasons for which a run leaves something unchecked. views/model/all-clear.ts has the text for each. */
@@ -60,5 +60,5 @@ export function uncomparedPlaces(
   { comparedSecrets = [] }: { readonly comparedSecrets?: readonly string[] | undefined },
 ) {
   // An adoption records a live value that it may not show as `OTHER_SECRET`, which equals any other hidden value.
-  return redactedPlaces(desired, [REDACTED, OTHER_SECRET]).filter((keys) => !comparedSecrets.includes(keys.join('.')));
+  return redactedPlaces(desired, holdsHidden).filter((keys) => !comparedSecrets.includes(keys.join('.')));
 }

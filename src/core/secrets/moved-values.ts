@@ -5,6 +5,7 @@ import { groupBy } from '../graph.ts';
 import type { Owned, OwnershipModel } from '../log/fold.ts';
 import { eachLeaf, mapLeaves } from '../paths.ts';
 import { localAddress, type Step } from '../steps/step.ts';
+import { holdsHidden } from '../values/hidden.ts';
 import { isUnknown, type Json, objectOf, omit, textAt, type Unknown, type Value } from '../values/value.ts';
 import { hideAt, mentionsSecret, type NamedValue, namedValuesIn } from './named-values.ts';
 
@@ -63,7 +64,7 @@ class MoveFinder {
     const unknownPaths = inputs.flatMap((one) => one.unknownPaths);
     // An adoption by release 0.3.0 recorded live values that no playbook declared, and such values may be secrets.
     const hidesRemoved = inputs.some(
-      ({ input }) => mentionsSecret(JSON.stringify(input)) || owned.origin === 'adopted',
+      ({ input }) => mentionsSecret(JSON.stringify(input)) || holdsHidden(input) || owned.origin === 'adopted',
     );
     return applied.filter(({ id, text }) => {
       const successors = declared.flatMap((one) => (one.id === id ? one.text : []));

@@ -3,7 +3,7 @@
 // payloads: request bodies, messages and scripts.
 
 import { eachLeaf, type Keys, mapLeaves, memberAt, placeText } from '../paths.ts';
-import { REDACTED } from '../values/hidden.ts';
+import { holdsHidden, REDACTED } from '../values/hidden.ts';
 import type { Json } from '../values/value.ts';
 import type { Rendered } from './secret.ts';
 
@@ -200,7 +200,7 @@ export function withoutFreeValues(resource: Json): Json {
  * Whether a string is a redacted secret, or may point to a secret, as `sm://db` or any string with "secret" in it does.
  */
 export function mentionsSecret(text: string): boolean {
-  return /secret|^(sm|berglas|vault):/i.test(text) || text.includes(REDACTED);
+  return /secret|^(sm|berglas|vault):/i.test(text) || holdsHidden(text);
 }
 
 /**

@@ -2,7 +2,7 @@
 // these rules.
 
 import { elementName, type Keys, mapLeaves, memberAt } from '../paths.ts';
-import { REDACTED } from '../values/hidden.ts';
+import { holdsHidden, isHidden, REDACTED } from '../values/hidden.ts';
 import { isJsonObject, type Json, listOf, objectOf, type Value } from '../values/value.ts';
 import { isCollection, type Rendered } from './secret.ts';
 import { secretWords } from './secret-words.ts';
@@ -131,7 +131,7 @@ export function hideSecretPlaces(value: Json): Json {
   const secrets: string[] = [];
   const hidden = mapLeaves(value, (leaf, keys) => {
     // An adoption may have recorded the placeholder with a remark, as in `***redacted*** (differs)`. Drop the remark.
-    if (typeof leaf === 'string' && leaf.startsWith(REDACTED)) return REDACTED;
+    if (holdsHidden(leaf)) return REDACTED;
     if (!isSecretLeaf(leaf, value, keys)) return leaf;
     secrets.push(String(leaf));
     return REDACTED;
@@ -166,11 +166,13 @@ export function hideCopies(value: Json, secrets: readonly string[], shortest = S
  */
 export function hideLike(value: Json, models: readonly (Json | undefined)[]): Json {
   if (value === null || models.every((model) => model === undefined)) return value;
-  if (models.includes(REDACTED) && !models.includes(value)) return REDACTED;
+  if (models.some(isHidden) && !models.includes(value)) return REDACTED;
   if (Array.isArray(value)) {
     const elements = models.flatMap(listOf);
     const modelsOf = (name: string | null) =>
-      elements.filter((model) => name === null || [null, name, REDACTED].includes(elementName(model)));
+      elements.filter(
+        (model) => name === null || [null, name].includes(elementName(model)) || isHidden(elementName(model)),
+      );
     return value.map((item) => hideLike(item, modelsOf(elementName(item))));
   }
   if (!isJsonObject(value)) return value;
@@ -178,12 +180,12 @@ export function hideLike(value: Json, models: readonly (Json | undefined)[]): Js
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, hideLike(item, modelsAt(key))]));
 }
 
-/** For each `***redacted***` inside the value, or each of other `placeholders`, the keys that lead to it. */
-export function redactedPlaces(value: Value, placeholders: readonly unknown[] = [REDACTED]): readonly Keys[] {
-  if (!isCollection(value)) return placeholders.includes(value) ? [[]] : [];
+/** For each hidden leaf of the value, the keys that lead to it. */
+export function redactedPlaces(value: Value, isWanted: (leaf: Value) => boolean = isHidden): readonly Keys[] {
+  if (!isCollection(value)) return isWanted(value) ? [[]] : [];
   // Most values have none, so the keys are built only on the way back from one.
   const places: Keys[] = [];
   for (const [key, member] of Object.entries(value))
-    for (const keys of redactedPlaces(member, placeholders)) places.push([key, ...keys]);
+    for (const keys of redactedPlaces(member, isWanted)) places.push([key, ...keys]);
   return places;
 }

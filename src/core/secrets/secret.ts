@@ -1,5 +1,5 @@
 import { Decimal } from '../values/decimal.ts';
-import { REDACTED } from '../values/hidden.ts';
+import { isHidden, REDACTED } from '../values/hidden.ts';
 import { isUnknown, type Json, type Reference, type ReferenceLookup, type Value } from '../values/value.ts';
 
 /**
@@ -43,6 +43,18 @@ export class Secret {
   /** A secret with a known value. If `value` is undefined, it stands for a secret that this run was not given. */
   static of(value: Json | undefined, ...sources: readonly string[]): Secret {
     return new Secret({ sources }, () => value);
+  }
+
+  /**
+   * For an ordinary string that equals the mark. In a step's input it could not be told from a hidden value, so it
+   * travels beside the input, and is sent and compared as a secret is. It has no source.
+   */
+  static lookAlike(): Secret {
+    return Secret.of(REDACTED);
+  }
+
+  get isLookAlike(): boolean {
+    return this.sources.length === 0 && isHidden(this.reveal());
   }
 
   /**

@@ -1,8 +1,8 @@
 import { isJsonObject, type Json } from '../values/value.ts';
+import { isPlaceholder } from './placeholder-text.ts';
 
 const BARE = /^[A-Za-z][\w./:@-]*$/;
 const SCALAR_WORDS: ReadonlySet<string> = new Set(['true', 'false', 'null', 'yes', 'no']);
-const KNOWN_LATER = /^\(known after apply: .*\)$/;
 
 /**
  * Formats a value on one line, without shortening it: plain words bare, other strings in quotes, and lists and maps
@@ -17,7 +17,7 @@ export function inlineValue(value: Json): string {
 }
 
 function stringText(value: string): string {
-  if (KNOWN_LATER.test(value)) return value;
+  if (isPlaceholder(value)) return value;
   if (BARE.test(value) && !SCALAR_WORDS.has(value)) return value;
   return `"${value.replace(/["\\]/g, '\\$&')}"`;
 }

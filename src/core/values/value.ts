@@ -277,6 +277,9 @@ export function referenceText({ address, path }: Reference): string {
   return path === '' ? address : `${address}.${path}`;
 }
 
+/** For prose about a value that has no reference. */
+export const KNOWN_AFTER_APPLY = '(known after apply)';
+
 export function knownAfterApply(ref: Reference): string {
   return `(known after apply: ${referenceText(ref)})`;
 }

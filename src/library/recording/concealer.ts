@@ -14,7 +14,7 @@ import {
   redactedPlaces,
 } from '../../core/secrets/secret-places.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { REDACTED } from '../../core/values/hidden.ts';
+import { isHidden, isNamedMark, namedMark, REDACTED } from '../../core/values/hidden.ts';
 import { display, type Json, type JsonObject } from '../../core/values/value.ts';
 import type { LogSnapshot } from './log.ts';
 
@@ -42,7 +42,7 @@ function namedSecrets(steps: readonly Step[]): readonly (readonly [name: string,
   return steps.flatMap(({ address, secrets = new Map() }) =>
     [...secrets].flatMap(([path, secret]) => {
       const value: Json | undefined = secret.refs.length === 0 ? secret.reveal() : undefined;
-      return value === undefined ? [] : [[`${REDACTED} (${address} ${path})`, value] as const];
+      return value === undefined ? [] : [[namedMark(`${address} ${path}`), value] as const];
     }),
   );
 }
@@ -99,7 +99,7 @@ export class Concealer {
   /** `hidden` is the body without the secrets that its provider knows. */
   conceal(body: Json, hidden: Json): Json {
     return mapLeaves(this.withoutCopies(hideSecretPlaces(hidden)), (leaf, keys) =>
-      leaf === REDACTED || this.#mayBeSecret(leaf, body, keys)
+      isHidden(leaf) || this.#mayBeSecret(leaf, body, keys)
         ? (this.#names.get(memberAt(body, keys)) ?? REDACTED)
         : leaf,
     ) as Json;
@@ -144,8 +144,8 @@ function shownVariables(env: JsonObject, steps: readonly Step[], shown: readonly
 /** Gives a function that puts this run's secrets where a recording has their names. */
 export function restorer(steps: readonly Step[]): (recorded: Json) => Json {
   const values = new Map<Rendered, Json>(namedSecrets(steps));
-  const isName = (leaf: Rendered) => typeof leaf === 'string' && leaf.startsWith(REDACTED);
-  return (recorded) => mapLeaves(recorded, (leaf) => (isName(leaf) ? (values.get(leaf) ?? REDACTED) : leaf)) as Json;
+  return (recorded) =>
+    mapLeaves(recorded, (leaf) => (isNamedMark(leaf) ? (values.get(leaf) ?? REDACTED) : leaf)) as Json;
 }
 
 /** Without the indexes of lists, because a live list may have another order. */

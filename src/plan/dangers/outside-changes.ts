@@ -2,7 +2,7 @@ import type { Danger } from '../../core/changes/dangers.ts';
 import { type Difference, differencesOf, isModifier } from '../../core/changes/differences.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
-import { REDACTED } from '../../core/values/hidden.ts';
+import { isHidden } from '../../core/values/hidden.ts';
 import { isJsonObject, type Json, jsonEquals, memberOf, objectOf } from '../../core/values/value.ts';
 
 /**
@@ -24,9 +24,7 @@ export function outsideChanges(step: Omit<PlanStep, 'dangers'>): readonly Danger
     return differencesOf({ diff: { [field]: sides }, leaves })
       .filter(({ path }) => !dropped.some((one) => one.path === path))
       .filter((difference) => !isSentFirst(step, difference))
-      .filter(
-        (difference) => difference.desired !== REDACTED && (isDeclaredAsBefore || changedOutside(step, difference)),
-      )
+      .filter((difference) => !isHidden(difference.desired) && (isDeclaredAsBefore || changedOutside(step, difference)))
       .map((one) =>
         undone(one.path, `${one.path}: ${text(one.actual, '(not set)')} → ${text(one.desired, '(removed)')}`),
       );
@@ -69,7 +67,7 @@ function changedOutside(
  * - The strings are equal after their last `/`, whatever their case, as a name and its URL are.
  */
 function certainlyDiffer(applied: Json, live: Json): boolean {
-  if (typeof applied === 'object' || typeof live === 'object' || applied === REDACTED) return false;
+  if (typeof applied === 'object' || typeof live === 'object' || isHidden(applied)) return false;
   if (typeof applied !== 'string') return String(applied) !== String(live);
   const lastPart = (text: string) => text.toLowerCase().split('/').at(-1);
   return !/^\d/.test(applied) && lastPart(applied) !== lastPart(String(live));

@@ -5,7 +5,7 @@ import type { FieldHistory } from '../../core/changes/change.ts';
 import { type Diagnostic, faultOf } from '../../core/diagnostics.ts';
 import { type Owned, originOf, stackName, urnsOfStack } from '../../core/log/fold.ts';
 import { namesNobody } from '../../core/steps/authority.ts';
-import { displayObject, type JsonObject, type Reference, referencesIn } from '../../core/values/value.ts';
+import { type Reference, referencesIn, type ValueObject } from '../../core/values/value.ts';
 import { isEntry, ownedEntries } from '../../ownership/entries.ts';
 import { isNameTaken, type Ownership } from '../../ownership/identity.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
@@ -203,11 +203,11 @@ function emptyValuesOf({ prepared }: PlanContext, run: DeclaredStep, owned: Owne
   return owned !== null && (originOf(owned) ?? 'created') === 'created' ? 'created' : 'unsent';
 }
 
-function declaredEntries({ prepared }: PlanContext, ownership: Ownership): readonly JsonObject[] {
+function declaredEntries({ prepared }: PlanContext, ownership: Ownership): readonly ValueObject[] {
   const entries = [...prepared.declared.values()].filter(
     ({ spec }) => spec.kind === 'ensure' && isEntry(ownership, spec),
   );
-  return entries.map(({ declaration }) => displayObject(declaration.desired));
+  return entries.map(({ declaration }) => declaration.desired);
 }
 
 /**

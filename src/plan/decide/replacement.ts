@@ -1,7 +1,7 @@
 import { advice, infra, quoteArgument } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import { REDACTED } from '../../core/values/hidden.ts';
+import { isHidden } from '../../core/values/hidden.ts';
 import { displayObject, isJsonObject, type Json, jsonEquals, objectOf } from '../../core/values/value.ts';
 import { Containment } from '../../ownership/containment.ts';
 import { namesakeOf } from '../../ownership/identity.ts';
@@ -61,7 +61,7 @@ function isEdited(run: StepRun, path: string): boolean {
     before = before[key];
     now = now[key];
   }
-  if (now !== REDACTED) return !jsonEquals(before, now);
+  if (!isHidden(now)) return !jsonEquals(before, now);
   // The log never has a secret's value, so it can't be compared. The playbook changes a secret by a new revision or
   // source, and those fields are in the diff.
   const [recorded, desired] = [objectOf(run.recorded), displayObject(run.desired)];

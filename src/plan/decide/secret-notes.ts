@@ -7,7 +7,7 @@ import type { Step } from '../../core/steps/step.ts';
  * where the playbook sends its secrets.
  */
 export function secretNotes(step: Step): readonly Diagnostic[] {
-  return placedSecrets(step).map(({ place, secret }) =>
-    diagnostic('SECRET_USED', `${place}: secret from ${secret.sources.join(', ')}`),
-  );
+  return placedSecrets(step)
+    .filter(({ secret }) => !secret.isLookAlike)
+    .map(({ place, secret }) => diagnostic('SECRET_USED', `${place}: secret from ${secret.sources.join(', ')}`));
 }

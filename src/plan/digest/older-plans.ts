@@ -4,7 +4,7 @@ import { mapLeaves, memberAt } from '../../core/paths.ts';
 import { isCredentialText } from '../../core/secrets/credential-texts.ts';
 import { undeclaredValues } from '../../core/secrets/named-values.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { REDACTED } from '../../core/values/hidden.ts';
+import { holdsHidden, isHidden, REDACTED } from '../../core/values/hidden.ts';
 import { displayObject, type Json, type JsonObject } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { hasOlderClaims } from '../../ownership/claims.ts';
@@ -100,9 +100,9 @@ export function withValuesHidden(reviewed: DigestInput, now: PlanRun): DigestInp
 function hiddenAsToday(then: Json, today: Json, { desired, recorded }: StepRun): Json {
   const undeclared = undeclaredValues(then, displayObject(desired), recorded).map(({ keys }) => keys.join('.'));
   return mapLeaves(then, (leaf, keys) => {
-    if (typeof leaf !== 'string' || leaf.startsWith(REDACTED)) return leaf;
+    if (typeof leaf !== 'string' || holdsHidden(leaf)) return leaf;
     if (!undeclared.includes(keys.join('.')) && !isCredentialText(leaf)) return leaf;
-    const current = memberAt(today, keys);
-    return current === REDACTED || current === hashForDigest(REDACTED) ? current : leaf;
+    const current = memberAt(today, keys) ?? null;
+    return isHidden(current) || current === hashForDigest(REDACTED) ? current : leaf;
   }) as Json;
 }

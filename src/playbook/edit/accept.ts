@@ -4,7 +4,7 @@ import type { SourcePosition } from '../../core/diagnostics.ts';
 import type { EditObstacle } from '../../core/documents/playbook-edit.ts';
 import { isCredentialText } from '../../core/secrets/credential-texts.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { REDACTED } from '../../core/values/hidden.ts';
+import { holdsHiddenSetting } from '../../core/values/hidden.ts';
 import { displayObject, isJsonObject, type Json, type JsonObject, once } from '../../core/values/value.ts';
 import { DATA_ENDING } from '../files/data-files.ts';
 import { isObjectPath, type PlanSource } from '../files/playbook-files.ts';
@@ -168,7 +168,7 @@ function obstacleOfValue({ desired, actual, isPending }: StepDifference): EditOb
 }
 
 function holdsSecret(value: Json): boolean {
-  if (typeof value === 'string') return value.includes(REDACTED) || isCredentialText(value);
+  if (typeof value === 'string') return holdsHiddenSetting(value) || isCredentialText(value);
   return (Array.isArray(value) || isJsonObject(value)) && Object.values(value).some(holdsSecret);
 }
 

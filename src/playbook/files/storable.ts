@@ -4,7 +4,7 @@ import { isCredentialText } from '../../core/secrets/credential-texts.ts';
 import { containsSecret, isSensitiveKey } from '../../core/secrets/redaction.ts';
 import { isNamedLikeSecret, isPublicText, isSecretField } from '../../core/secrets/secret-places.ts';
 import { type Playbook, playbooksIn } from '../../core/steps/step.ts';
-import { REDACTED } from '../../core/values/hidden.ts';
+import { isHidden } from '../../core/values/hidden.ts';
 
 /** A YAML key whose value is neither a template nor empty, and the start of that value. */
 const MEMBER =
@@ -148,7 +148,7 @@ function judgedKeys({ steps }: Playbook, keys: ReadonlySet<string>): ReadonlySet
   for (const { input, positions } of steps) {
     const inClear = new Set<string>();
     eachLeaf(input, (leaf, path) => {
-      if (leaf !== REDACTED) for (const key of path) if (keys.has(key)) inClear.add(key);
+      if (!isHidden(leaf)) for (const key of path) if (keys.has(key)) inClear.add(key);
     });
     for (const written of inClear.size === 0 ? [] : positions.keys()) {
       const path = written.split('.');
@@ -165,7 +165,7 @@ function shownMembers({ steps }: Playbook): ReadonlySet<string> {
   const shown = new Set<string>();
   for (const { input } of steps.filter(({ modifiers }) => modifiers !== undefined))
     eachLeaf(input, (leaf, keys) => {
-      if (leaf !== REDACTED) for (const text of [...keys, ...String(leaf).split('/')]) shown.add(text);
+      if (!isHidden(leaf)) for (const text of [...keys, ...String(leaf).split('/')]) shown.add(text);
     });
   return shown;
 }

@@ -5,7 +5,7 @@ import { isSecretLeaf, isSecretPlace } from '../../core/secrets/secret-places.ts
 import { placedSecrets } from '../../core/secrets/secret-sources.ts';
 import type { ActionSpec } from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { REDACTED } from '../../core/values/hidden.ts';
+import { isHidden, REDACTED } from '../../core/values/hidden.ts';
 import { isUnknown, type Unknown, type Value, type ValueObject } from '../../core/values/value.ts';
 import type { Environment } from '../render/environment.ts';
 import type { Renderer } from '../render/render.ts';
@@ -75,7 +75,12 @@ export class SecretInput {
     // The keys of an archive are the names of files, and its values their paths.
     if (keys[0] === 'archive' && fileInputs?.includes('archive')) return null;
     if (isUnknown(leaf)) return this.#resultByPlace(leaf, keys);
-    if ((typeof leaf !== 'string' && typeof leaf !== 'number') || leaf === REDACTED) return null;
+    if (typeof leaf !== 'string' && typeof leaf !== 'number') return null;
+    // In a secret's place the mark was pasted from a plan. It must not overwrite the secret, so it is never sent.
+    if (isHidden(leaf))
+      return generic === undefined || this.#isSecretPlace(this.#input, keys) || this.#refusesLiteral(keys)
+        ? null
+        : Secret.lookAlike();
     const isSecret =
       leaf === ''
         ? this.#isSecretPlace(this.#input, keys)

@@ -4,6 +4,7 @@ import type { ExpandedInput } from '../../core/steps/resource.ts';
 import { flattened, joinSources, NO_SOURCES } from '../../core/steps/sources.ts';
 import { BLANK_STEP, type GuardSpec, type Playbook, type Step } from '../../core/steps/step.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
+import { knownLater } from '../../core/values/placeholders.ts';
 import { display, lazily, omit, scalarText, type ValueObject } from '../../core/values/value.ts';
 import { tighten } from '../modules/use-step.ts';
 import { Positions, type RenderedTool } from '../render/positions.ts';
@@ -19,7 +20,7 @@ import type { ChosenTool, PlaybookContext, WorkflowEntry } from './instances.ts'
 import { elementOf, type Iteration, MAX_STEPS, SPLIT_HINT } from './loops.ts';
 
 /** Stands for `execution_id` in a `desc` outside of `infra exec`. */
-const FUTURE_EXECUTION = '(known after apply: execution_id)';
+const FUTURE_EXECUTION = knownLater('execution_id');
 
 interface RenderedInstance extends RenderedTool, Pick<Iteration, 'iter'> {
   readonly entry: WorkflowEntry;

@@ -1,7 +1,10 @@
 // The values of a condition, and a resource's JSON as such values.
+
 import type { CelValue } from '@bufbuild/cel';
+import { textsIn } from '../../core/paths.ts';
 import type { FieldDefaults, FieldShape } from '../../core/policies/catalogue.ts';
-import { REDACTED } from '../../core/values/hidden.ts';
+import { isHidden } from '../../core/values/hidden.ts';
+import type { UnknownTest } from '../../core/values/placeholders.ts';
 import { isJsonObject, type Json, type JsonObject, memberOf } from '../../core/values/value.ts';
 
 /** A value that the library's functions take as it is. */
@@ -20,14 +23,13 @@ export class Failure {
 /** Stands for an unknown value. */
 export const UNKNOWN = new Failure('a value is not known yet.');
 
-const PLACEHOLDER = '(known after apply';
 /** A condition can compute a key of 1 MiB, and each finding would quote it. */
 const LONGEST_SHOWN = 200;
 
 export interface Reading {
   readonly defaults: FieldDefaults;
-  /** Strings with a placeholder are unknown. */
-  readonly hasUnknowns: boolean;
+  /** Null if all strings are known. */
+  readonly isUnknown: UnknownTest | null;
   /** Top-level fields that are not set are unknown. */
   readonly isPartial: boolean;
   convert(type: 'duration' | 'timestamp', text: string): Value;
@@ -55,7 +57,8 @@ export class Fields {
   }
 
   get isKnown(): boolean {
-    this.#isKnown ??= !this.#isPartial && !(this.#reading.hasUnknowns && this.#text.includes(PLACEHOLDER));
+    const { isUnknown } = this.#reading;
+    this.#isKnown ??= !this.#isPartial && !(isUnknown !== null && textsIn(this.json).some(isUnknown));
     return this.#isKnown;
   }
 
@@ -143,13 +146,13 @@ function zeroOf({ zero, type }: FieldShape): Json {
 }
 
 function fromJson(json: Json, shape: FieldShape, reading: Reading): Value {
-  if (json === REDACTED) return shape.type === 'any' ? '' : fromJson(zeroOf(shape), shape, reading);
+  if (isHidden(json)) return shape.type === 'any' ? '' : fromJson(zeroOf(shape), shape, reading);
   if (Array.isArray(json)) {
     const { item } = shape;
     return json.map((element) => fromJson(element, item, reading));
   }
   if (isJsonObject(json)) return new Fields(json, shape, reading);
-  if (typeof json === 'string' && reading.hasUnknowns && json.includes(PLACEHOLDER)) return UNKNOWN;
+  if (typeof json === 'string' && reading.isUnknown?.(json)) return UNKNOWN;
   return json === null ? null : scalarOf(json as string | number | boolean, shape, reading);
 }
 

@@ -9,14 +9,17 @@ import type {
 } from '../../core/steps/resource.ts';
 import { baseUrlOf, cloudUrl } from '../../core/steps/services.ts';
 import type { EndpointSpec } from '../../core/steps/step.ts';
+import { placeholdersOf } from '../../core/values/placeholders.ts';
 import {
   isJsonObject,
+  isKnown,
   type Json,
   type JsonObject,
   mapMembers,
   objectOf,
   once,
   textAt,
+  type ValueObject,
 } from '../../core/values/value.ts';
 import { fieldDangers } from '../kit/dangers.ts';
 import {
@@ -45,7 +48,7 @@ import { usageIndex } from './link/name-index.ts';
 import { isRollingOut, type Known, needsIndex, withoutUsers } from './link/needs.ts';
 import { overlapOfUpdate } from './link/read-overlap.ts';
 import { upkeepIndex } from './link/upkeep.ts';
-import { projectIdOf, projectUrn, type UrnsOf } from './names.ts';
+import { CHOSEN, projectIdOf, projectUrn, type UrnsOf } from './names.ts';
 import { kind as projectKind } from './services/cloudresourcemanager/project.ts';
 import { withMainName } from './tables/name-forms.ts';
 import type { ApiRequest } from './transport/client.ts';
@@ -140,11 +143,13 @@ export const googleCatalogue: ProviderCatalogue = {
   restoresAccess: (resourceType) => resourceType.startsWith('iam.'),
   batchLimit: (declaration, change) => resourceOf(declaration)?.batchLimit?.(change) ?? Number.POSITIVE_INFINITY,
   requests: (context, step) =>
-    (resourceOf(context.declaration)?.requests(context) ?? []).map((request) => plannedRequest(request, step.endpoint)),
+    (resourceOf(context.declaration)?.requests(context) ?? []).map((request) =>
+      plannedRequest(request, step.endpoint, context.desired),
+    ),
   readRequests: (declaration, desired, step) => {
     const request = actionNamed(declaration.action.name)?.action.request?.(desired);
     if (request === undefined) throw new TypeError(`${declaration.action.name} is no read`);
-    return [plannedRequest(request, step.endpoint)];
+    return [plannedRequest(request, step.endpoint, desired)];
   },
   fromForeign,
 };
@@ -237,26 +242,37 @@ function splitAtProject(urn: string) {
 }
 
 /** The plan shows the full URL. The digest gets the request without its host. */
-function plannedRequest(request: ApiRequest, endpoint: EndpointSpec | null): PlannedRequest {
-  const { service, method, path, query, body } = request;
+function plannedRequest(request: ApiRequest, endpoint: EndpointSpec | null, desired: ValueObject): PlannedRequest {
+  const placeholders = [...(isKnown(desired) ? [] : placeholdersOf(desired)), CHOSEN.id];
+  const { service, method, query, body } = request;
+  const path = readablePath(request.path, placeholders);
   const base = (endpoint && baseUrlOf(endpoint, service)) ?? cloudUrl(service);
   const pairs = Object.entries(query ?? {}).flatMap(([key, values]) =>
-    [values].flat().map((value) => `${key}=${shownValue(value)}`),
+    [values].flat().map((value) => `${key}=${shownValue(value, placeholders)}`),
   );
   const url = pairs.length === 0 ? `${base}/${path}` : `${base}/${path}?${pairs.join('&')}`;
-  const logical = request.logical ?? {
+  const own = textAt(objectOf(request.logical), 'path');
+  const logical = (own === ''
+    ? request.logical
+    : { ...objectOf(request.logical), path: readablePath(own, placeholders) }) ?? {
     service,
     method,
     path,
     ...(query && { query }),
     ...(body !== undefined && { body }),
   };
-  const repeats = request.repeats?.map((one) => plannedRequest(one, endpoint).call);
+  const repeats = request.repeats?.map((one) => plannedRequest(one, endpoint, desired).call);
   return { logical, call: { method, url, body: body ?? null }, ...(repeats && { repeats }) };
 }
 
+/** A path with an unknown part is never sent, so it is shown and digested without its encoding. */
+function readablePath(path: string, placeholders: readonly string[]): string {
+  const decoded = path.replace(/(%[\dA-F]{2})+/g, (bytes) => Buffer.from(bytes.replaceAll('%', ''), 'hex').toString());
+  return placeholders.some((one) => decoded.includes(one)) ? decoded : path;
+}
+
 /** Leaves slashes, colons and commas unescaped: a query allows them, and they read better. */
-function shownValue(value: string): string {
-  if (value.startsWith('(known after apply')) return value;
+function shownValue(value: string, placeholders: readonly string[]): string {
+  if (placeholders.some((one) => value.startsWith(one))) return value;
   return encodeURIComponent(value).replaceAll('%2F', '/').replaceAll('%3A', ':').replaceAll('%2C', ',');
 }

@@ -1,3 +1,5 @@
+import { knownLater } from '../../core/values/placeholders.ts';
+
 export const PROJECT_URN = 'google:cloudresourcemanager:project:';
 
 /** The start of the full name of a project, folder, organisation or tag. */
@@ -33,16 +35,18 @@ export function projectIdOf(number: string, urnsOf: UrnsOf): string {
   return id === undefined || others.length > 0 ? number : id;
 }
 
-/** Encodes one path segment. A placeholder for an unknown value is only shown, so it stays readable. */
+/** Encodes one path segment. A placeholder such as `<resolved>` is only shown, so it stays readable. */
 export function segment(text: string): string {
-  const isPlaceholder = text.startsWith('(known after apply') || text.startsWith('<');
-  return isPlaceholder ? text : encodeURIComponent(text).replaceAll('%3A', ':');
+  return /^<[a-z ]+>$/.test(text) ? text : encodeURIComponent(text).replaceAll('%3A', ':');
 }
 
 /** Encodes a name such as `folders/12`, and keeps its slashes. */
 export function nameSegments(name: string): string {
-  return name.startsWith('(known after apply') ? name : name.split('/').map(segment).join('/');
+  return name.split('/').map(segment).join('/');
 }
+
+/** Stand in a planned request for what Google chooses during the apply. Digests cover them. */
+export const CHOSEN = { id: knownLater('id'), version: knownLater('version') } as const;
 
 export function hasWildcard(value: string): boolean {
   return /[*?[\]]/.test(value);

@@ -1,4 +1,4 @@
-import { REDACTED } from '../../core/values/hidden.ts';
+import { holdsHidden } from '../../core/values/hidden.ts';
 import { type Json, objectOf } from '../../core/values/value.ts';
 import type { DangerRule } from './dangers.ts';
 import { widening } from './widening.ts';
@@ -10,7 +10,7 @@ type State = 'TRUE' | 'FALSE' | null;
 /** Null if the item is not set, or its value is hidden. The last item of that key counts. */
 export function switchIn(items: readonly Json[], name: string): State {
   const { value = null } = items.map(objectOf).findLast(({ key }) => key === name) ?? {};
-  if (value === null || String(value).startsWith(REDACTED)) return null;
+  if (value === null || holdsHidden(value)) return null;
   return /^\s*(true|y|yes|1)\s*$/i.test(String(value)) ? 'TRUE' : 'FALSE';
 }
 
@@ -44,7 +44,7 @@ export function protectsIfOn(name: string): DangerRule {
 export function admitsKeys(name: string): DangerRule {
   const keysIn = (items: readonly Json[]) => {
     const { value = '' } = items.map(objectOf).findLast(({ key }) => key === name) ?? {};
-    const lines = String(value).startsWith(REDACTED) ? [] : String(value).split('\n');
+    const lines = holdsHidden(value) ? [] : String(value).split('\n');
     // The user, the type and the key, without the comment.
     return lines.map((line) => line.trim().split(/\s+/, 2).join(' ')).filter(Boolean);
   };

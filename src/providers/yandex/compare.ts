@@ -8,7 +8,7 @@ import { type Keys, mapLeaves, memberAt } from '../../core/paths.ts';
 import type { Rendered } from '../../core/secrets/secret.ts';
 import { hideLike } from '../../core/secrets/secret-places.ts';
 import type { PresentObservation } from '../../core/steps/resource.ts';
-import { OTHER_SECRET, REDACTED } from '../../core/values/hidden.ts';
+import { isHidden, OTHER_SECRET, REDACTED } from '../../core/values/hidden.ts';
 import {
   displayObject,
   isUnknown,
@@ -213,7 +213,7 @@ function concealed({ kind, fields }: Live, { desired, recorded }: Compared): Jso
   const shown = (leaf: Rendered, path: Keys) => (isDeclared(leaf, path) ? leaf : OTHER_SECRET);
   return objectOf(
     mapLeaves(hideLike(suspects, [displayObject(desired)]), (leaf, path) =>
-      memberAt(desired, path) === REDACTED ? REDACTED : shown(leaf, path),
+      isHidden(memberAt(desired, path)) ? REDACTED : shown(leaf, path),
     ),
   );
 }

@@ -8,8 +8,8 @@ import {
   type Undo,
 } from '../../core/changes/reverts.ts';
 import { groupBy } from '../../core/graph.ts';
-import { textsIn, withValue } from '../../core/paths.ts';
-import { REDACTED } from '../../core/values/hidden.ts';
+import { withValue } from '../../core/paths.ts';
+import { holdsHidden } from '../../core/values/hidden.ts';
 import { isJsonObject, type Json, type JsonObject, mapMembers } from '../../core/values/value.ts';
 import { DESCRIPTION, fieldKey } from './kind.ts';
 import type { Field } from './model.ts';
@@ -53,7 +53,7 @@ function asWhole(
   const [key, paths] = [fieldKey(field), pathsOf(formers)];
   const restored = formers.reduce((values, { keys, value }) => withValue(values, keys, value), live)[key] ?? null;
   const value = withoutUnset(restored) ?? field.usual ?? emptyLike(live[key] ?? null);
-  if (textsIn(value).some((text) => text.includes(REDACTED)))
+  if (holdsHidden(value))
     return { paths, why: `${key} can only be written whole, and its other values may be secrets.` };
   if (accepts(field, value)) return { paths, within: key, sets: { keys: [key], value } };
   if (value === '' && asList !== undefined && accepts(asList, []))

@@ -8,6 +8,7 @@ import {
 } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import { pendingWords } from '../../core/steps/readiness.ts';
+import { hasPlaceholder } from '../../core/text/placeholder-text.ts';
 import { type JsonObject, jsonEquals, omit } from '../../core/values/value.ts';
 import { shellCommand } from '../shell.ts';
 import { escapeText } from '../text.ts';
@@ -202,9 +203,8 @@ function presenceRemark(step: PlanStep): string | null {
 }
 
 /** Digests and facts have the address, so it names a result by its reference even once the plan knows the value. */
-function addressRemark({ change, address, desired }: PlanStep): string | null {
-  const isWaiting = (text: string) => text.includes('(known after apply');
-  if (change !== 'create' || !isWaiting(address) || isWaiting(JSON.stringify(desired))) return null;
+function addressRemark({ change, address, unknown }: PlanStep): string | null {
+  if (change !== 'create' || !hasPlaceholder(address) || unknown.length > 0) return null;
   return 'the value is known: the address keeps the reference, so that it never changes';
 }
 

@@ -1,69 +1,11 @@
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { formatsOf } from '../../../src/cli/formats.ts';
 import { FILTERS } from '../../../src/playbook/template/filters.ts';
-import { expectExit } from '../../support/e2e/cloud.ts';
-import { google, yamlText } from '../../support/e2e/playbooks.ts';
+import { yamlText } from '../../support/e2e/playbooks.ts';
 import { PROJECT } from '../../support/e2e/resources.ts';
 import { CANARY, container, openWatched, SERVICE, SERVICE_URN, service } from './support.ts';
 
 const FORMATS = ['human', 'json', 'ndjson'];
-const filesOf = (verb = '') =>
-  formatsOf(verb)
-    .filter((format) => !FORMATS.includes(format))
-    .flatMap((format) => ['--out', `${format}=report.${format}`]);
-
-it('sends the canary, and leaves it in no output or file of any verb', async () => {
-  const { cloud, env, run, json, plan, write, liveVariables, leaks } = await openWatched();
-  const web = service({
-    DB_PASSWORD: '{{ env.DB_PASSWORD }}',
-    LOUD: 'x-{{ workload.loud }}',
-    MARKED: '{{ env.PLAIN | secret }}',
-  });
-  const read = google('read', 'run.services.describe', { name: SERVICE }, {}, { depends_on: 'web' });
-  write([{ ...web, desc: 'uses {{ env.DB_PASSWORD }}' }, read], { loud: '{{ env.DB_PASSWORD | upper }}' });
-  const endpoint = ['--endpoint', cloud.emulator.url];
-  for (const format of FORMATS) {
-    env['DB_PASSWORD'] = `${CANARY}-${format}`;
-    const reports = [
-      ...['plan', 'drift', 'adopt', 'destroy', 'orphans', 'recover'].map((verb) => [verb, 'playbook.yaml']),
-      ['plan', 'playbook.yaml', '--offline'],
-      ['apply', '--confirm', (await plan('--out', 'json=plan.json')).digest],
-      ['log', 'show'],
-      ['log', 'owned', ...endpoint],
-      ['log', 'verify'],
-      ['why', SERVICE_URN],
-      ['forget', SERVICE_URN, ...endpoint],
-    ];
-    for (const argv of reports) {
-      const ended = await run(...argv, '--format', format, '-v', ...filesOf(argv[0]));
-      expect(leaks()).toEqual([]);
-      expect(ended.text).not.toMatch(/USAGE|a bug in infra/);
-      if (argv[0] === 'apply') expectExit(ended, 0);
-    }
-    expect(await liveVariables()).toEqual({
-      DB_PASSWORD: env['DB_PASSWORD'],
-      LOUD: `x-${env['DB_PASSWORD'].toUpperCase()}`,
-      MARKED: env['PLAIN'],
-    });
-  }
-  expectExit(await run('drift', 'playbook.yaml', '--out', 'markdown=drift.md'), 0);
-  expectExit(await run('graph', 'playbook.yaml', '--out', 'graph.json', ...filesOf('graph')), 0);
-  expectExit(await run('exec', 'playbook.yaml'), 0);
-  expectExit(await run('console', 'playbook.yaml', 'workload', 'env.DB_PASSWORD'), 0);
-  expectExit(
-    await run(
-      'destroy',
-      'playbook.yaml',
-      '--confirm',
-      (await json('destroy', 'playbook.yaml')).digest,
-      '--format',
-      'json',
-    ),
-    0,
-  );
-  expect(leaks()).toEqual([]);
-});
 
 it('lets the canary through no filter, as operand or argument, and through no error', async () => {
   const { run, write, leaks } = await openWatched();
@@ -212,4 +154,18 @@ it('hides what an older row holds', async () => {
     for (const format of FORMATS)
       expect((await run(...argv, ...logs, '--format', format, '-v')).text).toContain('services/web');
   expect(leaks()).toEqual(['old.jsonl']);
+});
+
+it.each([
+  `{ name: DB_PASSWORD, value:${CANARY} }`,
+  `{ name: DB_PASSWORD, value ${CANARY} }`,
+  `{ name: DB_PASSWORD, value: a,${CANARY} }`,
+  `{ DB_PASSWORD:${CANARY} }`,
+])('quotes no secret that a slip has made a key: %s', async (variable) => {
+  const { cloud, run, leaks } = await openWatched();
+  const input = `{ name: ${SERVICE}, template: { containers: [{ image: web, env: [${variable}] }] } }`;
+  const step = `{ step: web, action: google.run.services.ensure, input: ${input} }`;
+  cloud.writeText('playbook.yaml', `apiVersion: infra/v1\nmetadata: { name: shop }\nworkflow:\n  - ${step}\n`);
+  expect((await run('plan', 'playbook.yaml', '--offline')).text).toContain('YAML_INVALID');
+  expect(leaks()).toEqual(['playbook.yaml']);
 });

@@ -1,4 +1,5 @@
 import type { Observation } from '../../../core/steps/resource.ts';
+import { unknownTest } from '../../../core/values/placeholders.ts';
 import {
   display,
   isUnknown,
@@ -63,7 +64,7 @@ export function linkResource(desired: ValueObject, stepAt: (address: string) => 
   if (order.stage === 'creation') return { ...desired, resource: `projects/${order.project?.(step.desired)}` };
   const host = `//${service}.googleapis.com/`;
   const name = order.name?.(step.desired) ?? '';
-  if (name === '' || name.endsWith('/') || name.includes('(known after'))
+  if (name === '' || name.endsWith('/') || unknownTest(step.desired)(name))
     return { ...desired, resource: unknownOf([host, { ...ref, path: 'resource.name' }]) };
   return { ...desired, resource: policyResource(host + name) };
 }

@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { SOURCES, sourcesOf } from '../../../core/secrets/secret-sources.ts';
 import type { Declaration, FormatStrictness, LinkResult } from '../../../core/steps/resource.ts';
 import type { Step } from '../../../core/steps/step.ts';
-import { REDACTED } from '../../../core/values/hidden.ts';
+import { countMarks } from '../../../core/values/hidden.ts';
 import { displayObject, isUnknown, omit, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { type DraftResult, draftAll, stepDiagnostic } from '../../kit/linking.ts';
@@ -96,7 +96,7 @@ function withSecrets(parsed: ParsedInput, { resource, spec }: GoogleAction, step
   const isValid = parsed.problems.every(({ isFormat }) => isFormat);
   const urn = isValid ? resource?.urn(displayObject(parsed.desired)) : null;
   const locator = ['name', 'parent', 'project'].find((key) => step.secrets?.has(key));
-  if (locator !== undefined || urn?.includes(REDACTED)) {
+  if (locator !== undefined || (urn != null && countMarks(urn) > 0)) {
     const detail = "A secret can't be part of a resource's name or key: those are shown and recorded.";
     const hint = 'use a public value; if this one is no secret, rename it and keep it out of secret places';
     const path = locator === undefined ? [] : [locator];

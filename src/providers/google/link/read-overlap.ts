@@ -1,7 +1,9 @@
 // Tells which writes can change the result of a read step.
+
 import type { Overlap, PlannedUpdate } from '../../../core/steps/catalogue.ts';
 import type { ActionSpec } from '../../../core/steps/resource.ts';
-import { display, type ValueObject } from '../../../core/values/value.ts';
+import { placeholdersOf, unknownTest } from '../../../core/values/placeholders.ts';
+import { display, knownAfterApply, referencesIn, type ValueObject } from '../../../core/values/value.ts';
 import { actionNamed, RULE_BOOK } from '../actions.ts';
 import type { LinkedStep } from '../definition/define-resource.ts';
 import { mainName } from '../tables/name-forms.ts';
@@ -37,7 +39,7 @@ export function overlapOf(read: Subject, write: Subject): Overlap {
   if (read.resource?.nesting !== undefined) return mayShare('parent', read, write) ? 'some' : 'none';
   const [own = '', other = ''] = [read, write].map(({ desired }) => `projects/${shownAt(desired, 'project_id')}`);
   if (own === other && read.resource?.order.stage === 'creation') return 'same';
-  return mayBeEqual(own, other) ? 'some' : 'none';
+  return mayBeEqual(own, other, [read, write]) ? 'some' : 'none';
 }
 
 const shows = (read: Subject, write: Subject) => read.spec.resourceType === write.resource?.order.shownBy;
@@ -47,15 +49,15 @@ function mayShow(read: Subject, write: Subject): boolean {
     return [read, write].some(({ desired }) => shownAt(desired, 'parent') === '') || mayShare('parent', read, write);
   const { name, parent, project } = write.resource?.order ?? {};
   const place = (name ?? parent)?.(write.desired) ?? `projects/${project?.(write.desired)}`;
-  return mayBeEqual((read.resource?.order.name?.(read.desired) ?? '').replace(/\/$/, ''), place);
+  return mayBeEqual((read.resource?.order.name?.(read.desired) ?? '').replace(/\/$/, ''), place, [read, write]);
 }
 
 /** Whether both steps may have the same place under `key`. A place that is not known is a folder, or a full name. */
 function mayShare(key: string, read: Subject, write: Subject): boolean {
-  const places = [read, write].map(({ desired }) => shownAt(desired, key));
-  const isFolder = (place: string) => /^(?:folders\/|\(known after)/.test(place);
-  const [own = '', other = ''] = places;
-  return isFolder(own) === isFolder(other) && mayBeEqual(own, other);
+  const isFolder = ({ desired }: Subject) =>
+    ['folders/', ...placeholdersOf(desired[key] ?? null)].some((start) => shownAt(desired, key).startsWith(start));
+  const [own = '', other = ''] = [read, write].map(({ desired }) => shownAt(desired, key));
+  return isFolder(read) === isFolder(write) && mayBeEqual(own, other, [read, write]);
 }
 
 /** A list, and a resource that Google names, have the name of their collection with a final `/`. */
@@ -69,22 +71,23 @@ function overlapByName(read: Subject, write: Subject): Overlap {
   if (isOfKind && ids[0] !== ids[1] && ids.every((id) => id !== '' && !id.includes(')'))) return 'none';
   const types = [read, write].map(({ spec }) => `${spec.resourceType}.`).sort();
   if (!types[1]?.startsWith(types[0] ?? '')) return 'none';
-  if (!mayBeEqual(own.replace(/\/$/, ''), other.replace(/\/$/, ''))) return 'none';
+  if (!mayBeEqual(own.replace(/\/$/, ''), other.replace(/\/$/, ''), [read, write])) return 'none';
   // Such a collection has no parent in its name, as with tag keys.
   const [inner = '', outer = ''] = [read, write].map(({ desired }) => shownAt(desired, 'parent'));
-  return isOfKind && inner !== '' && outer !== '' && !mayBeEqual(inner, outer) ? 'none' : 'some';
+  return isOfKind && inner !== '' && outer !== '' && !mayBeEqual(inner, outer, [read, write]) ? 'none' : 'some';
 }
 
 const shownAt = (desired: ValueObject, key: string) => String(display(desired[key] ?? ''));
 
 /** Whether one name may be the other, or lie inside it. A project's number may stand for any id, and so may `-`. */
-function mayBeEqual(one: string, other: string): boolean {
+function mayBeEqual(one: string, other: string, subjects: readonly Subject[]): boolean {
   if (one === other) return true;
-  const steps = [one, other].map(
-    (name) => /^\(known after apply: ([^)]*)\.resource\.(?:name|selfLink)\)/.exec(name)?.[1],
-  );
+  const values = subjects.map(({ desired }) => desired);
+  const naming = referencesIn(values).filter(({ path }) => path === 'resource.name' || path === 'resource.selfLink');
+  const steps = [one, other].map((name) => naming.find((ref) => name.startsWith(knownAfterApply(ref)))?.address);
   if (!steps.includes(undefined)) return steps[0] === steps[1];
-  if ([one, other].some((name) => /\(known after apply|by-display-name/.test(name))) return true;
+  const isOpen = unknownTest(values);
+  if ([one, other].some((name) => isOpen(name) || name.includes('by-display-name'))) return true;
   const [own = [], others = []] = [one, other].map((name) => name.split('/'));
   const isNumber = (segment: string) => /^\d+$/.test(segment);
   return own.slice(0, others.length).every((segment, index) => {

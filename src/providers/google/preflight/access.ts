@@ -86,7 +86,7 @@ export class Access {
     const gained = place.created.filter((one) => this.#own.has(one)).flatMap((one) => CREATOR_GETS[typeOf(one)] ?? []);
     return gained.some((role) => roleHas(role, permission))
       ? null
-      : { write, permission, place, holders: holdersOf(place) };
+      : { write, permission, place, holders: holdersOf(place, write) };
   }
 
   async #ask(questions: readonly Question[], whom: (question: Question) => string | null | undefined): Promise<void> {
@@ -203,12 +203,12 @@ function mayComeBefore(grant: PlannedWrite, write: PlannedWrite): boolean {
   return !grant.waitsFor(write.declaration.address);
 }
 
-function holdersOf({ resource }: ResourceScope): readonly string[] {
+function holdersOf({ resource }: ResourceScope, write: PlannedWrite): readonly string[] {
   if (resource === undefined) return [];
   const parts = resource.name.split('/');
   return parts
     .map((_, index) => parts.slice(0, parts.length - index).join('/'))
-    .filter((name) => isKnownName(name) && !NO_HOLDER.test(name))
+    .filter((name) => isKnownName(name, write) && !NO_HOLDER.test(name))
     .map((name) => policyResource(`//${resource.service}.googleapis.com/${name}`))
     .filter(takesGrants);
 }

@@ -119,8 +119,10 @@ export class Apis {
     const refused = trials.refused.filter((one) => called.has(one.api) && !this.#willEnable(one));
     const suspects = new Set([quota.quotaProject, ...refused.map(({ project }) => project)]);
     const wasRefused = among(refused);
-    const needed = distinct(steps.flatMap((step) => this.neededBy(step)))
-      .filter(({ project }) => isKnownName(project) && !this.isNew(project))
+    const inKnownProjects = (step: PlannedStep) =>
+      this.neededBy(step).filter(({ project }) => isKnownName(project, step));
+    const needed = distinct(steps.flatMap(inKnownProjects))
+      .filter(({ project }) => !this.isNew(project))
       .filter(
         (one) =>
           scope === 'everywhere' || wasRefused(one) || (suspects.has(one.project) && !trials.passed.has(one.api)),

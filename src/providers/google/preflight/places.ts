@@ -1,3 +1,4 @@
+import { unknownTest } from '../../../core/values/placeholders.ts';
 import { referencesIn, textAt, type Value } from '../../../core/values/value.ts';
 import type { PlannedStep, PlannedWrite } from '../../preflight.ts';
 import { GENERIC_KINDS, kindOf } from '../actions.ts';
@@ -21,8 +22,9 @@ export interface ResourceName {
 
 const CONTAINER = /^(?:projects|folders|organizations|billingAccounts)\/[a-zA-Z\d][\w.:-]*(?=\/|$)/;
 
-export function isKnownName(name: string): boolean {
-  return !name.includes('(known after apply');
+/** Whether a name that was made from the write's values has no unknown part. */
+export function isKnownName(name: string, { desired }: Pick<PlannedWrite, 'desired'>): boolean {
+  return !unknownTest(desired)(name);
 }
 
 /** Null for a hand-written kind. */

@@ -42,16 +42,17 @@ export class Services {
   async findings(write: PlannedWrite): Promise<readonly PreflightFinding[]> {
     const account = accountOf(write);
     const found = await Promise.all([
-      ...this.apis.neededBy(write).map((needed) => this.#api(needed)),
+      ...this.apis.neededBy(write).map((needed) => this.#api(needed, write)),
       this.#projectNumber(write),
-      account === undefined ? this.#billing(write) : this.#account(account),
-      account === undefined ? null : this.#linkCount(account),
+      account === undefined ? this.#billing(write) : this.#account(account, write),
+      account === undefined ? null : this.#linkCount(account, write),
     ]);
     return found.filter((finding) => finding !== null);
   }
 
-  async #api({ api, project, where }: NeededApi): Promise<PreflightFinding | null> {
-    if (!isKnownName(project)) return { answer: 'unknown', detail: `The project that needs ${api} is not known yet.` };
+  async #api({ api, project, where }: NeededApi, write: PlannedWrite): Promise<PreflightFinding | null> {
+    if (!isKnownName(project, write))
+      return { answer: 'unknown', detail: `The project that needs ${api} is not known yet.` };
     const notEnabled = `${api} is not enabled in ${where}, and this plan does not enable it.`;
     // Unlike the console and gcloud, Google's API enables nothing in a new project.
     if (this.apis.isNew(project))
@@ -75,7 +76,7 @@ export class Services {
     const { needsProjectNumber = genericResource(write)?.rules.import.listedByFullName } = preflightRulesOf(
       apiOf(write),
     );
-    const exists = project !== '' && isKnownName(project) && !this.apis.isNew(project);
+    const exists = project !== '' && isKnownName(project, write) && !this.apis.isNew(project);
     if (needsProjectNumber !== true || !exists) return null;
     const numbered = await numberedName(`projects/${project}`, this.#reads);
     if (numbered.kind === 'ok') return null;
@@ -91,7 +92,12 @@ export class Services {
   async #billing(write: PlannedWrite): Promise<PreflightFinding | null> {
     const project = projectOf(write);
     const api = isEnable(write) ? textAt(write.desired, 'service') : (kindOf(write.declaration).order.api ?? '');
-    if (write.change !== 'create' || !preflightRulesOf(api).needsBilling || project === '' || !isKnownName(project))
+    if (
+      write.change !== 'create' ||
+      !preflightRulesOf(api).needsBilling ||
+      project === '' ||
+      !isKnownName(project, write)
+    )
       return null;
     // The billing link's own step reports any problem with its account.
     if (this.#links.has(project)) return null;
@@ -109,8 +115,8 @@ export class Services {
   }
 
   /** Google accepts a link to a closed account, and leaves billing off. */
-  async #account(account: string): Promise<PreflightFinding | null> {
-    if (!isKnownName(account)) return { answer: 'unknown', detail: 'The billing account is not known yet.' };
+  async #account(account: string, write: PlannedWrite): Promise<PreflightFinding | null> {
+    if (!isKnownName(account, write)) return { answer: 'unknown', detail: 'The billing account is not known yet.' };
     const read = await this.#reads.billingAccount(account);
     if (read.kind === 'failed') {
       const { code, detail } = read.why;
@@ -124,8 +130,8 @@ export class Services {
   }
 
   /** No API tells an account's limit of projects, so the user gets the count. */
-  async #linkCount(account: string): Promise<PreflightFinding | null> {
-    if (!isKnownName(account)) return null;
+  async #linkCount(account: string, write: PlannedWrite): Promise<PreflightFinding | null> {
+    if (!isKnownName(account, write)) return null;
     const query = { pageSize: '100' };
     const request = { service: 'billing', method: 'GET', path: `${nameSegments(account)}/projects`, query } as const;
     const page = await this.#reads.get(request);

@@ -1,5 +1,5 @@
 import { hintOf } from '../../../core/advice.ts';
-import { REDACTED } from '../../../core/values/hidden.ts';
+import { holdsHidden } from '../../../core/values/hidden.ts';
 import { isKnown, objectOf } from '../../../core/values/value.ts';
 import type { PlannedWrite, PreflightFinding } from '../../preflight.ts';
 import { mergeBehind } from '../generic/merge/comparison.ts';
@@ -62,7 +62,7 @@ async function validationRequest(write: PlannedWrite, resource: Resource, reads:
   const slot = first?.method.validates;
   if (first === undefined || slot === undefined) return null;
   const request = first.build({ name: observation?.id ?? resource.name, body: live });
-  if (JSON.stringify(request).includes(REDACTED)) return null;
+  if (holdsHidden(request)) return null;
   return slot.startsWith('?')
     ? { ...request, query: { ...request.query, [slot.slice(1)]: 'true' } }
     : { ...request, body: { ...objectOf(request.body), [slot]: true } };

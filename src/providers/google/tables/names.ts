@@ -1,3 +1,4 @@
+import { afterPlaceholders } from '../../../core/text/placeholder-text.ts';
 import { once } from '../../../core/values/value.ts';
 
 // Relative names (`projects/p/topics/t`) and their patterns, which have `*` for each id.
@@ -5,7 +6,6 @@ import { once } from '../../../core/values/value.ts';
 const OWNERS = 'projects|folders|organizations|billingAccounts';
 const CONTAINERS: ReadonlySet<string> = new Set([...OWNERS.split('|'), 'locations', 'regions', 'zones', 'global']);
 const SHORT_WORDS: Readonly<Record<string, string>> = { b: 'buckets', o: 'objects' };
-const UNKNOWN_PART = /\(known after apply: [^)]*\)/;
 
 /**
  * The kinds under which a read path is indexed: its literal segments without the containers. A path that ends in a
@@ -34,9 +34,8 @@ export function idsIn(name: string, pattern: string, hasSlashes = false): string
 
 /** A part that is known only after apply may stand for several segments, so only the segments after it are checked. */
 export function mayFit(name: string, pattern: string): boolean {
-  const pieces = name.split(UNKNOWN_PART);
-  if (pieces.length === 1 || pattern === '') return false;
-  const tail = pieces.at(-1)?.split('/').slice(1) ?? [];
+  const tail = afterPlaceholders(name)?.split('/').slice(1);
+  if (tail === undefined || pattern === '') return false;
   const words = pattern.split('/');
   return tail.every((segment, index) => ['*', segment].includes(words.at(index - tail.length) ?? ''));
 }
@@ -60,7 +59,6 @@ export function singular(word: string): string {
 
 /** A colon would start a custom method, so only a domain-scoped project keeps it. Tag bindings have `%2F` in their names. */
 export function encodeName(name: string): string {
-  if (UNKNOWN_PART.test(name)) return name;
   return encodeURIComponent(name)
     .replaceAll('%2F', '/')
     .replaceAll('%40', '@')

@@ -2,7 +2,7 @@ import type { LeftOut } from '../../../core/documents/inventory.ts';
 import type { Translation, TranslationStep, Translator } from '../../../core/documents/translation.ts';
 import { append } from '../../../core/graph.ts';
 import { isAuthoritative } from '../../../core/steps/authority.ts';
-import { type Json, type JsonObject, memberOf } from '../../../core/values/value.ts';
+import { type Json, type JsonObject, KNOWN_AFTER_APPLY, memberOf } from '../../../core/values/value.ts';
 import { Configuration, type Target } from '../../kit/terraform/configuration.ts';
 import { type Instance, type LiveImport, readDocument, type TerraformDocument } from '../../kit/terraform/document.ts';
 import { originOf, resourceAt, stepKey } from '../../kit/terraform/origins.ts';
@@ -214,7 +214,7 @@ function staysInTerraform(resource: Translated): boolean {
 }
 
 function shown(detail: string): string {
-  return detail.replace(LATE_VALUES, '(known after apply)');
+  return detail.replace(LATE_VALUES, KNOWN_AFTER_APPLY);
 }
 
 function lossesOf({ attributes }: Translated): string[] {

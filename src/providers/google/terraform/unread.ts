@@ -2,7 +2,7 @@
 // contradict.
 
 import { eachLeaf, mapLeaves } from '../../../core/paths.ts';
-import { REDACTED } from '../../../core/values/hidden.ts';
+import { isHidden } from '../../../core/values/hidden.ts';
 import { isJsonObject, type Json, type JsonObject, listOf, memberOf, objectOf } from '../../../core/values/value.ts';
 import { type Attribute, type Attributes, WHY } from '../definition/terraform-attributes.ts';
 import { isUnspecified } from '../generic/merge/scalars.ts';
@@ -71,7 +71,7 @@ export function withUnread(root: Versions, isUnasked: (value: Json, field: Field
       return isShownIn(shown, stored) ? stored : named(field);
     if (shown !== undefined) return haveSameValues(stored, shown) ? stored : undefined;
     if (field.isEntry || stored === true) return named(field);
-    if (stored === REDACTED) return stored;
+    if (isHidden(stored)) return stored;
     // Google leaves out zeros, unless it tells them from no value.
     if (!isJsonObject(stored) && isNothing(stored, field)) return field.hasPresence ? forCreate(place) : stored;
     if (!isNothing(stored, field) && isUnasked(stored, field)) return forCreate(place);
@@ -115,7 +115,7 @@ function haveSameValues(stored: Json, shown: Json): boolean {
 /** Whether the response has each stored value that is neither a zero nor a secret. */
 function isShownIn(shown: Json, stored: Json): boolean {
   const theirs = pairsIn(shown);
-  return [...pairsIn(mapLeaves(stored, (leaf) => (leaf && leaf !== REDACTED ? leaf : [])) as Json)].every((pair) =>
+  return [...pairsIn(mapLeaves(stored, (leaf) => (leaf && !isHidden(leaf) ? leaf : [])) as Json)].every((pair) =>
     theirs.has(pair),
   );
 }

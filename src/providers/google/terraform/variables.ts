@@ -1,7 +1,7 @@
 import { elementName, type Keys, mapLeaves, memberAt, placeText } from '../../../core/paths.ts';
 import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
 import { isNamedLikeSecret } from '../../../core/secrets/secret-places.ts';
-import { REDACTED } from '../../../core/values/hidden.ts';
+import { isHidden, REDACTED } from '../../../core/values/hidden.ts';
 import { type JsonObject, objectOf } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
 import { type Attributes, LATE, type TranslatedStep, Untranslatable, WHY } from '../definition/terraform-attributes.ts';
@@ -34,7 +34,7 @@ export class Variables {
     // The keys of a grant only look like secrets: `roles/secretmanager.secretAccessor`.
     const takesNoSecret = isGrantAction(step.action);
     const input = mapLeaves(step.input, (leaf, keys) => {
-      if (leaf !== REDACTED && (takesNoSecret || !isHeldBack(leaf, step.input, keys))) return leaf;
+      if (!isHidden(leaf) && (takesNoSecret || !isHeldBack(leaf, step.input, keys))) return leaf;
       const place = placeText(step.input, keys);
       const name = this.#newName(owner, leafName(step.input, keys));
       const isSet = this.#exposed.includes(name);
@@ -45,7 +45,7 @@ export class Variables {
       lacks.push(`Left as it is: ${place} is secret. ${remedy}`);
       return REDACTED;
     });
-    return { ...step, lacks, input: leaveOutSecrets(objectOf(input), (leaf) => leaf === REDACTED).fields };
+    return { ...step, lacks, input: leaveOutSecrets(objectOf(input), (leaf) => isHidden(leaf)).fields };
   }
 
   /** The name itself makes the variable a secret, wherever a playbook uses it. */

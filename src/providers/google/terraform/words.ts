@@ -1,5 +1,5 @@
 // Describes Terraform's Google types for `infra explain`, by the same rules that the import follows.
-import { REDACTED } from '../../../core/values/hidden.ts';
+import { holdsHidden } from '../../../core/values/hidden.ts';
 import { omit } from '../../../core/values/value.ts';
 import { type Argument, asTemplate, markOf, sampleOf } from '../../kit/terraform/arguments.ts';
 import type { Counterpart, Dictionary } from '../../kit/terraform/words.ts';
@@ -159,9 +159,9 @@ function ofWritten(type: string, { steps, notes = [] }: WrittenType): Counterpar
     const [name = ''] = path;
     if (path.length > 1) return [];
     if (switchRole(name) !== null) return keysOfSwitch(type, name);
-    const holdsIt = (value: string) =>
-      value.includes(markOf(name)) || (value.includes(REDACTED) && hasTrait('sensitive', type, path));
-    const keys = inputs.flatMap((input) => Object.keys(input).filter((key) => holdsIt(JSON.stringify(input[key]))));
+    const holdsIt = (value: unknown) =>
+      JSON.stringify(value).includes(markOf(name)) || (holdsHidden(value) && hasTrait('sensitive', type, path));
+    const keys = inputs.flatMap((input) => Object.keys(input).filter((key) => holdsIt(input[key])));
     return [...new Set(keys)].map((key) => `input.${key}`);
   };
   const composed = Object.entries(main.input).filter(([, value]) => typeof value === 'string' && /\/__/.test(value));

@@ -3,7 +3,7 @@ import { causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.
 import { mapLeaves, scalarTextsIn } from '../../../core/paths.ts';
 import type { Secrets } from '../../../core/secrets/secret.ts';
 import { ResolvedSecrets } from '../../../core/secrets/secret-sources.ts';
-import { REDACTED } from '../../../core/values/hidden.ts';
+import { isHidden } from '../../../core/values/hidden.ts';
 import { type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { Writing } from '../definition/define-resource.ts';
@@ -27,7 +27,7 @@ export class OpenSecrets {
   /** Declared values with each secret back in its place. Use the result for requests alone. */
   fill(declared: JsonObject): JsonObject {
     return objectOf(
-      mapLeaves(declared, (leaf, keys) => (leaf === REDACTED ? (this.#values.get(keys.join('.')) ?? leaf) : leaf)),
+      mapLeaves(declared, (leaf, keys) => (isHidden(leaf) ? (this.#values.get(keys.join('.')) ?? leaf) : leaf)),
     );
   }
 

@@ -182,7 +182,8 @@ function locate(kind: ApiKind, verb: Verb, written: ValueObject, validator: Vali
   if (verb === 'list' && 'name' in written) return refuse('UNKNOWN_KEY', ['name'], 'A list takes no "name".');
 
   // A collection at the root of its API needs no `parent`.
-  const resource = key === 'parent' || key in written ? Resource.find(kind, written) : null;
+  const resource =
+    key === 'parent' || key in written ? Resource.find(kind, written, !isKnown(written[key] ?? null)) : null;
   if (resource === null && !(key in written))
     return refuse('MISSING_KEY', [], `The input of google.${kind.name}.${verb} needs "${key}".`);
   const given = () => JSON.stringify(display(written[key] ?? null));

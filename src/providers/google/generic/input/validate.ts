@@ -2,7 +2,7 @@ import { advice, finished, type Hint } from '../../../../core/advice.ts';
 import type { Code } from '../../../../core/diagnostics.ts';
 import { MODIFIER_KEYS } from '../../../../core/steps/step.ts';
 import { didYouMean } from '../../../../core/text/nearest.ts';
-import { REDACTED } from '../../../../core/values/hidden.ts';
+import { isHidden } from '../../../../core/values/hidden.ts';
 import { isMap, isUnknown, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import type { LinkProblem } from '../../../kit/inputs.ts';
 import type { Field, FieldType } from '../model/field.ts';
@@ -47,7 +47,7 @@ export class Validator {
   }
 
   value(value: Value, field: Field, path: Path): Value {
-    if (value === null || value === REDACTED) return value;
+    if (value === null || isHidden(value)) return value;
     if (field.refusesLiteral && value !== '') {
       const detail = `${quote(path)} is a secret, so its value must come from the environment or from a secret version.`;
       const hint = 'write "{{ env.NAME }}", and list NAME under expose_env in your config.yaml';

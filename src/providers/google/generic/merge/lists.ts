@@ -1,4 +1,4 @@
-import { REDACTED } from '../../../../core/values/hidden.ts';
+import { holdsHidden } from '../../../../core/values/hidden.ts';
 import {
   canonicalJson,
   isJsonObject,
@@ -174,7 +174,7 @@ export class ListMerge {
     if (this.#pairs.has(our) || !this.#node.field.isIn('sets')) return false;
     this.#pairedTexts ??= new Set([...this.#pairs.keys()].map((one) => canonicalJson(this.#declared[one] ?? null)));
     const text = canonicalJson(this.#declared[our] ?? null);
-    return this.#pairedTexts.has(text) && !text.includes(REDACTED);
+    return this.#pairedTexts.has(text) && !holdsHidden(this.#declared[our]);
   }
 
   /**

@@ -1,4 +1,4 @@
-import { OTHER_SECRET, REDACTED } from '../../../../core/values/hidden.ts';
+import { isHidden, OTHER_SECRET } from '../../../../core/values/hidden.ts';
 import {
   isJsonObject,
   type Json,
@@ -80,7 +80,7 @@ function mergeValue(merger: Merger, node: FieldNode, declared: Json): Merged {
   if (isUnspecified(declared, field) || isGuard(field))
     return { next: live, managed: undefined, seen: live, normalized: declared, findings: [] };
   if (input.createOnly.includes(field.path) && !node.isNew) return mergeCreateOnly(input, node, declared);
-  if (declared === REDACTED || field.isSecret) return mergeSecret(input, node, declared);
+  if (isHidden(declared) || field.isSecret) return mergeSecret(input, node, declared);
   if (isSpentCommand(input, node, declared)) return yielded(input, node, declared, 'the command was carried out');
 
   const merged = mergeByShape(merger, isUnanswered(node) ? asLastApplied(input, node, declared) : node, declared);
@@ -206,7 +206,7 @@ function liveSecret(input: MergeInput, node: FieldNode, declared: Json): Json | 
   if (isAssumed || node.field.isIn('serverRewritten')) return declared;
   if (live !== undefined) return input.sameSecret?.(keys, live) === false ? OTHER_SECRET : declared;
   const wasNeverSent = applied === null && !isInputOnly && !input.isWritten;
-  return wasNeverSent || (declared === REDACTED && input.sameSecret?.(keys, null) === false) ? undefined : declared;
+  return wasNeverSent || (isHidden(declared) && input.sameSecret?.(keys, null) === false) ? undefined : declared;
 }
 
 function mergeObject(merger: Merger, node: FieldNode, declared: JsonObject): Merged {

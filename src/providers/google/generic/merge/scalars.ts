@@ -1,5 +1,5 @@
 import { parseCidr } from '../../../../core/values/cidr.ts';
-import { REDACTED } from '../../../../core/values/hidden.ts';
+import { holdsHidden } from '../../../../core/values/hidden.ts';
 import { canonicalJson, isJsonObject, type Json } from '../../../../core/values/value.ts';
 import { areFormsOfOneName } from '../../tables/name-forms.ts';
 import { relativeName } from '../../tables/names.ts';
@@ -139,7 +139,7 @@ export function respelling(
 ): Finding[] {
   if (typeof sent !== 'string' || typeof answered !== 'string' || field.isSecret) return [];
   const isText = (field.type === 'text' || field.type === 'any') && !(AMOUNT.test(sent) && AMOUNT.test(answered));
-  const isWhole = [sent, answered].every((text) => text !== '' && !text.includes(REDACTED));
+  const isWhole = [sent, answered].every((text) => text !== '' && !holdsHidden(text));
   if (!isText || !isWhole) return [];
   const spelling = { path: field.path, sent, answered };
   const isSpelling = PROGRAM_INPUT.test(field.path)

@@ -17,7 +17,7 @@ import {
   optionOf,
   pairName,
 } from '../../../../core/secrets/named-values.ts';
-import { REDACTED } from '../../../../core/values/hidden.ts';
+import { hiddenOption, REDACTED } from '../../../../core/values/hidden.ts';
 import { isJsonObject, type Json, listOf, mapMembers, memberOf, objectOf } from '../../../../core/values/value.ts';
 import { hasChoices } from '../../../kit/dangers.ts';
 import type { Field } from '../model/field.ts';
@@ -62,7 +62,7 @@ function namesOnly({ conceal, live, schema }: MergeInput): Json {
   return mapLeaves(hidden, (leaf, keys) => {
     const option = options.get(keys.join('\n'));
     if (option === undefined) return leaf;
-    return option.name === option.text ? option.name : `${option.name}=${REDACTED}`;
+    return option.name === option.text ? option.name : hiddenOption(option.name);
   }) as Json;
 }
 

@@ -1,6 +1,6 @@
 import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
-import { REDACTED } from '../../../../core/values/hidden.ts';
-import { isJsonObject, type Json, objectOf } from '../../../../core/values/value.ts';
+import { holdsHidden } from '../../../../core/values/hidden.ts';
+import { isJsonObject, objectOf } from '../../../../core/values/value.ts';
 import { isAppliedSwitch } from './empty-values.ts';
 import {
   changed,
@@ -63,11 +63,7 @@ export function isLetGo({ letGo, createOnly, ofParts }: MergeInput, { path, fiel
 function secretLetGo(input: MergeInput, { field, path, applied }: FieldNode): Finding[] {
   if (!input.createOnly.includes(field.path)) return [];
   const isRemembered = rememberedOf(input).some((one) => one.secret && isAtOrBelow(one.path, path));
-  return isRemembered || holdsSecret(applied) ? [{ kind: 'remembered', path, prunable: false, secret: true }] : [];
-}
-
-function holdsSecret(applied: Json | undefined): boolean {
-  return JSON.stringify(applied ?? null).includes(REDACTED);
+  return isRemembered || holdsHidden(applied) ? [{ kind: 'remembered', path, prunable: false, secret: true }] : [];
 }
 
 function rememberedOf({ history }: MergeInput) {
@@ -139,7 +135,7 @@ function droppedElements(merger: Merger, node: FieldNode): Merged {
 function dropped(input: MergeInput, node: FieldNode, paths: readonly string[]): Merged {
   const earlier = rememberedOf(input).find(({ path }) => paths.includes(path));
   const prunable = earlier?.prunable ?? input.history?.memory !== undefined;
-  const isSecret = earlier?.secret === true || holdsSecret(node.applied);
+  const isSecret = earlier?.secret === true || holdsHidden(node.applied);
   const remembered = paths.map(
     (path): Finding => ({ kind: 'remembered', path, prunable, ...(isSecret && { secret: true }) }),
   );

@@ -50,21 +50,22 @@ export class ApiKind {
     return this.#byVersion(version);
   }
 
-  byName(name: string, version = ''): Collection | undefined {
+  /** `mayWait` is false if the name is known to have no unknown part. */
+  byName(name: string, version = '', mayWait = true): Collection | undefined {
     const all = this.collections(version);
     return (
       all.find(({ pattern, slashes }) => idsIn(name, pattern, slashes !== undefined) !== null) ??
-      all.find(({ pattern }) => mayFit(name, pattern))
+      all.find(({ pattern }) => mayWait && mayFit(name, pattern))
     );
   }
 
-  byParent(parent: string, version = ''): Collection | undefined {
+  byParent(parent: string, version = '', mayWait = true): Collection | undefined {
     const all = this.collections(version).filter((one) => one.list !== undefined || isFoundByFact(one));
     return (
       all.find(({ parentPattern }) => idsIn(parent, parentPattern) !== null) ??
       // Compute's `global` belongs to the path, and people leave it out.
       all.find(({ parentPattern }) => idsIn(parent, parentPattern.replace(/(^locations)?\/global$/, '')) !== null) ??
-      all.find(({ parentPattern }) => mayFit(parent, parentPattern))
+      all.find(({ parentPattern }) => mayWait && mayFit(parent, parentPattern))
     );
   }
 

@@ -1,4 +1,4 @@
-import { type JsonObject, textAt } from '../../../../core/values/value.ts';
+import { display, isUnknown, type JsonObject, type ValueObject } from '../../../../core/values/value.ts';
 
 /** A shared list of security rules. `drift` reports each element that no step declares. */
 export interface GuardingList {
@@ -13,12 +13,12 @@ export interface GuardingList {
 }
 
 /** Whether one of these steps' desired values may declare the element of that name, `<holder>/<list>/<key>`. */
-export function isEntryOfStep(name: string, entries: readonly JsonObject[]): boolean {
+export function isEntryOfStep(name: string, entries: readonly ValueObject[]): boolean {
   const own = name.slice(name.lastIndexOf('/', name.lastIndexOf('/') - 1));
   const inProject = (text: string) => text.replace(/^projects\/[^/]+/, '');
   return entries.some((entry) => {
-    const other = textAt(entry, 'name');
-    if (other.includes('(known after')) return other.endsWith(own);
+    const other = String(display(entry['name'] ?? ''));
+    if (isUnknown(entry['name'])) return other.endsWith(own);
     const hasNumber = [name, other].some((text) => /^projects\/\d+\//.test(text));
     return hasNumber ? inProject(name) === inProject(other) : name === other;
   });

@@ -48,14 +48,14 @@ export class Resource {
   readonly createOnly: readonly string[];
 
   /** Null if the name or parent fits no collection of the kind. */
-  static find(kind: ApiKind, desired: ValueObject): Resource | null {
+  static find(kind: ApiKind, desired: ValueObject, mayWait = true): Resource | null {
     const { name = '', parent = '', '@version': written = '' } = desired;
     const shown = displayObject({ name, parent, version: written });
     const version = textAt(shown, 'version');
     const collection =
       'name' in desired
-        ? kind.byName(textAt(shown, 'name'), version)
-        : (kind.byParent(textAt(shown, 'parent'), version) ?? kind.byParent('', version));
+        ? kind.byName(textAt(shown, 'name'), version, mayWait)
+        : (kind.byParent(textAt(shown, 'parent'), version, mayWait) ?? kind.byParent('', version));
     return collection === undefined ? null : new Resource(collection, desired);
   }
 

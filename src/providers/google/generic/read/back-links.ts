@@ -3,6 +3,7 @@
 
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../../core/steps/resource.ts';
+import { unknownTest } from '../../../../core/values/placeholders.ts';
 import { displayObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import type { Reads } from '../../reads/reads.ts';
@@ -33,7 +34,8 @@ export async function earlyLinksOfUpdate(
   const live = backLink.linksIn(objectOf(seen.resource), resource.name).map(({ name }) => name);
   const earlier = (target.dependencies?.() ?? []).map(({ desired }) => textAt(displayObject(desired), 'name'));
   for (const link of declared.filter(({ name }) => !live.includes(name) && !earlier.includes(name)))
-    if (await isMissing(link, reads)) return [tooEarly(backLink, link, IS_MISSING)];
+    if (!unknownTest(resource.desired)(link.name) && (await isMissing(link, reads)))
+      return [tooEarly(backLink, link, IS_MISSING)];
   return [];
 }
 
@@ -46,6 +48,6 @@ function tooEarly({ field, hint }: BackLink, { name }: Link, why: string): Diagn
 
 /** A failed read blocks nothing: Google still refuses the write if it has to. */
 async function isMissing({ kind, name }: Link, reads: Reads): Promise<boolean> {
-  const linked = name.includes('(known after') ? null : Resource.find(new ApiKind(kind, () => NO_RULES), { name });
+  const linked = Resource.find(new ApiKind(kind, () => NO_RULES), { name });
   return linked !== null && (await lookUp(linked, reads)).kind === 'missing';
 }

@@ -7,7 +7,7 @@ import { SOURCE_CONTENT } from '../../../../core/changes/differences.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { Copy } from '../../../../core/log/facts.ts';
 import type { Keys } from '../../../../core/paths.ts';
-import { REDACTED } from '../../../../core/values/hidden.ts';
+import { isHidden } from '../../../../core/values/hidden.ts';
 import {
   isJsonObject,
   isKnown,
@@ -92,7 +92,7 @@ function checksumIn(object: Json): string | null {
 
 /** Null for content that is a secret, or is unknown until apply. */
 function declaredChecksum({ desired: { content = null } }: Dependency): string | null {
-  if (!isKnown(content) || content === REDACTED) return null;
+  if (!isKnown(content) || isHidden(content)) return null;
   if (isJsonObject(content)) return checksumIn(content);
   return createHash('md5').update(scalarText(content)).digest('base64');
 }

@@ -2,7 +2,7 @@ import { advice, infra, SOME_URN } from '../../../../core/advice.ts';
 import { droppedKeys } from '../../../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { Observation } from '../../../../core/steps/resource.ts';
-import { type JsonObject, lazily, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { displayObject, type JsonObject, lazily, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { about } from '../../../kit/linking.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import { ABSENT, awaitsApi, invisible, isInsidePending, placeUnknown, unreadable } from '../../reads/observing.ts';
@@ -222,7 +222,7 @@ async function compareWithLog(resource: Resource, live: Live, target: Target, re
   const mergeHistory: MergeHistory = {
     recorded,
     history,
-    shared: resource.rules.lists.sharedWithEntries?.(resource.name, entries(), live.body),
+    shared: resource.rules.lists.sharedWithEntries?.(resource.name, entries().map(displayObject), live.body),
     droppedLabels: droppedKeys(declaration.fields, 'labels'),
     hasOwnStep: (list, key) => isEntryOfStep(`${live.name}/${list}/${key}`, entries()),
     ofParts: Object.entries(resource.rules.compare.ofParts ?? {}).flatMap(([field, part]) =>

@@ -1,5 +1,5 @@
 import { type Keys, withValue } from '../../../../core/paths.ts';
-import { REDACTED } from '../../../../core/values/hidden.ts';
+import { isHidden } from '../../../../core/values/hidden.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf, omit } from '../../../../core/values/value.ts';
 import { mergePatch } from '../../tables/tables.ts';
 import { type Changed, type Merged, type MergeInput, ofKind, sentBack } from '../merge/field-node.ts';
@@ -89,7 +89,7 @@ export function topLevelKeys({ paths }: Pick<Edit, 'paths'>): string[] {
 
 /** The declared fields that Google does not return, at any depth. */
 export function writeOnlyFields(value: Json, field: Field): Field[] {
-  if (field.isWriteOnly || field.isIn('notReturned') || value === REDACTED) return [field];
+  if (field.isWriteOnly || field.isIn('notReturned') || isHidden(value)) return [field];
   if (Array.isArray(value)) return value.flatMap((item) => writeOnlyFields(item, field.item));
   return Object.entries(objectOf(value)).flatMap(([key, item]) => writeOnlyFields(item, field.at(key)));
 }

@@ -3,6 +3,7 @@
 import { valueAt } from '../../../../core/paths.ts';
 import type { ChangeContext } from '../../../../core/steps/resource.ts';
 import { objectOf, once } from '../../../../core/values/value.ts';
+import { CHOSEN } from '../../names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { boundTo, unbindWrite } from '../deletion/unbinding.ts';
 import { mergeBehind } from '../merge/comparison.ts';
@@ -38,7 +39,7 @@ function plannedWrites(resource: Resource, context: ChangeContext, editOf: typeo
 
 /** The digest gets each request as it would be for an empty resource: without etags and unmanaged values. */
 export function plannedRequests(resource: Resource, context: ChangeContext): ApiRequest[] {
-  const name = context.observation?.id ?? (resource.name || `${resource.collectionName}/(known after apply: id)`);
+  const name = context.observation?.id ?? (resource.name || `${resource.collectionName}/${CHOSEN.id}`);
   const body = objectOf(context.observation?.resource);
   const shown = plannedWrites(resource, context, editToShow);
   const unencoded = withoutEncoding(resource);

@@ -1,5 +1,6 @@
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import { REDACTED } from '../../../../core/values/hidden.ts';
+import { redactedPlaces } from '../../../../core/secrets/secret-places.ts';
+import { holdsHidden, REDACTED } from '../../../../core/values/hidden.ts';
 import { sha256Hex } from '../../../../core/values/value.ts';
 import type { WriteOperation } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
@@ -86,7 +87,7 @@ export class Sender {
 
   async #sendOnce(write: Write, live: Live, isCreate: boolean, renew: Renew): Promise<Sent> {
     const request = this.#build(write, live, isCreate);
-    if (JSON.stringify(request).includes(REDACTED)) {
+    if (holdsHidden(request) && !isMarkMeant(this.#operation, live)) {
       const detail = `The step has ${REDACTED} in place of a secret.`;
       return { kind: 'unsent', why: diagnostic('INVALID_VALUE', detail, { hint: 'write "{{ env.NAME }}"' }) };
     }
@@ -123,4 +124,10 @@ export class Sender {
     const digits = sha256Hex(`${nonce} ${declaration.address} ${declaration.urn} ${this.#refusals}`);
     return digits.replace(/^(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-4$3-8$4-$5');
   }
+}
+
+/** Whether the mark's text is an ordinary value of the step or the live resource, and stands for no missing secret. */
+function isMarkMeant({ desired, declaration: { secrets = new Map() } }: WriteOperation, live: Live): boolean {
+  const isFilled = redactedPlaces(desired).every((keys) => secrets.has(keys.join('.')));
+  return isFilled && (holdsHidden(live.body) || [...secrets.values()].some(({ isLookAlike }) => isLookAlike));
 }

@@ -7,7 +7,7 @@ import { textsIn, valueAt } from '../../../../core/paths.ts';
 import type { ChangeContext, Declaration, Observation } from '../../../../core/steps/resource.ts';
 import { NO_OBJECTION, obstructed } from '../../../../core/steps/write.ts';
 import { inlineValue } from '../../../../core/text/inline-value.ts';
-import { REDACTED } from '../../../../core/values/hidden.ts';
+import { holdsHidden } from '../../../../core/values/hidden.ts';
 import {
   displayObject,
   isKnown,
@@ -120,7 +120,7 @@ function sideField(list: List, side: string): InputField {
 function refusedValues(values: ValueObject): LinkProblem[] {
   return Object.entries(values).flatMap(([key, value]) => {
     const texts = textsIn(value);
-    if (texts.some((text) => text.includes(REDACTED)))
+    if (holdsHidden(texts))
       return problem([key], `"${key}" takes no secret.`, 'SECRET_MISPLACED', 'use a public value');
     const byId = /(From|To)$/.test(key) ? texts.find((text) => /^projects\/[a-z][^/]*$/.test(text)) : undefined;
     const hint = 'write projects/<number>, or "{{ steps.<step>.resource.name }}" of a step for the project';

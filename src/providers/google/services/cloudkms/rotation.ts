@@ -11,6 +11,7 @@ import type { Target } from '../../../lifecycle-provider.ts';
 import { withFields, withMask } from '../../generic/model/common-rules.ts';
 import type { BuiltKind, Completion } from '../../generic/model/refine.ts';
 import { REVISION } from '../../generic/model/resource.ts';
+import { CHOSEN } from '../../names.ts';
 import { unreadable } from '../../reads/observing.ts';
 import type { Reads } from '../../reads/reads.ts';
 import type { ApiRequest } from '../../transport/client.ts';
@@ -54,7 +55,7 @@ export function withRevisions(built: BuiltKind): BuiltKind {
     },
     requests: (context) => {
       const { create, promote } = rotationOf(context.observation) ?? {};
-      const further = [create ?? [], promote?.('(known after apply: version)') ?? []].flat();
+      const further = [create ?? [], promote?.(CHOSEN.version) ?? []].flat();
       return [...built.requests(context), ...further];
     },
   };

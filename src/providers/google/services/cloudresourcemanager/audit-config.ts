@@ -149,7 +149,11 @@ function observe(policy: JsonObject, target: Pick<Target, 'declaration' | 'desir
   if (own.auditLogConfigs.length === 0) return ABSENT;
   const actual =
     EXEMPTIONS in desired ? { ...own, [EXEMPTIONS]: remainingExemptions(policy, displayObject(desired)) } : own;
-  const undeclared = undeclaredExemptions(policy, service, auditedServices(entries?.() ?? [], resource));
+  const undeclared = undeclaredExemptions(
+    policy,
+    service,
+    auditedServices(entries?.().map(displayObject) ?? [], resource),
+  );
   return found(target, own, { actual, undeclared });
 }
 

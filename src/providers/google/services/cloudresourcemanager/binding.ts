@@ -311,7 +311,7 @@ async function observe(policy: JsonObject, target: Target, reads: Reads): Promis
 function hasOwnStep(stored: Grant, { entries, desired }: Target): boolean {
   const isSame = (entry: JsonObject) =>
     entry['resource'] === resourceOf(desired) && grantKey(grantOf(entry)) === grantKey(stored);
-  return entries?.().some(isSame) === true;
+  return entries?.().map(displayObject).some(isSame) === true;
 }
 
 /**

@@ -1,5 +1,7 @@
 // Locates a resource in the hierarchy, as far as the names in a report tell.
+
 import type { HierarchyNode, Locatable, Locator } from '../../../../core/documents/places.ts';
+import { awaitedStep } from '../../../../core/text/placeholder-text.ts';
 import { objectOf } from '../../../../core/values/value.ts';
 
 /** Outermost first. Empty if nothing is known. */
@@ -12,7 +14,6 @@ const PARENT = /^((?:organizations|folders)\/\d+|)((?:\/[^/]+)*)$/;
 const BY_DISPLAY_NAME = 'folders/by-display-name/';
 const SCOPE = /(?:^|\/)((organizations|folders|projects|billingAccounts)\/([^/]+))/;
 const BUCKET = /(?:^b|\/_\/buckets)\/([^/]+)/;
-const REFERENCE = /\(known after apply: (.+?)\.resource\b/;
 const KINDS: Readonly<Record<string, HierarchyNode['kind']>> = {
   organizations: 'organisation',
   folders: 'folder',
@@ -95,7 +96,7 @@ class HierarchyIndex {
     const [, scope = '', collection = '', id = ''] = (bucket === undefined && SCOPE.exec(name)) || [];
     const known =
       this.#byName.get(bucket === undefined ? scope : `google:storage:buckets:b/${bucket}`) ??
-      (scope === '' || id.startsWith('(') ? this.#byKey.get(REFERENCE.exec(name)?.[1] ?? '') : undefined);
+      (scope === '' || id.startsWith('(') ? this.#byKey.get(awaitedStep(name) ?? '') : undefined);
     const path = known === undefined ? [] : this.pathOf(known);
     const kind = KINDS[collection];
     return path.length > 0 || kind === undefined || id.startsWith('(') ? path : [place(kind, id)];

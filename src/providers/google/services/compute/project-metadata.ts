@@ -3,7 +3,7 @@ import { undeclaredValues } from '../../../../core/secrets/named-values.ts';
 import { isSecretLeaf } from '../../../../core/secrets/secret-places.ts';
 import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import type { ChangeContext, Observation } from '../../../../core/steps/resource.ts';
-import { OTHER_SECRET, REDACTED } from '../../../../core/values/hidden.ts';
+import { isHidden, OTHER_SECRET, REDACTED } from '../../../../core/values/hidden.ts';
 import {
   displayObject,
   type Json,
@@ -149,9 +149,8 @@ function knownSecret({ declaration: { secrets }, desired }: Target): Json | unde
 }
 
 function shownValue(value: Json, { desired, recorded }: Target, secret: Json | undefined): Json {
-  if (desired['value'] === REDACTED)
-    return secret === undefined || scalarText(secret) === value ? REDACTED : OTHER_SECRET;
-  const isSecret = objectOf(recorded)['value'] === REDACTED || isSecretLeaf(value, { ...desired, value }, ['value']);
+  if (isHidden(desired['value'])) return secret === undefined || scalarText(secret) === value ? REDACTED : OTHER_SECRET;
+  const isSecret = isHidden(objectOf(recorded)['value']) || isSecretLeaf(value, { ...desired, value }, ['value']);
   const declared = displayObject(desired);
   const isUndeclared = undeclaredValues({ ...declared, value }, declared, recorded ?? null).length > 0;
   return (isSecret || isUndeclared) && value !== desired['value'] ? REDACTED : value;

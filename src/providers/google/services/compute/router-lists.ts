@@ -1,6 +1,14 @@
 // A router's step may declare elements of its lists, and so may steps of their own.
 
-import { isJsonObject, type Json, listOf, mapMembers, objectOf, textAt } from '../../../../core/values/value.ts';
+import {
+  displayObject,
+  isJsonObject,
+  type Json,
+  listOf,
+  mapMembers,
+  objectOf,
+  textAt,
+} from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import type { BackLink, BuiltKind } from '../../generic/model/refine.ts';
 import { relativeName } from '../../tables/names.ts';
@@ -44,7 +52,7 @@ export function withOwnLists(built: BuiltKind): Partial<BuiltKind> {
 function withoutHandedOver(target: Target): Target {
   const { desired, recorded, history } = target;
   const inside = `${textAt(desired, 'name')}/`;
-  const names = (target.entries?.() ?? []).map((entry) => textAt(entry, 'name'));
+  const names = (target.entries?.() ?? []).map((entry) => textAt(displayObject(entry), 'name'));
   const paths = names.flatMap((name) =>
     name.startsWith(inside) ? `${name.slice(inside.length).replace('/', '[')}]` : [],
   );

@@ -32,7 +32,7 @@ import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-pro
 import { apiAction, linkName } from '../../definition/api-action.ts';
 import { type ResourceDefinition, resultShape, type Writing } from '../../definition/define-resource.ts';
 import { projectField } from '../../definition/inputs.ts';
-import { projectUrn } from '../../names.ts';
+import { CHOSEN, projectUrn } from '../../names.ts';
 import { ABSENT, afterFailedRead, found, isInsidePending, placeUnknown } from '../../reads/observing.ts';
 import type { Reads } from '../../reads/reads.ts';
 import { hostOf } from '../../tables/conventions.ts';
@@ -163,7 +163,7 @@ function addition({ parent = null }: ValueObject, data: string): ApiRequest {
 }
 
 function disabling({ desired, observation }: ChangeContext): ApiRequest {
-  const name = observation?.id ?? `${secretOf(desired)}/versions/(known after apply: id)`;
+  const name = observation?.id ?? `${secretOf(desired)}/versions/${CHOSEN.id}`;
   return { ...callOn(name, ':disable'), method: 'POST', body: observation?.etag ? { etag: observation.etag } : {} };
 }
 

@@ -7,7 +7,7 @@ import { diagnostic } from '../../../../core/diagnostics.ts';
 import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import type { ChangeContext, Declaration, Observation, PresentObservation } from '../../../../core/steps/resource.ts';
 import { obstructed } from '../../../../core/steps/write.ts';
-import { OTHER_SECRET, REDACTED } from '../../../../core/values/hidden.ts';
+import { isHidden, OTHER_SECRET, REDACTED } from '../../../../core/values/hidden.ts';
 import {
   displayObject,
   isJsonObject,
@@ -89,7 +89,7 @@ function changesFields({ observation }: ChangeContext): boolean {
 
 /** The checksum of a short secret gives it away. */
 function withoutSecretHashes<T extends WriteResult | Observation>(found: T, { desired }: OfStep): T {
-  if (!('resource' in found) || desired['content'] !== REDACTED) return found;
+  if (!('resource' in found) || !isHidden(desired['content'])) return found;
   return { ...found, resource: omit(objectOf(found.resource), ['md5Hash', 'crc32c']) };
 }
 
@@ -97,7 +97,7 @@ function withoutSecretHashes<T extends WriteResult | Observation>(found: T, { de
 function plainContent({ declaration: { secrets }, desired }: OfStep): Json | undefined {
   const { content } = displayObject(desired);
   const secret = secrets?.get('content');
-  if (content !== REDACTED) return content;
+  if (!isHidden(content)) return content;
   return secrets && secret && new ResolvedSecrets(secrets, desired).reveal(secret);
 }
 
@@ -146,13 +146,13 @@ function withUpload(seen: PresentObservation, target: Target, uploaded: JsonObje
 function liveContent(seen: PresentObservation, target: Target, plain: Json | undefined): Json {
   const { content = null } = displayObject(target.desired);
   const { md5Hash = null, size = null } = objectOf(seen.resource);
-  const wasSecret = objectOf(target.recorded ?? target.interrupted?.desired)['content'] === REDACTED;
+  const wasSecret = isHidden(objectOf(target.recorded ?? target.interrupted?.desired)['content']);
   // `drift` has a history and no `recorded`: it reads the fact itself.
   const isOfFact = target.recorded === undefined && target.history !== undefined;
   if (plain === undefined) return wasSecret || isOfFact ? REDACTED : OTHER_SECRET;
   const wanted = isJsonObject(content) ? content : checksumOf(Buffer.from(scalarText(plain)));
   if (wanted['md5Hash'] === md5Hash) return content;
-  return content === REDACTED || wasSecret ? OTHER_SECRET : { md5Hash, size };
+  return isHidden(content) || wasSecret ? OTHER_SECRET : { md5Hash, size };
 }
 
 /** Two files can be made to have one MD5, so the digest gets a stronger hash. */

@@ -1,6 +1,6 @@
 import type { InputFile } from '../../../../core/steps/local-files.ts';
 import type { Step } from '../../../../core/steps/step.ts';
-import { REDACTED } from '../../../../core/values/hidden.ts';
+import { isHidden } from '../../../../core/values/hidden.ts';
 import { omit, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { archiveField, problem, readInput, textField } from '../../../kit/inputs.ts';
 import type { ActionDefinition, ParsedInput } from '../../definition/define-resource.ts';
@@ -52,7 +52,7 @@ function parseContent(step: Step, parsed: ParsedInput): ParsedInput {
 /** Plans and facts get the checksum of known bytes. A secret, and text that waits for a result, stay as they are. */
 function contentOf(text: Value | undefined, file: InputFile | undefined): { shown: Value; options: ValueObject } {
   if (file !== undefined) return { shown: { md5Hash: file.md5, size: String(file.size) }, options: {} };
-  if (typeof text !== 'string' || text === REDACTED) return { shown: text ?? UNREAD, options: {} };
+  if (typeof text !== 'string' || isHidden(text)) return { shown: text ?? UNREAD, options: {} };
   const bytes = Buffer.from(text);
   return { shown: checksumOf(bytes), options: { base64: bytes.toString('base64') } };
 }

@@ -1,0 +1,44 @@
+// Unknown and hidden are marks on a value. Their display texts have one home each, so no other file can test for them.
+import { expect, it } from 'vitest';
+import { read, SOURCE_PATHS } from './source-files.ts';
+
+const COMMENT = /\/\*[\s\S]*?\*\/|(?<=^|\s)\/\/ .*/gm;
+const IMPORT = /^import [^;]*;/gm;
+
+const SOURCES = SOURCE_PATHS.filter((path) => !path.startsWith('src/emulator/')).map((path) => ({
+  path,
+  code: read(path).replace(COMMENT, ''),
+}));
+
+const filesWith = (pattern: RegExp) => SOURCES.filter(({ code }) => pattern.test(code)).map(({ path }) => path);
+
+it('spells each display text in its own files alone', () => {
+  expect(filesWith(/\(known after/i)).toEqual(['src/core/text/placeholder-text.ts', 'src/core/values/value.ts']);
+  expect(filesWith(/\*redacted|redacted\\?\*/i)).toEqual(['src/core/values/hidden.ts']);
+});
+
+it('writes the marks anywhere, but tests for them only in hidden.ts', () => {
+  const mark = '(?:REDACTED|OTHER_SECRET|KNOWN_AFTER_APPLY)';
+  const methods = 'includes|startsWith|endsWith|indexOf|split|has|match|search|replace|replaceAll|RegExp|jsonEquals';
+  const tests = new RegExp(
+    String.raw`[=!]== ${mark}\b|\b${mark} [=!]==|case ${mark}\b|\b(?:${methods})\(${mark}\b|\b${mark}\b[^\]\n]*\]\.includes`,
+  );
+  const testing = SOURCES.filter(({ code }) => tests.test(code.replace(IMPORT, '')));
+  expect(testing.map(({ path }) => path)).toEqual(['src/core/values/hidden.ts']);
+});
+
+// These lists may only shrink.
+it('searches text for a mark only where the values are gone', () => {
+  expect(filesWith(/placeholder-text\.ts'/)).toEqual([
+    'src/core/text/inline-value.ts',
+    'src/providers/google/services/cloudresourcemanager/places.ts',
+    'src/providers/google/tables/names.ts',
+    'src/views/model/step.ts',
+  ]);
+  expect(filesWith(/\b(countMarks|isNamedMark)\(/)).toEqual([
+    'src/core/values/hidden.ts',
+    'src/eventlog/copy.ts',
+    'src/library/recording/concealer.ts',
+    'src/providers/google/link/link.ts',
+  ]);
+});
