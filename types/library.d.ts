@@ -742,6 +742,10 @@ export interface Plan {
     needed_by: Array<string>;
     outcome?: 'done' | 'kept';
   }>;
+  outputs_read?: Array<{
+    stack: string;
+    name: string | null;
+  }>;
   not_checked?: Array<{
     reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
     count: number;
@@ -925,6 +929,10 @@ export interface ApplyReport {
     secret: boolean;
     needed_by: Array<string>;
     outcome?: 'done' | 'kept';
+  }>;
+  outputs_read?: Array<{
+    stack: string;
+    name: string | null;
   }>;
   not_checked?: Array<{
     reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';

@@ -3,7 +3,7 @@ import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../core/documents/enums.ts';
 import { hasPendingWrite, type Plan, type PlannedBatch, type PlanVerb, summarize } from '../core/documents/plan.ts';
 import { groupBy } from '../core/graph.ts';
-import { uncheckedIn } from '../core/steps/needs.ts';
+import { outputsReadBy, uncheckedIn } from '../core/steps/needs.ts';
 import { playbooksIn } from '../core/steps/step.ts';
 import { digestOf } from '../core/values/value.ts';
 import { placeNames } from '../ownership/place-names.ts';
@@ -50,6 +50,7 @@ export function finishPlan(draft: PlanDraft, verb: PlanVerb): PlanRun {
     ...skipped.map(({ step, why }) => showSkipped(step, why, ports.catalogues)),
   ];
   const { outputs, warnings } = showOutputs(prepared, byAddress);
+  const outputsRead = outputsReadBy(playbook);
   const plan: Plan = {
     format_version: FORMAT_VERSION,
     command: verb,
@@ -70,6 +71,7 @@ export function finishPlan(draft: PlanDraft, verb: PlanVerb): PlanRun {
       runs.map(({ provider }) => provider),
     ),
     ...(published && { output_changes: published.map(showOutputChange) }),
+    ...(outputsRead.length > 0 && { outputs_read: outputsRead }),
     ...(authorities && { kept: authorities.kept }),
     ...(playbook.selectedStacks && { deferred: playbook.deferred ?? [] }),
     ...(replay && { replay, mode: 'offline', target: replay.target, digest: null }),

@@ -287,6 +287,7 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
   if (diagnostics.some(({ code }) => code === 'YAML_LIMIT')) return { playbook: null, partial: null, diagnostics };
   if (hasErrors(diagnostics)) return { playbook: null, partial: partialOf(built, open, tokens), diagnostics };
   const { stack = null } = open.settings;
+  const outputsRead = open.variables.needs?.outputsRead ?? [];
   const playbook = {
     path,
     name: written.name,
@@ -294,6 +295,7 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
     steps,
     ...(unchecked > 0 && { unchecked }),
     ...(outputs.length > 0 && { outputs }),
+    ...(outputsRead.length > 0 && { outputsRead }),
     ...defaults,
     ...(stack !== null && settingsOf(open.settings, stack)?.isEphemeral && { ephemeralStack: stack }),
     ...listedFilesOf(open),

@@ -63,7 +63,7 @@ async function bootstrappedTeam(kind: ForgeKind) {
     expect(output).not.toMatch(TOKENS);
     const writes = cloud.requests.filter(({ method, path }) => method !== 'GET' && !path.endsWith('/entries:list'));
     const isApplier = job.env['INFRA_SERVICE_ACCOUNT']?.startsWith('infra-apply-') === true;
-    expect(isApplier).toBe(job.environment === 'infra-apply');
+    expect(isApplier).toBe(job.environment === 'infra-apply-prod');
     if (!isApplier) expect(writes).toEqual([]);
     const changes = writes.filter(({ path }) => !path.includes('/storage/'));
     return { job, output, changes: changes.map(({ method, path }) => `${method} ${path.split('/').at(-1)}`) };

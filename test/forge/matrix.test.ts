@@ -3,12 +3,15 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { FORGES } from '../support/ci/forge.ts';
 import { ended, openPull } from '../support/ci/pull.ts';
-import { edit, initialised } from '../support/ci/repository.ts';
+import { edit, succeed } from '../support/ci/repository.ts';
 import { jobFor } from '../support/ci/runner.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 test.each(FORGES)('%s: the plan job fails until each matrix has a new stack of infra.yaml', async (kind) => {
   const { forge, cwd, pull, ci } = await openPull(kind);
-  const written = await initialised(kind);
+  const written = { cwd: temporaryFolder() };
+  writeFileSync(join(written.cwd, 'infra.yaml'), 'stacks: { dev: {}, prod: {} }');
+  await succeed(`init --ci ${kind}`, written);
   const event = { name: 'pull_request', pull } as const;
   const file = join(written.cwd, jobFor(written.cwd, forge, event).env['INFRA_PIPELINE'] ?? '');
   const plan = () => ci('plan', event, { INFRA_PIPELINE: file });

@@ -16,7 +16,7 @@ function runLines(cwd: string, commands: string, lines: readonly string[], varia
   return spawnSync('bash', ['--norc', '-ec', [commands, ...lines].join('\n')], { cwd, env, encoding: 'utf8' });
 }
 
-test.each(['infra-apply', 'infra-drift'])(
+test.each(['infra-apply-dev', 'infra-drift'])(
   "a job's variables choose neither the program, the log nor the rules of %s",
   async (name) => {
     const { cwd, jobs } = await gitlabJobs();
@@ -35,7 +35,7 @@ test.each(['infra-apply', 'infra-drift'])(
 test('apply and drift wait for the job that checks the setting, and init names the setting', async () => {
   const { printed, jobs } = await gitlabJobs();
   const { rules, stage = 'test', allow_failure: mayFail = false } = jobs['infra-settings'];
-  expect([stage, mayFail, jobs['infra-apply'].stage, jobs['infra-apply'].needs]).toEqual([
+  expect([stage, mayFail, jobs['infra-apply-dev'].stage, jobs['infra-apply-dev'].needs]).toEqual([
     'test',
     false,
     'deploy',
@@ -43,7 +43,7 @@ test('apply and drift wait for the job that checks the setting, and init names t
   ]);
   expect(jobs['infra-drift'].needs).toEqual(['infra-settings']);
   // It is not manual, so that nobody can give it variables in the applier's pipeline.
-  expect(rules).toEqual(['infra-apply', 'infra-drift'].map((name) => ({ if: jobs[name].rules[0].if })));
+  expect(rules).toEqual(['infra-apply-dev', 'infra-drift'].map((name) => ({ if: jobs[name].rules[0].if })));
   expect(printed.replace(/\s+/g, ' ')).toContain('"Minimum role to use pipeline variables" to "No one allowed"');
 });
 

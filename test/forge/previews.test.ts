@@ -91,7 +91,8 @@ test.each(FORGES)('%s: a pull request gets its preview and one comment, until it
   forge.merge(pull);
   edit(cwd, 'playbook.yaml', / {2}# A step that uses.*/s, '');
   // A merge that calls prod ephemeral gains nothing by it.
-  edit(cwd, 'infra.yaml', 'envs/prod.yaml]', 'envs/prod.yaml], ephemeral: true');
+  edit(cwd, 'infra.yaml', / {2}prod: \{ stacks: .*\n/, '');
+  edit(cwd, 'infra.yaml', 'prod: {}', 'prod: { ephemeral: true }');
   expect(await close(pull)).toMatchObject(ended(0, '2 deleted'));
   expect(await status('admin', 'GET', '/v1/projects/acme-shop/topics/events-prod')).toBe(200);
   expect(pull.comments).toMatchObject([{ body: expect.stringContaining('`pr-1` is destroyed') }]);
@@ -152,7 +153,7 @@ test.each(FORGES)('%s: a preview and its destroy take their rules from the prote
 
 test("the previews' identity is refused on prod's project, log and accounts", async () => {
   const { forge, cwd, push, status } = await bootstrapped('github');
-  const applier = '/v1/projects/acme-shop/serviceAccounts/infra-apply-4711@acme-shop.iam.gserviceaccount.com';
+  const applier = '/v1/projects/acme-shop/serviceAccounts/infra-apply-prod-4711@acme-shop.iam.gserviceaccount.com';
   const ownership = { policy: { bindings: [{ role: 'roles/owner', members: [`serviceAccount:${PREVIEWER}`] }] } };
   const requests: readonly (readonly [string, string, object?])[] = [
     ['GET', '/v1/projects/acme-shop/topics/events-prod'],
@@ -163,7 +164,7 @@ test("the previews' identity is refused on prod's project, log and accounts", as
     ['POST', `/upload/storage/v1/b/${PROD_LOG}/o?uploadType=media&name=infra/planted`, {}],
     ['POST', `${applier}/keys`, {}],
     ['POST', `${applier}:setIamPolicy`, ownership],
-    ['POST', `${applier.replace('apply', 'preview')}:setIamPolicy`, ownership],
+    ['POST', `${applier.replace('apply-prod', 'preview')}:setIamPolicy`, ownership],
   ];
   for (const request of requests) expect([request[1], await status(PREVIEWER, ...request)]).toEqual([request[1], 403]);
 

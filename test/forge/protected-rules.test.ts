@@ -79,7 +79,8 @@ it("GitHub's jobs check out the protected branch as it was before the merge", as
   const refs = {
     fork: 'github.base_ref',
     plan: 'github.event.merge_group.base_sha || github.base_ref',
-    apply: 'github.event.before',
+    'apply-dev': 'github.event.before',
+    'apply-prod': 'github.event.before',
     preview: 'github.base_ref',
     destroy: 'github.event.pull_request.merged && github.event.pull_request.base.sha || github.base_ref',
   };

@@ -12,8 +12,8 @@ import { jobFor } from '../support/ci/runner.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const AUDIENCE =
-  '//iam.googleapis.com/projects/1234567890/locations/global/workloadIdentityPools/infra-4711/providers/apply';
-const APPLIER = 'infra-apply-4711@acme-shop.iam.gserviceaccount.com';
+  '//iam.googleapis.com/projects/1234567890/locations/global/workloadIdentityPools/infra-4711/providers/apply-prod';
+const APPLIER = 'infra-apply-prod-4711@acme-shop.iam.gserviceaccount.com';
 
 /** GitHub's ID tokens and Google's two token services. Null refuses the request. */
 function tokenFor({ pathname, searchParams }: URL, bearer: unknown, form: URLSearchParams): object | null {

@@ -17,7 +17,7 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 const PAGE = readFileSync(join(ROOT, 'docs/ci.md'), 'utf8');
 const SERVICE = readFileSync(join(ROOT, 'fixtures/playbooks/small-service/playbook.yaml'), 'utf8');
 const PLANNER = 'infra-plan-4711@acme-ci.iam.gserviceaccount.com';
-const APPLIER = 'infra-apply-4711@acme-ci.iam.gserviceaccount.com';
+const APPLIER = 'infra-apply-shop-4711@acme-ci.iam.gserviceaccount.com';
 const WATCHER = 'infra-watch-4711@acme-ci.iam.gserviceaccount.com';
 const BILLING = '0A1B2C-3D4E5F-6A7B8C';
 const SHOP = {
@@ -67,9 +67,9 @@ async function followPage(kind: ForgeKind, hasProject: boolean) {
 
   const init = onPage(/```sh\ninfra (init [^`]*)\n```/).replace(/ \\\n +/, ' ');
   await succeed(init.replace('github', kind), admin);
-  const unavailable = onPage(new RegExp(`\\| ${kind} Free.*Delete the line with \`(.*?)\``, 'i'));
-  edit(cwd, 'bootstrap.yaml', new RegExp(`.*${unavailable}.*\n`), '');
-  if (kind === 'github') edit(cwd, '.github/workflows/infra.yml', / +environment: .*\n/, '');
+  const unavailable = onPage(new RegExp(`\\| ${kind} Free.*Delete each line with \`(.*?)\``, 'i'));
+  edit(cwd, 'bootstrap.yaml', new RegExp(`.*${unavailable}.*\n`, 'g'), '');
+  if (kind === 'github') edit(cwd, '.github/workflows/infra.yml', / +environment: .*\n/g, '');
   writeFileSync(join(cwd, 'playbook.yaml'), SERVICE);
   // `principalOf` renames the applier.
   appendFileSync(
@@ -85,6 +85,8 @@ async function followPage(kind: ForgeKind, hasProject: boolean) {
 
   await planAndApply('bootstrap.yaml', admin);
   await planAndApply('access.yaml', admin);
+  // The new APIs take minutes to answer, and a preflight does not wait for them.
+  await timing.sleep(600_000);
   const { steps } = JSON.parse(await succeed('plan bootstrap.yaml access.yaml --format json', admin));
   const declared = new Map<string, Declared>(
     steps.map((step: { address: string; desired: Declared }) => [step.address, step.desired ?? {}]),
@@ -153,7 +155,7 @@ test.each([
     edit(cwd, 'playbook.yaml', / {2}- step: app.*/s, '');
     expect(await merge()).toMatch(/app +deleted 3 resources.*delete Cloud Run service \S+services\/app/s);
 
-    expect(signsIn('apply', { name: 'pull_request', pull: forge.open() })).toBe(false);
+    expect(signsIn('apply-shop', { name: 'pull_request', pull: forge.open() })).toBe(false);
     expect(signsIn('watch', { name: 'pull_request', pull: forge.open() })).toBe(false);
     expect(signsIn('watch', { name: 'push', commit: '' })).toBe(false);
     const ofPlanner = Object.values(tokens[PLANNER]?.resources ?? {}).flat();

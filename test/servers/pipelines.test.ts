@@ -9,8 +9,11 @@ import { environment, ROOT } from '../support/cli-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const JOINED_STACKS = `playbooks: [app.yaml]
+environments:
+  test: { stacks: [test] }
 stacks:
   sandbox: {}
+  test: { needs: [org] }
   org: {}
   prod: { needs: [org] }
   "pr-*": { needs: [sandbox], ephemeral: true }

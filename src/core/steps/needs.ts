@@ -5,7 +5,7 @@ import { eachLeaf } from '../paths.ts';
 import { isPublicText, isSecretField, isSecretLeaf } from '../secrets/secret-places.ts';
 import type { Json, Value } from '../values/value.ts';
 import { joinSources, NO_SOURCES, placedAt, type Sources } from './sources.ts';
-import { type Output, type Playbook, playbooksIn } from './step.ts';
+import { type Output, type OutputRead, type Playbook, playbooksIn } from './step.ts';
 
 /** An output, as a stack that needs it gets it. */
 export type NeededOutput =
@@ -65,6 +65,13 @@ export function isUnreadAddress(address: string): boolean {
 /** How many steps, loops and conditions were left out for an unknown output. */
 export function uncheckedIn(playbook: Playbook): number {
   return playbooksIn(playbook).reduce((sum, { unchecked = 0 }) => sum + unchecked, 0);
+}
+
+/** The outputs that the playbooks take from the log, because the stacks that publish them are not selected. */
+export function outputsReadBy(playbook: Playbook): readonly OutputRead[] {
+  const all = playbooksIn(playbook).flatMap(({ outputsRead = [] }) => outputsRead);
+  const fromLog = all.filter(({ stack }) => !playbook.selectedStacks?.has(stack));
+  return [...new Map(fromLog.map((one) => [JSON.stringify(one), one])).values()];
 }
 
 /** Whether a value without a hidden part is a secret all the same: by the output's name, its keys or its form. */

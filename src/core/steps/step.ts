@@ -230,6 +230,13 @@ export interface Publisher {
   readonly isWhole: boolean;
 }
 
+/** An output of a needed stack that a template has read. */
+export interface OutputRead {
+  readonly stack: string;
+  /** Null: all of the stack's outputs. */
+  readonly name: string | null;
+}
+
 /** A stack that needs other stacks. */
 export interface Dependant {
   readonly stack: string;
@@ -260,6 +267,7 @@ export interface Playbook {
   readonly publishers?: readonly Publisher[];
   /** How many of its steps, loops and conditions are left out, because they need an output that is unknown. */
   readonly unchecked?: number;
+  readonly outputsRead?: readonly OutputRead[];
   /** The stacks of the run that need other stacks. */
   readonly dependants?: readonly Dependant[];
   /** A secret's value is written out in the playbook, one of its data files, `--workload` or `--set`. */

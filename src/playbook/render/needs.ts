@@ -3,6 +3,7 @@ import { advice, infra } from '../../core/advice.ts';
 import { shortList } from '../../core/diagnostics.ts';
 import type { Rendered } from '../../core/secrets/secret.ts';
 import { type NeededOutput, type NeededStack, type NeededStacks, unreadAddress } from '../../core/steps/needs.ts';
+import type { OutputRead } from '../../core/steps/step.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import { unknownOf } from '../../core/values/value.ts';
 import { TemplateError } from '../template/expression.ts';
@@ -17,6 +18,7 @@ const NOTHING_PUBLISHED: NeededStack = { outputs: new Map(), unlisted: { kind: '
 export class Needs {
   /** The stacks of which a template has read an unknown output. */
   readonly unread = new Set<string>();
+  readonly #outputsRead = new Map<string, OutputRead>();
   readonly #names: ReadonlyMap<string, string>;
   readonly #stacks: NeededStacks;
 
@@ -24,6 +26,14 @@ export class Needs {
   constructor(names: ReadonlyMap<string, string>, stacks: NeededStacks) {
     this.#names = names;
     this.#stacks = stacks;
+  }
+
+  get outputsRead(): readonly OutputRead[] {
+    return [...this.#outputsRead.values()];
+  }
+
+  #noteRead(stack: string, name: string | null): void {
+    this.#outputsRead.set(`${stack} ${name ?? ''}`, { stack, name });
   }
 
   /** Only a need that the stack lacks is undefined. A `default` must not hide a misspelt or unpublished output. */
@@ -63,6 +73,7 @@ export class Needs {
 
   #all(name: string, take: Take): Rendered | Missing {
     const { stack, outputs, unlisted } = this.#stackOf(name);
+    this.#noteRead(stack, null);
     if (outputs.size === 0 && unlisted !== undefined) return this.#value(unlisted, { stack, output: null }, take);
     const all: Record<string, Rendered> = Object.create(null);
     const hasValues = [...outputs.values()].some(({ kind }) => kind === 'value');
@@ -77,6 +88,7 @@ export class Needs {
 
   #read(name: string, output: string, take: Take): Rendered | Missing {
     const { stack, outputs, unlisted } = this.#stackOf(name);
+    this.#noteRead(stack, output);
     const found = outputs.get(output) ?? unlisted;
     if (found !== undefined) return this.#value(found, { stack, output }, take);
     const hint = didYouMean(output, outputs.keys()) ?? `its outputs: ${shortList([...outputs.keys()]) || 'none'}`;

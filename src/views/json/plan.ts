@@ -89,6 +89,7 @@ export function planDocument(plan: Plan): Printed<typeof planned> {
     ...notChecked(plan.gaps),
     ...keptKeys(plan),
     ...outputChangeKeys(plan),
+    ...(plan.outputs_read && { outputs_read: plan.outputs_read }),
     ...deferredKeys(plan),
     ...(plan.replay && { replay: { file: plan.replay.file, recorded_at: plan.replay.recorded_at } }),
   };

@@ -134,22 +134,22 @@ test.each(FORGES)(
         .filter((grant) => grant?.['member']?.includes(`:infra-${name}-4711@`))
         .map(({ role }) => role);
     expect(rolesOf('plan').sort()).toEqual(['roles/browser', 'roles/pubsub.viewer', 'roles/storage.objectViewer']);
-    expect(rolesOf('apply').sort()).toEqual([
+    expect(rolesOf('apply-prod').sort()).toEqual([
       'roles/browser',
       'roles/pubsub.editor',
       'roles/storage.objectCreator',
       'roles/storage.objectViewer',
     ]);
     const claim = kind === 'github' ? 'assertion.repository_id' : 'assertion.project_id';
-    for (const name of ['plan', 'apply']) {
+    for (const name of ['plan', 'apply-prod']) {
       expect(desired.get(`providers[${name}]`)).toMatchObject({
         attributeCondition: expect.stringMatching(`^${claim} == '4711' && [^|]+$`),
         attributeMapping: { 'attribute.identity': `'${name}-' + ${claim}` },
       });
       expect(desired.get(`sign_in[${name}]`)?.['member']).toContain(`/infra-4711/attribute.identity/${name}-4711`);
     }
-    expect(desired.get('providers[apply]')?.['attributeCondition']).toMatch(
-      /environment == 'infra-apply'.*'refs\/heads\/main'/,
+    expect(desired.get('providers[apply-prod]')?.['attributeCondition']).toMatch(
+      /environment == 'infra-apply-prod'.*'refs\/heads\/main'/,
     );
   },
 );
@@ -163,7 +163,8 @@ test("GitHub's jobs get only the permissions that they use, and no script holds 
   expect(Object.keys(jobs).map((name) => [name, jobs[name].permissions])).toEqual([
     ['fork', { contents: 'read' }],
     ['plan', { ...signedIn, 'pull-requests': 'write' }],
-    ['apply', { ...signedIn, 'pull-requests': 'read' }],
+    ['apply-dev', { ...signedIn, 'pull-requests': 'read' }],
+    ['apply-prod', { ...signedIn, 'pull-requests': 'read' }],
     ['drift', { ...signedIn, issues: 'write' }],
   ]);
   for (const { run } of parse(read('.github/actions/infra/action.yml')).runs.steps) expect(run).not.toContain('{{');
@@ -238,7 +239,7 @@ test.each([
   expect(await succeed('init --ci github', { cwd })).toContain('infra apply infra-bootstrap.yaml');
   expect(parse(read('infra-bootstrap.yaml')).defaults.stack).toBe('infra-bootstrap');
   const { jobs } = parse(read('.github/workflows/infra-drift.yml'));
-  expect(jobs.drift.strategy.matrix.include).toEqual(stacks.map((stack) => ({ stack })));
+  expect(jobs.drift.strategy.matrix.include).toMatchObject(stacks.map((stack) => ({ stack })));
   expect(JSON.parse(await succeed('init --ci github --format json', { cwd })).written).toEqual([]);
 });
 
@@ -246,4 +247,15 @@ test('previews are refused for a bootstrap that has no identity for them', async
   await succeed('init --ci github', { cwd });
   expect(await runInfra(['init', '--ci', 'github', '--previews'], { cwd })).toMatchObject({ code: 3 });
   expect(readdirSync(join(cwd, '.github/workflows'))).toEqual(['infra-drift.yml', 'infra.yml']);
+});
+
+test.each([
+  'init',
+  'init --parent organizations/42',
+  'init --project acme-shop --billing-account 0A1B2C-3D4E5F-6A7B8C',
+])('after %s, one apply builds both environments', async (line) => {
+  await succeed(line, { cwd });
+  expect(parse(read('infra.yaml')).environments.prod).toMatchObject({ stacks: ['prod'], after: ['dev'] });
+  await planAndApply('--env dev --env prod --emulator', { cwd });
+  await succeed('plan --all --emulator --detailed-exitcode', { cwd });
 });

@@ -1,5 +1,7 @@
 // `environments` of infra.yaml: what they select, what they supply, and the order of their writes.
 import { expect, test } from 'vitest';
+import { openInstance } from '../../../src/library/instance.ts';
+import { fakeHost } from '../../support/cli-host.ts';
 import { openStacks, topic } from '../../support/stacks.ts';
 
 const CONFIG = `playbooks: [app.yaml]
@@ -74,6 +76,17 @@ test("--env is --stacks with the environment's stacks, which get its name and va
   await stacks.confirm('destroy --env staging');
   const { owned } = await stacks.json('log owned');
   expect(owned.map(({ stack }: { stack: string }) => stack).sort()).toEqual(['prod-app', 'prod-db']);
+});
+
+test('the library and the completion take environments too', async () => {
+  const { cloud } = await openEnvironments();
+  const infra = await openInstance(fakeHost({ cwd: cloud.folder }), { offline: true });
+  expect((await infra.plan({ env: 'prod' })).stacks).toEqual(['prod-app', 'prod-db']);
+  await expect(infra.plan({ env: [] })).rejects.toThrow('would select everything');
+  await infra.close();
+  const completed = async (line: string) => (await cloud.run(['completion', 'bash', '--', ...line.split(' ')])).stdout;
+  expect(await completed('destroy --env ')).toBe('staging\nprod\n');
+  expect(await completed('plan --env staging --target ')).toBe('staging-app:topic\n');
 });
 
 test('mistakes in environments and --env end with exit 3', async () => {

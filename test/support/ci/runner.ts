@@ -11,6 +11,10 @@ import { type CiEvent, type FakeForge, FORGE_TOKEN, githubPayload, type Pull } f
 type Texts = Readonly<Record<string, string>>;
 
 export interface Job {
+  /** Its key in the file, which all lines of a matrix share. */
+  readonly key: string;
+  /** The keys of the jobs that must have succeeded before it starts. */
+  readonly needs: readonly string[];
   /** The name of its check. */
   readonly name: string;
   readonly install: string;
@@ -23,15 +27,31 @@ export interface Job {
 const DRIFT = 'infra-drift.yml';
 const REPOSITORY_VARIABLES = { INFRA_PROJECT_NUMBER: '1234567890' };
 
-/** The job that plans, applies or checks the last stack of the matrix. */
+/** The job that plans, applies or checks the pipeline's last stack. */
 export function jobFor(repository: string, forge: FakeForge, event: CiEvent): Job {
+  const job = jobsFor(repository, forge, event).at(-1);
+  expect(job).toBeDefined();
+  return job as Job;
+}
+
+/** The jobs that plan, apply or check at this event, one for each line of a matrix. */
+export function jobsFor(repository: string, forge: FakeForge, event: CiEvent): readonly Job[] {
   // Stands for the job's checkout of the protected branch.
   const config = join(repository, 'infra.yaml');
   if (existsSync(config)) cpSync(config, join(repository, '.infra-rules/infra.yaml'));
   const jobs = forge.kind === 'github' ? githubJobs(repository, forge, event) : gitlabJobs(repository, forge, event);
-  const others = jobs.filter(({ name }) => !name.includes('preview') && name !== 'infra-settings');
-  expect(others).toHaveLength(1);
-  return others[0] as Job;
+  return jobs.filter(({ name }) => !name.includes('preview') && name !== 'infra-settings');
+}
+
+/** Starts each job as soon as its needs have succeeded, the last one first. A job that never starts has no result. */
+export async function runInOrder(jobs: readonly Job[], run: (job: Job) => Promise<number | null>) {
+  const codes = new Map<Job, number | null>();
+  const hasSucceeded = (key: string) => jobs.every((job) => job.key !== key || codes.get(job) === 0);
+  for (;;) {
+    const next = jobs.findLast((job) => !codes.has(job) && job.needs.every(hasSucceeded));
+    if (next === undefined) return codes;
+    codes.set(next, await run(next));
+  }
 }
 
 /** The jobs that a push to the pull request starts, or its close. */
@@ -76,10 +96,13 @@ function githubJobs(
     mapTexts(texts, (text) => text.replace(/\$\{\{(.*?)\}\}/g, (_all, expression) => evaluate(expression) ?? ''));
 
   const started = Object.keys(jobs).filter((name) => evaluate(jobs[name].if));
-  return started.map((key) => {
+  const lines = started.flatMap((key) =>
+    (jobs[key].strategy?.matrix.include ?? [undefined]).map((line: object) => [key, line]),
+  );
+  return lines.map(([key, matrix]) => {
     const job = jobs[key];
     const step = job.steps.at(-1);
-    Object.assign(context, { env: expand(env), matrix: job.strategy?.matrix.include.at(-1) });
+    Object.assign(context, { env: expand(env), matrix });
     const action = readYaml(repository, step.uses, 'action.yml');
     Object.assign(context, { inputs: { name: action.inputs.name.default, ...expand(step.with) } });
     const [install, run] = action.runs.steps;
@@ -88,6 +111,8 @@ function githubJobs(
       ACTIONS_ID_TOKEN_REQUEST_TOKEN: 'token-for-id',
     };
     return {
+      key,
+      needs: job.needs ?? [],
       name: expand({ name: job.name ?? '' })['name'] ?? '',
       install: install.run,
       script: run.run,
@@ -106,27 +131,29 @@ function gitlabJobs(repository: string, forge: FakeForge, event: CiEvent): Job[]
   const given: Texts = { ...forge.variables(event), ...REPOSITORY_VARIABLES };
   const holds = (rule: { if: string }) => runInNewContext(rule.if.replaceAll('$', 'given.'), { given });
   const started = Object.keys(jobs).filter((key) => key !== 'workflow' && jobs[key].rules?.some(holds));
-  return started.map((name) => {
+  return started.flatMap((name) => {
     let job = jobs[name];
     for (let base = jobs[job.extends]; base !== undefined; base = jobs[base.extends])
       job = { ...base, ...job, variables: { ...base.variables, ...job.variables } };
     const install: string = job.before_script.join('\n');
     const exported = Object.fromEntries([...install.matchAll(/^export (\w+)=(.*)$/gm)].map((found) => found.slice(1)));
-    return {
+    return (job.parallel?.matrix ?? [{}]).map((line: Texts) => ({
+      key: name,
+      needs: job.needs ?? [],
       name,
       install,
       script: job.script.join('\n'),
       environment: job.environment?.name,
       env: {
         ...given,
-        ...job.parallel?.matrix.at(-1),
+        ...line,
         ...mapTexts({ ...job.variables, ...exported }, (text) =>
           text.replace(/\$(\w+)/g, (_all, variable) => given[variable] ?? ''),
         ),
         ...mapTexts(job.id_tokens ?? {}, () => 'token-for-id'),
         ...(job.environment?.name.startsWith('infra-') && { GITLAB_TOKEN: FORGE_TOKEN }),
       },
-    };
+    }));
   });
 }
 

@@ -1,7 +1,10 @@
+import { Command, CommanderError } from 'commander';
 import type { Forge } from '../../../forge/forge.ts';
 import type { ExitCode } from '../../../library/exit-codes.ts';
+import { type Flags, METHOD_FLAGS } from '../../../library/flags.ts';
 import type { System } from '../../../library/system/system.ts';
 import type { Invocation } from '../../command.ts';
+import { addFlags, readFlags } from '../../parse-flags.ts';
 
 /** The job's log, and the program that writes to it. */
 export interface JobRunner {
@@ -23,4 +26,16 @@ export interface JobRequest extends Pick<Invocation, 'host' | 'flags'> {
 
 export interface Job extends JobRequest {
   readonly forge: Forge;
+}
+
+/** The flags among the job's words that `plan` knows. The command itself reports a wrong one. */
+export function flagsOfCommand({ words }: JobRequest): Flags {
+  const parser = new Command().exitOverride().configureOutput({ outputError: () => undefined });
+  addFlags(parser, METHOD_FLAGS.plan);
+  try {
+    parser.parseOptions([...words]);
+  } catch (error) {
+    if (!(error instanceof CommanderError)) throw error;
+  }
+  return readFlags(parser);
 }

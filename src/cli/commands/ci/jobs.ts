@@ -12,6 +12,7 @@ import { readProxy } from '../../../http/proxy.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
 import { withGapTexts } from '../../../views/model/all-clear.ts';
 import { count } from '../../../views/text.ts';
+import { earlierChange } from './earlier-jobs.ts';
 import type { Job, JobRequest } from './job.ts';
 import { requireStacksInMatrix } from './matrix.ts';
 import { applyPreview, destroyPreview } from './previews.ts';
@@ -64,8 +65,16 @@ async function plan(job: Job): Promise<ExitCode> {
   // The job's machine is discarded. Without a saved plan, the command in the comment names the playbooks.
   const result = await runVerb(job, 'plan', ['--no-save', ...job.words]);
   const { code, markdown, digest } = result;
-  const shown = { markdown, digest: isComplete(code) ? digest : null, deferred: deferredIn(result.json) };
+  const earlier = await earlierChange(job, result);
+  const shown = {
+    markdown: earlier === null ? markdown : `${earlier.warning}\n\n${markdown}`,
+    digest: isComplete(code) ? digest : null,
+    deferred: deferredIn(result.json),
+  };
+  if (earlier !== null) job.runner.say(earlier.warning.replaceAll('**', ''));
   job.runner.say(await publishPlan(job.forge, job.name, shown));
+  // Only the merge can publish those outputs, so a failed check would keep them away for good.
+  if (earlier?.explainsFailure) return EXIT.done;
   if (isComplete(code) && digest === null && !job.words.includes('--offline'))
     throw failure('AUTH_REQUIRED', "The plan is not live, so it can't be applied.", "check the job's sign-in");
   if (shown.digest !== null) await requireSameInQueue(job.forge, job.name, shown.digest);

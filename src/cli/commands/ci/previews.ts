@@ -4,13 +4,13 @@ import type { PullRequest } from '../../../forge/forge.ts';
 import { previewComment, publishPreview } from '../../../forge/preview-comment.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
 import { readConfiguration } from '../../../library/workspace/configuration.ts';
-import type { Job } from './job.ts';
+import { flagsOfCommand, type Job } from './job.ts';
 import { runVerb, type VerbResult } from './run-verb.ts';
 
 export async function applyPreview(job: Job): Promise<ExitCode> {
   const { pull, stack } = await previewOf(job);
   // The pull request that brings previews must be able to pass.
-  if (!(await isEphemeral(job, stack, rulesFileIn(job.words)))) {
+  if (!(await isEphemeral(job, stack, flagsOfCommand(job).rulesFrom))) {
     job.runner.say(`Nothing is applied. Previews start once the protected branch calls ${stack} ephemeral.`);
     return EXIT.done;
   }
@@ -31,7 +31,7 @@ export async function applyPreview(job: Job): Promise<ExitCode> {
 
 export async function destroyPreview(job: Job): Promise<ExitCode> {
   const { pull, stack } = await previewOf(job);
-  if (!(await isEphemeral(job, stack, rulesFileIn(job.words)))) {
+  if (!(await isEphemeral(job, stack, flagsOfCommand(job).rulesFrom))) {
     if ((await previewComment(job.forge, pull.number)) !== undefined) throw notEphemeral('The protected branch', stack);
     // The pull request that brings previews has had none.
     job.runner.say(`Nothing is destroyed. The protected branch did not call ${stack} ephemeral.`);
@@ -86,9 +86,4 @@ async function isEphemeral(job: Job, stack: string, rulesFrom: string | null): P
 function notEphemeral(file: string, stack: string) {
   const detail = `${file} does not call the stack ${stack} ephemeral, so it is neither applied nor destroyed without a review.`;
   return failure('USAGE', detail, 'add to its stacks: "pr-*": { ephemeral: true }');
-}
-
-function rulesFileIn(words: readonly string[]): string | null {
-  const separate = words.flatMap((word) => word.split(/(?<=^--rules-from)=/));
-  return separate.findLast((_, at) => separate[at - 1] === '--rules-from') ?? null;
 }

@@ -15,12 +15,23 @@ export interface VerbResult extends ShownPlan {
 /** The command does not get these, so no playbook can see them. */
 const JOB_TOKENS = ['GITHUB_TOKEN', 'ACTIONS_ID_TOKEN_REQUEST_TOKEN', 'GITLAB_TOKEN', 'GITLAB_ID_TOKEN'];
 
-/** Signs in unless the playbook is untrusted, runs the command, and shows its result in the job. */
-export async function runVerb(
+/** Runs the command, and shows its result in the job's summary, annotations and outputs. */
+export async function runVerb(job: JobRequest, verb: string, words: readonly string[]): Promise<VerbResult> {
+  const { env } = job.host;
+  const { annotations, ...result } = await runUnshown(job, verb, words);
+  if (env['GITHUB_ACTIONS']) job.runner.annotate(annotations);
+  if (env['GITHUB_STEP_SUMMARY']) await appendFile(env['GITHUB_STEP_SUMMARY'], result.markdown);
+  if (env['GITHUB_OUTPUT'] && result.digest !== null)
+    await appendFile(env['GITHUB_OUTPUT'], `digest=${result.digest}\n`);
+  return result;
+}
+
+/** Signs in unless the playbook is untrusted, and runs the command. Only the job's log gets its result. */
+export async function runUnshown(
   { host, runner }: JobRequest,
   verb: string,
   words: readonly string[],
-): Promise<VerbResult> {
+): Promise<VerbResult & { readonly annotations: string }> {
   const { env } = host;
   // GitHub empties RUNNER_TEMP even after a job that was killed.
   const folder = await mkdtemp(join(env['RUNNER_TEMP'] || tmpdir(), 'infra-ci-'));
@@ -32,10 +43,7 @@ export async function runVerb(
     const markdown = (await read('markdown')) || `infra ${verb} failed. The job's log says why.\n`;
     const json = objectOf(JSON.parse((await read('json')) || '{}'));
     const digest = textAt(json, 'digest') || null;
-    if (env['GITHUB_ACTIONS']) runner.annotate(await read('github'));
-    if (env['GITHUB_STEP_SUMMARY']) await appendFile(env['GITHUB_STEP_SUMMARY'], markdown);
-    if (env['GITHUB_OUTPUT'] && digest !== null) await appendFile(env['GITHUB_OUTPUT'], `digest=${digest}\n`);
-    return { code, markdown, json, digest };
+    return { code, markdown, json, digest, annotations: await read('github') };
   } finally {
     await rm(folder, { recursive: true, force: true });
   }

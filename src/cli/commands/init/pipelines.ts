@@ -1,11 +1,22 @@
 import type { Answers } from './answers.ts';
 
+/** The names that a person needs for the forge's settings. */
+interface Names {
+  readonly bootstrapFile: string;
+  /** The lines of the matrix. */
+  readonly jobs: readonly string[];
+  /** The forge's environments that approve an apply. */
+  readonly approvals: readonly string[];
+}
+
 /** The parts that differ between the forges. */
 interface Pipeline {
   /** The file that has the matrix. */
   readonly file: string;
   /** The template of each file. */
   readonly files: Readonly<Record<string, string>>;
+  /** The template of each job that applies. */
+  readonly applyJob: string;
   /** For the bootstrap playbook. The claims are those of a job's ID token. */
   readonly trust: Readonly<
     Record<'issuer' | 'idClaim' | 'runClaim' | `${'plan' | 'apply' | 'watch' | 'preview'}Condition`, string>
@@ -28,8 +39,7 @@ const NEXT_CONDITION = '\n        - ';
 
 export function githubPipeline(
   { branch, issuer }: Answers,
-  bootstrap: string,
-  jobs: readonly string[],
+  { bootstrapFile: bootstrap, jobs, approvals }: Names,
   hasPreviews: boolean,
 ): Pipeline {
   return {
@@ -42,6 +52,7 @@ export function githubPipeline(
       }),
       '.github/actions/infra/action.yml': 'action.yml',
     },
+    applyJob: 'src/cli/commands/init/templates/github-apply.yml',
     trust: {
       issuer: issuer || 'https://token.actions.githubusercontent.com',
       idClaim: 'repository_id',
@@ -50,30 +61,37 @@ export function githubPipeline(
       // The last two are for workflows of earlier releases, whose drift check signs in as the planner.
       planCondition: "assertion.event_name in ['pull_request', 'merge_group', 'schedule', 'workflow_dispatch']",
       previewCondition: "assertion.event_name == 'pull_request'",
-      applyCondition: [
-        "assertion.environment == 'infra-apply'",
-        `assertion.ref == 'refs/heads/${branch}'`,
-        "assertion.event_name == 'push'",
-      ].join(NEXT_CONDITION),
+      applyCondition: [`assertion.ref == 'refs/heads/${branch}'`, "assertion.event_name == 'push'"].join(
+        NEXT_CONDITION,
+      ),
       watchCondition: [`assertion.ref == 'refs/heads/${branch}'`, "assertion.event_name == 'schedule'"].join(
         NEXT_CONDITION,
       ),
     },
     settings: [
       `Protect the branch ${branch}, and require ${jobs.map((job) => `the check "plan (${job})"`).join(' and ')}. The nightly job runs only if it is the default branch.`,
-      'Create the environment infra-apply with required reviewers. In a private repository they need GitHub Enterprise; without them, the merge is the approval.',
-      `For a private repository on GitHub Free, delete the condition on assertion.environment from ${bootstrap}. Everyone who can push can then apply.`,
+      `Create ${environmentWords(approvals)} with required reviewers. In a private repository they need GitHub Enterprise; without them, the merge is the approval.`,
+      `For a private repository on GitHub Free, delete each condition on assertion.environment from ${bootstrap}. Everyone who can push can then apply, and any apply job can act as any applier.`,
     ],
     variable: "the repository's variable INFRA_PROJECT_NUMBER",
   };
 }
 
+function environmentWords(names: readonly string[]): string {
+  return `the ${names.length === 1 ? 'environment' : 'environments'} ${names.join(', ')}`;
+}
+
 /** GitLab reads one file, so a repository that has other jobs must include ours. */
-export function gitlabPipeline({ branch, issuer }: Answers, bootstrap: string, hasOtherJobs: boolean): Pipeline {
+export function gitlabPipeline(
+  { branch, issuer }: Answers,
+  { bootstrapFile: bootstrap, approvals }: Names,
+  hasOtherJobs: boolean,
+): Pipeline {
   const file = hasOtherJobs ? GITLAB_INCLUDE : GITLAB_FILE;
   return {
     file,
     files: { [file]: 'src/cli/commands/init/templates/gitlab.yml' },
+    applyJob: 'src/cli/commands/init/templates/gitlab-apply.yml',
     trust: {
       issuer: issuer || 'https://gitlab.com',
       idClaim: 'project_id',
@@ -81,7 +99,6 @@ export function gitlabPipeline({ branch, issuer }: Answers, bootstrap: string, h
       planCondition: "assertion.pipeline_source in ['merge_request_event', 'schedule']",
       previewCondition: "assertion.pipeline_source == 'merge_request_event'",
       applyCondition: [
-        "assertion.environment == 'infra-apply'",
         "assertion.environment_protected == 'true'",
         `assertion.ref_path == 'refs/heads/${branch}'`,
         "assertion.ref_protected == 'true'",
@@ -95,8 +112,8 @@ export function gitlabPipeline({ branch, issuer }: Answers, bootstrap: string, h
     },
     settings: [
       ...(hasOtherJobs ? INCLUDE_STEPS : []),
-      `Protect the branch ${branch} and the environment infra-apply, turn "Pipelines must succeed" on, and add a nightly schedule for that branch.`,
-      `The Free tier has no protected environments: there, delete the condition on assertion.environment_protected from ${bootstrap}.`,
+      `Protect the branch ${branch} and ${environmentWords(approvals)}, turn "Pipelines must succeed" on, and add a nightly schedule for that branch.`,
+      `The Free tier has no protected environments: there, delete each condition on assertion.environment_protected from ${bootstrap}.`,
       "Set the masked, unprotected variable GITLAB_TOKEN, for the environments infra-*, to a project access token (Reporter, api). On GitLab.com's Free tier, use a service account's token.",
       'Under Settings > CI/CD > Variables, set "Minimum role to use pipeline variables" to "No one allowed". Otherwise whoever starts a job can change what it runs, so apply and drift refuse to start.',
       'Then set the masked, protected variable GITLAB_SETTINGS_TOKEN, for the environment infra-settings alone, to an access token (Maintainer, read_api). GitLab shows that setting to no lower role.',

@@ -3,12 +3,15 @@ import { join } from 'node:path';
 import { advice, finished, type Hint } from '../../../core/advice.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import { packageRoot } from '../../../library/system/package-root.ts';
+import { CONFIG_NAME, parseProjectConfig } from '../../../playbook/config/project.ts';
 import { entryOfStack, pipelineStacks, type StackSettings } from '../../../playbook/config/stacks.ts';
 import { shellQuote } from '../../../views/shell.ts';
 import type { Answers } from './answers.ts';
+import { type ApplyJob, applyJobs } from './apply-jobs.ts';
 import { USUAL_BOOTSTRAP } from './bootstrap-name.ts';
+import { jobGroups, matrixValues } from './jobs.ts';
 import { GITLAB_FILE, githubPipeline, gitlabPipeline } from './pipelines.ts';
-import { lastingStacks, matrixLines, matrixValues, previewStack, stackLine, yamlText } from './stacks.ts';
+import { environmentLines, lastingStacks, type NewStack, previewStack, stackLine, yamlText } from './stacks.ts';
 
 export interface Scaffold {
   /** The text of each file, by its path. */
@@ -55,8 +58,7 @@ export async function scaffoldOf(request: Request): Promise<Scaffold> {
     'infra.yaml': `${TEMPLATES}/config.yaml`,
     ...part.templates,
   };
-  const stackLines = newStacks.map((stack) => `  ${stackLine(stack)}`).join('\n');
-  const files = { ...(await fill(templates, { ...answers, ...part.values, stackValue, stackLines })) };
+  const files = { ...(await fill(templates, { ...answers, ...part.values, stackValue, ...configLines(newStacks) })) };
   for (const { key, file, project } of newStacks)
     Object.assign(files, await fill({ [file]: `${TEMPLATES}/workload.yaml` }, { name: key, project }));
   const setStack =
@@ -64,6 +66,19 @@ export async function scaffoldOf(request: Request): Promise<Scaffold> {
       ? [`Set stack: ${stackValue} in infra.yaml, unless the playbooks name it in defaults.stack.`]
       : [];
   return { files, nextSteps: [...setStack, ...part.nextSteps] };
+}
+
+function configLines(stacks: readonly NewStack[]) {
+  const indented = (lines: readonly string[]) => lines.map((line) => `  ${line}`).join('\n');
+  const lasting = stacks.filter(({ isEphemeral }) => !isEphemeral);
+  return { stackLines: indented(stacks.map(stackLine)), environmentLines: indented(environmentLines(lasting)) };
+}
+
+/** The stacks of the infra.yaml that `init` is about to write. */
+async function newSettings(answers: Answers): Promise<ReadonlyMap<string, StackSettings>> {
+  const lines = configLines(lastingStacks(answers));
+  const text = `stacks:\n${lines.stackLines}\nenvironments:\n${lines.environmentLines}\n`;
+  return (await parseProjectConfig(CONFIG_NAME, text)).config?.stacks ?? new Map();
 }
 
 interface Part extends Pick<Scaffold, 'nextSteps'> {
@@ -85,30 +100,34 @@ async function withoutPipeline(answers: Answers, playbooks: readonly string[]): 
 async function withPipeline(request: Request, playbooks: readonly string[]): Promise<Part> {
   const { cwd, answers, existing, hasPreviews, bootstrap } = request;
   const bootstrapFile = `${bootstrap}.yaml`;
-  const named =
-    existing.stacks === null
-      ? lastingStacks(answers).map(({ key }) => key)
-      : pipelineStacks(existing.stacks, bootstrap);
+  const stackSettings = existing.stacks ?? (await newSettings(answers));
+  const named = pipelineStacks(stackSettings, bootstrap);
   const stacks = named.length === 0 ? [answers.stack] : named;
-  const matrix = matrixLines(stacks, existing.stacks ?? new Map());
-  const jobs = matrix.map(({ name }) => name);
-  if (named.length === 0) playbooks.forEach(requirePlainPath);
-  const { file, files, trust, settings, variable } =
+  const matrix = jobGroups(stacks, stackSettings);
+  const typedPlaybooks = named.length === 0 ? playbooks : null;
+  const applying = applyJobs(matrix, typedPlaybooks, answers.repositoryId);
+  const approvals = [...new Set(applying.map(({ applier }) => applier.forgeEnvironment))];
+  const names = { bootstrapFile, jobs: matrix.map(({ name }) => name), approvals };
+  typedPlaybooks?.forEach(requirePlainPath);
+  const { file, files, applyJob, trust, settings, variable } =
     answers.ci === 'github'
-      ? githubPipeline(answers, bootstrapFile, jobs, hasPreviews)
-      : gitlabPipeline(answers, bootstrapFile, await hasOtherGitlabJobs(cwd));
+      ? githubPipeline(answers, names, hasPreviews)
+      : gitlabPipeline(answers, names, await hasOtherGitlabJobs(cwd));
+  await requireAppliers(request, file, applying);
   const bucket = `${answers.project}-infra-${answers.repositoryId}`;
   const previews = await previewPart(request, trust);
   const projectSteps = `  # ${bootstrapFile} declares the project and its APIs. Apply it first, also on the emulator.\n  # Use the module infra/project only for other projects.`;
   const handOver = `If your playbooks declare the project ${answers.project} or its APIs, as infra/project does, remove those steps, and apply ${bootstrapFile} with --take-over ${answers.stack}. Or delete the new files, and give the pipeline a --project of its own.`;
   const otherName = `Your repository uses the name ${USUAL_BOOTSTRAP}, so the pipeline's own resources are in the stack ${bootstrap}.`;
-  const otherProjects = `The identities have roles only in ${answers.project}. Give them the same in the project of each other stack.`;
+  const otherProjects = `The identities have roles only in ${answers.project}. Give them the same in the project of each other stack, and an environment's applier only in that environment's projects.`;
+  const sharedProject = `The example's environments share ${answers.project}, so each applier can change the other's resources. Give each environment a project of its own, and its applier roles only there.`;
   return {
     templates: { [bootstrapFile]: `${TEMPLATES}/bootstrap.yaml`, ...files },
     values: {
       ...trust,
       ...previews.values,
-      ...matrixValues(matrix, named.length === 0 ? playbooks : null),
+      ...matrixValues(matrix, typedPlaybooks),
+      ...(await applyPart(applying, applyJob, { ...answers, ...trust })),
       bootstrap,
       bucket,
       pipelineFile: file,
@@ -120,6 +139,7 @@ async function withPipeline(request: Request, playbooks: readonly string[]): Pro
       ...(bootstrap === USUAL_BOOTSTRAP ? [] : [otherName]),
       ...(existing.playbooks.some((path) => path !== bootstrapFile) ? [handOver] : []),
       ...(existing.stacks !== null && stacks.length > 1 ? [otherProjects] : []),
+      ...(existing.stacks === null ? [sharedProject] : []),
       ...previews.nextSteps,
       tryOut([bootstrapFile, ...playbooks]),
       ...settings,
@@ -134,6 +154,30 @@ async function withPipeline(request: Request, playbooks: readonly string[]): Pro
       'Commit the files on a branch, and ask for a review. docs/ci.md of infra explains each step.',
     ],
   };
+}
+
+/** The apply jobs for the pipeline, and their identities for the bootstrap. */
+async function applyPart(jobs: readonly ApplyJob[], template: string, shared: Texts): Promise<Texts> {
+  const texts = await Promise.all(
+    jobs.map(({ applier, values }) =>
+      fill({ job: template, applier: `${TEMPLATES}/bootstrap-applier.yaml` }, { ...shared, ...applier, ...values }),
+    ),
+  );
+  return {
+    applyJobs: texts.map(({ job }) => job).join('\n'),
+    appliers: [...new Set(texts.map(({ applier }) => applier))].join('').trimEnd(),
+  };
+}
+
+/** A new pipeline can't sign in through a bootstrap that was written for other environments. Throws DiagnosticError. */
+async function requireAppliers({ cwd, bootstrap }: Request, pipelineFile: string, jobs: readonly ApplyJob[]) {
+  const textOf = (path: string) => readFile(join(cwd, path), 'utf8').catch(() => null);
+  const written = await textOf(`${bootstrap}.yaml`);
+  if (written === null || (await textOf(pipelineFile)) !== null) return;
+  const lacking = jobs.find(({ applier }) => !written.includes(` ${applier.identity}:`))?.applier.identity;
+  if (lacking === undefined) return;
+  const detail = `${bootstrap}.yaml has no identity ${lacking}, which the new pipeline needs, and init never changes a file.`;
+  throw failure('USAGE', detail, 'move it away too, run this again, and bring your own changes back');
 }
 
 async function previewPart(

@@ -236,6 +236,8 @@ export const PLAN_KEYS = {
   outputs: z.optional(object),
   /** Missing if no stack of the plan publishes outputs. */
   output_changes: outputChanges,
+  /** The outputs of unselected stacks that a plan has read. A null `name` is all of them. Missing if there are none. */
+  outputs_read: z.optional(listOf({ stack: text, name: maybeText })),
   not_checked: z.optional(notChecked),
   kept: z.optional(listOf({ reason: text, count, entries: texts })),
   replay: z.optional(z.object({ file: text, recorded_at: text })),

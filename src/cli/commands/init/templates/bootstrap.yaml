@@ -24,12 +24,8 @@ workload:
       log_roles: [roles/storage.objectViewer]
       conditions:
         - __planCondition__
-    # The applier can add to the log, but can't replace or delete any of it.
-    apply:
-      project_roles: [roles/browser, roles/pubsub.editor]
-      log_roles: [roles/storage.objectViewer, roles/storage.objectCreator]
-      conditions:
-        - __applyCondition__
+    # An applier can add to the log, but can't replace or delete any of it. Give it roles only where its stacks are.
+__appliers__
     # Logs can hold secrets, so only scheduled runs of the branch can act as the watcher.
     watch:
       project_roles:

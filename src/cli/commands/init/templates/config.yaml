@@ -1,8 +1,12 @@
 # Settings for the playbooks in this folder and below. Credentials never go here.
 
-# A stack is an environment. It owns what the playbooks create with its values: infra plan --stack dev
+# A stack owns what the playbooks create with its values: infra plan --stack dev
 stacks:
 __stackLines__
+
+# An environment gives its stacks their values, and waits for those in its after: infra plan --env dev
+environments:
+__environmentLines__
 
 # The stack of a command without --stack.
 stack: __stackValue__

@@ -1,7 +1,7 @@
 # Plans each pull request, and applies the reviewed digest after the merge. infra-drift.yml looks for drift.
 # __bootstrap__.yaml creates the bucket and the identities.
-# Each job's matrix has one line for each stack: keep them alike, also in infra-drift.yml. __matrixNote__
-# The second checkout is the protected branch before the merge: policies, exempt and ephemeral come from there. Protect this file too.
+# The matrices have one line for each comment: keep them alike, also in infra-drift.yml. __matrixNote__
+# The second checkout is the protected branch before the merge: policies, exempt, environments and ephemeral come from there. Protect this file too.
 name: infra
 
 on:
@@ -77,30 +77,4 @@ jobs:
           identity-provider: ${{ env.INFRA_POOL }}/providers/plan
           service-account: infra-plan-__repositoryId__@__project__.iam.gserviceaccount.com
 
-  # infra apply --confirm, with the digest of that comment. The log's lease keeps two applies apart.
-  apply:
-    name: apply (${{ matrix.stack }})
-    if: github.event_name == 'push'
-    # Only jobs of this environment can act as the applier. Give it required reviewers, if your plan has them.
-    environment: infra-apply
-    permissions: { contents: read, id-token: write, pull-requests: read }
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          __githubMatrix__
-    timeout-minutes: 180
-    runs-on: ubuntu-latest
-    steps:
-      - uses: actions/checkout@v5
-        with: { persist-credentials: false }
-      - uses: actions/checkout@v5
-        with: { ref: "${{ github.event.before }}", path: .infra-rules, persist-credentials: false }
-      - uses: ./.github/actions/infra
-        with:
-          command: apply
-          args: __githubToPlan__ --prune --lock-timeout 30m --rules-from .infra-rules/infra.yaml
-          name: ${{ matrix.stack }}
-          source: ${{ env.INFRA_SOURCE }}
-          identity-provider: ${{ env.INFRA_POOL }}/providers/apply
-          service-account: infra-apply-__repositoryId__@__project__.iam.gserviceaccount.com
+__applyJobs__

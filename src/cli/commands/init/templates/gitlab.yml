@@ -11,7 +11,7 @@ workflow:
 .infra:
   image: node:22
   parallel:
-    # One line for each stack.
+    # One line for each comment.
     # __matrixNote__
     matrix:
       __gitlabMatrix__
@@ -29,7 +29,7 @@ workflow:
       fi
       # npm 12 installs from a URL only when told to.
       npm_config_allow_remote=all npm install --global --ignore-scripts -- "$INFRA_SOURCE"
-    # Policies, exemptions and `ephemeral` come from the protected branch as it was before the merge. Protect this file too.
+    # Policies, exemptions, environments and `ephemeral` come from the protected branch as it was before the merge. Protect this file too.
     - export INFRA_RULES_REF=refs/heads/__branch__
     - &infra-rules |
       git fetch --quiet --depth 1 origin "$INFRA_RULES_REF"
@@ -37,7 +37,7 @@ workflow:
       git worktree add --quiet --force --detach .infra-rules FETCH_HEAD
 
 # Whoever starts a manual job, or owns a schedule, may give it variables, and some of those run code: BASH_ENV, NODE_OPTIONS.
-# Only the project's setting prevents that. So infra-apply and infra-drift start only after this job has seen the setting.
+# Only the project's setting prevents that. So the apply jobs and infra-drift start only after this job has seen the setting.
 infra-settings:
   image: node:22
   # Scope the protected variable GITLAB_SETTINGS_TOKEN to this environment.
@@ -90,32 +90,7 @@ infra-plan:
   script:
     - infra ci plan --name "$STACK" -- __gitlabToPlan__ --prune --rules-from .infra-rules/infra.yaml
 
-# infra apply --confirm, with the digest of that comment. The log's lease keeps two applies apart.
-infra-apply:
-  extends: .infra
-  # It waits for infra-settings and your tests, which are in the stage test.
-  stage: deploy
-  rules:
-    - if: $CI_PIPELINE_SOURCE == "push" && $CI_COMMIT_BRANCH == "__branch__"
-      when: manual
-  # Only jobs of this environment can act as the applier. Protect it, if your tier can.
-  environment: { name: infra-apply }
-  id_tokens:
-    GITLAB_ID_TOKEN:
-      aud: https://iam.googleapis.com/projects/$INFRA_PROJECT_NUMBER/locations/global/workloadIdentityPools/infra-__repositoryId__/providers/apply
-  variables:
-    INFRA_IDENTITY_PROVIDER: projects/$INFRA_PROJECT_NUMBER/locations/global/workloadIdentityPools/infra-__repositoryId__/providers/apply
-    INFRA_SERVICE_ACCOUNT: infra-apply-__repositoryId__@__project__.iam.gserviceaccount.com
-  # Artifacts of other jobs could bring variables and files.
-  dependencies: []
-  before_script:
-    - *infra-install
-    - export INFRA_RULES_REF=$CI_COMMIT_BEFORE_SHA
-    - *infra-rules
-  timeout: 3h
-  script:
-    - infra ci apply --name "$STACK" -- __gitlabToPlan__ --prune --lock-timeout 30m --rules-from .infra-rules/infra.yaml
-
+__applyJobs__
 # infra drift, by the watcher. It opens an issue with the changes and their authors, and closes it when the drift is gone.
 # Only a schedule for the protected branch can act as the watcher.
 infra-drift:

@@ -1,0 +1,22 @@
+  # infra apply --confirm, with the digest of that comment. The log's lease keeps two applies apart.
+  __job__:
+    name: apply (__githubName__)
+    if: github.event_name == 'push'
+    # Only jobs of this environment can act as its applier. Give it required reviewers, if your plan has them.
+    environment: __forgeEnvironment__
+    permissions: { contents: read, id-token: write, pull-requests: read }__githubKeys__
+    timeout-minutes: 180
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v5
+        with: { persist-credentials: false }
+      - uses: actions/checkout@v5
+        with: { ref: "${{ github.event.before }}", path: .infra-rules, persist-credentials: false }
+      - uses: ./.github/actions/infra
+        with:
+          command: apply
+          args: __githubToPlan__ --prune --lock-timeout 30m --rules-from .infra-rules/infra.yaml
+          name: "__githubName__"
+          source: ${{ env.INFRA_SOURCE }}
+          identity-provider: ${{ env.INFRA_POOL }}/providers/__identity__
+          service-account: infra-__identity__-__repositoryId__@__project__.iam.gserviceaccount.com
