@@ -62,7 +62,9 @@ export function awaitEarlierEnvironments({ ports }: Planning, runs: readonly Ste
   const isRevocation = ({ kind, item, address }: StepRun) =>
     kind === 'delete' && isAccess(item) && item.phaseOne === undefined && !early.has(address);
   const removals = runs.filter(({ item }) => item.phaseOne !== undefined);
-  const work = ordered.filter((run) => !isRevocation(run));
+  // A revocation is one write with the grants that take its place. Without them it might lock the team out.
+  const successors = new Set([...new Set(ordered.filter(isRevocation).map(successorsOf))].flat());
+  const work = ordered.filter((run) => !isRevocation(run) && !(successors.has(run.address) && isAccess(run.item)));
   const blocked = new Set<StepRun>();
   for (const [stacks, waiting] of groupBy(work, (run) => earlierThan(run.stack))) {
     const steps = runs.filter((run) => mustSucceed(run) && stacks.includes(run.stack));
@@ -80,6 +82,11 @@ export function awaitEarlierEnvironments({ ports }: Planning, runs: readonly Ste
     const detail = `The apply won't start the writes of later environments, because ${address} is blocked.`;
     return { ...blockedBy('earlier_environment', detail, { hint: wayPastEnvironment(address) }), severity: 'warning' };
   });
+}
+
+/** A new key is no part of a revocation: it also changes the resources that use it. */
+function successorsOf({ item: { catalogue, spec, declaration } }: StepRun): readonly string[] {
+  return catalogue.traitsOf(spec.resourceType).isKey ? [] : (declaration.successors ?? []);
 }
 
 /** A claim sends no request, so it may go ahead of an earlier environment's write that depends on its resource. */

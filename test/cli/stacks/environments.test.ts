@@ -134,6 +134,24 @@ test("a failed staging stops prod's writes and prunes, but not its revocations, 
   await stacks.confirm('apply --env prod --prune');
 });
 
+test('a leaver goes from prod together with the member who takes the place in the same step', async () => {
+  const { write, apply, fail } = await openEnvironments();
+  const team = (member: string) => {
+    const { member: _, ...input } = grant('team').input;
+    const members = [member, 'stays'].map((name) => `user:${name}@acme.example`);
+    return { ...grant('team'), input: { ...input, members } };
+  };
+  write([OWN_TOPIC, team('leaver')]);
+  await apply('--env staging,prod');
+  const extra = { ...topic('new-{{ infra.stack }}'), step: 'extra' };
+  write([OWN_TOPIC, team('joiner'), extra]);
+  fail('PUT', 'topics/new-staging-app');
+  const { steps } = await apply('--env staging,prod --prune');
+  const inProd = (part: string) =>
+    steps.find(({ address }: Shown) => address.includes('prod-app') && address.includes(part));
+  expect(['extra', 'joiner', 'leaver'].map((part) => inProd(part)?.outcome)).toEqual(['blocked', 'changed', 'deleted']);
+});
+
 test('the order holds through an environment that is not selected, and for an unchanged step that is not ready', async () => {
   const config = CONFIG.replace('environments:', 'environments:\n  dev: { stacks: [org] }').replace(
     'workload: [envs/dev.yaml] }',
