@@ -1,4 +1,5 @@
 // A step's `until`: a condition that is checked when the playbook is read, and evaluated for each read of the resource.
+
 import { failure } from '../../core/diagnostics.ts';
 import { mapLeaves } from '../../core/paths.ts';
 import { containsSecret, isSensitiveKey, redact } from '../../core/secrets/redaction.ts';
@@ -9,7 +10,7 @@ import type { Json, ReferenceLookup } from '../../core/values/value.ts';
 import { isTemplate, type Template } from '../template/compiler.ts';
 import { evaluateTemplate, type Operand, type Scope } from '../template/evaluator.ts';
 import { invalid, TemplateError } from '../template/expression.ts';
-import { fingerprintOf, readPaths, requiredResults, visitPaths } from '../template/lookahead.ts';
+import { evaluateKnownParts, fingerprintOf, readPaths, requiredResults, visitPaths } from '../template/lookahead.ts';
 import { conditionHolds } from '../template/operators.ts';
 import { descendantOf, formatPath, Lacking, Missing, type Path } from '../template/paths.ts';
 import { awaitedBy, NeedsResult } from '../template/pending.ts';
@@ -38,7 +39,7 @@ export function readUntil(node: TreeNode, context: RenderContext, renderer: Rend
     const template = context.variables.compiler.compile(text);
     // "{{ a }} == b" renders to a string, which would always count as true.
     if (!template.whole) throw invalid('`until` has text outside of {{ }}.', EXAMPLE);
-    const variables = checkNames(template, renderer);
+    const variables = checkCondition(template, renderer);
     const secrets = secretsIn(variables).flatMap((secret) => secret.reveal() ?? []);
     const condition = { template, secrets: secrets.map(String).filter(Boolean), context, renderer };
     return {
@@ -48,8 +49,8 @@ export function readUntil(node: TreeNode, context: RenderContext, renderer: Rend
   });
 }
 
-/** Throws TemplateError for an unknown name or step. Returns the values that the condition reads besides `resource`. */
-function checkNames(template: Template, renderer: Renderer): readonly Rendered[] {
+/** Throws TemplateError for a mistake that shows without the resource. Returns the other values that it reads. */
+function checkCondition(template: Template, renderer: Renderer): readonly Rendered[] {
   const { budget, needsSecrets } = renderer;
   const lookup: Scope['lookup'] = (name, path) => {
     if (name === 'resource') throw new NeedsResult();
@@ -61,6 +62,8 @@ function checkNames(template: Template, renderer: Renderer): readonly Rendered[]
   const variables = readPaths(template, isOther, scope);
   if (awaitedBy(variables).some(({ isPayload }) => isPayload))
     throw invalid("`until` can't read the value of a secret version or a key.");
+  // Otherwise the condition would first be evaluated after the write.
+  evaluateKnownParts(template, scope);
   return variables;
 }
 

@@ -1,4 +1,5 @@
 // What can be known of a template before the results that it waits for: its paths, and the hash of their values.
+
 import { isCollection, type Rendered } from '../../core/secrets/secret.ts';
 import { Decimal } from '../../core/values/decimal.ts';
 import {
@@ -11,8 +12,8 @@ import {
 } from '../../core/values/value.ts';
 import type { Budget } from './budget.ts';
 import type { Template } from './compiler.ts';
-import { defined, member, rootOf, type Scope, unlessSkipped } from './evaluator.ts';
-import { type Expression, invalid, partsOf, unlessFailing } from './expression.ts';
+import { defined, evaluateTemplate, member, rootOf, type Scope, unlessSkipped } from './evaluator.ts';
+import { type Expression, invalid, partsOf, TemplateError, unlessFailing } from './expression.ts';
 import { membersOf } from './gather.ts';
 import { NeedsResult } from './pending.ts';
 
@@ -73,6 +74,24 @@ export function requiredResults(template: Template, scope: Scope): readonly Refe
     }
   };
   return template.parts.flatMap((part) => (typeof part === 'string' ? [] : required(part)));
+}
+
+/**
+ * Evaluates the parts of a template that read no result. Throws TemplateError if one exceeds the budget, or fails
+ * whichever way the conditions go.
+ */
+export function evaluateKnownParts(template: Template, scope: Scope): void {
+  const evaluate = (expression: Expression, isRequired: boolean): void => {
+    try {
+      scope.budget.template(() => evaluateTemplate({ parts: [expression], whole: true }, scope));
+    } catch (error) {
+      if (error instanceof TemplateError && !isRequired && error.code !== 'TEMPLATE_LIMIT') return;
+      if (!(error instanceof NeedsResult)) throw error;
+      const required = isRequired ? unconditionalParts(expression) : [];
+      for (const part of partsOf(expression)) evaluate(part, required.includes(part));
+    }
+  };
+  for (const part of template.parts) if (typeof part === 'object') evaluate(part, true);
 }
 
 /** The parts of an expression that are always evaluated, and may not be undefined. */

@@ -26,6 +26,8 @@ it.each<[string, Json, boolean]>([
   ['resource.a or resource.b', { b: 1 }, true],
   ['resource.count > 2', {}, false],
   ['resource.count | default(3) > 2', {}, true],
+  ['resource.a or 1 / 0', { a: 1 }, true],
+  ['resource.a == workload.unset | default(1)', { a: 1 }, true],
   ['resource.ip is defined', {}, false],
   ['resource.items | length > 0', {}, false],
   ['resource.items[0].state == workload.wanted', { items: [{ state: 'UP' }] }, true],
@@ -56,6 +58,9 @@ it.each([
   [book('until: [a]'), /quoted expression/],
   [book('until: "resourse.a"'), /no variable "resourse"/],
   [book('until: "resource.a == workload.typo"'), /typo/],
+  [book('until: "range(900000) | length > 0"'), /more than 200000 steps/],
+  [book('until: "resource.a and resource.b in range(900000)"'), /more than 200000 steps/],
+  [book('until: "resource.a > 1 / 0"'), /zero/],
   [book('until: "resource.a"', 'serviceusage.services.list_enabled'), /takes no "until"/],
   [book('desc: x', PROJECT, 'defaults: { until: resource.a }'), /until/],
 ])('refuses a mistake: %#', async (text, expected) => {
