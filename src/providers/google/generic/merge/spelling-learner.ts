@@ -40,16 +40,29 @@ export class SpellingLearner {
   /** Returns whether `mergeHistory` has changed, so that the response has to be merged again. */
   learnFrom(answer: readonly Finding[]): boolean {
     const spellings = learnSpellings(answer, this.#written, this.#oldValues);
-    const defaults = findDefaults(this.#before, answer);
-    const { learned = [], defaulted = [] } = this.mergeHistory;
-    this.mergeHistory = {
-      ...this.mergeHistory,
-      learned: [...learned, ...spellings],
-      defaulted: [...defaulted, ...defaults.map(({ path }) => path)],
-    };
-    const unchanged = defaults.filter(({ isUnchanged }) => isUnchanged);
-    this.warnings.push(...spellings.map(learnedWarning), ...unchanged.map(({ path }) => defaultWarning(path)));
+    const defaults = refilled(this.#before, answer).filter(({ isUnchanged }) => !isUnchanged);
+    const { learned = [] } = this.mergeHistory;
+    this.mergeHistory = { ...this.mergeHistory, learned: [...learned, ...spellings] };
+    this.#letGo(defaults);
+    this.warnings.push(...spellings.map(learnedWarning));
     return spellings.length + defaults.length > 0;
+  }
+
+  /**
+   * Takes each cleared field that still has its old value for one whose default that value is. A read that lags behind
+   * the write looks the same, so call this only after the last read. Returns whether `mergeHistory` has changed.
+   */
+  acceptUnchanged(answer: readonly Finding[]): boolean {
+    const dropped = new Set(ofKind(this.#before, 'dropped').map(({ path }) => path));
+    const defaults = refilled(this.#before, answer).filter(({ path, field }) => dropped.has(path) && !isShared(field));
+    this.#letGo(defaults);
+    this.warnings.push(...defaults.map(({ path }) => defaultWarning(path)));
+    return defaults.length > 0;
+  }
+
+  #letGo(fields: readonly { readonly path: string }[]): void {
+    const { defaulted = [] } = this.mergeHistory;
+    this.mergeHistory = { ...this.mergeHistory, defaulted: [...defaulted, ...fields.map(({ path }) => path)] };
   }
 }
 
@@ -98,20 +111,19 @@ function learnSpellings(now: readonly Finding[], written: readonly string[], old
     );
 }
 
-/** The cleared fields to which Google has given its default. `isUnchanged`: the default is the value that it had. */
-function findDefaults(before: readonly Finding[], now: readonly Finding[]) {
+/** The cleared fields that have a value again. `isUnchanged`: it is the value that they had. */
+function refilled(before: readonly Finding[], now: readonly Finding[]) {
   const implied = (findings: readonly Finding[]) => ofKind(findings, 'changed').filter(({ isImplied }) => isImplied);
   return implied(before).flatMap((then) => {
-    const { path } = then.node;
+    const { path, field } = then.node;
     const still = implied(now).find(({ node }) => node.path === path || node.path.startsWith(`${path}.`));
-    const isUnchanged = jsonEquals(still?.before, then.before);
-    return still === undefined || (isUnchanged && !mayBeDefault(then)) ? [] : [{ path, isUnchanged }];
+    return still === undefined ? [] : [{ path, field, isUnchanged: jsonEquals(still.before, then.before) }];
   });
 }
 
-/** Strings, lists and maps are empty by default, so one that stays was not cleared. */
-function mayBeDefault({ node }: Changed): boolean {
-  return !['text', 'list', 'map', 'any'].includes(node.field.type);
+/** The elements of a shared list are entries such as grants, and never a default. */
+function isShared({ rules, path }: Changed['node']['field']): boolean {
+  return rules.lists.shared?.[path] !== undefined;
 }
 
 function learnedWarning({ path, sent, answered }: Spelling): Diagnostic {

@@ -93,6 +93,13 @@ export class LiveReader {
     return { kind: 'found', live, seen: this.lastSeen };
   }
 
+  /** The last read after an update, with the cleared fields that have stayed taken for Google's defaults. */
+  async withDefaults(last: Found): Promise<Found> {
+    return this.spellings.acceptUnchanged(mergeBehind(last.seen).merged.findings)
+      ? await this.compare(last.live)
+      : last;
+  }
+
   readUntil(isEnough: (read: Read) => boolean, delays: readonly number[], waitsForAccess = false): Promise<Read> {
     const waiting = { ...looks(this.#writing, delays, this.#operation.poll), signal: this.#writing.hooks.signal };
     return pollUntil(waiting, () => this.read(waitsForAccess), isEnough);

@@ -1,8 +1,9 @@
 import { type Departure, type OwnEffects, staleBecause } from '../../../../core/changes/as-planned.ts';
-import type { Change } from '../../../../core/changes/change.ts';
+import type { Change, Leaf } from '../../../../core/changes/change.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
 import type { Readiness } from '../../../../core/steps/readiness.ts';
 import type { PresentObservation } from '../../../../core/steps/resource.ts';
+import { inlineValue } from '../../../../core/text/inline-value.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { ApiFailure } from '../../transport/client.ts';
 import type { Unfinished } from '../../transport/operations.ts';
@@ -83,11 +84,24 @@ export function changedMeanwhile(departure: Departure): Diagnostic {
   return diagnostic('VALUE_NOT_KEPT', detail, { hint: 'Plan again to see the live value.' });
 }
 
-export function notKept(fields: readonly string[]): Diagnostic {
-  const detail = `Google accepted the request, but returns another value for ${fields.join(', ')}.`;
+/** Names the values that differ within the top-level `fields`. */
+export function notKept(seen: PresentObservation, fields: readonly string[] = differing(seen)): Diagnostic {
+  const values = fields.flatMap((field) => {
+    const leaves = seen.change.leaves.filter((leaf) => leaf.field === field);
+    return leaves.length > 0 ? leaves.map(withValues) : field;
+  });
+  const detail = `Google accepted the request, but returns another value for ${shortList(values)}.`;
   const hint =
     'Plan again to see the live value. Declare it as Google returns it, or list the field under create_only.';
   return diagnostic('VALUE_NOT_KEPT', detail, { hint });
+}
+
+const LONGEST_VALUES = 120;
+
+function withValues({ path, desired, actual }: Leaf): string {
+  const [sent, returned] = [desired, actual].map((value) => (value === null ? 'none' : inlineValue(value)));
+  const values = `${returned} in place of ${sent}`;
+  return values.length > LONGEST_VALUES || sent === returned ? path : `${path} (${values})`;
 }
 
 export function stillFailed({ reason, isOfExecution, hint: own }: Readiness): Diagnostic {

@@ -318,7 +318,7 @@ class Writer {
     for (let round = 0, tries = 0; isPending(read.seen) || awaitsRepair(round); ) {
       const [blocker] = read.seen.change.refusals;
       if (blocker !== undefined && this.#sender.done.length === 0) return failed(this.#operation, blocker);
-      if (blocker !== undefined || round === rounds) return failed(this.#operation, notKept(differing(read.seen)));
+      if (blocker !== undefined || round === rounds) return failed(this.#operation, notKept(read.seen));
       const sent = await this.#sendUpdates(read);
       const isOvertaken = sent?.kind === 'refused' && isConflict(sent.failure);
       const next = isOvertaken ? await this.#afterConflict(read, sent, tries) : await this.#confirm(read, sent);
@@ -355,15 +355,19 @@ class Writer {
     if (sent === null) this.#reader.spellings.updated(decided.merged.findings);
     const isDone = (now: Read) => now.kind === 'found' && !isPending(now.seen);
     const isSound = (now: Read) => isDone(now) && now.kind === 'found' && failureOf(now.seen) === undefined;
-    const now = await this.#reader.readUntil(isSound, SHORT_LOOKS_MS, true);
-    if (sent !== null && !isDone(now)) return this.#ended(sent);
-    if (now.kind !== 'found') return uncertain(this.#operation, UNCONFIRMED);
+    const last = await this.#reader.readUntil(isSound, SHORT_LOOKS_MS, true);
+    if (sent !== null && !isDone(last)) return this.#ended(sent);
+    if (last.kind !== 'found') return uncertain(this.#operation, UNCONFIRMED);
+    const now = this.#writing.hooks.signal.aborted ? last : await this.#reader.withDefaults(last);
     const planned = { change: 'update', observation: read.seen } as const;
     const departure = departureFrom(planned, now.seen);
     if (departure === null) return now;
     // A value that is neither the old nor the written one may be Google's normalised form of the written one.
     const ofOthers = departureFrom(planned, now.seen, effectsOfRequests(read.seen, differing(read.seen)));
-    return failed(this.#operation, ofOthers === null ? notKept(departure.fields) : changedMeanwhile(ofOthers));
+    return failed(
+      this.#operation,
+      ofOthers === null ? notKept(now.seen, departure.fields) : changedMeanwhile(ofOthers),
+    );
   }
 
   /** Returns null if all updates succeeded. Each write changes the etag, so the next one needs a new read. */
