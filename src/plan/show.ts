@@ -10,6 +10,7 @@ import { display, displayObject, isKnown, type JsonObject, objectOf, referencesI
 import { hasOtherId } from '../ownership/identity.ts';
 import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
 import { ownDigest } from './digest/entries.ts';
+import { changesToAccept } from './facts/baselines.ts';
 import { newestEntry, ownEntry } from './facts/log-entries.ts';
 import type { PlannedStep } from './step-run.ts';
 import { reachedStacks } from './wall.ts';
@@ -86,6 +87,7 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
     hasData: traits !== null && (holdsData || traits.losesData || traits.takesContents),
     followsReplacement: dependencies.some((other) => other.change === 'replace'),
     gainsNothing: observation?.kind === 'absent' && observation.gainsNothing === true,
+    changedUndeclared: () => changesToAccept(run, newestEntry(run)).map(({ path }) => path),
     otherStacks: reachedStacks(run),
     group: groupOf(run),
     liftsProtection: liftsProtection(run),

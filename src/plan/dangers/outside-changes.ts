@@ -1,38 +1,64 @@
+import { isEmptyMark, isRelated } from '../../core/changes/baseline.ts';
 import type { Danger } from '../../core/changes/dangers.ts';
 import { type Difference, differencesOf, isModifier } from '../../core/changes/differences.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
 import { isHidden } from '../../core/values/hidden.ts';
-import { isJsonObject, type Json, jsonEquals, memberOf, objectOf } from '../../core/values/value.ts';
+import { isJsonObject, type Json, jsonEquals, listOf, memberOf, objectOf } from '../../core/values/value.ts';
+
+type Step = Omit<PlanStep, 'dangers'>;
 
 /**
- * The dangers for changes that somebody made outside infra since the last apply, and that this step will undo. For
- * example, a machine was resized in the console and the step sets the declared size again, or a resource was deleted
- * and the step creates it again. Empty for a delete, and for a resource that was never applied. Secret values, and
- * fields that the last apply did not set, are left out.
+ * The dangers for the changes that somebody made outside infra, and that this step will undo: it overwrites a live value
+ * that the log does not have, or brings back a deleted resource. For example, a machine was resized in the console and
+ * the step sets the declared size again. Secret values are left out. `changedUndeclared` lists the fields that the last
+ * apply did not set, and that differ from its baseline.
  */
-export function outsideChanges(step: Omit<PlanStep, 'dangers'>): readonly Danger[] {
-  const { change, recorded, desired, diff, leaves, dropped = [] } = step;
-  if (!isJsonObject(recorded) || !['create', 'undelete', 'update', 'move', 'replace'].includes(change)) return [];
-  if (change === 'undelete') return [undone(null, 'it was deleted outside, and is restored')];
+export function outsideChanges(step: Step, changedUndeclared: () => readonly string[]): readonly Danger[] {
+  const { change, recorded, present } = step;
+  const wasApplied = isJsonObject(recorded);
+  if (change === 'undelete') return wasApplied ? [undone(null, 'it was deleted outside, and is restored')] : [];
   if (change === 'create')
-    return step.present === false ? [undone(null, 'it was removed outside, and comes back')] : [];
-  return Object.entries(diff).flatMap(([field, sides]) => {
-    const applied = memberOf(recorded, field);
-    if (applied === undefined || isModifier(field)) return [];
-    const isDeclaredAsBefore = jsonEquals(applied, memberOf(desired, field) ?? null);
-    return differencesOf({ diff: { [field]: sides }, leaves })
-      .filter(({ path }) => !dropped.some((one) => one.path === path))
-      .filter((difference) => !isSentFirst(step, difference))
-      .filter((difference) => !isHidden(difference.desired) && (isDeclaredAsBefore || changedOutside(step, difference)))
-      .map((one) =>
-        undone(one.path, `${one.path}: ${text(one.actual, '(not set)')} → ${text(one.desired, '(removed)')}`),
-      );
-  });
+    return wasApplied && present === false ? [undone(null, 'it was removed outside, and comes back')] : [];
+  if (!['update', 'move', 'replace'].includes(change)) return [];
+  const undeclared = [...(step.reverted ?? []), ...changedUndeclared()];
+  const isOutside = (field: string, difference: Difference): boolean => {
+    if (undeclared.some((path) => isRelated(path, difference.path))) return true;
+    return wasApplied ? differsFromApplied(step, field, difference) : losesValue(difference);
+  };
+  const note = wasApplied ? '' : '; no apply has written the live value';
+  return Object.entries(step.diff)
+    .filter(([field]) => !isModifier(field))
+    .flatMap(([field, sides]) =>
+      differencesOf({ diff: { [field]: sides }, leaves: step.leaves }).filter(
+        (difference) => !isHidden(difference.desired) && isOutside(field, difference),
+      ),
+    )
+    .map(({ path, actual, desired }) =>
+      undone(path, `${path}: ${text(actual, '(not set)')} → ${text(desired, '(removed)')}${note}`),
+    );
+}
+
+/** Whether the last apply set the top-level `field`, and somebody has changed this value in it since. */
+function differsFromApplied(step: Step, field: string, difference: Difference): boolean {
+  const applied = memberOf(step.recorded, field);
+  const isPruned = step.dropped?.some(({ path }) => path === difference.path) === true;
+  if (applied === undefined || isPruned || isSentFirst(step, difference)) return false;
+  return jsonEquals(applied, memberOf(step.desired, field) ?? null) || changedOutside(step, difference);
+}
+
+/** Setting an empty field, or adding to a list, overwrites nothing. */
+function losesValue({ desired, actual }: Difference): boolean {
+  if (Array.isArray(actual)) return without(actual, listOf(desired)).length > 0;
+  return !isEmptyMark(actual) && !jsonEquals(actual, {});
+}
+
+function without(elements: readonly Json[], others: readonly Json[]): readonly Json[] {
+  return elements.filter((element) => !others.some((other) => jsonEquals(other, element)));
 }
 
 /** The log may have an empty object that was never sent. Nobody has removed it, unless the cloud once returned it. */
-function isSentFirst({ emptyValues = [] }: Omit<PlanStep, 'dangers'>, { path, desired, actual }: Difference): boolean {
+function isSentFirst({ emptyValues = [] }: Step, { path, desired, actual }: Difference): boolean {
   return actual === null && jsonEquals(desired, {}) && !emptyValues.some((one) => one.path === path && one.is_returned);
 }
 
@@ -50,13 +76,21 @@ function text(value: Json, none: string): string {
  * (`actual`) surely differs from that value. False if the last apply set nothing at `path`.
  */
 function changedOutside(
-  { recorded, desired, spellings = [] }: Omit<PlanStep, 'dangers'>,
-  { path, actual }: Difference,
+  { recorded, desired, spellings = [] }: Step,
+  { path, actual, desired: wanted }: Difference,
 ): boolean {
   const applied = valueAtLeafPath(recorded, `.${path}`);
   if (applied === undefined) return false;
   if (jsonEquals(applied, valueAtLeafPath(desired, `.${path}`) ?? null)) return true;
+  if (Array.isArray(applied)) return losesAddedElement(applied, listOf(actual), listOf(wanted));
   return !spellings.some((one) => one.path === path && one.answered === actual) && certainlyDiffer(applied, actual);
+}
+
+/** Whether the write removes an element that somebody has added to the `applied` list. */
+function losesAddedElement(applied: readonly Json[], live: readonly Json[], wanted: readonly Json[]): boolean {
+  const isAdded = (element: Json) =>
+    live.length > applied.length || applied.every((one) => certainlyDiffer(one, element));
+  return without(live, [...applied, ...wanted]).some(isAdded);
 }
 
 /**

@@ -29,6 +29,8 @@ export interface DangerContext {
    * replacement, and not a deletion outside infra.
    */
   readonly followsReplacement: boolean;
+  /** The paths of the fields that the last apply did not set, and that differ from its baseline. */
+  readonly changedUndeclared: () => readonly string[];
   /** The step adds a grant, but the live policy already gives the member that access. */
   readonly gainsNothing?: boolean;
   /** For a membership: its group, by its address if the playbook or the log has that. */
@@ -71,7 +73,7 @@ export function stepDangers(step: Step, context: DangerContext): readonly Danger
     ...valueDangers(step, context).map((danger) => inGroup(danger, context)),
     ...(step.change === 'move' ? [moveDanger(step)] : []),
     ...restorationDangers(step, context),
-    ...(isRemade || isUnfinished ? [] : outsideChanges(step)),
+    ...(isRemade || isUnfinished ? [] : outsideChanges(step, context.changedUndeclared)),
     ...droppedFields(step),
   ]);
 }

@@ -49,6 +49,10 @@ const RANKED: readonly (readonly [string, StepFields])[] = [
   ['outside-change', update({ a: 'x' }, { a: 'y' }, { a: 'z' })],
   ['outside-change', update({ m: { 'a.b': 1, c: 1 } }, { m: { 'a.b': 2, c: 1 } }, { m: { 'a.b': 1, c: 3 } })],
   ['outside-change', { recorded: {} }],
+  ['outside-change', { ...update({}, { a: 'y' }, { a: 'x' }), reverted: ['a'] }],
+  ['outside-change', { ...update({}, { a: 'y' }, { a: 'x' }), recorded: null }],
+  ['outside-change', update({ a: ['x'] }, { a: ['x', '10.0.0.0/8'] }, { a: ['x', 'z'] })],
+  ['outside-change', update({ a: ['x'] }, { a: ['y'] }, { a: ['z'] })],
 ];
 
 test.each(RANKED)('%s: %j', (kind, step) => {
@@ -76,6 +80,12 @@ test.each<[string, StepFields]>([
   ['a way out', { ...GROUP, desired: { rules: [{ direction: 'egress', cidr: '0.0.0.0/0' }] } }],
   ['a rule that was as open before', { ...FIREWALL, ...update(OPEN, OPEN, { description: 'new' }) }],
   ['an edit of the playbook', update({ a: 'x' }, { a: 'x' }, { a: 'z' })],
+  ['an edit of a list that the cloud spells out', update({ a: ['x'] }, { a: ['zones/b/x'] }, { a: ['z'] })],
+  ['a value over the default that the resource was made with', update({}, { a: 'y' }, { a: 'x' })],
+  [
+    'a first write that only adds',
+    { ...update({}, { a: ['x'], b: 0 }, { a: ['x', 'y'], b: 1, c: 1 }), recorded: null },
+  ],
   ['an edit of a value that the cloud spells out', update({ a: 'x' }, { a: 'zones/b/x' }, { a: 'z' })],
 ])('%s is no danger', (_, step) => {
   expect(kindsOf(step)).toEqual([]);

@@ -74,7 +74,7 @@ export function planStep({ losesData = false, ...fields }: StepFields = {}): Pla
   const normalized = step.actual ?? {};
   const dangers = dangersBetween(catalogue, step.kind ?? '', [normalized, withDiff(normalized, step.diff)]);
   const context = { catalogue, change: { normalized, dangers }, hasData: losesData, followsReplacement: false };
-  return { ...step, dangers: stepDangers(step, context) };
+  return { ...step, dangers: stepDangers(step, { ...context, changedUndeclared: () => [] }) };
 }
 
 export function planOf(steps: readonly PlanStep[], fields: Partial<Plan> = {}): Plan {

@@ -45,6 +45,56 @@ it('accepts the default that Google gives a pruned field', async () => {
   expectExit(await plan(cloud, '--prune', '--detailed-exitcode'), 0);
 });
 
+it('accepts a pruned string that was the default, and warns', async () => {
+  const cloud = await openProject();
+  await cloud.outOfBand('POST', '/_emulator/knobs', { strictWorkloads: true });
+  const service = (limits: object) => [
+    google('it', 'run.services.ensure', {
+      name: `${PROJECT}/locations/europe-west1/services/web`,
+      template: { containers: [{ name: 'app', image: 'gcr.io/acme/web:1', resources: { limits } }] },
+    }),
+  ];
+  await applySteps(cloud, service({ cpu: '2', memory: '512Mi' }));
+  declare(cloud, service({ cpu: '2' }));
+  cloud.resetRequests();
+  const pruned = await cloud.converge('--prune');
+  expectExit(pruned, 0);
+  expect(cloud.writes).toHaveLength(1);
+  expect(stepAt(pruned.report, 'it').diagnostics).toContainEqual(
+    expect.objectContaining({ code: 'VALUE_NOT_KEPT', detail: expect.stringContaining('limits.memory was cleared') }),
+  );
+  expectExit(await plan(cloud, '--prune', '--detailed-exitcode'), 0);
+});
+
+it('takes no removed label for a default, and names the value that differs', async () => {
+  const cloud = await openProject();
+  await applySteps(cloud, topic({ labels: { a: 'b', c: 'd' } }));
+  declare(cloud, topic({ labels: { a: 'b' } }));
+  const { report } = await applyAnswered(cloud, { labels: { a: 'b', c: 'd' } });
+  expect(stepAt(report, 'it')).toMatchObject({
+    outcome: 'failed',
+    diagnostics: [
+      { code: 'VALUE_NOT_KEPT', detail: expect.stringContaining('labels.c (d in place of none)') },
+      { code: 'PARTLY_DONE' },
+    ],
+  });
+});
+
+it.each([
+  ['a revert', {}, ['--revert']],
+  ['a step that begins to declare it', { messageRetentionDuration: '700s' }, []],
+])("marks %s over somebody's value as an outside change", async (_, fields, flags) => {
+  const cloud = await openProject();
+  await applySteps(cloud, topic());
+  const edit = { topic: { messageRetentionDuration: '900s' }, updateMask: 'messageRetentionDuration' };
+  await cloud.outOfBand('PATCH', `/v1/${TOPIC}`, edit, 'pubsub');
+  declare(cloud, topic(fields));
+  const [step] = JSON.parse((await plan(cloud, '--format', 'json', ...flags)).stdout).steps;
+  expect(step.danger_details).toContainEqual(
+    expect.objectContaining({ name: 'outside-change', path: 'messageRetentionDuration' }),
+  );
+});
+
 it("learns Google's spelling of a text, and warns once", async () => {
   const cloud = await openProject();
   declare(cloud, topic({ kmsKeyName: 'Key' }));

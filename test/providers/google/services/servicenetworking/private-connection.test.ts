@@ -71,6 +71,15 @@ it('compares its ranges as a set, and forces only a removal', async () => {
   ]);
 });
 
+it("shows the removal of somebody else's range as a danger", async () => {
+  const cloud = await openProject();
+  const steps = (...ranges: string[]) => [network, range('a'), range('b'), range('theirs'), connection(ranges)];
+  await applySteps(cloud, steps('a', 'theirs'));
+  const withoutLog = await planSteps(cloud, steps('a', 'b'), '--eventlog', 'other.jsonl');
+  expect(stepAt(withoutLog, 'connection').dangers).toEqual(['outside-change']);
+  expect(stepAt(await planSteps(cloud, steps('a', 'b')), 'connection').dangers).toEqual([]);
+});
+
 it('shows its ranges in the live order', async () => {
   const cloud = await openProject();
   const steps = (...ranges: string[]) => [network, range('a'), range('b'), connection(ranges)];
