@@ -121,7 +121,7 @@ export class Races {
   }
 
   #uniqueUrnOf({ provider, resource_type, desired }: ProviderFact): string | null {
-    return this.#ownership.catalogues.get(provider)?.uniqueUrnOf?.(resource_type, objectOf(desired)) ?? null;
+    return this.#ownership.catalogues.get(provider)?.traitsOf(resource_type).uniqueUrn?.(objectOf(desired)) ?? null;
   }
 
   #whyNotTakenAlong(others: readonly string[]): Diagnostic | null {

@@ -61,7 +61,7 @@ function needsNewRead({ ports }: Execution, run: StepRun): boolean {
   if (run.deletion !== null) return isOld || !isKnown(run.desired);
   // Another stack's step has just written a shared resource.
   if (item.sharesWith !== undefined) return true;
-  if (item.catalogue.readsBeforeWrite?.(item.declaration) === true) return false;
+  if (item.spec.isGrant === true) return false;
   // The intent of a step that makes a key records the keys that exist just before the create.
   return isOld || run.live?.isListed === true || run.isNamedByLateRead || run.issuesKey;
 }

@@ -1,11 +1,9 @@
 import { type JsonObject, objectOf } from '../core/values/value.ts';
 import type { Ownership } from './identity.ts';
 
-const ENTRY_TRAITS = ['isGrant', 'isElement', 'isGuardEntry'] as const;
-
 /** Whether such a resource is an entry in a list of another resource: a grant, or an element such as a perimeter's rule. */
 export function isEntry(ownership: Ownership, type: Parameters<Ownership['hasTrait']>[0]): boolean {
-  return ENTRY_TRAITS.some((trait) => ownership.hasTrait(type, trait));
+  return ownership.hasTrait(type, 'isGrant') || ownership.hasTrait(type, 'isElement');
 }
 
 /** The last applied values of every entry that any stack owns, with its cloud id as `@id`. */

@@ -23,7 +23,7 @@ export const logicalIdIn = (urn: string) => urn.slice(urn.lastIndexOf('/') + 1);
 /** Whether only the log tells the step's URN, because its resource may have been applied with other fields. */
 export function keepsFirstUrn(item: LinkedStep): boolean {
   const { catalogue, spec } = item;
-  return spec.kind !== 'read' && catalogue.traitsOf(spec.resourceType).keepsFirstUrn === true && leavesUrnOpen(item);
+  return spec.kind !== 'read' && catalogue.traitsOf(spec.resourceType).uniqueUrn !== undefined && leavesUrnOpen(item);
 }
 
 /** Returns all the `steps`, each with the URN under which the log has its resource. */
@@ -42,7 +42,7 @@ export function withFirstUrns<T extends LinkedStep>(
 }
 
 function identifiesItself({ catalogue, spec, declaration }: LinkedStep): boolean {
-  return catalogue.uniqueUrnOf?.(spec.resourceType, declaration.desired) != null;
+  return catalogue.traitsOf(spec.resourceType).uniqueUrn?.(declaration.desired) != null;
 }
 
 interface Logged {
@@ -98,7 +98,7 @@ class UrnChooser {
   #uniqueOf(one: Owned | ProviderFact): string | null {
     const [type, fields] =
       'resourceType' in one ? [one.resourceType, one.lastDesired] : [one.resource_type, one.desired];
-    return this.#ownership.catalogues.get(one.provider)?.uniqueUrnOf?.(type, objectOf(fields)) ?? null;
+    return this.#ownership.catalogues.get(one.provider)?.traitsOf(type).uniqueUrn?.(objectOf(fields)) ?? null;
   }
 
   urnFor(step: Identified): string | null {

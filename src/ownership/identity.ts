@@ -377,7 +377,7 @@ export class Ownership {
   }
 
   hasTrait({ provider, resourceType }: Pick<Owned, 'provider' | 'resourceType'>, trait: keyof ResourceTraits): boolean {
-    return this.catalogues.get(provider)?.traitsOf(resourceType)[trait] === true;
+    return Boolean(this.catalogues.get(provider)?.traitsOf(resourceType)[trait]);
   }
 
   /** Rebuilds a declaration from the log's entry for a resource. Null for a kind that this version does not know. */
@@ -461,7 +461,7 @@ export function isRenamable({ fields }: Pick<Declaration, 'fields'>): boolean {
 export function placeOf(catalogue: OwnershipCatalogue, declaration: Declaration, desired: ValueObject): string | null {
   if (!isRenamable(declaration) || !isKnown(desired)) return null;
   // Groups may share a display name, so only the address places one.
-  const unique = catalogue.uniqueUrnOf?.(declaration.action.resourceType, desired);
+  const unique = catalogue.traitsOf(declaration.action.resourceType).uniqueUrn?.(desired);
   return unique ?? catalogue.urnOf({ ...declaration, urn: null }, desired);
 }
 

@@ -65,12 +65,11 @@ export class StepResources {
     return urn === null || this.#ownership.entryOf(urn) !== null ? urn : (this.#withNumber(item, urn) ?? urn);
   }
 
-  /** The catalogue's `uniqueUrnOf` of the step. Null if it needs an id that the log does not have. */
+  /** The trait `uniqueUrn` for the step's values. Null if it needs an id that the log does not have. */
   uniqueUrnOf(item: LinkedStep): string | null {
     const { catalogue, spec } = item;
-    if (catalogue.traitsOf(spec.resourceType).keepsFirstUrn !== true) return null;
-    const desired = this.#withIds(item, (other) => this.#idOf(other) ?? this.#deletedIdOf(other));
-    return catalogue.uniqueUrnOf?.(spec.resourceType, desired) ?? null;
+    const { uniqueUrn } = catalogue.traitsOf(spec.resourceType);
+    return uniqueUrn?.(this.#withIds(item, (other) => this.#idOf(other) ?? this.#deletedIdOf(other))) ?? null;
   }
 
   /**

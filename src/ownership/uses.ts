@@ -179,7 +179,7 @@ export class UseGraph {
   membersOf({ provider, resourceType, lastDesired, live }: User): readonly ResourceKey[] {
     const catalogue = this.#ownership.catalogues.get(provider);
     const members = [lastDesired, live].filter(isJsonObject).flatMap((fields) => {
-      const joined = catalogue?.membershipOf?.(resourceType, fields) ?? [];
+      const joined = catalogue?.traitsOf(resourceType).membership?.(fields) ?? [];
       return [catalogue?.grantsIn(resourceType, fields) ?? [], joined].flat().map(({ member }) => display(member));
     });
     return this.#names().mentionedIn(members);

@@ -100,15 +100,17 @@ function groupOf({
   dependencies,
   ownership,
 }: PlannedStep): string | undefined {
-  const group = catalogue.membershipOf?.(spec.resourceType, desired)?.group;
+  const group = catalogue.traitsOf(spec.resourceType).membership?.(desired)?.group;
   if (group === undefined) return undefined;
-  const [reference] = referencesIn(catalogue.membershipOf?.(spec.resourceType, declaration.desired)?.group ?? null);
+  const [reference] = referencesIn(
+    catalogue.traitsOf(spec.resourceType).membership?.(declaration.desired)?.group ?? null,
+  );
   const steps = dependencies.filter(({ address, liveId }) => liveId === group || address === reference?.address);
   const names = [
-    ...steps.map((one) => catalogue.groupAsMember?.(one.item.spec.resourceType, one.desired)),
+    ...steps.map((one) => catalogue.traitsOf(one.item.spec.resourceType).groupAsMember?.(one.desired)),
     ...ownership
       .withId(String(group))
-      .map((one) => catalogue.groupAsMember?.(one.resourceType, objectOf(one.lastDesired))),
+      .map((one) => catalogue.traitsOf(one.resourceType).groupAsMember?.(objectOf(one.lastDesired))),
   ];
   return names.find((name) => name != null) ?? String(display(group));
 }

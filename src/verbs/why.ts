@@ -69,7 +69,7 @@ function unownedIn(live: readonly FoundGrants[]): readonly UncoveredGrant[] {
 function groupsById({ catalogues, model, live }: AccessRequest): ReadonlyMap<string, string> {
   const logged = [...model.owned.values()].map(({ provider, resourceType, resourceId, lastDesired }) => ({
     name: resourceId ?? '',
-    group: catalogues.get(provider)?.groupAsMember?.(resourceType, objectOf(lastDesired)),
+    group: catalogues.get(provider)?.traitsOf(resourceType).groupAsMember?.(objectOf(lastDesired)),
   }));
   const read = (live ?? []).flatMap(({ searched = [] }) => searched);
   return new Map([...logged, ...read].flatMap(({ name, group }) => (group == null ? [] : [[name, group] as const])));

@@ -93,10 +93,6 @@ export interface ActionCatalogue {
    */
   actionNames(near?: string): readonly string[];
   /**
-   * The type's name with its product, such as `Cloud SQL instance`. Null or left out if the plain noun is clear enough.
-   */
-  titleOf?(resourceType: string): string | null;
-  /**
    * Splits an input that lists several services or grants into one input for each. Null if there is nothing to split.
    */
   expandInput(action: ActionSpec, input: ValueObject): Expansion | null;
@@ -107,26 +103,12 @@ export interface ActionCatalogue {
  * protection from the resource's fact alone.
  */
 export interface OwnershipCatalogue extends Pick<DangerCatalogue, 'grantsIn'> {
-  /** The fields in which the provider puts its own ownership markers, such as Yandex's `labels`. */
-  readonly marks?: readonly string[];
-  /**
-   * Of the last applied values `desired`, only the fields that `marks` lists, such as `labels`, and in them only the
-   * user's own keys. The ownership labels that the provider generated are left out.
-   */
-  withoutMarks?(desired: Json): Json;
+  /** The maps in which the provider puts its ownership marks, such as Yandex's `labels`, each with a test for its keys. */
+  readonly marks?: Readonly<Record<string, (key: string) => boolean>>;
   /** The URN of the step's resource. Null for a read step, and while the URN depends on an unknown value. */
   urnOf(declaration: Declaration, desired: ValueObject): string | null;
-  /**
-   * For a type with the trait `keepsFirstUrn`: a URN of the fields that really identify the resource, such as a group's
-   * address. Null while they are unknown, and if the resource is given by its cloud id.
-   */
-  uniqueUrnOf?(resourceType: string, desired: ValueObject): string | null;
-  /** For a group: the member by which grants name it, such as `group:admins@acme.example`. Null for anything else. */
-  groupAsMember?(resourceType: string, desired: ValueObject): string | null;
   /** For a grant with this cloud id: the member as the cloud stores it, which an alias is not. Null for anything else. */
   storedMemberOf?(resourceType: string, desired: ValueObject, id: string | null): string | null;
-  /** For a membership: its group's cloud id, and its member's address. Null for anything else. */
-  membershipOf?(resourceType: string, desired: ValueObject): { readonly group: Value; readonly member: Value } | null;
   /**
    * The canonical form of a URN, such as with the project's id in place of its number. `urnsOf` gives the URNs that the
    * log has for a cloud id.
@@ -292,10 +274,6 @@ export interface ApplyCatalogue {
    * null.
    */
   createdPlace?(declaration: Declaration, desired: ValueObject): string | null;
-  /**
-   * Whether the provider itself reads the resource in every write. `apply` then skips its own read before the write.
-   */
-  readsBeforeWrite?(declaration: Declaration): boolean;
   /** Tells the user how to check by hand whether an interrupted request took effect. */
   lookupOf?(declaration: Declaration, interrupted: Interrupted): Hint | null;
 }

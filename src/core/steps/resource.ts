@@ -7,7 +7,7 @@ import type { Code, Diagnostic } from '../diagnostics.ts';
 import type { KeyMemory } from '../log/facts.ts';
 import type { Keys } from '../paths.ts';
 import type { Secrets } from '../secrets/secret.ts';
-import type { Json, JsonObject, ValueObject } from '../values/value.ts';
+import type { Json, JsonObject, Value, ValueObject } from '../values/value.ts';
 import type { CreationMark } from './creation-mark.ts';
 import type { FileInput, InputFile } from './local-files.ts';
 import type { Readiness } from './readiness.ts';
@@ -32,7 +32,7 @@ export interface ActionSpec extends ResultSources {
   readonly converge: string;
   /** How plans word the action's resource. If left out, views derive a noun from the action's name. */
   readonly words?: Words;
-  /** The action's resource is a grant. It equals `ResourceTraits.isGrant` of the resource type. */
+  /** The action edits an IAM policy, which the provider reads as part of every write. Its type has `isGrant` too. */
   readonly isGrant?: boolean | undefined;
   /** The action can take hours. So its write is never batched with other steps, and even `exec` waits long for it. */
   readonly waitsLong?: boolean;
@@ -370,7 +370,7 @@ export interface LinkResult {
  */
 export type FormatStrictness = 'error' | 'warning';
 
-/** The properties of a resource type that decide how `destroy` and `--prune` treat its resources. */
+/** The properties of a resource type by which the engine identifies, keeps and deletes its resources. */
 export interface ResourceTraits {
   /** Such a resource is protected from deletion unless its facts record `protect: false`. */
   readonly protectedByDefault: boolean;
@@ -409,27 +409,25 @@ export interface ResourceTraits {
   readonly hasRevisions?: boolean;
   /** The resource is a key: a credential that other steps use, and that must work until they have its successor. */
   readonly isKey?: boolean;
-  /** The resource is a grant: it gives a member access. The provider reads the IAM policy as part of every write. */
+  /** The resource is a grant: it gives a member access. */
   readonly isGrant?: boolean;
   /** The resource is one element of another resource's list. An update of that resource leaves it alone. */
   readonly isElement?: boolean;
-  /** The resource is one entry of a list that guards something. `drift` reports the entries that have no step. */
-  readonly isGuardEntry?: boolean;
   /**
    * A project has one such resource, and everything that runs in the project needs it. An example is an enabled API.
    */
   readonly isProjectWide?: boolean;
   /** The resource keeps its container working, so it stays if that is kept: a project's billing link or enabled API. */
   readonly isUpkeep?: boolean;
-  /** The resource is a member's place in a group, and so gives that member the group's roles. */
-  readonly isMembership?: boolean;
-  /** The resource is a group of people, to which roles are granted. */
-  readonly isGroup?: boolean;
+  /** Only for a member's place in a group, which gives it the group's roles: the group's cloud id, and the address. */
+  readonly membership?: (desired: ValueObject) => { readonly group: Value; readonly member: Value };
+  /** Only for a group: the member by which grants name it, such as `group:admins@acme.example`. Null if unknown. */
+  readonly groupAsMember?: (desired: ValueObject) => string | null;
   /**
-   * The URN has fields that can change, such as a group's display name. The catalogue's `uniqueUrnOf` identifies the
-   * resource, which keeps the URN that it was first applied under.
+   * Only if the URN has fields that can change, such as a group's display name: a URN of the fields that really identify
+   * the resource. Null while they are unknown, and if it is given by its cloud id. The resource keeps its first URN.
    */
-  readonly keepsFirstUrn?: boolean;
+  readonly uniqueUrn?: (desired: ValueObject) => string | null;
 }
 
 /** The protection that follows from one resource's field values, in addition to the traits of its type. */

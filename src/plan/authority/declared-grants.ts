@@ -70,7 +70,7 @@ export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGr
   const keys = { ensure: new Set<ResourceKey>(), delete: new Set<ResourceKey>(), read: new Set<ResourceKey>() };
   const owned = [...ownership.model.owned.values()];
   const ownedGrants = owned.filter((one) => ownership.hasTrait(one, 'isGrant'));
-  const memberships = owned.filter((one) => ownership.hasTrait(one, 'isMembership'));
+  const memberships = owned.filter((one) => ownership.hasTrait(one, 'membership'));
   const claims = [...ownedGrants, ...memberships].flatMap(claimsOn);
   const recorded = new Set(claims.map(({ playbook, step }) => `${playbook}/${step}`));
   const granted = ownedGrants.map(({ lastDesired }) => textAt(objectOf(lastDesired), 'resource'));
@@ -91,7 +91,7 @@ export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGr
     });
   for (const { declarer, desired, isComing } of await Promise.all(resolved)) {
     const { item } = declarer;
-    const unique = item.catalogue.uniqueUrnOf?.(item.spec.resourceType, desired);
+    const unique = item.catalogue.traitsOf(item.spec.resourceType).uniqueUrn?.(desired);
     const logged = isComing ? null : (declarer.uniqueUrn ?? declarer.urn);
     const own = item.catalogue.urnOf(item.declaration, desired);
     const urn = unique ?? own ?? logged;
@@ -111,7 +111,9 @@ export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGr
   const creating = groupBy(
     request.openIntents.filter(({ intent }) => intent.operation === 'create'),
     ({ intent: { urn, provider_fact: fact } }) =>
-      ownership.keyOf(ownership.catalogueOf(urn)?.uniqueUrnOf?.(fact.resource_type, objectOf(fact.desired)) ?? urn),
+      ownership.keyOf(
+        ownership.catalogueOf(urn)?.traitsOf(fact.resource_type).uniqueUrn?.(objectOf(fact.desired)) ?? urn,
+      ),
   );
   const keysOf = ({ urn, aliases }: Named) => [urn, ...aliases].map((one) => ownership.keyOf(one));
   const isOurs = recordedBy([playbook], options);
@@ -155,17 +157,17 @@ export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGr
 }
 
 function isMembership({ catalogue, spec }: LinkedStep): boolean {
-  return catalogue.traitsOf(spec.resourceType).isMembership === true;
+  return catalogue.traitsOf(spec.resourceType).membership !== undefined;
 }
 
 /** The resource whose policy has the step's grant, or the group that has its member. Null for any other step. */
 export function holderOf({ catalogue, spec }: LinkedStep, desired: ValueObject): Value {
-  return catalogue.membershipOf?.(spec.resourceType, desired)?.group ?? desired['resource'] ?? null;
+  return catalogue.traitsOf(spec.resourceType).membership?.(desired)?.group ?? desired['resource'] ?? null;
 }
 
 function mayDeclareMember({ catalogue, spec, desired }: LateGrant, { membership }: LiveGrant): boolean {
   const [declared, live] = [desired, membership?.fields ?? {}].map((one) =>
-    catalogue.membershipOf?.(spec.resourceType, one),
+    catalogue.traitsOf(spec.resourceType).membership?.(one),
   );
   return (['group', 'member'] as const).every((key) => mayBeWrittenAs(declared?.[key], String(live?.[key])));
 }

@@ -96,14 +96,14 @@ export function removalSteps(context: PlanContext, authorities: Authorities, own
 
 /** The steps that add a member in this run, by their group. */
 function joiningByGroup(own: readonly StepRun[]) {
-  const joins = (run: StepRun) => run.ownership.hasTrait(run.item.spec, 'isMembership') && run.change === 'create';
+  const joins = (run: StepRun) => run.ownership.hasTrait(run.item.spec, 'membership') && run.change === 'create';
   return groupBy(own.filter(joins).filter(hasPendingWrite), ({ item, desired }) => holderOf(item, desired));
 }
 
 /** A member leaves after the new ones have joined, because the caller may have its access through that member. */
 function afterJoining(item: PreparedStep, removal: Removal, joining: ReturnType<typeof joiningByGroup>): PreparedStep {
   const { urn, aliases, desired, by, held } = removal;
-  const group = held === null && by.ownership.hasTrait(by.item.spec, 'isGroup') ? [by.address] : [];
+  const group = held === null && by.ownership.hasTrait(by.item.spec, 'groupAsMember') ? [by.address] : [];
   const added = (joining.get(textAt(desired, 'resource')) ?? []).map(({ address }) => address);
   const declaration = { ...item.declaration, sameAs: [urn, ...aliases], isByAuthority: true };
   return { ...item, declaration, dependsOn: [...new Set([...item.dependsOn, ...group, ...added])].sort() };
@@ -122,10 +122,10 @@ function loggedGrants({ ownership, openIntents }: PlanContext): LoggedGrants {
     lastDesired: fact.desired,
   }));
   const grants = [...ownership.model.owned.values(), ...open.filter(({ verb }) => verb === 'delete')]
-    .filter((one) => ownership.hasTrait(one, 'isGrant') || ownership.hasTrait(one, 'isMembership'))
+    .filter((one) => ownership.hasTrait(one, 'isGrant') || ownership.hasTrait(one, 'membership'))
     .map(({ urn, resourceType, lastDesired }) => {
       const fields = objectOf(lastDesired);
-      const membership = ownership.catalogueOf(urn)?.membershipOf?.(resourceType, fields);
+      const membership = ownership.catalogueOf(urn)?.traitsOf(resourceType).membership?.(fields);
       if (membership == null) return { urn, desired: fields };
       const desired = { resource: String(membership.group), role: 'MEMBER', member: String(membership.member) };
       return { urn, desired, membership: { resourceType, fields, group: null } };
@@ -147,7 +147,7 @@ function removalsOf(context: PlanContext, authorities: Authorities, review: Plan
   if (whyHeld(context, authorities, by, []) !== null) return live;
   // A logged grant that is no longer in the live policy still needs a delete step, which records its tombstone.
   const aliasesOf = ({ membership }: Pick<Removal, 'membership'>) =>
-    (membership && by.item.catalogue.uniqueUrnOf?.(membership.resourceType, membership.fields)) ?? [];
+    (membership && by.item.catalogue.traitsOf(membership.resourceType).uniqueUrn?.(membership.fields)) ?? [];
   const isLive = ({ desired, membership }: Removal) => survey.has(membership?.fields ?? desired);
   const gone = (logged.get(survey.group ?? textAt(by.desired, 'resource')) ?? [])
     .map((grant): Removal => ({ ...grant, aliases: [aliasesOf(grant)].flat(), by, late: [], held: null }))

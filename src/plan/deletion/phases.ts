@@ -140,8 +140,8 @@ function goingRegardlessOf(later: ReadonlySet<string>, item: PreparedStep): Prep
 
 /** Whether the step's resource is a grant, a membership or an account's key. */
 export function isAccess({ catalogue, spec }: PreparedStep): boolean {
-  const { isGrant, isMembership, isKey } = catalogue.traitsOf(spec.resourceType);
-  return Boolean(isGrant || isMembership || isKey);
+  const { isGrant, membership, isKey } = catalogue.traitsOf(spec.resourceType);
+  return Boolean(isGrant || membership || isKey);
 }
 
 /**

@@ -14,9 +14,18 @@ import {
 } from '../../core/log/fold.ts';
 import { hideLike } from '../../core/secrets/secret-places.ts';
 import { failureOf } from '../../core/steps/readiness.ts';
+import type { OwnershipCatalogue } from '../../core/steps/catalogue.ts';
 import type { Declaration } from '../../core/steps/resource.ts';
 import { localAddress } from '../../core/steps/step.ts';
-import { displayObject, type Json, type JsonObject, jsonEquals, objectOf, omit } from '../../core/values/value.ts';
+import {
+  displayObject,
+  type Json,
+  type JsonObject,
+  jsonEquals,
+  mapMembers,
+  objectOf,
+  omit,
+} from '../../core/values/value.ts';
 import { hasOtherId, namesakeOf } from '../../ownership/identity.ts';
 import { edited, inputEdits, withWholeBlocks } from '../../playbook/edit/input-edits.ts';
 import type { WriteResult } from '../../providers/lifecycle-provider.ts';
@@ -496,8 +505,16 @@ export function withDroppedLabels({ ownership, item: { declaration, catalogue, s
   // Remove nothing after an old adoption, which names no playbook: its fact also has other people's labels.
   if (owned.playbook === null && owned.origin === 'adopted') return declaration;
   // The labels with which a provider marks ownership are in the fact too, but they must never be removed.
-  const applied =
-    catalogue?.marks === undefined ? owned.lastDesired : (catalogue.withoutMarks?.(owned.lastDesired) ?? {});
+  const { lastDesired } = owned;
+  const applied = catalogue?.marks === undefined ? lastDesired : withoutMarks(objectOf(lastDesired), catalogue.marks);
   const fields = withDroppedKeys(declaration.fields, applied, declaration.desired);
   return fields === declaration.fields ? declaration : { ...declaration, fields };
+}
+
+/** Only the maps that hold marks, and in them only the user's own keys. */
+function withoutMarks(applied: JsonObject, marks: NonNullable<OwnershipCatalogue['marks']>): JsonObject {
+  return mapMembers(marks, (isMark, field) => {
+    const map = objectOf(applied[field]);
+    return omit(map, Object.keys(map).filter(isMark));
+  });
 }

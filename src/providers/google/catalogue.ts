@@ -52,7 +52,6 @@ import { CHOSEN, projectIdOf, projectUrn, type UrnsOf } from './names.ts';
 import { kind as projectKind } from './services/cloudresourcemanager/project.ts';
 import { withMainName } from './tables/name-forms.ts';
 import type { ApiRequest } from './transport/client.ts';
-import { titleOf } from './words.ts';
 
 /** The offline half of the Google provider. Start-up depends on what this file imports. */
 export const googleCatalogue: ProviderCatalogue = {
@@ -66,10 +65,7 @@ export const googleCatalogue: ProviderCatalogue = {
   link: (steps, strictness, _stackOf, isDry) => link(steps, strictness, isDry),
   urnOf: (declaration, desired) =>
     declaration.urn ?? withLogicalId(resourceOf(declaration)?.urn(desired) ?? null, declaration.logicalId),
-  uniqueUrnOf: (resourceType, desired) => kindOfType(resourceType)?.uniqueUrn?.(desired) ?? null,
-  groupAsMember: (resourceType, desired) => kindOfType(resourceType)?.groupAsMember?.(desired) ?? null,
   storedMemberOf: (resourceType, desired, id) => kindOfType(resourceType)?.storedMemberOf?.(desired, id) ?? null,
-  membershipOf: (resourceType, desired) => kindOfType(resourceType)?.membershipOf?.(desired) ?? null,
   declarationOf,
   declarationOfGrant: ({ urn, resource, role, member, condition, membership }) =>
     membership === undefined
@@ -119,10 +115,6 @@ export const googleCatalogue: ProviderCatalogue = {
   traitsOf: once((resourceType) => ({ ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits })),
   dataStateOf: (resourceType, fields) => dataStateOf(RULE_BOOK.ofKind(resourceType), fields),
   withGuardOff: ({ action, desired }) => withGuardOff(RULE_BOOK.ofKind(action.resourceType), desired),
-  titleOf: (resourceType) => {
-    const kind = definitionOf(resourceType, '');
-    return kind && titleOf(kind, RULE_BOOK);
-  },
   mayWait: ({ action }, field, value) =>
     action.isGrant && field === 'member' ? memberMayWait(action, value) : undefined,
   overlapOf: overlapOfUpdate,
@@ -131,7 +123,6 @@ export const googleCatalogue: ProviderCatalogue = {
   placesOf,
   createdPlace,
   affectsAccess: once((resourceType) => definitionOf(resourceType, '')?.accessEffect !== undefined),
-  readsBeforeWrite: ({ action }) => action.isGrant === true,
   checkGuard: checkGuardOffline,
   dangersOf: (resourceType, before, after) =>
     fieldDangers(definitionOf(resourceType, '')?.dangers ?? {}, before, after),

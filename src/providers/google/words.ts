@@ -16,17 +16,17 @@ const PLACE_KEYS: readonly PlaceKey[] = [
  * without.
  */
 export function planWordsFor(kind: ReadDefinition, action: ActionDefinition, book: RuleBook): Words {
-  const { alsoDeletes, holdsData, losesData } = book.ofKind(kind.type).deletion;
+  const { alsoDeletes, holdsData } = book.ofKind(kind.type).deletion;
   return {
     nameKeys: NAME_KEYS,
     placeKeys: PLACE_KEYS,
     title: action.generic === undefined ? undefined : titleOf(kind, book),
-    hasNoData: alsoDeletes !== undefined && !holdsData && !losesData,
+    hasNoData: alsoDeletes !== undefined && !holdsData,
     ...(action.words ?? { noun: kind.noun, ...(action.kind === 'read' ? {} : kind.words) }),
   };
 }
 
-export function titleOf({ service, noun }: Pick<ReadDefinition, 'service' | 'noun'>, book: RuleBook): string {
+function titleOf({ service, noun }: Pick<ReadDefinition, 'service' | 'noun'>, book: RuleBook): string {
   const product = book.ofService(service).product ?? service;
   const last = product.toLowerCase().split(' ').at(-1);
   const [first = '', ...rest] = noun.split(' ');

@@ -61,14 +61,9 @@ import { readSettings } from './yc/settings.ts';
 export const yandexCatalogue: ProviderCatalogue = {
   provider: 'yandex',
   backend: 'yc',
-  marks: ['labels'],
+  marks: { labels: isReservedLabel },
   leftByRuns: Object.keys(AT_REST),
   alternativesTo: (resourceType, field) => alternativesTo(kindOf(resourceType), field),
-  withoutMarks: (desired) => ({
-    labels: Object.fromEntries(
-      Object.entries(objectOf(objectOf(desired)['labels'])).filter(([key]) => !isReservedLabel(key)),
-    ),
-  }),
   identifiers: ['name', 'id', 'url', 'host', 'port', 'zone', 'challenge_cname'],
   findAction: (action) => ACTIONS.get(action)?.spec ?? null,
   actionNames: () => [...ACTIONS.keys()],

@@ -77,7 +77,6 @@ export const memoryCatalogue: ProviderCatalogue = {
     [desired['parent'], desired['resource'], isJsonObject(actual) ? actual['parent'] : null].filter(
       (place): place is string => typeof place === 'string' && /^(folders|organizations)\/\d+$/.test(place),
     ),
-  readsBeforeWrite: ({ action }) => action.resourceType === 'binding',
   requests,
   readRequests: (declaration, desired) => [request('GET', declaration.action.resourceType, desired, null)],
   fromForeign: (_resourceType, urn, desired) => ({ urn, desired: withOurKeys(desired) }),

@@ -186,9 +186,9 @@ function causedBy(field: string, live: JsonObject, dangersWith: (fields: JsonObj
 }
 
 /** A provider's ownership marks share their map with the step's own labels. */
-function isMark(path: string, { input }: Step, { marks = [] }: ProviderCatalogue): boolean {
+function isMark(path: string, { input }: Step, { marks = {} }: ProviderCatalogue): boolean {
   const [field = '', ...key] = path.split('.');
-  return marks.includes(field) && !Object.hasOwn(mapAt(input, field), key.join('.'));
+  return Object.hasOwn(marks, field) && !Object.hasOwn(mapAt(input, field), key.join('.'));
 }
 
 /** A danger's path names no elements of lists. That of a grant is null. */

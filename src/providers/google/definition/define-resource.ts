@@ -191,19 +191,13 @@ export interface ResourceDefinition extends ReadDefinition {
   readonly grants?: GrantFields;
   /** For a kind whose writes can change who may set a policy. */
   readonly accessEffect?: AccessRule;
-  /** For a grant, a group, and a membership: see the catalogue's methods of these names. */
+  /** For a grant: see the catalogue's method of this name. */
   readonly storedMemberOf?: (desired: ValueObject, id: string | null) => string;
-  readonly groupAsMember?: (desired: ValueObject) => string | null;
-  readonly membershipOf?: (desired: ValueObject) => { readonly group: Value; readonly member: Value };
   /** The time in which a deleted resource can be restored. */
   readonly retention?: { readonly days: number; readonly undelete: boolean };
 
   /** Null while a part of the name is unknown. */
   readonly urn: (desired: ValueObject) => string | null;
-  /**
-   * For a kind that keeps its first URN after a rename: the URN built from the values that identify the resource now.
-   */
-  readonly uniqueUrn?: (desired: ValueObject) => string | null;
   /** The part of the URN before the project's id, if the URN has one. */
   readonly beforeProject?: string;
   /** The desired field that may refer to a folder by its step or by a path of display names. */

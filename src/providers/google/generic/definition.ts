@@ -89,21 +89,17 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
     fieldsOf: (desired) => fieldRules(of(desired)),
     permissions: rules.permissions ?? usualPermissions(`${service}.${word}`),
     traits: {
-      protectedByDefault: rules.deletion.holdsData === true || rules.deletion.isIrreplaceable === true,
+      protectedByDefault: rules.deletion.holdsData === true,
       holdsData: rules.deletion.holdsData === true,
       canBeGuarded: rules.deletion.guard !== undefined,
-      hasFirmProtection: rules.deletion.hasFirmProtection === true,
       hasUnlistedUsers: rules.deletion.refused?.unlistedUsers !== undefined,
       hasListedUsers: rules.deletion.refused?.users !== undefined,
-      yieldsToContainer: rules.deletion.yieldsToContainer === true,
-      takesContents: false,
-      isGuardEntry: rules.naming.part?.isGuardEntry === true,
       hasRevisions: rules.order?.revisions !== undefined,
       isKey: rules.secrets.issued !== undefined,
       mayBeBuiltInPart: rules.naming.builtInWhere !== undefined,
-      keepsFirstUrn: rules.naming.uniqueBy !== undefined,
       isContainer: true,
-      endsWithContainer: rules.deletion.outlivesContainer !== true,
+      ...(rules.naming.uniqueBy && { uniqueUrn: (desired) => findResource(api, desired)?.uniqueUrn ?? null }),
+      ...rules.traits,
     },
     ...(rules.deletion.retention === undefined ? {} : { retention: rules.deletion.retention }),
     lacksDelete: (desired) => !hasDelete(of(desired)),
@@ -132,7 +128,6 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
     },
     // Ids from the log are filled in unchecked, so the name may fit no collection.
     urn: (desired) => findResource(api, desired)?.urn ?? null,
-    ...(rules.naming.uniqueBy && { uniqueUrn: (desired) => findResource(api, desired)?.uniqueUrn ?? null }),
     places: (desired) => placesOf(Resource.find(api, desired)),
     fromForeign: (urn, desired) => {
       const named =

@@ -191,7 +191,7 @@ export class GenericFinder implements Finder {
       return this.accept(answer, kind, place) ?? [];
     });
     return items
-      .filter((body) => !isGone(list, body))
+      .filter((body) => !isGone(body))
       .map((body) => ({ name: list.nameOf(body), body, list, above, home }));
   }
 }

@@ -188,7 +188,7 @@ export class Order {
   /** Skips the grants that the step's container or previous stage already waits for. */
   #waitForGrants(draft: Draft, all: readonly Draft[]): void {
     // A grant to a group waits for that group, so a group can't wait for such a grant.
-    const grants = draft.resource?.traits?.isGroup ? all.filter((grant) => !this.#soft.has(grant)) : all;
+    const grants = draft.resource?.traits?.groupAsMember ? all.filter((grant) => !this.#soft.has(grant)) : all;
     if (grants.length === 0) return;
     const indexOf = (before?: Draft) => (before && isEnsure(before) ? before.step.index : Number.NEGATIVE_INFINITY);
     const inherited = Math.max(indexOf(this.#containers.get(draft)), indexOf(this.#previous.get(draft)));

@@ -134,7 +134,7 @@ async function contentsIn(collection: Collection, replacing: Replacing): Promise
   const { name, live, rules, reads } = replacing;
   const inner = new Resource(collection, { parent: name });
   const isLoss = (item: JsonObject) =>
-    !isGone(inner, item) && !collection.rules.import.isBuiltIn?.(item, live) && !rules.isNoLoss?.(item);
+    !isGone(item) && !collection.rules.import.isBuiltIn?.(item, live) && !rules.isNoLoss?.(item);
   const pages =
     collection.rules.naming.part === undefined
       ? reads.pages(listRequest(inner), listMember(inner), {})

@@ -1,4 +1,5 @@
 import type { UnmanagedEntry } from '../../../core/documents/watching.ts';
+import { RULE_BOOK } from '../actions.ts';
 import type { Asset } from '../definition/audit-names.ts';
 import type { Found } from '../inventory/generic-finder.ts';
 // The entries that no step declares in the guarding list of an owned resource, such as a firewall policy's rules. Cloud
@@ -24,7 +25,7 @@ interface AddedEntry extends UnmanagedEntry {
 /** Reads those of the `holders` that have such a list. Throws ReadFailed. */
 export async function addedEntries(holders: readonly Identified[], query: UnmanagedQuery, reads: Reads) {
   const found = GENERIC_KINDS.refinements.flatMap(({ kind, naming: { part } }) => {
-    if (part?.isGuardEntry !== true) return [];
+    if (part === undefined || RULE_BOOK.ofKind(part.of).lists.guarding?.[part.list] === undefined) return [];
     const ofSteps = query.owned.filter(({ resourceType }) => resourceType === kind);
     const entries = ofSteps.map(({ lastDesired }) => objectOf(lastDesired));
     const own = holders.filter(({ resourceType }) => resourceType === part.of);

@@ -54,7 +54,7 @@ export async function surveyMembers(target: Target, query: PolicyQuery, reads: R
 
 function urnOf(fields: JsonObject): string {
   const kind = GENERIC_KINDS.named(MEMBERSHIP);
-  return kind?.uniqueUrn?.(fields) ?? kind?.urn(fields) ?? '';
+  return kind?.traits?.uniqueUrn?.(fields) ?? kind?.urn(fields) ?? '';
 }
 
 /** The direct members of the group with this name, such as `groups/01abc`. `group` is that group as a member. */
@@ -74,7 +74,7 @@ export async function liveMembers(
   if (listed.kind === 'failed') return listed;
   const logged = loggedUrns(query.memberships.filter(({ urn }) => urn.includes(`:${name}/`)));
   const [group, kept] = [
-    GENERIC_KINDS.named(GROUP)?.groupAsMember?.(found.live.body) ?? null,
+    GENERIC_KINDS.named(GROUP)?.traits?.groupAsMember?.(found.live.body) ?? null,
     'dynamicGroupMetadata' in found.live.body ? DYNAMIC : null,
   ];
   const members = listed.value.map((live): LiveGrant => {

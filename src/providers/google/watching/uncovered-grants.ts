@@ -51,7 +51,7 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
   // An entry that only the create sent counts as owned too.
   const resources = owned.map((one) => ({ ...one, lastDesired: omit(objectOf(one.lastDesired), ['@create_only']) }));
   const memberships = owned.filter(
-    ({ provider, resourceType }) => provider === 'google' && definitionOf(resourceType, '')?.traits?.isMembership,
+    ({ provider, resourceType }) => provider === 'google' && definitionOf(resourceType, '')?.traits?.membership,
   );
   const urnsOf = (id: string) => urns.get(id) ?? [];
   const query = { now: request.now ?? Date.now(), resources, granted, memberships, urnsOf };

@@ -6,9 +6,8 @@ it.each([
   ['run.services', 'Cloud Run service'],
   ['dns.managedZones', 'Cloud DNS zone'],
   ['secretmanager.secrets', 'Secret Manager secret'],
-  ['folder', 'Resource Manager folder'],
+  ['cloudresourcemanager.folders', undefined],
   ['ids.endpoints', 'ids endpoint'],
-  ['no.such.kind', null],
 ])('calls %s "%s"', (kind, title) => {
-  expect(googleCatalogue.titleOf?.(kind)).toBe(title);
+  expect(googleCatalogue.findAction(`google.${kind}.ensure`, null)?.words?.title).toBe(title);
 });

@@ -116,7 +116,7 @@ async function contentsIn(outer: Resource, live: Live, contents: Contents, reads
     if (page.kind === 'failed') return [...found, page];
     const items = contents.listsNamesOnly ? await readEach(inner, page.value, reads) : page;
     if (items.kind === 'failed') return [...found, items];
-    found.push(...items.value.filter((item) => !isGone(inner, item) && isInTheWay(item, live.body)).map(occupant));
+    found.push(...items.value.filter((item) => !isGone(item) && isInTheWay(item, live.body)).map(occupant));
     if (found.length >= MOST_CONTENTS) break;
   }
   return found;

@@ -23,7 +23,7 @@ export function isGoogles({ rules }: Resource, body: JsonObject): boolean {
 export async function listKeys(resource: Resource, reads: Reads): Promise<Answer<readonly Live[]>> {
   const listed = await listResources(resource, reads);
   if (listed.kind === 'failed') return listed.status === 404 ? { kind: 'ok', value: [] } : listed;
-  const bodies = listed.value.filter((body) => !isGone(resource, body) && !isGoogles(resource, body));
+  const bodies = listed.value.filter((body) => !isGone(body) && !isGoogles(resource, body));
   return { kind: 'ok', value: bodies.map((body) => ({ name: nameOfKey(resource, body), body })) };
 }
 

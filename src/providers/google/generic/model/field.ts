@@ -23,7 +23,6 @@ export type FieldType = (typeof TYPES)[keyof typeof TYPES] | 'any';
 const PATH_RULES = {
   fixed: (rules: Rules) => rules.changes.fixed,
   uncertain: (rules: Rules) => rules.changes.uncertain,
-  writeOnly: (rules: Rules) => rules.secrets.writeOnly,
   mayBeLiteral: (rules: Rules) => rules.secrets.mayBeLiteral,
   sets: (rules: Rules) => rules.lists.sets,
   ordered: (rules: Rules) => rules.lists.ordered,
@@ -123,7 +122,7 @@ export class Field {
 
   /** Whether the field is a secret that a playbook may not give as a literal. */
   get refusesLiteral(): boolean {
-    return this.#flags.includes('$') || this.isIn('writeOnly');
+    return this.#flags.includes('$');
   }
 
   /** Whether Google accepts the field but never returns it. */

@@ -1,7 +1,7 @@
 import type { Hint } from '../../../../core/advice.ts';
 import type { Diagnostic } from '../../../../core/diagnostics.ts';
 import type { Readiness } from '../../../../core/steps/readiness.ts';
-import type { Words } from '../../../../core/steps/resource.ts';
+import type { ResourceTraits, Words } from '../../../../core/steps/resource.ts';
 import type { Json, JsonObject, Value, ValueObject } from '../../../../core/values/value.ts';
 import type { DangerRules } from '../../../kit/dangers.ts';
 import type { LinkProblem } from '../../../kit/inputs.ts';
@@ -99,8 +99,6 @@ interface NamingRules {
     readonly single?: { readonly field: string; readonly partIn: (value: JsonObject) => JsonObject | null };
     /** The values that the holder's other fields need in the patch that deletes the element. */
     readonly afterDelete?: (element: JsonObject, holder: JsonObject) => JsonObject;
-    /** The element's list is among the holder's `lists.guarding`. */
-    readonly isGuardEntry?: true;
     readonly calls?: Readonly<Record<'create' | 'update' | 'delete', (element: JsonObject, id: string) => PartCall>>;
   };
 }
@@ -227,9 +225,7 @@ interface ChoiceRules {
 
 /** Fields that are secret although the API table does not say so. */
 interface SecretRules {
-  /** Secrets: taken from the environment, never shown or compared. */
-  readonly writeOnly?: Paths;
-  /** Secrets that a playbook may also give as literals. */
+  /** Secrets, never shown or compared, that a playbook may also give as literals. */
   readonly mayBeLiteral?: Paths;
   /** Only the create's response has this secret, so the resource is handled as a key. */
   readonly issued?: IssuedSecret;
@@ -260,8 +256,6 @@ interface HealthRules {
   readonly failure?: (live: JsonObject) => string | null;
   /** An update of these top-level fields, with these query options, deploys a failed resource again. */
   readonly repair?: { readonly fields: Paths; readonly options?: JsonObject };
-  /** Whether a resource that can still be read is deleted. Default: the usual markers of a soft delete. */
-  readonly gone?: (live: JsonObject) => boolean;
   /** A new resource has to be read successfully this many times in a row before other steps use it. */
   readonly waitUntilReadable?: { readonly reads: number };
 }
@@ -395,8 +389,6 @@ interface DeletionRules {
   readonly method?: Method;
   /** A delete loses data, so it is protected by default. Google's API descriptions don't mark this. */
   readonly holdsData?: boolean;
-  /** The resource holds no data, but is protected by default because a new one could not take its place. */
-  readonly isIrreplaceable?: true;
   /** A resource with these fields has no data of its own. It keeps the protection of its kind. */
   readonly storesNothing?: (fields: JsonObject) => boolean;
   /** The field that turns Google's own deletion protection on. */
@@ -414,15 +406,7 @@ interface DeletionRules {
   readonly unbinds?: ByPath<string>;
   /** The contents that a delete destroys, for the plan's warning: `all its versions`. */
   readonly alsoDeletes?: string;
-  /** `alsoDeletes` names data, although the kind is not a data store. */
-  readonly losesData?: boolean;
   readonly retention?: { readonly days: number; readonly undelete: boolean };
-  /** Deleting its project does not remove the resource, so it needs its own delete first. */
-  readonly outlivesContainer?: boolean;
-  /** Deleting its parent removes the resource, even while Google refuses to delete it alone because it is in use. */
-  readonly yieldsToContainer?: boolean;
-  /** Even a delete step respects its default protection, because data elsewhere is lost with it. */
-  readonly hasFirmProtection?: boolean;
 }
 
 /** The conditions under which `--replace` may delete the resource and create it again. */
@@ -481,11 +465,13 @@ export interface Rules {
   /** Its name in messages. Default: the singular of the collection. */
   readonly noun?: string;
   /** How a plan names a resource of this kind, if none of the usual fields does. */
-  readonly words?: Pick<Words, 'nameKeys' | 'placeKeys' | 'verbs'>;
+  readonly words?: Pick<Words, 'nameKeys' | 'placeKeys' | 'verbs' | 'hasNoData'>;
   /** An `input`, for docs/reference/actions.md and `infra explain`. */
   readonly example?: JsonObject;
   readonly permissions?: Permissions;
   readonly lock?: Lock;
+  /** The traits that only the engine reads, and that follow from no other rule. */
+  readonly traits?: Partial<ResourceTraits>;
   /** Its dangerous values and changes, by field. */
   readonly dangers?: DangerRules;
   /** The fields that give roles, which a plan lists as gained or lost. */

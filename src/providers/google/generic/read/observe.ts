@@ -49,8 +49,7 @@ export async function withProjectNumber(resource: Resource, reads: Reads): Promi
   return mapAnswer(numbered, (parent) => new Resource(collection, { ...desired, parent }));
 }
 
-export function isGone({ rules }: Resource, live: JsonObject): boolean {
-  if (rules.health.gone !== undefined) return rules.health.gone(live);
+export function isGone(live: JsonObject): boolean {
   const isMarked =
     live['deleted'] === true || live['state'] === 'DELETED' || live['lifecycleState'] === 'DELETE_REQUESTED';
   return isMarked || (live['state'] === undefined && Date.parse(textAt(live, 'deleteTime')) > 0);
@@ -70,7 +69,7 @@ export async function lookUp(
     return answer.status === 404 ? underOtherName(resource, name, reads) : missingOrFailed(resource, answer, reads);
   const { part } = resource.rules.naming;
   if (part === undefined)
-    return { kind: isGone(resource, answer.value) ? 'deleted' : 'found', live: { name, body: answer.value } };
+    return { kind: isGone(answer.value) ? 'deleted' : 'found', live: { name, body: answer.value } };
   const holder = answer.value;
   const body = partsIn(holder, resource).find((element) => resource.nameOf(element) === name);
   return body === undefined ? { ...MISSING, holder } : { kind: 'found', live: { name, body, holder } };
@@ -115,7 +114,7 @@ async function findInList(
   if (answer.kind === 'failed') return missingOrFailed(resource, answer, reads);
   const { searchKey, fields } = resource;
   const listed = answer.value
-    .filter((body) => !isGone(resource, body))
+    .filter((body) => !isGone(body))
     .map((body) => ({ name: resource.nameOf(body), body }))
     .filter(
       ({ name }) => resource.rules.naming.listsOtherParents !== true || name.startsWith(`${resource.collectionName}/`),
@@ -185,7 +184,7 @@ async function byLoggedId(resource: Resource, target: Target, reads: Reads): Pro
 async function observeInList(resource: Resource, target: Target, reads: Reads): Promise<Observation | null> {
   const listed = await findInWholeList(resource, target, reads);
   if (listed === 'absent') return { kind: 'absent', isListed: true };
-  if (listed === null || isGone(resource, listed.body)) return null;
+  if (listed === null || isGone(listed.body)) return null;
   const seen = await observeLive(resource, listed, target, reads);
   return seen.kind === 'present' && !mayBeSummary(listed, seen, target) ? { ...seen, isListed: true } : null;
 }

@@ -37,16 +37,14 @@ export const refinement = refine('cloudidentity.groups', {
   changes: { knownInDepth: true, fixed: ['groupKey'] },
   compare: { same: { 'groupKey.id': ignoreCase } },
   // Google binds a grant to the group's id, so a new group with the same address has no access.
-  deletion: { isIrreplaceable: true, alsoDeletes: 'its memberships, and the access of every grant to it' },
+  // It holds no data, but a new group could not take its place.
+  traits: { protectedByDefault: true, groupAsMember },
+  deletion: { alsoDeletes: 'its memberships, and the access of every grant to it' },
   import: { listedIn: ['customers/*'], listOptions: { view: 'FULL' } },
   order: { aliases: (desired) => groupNames(addressOfGroup(desired)) },
   dangers: { 'dynamicGroupMetadata.queries.query': admitsIf },
   accessEffect,
-  extend: ({ actions, traits }) => ({
-    actions: takingAuthority(actions),
-    traits: { ...traits, isGroup: true },
-    groupAsMember,
-  }),
+  extend: ({ actions }) => ({ actions: takingAuthority(actions) }),
 });
 
 function accessEffect({ change }: AccessWrite, group: JsonObject): AccessEffect {

@@ -107,11 +107,14 @@ export const refinement = refine(MEMBERSHIP, {
   grants,
   dangers: { roles: STAYS_LONGER },
   accessEffect,
-  extend: ({ actions, traits, uniqueUrn }) => ({
+  traits: { membership: membershipOf },
+  extend: ({ actions, traits }) => ({
     actions: takingAuthority(actions),
-    traits: { ...traits, isMembership: true },
-    membershipOf,
-    // `memberKey` is the older name of that field, in v1beta1.
-    uniqueUrn: (desired) => uniqueUrn?.({ preferredMemberKey: desired['memberKey'] ?? null, ...desired }) ?? null,
+    traits: {
+      ...traits,
+      // `memberKey` is the older name of that field, in v1beta1.
+      uniqueUrn: (desired) =>
+        traits?.uniqueUrn?.({ preferredMemberKey: desired['memberKey'] ?? null, ...desired }) ?? null,
+    },
   }),
 });

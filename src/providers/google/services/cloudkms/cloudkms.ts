@@ -36,7 +36,8 @@ const key = refine('cloudkms.keyRings.cryptoKeys', {
   requests: { complete: { create: withFirstRotation, update: withNextRotation } },
   compare: { movedByGoogle: { nextRotationTime: rotated } },
   dangers: { rotationPeriod: protects() },
-  deletion: { alsoDeletes: 'access to all data that it encrypted', holdsData: true, hasFirmProtection: true },
+  deletion: { alsoDeletes: 'access to all data that it encrypted', holdsData: true },
+  traits: { hasFirmProtection: true },
   replacement: { reservesName: true },
   extend: (built) => ({
     ...withDestruction(withRevisions(built)),
@@ -48,7 +49,8 @@ const version = refine('cloudkms.keyRings.cryptoKeys.cryptoKeyVersions', {
   noun: 'key version',
   naming: { uniqueBy: [REVISION] },
   order: { uses: previousVersion },
-  deletion: { holdsData: true, yieldsToContainer: true, hasFirmProtection: true },
+  deletion: { holdsData: true },
+  traits: { yieldsToContainer: true, hasFirmProtection: true },
   replacement: {
     refusal: () => ({
       detail: 'A replacement would destroy the version, and with it access to the data that it encrypted.',

@@ -66,7 +66,7 @@ export const kind: ResourceDefinition = {
     'auditLogConfigs.exemptedMembers': exempts,
     [EXEMPTIONS]: EXEMPTS_ELSEWHERE,
   },
-  traits: { isGuardEntry: true },
+  traits: { isElement: true },
   ...policyEntry('resourcemanager.<collection>', observe),
   type: 'auditConfigs',
   noun: 'audit configuration',

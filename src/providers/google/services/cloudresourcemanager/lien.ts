@@ -12,10 +12,8 @@ export const refinement = refine('cloudresourcemanager.liens', {
   naming: { foundBy: ['parent', 'origin', 'reason'] },
   changes: { knownInDepth: true },
   lists: { sets: ['restrictions'] },
-  deletion: {
-    // A project with a lien can't be deleted.
-    outlivesContainer: true,
-  },
+  // A project with a lien can't be deleted.
+  traits: { endsWithContainer: false },
   import: { listedIn: ['projects/*'], isBuiltIn: ({ origin }) => String(origin).endsWith('.googleapis.com') },
   permissions: { create: CHANGE, update: [], delete: CHANGE, read: ['resourcemanager.projects.get'] },
 });

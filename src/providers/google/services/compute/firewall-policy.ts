@@ -55,6 +55,7 @@ const rule = refine('compute.firewallPolicies.rules', {
     direction: 'INGRESS',
     match: { srcIpRanges: ['0.0.0.0/0'], layer4Configs: [{ ipProtocol: 'tcp', ports: ['3389'] }] },
   },
+  traits: { isElement: true },
   naming: {
     templates: '{policy}/rules/{priority}',
     part: {
@@ -62,7 +63,6 @@ const rule = refine('compute.firewallPolicies.rules', {
       list: 'rules',
       key: 'priority',
       type: 'FirewallPolicyRule',
-      isGuardEntry: true,
       calls: {
         create: (body) => ({ suffix: '/addRule', body }),
         update: (body, priority) => ({ suffix: '/patchRule', query: { priority }, body }),

@@ -45,7 +45,7 @@ function partOfRouter(list: string, type: string, afterDelete?: typeof withoutIt
       part: { of: router.kind, list, key: 'name', type, ...(afterDelete && { afterDelete }) },
     },
     permissions: { create: CHANGE, update: CHANGE, delete: CHANGE, read: ['compute.routers.get'] },
-    extend: ({ traits }) => ({ traits: { ...traits, isElement: true } }),
+    traits: { isElement: true },
   };
 }
 

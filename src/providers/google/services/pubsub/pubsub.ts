@@ -48,7 +48,8 @@ const subscription = refine('pubsub.subscriptions', {
     same: { 'pushConfig.attributes.x-goog-version': (declared, live = 'v1') => declared === live },
   },
   choices: { alternatives: [['pushConfig', 'bigqueryConfig', 'bigtableConfig', 'cloudStorageConfig']] },
-  deletion: { alsoDeletes: 'the messages that it has not delivered', losesData: true },
+  deletion: { alsoDeletes: 'the messages that it has not delivered' },
+  words: { hasNoData: false },
   dangers: {
     'expirationPolicy.ttl': expiresAfter,
     'pushConfig.oidcToken.serviceAccountEmail': runsAs(),

@@ -70,5 +70,5 @@ export const drReplica = refine('sqladmin.instances.drReplicas', {
   lock: { per: 'instances', with: 'instances' },
   permissions: { create: CHANGE, update: CHANGE, delete: CHANGE, read: ['cloudsql.instances.get'] },
   // A primary that `destroy` keeps must not lose its disaster recovery.
-  extend: ({ traits }) => ({ traits: { ...traits, isElement: true, isUpkeep: true } }),
+  traits: { isElement: true, isUpkeep: true },
 });

@@ -181,7 +181,8 @@ const database = refine('sqladmin.instances.databases', {
     uncertain: ['charset', 'collation'],
   },
   compare: { same: { charset: ignoreCase } },
-  deletion: { holdsData: true, yieldsToContainer: true },
+  deletion: { holdsData: true },
+  traits: { yieldsToContainer: true },
   lock: { per: 'instances', with: 'instances' },
   order: { stoppedBy },
 });
@@ -210,7 +211,7 @@ const user = refine('sqladmin.instances.users', {
   changes: { knownInDepth: true, fixed: ['host', 'type'], uncertain: ['databaseRoles'] },
   // Users of one name differ by their host.
   requests: { fieldOptions: ['host'], complete: { create: byAddress, update: asUserUpdate } },
-  deletion: { yieldsToContainer: true },
+  traits: { yieldsToContainer: true },
   lock: { per: 'instances', with: 'instances' },
   order: {
     // PostgreSQL can't drop a user who owns tables.

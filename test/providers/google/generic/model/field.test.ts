@@ -23,7 +23,6 @@ it('finds every path of every refinement in its API table', () => {
       rules.changes.fixed,
       rules.changes.changeable,
       rules.changes.uncertain,
-      rules.secrets.writeOnly,
       rules.secrets.mayBeLiteral,
       rules.lists.sets,
       rules.lists.ordered,
