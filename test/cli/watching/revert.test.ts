@@ -51,7 +51,7 @@ test('a plan warns of a dangerous change, drift names both ways out, and a rever
   );
 
   const [step] = (await revert(cloud)).steps;
-  expect(step).toMatchObject({ change: 'update', diagnostics: [], dangers: [] });
+  expect(step).toMatchObject({ change: 'update', diagnostics: [], dangers: ['outside-change'] });
   expect(step.diff).toEqual({
     sourceRanges: { actual: ['0.0.0.0/0'], desired: null },
     priority: { actual: 900, desired: 1000 },
@@ -124,7 +124,10 @@ test('a field that has left the playbook can be reverted, and can still be prune
 test('a revert has its own dangers, and policies judge it', async () => {
   const cloud = await shop();
   await patchBucket(cloud, { versioning: { enabled: true } });
-  expect((await planOf(cloud)).steps[1]).toMatchObject({ change: 'update', dangers: ['protection-off'] });
+  expect((await planOf(cloud)).steps[1]).toMatchObject({
+    change: 'update',
+    dangers: ['protection-off', 'outside-change'],
+  });
   cloud.writeText('policy.yaml', POLICY);
   expect(await planOf(cloud, '--revert --policy policy.yaml')).toMatchObject({ code: 5 });
   expect((await planOf(cloud, '--policy policy.yaml')).code).toBe(0);

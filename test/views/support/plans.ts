@@ -217,13 +217,19 @@ export function mixedPlan(): Plan {
       }),
       step('renamed', {
         ...live,
+        recorded: {},
         change: 'update',
         diff: {
           display_name: { desired: 'Acme Web', actual: 'Old Web' },
           labels: { desired: { env: 'prod', team: 'web' }, actual: { env: 'dev' } },
         },
       }),
-      step('moved', { ...live, change: 'move', diff: { parent: { desired: 'folders/2', actual: 'folders/1' } } }),
+      step('moved', {
+        ...live,
+        recorded: {},
+        change: 'move',
+        diff: { parent: { desired: 'folders/2', actual: 'folders/1' } },
+      }),
       step('undeleted', { ...live, change: 'undelete', state: 'DELETE_REQUESTED' }),
       step('removed', {
         ...live,
