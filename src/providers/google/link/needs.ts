@@ -93,7 +93,7 @@ export function isRollingOut(live: Json): boolean {
 /** A grant or a membership is found by the account that it is for. */
 function accessKeysOf(candidate: Known): readonly string[] {
   const { resource, desired } = candidate;
-  const joined = resource?.membershipOf?.(desired).member;
+  const joined = resource?.traits?.membership?.(desired).member;
   if (typeof joined === 'string') return [`as ${joined.toLowerCase()}`];
   const email = resource?.traits?.isGrant ? memberAccount(candidate) : null;
   if (email === null) return [];
