@@ -13,8 +13,8 @@ import {
   stackName,
 } from '../../core/log/fold.ts';
 import { hideLike } from '../../core/secrets/secret-places.ts';
-import { failureOf } from '../../core/steps/readiness.ts';
 import type { OwnershipCatalogue } from '../../core/steps/catalogue.ts';
+import { failureOf } from '../../core/steps/readiness.ts';
 import type { Declaration } from '../../core/steps/resource.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import {

@@ -190,9 +190,7 @@ export class GenericFinder implements Finder {
         });
       return this.accept(answer, kind, place) ?? [];
     });
-    return items
-      .filter((body) => !isGone(body))
-      .map((body) => ({ name: list.nameOf(body), body, list, above, home }));
+    return items.filter((body) => !isGone(body)).map((body) => ({ name: list.nameOf(body), body, list, above, home }));
   }
 }
 
