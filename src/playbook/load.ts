@@ -4,7 +4,7 @@ import type { AllowedFolder } from '../core/steps/local-files.ts';
 import type { NeededStacks } from '../core/steps/needs.ts';
 import { type GuardSpec, NO_GUARD, type PartialPlaybook, type Playbook, type Step } from '../core/steps/step.ts';
 import type { JsonObject } from '../core/values/value.ts';
-import { environmentOf } from './config/environments.ts';
+import { environmentOf, type StackLayout } from './config/environments.ts';
 import type { ProjectConfig } from './config/project.ts';
 import { entryOfStack } from './config/stacks.ts';
 import {
@@ -47,6 +47,8 @@ export interface LoadSettings {
   readonly project?: ProjectConfig | null;
   /** The stack for steps that set none. */
   readonly stack?: string | null;
+  /** The file of `--rules-from`. Its environments hold even if there is no `project`. */
+  readonly rules?: StackLayout | null;
   /** The outputs of the stacks that `stack` needs. A stack that is missing here has published nothing. */
   readonly needed?: NeededStacks;
   /** Goes before each address: `<stack>:` in a run of several stacks. */
@@ -179,8 +181,9 @@ function settingsOf({ project }: LoadSettings, stack: string | null = null) {
   return project == null || stack === null ? null : entryOfStack(project.stacks, stack);
 }
 
-function environmentIn({ project }: LoadSettings, stack: string | null) {
-  return project == null || stack === null ? null : environmentOf(project, stack);
+function environmentIn({ project, rules }: LoadSettings, stack: string | null) {
+  const layout = project ?? rules;
+  return layout == null || stack === null ? null : environmentOf(layout, stack);
 }
 
 /** The guards of a stack and of its environment. */

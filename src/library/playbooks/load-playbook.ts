@@ -63,6 +63,7 @@ async function loadWithNeeds(
     env: config.env,
     needsSecrets: NEEDS_SECRETS.includes(command),
     project: config.project,
+    rules: config.rules,
     stack: options.stack,
     needed,
     addressPrefix,

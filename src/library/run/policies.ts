@@ -26,7 +26,8 @@ export async function openPolicies(
 ): Promise<OpenedPolicies> {
   const { host, flags } = call;
   const { project, rules } = config;
-  const stacks = [...new Set(names)].map((name) => ({ name, environment: project && environmentOf(project, name) }));
+  const layout = project ?? rules;
+  const stacks = [...new Set(names)].map((name) => ({ name, environment: layout && environmentOf(layout, name) }));
   const hasPolicies = (one: ProjectConfig | null) =>
     [null, ...stacks].some((stack) => patternsOf(one, stack).length > 0);
   if (flags.policies.length === 0 && !hasPolicies(rules) && !hasPolicies(project))

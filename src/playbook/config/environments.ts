@@ -50,9 +50,13 @@ export const ENVIRONMENTS = valueType('a mapping', () =>
   z.record(z.string().check(z.regex(NAME)), mappingOf(ENVIRONMENT_KEYS)),
 );
 
+/** A stack that has left infra.yaml stays under the rules of the environment whose pattern matches it. */
 export function environmentOf({ stacks, environments }: StackLayout, stack: string): Environment | null {
-  const named = [...environments.values()].find((one) => one.stacks.includes(stack));
-  return named ?? environments.get(entryOfStack(stacks, stack)?.environment ?? '') ?? null;
+  const entry = entryOfStack(stacks, stack);
+  const named = [...environments.values()].find(
+    (one) => one.stacks.includes(stack) || (!entry && isListed(one, stack)),
+  );
+  return named ?? environments.get(entry?.environment ?? '') ?? null;
 }
 
 /** The environments that go before this one, directly or through others. */
@@ -96,6 +100,7 @@ export function layoutUnder(rules: StackLayout, proposed: StackLayout): StackLay
     const dropped = before?.stacks.filter((key) => !places.has(key)) ?? [];
     environments.set(name, {
       ...environment,
+      patterns: (before ?? environment).patterns,
       stacks: [...[...places].flatMap(([key, place]) => (place === name ? key : [])), ...dropped],
       // These paths start at the pull request's folder. The policies that hold are read from `rules` itself.
       policies: proposed.environments.get(name)?.policies ?? [],

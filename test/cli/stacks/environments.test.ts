@@ -1,4 +1,6 @@
 // `environments` of infra.yaml: what they select, what they supply, and the order of their writes.
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { openInstance } from '../../../src/library/instance.ts';
 import { fakeHost } from '../../support/cli-host.ts';
@@ -239,6 +241,11 @@ test("under --rules-from a change can't loosen an environment's stacks, guard or
       expect(
         (await stacks.run('plan --stack prod-db --set project=acme-prod --rules-from main/infra.yaml')).output,
       ).toContain(code);
+    }
+    rmSync(join(cloud.folder, 'infra.yaml'));
+    for (const stack of ['prod-db', 'prod-retired']) {
+      const line = `plan app.yaml --stack ${stack} --set project=acme-prod --rules-from main/infra.yaml`;
+      expect((await stacks.run(line)).output).toContain(code);
     }
   }
 });
