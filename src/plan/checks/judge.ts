@@ -31,14 +31,15 @@ function checksAt(moment: Moment): readonly AnyCheck[] {
 }
 
 function subjectsOf({ proposedWrite, deletion, kind }: StepRun): readonly Subject[] {
-  const subjects: Subject[] = deletion === null ? [] : ['replace'];
+  const subjects: Subject[] = kind === 'ensure' ? ['claim'] : [];
+  if (deletion !== null) subjects.push('replace');
   if (proposedWrite !== null) subjects.push(proposedWrite.kind);
-  return kind === 'ensure' ? [...subjects, 'claim'] : subjects;
+  return subjects;
 }
 
 /**
- * Each subject is judged until a check refuses it. The hints of later checks would be advice on a write that must not
- * happen, such as to empty another stack's bucket.
+ * Each subject is judged until a check refuses it, and a refused claim ends all judging. Later hints would be advice on
+ * a write that must not happen, such as to empty another stack's bucket, or to replace another playbook's disk.
  */
 async function judgeAll(checks: readonly AnyCheck[], run: StepRun, context: Contexts[Moment]) {
   const judged = new Map<AnyCheck, Judgement>();
@@ -48,7 +49,9 @@ async function judgeAll(checks: readonly AnyCheck[], run: StepRun, context: Cont
       const verdict = await one.judge(run, context);
       const judgement = 'findings' in verdict ? verdict : { findings: verdict };
       judged.set(one, judgement);
-      if (hasErrors(judgement.findings)) break;
+      if (!hasErrors(judgement.findings)) continue;
+      if (subject === 'claim') return [...judged.values()];
+      break;
     }
   return [...judged.values()];
 }
