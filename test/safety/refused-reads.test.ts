@@ -1,6 +1,7 @@
 // Refuses each distinct read of each command that reports, in each way that Google refuses a caller. The gate plays a
 // part of that; `npm run test:refusals` plays all.
 import { expect, it } from 'vitest';
+import { group, member } from '../cli/groups/support.ts';
 import { rewinding } from '../cli/shared-set-up.ts';
 import { ACCOUNT, type Cloud, ORG, openCloudInside } from '../support/e2e/cloud.ts';
 import { google } from '../support/e2e/playbooks.ts';
@@ -31,6 +32,9 @@ const STEPS = [
   }),
   google('account', 'iam.serviceAccounts.ensure', { project: 'acme-shop', account_id: 'worker' }),
   google('secret', 'secretmanager.secrets.ensure', { name: `${SHOP}/secrets/key`, replication: { automatic: {} } }),
+  google('password', 'secretmanager.secrets.versions.ensure', { secret: `${SHOP}/secrets/key`, generate: {} }),
+  group('admins', { authoritative: true }),
+  member('ann', 'admins'),
   google('network', 'compute.networks.ensure', { name: NETWORK, autoCreateSubnetworks: false }),
   google('range', 'compute.addresses.ensure', {
     name: `${SHOP}/global/addresses/services`,
@@ -123,11 +127,17 @@ async function play(cloud: Cloud, line: string) {
   return { code, stdout, report, doubts, reads: new Set(cloud.requests) };
 }
 
-/** All under `INFRA_TEST_PERCENT=100`. Otherwise as many as that number says, each with another way. */
-function sample<T>(all: readonly T[]): readonly T[] {
-  const count = casesOf(100);
-  const stride = count >= 100 ? 1 : Math.floor(all.length / count / WAYS.length) * WAYS.length + 1;
-  return all.filter((_, at) => at % stride === 0).slice(0, count >= 100 ? all.length : count + 1);
+/** By `INFRA_TEST_PERCENT`: 100 plays all, 50 each read in one way, and the gate's 10 every fifth read in one way. */
+function casesFor(reads: ReadonlySet<string>) {
+  const percent = casesOf(100);
+  const played = [...reads].sort().filter((_, at) => at % Math.ceil(50 / percent) === 0);
+  return played.flatMap((read, at) =>
+    WAYS.filter((_, index) => percent >= 100 || index === at % WAYS.length).map(([way, action]) => ({
+      read,
+      way,
+      action,
+    })),
+  );
 }
 
 /** A refusal of these reads may go unnamed, as long as the run loses no claim by it. */
@@ -144,9 +154,8 @@ it.each(Object.entries(COMMANDS))(
     const whole = await play(cloud, line);
     const truths = new Set(claimsIn(whole.report));
     expect(truths.size, whole.stdout).toBeGreaterThan(0);
-    const cases = [...whole.reads].sort().flatMap((read) => WAYS.map(([way, action]) => ({ read, way, action })));
     const problems: string[] = [];
-    for (const { read, way, action } of sample(cases)) {
+    for (const { read, way, action } of casesFor(whole.reads)) {
       const [method = '', path = ''] = read.split(' ');
       cloud.emulator.clearFaults();
       cloud.emulator.addFault({ method, path: `^${path.replace(/[.*+?()[\]]/g, '\\$&')}(\\?|$)`, action });

@@ -85,6 +85,16 @@ describe('an inventory and an import', () => {
       expect.arrayContaining(['compute.networks', 'servicenetworking.services.connections']),
     );
     expect(diagnostics).toMatchObject([{ code: 'API_DISABLED', hint: expect.stringContaining('--project=sandbox') }]);
+    const shown = await cloud.run([
+      'inventory',
+      '--from',
+      PROJECT,
+      '--credential',
+      'reader',
+      '--endpoint',
+      cloud.emulator.url,
+    ]);
+    expect(flat(shown.stdout)).toContain('disabled in the project sandbox');
   });
 
   it('keep the other locations if one is refused', async () => {

@@ -21,6 +21,7 @@ export function inventoryView(inventory: Inventory & { readonly diagnostics?: re
   const place = `${diagnostics.length === 0 ? '' : 'what could be listed of '}${escapeText(scope)}`;
   return view({
     sections,
+    diagnostics,
     summary: `${counts.join(', ') || 'Nothing'} in ${place}.`,
     closing: partialListLines(notSearched).map(escapeText),
   });
