@@ -130,6 +130,15 @@ it('leaves the intent open if an undelete loses its answer, and the update after
   expect((await apply(cloud, role({ title: 'Again' })))?.kind).toBe('uncertain');
 });
 
+it('pauses before it repeats an update that met a conflict', async () => {
+  const cloud = await open();
+  await make(cloud, role());
+  const earlier = cloud.sleeps.length;
+  answerOnce(cloud, 'PATCH', 412, { status: 'FAILED_PRECONDITION', message: 'The etag does not match.' });
+  expect((await apply(cloud, role({ title: 'Again' })))?.kind).toBe('done');
+  expect(cloud.sleeps.slice(earlier)).toHaveLength(1);
+});
+
 it('sends an ignored field once more, then fails and reports the resource as made', async () => {
   const cloud = await open();
   cloud.emulator.addFault({
