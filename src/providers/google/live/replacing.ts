@@ -85,14 +85,11 @@ function whyNotCreatable({ next, rules, name, live }: Replacing): readonly Diagn
   if (next.name !== '' && create.carries === undefined) return [];
   // The request also has the defaults, and the fields that follow from the name.
   const sent = { name, ...next.fields, ...objectOf(createWrite(next).build({ name, body: {} }).body) };
-  const needed = [
-    ...requiredPaths(next.schema, sent),
-    ...(rules.needs ?? []),
-    ...(rules.needsInput ? [rules.needsInput] : []),
-  ];
+  const needed = [...requiredPaths(next.schema, sent), ...(rules.needs ?? [])];
   // Google's documents mark too many fields as required. One that the old resource lacks is not.
-  const isUsed = (path: string) =>
-    path === rules.needsInput || valueAt(live, path) != null || next.schema.atPath(path).isWriteOnly;
+  const isUnreadable = (path: string) =>
+    !next.schema.has(path.replace(/\..*/, '')) || next.schema.atPath(path).isWriteOnly;
+  const isUsed = (path: string) => valueAt(live, path) != null || isUnreadable(path);
   const missing = [...new Set(needed)].filter((path) => valueAt(sent, path) == null && isUsed(path)).join(', ');
   if (missing === '') return [];
   return [refusal(`The create needs ${missing}, which the step does not declare.`, `Add ${missing} to the input.`)];

@@ -318,6 +318,15 @@ describe('a replacement is blocked', () => {
     declare(cloud, [zone()]);
     await expectBlocked(cloud, 'NOT_REPLACEABLE', 'needs dnsName');
   });
+
+  it('when the create lacks an input that no read shows', async () => {
+    const bucket = google('bucket', 'storage.buckets.ensure', { project: 'acme-logs', name: 'acme-files' });
+    const object = (input = {}) =>
+      google('it', 'storage.buckets.objects.ensure', { bucket: 'acme-files', name: 'a', ...input }, { protect: false });
+    const cloud = await given(bucket, object({ content: 'text' }));
+    declare(cloud, [bucket, object()]);
+    await expectBlocked(cloud, 'NOT_REPLACEABLE', 'needs content');
+  });
 });
 
 describe('records that cannot exist together', () => {

@@ -413,10 +413,8 @@ interface DeletionRules {
 interface ReplacementRules {
   /** Whether a deleted name can't be used again at once. Default: if the kind has a retention or an undelete. */
   readonly reservesName?: boolean;
-  /** Fields that a create needs, though Google's document does not mark them as required. */
+  /** The fields and other inputs that a create needs, though Google's document does not mark them as required. */
   readonly needs?: readonly string[];
-  /** An input that a create needs, and that no read returns. */
-  readonly needsInput?: string;
   /** The collections that hold its contents. Default: those below it that have a create and a delete. */
   readonly contents?: readonly string[];
   /** Whether an item of those collections is safe to lose: it comes with every new resource, or is empty. */

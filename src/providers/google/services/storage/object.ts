@@ -11,7 +11,7 @@ export const refinement = refine('storage.buckets.objects', {
   input: { normalize: withFullName, extraKeys: ['bucket'] },
   dangers: { '@options.predefinedAcl': PUBLIC_ACL },
   grants: { lists: ['acl'], member: ['entity', 'domain'] },
-  replacement: { needsInput: 'content' },
+  replacement: { needs: ['content'] },
   import: {
     reported: [
       '.bucket',
