@@ -19,6 +19,8 @@ export const EXCEPTIONS = {
   'a delete that succeeds without effect':
     'Once its run has broken off, nothing tells a Yandex database or user that stayed from one that was made again.',
   'a take-over that a crash cuts in two': 'Older readers of the log need the fact that gives the resource up first.',
+  'a container that is recreated during an apply':
+    'Its contents borrow the UID that the run has read, which is that of the former container.',
 } as const;
 
 /** Where the oracle can't know whether a rule holds, because a killed or disturbed run has left no report. */

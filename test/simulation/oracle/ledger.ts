@@ -36,8 +36,11 @@ export class Biography {
   hollowlyDeletedBy: Command | undefined;
   /** The command that made it, with the protection that its step had. */
   origin: { readonly command: Command; readonly isProtected: boolean } | undefined;
-  /** The preview's destroy has ended its claim without a delete, or a `--take-over` was killed. A new claim ends this. */
-  wasLetGo: 'by the preview' | 'by a cut take-over' | undefined;
+  /**
+   * The preview's destroy has ended its claim without a delete, or a `--take-over` was killed, or it was taken for a
+   * part of its former container. A new claim ends this.
+   */
+  wasLetGo: 'by the preview' | 'by a cut take-over' | 'with its container' | undefined;
   /** A report says that `protect: false` was recorded. */
   wasReleased = false;
   mayBeAdopted = false;
@@ -279,6 +282,7 @@ export class Ledger {
         if (isReleased) biography.isCertainlyProtected = false;
         if (stack === PREVIEW && (step.record === 'release' || step.record === 'tombstone'))
           biography.wasLetGo = 'by the preview';
+        if (step.record === 'tombstone' && this.#lostContainerAtBirth(thing)) biography.wasLetGo = 'with its container';
         if (argv[0] === 'adopt') biography.mayBeAdopted = true;
         if (
           step.record === 'release' ||
@@ -291,6 +295,16 @@ export class Ledger {
         if (step.record === 'tombstone') biography.predecessor?.claims.clear();
       }
     }
+  }
+
+  /** Whether a person deleted something that it needs during the run that made it. */
+  #lostContainerAtBirth(thing: Thing): boolean {
+    const needs = this.needsOf(thing);
+    const exchanges = this.biographyOf(thing).origin?.command.exchanges ?? [];
+    return exchanges.some(
+      ({ by, before, after }) =>
+        by === 'console' && [...before.values()].some((one) => !after.has(one.key) && needs.includes(labelOf(one))),
+    );
   }
 
   /** Notes what a report says of a step whose thing nobody else touched during the run. */

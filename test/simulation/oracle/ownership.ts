@@ -58,6 +58,7 @@ function whyUnowned(biography: Biography): Excuse | undefined {
   if (hollowlyDeletedBy?.exitCode === null) return 'a delete that succeeds without effect';
   if (meetsUnansweredCreate && wasLetGo === 'by the preview') return 'a resource that differs from its step';
   if (wasLetGo === 'by a cut take-over') return 'a take-over that a crash cuts in two';
+  if (wasLetGo === 'with its container') return 'a container that is recreated during an apply';
   return landedAfterRepeat ? 'a create that lands after its repeat' : undefined;
 }
 

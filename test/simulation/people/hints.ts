@@ -46,7 +46,9 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   [/plan with --replace\./, replace],
   [/(--take-over) (dev|prod|pr1)/, applyWith],
   [/apply protect: false first if it holds data|This status is final/, releaseAndReplace],
+  [/Adopt it, or pass --include-found/, (block) => replace(block, '--include-found')],
   [/protect: false/, setting('protect', false)],
+  [/Delete the resource, or|Mend it with the cloud's own tools/, deleteHandMade],
   [/Keep the live value/, (block) => keepLiveValues(block, (path) => block.error.detail.includes(path))],
   [/declare the live values/, (block) => keepLiveValues(block, () => true)],
   [/Choose another name|Give it a name of its own|A new one needs another name/, giveOwnName],
@@ -124,8 +126,16 @@ async function releaseAndReplace(block: BlockedStep): Promise<void> {
   await replace(block);
 }
 
-function replace(block: BlockedStep): Promise<void> {
-  return applyWith({ ...block, words: ['--replace', addressOf(block.resource)] });
+function replace(block: BlockedStep, ...flags: readonly string[]): Promise<void> {
+  return applyWith({ ...block, words: ['--replace', addressOf(block.resource), ...flags] });
+}
+
+/** The stack can't replace a failed resource that a person made, and that lacks the stack's labels. */
+function deleteHandMade({ world, terminal, plan, error }: BlockedStep): void {
+  const declared = plan.declared.find(({ address }) => address === error.address);
+  for (const thing of declared ? thingsLabelled(world.things(), declaredLabel(declared)) : [])
+    if (terminal.oracle.ledger.biographyOf(thing).maker === 'console')
+      world.byHand(`deletes ${labelOf(thing)}`, () => world.things().get(thing.key)?.remove());
 }
 
 async function forgetThere({ terminal, step, error }: BlockedStep): Promise<void> {
