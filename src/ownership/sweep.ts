@@ -78,7 +78,7 @@ export class Sweep {
   readonly #others = lazily((): readonly Keeper[] => {
     const { ownership, graph, leaving, staying: { keepers = [] } = {} } = this.#deletion;
     const isGoing = (key: ResourceKey) => this.#candidates.has(key) || leaving?.has(key) === true;
-    return withRestOfLog(ownership, graph, keepers, isGoing);
+    return withRestOfLog(ownership, graph, keepers, isGoing, this.#stacks);
   });
 
   #holds({ standing, resource }: Keeper, { key, sort }: Use, guarded: () => ReadonlySet<string>): boolean {
@@ -139,19 +139,29 @@ export class Sweep {
   }
 }
 
-/** The `keepers`, and every other resource in the log that stays. */
+/** The `keepers`, and every other resource in the log that stays. The run's `stacks` settle their own open requests. */
 export function withRestOfLog(
   ownership: Ownership,
   graph: UseGraph,
   keepers: readonly Keeper[],
   isGoing: (key: ResourceKey) => boolean,
+  stacks: ReadonlySet<string | undefined>,
 ): readonly Keeper[] {
   const known = new Set(keepers.map(({ resource }) => ownership.keyOf(resource.urn)));
   const rest = [...ownership.resources].flatMap(([key, entries]) => (known.has(key) || isGoing(key) ? [] : entries));
   const logged = rest.map(
     (owned): Keeper => ({ standing: 'logged', resource: graph.asRead(owned), name: phrase('user_stays', owned.urn) }),
   );
-  return [...keepers, ...logged];
+  const isOfOthers = ({ urn, stack }: User) =>
+    !stacks.has(stack) && !isGoing(ownership.keyOf(urn)) && !known.has(ownership.keyOf(urn));
+  const unsettled = graph
+    .unsettled()
+    .filter(isOfOthers)
+    .map((resource): Keeper => {
+      const state = ownership.entryOf(resource.urn) === null ? 'user_interrupted' : 'user_stays';
+      return { standing: 'logged', resource, name: phrase(state, resource.urn) };
+    });
+  return [...keepers, ...logged, ...unsettled];
 }
 
 /** The guesses about earlier revisions that do not count for a standing. */

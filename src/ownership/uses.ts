@@ -19,6 +19,7 @@ import {
   omit,
   once,
 } from '../core/values/value.ts';
+import type { OpenIntent } from '../eventlog/event-log.ts';
 import { Containment, referencesAmong } from './containment.ts';
 import { enclosing } from './enclosing.ts';
 import type { Ownership, Placed, ResourceKey } from './identity.ts';
@@ -80,9 +81,17 @@ const AMONG_CANDIDATES: readonly UseSort[] = [...ACTS_WITH, 'upkeep', 'dependenc
 
 const GRAPHS = new WeakMap<Ownership, UseGraph>();
 
+/** The parts of the log that say who uses what. */
+interface LogOfUses {
+  readonly ownership: Ownership;
+  readonly stackRows: readonly StackRow[];
+  readonly openIntents?: ReadonlyMap<string, OpenIntent>;
+}
+
 /** The run's graph. All that ask with the same `ownership` share it. */
-export function useGraph({ ownership, stackRows }: { ownership: Ownership; stackRows: readonly StackRow[] }): UseGraph {
-  const graph = GRAPHS.get(ownership) ?? new UseGraph(ownership, stackRows);
+export function useGraph(log: LogOfUses): UseGraph {
+  const { ownership } = log;
+  const graph = GRAPHS.get(ownership) ?? new UseGraph(log);
   GRAPHS.set(ownership, graph);
   return graph;
 }
@@ -90,6 +99,7 @@ export function useGraph({ ownership, stackRows }: { ownership: Ownership; stack
 export class UseGraph {
   readonly #ownership: Ownership;
   readonly #stackRows: readonly StackRow[];
+  readonly #openIntents: LogOfUses['openIntents'];
   readonly #containment: Containment;
   /** The resources that the run may remove. A provider's needs are found only among these. */
   readonly #candidates = new Map<ResourceKey, Resource>();
@@ -100,9 +110,10 @@ export class UseGraph {
   #publicGrants = this.#indexPublicGrants();
   readonly #edges = new Map<UseSort, Map<User, readonly ResourceKey[]>>();
 
-  constructor(ownership: Ownership, stackRows: readonly StackRow[]) {
+  constructor({ ownership, stackRows, openIntents }: LogOfUses) {
     this.#ownership = ownership;
     this.#stackRows = stackRows;
+    this.#openIntents = openIntents;
     this.#containment = new Containment(ownership);
   }
 
@@ -138,6 +149,14 @@ export class UseGraph {
   asRead(owned: Owned): User {
     return this.#read.get(owned.urn) ?? owned;
   }
+
+  /** The resources as the creates and updates without a recorded outcome would have left them. */
+  readonly unsettled = lazily((): readonly User[] =>
+    [...(this.#openIntents?.values() ?? [])].flatMap(({ intent: { operation, stack, provider_fact: fact } }) => {
+      const { urn, provider, resource_type: resourceType, desired: lastDesired, results_of: resultsOf } = fact;
+      return operation === 'delete' ? [] : { urn, provider, resourceType, lastDesired, resultsOf, stack };
+    }),
+  );
 
   /** The edges of these sorts that start at `user`, in that order. They include a grant's reference to its member. */
   usedBy(user: User, sorts: readonly UseSort[]): readonly ResourceKey[] {

@@ -108,7 +108,8 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
   const deletions = request.forCleanUp ? orphans.map((orphan) => ({ owned: orphan, open })) : [];
   const sessionOf = readSessions();
   const read = trustingTheLog(ownership, ownedReader(ownership, deletions, sessionOf));
-  const log = { ownership, stackRows: state.stackRows };
+  const openIntents = new Map(state.openIntents.map((open) => [open.intent.urn, open]));
+  const log = { ownership, stackRows: state.stackRows, openIntents };
   const graph = useGraph(log);
   await enterCandidates(
     { ownership, graph, candidates: deletions.map(({ owned }) => ({ owned, name: owned.urn })) },

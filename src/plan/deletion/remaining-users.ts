@@ -30,7 +30,8 @@ async function remainingUsers(context: Planning, runs: readonly StepRun[], remov
   const going = [...deleted, ...absent, ...contentsAtAnyDepth(ownership, deleted)];
   const keys = new Set(going.map(({ urn }) => ownership.keyOf(urn)));
   const declared = isConverging(prepared) ? await declaredUsers(context, runs) : [];
-  return withRestOfLog(ownership, useGraph(context), declared, (key) => keys.has(key));
+  const stacks = new Set(removals.map(({ stack }) => stack));
+  return withRestOfLog(ownership, useGraph(context), declared, (key) => keys.has(key), stacks);
 }
 
 /**
@@ -91,9 +92,12 @@ export async function neededGrants(context: Planning, runs: readonly StepRun[], 
 }
 
 /** Tells the user how to make a resource that stays stop using another. */
-export function endOfUse({ ports, prepared, ownership }: Planning, { urn, stack }: User): Hint {
+export function endOfUse({ ports, prepared, ownership, openIntents }: Planning, { urn, stack }: User): Hint {
   const { playbook, options } = prepared;
   const author = ownership.entryOf(urn, stack);
+  const open = author === null ? openIntents.get(urn) : undefined;
+  if (open !== undefined)
+    return advice`Find out whether ${urn} exists: \`${infra('recover', '--stack', open.intent.stack)}\`.`;
   const edit = `Point ${urn} elsewhere or remove it, and apply that`;
   if (author === null || recordedBy([playbook], options)(author)) {
     const prunes = prunesUndeclared(prepared) ? ['--prune'] : [];

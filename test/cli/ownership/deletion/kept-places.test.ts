@@ -121,7 +121,7 @@ it('a resource with an invalid name is left out, except at an endpoint that allo
     planCleanUp({
       excluded: [],
       keepers: [],
-      graph: new UseGraph(new Ownership(catalogues, model), []),
+      graph: new UseGraph({ ownership: new Ownership(catalogues, model), stackRows: [] }),
       live: new Map(),
       read: async () => null,
       logGap: null,

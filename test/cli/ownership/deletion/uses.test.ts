@@ -204,3 +204,17 @@ it("keeps a reserved address that is in another kind's field `address`", async (
   const { plan } = await cloud.plan('--prune');
   expect(stepAt(plan, `google:compute:addresses:${name}`).held).toContain('endpoints/e');
 });
+
+it("keeps what another stack's interrupted create uses", async () => {
+  const cloud = await openProject();
+  await applySteps(cloud, [topic('old'), topic('stays')]);
+  await applySteps(cloud, [service('web', `${PROJECT}/topics/old`)], { stack: 'app' });
+  const rows = cloud.readText('.infra/eventlog.jsonl').split('\n');
+  const intent = rows.findLastIndex((row) => row.includes('"operation":"create"'));
+  cloud.writeText('.infra/eventlog.jsonl', `${rows.slice(0, intent + 1).join('\n')}\n`);
+  declare(cloud, [topic('stays')]);
+  expect(stepAt((await cloud.plan('--prune')).plan, topicUrn('old'))).toMatchObject({
+    held: expect.stringContaining('services/web, which an unfinished run may have created'),
+    diagnostics: [{ hint: expect.stringMatching(/infra recover .*--stack app/) }],
+  });
+});
