@@ -1,7 +1,10 @@
+import { advice, infra } from '../../core/advice.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
 import { targetsOfStep } from '../../plan/prepare/prepare.ts';
 import type { Call } from '../run/call.ts';
 import { authorityOf, stackAuthority, stackOf, suitsProvider, targetOf } from '../workspace/authority.ts';
+import { configuredPaths } from '../workspace/configuration.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import { loadWhatLoads } from './stack-source.ts';
 
@@ -9,6 +12,8 @@ interface ScopeAuthority {
   readonly own: Required<OwnAuthority>;
   /** Only log rows of this target count. */
   readonly target: string;
+  /** infra.yaml lists playbooks, and none of them loads. */
+  readonly unloaded?: Diagnostic;
 }
 
 /**
@@ -20,6 +25,12 @@ export async function scopeAuthority(call: Call, workspace: Workspace, provider:
   if (ofCaller.own.auth !== null || call.flags.emulator) return ofCaller;
   const stack = stackOf(call, workspace);
   const playbooks = await loadWhatLoads(call, workspace.config, stack);
+  const paths = await configuredPaths(call.host.cwd, workspace.config);
+  if (playbooks.length === 0 && paths.length > 0) {
+    const detail = 'No playbook of infra.yaml loads, so its auth is not known.';
+    const hint = advice`Fix the errors that ${infra('plan', ...paths, '--offline')} shows, or give --credential.`;
+    return { ...ofCaller, unloaded: diagnostic('AUTH_REQUIRED', detail, { hint, retryable: false }) };
+  }
   const own = authorityOf(call, workspace, playbooks, ofCaller.target).authOf(stack, provider);
   // `defaults` stand for every cloud. Without steps, they are taken for the one that the command asks for.
   const hasSteps = playbooks.some(({ playbook }) => playbook.steps.length > 0);

@@ -30,11 +30,13 @@ export async function withScope<T>(call: Call, body: (scope: OpenedScope) => Pro
   const provider = flags.provider ?? 'google';
   const kinds = flags.kinds.length === 0 ? undefined : flags.kinds.flatMap((word) => word.split(','));
   const workspace = await openWorkspace(call);
-  const { own, target } = await scopeAuthority(call, workspace, provider);
+  const { own, target, unloaded } = await scopeAuthority(call, workspace, provider);
   const scope = provider === 'yandex' ? yandexScope(flags, own) : googleScope(flags);
   const settings = provider === 'yandex' ? { ...own.settings, folder_id: scope } : own.settings;
   if (own.auth === null && !flags.emulator)
-    throw new DiagnosticError([noAuth(call.command, provider, 'or list a playbook with an auth in infra.yaml')]);
+    throw new DiagnosticError([
+      unloaded ?? noAuth(call.command, provider, 'or list a playbook with an auth in infra.yaml'),
+    ]);
   const unmanaged = flags.unmanaged ? await readOwned(call, workspace, provider, target) : undefined;
   return withReaders(call, workspace, [], async (readers) => {
     const opened = await readers.openOn(scope, { ...own, provider, settings });

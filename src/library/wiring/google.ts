@@ -4,6 +4,7 @@ import { once } from '../../core/values/value.ts';
 import type { GoogleEmulator } from '../../emulator/google/server.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
 import type { Setup } from '../../providers/google/preflight/setup.ts';
+import { WITHOUT_LOGIN_QUOTA } from '../../providers/google/services/login-quota.ts';
 import type { GoogleClient } from '../../providers/google/transport/client.ts';
 import type { Quota } from '../../providers/google/transport/quota-project.ts';
 import type { Tape } from '../../providers/tape.ts';
@@ -91,7 +92,8 @@ async function connectToCloud(context: CloudContext, { auth, endpoint }: OwnAuth
   const credential = await resolveCredential({ auth, endpoint, ...caller });
   if (credential.kind === 'unusable') return credential;
   const { tokenSource, quotaProject, isQuotaOfLogin, endpoints, proxy } = credential;
-  return openClient(context, { endpoints, credential: tokenSource, quotaProject, isQuotaOfLogin, proxy });
+  const quotaExempt = isQuotaOfLogin ? WITHOUT_LOGIN_QUOTA : undefined;
+  return openClient(context, { endpoints, credential: tokenSource, quotaProject, quotaExempt, proxy });
 }
 
 async function connectToEmulator(context: CloudContext, { url }: GoogleEmulator): Promise<Connection> {
@@ -123,14 +125,14 @@ async function openClient(
   });
   const allowed = readOnly ? (await import('../../providers/google/live/reader.ts')).readOnlyClient(full) : full;
   const client = call.tape === undefined ? allowed : await taped(call.tape, allowed);
-  const { credential, quotaProject, isQuotaOfLogin } = options;
+  const { credential, quotaProject, quotaExempt } = options;
   return {
     kind: 'open',
     client,
     about: {
       authenticationSource: credential.description,
       quotaProject,
-      isQuotaOfLogin,
+      quotaExempt,
       account: credential.account,
       isPerson: credential.isPerson,
     },

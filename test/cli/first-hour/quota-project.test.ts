@@ -1,7 +1,11 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ACCOUNT, ACCOUNT_ID, ORG, SEED } from '../../support/e2e/cloud.ts';
+import { infraInside } from '../../support/cli-host.ts';
+import { ACCOUNT, ACCOUNT_ID, ORG, openCloudInside, SEED } from '../../support/e2e/cloud.ts';
 import { signIn } from '../../support/personal-login.ts';
 import { digestIn } from '../../support/quoted-output.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const project = (projectId: string) => ({ projectId, parent: ORG, billingAccountName: ACCOUNT, defaultApis: true });
 const seed = { ...SEED, projects: [project('acme-shop'), project('my-sandbox')] };
@@ -115,6 +119,37 @@ test('doctor warns of a quota project that the login may not use', async () => {
   const { run } = await signIn({ seed, quotaProject: 'my-sandbox', permissions: ['resourcemanager.*'] });
   const { stdout } = await run('doctor --credential gcp_adc');
   expect(stdout).toMatch(/warn\w* +google quota project\s+QUOTA_PROJECT: You lack serviceusage.services.use/);
+});
+
+test('doctor and inventory say so if the playbook with the auth does not load', async () => {
+  const cwd = temporaryFolder();
+  writeFileSync(join(cwd, 'infra.yaml'), 'playbooks: [shop.yaml]\n');
+  writeFileSync(join(cwd, 'shop.yaml'), 'workflow: [\n');
+  for (const line of ['doctor', 'inventory --from projects/acme-shop']) {
+    const { stdout, stderr } = await infraInside(line.split(' '), { cwd });
+    expect((stdout + stderr).replace(/\s+/g, ' ')).toMatch(
+      /No playbook of infra.yaml loads.*infra plan shop.yaml --offline/,
+    );
+  }
+});
+
+test("without a quota project of its own, a plan joins the refusals of the caller's project", async () => {
+  const cloud = await openCloudInside({ seed });
+  for (const [api, path] of [
+    ['pubsub', '/topics'],
+    ['secretmanager', '/secrets'],
+  ]) {
+    const metadata = { consumer: 'projects/my-sandbox', service: `${api}.googleapis.com` };
+    const details = [{ '@type': 'google.rpc.ErrorInfo', reason: 'SERVICE_DISABLED', metadata }];
+    const body = { error: { code: 403, status: 'PERMISSION_DENIED', message: 'It is disabled.', details } };
+    cloud.emulator.addFault({ path: String(path), action: { kind: 'respond', status: 403, body } });
+  }
+  const { topic, secret } = contentsOf('acme-shop');
+  const auth = `auth: { type: bearer, token_env: INFRA_TEST_TOKEN }, endpoint: "${cloud.emulator.url}"`;
+  cloud.writeText('shop.yaml', playbook(topic, secret).replace('auth: { type: gcp_adc }', auth));
+  expect(commandsIn((await cloud.run(['plan', 'shop.yaml'])).stdout)).toEqual([
+    'gcloud services enable pubsub.googleapis.com secretmanager.googleapis.com --project=my-sandbox',
+  ]);
 });
 
 test('after init, doctor, inventory and import sign in as the playbook does', async () => {

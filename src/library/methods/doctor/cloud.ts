@@ -21,10 +21,13 @@ export async function checkCloud(call: Call, workspace: Workspace, provider: str
   const { flags } = call;
   if (provider === 'yandex' && flags.provider === null && /^(organizations|folders|projects)\//.test(flags.from ?? ''))
     return [skipped('yandex availability', '--from names a scope of Google Cloud.')];
-  const request = { ...(await scopeAuthority(call, workspace, provider)).own, provider };
+  const { own, unloaded } = await scopeAuthority(call, workspace, provider);
+  const request = { ...own, provider };
   const scope = await scopeOf(flags, workspace, request);
   const hasAuth = request.auth !== null || flags.emulator;
-  if (!hasAuth && flags.provider !== provider) return [skipped(`${provider} availability`, noCredential(provider))];
+  const what = `${provider} availability`;
+  if (!hasAuth && flags.provider !== provider)
+    return [unloaded === undefined ? skipped(what, noCredential(provider)) : warned(what, unloaded)];
   const check = provider === 'google' ? checkGoogle : checkYandex;
   return withReaders(call, workspace, [], (readers) => check({ readers, request, scope, hasAuth }));
 }

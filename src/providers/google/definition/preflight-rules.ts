@@ -54,8 +54,8 @@ export interface PreflightRules {
   readonly runsNewCode?: RegExp;
   /** The permission to read the payload of one of its secrets, and the predefined roles that have it, smallest first. */
   readonly payloadAccess?: { readonly permission: string; readonly roles: readonly string[] };
-  /** The permissions that `doctor` asks for on a project, and on a folder or organisation. */
-  readonly doctorAsks?: { readonly project?: readonly string[]; readonly parent?: readonly string[] };
+  /** The permissions that `doctor` asks for on a project, on a folder or organisation, and on the quota project. */
+  readonly doctorAsks?: Readonly<Partial<Record<'project' | 'parent' | 'quotaProject', readonly string[]>>>;
 
   /**
    * Where the API has to be enabled. Default: in the resource's project, and in the quota project if its calls carry one.

@@ -4,7 +4,7 @@ import { Reads } from '../reads/reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
 import type { GoogleClient } from '../transport/client.ts';
 import { enableCommand, grantCommand, SET_QUOTA_PROJECT } from '../transport/gcloud-command.ts';
-import type { Quota } from '../transport/quota-project.ts';
+import { type Quota, quotaProjectFor } from '../transport/quota-project.ts';
 import { BASE_APIS } from './apis.ts';
 import { smallestRole, smallestRoles } from './roles.ts';
 import { ALL_PREFLIGHT_RULES } from './service-rules.ts';
@@ -26,8 +26,9 @@ export interface Setup {
 }
 
 export async function checkSetup(client: GoogleClient, quota: Quota, scope: string | null): Promise<Setup> {
-  const { quotaProject, isQuotaOfLogin } = quota;
+  const { quotaProject } = quota;
   // A login's quota project needs none of the base APIs, and no other call of doctor carries it.
+  const isQuotaOfLogin = quotaProjectFor(quota, 'crm') === null;
   return {
     quotaProject,
     unusable: quotaProject !== null && isQuotaOfLogin ? await whyUnusable(client, quotaProject) : null,
@@ -36,14 +37,15 @@ export async function checkSetup(client: GoogleClient, quota: Quota, scope: stri
   };
 }
 
-const USE = 'serviceusage.services.use';
-
 async function whyUnusable(client: GoogleClient, project: string): Promise<Diagnostic | null> {
-  const held = (await testPermissions(client, `projects/${project}`, [USE])).get(USE) ?? false;
-  if (held === true) return null;
-  if (held !== false) return { ...held, detail: `The quota project ${project} can't be checked: ${held.detail}` };
-  const detail = `You lack ${USE} on ${project}, the quota project of your login.`;
-  return diagnostic('QUOTA_PROJECT', detail, { hint: SET_QUOTA_PROJECT });
+  const asked = ALL_PREFLIGHT_RULES.flatMap(({ doctorAsks }) => doctorAsks?.quotaProject ?? []);
+  for (const [permission, held] of await testPermissions(client, `projects/${project}`, asked)) {
+    if (held === true) continue;
+    if (held !== false) return { ...held, detail: `The quota project ${project} can't be checked: ${held.detail}` };
+    const detail = `You lack ${permission} on ${project}, the quota project of your login.`;
+    return diagnostic('QUOTA_PROJECT', detail, { hint: SET_QUOTA_PROJECT });
+  }
+  return null;
 }
 
 async function disabledApis(client: GoogleClient, project: string): Promise<Diagnostic | null> {

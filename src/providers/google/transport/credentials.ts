@@ -15,7 +15,6 @@ import {
 import { type Environment, readDefaultCredentials, readKeyFile, readTokenFile, unusable } from './credential-files.ts';
 import type { Reach } from './endpoints.ts';
 import { commandLine, SIGN_IN, safeId } from './gcloud-command.ts';
-import type { Quota } from './quota-project.ts';
 
 /** A credential of the caller's own configuration. */
 export interface CallerCredential {
@@ -43,9 +42,12 @@ export interface CredentialRequest {
   readonly exchange?: typeof fetch;
 }
 
-interface Usable extends Quota {
+interface Usable {
   readonly kind: 'ok';
   readonly tokenSource: TokenSource;
+  readonly quotaProject: string | null;
+  /** Nobody chose it: `gcloud auth application-default login` writes gcloud's current project into the login file. */
+  readonly isQuotaOfLogin?: boolean;
   readonly proxy: HttpProxy | null;
   readonly endpoints: EndpointSpec;
 }
