@@ -20,8 +20,8 @@ export interface InputFile {
   readonly md5: string;
   /** In hex, as `sha256sum` prints it. */
   readonly sha256: string;
-  /** The SHA-256 of the bytes' base64 text, which the digest of an upload has. */
-  readonly sha256OfBase64: string;
+  /** The hash that stands for the bytes in the digest of an upload. */
+  readonly fingerprint: string;
   /** The bytes that have these checksums. Null if the file has changed since. */
   read(): Promise<Buffer | null>;
 }

@@ -150,7 +150,7 @@ export interface Step {
   readonly action: string;
   readonly input: ValueObject;
   /** The content that `input.file` or `input.archive` names. Loaded only if the command may upload it. */
-  readonly file?: InputFile;
+  readonly file?: InputFile | undefined;
   /**
    * Set if other steps' results were known in advance and are already filled into `input`. Returns the input with the
    * references to those results still in place.

@@ -28,7 +28,7 @@ export function openForAppending(path: string): { readonly handle: OpenFile; rea
 }
 
 /** Creates a file (0600); false if it exists. On failure it removes the file and throws DiagnosticError (LOG_WRITE). */
-export function writeNewFile(path: string, bytes: Uint8Array, sync: boolean): boolean {
+export function writeNewFile(path: string, content: Uint8Array | Iterable<string>, sync: boolean): boolean {
   let descriptor: number;
   try {
     descriptor = openSync(path, constants.O_WRONLY | NEW, 0o600);
@@ -37,7 +37,7 @@ export function writeNewFile(path: string, bytes: Uint8Array, sync: boolean): bo
     return false;
   }
   try {
-    writeFileSync(descriptor, bytes);
+    for (const piece of content instanceof Uint8Array ? [content] : content) writeFileSync(descriptor, piece);
     if (sync) fsyncSync(descriptor);
     return true;
   } catch (error) {

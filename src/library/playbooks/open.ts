@@ -3,7 +3,7 @@ import { type Diagnostic, diagnostic, failure, throwErrors } from '../../core/di
 import type { Plan } from '../../core/documents/plan.ts';
 import { type GuardSpec, NO_GUARD } from '../../core/steps/step.ts';
 import type { VerbOptions } from '../../plan/ports.ts';
-import { unreadFileNotes, withInputFiles } from '../../playbook/files/input-files.ts';
+import { addInputFiles, unreadFileNotes } from '../../playbook/files/input-files.ts';
 import {
   hasTexts,
   NO_SOURCE,
@@ -147,10 +147,11 @@ export async function openSource(call: Call, inputs: PlaybookInputs, storedDiges
   const opensFiles = RUNS_STEPS.has(command) && command !== 'destroy' && !flags.untrusted;
   const allowedFolders = allowedFoldersOf(call, config);
   const access = { catalogues, files: source.files, allowedFolders, tokens };
+  if (opensFiles) await addInputFiles(playbook, access);
   if (flags.untrusted) notices.push(...unreadFileNotes(playbook, catalogues));
   return {
     ...workspace,
-    playbook: opensFiles ? await withInputFiles(playbook, access) : playbook,
+    playbook,
     scope,
     source: storable,
     fullSource: source,

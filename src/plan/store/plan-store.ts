@@ -34,7 +34,7 @@ export function savePlan(folder: string, stored: StoredPlan): void {
   const temporary = `${path}.${randomUUID()}.tmp`;
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
-    writeNewFile(temporary, Buffer.from(JSON.stringify(encode(stored))), false);
+    writeNewFile(temporary, jsonPieces(encode(stored)), false);
     renameSync(temporary, path);
   } catch (error) {
     if (error instanceof DiagnosticError || !(error instanceof Error)) throw error;
@@ -117,6 +117,24 @@ function encode({
   const source = { ...first, sets, workloads, secret_at: secretAt, others: others.length === 0 ? undefined : others };
   const stored = { ...options, takeOver: releasedTakeOver(options) };
   return { verb, options: stored, source, saved_at: savedAt, plan, digest_input: digestInput };
+}
+
+const STEPS_IN_A_PIECE = 50;
+
+/** The JSON of a plan's file. In one string, a large plan would be the peak of the run's memory. */
+function* jsonPieces({ plan, digest_input: digestInput, ...rest }: ReturnType<typeof encode>): Generator<string> {
+  yield `${JSON.stringify(rest).slice(0, -1)},"plan":`;
+  yield* withStepsInPieces(plan);
+  yield ',"digest_input":';
+  yield* withStepsInPieces(digestInput);
+  yield '}';
+}
+
+function* withStepsInPieces({ steps, ...rest }: { readonly steps: readonly object[] }): Generator<string> {
+  yield `${JSON.stringify(rest).slice(0, -1)},"steps":[`;
+  for (let at = 0; at < steps.length; at += STEPS_IN_A_PIECE)
+    yield (at === 0 ? '' : ',') + JSON.stringify(steps.slice(at, at + STEPS_IN_A_PIECE)).slice(1, -1);
+  yield ']}';
 }
 
 function planPath(folder: string, digest: string): string {

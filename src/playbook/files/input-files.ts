@@ -52,18 +52,15 @@ interface RunFiles extends FileAccess {
 }
 
 /** Gives each step the content of its `file` or `archive`. Throws DiagnosticError with every file that can't be used. */
-export async function withInputFiles(playbook: Playbook, run: RunFiles): Promise<Playbook> {
+export async function addInputFiles(playbook: Playbook, run: RunFiles): Promise<void> {
   const requests = namedFiles(playbook, run.catalogues).map((named): FileRequest => {
     const { path, listedFiles } = partOf(playbook, named.step);
     const playbookFolder = dirname(run.files.find((file) => file.path === path)?.fullPath ?? path);
-    return { ...named, playbookFolder, listed: listedFiles?.paths };
+    return { playbookFolder, listed: listedFiles?.paths, ...named };
   });
-  if (requests.length === 0) return playbook;
+  if (requests.length === 0) return;
   const { readInputFiles } = await import('./input-reader.ts');
   const files = await readInputFiles(requests, run);
-  const withFile = (step: Step): Step => {
-    const file = files.get(step);
-    return file === undefined ? step : { ...step, file };
-  };
-  return { ...playbook, steps: playbook.steps.map(withFile) };
+  // The steps are this load's own, and a copy of each would double their memory.
+  for (const [step, file] of files) Object.assign(step, { file });
 }

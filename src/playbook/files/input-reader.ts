@@ -12,6 +12,7 @@ import { fileInfo, readBytes } from './read-bytes.ts';
 
 /** An archive is packed in memory. */
 const MOST_PACKED_BYTES = 256 * 2 ** 20;
+const SHARED_ROOM = 4 * 2 ** 20;
 const OWNER_EXECUTES = 0o100;
 
 export interface FileAccess {
@@ -62,11 +63,13 @@ export async function readInputFiles(
     const { named } = request;
     return typeof named === 'string' ? locate(request, named) : membersOf(named, (path) => locate(request, path));
   });
+  // A buffer for each of thousands of files would leave the process that much larger.
+  const room = Buffer.allocUnsafe(SHARED_ROOM);
   const read = new Map<string, Promise<InputFile>>();
   return forEach(requests, ({ step }) => {
     const source = sources.get(step) ?? [];
     const key = JSON.stringify(source);
-    const file = read.get(key) ?? ('path' in source ? readFile(source, tokens) : pack(source, tokens));
+    const file = read.get(key) ?? ('path' in source ? readFile(source, tokens, room) : pack(source, tokens));
     read.set(key, file);
     return file;
   });
@@ -114,15 +117,15 @@ function refuseBadName(name: string, archive: JsonObject): void {
   throw failure('INVALID_VALUE', `The archive has both ${quoted} and a file "${folder}".`, 'rename one of them');
 }
 
-async function checkedBytes({ path, fullPath }: Located, tokens: ReadonlySet<string>): Promise<Buffer> {
-  const bytes = await readBytes(fullPath, path);
+async function checkedBytes({ path, fullPath }: Located, tokens: ReadonlySet<string>, room?: Buffer): Promise<Buffer> {
+  const bytes = await readBytes(fullPath, path, room);
   if (![...tokens].some((token) => bytes.includes(token))) return bytes;
   throw failure('UNSAFE_FILE', `${path} contains an auth token of this run.`, 'take the token out of the file');
 }
 
-async function readFile(file: Located, tokens: ReadonlySet<string>): Promise<InputFile> {
-  const bytes = await checkedBytes(file, tokens);
-  return file.isOfFileset ? onDisk(file, checksumsOf(bytes)) : inMemory(bytes);
+async function readFile(file: Located, tokens: ReadonlySet<string>, room: Buffer): Promise<InputFile> {
+  if (file.isOfFileset) return onDisk(file, await checkedBytes(file, tokens, room));
+  return inMemory(await checkedBytes(file, tokens));
 }
 
 async function pack(members: readonly Member[], tokens: ReadonlySet<string>): Promise<InputFile> {
@@ -132,26 +135,24 @@ async function pack(members: readonly Member[], tokens: ReadonlySet<string>): Pr
   return inMemory(zipOf(entries));
 }
 
-function checksumsOf(bytes: Buffer): Omit<InputFile, 'read'> {
-  return {
-    size: bytes.length,
-    md5: createHash('md5').update(bytes).digest('base64'),
-    sha256: sha256Hex(bytes),
-    sha256OfBase64: sha256Hex(bytes.toString('base64')),
-  };
+function md5Of(bytes: Buffer): string {
+  return createHash('md5').update(bytes).digest('base64');
 }
 
+/** The fingerprint is that of an equal `content`. */
 function inMemory(bytes: Buffer): InputFile {
-  return { ...checksumsOf(bytes), read: async () => bytes };
+  const fingerprint = sha256Hex(bytes.toString('base64'));
+  return { size: bytes.length, md5: md5Of(bytes), sha256: sha256Hex(bytes), fingerprint, read: async () => bytes };
 }
 
-/** A fileset may be larger than the memory, and most of its files need no upload. */
-function onDisk({ path, fullPath }: Located, checksums: Omit<InputFile, 'read'>): InputFile {
+/** Keeps only the checksums: a fileset may be larger than the memory, and most of its files need no upload. */
+function onDisk({ path, fullPath }: Located, bytes: Buffer): InputFile {
+  const sha256 = sha256Hex(bytes);
   const read = async () => {
-    const bytes = await readBytes(fullPath, path).catch((error: unknown) =>
+    const now = await readBytes(fullPath, path).catch((error: unknown) =>
       error instanceof DiagnosticError ? null : Promise.reject(error),
     );
-    return bytes !== null && sha256Hex(bytes) === checksums.sha256 ? bytes : null;
+    return now !== null && sha256Hex(now) === sha256 ? now : null;
   };
-  return { ...checksums, read };
+  return { size: bytes.length, md5: md5Of(bytes), sha256, fingerprint: sha256, read };
 }

@@ -1,4 +1,4 @@
-import { createReadStream, readFileSync, type Stats, statSync } from 'node:fs';
+import { closeSync, createReadStream, openSync, readFileSync, readSync, type Stats, statSync } from 'node:fs';
 import { type DiagnosticError, failure } from '../../core/diagnostics.ts';
 import { withoutPassword } from '../../core/text/urls.ts';
 
@@ -18,17 +18,37 @@ const READ_ERRORS: Readonly<Record<string, string>> = {
 /** Pipes that the shell has opened: `<(...)` and /dev/stdin. Any other pipe may have no writer, and would block. */
 export const SHELL_PIPE = /^\/dev\/(stdin|fd\/\d+)$|^\/proc\/(self|\d+)\/fd\/\d+$/;
 
-/** Reads a file or a shell's pipe, up to the size limit. Throws DiagnosticError, which calls the file `shownAs`. */
-export async function readBytes(path: string, shownAs: string): Promise<Buffer> {
+/**
+ * Reads a file or a shell's pipe, up to the size limit. The result is a part of `room` if the file fits into it. Throws
+ * DiagnosticError, which calls the file `shownAs`.
+ */
+export async function readBytes(path: string, shownAs: string, room?: Buffer): Promise<Buffer> {
   const isFile = fileInfo(path, shownAs).isFile();
   let bytes: Buffer | null;
   try {
-    bytes = isFile ? readFileSync(path) : await limitedBytes(createReadStream(path));
+    bytes = isFile
+      ? ((room && readInto(room, path)) ?? readFileSync(path))
+      : await limitedBytes(createReadStream(path));
   } catch (error) {
     throw unreadable(shownAs, reasonOf(error));
   }
   if (bytes === null) throw unreadable(shownAs, TOO_LARGE);
   return bytes;
+}
+
+/** Null if the file may be longer than `room`. */
+function readInto(room: Buffer, path: string): Buffer | null {
+  const descriptor = openSync(path, 'r');
+  try {
+    for (let length = 0; length < room.length; ) {
+      const more = readSync(descriptor, room, length, room.length - length, length);
+      if (more === 0) return room.subarray(0, length);
+      length += more;
+    }
+    return null;
+  } finally {
+    closeSync(descriptor);
+  }
 }
 
 /** Makes the checks of `readBytes` that open nothing. */

@@ -176,6 +176,8 @@ export class StepBuilder {
       segments: entry.addressOf([...iteration.keys, ...part.keys]),
       ...shared,
       input: part.input,
+      // `addInputFiles` sets it. Adding a key to so large an object takes a kilobyte.
+      file: undefined,
       sources: sourcesOf(part.input),
       positions: new InstancePositions(rendered, part.input, writtenAs),
     }));

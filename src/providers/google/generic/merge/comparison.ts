@@ -108,7 +108,7 @@ export async function compareLive(
   const execution = await readExecution(resource, live, reads);
   const leftOut = await notYetSet(resource, live, mergeHistory, reads);
   const { input, merged, former } = await withLookups(resource, reads, (lookupsFor) => {
-    const read = { ...inputOf(resource, live.body, mergeHistory, lookupsFor(live.body)), leftOut };
+    const read = Object.assign(inputOf(resource, live.body, mergeHistory, lookupsFor(live.body)), { leftOut });
     // A token whose execution exists has been used, even if the playbook has had other tokens since.
     const isSpent = execution?.exists === true && read.applied !== undefined;
     const first = isSpent ? { ...read, applied: { ...read.applied, [execution.field]: execution.token } } : read;
@@ -165,12 +165,12 @@ export async function compareLive(
   };
   const isStarted = execution !== null && (execution.exists || !(execution.field in diff));
   const circumstances = { changing: Object.keys(diff), execution: isStarted ? execution.readiness : undefined };
-  return {
-    ...withReadiness(seen, readinessOf(resource, live.body, circumstances)),
+  // Extended in place: a spread with new keys gives each of thousands of observations a hidden class of its own.
+  return Object.assign(withReadiness(seen, readinessOf(resource, live.body, circumstances)), {
     insteadOfReplacement: insteadOfReplacement(resource),
     undeclared: (desired) => undeclaredFields(input, desired),
     whyUnsent: (edit) => whyUnsent(resource, decided, change, edit),
-  };
+  } satisfies Partial<ComparedResource>);
 }
 
 /** The fields that the create has left to an update, while that update has not arrived. */

@@ -186,7 +186,7 @@ async function observeInList(resource: Resource, target: Target, reads: Reads): 
   if (listed === 'absent') return { kind: 'absent', isListed: true };
   if (listed === null || isGone(listed.body)) return null;
   const seen = await observeLive(resource, listed, target, reads);
-  return seen.kind === 'present' && !mayBeSummary(listed, seen, target) ? { ...seen, isListed: true } : null;
+  return seen.kind === 'present' && !mayBeSummary(listed, seen, target) ? { isListed: true, ...seen } : null;
 }
 
 async function observeFailure(resource: Resource, read: Failure, target: Target, reads: Reads): Promise<Observation> {

@@ -1,7 +1,8 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Leaf } from '../../../../core/changes/change.ts';
 import { groupBy } from '../../../../core/graph.ts';
 import type { Declaration, PresentObservation } from '../../../../core/steps/resource.ts';
-import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { type JsonObject, lazily, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import type { ReadRequest, Reads } from '../../reads/reads.ts';
 import { getRequest, type Live, listMember, listRequest } from '../model/requests.ts';
@@ -33,28 +34,42 @@ export async function findInWholeList(
   // A deletion, and the verdict on an interrupted write, rest on a read of the resource itself.
   if (name === '' || target.purpose === 'delete' || target.interrupted !== undefined) return null;
   const siblings = siblingsOf(resource, target);
-  const isVast = lists.byPrefix?.includes(collection.kind) === true;
-  const mostPages = mostPagesFor(siblings.length, isVast);
+  const mostPages = mostPagesFor(resource, siblings.length);
   if (mostPages === 0 || !isAnsweredByList(resource)) return null;
-  const request = listRequest(resource);
-  let query = { ...request.query, ...lists.page, ...(isVast && prefixQuery(resource, siblings)) };
+  let next = firstPage(resource, siblings, reads);
   const pages: Page[] = [];
   while (pages.length < mostPages && pages.at(-1)?.next !== '') {
-    const page = await readPage(resource, { ...request, query }, reads);
+    const page = await next();
     const body = page.byName.get(name);
-    if (body !== undefined) return { name, body };
+    // A page wakes hundreds of steps. Compared in one turn, all their intermediate values would reach the old heap.
+    if (body !== undefined) return isVast(resource) ? nextTurn({ name, body }) : { name, body };
     pages.push(page);
-    query = { ...query, pageToken: page.next };
+    next = page.readNext;
   }
   const isComplete = pages.at(-1)?.next === '' && pages.every(({ isSound }) => isSound);
   if (!isComplete || siblings.length < FEWEST_FOR_ABSENCE || !isSafeIfWrong(resource, target)) return null;
   const check = () => passesSpotCheck(resource, siblings, pages, reads);
-  return (await reads.cached(`spot check ${JSON.stringify(request)}`, check)) ? 'absent' : null;
+  return (await reads.cached(`spot check ${JSON.stringify(listRequest(resource))}`, check)) ? 'absent' : null;
 }
 
-function mostPagesFor(declared: number, isVast: boolean): number {
+/** Thousands of steps go through the same pages, so they share the requests. */
+function firstPage(resource: Resource, siblings: readonly Declaration[], reads: Reads): () => Promise<Page> {
+  const request = listRequest(resource);
+  const narrowing = isVast(resource) && prefixQuery(resource, siblings);
+  const query = Object.assign({}, request.query, resource.rules.service.wholeLists?.page, narrowing);
+  return reads.cached(`pages ${JSON.stringify([request, query])}`, () =>
+    pagesFrom(resource, { ...request, query }, reads),
+  );
+}
+
+function isVast({ rules, collection }: Resource): boolean {
+  return rules.service.wholeLists?.byPrefix?.includes(collection.kind) === true;
+}
+
+function mostPagesFor(resource: Resource, declared: number): number {
   const worthwhile = Math.floor(declared / RESOURCES_WORTH_A_PAGE);
-  return isVast ? Math.min(worthwhile, SPARE_PAGES + Math.floor(declared / RESOURCES_WORTH_A_FULL_PAGE)) : worthwhile;
+  if (!isVast(resource)) return worthwhile;
+  return Math.min(worthwhile, SPARE_PAGES + Math.floor(declared / RESOURCES_WORTH_A_FULL_PAGE));
 }
 
 const sharedStarts = new WeakMap<readonly Declaration[], string>();
@@ -143,22 +158,25 @@ interface Page {
   readonly byName: ReadonlyMap<string, JsonObject>;
   /** '' after the last page. */
   readonly next: string;
+  readonly readNext: () => Promise<Page>;
   /** The page is well formed and of this collection, so it can prove that a resource is absent. */
   readonly isSound: boolean;
 }
 
-/** A page that is refused, malformed or partial counts as empty, and as the last. */
-function readPage(resource: Resource, request: ReadRequest, reads: Reads): Promise<Page> {
-  return reads.cached(`page ${JSON.stringify(request)}`, async () => {
+/** Reads the request's page at the first call. One that is refused, malformed or partial counts as empty, and as the last. */
+function pagesFrom(resource: Resource, request: ReadRequest, reads: Reads): () => Promise<Page> {
+  return lazily(async () => {
     const answer = await reads.get({ ...request, hasFallback: true });
-    if (answer.kind === 'failed' || isPartial(answer.value)) return { byName: new Map(), next: '', isSound: false };
-    const { [listMember(resource)]: items = [], nextPageToken = '' } = answer.value;
+    const body = answer.kind === 'failed' || isPartial(answer.value) ? null : answer.value;
+    const { [listMember(resource)]: items = [], nextPageToken = '' } = body ?? {};
     const named = listOf(items).map((item) => [resource.nameOf(objectOf(item)), objectOf(item)] as const);
     const isOfCollection = named.every(([name]) => name.startsWith(`${resource.collectionName}/`));
+    const next = textAt(body ?? {}, 'nextPageToken');
     return {
       byName: new Map(named),
-      next: textAt(answer.value, 'nextPageToken'),
-      isSound: Array.isArray(items) && isOfCollection && typeof nextPageToken === 'string',
+      next,
+      readNext: pagesFrom(resource, { ...request, query: { ...request.query, pageToken: next } }, reads),
+      isSound: body !== null && Array.isArray(items) && isOfCollection && typeof nextPageToken === 'string',
     };
   });
 }

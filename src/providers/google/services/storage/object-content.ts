@@ -119,7 +119,7 @@ async function observe(
   const uploaded = { content: liveContent(seen, target, plain), ...(REVISION in desired && { [REVISION]: revision }) };
   const observation: PresentObservation = {
     ...withoutSecretHashes(seen, target),
-    actual: { ...seen.actual, ...uploaded },
+    actual: Object.assign({}, seen.actual, uploaded),
     change: withUpload(seen, target, uploaded),
     comparedSecrets: [...(seen.comparedSecrets ?? []), ...(plain === undefined ? [] : ['content'])],
     whyUnsent: (edit) => (UPLOADED.includes(edit.keys[0] ?? '') ? null : ofField(edit)),
@@ -134,7 +134,7 @@ async function observe(
 function withUpload(seen: PresentObservation, target: Target, uploaded: JsonObject): Change {
   const { desired, declaration } = target;
   const { change } = seen;
-  const normalized = { ...change.normalized, ...uploaded };
+  const normalized = Object.assign({}, change.normalized, uploaded);
   const ofUpload = Object.fromEntries(Object.entries(desired).filter(([key]) => key in uploaded));
   const diff = { ...change.diff, ...diffFields(ofUpload, uploaded, declaration.fields) };
   const before = objectOf(withoutSecretHashes(seen, target).resource);
@@ -158,7 +158,7 @@ function liveContent(seen: PresentObservation, target: Target, plain: Json | und
 /** Two files can be made to have one MD5, so the digest gets a stronger hash. */
 function plannedUpload({ desired, declaration, observation }: ChangeContext): ApiRequest {
   const declared = displayObject(desired);
-  const sha256 = declaration.file?.sha256OfBase64 ?? sha256Hex(textAt(declaration.options, 'base64'));
+  const sha256 = declaration.file?.fingerprint ?? sha256Hex(textAt(declaration.options, 'base64'));
   return {
     ...uploadRequest(declared, observation && objectOf(observation.resource)),
     logical: { upload: textAt(declared, 'name'), sha256 },
