@@ -1,5 +1,6 @@
 import { chmodSync, cpSync, rmSync, symlinkSync, truncateSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { type Cloud, codesOf, expectExit, stepAt, TOKEN } from '../../support/e2e/cloud.ts';
@@ -93,6 +94,23 @@ describe('a site', () => {
     expectExit(await cloud.run(confirm), 0);
   });
 
+  test('uploads no file that changes during the apply', async () => {
+    const cloud = await openSite(['a', 'b']);
+    const { plan } = await cloud.plan();
+    cloud.resetRequests();
+    // The files are read before the first request, and uploaded after the bucket's create.
+    const applying = cloud.apply(plan.digest);
+    const deadline = Date.now() + 20_000;
+    while (cloud.emulator.requests.length === 0 && Date.now() < deadline) await setImmediate();
+    cloud.writeText('public/a', 'unreviewed');
+    const { report } = await applying;
+    expect(stepAt(report, 'page[a]')).toMatchObject({
+      outcome: 'failed',
+      diagnostics: [{ code: 'FILESET_UNREADABLE' }],
+    });
+    expect(cloud.writes.filter((write) => write.includes('/upload'))).toHaveLength(1);
+  });
+
   test('is never pruned while it is unbuilt, and needs no folder for drift and destroy', async () => {
     const single = { ...zip(), step: 'one', input: { bucket: 'acme-site', name: 'c', file: '{{ filesets.site.a }}' } };
     const cloud = await openSite(['a', 'b']);
@@ -127,6 +145,23 @@ describe('a site', () => {
     for (const verb of ['plan', 'destroy']) expectExit(await cloud.run([verb, 'playbook.yaml', '--prune']), 3);
   });
 
+  test('is read object by object if its list is refused, or never ends', async () => {
+    const cloud = await openSite(numbered(50));
+    expectExit(await cloud.converge(), 0);
+    const list = '/storage/v1/b/acme-site/o';
+    const body = { items: [], nextPageToken: 'more' };
+    for (const [action, pages] of [
+      [{ kind: 'respond', status: 403, body: { error: { code: 403, message: 'no' } } }, 1],
+      [{ kind: 'respond', status: 200, body }, 2],
+    ] as const) {
+      cloud.emulator.clearFaults();
+      cloud.emulator.addFault({ path: `^${list}$`, times: 100, action });
+      cloud.resetRequests();
+      expect(await changes(cloud)).toEqual([]);
+      expect(cloud.emulator.requests.filter(({ path }) => path === list)).toHaveLength(pages);
+    }
+  });
+
   test('has a short first plan, which still shows each sort of file, and all of them under -v', async () => {
     const cacheControl = "{{ 'no-store' if iter.f.key == 'p0500.html' else 'max-age=60' }}";
     const cloud = await openSite(numbered(1000), [bucket, pages({ cacheControl })]);
@@ -147,7 +182,7 @@ describe('a site', () => {
     };
     declare(cloud, [bucket, pages({ name: 'v1/{{ iter.f.key }}' })]);
     expect(await reads('plan')).toHaveLength(2);
-    expectExit(await cloud.converge(), 0);
+    expectExit(await cloud.run(['apply', '--confirm', (await cloud.plan()).plan.digest ?? '']), 0);
     expect(await reads('plan')).toEqual(['/storage/v1/b/acme-site/o']);
     expect(cloud.emulator.requests.at(-1)?.query).toMatchObject({ prefix: ['v1/p00'] });
     expect(await reads('drift')).toHaveLength(1);
