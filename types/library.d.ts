@@ -145,7 +145,7 @@ export interface PlanOptions extends CallOptions {
   readonly guardOrg?: string | undefined;
   /** `--policy <file|folder>`: also hold to these policies, without exemptions (repeatable) */
   readonly policy?: string | readonly string[] | undefined;
-  /** `--rules-from <file>`: take policies, exempt, ephemeral and environments from this infra.yaml, such as the main branch's */
+  /** `--rules-from <file>`: take policies, exempt, ephemeral, environments and allow_paths from this infra.yaml, such as the main branch's */
   readonly rulesFrom?: string | undefined;
   /** `--allow-self-lockout`: allow removing your own last grant on a policy */
   readonly allowSelfLockout?: boolean | undefined;
@@ -238,7 +238,7 @@ export interface ApplyOptions extends CallOptions {
   readonly guardOrg?: string | undefined;
   /** `--policy <file|folder>`: also hold to these policies, without exemptions (repeatable) */
   readonly policy?: string | readonly string[] | undefined;
-  /** `--rules-from <file>`: take policies, exempt, ephemeral and environments from this infra.yaml, such as the main branch's */
+  /** `--rules-from <file>`: take policies, exempt, ephemeral, environments and allow_paths from this infra.yaml, such as the main branch's */
   readonly rulesFrom?: string | undefined;
   /** `--allow-self-lockout`: allow removing your own last grant on a policy */
   readonly allowSelfLockout?: boolean | undefined;
@@ -321,7 +321,7 @@ export interface AdoptOptions extends CallOptions {
   readonly guardOrg?: string | undefined;
   /** `--policy <file|folder>`: also hold to these policies, without exemptions (repeatable) */
   readonly policy?: string | readonly string[] | undefined;
-  /** `--rules-from <file>`: take policies, exempt, ephemeral and environments from this infra.yaml, such as the main branch's */
+  /** `--rules-from <file>`: take policies, exempt, ephemeral, environments and allow_paths from this infra.yaml, such as the main branch's */
   readonly rulesFrom?: string | undefined;
   /** `--allow-self-lockout`: allow removing your own last grant on a policy */
   readonly allowSelfLockout?: boolean | undefined;
@@ -396,7 +396,7 @@ export interface DestroyOptions extends CallOptions {
   readonly guardOrg?: string | undefined;
   /** `--policy <file|folder>`: also hold to these policies, without exemptions (repeatable) */
   readonly policy?: string | readonly string[] | undefined;
-  /** `--rules-from <file>`: take policies, exempt, ephemeral and environments from this infra.yaml, such as the main branch's */
+  /** `--rules-from <file>`: take policies, exempt, ephemeral, environments and allow_paths from this infra.yaml, such as the main branch's */
   readonly rulesFrom?: string | undefined;
   /** `--allow-self-lockout`: allow removing your own last grant on a policy */
   readonly allowSelfLockout?: boolean | undefined;
@@ -449,7 +449,7 @@ export interface DriftOptions extends CallOptions {
   readonly leaveOut?: string | readonly string[] | undefined;
   /** `--policy <file|folder>`: also hold to these policies, without exemptions (repeatable) */
   readonly policy?: string | readonly string[] | undefined;
-  /** `--rules-from <file>`: take policies, exempt, ephemeral and environments from this infra.yaml, such as the main branch's */
+  /** `--rules-from <file>`: take policies, exempt, ephemeral, environments and allow_paths from this infra.yaml, such as the main branch's */
   readonly rulesFrom?: string | undefined;
   /** `--set <path=value>`: set a workload value, such as projects[0].id=p1 (repeatable) */
   readonly set?: string | readonly string[] | undefined;

@@ -117,7 +117,7 @@ const COMMON_FLAGS = {
   policies: repeated('--policy <file|folder>', 'also hold to these policies, without exemptions (repeatable)'),
   rulesFrom: single(
     '--rules-from <file>',
-    "take policies, exempt, ephemeral and environments from this infra.yaml, such as the main branch's",
+    "take policies, exempt, ephemeral, environments and allow_paths from this infra.yaml, such as the main branch's",
   ),
   maxAgeMs: single('--max-age <duration>', 'refuse a plan older than this', parseDuration),
 

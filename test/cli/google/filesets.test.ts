@@ -155,7 +155,7 @@ describe('a site', () => {
       [{ kind: 'respond', status: 200, body }, 2],
     ] as const) {
       cloud.emulator.clearFaults();
-      cloud.emulator.addFault({ path: `^${list}$`, times: 100, action });
+      cloud.emulator.addFault({ path: `^${list}\\?`, action });
       cloud.resetRequests();
       expect(await changes(cloud)).toEqual([]);
       expect(cloud.emulator.requests.filter(({ path }) => path === list)).toHaveLength(pages);

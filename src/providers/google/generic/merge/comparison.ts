@@ -170,7 +170,7 @@ export async function compareLive(
     insteadOfReplacement: insteadOfReplacement(resource),
     undeclared: (desired) => undeclaredFields(input, desired),
     whyUnsent: (edit) => whyUnsent(resource, decided, change, edit),
-  } satisfies Partial<ComparedResource>);
+  } satisfies Partial<PresentObservation>);
 }
 
 /** The fields that the create has left to an update, while that update has not arrived. */
