@@ -68,7 +68,10 @@ const openShop = rewinding(async () => {
     '.config/infra/config.yaml',
     'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }',
   );
-  return cloud;
+  // A run that fails leaves requests in flight, so only the runs before the first refusal can be recorded.
+  const undisturbed = new Map<string, Awaited<ReturnType<typeof play>>>();
+  for (const line of Object.keys(COMMANDS)) undisturbed.set(line, await play(cloud, line));
+  return { cloud, undisturbed };
 });
 
 function refusal(status: number, reason: string, metadata: object = {}) {
@@ -150,8 +153,8 @@ it.each(Object.entries(COMMANDS))(
   '%s claims no more than it has read',
   { timeout: 1_800_000 },
   async (line, claimsIn) => {
-    const cloud = await openShop();
-    const whole = await play(cloud, line);
+    const { cloud, undisturbed } = await openShop();
+    const whole = undisturbed.get(line) ?? expect.unreachable();
     const truths = new Set(claimsIn(whole.report));
     expect(truths.size, whole.stdout).toBeGreaterThan(0);
     const problems: string[] = [];
@@ -167,9 +170,8 @@ it.each(Object.entries(COMMANDS))(
       for (const claim of claims) if (!truths.has(claim) && !mayBeAbsent) problem(`it claims ${claim}`);
 
       const isNamed = run.stdout.includes('Refused.') || run.stdout.includes('NOT_VISIBLE') || run.code === 4;
-      const hasOtherWay = read in SPARE_READS || [...run.reads].some((other) => !whole.reads.has(other));
       const hasLost = claims.length < claimsIn(whole.report).length;
-      if (!isNamed && (hasLost || !hasOtherWay)) problem('it does not name the refusal');
+      if (!isNamed && (hasLost || !(read in SPARE_READS))) problem('it does not name the refusal');
 
       const isPartial = run.code === 0 || run.code === 2;
       if (hasLost && isPartial && run.doubts === whole.doubts && !line.startsWith('doctor')) problem('it names no gap');
