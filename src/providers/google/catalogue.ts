@@ -256,7 +256,7 @@ function plannedRequest(request: ApiRequest, endpoint: EndpointSpec | null, desi
   return { logical, call: { method, url, body: body ?? null }, ...(repeats && { repeats }) };
 }
 
-/** A path with an unknown part is never sent, so it is shown and digested without its encoding. */
+/** A path with an unknown part is never sent, so the plan has it without its encoding. */
 function readablePath(path: string, placeholders: readonly string[]): string {
   const decoded = path.replace(/(%[\dA-F]{2})+/g, (bytes) => Buffer.from(bytes.replaceAll('%', ''), 'hex').toString());
   return placeholders.some((one) => decoded.includes(one)) ? decoded : path;

@@ -192,3 +192,26 @@ describe('a hidden value', () => {
     },
   );
 });
+
+test("a looped module's outputs are a map too", async () => {
+  const stacks = await open();
+  const workflow = [topicNamed('topic', '{{ workload.id }}')];
+  const outputs = { name: '{{ steps.topic.resource.name }}' };
+  const module = {
+    apiVersion: 'infra/v1',
+    metadata: { name: 'queue' },
+    inputs: { id: { type: 'string' } },
+    workflow,
+    outputs,
+  };
+  stacks.cloud.writeText('queue.yaml', JSON.stringify(module));
+  const queues = {
+    step: 'queues',
+    use: './queue.yaml',
+    loop: { in: ['a', 'b'], iterator: 'id' },
+    with: { id: 'q-{{ iter.id }}' },
+  };
+  writeBase(stacks, { names: "{{ steps.queues | dict2items | map(attribute='value.outputs.name') }}" }, [queues]);
+  await stacks.confirm('apply --stack base');
+  expect(published(stacks)).toEqual({ names: ['projects/acme-dev/topics/q-a', 'projects/acme-dev/topics/q-b'] });
+});

@@ -185,3 +185,12 @@ describe('a deferred template', () => {
     await expect(run('{{ steps.folder.nope | upper }}')).rejects.toThrowError(/TEMPLATE_UNDEFINED/);
   });
 });
+
+it.each([
+  ['steps.many | length', 2],
+  ["(steps.many | items | last)[1].resource['name']", '(known after apply: many[b-c].resource.name)'],
+  ['steps.apis', { p1: { 'dns.googleapis.com': '(known after apply: apis[p1][dns.googleapis.com])' } }],
+  ['steps.apis.p1 | list', ['dns.googleapis.com']],
+])("reads a loop's results as a map: %s", async (expression, expected) => {
+  expect(display((await note(`{{ ${expression} }}`)).value ?? null)).toEqual(expected);
+});
