@@ -5,7 +5,7 @@ import { type Diagnostic, DiagnosticError, diagnostic, isError } from '../core/d
 import { claimsOn, type Owned, stackName } from '../core/log/fold.ts';
 import { uncheckedIn } from '../core/steps/needs.ts';
 import { type Phrase, phrase, phraseText } from '../core/steps/phrases.ts';
-import { localAddress, type Playbook } from '../core/steps/step.ts';
+import { localAddress, type Playbook, playbooksIn } from '../core/steps/step.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { coOwnersOf } from '../ownership/claims.ts';
 import { ForeignSteps, type Match } from '../ownership/foreign-steps.ts';
@@ -60,7 +60,9 @@ export async function declaredByListedStacks(
     const match = matches.find(({ isCertain }) => isCertain) ?? matches[0];
     if (match !== undefined) kept.set(claim.urn, declaredBy(match));
   }
-  return { kept, diagnostics: others.flatMap(({ warning }) => warning ?? []) };
+  const hasUpload = () => claims.some((claim) => ownership.declarationOf(claim)?.action.fileInputs !== undefined);
+  const warnings = others.map(({ warning, unlisted }) => warning ?? (unlisted && hasUpload() ? unlisted : null));
+  return { kept, diagnostics: warnings.filter((warning) => warning !== null) };
 }
 
 const OTHERS_OF_RUN = new WeakMap<Playbook, ReturnType<typeof loadOthers>>();
@@ -72,6 +74,7 @@ export async function hasLeftListedStack(context: Planning, claim: Owned): Promi
     OTHERS_OF_RUN.get(playbook) ?? loadOthers({ ...context, target, stacks: stacksOfPlaybooks([playbook], options) });
   OTHERS_OF_RUN.set(playbook, loading);
   const stack = (await loading).find(({ name }) => name === claim.stack);
+  if (stack?.unlisted && context.ownership.declarationOf(claim)?.action.fileInputs !== undefined) return false;
   return stack?.warning === null && stack.parts.every((steps) => steps.declaring(claim).length === 0);
 }
 
@@ -97,7 +100,7 @@ function linkStack({ ports, ownership, target }: PruningRun, listed: ListedStack
       errors.push(...error.diagnostics.filter(isError));
     }
   }
-  return { parts, warning: whyIncomplete({ ...listed, errors }) };
+  return { parts, warning: whyIncomplete({ ...listed, errors }), unlisted: unlistedWarning(listed) };
 }
 
 function whyIncomplete({ name, playbooks, errors: [error] }: ListedStack): Diagnostic | null {
@@ -112,6 +115,16 @@ function whyIncomplete({ name, playbooks, errors: [error] }: ListedStack): Diagn
   const detail = `${stack} has steps that can't be read without an unpublished output. ${risk}`;
   const hint = 'If a step has moved to that stack, first apply the stacks that it needs, with --no-prune.';
   return diagnostic('NEEDS_UNKNOWN', detail, { hint });
+}
+
+/** A job builds only the folders of its own stacks, so another stack's uploads may not be known. */
+function unlistedWarning({ name, playbooks }: ListedStack): Diagnostic | null {
+  const parts = playbooks.flatMap(({ playbook }) => playbooksIn(playbook));
+  const [loop] = parts.flatMap(({ listedFiles }) => listedFiles?.unlistedLoops ?? []);
+  if (loop === undefined) return null;
+  const detail = `The step ${loop} of stack ${JSON.stringify(name)} loops over a fileset whose folder could not be listed. An object that it declares and has not applied yet may be deleted.`;
+  const hint = 'If files have moved to that stack, build its folder first.';
+  return diagnostic('OTHER_PLAYBOOK_INVALID', detail, { hint });
 }
 
 function declaredBy({ item, isCertain }: Match): Phrase {

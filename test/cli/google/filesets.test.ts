@@ -145,6 +145,17 @@ describe('a site', () => {
     for (const verb of ['plan', 'destroy']) expectExit(await cloud.run([verb, 'playbook.yaml', '--prune']), 3);
   });
 
+  test('warns before a prune that an unbuilt stack may declare its objects', async () => {
+    const cloud = await openSite(['a']);
+    expectExit(await cloud.converge(), 0);
+    cloud.writeText('infra.yaml', 'stacks: { prod: { playbooks: [playbook.yaml] }, web: { playbooks: [web.yaml] } }');
+    declare(cloud, [pages()], { defaults: cloud.defaults }, 'web.yaml');
+    declare(cloud, [bucket], { filesets: undefined });
+    remove(cloud, 'public');
+    const { plan } = await cloud.plan('--stack', 'prod', '--prune');
+    expect(plan.diagnostics).toMatchObject([{ detail: expect.stringContaining('page of stack "web"') }]);
+  });
+
   test('is read object by object if its list is refused, or never ends', async () => {
     const cloud = await openSite(numbered(50));
     expectExit(await cloud.converge(), 0);
