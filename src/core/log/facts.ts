@@ -87,7 +87,7 @@ export interface ProviderFact {
   readonly depends_on?: readonly string[];
   /**
    * The URNs of the resources whose results this resource was last written with, also through another stack's output.
-   * No digest covers them. Releases up to 0.6.0 did not write this key.
+   * Releases up to 0.6.0 did not write this key.
    */
   readonly results_of?: readonly string[];
   /** Knowledge about single fields, passed on from fact to fact. Releases up to 0.2.0 did not write this key. */
