@@ -63,6 +63,8 @@ export function judgeAcceptedValues(
       const [recorded, edited, written] = [applied, one, after[index]].map((each) =>
         valueAt(each?.step, `input.${input}`),
       );
+      // The ledger has the value of an output, and the playbook its template.
+      if (String(edited).includes('{{ needs.')) continue;
       // An adoption records the live value, whatever the step declared then.
       const wasLive = isSame(liveForm(field, edited), valueAt(applied?.thing.fields, livePath(field)));
       if (!isSame(recorded, edited) && !wasLive && !isSame(edited, written))

@@ -60,10 +60,12 @@ export function judgeStoredKeys(run: Confirmed, things: Things): void {
 export function settledKeys(ledger: Ledger, run: Confirmed, things: Things): Thing[] {
   const labels = ensured(run).map(declaredLabel);
   return [...things.values()].filter(isKey).filter((key) => {
-    const { maker, wasGivenUp, landedAfterRepeat } = ledger.biographyOf(key);
+    const { maker, wasGivenUp, wasLetGo, landedAfterRepeat } = ledger.biographyOf(key);
     if (maker !== run.stack || wasGivenUp) return false;
     if (!labels.includes(labelOf(key)) && (run.argv[0] !== 'destroy' || run.files.length > 0)) return false;
     ledger.tally.count('owned resources');
+    if (wasLetGo === 'with its container')
+      return !ledger.tally.excuse('owned resources', 'a container that is recreated during an apply');
     return !(landedAfterRepeat && ledger.tally.excuse('owned resources', 'a create that lands after its repeat'));
   });
 }
