@@ -33,7 +33,6 @@ import { withoutSecrets } from '../generic/secrets/live-secrets.ts';
 import { hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
 import { idOf } from '../names.ts';
 import { grantsIn, listedGrants } from '../services/cloudresourcemanager/binding.ts';
-import { RESOURCE_GRANTS } from '../services/iam/resource-binding.ts';
 import type { Found, GenericFinder } from './generic-finder.ts';
 import { without, withoutReported } from './reported.ts';
 import { leaveOutSecrets, mayBeSecret } from './without-secrets.ts';
@@ -184,19 +183,24 @@ function stepOf(
   };
 }
 
-/** The grants on the resources of these kinds. */
-export async function grantsOn(kinds: readonly string[], finder: GenericFinder, survey: Survey): Promise<Listed> {
-  const found = (await Promise.all(kinds.map((kind) => finder.findFor(RESOURCE_GRANTS, kind)))).flat();
+/** The grants on the resources of these kinds, as steps of the kind `grantKind`. */
+export async function grantsOn(
+  kinds: readonly string[],
+  finder: GenericFinder,
+  survey: Survey,
+  grantKind: string,
+): Promise<Listed> {
+  const found = (await Promise.all(kinds.map((kind) => finder.findFor(grantKind, kind)))).flat();
   const homes = new Map(
     found.map(({ name, list, home }) => [policyResource(`//${list.collection.service}.googleapis.com/${name}`), home]),
   );
   const grants = await mapSome([...homes.keys()].filter(hasPolicy), async (resource) => {
     const policy = await readPolicy(resource, survey.reads);
-    return finder.accept(policy, RESOURCE_GRANTS, resource) === null ? [] : grantsIn(resource, policy);
+    return finder.accept(policy, grantKind, resource) === null ? [] : grantsIn(resource, policy);
   });
   return listedGrants(grants.flat(), survey, (resource) => ({
     home: homes.get(resource) ?? null,
-    action: `google.${RESOURCE_GRANTS}.ensure`,
+    action: `google.${grantKind}.ensure`,
     input: { resource },
   }));
 }

@@ -163,7 +163,7 @@ async function listKind(kind: string, all: readonly string[], survey: Survey, fi
   if (listing !== undefined) return listing.list(survey, finder);
   const generic = GENERIC_KINDS.named(kind);
   if (generic !== null) return listedGeneric(generic, await finder.find(kind));
-  return grantsOn(all.length === 1 ? CURATED : all, finder, survey);
+  return grantsOn(all.length === 1 ? CURATED : all, finder, survey, RESOURCE_GRANTS);
 }
 
 function described(scope: string, { kind, resources }: ListedKind): readonly ProviderResource[] {

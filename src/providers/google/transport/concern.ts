@@ -6,6 +6,7 @@ import {
   type Details,
   type FailureSource,
   isNumber,
+  isRead,
   namesOwnProject,
   projectOf,
 } from './failure-details.ts';
@@ -40,6 +41,8 @@ function isOffForResource(details: Details): boolean {
   return !isShortName(details.service) && !hidesResources(details) && namesOwnProject(details);
 }
 
+/** Projects, their links and their services can all be read without billing of their own. */
 function isOtherBilled(details: Details): boolean {
+  if (isShortName(details.service) && isRead(details.call)) return true;
   return details.metadata['consumer'] !== undefined && !namesOwnProject(details);
 }

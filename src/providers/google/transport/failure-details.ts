@@ -90,10 +90,13 @@ export function hasOpenSessions({ message }: Pick<Details, 'message'>): boolean 
   return /is being accessed by other users|cannot drop database .* because it is currently in use/i.test(message);
 }
 
+export function isRead(call: FailureSource['call']): boolean {
+  return call?.method === 'GET' || call?.path.endsWith(':getIamPolicy') === true;
+}
+
 /** Google returns 403 for a read of a missing resource. */
 export function mayNotExist({ call, message }: Details): boolean {
-  const isRead = call?.method === 'GET' || call?.path.endsWith(':getIamPolicy') === true;
-  return isRead && /may not exist|not found or permission denied/i.test(message);
+  return isRead(call) && /may not exist|not found or permission denied/i.test(message);
 }
 
 /** The project that Google counted the call against. */

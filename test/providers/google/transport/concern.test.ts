@@ -41,6 +41,7 @@ it.each([
   ['IAM, whose accounts exist while it is off', inApi('iam'), null, off('shop'), 'quota project'],
   ["Cloud SQL, off in a person's own project", inApi('sqladmin'), 'shop', off('shop'), 'quota project'],
   ['an API that is off, for a folder', inApi('run', 'v1/folders/1/things'), null, off('shop'), 'quota project'],
+  ['a read of a project that asks for billing', READ, null, denied('BILLING_DISABLED', '222'), 'quota project'],
   ['a forbidden quota project', RUN, 'shop', denied('USER_PROJECT_DENIED', 'shop'), 'quota project'],
   ['a deleted quota project', RUN, 'sandbox', denied('CONSUMER_INVALID', 'sandbox'), 'quota project'],
   ['a quota project without billing', RUN, 'sandbox', denied('BILLING_DISABLED', 'sandbox'), 'quota project'],
