@@ -218,7 +218,7 @@ export interface Refusal {
 
 export type ApplyResult = { readonly kind: 'applied'; readonly report: ApplyReport } | Refusal;
 
-/** `--take-over` as stored plans and digests have it. Releases up to 0.6.0 know only null and a single stack. */
-export function releasedTakeOver({ takeOver }: VerbOptions): string | readonly string[] | null {
+/** `--take-over` as a stored plan has it. Releases up to 0.6.0 read only null and a single stack. */
+export function storedTakeOver({ takeOver }: VerbOptions): string | readonly string[] | null {
   return takeOver.length > 1 ? takeOver : (takeOver[0] ?? null);
 }

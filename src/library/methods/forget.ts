@@ -1,3 +1,4 @@
+import { advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, failure } from '../../core/diagnostics.ts';
 import { forget as forgetResource, forgetStack } from '../../verbs/forget.ts';
 import type { Forgotten, ForgottenWhole } from '../../views/model/verbs/forget.ts';
@@ -18,8 +19,8 @@ export async function forget(call: Call, { urn }: { readonly urn: string | null 
   if (urn === null && stack === null)
     throw failure(
       'USAGE',
-      'infra forget needs a URN, or --stack to give up a whole stack.',
-      'infra log owned lists both',
+      'Give a URN to forget, or --stack for a whole stack.',
+      advice`${infra('log owned')} lists both`,
     );
   const mustWrite = confirm !== null;
   const workspace = await openWorkspace(call, { mustWrite });

@@ -1,4 +1,5 @@
 // A destroy from the log takes no step from a playbook. It still needs auth, endpoint and guard, which no fact may give.
+import { advice, infra } from '../../core/advice.ts';
 import { failure } from '../../core/diagnostics.ts';
 import type { Playbook, Step } from '../../core/steps/step.ts';
 import { jsonEquals } from '../../core/values/value.ts';
@@ -56,7 +57,7 @@ export async function openRetiredStack(call: Call): Promise<LoadedPlaybook> {
   const { stack } = flags;
   if (stack === null || playbooks.length > 0 || hasSeveralStacks(flags)) {
     const detail = '--retired destroys one stack from the log, so it takes --stack and no playbook.';
-    throw failure('USAGE', detail, 'infra destroy --stack NAME --retired');
+    throw failure('USAGE', detail, 'give --stack NAME, and leave the playbooks out');
   }
   const config = await readConfiguration(call);
   if (config.selected !== null || config.stack === stack) {
@@ -65,7 +66,7 @@ export async function openRetiredStack(call: Call): Promise<LoadedPlaybook> {
   }
   if (!(await isInLog(call, config, stack))) {
     const detail = `The event log does not know a stack ${JSON.stringify(stack)}.`;
-    throw failure('STACK_NOT_NAMED', detail, 'infra log owned lists the stacks');
+    throw failure('STACK_NOT_NAMED', detail, advice`${infra('log owned')} lists the stacks`);
   }
   return openStackFromLog(call, config);
 }

@@ -10,7 +10,7 @@ import { phrase } from '../../core/steps/phrases.ts';
 import { digestOf, displayObject, type JsonObject } from '../../core/values/value.ts';
 import { onlyRefreshesClaim } from '../facts/step-facts.ts';
 import { formerStacks } from '../moved-steps.ts';
-import { releasedTakeOver, type VerbOptions } from '../ports.ts';
+import { storedTakeOver, type VerbOptions } from '../ports.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import { firmDependencies } from '../prepare/soft-dependencies.ts';
 import type { PlannedOutput } from '../publishing.ts';
@@ -87,7 +87,7 @@ export function digestEntry(run: PlannedStep, options: VerbOptions): DigestEntry
   const { item, address, held } = run;
   if (held !== null) return { address, why: `held: ${hashedText(reasonPhrase(held))}` };
   const { allowSelfLockout, allowUsedServices, includeFound } = options;
-  const [takeOver, movedFrom] = [releasedTakeOver(options), formerStacks(run, options)];
+  const [takeOver, movedFrom] = [storedTakeOver(options), formerStacks(run, options)];
   return {
     address,
     action: item.step.action,

@@ -6,7 +6,7 @@ import type { PlanVerb } from '../../core/documents/plan.ts';
 import { openForReading, writeNewFile } from '../../eventlog/file/safe-file.ts';
 import type { PlanToShare, SharedPlans } from '../../eventlog/shared/plans.ts';
 import type { PlanSource } from '../../playbook/files/playbook-files.ts';
-import { type PlanResult, releasedTakeOver, type VerbOptions } from '../ports.ts';
+import { type PlanResult, storedTakeOver, type VerbOptions } from '../ports.ts';
 
 /**
  * A plan as it is saved for a later `apply`. It is never trusted: `apply` always plans again and compares the digests.
@@ -115,7 +115,7 @@ function encode({
 }: StoredPlan) {
   const [first, ...others] = files.map(({ fullPath, ...rest }) => ({ ...rest, full_path: fullPath }));
   const source = { ...first, sets, workloads, secret_at: secretAt, others: others.length === 0 ? undefined : others };
-  const stored = { ...options, takeOver: releasedTakeOver(options) };
+  const stored = { ...options, takeOver: storedTakeOver(options) };
   return { verb, options: stored, source, saved_at: savedAt, plan, digest_input: digestInput };
 }
 
