@@ -126,7 +126,7 @@ async function play(cloud: Cloud, line: string) {
   cloud.resetRequests();
   const { code, stdout } = await cloud.run([...line.replace('URL', cloud.emulator.url).split(' '), '--format', 'json']);
   const report: Report = JSON.parse(stdout);
-  const blocked = report['steps']?.filter(({ change }) => change === 'blocked');
+  const blocked = stdout.includes('"change": "blocked"');
   const doubts = JSON.stringify([report['not_checked'], report['not_searched'], blocked]);
   return { code, stdout, report, doubts, reads: new Set(cloud.requests) };
 }
