@@ -46,8 +46,8 @@ export function contestedWarning(state: LogState, ownership: Ownership, urn: str
   const stacks = claimantsOf(state, urn);
   if (stacks.length < 2) return [];
   const entries = ownership.ownedAs(urn);
-  // Stacks in one project are meant to share its APIs.
-  if (entries.some((owned) => ownership.hasTrait(owned, 'isProjectWide'))) return [];
+  if (entries.some((owned) => ownership.hasTrait(owned, 'isProjectWide')))
+    return [sharingNote(`The stacks ${stacks.join(' and ')} claim ${urn}.`, urn)];
   const isGrant = entries.some((owned) => ownership.hasTrait(owned, 'isGrant'));
   const effect = isGrant ? SHARED_GRANT : "They will undo each other's changes.";
   const detail = `The stacks ${stacks.join(' and ')} claim ${urn}. ${effect}`;
@@ -117,8 +117,10 @@ export function twoOwnersWarning(other: string, isGrant: boolean): Diagnostic {
   return diagnostic('OTHER_STACK', detail, { hint });
 }
 
-/** For a stack's first claim on what all stacks of a project need, such as an enabled API. */
-export function sharingNote(other: string): Diagnostic {
-  const detail = `stack ${JSON.stringify(other)} owns this resource too. It stays until each stack has given it up.`;
-  return diagnostic('OTHER_STACK', detail, { severity: 'note' });
+/** The stacks of a project are meant to share some resources, such as its enabled APIs, so that is no warning. */
+export function sharingNote(claimants: string, urn: string | null): Diagnostic {
+  return diagnostic('OTHER_STACK', `${claimants} It stays until each stack has given it up.`, {
+    urn,
+    severity: 'note',
+  });
 }

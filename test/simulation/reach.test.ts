@@ -23,6 +23,8 @@ const LEFT_OUT = [
   'google.sqladmin.instances.sslCerts.ensure',
   // It needs a primary and its replica in two regions, and a simulated run draws no replicas.
   'google.sqladmin.instances.drReplicas.ensure',
+  // It has one rule, which says that its members are not read.
+  'google.compute.instanceGroups.ensure',
   // It has one rule, about its states.
   'google.compute.images.ensure',
   // A DNS change is an event, and a Firestore field always exists. No step can make and delete either.

@@ -260,7 +260,7 @@ function noteOnResource(run: StepRun): void {
 function noteOtherOwner(run: StepRun, stack: string): void {
   if (!run.ownership.hasTrait(run.item.spec, 'isProjectWide'))
     run.note(twoOwnersWarning(stack, run.item.spec.isGrant === true));
-  else if (ownEntry(run) === null) run.note(sharingNote(stack));
+  else run.note(sharingNote(`stack ${JSON.stringify(stack)} owns this resource too.`, run.urn));
 }
 
 function publishResult(context: PlanContext, run: Deciding): void {

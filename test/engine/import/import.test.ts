@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { DiagnosticError } from '../../../src/core/diagnostics.ts';
 import type { EmulatorSeed } from '../../../src/emulator/google/options.ts';
 import { ACCOUNT, adopting, ImportHouse, load, ORG, tally } from './support.ts';
 
@@ -158,8 +157,9 @@ describe('an imported playbook', () => {
       expect.stringMatching(/^roles\/viewer for projectViewer:acme-odd-name on projects\/acme-odd-name: /),
     ]);
     expect(tally(await house.plan(await load(text)))).toEqual({ 'none own': 5 });
-    const alone = await house.import('projects/without-parent').catch((error: unknown) => error);
-    expect(alone).toBeInstanceOf(DiagnosticError);
+    const alone = await house.import('projects/without-parent');
+    expect(alone.text).toContain('without-parent');
+    expect(alone.text).not.toContain('parent:');
   });
 
   it('is not written for an empty scope', async () => {

@@ -63,7 +63,9 @@ export function driftView(report: DriftReport, detail: Detail, now = 0): View {
       ...leftOutSections(report.leftOut ?? [], verbose),
     ],
     resources: () => report.resources.map(({ urn, desired }) => urnResource(urn, desired)),
-    diagnostics: report.diagnostics,
+    diagnostics: report.diagnostics.filter(
+      ({ code, severity }) => verbose || code !== 'OTHER_STACK' || severity !== 'note',
+    ),
     summary: verdictLine(summaryOf(report), driftGaps(report)),
     closing: [
       ...(report.stacks ?? []).map((stack) => stackLine(stack, driftCounts(ofStack(report, stack)) || 'owns nothing')),
