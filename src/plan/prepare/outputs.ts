@@ -5,7 +5,7 @@ import { BLANK_STEP, type Output, type Playbook, type Step } from '../../core/st
 import { holdsHidden, REDACTED } from '../../core/values/hidden.ts';
 import { display, OMITTED, referencesIn, unknownsIn, type Value } from '../../core/values/value.ts';
 import type { LinkRequest } from './link.ts';
-import { type Results, resolveReferences, type StepResult } from './references.ts';
+import { asShown, type Results, resolveReferences, type StepResult } from './references.ts';
 
 /**
  * Wraps a playbook's output in a step. An output refers to results just as a step's input does, so the code that checks
@@ -38,10 +38,7 @@ interface ResolvedOutput {
  */
 export function resolveOutput(output: Output, results: Results): ResolvedOutput {
   const step = outputAsStep(output);
-  const shown: Results = (address) => {
-    const result = results(address);
-    return result?.shown === undefined ? result : { ...result, data: result.shown() };
-  };
+  const shown = asShown(results);
   let isSecret = output.isSecret === true;
   const resolve = (part: Value): Value => {
     try {

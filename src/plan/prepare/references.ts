@@ -51,16 +51,47 @@ export type Results = (address: string) => StepResult | undefined;
  * DiagnosticError, with the reference's position, if a reference can't be resolved.
  */
 export function resolveReferences(step: Step, value: Value, results: Results): Value {
-  const lookup = (ref: Reference) => lookUp(results(ref.address), ref);
   const resolve = (part: Reference | DeferredTemplate) => {
+    let hasHidden = false;
+    const watched: Results = (address) => {
+      const result = results(address);
+      hasHidden ||= result?.shown !== undefined;
+      return result;
+    };
     try {
-      return 'text' in part ? part.evaluate(lookup) : lookup(part);
+      return evaluatePart(part, watched);
     } catch (error) {
       const place = { address: step.address, source: positionOfPart(step, part) };
-      throw new DiagnosticError(diagnosticsOf(error).map((found) => ({ ...found, ...place })));
+      const errors = diagnosticsOf(error).map((found) => (hasHidden ? withoutHidden(found, part, results) : found));
+      throw new DiagnosticError(errors.map((found) => ({ ...found, ...place })));
     }
   };
   return resolveValue(value, resolve, resolve);
+}
+
+function evaluatePart(part: Reference | DeferredTemplate, results: Results) {
+  const lookup = (ref: Reference) => lookUp(results(ref.address), ref);
+  return 'text' in part ? part.evaluate(lookup) : lookup(part);
+}
+
+/** The results as reports show them. */
+export function asShown(results: Results): Results {
+  return (address) => {
+    const result = results(address);
+    return result?.shown === undefined ? result : { ...result, data: result.shown() };
+  };
+}
+
+/** An error may quote the value that it is about. So it keeps its detail only if the shown results give the same. */
+function withoutHidden(found: Diagnostic, part: Reference | DeferredTemplate, results: Results): Diagnostic {
+  try {
+    evaluatePart(part, asShown(results));
+  } catch (error) {
+    if (diagnosticsOf(error).some(({ detail }) => detail === found.detail)) return found;
+  }
+  const detail =
+    'The template fails on a variable, argument or payload that another step has read. The reason may quote that value, so it is not shown.';
+  return { ...found, detail };
 }
 
 /**

@@ -167,6 +167,17 @@ it('lets other steps use the variables that a describe step reads, and prints no
   expect(leaks()).toEqual(before);
 });
 
+it("does not quote a described variable in a template's error", async () => {
+  const watched = await openWatched();
+  const { write, run, leaks } = watched;
+  await byOthers(watched, service({ THEIRS: CANARY }));
+  const mode = "{{ { 'a': 'b' }[steps.read.resource.template.containers[0].env[0].value] }}";
+  write([google('read', 'run.services.describe', { name: SERVICE }), stepOf('run.jobs', { MODE: mode })]);
+  const before = leaks();
+  expect((await run('plan', 'playbook.yaml')).stdout).toContain('TEMPLATE_UNDEFINED');
+  expect(leaks()).toEqual(before);
+});
+
 it.each(['run.services', 'compute.projects.metadata'])("hides them in Google's refusal of %s", async (kind) => {
   const watched = await openWatched();
   const { cloud, run, plan, write } = watched;
