@@ -15,6 +15,7 @@ import {
 import {
   blockNeededDeletes,
   orderHandovers,
+  orderReplacements,
   orderSharedSteps,
   planOwnSteps,
   refuseDoubleRenames,
@@ -49,7 +50,8 @@ const PASSES: readonly Pass[] = [
   refuseDoubleRenames,
   reviewAuthoritativeSteps,
   orderHandovers,
-  // Those two may block an update. That step's resource then still needs what it uses now.
+  orderReplacements,
+  // Those three may block an update. That step's resource then still needs what it uses now.
   blockNeededDeletes,
 
   // The reads have shown which resource each step means.

@@ -61,7 +61,7 @@ export function leavingResources(runs: readonly StepRun[], undeclared: readonly 
 /**
  * Lays the live values over `fields`, but keeps the `name` of `fields`, because the cloud may return only a short name.
  */
-function withLive(fields: JsonObject, live: Json | undefined): JsonObject {
+export function withLive(fields: JsonObject, live: Json | undefined): JsonObject {
   return { ...fields, ...objectOf(live), name: fields['name'] ?? null };
 }
 
@@ -89,7 +89,8 @@ function withHolders(write: StepRun, leaving: readonly Leaving[]): readonly Coll
   });
 }
 
-async function collisionsOfType(
+/** The collisions between `writes` and `leaving` resources, which are all of one type. */
+export async function collisionsOfType(
   context: Planning,
   runs: readonly StepRun[],
   writes: readonly StepRun[],

@@ -1,5 +1,5 @@
 import { type Advice, advice, type Hint, infra, PLAYBOOK } from '../../core/advice.ts';
-import { diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { closureOf, groupBy } from '../../core/graph.ts';
 import type { Planning } from '../context.ts';
@@ -16,14 +16,21 @@ import type { Collision } from './collisions.ts';
  * Reorders the plan so that an old resource is deleted before the write that collides with it, as a CNAME before an A
  * record of the same name, and notes that on the write. The write gets a warning instead if the plan does not delete
  * the old resource, if that delete would lose data, or if it waits for the write. A write that depends on the delete
- * already is left alone. Returns the steps whose dependencies changed.
+ * already is left alone. Returns the steps whose dependencies changed, and the `blocks` of the replacements: they get an
+ * error in place of the warning, because their create would fail after their delete.
  */
 export function resolveCollisions(context: Planning, runs: readonly StepRun[], collisions: readonly Collision[]) {
   const reordered = new Set<StepRun>();
+  const blocks = new Map<StepRun, readonly Diagnostic[]>();
   for (const [write, all] of groupBy(collisions, ({ write }) => write)) {
     const open = all.filter(({ old }) => !write.item.dependsOn.includes(old.deletion?.address ?? ''));
     const warnings = open.flatMap((collision) => whyNotFirst(context, runs, collision) ?? []);
-    for (const warning of warnings) write.note(warning);
+    if (write.deletion === null) for (const warning of warnings) write.note(warning);
+    else if (warnings.length > 0)
+      blocks.set(
+        write,
+        warnings.map((one) => ({ ...one, severity: 'error' })),
+      );
     // If one colliding resource stays, the cloud will refuse the write anyway. Don't delete the others for nothing.
     if (warnings.length > 0) continue;
     for (const { old, clash } of open) {
@@ -37,7 +44,7 @@ export function resolveCollisions(context: Planning, runs: readonly StepRun[], c
       }
     }
   }
-  return reordered;
+  return { reordered, blocks };
 }
 
 /**

@@ -1,5 +1,7 @@
-// The passes that order the deletes and the writes among each other. They add no step, and change no step's decision.
+// The passes that order the deletes and the writes among each other. They add no step.
 
+import { withDependants } from '../decide/blocked-dependants.ts';
+import { revise } from '../decide/decision.ts';
 import { pruneGrantsAfterReplacements } from '../decide/replacement.ts';
 import { findCollisions, leavingResources } from '../deletion/collisions.ts';
 import { resolveCollisions } from '../deletion/delete-first.ts';
@@ -25,15 +27,19 @@ export function awaitDeletedUsers({ context, runs }: PlanDraft): void {
 
 /**
  * Deletes an old resource before the write that can't exist together with it, or else warns of the
- * collision.
+ * collision. A replacement is blocked by it.
  */
 export async function deleteCollidingFirst(draft: PlanDraft): Promise<void> {
   const { context, runs, leaving } = draft;
   const collisions = await findCollisions(context, runs, leaving);
-  for (const run of resolveCollisions(context, runs, collisions)) {
+  const { reordered, blocks } = resolveCollisions(context, runs, collisions);
+  for (const run of reordered) {
     draft.show(run);
     draft.isReordered = true;
   }
+  const revisions = withDependants(runs, blocks);
+  revise(revisions);
+  for (const { run } of revisions) if (draft.shown.has(run)) draft.show(run);
 }
 
 /** Makes each delete wait for the updates by which other resources stop using its resource. */

@@ -107,6 +107,17 @@ export async function orderHandovers(draft: PlanDraft): Promise<void> {
   draft.isReordered ||= draft.own.some(({ wanted }) => wanted.some(({ holder }) => holder !== null));
 }
 
+/** Runs a replacement after the steps that make room for its new resource, or else blocks it. */
+export async function orderReplacements(draft: PlanDraft): Promise<void> {
+  const { context, own } = draft;
+  const replacing = own.filter(({ deletion }) => deletion !== null);
+  if (replacing.length === 0) return;
+  const { makeRoomForReplacements } = await import('../deletion/clashing-replacements.ts');
+  const before = replacing.map(({ item }) => item);
+  revise(await makeRoomForReplacements(context, own));
+  draft.isReordered ||= replacing.some(({ item }, index) => item !== before[index]);
+}
+
 /** Blocks the playbook's delete steps whose resources are needed by a resource that this plan does not update. */
 export async function blockNeededDeletes(draft: PlanDraft): Promise<void> {
   if (!isConverging(draft.context.prepared)) return;

@@ -37,6 +37,23 @@ const found = (plan: Planned['plan'], code: string) =>
 
 const network = google('network', 'compute.networks.ensure', { name: `${PROJECT}/global/networks/main` });
 
+it('does not replace a subnet by one with the range of another step', async () => {
+  const subnet = (name: string, ipCidrRange: string) =>
+    google(name, 'compute.subnetworks.ensure', {
+      name: `${PROJECT}/regions/europe-west1/subnetworks/${name}`,
+      network: '{{ steps.network.resource.selfLink }}',
+      ipCidrRange,
+    });
+  const withApp = (range: string) => [network, subnet('app', range), subnet('db', '10.2.0.0/24')];
+  const cloud = await edited(withApp('10.1.0.0/24'), withApp('10.2.0.0/25'));
+  expect(stepAt((await cloud.plan('--replace', 'app')).plan, 'app')).toMatchObject({
+    change: 'blocked',
+    diagnostics: [{ code: 'CONFLICT', detail: expect.stringContaining("can't overlap") }],
+  });
+  declare(cloud, withApp('10.3.0.0/24'));
+  expectExit(await cloud.converge('--replace', 'app'), 0);
+});
+
 describe('a tag binding', () => {
   const key = (name: string) => google(name, 'cloudresourcemanager.tagKeys.ensure', { parent: ORG, shortName: name });
   const value = (name: string, of = 'stage') =>
