@@ -74,9 +74,7 @@ function completeCommand(run: HintContext, { verb, words: given }: Command): Com
   // A stack of infra.yaml stands for its playbooks.
   const hasOperand =
     given.some(isPlaybook) || (first !== undefined && !(typeof first === 'string' && first.startsWith('-')));
-  const mayBeOfOthers =
-    hasSeveralStacks(run.flags) || verb === 'apply' || verb === 'destroy' || given.includes('--take-over');
-  const hasOwnStacks = mayBeOfOthers && given.some((word) => STACK_WORDS.includes(word));
+  const hasOwnStacks = given.some((word) => STACK_WORDS.includes(word));
   return { verb, words: [...words, ...contextWords(run, verb, hasOperand || hasOwnStacks)] };
 }
 
