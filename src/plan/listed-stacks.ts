@@ -3,6 +3,7 @@
 import { advice, type Hint, infra } from '../core/advice.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, isError } from '../core/diagnostics.ts';
 import { claimsOn, type Owned, stackName } from '../core/log/fold.ts';
+import { withoutKeys } from '../core/steps/address.ts';
 import { uncheckedIn } from '../core/steps/needs.ts';
 import { type Phrase, phrase, phraseText } from '../core/steps/phrases.ts';
 import { localAddress, type Playbook, playbooksIn } from '../core/steps/step.ts';
@@ -10,6 +11,7 @@ import type { LogState } from '../eventlog/event-log.ts';
 import { coOwnersOf } from '../ownership/claims.ts';
 import { ForeignSteps, type Match } from '../ownership/foreign-steps.ts';
 import type { Ownership } from '../ownership/identity.ts';
+import { stepNameOf } from '../ownership/selection.ts';
 import type { LinkedStep } from '../ownership/step-resources.ts';
 import type { Planning } from './context.ts';
 import { linkedSteps, stacksOfPlaybooks } from './declarations.ts';
@@ -32,6 +34,8 @@ export interface PruningRun {
 export interface ListedDeclarations {
   /** By URN, why a resource stays. */
   readonly kept: ReadonlyMap<string, Phrase>;
+  /** The uploads of a loop that has left its stack, while another stack has a loop of that name and lacks its folder. */
+  readonly unbuilt: readonly Owned[];
   /** A warning for each stack whose declarations are not all known. */
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -47,7 +51,7 @@ export async function declaredByListedStacks(
   const { ports, ownership, declared = new Map() } = run;
   const claims = candidates.filter((claim) => coOwnersOf(ownership, claim).length === 0);
   const kept = new Map<string, Phrase>();
-  if (claims.length === 0 || ports.listedStacks === undefined) return { kept, diagnostics: [] };
+  if (claims.length === 0 || ports.listedStacks === undefined) return { kept, unbuilt: [], diagnostics: [] };
 
   const others = await loadOthers(run);
   const selected = new ForeignSteps(ownership, declared, ({ step }) => step.selectedStack !== undefined);
@@ -60,9 +64,24 @@ export async function declaredByListedStacks(
     const match = matches.find(({ isCertain }) => isCertain) ?? matches[0];
     if (match !== undefined) kept.set(claim.urn, declaredBy(match));
   }
-  const hasUpload = () => claims.some((claim) => ownership.declarationOf(claim)?.action.fileInputs !== undefined);
-  const warnings = others.map(({ warning, unlisted }) => warning ?? (unlisted && hasUpload() ? unlisted : null));
-  return { kept, diagnostics: warnings.filter((warning) => warning !== null) };
+  const loops = others.flatMap(({ unlistedLoops }) => unlistedLoops);
+  const isUpload = (claim: Owned) => ownership.declarationOf(claim)?.action.fileInputs !== undefined;
+  const uploads = loops.length === 0 ? [] : claims.filter(isUpload);
+  const warnings = others.map(({ warning, unlisted }) => warning ?? (uploads.length > 0 ? unlisted : null));
+  const unbuilt = movedToLoops(uploads, loops, declared);
+  return { kept, unbuilt, diagnostics: warnings.filter((warning) => warning !== null) };
+}
+
+/** Without its files, a loop is known only by its name. A stack that still has the step prunes its own objects. */
+function movedToLoops(uploads: readonly Owned[], loops: readonly string[], declared: ReadonlyMap<string, LinkedStep>) {
+  if (uploads.length === 0) return [];
+  const remaining = new Set(
+    [...declared.values()].map(({ stack, step }) => `${stackName(stack)} ${withoutKeys(localAddress(step))}`),
+  );
+  return uploads.filter((claim) => {
+    const name = stepNameOf(claim);
+    return !remaining.has(`${claim.stack} ${name}`) && loops.some((loop) => `${name}/`.startsWith(`${loop}/`));
+  });
 }
 
 const OTHERS_OF_RUN = new WeakMap<Playbook, ReturnType<typeof loadOthers>>();
@@ -100,7 +119,11 @@ function linkStack({ ports, ownership, target }: PruningRun, listed: ListedStack
       errors.push(...error.diagnostics.filter(isError));
     }
   }
-  return { parts, warning: whyIncomplete({ ...listed, errors }), unlisted: unlistedWarning(listed) };
+  const unlistedLoops = listed.playbooks
+    .flatMap(({ playbook }) => playbooksIn(playbook))
+    .flatMap(({ listedFiles }) => listedFiles?.unlistedLoops ?? []);
+  const unlisted = unlistedWarning(listed.name, unlistedLoops);
+  return { parts, warning: whyIncomplete({ ...listed, errors }), unlisted, unlistedLoops };
 }
 
 function whyIncomplete({ name, playbooks, errors: [error] }: ListedStack): Diagnostic | null {
@@ -118,9 +141,7 @@ function whyIncomplete({ name, playbooks, errors: [error] }: ListedStack): Diagn
 }
 
 /** A job builds only the folders of its own stacks, so another stack's uploads may not be known. */
-function unlistedWarning({ name, playbooks }: ListedStack): Diagnostic | null {
-  const parts = playbooks.flatMap(({ playbook }) => playbooksIn(playbook));
-  const [loop] = parts.flatMap(({ listedFiles }) => listedFiles?.unlistedLoops ?? []);
+function unlistedWarning(name: string, [loop]: readonly string[]): Diagnostic | null {
   if (loop === undefined) return null;
   const detail = `The step ${loop} of stack ${JSON.stringify(name)} loops over a fileset whose folder could not be listed. An object that it declares and has not applied yet may be deleted.`;
   const hint = 'If files have moved to that stack, build its folder first.';
@@ -140,7 +161,9 @@ export function offerVerdict(claim: Owned, why: Phrase): IntendedVerdict | null 
   const offeredTo = String(why.parts[0]);
   const isOffered = claim.offeredTo === offeredTo;
   if (isOffered && why.key !== 'declared_by_stack') return null;
-  const text = `${phraseText(why)}, whose next plan takes the claim`;
+  // Without its key, the step is the same for all the elements of a loop, and a report says it once.
+  const declared = { ...why, parts: [offeredTo, withoutKeys(String(why.parts[1]))] };
+  const text = `${phraseText(declared)}, whose next plan takes the claim`;
   return { kind: 'shared', claims: isOffered ? [] : [claim], text, offeredTo };
 }
 

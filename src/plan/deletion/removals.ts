@@ -20,7 +20,7 @@ import { stacksOfPlaybooks } from '../declarations.ts';
 import { declaredByListedStacks, handOverHint } from '../listed-stacks.ts';
 import { linkRemovals, type Removal } from '../prepare/delete-steps.ts';
 import { type PreparedStep, reconcileOf } from '../prepare/link.ts';
-import { type Prepared, targetsOfStep } from '../prepare/prepare.ts';
+import { isConverging, type Prepared, targetsOfStep } from '../prepare/prepare.ts';
 import { endOfUse } from './remaining-users.ts';
 import { playbookOf, type Undeclared } from './undeclared.ts';
 
@@ -44,6 +44,9 @@ export async function removalsOf(context: Planning, undeclared: Undeclared, unsa
   const run = { ...context, ownership, target, declared, stacks: stacksOfPlaybooks([playbook], options) };
   const listed = await declaredByListedStacks(run, undeclared.selected);
   for (const [urn, why] of listed.kept) if (!undeletable.has(urn)) undeletable.set(urn, why);
+  // A destroy works without any folder.
+  for (const { urn } of isConverging(context.prepared) ? listed.unbuilt : [])
+    if (!undeletable.has(urn)) undeletable.set(urn, phrase('maybe_declared'));
   return { ownership, pruned, undeletable, moved: listed.kept, diagnostics: [...diagnostics, ...listed.diagnostics] };
 }
 

@@ -145,7 +145,7 @@ describe('a site', () => {
     for (const verb of ['plan', 'destroy']) expectExit(await cloud.run([verb, 'playbook.yaml', '--prune']), 3);
   });
 
-  test('warns before a prune that an unbuilt stack may declare its objects', async () => {
+  test('keeps the objects of a loop that has moved to an unbuilt stack', async () => {
     const cloud = await openSite(['a']);
     expectExit(await cloud.converge(), 0);
     cloud.writeText('infra.yaml', 'stacks: { prod: { playbooks: [playbook.yaml] }, web: { playbooks: [web.yaml] } }');
@@ -154,6 +154,12 @@ describe('a site', () => {
     remove(cloud, 'public');
     const { plan } = await cloud.plan('--stack', 'prod', '--prune');
     expect(plan.diagnostics).toMatchObject([{ detail: expect.stringContaining('page of stack "web"') }]);
+    expect(plan.summary).toMatchObject({ delete: 0, held: 1 });
+
+    // A loop that is still here prunes its own files, whatever another stack calls its loop.
+    cloud.writeText('own/b', 'b');
+    declare(cloud, [bucket, pages()], { filesets: { site: { folder: 'own' } } });
+    expect((await cloud.plan('--stack', 'prod', '--prune')).plan.summary).toMatchObject({ delete: 1, held: 0 });
   });
 
   test('is read object by object if its list is refused, or never ends', async () => {

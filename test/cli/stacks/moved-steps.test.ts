@@ -127,6 +127,31 @@ describe('a resource whose step has moved to another stack', () => {
     expect((await stacks.json('destroy --stack new')).summary.delete).toBe(1);
   });
 
+  test("moves in the one plan that the held step's hint names", async () => {
+    const stacks = await afterMoving();
+    const [{ diagnostics }] = (await stacks.json('plan --stack new')).steps;
+    const plan = await stacks.json(diagnostics[0].hint.split(': infra ')[1]);
+    expect(plan.digest, JSON.stringify(plan)).toEqual(expect.any(String));
+    expect((await stacks.run(`apply --confirm ${plan.digest}`)).code).toBe(0);
+    await expectSettled(stacks);
+  });
+
+  test('has a hint that says what the offer does to a reviewed plan of the new stack', async () => {
+    const stacks = await afterMoving();
+    const { digest, steps } = await stacks.json('plan --stack new');
+    expect(steps[0].diagnostics[0].hint).toContain("That makes this plan's digest stale");
+    await stacks.confirm('apply --stack old --prune');
+    expect((await stacks.run(`apply --stack new --confirm ${digest}`)).output).toContain('DIGEST_STALE');
+  });
+
+  test('is offered under one note for all the elements of its loop', async () => {
+    const loop = { in: ['one', 'two', 'three'], iterator: 'name' };
+    const stacks = await afterMoving([{ ...topicNamed('jobs', 'jobs-{{ iter.name }}'), loop }]);
+    const { output } = await stacks.run('plan --stack old --prune');
+    expect(output.match(/It is not deleted/g)).toHaveLength(1);
+    expect(output).toContain(DECLARED);
+  });
+
   test.each([[['apply --all --prune']], [['apply --stack old --prune', 'apply --stack new']]])(
     'moves with its whole playbook by %s',
     async (lines) => {
@@ -335,4 +360,17 @@ describe('the other stack', () => {
     await stacks.confirm('apply --stack new --target own');
     expect(await prune(stacks)).toEqual(expected);
   });
+});
+
+test("the hint of a prune that another stack's resource holds plans that stack alone", async () => {
+  const stacks = await openStacks();
+  list(stacks);
+  const topic = JOBS.input.name;
+  const input = { name: topic.replace('/topics/', '/subscriptions/'), topic };
+  stacks.write([REST, JOBS], {}, 'old.yaml');
+  stacks.write([{ step: 'worker', action: 'google.pubsub.subscriptions.ensure', input }], {}, 'new.yaml');
+  await stacks.confirm('apply --all');
+  stacks.write([REST], {}, 'old.yaml');
+  const plan = JSON.stringify(await stacks.json('plan --stack old --prune'));
+  expect(/`infra (plan .*?)`/.exec(plan)?.[1]).toBe('plan --stack new');
 });
