@@ -88,7 +88,7 @@ export async function awaitedOffer(context: Planning, run: DecidedStep): Promise
   for (const claim of claims) if (!(await hasLeftItsStack(context, claim))) return null;
   const both = infra('plan', '--stacks', `${first.stack},${run.stack}`, '--prune');
   const detail = `It still belongs to ${stackWords(claims)}, which no longer declares it.`;
-  const hint = advice`Apply ${quoteArgument(first.stack)} with --prune, which offers it to this stack. That makes this plan's digest stale, so plan again. Or move it in one plan: ${both}`;
+  const hint = advice`Apply ${quoteArgument(first.stack)} with --prune, which offers it to this stack, and plan again. Or move it in one plan: ${both}`;
   return {
     hold: { reason: 'retained', why: phrase('awaits_offer', first.stack) },
     warning: diagnostic('STEP_MOVED', detail, { hint, severity: 'warning' }),

@@ -19,9 +19,10 @@ import { dependsOnNewerRules, refuseLateExpressions } from './older-late-values.
 import { hashForDigest } from './values.ts';
 
 /**
- * Plans so that a digest from an earlier release can still be confirmed. If today's plan does not have the digest
+ * Plans so that a digest from an earlier release or moment can still be confirmed. If today's plan does not have the digest
  * `confirm`, plans again under the older rules, and returns that plan if its digest matches. Otherwise returns today's
  * plan.
+ * - A job of the same merge may have offered a claim since the review. The next plan takes it.
  * - Releases up to 0.3.0 counted only the claim of the last stack that wrote a resource.
  * - Releases up to 0.4.0 knew only the identifiers of an updated resource, and blocked each step with a late
  *   expression.
@@ -37,6 +38,11 @@ export async function planAsConfirmed(
   const today = await plan(planning);
   if (today.plan.digest === confirm) return today;
   const ports = { ...planning.ports, emit: () => undefined };
+  const beforeOffers = withoutTakenOffers(log, today);
+  if (beforeOffers !== null) {
+    const asReviewed = await plan(await startPlanning(ports, planning.prepared, beforeOffers));
+    if (asReviewed.plan.digest === confirm) return asReviewed;
+  }
   const withOlderReferences = await preparedAsReleased(ports, request, planning.prepared);
   const prepared = withOlderReferences ?? planning.prepared;
   if (withOlderReferences !== null) {
@@ -54,6 +60,16 @@ export async function planAsConfirmed(
     if (asReleased.plan.digest === confirm) return asReleased;
   }
   return today;
+}
+
+/** The log without the offers that today's plan would take. Null if there are none. */
+function withoutTakenOffers(log: LogState, today: PlanRun): LogState | null {
+  const taken = [...today.steps.values()].flatMap(({ takenClaims }) => takenClaims);
+  const offered = new Set(taken.flatMap(({ urn, offeredTo }) => (offeredTo === undefined ? [] : urn)));
+  if (offered.size === 0) return null;
+  const owned = new Map(log.model.owned);
+  for (const [urn, entry] of owned) if (offered.has(urn)) owned.set(urn, { ...entry, offeredTo: undefined });
+  return { ...log, model: { ...log.model, owned } };
 }
 
 /** Null if the older rules for references can make no difference, or refuse the playbook. */

@@ -168,6 +168,17 @@ describe('a resource whose step has moved to another stack', () => {
     },
   );
 
+  test("an offer does not make the new stack's reviewed plan stale", async () => {
+    const stacks = await afterMoving();
+    stacks.write([JOBS, topicNamed('mail', 'mail')], {}, 'new.yaml');
+    const { digest } = await stacks.json('plan --stack new');
+    await stacks.confirm('apply --stack old --prune');
+    expect((await stacks.run(`apply --confirm ${digest}`)).code).toBe(2);
+    expect((await stacks.json('log owned --stack new')).owned).toHaveLength(1);
+    await stacks.confirm('apply --stack new');
+    await expectSettled(stacks);
+  });
+
   test('is offered also if the old stack now reads it', async () => {
     const stacks = await afterMoving();
     stacks.write(
