@@ -24,6 +24,7 @@ const LONGEST_VALUE = 200;
 
 interface Condition {
   readonly template: Template;
+  readonly text: string;
   /** The values of the secrets that it reads. */
   readonly secrets: readonly string[];
   readonly context: RenderContext;
@@ -41,7 +42,7 @@ export function readUntil(node: TreeNode, context: RenderContext, renderer: Rend
     if (!template.whole) throw invalid('`until` has text outside of {{ }}.', EXAMPLE);
     const variables = checkCondition(template, renderer);
     const secrets = secretsIn(variables).flatMap((secret) => secret.reveal() ?? []);
-    const condition = { template, secrets: secrets.map(String).filter(Boolean), context, renderer };
+    const condition = { template, text, secrets: secrets.map(String).filter(Boolean), context, renderer };
     return {
       fingerprint: fingerprintOf([text, redacted(variables)], renderer.budget),
       whyFalse: (resource, results) => whyFalse(condition, resource, results),
@@ -70,14 +71,17 @@ function checkCondition(template: Template, renderer: Renderer): readonly Render
 function whyFalse(condition: Condition, resource: Json, results: ReferenceLookup): string | null {
   const { budget } = condition.renderer;
   const read = new Map<string, string>();
-  let [lacksMember, lacksVariable] = [false, false];
+  let [lacksMember, lacksVariable, readsResult] = [false, false, false];
+  // Another step's result may be hidden, so a key that it gives is not printed.
+  const keyOf = (key: Path[number]) => (readsResult && !condition.text.includes(String(key)) ? '?' : key);
   const lookup: Scope['lookup'] = (name, path) => {
     if (name !== 'resource') {
       const value = otherValue(condition, name, path, results);
       lacksVariable ||= value instanceof Missing;
+      readsResult ||= condition.renderer.isResult(name);
       return value;
     }
-    const [place, value] = [formatPath([name, ...path]), descendantOf(resource, path) as Json | undefined];
+    const [place, value] = [formatPath([name, ...path.map(keyOf)]), descendantOf(resource, path) as Json | undefined];
     read.set(place, value === undefined ? 'missing' : shown(condition, path, value));
     lacksMember ||= value === undefined;
     return value === undefined ? new Lacking(`${place} is missing`) : value;
@@ -91,7 +95,9 @@ function whyFalse(condition: Condition, resource: Json, results: ReferenceLookup
     // A filter may fail on a member or an element that the resource does not have yet.
     const mayPass =
       error.code === 'TEMPLATE_UNDEFINED' ? !lacksVariable : error.code === 'TEMPLATE_INVALID' && lacksMember;
-    if (!mayPass) throw failure(error.code, `Its \`until\` fails: ${hidden(condition, error.message)}`, error.hint);
+    const mayQuoteResult = readsResult && error.code !== 'TEMPLATE_UNDEFINED';
+    const why = mayQuoteResult ? "the reason may quote another step's result." : hidden(condition, error.message);
+    if (!mayPass) throw failure(error.code, `Its \`until\` fails: ${why}`, error.hint);
   }
   const values = [...read].map(([place, value]) => `${place} is ${value}`).join(', ');
   return `Its \`until\` is false${values === '' ? '' : `: ${values}`}.`;

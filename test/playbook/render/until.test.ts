@@ -44,6 +44,12 @@ it('tells the values that it read, and hides secrets', async () => {
   expect(await whyFalse(condition, resource)).toContain('resource.state is "DOWN"');
 });
 
+it("does not print another step's result, which may be hidden", async () => {
+  const why = await whyFalse('resource.labels[steps.other.resource.state]', { labels: {} });
+  expect(why).toMatch(/resource\.labels.* is missing/);
+  expect(why).not.toContain('UP');
+});
+
 it('fails at once where no later read can help', async () => {
   await expect(whyFalse('resource.up and workload.typo', { up: true })).rejects.toThrow(/typo/);
 });
