@@ -35,7 +35,10 @@ const READER = ['--from', PROJECT, '--credential', 'reader', '--endpoint', '<end
 
 type Line = readonly string[];
 
-/** A line that ends in `--confirm` gets the digest of its plan. A string says why a command has no line. */
+/**
+ * A command without an entry is run on the playbook. A line that ends in `--confirm` gets the digest of its plan.
+ * A string says why a command has no line.
+ */
 const LINES: Readonly<Record<string, readonly Line[] | string>> = {
   demo: 'It runs a playbook of its own, in a folder and on an emulator of its own.',
   init: [['--project', 'acme-shop', '--yes']],
@@ -48,13 +51,10 @@ const LINES: Readonly<Record<string, readonly Line[] | string>> = {
   apply: [[...BOOK, '--revert', '--confirm']],
   output: [BOOK, [...BOOK, 'json']],
   destroy: [[...BOOK, '--confirm']],
-  exec: [BOOK],
   ci: [
     ['plan', '--', ...BOOK, '--revert'],
     ['drift', '--', ...BOOK],
   ],
-  drift: [BOOK],
-  orphans: [BOOK],
   adopt: [
     [...BOOK, '--confirm'],
     [...BOOK, '--write'],
@@ -65,12 +65,10 @@ const LINES: Readonly<Record<string, readonly Line[] | string>> = {
   explain: [['SECRET_MISPLACED']],
   fmt: [['playbook.yaml']],
   console: [[...BOOK, 'workload', 'env.DB_PASSWORD', 'steps.payload.value']],
-  graph: [BOOK],
   schema: [['config']],
   completion: [['bash']],
   emulator: [['reset']],
   doctor: [['--provider', 'google', '--credential', 'reader', '--endpoint', '<endpoint>']],
-  recover: [BOOK],
   unlock: [['0123456789ab']],
 };
 
@@ -176,8 +174,8 @@ async function formatFlags([verb, , load]: (typeof VERBS)[number]): Promise<read
   return [[...loud, ...formats.flatMap((one) => ['--out', `${one}=report.${one}`])]];
 }
 
-it('has a line for each command, and for each subcommand of log', async () => {
-  expect(Object.keys(LINES).sort()).toEqual(VERBS.map(([verb]) => verb).sort());
+it('has lines only for commands, and one for each subcommand of log', async () => {
+  expect(VERBS.map(([verb]) => verb)).toEqual(expect.arrayContaining(Object.keys(LINES)));
   const log = await VERBS.find(([verb]) => verb === 'log')?.[2]();
   const covered = [LINES['log'] ?? []].flat().map((line) => line[0]);
   expect(covered).toEqual(log?.command.operands[0]?.[0].match(/\w+/g));
@@ -188,7 +186,7 @@ describe('no canary is printed or stored by', () => {
 
   it.each(VERBS.filter(([verb]) => typeof LINES[verb] !== 'string'))('%s', async (...entry) => {
     const [verb] = entry;
-    for (const written of (LINES[verb] ?? []) as readonly Line[])
+    for (const written of (LINES[verb] ?? [BOOK]) as readonly Line[])
       for (const flags of await formatFlags(entry)) {
         const cloud = await withCanaries();
         const line = written.map((word) => (word === '<endpoint>' ? cloud.emulator.url : word));
