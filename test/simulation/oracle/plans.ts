@@ -46,8 +46,13 @@ export function judgeEdits(
     const labelled = thingsLabelled(things, declaredLabel(one));
     const thing = things.get(step.resource_id ?? '') ?? labelled[0];
     if (one.kind.type === null || !['none', 'update'].includes(step.change)) continue;
+    // The contents of a deleted project come back with it.
+    const isRestored = document.steps.some(
+      ({ address, change }) => change === 'undelete' && step.depends_on.includes(address),
+    );
     if (
       thing === undefined &&
+      !isRestored &&
       step.change === 'none' &&
       !hasCode(step, ...NOT_AS_DECLARED) &&
       !lagsBehindDelete(ledger, 'planned steps', step)
