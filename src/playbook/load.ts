@@ -235,6 +235,11 @@ function entriesOf({ results }: PlaybookContext): readonly WorkflowEntry[] {
   return [...results.own.values()].flatMap((entry) => entry.withInner());
 }
 
+function oneUseOfEachModule(context: PlaybookContext): ReadonlySet<PlaybookContext> {
+  const inModules = entriesOf(context).filter((entry) => entry.context.scope !== null);
+  return new Set(new Map(inModules.map((entry) => [entry.written, entry.context])).values());
+}
+
 function openPlaybook(playbook: Unrendered, compiler: TemplateCompiler, shared: SharedSteps) {
   const { written, variables } = playbook;
   const { catalogues, project, callerGuard, executionId = null } = playbook.settings;
@@ -282,6 +287,10 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
   const checked = built.map((step) => tokens.check(withStackGuard(step, open), findings));
   context.variables.hideTokens = (value) => tokens.hideIn(value);
   warnOfUnusedKeys(written.steps, context.defaults, findings);
+  for (const use of oneUseOfEachModule(context)) {
+    const own = [...use.results.own.values()].map((entry) => entry.written);
+    warnOfUnusedKeys(own, use.defaults, use.findings);
+  }
   for (const warning of context.variables.attributes.takeWarnings()) findings.push(warning);
   const found = findings.list().map((item) => tokens.scrub(item));
   const undecided = () => entriesOf(context).filter((entry) => entry.isUndecided || builder.broken.has(entry.name));

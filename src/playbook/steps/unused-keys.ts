@@ -1,6 +1,6 @@
 // Finds the keys of a loop's written-out entries that no template reads. Such a key looks like a field of the resource,
 // and changes nothing.
-import { eachLeaf } from '../../core/paths.ts';
+import { eachLeaf, type Keys } from '../../core/paths.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import { isForm } from '../render/elements.ts';
 import type { WrittenStep } from '../syntax/workflow.ts';
@@ -14,6 +14,8 @@ import { KEY_FIELDS } from './loops.ts';
 type Path = readonly string[];
 
 const READ = /\biter\b((?:\s*\.\s*\w+|\[(?:'[^'\\]*'|"[^"\\]*")\])*)/g;
+/** The keys whose expression needs no braces. */
+const CONDITIONS: Keys = ['when', '$when', 'until'];
 const KEY = /\.\s*(\w+)|\[.(.*?).\]/g;
 
 export function warnOfUnusedKeys(steps: readonly WrittenStep[], defaults: MapNode | null, findings: Findings): void {
@@ -43,7 +45,10 @@ export function warnOfUnusedKeys(steps: readonly WrittenStep[], defaults: MapNod
       const paths = below([node, defaults].flatMap(pathsIn), String(scalarOf(child(one, 'iterator'))));
       // A loop over a map has the elements `{ key, value }`.
       const ofValue = list.kind === 'map' ? below(paths, 'value') : null;
-      for (const [, element] of childrenOf(list)) visit(element, ofValue ?? [...paths, ...namingKey(element)]);
+      for (const [, written] of childrenOf(list)) {
+        const element = child(written, '$value') ?? written;
+        visit(element, ofValue ?? [...paths, ...namingKey(element)]);
+      }
     }
   }
   for (const [offset, { step, entry, read }] of unused) {
@@ -56,8 +61,8 @@ export function warnOfUnusedKeys(steps: readonly WrittenStep[], defaults: MapNod
 
 function pathsIn(node: TreeNode | null): readonly Path[] {
   const paths: Path[] = [];
-  eachLeaf(node && literalValue(node), (text) => {
-    if (typeof text !== 'string' || !isTemplate(text)) return;
+  eachLeaf(node && literalValue(node), (text, place) => {
+    if (typeof text !== 'string' || !(isTemplate(text) || place.some((key) => CONDITIONS.includes(key)))) return;
     for (const [, keys = ''] of text.matchAll(READ))
       paths.push([...keys.matchAll(KEY)].map(([, plain, quoted = '']) => plain ?? quoted));
   });

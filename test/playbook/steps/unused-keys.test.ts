@@ -23,8 +23,15 @@ it.each([
   ['[{ name: size, size: 1 }]', 'iter.x[iter.x.name]', []],
   ['[{ name: a, size: 1 }]', '0 if true else iter.x.size', []],
   ['[{ $when: true, $value: { name: a } }]', 'iter.x.name', []],
+  ['[{ $when: true, $value: { name: a, size: 1 } }]', 'iter.x.name', ['size']],
 ])('in %s, which is read by %s, %j has no effect', async (list, read, keys) => {
   expect(await unusedKeys(looped(list, read))).toEqual(keys);
+});
+
+it('counts the reads of a condition without braces', async () => {
+  const step = looped('[{ name: a, wanted: true, size: 1 }]', 'iter.x.name');
+  const conditional = step.replace('"{{ iter.x.name }}"', '[{ $when: iter.x.wanted, $value: a }]');
+  expect(await unusedKeys(conditional)).toEqual(['size']);
 });
 
 it('counts the reads of all steps that share an entry', async () => {
