@@ -1,17 +1,28 @@
 // A resource may be just as it was applied, and still be wrong: a record keeps the address that its machine has lost.
+import { groupBy } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import { publishedBy } from '../../core/log/stack-rows.ts';
-import { eachLeaf } from '../../core/paths.ts';
+import { appliedWith, publishedBy } from '../../core/log/stack-rows.ts';
+import { eachLeaf, type Keys, memberAt } from '../../core/paths.ts';
+import { outputsReadBy } from '../../core/steps/needs.ts';
 import type { Output } from '../../core/steps/step.ts';
 import { holdsHidden } from '../../core/values/hidden.ts';
-import { isKnown, type Json, jsonEquals, memberOf, type Reference, referencesIn } from '../../core/values/value.ts';
+import {
+  isKnown,
+  isMap,
+  type Json,
+  jsonEquals,
+  memberOf,
+  type Reference,
+  referencesIn,
+  type Value,
+} from '../../core/values/value.ts';
 import type { Sessions } from '../../ownership/readers.ts';
 import { type LiveSteps, openLiveSteps } from '../../plan/decide/live-steps.ts';
 import type { PreparedStep } from '../../plan/prepare/link.ts';
 import { resolveOutput } from '../../plan/prepare/outputs.ts';
 import { resultAt } from '../../plan/prepare/references.ts';
 import type { DriftRequest } from './request.ts';
-import type { Subject, Subjects } from './subjects.ts';
+import { isOfStack, type Subject, type Subjects } from './subjects.ts';
 
 /** A field or an output that was last written with a result which has changed since. */
 export interface StaleResult {
@@ -23,10 +34,18 @@ export interface StaleResult {
 
 type Finding = StaleResult | 'unread';
 
+/** A result, with the part of a field or an output that was written with it. */
+interface Use {
+  readonly reference: Reference;
+  readonly keys: Keys;
+  readonly written: Json;
+}
+
 /** Compares the results that the selected steps and the published outputs use with the live ones. */
 export async function checkResults(request: DriftRequest, subjects: Subjects, sessions: Sessions) {
   const { playbooks, ownership, selected } = subjects;
   const byStep = new Map(selected.filter(({ owned }) => owned !== null).map((one) => [one.declaredBy?.address, one]));
+  const isWhole = selected.length === subjects.total;
   const checks = playbooks.flatMap((playbook) => {
     const { ensures, live } = openLiveSteps(request, ownership, playbook, sessions);
     const ofSteps = ensures.flatMap((item) => {
@@ -37,7 +56,8 @@ export async function checkResults(request: DriftRequest, subjects: Subjects, se
       outputs.flatMap((output) => {
         const published = memberOf(publishedBy(request.state.stackRows, stack)?.outputs, output.name);
         const [source] = referencesIn(output.value).flatMap(({ address }) => byStep.get(address) ?? []);
-        return published === undefined || source === undefined ? [] : checkOutput(live, output, published, source);
+        const isAskedFor = source !== undefined || (isWhole && isOfStack(request, { stack }));
+        return published === undefined || !isAskedFor ? [] : checkOutput(live, output, published, source);
       }),
     );
     return [...ofSteps, ...ofOutputs];
@@ -45,25 +65,41 @@ export async function checkResults(request: DriftRequest, subjects: Subjects, se
   const found = await Promise.all(checks);
   return {
     stale: found.flat().filter((one) => one !== 'unread'),
-    unread: found.filter((own) => own.includes('unread')).length,
+    unread: found.filter((own) => own.includes('unread')).length + (isWhole ? outdatedNeeds(request, subjects) : 0),
   };
+}
+
+/** `drift` renders a stack with the outputs of its last apply. This counts those that have another value by now. */
+function outdatedNeeds({ state: { stackRows } }: DriftRequest, { playbooks, selected }: Subjects): number {
+  const reads = playbooks.flatMap(outputsReadBy);
+  const stacks = new Set(selected.flatMap(({ owned, stack }) => (owned === null ? [] : stack)));
+  return [...stacks].flatMap((stack) =>
+    [...groupBy(reads, (read) => read.stack)].flatMap(([needed, own]) => {
+      const published = publishedBy(stackRows, needed)?.outputs;
+      return Object.entries(appliedWith(stackRows, stack, needed)?.outputs ?? {}).filter(
+        ([key, value]) => own.some(({ name }) => (name ?? key) === key) && !jsonEquals(value, memberOf(published, key)),
+      );
+    }),
+  ).length;
 }
 
 async function checkStep(live: LiveSteps, item: PreparedStep, subject: Subject): Promise<readonly Finding[]> {
   const fields = Object.entries(item.declaration.desired).map(async ([path, value]): Promise<readonly Finding[]> => {
     const applied = memberOf(subject.desired, path);
-    // The report counts a secret among those that it can't compare.
-    if (applied === undefined || holdsHidden(applied)) return [];
-    const changed = await changedResult(live, referencesIn(value), applied);
-    if (changed === null || changed === 'unread') return changed === null ? [] : [changed];
+    if (applied === undefined) return [];
+    const changed = await changedUses(live, value, applied);
+    if (changed === 'unread') return [changed];
+    const [first] = changed;
+    if (first === undefined) return [];
     // Only the provider knows whether two spellings are one value.
     const seen = await live.observe(item);
-    const stale = { urn: subject.urn, path, why: `${path} was applied with ${changedText(changed)}` };
-    if (seen.kind === 'unreadable') return [seen.why.code === 'TEMPLATE_UNDEFINED' ? stale : 'unread'];
+    const stale = (use: Use) => ({ urn: subject.urn, path, why: `${path} was applied with ${changedText(use)}` });
+    if (seen.kind === 'unreadable') return [seen.why.code === 'TEMPLATE_UNDEFINED' ? stale(first) : 'unread'];
     const wanted = seen.kind === 'present' ? seen.change.diff[path]?.desired : undefined;
-    if (wanted === undefined || jsonEquals(wanted, applied)) return [];
+    const outdated = changed.find(({ keys, written }) => !jsonEquals(memberAt(wanted, keys), written));
+    if (wanted === undefined || outdated === undefined) return [];
     // An adoption records live values, which never came from the result.
-    return [subject.owned?.isAdoption ? 'unread' : stale];
+    return [subject.owned?.isAdoption ? 'unread' : stale(outdated)];
   });
   return (await Promise.all(fields)).flat();
 }
@@ -72,29 +108,46 @@ async function checkOutput(
   live: LiveSteps,
   output: Output,
   published: Json,
-  { urn }: Subject,
+  source: Subject | undefined,
 ): Promise<readonly Finding[]> {
-  const changed = await changedResult(live, referencesIn(output.value), published);
-  if (changed === null || changed === 'unread') return changed === null ? [] : [changed];
+  const changed = await changedUses(live, output.value, published);
+  if (changed === 'unread') return [changed];
+  const [first] = changed;
+  if (first === undefined) return [];
   const { value } = resolveOutput(output, (address) => live.results.get(address));
   if (!isKnown(value)) return ['unread'];
-  const why = `The output ${output.name} was published with ${changedText(changed)}`;
-  return jsonEquals(value, published) ? [] : [{ urn, path: `outputs.${output.name}`, why }];
+  if (jsonEquals(value, published)) return [];
+  // A read step owns no resource that could be reported as modified.
+  if (source === undefined) return ['unread'];
+  const why = `The output ${output.name} was published with ${changedText(first)}`;
+  return [{ urn: source.urn, path: `outputs.${output.name}`, why }];
 }
 
-/** The first result whose live value is nowhere in `written`. An edit of the template around a result leaves it there. */
-async function changedResult(live: LiveSteps, references: readonly Reference[], written: Json) {
-  const results = references.filter(({ isPayload, isIssued }) => !isPayload && !isIssued);
-  if (results.length === 0) return null;
-  await Promise.all(results.map(({ address }) => live.readReferred(address)));
-  if (results.some(({ address }) => !live.results.has(address))) return 'unread';
-  const texts = leavesOf(written);
-  const isWritten = (leaf: string) => texts.some((text) => hasWord(text, leaf));
-  const hasChanged = ({ address, path }: Reference) => {
+/** The uses whose written value lacks the live result. An edit of the template around a result leaves it there. */
+async function changedUses(live: LiveSteps, declared: Value, applied: Json) {
+  // The report counts a secret among those that it can't compare.
+  const uses = usesIn(declared, applied).filter(
+    ({ reference, written }) => !reference.isPayload && !reference.isIssued && !holdsHidden(written),
+  );
+  await Promise.all(uses.map(({ reference }) => live.readReferred(reference.address)));
+  if (uses.some(({ reference }) => !live.results.has(reference.address))) return 'unread';
+  return uses.filter(({ reference: { address, path }, written }) => {
     const value = resultAt(live.results.get(address), path);
-    return value === undefined || typeof value === 'object' || !isWritten(String(value));
-  };
-  return results.find(hasChanged) ?? null;
+    if (value === undefined || typeof value === 'object') return true;
+    return !leavesOf(written).some((text) => hasWord(text, String(value)));
+  });
+}
+
+/** Follows both values as far as they have one shape. An edit of the playbook may have changed it. */
+function usesIn(declared: Value, written: Json, keys: Keys = []): readonly Use[] {
+  if (isKnown(declared)) return [];
+  const whole = (part: Value) => referencesIn(part).map((reference) => ({ reference, keys, written }));
+  const areLists = Array.isArray(declared) && Array.isArray(written) && declared.length === written.length;
+  if (!areLists && !(isMap(declared) && isMap(written))) return whole(declared);
+  return Object.entries(declared).flatMap(([key, part]: [string, Value]) => {
+    const inner = memberAt(written, [key]);
+    return inner === undefined ? whole(part) : usesIn(part, inner, [...keys, key]);
+  });
 }
 
 /** `10.0.0.1` is not in `10.0.0.12`. */
@@ -103,7 +156,7 @@ function hasWord(text: string, word: string): boolean {
   return text === word || (word !== '' && after !== undefined && !/\w$/.test(before) && !/^\w/.test(after));
 }
 
-function changedText({ address, path }: Reference): string {
+function changedText({ reference: { address, path } }: Use): string {
   return `${path} of the step ${address}, which has changed since.`;
 }
 

@@ -42,6 +42,18 @@ it('names a lasting stack that owns something and has left infra.yaml', async ()
   expect((await stacks.json('drift --stacks prod --grants --strict')).not_checked).toEqual([]);
 });
 
+it("warns of an unread key in a module's loop", async () => {
+  const stacks = await openStacks();
+  const loop = { in: [{ name: 'one', labels: { team: 'shop' } }], iterator: 'x' };
+  const input = { name: 'projects/acme-dev/topics/{{ iter.x.name }}' };
+  const workflow = [{ step: 'topic', loop, action: 'google.pubsub.topics.ensure', input }];
+  stacks.cloud.writeText('part.yaml', JSON.stringify({ apiVersion: 'infra/v1', metadata: { name: 'part' }, workflow }));
+  stacks.write([{ step: 'part', use: './part.yaml' }]);
+  expect((await stacks.json('plan --stack dev')).diagnostics).toContainEqual(
+    expect.objectContaining({ code: 'UNUSED_KEY', source: expect.objectContaining({ file: 'part.yaml' }) }),
+  );
+});
+
 describe('an inventory and an import', () => {
   const network = `${PROJECT}/global/networks/main`;
   const open = rewinding(async () => {
@@ -193,6 +205,65 @@ describe('drift', () => {
     const { stacks, relabel } = await open();
     await relabel('source', {});
     expect((await stacks.json('drift --stack base')).summary.modified).toBe(2);
+  });
+
+  it('finds a result whose new value the field has in another place', async () => {
+    const { stacks, relabel } = await open();
+    const source = { step: 'source', action: 'google.pubsub.topics.ensure', input: { name: SOURCE } };
+    const { input, ...step } = user(TAKEN);
+    stacks.write([source, { ...step, input: { ...input, labels: { ...input.labels, standby: 'b1' } } }]);
+    await stacks.confirm('apply --stack base');
+    await relabel('source', { ip: 'b1' });
+    expect((await stacks.json('drift --stack base')).summary.modified).toBe(1);
+  });
+
+  it('finds a result that has changed beside a secret', async () => {
+    const { stacks, relabel } = await open();
+    const attributes = { host: TAKEN, password: 'not-a-real-one' };
+    const input = {
+      name: 'projects/acme-dev/subscriptions/push',
+      topic: SOURCE,
+      pushConfig: { pushEndpoint: 'https://shop.example/', attributes },
+    };
+    stacks.write([
+      { step: 'source', action: 'google.pubsub.topics.ensure', input: { name: SOURCE } },
+      user('fixed'),
+      { step: 'push', action: 'google.pubsub.subscriptions.ensure', input },
+    ]);
+    await stacks.confirm('apply --stack base');
+    expect((await stacks.json('drift --stack base')).summary.modified).toBe(0);
+    await relabel('source', { ip: 'b1' });
+    expect((await stacks.json('drift --stack base')).summary.modified).toBe(1);
+  });
+
+  it('gives no all-clear if a published output has only a read, whose result has changed', async () => {
+    const { stacks, relabel } = await open();
+    const read = { step: 'found', action: 'google.pubsub.topics.describe', input: { name: SOURCE } };
+    stacks.write([read, user('fixed')], { outputs: { ip: '{{ steps.found.resource.labels.ip }}' } });
+    await stacks.confirm('apply --stack base');
+    expect((await stacks.json('drift --stack base --grants')).not_checked).toEqual([]);
+    await relabel('source', { ip: 'b1' });
+    expect((await stacks.json('drift --stack base --grants')).not_checked).toMatchObject([
+      { reason: 'unread_results', count: 1 },
+    ]);
+  });
+
+  it('gives no all-clear to a stack that was applied with an earlier value of an output', async () => {
+    const { cloud, stacks, relabel } = await open();
+    const base = cloud.readText('app.yaml');
+    const { input, ...step } = user('{{ needs.base.outputs.ip }}');
+    stacks.write([{ ...step, input: { ...input, name: 'projects/acme-dev/topics/shop' } }]);
+    cloud.writeText('shop.yaml', cloud.readText('app.yaml'));
+    cloud.writeText('app.yaml', base);
+    cloud.writeText('infra.yaml', cloud.readText('infra.yaml').replace('[app.yaml], needs', '[shop.yaml], needs'));
+    await stacks.confirm('apply --stack shop');
+    await relabel('source', { ip: 'b1' });
+    await stacks.confirm('apply --stack base');
+    expect((await stacks.json('drift --all --grants')).not_checked).toMatchObject([
+      { reason: 'unread_results', count: 1 },
+    ]);
+    await stacks.confirm('apply --stack shop');
+    expect((await stacks.json('drift --all --grants')).not_checked).toEqual([]);
   });
 
   it('does not take an edit around a result for drift', async () => {
