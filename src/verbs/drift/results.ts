@@ -47,16 +47,19 @@ export async function checkResults(request: DriftRequest, subjects: Subjects, se
   const byStep = new Map(selected.filter(({ owned }) => owned !== null).map((one) => [one.declaredBy?.address, one]));
   const isWhole = selected.length === subjects.total;
   const checks = playbooks.flatMap((playbook) => {
-    const { ensures, live } = openLiveSteps(request, ownership, playbook, sessions);
+    const { ensures, live, prepared } = openLiveSteps(request, ownership, playbook, sessions);
     const ofSteps = ensures.flatMap((item) => {
       const subject = byStep.get(item.step.address);
       return subject === undefined || isKnown(item.declaration.desired) ? [] : checkStep(live, item, subject);
     });
+    const isOfRead = ({ address }: Reference) => prepared.declared.get(address)?.spec.kind === 'read';
     const ofOutputs = (playbook.publishers ?? []).flatMap(({ stack, outputs }) =>
       outputs.flatMap((output) => {
         const published = memberOf(publishedBy(request.state.stackRows, stack)?.outputs, output.name);
         const [source] = referencesIn(output.value).flatMap(({ address }) => byStep.get(address) ?? []);
-        const isAskedFor = source !== undefined || (isWhole && isOfStack(request, { stack }));
+        const isAskedFor =
+          source !== undefined ||
+          (isWhole && isOfStack(request, { stack }) && referencesIn(output.value).every(isOfRead));
         return published === undefined || !isAskedFor ? [] : checkOutput(live, output, published, source);
       }),
     );
