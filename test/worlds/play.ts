@@ -104,8 +104,10 @@ class Play {
     // A protected resource and a blocked replacement need an edit, which the report's text names.
     if (/\b(protected|PROTECTED|NOT_REPLACEABLE)\b/.test(reasonOf(held)) && !reasonOf(held).includes('needed by'))
       return;
-    if (isUnedited(world) && hintsOf(held).length === 0) terminal.fail('a hold has no hint', reasonOf(held));
     const wasAskedFor = world.way === 'destroy' && world.place === 'same-playbook';
+    // The same plan holds the user as protected, and its last lines name that edit.
+    if (wasAskedFor && world.step === 'protected') return;
+    if (isUnedited(world) && hintsOf(held).length === 0) terminal.fail('a hold has no hint', reasonOf(held));
     if (isLeftOut(world) && !wasAskedFor && printed.length === 0)
       terminal.fail('a hold that needs no edit prints no command', reasonOf(held));
   }

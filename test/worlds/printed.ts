@@ -1,6 +1,7 @@
 import type { Command } from './terminal.ts';
 
-const ARGUMENT = /--[\w-]+|'[^']*'|[\w.-]*[/:.][^\s,;)`]+|(?:base|app|ground|shop|blue|green)(?:[,_-]?\w)*|<[\w ]+>/;
+const ARGUMENT =
+  /--[\w-]+|'[^']*'|[\w.-]*[/:.][^\s,;)`]+|(?:base|app|ground|shop|blue|green|nobody)(?:[,_-]?\w)*|<[\w ]+>/;
 /** `forget` is missing, since it would leave the old resource in the cloud. */
 const COMMAND = new RegExp(`\\binfra ((?:plan|apply|destroy|orphans|recover)\\b(?: (?:${ARGUMENT.source}))*)`, 'g');
 

@@ -12,7 +12,7 @@ import { displayObject, once, textAt } from '../../core/values/value.ts';
 import type { Staying } from '../../ownership/deletion.ts';
 import type { Ownership, ResourceKey } from '../../ownership/identity.ts';
 import { assessDeleteOf } from '../../ownership/live-guards.ts';
-import { isTargeted } from '../../ownership/selection.ts';
+import { isNameOf, isTargeted } from '../../ownership/selection.ts';
 import { KEPT_NEEDS, useGraph } from '../../ownership/uses.ts';
 import type { Planning } from '../../plan/context.ts';
 import { mayBeOf, stacksOfPlaybooks } from '../../plan/declarations.ts';
@@ -177,7 +177,8 @@ export async function needsOfTheRest(
         return { resource, name, needs: needed, blocks: blocked.flat() };
       }),
   );
-  if (pruned.size === 0) return { leftovers, elsewhere };
+  const excluded = accountsLeftForUsers({ ...planning, ownership }, resources);
+  if (pruned.size === 0) return { leftovers, excluded, elsewhere };
   const keyOf = ({ urn }: Owned) => ownership.keyOf(urn);
   const withStep = new Set(resources.map(keyOf));
   const prunedKeys = new Set(ownedOnes(pruned).map(({ owned }) => keyOf(owned)));
@@ -187,7 +188,21 @@ export async function needsOfTheRest(
       name: phrase('user_stays', owned.urn),
       needs: graph.usedBy(owned, ['inside', 'reference']).filter((key) => prunedKeys.has(key)),
     }));
-  return { leftovers, users, elsewhere };
+  return { leftovers, excluded, users, elsewhere };
+}
+
+/** The members of the grants among `going` that `--exclude` leaves only because an excluded step depends on them. */
+function accountsLeftForUsers(planning: Planning, going: readonly Owned[]): readonly Owned[] {
+  const { ownership, prepared } = planning;
+  const { options } = prepared;
+  if (options.targets.length > 0 || options.excludes.length === 0) return [];
+  const members = new Set(going.flatMap((owned) => useGraph(planning).membersOf(owned)));
+  const isSelected = isSelectedBy(prepared);
+  return [...members]
+    .flatMap((key) => ownership.resources.get(key) ?? [])
+    .filter(
+      (owned) => !isSelected(owned) && !options.excludes.some((word) => isNameOf(ownership, owned, word, options)),
+    );
 }
 
 /** Tells whether the cloud names a resource among the obstacles to another one's delete. */

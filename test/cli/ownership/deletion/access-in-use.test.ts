@@ -147,3 +147,12 @@ it('warns when it prunes the predecessor of an unready resource that only report
   expect(await codes({ ...UNREADY, reconcile: 'report' })).toContain('SUCCESSOR_NOT_READY');
   expect(await codes(UNREADY)).not.toContain('SUCCESSOR_NOT_READY');
 });
+
+it('destroy leaves its roles to an account that stays for an excluded service', async () => {
+  const web = service('web', [], { serviceAccount: '{{ steps.blue.resource.email }}' });
+  const cloud = await given([account('blue'), role('viewer', memberOf('blue')), web]);
+  const destroy = async (...flags: readonly string[]) =>
+    JSON.parse((await cloud.run(['destroy', 'playbook.yaml', ...flags, '--format', 'json'])).stdout);
+  expect(stepAt(await destroy('--exclude', 'web'), 'viewer').held).toContain('needed by');
+  expect(stepAt(await destroy('--target', 'viewer'), 'viewer')).toMatchObject({ change: 'delete', held: null });
+});
