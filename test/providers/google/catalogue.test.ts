@@ -708,6 +708,7 @@ it('starts up without loading the network client, auth or response schemas', () 
     'node:fs',
     'node:path',
     'node:url',
+    'node:timers/promises',
   ]);
   expect([...seen].filter((name) => /client|auth(?!ority)|session|provider\.ts/.test(name))).toEqual([]);
 });

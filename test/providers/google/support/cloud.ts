@@ -126,6 +126,13 @@ export async function see(
   };
 }
 
+/** What the create of a step's resource would meet. */
+export async function assessCreate(cloud: Cloud, step: Step) {
+  const session = cloud.provider.openSession();
+  const { declaration, desired } = await see(cloud, step, {}, session);
+  return await session.assess({ kind: 'create', replaces: null }, targetOf(declaration, { desired }));
+}
+
 /** What the delete of a step's live resource would meet. */
 export async function assessDelete(cloud: Cloud, step: Step) {
   const session = cloud.provider.openSession();

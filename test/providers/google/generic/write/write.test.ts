@@ -4,6 +4,7 @@ import { DEFAULT_POLL, type Step } from '../../../../../src/core/steps/step.ts';
 import { REDACTED } from '../../../../../src/core/values/hidden.ts';
 import {
   apply,
+  assessCreate,
   type Cloud,
   cloudOf,
   justMade,
@@ -177,7 +178,7 @@ it('keeps a secret out of a refusal that quotes it', async () => {
     { name: `${P}/instances/db`, rootPassword: REDACTED },
     { secrets: new Map([['rootPassword', Secret.of('too-weak-1', 'env.DB')]]) },
   );
-  expect((await see(cloud, step)).observation).toMatchObject({ warnings: [{ code: 'WRITE_ONLY' }] });
+  expect(await assessCreate(cloud, step)).toMatchObject({ warnings: [{ code: 'WRITE_ONLY' }] });
   answerOnce(cloud, 'POST', 400, { message: 'Bad password too-weak-1' });
   expect(await apply(cloud, step)).toMatchObject({
     why: { detail: expect.stringContaining(`Bad password ${REDACTED}`) },
@@ -215,8 +216,8 @@ it('names the dropped field that a refused update kept', async () => {
 
 it('does not call a new secret variable write-only, because Google answers it', async () => {
   const secrets = new Map([['serviceConfig.environmentVariables.DSN', Secret.of('made-up-value', 'env.DSN')]]);
-  const { observation } = await see(await open(), functionWith('hook', { DSN: REDACTED }, { secrets }));
-  expect(observation).toMatchObject({ kind: 'absent', warnings: [] });
+  const step = functionWith('hook', { DSN: REDACTED }, { secrets });
+  expect(await assessCreate(await open(), step)).toMatchObject({ warnings: [] });
 });
 
 it('keeps the unmanaged fields where a PATCH replaces the resource', async () => {
