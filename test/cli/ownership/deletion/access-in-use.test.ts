@@ -153,6 +153,8 @@ it('destroy leaves its roles to an account that stays for an excluded service', 
   const cloud = await given([account('blue'), role('viewer', memberOf('blue')), web]);
   const destroy = async (...flags: readonly string[]) =>
     JSON.parse((await cloud.run(['destroy', 'playbook.yaml', ...flags, '--format', 'json'])).stdout);
-  expect(stepAt(await destroy('--exclude', 'web'), 'viewer').held).toContain('needed by');
+  expect(stepAt(await destroy('--exclude', 'web'), 'viewer')).toMatchObject({
+    held: expect.stringContaining('needed by'),
+  });
   expect(stepAt(await destroy('--target', 'viewer'), 'viewer')).toMatchObject({ change: 'delete', held: null });
 });
