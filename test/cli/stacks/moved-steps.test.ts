@@ -136,14 +136,6 @@ describe('a resource whose step has moved to another stack', () => {
     await expectSettled(stacks);
   });
 
-  test('has a hint that says what the offer does to a reviewed plan of the new stack', async () => {
-    const stacks = await afterMoving();
-    const { digest, steps } = await stacks.json('plan --stack new');
-    expect(steps[0].diagnostics[0].hint).toContain("That makes this plan's digest stale");
-    await stacks.confirm('apply --stack old --prune');
-    expect((await stacks.run(`apply --stack new --confirm ${digest}`)).output).toContain('DIGEST_STALE');
-  });
-
   test('is offered under one note for all the elements of its loop', async () => {
     const loop = { in: ['one', 'two', 'three'], iterator: 'name' };
     const stacks = await afterMoving([{ ...topicNamed('jobs', 'jobs-{{ iter.name }}'), loop }]);

@@ -156,11 +156,16 @@ it('refuses the digest as stale when the labels changed after the review', async
   expect(ended.stderr).toContain('DIGEST_STALE');
 });
 
-it('--prune deletes a subnet before its network, and keeps the disk of a step that was only renamed', async () => {
+it('--prune waits while a renamed step is blocked, and then deletes a subnet before its network', async () => {
   const cloud = await made();
-  playbook(cloud, STEPS.slice(STEPS.indexOf('  - step: netb')).replace('diskx', 'data'));
+  const renamed = STEPS.slice(STEPS.indexOf('  - step: netb')).replace('diskx', 'data');
+  playbook(cloud, renamed);
   const { plan } = await cloud.plan('--prune');
   expectExit(await cloud.apply(plan.digest, '--prune'), 5);
+  expect(cloud.counts).toMatchObject({ network: 2, subnet: 1, disk: 1 });
+
+  playbook(cloud, renamed.replace('disk.ensure,', 'disk.ensure, logical_id: diskx,'));
+  expectExit(await cloud.apply((await cloud.plan('--prune')).plan.digest, '--prune'), 0);
   expect(cloud.counts).toMatchObject({ network: 1, subnet: 0, disk: 1 });
 });
 

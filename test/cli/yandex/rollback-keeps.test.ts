@@ -119,7 +119,8 @@ it('a failed removal rolls nothing back once an old resource is gone', async () 
   const cloud = await openYcCloudInside();
   const write = (...names: readonly string[]) => {
     const lines = names.map(
-      (name) => `  - { step: ${name}, action: yandex.vpc.network.ensure, input: { name: ${name} } }\n`,
+      (name) =>
+        `  - { step: ${name}, tool: { kind: provider, action: yandex.vpc.network.ensure, input: { name: ${name} } } }\n`,
     );
     cloud.gateway((text) => `${text.slice(0, text.indexOf('\nworkflow:'))}\nworkflow:\n${lines.join('')}`);
   };
@@ -127,7 +128,7 @@ it('a failed removal rolls nothing back once an old resource is gone', async () 
   expectExit(await cloud.converge(), 0);
   write('green');
   cloud.fake.addFaults({ match: 'vpc network delete', nth: 2, action: { kind: 'fail', failure: 'unknown_flag' } });
-  const applied = await cloud.converge('--prune');
+  const applied = await cloud.apply((await cloud.plan('--prune')).plan.digest, '--prune');
   expectExit(applied, 7);
   expect(Object.values(outcomes(applied)).toSorted()).toEqual(['changed', 'deleted', 'failed']);
   expect(cloud.counts).toEqual({ ...EMPTY, network: 2 });
