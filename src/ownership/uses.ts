@@ -208,7 +208,7 @@ export class UseGraph {
     const known = this.#edges.get(sort)?.get(user);
     if (known !== undefined) return known;
     const serving = user.memory?.serving;
-    const ofServing = serving === undefined ? [] : this.#find({ ...user, lastDesired: serving }, sort);
+    const ofServing = serving === undefined ? [] : this.#find({ ...user, lastDesired: serving, live: undefined }, sort);
     const edges = [...this.#find(user, sort), ...ofServing].filter((key) => key !== this.#ownership.keyOf(user.urn));
     this.#edges.set(sort, (this.#edges.get(sort) ?? new Map()).set(user, edges));
     return edges;

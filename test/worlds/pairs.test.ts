@@ -18,3 +18,8 @@ test('a story has the playbooks, the commands, the writes and the output', async
   const { all } = await worlds('--story', 'prune/same-playbook/address/moving/first');
   expect(all).toMatch(/--- base\.yaml.*\$ infra plan --stack base --prune.*> DELETE \S+addresses\/blue.*\[exit 0\]/s);
 });
+
+test('a use that only a live value or the serving revision shows orders the delete', { timeout: 300_000 }, async () => {
+  const names = ['destroy/same-playbook/live-value/failing/first', 'prune/other-stack/nat/crashing/retry'];
+  expect((await worlds('--brief', ...names)).all).toContain('2 worlds, 0 failed');
+});

@@ -4,7 +4,7 @@
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { closureOf } from '../../core/graph.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
-import { ACTS_WITH, RUNS_ON, type User } from '../../ownership/uses.ts';
+import { ACTS_WITH, liveStateOf, RUNS_ON, type User } from '../../ownership/uses.ts';
 import type { Planning } from '../context.ts';
 import { awaiting, graphOf, isByAuthority } from '../prepare/link.ts';
 import type { StepRun } from '../step-run.ts';
@@ -32,6 +32,11 @@ export function awaitOtherUsers(context: Planning, runs: readonly StepRun[]): vo
     awaitUsers(context, runs, late, (removals, { user }) =>
       removals.among(removals.graph.usesOf(user).filter(({ sort }) => (sort === 'mention') === isMention)),
     );
+  // A deleted resource's live values may also name its own users, so they yield to every other order.
+  awaitUsers(context, runs, late, (removals, { run, user }) => {
+    if (run.kind !== 'delete' || run.live === null) return [];
+    return removals.usedBy({ ...user, live: liveStateOf(context.ownership, user, run.live) }, ['live']);
+  });
 }
 
 /** The addresses of the creates and updates, and of all steps that one of them waits for. */
