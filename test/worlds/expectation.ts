@@ -20,9 +20,9 @@ interface Expectation {
 
 /** The first rule that applies decides. */
 const RULES: readonly (readonly [Fate, string, (world: SmallWorld) => boolean])[] = [
+  ['stays', 'its stack is needed', destroysNeededStack],
   ['goes', 'a leaver waits for nothing', (world) => has(world, 'no use') && has(world, 'revocation')],
   ['stays', 'removal comes last', failsPhaseOne],
-  ['stays', 'its stack is needed', destroysNeededStack],
   ['goes', 'nothing uses it', (world) => has(world, 'no use')],
   ['either', 'a replacement is blocked or warns', ({ way }) => way === 'replacement'],
   [

@@ -1,7 +1,7 @@
 // Every change of a step's decision goes through this file. It keeps two rules: a blocked step stays blocked, and a
 // diagnostic is only ever added, except for the remarks of a proposal that is given up.
 
-import type { Hint } from '../../core/advice.ts';
+import { type Hint, hinted } from '../../core/advice.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Hold } from '../../core/steps/hold.ts';
 import { type Phrase, phraseText } from '../../core/steps/phrases.ts';
@@ -33,6 +33,15 @@ export function remark(run: Deciding, ...found: readonly Diagnostic[]): void {
 export function block(run: Deciding, ...why: readonly Diagnostic[]): void {
   run.diagnostics = [...why.map((found) => run.locate(found)), ...findingsOf(run)];
   run.decision = { change: 'blocked' };
+}
+
+/** Gives a blocked step's diagnostics the hints that `hintFor` has for them. */
+export function improveHints(run: Deciding, hintFor: (found: Diagnostic) => Hint | null): void {
+  if (run.decision.change !== 'blocked') return;
+  run.diagnostics = run.diagnostics.map((found) => {
+    const hint = hintFor(found);
+    return hint === null ? found : { ...found, ...hinted(hint) };
+  });
 }
 
 export function setHold(run: Deciding, held: Hold | null): void {

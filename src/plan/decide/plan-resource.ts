@@ -1,4 +1,5 @@
 import type { PlanContext } from '../context.ts';
+import { adviseOnBlockingUsers } from '../deletion/remaining-users.ts';
 import { isDisposableOrNew, withoutCloudGuard } from '../ephemeral.ts';
 import { withDroppedLabels } from '../facts/step-facts.ts';
 import { doneBeforeEdit } from '../intents/settlement.ts';
@@ -23,6 +24,7 @@ export async function planResource(context: PlanContext, item: PreparedStep): Pr
   if (moved !== null) run = await planPastInterruption(context, moved);
   run = await withUndeclaredDrift(context, run);
   noteLateWarnings(run);
+  adviseOnBlockingUsers(context, run);
   for (const note of moveNotes(run, context.prepared.options)) run.note(note);
   return run;
 }

@@ -12,7 +12,7 @@ import type { Keeper } from '../../ownership/deletion.ts';
 import { usesOfKeeper, withRestOfLog } from '../../ownership/sweep.ts';
 import { ACTS_WITH, RUNS_ON, type Use, type User, type UseSort, useGraph, userName } from '../../ownership/uses.ts';
 import type { Planning } from '../context.ts';
-import type { RemovalHold, Revision } from '../decide/decision.ts';
+import { improveHints, type RemovalHold, type Revision } from '../decide/decision.ts';
 import { graphOf, isByAuthority } from '../prepare/link.ts';
 import { isConverging, prunesUndeclared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
@@ -89,6 +89,15 @@ export async function neededGrants(context: Planning, runs: readonly StepRun[], 
     }
   }
   return holds;
+}
+
+/** The cloud names the users that block a delete. If another stack owns one, the hint gets that stack's command. */
+export function adviseOnBlockingUsers(context: Planning, run: StepRun): void {
+  if (run.kind !== 'delete') return;
+  improveHints(run, (found) => {
+    const user = found.code === 'CONFLICT' && found.urn !== run.urn ? context.ownership.entryOf(found.urn ?? '') : null;
+    return user === null || user.stack === run.stack ? null : endOfUse(context, user);
+  });
 }
 
 /** Tells the user how to make a resource that stays stop using another. */

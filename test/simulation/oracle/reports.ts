@@ -75,6 +75,8 @@ function judgeOutcome(
   const wasMadeOrDeleted = (one: Exchange) =>
     one.by === 'infra' &&
     one.fate === 'answered' &&
+    // It only brings a project's contents back into view.
+    !/projects\/[\w-]+:undelete/.test(one.request) &&
     changes(one).some(({ before, after, thing }) => !before || (!after && one.after.has(thing.parent ?? '')));
   if (WITHOUT_WRITE.includes(step.outcome) && step.change !== 'create' && run.exchanges.some(wasMadeOrDeleted))
     throw new Breach(3, `a step is called ${step.outcome}, and the run wrote its resource`, step.address);
