@@ -1,10 +1,11 @@
 // One project has a canary from each source of a hidden value, and each command runs on it in each of its formats.
-// The commands and formats come from the program's own tables, so a new command fails here until it has a line.
+// The commands and formats come from the program's own tables, so a new command joins by itself.
 import { describe, expect, it } from 'vitest';
 import { formatsOf } from '../../../src/cli/formats.ts';
 import { VERBS } from '../../../src/cli/program.ts';
 import { type CiEvent, FakeForge, FORGE_TOKEN } from '../../support/ci/forge.ts';
 import { type Cloud, expectExit, TOKEN } from '../../support/e2e/cloud.ts';
+import * as keys from '../../support/e2e/keys.ts';
 import { google, yamlText } from '../../support/e2e/playbooks.ts';
 import { openProject, PROJECT } from '../../support/e2e/resources.ts';
 import { filesBelow, leaksOf } from '../../support/safety/canary.ts';
@@ -98,6 +99,7 @@ function writePlaybook(cloud: Cloud): void {
     }),
     { ...service(VARIABLES), desc: 'uses {{ env.DB_PASSWORD }}' },
     google('report', 'cloudscheduler.jobs.ensure', { name: JOB, schedule: '0 3 * * *', httpTarget: TARGET }),
+    ...keys.storedKey(1),
     google('old', 'run.services.describe', { name: `${SERVICE}-old` }),
   ];
   const outputs = {
@@ -151,6 +153,13 @@ async function openWithCanaries(): Promise<Cloud> {
   return cloud;
 }
 
+/** The key file that the emulator has issued, as the secret stores it. */
+function keySecretIn(cloud: Cloud): string {
+  const issued = keys.payloads(cloud).find((payload) => payload !== SOURCES.versionPayload) ?? '';
+  expect(Buffer.from(issued, 'base64').toString()).toContain('private_key');
+  return issued;
+}
+
 /** A forge for `infra ci`, and the variables of the job that runs the line. */
 async function openJob([command]: Line) {
   const forge = await new FakeForge('github').start();
@@ -189,6 +198,7 @@ describe('no canary is printed or stored by', () => {
     for (const written of (LINES[verb] ?? [BOOK]) as readonly Line[])
       for (const flags of await formatFlags(entry)) {
         const cloud = await withCanaries();
+        const issued = keySecretIn(cloud);
         const line = written.map((word) => (word === '<endpoint>' ? cloud.emulator.url : word));
         const digest = line.at(-1) === '--confirm' ? [await digestOf(cloud, verb, line)] : [];
         const job = verb === 'ci' ? await openJob(line) : null;
@@ -196,7 +206,7 @@ describe('no canary is printed or stored by', () => {
         expect([0, 2].includes(code ?? 1), stdout + stderr).toBe(!REFUSED.includes(line.at(-1) ?? ''));
         const posted = JSON.stringify(job?.posts() ?? '');
         if (job !== null) expect(posted).toContain('services/web');
-        const canaries = Object.values(SOURCES).filter((canary) => !shownBy(verb, line).includes(canary));
+        const canaries = [...Object.values(SOURCES), issued].filter((canary) => !shownBy(verb, line).includes(canary));
         expect(leaksOf(canaries, { stdout, stderr, posted, ...filesBelow(cloud.folder) })).toEqual([]);
       }
   });
