@@ -58,7 +58,7 @@ export async function readOwned(ownership: Ownership, { owned, open }: Deleted, 
   return await readTarget(await open(declaration), declaredTarget(declaration, owned.resourceId), sessionOf);
 }
 
-/** What the delete of an owned resource would meet. Nothing, if the resource is gone or can't be read. */
+/** The obstacles to an owned resource's delete. Empty if the resource is gone or can't be read. */
 export async function assessDeleteOf(
   ownership: Ownership,
   { owned, open }: Deleted,

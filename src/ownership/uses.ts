@@ -181,7 +181,7 @@ export class UseGraph {
     );
   }
 
-  /** What a stack uses whose steps are not known: the source of each output that it was applied with. */
+  /** The uses of a stack whose steps are not known: the source of each output that it was applied with. */
   usedByStack(name: string): readonly ResourceKey[] {
     const rows = this.#stackRows.filter(({ type, stack }) => type === 'stack.needs' && stack === name);
     return rows.flatMap(({ resources }) => Object.values(resources).flat()).map((urn) => this.#ownership.keyOf(urn));

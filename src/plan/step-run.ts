@@ -74,7 +74,7 @@ export type Conclusion =
       readonly namedState?: OperationState;
     };
 
-/** What a step does unless a check objects. `remarks` are the diagnostics that hold only for this proposal. */
+/** The step's change, unless a check objects. `remarks` are the diagnostics that hold only for this proposal. */
 export type Proposal = { readonly remarks: readonly Diagnostic[] } & (
   | { readonly change: Exclude<ChangeKind, 'blocked' | 'replace'> }
   /** `deletion` is the delete step of the old resource. The step's own requests then create the new resource. */
@@ -215,7 +215,7 @@ export class StepRun {
   /** The step's open provider. Null if the plan is offline, or if the step has no usable auth. */
   provider: LifecycleProvider | null = null;
   observation: Observation | null = null;
-  /** What the provider foresees for the step's write. Empty if the step proposes none. */
+  /** The provider's assessment of the step's write. Empty if the step proposes none. */
   assessment: Assessment = NO_OBJECTION;
   history: Target['history'];
   entries: Target['entries'];

@@ -190,7 +190,7 @@ export interface Replacement {
   readonly grants: readonly ValueObject[];
 }
 
-/** What a read has found of one resource. What a write would meet is in its `Assessment`. */
+/** The result of reading one resource. A write's obstacles are in its `Assessment`. */
 export type Observation =
   | {
       readonly kind: 'present';

@@ -12,7 +12,7 @@ export type Write =
   | { readonly kind: 'update'; readonly live: PresentObservation }
   | { readonly kind: 'delete'; readonly live: PresentObservation };
 
-/** What a provider foresees for one write. */
+/** The obstacles and effects that a provider foresees for one write. */
 export interface Assessment {
   /**
    * An error among them blocks the write. The planner drops each obstacle whose resource an earlier step takes out of

@@ -12,14 +12,14 @@ import type { StepRun } from '../step-run.ts';
  */
 export type Subject = Write['kind'] | 'claim' | 'replace';
 
-/** What an apply knows just before a write. */
+/** The context of a check just before a write. */
 export interface WriteContext extends Pick<PlanContext, 'ports' | 'prepared'> {
   readonly results: Results;
   /** Asks the cloud about those of the step's places that no earlier check of the guard has covered. */
   checkLatePlaces(run: StepRun): Promise<readonly Diagnostic[]>;
 }
 
-/** What a check is given at each moment. `exec` applies too, so its writes also pass the checks of `beforeWrite`. */
+/** A check's context at each moment. `exec` applies too, so its writes also pass the checks of `beforeWrite`. */
 export interface Contexts {
   readonly plan: PlanContext;
   readonly exec: PlanContext;
