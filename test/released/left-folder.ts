@@ -11,15 +11,15 @@ export function leftFolder(fixture: string): string {
   const cwd = temporaryFolder();
   cpSync(join(RELEASED, fixture), cwd, { recursive: true });
   cpSync(join(RELEASED, fixture, 'stored'), join(cwd, '.infra'), { recursive: true });
-  if (fixture.endsWith('/staged')) pointPlansAt(cwd);
+  if (/\/(staged|edited)$/.test(fixture)) pointPlansAt(cwd);
   return cwd;
 }
 
-/** A stored plan reads its filesets from the folder in which it was made. */
+/** A stored plan reads its filesets from the folder in which it was made, and knows its own playbooks by that path. */
 function pointPlansAt(cwd: string): void {
   const plans = join(cwd, '.infra/emulator/plans');
   for (const path of readdirSync(plans).map((name) => join(plans, name)))
-    writeFileSync(path, readFileSync(path, 'utf8').replace(/(?<="full_path":")[^"]*\/staged/g, cwd));
+    writeFileSync(path, readFileSync(path, 'utf8').replace(/(?<="full_path":")[^"]*\/(staged|edited)/g, cwd));
 }
 
 /** Runs a command line in a folder. */

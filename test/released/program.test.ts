@@ -1,10 +1,12 @@
 // Programs that were written for the libraries of the releases, with today's types and today's build.
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { environment, ROOT } from '../support/cli-process.ts';
 import { builtCli } from '../support/safety/built-cli.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 import { leftFolder, RELEASED } from './left-folder.ts';
 
 const RELEASES = [
@@ -12,7 +14,10 @@ const RELEASES = [
   { release: '0.5.0', interfaces: 22, eventTypes: 18 },
   { release: '0.6.0', interfaces: 25, eventTypes: 19 },
   { release: '0.7.0', interfaces: 25, eventTypes: 19 },
+  { release: '0.8.0', interfaces: 33, eventTypes: 21 },
 ];
+/** The last release that stored a program with its output. */
+const LAST_PROGRAM = '0.7.0';
 const STRICT = ['--strict', '--exactOptionalPropertyTypes', '--noUncheckedIndexedAccess'];
 const NODE = ['--module', 'node16', '--types', 'node', '--typeRoots', join(ROOT, 'node_modules/@types')];
 
@@ -36,31 +41,34 @@ type Keeps<Given extends Wanted, Wanted> = Given;
 
 describe.each(RELEASES)('$release', ({ release, interfaces, eventTypes }) => {
   const program = join(RELEASED, release, 'program');
+  const hasProgram = existsSync(join(program, 'program.ts'));
 
   beforeAll(async () => {
-    cwd = leftFolder(`${release}/stacks`);
+    cwd = hasProgram ? leftFolder(`${release}/stacks`) : temporaryFolder();
     const installed = join(cwd, 'node_modules/@stateless-infra/infra');
     mkdirSync(installed, { recursive: true });
     for (const name of ['package.json', 'types']) cpSync(join(ROOT, name), join(installed, name), { recursive: true });
     symlinkSync(dirname(await builtCli()), join(installed, 'dist'));
     cpSync(program, cwd, { recursive: true });
+    if (!hasProgram) writeFileSync(join(cwd, 'library.d.ts'), gunzipSync(readFileSync(join(cwd, 'library.d.ts.gz'))));
     writeFileSync(join(cwd, 'package.json'), '{ "type": "module" }');
   });
 
-  test('the program compiles, and prints the same', () => {
-    // Today's declarations are the same for every release, so they are checked once.
-    const checksDeclarations = release === RELEASES.at(-1)?.release;
-    expect(compile('--skipLibCheck', String(!checksDeclarations), 'program.ts')).toEqual({
-      status: 0,
-      stdout: '',
-      stderr: '',
+  if (hasProgram)
+    test('the program compiles, and prints the same', () => {
+      // Today's declarations are the same for every release, so they are checked once.
+      const checksDeclarations = release === LAST_PROGRAM;
+      expect(compile('--skipLibCheck', String(!checksDeclarations), 'program.ts')).toEqual({
+        status: 0,
+        stdout: '',
+        stderr: '',
+      });
+      const printed = readFileSync(join(program, 'printed.txt'), 'utf8');
+      expect(run(process.execPath, 'program.js')).toEqual({ status: 0, stdout: printed, stderr: '' });
     });
-    const printed = readFileSync(join(program, 'printed.txt'), 'utf8');
-    expect(run(process.execPath, 'program.js')).toEqual({ status: 0, stdout: printed, stderr: '' });
-  });
 
   test('each exported type takes the options, and has the keys, that it had', () => {
-    const types = readFileSync(join(program, 'library.d.ts'), 'utf8');
+    const types = readFileSync(join(cwd, 'library.d.ts'), 'utf8');
     const names = Array.from(types.matchAll(/^export interface (\w+)/gm), ([, name = '']) => name);
     const events = Array.from(types.matchAll(/^ {2}type: ('\w+');$/gm), ([, type]) => `InfraEvent & { type: ${type} }`);
     expect([names.length, events.length]).toEqual([interfaces, eventTypes]);

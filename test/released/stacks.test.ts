@@ -19,6 +19,7 @@ const PENDING = [
     plans: ['several', 'several-prune', 'members', 'rename-service', 'rename-queue', 'rename-account'],
   })),
   { fixture: STAGED, plans: ['environments', 'files', 'offered'] },
+  { fixture: '0.8.0/edited', plans: ['cleared', 'replaced', 'adopted', 'adopted-edited'] },
 ];
 
 /** How the reports of `STACKS` differ today, by the command's name. The CHANGELOG names each correction. */
@@ -63,16 +64,15 @@ const outcomesOf = ({ steps = [] }: { steps?: { address: string; outcome: string
 describe.each(PENDING)('$fixture', ({ fixture, plans }) => {
   const named = (pattern: string) => commandsOf(fixture).filter(({ name }) => new RegExp(`^(${pattern})$`).test(name));
 
-  test.each(named(`(settled|drift)-.*|plan-(${plans.join('|')}|adopt|destroy-.*)|output|why|log-owned`))(
-    '$name gives the same exit code, digest and JSON keys',
-    async ({ name, code, argv }) => {
-      const [before, now] = [released(fixture, name), await json(leftFolder(fixture), ...argv)];
-      const ofRelease = fixture === '0.4.0/stacks' ? CORRECTIONS_OF_0_4 : CORRECTIONS;
-      const corrections = STACKS.includes(fixture) ? ofRelease[name] : undefined;
-      expect(differences(before, now.document)).toEqual(corrections ?? []);
-      expect([now.code, now.document.digest]).toEqual([code, before.digest]);
-    },
-  );
+  test.each(
+    named(`(settled|drift)-.*|plan-(${plans.join('|')}|adopt|destroy-.*)|output|why|log-owned|validate|show.*|history`),
+  )('$name gives the same exit code, digest and JSON keys', async ({ name, code, argv }) => {
+    const [before, now] = [released(fixture, name), await json(leftFolder(fixture), ...argv)];
+    const ofRelease = fixture === '0.4.0/stacks' ? CORRECTIONS_OF_0_4 : CORRECTIONS;
+    const corrections = STACKS.includes(fixture) ? ofRelease[name] : undefined;
+    expect(differences(before, now.document)).toEqual(corrections ?? []);
+    expect([now.code, now.document.digest]).toEqual([code, before.digest]);
+  });
 
   async function expectSameOutcomes(run: typeof built, { name, code, argv }: ReturnType<typeof named>[number]) {
     const cwd = leftFolder(fixture);
