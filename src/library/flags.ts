@@ -196,9 +196,9 @@ export const FLAGS = {
     '--leave-out <member>',
     "ignore the grants of members that match this pattern, where # is a number and * any string; replaces the default, Google's service agents (repeatable)",
   ),
-  fromTerraform: single(
-    '--from-terraform <file>',
-    'take the resources of a .tfstate, or of terraform show -json (a state or a plan); - is stdin',
+  fromTerraform: repeated(
+    '--from-terraform <source>',
+    "Terraform's states: a .tfstate, the output of terraform show -json, - for stdin, a folder, or a gs:// object or prefix (repeatable)",
   ),
   short: toggle(
     '--short',

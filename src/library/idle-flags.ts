@@ -32,7 +32,7 @@ const NO_PLAYBOOK: Condition = { words: 'without a playbook', holds: ({ operands
 const FOR_A_CODE: Condition = { words: 'without a kind', holds: ({ operands }) => !operands[0]?.includes('.') };
 const FROM_FILE_ALONE: Condition = {
   words: 'with --from-terraform and without --live',
-  holds: ({ flags }) => flags.fromTerraform !== null && !flags.live,
+  holds: ({ flags }) => flags.fromTerraform.length > 0 && !flags.live && !flags.unmanaged,
 };
 
 type Idle = readonly [verbs: readonly string[], flags: readonly FlagName[], when?: Condition];

@@ -49,6 +49,7 @@ const COMPOSITION = [
   'src/library/wiring/google.ts',
   'src/library/wiring/logs.ts',
   'src/library/wiring/shared-log.ts',
+  'src/library/wiring/state-bucket.ts',
   'src/library/wiring/yandex.ts',
 ];
 

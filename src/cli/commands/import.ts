@@ -14,7 +14,10 @@ export const command: CommandSpec = {
     reworded('unmanaged', 'only the resources that no stack of the event log owns, of every kind'),
     ...LOG_FLAGS,
     'leaveOut',
-    'fromTerraform',
+    reworded(
+      'fromTerraform',
+      'take the resources of a .tfstate, or of terraform show -json (a state or a plan); - is stdin',
+    ),
     'live',
     'short',
     ...OUTPUT_FLAGS,

@@ -38,6 +38,20 @@ export const PROVIDERS = {
     'A Terraform attribute is not carried over',
     "`infra import --from-terraform` could not put an attribute from Terraform's state into the step that it wrote. Plans won't show changes to that value.",
   ),
+  STATE_SKIPPED: warn(
+    'A Terraform state is skipped',
+    'Among the sources of `--from-terraform`, a file in a folder has zero bytes, or is a copy of another state. Of the states with one lineage, only the highest serial counts.',
+  ),
+  STATES_DENIED: entry(
+    'auth',
+    "The bucket of Terraform's states refused",
+    'Cloud Storage refuses to list or read a source of `--from-terraform`. You may lack a role, or the bucket has a problem with billing, its encryption key or a quota.',
+  ),
+  STATES_UNAVAILABLE: entry(
+    'provider',
+    "The bucket of Terraform's states can't be used",
+    'The bucket of a source of `--from-terraform` is missing, a state in it is encrypted with a key that infra lacks, or requests to it kept failing.',
+  ),
   AUTHORS_UNREAD: warn(
     "The authors can't be read",
     "`--who` can't say who made a change, because it could not read Google's Admin Activity log or a Yandex resource's operations. In JSON, `changed_by` is null.",

@@ -30,6 +30,12 @@ const CAUSES: readonly Cause[] = [
     hint: 'restore and enable each version of the key that has encrypted a part of the log',
   },
   {
+    codes: ['resourceIsEncryptedWithCustomerEncryptionKey'],
+    message: /customer-supplied encryption key/i,
+    means: 'the object is encrypted with a customer-supplied key',
+    hint: 'infra sends no such key: use a Cloud KMS key instead',
+  },
+  {
     codes: ['rateLimitExceeded', 'userRateLimitExceeded', 'RATE_LIMIT_EXCEEDED'],
     means: 'the rate limit is reached',
     hint: 'try again later, or raise INFRA_LEASE_TTL to wait longer',

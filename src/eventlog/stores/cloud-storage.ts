@@ -9,14 +9,14 @@ import { type ObjectStore, TryAgain } from './object-store.ts';
 /** Gives an access token; a new one if `refused` is given. Throws TryAgain or DiagnosticError. */
 export type TokenSupply = (refused?: string) => Promise<string>;
 
-/** A stand-in gets no token. */
-export type StorageAccess = { readonly standIn: string } | { readonly token: TokenSupply };
+/** A stand-in gets no token. `endpoint` takes the place of Google's host, with a token that is meant for it. */
+export type StorageAccess = { readonly standIn: string } | { readonly token: TokenSupply; readonly endpoint?: string };
 
 const PERMISSIONS = 'readers need storage.objects.get and storage.objects.list, writers also storage.objects.create';
 
 export function cloudStorage(location: BucketLocation, http: HttpClient, access: StorageAccess): ObjectStore {
   const { url, bucket, prefix } = location;
-  const endpoint = 'standIn' in access ? access.standIn : 'https://storage.googleapis.com';
+  const endpoint = 'standIn' in access ? access.standIn : (access.endpoint ?? 'https://storage.googleapis.com');
   const objects = `storage/v1/b/${bucket}/o`;
   const escaped = (name: string) => encodeURIComponent(prefix + name);
 
@@ -75,9 +75,10 @@ export function cloudStorage(location: BucketLocation, http: HttpClient, access:
       if (!isJsonObject(page)) throw new TryAgain('a listing is not JSON');
       const items = listOf(page['items'])
         .map(objectOf)
-        .map(({ name, timeCreated, updated }) => ({
+        .map(({ name, timeCreated, updated, size }) => ({
           name: String(name).slice(prefix.length),
           ageMs: ageIn(answer, String(timeCreated ?? updated)),
+          ...(size !== undefined && { size: Number(size) }),
         }));
       return { items, next: page['nextPageToken'] ? String(page['nextPageToken']) : null };
     },

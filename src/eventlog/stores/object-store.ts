@@ -6,6 +6,8 @@ export interface Listed {
   readonly name: string;
   /** By the store's own clock. */
   readonly ageMs: number;
+  /** In bytes. Only Cloud Storage gives it. */
+  readonly size?: number;
 }
 
 export interface PageRequest {

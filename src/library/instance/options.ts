@@ -40,7 +40,7 @@ export const INSTANCE_FLAGS: FlagList = [
   'guardOrg',
 ];
 
-const SELECTING_FLAGS: readonly FlagName[] = ['targets', 'steps', 'stacks', 'environments'];
+const SELECTING_FLAGS: readonly FlagName[] = ['targets', 'steps', 'stacks', 'environments', 'fromTerraform'];
 
 /** These shape only what the command line prints, or its exit code. */
 const PRINTING_FLAGS: readonly FlagName[] = [

@@ -14,16 +14,17 @@ export async function importResources(
   { resource }: { readonly resource: string | null },
 ): Promise<ImportReport> {
   const { flags, listener } = call;
-  if (flags.unmanaged && (flags.fromTerraform !== null || flags.kinds.some((kind) => kind !== ALL_KINDS)))
+  const file = flags.fromTerraform.at(-1) ?? null;
+  if (flags.unmanaged && (file !== null || flags.kinds.some((kind) => kind !== ALL_KINDS)))
     throw failure(
       'USAGE',
       '--unmanaged searches a scope for every kind, so it takes neither --kind nor --from-terraform.',
     );
-  if (resource !== null && flags.fromTerraform !== null)
+  if (resource !== null && file !== null)
     throw failure('USAGE', '--from-terraform imports a whole state, so it takes no resource.');
-  const report = await (flags.fromTerraform === null
+  const report = await (file === null
     ? fromCloud(call, resource)
-    : (await import('./import/terraform.ts')).fromTerraform(call, flags.fromTerraform));
+    : (await import('./import/terraform.ts')).fromTerraform(call, file));
   listener.stream({ type: 'import_result', playbook: report.text });
   listener.stream({ type: 'summary', summary: { steps: report.steps }, ...coverageOf(report) });
   return report;

@@ -10,6 +10,9 @@ import type { ProviderSchema } from '../../core/values/json-schema.ts';
 import { isJsonObject, type Json } from '../../core/values/value.ts';
 import { googleCatalogue } from '../../providers/google/catalogue.ts';
 import type { LiveImport, TerraformDocument } from '../../providers/kit/terraform/document.ts';
+import type { StateVersion, TerraformState } from '../../providers/kit/terraform/state.ts';
+
+export type { StateVersion, TerraformState };
 
 /** The providers' offline halves that one call has loaded so far. */
 export class ProviderCatalogues extends Map<string, ProviderCatalogue> {
@@ -76,6 +79,10 @@ export async function terraformHint(word: UnknownWord): Promise<Hint | null> {
 
 export async function readTerraform(text: string, path: string): Promise<TerraformDocument> {
   return (await import('../../providers/google/terraform/translate.ts')).readTerraformFile(text, path);
+}
+
+export async function readTerraformState(text: string, path: string): Promise<StateVersion> {
+  return (await import('../../providers/google/terraform/translate.ts')).readTerraformState(text, path);
 }
 
 export async function foreignResources(

@@ -16,6 +16,8 @@ import { type Cloud, type CloudContext, modeOf, OFFLINE, openOnce, type Unusable
 interface Connection {
   readonly kind: 'open';
   readonly client: GoogleClient;
+  /** For downloads, which the client does not make. A replay has none. */
+  readonly access?: Pick<ClientOptions, 'endpoints' | 'credential'>;
   readonly about: Quota & {
     readonly authenticationSource: string;
     readonly account?: string | undefined;
@@ -129,6 +131,7 @@ async function openClient(
   return {
     kind: 'open',
     client,
+    access: { endpoints: options.endpoints, credential },
     about: {
       authenticationSource: credential.description,
       quotaProject,

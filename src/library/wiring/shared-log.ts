@@ -7,6 +7,7 @@ import type { StoreLocation } from '../../eventlog/stores/location.ts';
 import { type ObjectStore, TryAgain } from '../../eventlog/stores/object-store.ts';
 import { HttpClient } from '../../http/client.ts';
 import { readProxy } from '../../http/proxy.ts';
+import type { TokenSource } from '../../providers/google/transport/auth.ts';
 import { parseDuration } from '../flag-values.ts';
 import type { Flags } from '../flags.ts';
 import type { System } from '../system/system.ts';
@@ -73,7 +74,10 @@ async function callersToken({ host, flags }: Caller): Promise<TokenSupply> {
     impersonate: flags.impersonate,
   });
   if (credential.kind === 'unusable') throw new DiagnosticError([{ ...credential.why, severity: 'error' }]);
-  const { tokenSource } = credential;
+  return tokenSupply(credential.tokenSource);
+}
+
+export function tokenSupply(tokenSource: TokenSource): TokenSupply {
   return async (refused) => {
     const result = await (refused === undefined ? tokenSource.token() : tokenSource.refresh(refused));
     if (result.kind === 'token') return result.token;

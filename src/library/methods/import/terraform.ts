@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { DiagnosticError, diagnosticsOf, failure } from '../../../core/diagnostics.ts';
+import { DiagnosticError, diagnostic, diagnosticsOf, failure } from '../../../core/diagnostics.ts';
 import { gapsOf } from '../../../core/documents/gaps.ts';
 import type { Plan, PlanStep } from '../../../core/documents/plan.ts';
 import type { Translator } from '../../../core/documents/translation.ts';
@@ -34,6 +34,10 @@ export async function fromTerraform(call: Call, file: string): Promise<ImportRep
       "--from-terraform takes all resources of a file. It can't be combined with --from, --kind or --leave-out, and with --folder only under --live.";
     throw failure('USAGE', detail);
   }
+  if (new Set(flags.fromTerraform).size > 1)
+    call.listener.warnNow(
+      diagnostic('FLAG_UNUSED', 'Only the last --from-terraform counts: the earlier value has no effect.'),
+    );
   const document = await readInput(call, file);
   const path = file === '-' ? 'stdin' : file;
   const workspace = await openWorkspace(call);

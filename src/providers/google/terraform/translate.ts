@@ -6,6 +6,8 @@ import { type Json, type JsonObject, KNOWN_AFTER_APPLY, memberOf } from '../../.
 import { Configuration, type Target } from '../../kit/terraform/configuration.ts';
 import { type Instance, type LiveImport, readDocument, type TerraformDocument } from '../../kit/terraform/document.ts';
 import { originOf, resourceAt, stepKey } from '../../kit/terraform/origins.ts';
+import type { IsSensitive } from '../../kit/terraform/sensitive.ts';
+import { readState, type StateVersion } from '../../kit/terraform/state.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import {
   type Attribute,
@@ -56,13 +58,17 @@ export interface LiveResource {
 type LiveValues = ReadonlyMap<Instance, LiveResource | Untranslatable>;
 type Request = Pick<LiveImport, 'document' | 'exposed'>;
 
+const isSensitive: IsSensitive = (type, keys) =>
+  type.startsWith(PREFIX) && hasTrait('sensitive', typeOf({ type }), keys);
+
 /** Reads a state or a plan. Throws DiagnosticError for any other string. */
 export function readTerraformFile(text: string, path: string): TerraformDocument {
-  return readDocument(
-    text,
-    path,
-    (type, keys) => type.startsWith(PREFIX) && hasTrait('sensitive', typeOf({ type }), keys),
-  );
+  return readDocument(text, path, isSensitive);
+}
+
+/** Throws DiagnosticError for any string but a state. */
+export function readTerraformState(text: string, path: string): StateVersion {
+  return readState(text, path, isSensitive);
 }
 
 /** Translates Google's resources, and lists those that no provider takes. */

@@ -19,6 +19,8 @@ export interface Instance {
   readonly name: string;
   readonly index: Json;
   readonly isData: boolean;
+  /** Terraform will replace it, because its create failed or somebody ran `terraform taint`. */
+  readonly isTainted?: boolean;
   readonly values: JsonObject;
   /** Masks have the shape of `values`, with `true` at each marked value. */
   readonly sensitive: Json;
@@ -29,6 +31,8 @@ export interface Instance {
 export interface TerraformDocument {
   readonly isPlan: boolean;
   readonly instances: readonly Instance[];
+  /** The old objects of replacements, which Terraform has yet to destroy. Each has its successor's address. */
+  readonly deposed: readonly Instance[];
   /** Addresses of the objects that Terraform is about to destroy or forget. */
   readonly leaving: readonly string[];
   readonly configuration: JsonObject;
@@ -47,7 +51,12 @@ const DEEPEST = 200;
 
 /** Throws DiagnosticError unless the text is a state or a plan. */
 export function readDocument(source: string, path: string, isSensitive: IsSensitive): TerraformDocument {
-  const root = parse(source, path);
+  return documentOf(parseDocument(source, path), path, isSensitive);
+}
+
+/** Takes the result of `parseDocument`. Throws DiagnosticError. */
+export function documentOf(parsed: JsonObject, path: string, isSensitive: IsSensitive): TerraformDocument {
+  const root = isRawState(parsed) ? asShown(parsed) : parsed;
   const isPlan = 'planned_values' in root;
   const values = objectOf(root[isPlan ? 'planned_values' : 'values']);
   const changes = objectsIn(root['resource_changes']).filter((one) => !('deposed' in one));
@@ -60,6 +69,7 @@ export function readDocument(source: string, path: string, isSensitive: IsSensit
   const instances = [...byAddress].map(([address, one]) =>
     instanceOf(one, changeAt.get(address) ?? {}, path, isSensitive),
   );
+  const deposed = current.filter((one) => one['deposed_key']).map((one) => instanceOf(one, {}, path, isSensitive));
   const configuration = objectOf(root['configuration']);
   const variables = objectOf(root['variables']);
   const marked = [
@@ -70,12 +80,18 @@ export function readDocument(source: string, path: string, isSensitive: IsSensit
   ].map((one) => textAt(objectOf(one), 'value'));
   const leaving = [
     ...[...changeAt.keys()].filter((address) => !byAddress.has(address)),
-    ...current.filter((one) => one['deposed_key']).map((one) => `${textAt(one, 'address')} (deposed)`),
+    ...deposed.map(({ address }) => `${address} (deposed)`),
   ];
-  return { isPlan, instances, leaving, configuration, variables, secrets: secretsOf(instances, marked) };
+  const secrets = secretsOf([...instances, ...deposed], marked);
+  return { isPlan, instances, deposed, leaving, configuration, variables, secrets };
 }
 
-function parse(source: string, path: string): JsonObject {
+export function isRawState(root: JsonObject): boolean {
+  return 'version' in root && ['resources', 'lineage', 'modules', 'backend'].some((key) => key in root);
+}
+
+/** Throws DiagnosticError for a text that infra can't read as a state or a plan. */
+export function parseDocument(source: string, path: string): JsonObject {
   let root: JsonObject;
   try {
     root = objectOf(JSON.parse(source));
@@ -86,9 +102,9 @@ function parse(source: string, path: string): JsonObject {
   const version = textAt(root, 'format_version');
   if (isDeeperThan(DEEPEST, root)) throw unreadable(path, `is nested more than ${DEEPEST} levels deep`);
   if ('encrypted_data' in root) throw unreadable(path, 'is an encrypted state; `tofu state pull` decrypts it');
-  if ('version' in root && ['resources', 'lineage', 'modules', 'backend'].some((key) => key in root)) {
+  if (isRawState(root)) {
     if (root['version'] !== 4) throw unreadable(path, 'is a raw Terraform state, but not of version 4');
-    return asShown(root);
+    return root;
   }
   if (version === '' && !('values' in root || 'planned_values' in root))
     throw unreadable(path, 'is neither a Terraform state nor a plan');
@@ -103,7 +119,7 @@ function isDeeperThan(levels: number, value: Json): boolean {
   return levels === 0 || Object.values(value).some((item) => isDeeperThan(levels - 1, item));
 }
 
-function unreadable(path: string, reason: string): Error {
+export function unreadable(path: string, reason: string): Error {
   return failure('FILE_UNREADABLE', `${path} ${reason}.`);
 }
 
@@ -130,6 +146,7 @@ function instanceOf(resource: JsonObject, change: JsonObject, path: string, isSe
     name,
     index: resource['index'] ?? null,
     isData,
+    isTainted: resource['tainted'] === true,
     values,
     sensitive: maskOf(values, masks, isMarked),
     unknown: change['after_unknown'] ?? null,

@@ -24,6 +24,7 @@ function shownInstance(resource: JsonObject, instance: JsonObject): JsonObject {
     sensitive_values: listOf(instance['sensitive_attributes']).map(listOf).reduce<Json>(withMark, null),
     depends_on: dependencies,
     deposed_key: deposed,
+    tainted: instance['status'] === 'tainted',
   };
 }
 

@@ -1,0 +1,99 @@
+// The `gs://` sources of `--from-terraform`, through the event log's client for Cloud Storage.
+import { type Diagnostic, DiagnosticError, diagnostic, diagnosticsOf, failure } from '../../core/diagnostics.ts';
+import { baseUrlOf } from '../../core/steps/services.ts';
+import { endpointOf } from '../../eventlog/stores/bucket.ts';
+import { cloudStorage, type StorageAccess } from '../../eventlog/stores/cloud-storage.ts';
+import { RetryingStore } from '../../eventlog/stores/retrying-store.ts';
+import { HttpClient } from '../../http/client.ts';
+import { readProxy } from '../../http/proxy.ts';
+import { MAX_BYTES, TOO_LARGE } from '../../playbook/files/read-bytes.ts';
+import type { Call } from '../run/call.ts';
+import { locksOf, STATE_SUFFIX, type StateFile, WORKING_FOLDER } from '../terraform/state-files.ts';
+import { noAuth, stackAuthority } from '../workspace/authority.ts';
+import type { Workspace } from '../workspace/workspace.ts';
+import type { Readers } from './providers.ts';
+import { tokenSupply } from './shared-log.ts';
+
+/** How long a failing request is repeated. */
+const PATIENCE_MS = 30_000;
+
+export interface StateBuckets {
+  /** An object, or the states below a prefix. Throws DiagnosticError. */
+  filesOf(url: string): Promise<readonly StateFile[]>;
+  close(): Promise<void>;
+}
+
+/** Signs in as the command does for the cloud. Throws DiagnosticError. */
+export async function openStateBuckets(call: Call, workspace: Workspace, readers: Readers): Promise<StateBuckets> {
+  const access = await accessOf(call, workspace, readers);
+  const http = new HttpClient({ bodyBytes: MAX_BYTES }, readProxy(call.host.env));
+  const filesOf = (url: string) => {
+    const [, bucket, path = ''] = /^gs:\/\/([a-z0-9][a-z0-9._-]*)(?:\/(\P{Cc}*))?$/u.exec(url) ?? [];
+    if (bucket === undefined || path.includes('*'))
+      throw failure('USAGE', 'States in a bucket are written gs://bucket/prefix or gs://bucket/object, without a *.');
+    const store = cloudStorage({ store: 'gs', url: `gs://${bucket}`, bucket, prefix: '' }, http, access);
+    return filesIn(new RetryingStore(store, PATIENCE_MS, call.deadline), path);
+  };
+  return { filesOf, close: () => http.close() };
+}
+
+async function accessOf(call: Call, workspace: Workspace, readers: Readers): Promise<StorageAccess> {
+  if (call.flags.offline) throw failure('USAGE', "--offline can't read states in a bucket.");
+  const standIn = endpointOf(call.host.env['STORAGE_EMULATOR_HOST'], 'STORAGE_EMULATOR_HOST');
+  if (standIn !== null) return { standIn };
+  const authority = stackAuthority(call, workspace, 'google');
+  if (authority.auth === null && !call.flags.emulator)
+    throw new DiagnosticError([noAuth(call.command, 'google', 'or the states as local files')]);
+  const opened = await readers.google.connect(authority);
+  if (opened.kind === 'unusable') throw new DiagnosticError([{ ...opened.why, severity: 'error' }]);
+  const endpoint = opened.access && baseUrlOf(opened.access.endpoints, 'storage.googleapis.com');
+  if (opened.access === undefined || !endpoint) throw new TypeError('the connection does not reach Cloud Storage');
+  return { endpoint, token: tokenSupply(opened.access.credential) };
+}
+
+async function filesIn(store: RetryingStore, path: string): Promise<readonly StateFile[]> {
+  const isPrefix = path === '' || path.endsWith('/');
+  const bytes = isPrefix ? null : await store.get(path).catch(reworded);
+  if (bytes === null) return listedFiles(store, isPrefix ? path : `${path}/`);
+  // Cloud Storage answers 403 for a missing object if the caller may not list the bucket.
+  const locks = await Promise.allSettled(locksOf(path).map((lock) => store.get(lock)));
+  const isLocked = locks.some((lock) => lock.status === 'fulfilled' && lock.value !== null);
+  const name = `${store.url}/${path}`;
+  return [{ name, identity: name, isListed: false, isLocked, size: bytes.length, read: async () => bytes }];
+}
+
+async function listedFiles(store: RetryingStore, prefix: string): Promise<readonly StateFile[]> {
+  const listed = await store.list(prefix).catch(reworded);
+  const paths = new Set(listed.map(({ name }) => name));
+  const isState = (path: string) =>
+    path.endsWith(STATE_SUFFIX) && !path.slice(prefix.length).split('/').includes(WORKING_FOLDER);
+  return listed
+    .filter(({ name }) => isState(name))
+    .map(({ name: path, size = MAX_BYTES }) => {
+      const name = `${store.url}/${path}`;
+      if (size > MAX_BYTES) throw failure('FILE_UNREADABLE', `${name} ${TOO_LARGE}.`);
+      const read = async () => {
+        const bytes = await store.get(path).catch(reworded);
+        if (bytes === null)
+          throw failure('FILE_UNREADABLE', `${name} was deleted while infra read the states.`, 'try again');
+        return bytes;
+      };
+      return {
+        name,
+        identity: name,
+        isListed: true,
+        isLocked: locksOf(path).some((lock) => paths.has(lock)),
+        size,
+        read,
+      };
+    });
+}
+
+/** The client's codes and hints are about an event log. */
+function reworded(error: unknown): never {
+  const ofStates = (why: Diagnostic) => {
+    if (why.code === 'LOG_DENIED') return diagnostic('STATES_DENIED', why.detail);
+    return why.code === 'LOG_UNAVAILABLE' ? diagnostic('STATES_UNAVAILABLE', why.detail) : why;
+  };
+  throw new DiagnosticError(diagnosticsOf(error).map(ofStates));
+}
