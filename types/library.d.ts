@@ -10153,6 +10153,7 @@ interface InputDeclaration {
   items?: unknown;
   properties?: Mapping<InputDeclaration>;
   secret?: boolean;
+  requires?: ReadonlyArray<string>;
 }
 
 type Loop = {

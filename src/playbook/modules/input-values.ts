@@ -53,7 +53,16 @@ export class InputValues implements InputSource {
     const { variables, findings } = context;
     const before = findings.reports;
     const renderer = new Renderer(context);
-    for (const name of this.names) renderer.attempt(this.#of.workload, () => variables.lookup('workload', [name]));
+    const read = (name: string) => renderer.attempt(this.#of.workload, () => variables.lookup('workload', [name]));
+    const values = new Map(this.names.map((name) => [name, read(name)]));
+    for (const [name, { spec }] of this.#of.declared ?? []) {
+      const required = values.get(name) == null ? [] : (spec.requires ?? []);
+      for (const other of required.filter((one) => values.get(one) === null)) {
+        const input = this.#of.declared?.get(other);
+        if (input)
+          for (const error of this.#lacking(input, `, because "${name}" is set`).diagnostics) findings.push(error);
+      }
+    }
     return findings.reports === before;
   }
 
@@ -104,19 +113,24 @@ export class InputValues implements InputSource {
     if (spec.secret) variables.environment.markSecret(tracedSources([key], variables));
   }
 
-  #missing({ spec, entry }: DeclaredInput, { needsSecrets }: Variables): Secret {
+  #missing(input: DeclaredInput, { needsSecrets }: Variables): Secret {
+    const { spec, entry } = input;
+    if (spec.secret && this.#of.given === null && !needsSecrets) return Secret.of(undefined, `workload.${entry.key}`);
+    throw this.#lacking(input, spec.description === undefined ? '' : ` (${spec.description})`);
+  }
+
+  /** The error for an input without a value. `about` follows its name. */
+  #lacking({ spec, entry }: DeclaredInput, about: string): PassedError {
     const { given } = this.#of;
     const { key } = entry;
-    if (spec.secret && given === null && !needsSecrets) return Secret.of(undefined, `workload.${key}`);
     const misspelling = given?.misspelt.get(key);
-    if (given && misspelling) throw new PassedError([misspelling], given.node);
-    const about = spec.description === undefined ? '' : ` (${spec.description})`;
+    if (given && misspelling) return new PassedError([misspelling], given.node);
     const detail = `${given?.use ?? 'The playbook'} needs the input "${key}"${about}.`;
     const hint = given ? `with: { ${key}: <${spec.type}> }` : `--set ${key}=<${spec.type}>, or a --workload file`;
     const place = given ? nodeAt(given.node, [child(given.node, 'with') ? 'with' : 'use']) : entry;
     const findings = this.#of.findings.apart();
     findings.add('MISSING_KEY', detail, place, { hint });
-    throw new PassedError(findings.list(), place);
+    return new PassedError(findings.list(), place);
   }
 }
 

@@ -50,6 +50,7 @@ export const inputSchema = lazily(() => {
       return z.optional(z.record(z.string(), schema));
     },
     secret: z.optional(z.boolean()),
+    requires: z.optional(z.array(z.string())),
   });
   return schema;
 });
@@ -75,6 +76,10 @@ export function readInputs(inputs: MapNode, findings: Findings): ReadonlyMap<str
         : findings.invalid(`${field.key} must be a mapping with a type.`, entry, `${name}: { type: string }`);
     if (spec === null) continue;
     refuseIdleKeys(spec, entry.value, findings);
+    for (const other of spec.requires?.filter((one) => !inputs.entries.has(one)) ?? []) {
+      const hint = didYouMean(other, inputs.entries.keys());
+      findings.invalid(`There is no input "${other}" to require.`, nodeAt(entry.value, ['requires']), hint);
+    }
     declared.set(name, { spec: withDecimalDefaults(spec, entry.value), entry });
   }
   return declared;
@@ -115,9 +120,13 @@ function refuseIdleKeys({ type, items, properties = {} }: InputSpec, node: TreeN
     const hint = `remove it, or write type: ${types.join(' or ')}`;
     findings.invalid(`\`${key}\` does not apply to ${TYPES[type].noun}.`, entry, hint);
   }
-  if (items) refuseIdleKeys(items, nodeAt(node, ['items']), findings);
-  for (const [name, spec] of Object.entries(properties))
-    refuseIdleKeys(spec, nodeAt(node, ['properties', name]), findings);
+  const checkPart = (spec: InputSpec, ...keys: Keys) => {
+    const entry = entryOf(nodeAt(node, keys), 'requires');
+    if (entry) findings.invalid('`requires` applies only to a whole input.', entry, 'remove it');
+    refuseIdleKeys(spec, nodeAt(node, keys), findings);
+  };
+  if (items) checkPart(items, 'items');
+  for (const [name, spec] of Object.entries(properties)) checkPart(spec, 'properties', name);
 }
 
 export function hasSecret({ secret, items, properties = {} }: InputSpec): boolean {

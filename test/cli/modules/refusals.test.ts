@@ -147,3 +147,18 @@ it("asks for quotes around a package's scope", async () => {
   cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace('./', '@acme/modules/'));
   expect(await errorsIn(cloud)).toContain('put the value in quotes');
 });
+
+it("refuses a budget without its billing account, once and at the caller's line", async () => {
+  const given = { project: 'acme-dev', budget: 300 };
+  const cloud = await openCaller([{ step: 'project', use: 'infra/project', with: given }]);
+  expect(await errorsIn(cloud)).toMatch(
+    /^playbook\.yaml:\d+:\d+ MISSING_KEY.*needs the input "billing_account", because "budget" is set.*$/,
+  );
+});
+
+it.each([
+  [{ ...TEXT, default: null, requires: ['ide'] }, 'did you mean "id"'],
+  [{ type: 'array', default: [], items: { ...TEXT, requires: ['id'] } }, 'only to a whole input'],
+])('refuses the declaration %j', async (size, message) => {
+  expect(await errorsIn(await openCaller([use('one')], {}, { inputs: { ...QUEUE.inputs, size } }))).toContain(message);
+});

@@ -30,6 +30,7 @@ inputs:
     type: integer
     minimum: 1
     default: null
+    requires: [billing_account]
     description: >-
       A monthly budget, in the currency of `billing_account`. Google sends a warning at 50, 90 and 100% of the budget,
       but does not limit spending.
