@@ -38,6 +38,10 @@ export const COMMAND_LINE = {
     'An infra.yaml is not used',
     "There is an infra.yaml that you may have meant, but its policies, guard and settings do not apply to this run. infra uses only the file nearest to the playbook, and looks in parent folders only inside a git repository. In a pipeline, this also warns that a stack's move to another environment takes effect only after the merge.",
   ),
+  STACK_UNLISTED: warn(
+    'The default stack is not listed',
+    "`stack` in infra.yaml names no entry of `stacks`. A command without `--stack` then plans a stack of that name, without any entry's variables or guard.",
+  ),
   FILE_UNREADABLE: entry(
     'usage',
     'A file could not be read',

@@ -17,6 +17,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   USAGE: 'Compare the command with the examples in `infra <command> --help`.',
   CONFIG_INVALID: 'Correct the key at the position shown. `infra schema config` lists the keys of infra.yaml.',
   CONFIG_UNUSED: 'Name the infra.yaml that you mean with `--config`.',
+  STACK_UNLISTED: 'Correct `stack` in infra.yaml, or add the stack to `stacks`.',
   FILE_UNREADABLE: "Check the path and the file's permissions, and save the file as UTF-8.",
   FILESET_UNREADABLE: 'Build the folder before you plan, or correct `folder`, `include` and `exclude`.',
   IGNORED_FILES: 'Add `ignore_file` to the fileset, or create the file that it names. To upload those files on purpose, name an ignore file that does not list them.',

@@ -3,7 +3,8 @@ import { realpath, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import * as z from 'zod/mini';
-import { failure } from '../../core/diagnostics.ts';
+import { failure, shortList } from '../../core/diagnostics.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
 import { isInside } from '../files/globs.ts';
 import { readTextFile } from '../files/playbook-files.ts';
 import { GUARD, type GuardLevel, readGuard } from '../syntax/guard.ts';
@@ -14,7 +15,7 @@ import { optional, type ValuesOf, valueType } from '../yaml/key-table.ts';
 import { child, entryOf, type MapNode } from '../yaml/tree.ts';
 import { ConfigFile, type ConfigResult, someText, textThat, unreadableConfig } from './config-file.ts';
 import { ENVIRONMENTS, readLayout, type StackLayout } from './environments.ts';
-import { GLOBS, readStacks, STACKS, SWITCH } from './stacks.ts';
+import { entryOfStack, GLOBS, readStacks, STACKS, SWITCH } from './stacks.ts';
 
 export const CONFIG_NAME = 'infra.yaml';
 
@@ -148,12 +149,14 @@ export async function parseProjectConfig(
   // Another release's keys would only hide the cause, so this error stands alone.
   const refusal = range && version ? await (await import('./requires.ts')).whyOtherRelease(range, version) : [];
   if (refusal.length > 0) return { config: null, diagnostics: refusal };
+  const [stack, layout] = [file.setting('stack'), readLayout(file, readStacks(file))];
+  if (stack !== null) warnOfUnlistedStack(file, stack, layout);
   return file.result({
     path,
     folder: dirname(path),
     playbooks: file.setting('playbooks') ?? [],
-    stack: file.setting('stack'),
-    ...readLayout(file, readStacks(file)),
+    stack,
+    ...layout,
     isExclusive: file.setting('exclusive') ?? false,
     defaults: readDefaults(file),
     ignore: readIgnores(file),
@@ -164,6 +167,15 @@ export async function parseProjectConfig(
     parallelism: file.setting('parallelism'),
     eventlog: await readEventlog(file, dirname(path)),
   });
+}
+
+/** Only a warning: the log may know the stack, and a run may name another one. */
+function warnOfUnlistedStack({ root, findings }: ProjectFile, stack: string, { stacks }: StackLayout): void {
+  if (stacks.size === 0 || entryOfStack(stacks, stack) !== null) return;
+  const names = [...stacks.keys()];
+  const detail = `The default stack "${stack}" is not under \`stacks\`, so a run in it has no stack's variables or guard. The stacks are ${shortList(names)}.`;
+  const hint = didYouMean(stack, names) ?? 'name one of them, or add it to `stacks`';
+  findings.add('STACK_UNLISTED', detail, child(root, 'stack'), { hint });
 }
 
 function readIgnores(file: ProjectFile): readonly DriftIgnore[] {

@@ -28,6 +28,19 @@ async function refused(text: string): Promise<string> {
 }
 
 describe('infra.yaml', () => {
+  it.each([
+    [
+      'stack: prd\nstacks: { prod: {} }',
+      [{ code: 'STACK_UNLISTED', hint: 'did you mean "prod"?', source: { line: 1 } }],
+    ],
+    ['stack: pr-1\nstacks: { "pr-*": {} }', []],
+    ['stack: prd', []],
+  ])('warns of a default stack that its stacks lack: %j', async (text, expected) => {
+    const { config, diagnostics } = await parseProjectConfig(at('repo', 'infra.yaml'), text);
+    expect(config).not.toBeNull();
+    expect(diagnostics).toMatchObject(expected);
+  });
+
   it("is found beside the playbook or above it, up to the repository's root", async () => {
     await mkdir(at('repo', '.git'));
     await writeFile(at('infra.yaml'), 'stack: outside\n');
