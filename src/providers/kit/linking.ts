@@ -35,7 +35,8 @@ export function stepDiagnostic(step: Step, { path, code, detail, hint }: InputPr
   });
 }
 
-function sourceOf(step: Step, path: InputProblem['path']): SourcePosition {
+/** The position of a path that starts at a key of the step's tool, or of the nearest value around it. */
+export function sourceOf(step: Step, path: InputProblem['path']): SourcePosition {
   return path.length === 0 ? step.source : (step.positions.get(path.join('.')) ?? sourceOf(step, path.slice(0, -1)));
 }
 

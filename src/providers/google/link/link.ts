@@ -20,6 +20,7 @@ import { type Identity, identitiesOf, withIds } from './identities.ts';
 import { lateMemberProblems } from './late-members.ts';
 import { bearingOfDraft, Order } from './order.ts';
 import { type Draft, FolderResolver } from './places.ts';
+import { slipWarnings } from './slips.ts';
 
 /** Reads the inputs of all steps and ties them together: places, URNs, order. */
 export function link(
@@ -38,6 +39,7 @@ export function link(
     for (const found of lateMemberProblems(draft, (address) => byAddress.get(address)))
       diagnostics.push(linkDiagnostic(found, draft.step, strictness(draft.step)));
   }
+  for (const warning of slipWarnings(drafts)) diagnostics.push(warning);
   const order = new Order(drafts, places);
   const identities = identitiesOf(drafts, places);
   const declarations = drafts.map((draft) => withAuthority(declare(draft, identities.get(draft), places, order)));

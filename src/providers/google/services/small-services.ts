@@ -9,6 +9,7 @@ import type { TerraformRules } from '../definition/terraform-rules.ts';
 import type { KindRules } from '../generic/model/refine.ts';
 import type { RefusedDelete } from '../generic/model/refused-delete.ts';
 import { hostLabel, lettersAnd, PAGE_SIZE, type ServiceRules } from '../generic/model/service-rules.ts';
+import { CRON, TIME_ZONE } from '../generic/model/value-forms.ts';
 import type { NameForms } from '../tables/conventions.ts';
 
 /** `kinds` and `successors` name a kind without its service: `instances.backups` for `looker.instances.backups`. */
@@ -80,6 +81,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
       },
     },
     product: 'Backup and DR',
+    valueForms: { timeZone: TIME_ZONE },
     kinds: {
       backupVaults: { deletion: { holdsData: true, refused: unlessForced('dataSources') } },
       'backupVaults.dataSources.backups': { deletion: { holdsData: true } },
@@ -143,6 +145,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   clouddeploy: {
     product: 'Cloud Deploy',
+    valueForms: { schedule: CRON, timeZone: TIME_ZONE },
     kinds: { deliveryPipelines: { deletion: { refused: unlessForced('automations', 'releases') } } },
   },
   clouderrorreporting: { nameForms: { main: '', other: 'locations/global/', collections: ['groups'] } },
@@ -184,6 +187,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   dataform: {
     product: 'Dataform',
+    valueForms: { cronSchedule: CRON, timeZone: TIME_ZONE },
     kinds: {
       repositories: {
         deletion: {
@@ -228,6 +232,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   dataplex: {
     product: 'Dataplex',
+    valueForms: { cron: CRON, schedule: CRON },
     kinds: {
       dataScans: { deletion: { refused: unlessForced('jobs') } },
       dataProducts: { deletion: { refused: { contents: ['dataAssets'] } } },
@@ -270,6 +275,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   gkebackup: {
     product: 'Backup for GKE',
+    valueForms: { cronSchedule: CRON },
     kinds: {
       'backupPlans.backups': { deletion: { holdsData: true, refused: unlessForced('volumeBackups') } },
       backupChannels: { deletion: { refused: unlessForced('backupPlanBindings') } },
@@ -349,6 +355,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   metastore: {
     terraform: { types: { dataproc_metastore_service: { version: 'v1' } } },
     product: 'Dataproc Metastore',
+    valueForms: { cronSchedule: CRON, timeZone: TIME_ZONE },
     kinds: {
       services: { deletion: { holdsData: true, guard: 'deletionProtection' } },
       'services.backups': { deletion: { holdsData: true } },

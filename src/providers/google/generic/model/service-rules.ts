@@ -1,5 +1,6 @@
 import type { Json, JsonObject } from '../../../../core/values/value.ts';
 import type { References } from './spelled-names.ts';
+import type { ValueForm } from './value-forms.ts';
 
 /**
  * The kinds whose list returns each resource in full, as a get does. In Google's documents both return the same type,
@@ -53,6 +54,10 @@ export interface ServiceRules {
    * and documents count as a source, because a wrong form locks users out of a resource.
    */
   readonly idForms?: Readonly<Record<string, IdForm>>;
+  /** The forms of its fields at any depth, by a field's name or by `<object>.<member>`. Another form gets a warning. */
+  readonly valueForms?: Readonly<Record<string, ValueForm>>;
+  /** Its own locations that look like a slip in a region's name. */
+  readonly otherPlaces?: readonly string[];
   /** The ways in which fields of any kind refer to its resources, other than by their names. */
   readonly referredTo?: References;
   /** Matches the address of its service agent, where that lacks the API's own name. */

@@ -8,6 +8,7 @@ export const service = describeService('appengine', {
   product: 'App Engine',
   reported: ['.diskUsageBytes', '.createdBy', '.versionUrl', 'managedCertificate.status'],
   projectCollection: 'apps',
+  otherPlaces: ['europe-west', 'us-central'],
 });
 
 const CLOSED = ['INGRESS_TRAFFIC_ALLOWED_INTERNAL_ONLY', 'INGRESS_TRAFFIC_ALLOWED_INTERNAL_AND_LB'];

@@ -4,11 +4,13 @@ import { loosens, runsAs } from '../../../kit/widening.ts';
 import { sameQuantity, within } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
+import { MEMORY, PROCESSORS } from '../../generic/model/value-forms.ts';
 import { REVISIONS } from '../run/revisions.ts';
 import { copiesObjects } from '../storage/object-sources.ts';
 
 export const service = describeService('cloudfunctions', {
   product: 'Cloud Run',
+  valueForms: { availableCpu: PROCESSORS, availableMemory: MEMORY },
   stableResults: { url: [], 'serviceConfig.uri': [], 'serviceConfig.service': [] },
   agent: /gcf-admin-robot/,
   referredTo: { byField: [[/\.cloudFunction\.function$/, 'locations/{region}/functions']] },

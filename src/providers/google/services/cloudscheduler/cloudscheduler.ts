@@ -3,9 +3,11 @@ import { stopsAt } from '../../../kit/dangers.ts';
 import { runsAs } from '../../../kit/widening.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService, lettersAnd, PAGE_SIZE } from '../../generic/model/service-rules.ts';
+import { CRON, TIME_ZONE } from '../../generic/model/value-forms.ts';
 
 export const service = describeService('cloudscheduler', {
   product: 'Cloud Scheduler',
+  valueForms: { schedule: CRON, timeZone: TIME_ZONE },
   idForms: { jobs: lettersAnd('-_', 500) },
   wholeLists: { version: 'v1', page: PAGE_SIZE, kinds: ['jobs'] },
 });

@@ -4,9 +4,11 @@ import { opensToInternet, protects, restricts } from '../../../kit/dangers.ts';
 import { within } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
 import { describeService, hostLabel } from '../../generic/model/service-rules.ts';
+import { CRON } from '../../generic/model/value-forms.ts';
 
 export const service = describeService('composer', {
   product: 'Cloud Composer',
+  valueForms: { snapshotCreationSchedule: CRON },
   idForms: { environments: hostLabel(64) },
 });
 

@@ -4,11 +4,13 @@ import { ONE_AT_A_TIME } from '../../generic/model/calls.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
 import { describeService, hostLabel, MAX_RESULTS } from '../../generic/model/service-rules.ts';
+import { CRON, TIME_ZONE } from '../../generic/model/value-forms.ts';
 import { copiesObjectsOnce } from '../storage/object-sources.ts';
 import { liveUsers, usersAmong } from './users.ts';
 
 export const service = describeService('compute', {
   product: 'Compute Engine',
+  valueForms: { 'vmStartSchedule.schedule': CRON, 'vmStopSchedule.schedule': CRON, timeZone: TIME_ZONE },
   stableResults: { address: ['address'], IPAddress: ['IPAddress'], gatewayAddress: [], instanceGroup: [] },
   idForms: { '*': hostLabel(63) },
   wholeLists: {

@@ -3,6 +3,7 @@ import { protects } from '../../../kit/dangers.ts';
 import type { Same } from '../../generic/model/refine.ts';
 import { ignoreCase, type Rules, refine, usualPermissions } from '../../generic/model/refine.ts';
 import { describeService, hostLabel, MAX_RESULTS } from '../../generic/model/service-rules.ts';
+import { checkRecordNames, checkZoneName } from './final-dots.ts';
 import { isSameTxt, withQuotedTxt } from './txt-values.ts';
 
 export const service = describeService('dns', {
@@ -42,6 +43,7 @@ const zone = refine('dns.managedZones', {
   noun: 'DNS zone',
   example: { project: 'acme-net', name: 'acme', dnsName: 'acme.example.', description: 'Public zone' },
   naming: { templates: 'projects/{project}/managedZones/{name}' },
+  input: { check: checkZoneName },
   changes: {
     knownInDepth: true,
     fixed: ['dnsName', 'visibility'],
@@ -82,6 +84,7 @@ const record = refine('dns.managedZones.rrsets', {
   },
   ...txtRules(''),
   naming: { templates: 'projects/{project}/managedZones/{zone}/rrsets/{name}/{type}', builtInWhere: apexOf },
+  input: { check: checkRecordNames },
   changes: { knownInDepth: true, changeable: ['routingPolicy'] },
   lists: { sets: ['rrdatas'] },
   choices: { alternatives: [['rrdatas', 'routingPolicy']] },

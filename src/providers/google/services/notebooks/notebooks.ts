@@ -1,8 +1,12 @@
 import { externalAddress } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
+import { CRON, TIME_ZONE } from '../../generic/model/value-forms.ts';
 
-export const service = describeService('notebooks', { product: 'Vertex AI Workbench' });
+export const service = describeService('notebooks', {
+  product: 'Vertex AI Workbench',
+  valueForms: { cronSchedule: CRON, timeZone: TIME_ZONE },
+});
 
 export const refinement = refine('notebooks.instances', {
   // Workbench adds its own network tags.

@@ -5,6 +5,7 @@ import { allowsEach, loosens, runsAs } from '../../../kit/widening.ts';
 import { sameQuantity, within } from '../../generic/model/common-rules.ts';
 import { type Rules, refine, type Same } from '../../generic/model/refine.ts';
 import { describeService, hostLabel, PAGE_SIZE } from '../../generic/model/service-rules.ts';
+import { MEMORY, PROCESSORS } from '../../generic/model/value-forms.ts';
 import { copiesObjects, copiesObjectsOnce } from '../storage/object-sources.ts';
 import { EXECUTION, refuseLongTokens } from './executions.ts';
 import { withProbesOnNewPort } from './probes.ts';
@@ -12,6 +13,7 @@ import { PINNABLE_REVISIONS, starvedRevision } from './revisions.ts';
 
 export const service = describeService('run', {
   product: 'Cloud Run',
+  valueForms: { 'limits.cpu': PROCESSORS, 'limits.memory': MEMORY, sizeLimit: MEMORY },
   idForms: { services: { ...hostLabel(49), older: hostLabel(63).pattern }, jobs: hostLabel(63) },
   stableResults: { uri: ['defaultUriDisabled'], urls: ['defaultUriDisabled'] },
   wholeLists: { version: 'v2', page: PAGE_SIZE, kinds: ['jobs', 'services'] },
