@@ -133,9 +133,11 @@ export async function playbookTypes(code) {
   });
   // The compiler checks the input of a misspelt action against the last member, by place or by name.
   const otherCalls = ['OtherServiceCall', 'ShortOtherServiceCall', '_UnknownCall'];
+  // Programs read `workflow` without a check. One that only computes writes `workflow: []`.
+  const typedRoot = { ...root, required: [...root.required, 'workflow'] };
   const sections = [
     '/** A playbook whose keys, actions and inputs the compiler checks. */\n' +
-      `export ${declare('TypedPlaybook', root, [`[key: \`x-${STRING}\`]: unknown;`])}`,
+      `export ${declare('TypedPlaybook', typedRoot, [`[key: \`x-${STRING}\`]: unknown;`])}`,
     HEAD,
     declare('Defaults', definitions.defaults),
     declare(

@@ -1734,7 +1734,7 @@ export interface TypedPlaybook {
   spec?: unknown;
   /** Belongs to NoETL and has no effect. */
   tracing?: unknown;
-  /** Required: the list of steps. */
+  /** The list of steps. Only a playbook with `outputs` may have none. */
   workflow: ReadonlyArray<TypedStep>;
   /** Values that `infra output` prints, and that a playbook which uses this module can read: `{ url: "{{ steps.web.resource.uri }}" }`. */
   outputs?: Mapping<unknown> | null;

@@ -16,7 +16,7 @@ const HIDDEN = '…';
 /** A longer line is not quoted: it is probably a whole JSON file on one line. */
 const LONGEST_LINE = 4000;
 
-const ROOT_KEYS = [/^apiVersion:/m, /^workflow:/m];
+const ROOT_KEYS = [/^apiVersion:/m, /^(workflow|outputs):/m];
 const SYNTAX_ERRORS: readonly Diagnostic['code'][] = ['YAML_INVALID', 'YAML_LIMIT'];
 /** The keys whose values are public, because every plan shows them anyway. */
 const PUBLIC_KEYS = /^(apiVersion|step|kind|action|use|stack|reconcile)$/;

@@ -34,14 +34,14 @@ export function describeShipped(name: string) {
   return { ...describeModule(name, parse(source)), source };
 }
 
-/** Null if the file has no `workflow`, as a policy does not. Throws DiagnosticError if it is unreadable or no YAML. */
+/** Null if the file has neither `workflow` nor `outputs`, as a policy. Throws DiagnosticError if it is unreadable or no YAML. */
 export async function describeFile(fullPath: string, path: string) {
   const findings = new Findings();
   const { text } = await readTextFile(fullPath, path);
-  if (!/^ *["']?workflow["']? *:|"workflow" *:/m.test(text)) return null;
+  if (!/^ *["']?(workflow|outputs)["']? *:|"(workflow|outputs)" *:/m.test(text)) return null;
   const tree = readYaml(text, path, findings);
   throwErrors(findings.list());
-  if (tree === null || child(tree, 'workflow') === null) return null;
+  if (tree === null || (child(tree, 'workflow') ?? child(tree, 'outputs')) === null) return null;
   const module = describeModule(path, literalValue(tree));
   // Only a load could tell which defaults end up in a secret field.
   return {

@@ -155,7 +155,7 @@ function joinComments(...comments: readonly (string | null | undefined)[]): stri
 }
 
 function sortKeys({ contents: root }: Document): void {
-  if (!isMap(root) || !root.has('workflow')) return;
+  if (!isMap(root) || !(root.has('workflow') || (root.has('apiVersion') && root.has('outputs')))) return;
   sortMaps(root, ROOT_ORDER);
   sortMaps(root.get('defaults'), TOOL_ORDER);
   for (const step of sortMaps(root.get('workflow'), STEP_ORDER)) {

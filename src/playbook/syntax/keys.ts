@@ -36,7 +36,7 @@ import {
 } from './value-types.ts';
 
 const INPUTS = valueType('a mapping', () => z.record(z.string(), inputSchema()));
-const WORKFLOW = valueType('a list of steps', () => z.array(z.unknown()).check(z.minLength(1)));
+const WORKFLOW = valueType('a list of steps', () => z.array(z.unknown()));
 
 export const ROOT_KEYS = {
   apiVersion: required(
@@ -67,7 +67,7 @@ export const ROOT_KEYS = {
     'Settings that every step gets unless it has its own: `{ stack: prod, reconcile: enforce }`.',
   ),
   ...ignored('keychain', 'executor', 'workbook', 'vars', 'spec', 'tracing'),
-  workflow: required(WORKFLOW, 'the list of steps.'),
+  workflow: optional(WORKFLOW, 'The list of steps. Only a playbook with `outputs` may have none.'),
   outputs: optional(
     MAPPING,
     'Values that `infra output` prints, and that a playbook which uses this module can read: `{ url: "{{ steps.web.resource.uri }}" }`.',

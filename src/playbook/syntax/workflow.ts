@@ -44,30 +44,42 @@ export type WrittenPlaybook = NonNullable<ReturnType<typeof readPlaybook>>;
 
 /** Null if the playbook has no usable workflow. */
 export function readPlaybook(tree: TreeNode | null, findings: Findings) {
+  if (tree?.kind === 'list' && tree.items.some((item) => child(item, 'step') !== null)) {
+    const hint = 'write three lines above the steps: `apiVersion: infra/v1`, `metadata: { name: <name> }`, `workflow:`';
+    return findings.invalid("The file is a bare list of steps: a playbook's header is missing.", tree, hint);
+  }
   const root = asMap(tree, 'A playbook', findings);
   if (root === null) return null;
   checkRootKeys(root, findings);
   checkVersion(root, findings);
-  const workflow = child(root, 'workflow');
-  if (workflow === null) findings.missing('The playbook', 'workflow', root, 'workflow: a list of steps');
-  else if (workflow.kind !== 'list') findings.mustBe('workflow', ROOT_KEYS.workflow.expected, workflow);
+  const items = readWorkflow(root, findings);
   const part = (key: string) => asMap(filled(root, key), key, findings);
   const [workload, defaults, data, metadata] = [part('workload'), part('defaults'), part('data'), part('metadata')];
   const nameNode = child(metadata, 'name');
   const name = nameNode
     ? literalText(nameNode, 'metadata.name', findings)
     : findings.missing('The playbook', 'metadata.name', metadata ?? root, 'metadata: { name: <name> }');
-  if (workflow?.kind !== 'list') return null;
+  if (items === null) return null;
   checkDefaultsKeys(defaults, findings);
-  if (workflow.items.length === 0) findings.invalid('workflow has no steps.', workflow);
   const isNoetl = scalarOf(child(root, 'apiVersion')) === 'noetl.io/v2';
   const variables = ['data', 'files', 'filesets'].filter((key) => filled(root, key) !== null);
-  const steps = readSteps(workflow.items, { variables, isNoetl }, findings);
+  const steps = readSteps(items, { variables, isNoetl }, findings);
   const [declarations, outputs] = [part('inputs'), part('outputs')];
   const inputs = declarations && readInputs(declarations, findings);
   if (inputs?.size !== declarations?.entries.size) return null;
   const [files, filesets] = [part('files'), part('filesets')];
   return { root, inputs, outputs, name: name ?? '', workload, defaults, data, files, filesets, steps };
+}
+
+/** A module that only computes its outputs needs no step. Null: an error was reported. */
+function readWorkflow(root: MapNode, findings: Findings): readonly TreeNode[] | null {
+  const [workflow, outputs] = [child(root, 'workflow'), child(root, 'outputs')];
+  const hasOutputs = outputs?.kind === 'map' && outputs.entries.size > 0;
+  if (hasOutputs && filled(root, 'workflow') === null) return [];
+  if (workflow === null) return findings.missing('The playbook', 'workflow', root, 'workflow: a list of steps');
+  if (workflow.kind !== 'list') return findings.mustBe('workflow', ROOT_KEYS.workflow.expected, workflow);
+  if (workflow.items.length === 0 && !hasOutputs) findings.invalid('workflow has no steps.', workflow);
+  return workflow.items;
 }
 
 function checkVersion(root: MapNode, findings: Findings): void {

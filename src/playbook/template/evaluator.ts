@@ -320,16 +320,18 @@ function filter(expression: Of<'filter'>, scope: Scope): Operand {
   const { apply, parameters } = filterNamed(name);
   const args = argumentsOf(expression, parameters, scope);
   const operands = [value, ...args.values()];
+  // `map_values` reads a map's values just as `map` reads a list.
+  const [reader, read] = name === 'map_values' && isRenderedMap(value) ? ['map', Object.values(value)] : [name, value];
   const isUnread =
-    keepsPending(expression, scope) || (isEntrywise(value, scope) && leavesPendingUnread(name, value, args));
+    keepsPending(expression, scope) || (isEntrywise(value, scope) && leavesPendingUnread(reader, read, args));
   if (!isUnread) operands.forEach(known);
   for (const one of operands) scope.budget.read(PER_VALUE * secretsIn(one).length);
   if (PICKS_ITEM.includes(name) && Array.isArray(value) && value.length === 0)
     return new Missing(`${name} of an empty list`);
-  if (!operands.some(holdsSecret) || leavesSecretsClosed(name, value, args)) {
-    const [items, open] = [value as Known, args as ReadonlyMap<string, Known>];
-    const result = apply(items, open, scope.budget);
-    const use = attributeUse(name, items, open, scope.budget);
+  if (!operands.some(holdsSecret) || leavesSecretsClosed(reader, read, args)) {
+    const open = args as ReadonlyMap<string, Known>;
+    const result = apply(value as Known, open, scope.budget);
+    const use = attributeUse(reader, read as Known, open, scope.budget);
     if (use !== null) scope.noteAttribute?.(use);
     return result;
   }

@@ -6,7 +6,7 @@ import { type Cost, FIXED, INDENTED, ITEMS, ITEMS_WITH_ARGUMENTS, MEMBERS, TEXTS
 import { b64decode, b64encode, fromJson, hash, slug, toYaml } from './encoding-filters.ts';
 import { invalid, TemplateError } from './expression.ts';
 import { format } from './format.ts';
-import { asNumber, asWritten, jsonText, type Known } from './known.ts';
+import { asNumber, asWritten, isKnownMap, jsonText, type Known } from './known.ts';
 import type { Apply, Arguments } from './list-filters.ts';
 import * as lists from './list-filters.ts';
 import { cidrHost, cidrSubnet } from './network-filters.ts';
@@ -82,6 +82,7 @@ export const FILTERS: ReadonlyMap<string, Filter> = new Map(
     intersect: filter(MEMBERS, "['a', 'b', 'a'] | intersect(['a', 'c'])", lists.intersect, ['other']),
     flatten: filter(MEMBERS, '[1, [2, [3]], none] | flatten', lists.flatten, ['levels']),
     map: filter(ITEMS_WITH_ARGUMENTS, "[{'id': 'web'}] | map(attribute='id') | map('upper')", map, null),
+    map_values: filter(ITEMS_WITH_ARGUMENTS, "{'a': {'id': 'web'}} | map_values(attribute='id')", mapValues, null),
     select: filter(ITEMS, "[1, 2, 3] | select('gt', 1)", lists.select, TEST),
     reject: filter(ITEMS, "['a', 'b'] | reject('in', ['a'])", lists.reject, TEST),
     selectattr: filter(ITEMS, "[{'n': 1}, {'n': 2}] | selectattr('n', 'equalto', 2)", lists.select, [
@@ -124,6 +125,7 @@ export function filterNamed(name: string): Filter {
 }
 
 function map(value: Known, args: Arguments, budget: Budget): Known {
+  if (isKnownMap(value)) throw invalid('map needs a list, not a map.', "map_values keeps a map's keys");
   const list = lists.listOf(value, 'map');
   budget.steps(list.length);
   const name = args.get('0');
@@ -140,6 +142,20 @@ function map(value: Known, args: Arguments, budget: Budget): Known {
     [...args].filter(([key]) => !isPosition(key)),
   );
   return list.map((item) => apply(item, passed, budget));
+}
+
+function mapValues(value: Known, args: Arguments, budget: Budget): Known {
+  const entries = Object.entries(mapOf(value, 'map_values'));
+  budget.keys(entries.length);
+  const values = lists.listOf(
+    map(
+      entries.map(([, item]) => item),
+      args,
+      budget,
+    ),
+    'map_values',
+  );
+  return Object.fromEntries(entries.map(([key], index) => [key, values[index] ?? null]));
 }
 
 function attributeOrDefault(item: Known, args: Arguments, budget: Budget): Known {

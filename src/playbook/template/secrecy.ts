@@ -114,7 +114,7 @@ export function markedSources(expression: Expression): readonly string[] {
 /** `secret`, or `map('secret')`. */
 export function isSecretFilter(expression: Expression): boolean {
   if (expression.kind !== 'filter') return false;
-  const first = expression.name === 'map' ? expression.args.positional[0] : undefined;
+  const first = ['map', 'map_values'].includes(expression.name) ? expression.args.positional[0] : undefined;
   return expression.name === 'secret' || (first?.kind === 'literal' && first.value === 'secret');
 }
 

@@ -39,6 +39,7 @@ describe('the envelope', () => {
     ['   \n', 'FILE_UNREADABLE'],
     ['# only a comment\n', 'YAML_INVALID: The file has no content'],
     ['just text', 'INVALID_VALUE: A playbook must be a mapping'],
+    ['- { step: a }', "a playbook's header is missing"],
     ['[]', 'INVALID_VALUE: A playbook must be a mapping, not a list'],
   ])('is not %j', async (text, expected) => {
     expect(await error(text)).toContain(expected);

@@ -150,6 +150,7 @@ it.each<[string, Known, ...Known[]]>([
   ['items', MAP],
   ['dict2items', MAP],
   ['dict', MAP],
+  ['map_values', MAP, 'abs'],
   ['combine', MAP, {}],
   ['string', MAP],
   ['tojson', MAP],

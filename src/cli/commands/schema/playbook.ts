@@ -95,7 +95,8 @@ function rootSchema(): JsonSchema & { definitions?: Schemas } {
   });
   const longSteps = where('workflow', { type: 'array', items: { not: has('action') } });
   const noetl = when(has('apiVersion', { const: 'noetl.io/v2' }), { allOf: [has('kind'), longSteps] });
-  return { ...root, patternProperties: { '^x-': {} }, ...noetl };
+  const steps = { if: has('outputs'), else: has('workflow', { type: 'array', minItems: 1 }) };
+  return { ...root, patternProperties: { '^x-': {} }, ...noetl, allOf: [steps] };
 }
 
 function stepSchema(nested: Schemas): JsonSchema {
