@@ -41,6 +41,21 @@ export interface ResultSources {
    * example, `resource.projectNumber` is the `123` of `resource.name`, `projects/123`.
    */
   readonly derivedResults?: readonly { readonly path: string; readonly tailOf: string }[] | undefined;
+  readonly member?: MemberResult | undefined;
+}
+
+export const MEMBER_RESULT = 'resource.member';
+
+/**
+ * A principal as a grant names it. `resource.member` is only a spelling of `prefix` and the result at `path`, so
+ * neither the response nor the log has it.
+ */
+export interface MemberResult {
+  /** Such as `serviceAccount:`. */
+  readonly prefix: string;
+  readonly path: string;
+  /** How the input gives the value at `path`, if that is no declared result. */
+  readonly declared?: DeclaredResult;
 }
 
 /** A part of a step's result that its input already gives, so other steps can use it before anything runs. */

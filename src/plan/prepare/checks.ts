@@ -7,7 +7,7 @@ import type { ActionCatalogue, Catalogues, PlanCatalogue } from '../../core/step
 import type { Hold } from '../../core/steps/hold.ts';
 import { type Misfit, misfit, type ResultShape } from '../../core/steps/result-shape.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { didYouMean, nearest } from '../../core/text/nearest.ts';
 import {
   displayObject,
   isUnknown,
@@ -140,11 +140,17 @@ export function impossibleReferences(
       for (const ref of required) {
         const other = byAddress().get(ref.address);
         if (other === undefined) continue;
-        const wrong = misfit(resultShape(catalogues, other, mayUseExecKeys(step)), pathKeys(ref.path));
+        const shape = resultShape(catalogues, other, mayUseExecKeys(step));
+        const wrong = misfit(shape, pathKeys(ref.path));
         if (wrong === null) continue;
         const detail = `the result of step ${ref.address} never has ${JSON.stringify(ref.path)}${EXEC_KEYS.includes(ref.path) ? ' outside of infra exec' : ''}.`;
         const at = { address: step.address, source: positionOf(step, `input.${path}`) };
-        found.push(diagnostic('TEMPLATE_UNDEFINED', detail, { ...at, hint: misfitHint(wrong) }));
+        found.push(
+          diagnostic('TEMPLATE_UNDEFINED', detail, {
+            ...at,
+            hint: belowResource(shape, ref.path) ?? misfitHint(wrong),
+          }),
+        );
       }
   return found;
 }
@@ -167,9 +173,18 @@ function resultShape(
 ): ResultShape {
   const catalogue = catalogues.get(step.provider);
   const action = catalogue?.findAction(step.action, null) ?? null;
-  const resource = action === null ? 'any' : (catalogue?.resultOf?.(action) ?? 'any');
+  const returned = action === null ? 'any' : (catalogue?.resultOf?.(action) ?? 'any');
+  const hasMember = action?.member !== undefined && typeof returned === 'object' && 'keys' in returned;
+  const resource = hasMember ? { keys: { ...returned.keys, member: 'value' as const } } : returned;
   const more = withExecKeys ? Object.fromEntries(EXEC_KEYS.map((key) => [key, 'any' as const])) : {};
   return { keys: { ...RESULT_KEYS, resource, ...more } };
+}
+
+/** Terraform has a resource's attributes directly below its address. */
+function belowResource(shape: ResultShape, path: string): string | null {
+  const isField = !EXEC_KEYS.includes(path) && misfit(shape, ['resource', ...pathKeys(path)]) === null;
+  const isMisspelt = nearest(pathKeys(path)[0] ?? '', ['resource', ...Object.keys(RESULT_KEYS)]) !== null;
+  return isField && !isMisspelt ? `did you mean "resource.${path}"?` : null;
 }
 
 function misfitHint({ before, key, within }: Misfit): Hint {

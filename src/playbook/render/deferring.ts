@@ -32,8 +32,14 @@ import { markedSources, revealed, sourcesIn } from '../template/secrecy.ts';
 
 export interface ResolvedReference {
   readonly reference: Reference;
-  /** The value, if the other step's input already gives it. */
+  /** Goes before the referred value, as `serviceAccount:` does in a member. */
+  readonly prefix?: string | undefined;
+  /** The whole value, if the other step's input already gives it. */
   readonly declared?: string | undefined;
+}
+
+export function pendingResult({ reference, prefix }: ResolvedReference): Unknown {
+  return unknownOf(prefix === undefined ? [reference] : [prefix, reference]);
 }
 
 interface Deferral {
@@ -250,7 +256,9 @@ function fill(pending: Rendered, results: ReferenceLookup): Rendered {
   return asLoopResult({ ...(value as object) } as RenderedObject, (path) => {
     const member = read(path);
     const [reference] = member instanceof Missing ? [] : awaitedBy(member);
-    return reference === undefined ? member : resultSoFar({ reference }, results);
+    if (reference === undefined) return member;
+    const [start] = (member as Unknown).parts ?? [];
+    return resultSoFar({ reference, prefix: typeof start === 'string' ? start : undefined }, results);
   });
 }
 
@@ -259,15 +267,17 @@ function resultSoFar(resolved: ResolvedReference, results: ReferenceLookup): Ope
   try {
     return withMarks(resultOf(resolved, results));
   } catch (error) {
-    if (error instanceof NeedsResult) return closePayload(unknownOf([resolved.reference]));
+    if (error instanceof NeedsResult) return closePayload(pendingResult(resolved));
     throw error;
   }
 }
 
 /** A path that the finished step lacks is Missing, which `default` and `is defined` can handle. */
-export function resultOf({ reference, declared }: ResolvedReference, results: ReferenceLookup): Operand {
+export function resultOf({ reference, prefix, declared }: ResolvedReference, results: ReferenceLookup): Operand {
   try {
-    const value = declared ?? readReference(reference, results);
+    if (declared !== undefined) return declared;
+    const value = readReference(reference, results);
+    if (prefix !== undefined && typeof value === 'string') return prefix + value;
     if (value !== undefined) return reference.isPayload ? Secret.of(value, sourceOfResult(reference)) : value;
   } catch (error) {
     if (!(error instanceof DiagnosticError && error.diagnostics[0]?.code === 'TEMPLATE_UNDEFINED')) throw error;

@@ -11,7 +11,7 @@ import {
 } from '../../core/steps/sources.ts';
 import { withDeclared } from '../../core/values/declared.ts';
 import type { Json, Reference, Value, ValueObject } from '../../core/values/value.ts';
-import { isKnown, OMITTED, unknownOf } from '../../core/values/value.ts';
+import { isKnown, OMITTED } from '../../core/values/value.ts';
 import { closePayload } from '../secrets/late-secrets.ts';
 import type { Budget } from '../template/budget.ts';
 import { isRenderedMap } from '../template/combine.ts';
@@ -27,7 +27,7 @@ import { awaitedBy, NeedsResult } from '../template/pending.ts';
 import { holdsSecret, redacted, revealed, secretsIn, sourcesIn } from '../template/secrecy.ts';
 import { Findings } from '../yaml/findings.ts';
 import { type ListNode, type MapNode, mayOmit, positionText, scalarOf, type TreeNode } from '../yaml/tree.ts';
-import { defer, markedIn, outlineOf, reachedAt } from './deferring.ts';
+import { defer, markedIn, outlineOf, pendingResult, reachedAt } from './deferring.ts';
 import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './elements.ts';
 import { findText } from './positions.ts';
 import { Reads } from './reads.ts';
@@ -240,7 +240,8 @@ export class Renderer implements Scope {
     this.isEntrywise ||= ofLoop !== null;
     // An element of a loop over these results waits only for its own entry.
     if (ofLoop !== null) return this.#isLoopList ? ofLoop : this.#noteAwaited(ofLoop);
-    const { reference, declared } = results.resolve(name, path);
+    const resolved = results.resolve(name, path);
+    const { reference, declared } = resolved;
     if (declared !== undefined) {
       this.declaredBy.push(reference.address);
       this.#reads.addValue(declared, () => fromSteps([reference.address]));
@@ -249,7 +250,7 @@ export class Renderer implements Scope {
     this.usesDeclared ||= declared !== undefined;
     if (declared !== undefined && !this.keepsReferences) return declared;
     this.#unknown.push(reference);
-    return unknownOf([reference]);
+    return pendingResult(resolved);
   }
 
   #noteAwaited<T extends Operand>(value: T): T {

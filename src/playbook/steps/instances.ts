@@ -3,13 +3,14 @@ import { groupBy } from '../../core/graph.ts';
 import type { Rendered, RenderedObject } from '../../core/secrets/secret.ts';
 import { type Address, brackets } from '../../core/steps/address.ts';
 import type { ActionCatalogue, Catalogues } from '../../core/steps/catalogue.ts';
+import { MEMBER_RESULT } from '../../core/steps/result-shape.ts';
 import type { Skip, Step, StepModule } from '../../core/steps/step.ts';
 import { didYouMean, nearest } from '../../core/text/nearest.ts';
 import { declaring, withDeclared } from '../../core/values/declared.ts';
-import { type Unknown, unknownOf, type Value, type ValueObject } from '../../core/values/value.ts';
+import type { Unknown, Value, ValueObject } from '../../core/values/value.ts';
 import type { Outputs } from '../modules/outputs.ts';
 import type { Safeguards } from '../modules/use-step.ts';
-import type { ResolvedReference } from '../render/deferring.ts';
+import { pendingResult, type ResolvedReference } from '../render/deferring.ts';
 import { type RenderContext, Renderer } from '../render/render.ts';
 import type { StepResults } from '../render/step-results.ts';
 import type { Variables } from '../render/variables.ts';
@@ -169,15 +170,18 @@ export class WorkflowEntry {
     const parts = this.#partsOf(iteration, tool);
     const rest = path.slice(iteration.keys.length);
     const keys = parts === null ? [] : pick(parts, rest, instance, `list of ${action.resourceType}s`).keys;
-    const reference = { address: instance + brackets(keys), path: toResultPath(rest.slice(keys.length)) };
+    const written = toResultPath(rest.slice(keys.length));
+    const member = written === MEMBER_RESULT ? action.member : undefined;
+    const reference = { address: instance + brackets(keys), path: member?.path ?? written };
+    const prefix = member?.prefix;
     if (action.secrets?.hasPayload && reference.path === 'value')
       return { reference: { ...reference, isPayload: true } };
     if (reference.path === action.secrets?.issued)
       return { reference: { ...reference, isPayload: true, isIssued: true } };
     const tailOf = action.derivedResults?.find((result) => result.path === reference.path)?.tailOf;
     if (tailOf !== undefined) return { reference: { ...reference, tailOf } };
-    const given = action.declaredResults?.find((result) => result.path === reference.path);
-    if (given === undefined) return { reference };
+    const given = member?.declared ?? action.declaredResults?.find((result) => result.path === reference.path);
+    if (given === undefined) return { reference, prefix };
     const read = (fill: (inputs: ValueObject) => Value) => {
       const inputs = this.#once(`${given.path} ${instance}`, () => this.#inputs(iteration, tool, given.inputs));
       return inputs === null ? undefined : given.read(fill(inputs) as ValueObject);
@@ -186,7 +190,8 @@ export class WorkflowEntry {
     const readWhole = () =>
       this.#once(`whole ${given.path} ${instance}`, () => read(withDeclared) ?? null) ?? undefined;
     declaring(reference, readWhole);
-    return { reference, declared: given.onlyIfNeeded ? undefined : read((inputs) => inputs) };
+    const declared = given.onlyIfNeeded ? undefined : read((inputs) => inputs);
+    return { reference, prefix, declared: declared && (prefix ?? '') + declared };
   }
 
   /** The results of the instances whose keys begin with `path`, by their further keys. Null if it has all the keys. */
@@ -206,7 +211,7 @@ export class WorkflowEntry {
   }
 
   #resultOf(keys: Path): Unknown {
-    const referTo = (path: Path) => unknownOf([this.resolve([...keys, ...path], formatPath).reference]);
+    const referTo = (path: Path) => pendingResult(this.resolve([...keys, ...path], formatPath));
     return asLoopResult(referTo([]), referTo);
   }
 

@@ -117,6 +117,7 @@ function actionsOf(definition: Kind): readonly (readonly [string, GoogleAction])
       listKeys: action.expand?.keys,
       declaredResults: action.declaredResults,
       derivedResults: action.derivedResults,
+      member: action.member,
     };
     return [spec.name, { spec, action, definition, resource }];
   });

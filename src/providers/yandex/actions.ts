@@ -7,6 +7,8 @@ import { idRule } from './inputs/formats.ts';
 import { fieldKey, inputsOf, secretPathsOf, shortName } from './kind.ts';
 import type { Field, KindDefinition } from './model.ts';
 
+const ACCOUNT_AS_MEMBER = { prefix: 'serviceAccount:', path: 'resource.id' };
+
 /** The result fields that the cloud sets at creation and never changes, in every kind that has them. */
 const SET_AT_CREATION = { kind: [], zone_id: [], domain: [], cloud_id: [], internal_endpoint: [] };
 
@@ -80,6 +82,7 @@ function defineAction(
     converge: { ensure: `ensure_${resourceType}`, delete: 'destroy', read: 'single' }[kind],
     inputKeys: inputKeysOf(input),
     fileInputs: verb === 'ensure' && definition?.archive !== undefined ? ['archive'] : undefined,
+    member: definition?.isAccount && verb !== 'list' && verb !== 'delete' ? ACCOUNT_AS_MEMBER : undefined,
     stableResults: { ...SET_AT_CREATION, ...definition?.stableResults },
     ...(definition === null ? {} : { words: planWordsFor(definition, verb === 'ensure') }),
     ...(definition !== null && kind !== 'read' ? writeTraits(definition, input) : {}),

@@ -46,7 +46,7 @@ function explainKind(definition: KindDefinition): Explanation {
   const facts = {
     actions: [...ACTIONS.values()].filter((action) => action.definition === definition).map(({ spec }) => spec.name),
     traits: [...(holdsData ? ['protected by default'] : []), ...(isSlow ? ['waits for long operations'] : [])],
-    own_results: outputs,
+    own_results: [...outputs, ...(definition.isAccount ? ['member'] : [])],
     immutable_fields: fields.filter(isImmutable).flatMap(inputKeysOf),
   };
   const name = kindName(definition);

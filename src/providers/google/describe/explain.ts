@@ -197,7 +197,8 @@ function explainGeneric(
     knowledge: [collection.rules.changes.knownInDepth ? IN_DEPTH : BY_GENERAL_RULES, NOT_RUN_LIVE],
   };
   const distinct = Object.entries(facts).map(([key, values]) => [key, [...new Set(values)]]);
-  return { name, facts: Object.fromEntries(distinct), fields, ...example };
+  const derived = api.rules.member === undefined ? [] : [{ name: 'member', type: 'text', traits: ['output only'] }];
+  return { name, facts: Object.fromEntries(distinct), fields: [...fields, ...derived], ...example };
 }
 
 function typeOf(field: Field): string {

@@ -3,7 +3,7 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
 import type { FieldRule } from '../../../core/steps/resource.ts';
-import type { DeclaredResult, ResultShape } from '../../../core/steps/result-shape.ts';
+import type { DeclaredResult, MemberResult, ResultShape } from '../../../core/steps/result-shape.ts';
 import type { Step } from '../../../core/steps/step.ts';
 import { type JsonObject, objectOf, once } from '../../../core/values/value.ts';
 import { type InputField, uncheckedField } from '../../kit/inputs.ts';
@@ -46,6 +46,7 @@ export function actionsOf(api: ApiKind): ActionDefinition[] {
     },
     input: inputsOf(api, verb),
     declaredResults: verb === 'ensure' ? declaredResults(api) : [],
+    member: verb === 'ensure' || verb === 'describe' ? memberOf(api, verb) : undefined,
     generic: marksOf(api),
     ...(verb === 'ensure' && issued !== undefined && { secrets: { issued: `resource.${issued.field}` } }),
     ...(verb === 'describe' && hasPayload && { secrets: { hasPayload } }),
@@ -118,6 +119,11 @@ function declaredResults(api: ApiKind): DeclaredResult[] {
   });
   const ofRules = Object.entries(api.rules.naming.fromName ?? {}).map(([field, derive]) => result(field, derive));
   return [...ofRules, { ...result('name', (name) => returnedName(api, name)), onlyIfNeeded: true }];
+}
+
+/** A read must show that the resource exists, so its input gives no result. */
+function memberOf({ rules: { member } }: ApiKind, verb: Verb): MemberResult | undefined {
+  return member && verb !== 'ensure' ? { prefix: member.prefix, path: member.path } : member;
 }
 
 /** The `name` that Google returns. Undefined if that can't be told: many APIs put the project's number into it. */

@@ -3,6 +3,7 @@ import type { Omission } from '../../../../core/changes/omissions.ts';
 import type { Diagnostic } from '../../../../core/diagnostics.ts';
 import type { Readiness } from '../../../../core/steps/readiness.ts';
 import type { ResourceTraits, Words } from '../../../../core/steps/resource.ts';
+import type { MemberResult } from '../../../../core/steps/result-shape.ts';
 import type { Json, JsonObject, Value, ValueObject } from '../../../../core/values/value.ts';
 import type { DangerRules } from '../../../kit/dangers.ts';
 import type { EditEffect } from '../../../kit/effects.ts';
@@ -518,6 +519,8 @@ export interface Rules {
   readonly effects?: readonly EditEffect[];
   /** The fields that give roles, which a plan lists as gained or lost. */
   readonly grants?: GrantFields;
+  /** For a kind whose resources can be given roles. */
+  readonly member?: MemberResult;
   /** For a kind whose writes can change who may set a policy. */
   readonly accessEffect?: AccessRule;
   /** Overrides parts of the built kind, for needs that no rule expresses. */

@@ -8,6 +8,7 @@ import { sameMember } from '../../iam/members.ts';
 import { type Reads, valueOr } from '../../reads/reads.ts';
 import { takingAuthority } from './authority.ts';
 
+const ADDRESS = 'resource.groupKey.id';
 const SECURITY_LABEL = 'cloudidentity.googleapis.com/groups.security';
 
 /** The group's email address; '' if the fields lack it, or it is unknown. */
@@ -41,6 +42,11 @@ export const refinement = refine('cloudidentity.groups', {
   permissions: NO_PERMISSIONS,
   words: { nameKeys: ['groupKey.id', 'displayName', 'name'] },
   naming: { uniqueBy: ['groupKey.id', 'groupKey.namespace'] },
+  member: {
+    prefix: 'group:',
+    path: ADDRESS,
+    declared: { path: ADDRESS, inputs: ['groupKey'], read: (input) => addressOfGroup(input) || undefined },
+  },
   input: { extraKeys: [AUTHORITATIVE] },
   requests: { complete: { create: withoutOwner } },
   changes: { knownInDepth: true, fixed: ['groupKey'] },

@@ -33,6 +33,7 @@ export const refinement = refine('iam.serviceAccounts', {
       ),
     check,
   },
+  member: { prefix: 'serviceAccount:', path: 'resource.email' },
   changes: { knownInDepth: true },
   health: { waitUntilReadable: { reads: 3 } },
   update: { methods: { disabled: { true: 'disable', false: 'enable' } } },
