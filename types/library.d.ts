@@ -437,6 +437,8 @@ export interface DriftOptions extends CallOptions {
   readonly stacks?: string | readonly string[] | undefined;
   /** `--env <environment>`: all stacks that infra.yaml lists under this environment (repeatable) */
   readonly env?: string | readonly string[] | undefined;
+  /** `--from-terraform <source>`: compare with Terraform's states instead of the log; takes a .tfstate, the output of terraform show -json, - for stdin, a folder, or a gs:// object or prefix (repeatable) */
+  readonly fromTerraform?: string | readonly string[] | undefined;
   /** `--target <address>`: check only this resource, named by its step or its URN (repeatable) */
   readonly target?: string | readonly string[] | undefined;
   /** `--step <address>`: the same as --target */
@@ -845,7 +847,7 @@ export interface Plan {
     name: string | null;
   }>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1034,7 +1036,7 @@ export interface ApplyReport {
     name: string | null;
   }>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1201,6 +1203,15 @@ export interface DriftEntry {
     actual: unknown;
     danger: 'data-loss' | 'replacement' | 'deletion' | 'other-stack' | 'managed-elsewhere' | 'data-expiry' | 'irreversible' | 'stopped-workload' | 'public-access' | 'protection-off' | 'new-code' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change' | null;
   }>;
+  terraform?: {
+    state: string;
+    address: string;
+    also_in?: Array<{
+      state: string;
+      address: string;
+    }>;
+    locked?: boolean;
+  };
   changed_by?: Array<{
     who: string;
     via: string | null;
@@ -1283,6 +1294,7 @@ export interface DriftReport {
   stacks?: Array<string>;
   target: string;
   stack: string | null;
+  states?: Array<string>;
   resources: Array<DriftEntry>;
   summary: {
     in_sync: number;
@@ -1296,7 +1308,7 @@ export interface DriftReport {
     no_baseline: number;
   };
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1320,6 +1332,15 @@ export interface DriftReport {
     member: string;
     condition: unknown;
     group?: string | null;
+    terraform?: {
+      state: string;
+      address: string;
+      also_in?: Array<{
+        state: string;
+        address: string;
+      }>;
+      locked?: boolean;
+    };
     changed_by?: Array<{
       who: string;
       via: string | null;
@@ -1346,7 +1367,7 @@ export interface OrphansReport {
   command: 'orphans';
   diagnostics: Array<Diagnostic>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1368,6 +1389,15 @@ export interface OrphansReport {
     member: string;
     condition: unknown;
     group?: string | null;
+    terraform?: {
+      state: string;
+      address: string;
+      also_in?: Array<{
+        state: string;
+        address: string;
+      }>;
+      locked?: boolean;
+    };
     changed_by?: Array<{
       who: string;
       via: string | null;
@@ -1416,7 +1446,7 @@ export interface WhyReport {
   searched?: Array<string> | null;
   unsearched_groups?: Array<string>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1508,7 +1538,7 @@ export type InfraEvent = {
     managed_by?: string;
   }>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1595,6 +1625,15 @@ export type InfraEvent = {
     member: string;
     condition: unknown;
     group?: string | null;
+    terraform?: {
+      state: string;
+      address: string;
+      also_in?: Array<{
+        state: string;
+        address: string;
+      }>;
+      locked?: boolean;
+    };
     changed_by?: Array<{
       who: string;
       via: string | null;
@@ -1676,7 +1715,7 @@ export type InfraEvent = {
     reason: string;
   }>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
     count: number;
     text: string;
   }>;

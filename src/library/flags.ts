@@ -394,6 +394,10 @@ export const METHOD_FLAGS = {
   drift: [
     reworded('stack', "only this stack's resources"),
     ...STACKS_FLAGS,
+    reworded(
+      'fromTerraform',
+      "compare with Terraform's states instead of the log; takes a .tfstate, the output of terraform show -json, - for stdin, a folder, or a gs:// object or prefix (repeatable)",
+    ),
     reworded('targets', 'check only this resource, named by its step or its URN (repeatable)'),
     'steps',
     reworded('excludes', 'leave out this resource, named as for --target (repeatable)'),

@@ -73,7 +73,7 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
       ...openRequests(request, resources),
       ...withUnanswered(undeclared.diagnostics, unanswered),
       ...resources.flatMap(({ urn }) => contestedWarning(state, ownership, urn)),
-      ...managed.diagnostics,
+      ...(request.storedOf === undefined ? managed.diagnostics : []),
       ...stackNotice(state.model, total > 0 ? null : stack),
       ...checks.flatMap(({ entry, remarks }) => (entry === null ? [] : remarks)),
     ],

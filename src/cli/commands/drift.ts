@@ -22,6 +22,7 @@ export const command: CommandSpec = {
     'infra drift --stack prod --credential reader --format json',
     'infra drift org.yaml --grants --who',
     'infra drift org.yaml --strict',
+    'infra drift --from-terraform gs://acme-tfstate/ --credential gcp_adc --who',
     'infra drift org.yaml --out markdown=drift.md',
   ],
   run: calling('drift', asPlaybooks, show),

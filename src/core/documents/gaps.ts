@@ -33,6 +33,14 @@ export const GAP_REASONS = [
   'foreign_versions',
   'default_pools',
   'managed_resources',
+  'empty_states',
+  'deploys',
+  'sensitive_values',
+  'unsure_fields',
+  'unconverted_fields',
+  'unconverted_resources',
+  'other_providers',
+  'leaving_instances',
   'grants',
 ] as const;
 export type GapReason = (typeof GAP_REASONS)[number];

@@ -11,13 +11,16 @@ import { type Gap, gapsOf, namedGap } from './gaps.ts';
 import type { LeftOut } from './inventory.ts';
 import type { PlanStep, Verdict } from './plan.ts';
 import type { Printed, SEARCHED } from './schemas/parts.ts';
-import type { drifted, grant, orphan, owned, Report, request } from './schemas/reports.ts';
+import type { drifted, grant, inTerraform, orphan, owned, Report, request } from './schemas/reports.ts';
 import type { UnmanagedReport } from './watching.ts';
 
 /** The keys that a report of the engine shares with its JSON, without the `Derived` ones. */
 type SharedKeys<Document, Derived extends keyof Document = never> = Omit<Document, Derived | 'diagnostics'> & {
   readonly diagnostics: readonly Diagnostic[];
 };
+
+export type InTerraform = Printed<typeof inTerraform>;
+export type TerraformPlace = Pick<InTerraform, 'state' | 'address'>;
 
 /** One resource of a drift report. */
 export interface DriftEntry extends Omit<Printed<typeof drifted>, 'unmanaged_fields'>, FieldDetails {
@@ -32,6 +35,8 @@ export interface DriftEntry extends Omit<Printed<typeof drifted>, 'unmanaged_fie
   readonly hasStaleResult?: boolean;
   /** The paths of the `unmanaged_fields` that `--revert` can't put back. Not part of the JSON. */
   readonly irreversible?: readonly string[];
+  /** A pipeline has deployed it since Terraform wrote its state, and nothing else differs. Not part of the JSON. */
+  readonly isDeploy?: boolean;
 }
 
 /** The numbers of findings that the command which undoes a report's changes leaves as they are. */
@@ -85,6 +90,8 @@ export interface UncoveredGrant extends Omit<Printed<typeof grant>, 'group'> {
   readonly holder: string | null;
   /** The connection settings, such as a Yandex folder, with which a provider can reach the grant's resource. */
   readonly settings?: JsonObject;
+  /** A binding or policy of Terraform's allows no such member. Not part of the JSON. */
+  readonly isExtraMember?: boolean;
   /** Set if `resource` is a group. The JSON has only its `group`. */
   readonly membership?: LiveMembership | undefined;
 }

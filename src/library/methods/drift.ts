@@ -46,6 +46,7 @@ interface DriftResult {
 }
 
 export async function drift(given: Call): Promise<DriftResult> {
+  if (given.flags.fromTerraform.length > 0) return besideTerraform(given);
   const isOfStacks = hasSeveralStacks(given.flags);
   const catalogues = await given.catalogues.loadAll();
   const { call, loaded, each } = await (isOfStacks ? openSeveral(given) : openOne(given));
@@ -108,11 +109,7 @@ export async function drift(given: Call): Promise<DriftResult> {
     place_names: placeNames(state.model.owned.values(), providers),
     diagnostics: [...notices, ...completeHints({ ...call, loaded }, found.diagnostics)],
   };
-  for (const resource of flags.who ? report.resources : []) listener.stream({ type: 'drift_result', resource });
-  for (const grant of report.grants ?? []) listener.stream({ type: 'grant_result', grant });
-  for (const violation of report.violations ?? []) listener.stream({ type: 'violation', violation });
-  const summary = { ...report.summary, undeclared: report.undeclared.length };
-  listener.stream({ type: 'summary', summary, gaps: driftGaps(report), leftOut: report.leftOut });
+  streamRest(call, report, flags.who ? report.resources : []);
   const commands = nextCommands(report, flags.targets);
   const typed = (command: Advice) => completeCommands({ ...call, loaded }, command);
   const next = commands && { ...commands, undo: typed(commands.undo), accept: typed(commands.accept) };
@@ -122,6 +119,21 @@ export async function drift(given: Call): Promise<DriftResult> {
     next,
     hasFindings: hasDrift(report) || (flags.strict && unlisted.length > 0),
   };
+}
+
+async function besideTerraform(call: Call): Promise<DriftResult> {
+  const { report, owned } = await (await import('./drift/terraform.ts')).driftFromTerraform(call);
+  streamRest(call, report, report.resources);
+  return { report, owned, next: null, hasFindings: hasDrift(report) };
+}
+
+/** `resources` are the entries that were not streamed while they were read. */
+function streamRest({ listener }: Call, report: DriftReport, resources: readonly DriftEntry[]): void {
+  for (const resource of resources) listener.stream({ type: 'drift_result', resource });
+  for (const grant of report.grants ?? []) listener.stream({ type: 'grant_result', grant });
+  for (const violation of report.violations ?? []) listener.stream({ type: 'violation', violation });
+  const summary = { ...report.summary, undeclared: report.undeclared.length };
+  listener.stream({ type: 'summary', summary, gaps: driftGaps(report), leftOut: report.leftOut });
 }
 
 async function openSeveral(given: Call) {

@@ -1,6 +1,7 @@
 import type { Hint } from '../../core/advice.ts';
 import type { Explanation } from '../../core/documents/reports.ts';
 import type { Shortener } from '../../core/documents/short-form.ts';
+import type { StateRecords } from '../../core/documents/terraform-records.ts';
 import type { TerraformWords, UnknownWord } from '../../core/documents/terraform-words.ts';
 import type { TerraformResource, Translator } from '../../core/documents/translation.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
@@ -83,6 +84,10 @@ export async function readTerraform(text: string, path: string): Promise<Terrafo
 
 export async function readTerraformState(text: string, path: string): Promise<StateVersion> {
   return (await import('../../providers/google/terraform/translate.ts')).readTerraformState(text, path);
+}
+
+export async function terraformRecords(document: TerraformDocument): Promise<StateRecords> {
+  return (await import('../../providers/google/terraform/records.ts')).googleRecords(document);
 }
 
 export async function foreignResources(

@@ -54,7 +54,7 @@ export async function checkSubject(request: DriftRequest, subject: Subject, arou
   const seen = await subject.observe(around.peers);
   const live = seen.kind === 'present' ? seen : null;
   const id = live?.id ?? null;
-  const undeclared = undeclaredDrift(request.catalogues, subject, seen, playbook === null || declaredBy !== undefined);
+  const undeclared = undeclaredDrift(request, subject, seen, playbook === null || declaredBy !== undefined);
   const isOwnedElsewhere = owned === null && around.ownership.withId(id).some((one) => isOfStack(request, one));
   const ownedLive = owned === null ? null : live;
   const stale = around.stale.get(urn) ?? [];

@@ -10,7 +10,7 @@ import { compareText, groupBy } from '../../core/graph.ts';
 const LONGEST_LOGIN_MS = 24 * 60 * 60 * 1000;
 
 /** The reasons whose words alone don't tell which inputs are meant. */
-const OF_INPUTS: readonly GapReason[] = ['unrecorded_fields', 'assigned_values'];
+const OF_INPUTS: readonly GapReason[] = ['unrecorded_fields', 'assigned_values', 'unsure_fields'];
 
 /** Sorts the parts that no comparison covered into "Not checked" and "Left out". */
 export function countOmissions(

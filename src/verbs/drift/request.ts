@@ -1,4 +1,5 @@
 import type { DriftEntry } from '../../core/documents/reports.ts';
+import type { StoredFields } from '../../core/documents/terraform-records.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { Playbook } from '../../core/steps/step.ts';
 import type { Ignores } from '../../plan/ignores.ts';
@@ -19,5 +20,7 @@ export interface DriftRequest
   readonly strict?: boolean;
   /** The playbook again, rendered with the newest outputs of the stacks that it needs. Null if it does not load so. */
   withPublishedNeeds?(): Promise<{ readonly playbook: Playbook; readonly options: VerbOptions } | null>;
+  /** Under `--from-terraform`: what the state has in place of a baseline. Null for a claim that is not compared. */
+  storedOf?(owned: Owned): StoredFields | null;
   onResult(entry: DriftEntry): void;
 }

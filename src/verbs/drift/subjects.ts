@@ -61,7 +61,7 @@ export async function findSubjects(request: DriftRequest, sessions: Sessions): P
     ...located.map(({ urn, declaredBy }) => [urn, declaredBy] as const),
   ]);
   const owned = [...model.owned.values(), ...(request.overtaken ?? [])]
-    .filter((item) => isOfStack(request, item))
+    .filter((item) => isOfStack(request, item) && request.storedOf?.(item) !== null)
     .map((item) => ownedSubject(request, logged, item, sessions, stepOf.get(item.urn)));
   const selectors = [...request.targets, ...request.excludes].map((urn) => ({ urn, stack: stackName(request.stack) }));
   const questions = [...owned, ...declared, ...selectors].map((subject) => ({

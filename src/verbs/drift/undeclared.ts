@@ -1,12 +1,13 @@
-import { advice, infra, PLAYBOOK } from '../../core/advice.ts';
+import { advice, finished, infra, PLAYBOOK } from '../../core/advice.ts';
 import { changesSince, dangerousValues, omissionsOf, undoOfChanges } from '../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../core/changes/change.ts';
 import type { Omission } from '../../core/changes/omissions.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import type { Catalogues } from '../../core/steps/catalogue.ts';
 import type { Observation } from '../../core/steps/resource.ts';
 import type { Json } from '../../core/values/value.ts';
+import type { DriftRequest } from './request.ts';
+import { changesSinceState } from './terraform/baseline.ts';
 
 /** The verdict on the fields of a resource that its last fact does not declare. */
 export interface UndeclaredDrift {
@@ -22,10 +23,11 @@ const NOTHING: UndeclaredDrift = { changes: [], irreversible: [], lacksBaseline:
 
 const ACCEPT = advice`To undo it, declare the field. To accept it: ${infra('adopt', PLAYBOOK, '--baseline')}`;
 const ACCEPT_ELSEWHERE = advice`To undo it, declare the field. To accept it, use the playbook that declares it: ${infra('adopt', { placeholder: '<its-playbook>' }, '--baseline')}`;
+const ASK_TERRAFORM = advice`To see whether it does: ${finished('terraform plan -refresh-only')}`;
 
 /** `desired` is the fact's, in our keys. `isDeclared`: the run's playbook has a step for the resource. */
 export function undeclaredDrift(
-  catalogues: Catalogues,
+  { catalogues, storedOf }: Pick<DriftRequest, 'catalogues' | 'storedOf'>,
   { owned, desired }: { readonly owned: Owned | null; readonly desired: Json },
   seen: Observation,
   isDeclared: boolean,
@@ -33,6 +35,17 @@ export function undeclaredDrift(
   const catalogue = owned && catalogues.get(owned.provider);
   if (!owned || !catalogue || seen.kind !== 'present' || seen.softDeleted || !seen.undeclared) return NOTHING;
   const [now, judge] = [seen.undeclared(desired), { catalogue, resourceType: owned.resourceType }];
+  const stored = storedOf?.(owned);
+  if (stored) {
+    const { doubts, ...compared } = changesSinceState(stored, now, judge);
+    const warnings = doubts.map(({ path, why, danger }) =>
+      diagnostic('DANGEROUS_VALUE', `${path} may differ from Terraform's state (${danger}): ${why}.`, {
+        urn: owned.urn,
+        hint: ASK_TERRAFORM,
+      }),
+    );
+    return { ...NOTHING, ...compared, warnings };
+  }
   const baseline = owned.memory?.baseline;
   if (baseline !== undefined) {
     const changes = changesSince(baseline, now, judge);

@@ -117,7 +117,7 @@ function aboutOwned(
   const open = owned.memory?.open_changes?.filter(({ path }) => paths.some((one) => isAtOrBelow(one, path))) ?? [];
   return {
     finding: { about: 'resource', ...owned },
-    ...timesOf(request.state.marks?.get(owned.urn)?.decidedAt ?? null, open),
+    ...timesOf(request.state.marks?.get(owned.urn)?.decidedAt ?? request.historySince ?? null, open),
     reader: reader ?? Promise.resolve({ kind: 'unusable', why: unknownKind(urn) }),
   };
 }
@@ -133,7 +133,7 @@ function aboutGrants(request: ReportRequest, grants: readonly UncoveredGrant[]):
       settings: scope ? { ...settings, ...scope } : settings,
     });
     // No fact of the resource accepts a grant on it, so a later apply must not hide the author.
-    const since = request.state.marks?.get(holder ?? '')?.ownedSince ?? null;
+    const since = request.state.marks?.get(holder ?? '')?.ownedSince ?? request.historySince ?? null;
     return { finding: { about: 'grant', resource, role, member }, since, reader };
   });
 }

@@ -17,6 +17,8 @@ export interface ReportRequest extends CloudAccess, Selection {
   readonly state: LogState;
   readonly target: string;
   readonly options: VerbOptions;
+  /** For `--who` without a log's times: only later changes count. Milliseconds since the epoch. */
+  readonly historySince?: number;
   /** In a report on several stacks: collects the selecting words that any stack knows. The caller refuses the rest. */
   readonly knownWords?: Set<string> | undefined;
 }

@@ -48,6 +48,7 @@ export function driftDocument(report: DriftReport): Report<'drift'> {
     ...notChecked(driftGaps(report)),
     ...leftOutKeys(report.leftOut ?? []),
     ...(report.stacks && { stacks: report.stacks }),
+    ...(report.states && { states: report.states }),
   };
 }
 
@@ -67,6 +68,7 @@ function driftEntryDocument(entry: DriftEntry): Printed<typeof drifted> {
     purge_time,
     ...fieldDetails(entry),
     unmanaged_fields: unmanagedFields(entry.unmanaged_fields),
+    ...(entry.terraform && { terraform: entry.terraform }),
     ...authorsOf(entry),
   };
 }
@@ -77,8 +79,16 @@ function authorsOf({ changed_by: authors }: Authored): Authored {
 }
 
 export function grantDocument(found: UncoveredGrant): Printed<typeof grant> {
-  const { resource, role, member, condition, membership } = found;
-  return { resource, role, member, condition, ...(membership && { group: membership.group }), ...authorsOf(found) };
+  const { resource, role, member, condition, membership, terraform } = found;
+  return {
+    resource,
+    role,
+    member,
+    condition,
+    ...(membership && { group: membership.group }),
+    ...(terraform && { terraform }),
+    ...authorsOf(found),
+  };
 }
 
 export function unmanagedDocument(entry: UnmanagedEntry): UnmanagedEntry {

@@ -45,6 +45,16 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[
   default_pools: (number) => `the default-pool of ${count(number, 'cluster')} (a node pool needs a step of its own)`,
   managed_resources: (_, names) =>
     `the resources that Google manages (${names.join('; ')}; any others that an import has left out)`,
+  empty_states: () => 'anything, because no state has a resource that infra can compare',
+  sensitive_values: (number) => count(number, 'sensitive value'),
+  deploys: (number) => `whether Terraform ignores ${count(number, 'deploy')} (--strict counts deploys as drift)`,
+  unsure_fields: (number, names) =>
+    `${count(number, 'live field')} whose value in Terraform's state is not sure (${names.join(', ')})`,
+  unconverted_fields: (number, names) => `${count(number, 'attribute')} that infra can't convert (${names.join(', ')})`,
+  unconverted_resources: (number, names) =>
+    `${count(number, 'resource')} that infra can't convert (${names.join(', ')})`,
+  other_providers: (number, names) => `${count(number, 'resource')} of other providers (${names.join(', ')})`,
+  leaving_instances: (number, names) => `${count(number, 'tainted or deposed instance')} (${names.join(', ')})`,
   grants: () => 'grants that others made (--grants reads them)',
 };
 
@@ -58,6 +68,9 @@ const FEW_WORDS: Partial<typeof WORDS> = {
   unrecorded_code: (number) => `the code of ${count(number, 'function')}`,
   default_pools: (number) => count(number, 'default-pool'),
   managed_resources: () => 'resources that Google manages',
+  unsure_fields: (number) => count(number, 'unsure field'),
+  unconverted_fields: (number) => count(number, 'unconverted attribute'),
+  other_providers: (number) => `${count(number, 'resource')} of other providers`,
   grants: () => "others' grants (--grants)",
 };
 

@@ -12,6 +12,7 @@ const TOOLS: Readonly<Record<NonNullable<Author['tool']>, string>> = {
 const SINCE = {
   fact: ' since infra last applied or recorded it',
   owned: ' since the stack has owned the resource',
+  month: ' in the last 30 days',
   ever: '',
 };
 
@@ -24,12 +25,16 @@ const UNITS = [
 /**
  * `by ann@acme.example in the console, 2 hours ago`, a line for each change. Escaped. Empty without `--who`.
  * `since`: only the changes after the resource's last fact were asked for, or those while its stack has owned it.
+ * Beside Terraform's states, which have no times, it is a `month`.
  */
 export function authorTexts({ changed_by }: Authored, now: number, since: keyof typeof SINCE): readonly string[] {
   if (changed_by === undefined) return [];
   if (changed_by === null) return ["by whom is unknown: the cloud's log can't be read"];
   if (changed_by.length === 0) return [`the cloud's log has no change of it${SINCE[since]}`];
-  return changed_by.map((author) => escapeText(`${byWhom(author, now)} (${author.method})`));
+  return changed_by.map((author) => {
+    const mark = since === 'month' && author.tool === 'Terraform' ? ", Terraform's own write" : '';
+    return escapeText(`${byWhom(author, now)} (${author.method})${mark}`);
+  });
 }
 
 /** Continues a danger's line. The cloud's log does not say which of several people changed which field. */

@@ -2,22 +2,27 @@ import type { UncoveredGrant } from '../../core/documents/reports.ts';
 import { escapeText } from '../text.ts';
 import { authorTexts, lastAuthorText } from './authors.ts';
 import type { DangerLine } from './danger-kinds.ts';
+import { placeWords, terraformRemarks } from './terraform-drift.ts';
 import { valueText } from './values.ts';
 import { type EntrySection, entry, list } from './view.ts';
 
-export function grantsSection(grants: readonly UncoveredGrant[], now: number): EntrySection {
+export function grantsSection(grants: readonly UncoveredGrant[], now: number, isBesideTerraform = false): EntrySection {
   const entries = grants.map((grant) => {
-    const { resource, role, member, condition } = grant;
+    const { resource, role, member, condition, terraform } = grant;
+    const since = grant.holder === null ? 'ever' : 'owned';
+    const place = terraform === undefined ? [] : [`${grant.isExtraMember ? 'not in' : 'on'} ${placeWords(terraform)}`];
     const when = condition === null ? '' : `, when ${valueText(condition)}`;
     const text = `${escapeText(role)} to ${escapeText(member)}${when}`;
     return entry(escapeText(grant.membership?.group ?? resource), {
       status: 'deviates',
       rule: 'unrecorded-grant',
       text,
-      details: authorTexts(grant, now, grant.holder === null ? 'ever' : 'owned'),
+      details: [...place, ...authorTexts(grant, now, isBesideTerraform ? 'month' : since)],
+      remarks: terraformRemarks(terraform).map(escapeText),
     });
   });
-  return { ...list('Grants that the log does not record', 'bold', entries), separator: ': ' };
+  const title = isBesideTerraform ? 'Grants that no state has' : 'Grants that the log does not record';
+  return { ...list(title, 'bold', entries), separator: ': ' };
 }
 
 export function publicGrantLines(grants: readonly UncoveredGrant[], now: number): readonly DangerLine[] {

@@ -44,6 +44,14 @@ export const AUTHORED = {
   /** The changes, newest first. Null if the cloud's audit log can't be read. Missing without `--who`. */
   changed_by: z.optional(z.nullable(z.array(author))),
 };
+const TERRAFORM_PLACE = { state: text, address: text };
+export const inTerraform = named('inTerraform', {
+  ...TERRAFORM_PLACE,
+  /** The other states or addresses that have the same resource. */
+  also_in: z.optional(listOf(TERRAFORM_PLACE)),
+  /** Set if a lock file lies beside one of the states, so that Terraform may be running. */
+  locked: z.optional(z.boolean()),
+});
 export const orphan = named('orphan', { ...ORPHAN_KEYS, ...AUTHORED });
 export const grant = named('grant', {
   resource: text,
@@ -51,6 +59,8 @@ export const grant = named('grant', {
   member: text,
   condition: json,
   group: z.optional(maybeText),
+  /** Under `--from-terraform`: the binding or policy that the grant breaks, or else the resource that it is on. */
+  terraform: z.optional(inTerraform),
   ...AUTHORED,
 });
 export const access = named('access', {
@@ -121,6 +131,8 @@ export const drifted = named('drifted', {
   ignored_fields: z.record(text, text),
   purge_time: maybeText,
   unmanaged_fields: unmanagedFields,
+  /** Under `--from-terraform`: the state that the resource was compared with, and its address there. */
+  terraform: z.optional(inTerraform),
   ...AUTHORED,
 });
 export const violation = named('violation', {
@@ -170,6 +182,8 @@ const REPORTS = {
     stacks: z.optional(texts),
     target: text,
     stack: maybeText,
+    /** Under `--from-terraform`: the states that count. */
+    states: z.optional(texts),
     resources: z.array(drifted),
     summary: countsOf([...VERDICTS, 'ignored', 'undeclared', 'no_baseline']),
     not_checked: z.optional(notChecked),

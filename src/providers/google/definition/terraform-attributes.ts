@@ -105,12 +105,20 @@ export function isSensitive(value: Attribute | undefined): boolean {
   return value instanceof Withheld && value.why === WHY.sensitive;
 }
 
+/**
+ * How a state has a field: `empty`, as `false` or `0`, as a map or list with all its `entries`, or in a form that the
+ * conversion is `unsure` of.
+ */
+export type StoredAs = 'empty' | 'zero' | 'entries' | 'unsure';
+
 /** A resource's attributes. Tracks which ones were used, so that the others can be listed. */
 export class Attributes {
   readonly values: Block;
   readonly omissions: { readonly why: string; readonly detail: string }[] = [];
   /** The paths of attributes whose fields Google sets. Each maps to whether a create may set the field too. */
   readonly reported = new Map<string, boolean>();
+  /** By the path of the API's field. `drift` compares the live fields that no step declares with these. */
+  readonly fields = new Map<string, StoredAs>();
   readonly #used = new Set<string>();
 
   readonly #expressions: Json;
@@ -129,6 +137,16 @@ export class Attributes {
   /** The same resource with other values, of which none is used yet. */
   with(values: Block): Attributes {
     return new Attributes(values, this.#expressions);
+  }
+
+  /** The paths of the fields that have lost a part of their value. */
+  get partial(): string[] {
+    return [...this.fields].flatMap(([path, as]) => (as === 'unsure' ? path : []));
+  }
+
+  /** Elements of a list share their fields' paths, and a doubt about one of them stays. */
+  note(path: string, as: StoredAs): void {
+    if (this.fields.get(path) !== 'unsure') this.fields.set(path, as);
   }
 
   get hasConfiguration(): boolean {

@@ -163,8 +163,16 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
       return {};
     }
     const field = keys.reduce((outer, one) => outer.at(one), parent);
-    if (!isDeclared(block, value, field, parent, path)) return {};
+    if (!isDeclared(block, value, field, parent, path)) {
+      if (isEmpty(value)) attributes.note(field.path, isZero(value) ? 'zero' : 'empty');
+      return {};
+    }
+    const before = attributes.omissions.length;
     const converted = jsonIn(value, field) ?? convert(value, field, path);
+    const isLost = ({ why, detail }: Attributes['omissions'][number]) =>
+      why !== WHY.short && detail.replace(/:.*/s, '') === path.join('.');
+    if (attributes.omissions.slice(before).some(isLost)) attributes.note(field.path, 'unsure');
+    else if (field.type === 'map' || field.type === 'list') attributes.note(field.path, 'entries');
     return converted === null ? {} : objectOf(keys.reduceRight<Json>((inner, one) => ({ [one]: inner }), converted));
   }
 

@@ -77,30 +77,24 @@ export function googleTranslator(request: Request, live: LiveValues | null = nul
   return (refusals) => translateAll(request, configuration, live, refusals);
 }
 
-/** Translates every resource once. A resource that another one refers to is translated first. */
 function translateAll(
   { document, exposed }: Request,
   configuration: Configuration,
   live: LiveValues | null,
   refusals: ReadonlyMap<string, string>,
 ): Translation {
-  const { instances, leaving, secrets } = document;
-  const translated = new Map<Instance, Translated>();
-  const claims = new GrantClaims();
-  const joins = new Joins(instances);
-  const ownerOf = (instance: Instance) => joins.holderOf(instance) ?? instance;
+  const { leaving, secrets } = document;
   const variables = new Variables(exposed, live !== null);
-  const drafted = instances.filter(({ type, isData }) => isData || !type.startsWith('yandex_')).map(translate);
-  const all = withoutParts(
-    withNeededNames(drafted),
-    drafted.filter(staysInTerraform).map(({ instance }) => instance),
-  );
+  const { all, claims, joins } = draftAll(document, variables, { configuration, live, refusals });
+  const ownerOf = (instance: Instance) => joins.holderOf(instance) ?? instance;
+  const stepsBy = new Map(all.map(({ instance, steps }) => [instance, steps]));
+  const keysOf = (owner: Instance) => (stepsBy.get(owner) ?? []).map(({ suffix }) => stepKey(owner, suffix));
   const references = new References(all, (instance) => configuration.dependenciesOf(instance).flat());
   const resources = all
     .filter(({ instance }) => isGoogleResource(instance))
     .map((one) => {
       const isLeftOut = one.steps.length === 0 && lossesOf(one).length > 0;
-      const keys = isLeftOut ? null : claims.declaring(one.instance).flatMap(keysOf);
+      const keys = isLeftOut ? null : claims.declaring(one.instance).map(ownerOf).flatMap(keysOf);
       return resourceAt(one.instance.address, keys, document);
     });
   return {
@@ -110,6 +104,45 @@ function translateAll(
     defaults: {},
     remarks: all.some(({ steps }) => steps.some(isAuthoritative)) ? ABOUT_AUTHORITY : [],
   };
+
+  function written(resource: Translated): TranslationStep[] {
+    const { instance, position, steps } = resource;
+    return steps.map((step) => ({
+      ...originOf(instance, document, step.suffix),
+      tool: references.toolOf(withUnenforcedKeys(step), position),
+      after: configuration.dependenciesOf(instance).map((group) => group.map((other) => ownerOf(other).address)),
+      notes: [...(step.notes ?? []), ...(step.lacks ?? [])].map(secrets.redactNames),
+      lacks: (step.lacks ?? []).map(secrets.redactNames),
+      losses: lossesOf(resource).map(secrets.redactNames),
+    }));
+  }
+}
+
+interface Drafting {
+  readonly configuration?: Configuration;
+  readonly live?: LiveValues | null;
+  readonly refusals?: ReadonlyMap<string, string>;
+}
+
+/**
+ * Translates every resource once, with literal values. A resource that another one refers to is translated first.
+ * `variables` replaces the secrets.
+ */
+export function draftAll(
+  document: TerraformDocument,
+  variables: Pick<Variables, 'fill'>,
+  { configuration = new Configuration(document), live = null, refusals = new Map() }: Drafting = {},
+) {
+  const { instances } = document;
+  const translated = new Map<Instance, Translated>();
+  const claims = new GrantClaims();
+  const joins = new Joins(instances);
+  const drafted = instances.filter(({ type, isData }) => isData || !type.startsWith('yandex_')).map(translate);
+  const all = withoutParts(
+    withNeededNames(drafted),
+    drafted.filter(staysInTerraform).map(({ instance }) => instance),
+  );
+  return { all, claims, joins };
 
   function translate(instance: Instance): Translated {
     const known = translated.get(instance);
@@ -135,11 +168,6 @@ function translateAll(
     if (holder !== undefined && translate(holder).steps.length > 0) return;
     const detail = `it joins the step of its google_${joiningOf(part)?.holder}, if there is one and it has no deletion_policy`;
     throw new Untranslatable(WHY.noKind, detail);
-  }
-
-  function keysOf(instance: Instance): string[] {
-    const owner = ownerOf(instance);
-    return translate(owner).steps.map(({ suffix }) => stepKey(owner, suffix));
   }
 
   function stepsFor(instance: Instance): Pick<Translated, 'attributes' | 'steps'> {
@@ -174,18 +202,6 @@ function translateAll(
     };
     return attributesOf(instance, { configuration, document, joins, referenceTo });
   }
-
-  function written(resource: Translated): TranslationStep[] {
-    const { instance, position, steps } = resource;
-    return steps.map((step) => ({
-      ...originOf(instance, document, step.suffix),
-      tool: references.toolOf(withUnenforcedKeys(step), position),
-      after: configuration.dependenciesOf(instance).map((group) => group.map((other) => ownerOf(other).address)),
-      notes: [...(step.notes ?? []), ...(step.lacks ?? [])].map(secrets.redactNames),
-      lacks: (step.lacks ?? []).map(secrets.redactNames),
-      losses: lossesOf(resource).map(secrets.redactNames),
-    }));
-  }
 }
 
 /** A state does not say whether Google or a person chose a value, so a step that leaves one out is partial. */
@@ -201,7 +217,7 @@ function withOwnInput(step: TranslatedStep, instance: Instance, instances: reado
 }
 
 /** A field that others add to is not enforced whole, or an apply would remove their elements. */
-function withUnenforcedKeys(step: TranslatedStep): TranslatedStep {
+export function withUnenforcedKeys(step: TranslatedStep): TranslatedStep {
   const declared = (paths: readonly string[] = []) =>
     [...new Set(paths)].filter((path) => valuesAt(step.input, path.split('.')).length > 0);
   const shared = declared(step.shared);

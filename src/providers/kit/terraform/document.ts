@@ -178,6 +178,7 @@ function secretsOf(instances: readonly Instance[], others: readonly string[]) {
       const isSegment = (secret: string) => !names.has(secret) && `/${value}/`.includes(`/${secret}/`);
       return long.some((secret) => value.includes(secret)) || own.get(instance)?.some(isSegment) === true;
     },
+    texts: long,
     redact: redacting(long),
     /** For keys, and comments that name them. Hiding the word `password` there would give away such a password. */
     redactNames: redacting(unlikeTheirNames),

@@ -22,13 +22,14 @@ import { withPlaceNames } from '../place-names.ts';
 import { urnResource } from '../resources.ts';
 import { stackLine, stacksOf } from '../stacks.ts';
 import { violationLines } from '../stopped-steps.ts';
+import { placeWords, statesWords, terraformClosing, terraformRemarks } from '../terraform-drift.ts';
 import { undeclaredSection } from '../undeclared.ts';
 import { leftOutSections } from '../unmanaged.ts';
 import { type Detail, type Entry, entry, type Ink, list, type Status, type View, view, withClosing } from '../view.ts';
 import { exemptSection, violationsSection } from '../violations.ts';
 import { targetWords } from '../words.ts';
 
-type Group = Verdict | 'ignored' | 'dangerous' | 'unmanaged_fields';
+type Group = Verdict | 'ignored' | 'dangerous' | 'deploy' | 'unmanaged_fields';
 
 /** Most urgent first. */
 const GROUPS: readonly (readonly [Group, string, Ink])[] = [
@@ -38,28 +39,42 @@ const GROUPS: readonly (readonly [Group, string, Ink])[] = [
   ['unchecked', 'Unchecked: could not be read', 'warning'],
   ['untracked', 'Untracked: declared and live, but not owned', 'change'],
   ['not_managed', 'Not managed: declared, neither live nor owned', 'info'],
+  ['deploy', 'Deployed by a pipeline: this counts only with --strict', 'info'],
   ['unmanaged_fields', 'Changed, but not declared: this counts only with --strict', 'info'],
   ['ignored', 'Ignored', 'dim'],
   ['in_sync', 'In sync', 'add'],
 ];
 
+const BESIDE_TERRAFORM: Partial<Readonly<Record<Group, string>>> = {
+  dangerous: 'Modified dangerously: state → live',
+  missing: 'Missing: in the state, but gone',
+  modified: 'Modified: state → live',
+  unmanaged_fields: 'Set, but empty in the state: this counts only with --strict',
+};
+
 export function driftView(report: DriftReport, detail: Detail, now = 0): View {
   const { verbose } = detail;
+  const { states } = report;
   const groups = groupBy(report.resources, groupOf);
   const [dangerous, ...lists] = GROUPS.filter(([group]) => verbose || group !== 'in_sync').map(([group, title, ink]) =>
-    list(title, ink, groups.get(group)?.map((item) => resourceEntry(item, report, { verbose, now })) ?? []),
+    list(
+      (states && BESIDE_TERRAFORM[group]) ?? title,
+      ink,
+      groups.get(group)?.map((item) => resourceEntry(item, report, { verbose, now })) ?? [],
+    ),
   );
   const stacks = stacksOf(report);
   const verdict = verdictOf(report);
   const dangers = ranked([...driftDangerLines(report, now), ...publicGrantLines(report.grants ?? [], now)]);
+  const ofStacks = stacks === null ? '' : ` of ${stacks.noun} ${stacks.names}`;
   const whole = view({
-    title: `Drift${stacks === null ? '' : ` of ${stacks.noun} ${stacks.names}`} on ${targetWords(report.target)}`,
+    title: `Drift${states ? ` from ${statesWords(states)}` : ofStacks} on ${targetWords(report.target)}`,
     headline: stacks === null ? [verdict] : [`${verdict} in ${stacks.noun} `, { code: stacks.names }],
     dangers,
     sections: [
       ...(dangerous ? [dangerous] : []),
       violationsSection(report.violations ?? []),
-      grantsSection(report.grants ?? [], now),
+      grantsSection(report.grants ?? [], now, states !== undefined),
       ...lists,
       undeclaredSection(report),
       exemptSection(report.violations ?? []),
@@ -72,6 +87,7 @@ export function driftView(report: DriftReport, detail: Detail, now = 0): View {
       ...(report.stacks ?? []).map((stack) => stackLine(stack, driftCounts(ofStack(report, stack)) || 'owns nothing')),
       ...spellingCount(report.resources),
       ...violationLines(report.violations ?? [], report.resources.length, detail),
+      ...terraformClosing(report),
     ],
   });
   return withPlaceNames(whole, report.place_names);
@@ -127,6 +143,7 @@ function leftOutSentence({ leftOut = [] }: DriftReport, verbose: boolean): strin
 function verdictOf(report: DriftReport): string {
   if (hasDrift(report)) return 'Drift';
   if (report.resources.length === 0) return 'Nothing compared';
+  if (report.resources.some((item) => groupOf(item) === 'deploy')) return 'Deployed';
   const gaps = driftGaps(report);
   if (gaps.length === 0) return 'No drift';
   return gaps.every(({ reason }) => reason === 'grants') ? 'No drift of fields' : 'Partly checked';
@@ -135,11 +152,14 @@ function verdictOf(report: DriftReport): string {
 function summaryOf(report: DriftReport): string {
   if (report.resources.length > 0 || hasDrift(report)) return `${verdictOf(report)}: ${driftCounts(report)}.`;
   const isLeftOut = report.gaps?.some(({ reason }) => reason === 'unselected_resources');
-  return isLeftOut ? 'Nothing was compared.' : 'Nothing is owned here, so there is nothing to compare.';
+  return isLeftOut || report.states
+    ? 'Nothing was compared.'
+    : 'Nothing is owned here, so there is nothing to compare.';
 }
 
-function groupOf({ ignored, drift, dangers = [], unmanaged_fields, ignored_fields }: DriftEntry): Group {
+function groupOf({ ignored, drift, dangers = [], unmanaged_fields, ignored_fields, isDeploy }: DriftEntry): Group {
   if (ignored !== null) return 'ignored';
+  if (isDeploy && drift === 'in_sync') return 'deploy';
   if (dangers.some(({ kind }) => kind !== 'dropped-field')) return 'dangerous';
   const hasNews = unmanaged_fields.some(({ path }) => !Object.hasOwn(ignored_fields, path));
   return drift === 'in_sync' && hasNews ? 'unmanaged_fields' : drift;
@@ -148,6 +168,7 @@ function groupOf({ ignored, drift, dangers = [], unmanaged_fields, ignored_field
 const HARMLESS: Partial<Readonly<Record<Group, Status>>> = {
   in_sync: 'ok',
   ignored: 'skipped',
+  deploy: 'changes',
   unmanaged_fields: 'changes',
 };
 
@@ -157,17 +178,25 @@ function resourceEntry(
   { verbose, now }: { verbose: boolean; now: number },
 ): Entry {
   const restorable = item.purge_time === null ? [] : [`deleted; it can be restored until ${item.purge_time}`];
+  const { terraform } = item;
+  const ofStack = report.stack === null ? `(stack ${escapeText(item.stack)})` : '';
+  const since = item.drift === 'untracked' ? 'ever' : 'fact';
   return entry(escapeText(item.urn), {
-    text: report.stack === null ? `(stack ${escapeText(item.stack)})` : '',
+    text: report.states ? (terraform ? `(${placeWords(terraform)})` : '') : ofStack,
     status: HARMLESS[groupOf(item)] ?? 'deviates',
     rule: groupOf(item) === 'dangerous' ? item.drift : groupOf(item),
     details: [
       ...diffTexts(item, 'drift'),
       ...unmanagedTexts(item),
       ...(verbose ? spellingTexts(item.spellings) : []),
-      ...authorTexts(item, now, item.drift === 'untracked' ? 'ever' : 'fact'),
+      ...authorTexts(item, now, report.states ? 'month' : since),
     ],
-    remarks: [...(item.why === null ? [] : [item.why]), ...restorable, ...ignoredTexts(item)].map(escapeText),
+    remarks: [
+      ...(item.why === null ? [] : [item.why]),
+      ...restorable,
+      ...ignoredTexts(item),
+      ...terraformRemarks(terraform),
+    ].map(escapeText),
     source: item.source ?? null,
     resource: item.urn,
     about: item,
@@ -192,6 +221,7 @@ function driftCounts(report: DriftReport): string {
     ...verdicts,
     ignored,
     'no longer declared': undeclared.length,
+    'deployed by a pipeline': resources.filter((item) => groupOf(item) === 'deploy').length,
     'with harmless undeclared changes': resources.filter((item) => groupOf(item) === 'unmanaged_fields').length,
     'with dropped fields': withDropped,
     'not known to be ready': new Set(unready.map(({ urn }) => urn)).size,

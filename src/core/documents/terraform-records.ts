@@ -1,0 +1,48 @@
+// What `drift --from-terraform` keeps of a state. It is compared with the cloud as a log's facts are.
+import type { FoundFields, Setting } from '../changes/baseline.ts';
+import type { Json, JsonObject } from '../values/value.ts';
+
+/** What a state says of a live field that the conversion does not declare. */
+export type Stored =
+  /** The state has this mark for it; null if the field is empty there. */
+  | { readonly mark: Json }
+  /** The live value is the cloud's default, or one that the cloud or Terraform adds. */
+  | 'usual'
+  /** The state does not say. The value is compared only if it is dangerous. */
+  | 'unknown'
+  /** The state may have it in an attribute that was not converted. */
+  | 'unsure';
+
+/** A state's knowledge of one resource, beside the values that its step declares. */
+export interface StoredFields {
+  stateOf(setting: Setting, now: FoundFields): Stored;
+  /** Whether these differing paths of the `live` resource are nothing but a pipeline's deploy. */
+  isDeploy(paths: readonly string[], live: Json): boolean;
+}
+
+/** A step of the import's conversion, with literal values. */
+export interface RecordedStep {
+  readonly address: string;
+  readonly type: string;
+  readonly action: string;
+  readonly input: JsonObject;
+  readonly modifiers: JsonObject;
+  /** The cloud id, for a resource whose input does not have it. */
+  readonly resourceId: string | null;
+  /** False for a tainted or deposed instance. */
+  readonly isCompared: boolean;
+  /** Terraform's attributes that have a value, and that the conversion could not carry. */
+  readonly unconverted: readonly string[];
+  readonly stored: StoredFields;
+}
+
+export interface StateRecords {
+  readonly steps: readonly RecordedStep[];
+  /** The types of the resources that have no step, one for each instance. */
+  readonly unconverted: readonly string[];
+  readonly foreign: readonly string[];
+  /** The addresses of the tainted and deposed instances. */
+  readonly leaving: readonly string[];
+  /** The texts that no report may show. */
+  readonly secrets: readonly string[];
+}

@@ -1,0 +1,98 @@
+// `drift --from-terraform`: it opens no playbook and no log.
+import { DiagnosticError, failure } from '../../../core/diagnostics.ts';
+import type { DriftReport } from '../../../core/documents/reports.ts';
+import { LogFold } from '../../../eventlog/fold/fold-log.ts';
+import { DEFAULT_OPTIONS } from '../../../plan/ports.ts';
+import type { DriftRequest } from '../../../verbs/drift/request.ts';
+import { claimsOf } from '../../../verbs/drift/terraform/claims.ts';
+import { withoutSecrets } from '../../../verbs/drift/terraform/secrets.ts';
+import { findTerraformDrift, TerraformClaims, withGrantPlaces } from '../../../verbs/drift/terraform.ts';
+import { withGrantViolations } from '../../../verbs/drift/violations.ts';
+import { withDriftAuthors } from '../../../verbs/watching/authors.ts';
+import { withGrants, withoutGrants } from '../../../verbs/watching/unmanaged.ts';
+import { flagWords, STACKS_FLAGS } from '../../flags.ts';
+import { completeHints } from '../../hints/next-command.ts';
+import { withoutEffect } from '../../idle-flags.ts';
+import { scopeAuthority } from '../../playbooks/scope-authority.ts';
+import type { Call } from '../../run/call.ts';
+import { ownedResources } from '../../run/owned-resources.ts';
+import { openPolicies } from '../../run/policies.ts';
+import { readStates } from '../../terraform/states.ts';
+import { terraformRecords } from '../../wiring/catalogues.ts';
+import { withReaders } from '../../wiring/providers.ts';
+import { noAuth, stackOf } from '../../workspace/authority.ts';
+import { openWorkspace } from '../../workspace/workspace.ts';
+
+/** A state does not say when it was written. */
+const HISTORY_MS = 30 * 24 * 60 * 60 * 1000;
+
+export async function driftFromTerraform(call: Call) {
+  const { flags, host } = call;
+  checkUsage(call);
+  const catalogues = await call.catalogues.loadAll();
+  const google = catalogues.get('google');
+  if (google === undefined) throw new TypeError('no catalogue of Google');
+  const workspace = await openWorkspace(call);
+  const { own, target, unloaded } = await scopeAuthority(call, workspace, 'google', null);
+  const { policies, notices } = await openPolicies(call, workspace.config, [stackOf(call, workspace)]);
+  return withReaders(call, workspace, [], async (readers) => {
+    const { taken, skipped } = await readStates(call, workspace, readers, async ({ document, ...state }) =>
+      claimsOf(state, await terraformRecords(document), google),
+    );
+    const claims = new TerraformClaims(taken, catalogues);
+    if (own.auth === null && !flags.emulator && !flags.offline && claims.model.owned.size > 0)
+      throw new DiagnosticError([
+        unloaded ?? noAuth(call.command, 'google', 'or list a playbook with an auth in infra.yaml'),
+      ]);
+    const request: DriftRequest = {
+      state: { ...new LogFold({ target }).finish('', []), model: claims.model, targets: [target] },
+      catalogues,
+      readers,
+      authOf: () => own,
+      target,
+      targets: flags.targets,
+      excludes: flags.excludes,
+      stack: null,
+      playbook: null,
+      options: { ...DEFAULT_OPTIONS, emulator: flags.emulator },
+      policies,
+      strict: flags.strict,
+      ignores: workspace.config.ignore,
+      now: host.now(),
+      historySince: host.now() - HISTORY_MS,
+      onResult: () => {},
+    };
+    const found = await checkStates(call, request, claims);
+    const diagnostics = [
+      ...workspace.config.notices,
+      ...notices,
+      ...skipped,
+      ...completeHints(call, found.diagnostics),
+    ];
+    const secrets = taken.flatMap((state) => state.secrets);
+    const report = withoutSecrets({ ...found, diagnostics }, secrets);
+    // The model has the sensitive ranges and members in clear.
+    const model = secrets.length === 0 ? claims.model : { ...claims.model, owned: new Map() };
+    return { report, owned: ownedResources(catalogues, model) };
+  });
+}
+
+function checkUsage({ flags, playbooks, listener }: Call): void {
+  const [word] = playbooks.length > 0 ? ['playbook'] : flagWords(flags, 'stack', ...STACKS_FLAGS);
+  if (word !== undefined) {
+    const detail = `--from-terraform compares the cloud with Terraform's states, so it takes no ${word}.`;
+    throw failure('USAGE', detail, 'run infra drift once for the states, and once for your stacks');
+  }
+  const idle = ['sets', 'workloads', 'allowPaths', 'guardOrg', 'eventlog', 'readEventlogs', 'skipInvalid'] as const;
+  for (const warning of withoutEffect(flags, idle, 'on infra drift with --from-terraform')) listener.warnNow(warning);
+}
+
+async function checkStates({ flags }: Call, request: DriftRequest, claims: TerraformClaims): Promise<DriftReport> {
+  const compared = await findTerraformDrift(request, claims);
+  const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
+  const report = flags.grants
+    ? withGrantPlaces(await withGrants(request, compared, leaveOut), compared, claims)
+    : withoutGrants(request, compared);
+  const judged = await withGrantViolations(request, report);
+  return flags.who ? withDriftAuthors(request, judged) : judged;
+}

@@ -1,0 +1,129 @@
+// The import's conversion of a state, for `drift`. No playbook is written, so names stay literal and secrets hidden.
+import type { RecordedStep, StateRecords } from '../../../core/documents/terraform-records.ts';
+import { mapLeaves, textsIn } from '../../../core/paths.ts';
+import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
+import { AUTHORITATIVE } from '../../../core/steps/authority.ts';
+import { MODIFIER_KEYS } from '../../../core/steps/step.ts';
+import { parseCidr } from '../../../core/values/cidr.ts';
+import { REDACTED } from '../../../core/values/hidden.ts';
+import { type Json, objectOf, omit, textAt } from '../../../core/values/value.ts';
+import type { Instance, TerraformDocument } from '../../kit/terraform/document.ts';
+import { memberOrNull } from '../../kit/terraform/json.ts';
+import { type TranslatedStep, WHY } from '../definition/terraform-attributes.ts';
+import { isGrantAction } from '../services/iam/terraform-grants.ts';
+import { joiningOf } from './joining.ts';
+import type { Translated } from './references.ts';
+import { storedFieldsOf } from './stored-fields.ts';
+import { draftAll, isGoogleResource, typeOf, withUnenforcedKeys } from './translate.ts';
+import { WRITTEN_TYPES } from './types.ts';
+
+/** These keep an import from writing a value, and hide nothing from a comparison. */
+const COMPARED_ANYWAY: readonly string[] = [WHY.repeated, WHY.zero, WHY.short, WHY.noSwitch];
+
+/** The result holds nothing of the document but plain values. */
+export function googleRecords(state: TerraformDocument): StateRecords {
+  const { document, opened } = withAccessOpened(state);
+  const { instances, deposed, secrets } = document;
+  const leaving = new Set([...instances.filter(({ isTainted }) => isTainted), ...deposed]);
+  // A grant belongs to the first resource that makes it.
+  const ordered = [...instances.filter((one) => !leaving.has(one)), ...leaving];
+  const { all, joins } = draftAll({ ...document, instances: ordered }, { fill: withSecretsHidden });
+  const drafted = new Set(all.filter(({ steps }) => steps.length > 0).map(({ instance }) => instance));
+  const isConverted = ({ instance, attributes }: Translated) =>
+    drafted.has(joiningOf(instance) === undefined ? instance : (joins.holderOf(instance) ?? instance)) ||
+    (attributes.omissions.length > 0 && attributes.omissions.every(({ why }) => why === WHY.repeated));
+  const current = all.filter(({ instance }) => !leaving.has(instance) && isGoogleResource(instance));
+  return {
+    steps: all.flatMap((one) => one.steps.map((step) => recordOf(step, one, !leaving.has(one.instance)))),
+    unconverted: current.filter((one) => !isConverted(one)).map(({ instance }) => instance.type),
+    foreign: instances.filter((one) => !one.isData && !isGoogleResource(one)).map(({ type }) => type),
+    leaving: [...leaving].filter(isGoogleResource).map(({ address }) => address),
+    secrets: [...secrets.texts, ...opened.flatMap(formsOf)],
+  };
+}
+
+function recordOf(draft: TranslatedStep, { instance, attributes }: Translated, isCompared: boolean): RecordedStep {
+  const losses = attributes.omissions.filter(({ why }) => !COMPARED_ANYWAY.includes(why));
+  const isMain = draft.suffix === undefined;
+  const { step, stored } = storedFieldsOf(withGivenName(draft), instance, attributes, losses.length > 0);
+  const { tool = {} } = withUnenforcedKeys({
+    ...step,
+    createOnly: [...(step.createOnly ?? []), ...attributes.partial],
+  });
+  // A member that was lost would count as an extra one.
+  const input = losses.length > 0 && isGrantAction(step.action) ? omit(step.input, [AUTHORITATIVE]) : step.input;
+  return {
+    address: instance.address,
+    type: instance.type,
+    action: `google.${step.action}`,
+    input,
+    modifiers: Object.fromEntries(Object.entries(tool).filter(([key]) => MODIFIER_KEYS.includes(key))),
+    resourceId: isMain ? containerIdOf(instance) : null,
+    isCompared,
+    unconverted: isMain ? [...new Set(losses.map(({ detail }) => detail.replace(/[: ].*/s, '')))] : [],
+    stored,
+  };
+}
+
+/** The name finds the resource even after somebody has changed its title. */
+function withGivenName(step: TranslatedStep): TranslatedStep {
+  const { givenName, input } = step;
+  return givenName === undefined
+    ? step
+    : { ...step, input: { name: givenName.name, ...omit(input, givenName.replaces) } };
+}
+
+function containerIdOf(instance: Instance): string | null {
+  const { container } = WRITTEN_TYPES.get(typeOf(instance)) ?? {};
+  const id = container === 'project' ? `projects/${instance.values['number']}` : textAt(instance.values, 'name');
+  return container !== undefined && /^(projects|folders)\/\d+$/.test(id) ? id : null;
+}
+
+/** The comparison takes a hidden value for unchanged, and hides the live one in its place. */
+function withSecretsHidden(step: TranslatedStep): TranslatedStep {
+  if (isGrantAction(step.action)) return step;
+  const input = mapLeaves(step.input, (leaf, keys) => (isHeldBack(leaf, step.input, keys) ? REDACTED : leaf));
+  return { ...step, input: objectOf(input) };
+}
+
+const MEMBER = /^(user|group|serviceAccount|domain|principal(Set)?):\S{4,}$/;
+
+/** Whether the text lets somebody in: an address range or a member. */
+function givesAccess(text: string): boolean {
+  return MEMBER.test(text) || parseCidr(text) !== null || parseCidr(`${text}/32`) !== null;
+}
+
+/** The forms in which a report may have such a text. */
+function formsOf(text: string): readonly string[] {
+  const bare = MEMBER.test(text) ? text.replace(/^\w+:/, '') : text;
+  return [bare, bare.toLowerCase(), encodeURIComponent(bare)];
+}
+
+/**
+ * Ranges and members are always compared, also if they come from a sensitive variable. So the conversion gets them, and
+ * the report hides the `opened` texts.
+ */
+function withAccessOpened(document: TerraformDocument) {
+  const opened = new Set<string>();
+  const open = (value: Json, mask: Json): Json => {
+    if (mask === null) return null;
+    if (typeof value === 'string' && mask === true && givesAccess(value)) {
+      opened.add(value);
+      return null;
+    }
+    const isAccessList = Array.isArray(value) && textsIn(value).some(givesAccess);
+    if (typeof value !== 'object' || value === null || (mask === true && !isAccessList)) return mask;
+    const members = Object.entries(value).map(([key, item]) => [
+      key,
+      open(item, mask === true || memberOrNull(mask, key)),
+    ]);
+    return Object.fromEntries(members);
+  };
+  const instances = document.instances.map((one) => ({ ...one, sensitive: open(one.values, one.sensitive) }));
+  const originals = new Map(instances.map((one, at) => [one, document.instances[at]]));
+  const { secrets } = document;
+  for (const text of secrets.texts.filter(givesAccess)) opened.add(text);
+  const areIn = (value: string, instance: Instance) =>
+    !opened.has(value) && secrets.areIn(value, originals.get(instance) ?? instance);
+  return { document: { ...document, instances, secrets: { ...secrets, areIn } }, opened: [...opened] };
+}

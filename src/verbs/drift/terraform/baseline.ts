@@ -1,0 +1,40 @@
+import {
+  baselineOf,
+  changesSince,
+  dangerousValues,
+  isEmptyMark,
+  type Judge,
+  omissionsOf,
+  type UndeclaredFields,
+} from '../../../core/changes/baseline.ts';
+import type { Omission } from '../../../core/changes/omissions.ts';
+import type { StoredFields } from '../../../core/documents/terraform-records.ts';
+
+/**
+ * Compares the undeclared fields with what a state says of them. `doubts` are the dangerous live values that the state
+ * may have in an attribute that was not converted.
+ */
+export function changesSinceState(stored: StoredFields, now: UndeclaredFields, judge: Judge) {
+  const states = new Map(now.settings.map((setting) => [setting.path, stored.stateOf(setting, now)]));
+  const known = [...states].flatMap(([path, state]) =>
+    typeof state === 'object' ? [[path, state.mark] as const] : [],
+  );
+  const baseline = { ...baselineOf(now), ...Object.fromEntries(known) };
+  const open = now.settings.filter(
+    ({ path, mark }) => !isEmptyMark(mark) && typeof states.get(path) === 'string' && states.get(path) !== 'usual',
+  );
+  const dangerous = dangerousValues({ ...now, settings: open }, judge);
+  const compared = dangerous.filter(({ path }) => states.get(path) === 'unknown');
+  const unsure = open.filter(({ path }) => !compared.some((one) => one.path === path));
+  const omitted = [
+    ...omissionsOf(baseline, now).map(
+      (one): Omission => (one.reason === 'create_only' ? { ...one, reason: 'unsure_fields' } : one),
+    ),
+    ...unsure.map(({ path }): Omission => ({ reason: 'unsure_fields', path })),
+  ];
+  return {
+    changes: [...changesSince(baseline, now, judge), ...compared],
+    doubts: dangerous.filter((one) => !compared.includes(one)),
+    omitted,
+  };
+}

@@ -1,0 +1,137 @@
+// Turns the steps of a converted state into claims like those of a log, so that `drift` compares them as ever.
+import { isError } from '../../../core/diagnostics.ts';
+import type { TerraformPlace } from '../../../core/documents/reports.ts';
+import type { RecordedStep, StateRecords, StoredFields } from '../../../core/documents/terraform-records.ts';
+import { UNSCOPED } from '../../../core/log/facts.ts';
+import type { Owned } from '../../../core/log/fold.ts';
+import type { ProviderCatalogue } from '../../../core/steps/catalogue.ts';
+import type { Declaration } from '../../../core/steps/resource.ts';
+import { BLANK_STEP, type Step } from '../../../core/steps/step.ts';
+import { displayObject, type JsonObject, omit } from '../../../core/values/value.ts';
+
+/** One state's claim on one resource or grant. */
+export interface Claim {
+  readonly owned: Owned;
+  readonly place: TerraformPlace;
+  readonly isCompared: boolean;
+  readonly stored: StoredFields;
+}
+
+/** An `_iam_binding` or `_iam_policy`: no other member may have the role, or any role if that is null. */
+export interface Exclusive {
+  readonly place: TerraformPlace;
+  readonly role: string | null;
+  /** The resource of the policy, and the condition. */
+  readonly desired: JsonObject;
+}
+
+export interface StateClaims extends Omit<StateRecords, 'steps'> {
+  readonly name: string;
+  readonly isLocked: boolean;
+  readonly claims: readonly Claim[];
+  readonly exclusives: readonly Exclusive[];
+  /** The attributes of compared resources that the conversion could not carry. */
+  readonly unconvertedFields: readonly string[];
+}
+
+export function claimsOf(
+  { name, isLocked }: Pick<StateClaims, 'name' | 'isLocked'>,
+  { steps, ...records }: StateRecords,
+  catalogue: ProviderCatalogue,
+): StateClaims {
+  const [claims, exclusives, refused, unconvertedFields]: [Claim[], Exclusive[], string[], string[]] = [[], [], [], []];
+  for (const step of steps) {
+    const { address, isCompared, stored } = step;
+    const place = { state: name, address };
+    const { declarations, withheld, isWhole } = declare(step, catalogue);
+    if (isCompared && !isWhole) refused.push(step.type);
+    if (isCompared && declarations.length > 0) unconvertedFields.push(...step.unconverted, ...withheld);
+    for (const declaration of declarations) {
+      const { urn, authority, desired } = declaration;
+      if (authority && isCompared) exclusives.push({ place, role: authority.role, desired: displayObject(desired) });
+      if (urn !== null) claims.push({ owned: ownedOf(urn, declaration, step), place, isCompared, stored });
+    }
+  }
+  return {
+    ...records,
+    name,
+    isLocked,
+    claims,
+    exclusives,
+    unconvertedFields,
+    unconverted: [...records.unconverted, ...refused],
+  };
+}
+
+/** A step with several members becomes one declaration for each. A field that a plan would refuse is `withheld`. */
+function declare(recorded: RecordedStep, catalogue: ProviderCatalogue) {
+  const action = catalogue.findAction(recorded.action, null);
+  const expansion = action && catalogue.expandInput(action, recorded.input);
+  const inputs = expansion && 'parts' in expansion ? expansion.parts.map(({ input }) => input) : [recorded.input];
+  const withheld: string[] = [];
+  const declarations = inputs.flatMap((input) => {
+    const first = link(recorded, input, catalogue);
+    if (first.declaration !== undefined || action?.generic === undefined) return first.declaration ?? [];
+    withheld.push(...first.refused);
+    const { declaration } = link(
+      { ...recorded, modifiers: sparing(recorded.modifiers, first.refused) },
+      omit(input, first.refused),
+      catalogue,
+    );
+    return declaration ?? [];
+  });
+  const usable = declarations.filter(({ urn, authority }) => urn !== null || authority !== undefined);
+  return { declarations: usable, withheld, isWhole: usable.length === inputs.length };
+}
+
+/** The modifiers of a step without these fields, whose live values then count as nobody's change. */
+function sparing(modifiers: JsonObject, fields: readonly string[]): JsonObject {
+  return { ...modifiers, create_only: [...[modifiers['create_only'] ?? []].flat(), ...fields] };
+}
+
+/** Each step is linked alone: it refers to no other, and one that is refused must not hold the others. */
+function link({ address, action, modifiers }: RecordedStep, input: Step['input'], catalogue: ProviderCatalogue) {
+  const { provider } = catalogue;
+  const fields = Object.keys(input);
+  // A diagnostic has only a position. So the line is the field's number.
+  const at = (line: number) => ({ file: address, line, column: 1 });
+  const positions = new Map(fields.map((field, index) => [`input.${field}`, at(index + 1)]));
+  const step: Step = {
+    ...BLANK_STEP,
+    address,
+    name: address,
+    source: at(0),
+    positions,
+    provider,
+    action,
+    input,
+    modifiers,
+  };
+  const { declarations, diagnostics } = catalogue.link(
+    [step],
+    () => 'warning',
+    () => null,
+    () => true,
+  );
+  const refused = diagnostics.filter(isError).flatMap(({ source }) => fields[(source?.line ?? 0) - 1] ?? []);
+  return { declaration: declarations.get(address), refused: [...new Set(refused)] };
+}
+
+function ownedOf(urn: string, { action, desired }: Declaration, { address, resourceId }: RecordedStep): Owned {
+  const { provider, service, resourceType } = action;
+  return {
+    urn,
+    stack: UNSCOPED,
+    provider,
+    service,
+    resourceType,
+    resourceId,
+    lastDesired: displayObject(desired),
+    lastExecutionId: 0,
+    origin: null,
+    began: 'noop',
+    credential: null,
+    step: address,
+    playbook: null,
+  };
+}
