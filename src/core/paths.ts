@@ -31,6 +31,16 @@ export function valueAt(value: Json | undefined, path: string): Json | undefined
   return memberAt(value, path.split('.'));
 }
 
+/** Whether a dotted path without list positions, as in `create_only`, leads to a value in any element. */
+export function hasPath(value: Value | undefined, path: string): boolean {
+  const step = (values: readonly (Value | undefined)[], key: string) =>
+    values.flat().map((item) => (isMap(item) && Object.hasOwn(item, key) ? item[key] : undefined));
+  return path
+    .split('.')
+    .reduce(step, [value])
+    .some((found) => found !== undefined);
+}
+
 /**
  * A copy of `holder` with `value` at `keys`. Missing maps along the path are created, but a list gets no new element.
  */

@@ -74,7 +74,8 @@ test("a function's new source is drift until it is adopted, and infra's own depl
   project.set(`${LOCATION}/functions/export`, 'buildConfig.source.storageSource.generation', '2');
   await become(cloud, project);
   const drift = () => report(cloud, 'drift playbook.yaml');
-  expect((await drift()).resources).toMatchObject([{ drift: 'modified', unmanaged_fields: [{ danger: 'new-code' }] }]);
+  const [exported] = (await drift()).resources;
+  expect(exported).toMatchObject({ drift: 'modified', unmanaged_fields: [{ danger: 'new-code' }] });
   await adopt(cloud, '--write');
   expect((await drift()).code).toBe(0);
   cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace('function-source.zip', 'next.zip'));

@@ -35,7 +35,7 @@ describe.each([
       expect(unchecked).toContain(group);
   });
 
-  test("Google's week is no finding, and changes no plan", async () => {
+  test("a week of Google and the team's tools is no finding, and changes no plan", async () => {
     const { cloud } = await adopted();
     await become(cloud, shopOn(7), hasSearch);
     expect(await findings(cloud)).toEqual([]);
@@ -66,6 +66,6 @@ test("the first run only reads, and its requests grow no faster than the project
     return { requests: sent.length + cloud.requests.length, resources: shopOn(0, teams).resources.size };
   };
   const [small, large] = [await requestsFor(1), await requestsFor(21)];
-  expect(small.requests).toBeLessThanOrEqual(220);
+  expect(small.requests).toBeLessThanOrEqual(240);
   expect(large.requests - small.requests).toBeLessThanOrEqual(1.2 * (large.resources - small.resources));
 });

@@ -83,3 +83,8 @@ export function lastId(name: string): string {
 export function collectionOf(name: string): string {
   return name.split('/').at(-2) ?? '';
 }
+
+/** The name of the list that has the resource: `projects/p/topics`. A DNS record's id has two parts. */
+export function listNameOf(name: string): string {
+  return name.replace(/(?<=\/rrsets)\/.+$|\/[^/]+$/, '');
+}

@@ -9,6 +9,10 @@ export interface Surroundings {
   fieldsOf(asset: Asset, name?: string): Promise<JsonObject>;
   policyOf(asset: Asset): Promise<JsonObject>;
   get(request: ApiRequest): Promise<JsonObject>;
+  /** The fields of all resources in the asset's own list, such as the records of its zone. */
+  listBeside(asset: Asset): Promise<readonly JsonObject[]>;
+  /** Whether a stack or a state has a resource in the asset's own list, or a plain `--kind all` asks for them all. */
+  declaresList(asset: Asset): boolean;
   /** The other results of an asset search that have the same service and home, in a collection such as `networks`. */
   siblings(asset: Asset, collection: string): readonly Asset[];
 }
@@ -35,7 +39,7 @@ export interface Mark {
 export interface Origin {
   /** Completes "Left out: ...". */
   readonly group: string;
-  /** The sort of resource that manages these, such as `GKE cluster`. Missing for Google's defaults. */
+  /** The sort of resource that manages these, such as `GKE cluster`. Missing for Google's defaults, and for data. */
   readonly manager?: string;
   /** The manager's own service. It may put its labels on the manager too, which a person has made. */
   readonly service?: string;

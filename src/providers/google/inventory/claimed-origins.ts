@@ -1,8 +1,10 @@
 // Judges the resources that a stack owns, by what the log and the run know of them. It sends no request.
+import { groupBy } from '../../../core/graph.ts';
 import type { ClaimedOrigins } from '../../../core/steps/catalogue.ts';
 import type { Identified } from '../../../core/steps/resource.ts';
 import { type JsonObject, lazily, objectOf, textAt } from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
+import { listNameOf } from '../definition/audit-names.ts';
 import type { Surroundings } from '../definition/origins.ts';
 import { UNWATCHED } from '../services/unwatched.ts';
 import { projectOf } from '../tables/names.ts';
@@ -17,10 +19,13 @@ function nameOf({ lastDesired, resourceId }: Identified): string {
 
 export function claimedOrigins(all: readonly Identified[]): ClaimedOrigins {
   const logged = lazily(() => new Map(all.map((one) => [nameOf(one), objectOf(one.lastDesired)])));
+  const lists = lazily(() => groupBy(logged().values(), (fields) => listNameOf(textAt(fields, 'name'))));
   const around: Surroundings = {
     fieldsOf: async (asset, name = asset.name) => (name === asset.name ? asset.attributes : (logged().get(name) ?? {})),
     policyOf: async () => ({}),
     get: async () => ({}),
+    listBeside: async ({ name }) => lists().get(listNameOf(name)) ?? [],
+    declaresList: () => true,
     siblings: () => [],
   };
   return {

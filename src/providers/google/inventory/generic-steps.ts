@@ -35,6 +35,7 @@ import { withoutSecrets } from '../generic/secrets/live-secrets.ts';
 import { hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
 import { idOf } from '../names.ts';
 import { grantsIn, listedGrants } from '../services/cloudresourcemanager/binding.ts';
+import { leftToPipeline } from './deploys.ts';
 import type { Found, GenericFinder } from './generic-finder.ts';
 import { without, withoutReported } from './reported.ts';
 import { leaveOutSecrets, mayBeSecret } from './without-secrets.ts';
@@ -163,7 +164,7 @@ export function withoutName(
 
 function stepOf(
   { api, type, noun }: GenericDefinition,
-  { name, body, home }: Found,
+  { name, body, home, list }: Found,
   desired: JsonObject,
   secretPlaces: readonly string[],
 ): ListedStep | Omission {
@@ -189,6 +190,7 @@ function stepOf(
     action: `google.${type}.ensure`,
     input,
     tool: modifiers,
+    deployed: leftToPipeline(list.rules, body, kept),
     notes: [
       ...problems.map(({ detail }) => `Left as it is: ${detail}`),
       ...secretPlaces.map((place) => `Left as it is: ${place} is secret. To manage it, take it from env.`),

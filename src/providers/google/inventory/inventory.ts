@@ -6,7 +6,6 @@ import {
   type DraftRequest,
   type ProviderResource,
   UNKNOWN_STATUS,
-  type UnmanagedQuery,
 } from '../../../core/documents/inventory.ts';
 import { didYouMean, namesWithWord } from '../../../core/text/nearest.ts';
 import { discovery, ReadFailed } from '../../kit/reading.ts';
@@ -20,7 +19,7 @@ import { RESOURCE_GRANTS } from '../services/iam/resource-binding.ts';
 import { GenericFinder, listable } from './generic-finder.ts';
 import { genericSteps, grantsOn, inventoryRows, type PolicyHolder, policyHolder } from './generic-steps.ts';
 import { type RefusedList, refusalWarnings } from './refused-lists.ts';
-import { isOfManager, type Selection, select } from './selection.ts';
+import { isOfManager, type SearchQuery, type Selection, select } from './selection.ts';
 import { draftScope } from './steps.ts';
 import { liveSurroundings } from './surroundings.ts';
 import { parseScope, surveyOf } from './survey.ts';
@@ -44,13 +43,12 @@ export interface SearchResult extends Searched {
 type Search = (
   scope: string,
   survey: Survey,
-  query: UnmanagedQuery,
+  query: SearchQuery,
   known: readonly ListedKind[],
 ) => Promise<SearchResult>;
 
 const OTHER_KINDS = `all other kinds (--kind ${ALL_KINDS} searches for them)`;
 const OF_MANAGERS = 'the resources that other resources manage (--kind with their kind lists them)';
-export const NOTHING_OWNED: UnmanagedQuery = { owned: [], isIgnored: () => false };
 
 const STAGES: readonly Stage[] = ['hierarchy', 'creation', 'billing', 'apis', 'access', 'resource'];
 const BY_STAGE = STAGES.flatMap((stage) => RESOURCES.filter(({ order }) => order.stage === stage));
@@ -68,11 +66,16 @@ export function discoverer(scopeId: string, open: () => Reads, search: Search): 
     const result = await discovery(async () => {
       const named = request.kinds?.flatMap((kind) => (kind === ALL_KINDS ? DEFAULT_KINDS : widen(kindNamed(kind))));
       const survey = await surveyOf(scope, open(), request.leaveOut);
+      const everything: SearchQuery = {
+        owned: [],
+        isIgnored: () => false,
+        selection: request.isShort ? 'short' : 'all',
+      };
       const { listed, notSearched, refused, warnings } = await (request.unmanaged === undefined
         ? listKinds(
             { named, selectionOf: selectionsOf(request, widen) },
             survey,
-            request.kinds?.includes(ALL_KINDS) ? (known) => search(scope, survey, NOTHING_OWNED, known) : null,
+            request.kinds?.includes(ALL_KINDS) ? (known) => search(scope, survey, everything, known) : null,
           )
         : search(scope, survey, request.unmanaged, []));
       return {
@@ -113,7 +116,7 @@ export function discoverer(scopeId: string, open: () => Reads, search: Search): 
         request,
         (scope, listed, survey) => {
           const steps = listed.flatMap((one) => one.steps);
-          const drafted = draftScope(survey, steps, request.isElsewhere);
+          const drafted = draftScope(survey, steps, request);
           return {
             provider: 'google',
             scope,

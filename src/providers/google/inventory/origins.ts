@@ -20,7 +20,7 @@ export async function originOf(asset: Asset, around: Surroundings): Promise<Judg
     const isOwnLabel = mark.label !== undefined && origin.service === asset.service;
     const id = isOwnLabel ? null : matchPatterns(mark, asset);
     if (id === null || !(await isConfirmed(mark, asset, around))) continue;
-    if (await isOpenedByHand(asset, around)) return null;
+    if (await hasMarkAmong(OPENED_BY_HAND, asset, around)) return null;
     return { ...origin, managedBy: managerWords(origin, id) };
   }
   return null;
@@ -39,8 +39,8 @@ export function builtInOrigin(asset: Asset): Origin | null {
   return BUILT_IN_MARKS.find(({ mark }) => hasMark(mark))?.origin ?? null;
 }
 
-export function hasSensitivePolicy(asset: Asset): boolean {
-  return SENSITIVE_POLICIES.some((mark) => matchPatterns(mark, asset) !== null);
+export function hasSensitivePolicy(asset: Asset, around: Surroundings): Promise<boolean> {
+  return hasMarkAmong(SENSITIVE_POLICIES, asset, around);
 }
 
 export function isOriginGroup(why: string): boolean {
@@ -81,7 +81,7 @@ async function parentOf(asset: Asset, around: Surroundings): Promise<JsonObject>
   return asset.parent ?? (await around.fieldsOf(asset, resourceNamed(asset.service, asset.name)?.parent ?? ''));
 }
 
-async function isOpenedByHand(asset: Asset, around: Surroundings): Promise<boolean> {
-  const mark = OPENED_BY_HAND.find((one) => matchPatterns(one, asset) !== null);
+async function hasMarkAmong(marks: readonly Mark[], asset: Asset, around: Surroundings): Promise<boolean> {
+  const mark = marks.find((one) => matchPatterns(one, asset) !== null);
   return mark !== undefined && (await isConfirmed(mark, asset, around));
 }

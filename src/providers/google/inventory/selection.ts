@@ -1,5 +1,6 @@
 // Chooses which of the listed resources an import writes.
 
+import type { UnmanagedQuery } from '../../../core/documents/inventory.ts';
 import type { Asset } from '../definition/audit-names.ts';
 import { type ListedStep, mapSome, type Omission } from '../definition/listing.ts';
 import type { Surroundings } from '../definition/origins.ts';
@@ -12,6 +13,9 @@ import { builtInOrigin, originOf } from './origins.ts';
  * - `short`: only people's resources, and the defaults that matter for safety.
  */
 export type Selection = 'named' | 'all' | 'short';
+
+/** `selection` is set if the search serves `--kind all`, and so is for the caller's own resources too. */
+export type SearchQuery = UnmanagedQuery & { readonly selection?: Exclude<Selection, 'named'> };
 
 export async function select(found: readonly Found[], selection: Selection, around: Surroundings) {
   const omissions = await mapSome(found, (one) => omissionOf(assetOfFound(one), selection, around));

@@ -1,4 +1,4 @@
-import type { DraftedScope, LeftOut, StepDraft } from '../../../core/documents/inventory.ts';
+import type { DraftedScope, DraftRequest, LeftOut, StepDraft } from '../../../core/documents/inventory.ts';
 import { append } from '../../../core/graph.ts';
 import { type JsonObject, objectOf } from '../../../core/values/value.ts';
 import { type LinkProblem, readInput } from '../../kit/inputs.ts';
@@ -11,12 +11,12 @@ import { isOriginGroup } from './origins.ts';
 export function draftScope(
   survey: Survey,
   listed: Listed['steps'],
-  isElsewhere: boolean,
+  { isElsewhere, isShort }: Pick<DraftRequest, 'isElsewhere' | 'isShort'>,
 ): Pick<DraftedScope, 'steps' | 'leftOut'> {
   const byHome = new Map<string | null, StepDraft[]>([null, ...survey.containers].map((home) => [home, []]));
   const leftOut = new Map<string, string[]>();
   for (const item of listed) {
-    const step = 'why' in item ? item : checked(item, isElsewhere);
+    const step = 'why' in item ? item : checked(isShort ? withCreateOnly(item) : item, isElsewhere);
     if ('why' in step) append(leftOut, step.why, step.what);
     else append(byHome, step.home, { tool: {}, within: {}, ...step, section: titleOf(step.home, survey) });
   }
@@ -24,6 +24,13 @@ export function draftScope(
     ([why, what]): LeftOut => (isOriginGroup(why) ? { why, what, isOfCloud: true } : { why, what }),
   );
   return { steps: [...byHome.values()].flat(), leftOut: groups };
+}
+
+function withCreateOnly(step: ListedStep): ListedStep {
+  const { deployed, tool, notes = [] } = step;
+  if (!deployed) return step;
+  const note = `Deployed by ${deployed.by}. With create_only, a deploy is no drift, and no apply rolls it back.`;
+  return { ...step, tool: { ...tool, create_only: [...deployed.paths] }, notes: [note, ...notes] };
 }
 
 function titleOf(home: string | null, { names }: Survey): string {

@@ -4,7 +4,7 @@ import { GENERIC_KINDS } from '../actions.ts';
 import type { Asset } from '../definition/audit-names.ts';
 import type { Surroundings } from '../definition/origins.ts';
 import { Resource } from '../generic/model/resource.ts';
-import { lookUp } from '../generic/read/observe.ts';
+import { listResources, lookUp } from '../generic/read/observe.ts';
 import { policyResource, readPolicy } from '../iam/requests.ts';
 import { type FailedRead, type Reads, valueOr } from '../reads/reads.ts';
 import { RESOURCE_GRANTS } from '../services/iam/resource-binding.ts';
@@ -39,6 +39,15 @@ export function liveSurroundings(
       return valueOr(policy, {});
     },
     get: async (request) => valueOr(await reads.get({ ...request, hasFallback: true }), {}),
+    listBeside: async ({ service, name }) => {
+      const resource = resourceNamed(service, name);
+      if (resource === null) return [];
+      const { collection, parent } = resource;
+      const list = await listResources(new Resource(collection, { parent }), reads);
+      if (list.kind === 'failed' && list.status !== 404) onFailure(list, `${service}.${collection.kind}`, parent);
+      return valueOr(list, []);
+    },
+    declaresList: () => false,
     siblings: () => [],
   };
 }

@@ -1,5 +1,5 @@
-// The marks that Google's services leave on the resources which they create. One manager makes resources in many APIs,
-// so the table goes by manager. inventory/origins.ts judges by it.
+// The marks that Google's services and a team's own tools leave on the resources which they create. One manager makes
+// resources in many APIs, so the table goes by manager. inventory/origins.ts judges by it.
 
 import { listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import type { Asset } from '../definition/audit-names.ts';
@@ -15,8 +15,10 @@ import {
   machineOf,
 } from './compute/origin-checks.ts';
 import { isManagedPool } from './container/managed-pools.ts';
+import { isOfExternalDns } from './dns/external-dns.ts';
 import { isSystemKey } from './iam/keys.ts';
 import { isTableOfSink } from './logging/exported-tables.ts';
+import { FIREBASE_CLI } from './pipelines.ts';
 
 const ID = '[^/]+';
 const HASH = '[0-9a-f]{8}';
@@ -164,7 +166,7 @@ const MANAGERS: readonly Origin[] = [
     group: 'resources of App Engine',
     manager: 'App Engine application',
     marks: [
-      { name: bucket(`${ID}\\.appspot\\.com`) },
+      { name: bucket(`staging\\.${ID}\\.appspot\\.com`) },
       { name: named('artifactregistry', 'repositories/gae-(standard|flexible)') },
       { name: compute(`\\w+/aef-${ID}-${ID}-${ID}`) },
       { type: /^appengine\.googleapis\.com\/Version$/ },
@@ -254,6 +256,35 @@ const MANAGERS: readonly Origin[] = [
   },
 ];
 
+/** A team's own tools keep these in step with a source of their own, and would undo any edit. */
+const TOOLS: readonly Origin[] = [
+  {
+    group: "what Firebase's command line deploys",
+    manager: 'Firebase deployment',
+    marks: [
+      { name: named('(cloudfunctions|run)', `(functions|services)/${ID}`), label: FIREBASE_CLI },
+      { name: named('firebaserules', 'releases/(cloud\\.firestore|firebase\\.storage)(/.+)?') },
+    ],
+  },
+  {
+    // A CNAME of this name delegates the challenges for good, and is a person's.
+    group: 'records of ACME challenges',
+    manager: 'ACME client',
+    marks: [{ name: named('dns', `rrsets/_acme-challenge\\.${ID}/TXT`) }],
+  },
+  {
+    group: 'records of external-dns',
+    manager: 'external-dns controller',
+    marks: [{ name: named('dns', `rrsets/${ID}/(A|AAAA|CNAME|MX|NS|SRV|TXT)`), confirm: isOfExternalDns }],
+  },
+];
+
+/** Like a bucket's objects: dbt, loads and queries make and alter tables all day. A team that declares one cares for all. */
+const DATA: Origin = {
+  group: 'tables of datasets',
+  marks: [{ name: named('bigquery', `tables/${ID}`), confirm: (table, around) => !around.declaresList(table) }],
+};
+
 const BUILT_IN = 'resources that Google creates itself';
 export const DEFAULT_ACCOUNT = '[^/]+@(developer|appspot)\\.gserviceaccount\\.com';
 
@@ -289,10 +320,11 @@ const DEFAULTS: readonly Origin[] = [
     marks: [{ name: named('logging', '(sinks|buckets)/_Default'), isBuiltIn: true }],
   },
   {
-    // It holds the uploads of an app's users, and Firebase never touches its settings again.
+    // It holds the uploads of an app's users, and Firebase never touches its settings again. Older projects share it
+    // with App Engine.
     group: "Firebase's default bucket",
     isSafeguard: true,
-    marks: [{ name: bucket(`${ID}\\.firebasestorage\\.app`) }],
+    marks: [{ name: bucket(`${ID}\\.(firebasestorage\\.app|appspot\\.com)`) }],
   },
   {
     group: 'routes of networks and peerings',
@@ -350,7 +382,7 @@ const DEFAULTS: readonly Origin[] = [
 ];
 
 /** The first origin with a matching mark counts. */
-export const ORIGINS: readonly Origin[] = [TUNED_DEFAULTS, ...MANAGERS, ...DEFAULTS];
+export const ORIGINS: readonly Origin[] = [TUNED_DEFAULTS, ...MANAGERS, ...TOOLS, ...DEFAULTS, DATA];
 
 /** No manager opens these to everybody. A person has done so, or has borrowed the name, and so they are a person's. */
 export const OPENED_BY_HAND: readonly Mark[] = [
@@ -362,6 +394,11 @@ export const OPENED_BY_HAND: readonly Mark[] = [
 export const SENSITIVE_POLICIES: readonly Mark[] = [
   { name: bucket(ID) },
   { name: named('iam', `serviceAccounts/${ID}`) },
+  // Firebase opens a function for HTTP to everybody itself, but never one that events call.
+  {
+    name: named('cloudfunctions', `functions/${ID}`),
+    confirm: async (asset, around) => 'eventTrigger' in (await around.fieldsOf(asset)),
+  },
 ];
 
 async function isPublic(asset: Asset, around: Surroundings): Promise<boolean> {

@@ -20,7 +20,7 @@ export const UNWATCHED: Readonly<Record<string, readonly Sign[]>> = {
   "Dataflow's workers and buckets": [api('dataflow')],
   "Workbench's machines": [{ kind: 'notebooks.instances' }, api('notebooks')],
   "VPC connectors' firewall rules": [{ kind: 'vpcaccess.connectors' }, api('vpcaccess')],
-  "Firebase's accounts, jobs and extensions": [grantTo(FIREBASE_ACCOUNT), api('firebase')],
+  "Firebase's accounts, functions, jobs and extensions": [grantTo(FIREBASE_ACCOUNT), api('firebase')],
   "builds' sources, logs and images": [api('cloudbuild')],
   "App Engine's versions and buckets": [api('appengine')],
   "groups' machines": [{ kind: 'compute.instanceGroupManagers' }],

@@ -1,6 +1,6 @@
 // Leaves out the values that Google gives a resource unasked. A default of Terraform's provider alone stays.
 
-import { mapLeaves } from '../../../core/paths.ts';
+import { hasPath, mapLeaves } from '../../../core/paths.ts';
 import {
   displayObject,
   isKnown,
@@ -130,13 +130,8 @@ function spelled(text: string, field: Field, { service }: Collection): Value {
 function withCreateOnly(tool: ValueObject): ValueObject {
   const { create_only: paths, input = {} } = tool;
   if (!Array.isArray(paths)) return tool;
-  const kept = paths.filter((path) => hasPath(input, String(path).split('.')));
+  const kept = paths.filter((path) => hasPath(input, String(path)));
   return kept.length === 0 ? omit(tool, ['create_only']) : { ...tool, create_only: kept };
-}
-
-function hasPath(value: Value | undefined, [key, ...rest]: readonly string[]): boolean {
-  if (key === undefined) return value !== undefined;
-  return [value].flat().some((item) => isMap(item) && hasPath(item[key], rest));
 }
 
 /** A bucket's name has no project, so its step takes one as an input. */

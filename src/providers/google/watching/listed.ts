@@ -1,12 +1,11 @@
-import type { UnmanagedQuery } from '../../../core/documents/inventory.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { lastId } from '../definition/audit-names.ts';
 import { type Listed, labelsOf, type Survey, UNDECLARABLE } from '../definition/listing.ts';
 import { type Found, GenericFinder } from '../inventory/generic-finder.ts';
 import { genericSteps, inventoryRows, type PolicyHolder, policyHolder } from '../inventory/generic-steps.ts';
-import { LISTINGS, type ListedKind, NOTHING_OWNED, type SearchResult } from '../inventory/inventory.ts';
-import { isOfManager } from '../inventory/selection.ts';
+import { LISTINGS, type ListedKind, type SearchResult } from '../inventory/inventory.ts';
+import { isOfManager, type SearchQuery } from '../inventory/selection.ts';
 import { mayBeSecret, mayBeStrangersSecret, type SecretTest } from '../inventory/without-secrets.ts';
 import { auditNamesOf } from './services.ts';
 import { searchScope, type Unmanaged } from './unmanaged.ts';
@@ -15,7 +14,7 @@ import { searchScope, type Unmanaged } from './unmanaged.ts';
 export async function listUnmanaged(
   scope: string,
   survey: Survey,
-  query: UnmanagedQuery,
+  query: SearchQuery,
   known: readonly ListedKind[],
 ): Promise<SearchResult> {
   const listed = known.flatMap(({ kind, resources, steps }) => {
@@ -25,8 +24,7 @@ export async function listUnmanaged(
   });
   const { resources, leftOut, notSearched, refused, warnings } = await searchScope(scope, survey, query, listed);
   const byKind = groupBy(resources, ({ kind, asset }) => kind ?? asset.type);
-  // `--kind all` searches the same way, but for the caller's own resources too.
-  const isSecretAt = query === NOTHING_OWNED ? mayBeSecret : mayBeStrangersSecret;
+  const isSecretAt = query.selection === undefined ? mayBeStrangersSecret : mayBeSecret;
   const finder = new GenericFinder(survey, false);
   const kinds = [...byKind].map(async ([kind, group]) => ({
     kind,

@@ -1,13 +1,13 @@
 import { hintOf } from '../../../core/advice.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
-import type { LeftOut, UnmanagedQuery } from '../../../core/documents/inventory.ts';
+import type { LeftOut } from '../../../core/documents/inventory.ts';
 import type { UnmanagedEntry } from '../../../core/documents/watching.ts';
 import { append, compareText, groupBy } from '../../../core/graph.ts';
 import type { Identified } from '../../../core/steps/resource.ts';
 import { objectOf, textAt } from '../../../core/values/value.ts';
 import { IGNORED } from '../../watcher.ts';
 import { definitionOf } from '../actions.ts';
-import { type Asset, collectionOf, type LiveAsset } from '../definition/audit-names.ts';
+import { type Asset, collectionOf, type LiveAsset, listNameOf } from '../definition/audit-names.ts';
 import { mapSome, type Survey } from '../definition/listing.ts';
 import type { Surroundings } from '../definition/origins.ts';
 import { Resource } from '../generic/model/resource.ts';
@@ -17,6 +17,7 @@ import type { Found } from '../inventory/generic-finder.ts';
 import { importedFields, withoutName } from '../inventory/generic-steps.ts';
 import { hasSensitivePolicy, originOf } from '../inventory/origins.ts';
 import type { RefusedList } from '../inventory/refused-lists.ts';
+import type { SearchQuery } from '../inventory/selection.ts';
 import { liveSurroundings, plainAsset, resourceNamed } from '../inventory/surroundings.ts';
 import { idOf, projectUrn } from '../names.ts';
 import type { Answer } from '../reads/reads.ts';
@@ -53,7 +54,7 @@ const CONTAINER = /^(projects|folders|organizations)\/[^/]+$/;
 export async function searchScope(
   scope: string,
   survey: Survey,
-  query: UnmanagedQuery,
+  query: SearchQuery,
   listed: readonly Pick<Asset, 'service' | 'name'>[] = [],
 ): Promise<ScopeSearch> {
   const { assets: seen, notSearched, refused } = await assetsOf(scope, survey);
@@ -80,12 +81,14 @@ export async function searchScope(
     else if (query.isIgnored(verdict.urn ?? verdict.name)) append(leftOut, IGNORED, verdict.name);
     else resources.push(verdict);
   }
+  const unlisted = sorted.filter((_, at) => isLeftOut(verdicts[at] ?? null));
+  const areSensitive = await mapSome(unlisted, (asset) => hasSensitivePolicy(asset, sorter.around));
   return {
     resources,
     managed: verdicts.filter((verdict) => verdict === 'managed').length,
     leftOut: [...leftOut].map(([why, what]) => ({ why, what })),
-    leftOutPolicies: sorted
-      .filter((asset, at) => isLeftOut(verdicts[at] ?? null) && hasSensitivePolicy(asset))
+    leftOutPolicies: unlisted
+      .filter((_, at) => areSensitive[at])
       .map(({ service, name }) => policyResource(`//${service}.googleapis.com/${name}`)),
     notSearched,
     refused,
@@ -108,10 +111,10 @@ class Sorter {
   /** The names of each owned URN. */
   readonly #ownedUrns = new Map<string, readonly string[]>();
   readonly #deletedProjects: ReadonlySet<string>;
-  readonly #around: Surroundings;
+  readonly around: Surroundings;
   readonly #unread = new Map<string, Diagnostic>();
 
-  constructor(survey: Survey, { owned }: UnmanagedQuery, assets: ReadonlyMap<string, SeenAsset>) {
+  constructor(survey: Survey, { owned, selection }: SearchQuery, assets: ReadonlyMap<string, SeenAsset>) {
     this.#survey = survey;
     const { withId } = survey;
     for (const one of owned) {
@@ -126,8 +129,10 @@ class Sorter {
     this.#deletedProjects = new Set(deleted.map(({ projectId }) => `projects/${projectId}`));
     const placeOf = ({ service, home }: Asset, collection: string) => `${service} ${home} ${collection}`;
     const byPlace = groupBy(assets.values(), (asset) => placeOf(asset, collectionOf(asset.name)));
-    this.#around = {
+    const ownedLists = new Set([...this.#ownedByName.keys()].map(listNameOf));
+    this.around = {
       ...liveSurroundings(survey.reads, ({ why }, _kind, name) => this.#unread.set(name, why)),
+      declaresList: ({ service, name }) => selection === 'all' || ownedLists.has(listNameOf(keyOf(service, name))),
       siblings: (asset, collection) => byPlace.get(placeOf(asset, collection)) ?? [],
     };
   }
@@ -146,7 +151,7 @@ class Sorter {
     if (this.#ownedByName.has(keyOf(service, name))) return 'managed';
     if (CONTAINER.test(name) && service === serviceOfContainer(name)) return this.#container(asset);
     if (this.#isPartOfOwned(asset)) return { leftOut: OF_OWNED_PARENT };
-    const origin = await originOf(asset, this.#around);
+    const origin = await originOf(asset, this.around);
     if (origin !== null) return { leftOut: origin.group };
     if (asset.listed !== undefined) return this.#live(asset, asset.listed);
     const written = await auditNamesOf(service).readAsset?.(asset, this.#survey.reads);
@@ -169,7 +174,7 @@ class Sorter {
 
   /** The resource itself has marks that a search does not show. */
   async #afterRead(asset: Asset, live: Found): Promise<Verdict> {
-    const origin = await originOf(plainAsset(asset.service, asset.name, asset.home, live.body), this.#around);
+    const origin = await originOf(plainAsset(asset.service, asset.name, asset.home, live.body), this.around);
     return origin === null ? this.#live(asset, live) : { leftOut: origin.group };
   }
 

@@ -142,7 +142,7 @@ function firebase(project: Project, day: number): void {
   });
   project.add('manager', 'firestore', `${PROJECT}/locations/nam5/backups/3f6a90d${day}`, { state: 'READY' });
   const topic = `${PROJECT}/topics/firebase-schedule-expireOffers-us-central1`;
-  project.add('person', 'cloudfunctions', `${LOCATION}/functions/expireOffers`, {
+  project.add('manager', 'cloudfunctions', `${LOCATION}/functions/expireOffers`, {
     environment: 'GEN_1',
     state: 'ACTIVE',
     labels: { 'deployment-tool': 'cli-firebase', 'deployment-scheduled': 'true' },
@@ -262,7 +262,7 @@ function stores(project: Project, day: number): void {
     rotation: { rotationPeriod: '604800s', nextRotationTime: `2025-03-0${day + 2}T00:00:00Z` },
   });
   dataset(project, 'person', 'trips');
-  table(project, 'person', 'trips.positions', { numRows: String(9000 + day) });
+  table(project, 'data', 'trips.positions', { numRows: String(9000 + day) });
   table(project, 'manager', 'trips.gcp_billing_export_v1_0A1B2C_3D4E5F_6A7B8C', {
     schema: { fields: ['cost', ...(day > 0 ? ['cost_at_list'] : [])].map((name) => ({ name, type: 'FLOAT' })) },
   });
@@ -294,7 +294,7 @@ function lookAlikes(project: Project): void {
     destRange: '192.168.0.0/16',
     nextHopInstance: link(`${ZONE}/instances/gke-bastion`),
   });
-  table(project, 'person', 'trips.tariffs_20250101');
+  table(project, 'data', 'trips.tariffs_20250101');
 }
 
 export const OWNERS = { role: 'OWNER', specialGroup: 'projectOwners' };

@@ -15,7 +15,7 @@ export const link = (path: string) => `https://www.googleapis.com/compute/v1/${P
 export const NETWORK = link('global/networks/default');
 
 /** Who made a resource. A `safeguard` is a default of Google's on which the project's safety depends. */
-export type Maker = 'person' | 'safeguard' | 'default' | 'manager';
+export type Maker = 'person' | 'safeguard' | 'default' | 'manager' | 'data';
 
 export class Project {
   /** By `//service/name`. */

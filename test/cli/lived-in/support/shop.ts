@@ -12,8 +12,9 @@ import {
   REGION,
   ZONE,
 } from './project.ts';
+import { addTools } from './tools.ts';
 
-/** The project on one of the days 0 to 7. Only Google acts between them. Each of the `teams` has some resources. */
+/** The project on one of the days 0 to 7. Only Google and the team's tools act between them. Each of the `teams` has some resources. */
 export function shopOn(day: number, teams = 1): Project {
   const project = new Project();
   const parts = [
@@ -26,6 +27,7 @@ export function shopOn(day: number, teams = 1): Project {
     addSite,
     addRotatingKey,
     addAnalytics,
+    addTools,
   ];
   for (const addPart of parts) addPart(project, day);
   addCluster(project, day, 'apps', 'person');
@@ -151,13 +153,9 @@ function addFunction(project: Project): void {
 
 /** Cloud Build, App Engine, Firebase, and Cloud Run behind a VPC connector. */
 function addDeployments(project: Project, day: number): void {
-  for (const name of [
-    `${ID}_cloudbuild`,
-    `${ID}.appspot.com`,
-    `staging.${ID}.appspot.com`,
-    `us.artifacts.${ID}.appspot.com`,
-  ])
+  for (const name of [`${ID}_cloudbuild`, `staging.${ID}.appspot.com`, `us.artifacts.${ID}.appspot.com`])
     project.bucket('manager', name);
+  project.bucket('safeguard', `${ID}.appspot.com`);
   project.add('manager', 'cloudbuild', `${LOCATION}/builds/0ab71ef9-da4a-4b7b-abc5-04d5628c563${day}`);
   project.add('manager', 'pubsub', `${PROJECT}/topics/container-analysis-notes-v1`);
   project.add('person', 'appengine', `apps/${ID}`, { id: ID, locationId: 'us-central', servingStatus: 'SERVING' });
@@ -229,7 +227,7 @@ function addLogExport(project: Project, day: number): void {
       numRows: String(100 * day),
       schema: { fields: columns.map((name) => ({ name, type: 'STRING' })) },
     });
-  addTable('person', 'incidents', ['title']);
+  addTable('data', 'incidents', ['title']);
   for (const date of lastDates(day))
     for (const log of ['cloudaudit_googleapis_com_activity', 'stdout'])
       addTable('manager', `${log}_${date}`, ['logName', 'insertId']);

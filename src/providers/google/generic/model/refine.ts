@@ -517,6 +517,8 @@ export interface Rules {
   readonly dangers?: DangerRules;
   /** The edits that are not simply in effect once Google has stored them. */
   readonly effects?: readonly EditEffect[];
+  /** The fields that a deploy sets: the image or code, and those that send requests to a revision. */
+  readonly deploys?: { readonly code: Paths; readonly routing?: Paths };
   /** The fields that give roles, which a plan lists as gained or lost. */
   readonly grants?: GrantFields;
   /** For a kind whose resources can be given roles. */

@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import { valueAt } from '../../../../core/paths.ts';
+import { hasPath, valueAt } from '../../../../core/paths.ts';
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import { fixedButUnknown, insteadOfReplacement, sentDespiteProvider } from '../deletion/obstacles.ts';
@@ -74,7 +74,9 @@ function deployNote({ input, merged: { findings } }: Decided): Diagnostic[] {
     ({ node, after }) => node.field.path.endsWith('containers.image') && (declaresApplied || node.applied === after),
   );
   if (deployed === undefined) return [];
-  const hint = `If a pipeline deploys it, add create_only: [${deployed.node.field.path}] to the step (in infra/run-service: deployed_elsewhere: true), and apply once.`;
+  const { path, rules } = deployed.node.field;
+  const paths = new Set([path, ...(rules.deploys?.code ?? []).filter((code) => hasPath(input.live, code))]);
+  const hint = `If a pipeline deploys it, add create_only: [${[...paths].join(', ')}] to the step (in infra/run-service: deployed_elsewhere: true), and apply once.`;
   return [diagnostic('DEPLOYED_ELSEWHERE', "An apply goes back to the playbook's image.", { hint })];
 }
 

@@ -29,6 +29,7 @@ export const refinement = refine('cloudfunctions.functions', {
     same: { 'serviceConfig.availableCpu': sameQuantity, 'serviceConfig.availableMemory': sameQuantity },
   },
   copies: copiesObjects('buildConfig.source.storageSource', 'sourceArchiveUrl'),
+  deploys: { code: ['buildConfig.source', 'sourceArchiveUrl', 'sourceRepository', 'sourceUploadUrl'] },
   lists: { sets: ['eventTrigger.eventFilters'], keyed: { 'eventTrigger.eventFilters': 'attribute' } },
   health: {
     // Google's name for a failed deployment, after which the function may or may not serve.

@@ -48,6 +48,7 @@ function containerRules(template: string) {
   const containers = `${template}.containers`;
   return {
     changes: { knownInDepth: true },
+    deploys: { code: [`${containers}.image`] },
     compare: {
       same: {
         launchStage: allowsStage,
@@ -81,6 +82,10 @@ const RUNS_AS = runsAs({ hasDefault: true });
 
 const runService = refine('run.services', {
   ...serviceRules,
+  deploys: {
+    code: [...serviceRules.deploys.code, 'template.containers.sourceCode', 'buildConfig'],
+    routing: ['traffic'],
+  },
   copies: copiesObjects(`template.${SOURCE_CODE}`),
   choices: {
     // Version 1 of the API does not mark these fields as mutually exclusive.
@@ -127,6 +132,7 @@ const job = refine('run.jobs', {
 });
 
 const workerPool = refine('run.workerPools', {
+  deploys: { code: [...serviceRules.deploys.code, 'template.containers.sourceCode'], routing: ['instanceSplits'] },
   copies: copiesObjects(`template.${SOURCE_CODE}`),
   health: { repair: NEW_REVISION, waiting: starvedRevision },
   dangers: { 'scaling.manualInstanceCount': stopsAt(0), 'template.serviceAccount': RUNS_AS },
