@@ -1,15 +1,15 @@
 name: infra
-description: Plan a pull request, apply the reviewed digest, report drift, or run a preview.
+description: Plan a pull request, apply the reviewed digest, report drift and unowned resources, or run a preview.
 
 inputs:
   command:
-    description: plan, apply, drift, preview or destroy.
+    description: plan, apply, drift, orphans, preview or destroy.
     required: true
   args:
     description: The stack or playbooks and the flags, separated by white space. Quotes and patterns have no meaning.
     required: true
   name:
-    description: Names the comment and the drift issue. Give each stack its own.
+    description: Names the comment and the issue. Give each stack its own.
     default: default
   identity-provider:
     description: The full name of a workload identity provider. Without one, infra uses the job's own credentials.

@@ -69,6 +69,7 @@ export const IDLE_FLAGS: readonly Idle[] = [
   [['emulator'], ['port', 'latencyMs', 'realistic', 'state', 'folder', 'seed'], subcommand('reset')],
   [['ci'], ['confirm'], subcommand('plan')],
   [['ci'], ['confirm'], subcommand('drift')],
+  [['ci'], ['confirm'], subcommand('orphans')],
   [['ci'], ['confirm'], subcommand('preview')],
   [['ci'], ['confirm'], subcommand('destroy')],
   [['explain'], ['apiVersion'], FOR_A_CODE],

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -38,8 +38,10 @@ test('the workflow and the Action have no YAML anchors, which Enterprise Server 
 test("a GitLab project's own jobs get into the merge request pipeline, and keep their other pipelines", async () => {
   const cwd = temporaryFolder();
   writeFileSync(join(cwd, '.gitlab-ci.yml'), 'unit-tests: { script: make test }\n');
-  expect(await succeed('init --ci gitlab', { cwd })).toContain('must admit merge_request_event');
-  expect(parse(readFileSync(join(cwd, '.gitlab/infra.yml'), 'utf8')).workflow.rules).toEqual([
+  expect(await succeed('init --ci gitlab', { cwd })).toContain('the top of .gitlab/infra.yml');
+  const pipeline = readFileSync(join(cwd, '.gitlab/infra.yml'), 'utf8');
+  expect(pipeline).toContain('must admit merge_request_event');
+  expect(parse(pipeline).workflow.rules).toEqual([
     { if: '$CI_PIPELINE_SOURCE == "merge_request_event"' },
     { when: 'always' },
   ]);
@@ -49,6 +51,7 @@ test.each(FORGES)('%s: a tarball that git ignored is named, with the remedy', as
   const { cwd, printed } = await initialised(kind);
   const remedy = 'git add --force ./vendor/infra.tgz';
   expect(printed).toContain(remedy);
+  rmSync(join(cwd, 'vendor/infra.tgz'));
   const { install, env } = jobFor(cwd, new FakeForge(kind), { name: 'schedule' });
   const ended = spawnSync('bash', ['--norc', '-ec', install], { cwd, env: environment(cwd, env), encoding: 'utf8' });
   expect(ended).toMatchObject({ status: 1, stderr: expect.stringContaining(remedy) });

@@ -7,7 +7,7 @@ import { startGoogleEmulator } from '../../src/emulator/google/server.ts';
 import { type CiEvent, FakeForge, type ForgeKind } from '../support/ci/forge.ts';
 import { admits, type Declared, principalOf, signedIn } from '../support/ci/identities.ts';
 import { edit, planAndApply, succeed } from '../support/ci/repository.ts';
-import { argumentsOf, jobFor } from '../support/ci/runner.ts';
+import { argumentsOf, jobFor, orphansJob } from '../support/ci/runner.ts';
 import { infraInside } from '../support/cli-host.ts';
 import { ROOT } from '../support/cli-process.ts';
 import { FakeClock } from '../support/fake-clock.ts';
@@ -20,6 +20,7 @@ const PLANNER = 'infra-plan-4711@acme-ci.iam.gserviceaccount.com';
 const APPLIER = 'infra-apply-shop-4711@acme-ci.iam.gserviceaccount.com';
 const WATCHER = 'infra-watch-4711@acme-ci.iam.gserviceaccount.com';
 const BILLING = '0A1B2C-3D4E5F-6A7B8C';
+const RULE = { name: 'open', network: 'global/networks/main', allowed: [{ IPProtocol: 'tcp' }] };
 const SHOP = {
   projectId: 'acme-shop',
   parent: 'organizations/123456789012',
@@ -71,6 +72,7 @@ async function followPage(kind: ForgeKind, hasProject: boolean) {
   edit(cwd, 'bootstrap.yaml', new RegExp(`.*${unavailable}.*\n`, 'g'), '');
   if (kind === 'github') edit(cwd, '.github/workflows/infra.yml', / +environment: .*\n/g, '');
   writeFileSync(join(cwd, 'playbook.yaml'), SERVICE);
+  edit(cwd, 'infra.yaml', /^ {2}dev: .*\n|, after: \[dev\]/gm, '');
   // `principalOf` renames the applier.
   appendFileSync(
     join(cwd, 'infra.yaml'),
@@ -104,8 +106,7 @@ async function followPage(kind: ForgeKind, hasProject: boolean) {
     const { code, stdout, stderr } = await infraInside(argv, { cwd, env, now, timing });
     return { code, output: stdout + stderr };
   };
-  const runJob = async (event: CiEvent) => {
-    const job = jobFor(cwd, forge, event);
+  const runJob = async (event: CiEvent, job = jobFor(cwd, forge, event)) => {
     expect(signsIn(job.env['INFRA_IDENTITY_PROVIDER']?.split('/').at(-1) ?? '', event)).toBe(true);
     const { code, output } = await runAs(job.env['INFRA_SERVICE_ACCOUNT'] ?? '', argumentsOf(job), job.env);
     expect(code, output).toBe(0);
@@ -128,7 +129,14 @@ async function followPage(kind: ForgeKind, hasProject: boolean) {
     const added = { role: 'roles/editor', members: ['user:eve@acme.example'] };
     expect((await call('setIamPolicy', { policy: { etag, bindings: [...bindings, added] } })).status).toBe(200);
   };
-  return { forge, cwd, tokens, signsIn, runAs, runJob, merge, grantByHand };
+  const createByHand = async (service: string, path: string, body: object) => {
+    const headers = { authorization: 'Bearer admin', 'x-forwarded-host': `${service}.googleapis.com` };
+    const response = await fetch(`${cloud.url}/${path}`, { method: 'POST', headers, body: JSON.stringify(body) });
+    expect(response.status, await response.text()).toBe(200);
+    // The search indexes a new resource late.
+    await timing.sleep(600_000);
+  };
+  return { forge, cwd, tokens, signsIn, runAs, runJob, merge, grantByHand, createByHand };
 }
 
 test.each([
@@ -138,7 +146,10 @@ test.each([
   "%s creates, edits and prunes the README's service; its project exists: %s",
   { timeout: 180_000 },
   async (kind, hasProject) => {
-    const { forge, cwd, tokens, signsIn, runAs, runJob, merge, grantByHand } = await followPage(kind, hasProject);
+    const { forge, cwd, tokens, signsIn, runAs, runJob, merge, grantByHand, createByHand } = await followPage(
+      kind,
+      hasProject,
+    );
 
     // The preflight also asks for the second permissions, which the emulator's writes do not check.
     const preflight = await runAs(APPLIER, ['plan', 'playbook.yaml', '--preflight']);
@@ -148,10 +159,24 @@ test.each([
     edit(cwd, 'playbook.yaml', 'infra/postgres, with: {', 'infra/postgres, with: { rotation: 2,');
     expect(await merge()).toContain('app/service: changed');
     expect(await runJob({ name: 'schedule' })).not.toContain('UNCHECKED');
+    const search = () => runJob({ name: 'schedule' }, orphansJob(cwd, forge));
+    expect(await search()).not.toMatch(/NOT_VISIBLE|PARTIAL_SEARCH/);
     expect(forge.issues).toEqual([]);
     await grantByHand();
     await runJob({ name: 'schedule' });
     expect(forge.issues).toMatchObject([{ body: expect.stringMatching(/roles\/editor to user:eve.*by admin/s) }]);
+    await createByHand('compute', 'compute/v1/projects/acme-shop/global/firewalls', RULE);
+    await createByHand('sqladmin', 'v1/projects/acme-shop/instances/main/users', { name: 'eve', password: 'letmein' });
+    await createByHand('iam', 'v1/projects/acme-shop/serviceAccounts', { accountId: 'intern' });
+    await createByHand(
+      'iam',
+      'v1/projects/acme-shop/serviceAccounts/intern@acme-shop.iam.gserviceaccount.com/keys',
+      {},
+    );
+    await search();
+    expect(forge.issues).toHaveLength(2);
+    for (const finding of ['(4)', 'firewalls/open', 'users/eve', '/keys/', 'by admin'])
+      expect(forge.issues[1]?.body).toContain(finding);
     edit(cwd, 'playbook.yaml', / {2}- step: app.*/s, '');
     expect(await merge()).toMatch(/app +deleted 3 resources.*delete Cloud Run service \S+services\/app/s);
 

@@ -56,7 +56,8 @@ test('both pipelines install the packed infra without a registry, and it has the
   const tarball = join(packed, printed.trim().split('\n').at(-1) ?? '');
   for (const kind of FORGES) {
     const { cwd } = await initialised(kind);
-    cpSync(tarball, join(cwd, 'vendor/infra.tgz'));
+    // One forge installs what `init` has packed, and the other what npm has.
+    if (kind === 'gitlab') cpSync(tarball, join(cwd, 'vendor/infra.tgz'));
     const home = temporaryFolder();
     const job = jobFor(cwd, new FakeForge(kind), { name: 'schedule' });
     const npm = {
@@ -67,6 +68,6 @@ test('both pipelines install the packed infra without a registry, and it has the
     const env = environment(home, { ...job.env, ...npm, RUNNER_TEMP: home, GITHUB_PATH: join(home, 'path') });
     execFileSync('bash', ['--norc', '-ec', job.install], { cwd, env });
     const written = execFileSync(join(home, 'infra/bin/infra'), ['init', '--ci', kind], { cwd: home, env });
-    expect(String(written)).toContain('Wrote bootstrap.yaml');
+    expect(String(written)).toMatch(/Wrote bootstrap.yaml.*Wrote vendor\/infra.tgz/s);
   }
 });

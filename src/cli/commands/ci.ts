@@ -12,8 +12,8 @@ export const command: CommandSpec = {
   operands: [
     [
       '<command>',
-      "what the job does: post a pull request's plan, apply it after the merge, report drift in an issue, or create or destroy a preview",
-      ['plan', 'apply', 'drift', 'preview', 'destroy'],
+      "what the job does: post a pull request's plan, apply it after the merge, report drift or unowned resources in an issue, or create or destroy a preview",
+      ['plan', 'apply', 'drift', 'orphans', 'preview', 'destroy'],
     ],
     ['[argument...]', "after --, the command's playbooks and flags"],
   ],
@@ -31,6 +31,7 @@ export const command: CommandSpec = {
     'infra ci plan --stacks org,prod -- --prune',
     'infra ci plan --env staging -- --prune',
     'infra ci apply --name prod -- prod.yaml --prune',
+    'infra ci orphans --all -- --unmanaged --who',
     'infra ci preview',
   ],
   run: ci,

@@ -46,9 +46,15 @@ async function runInit(invocation: Invocation): Promise<ExitCode> {
     host.stderr.write('\nNothing was written.\n');
     return EXIT.declined;
   }
-  const { nextSteps, ...files } = result;
+  const { written, kept, placeholders, nextSteps } = result;
   const text = resultText(result, styleOf(host.stdout, host.env, flags));
-  printAnswer(invocation, 'init', { text, keys: { ...files, next_steps: nextSteps.map(hintText) } });
+  const keys = {
+    written,
+    kept,
+    placeholders: placeholders.map(({ flag }) => flag),
+    next_steps: nextSteps.map(hintText),
+  };
+  printAnswer(invocation, 'init', { text, keys });
   return EXIT.done;
 }
 
@@ -65,19 +71,29 @@ async function ask({ host, flags }: Invocation, { prompt, pattern, expected, fal
 }
 
 function resultText({ written, kept, placeholders, nextSteps }: Initialised, room: Room): string {
-  const madeUp = `The new files have placeholders. For the real cloud, delete ${written.join(', ')} and run infra init with ${placeholders.join(', ')}.`;
+  const madeUp = placeholders.flatMap(({ text, standsFor, paths }) =>
+    wrapped(
+      `${text} is a placeholder. For the real cloud, replace it with ${standsFor} in ${paths.join(', ')}.`,
+      '',
+      room,
+    ),
+  );
   const lines = [
     ...written.map((path) => `Wrote ${path}`),
     ...kept.map((path) => `Kept ${path}: it already exists`),
-    ...(placeholders.length === 0 ? [] : ['', madeUp]),
+    ...(madeUp.length === 0 ? [] : ['', ...madeUp]),
   ].map(escapeText);
   const next = nextSteps.flatMap((step, index) => numbered(step, index + 1, room));
   return [...lines, ...(written.length === 0 ? [] : ['', 'Next:', ...next])].map((line) => `${line}\n`).join('');
 }
 
-/** Without a window, a step stays on one line. */
+/** Without a window, a text stays on one line. */
+function wrapped(text: Hint, indent: string, room: Room): readonly string[] {
+  return paragraph(text, indent, room.hasWindow ? room : { width: Infinity });
+}
+
 function numbered(step: Hint, number: number, room: Room): readonly string[] {
   const label = `  ${number}. `;
-  const [first = '', ...rest] = paragraph(step, ' '.repeat(label.length), room.hasWindow ? room : { width: Infinity });
+  const [first = '', ...rest] = wrapped(step, ' '.repeat(label.length), room);
   return [label + first.trimStart(), ...rest];
 }

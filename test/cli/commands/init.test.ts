@@ -1,10 +1,12 @@
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { appendFileSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { FORGES } from '../../support/ci/forge.ts';
 import { edit, initialised, planAndApply, succeed } from '../../support/ci/repository.ts';
 import { runInfra } from '../../support/cli-host.ts';
+import { environment } from '../../support/cli-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 let cwd = '';
@@ -61,7 +63,7 @@ test('a terminal is asked what the flags leave open, and again after a wrong ans
   const { code, stdout, stderr, host } = await runInfra(['init', '--stack', 'dev'], { cwd, tty: true, answers });
   expect([code, host.questions.length]).toEqual([0, answers.length]);
   expect(stderr).toContain('Expected a project id');
-  expect(stdout).not.toContain('placeholders');
+  expect(stdout).not.toContain('placeholder');
   expect(parse(read('infra.yaml')).stack).toBe('dev');
   expect(parse(read('bootstrap.yaml')).workload).toMatchObject({
     project: 'acme-shop',
@@ -166,13 +168,14 @@ test("GitHub's jobs get only the permissions that they use, and no script holds 
     ['apply-dev', { ...signedIn, 'pull-requests': 'read' }],
     ['apply-prod', { ...signedIn, 'pull-requests': 'read' }],
     ['drift', { ...signedIn, issues: 'write' }],
+    ['orphans', { ...signedIn, issues: 'write' }],
   ]);
   for (const { run } of parse(read('.github/actions/infra/action.yml')).runs.steps) expect(run).not.toContain('{{');
 });
 
 test('a given value is no placeholder, even if it is the example of the docs', async () => {
   const line = 'init --ci github --project acme-shop --parent organizations/123456789012 --repository-id 4711';
-  expect(await succeed(line, { cwd })).not.toContain('placeholders');
+  expect(await succeed(line, { cwd })).not.toContain('placeholder');
 });
 
 test.each(['1.0', 'true', 'Null'])('the stack %s stays text', async (stack) => {
@@ -202,9 +205,84 @@ test("a pipeline is not written below the repository's root, where no forge woul
   await succeed('init --ci github', { cwd });
 });
 
-test('the advice about placeholders names only the new files for deletion', async () => {
-  await succeed('init --project acme-shop --parent folders/7', { cwd });
-  expect(await succeed('init --ci gitlab', { cwd })).toContain('delete bootstrap.yaml, .gitlab-ci.yml and run');
+test.each([
+  ['init --parent folders/7', '--project acme-shop'],
+  ['init --ci github --previews', '--project acme-shop --repository-id 1234567890'],
+  ['init --ci gitlab', '--project acme-shop --repository-id 1234567890'],
+])('after %s, replacing the placeholders in the named files gives the files of %s', async (line, flags) => {
+  const printed = await succeed(line, { cwd });
+  expect(printed).not.toMatch(/delete|again/);
+  for (const [, text = '', paths = ''] of printed.matchAll(/^(\S+) is a placeholder.* in (.*)\.$/gm)) {
+    const value = text === 'your-project-id' ? 'acme-shop' : '1234567890';
+    for (const path of paths.split(', ')) edit(cwd, path, new RegExp(text, 'g'), value);
+  }
+  const answered = temporaryFolder();
+  const { written } = JSON.parse(await succeed(`${line} ${flags} --format json`, { cwd: answered }));
+  for (const path of written.filter((one: string) => /\.ya?ml$/.test(one)))
+    expect(read(path), path).toBe(readFileSync(join(answered, path), 'utf8'));
+});
+
+test('only the example prunes', async () => {
+  const { written } = JSON.parse(
+    await succeed('init --ci gitlab --previews --project acme-shop --format json', { cwd }),
+  );
+  expect(written.filter((path: string) => /^ *prune:/m.test(read(path)))).toEqual(['playbook.yaml']);
+});
+
+test('a member who is removed from the example loses access without --prune', async () => {
+  await succeed('init --project acme-shop', { cwd });
+  const input =
+    '{ resource: projects/acme-shop, role: roles/viewer, members: [user:ann@acme.example, user:bo@acme.example] }';
+  appendFileSync(
+    join(cwd, 'playbook.yaml'),
+    `  - { step: team, action: google.iam.bindings.ensure, input: ${input} }\n`,
+  );
+  await planAndApply('playbook.yaml --emulator', { cwd });
+  edit(cwd, 'playbook.yaml', ', user:bo@acme.example', '');
+  const { digest } = JSON.parse(await succeed('plan --emulator --format json', { cwd }));
+  const { steps } = JSON.parse(await succeed(`apply --emulator --confirm ${digest} --format json`, { cwd }));
+  expect(steps.filter(({ outcome }: { outcome: string }) => outcome === 'deleted')).toMatchObject([
+    { change: 'delete', urn: expect.stringContaining('user:bo@') },
+  ]);
+});
+
+test.each(FORGES)(
+  '%s: a new repository has at most six next steps, and so has one that needs every edit',
+  async (kind) => {
+    const stepsOf = async (options: { cwd: string }) =>
+      JSON.parse(await succeed(`init --ci ${kind} --previews --stack web --format json`, options)).next_steps;
+    expect(await stepsOf({ cwd: temporaryFolder() })).toHaveLength(6);
+    const own = { 'infra.yaml': 'playbooks: [a.yaml]\n', 'a.yaml': '', 'bootstrap.yaml': '', '.gitlab-ci.yml': '' };
+    for (const [path, text] of Object.entries(own)) writeFileSync(join(cwd, path), text);
+    const steps = await stepsOf({ cwd });
+    expect(steps).toHaveLength(6);
+    for (const needed of ['Set stack: web', 'pr-*', '--take-over web']) expect(steps.join()).toContain(needed);
+  },
+);
+
+test('the vendored program runs without its dependencies, and vendors the same bytes', async () => {
+  await succeed('init --ci gitlab', { cwd });
+  const [installed, next] = [temporaryFolder(), temporaryFolder()];
+  execFileSync('tar', ['-xzf', join(cwd, 'vendor/infra.tgz'), '-C', installed]);
+  const manifest = JSON.parse(readFileSync(join(installed, 'package/package.json'), 'utf8'));
+  expect(Object.keys(manifest).filter((key) => /dependencies|scripts/i.test(key))).toEqual([]);
+  execFileSync(join(installed, 'package', manifest.bin.infra), ['init', '--ci', 'gitlab'], {
+    cwd: next,
+    env: environment(next, {}),
+  });
+  expect(readFileSync(join(next, 'vendor/infra.tgz')).equals(readFileSync(join(cwd, 'vendor/infra.tgz')))).toBe(true);
+});
+
+test.each([
+  ['./tools/infra.tar.gz', ['tools/infra.tar.gz']],
+  ['./../infra.tgz', []],
+  ['https://releases.example/infra.tgz', []],
+])('--source %s writes the tarballs %j', async (source, tarballs) => {
+  const { written, next_steps } = JSON.parse(
+    await succeed(`init --ci github --source ${source} --format json`, { cwd }),
+  );
+  expect(written.filter((path: string) => path.endsWith('gz'))).toEqual(tarballs);
+  expect(next_steps.at(-1)).toContain(source);
 });
 
 test.each([

@@ -36,11 +36,21 @@ export function jobFor(repository: string, forge: FakeForge, event: CiEvent): Jo
 
 /** The jobs that plan, apply or check at this event, one for each line of a matrix. */
 export function jobsFor(repository: string, forge: FakeForge, event: CiEvent): readonly Job[] {
+  return startedJobs(repository, forge, event).filter(({ name }) => !/preview|^infra-settings$|orphans$/.test(name));
+}
+
+/** The nightly job that looks for what nobody owns. */
+export function orphansJob(repository: string, forge: FakeForge): Job {
+  const jobs = startedJobs(repository, forge, { name: 'schedule' }).filter(({ name }) => name.endsWith('orphans'));
+  expect(jobs).toHaveLength(1);
+  return jobs[0] as Job;
+}
+
+function startedJobs(repository: string, forge: FakeForge, event: CiEvent): readonly Job[] {
   // Stands for the job's checkout of the protected branch.
   const config = join(repository, 'infra.yaml');
   if (existsSync(config)) cpSync(config, join(repository, '.infra-rules/infra.yaml'));
-  const jobs = forge.kind === 'github' ? githubJobs(repository, forge, event) : gitlabJobs(repository, forge, event);
-  return jobs.filter(({ name }) => !name.includes('preview') && name !== 'infra-settings');
+  return forge.kind === 'github' ? githubJobs(repository, forge, event) : gitlabJobs(repository, forge, event);
 }
 
 /** Starts each job as soon as its needs have succeeded, the last one first. A job that never starts has no result. */
@@ -130,11 +140,11 @@ function gitlabJobs(repository: string, forge: FakeForge, event: CiEvent): Job[]
   const jobs = readYaml(repository, '.gitlab-ci.yml');
   const given: Texts = { ...forge.variables(event), ...REPOSITORY_VARIABLES };
   const holds = (rule: { if: string }) => runInNewContext(rule.if.replaceAll('$', 'given.'), { given });
-  const started = Object.keys(jobs).filter((key) => key !== 'workflow' && jobs[key].rules?.some(holds));
-  return started.flatMap((name) => {
+  return Object.keys(jobs).flatMap((name) => {
     let job = jobs[name];
     for (let base = jobs[job.extends]; base !== undefined; base = jobs[base.extends])
       job = { ...base, ...job, variables: { ...base.variables, ...job.variables } };
+    if (name === 'workflow' || !job.rules?.some(holds)) return [];
     const install: string = job.before_script.join('\n');
     const exported = Object.fromEntries([...install.matchAll(/^export (\w+)=(.*)$/gm)].map((found) => found.slice(1)));
     return (job.parallel?.matrix ?? [{}]).map((line: Texts) => ({

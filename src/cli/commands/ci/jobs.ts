@@ -3,7 +3,7 @@ import { advice, finished } from '../../../core/advice.ts';
 import { blockedFailure, failure, shortList } from '../../../core/diagnostics.ts';
 import { isUrn } from '../../../core/steps/address.ts';
 import { type JsonObject, listAt, mapAt, objectOf, textAt } from '../../../core/values/value.ts';
-import { trackDrift } from '../../../forge/drift-issue.ts';
+import { DRIFT, type Subject, trackFindings, UNOWNED } from '../../../forge/findings-issue.ts';
 import type { Clock } from '../../../forge/forge.ts';
 import { openGithub } from '../../../forge/github.ts';
 import { openGitlab } from '../../../forge/gitlab.ts';
@@ -23,6 +23,7 @@ const JOBS: Readonly<Record<string, (job: Job) => Promise<ExitCode>>> = {
   plan,
   apply,
   drift,
+  orphans,
   preview: applyPreview,
   destroy: destroyPreview,
 };
@@ -117,15 +118,21 @@ function deferredIn(json: JsonObject): readonly string[] {
 
 /** Drift and unrecorded grants go into the issue. The job fails only if the check did, and then the issue stays as it is. */
 async function drift(job: Job): Promise<ExitCode> {
-  const { code, markdown, json } = await runVerb(
-    job,
-    'drift',
-    job.words.includes('--grants') ? job.words : ['--grants', ...job.words],
-  );
-  if (!isComplete(code)) return code;
-  if (listAt(json, 'resources').length === 0)
+  const result = await runVerb(job, 'drift', job.words.includes('--grants') ? job.words : ['--grants', ...job.words]);
+  if (!isComplete(result.code)) return result.code;
+  if (listAt(result.json, 'resources').length === 0)
     throw failure('USAGE', 'The drift check found no resource to compare.', "give --stack the playbook's own stack");
-  const done = await trackDrift(job.forge, job.name, code === EXIT.pending ? markdown : null);
+  return reportInIssue(job, DRIFT, result);
+}
+
+/** As for drift, the job fails only if the search did. */
+async function orphans(job: Job): Promise<ExitCode> {
+  const result = await runVerb(job, 'orphans', job.words);
+  return isComplete(result.code) ? reportInIssue(job, UNOWNED, result) : result.code;
+}
+
+async function reportInIssue(job: Job, subject: Subject, { code, markdown, json }: VerbResult): Promise<ExitCode> {
+  const done = await trackFindings(job.forge, subject, job.name, code === EXIT.pending ? markdown : null);
   const gaps = listAt(json, 'not_checked').map((gap) => textAt(objectOf(gap), 'text'));
   job.runner.say(withGapTexts(done, gaps));
   return EXIT.done;

@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { advice, finished } from '../../../core/advice.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import { FLAGS, type Flags, flagWords } from '../../../library/flags.ts';
@@ -9,8 +10,8 @@ export interface Question {
   readonly fallback: string;
   /** Only a flag can answer a question without a prompt. */
   readonly prompt?: string;
-  /** The fallback works on the emulator only. */
-  readonly isPlaceholder?: true;
+  /** Set if the fallback works on the emulator only: the words for the value to put in its place. */
+  readonly standsFor?: string;
   readonly needsPipeline?: true;
 }
 
@@ -21,7 +22,7 @@ const QUESTIONS = {
     pattern: /^[a-z][a-z0-9-]{4,28}[a-z0-9]$/,
     expected: 'a project id of 6 to 30 lower-case letters, digits and hyphens',
     fallback: 'your-project-id',
-    isPlaceholder: true,
+    standsFor: "your project's id",
   },
   stack: {
     prompt: 'Stack beside dev',
@@ -39,8 +40,9 @@ const QUESTIONS = {
     prompt: "The repository's numeric id",
     pattern: /^\d{1,18}$/,
     expected: 'a number: see `gh api repos/OWNER/NAME --jq .id`, or "Project ID" in GitLab\'s settings',
-    fallback: '0',
-    isPlaceholder: true,
+    // As long as a real id, so that the accounts' names still fit after a search and replace.
+    fallback: '0000000000',
+    standsFor: "your repository's numeric id",
     needsPipeline: true,
   },
   parent: {
@@ -90,10 +92,16 @@ const ENTRIES = Object.entries(QUESTIONS) as readonly [Key, Question][];
 
 const SEE_HELP = advice`see ${finished('infra init --help')}`;
 
+/** A made-up value. Replacing its text in the files is all that the real cloud needs. */
+export interface Placeholder {
+  readonly flag: string;
+  readonly text: string;
+  readonly standsFor: string;
+}
+
 interface Collected {
   readonly answers: Answers;
-  /** The flags whose values in the files are made up. */
-  readonly placeholders: readonly string[];
+  readonly placeholders: readonly Placeholder[];
 }
 
 /** Gives an answer that fits the pattern, or an empty one for the fallback. Null if the person gave up. */
@@ -106,17 +114,25 @@ export async function collectAnswers(flags: Flags, ask: Ask): Promise<Collected 
       throw failure('USAGE', `${flagWords(flags, key).join(' ')}: expected ${expected}.`, SEE_HELP);
   }
   const answers: Partial<Record<Key, string>> = {};
-  const placeholders: string[] = [];
+  const placeholders: Placeholder[] = [];
   for (const [key, question] of ENTRIES) {
     const isIdle = question.needsPipeline && answers.ci === 'none';
     if (isIdle && flags[key] !== null)
       throw failure('USAGE', `${flagOf(key)} is for a pipeline.`, 'add --ci github or --ci gitlab');
     const answer = flags[key] ?? (isIdle ? '' : await ask(question));
     if (answer === null) return null;
-    if (answer === '' && question.isPlaceholder && !isIdle) placeholders.push(flagOf(key));
-    answers[key] = answer || question.fallback;
+    const { fallback, standsFor } = question;
+    if (answer === '' && standsFor !== undefined && !isIdle)
+      placeholders.push({ flag: flagOf(key), text: fallback, standsFor });
+    answers[key] = answer || fallback;
   }
   return { answers: answers as Answers, placeholders };
+}
+
+/** The place in the repository for the program's tarball. Null if the jobs get it from elsewhere. */
+export function vendoredPath({ ci, source }: Answers): string | null {
+  const isInside = source.startsWith('./') && !source.split('/').includes('..');
+  return ci !== 'none' && isInside ? posix.normalize(source) : null;
 }
 
 function flagOf(key: Key): string {

@@ -98,6 +98,7 @@ export function matrixValues(matrix: readonly JobGroup[], playbooks: readonly st
     gitlabToPlan: playbooks ? '$PLAYBOOKS' : gitlabStack,
     githubToCheck: playbooks ? `${githubValue('playbooks')} ${githubStack}` : githubStack,
     gitlabToCheck: playbooks ? `$PLAYBOOKS ${gitlabStack}` : gitlabStack,
+    toSearch: playbooks ? [...playbooks, ...matrix.map(selectionOf)].join(' ') : '--all',
     matrixNote: playbooks ? "A further stack's playbooks must name it in defaults.stack." : newStackNote(matrix),
   };
 }

@@ -21,8 +21,10 @@ interface Pipeline {
   readonly trust: Readonly<
     Record<'issuer' | 'idClaim' | 'runClaim' | `${'plan' | 'apply' | 'watch' | 'preview'}Condition`, string>
   >;
-  /** The settings that a person must make in the forge. */
+  /** The settings that a person must make in the forge. The top of `file` lists them. */
   readonly settings: readonly string[];
+  /** The next step that leads to that list. */
+  readonly settingsStep: string;
   /** Where the project's number goes. */
   readonly variable: string;
 }
@@ -30,9 +32,10 @@ interface Pipeline {
 const GITHUB_FILE = '.github/workflows/infra.yml';
 export const GITLAB_FILE = '.gitlab-ci.yml';
 const GITLAB_INCLUDE = '.gitlab/infra.yml';
-const INCLUDE_STEPS = [
-  `Add to ${GITLAB_FILE}: include: [{ local: ${GITLAB_INCLUDE} }]. If it lists its stages, they need test and deploy.`,
-  `Check your own jobs: from now on, only the merge request pipeline decides a merge. The workflow rules of ${GITLAB_INCLUDE} put jobs without rules into it. Your own workflow rules, and tests with rules, only or except, must admit merge_request_event.`,
+const INCLUDE_STEP = `Add to ${GITLAB_FILE}: include: [{ local: ${GITLAB_INCLUDE} }]. `;
+const INCLUDE_SETTINGS = [
+  `Include this file in ${GITLAB_FILE}. If that lists its stages, they need test and deploy.`,
+  `Check your own jobs: from now on, only the merge request pipeline decides a merge. The workflow rules below put jobs without rules into it. Your own workflow rules, and tests with rules, only or except, must admit merge_request_event.`,
 ];
 /** Starts another item of `conditions` in the bootstrap playbook. */
 const NEXT_CONDITION = '\n        - ';
@@ -73,6 +76,7 @@ export function githubPipeline(
       `Create ${environmentWords(approvals)} with required reviewers. In a private repository they need GitHub Enterprise; without them, the merge is the approval.`,
       `For a private repository on GitHub Free, delete each condition on assertion.environment from ${bootstrap}. Everyone who can push, and every apply job, can then apply any environment.`,
     ],
+    settingsStep: `On GitHub, protect the branch ${branch}, and create ${environmentWords(approvals)} with required reviewers. The top of ${GITHUB_FILE} has the details.`,
     variable: "the repository's variable INFRA_PROJECT_NUMBER",
   };
 }
@@ -111,14 +115,15 @@ export function gitlabPipeline(
       ].join(NEXT_CONDITION),
     },
     settings: [
-      ...(hasOtherJobs ? INCLUDE_STEPS : []),
+      ...(hasOtherJobs ? INCLUDE_SETTINGS : []),
       `Protect the branch ${branch} and ${environmentWords(approvals)}, turn "Pipelines must succeed" on, and add a nightly schedule for that branch.`,
       `The Free tier has no protected environments: there, delete each condition on assertion.environment_protected from ${bootstrap}.`,
       "Set the masked, unprotected variable GITLAB_TOKEN, for the environments infra-*, to a project access token (Reporter, api). On GitLab.com's Free tier, use a service account's token.",
-      'Under Settings > CI/CD > Variables, set "Minimum role to use pipeline variables" to "No one allowed". Otherwise whoever starts a job can change what it runs, so apply and drift refuse to start.',
+      'Under Settings > CI/CD > Variables, set "Minimum role to use pipeline variables" to "No one allowed". Otherwise whoever starts a job can change what it runs, so the apply and nightly jobs refuse to start.',
       'Then set the masked, protected variable GITLAB_SETTINGS_TOKEN, for the environment infra-settings alone, to an access token (Maintainer, read_api). GitLab shows that setting to no lower role.',
       'Turn ci_allow_fork_pipelines_to_run_in_parent_project off.',
     ],
+    settingsStep: `${hasOtherJobs ? INCLUDE_STEP : ''}On GitLab, make the settings that the top of ${file} lists. Above all, set "Minimum role to use pipeline variables" to "No one allowed".`,
     variable: 'the variable INFRA_PROJECT_NUMBER, with "Protect variable" off,',
   };
 }

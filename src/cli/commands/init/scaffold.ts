@@ -1,14 +1,13 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { advice, finished, type Hint } from '../../../core/advice.ts';
+import { advice, finished, type Hint, joinHints } from '../../../core/advice.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import { packageRoot } from '../../../library/system/package-root.ts';
 import { CONFIG_NAME, parseProjectConfig } from '../../../playbook/config/project.ts';
 import { entryOfStack, pipelineStacks, type StackSettings } from '../../../playbook/config/stacks.ts';
 import { shellQuote } from '../../../views/shell.ts';
-import type { Answers } from './answers.ts';
+import { type Answers, vendoredPath } from './answers.ts';
 import { type ApplyJob, applyJobs } from './apply-jobs.ts';
-import { USUAL_BOOTSTRAP } from './bootstrap-name.ts';
 import { jobGroups, matrixValues } from './jobs.ts';
 import { GITLAB_FILE, githubPipeline, gitlabPipeline } from './pipelines.ts';
 import { environmentLines, lastingStacks, type NewStack, previewStack, stackLine, yamlText } from './stacks.ts';
@@ -68,7 +67,8 @@ export async function scaffoldOf(request: Request): Promise<Scaffold> {
     existing.hasOtherStack && existing.stacks?.size === 0
       ? [`Set stack: ${stackValue} in infra.yaml, unless the playbooks name it in defaults.stack.`]
       : [];
-  return { files, nextSteps: [...setStack, ...part.nextSteps] };
+  const [first, ...rest] = part.nextSteps;
+  return { files, nextSteps: [joinHints([...setStack, ...part.configEdits, first], ' '), ...rest] };
 }
 
 function configLines(stacks: readonly NewStack[]) {
@@ -84,9 +84,12 @@ async function newSettings(answers: Answers): Promise<ReadonlyMap<string, StackS
   return (await parseProjectConfig(CONFIG_NAME, text)).config?.stacks ?? new Map();
 }
 
-interface Part extends Pick<Scaffold, 'nextSteps'> {
+interface Part {
   readonly templates: Texts;
   readonly values: Texts;
+  /** The edits that an existing infra.yaml needs. They are part of the first step. */
+  readonly configEdits: readonly string[];
+  readonly nextSteps: readonly [Hint, ...Hint[]];
 }
 
 async function withoutPipeline(answers: Answers, playbooks: readonly string[]): Promise<Part> {
@@ -97,7 +100,12 @@ async function withoutPipeline(answers: Answers, playbooks: readonly string[]): 
   const billingWhen = parent === '' ? `\n    when: "{{ infra.stack == '${stack}' }}"` : '';
   const projectSteps = Object.values(await fill(fragments, { ...answers, billingWhen })).join('\n');
   const check = advice`Check your login: ${finished(`infra doctor --from ${parent || `projects/${project}`}`)}`;
-  return { templates: {}, values: { projectSteps, bucket: 'BUCKET' }, nextSteps: [tryOut(playbooks), check] };
+  return {
+    templates: {},
+    values: { projectSteps, bucket: 'BUCKET' },
+    configEdits: [],
+    nextSteps: [tryOut(playbooks), check],
+  };
 }
 
 async function withPipeline(request: Request, playbooks: readonly string[]): Promise<Part> {
@@ -112,7 +120,7 @@ async function withPipeline(request: Request, playbooks: readonly string[]): Pro
   const approvals = [...new Set(applying.map(({ applier }) => applier.forgeEnvironment))];
   const names = { bootstrapFile, jobs: matrix.map(({ name }) => name), approvals };
   typedPlaybooks?.forEach(requirePlainPath);
-  const { file, files, applyJob, trust, settings, variable } =
+  const { file, files, applyJob, trust, settings, settingsStep, variable } =
     answers.ci === 'github'
       ? githubPipeline(answers, names, hasPreviews)
       : gitlabPipeline(answers, names, await hasOtherGitlabJobs(cwd));
@@ -120,10 +128,9 @@ async function withPipeline(request: Request, playbooks: readonly string[]): Pro
   const bucket = `${answers.project}-infra-${answers.repositoryId}`;
   const previews = await previewPart(request, trust);
   const projectSteps = `  # ${bootstrapFile} declares the project and its APIs. Apply it first, also on the emulator.\n  # Use the module infra/project only for other projects.`;
-  const handOver = `If your playbooks declare the project ${answers.project} or its APIs, as infra/project does, remove those steps, and apply ${bootstrapFile} with --take-over ${answers.stack}. Or delete the new files, and give the pipeline a --project of its own.`;
-  const otherName = `Your repository uses the name ${USUAL_BOOTSTRAP}, so the pipeline's own resources are in the stack ${bootstrap}.`;
-  const otherProjects = `The pipeline's service accounts have roles only in ${answers.project}. Give them the same roles in the project of each other stack. Give the account that applies an environment roles only in that environment's projects.`;
-  const sharedProject = `The example's environments share ${answers.project}, so the apply job of each can change the other's resources. Give each environment a project of its own, and give its service account roles only there.`;
+  const hasOwnPlaybooks = existing.playbooks.some((path) => path !== bootstrapFile);
+  const ofOwnPlaybooks = `Give its accounts the roles that your playbooks need, in each of their projects. If they declare ${answers.project} or its APIs, as infra/project does, remove those steps, and add --take-over ${answers.stack} to this command. `;
+  const logUrl = `gs://${bucket}/infra`;
   return {
     templates: { [bootstrapFile]: `${TEMPLATES}/bootstrap.yaml`, ...files },
     values: {
@@ -134,29 +141,27 @@ async function withPipeline(request: Request, playbooks: readonly string[]): Pro
       bootstrap,
       bucket,
       pipelineFile: file,
+      settings: settings.map((setting) => `# - ${setting}`).join('\n'),
       parent: answers.parent || 'null',
       billingAccount: answers.billingAccount || 'null',
       projectSteps,
     },
+    configEdits: previews.configEdits,
     nextSteps: [
-      ...(bootstrap === USUAL_BOOTSTRAP ? [] : [otherName]),
-      ...(existing.playbooks.some((path) => path !== bootstrapFile) ? [handOver] : []),
-      ...(existing.stacks !== null && stacks.length > 1 ? [otherProjects] : []),
-      ...(existing.stacks === null ? [sharedProject] : []),
-      ...previews.nextSteps,
       tryOut([bootstrapFile, ...playbooks]),
-      ...settings,
-      advice`As an administrator: ${finished(`infra apply ${bootstrapFile}`)}`,
-      advice`Share the log: ${finished(`infra log copy ${shellQuote(existing.eventlog)} gs://${bucket}/infra`)}`,
-      `Set in infra.yaml: eventlog: gs://${bucket}/infra`,
+      settingsStep,
+      advice`Read ${bootstrapFile}. ${hasOwnPlaybooks ? ofOwnPlaybooks : ''}Apply it as an administrator: ${finished(`infra apply ${bootstrapFile}`)}`,
+      advice`Share the log, and then set eventlog: ${logUrl} in infra.yaml: ${finished(`infra log copy ${shellQuote(existing.eventlog)} ${logUrl}`)}`,
       advice`Set ${variable} to the result of: ${finished(`infra output ${bootstrapFile} project_number`)}`,
-      `Run npm pack in a clone of infra, and put the tarball at ${answers.source}`,
-      ...(answers.source.startsWith('./')
-        ? [advice`A .gitignore often hides it, so: ${finished(`git add --force ${answers.source}`)}`]
-        : []),
-      'Commit the files on a branch, and ask for a review. docs/ci.md of infra explains each step.',
+      commitStep(answers),
     ],
   };
+}
+
+function commitStep(answers: Answers): Hint {
+  const commit = 'Commit the files on a branch, and ask for a review.';
+  if (vendoredPath(answers) === null) return `Put the tarball of infra at ${answers.source}. ${commit}`;
+  return advice`${commit} A .gitignore often hides the program, so: ${finished(`git add --force ${answers.source}`)}`;
 }
 
 /** The apply jobs for the pipeline, and their identities for the bootstrap. */
@@ -186,8 +191,8 @@ async function requireAppliers({ cwd, bootstrap }: Request, pipelineFile: string
 async function previewPart(
   { cwd, answers, existing, hasPreviews, bootstrap }: Request,
   trust: Texts,
-): Promise<Omit<Part, 'templates'>> {
-  if (!hasPreviews) return { values: { previewValues: '', previewSteps: '', previewJobs: '' }, nextSteps: [] };
+): Promise<Pick<Part, 'values' | 'configEdits'>> {
+  if (!hasPreviews) return { values: { previewValues: '', previewSteps: '', previewJobs: '' }, configEdits: [] };
   const stack = previewStack(answers);
   const names = { previewProject: stack.project, previewBucket: `${answers.project}-previews-${answers.repositoryId}` };
   const fragments = {
@@ -203,7 +208,7 @@ async function previewPart(
   const lacksStack = existing.stacks !== null && entryOfStack(existing.stacks, 'pr-1')?.isEphemeral !== true;
   return {
     values: { ...names, ...(await fill(fragments, { ...answers, ...trust, ...names, bootstrap })) },
-    nextSteps: lacksStack
+    configEdits: lacksStack
       ? [
           `List your stacks under stacks: in infra.yaml, with ${stackLine(stack)}. docs/guides/environments.md of infra shows how.`,
         ]

@@ -3,13 +3,15 @@ import { dirname, join, relative } from 'node:path';
 import type { Hint } from '../../../core/advice.ts';
 import { failure, messageOf } from '../../../core/diagnostics.ts';
 import { lazily } from '../../../core/values/value.ts';
+import { packageRoot } from '../../../library/system/package-root.ts';
 import type { System } from '../../../library/system/system.ts';
 import { type Configuration, configuredPaths, readConfiguration } from '../../../library/workspace/configuration.ts';
 import { eventlogSource } from '../../../library/workspace/workspace.ts';
 import type { Invocation } from '../../command.ts';
 import { playbookSchemaText } from '../schema/playbook.ts';
-import { type Ask, collectAnswers } from './answers.ts';
+import { type Ask, collectAnswers, type Placeholder, vendoredPath } from './answers.ts';
 import { bootstrapName, USUAL_BOOTSTRAP } from './bootstrap-name.ts';
+import { ownTarball } from './own-tarball.ts';
 import { scaffoldOf } from './scaffold.ts';
 import { DEV } from './stacks.ts';
 
@@ -17,13 +19,14 @@ export interface Initialised {
   readonly written: readonly string[];
   /** The files that were there already. */
   readonly kept: readonly string[];
-  /** The flags whose values in the written files are made up. */
-  readonly placeholders: readonly string[];
+  /** The made-up values, each with the written files that have it. */
+  readonly placeholders: readonly (Placeholder & { readonly paths: readonly string[] })[];
   readonly nextSteps: readonly Hint[];
 }
 
 const DEFAULT_LOG = '.infra/eventlog.jsonl';
 const schemaText = lazily(() => playbookSchemaText());
+const tarball = lazily(() => ownTarball(packageRoot()));
 
 /** Never changes a file. Null if the person gave up, and nothing was written. */
 export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask): Promise<Initialised | null> {
@@ -52,10 +55,13 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
       eventlog: presentLog(host, config),
     },
   });
-  const files = { ...filled, 'infra.schema.json': await schemaText() };
+  const vendored = vendoredPath(answers);
+  const files = { ...filled, 'infra.schema.json': schemaText, ...(vendored !== null && { [vendored]: tarball }) };
   const written = await writeMissing(host.cwd, files);
   const kept = Object.keys(files).filter((path) => !written.includes(path));
-  const placeholders = written.length === 0 ? [] : collected.placeholders;
+  const placeholders = collected.placeholders
+    .map((one) => ({ ...one, paths: written.filter((path) => filled[path]?.includes(one.text)) }))
+    .filter(({ paths }) => paths.length > 0);
   return { written, kept, placeholders, nextSteps };
 }
 
@@ -84,22 +90,26 @@ async function requireRepositoryRoot(cwd: string): Promise<void> {
   throw failure('USAGE', detail, 'run the command there, or run git init here first');
 }
 
-/** Returns the paths that it wrote. */
-async function writeMissing(cwd: string, files: Readonly<Record<string, string>>): Promise<readonly string[]> {
-  for (const path of Object.keys(files)) await requireRealFolders(cwd, path);
-  const written: string[] = [];
-  for (const [path, text] of Object.entries(files)) {
+/** A file's text, or the way to make a content that takes time. */
+type Content = string | (() => Promise<string | Buffer>);
+
+/** Returns the paths that it wrote. It writes none before it has the contents of all. */
+async function writeMissing(cwd: string, files: Readonly<Record<string, Content>>): Promise<readonly string[]> {
+  const missing = new Map<string, string | Buffer>();
+  for (const [path, content] of Object.entries(files)) {
+    await requireRealFolders(cwd, path);
+    if (!(await exists(join(cwd, path)))) missing.set(path, typeof content === 'string' ? content : await content());
+  }
+  for (const [path, content] of missing) {
     const fullPath = join(cwd, path);
-    if (await exists(fullPath)) continue;
     try {
       await mkdir(dirname(fullPath), { recursive: true });
-      await writeFile(fullPath, text, { flag: 'wx' });
+      await writeFile(fullPath, content, { flag: 'wx' });
     } catch (error) {
       throw failure('OUTPUT_WRITE', `${path} can't be written: ${messageOf(error)}.`);
     }
-    written.push(path);
   }
-  return written;
+  return [...missing.keys()];
 }
 
 /** A symbolic link could lead out of the repository. */

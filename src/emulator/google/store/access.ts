@@ -11,6 +11,10 @@ const VERBS: Readonly<Record<string, string>> = { GET: 'get', POST: 'create', DE
 const RESPELLED: readonly (readonly [RegExp, string])[] = [
   [/^cloudresourcemanager\./, 'resourcemanager.'],
   [/^sqladmin\./, 'cloudsql.'],
+  [/^cloudsql\.backups\./, 'cloudsql.backupRuns.'],
+  [/^iam\.keys\./, 'iam.serviceAccountKeys.'],
+  [/^firestore\.databases\.list$/, 'datastore.databases.list'],
+  [/^resourcemanager\.tagBindings\.list$/, 'resourcemanager.hierarchyNodes.listTagBindings'],
   [/^billingbudgets\./, 'billing.'],
   [/^storage\.b\./, 'storage.buckets.'],
   [/^storage\.o\./, 'storage.objects.'],

@@ -19,6 +19,10 @@ const NOT_IN_INVENTORY =
   /^(sqladmin\.(?!instances|backups$)|cloudscheduler\.|billingbudgets\.|storage\.(?!b$)|dns\.changes|compute\.members)/;
 const BY_NUMBER = /^(secretmanager|logging|monitoring|orgpolicy|cloudtasks|firestore|vpcaccess|cloudbuild)$/;
 const HOSTS: Readonly<Record<string, string>> = { sqladmin: 'cloudsql', bigtableadmin: 'bigtable' };
+const TYPE_PREFIXES: Readonly<Record<string, string>> = {
+  'logging.buckets': 'Log',
+  'secretmanager.versions': 'Secret',
+};
 
 interface Asset extends JsonObject {
   readonly name: string;
@@ -104,7 +108,7 @@ function containerAssets(world: World, isInside: (container: string) => boolean)
 
 function storedAsset({ service, name, container, body }: Stored, world: World): Asset {
   const { labels, description, users, email, uniqueId, dnsName } = body;
-  const prefix = service === 'logging' && collectionIn(name) === 'buckets' ? 'Log' : '';
+  const prefix = ownEntry(TYPE_PREFIXES, `${service}.${collectionIn(name)}`) ?? '';
   return {
     name: `//${ownEntry(HOSTS, service) ?? service}.googleapis.com/${assetPath(service, name, world)}`,
     assetType: `${service}.googleapis.com/${prefix}${typeWord(name)}`,

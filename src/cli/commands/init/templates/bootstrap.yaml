@@ -14,9 +14,11 @@ workload:
   location: __location__
   # A name can pass to a stranger when a repository is renamed or deleted. The id can't.
   repository_id: "__repositoryId__"
-  apis: [cloudasset, cloudresourcemanager, iam, iamcredentials, logging, pubsub, storage, sts]
+  # Google wants apikeys and cloudasset in the caller's own project, even for a search of another one.
+  apis: [apikeys, cloudasset, cloudresourcemanager, iam, iamcredentials, logging, pubsub, storage, sts]
 
-  # project_roles cover the example playbook. docs/ci.md of infra has the roles for a whole service.
+  # project_roles hold only in this project, and cover the example playbook. Grant them in each other project of your stacks too.
+  # docs/ci.md of infra has the roles for a whole service.
   identities:
     # Everyone who can push a branch can act as this account. Give it no role that reads data or secrets.
     plan:
@@ -25,9 +27,11 @@ workload:
       conditions:
         - __planCondition__
     # An account that applies can add to the log, but can't replace or delete any of it.
-    # Give it roles only in the projects of its stacks.
+    # Environments that share a project can change each other's resources. So give each its own, and its account roles only there.
 __appliers__
     # Logs can hold secrets, so only scheduled runs of the branch can act as this account, which checks drift.
+    # It also finds what nobody owns: cloudasset.viewer searches, securityReviewer lists, and compute.viewer tells a
+    # person's machine or snapshot from one that Google made.
     watch:
       project_roles:
         - roles/browser
@@ -35,6 +39,7 @@ __appliers__
         - roles/iam.securityReviewer
         - roles/logging.viewer
         - roles/cloudasset.viewer
+        - roles/compute.viewer
         - roles/serviceusage.serviceUsageConsumer
       log_roles: [roles/storage.objectViewer]
       conditions:

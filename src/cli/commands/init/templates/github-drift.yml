@@ -1,6 +1,6 @@
-# Looks for drift every night. Keep the matrix and `env` as in infra.yml. __matrixNote__
+# Looks for drift, and for what nobody owns, every night. Keep the matrix and `env` as in infra.yml. __matrixNote__
 # In a public repository, GitHub disables a workflow with a schedule after 60 days without activity.
-# This job has a file of its own, so that plan and apply go on. To enable it again: gh workflow enable infra-drift.yml
+# These jobs have a file of their own, so that plan and apply go on. To enable it again: gh workflow enable infra-drift.yml
 name: infra drift
 
 on:
@@ -40,6 +40,26 @@ jobs:
           command: drift
           args: __githubToCheck__ --who
           name: ${{ matrix.stack }}
+          source: ${{ env.INFRA_SOURCE }}
+          identity-provider: ${{ env.INFRA_POOL }}/providers/watch
+          service-account: infra-watch-__repositoryId__@__project__.iam.gserviceaccount.com
+
+  # Runs infra orphans --unmanaged, once for all stacks. It keeps an issue open while their projects have resources that no stack owns.
+  orphans:
+    name: orphans
+    if: github.event_name == 'schedule'
+    permissions: { contents: read, id-token: write, issues: write }
+    concurrency: infra-orphans
+    timeout-minutes: 30
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v5
+        with: { persist-credentials: false }
+      - uses: ./.github/actions/infra
+        with:
+          command: orphans
+          args: __toSearch__ --unmanaged --who
+          name: all
           source: ${{ env.INFRA_SOURCE }}
           identity-provider: ${{ env.INFRA_POOL }}/providers/watch
           service-account: infra-watch-__repositoryId__@__project__.iam.gserviceaccount.com

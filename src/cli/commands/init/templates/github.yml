@@ -1,7 +1,10 @@
-# Plans each pull request, and applies the reviewed digest after the merge. infra-drift.yml looks for drift.
+# Plans each pull request, and applies the reviewed digest after the merge. infra-drift.yml has the nightly checks.
 # __bootstrap__.yaml creates the bucket and the identities.
 # The matrices have one line for each comment: keep them alike, also in infra-drift.yml. __matrixNote__
 # The second checkout is the protected branch before the merge: policies, exempt, environments and ephemeral come from there. Protect this file too.
+#
+# Make these settings on GitHub, once. docs/ci.md of infra explains them.
+__settings__
 name: infra
 
 on:

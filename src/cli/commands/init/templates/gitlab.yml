@@ -1,5 +1,8 @@
-# Plans each merge request, applies the reviewed digest after the merge, and looks for drift on a schedule.
+# Plans each merge request, applies the reviewed digest after the merge, and on a schedule looks for drift and for what nobody owns.
 # __bootstrap__.yaml creates the bucket and the identities.
+#
+# Make these settings on GitLab, once. docs/ci.md of infra explains them.
+__settings__
 
 # Once a merge request has a pipeline of its own, GitLab checks only that one.
 # These rules put the jobs that have no rules into it, so that your tests still decide the merge.
@@ -37,7 +40,7 @@ workflow:
       git worktree add --quiet --force --detach .infra-rules FETCH_HEAD
 
 # Whoever starts a manual job, or owns a schedule, may give it variables, and some of those run code: BASH_ENV, NODE_OPTIONS.
-# Only the project's setting prevents that. So the apply jobs and infra-drift start only after this job has seen the setting.
+# Only the project's setting prevents that. So the apply and nightly jobs start only after this job has seen the setting.
 infra-settings:
   image: node:22
   # Scope the protected variable GITLAB_SETTINGS_TOKEN to this environment.
@@ -111,4 +114,12 @@ infra-drift:
     - *infra-install
   script:
     - infra ci drift --name "$STACK" -- __gitlabToCheck__ --who
+
+# Runs infra orphans --unmanaged, once for all stacks. It keeps an issue open while their projects have resources that no stack owns.
+infra-orphans:
+  extends: infra-drift
+  parallel: null
+  resource_group: infra-orphans
+  script:
+    - infra ci orphans --name all -- __toSearch__ --unmanaged --who
 __previewJobs__

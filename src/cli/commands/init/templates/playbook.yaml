@@ -12,6 +12,8 @@ workload:
 defaults:
   # enforce changes the cloud to match. report only shows the difference.
   reconcile: enforce
+  # A step that you remove is deleted in the cloud, so a removed member loses access. The plan shows it first.
+  prune: true
   # A field that you remove from a step is cleared in the cloud, so reverting an edit undoes it.
   dropped_fields: clear
   # Sign in with: gcloud auth application-default login
