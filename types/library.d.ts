@@ -504,6 +504,8 @@ export interface OrphansOptions extends CallOptions {
   readonly env?: string | readonly string[] | undefined;
   /** `--unmanaged`: also list the live resources that no stack owns */
   readonly unmanaged?: boolean | undefined;
+  /** `--from-terraform <source>`: with --unmanaged: count what Terraform's states have as owned; takes a .tfstate, the output of terraform show -json, - for stdin, a folder, or a gs:// object or prefix (repeatable) */
+  readonly fromTerraform?: string | readonly string[] | undefined;
   /** `--from <scope>`: with --unmanaged: search this organisation, folder, project or Yandex folder instead */
   readonly from?: string | undefined;
   /** `--who`: say who made each change, from Google's audit logs or Yandex's operations */
@@ -847,7 +849,7 @@ export interface Plan {
     name: string | null;
   }>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'unidentified_types' | 'unchecked_orphans' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1036,7 +1038,7 @@ export interface ApplyReport {
     name: string | null;
   }>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'unidentified_types' | 'unchecked_orphans' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1308,7 +1310,7 @@ export interface DriftReport {
     no_baseline: number;
   };
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'unidentified_types' | 'unchecked_orphans' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1367,13 +1369,14 @@ export interface OrphansReport {
   command: 'orphans';
   diagnostics: Array<Diagnostic>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'unidentified_types' | 'unchecked_orphans' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
     count: number;
     text: string;
   }>;
   target: string;
   stack: string | null;
   stacks?: Array<string>;
+  states?: Array<string>;
   orphans: Array<Orphan>;
   conflicts: Array<{
     urn: string;
@@ -1446,7 +1449,7 @@ export interface WhyReport {
   searched?: Array<string> | null;
   unsearched_groups?: Array<string>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'unidentified_types' | 'unchecked_orphans' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1538,7 +1541,7 @@ export type InfraEvent = {
     managed_by?: string;
   }>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'unidentified_types' | 'unchecked_orphans' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1715,7 +1718,7 @@ export type InfraEvent = {
     reason: string;
   }>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'unidentified_types' | 'unchecked_orphans' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
     count: number;
     text: string;
   }>;

@@ -410,6 +410,10 @@ export const METHOD_FLAGS = {
     reworded('stack', "the stack (default: infra.yaml's, or the only one of the playbooks)"),
     ...STACKS_FLAGS,
     'unmanaged',
+    reworded(
+      'fromTerraform',
+      "with --unmanaged: count what Terraform's states have as owned; takes a .tfstate, the output of terraform show -json, - for stdin, a folder, or a gs:// object or prefix (repeatable)",
+    ),
     reworded('from', 'with --unmanaged: search this organisation, folder, project or Yandex folder instead'),
     ...WATCH_FLAGS,
     'planDestroy',

@@ -34,8 +34,10 @@ export interface UnmanagedSearch extends Omit<UnmanagedReport, 'resources'> {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Where to search: in a named scope, or in the projects or folders that hold these resources. */
-export type SearchPlace = { readonly scope: string } | { readonly around: readonly Identified[] };
+/** Where to search: in a named scope, or in the projects or folders that hold these resources, and in further `homes`. */
+export type SearchPlace =
+  | { readonly scope: string }
+  | { readonly around: readonly Identified[]; readonly homes?: readonly string[] };
 
 export interface GrantsQuery {
   /** These resources are checked, and so are the resources of the grants among them. */

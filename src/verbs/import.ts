@@ -35,6 +35,8 @@ export interface ImportRequest extends InventoryRequest {
   readonly leaveOut: readonly string[] | null;
   /** `--unmanaged`: writes only the resources that no stack owns, as short steps. */
   readonly unmanaged?: UnmanagedQuery | undefined;
+  /** Set if Terraform's states own resources too: the warnings about those states. */
+  readonly ofStates?: readonly Diagnostic[] | undefined;
   /** Set under `--short`. Scripts of the first releases expect NoETL's form without it. */
   readonly short?: (ShortForm & { readonly catalogues: Catalogues }) | undefined;
   /** Adds the run's flags to the commands in the playbook's comment. */
@@ -71,7 +73,8 @@ export async function runImport(request: ImportRequest): Promise<ImportResult> {
   if (listed.kind === 'failed') throw new DiagnosticError([listed.why]);
   const drafted = request.resource === undefined ? listed : onlyResource(listed, request.resource);
   const { provider, scope, steps, leftOut } = drafted.found;
-  const { warnings = [], notSearched = [] } = drafted;
+  const { notSearched = [] } = drafted;
+  const warnings = [...(drafted.warnings ?? []), ...(request.ofStates ?? [])];
   if (steps.length === 0) throw new DiagnosticError([nothingIn(drafted.found, request, drafted), ...warnings]);
   const hasShortSteps = unmanaged !== undefined;
   const gaps = [...partialListLines(notSearched), ...warnings.map(({ detail }) => detail)];
@@ -121,11 +124,12 @@ function defaultsOf({ auth, endpoint = null }: ImportRequest, { stack, defaults 
   };
 }
 
-function header(drafted: DraftedScope, { unmanaged, short }: ImportRequest): readonly Hint[] {
+function header(drafted: DraftedScope, { unmanaged, ofStates, short }: ImportRequest): readonly Hint[] {
+  const owners = ofStates === undefined ? 'no stack' : 'no stack or Terraform state';
   const counted = short === undefined ? [] : drafted.leftOut.filter(({ isOfCloud }) => isOfCloud);
   const counts = counted.map(({ why, what }) => `Left out: ${why} (${what.length})`);
   return [
-    `What is live in ${drafted.scope}${unmanaged === undefined ? '' : ' and owned by no stack'}, as infra import found it.`,
+    `What is live in ${drafted.scope}${unmanaged === undefined ? '' : ` and owned by ${owners}`}, as infra import found it.`,
     '',
     ...(drafted.unmarked === 0 ? RECORDED : markedLines(drafted)),
     ...(drafted.remarks.length === 0 ? [] : ['', ...drafted.remarks]),

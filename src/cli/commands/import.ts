@@ -11,12 +11,15 @@ export const command: CommandSpec = {
   operands: [['[resource]', 'only this resource, by its name in the cloud or its id (default: all of --from)']],
   flags: [
     ...SCOPE_FLAGS,
-    reworded('unmanaged', 'only the resources that no stack of the event log owns, of every kind'),
+    reworded(
+      'unmanaged',
+      'only the resources that no stack of the event log owns, and no state of --from-terraform, of every kind',
+    ),
     ...LOG_FLAGS,
     'leaveOut',
     reworded(
       'fromTerraform',
-      'take the resources of a .tfstate, or of terraform show -json (a state or a plan); - is stdin',
+      'take the resources of a .tfstate, or of terraform show -json (a state or a plan); - is stdin. With --unmanaged: leave out what these states have, also those of a folder or a gs:// prefix (repeatable)',
     ),
     'live',
     'short',

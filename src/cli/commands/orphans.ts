@@ -15,6 +15,7 @@ export const command: CommandSpec = {
     'infra orphans',
     'infra orphans org.yaml teams/*.yaml --stack prod --grants',
     'infra orphans --unmanaged --who',
+    'infra orphans --unmanaged --from-terraform gs://acme-tfstate/ --credential gcp_adc --who',
     'infra orphans --plan-destroy clean-up.yaml',
   ],
   run: calling('orphans', asPlaybooks, show),

@@ -42,6 +42,10 @@ export const PROVIDERS = {
     'A Terraform state is skipped',
     'Among the sources of `--from-terraform`, a file in a folder has zero bytes, or is a copy of another state. Of the states with one lineage, only the highest serial counts.',
   ),
+  TYPE_UNIDENTIFIED: warn(
+    "A type of Terraform's is unknown",
+    "`import --unmanaged --from-terraform` can't tell which of Google's resources a resource of a state is. It may take that resource for unmanaged.",
+  ),
   STATES_DENIED: entry(
     'auth',
     "The bucket of Terraform's states refused",

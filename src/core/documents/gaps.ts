@@ -16,6 +16,8 @@ export const GAP_REASONS = [
   'unread_policies',
   'unsearched_grants',
   'unread_assets',
+  'unidentified_types',
+  'unchecked_orphans',
   'not_searched',
   'no_log',
   'unread_log',

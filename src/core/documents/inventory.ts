@@ -45,8 +45,21 @@ export const ALL_KINDS = 'all';
 export interface UnmanagedQuery {
   /** This provider's resources that any stack owns, each with the address of the step that last declared it. */
   readonly owned: readonly (Identified & { readonly step: string | null })[];
+  /** See `ForeignClaims`. */
+  readonly names?: ReadonlySet<string>;
   /** Whether `ignore` in infra.yaml covers the resource. For a resource without a URN, pass its name. */
   isIgnored(urn: string): boolean;
+}
+
+/** The resources of one cloud that another tool owns, as Terraform's states say. They are not unmanaged. */
+export interface ForeignClaims {
+  readonly owned: readonly Identified[];
+  /** The cloud's names or ids of further resources, whatever their kind. */
+  readonly names: readonly string[];
+  /** The projects or folders that hold the resources, each with the settings that open a provider on it. */
+  readonly places: readonly { readonly scope: string; readonly settings: JsonObject }[];
+  /** The tool's type of each resource that infra can't identify. */
+  readonly unidentified: readonly string[];
 }
 
 /** The options of `infra import`. */

@@ -14,12 +14,11 @@ export async function importResources(
   { resource }: { readonly resource: string | null },
 ): Promise<ImportReport> {
   const { flags, listener } = call;
-  const file = flags.fromTerraform.at(-1) ?? null;
-  if (flags.unmanaged && (file !== null || flags.kinds.some((kind) => kind !== ALL_KINDS)))
-    throw failure(
-      'USAGE',
-      '--unmanaged searches a scope for every kind, so it takes neither --kind nor --from-terraform.',
-    );
+  const file = flags.unmanaged ? null : (flags.fromTerraform.at(-1) ?? null);
+  if (flags.unmanaged && flags.kinds.some((kind) => kind !== ALL_KINDS))
+    throw failure('USAGE', '--unmanaged searches a scope for every kind, so it takes no --kind.');
+  if (flags.unmanaged && flags.live && flags.fromTerraform.length > 0)
+    throw failure('USAGE', "--live imports a state's resources, and --unmanaged all others.", 'give one of the two');
   if (resource !== null && file !== null)
     throw failure('USAGE', '--from-terraform imports a whole state, so it takes no resource.');
   const report = await (file === null
@@ -52,7 +51,7 @@ async function fromScope(call: Call, resource?: string): Promise<ImportReport> {
   const { leaveOut, provider } = call.flags;
   if (leaveOut.length > 0 && provider === 'yandex')
     throw failure('USAGE', '--leave-out filters grants, and an import of Yandex Cloud has no grants.');
-  return withScope(call, async ({ reader, kinds, stack, usualStack, identity, auth, endpoint, unmanaged }) =>
+  return withScope(call, async ({ reader, kinds, stack, usualStack, identity, auth, endpoint, unmanaged, ofStates }) =>
     runImport({
       reader,
       resource,
@@ -60,6 +59,7 @@ async function fromScope(call: Call, resource?: string): Promise<ImportReport> {
       stack,
       identity,
       unmanaged,
+      ofStates,
       short: call.flags.short
         ? { shorten: await shortener(), usualStack, catalogues: await call.catalogues.loadAll() }
         : undefined,

@@ -2,15 +2,16 @@ import { advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import { type OrphansReport, orphansGaps } from '../../core/documents/reports.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
+import type { OwnershipModel } from '../../core/log/fold.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { type FoundOrphans, findOrphans, type OrphansRequest } from '../../verbs/orphans.ts';
 import { withOrphanAuthors } from '../../verbs/watching/authors.ts';
 import { joinOrphans } from '../../verbs/watching/join-reports.ts';
 import { refuseUnknown, unlistedStacks } from '../../verbs/watching/owned.ts';
-import { findGrants, findUnmanaged, type UnmanagedRequest } from '../../verbs/watching/unmanaged.ts';
+import { findGrants, findUnmanaged, type UnmanagedRequest, withForeignOwner } from '../../verbs/watching/unmanaged.ts';
 import type { WrittenRemoval } from '../../views/model/verbs/orphans.ts';
-import { type Flags, hasSeveralStacks } from '../flags.ts';
+import { type Flags, flagWords, hasSeveralStacks } from '../flags.ts';
 import { completeHints } from '../hints/next-command.ts';
 import { withPlaybooksToRead } from '../playbooks/for-reading.ts';
 import { openPlaybook } from '../playbooks/open.ts';
@@ -23,7 +24,7 @@ import { type OwnedResources, ownedResources } from '../run/owned-resources.ts';
 import { refuseExisting } from '../system/new-files.ts';
 import { withLogs } from '../wiring/logs.ts';
 import { type Readers, withReaders } from '../wiring/providers.ts';
-import { authorityOf } from '../workspace/authority.ts';
+import { authorityOf, suitsProvider } from '../workspace/authority.ts';
 import { configuredPaths, readConfiguration, withEphemeralStacks } from '../workspace/configuration.ts';
 import { type LoadedPlaybook, openWorkspace } from '../workspace/workspace.ts';
 import { sparingDeclared, writeRemoval } from './orphans/plan-destroy.ts';
@@ -35,10 +36,24 @@ interface OrphansResult {
   readonly owned: OwnedResources;
 }
 
-export function orphans(call: Call): Promise<OrphansResult> {
+export async function orphans(call: Call): Promise<OrphansResult> {
+  const { flags } = call;
+  if (flags.fromTerraform.length > 0 && !flags.unmanaged)
+    throw failure('USAGE', "Terraform's states only tell which live resources are unmanaged.", 'add --unmanaged');
+  if (flags.fromTerraform.length > 0 && !asksForStack(call)) {
+    const found = await (await import('./orphans/terraform.ts')).besideTerraform(call, scopeNamed(flags));
+    streamReport(call, found.report);
+    return { ...found, removal: null };
+  }
   // A clean-up deletes, so its playbooks are never those that the log leads to.
   const withPlaybooks = call.flags.planDestroy === null ? withPlaybooksToRead : inStack;
   return keepingResult(async (keep) => listOrphans(await withPlaybooks(call), keep));
+}
+
+/** Beside Terraform, a stack's playbooks are loaded only if the command line names something of a stack. */
+function asksForStack({ playbooks, flags }: Call): boolean {
+  const words = flagWords(flags, 'stack', 'targets', 'excludes', 'planDestroy');
+  return playbooks.length > 0 || hasSeveralStacks(flags) || words.length > 0;
 }
 
 async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansResult): Promise<OrphansResult> {
@@ -55,6 +70,7 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
   const knownWords = new Set<string>();
   return withLogs(call, loaded, async ({ log }) => {
     const state = withEphemeralStacks(await log.read(authority.target), loaded.config);
+    const terraform = flags.fromTerraform.length === 0 ? null : await claimsBeside(call, loaded);
     const check = async (readers: Readers, [stack, own]: [string, readonly LoadedPlaybook[]], index: number) => {
       const access = { ...authority, state, catalogues, readers };
       const request: StackCheck = {
@@ -63,7 +79,9 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
         ...(stacks && { stacks, knownWords }),
         ignores: loaded.config.ignore,
         now: call.host.now(),
-        from: flags.from === null ? null : scopeNamed(flags.from),
+        from: scopeNamed(flags),
+        foreign: terraform?.byProvider,
+        canSignIn: (provider) => flags.emulator || suitsProvider(authority.authOf(stack, provider).auth, provider),
         stack,
         playbooks: own.map(({ playbook }) => playbook),
         forCleanUp: file !== null,
@@ -71,7 +89,11 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
         options: { ...DEFAULT_OPTIONS, emulator: flags.emulator, stack: loaded.options.stack },
       };
       // One search for unmanaged resources covers all the stacks.
-      const found = await checkOrphans({ ...flags, unmanaged: flags.unmanaged && index === 0 }, request);
+      const found = await checkOrphans(
+        { ...flags, unmanaged: flags.unmanaged && index === 0 },
+        request,
+        terraform?.model,
+      );
       const elsewhere = await ownedAtOtherTargets(log, state, { stack, target: authority.target });
       return { ...found, report: { ...found.report, diagnostics: [...found.report.diagnostics, ...elsewhere] } };
     };
@@ -88,14 +110,24 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
       run,
       [joined, cleanUp, removal].flatMap((part) => part?.diagnostics ?? []),
     );
-    const diagnostics = [...playbooks.flatMap(({ notices }) => notices), ...remarks];
+    const diagnostics = [...playbooks.flatMap(({ notices }) => notices), ...(terraform?.skipped ?? []), ...remarks];
     const unlisted = flags.all ? unlistedStacks(state.model, stacks ?? []) : [];
-    const report = { ...joined, gaps: [...unlisted, ...(joined.gaps ?? [])], diagnostics };
+    const report = {
+      ...joined,
+      ...(terraform && { states: terraform.states }),
+      gaps: [...unlisted, ...(joined.gaps ?? [])],
+      diagnostics,
+    };
     streamReport(call, report);
     return keep({ report, removal: removal?.written ?? null, owned: ownedResources(catalogues, state.model) });
   }).catch((error: unknown) => {
     throw new DiagnosticError(completeHints(run, diagnosticsOf(error)));
   });
+}
+
+async function claimsBeside(call: Call, loaded: LoadedPlaybook) {
+  const { readClaims } = await import('../terraform/claims.ts');
+  return withReaders(call, loaded, [loaded], (readers) => readClaims(call, loaded, readers));
 }
 
 /** All the playbooks, and those of each stack to check. */
@@ -110,20 +142,26 @@ async function openByStack(call: Call) {
 
 type StackCheck = Omit<OrphansRequest, 'grants'> & UnmanagedRequest;
 
-async function checkOrphans(flags: Flags, request: StackCheck): Promise<FoundOrphans> {
+async function checkOrphans(flags: Flags, request: StackCheck, ofStates?: OwnershipModel): Promise<FoundOrphans> {
   const search = flags.unmanaged ? await findUnmanaged(request) : null;
   const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
   const grants: OrphansRequest['grants'] = (mine, all) =>
-    findGrants(request, request.stack, { mine, all, leaveOut, leftOutPolicies: search?.leftOutPolicies });
+    findGrants(
+      request,
+      request.stack,
+      withForeignOwner({ mine, all, leaveOut, leftOutPolicies: search?.leftOutPolicies }, ofStates, flags.unmanaged),
+    );
   const found = await findOrphans({ ...request, grants: flags.grants ? grants : null });
   const diagnostics = [...found.report.diagnostics, ...(search?.diagnostics ?? [])];
-  const report = { ...found.report, unmanaged: search?.unmanaged, diagnostics };
+  const gaps = [...(found.report.gaps ?? []), ...(search?.gaps ?? [])];
+  const report = { ...found.report, unmanaged: search?.unmanaged, gaps, diagnostics };
   const authored = flags.who && (await withOrphanAuthors(request, report, search?.inquiries ?? new Map()));
   return { ...found, report: { ...report, ...authored, stack: report.stack } };
 }
 
 /** No scope of Google's looks like the id of a Yandex folder. */
-function scopeNamed(scope: string): UnmanagedRequest['from'] {
+function scopeNamed({ from: scope }: Flags): UnmanagedRequest['from'] {
+  if (scope === null) return null;
   if (/^[a-z][a-z0-9]{19}$/.test(scope)) return { provider: 'yandex', scope, settings: { folder_id: scope } };
   return { provider: 'google', scope, settings: {} };
 }

@@ -1,5 +1,6 @@
-import { DiagnosticError, failure, throwErrors } from '../../core/diagnostics.ts';
-import type { UnmanagedQuery } from '../../core/documents/inventory.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
+import type { ForeignClaims, UnmanagedQuery } from '../../core/documents/inventory.ts';
+import type { OwnershipModel } from '../../core/log/fold.ts';
 import type { Json } from '../../core/values/value.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
 import type { InventoryProvider } from '../../providers/lifecycle-provider.ts';
@@ -25,6 +26,8 @@ interface OpenedScope extends OwnAuthority {
   readonly identity: Json;
   /** Set under `--unmanaged`. */
   readonly unmanaged: UnmanagedQuery | undefined;
+  /** Set under `--unmanaged --from-terraform`: the warnings about the states. */
+  readonly ofStates: readonly Diagnostic[] | undefined;
 }
 
 /** Opens a reader on the scope that the flags name. Throws DiagnosticError without a scope or usable auth. */
@@ -41,8 +44,13 @@ export async function withScope<T>(call: Call, body: (scope: OpenedScope) => Pro
     throw new DiagnosticError([
       unloaded ?? noAuth(call.command, provider, 'or list a playbook with an auth in infra.yaml'),
     ]);
-  const unmanaged = flags.unmanaged ? await readOwned(call, workspace, provider, target) : undefined;
+  const model = flags.unmanaged ? await readOwned(call, workspace, target) : undefined;
   return withReaders(call, workspace, [], async (readers) => {
+    const hasStates = flags.unmanaged && flags.fromTerraform.length > 0;
+    const claims = hasStates
+      ? await (await import('../terraform/claims.ts')).readClaims(call, workspace, readers)
+      : null;
+    const owners = { ignores: workspace.config.ignore, now: call.host.now(), foreign: claims?.byProvider };
     const opened = await readers.openOn(scope, { ...own, provider, settings });
     if (opened.kind === 'unusable') throw new DiagnosticError([{ ...opened.why, severity: 'error' }]);
     const identity = literalDefault(workspace.config, 'identity');
@@ -53,17 +61,24 @@ export async function withScope<T>(call: Call, body: (scope: OpenedScope) => Pro
       stack: flags.stack ?? workspace.config.stack,
       usualStack: workspace.config.stack,
       identity,
-      unmanaged,
+      unmanaged: model && unmanagedQuery(model, provider, owners),
+      ofStates: claims ? [...claims.skipped, ...unidentifiedWarning(claims.byProvider.get(provider))] : undefined,
     });
   });
 }
 
-async function readOwned(call: Call, workspace: Workspace, provider: string, target: string): Promise<UnmanagedQuery> {
+async function readOwned(call: Call, workspace: Workspace, target: string): Promise<OwnershipModel> {
   const state = await withLogs(call, workspace, ({ log }) => log.read(target));
   throwErrors(state.diagnostics);
-  if (state.model.owned.size === 0)
+  if (state.model.owned.size === 0 && call.flags.fromTerraform.length === 0)
     call.listener.note('The event log records no owned resource here, so everything is unmanaged.');
-  return unmanagedQuery(state.model, provider, { ignores: workspace.config.ignore, now: call.host.now() });
+  return state.model;
+}
+
+function unidentifiedWarning(claims: ForeignClaims | undefined): readonly Diagnostic[] {
+  const types = [...new Set(claims?.unidentified)].sort();
+  const detail = `infra can't identify Terraform's ${types.join(', ')}, so the playbook may have a step for such a resource.`;
+  return types.length === 0 ? [] : [diagnostic('TYPE_UNIDENTIFIED', detail)];
 }
 
 const TWO_SCOPES = '--from and --folder name two scopes; give one of them.';

@@ -1,4 +1,5 @@
 import type { Hint } from '../../core/advice.ts';
+import type { ForeignClaims } from '../../core/documents/inventory.ts';
 import type { Explanation } from '../../core/documents/reports.ts';
 import type { Shortener } from '../../core/documents/short-form.ts';
 import type { StateRecords } from '../../core/documents/terraform-records.ts';
@@ -88,6 +89,18 @@ export async function readTerraformState(text: string, path: string): Promise<St
 
 export async function terraformRecords(document: TerraformDocument): Promise<StateRecords> {
   return (await import('../../providers/google/terraform/records.ts')).googleRecords(document);
+}
+
+/** By provider. */
+export async function foreignClaims(document: TerraformDocument): Promise<ReadonlyMap<string, ForeignClaims>> {
+  const claims = new Map([
+    ['google', (await import('../../providers/google/terraform/claims.ts')).googleClaims(document)],
+  ]);
+  if (![...document.instances, ...document.deposed].some(({ type }) => type.startsWith('yandex_'))) return claims;
+  return claims.set(
+    'yandex',
+    (await import('../../providers/yandex/import/terraform-claims.ts')).yandexClaims(document),
+  );
 }
 
 export async function foreignResources(

@@ -7,9 +7,11 @@ import { RetryingStore } from '../../eventlog/stores/retrying-store.ts';
 import { HttpClient } from '../../http/client.ts';
 import { readProxy } from '../../http/proxy.ts';
 import { MAX_BYTES, TOO_LARGE } from '../../playbook/files/read-bytes.ts';
+import { lastAppliedLender } from '../playbooks/for-reading.ts';
+import { scopeAuthority } from '../playbooks/scope-authority.ts';
 import type { Call } from '../run/call.ts';
 import { locksOf, STATE_SUFFIX, type StateFile, WORKING_FOLDER } from '../terraform/state-files.ts';
-import { noAuth, stackAuthority } from '../workspace/authority.ts';
+import { noAuth } from '../workspace/authority.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { Readers } from './providers.ts';
 import { tokenSupply } from './shared-log.ts';
@@ -41,7 +43,7 @@ async function accessOf(call: Call, workspace: Workspace, readers: Readers): Pro
   if (call.flags.offline) throw failure('USAGE', "--offline can't read states in a bucket.");
   const standIn = endpointOf(call.host.env['STORAGE_EMULATOR_HOST'], 'STORAGE_EMULATOR_HOST');
   if (standIn !== null) return { standIn };
-  const authority = stackAuthority(call, workspace, 'google');
+  const { own: authority } = await scopeAuthority(call, workspace, 'google', await lastAppliedLender(call, workspace));
   if (authority.auth === null && !call.flags.emulator)
     throw new DiagnosticError([noAuth(call.command, 'google', 'or the states as local files')]);
   const opened = await readers.google.connect(authority);

@@ -172,7 +172,7 @@ export function whyBuiltIn({ kind }: Live): string {
   return kindOf(kind).hasDefault ? DEFAULTS : BUILT_IN;
 }
 
-export function sortByOwner(lives: readonly Live[], { owned, isIgnored }: UnmanagedQuery) {
+export function sortByOwner(lives: readonly Live[], { owned, names, isIgnored }: UnmanagedQuery) {
   const liveIds = new Set(lives.map(({ id }) => id));
   const ownedIds = new Set(owned.map(({ resourceId }) => resourceId));
   // A step finds its resource by the labels, once the one that the log names is gone.
@@ -180,7 +180,7 @@ export function sortByOwner(lives: readonly Live[], { owned, isIgnored }: Unmana
   const nodes = lives.filter(({ labels }) => NODE_LABEL in labels);
   const ofNodes = new Set(nodes.flatMap(({ id, fields }) => [id, textAt(fields, 'boot_disk_id')]));
   const groups = groupBy(lives, (live): string => {
-    if (ownedIds.has(live.id) || vacant.has(urnOf(live))) return 'managed';
+    if (ownedIds.has(live.id) || names?.has(live.id) || vacant.has(urnOf(live))) return 'managed';
     if (live.isBuiltIn) return whyBuiltIn(live);
     if (ofNodes.has(live.id)) return NODES;
     return isIgnored(urnOf(live)) ? IGNORED : 'unmanaged';

@@ -1,12 +1,19 @@
 import { hintOf } from '../../core/advice.ts';
-import { type Diagnostic, DiagnosticError, diagnostic, diagnosticsOf, isError } from '../../core/diagnostics.ts';
-import { gapsOf } from '../../core/documents/gaps.ts';
-import type { LeftOut, UnmanagedQuery } from '../../core/documents/inventory.ts';
+import {
+  type Diagnostic,
+  DiagnosticError,
+  diagnostic,
+  diagnosticsOf,
+  isError,
+  shortList,
+} from '../../core/diagnostics.ts';
+import { type Gap, gapsOf } from '../../core/documents/gaps.ts';
+import type { ForeignClaims, LeftOut, UnmanagedQuery } from '../../core/documents/inventory.ts';
 import type { DriftReport, FoundGrants } from '../../core/documents/reports.ts';
 import type { UnmanagedEntry, UnmanagedReport } from '../../core/documents/watching.ts';
 import { groupBy } from '../../core/graph.ts';
 import { forStack, type Owned, type OwnershipModel } from '../../core/log/fold.ts';
-import type { JsonObject } from '../../core/values/value.ts';
+import { type JsonObject, jsonEquals } from '../../core/values/value.ts';
 import { Ownership } from '../../ownership/identity.ts';
 import { type CloudAccess, type OpenedReader, providerRequest } from '../../ownership/readers.ts';
 import { type Ignores, ignoredOf } from '../../plan/ignores.ts';
@@ -28,10 +35,15 @@ export interface UnmanagedRequest extends ReportRequest, Ignores {
   readonly stack: string;
   /** `--from`, with the settings that open a provider on it. Null: wherever the stack owns something. */
   readonly from: { readonly provider: string; readonly scope: string; readonly settings: JsonObject } | null;
+  /** `--from-terraform`, by provider. Without `from`, the places of these resources are searched too. */
+  readonly foreign?: ReadonlyMap<string, ForeignClaims> | undefined;
+  /** One credential serves one cloud. If it serves any that `foreign` has, the others' places are only named. */
+  readonly canSignIn?: (provider: string) => boolean;
 }
 
 export interface FoundUnmanaged extends Pick<GrantsQuery, 'leftOutPolicies'> {
   readonly unmanaged: UnmanagedReport;
+  readonly gaps: readonly Gap[];
   readonly diagnostics: readonly Diagnostic[];
   /** For `--who`. */
   readonly inquiries: ReadonlyMap<UnmanagedEntry, Inquiry>;
@@ -43,15 +55,32 @@ interface Search {
   readonly reader: Promise<OpenedReader>;
 }
 
-export function unmanagedQuery(model: OwnershipModel, provider: string, ignores: Ignores): UnmanagedQuery {
+export function unmanagedQuery(
+  model: OwnershipModel,
+  provider: string,
+  request: Ignores & Pick<UnmanagedRequest, 'foreign'>,
+): UnmanagedQuery {
+  const { owned: foreign = [], names } = request.foreign?.get(provider) ?? {};
   const owned = [...model.owned.values()].filter((one) => one.provider === provider);
-  return { owned, isIgnored: (urn) => ignoredOf(ignores, urn, 'untracked', []).ignored !== null };
+  return {
+    owned: [...owned, ...foreign.map((one) => ({ ...one, step: null }))],
+    names: new Set(names),
+    isIgnored: (urn) => ignoredOf(request, urn, 'untracked', []).ignored !== null,
+  };
 }
 
-/** `orphans --unmanaged`: the live resources that no stack of the log owns. */
+/** The resources that another tool owns, and that a search may list all the same. */
+export function unidentifiedGaps(foreign: UnmanagedRequest['foreign']): readonly Gap[] {
+  const types = [...(foreign?.values() ?? [])].flatMap(({ unidentified }) => unidentified);
+  const names = [...new Set(types)].sort();
+  return types.length === 0 ? [] : [{ reason: 'unidentified_types', count: types.length, names }];
+}
+
+/** `orphans --unmanaged`: the live resources that no stack of the log owns, and no other tool. */
 export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnmanaged> {
   const inquiries = new Map<UnmanagedEntry, Inquiry>();
-  const searches = searchesOf(request).map(async ({ provider, place, reader }) => {
+  const { searches: planned, skipped } = searchesOf(request);
+  const searches = planned.map(async ({ provider, place, reader }) => {
     const opened = await reader;
     if (opened.kind === 'unusable') return failedSearch(provider, opened.why);
     const found = await opened.provider.watcher?.findUnmanaged(
@@ -62,26 +91,51 @@ export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnm
     return found ?? failedSearch(provider, diagnostic('UNSUPPORTED', 'This cloud has no search.'));
   });
   const { diagnostics, leftOutPolicies, ...unmanaged } = joinSearches(await Promise.all(searches));
-  const nowhere = searches.length === 0 ? ['any place, since the stack owns nothing (--from names one)'] : [];
-  const notSearched = [...unmanaged.notSearched, ...nowhere];
-  return { unmanaged: { ...unmanaged, notSearched }, leftOutPolicies, diagnostics, inquiries };
+  const owners = request.foreign === undefined ? 'the stack owns nothing' : 'the states have nothing in a project';
+  const nowhere = searches.length === 0 ? [`any place, since ${owners} (--from names one)`] : [];
+  const notSearched = [...unmanaged.notSearched, ...skipped, ...nowhere];
+  const gaps = unidentifiedGaps(request.foreign);
+  return { unmanaged: { ...unmanaged, notSearched }, gaps, leftOutPolicies, diagnostics, inquiries };
 }
 
 /** One for each cloud, or for each folder where a provider is opened on one. */
-function searchesOf(request: UnmanagedRequest): readonly Search[] {
-  const { stack, from, state, readers } = request;
+function searchesOf(request: UnmanagedRequest): { searches: readonly Search[]; skipped: readonly string[] } {
+  const { stack, from, state, foreign = new Map<string, ForeignClaims>(), canSignIn = () => true } = request;
   if (from !== null) {
-    const { provider, scope } = from;
-    const { settings = null, ...authority } = request.authOf(stack, provider);
-    const own = Object.keys(from.settings).length === 0 ? settings : { ...settings, ...from.settings };
-    return [{ provider, place: { scope }, reader: readers.open({ provider, ...authority, settings: own }) }];
+    const { provider, scope, settings } = from;
+    return { searches: [{ provider, place: { scope }, reader: readerOn(request, provider, settings) }], skipped: [] };
   }
   const resources = (request.stacks ?? [stack]).flatMap((one) => [...forStack(state.model, one).owned.values()]);
-  return byReader(request, null, resources).map(({ provider, owned, reader }) => ({
-    provider,
-    place: { around: owned },
-    reader,
-  }));
+  const ofLog = byReader(request, null, resources);
+  const placed = [...foreign].filter(([, { places }]) => places.length > 0);
+  const isSkipped = (provider: string) => !canSignIn(provider) && placed.some(([other]) => canSignIn(other));
+  const searches = new Map<unknown, Search>(
+    ofLog.map((group) => [group, { provider: group.provider, place: { around: group.owned }, reader: group.reader }]),
+  );
+  for (const [provider, { owned, places }] of placed.filter(([provider]) => !isSkipped(provider)))
+    for (const [key, same] of groupBy(places, ({ settings }) => JSON.stringify(settings))) {
+      const settings = same[0]?.settings ?? {};
+      // A place that the log's resources share is searched once.
+      const shared = ofLog.find((group) => group.provider === provider && hasSettings(group.settings, settings));
+      const place = { around: [...(shared?.owned ?? []), ...owned], homes: same.map(({ scope }) => scope) };
+      const reader = shared?.reader ?? readerOn(request, provider, settings);
+      searches.set(shared ?? `${provider} ${key}`, { provider, place, reader });
+    }
+  const skipped = placed.flatMap(([provider, { places }]) =>
+    isSkipped(provider) ? `${shortList(places.map(({ scope }) => scope))} of ${provider}, without a credential` : [],
+  );
+  return { searches: [...searches.values()], skipped };
+}
+
+function hasSettings(all: JsonObject | null | undefined, wanted: JsonObject): boolean {
+  return Object.entries(wanted).every(([key, value]) => jsonEquals(all?.[key], value));
+}
+
+/** `own` are the settings that open the provider on one place. */
+function readerOn(request: UnmanagedRequest, provider: string, own: JsonObject): Promise<OpenedReader> {
+  const { settings = null, ...authority } = request.authOf(request.stack, provider);
+  const merged = Object.keys(own).length === 0 ? settings : { ...settings, ...own };
+  return request.readers.open({ provider, ...authority, settings: merged });
 }
 
 /** The resources, grouped by the provider that reads them: with the auth of `stack`, or else of each one's own. */
@@ -100,6 +154,7 @@ function byReader(request: CloudRequest, stack: string | null, resources: readon
   return [...groupBy(placed, ({ asked }) => JSON.stringify(asked)).values()].flatMap((group) =>
     group.slice(0, 1).map(({ asked }) => ({
       provider: asked.provider,
+      settings: asked.settings,
       owned: group.map(({ owned }) => owned),
       reader: readers.open(asked),
     })),
@@ -130,6 +185,17 @@ export async function findGrants(request: CloudRequest, stack: string, query: Gr
     diagnostics: [...refusals, ...found.flatMap(({ diagnostics }) => diagnostics)],
     unsearched: found.reduce((sum, { unsearched = 0 }) => sum + unsearched, ofUnknownKinds),
   };
+}
+
+/** The grants of another tool are owned too. With `checksTheirs`, the policies of its resources are read as well. */
+export function withForeignOwner(
+  query: GrantsQuery,
+  foreign: OwnershipModel | undefined,
+  checksTheirs: boolean,
+): GrantsQuery {
+  if (foreign === undefined) return query;
+  const all = { ...query.all, owned: new Map([...foreign.owned, ...query.all.owned]) };
+  return { ...query, all, mine: checksTheirs ? [...query.mine, ...foreign.owned.values()] : query.mine };
 }
 
 /** Steps of several folders may grant on one resource. The reader that knows the resource's owner wins. */

@@ -118,6 +118,7 @@ export function orphansDocument(report: OrphansReport): Report<'orphans'> {
   return {
     ...envelope('orphans', keys, diagnostics),
     ...notChecked(orphansGaps(report)),
+    ...(report.states && { states: report.states }),
     ...(report.stacks && { stacks: report.stacks }),
   };
 }

@@ -20,6 +20,9 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[
   unread_policies: (number) => `the grants of ${count(number, 'resource')} whose policy could not be read`,
   unsearched_grants: (number) => `the grants on ${count(number, 'Yandex resource')} that no iam.grant step can name`,
   unread_assets: () => 'the resources that the search could not read',
+  unidentified_types: (number, names) =>
+    `${count(number, 'resource')} of Terraform's that infra can't identify, and may take for unmanaged (${names.join(', ')})`,
+  unchecked_orphans: (_, names) => `the orphans of the log's stacks (${shortList(names)}; name a playbook or --stack)`,
   not_searched: (_, names) => `${kindsText(names)} (not searched)`,
   no_log: () => 'anything that was applied, because there is no event log or it is empty',
   unread_log: () => 'the part of the event log that could not be read',

@@ -7,8 +7,7 @@ import { type EntrySection, entry, list } from './view.ts';
 /** The findings, and under `-v` the resources that were left out. */
 export function unmanagedSections(
   { resources, leftOut }: UnmanagedReport,
-  verbose: boolean,
-  now: number,
+  { verbose, now, hasStates }: { readonly verbose: boolean; readonly now: number; readonly hasStates: boolean },
 ): readonly EntrySection[] {
   const findings = resources.map((resource) => {
     const { urn, name } = resource;
@@ -20,7 +19,8 @@ export function unmanagedSections(
       details: authorTexts(resource, now, 'ever'),
     });
   });
-  return [list('Live, and owned by no stack', 'bold', findings), ...leftOutSections(leftOut, verbose)];
+  const title = hasStates ? 'Live, and in no state or stack' : 'Live, and owned by no stack';
+  return [list(title, 'bold', findings), ...leftOutSections(leftOut, verbose)];
 }
 
 export function leftOutSections(leftOut: readonly LeftOut[], verbose: boolean): readonly EntrySection[] {

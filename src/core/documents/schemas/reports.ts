@@ -198,6 +198,8 @@ const REPORTS = {
     target: text,
     stack: maybeText,
     stacks: z.optional(texts),
+    /** Under `--from-terraform`: the states that count. */
+    states: z.optional(texts),
     orphans: z.array(orphan),
     conflicts: listOf({ urn: text, stacks: texts }),
     /** Owned URNs that name the same resource. If the log has no cloud id, `resource_id` is the name in the URN. */

@@ -24,7 +24,7 @@ import { noAuth, stackOf } from '../../workspace/authority.ts';
 import { openWorkspace } from '../../workspace/workspace.ts';
 
 /** A state does not say when it was written. */
-const HISTORY_MS = 30 * 24 * 60 * 60 * 1000;
+export const HISTORY_MS = 30 * 24 * 60 * 60 * 1000;
 
 export async function driftFromTerraform(call: Call) {
   const { flags, host } = call;

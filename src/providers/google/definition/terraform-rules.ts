@@ -58,9 +58,11 @@ export interface TypeRule {
   readonly isAccount?: true;
 }
 
-/** A type whose action has inputs of its own, not the fields of an API. Both functions throw Untranslatable. */
+/** A type whose action has inputs of its own, not the fields of an API. Its functions throw Untranslatable. */
 export interface WrittenType {
   readonly steps: (attributes: Attributes) => TranslatedStep[];
+  /** The resource's name, if a search for unmanaged resources can find it. */
+  readonly nameOf?: (attributes: Attributes) => string;
   /** The resource consists only of its secret, so it can't be imported without that. */
   readonly needsSecret?: true;
   readonly implied?: TypeRule['implied'];
@@ -139,6 +141,8 @@ export interface TerraformRules {
    * fields are dotted paths, in which `{attribute}` stands for a value of the part.
    */
   readonly parts?: Readonly<Record<string, { readonly holder: string; readonly fields: readonly string[] }>>;
+  /** For a type whose blocks are resources of their own in Google's API: their kind, and the attribute with each one's id or link. */
+  readonly inner?: Readonly<Record<string, { readonly block: string; readonly kind: string; readonly id: string }>>;
   readonly joinings?: Readonly<Record<string, Joining>>;
   readonly writtenTypes?: Readonly<Record<string, WrittenType>>;
   /**

@@ -100,6 +100,19 @@ export function locatingKeys(type: string, attributes: Attributes): string[] {
 /** Throws Untranslatable unless the kind and the name are certain. */
 export function locate(type: string, attributes: Attributes): Located {
   refuseSecret(type);
+  return byRule(type, attributes);
+}
+
+/** The place that the id gives, and the one that the other attributes give. Empty if neither is certain. */
+export function placesOf(type: string, attributes: Attributes): readonly Located[] {
+  const found = byId(type, attributes);
+  const hasOwnRule = found === null || TYPES.get(type)?.input !== undefined;
+  return [found, hasOwnRule ? unlessUntranslatable(() => byRule(type, attributes)) : null].filter(
+    (one) => one !== null,
+  );
+}
+
+function byRule(type: string, attributes: Attributes): Located {
   const templates = TYPES.get(type)?.input;
   const found = templates === undefined ? byId(type, attributes) : null;
   if (found !== null) return byNaturalKey(found, attributes);

@@ -125,7 +125,7 @@ const ID_FORMS: readonly (readonly [type: RegExp, id: RegExp])[] = [
 ];
 
 /** A state may have a value in the id alone, such as the region that a NAT took from the provider. */
-function withPartsOfId(type: string, values: Block): Block {
+export function withPartsOfId(type: string, values: Block): Block {
   const { id } = values;
   const [, form] = ID_FORMS.find(([pattern]) => pattern.test(type)) ?? [];
   const parts = Object.entries((typeof id === 'string' && form?.exec(id)?.groups) || {});

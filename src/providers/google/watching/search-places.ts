@@ -11,11 +11,11 @@ import { addedEntries } from './added-entries.ts';
 import { subjectOfFact } from './subjects.ts';
 import { searchScope, type Unmanaged } from './unmanaged.ts';
 
-type Around = Extract<SearchPlace, { around: unknown }>['around'];
+type Around = Extract<SearchPlace, { around: unknown }>;
 
 /** Searches one scope, or each project that holds one of the resources. Throws DiagnosticError for a malformed scope. */
 export async function findUnmanaged(place: SearchPlace, query: UnmanagedQuery, reads: Reads): Promise<UnmanagedSearch> {
-  const scopes = 'scope' in place ? [parseScope(place.scope)] : await projectsAround(place.around, reads);
+  const scopes = 'scope' in place ? [parseScope(place.scope)] : await projectsAround(place, reads);
   const refusedLists: RefusedList[] = [];
   const searches = await mapSome(scopes, async (scope): Promise<UnmanagedSearch> => {
     const search = await discovery(async () => searchScope(scope, await surveyOf(scope, reads, null), query));
@@ -24,12 +24,12 @@ export async function findUnmanaged(place: SearchPlace, query: UnmanagedQuery, r
     refusedLists.push(...refused);
     return { ...found, resources: found.resources.map(entryOf), diagnostics: warnings };
   });
-  const above = 'around' in place ? [await searchAboveProjects(place.around, query, reads)] : [];
+  const above = 'around' in place ? [await searchAboveProjects(place, query, reads)] : [];
   const all = joinSearches([...searches, ...above]);
   const joined = { ...all, diagnostics: [...refusalWarnings(refusedLists), ...all.diagnostics] };
   return scopes.length > 0
     ? joined
-    : { ...joined, notSearched: ['Google, where the stack owns nothing in a project (--from names a scope)'] };
+    : { ...joined, notSearched: ['Google, where nothing is owned in a project (--from names a scope)'] };
 }
 
 function entryOf({ urn, name, kind, asset }: Unmanaged) {
@@ -38,7 +38,11 @@ function entryOf({ urn, name, kind, asset }: Unmanaged) {
 }
 
 /** The stack's folders and organisations are not searched, but the lists of its resources there are. */
-async function searchAboveProjects(owned: Around, query: UnmanagedQuery, reads: Reads): Promise<UnmanagedSearch> {
+async function searchAboveProjects(
+  { around: owned }: Around,
+  query: UnmanagedQuery,
+  reads: Reads,
+): Promise<UnmanagedSearch> {
   const holders = owned.filter((one) => subjectOfFact(one)?.home.startsWith('projects/') === false);
   const search = await discovery(() => addedEntries(holders, query, reads));
   if (search.kind === 'failed') return failedSearch('the rules of hierarchical firewall policies', search.why);
@@ -53,9 +57,9 @@ async function searchAboveProjects(owned: Around, query: UnmanagedQuery, reads: 
 }
 
 /** By id, and without those pending deletion. */
-async function projectsAround(owned: Around, reads: Reads): Promise<readonly string[]> {
+async function projectsAround({ around, homes: further = [] }: Around, reads: Reads): Promise<readonly string[]> {
   const homes = new Set(
-    owned.map((one) => subjectOfFact(one)?.home ?? '').filter((home) => home.startsWith('projects/')),
+    [...around.map((one) => subjectOfFact(one)?.home ?? ''), ...further].filter((home) => home.startsWith('projects/')),
   );
   const projects = await mapSome([...homes], async (home) => {
     const project = valueOr(await reads.project(idOf(home)), {});

@@ -3,11 +3,10 @@ import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostic
 import type { LeftOut } from '../../../core/documents/inventory.ts';
 import type { UnmanagedEntry } from '../../../core/documents/watching.ts';
 import { append, compareText, groupBy } from '../../../core/graph.ts';
-import type { Identified } from '../../../core/steps/resource.ts';
 import { objectOf, textAt } from '../../../core/values/value.ts';
 import { IGNORED } from '../../watcher.ts';
 import { definitionOf } from '../actions.ts';
-import { type Asset, collectionOf, type LiveAsset, listNameOf } from '../definition/audit-names.ts';
+import { type Asset, collectionOf, type LiveAsset } from '../definition/audit-names.ts';
 import { mapSome, type Survey } from '../definition/listing.ts';
 import type { Surroundings } from '../definition/origins.ts';
 import { Resource } from '../generic/model/resource.ts';
@@ -21,12 +20,11 @@ import type { SearchQuery } from '../inventory/selection.ts';
 import { liveSurroundings, plainAsset, resourceNamed } from '../inventory/surroundings.ts';
 import { idOf, projectUrn } from '../names.ts';
 import type { Answer } from '../reads/reads.ts';
-import { mainName } from '../tables/name-forms.ts';
 import { projectOf } from '../tables/names.ts';
 import { addedEntries } from './added-entries.ts';
 import { assetsOf, type SeenAsset } from './assets.ts';
+import { keyOf, OwnedIndex } from './owned-index.ts';
 import { auditNamesOf, serviceOfContainer } from './services.ts';
-import { subjectOfFact } from './subjects.ts';
 
 export interface Unmanaged extends UnmanagedEntry {
   readonly asset: Asset;
@@ -60,14 +58,15 @@ export async function searchScope(
   const { assets: seen, notSearched, refused } = await assetsOf(scope, survey);
   // Some resources are listed under two types. A list's item comes last, and replaces the search's result.
   const assets = new Map(seen.map((asset) => [keyOf(asset.service, asset.name), asset]));
-  const sorter = new Sorter(survey, query, assets);
-  const { withId, listedWithId } = survey;
+  const owned = new OwnedIndex(query, survey);
+  const sorter = new Sorter(survey, owned, query, assets);
+  const { listedWithId } = survey;
   const known = new Set(listed.map(({ service, name }) => keyOf(service, listedWithId(name))));
   const sorted = [...assets]
     .filter(([key]) => !known.has(key))
     .sort(([a], [b]) => compareText(a, b))
     .map(([, asset]) => asset);
-  const holders = query.owned.filter((one) => survey.containers.includes(withId(subjectOfFact(one)?.home ?? '')));
+  const holders = survey.containers.flatMap((home) => owned.inside(home));
   const entries = await addedEntries(holders, query, survey.reads);
   const verdicts = [
     ...(await mapSome(sorted, (asset) => sorter.verdictOn(asset))),
@@ -100,39 +99,25 @@ function isLeftOut(verdict: Verdict): boolean {
   return verdict !== null && verdict !== 'managed' && 'leftOut' in verdict;
 }
 
-function keyOf(service: string, name: string): string {
-  return `${service} ${mainName(service, name)}`;
-}
-
 /** Sorts the assets of one search. Only an asset that looks unmanaged is read. */
 class Sorter {
   readonly #survey: Survey;
-  readonly #ownedByName = new Map<string, Identified>();
-  /** The names of each owned URN. */
-  readonly #ownedUrns = new Map<string, readonly string[]>();
+  readonly #owned: OwnedIndex;
   readonly #deletedProjects: ReadonlySet<string>;
   readonly around: Surroundings;
   readonly #unread = new Map<string, Diagnostic>();
 
-  constructor(survey: Survey, { owned, selection }: SearchQuery, assets: ReadonlyMap<string, SeenAsset>) {
+  constructor(survey: Survey, owned: OwnedIndex, { selection }: SearchQuery, assets: ReadonlyMap<string, SeenAsset>) {
     this.#survey = survey;
-    const { withId } = survey;
-    for (const one of owned) {
-      const { service = '', names = [] } = subjectOfFact(one) ?? {};
-      // A part, such as a peering, has no name in audit logs.
-      const listedAs = names.length > 0 ? names : [textAt(objectOf(one.lastDesired), 'name')];
-      for (const name of listedAs) this.#ownedByName.set(keyOf(service, withId(name)), one);
-      this.#ownedUrns.set(one.urn.replace(/projects\/\d+/, withId), names);
-    }
+    this.#owned = owned;
     const active = new Set(survey.projectIds);
     const deleted = survey.projects.filter((project) => !active.has(textAt(project, 'projectId')));
     this.#deletedProjects = new Set(deleted.map(({ projectId }) => `projects/${projectId}`));
     const placeOf = ({ service, home }: Asset, collection: string) => `${service} ${home} ${collection}`;
     const byPlace = groupBy(assets.values(), (asset) => placeOf(asset, collectionOf(asset.name)));
-    const ownedLists = new Set([...this.#ownedByName.keys()].map(listNameOf));
     this.around = {
       ...liveSurroundings(survey.reads, ({ why }, _kind, name) => this.#unread.set(name, why)),
-      declaresList: ({ service, name }) => selection === 'all' || ownedLists.has(listNameOf(keyOf(service, name))),
+      declaresList: ({ service, name }) => selection === 'all' || owned.hasSiblingOf(service, name),
       siblings: (asset, collection) => byPlace.get(placeOf(asset, collection)) ?? [],
     };
   }
@@ -148,7 +133,7 @@ class Sorter {
   async verdictOn(asset: SeenAsset): Promise<Verdict> {
     const { service, name, home } = asset;
     if (this.#deletedProjects.has(home)) return null;
-    if (this.#ownedByName.has(keyOf(service, name))) return 'managed';
+    if (this.#owned.has(service, name)) return 'managed';
     if (CONTAINER.test(name) && service === serviceOfContainer(name)) return this.#container(asset);
     if (this.#isPartOfOwned(asset)) return { leftOut: OF_OWNED_PARENT };
     const origin = await originOf(asset, this.around);
@@ -168,7 +153,7 @@ class Sorter {
 
   #isPartOfOwned({ service, name }: Asset): boolean {
     const { isPartOf } = auditNamesOf(service);
-    const parent = isPartOf && this.#ownedByName.get(keyOf(service, name.split('/').slice(0, -2).join('/')));
+    const parent = isPartOf && this.#owned.named(service, name.split('/').slice(0, -2).join('/'));
     return parent !== undefined && isPartOf?.(name, objectOf(parent.lastDesired)) === true;
   }
 
@@ -183,7 +168,7 @@ class Sorter {
       this.#unread.set(asset.name, read.why);
       return { urn: null, name: `//${asset.service}.googleapis.com/${asset.name}`, kind: null, asset };
     }
-    const stranger = read.value.find(({ name }) => !this.#ownedByName.has(keyOf(asset.service, name)));
+    const stranger = read.value.find(({ name }) => !this.#owned.has(asset.service, name));
     if (stranger !== undefined) return { ...stranger, asset };
     return read.value.length === 0 ? null : 'managed';
   }
@@ -198,7 +183,7 @@ class Sorter {
     const desired = { parent: textAt(folder, 'parent'), display_name: textAt(folder, 'displayName') };
     const urn = definitionOf('folder', '')?.urn(desired) ?? null;
     const isLive = (owned: string) => folders.some((one) => one['name'] === owned);
-    const standsForOwned = this.#ownedUrns.get(urn ?? '')?.some(isLive) === false;
+    const standsForOwned = this.#owned.namesOf(urn ?? '')?.some(isLive) === false;
     return standsForOwned ? 'managed' : { urn, name, kind: 'folder', asset };
   }
 
@@ -209,13 +194,14 @@ class Sorter {
     const byKey = withoutName(live, importedFields(kind, body, list));
     const keyed = byKey && new Resource(collection, byKey).urn;
     if (await this.#standsForOwned(keyed, list)) return 'managed';
-    const urn = keyed !== null && !this.#ownedUrns.has(keyed) ? keyed : new Resource(collection, { name }).urn;
+    const urn =
+      keyed !== null && this.#owned.namesOf(keyed) === undefined ? keyed : new Resource(collection, { name }).urn;
     return { urn, name: asset.name, kind, asset, live };
   }
 
   /** A step finds such a resource by its key, once the one that the log names is gone. */
   async #standsForOwned(urn: string | null, list: Resource): Promise<boolean> {
-    const reads = this.#ownedUrns.get(urn ?? '')?.map((name) => lookUp(list, this.#survey.reads, name));
+    const reads = this.#owned.namesOf(urn ?? '')?.map((name) => lookUp(list, this.#survey.reads, name));
     return (
       reads !== undefined && (await Promise.all(reads)).every(({ kind }) => kind === 'missing' || kind === 'deleted')
     );

@@ -26,9 +26,13 @@ export function orphansView(
   const { orphans, conflicts, aliases, grants, unmanaged, diagnostics } = report;
   const { noun, names } = stacksOf(report) ?? { noun: 'stack', names: '' };
   const orphansOf = (name: string) => count(orphans.filter(({ stack }) => stack === name).length, 'orphan');
+  const states = count(report.states?.length ?? 0, 'Terraform state');
+  const subject = hasNoStack(report) ? `Unmanaged resources beside ${states}` : `Orphans of ${noun} ${names}`;
   return view({
-    title: `Orphans of ${noun} ${names} on ${targetWords(report.target)}`,
-    headline: [headlineOf(report), ` in ${noun} `, { code: names }],
+    title: `${subject} on ${targetWords(report.target)}`,
+    headline: hasNoStack(report)
+      ? [headlineOf(report), ` beside ${states}`]
+      : [headlineOf(report), ` in ${noun} `, { code: names }],
     dangers: publicGrantLines(grants, now),
     sections: [
       list(
@@ -41,8 +45,8 @@ export function orphansView(
       ),
       { ...list('Owned by several stacks', 'bold', conflicts.map(conflictEntry)), separator: ': ' },
       list('One resource under several names', 'bold', aliases.map(aliasEntry)),
-      grantsSection(grants, now),
-      ...(unmanaged === undefined ? [] : unmanagedSections(unmanaged, verbose, now)),
+      grantsSection(grants, now, hasNoStack(report)),
+      ...(unmanaged === undefined ? [] : unmanagedSections(unmanaged, { verbose, now, hasStates: 'states' in report })),
     ],
     resources: () => orphans.map(({ urn, last_desired }) => urnResource(urn, last_desired)),
     diagnostics,
@@ -53,6 +57,11 @@ export function orphansView(
       ...(removal === null ? [] : removalLines(removal)),
     ],
   });
+}
+
+/** Beside Terraform, a run without a playbook only searches for unmanaged resources. */
+function hasNoStack(report: OrphansReport): boolean {
+  return report.states !== undefined && stacksOf(report) === null;
 }
 
 const KIND = /^\w+(\.\w+)+$/;
@@ -121,5 +130,7 @@ function orphanCount(report: OrphansReport): string {
   const { orphans, diagnostics } = report;
   if (orphans.length > 0) return count(orphans.length, 'orphan');
   if (diagnostics.some(({ code }) => code === 'OTHER_TARGET')) return 'Nothing to check at this target';
+  if (hasNoStack(report))
+    return orphansGaps(report).length === 0 ? 'Nothing is unmanaged' : 'Nothing unmanaged among what was checked';
   return orphansGaps(report).length === 0 ? 'No orphans' : 'Nothing orphaned among what was checked';
 }

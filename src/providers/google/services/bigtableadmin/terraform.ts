@@ -28,6 +28,7 @@ export const terraform: TerraformRules = {
       },
     },
   },
+  inner: { bigtable_instance: { block: 'cluster', kind: 'bigtableadmin.instances.clusters', id: 'cluster_id' } },
   parts: { bigtable_gc_policy: { holder: 'bigtable_table', fields: ['columnFamilies.{column_family}.gcRule'] } },
   shortNames: [[/^bigtableadmin.instances:clusters\..*\.location$/, 'locations']],
 };

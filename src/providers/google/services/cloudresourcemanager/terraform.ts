@@ -30,6 +30,7 @@ export const terraform: TerraformRules = {
   writtenTypes: {
     folder: {
       container: 'folder',
+      nameOf: (attributes) => attributes.fill('folders/{id|name|folder_id}'),
       steps: plainSteps({
         action: 'cloudresourcemanager.folders.ensure',
         input: { parent: '{parent}', display_name: '{display_name}' },
@@ -44,6 +45,7 @@ export const terraform: TerraformRules = {
     },
     project: {
       container: 'project',
+      nameOf: (attributes) => attributes.fill('projects/{project_id|id}'),
       steps: projectSteps,
       notes: [
         'For auto_create_network = false, first enforce the organisation policy compute.skipDefaultNetworkCreation.',

@@ -87,6 +87,9 @@ const MACHINE_DEFAULTS = {
   deviceName: /^persistent-disk-\d+$/,
 };
 
+const BOOT_DISK = { block: 'boot_disk', kind: 'compute.disks', id: 'source' };
+const POLICY_RULES = { block: 'rule', kind: 'compute.firewallPolicies.rules', id: 'priority' };
+
 const EPHEMERAL: TypeRule = { ownInput: withoutEphemeralAddresses };
 
 const PEERING_ROUTES = ['CustomRoutes', 'SubnetRoutesWithPublicIp'].flatMap((end) => [`import${end}`, `export${end}`]);
@@ -132,6 +135,14 @@ export const terraform: TerraformRules = {
     compute_region_security_policy_rule: listsRule,
     compute_attached_disk:
       "add the disk's selfLink as source under disks in the google.compute.instances.ensure step. An import does so",
+  },
+  inner: {
+    compute_instance: BOOT_DISK,
+    compute_instance_from_template: BOOT_DISK,
+    compute_instance_from_machine_image: BOOT_DISK,
+    compute_firewall_policy_with_rules: POLICY_RULES,
+    compute_network_firewall_policy_with_rules: POLICY_RULES,
+    compute_region_network_firewall_policy_with_rules: POLICY_RULES,
   },
   joinings: {
     compute_security_policy_rule: ruleOfPolicy('compute_security_policy', 'rule'),

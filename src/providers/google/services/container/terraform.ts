@@ -71,6 +71,7 @@ const EMPTY_IN_GKE =
   'legacyAbac networkConfig autopilot autoscaling binaryAuthorization window networkPolicy pubsub variantConfig masterAuth';
 
 export const terraform: TerraformRules = {
+  inner: { container_cluster: { block: 'node_pool', kind: 'container.clusters.nodePools', id: 'name' } },
   types: {
     container_cluster: named('container.clusters', `${CLUSTERS}/{name}`, {
       rename: CLUSTER_NAMES,

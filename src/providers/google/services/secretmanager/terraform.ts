@@ -4,6 +4,7 @@ import { named, type TerraformRules, type WrittenType } from '../../definition/t
 
 const VERSION: WrittenType = {
   steps: versionSteps,
+  nameOf: (attributes) => attributes.need('id', 'name'),
   needsSecret: true,
   implied: ['secret_data', 'secret_data_wo_version'],
 };

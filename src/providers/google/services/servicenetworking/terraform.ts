@@ -9,6 +9,8 @@ export const terraform: TerraformRules = {
   writtenTypes: {
     service_networking_connection: {
       steps: connectionSteps,
+      nameOf: (attributes) =>
+        relativeName(attributes.fill('projects/{project}/global/networks/{network}/connections/{service}')),
       refresh: async (stored, reads) => {
         const name = relativeName(stored.fill('projects/{project}/global/networks/{network}'));
         const project = answered(await reads.project(projectOf(name)));

@@ -1,0 +1,99 @@
+// `orphans --unmanaged --from-terraform` without a playbook: only the search for what no state and no stack owns.
+import { DiagnosticError } from '../../../core/diagnostics.ts';
+import { FORMAT_VERSION } from '../../../core/documents/enums.ts';
+import { gapsOf, namedGap } from '../../../core/documents/gaps.ts';
+import type { FoundGrants, OrphansReport } from '../../../core/documents/reports.ts';
+import { stacksOf } from '../../../core/log/fold.ts';
+import { DEFAULT_OPTIONS } from '../../../plan/ports.ts';
+import { withOrphanAuthors } from '../../../verbs/watching/authors.ts';
+import { logGaps } from '../../../verbs/watching/owned.ts';
+import {
+  findGrants,
+  findUnmanaged,
+  type UnmanagedRequest,
+  withForeignOwner,
+} from '../../../verbs/watching/unmanaged.ts';
+import { completeHints } from '../../hints/next-command.ts';
+import { withoutEffect } from '../../idle-flags.ts';
+import { lastAppliedLender } from '../../playbooks/for-reading.ts';
+import { scopeAuthority } from '../../playbooks/scope-authority.ts';
+import type { Call } from '../../run/call.ts';
+import { ownedResources } from '../../run/owned-resources.ts';
+import { readClaims } from '../../terraform/claims.ts';
+import { withLogs } from '../../wiring/logs.ts';
+import { withReaders } from '../../wiring/providers.ts';
+import { noAuth, stackOf, suitsProvider } from '../../workspace/authority.ts';
+import { openWorkspace } from '../../workspace/workspace.ts';
+import { HISTORY_MS } from '../drift/terraform.ts';
+
+export async function besideTerraform(call: Call, from: UnmanagedRequest['from']) {
+  const { flags, host, listener } = call;
+  const idle = ['sets', 'workloads', 'allowPaths', 'guardOrg'] as const;
+  for (const warning of withoutEffect(flags, idle, 'on infra orphans without a playbook')) listener.warnNow(warning);
+  const catalogues = await call.catalogues.loadAll();
+  const workspace = await openWorkspace(call);
+  const applied = await lastAppliedLender(call, workspace);
+  const google = await scopeAuthority(call, workspace, 'google', applied);
+  const yandex = await scopeAuthority(call, workspace, 'yandex', applied);
+  const authOf = (_stack: string, provider?: string) => (provider === 'yandex' ? yandex : google).own;
+  const state = await withLogs(call, workspace, ({ log }) => log.read(google.target));
+  const report = await withReaders(call, workspace, [], async (readers): Promise<OrphansReport> => {
+    const { states, byProvider, model, skipped } = await readClaims(call, workspace, readers);
+    if (google.own.auth === null && yandex.own.auth === null && !flags.emulator)
+      throw new DiagnosticError([google.unloaded ?? noAuth(call.command, 'google', 'or a playbook with an auth')]);
+    const request: UnmanagedRequest = {
+      state,
+      catalogues,
+      readers,
+      authOf,
+      target: google.target,
+      targets: [],
+      excludes: [],
+      ignores: workspace.config.ignore,
+      now: host.now(),
+      historySince: host.now() - HISTORY_MS,
+      from,
+      foreign: byProvider,
+      canSignIn: (provider) => flags.emulator || suitsProvider(authOf('', provider).auth, provider),
+      stack: stackOf(call, workspace),
+      stacks: stacksOf(state.model),
+      options: { ...DEFAULT_OPTIONS, emulator: flags.emulator },
+    };
+    const { unmanaged, gaps, diagnostics, inquiries, leftOutPolicies } = await findUnmanaged(request);
+    const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
+    const ofLog = { mine: [...state.model.owned.values()], all: state.model, leaveOut, leftOutPolicies };
+    const others: FoundGrants = flags.grants
+      ? await findGrants(request, request.stack, withForeignOwner(ofLog, model, true))
+      : { grants: [], diagnostics: [] };
+    const found: OrphansReport = {
+      format_version: FORMAT_VERSION,
+      command: 'orphans',
+      target: google.target,
+      stack: null,
+      states,
+      orphans: [],
+      conflicts: [],
+      aliases: [],
+      grants: others.grants,
+      unmanaged,
+      gaps: [
+        ...gaps,
+        ...gapsOf({ unread_policies: others.diagnostics.length, unsearched_grants: others.unsearched ?? 0 }),
+        ...namedGap('unchecked_orphans', stacksOf(state.model)),
+        ...logGaps(state).filter(({ reason }) => reason !== 'no_log'),
+      ],
+      diagnostics: [
+        ...workspace.config.notices,
+        ...skipped,
+        ...state.diagnostics,
+        ...diagnostics,
+        ...others.diagnostics,
+      ],
+    };
+    return flags.who ? withOrphanAuthors(request, found, inquiries) : found;
+  });
+  return {
+    report: { ...report, diagnostics: completeHints(call, report.diagnostics) },
+    owned: ownedResources(catalogues, state.model),
+  };
+}

@@ -1,0 +1,18 @@
+// Which of Yandex's resources a state owns.
+import type { ForeignClaims } from '../../../core/documents/inventory.ts';
+import { textAt } from '../../../core/values/value.ts';
+import type { TerraformDocument } from '../../kit/terraform/document.ts';
+import { storedIn } from './terraform-state.ts';
+
+/** An id is unique in the whole cloud, so the type does not matter. `storedIn` adds boot disks and children. */
+export function yandexClaims({ instances, deposed }: TerraformDocument): ForeignClaims {
+  const own = [...instances, ...deposed].filter(({ type, isData }) => type.startsWith('yandex_') && !isData);
+  const ids = own.flatMap((one) => [textAt(one.values, 'id'), ...storedIn(one, own).map(({ id }) => id)]);
+  const folders = own.map(({ values }) => textAt(values, 'folder_id')).filter((id) => /^[a-z0-9]+$/.test(id));
+  return {
+    owned: [],
+    names: ids.filter((id) => id !== ''),
+    places: [...new Set(folders)].map((id) => ({ scope: id, settings: { folder_id: id } })),
+    unidentified: [],
+  };
+}

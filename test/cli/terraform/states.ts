@@ -1,0 +1,27 @@
+// States as Terraform writes them, and a cloud to read beside them.
+import { infraInside } from '../../support/cli-host.ts';
+import type { Cloud } from '../../support/e2e/cloud.ts';
+
+export const READER = 'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }';
+
+/** `block` is `pubsub_topic.orders`. `instance` has further keys of the instance, such as `status`. */
+export function stored(block: string, attributes: object, instance: object = {}, mode = 'managed') {
+  const [type, name] = `google_${block}`.split('.');
+  return { mode, type, name, instances: [{ attributes, ...instance }] };
+}
+
+export function stateOf(resources: readonly object[], { lineage = '', serial = 1 } = {}): string {
+  return JSON.stringify({ version: 4, terraform_version: '1.11.4', serial, lineage, outputs: {}, resources });
+}
+
+/** Runs a command line with a credential for this cloud. */
+export function beside(cloud: Cloud, line: string, input = '') {
+  cloud.writeText('.config/infra/config.yaml', READER);
+  const argv = [...line.split(' '), '--credential', 'reader', '--endpoint', cloud.emulator.url];
+  return infraInside(argv, { cwd: cloud.folder, env: cloud.env(), input });
+}
+
+export async function reportBeside(cloud: Cloud, line: string, input = '') {
+  const { code, stdout } = await beside(cloud, `${line} --format json`, input);
+  return { code, ...JSON.parse(stdout) };
+}
