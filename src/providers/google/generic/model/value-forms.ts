@@ -12,8 +12,8 @@ export interface Slip {
 export type ValueForm = (text: string) => Slip | null;
 
 export const TIME_ZONE: ValueForm = once((text) => {
-  if (isTimeZone(text)) return null;
   const names = Intl.supportedValuesOf('timeZone');
+  if ([...names, 'UTC', 'Etc/UTC'].includes(text) || isOtherName(text)) return null;
   const city = `/${text.replace(/.*\//, '').replaceAll(' ', '_')}`.toLowerCase();
   const hint = didYouMean(names.find((name) => name.toLowerCase().endsWith(city)) ?? text, names);
   return {
@@ -22,9 +22,8 @@ export const TIME_ZONE: ValueForm = once((text) => {
   };
 });
 
-function isTimeZone(timeZone: string): boolean {
-  // The first use of `Intl` loads its data, which takes longer than many a plan.
-  if (timeZone === 'UTC' || timeZone === 'Etc/UTC') return true;
+/** The list has one name for each zone. A formatter knows them all, but the first one is slow to make. */
+function isOtherName(timeZone: string): boolean {
   try {
     new Intl.DateTimeFormat('en', { timeZone });
     return true;
@@ -43,7 +42,7 @@ const CRON_FIELDS = [
 ] as const;
 
 /** Some services also take a schedule in words, such as `every 5 minutes` or `1 of month 09:00`. That is not checked. */
-export const CRON: ValueForm = (text) => {
+export const CRON: ValueForm = once((text) => {
   const [start = '', zone] = /^\s*(?:(?:CRON_)?TZ=(\S+))?\s*/.exec(text) ?? [];
   const fields = text.slice(start.length).trimEnd().split(/\s+/);
   if (!fields.slice(0, 2).every((field) => /^[\d*?,/-]+$/.test(field))) return null;
@@ -58,7 +57,7 @@ export const CRON: ValueForm = (text) => {
     if (wrong !== undefined) return { detail: `${line} has ${wrong} as its ${name}, not ${least} to ${most}.`, hint };
   }
   return zone === undefined ? null : TIME_ZONE(zone);
-};
+});
 
 /** As in Kubernetes. A number without a unit counts bytes, so a small one lacks its unit. */
 export const MEMORY: ValueForm = (text) => {
