@@ -35,6 +35,10 @@ export interface TypeRule {
   readonly replacesOn?: Readonly<Record<string, string>>;
   /** Moves a part of the finished step into a step of its own. The main step comes first. */
   readonly split?: (step: TranslatedStep) => readonly TranslatedStep[];
+  /** By the field's path: the value that Terraform's provider stores if Google returns none. */
+  readonly assumed?: Readonly<Record<string, string>>;
+  /** For a kind whose code Google copies: takes from the attributes what tells a later deployment. */
+  readonly deployedCode?: (values: JsonObject) => HasNewCode;
   /** The type needs a live import, because its attributes differ too much from the API's fields. */
   readonly needsLive?: true;
   /** The facts for `infra explain` that don't follow from the other rules. */
@@ -57,6 +61,9 @@ export interface TypeRule {
   /** The resource is a service account, and its result has the address as `email`. */
   readonly isAccount?: true;
 }
+
+/** Whether the live resource has other code than its state. Null if neither tells. */
+export type HasNewCode = (live: JsonObject) => boolean | null;
 
 /** A type whose action has inputs of its own, not the fields of an API. Its functions throw Untranslatable. */
 export interface WrittenType {

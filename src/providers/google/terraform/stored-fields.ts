@@ -1,50 +1,76 @@
 // What a state says of the fields that its step does not declare. Its empty and default values are drift's baseline.
 import { type FoundFields, isAtOrBelow, isRelated, type Setting } from '../../../core/changes/baseline.ts';
 import type { Stored, StoredFields } from '../../../core/documents/terraform-records.ts';
-import { memberAt } from '../../../core/paths.ts';
-import { type Json, objectOf } from '../../../core/values/value.ts';
+import { memberAt, valueAt, withValue } from '../../../core/paths.ts';
+import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { isGeneratedLabel } from '../definition/generated-labels.ts';
 import type { Attributes, StoredAs, TranslatedStep } from '../definition/terraform-attributes.ts';
+import type { HasNewCode } from '../definition/terraform-rules.ts';
+import { LOGIN_ITEMS, markOfKeys } from '../generic/merge/login-keys.ts';
 import { Field } from '../generic/model/field.ts';
 import { Resource } from '../generic/model/resource.ts';
+import { without } from '../inventory/reported.ts';
 import { typeOf } from './translate.ts';
+import { TYPES } from './types.ts';
 import { isUnaskedIn } from './unasked.ts';
 
 const LABELS = /(^|\.)(labels|userLabels|resourceLabels|annotations)$/;
 
 interface Knowledge {
-  readonly type: string;
   /** Null for a kind with inputs of its own. */
   readonly root: Field | null;
+  readonly name: string;
   readonly isUnasked: (value: Json, field: Field) => boolean;
   /** By the field's path without list positions. */
   readonly fields: ReadonlyMap<string, StoredAs>;
+  /** By a setting's path, the values that were taken out of the step. */
+  readonly marks: Readonly<Record<string, Json>>;
+  /** The conversion has left out an attribute that has a value. */
   readonly hasLosses: boolean;
   /** The labels and annotations that Terraform saw at its last read, also those that it does not manage. */
-  readonly seenLabels: Readonly<Record<string, Json>>;
+  readonly seenLabels: JsonObject;
+  readonly hasNewCode: HasNewCode | undefined;
 }
 
-/** `hasLosses`: the conversion has left out an attribute that has a value. */
-export function storedFieldsOf(step: TranslatedStep, instance: Instance, attributes: Attributes, hasLosses: boolean) {
-  const type = typeOf(instance);
-  const api = GENERIC_KINDS.named(step.action.replace(/\.ensure$/, ''))?.api;
-  const version = step.tool?.['version'];
-  const collection = api && Resource.find(api, { ...step.input, ...(version && { '@version': version }) })?.collection;
-  const { effective_labels: labels, effective_annotations: annotations } = instance.values;
+/** Splits what the state has into the step to compare, and the knowledge that takes the place of a baseline. */
+export function storedFieldsOf(draft: TranslatedStep, instance: Instance, attributes: Attributes, hasLosses: boolean) {
+  const [type, { values }] = [typeOf(instance), instance];
+  const { assumed = {}, deployedCode } = TYPES.get(type) ?? {};
+  const api = GENERIC_KINDS.named(draft.action.replace(/\.ensure$/, ''))?.api;
+  const version = draft.tool?.['version'];
+  const collection = api && Resource.find(api, { ...draft.input, ...(version && { '@version': version }) })?.collection;
+  const root = collection ? new Field(collection) : null;
+  const isAssumed = (value: Json, { path }: Field) => assumed[path] === value;
+  // Google's rollouts change these, and a state has them whether or not anybody has set them.
+  const isRolledOut = ({ path, rules }: Field) => rules.service.setByRollouts?.test(path) === true;
+  const settled = root && without(draft.input, root, (value, field) => isAssumed(value, field) || isRolledOut(field));
+  const { input, keyRings } = withoutLogins(objectOf(settled ?? draft.input), root, values);
   const stored = new StateFields({
-    type,
-    root: collection ? new Field(collection) : null,
+    root,
+    name: textAt(input, 'name'),
     isUnasked: collection ? isUnaskedIn(type, collection) : isNever,
-    fields: step.suffix === undefined ? attributes.fields : new Map(),
+    fields: draft.suffix === undefined ? attributes.fields : new Map(),
+    marks: { ...assumed, ...keyRings },
     hasLosses,
-    seenLabels: { ...objectOf(annotations), ...objectOf(labels) },
+    seenLabels: { ...objectOf(values['effective_annotations']), ...objectOf(values['effective_labels']) },
+    hasNewCode: deployedCode?.(values),
   });
-  return { step, stored };
+  return { step: { ...draft, input }, stored };
 }
 
 const isNever = () => false;
+
+/** Each login from the console adds a key that expires. So only a machine's lasting keys are compared, as a set. */
+function withoutLogins(input: JsonObject, root: Field | null, { metadata }: JsonObject) {
+  const list = root?.rules.lists.loginKeys;
+  const items = list === undefined ? undefined : valueAt(input, list);
+  if (list === undefined || metadata === undefined) return { input, keyRings: {} };
+  const kept = listOf(items).filter((item) => !LOGIN_ITEMS.includes(textAt(objectOf(item), 'key')));
+  const rings = LOGIN_ITEMS.map((name) => [`${list}[${name}]`, markOfKeys(textAt(objectOf(metadata), name))]);
+  return { input: items ? withValue(input, list.split('.'), kept) : input, keyRings: Object.fromEntries(rings) };
+}
 
 class StateFields implements StoredFields {
   readonly #known: Knowledge;
@@ -54,13 +80,18 @@ class StateFields implements StoredFields {
   }
 
   stateOf(setting: Setting, now: FoundFields): Stored {
-    const { hasLosses } = this.#known;
-    if (this.#isSeenLabel(setting)) return 'usual';
+    const { hasLosses, marks, hasNewCode } = this.#known;
+    if (Object.hasOwn(marks, setting.path)) return { mark: marks[setting.path] ?? null };
+    if (setting.isDeployedCode) {
+      const isNew = hasNewCode?.(now.live) ?? null;
+      return isNew === null ? 'unsure' : { mark: isNew ? 'earlier code' : setting.mark };
+    }
+    if (this.#isSeenLabel(setting) || this.#isInName(setting)) return 'usual';
     const storedAs = this.#storedAs(setting);
     if (storedAs === 'unsure') return 'unsure';
     // A state also has `false` and `0` for attributes that Terraform never reads.
     if (this.#isDefault(setting, now)) return storedAs === 'zero' ? 'unknown' : 'usual';
-    if (storedAs !== undefined) return { mark: setting.isKeyRing ? 0 : null };
+    if (storedAs !== undefined) return { mark: null };
     return hasLosses ? 'unsure' : 'unknown';
   }
 
@@ -74,18 +105,23 @@ class StateFields implements StoredFields {
     return isGeneratedLabel(key) || this.#known.seenLabels[key] === value;
   }
 
-  #storedAs({ path: named, keys }: Setting): StoredAs | undefined {
-    const path = named.replace(/\[.*?\]/g, '');
-    const holder = named.endsWith(']') ? path : keys.slice(0, -1).filter(isName).join('.');
+  /** Google repeats parts of a name as fields, such as a record's type. */
+  #isInName({ keys, path, value }: Setting): boolean {
+    const { name, fields } = this.#known;
+    return keys.length === 1 && !fields.has(path) && typeof value === 'string' && name.split('/').includes(value);
+  }
+
+  #storedAs(setting: Setting): StoredAs | undefined {
+    const path = setting.path.replace(/\[.*?\]/g, '');
     const all = [...this.#known.fields];
     if (all.some(([field, as]) => as === 'unsure' && isRelated(field, path))) return 'unsure';
-    return all.find(([field, as]) => (as === 'entries' ? field === holder : isAtOrBelow(path, field)))?.[1];
+    return all.find(([field, as]) => (as === 'entries' ? isEntryOf(field, setting) : isAtOrBelow(path, field)))?.[1];
   }
 
   /** A default may be a whole block, such as a container's probe. */
-  #isDefault({ keys, isKeyRing }: Setting, { live }: FoundFields): boolean {
+  #isDefault({ keys }: Setting, { live }: FoundFields): boolean {
     const { root, isUnasked } = this.#known;
-    if (root === null || isKeyRing) return false;
+    if (root === null) return false;
     let field = root;
     return keys.some((key, depth) => {
       field = field.type === 'list' ? field.item : field.at(key);
@@ -94,4 +130,9 @@ class StateFields implements StoredFields {
   }
 }
 
-const isName = (key: string) => !/^\d+$/.test(key);
+/** Whether the setting is an entry of this map or list, and not a member of one of its elements. */
+function isEntryOf(holder: string, { path, keys }: Setting): boolean {
+  const plain = path.replace(/\[.*?\]/g, '');
+  if (path.endsWith(']')) return plain === holder;
+  return plain === `${holder}.${keys.at(-1)}` && !/^\d+$/.test(keys.at(-2) ?? '');
+}

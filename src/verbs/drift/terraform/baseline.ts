@@ -10,6 +10,9 @@ import {
 import type { Omission } from '../../../core/changes/omissions.ts';
 import type { StoredFields } from '../../../core/documents/terraform-records.ts';
 
+/** Their usual words speak of steps and baselines, which a state does not have. */
+const UNSURE: readonly Omission['reason'][] = ['create_only', 'unrecorded_code', 'unrecorded_keys', 'unrecorded_fields'];
+
 /**
  * Compares the undeclared fields with what a state says of them. `doubts` are the dangerous live values that the state
  * may have in an attribute that was not converted.
@@ -28,7 +31,7 @@ export function changesSinceState(stored: StoredFields, now: UndeclaredFields, j
   const unsure = open.filter(({ path }) => !compared.some((one) => one.path === path));
   const omitted = [
     ...omissionsOf(baseline, now).map(
-      (one): Omission => (one.reason === 'create_only' ? { ...one, reason: 'unsure_fields' } : one),
+      (one): Omission => (UNSURE.includes(one.reason) ? { ...one, reason: 'unsure_fields' } : one),
     ),
     ...unsure.map(({ path }): Omission => ({ reason: 'unsure_fields', path })),
   ];

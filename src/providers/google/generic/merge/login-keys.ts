@@ -2,7 +2,7 @@
 import { asSet, type FoundFields, fingerprint, isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import type { Omission } from '../../../../core/changes/omissions.ts';
 import { valueAt, withValue } from '../../../../core/paths.ts';
-import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
+import { type Json, type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import type { MergeInput } from './field-node.ts';
 
 /** `sshKeys` is the older name, which guests still read. */
@@ -30,9 +30,8 @@ export function withLoginKeys(fields: FoundFields, { schema, live }: MergeInput)
   const settings = watched
     .filter(({ name }) => name !== WINDOWS_ITEM)
     .map(({ path, keys }) => {
-      const marks = [...new Set(keys.filter(({ expiresAt }) => expiresAt === null).map(({ line }) => markOf(line)))];
-      const mark = marks.length === 0 ? 0 : asSet(marks);
-      return { path, keys: list.split('.'), value: marks.length, mark, isKeyRing: true };
+      const mark = markOfKeys(keys.map(({ line }) => line).join('\n'));
+      return { path, keys: list.split('.'), value: listOf(mark).length, mark, isKeyRing: true };
     });
   const logins = watched.flatMap(({ name, path, keys }) =>
     keys.flatMap(({ expiresAt }): Omission | [] => {
@@ -41,6 +40,12 @@ export function withLoginKeys(fields: FoundFields, { schema, live }: MergeInput)
     }),
   );
   return { ...fields, settings: [...fields.settings, ...settings], omitted: [...fields.omitted, ...logins] };
+}
+
+/** The lasting keys in the value of a metadata item, as a baseline has them. */
+export function markOfKeys(value: string): Json {
+  const marks = new Set(linesOf(value).flatMap((line) => (expiryOf(line) === null ? markOf(line) : [])));
+  return marks.size === 0 ? 0 : asSet([...marks]);
 }
 
 /** Whether the metadata item lets somebody in for good. The keys that Google's logins add expire. */

@@ -1,9 +1,12 @@
+import { valueAt } from '../../../../core/paths.ts';
+import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import { type Attribute, type Block, blockOf, isEmpty, Withheld } from '../../definition/terraform-attributes.ts';
-import { DEFAULT_ACCOUNT, type TerraformRules } from '../../definition/terraform-rules.ts';
+import { DEFAULT_ACCOUNT, type HasNewCode, type TerraformRules } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
   prefixes: ['cloudfunctions2'],
   types: {
+    cloudfunctions2_function: { deployedCode },
     cloudfunctions_function: {
       version: 'v1',
       computed: ['https_trigger_url'],
@@ -30,6 +33,21 @@ export const terraform: TerraformRules = {
   },
   nameResult: { field: 'name' },
 };
+
+/** Each deployment has a build of its own. Google mostly shows its own copy of the archive, and a state the original. */
+function deployedCode(values: JsonObject): HasNewCode {
+  const build = valueAt(values, 'build_config.0.build');
+  const { bucket, object, generation } = objectOf(valueAt(values, 'build_config.0.source.0.storage_source.0'));
+  return (live) => {
+    const [liveBuild, source] = [valueAt(live, 'buildConfig.build'), objectOf(valueAt(live, 'buildConfig.source.storageSource'))];
+    const isCopy = source['bucket'] !== bucket && String(source['bucket']).startsWith('gcf-');
+    const hasGenerations = Boolean(generation && source['generation']);
+    const isSameGeneration = hasGenerations && String(generation) === String(source['generation']);
+    if (build && liveBuild && build !== liveBuild) return true;
+    if (isCopy) return (build && liveBuild) || isSameGeneration ? false : null;
+    return source['bucket'] !== bucket || source['object'] !== object || (hasGenerations && !isSameGeneration);
+  };
+}
 
 function firstGeneration(stored: Block): Block {
   const {

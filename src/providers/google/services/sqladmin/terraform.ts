@@ -63,6 +63,7 @@ export const terraform: TerraformRules = {
       kind: 'sqladmin.instances',
       prepare: withoutKnownReplicas,
       split: withOwnDrStep,
+      assumed: { 'settings.edition': 'ENTERPRISE' },
       filledFrom: ['clone', 'restore_backup_context', 'point_in_time_restore_context'],
       implied: ['settings.read_pool_auto_scale_config'],
       reshape: {
