@@ -35,8 +35,8 @@ export interface DriftEntry extends Omit<Printed<typeof drifted>, 'unmanaged_fie
   readonly hasStaleResult?: boolean;
   /** The paths of the `unmanaged_fields` that `--revert` can't put back. Not part of the JSON. */
   readonly irreversible?: readonly string[];
-  /** A pipeline has deployed it since Terraform wrote its state, and nothing else differs. Not part of the JSON. */
-  readonly isDeploy?: boolean;
+  /** The pipeline that has deployed it since its state was written, if nothing else differs. Not part of the JSON. */
+  readonly deployedBy?: string;
 }
 
 /** The numbers of findings that the command which undoes a report's changes leaves as they are. */

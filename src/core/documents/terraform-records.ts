@@ -16,8 +16,8 @@ export type Stored =
 /** A state's knowledge of one resource, beside the values that its step declares. */
 export interface StoredFields {
   stateOf(setting: Setting, now: FoundFields): Stored;
-  /** Whether these differing paths of the `live` resource are nothing but a pipeline's deploy. */
-  isDeploy(paths: readonly string[], live: Json): boolean;
+  /** The pipeline whose new deploy explains all these differing paths of the `live` resource, or null. */
+  deployerOf(paths: readonly string[], live: Json): string | null;
 }
 
 /** A step of the import's conversion, with literal values. */

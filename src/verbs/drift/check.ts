@@ -21,6 +21,7 @@ import type { DriftRequest } from './request.ts';
 import { uncomparedSecrets } from './secrets.ts';
 import type { StaleResult } from './stale.ts';
 import { isOfStack, type Subject } from './subjects.ts';
+import { asDeploy } from './terraform/deploys.ts';
 import { undeclaredDrift } from './undeclared.ts';
 import { violationsOf } from './violations.ts';
 
@@ -127,8 +128,13 @@ function compare(
   // A member that has displaced a declared one is both a declared and an undeclared difference.
   const ofOthers = unmanagedDangers(unexcused).filter(({ text }) => !ofDrift.some((known) => known.text === text));
   const dangers = [...(ignored === null ? [...ofDrift, ...ofOthers] : []), ...droppedFields(entry)];
-  request.onResult({ ...entry, dangers });
-  return { ...entry, dangers };
+  const stored = owned && reasons.length === 0 ? request.storedOf?.(owned) : null;
+  const judged =
+    stored && live
+      ? asDeploy({ ...entry, dangers }, stored, live.resource, request.strict === true)
+      : { ...entry, dangers };
+  request.onResult(judged);
+  return judged;
 }
 
 /** The fields that differ. Where an ignore names a part of one, each of its differences counts by itself. */

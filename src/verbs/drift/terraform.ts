@@ -122,8 +122,8 @@ function weightOf({ drift, ignored, dangers = [], unmanaged_fields }: DriftEntry
   return 4 * Number(isFinding) + 2 * Number(dangers.length > 0) + Number(unmanaged_fields.length > 0);
 }
 
-function isUncountedDeploy({ isDeploy, drift }: DriftEntry): boolean {
-  return isDeploy === true && drift === 'in_sync';
+function isUncountedDeploy({ deployedBy, drift }: DriftEntry): boolean {
+  return deployedBy !== undefined && drift === 'in_sync';
 }
 
 function gapsOfStates(states: readonly StateClaims[]): readonly Gap[] {

@@ -29,9 +29,12 @@ export function diffTexts(differing: Differing & Pick<FieldDetails, 'reverted'>,
 }
 
 /** One line for each field that differs from its baseline. */
-export function unmanagedTexts({ unmanaged_fields: fields = [] }: FieldDetails): readonly string[] {
+export function unmanagedTexts(
+  { unmanaged_fields: fields = [] }: FieldDetails,
+  sort = 'not declared',
+): readonly string[] {
   return fields.flatMap(({ path, before, actual, wasSet, danger, newKeys = 0 }) => {
-    const remark = `  (not declared${danger === null ? '' : `; dangerous: ${danger}`})`;
+    const remark = `  (${sort}${danger === null ? '' : `; dangerous: ${danger}`})`;
     const isBeforeKnown = before !== null || !wasSet;
     if (isBeforeKnown && [before, actual].some(holdsLongText))
       return [`${fieldName(path)}:${remark}`, ...changedLines(before, actual)];

@@ -119,6 +119,8 @@ export class Attributes {
   readonly reported = new Map<string, boolean>();
   /** By the path of the API's field. `drift` compares the live fields that no step declares with these. */
   readonly fields = new Map<string, StoredAs>();
+  /** No step will be applied, so one may lack an attribute that restricts its resource. */
+  isForComparison = false;
   readonly #used = new Set<string>();
 
   readonly #expressions: Json;
@@ -136,7 +138,7 @@ export class Attributes {
 
   /** The same resource with other values, of which none is used yet. */
   with(values: Block): Attributes {
-    return new Attributes(values, this.#expressions);
+    return Object.assign(new Attributes(values, this.#expressions), { isForComparison: this.isForComparison });
   }
 
   /** The paths of the fields that have lost a part of their value. */

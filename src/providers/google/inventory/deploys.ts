@@ -30,6 +30,15 @@ export function pipelineSince(before: JsonObject, live: JsonObject): string | nu
   return isNew ? pipelineOf(live) : null;
 }
 
+/** Whether the label at this path of the live resource is a pipeline's mark or stamp. */
+export function isPipelineLabel(path: string, live: JsonObject): boolean {
+  const labels = LABELS.find((one) => path.startsWith(`${one}.`));
+  if (labels === undefined) return false;
+  const key = path.slice(labels.length + 1);
+  const label = `${key}=${objectOf(valueAt(live, labels))[key]}`;
+  return DEPLOY_STAMPS.includes(key) || PIPELINES.some((pipeline) => pipeline.label.test(label));
+}
+
 /** The `declared` fields that the live resource's pipeline sets. Null if it has no pipeline. */
 export function leftToPipeline(
   { deploys }: Rules,

@@ -59,7 +59,7 @@ export function genericStep(type: string, attributes: Attributes): TranslatedSte
     const isKey =
       located.api.rules.naming.foundBy?.some((field) => folded(field) === folded(key)) ??
       (!('name' in located.input) && key === 'display_name');
-    if (why !== WHY.inferred && (isKey || isRestricting(key)))
+    if (why !== WHY.inferred && (isKey || (isRestricting(key) && !attributes.isForComparison)))
       throw new Untranslatable(WHY.incomplete, `${detail} (${why})`);
   }
   const { name, ...fields } = step.input;

@@ -27,7 +27,11 @@ export function googleRecords(state: TerraformDocument): StateRecords {
   const leaving = new Set([...instances.filter(({ isTainted }) => isTainted), ...deposed]);
   // A grant belongs to the first resource that makes it.
   const ordered = [...instances.filter((one) => !leaving.has(one)), ...leaving];
-  const { all, joins } = draftAll({ ...document, instances: ordered }, { fill: withSecretsHidden });
+  const { all, joins } = draftAll(
+    { ...document, instances: ordered },
+    { fill: withSecretsHidden },
+    { isForComparison: true },
+  );
   const drafted = new Set(all.filter(({ steps }) => steps.length > 0).map(({ instance }) => instance));
   const isConverted = ({ instance, attributes }: Translated) =>
     drafted.has(joiningOf(instance) === undefined ? instance : (joins.holderOf(instance) ?? instance)) ||
@@ -44,8 +48,9 @@ export function googleRecords(state: TerraformDocument): StateRecords {
 
 function recordOf(draft: TranslatedStep, { instance, attributes }: Translated, isCompared: boolean): RecordedStep {
   const losses = attributes.omissions.filter(({ why }) => !COMPARED_ANYWAY.includes(why));
+  const lost = [...new Set(losses.map(({ detail }) => detail.replace(/[: ].*/s, '')))];
   const isMain = draft.suffix === undefined;
-  const { step, stored } = storedFieldsOf(withGivenName(draft), instance, attributes, losses.length > 0);
+  const { step, stored } = storedFieldsOf(withGivenName(draft), instance, attributes, lost);
   const { tool = {} } = withUnenforcedKeys({
     ...step,
     createOnly: [...(step.createOnly ?? []), ...attributes.partial],
@@ -60,7 +65,7 @@ function recordOf(draft: TranslatedStep, { instance, attributes }: Translated, i
     modifiers: Object.fromEntries(Object.entries(tool).filter(([key]) => MODIFIER_KEYS.includes(key))),
     resourceId: isMain ? containerIdOf(instance) : null,
     isCompared,
-    unconverted: isMain ? [...new Set(losses.map(({ detail }) => detail.replace(/[: ].*/s, '')))] : [],
+    unconverted: isMain ? lost : [],
     stored,
   };
 }
@@ -105,17 +110,18 @@ function formsOf(text: string): readonly string[] {
  */
 function withAccessOpened(document: TerraformDocument) {
   const opened = new Set<string>();
-  const open = (value: Json, mask: Json): Json => {
+  const open = (value: Json, mask: Json, isElement = false): Json => {
     if (mask === null) return null;
     if (typeof value === 'string' && mask === true && givesAccess(value)) {
       opened.add(value);
       return null;
     }
-    const isAccessList = Array.isArray(value) && textsIn(value).some(givesAccess);
-    if (typeof value !== 'object' || value === null || (mask === true && !isAccessList)) return mask;
+    // The keys of a sensitive map may be secret themselves, unlike those of a block.
+    const hasAccess = () => (isElement || Array.isArray(value)) && textsIn(value).some(givesAccess);
+    if (typeof value !== 'object' || value === null || (mask === true && !hasAccess())) return mask;
     const members = Object.entries(value).map(([key, item]) => [
       key,
-      open(item, mask === true || memberOrNull(mask, key)),
+      open(item, mask === true || memberOrNull(mask, key), Array.isArray(value)),
     ]);
     return Object.fromEntries(members);
   };

@@ -11,10 +11,12 @@ import type { HasNewCode } from '../definition/terraform-rules.ts';
 import { LOGIN_ITEMS, markOfKeys } from '../generic/merge/login-keys.ts';
 import { Field } from '../generic/model/field.ts';
 import { Resource } from '../generic/model/resource.ts';
+import { isPipelineLabel, pipelineSince } from '../inventory/deploys.ts';
 import { without } from '../inventory/reported.ts';
 import { typeOf } from './translate.ts';
 import { TYPES } from './types.ts';
 import { isUnaskedIn } from './unasked.ts';
+import { wordsOf } from './unread.ts';
 
 const LABELS = /(^|\.)(labels|userLabels|resourceLabels|annotations)$/;
 
@@ -27,15 +29,22 @@ interface Knowledge {
   readonly fields: ReadonlyMap<string, StoredAs>;
   /** By a setting's path, the values that were taken out of the step. */
   readonly marks: Readonly<Record<string, Json>>;
-  /** The conversion has left out an attribute that has a value. */
-  readonly hasLosses: boolean;
+  /** The words in the paths of the attributes that have a value, and that the conversion has left out. */
+  readonly lostWords: readonly string[];
   /** The labels and annotations that Terraform saw at its last read, also those that it does not manage. */
   readonly seenLabels: JsonObject;
+  /** The labels of the resource and of its revisions, in the API's form. */
+  readonly pipelineMarks: JsonObject;
   readonly hasNewCode: HasNewCode | undefined;
 }
 
 /** Splits what the state has into the step to compare, and the knowledge that takes the place of a baseline. */
-export function storedFieldsOf(draft: TranslatedStep, instance: Instance, attributes: Attributes, hasLosses: boolean) {
+export function storedFieldsOf(
+  draft: TranslatedStep,
+  instance: Instance,
+  attributes: Attributes,
+  lost: readonly string[],
+) {
   const [type, { values }] = [typeOf(instance), instance];
   const { assumed = {}, deployedCode } = TYPES.get(type) ?? {};
   const api = GENERIC_KINDS.named(draft.action.replace(/\.ensure$/, ''))?.api;
@@ -53,13 +62,19 @@ export function storedFieldsOf(draft: TranslatedStep, instance: Instance, attrib
     isUnasked: collection ? isUnaskedIn(type, collection) : isNever,
     fields: draft.suffix === undefined ? attributes.fields : new Map(),
     marks: { ...assumed, ...keyRings },
-    hasLosses,
+    lostWords: lost.flatMap(wordsInPath),
     seenLabels: { ...objectOf(values['effective_annotations']), ...objectOf(values['effective_labels']) },
+    pipelineMarks: {
+      labels: { ...objectOf(values['labels']), ...objectOf(values['effective_labels']) },
+      template: { labels: objectOf(valueAt(values, 'template.0.labels')) },
+    },
     hasNewCode: deployedCode?.(values),
   });
   return { step: { ...draft, input }, stored };
 }
 
+const withoutPositions = (path: string) => path.replace(/\[.*?\]/g, '');
+const wordsInPath = (path: string) => path.split('.').slice(-2).flatMap(wordsOf);
 const isNever = () => false;
 
 /** Each login from the console adds a key that expires. So only a machine's lasting keys are compared, as a set. */
@@ -80,8 +95,10 @@ class StateFields implements StoredFields {
   }
 
   stateOf(setting: Setting, now: FoundFields): Stored {
-    const { hasLosses, marks, hasNewCode } = this.#known;
+    const { lostWords, marks, hasNewCode } = this.#known;
     if (Object.hasOwn(marks, setting.path)) return { mark: marks[setting.path] ?? null };
+    // A machine's state does not have the keys that it inherits from its project.
+    if (setting.isKeyRing) return 'unsure';
     if (setting.isDeployedCode) {
       const isNew = hasNewCode?.(now.live) ?? null;
       return isNew === null ? 'unsure' : { mark: isNew ? 'earlier code' : setting.mark };
@@ -92,11 +109,15 @@ class StateFields implements StoredFields {
     // A state also has `false` and `0` for attributes that Terraform never reads.
     if (this.#isDefault(setting, now)) return storedAs === 'zero' ? 'unknown' : 'usual';
     if (storedAs !== undefined) return { mark: null };
-    return hasLosses ? 'unsure' : 'unknown';
+    return wordsInPath(withoutPositions(setting.path)).some((word) => lostWords.includes(word)) ? 'unsure' : 'unknown';
   }
 
-  isDeploy(): boolean {
-    return false;
+  deployerOf(paths: readonly string[], live: Json): string | null {
+    const { root, pipelineMarks } = this.#known;
+    const code = root?.rules.deploys?.code ?? [];
+    const isOfDeploy = (path: string) =>
+      code.some((outer) => isAtOrBelow(withoutPositions(path), outer)) || isPipelineLabel(path, objectOf(live));
+    return code.length > 0 && paths.every(isOfDeploy) ? pipelineSince(pipelineMarks, objectOf(live)) : null;
   }
 
   #isSeenLabel({ keys, value }: Setting): boolean {
@@ -112,7 +133,7 @@ class StateFields implements StoredFields {
   }
 
   #storedAs(setting: Setting): StoredAs | undefined {
-    const path = setting.path.replace(/\[.*?\]/g, '');
+    const path = withoutPositions(setting.path);
     const all = [...this.#known.fields];
     if (all.some(([field, as]) => as === 'unsure' && isRelated(field, path))) return 'unsure';
     return all.find(([field, as]) => (as === 'entries' ? isEntryOf(field, setting) : isAtOrBelow(path, field)))?.[1];
@@ -132,7 +153,7 @@ class StateFields implements StoredFields {
 
 /** Whether the setting is an entry of this map or list, and not a member of one of its elements. */
 function isEntryOf(holder: string, { path, keys }: Setting): boolean {
-  const plain = path.replace(/\[.*?\]/g, '');
+  const plain = withoutPositions(path);
   if (path.endsWith(']')) return plain === holder;
   return plain === `${holder}.${keys.at(-1)}` && !/^\d+$/.test(keys.at(-2) ?? '');
 }

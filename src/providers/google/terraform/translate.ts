@@ -121,6 +121,7 @@ function translateAll(
 interface Drafting {
   readonly configuration?: Configuration;
   readonly live?: LiveValues | null;
+  readonly isForComparison?: boolean;
   readonly refusals?: ReadonlyMap<string, string>;
 }
 
@@ -131,7 +132,12 @@ interface Drafting {
 export function draftAll(
   document: TerraformDocument,
   variables: Pick<Variables, 'fill'>,
-  { configuration = new Configuration(document), live = null, refusals = new Map() }: Drafting = {},
+  {
+    configuration = new Configuration(document),
+    live = null,
+    refusals = new Map(),
+    isForComparison = false,
+  }: Drafting = {},
 ) {
   const { instances } = document;
   const translated = new Map<Instance, Translated>();
@@ -175,6 +181,7 @@ export function draftAll(
     const found = live?.get(instance);
     if (found instanceof Untranslatable) throw found;
     const attributes = found === undefined ? read(instance) : new Attributes(found.values);
+    attributes.isForComparison = isForComparison;
     const claim = claims.of(instance);
     const drafts = found === undefined ? stepsOf(type, attributes, claim) : liveSteps(type, found, attributes, claim);
     const steps = withSwitches(type, drafts, attributes, found !== undefined)

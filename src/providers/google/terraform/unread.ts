@@ -196,6 +196,6 @@ function isFieldOf(type: string, { path, keys }: Setting, leaf: Leaf): boolean {
   return wordsOf(name).some((word) => words.includes(word));
 }
 
-function wordsOf(name: string): string[] {
+export function wordsOf(name: string): string[] {
   return snakeCase(name).split('_').map(singular);
 }

@@ -11,7 +11,12 @@ import type { Omission } from '../../../core/changes/omissions.ts';
 import type { StoredFields } from '../../../core/documents/terraform-records.ts';
 
 /** Their usual words speak of steps and baselines, which a state does not have. */
-const UNSURE: readonly Omission['reason'][] = ['create_only', 'unrecorded_code', 'unrecorded_keys', 'unrecorded_fields'];
+const UNSURE: readonly Omission['reason'][] = [
+  'create_only',
+  'unrecorded_code',
+  'unrecorded_keys',
+  'unrecorded_fields',
+];
 
 /**
  * Compares the undeclared fields with what a state says of them. `doubts` are the dangerous live values that the state

@@ -1,7 +1,7 @@
 import type { DriftReport } from '../../../core/documents/reports.ts';
 import { REDACTED } from '../../../core/values/hidden.ts';
 
-/** The keys whose values are the report's own words, which a secret may equal by chance. */
+/** The keys whose values are the report's own words or the user's paths, which a secret may equal by chance. */
 const OWN_WORDS: ReadonlySet<string> = new Set([
   'drift',
   'code',
@@ -13,6 +13,8 @@ const OWN_WORDS: ReadonlySet<string> = new Set([
   'tool',
   'changeable',
   'verb',
+  'state',
+  'states',
 ]);
 /** Below these keys, all is the cloud's or the state's. */
 const VALUES: ReadonlySet<string> = new Set(['desired', 'actual', 'before', 'diff', 'condition']);

@@ -157,9 +157,9 @@ function summaryOf(report: DriftReport): string {
     : 'Nothing is owned here, so there is nothing to compare.';
 }
 
-function groupOf({ ignored, drift, dangers = [], unmanaged_fields, ignored_fields, isDeploy }: DriftEntry): Group {
+function groupOf({ ignored, drift, dangers = [], unmanaged_fields, ignored_fields, deployedBy }: DriftEntry): Group {
   if (ignored !== null) return 'ignored';
-  if (isDeploy && drift === 'in_sync') return 'deploy';
+  if (deployedBy !== undefined && drift === 'in_sync') return 'deploy';
   if (dangers.some(({ kind }) => kind !== 'dropped-field')) return 'dangerous';
   const hasNews = unmanaged_fields.some(({ path }) => !Object.hasOwn(ignored_fields, path));
   return drift === 'in_sync' && hasNews ? 'unmanaged_fields' : drift;
@@ -178,7 +178,11 @@ function resourceEntry(
   { verbose, now }: { verbose: boolean; now: number },
 ): Entry {
   const restorable = item.purge_time === null ? [] : [`deleted; it can be restored until ${item.purge_time}`];
-  const { terraform } = item;
+  const { terraform, deployedBy } = item;
+  const deployed =
+    deployedBy === undefined
+      ? []
+      : [`Deployed by ${deployedBy}. A state does not say whether ignore_changes covers that.`];
   const ofStack = report.stack === null ? `(stack ${escapeText(item.stack)})` : '';
   const since = item.drift === 'untracked' ? 'ever' : 'fact';
   return entry(escapeText(item.urn), {
@@ -187,13 +191,14 @@ function resourceEntry(
     rule: groupOf(item) === 'dangerous' ? item.drift : groupOf(item),
     details: [
       ...diffTexts(item, 'drift'),
-      ...unmanagedTexts(item),
+      ...unmanagedTexts(item, terraform && (groupOf(item) === 'deploy' ? 'deployed' : 'not in the state')),
       ...(verbose ? spellingTexts(item.spellings) : []),
       ...authorTexts(item, now, report.states ? 'month' : since),
     ],
     remarks: [
       ...(item.why === null ? [] : [item.why]),
       ...restorable,
+      ...deployed,
       ...ignoredTexts(item),
       ...terraformRemarks(terraform),
     ].map(escapeText),

@@ -39,7 +39,10 @@ function deployedCode(values: JsonObject): HasNewCode {
   const build = valueAt(values, 'build_config.0.build');
   const { bucket, object, generation } = objectOf(valueAt(values, 'build_config.0.source.0.storage_source.0'));
   return (live) => {
-    const [liveBuild, source] = [valueAt(live, 'buildConfig.build'), objectOf(valueAt(live, 'buildConfig.source.storageSource'))];
+    const [liveBuild, source] = [
+      valueAt(live, 'buildConfig.build'),
+      objectOf(valueAt(live, 'buildConfig.source.storageSource')),
+    ];
     const isCopy = source['bucket'] !== bucket && String(source['bucket']).startsWith('gcf-');
     const hasGenerations = Boolean(generation && source['generation']);
     const isSameGeneration = hasGenerations && String(generation) === String(source['generation']);

@@ -1,0 +1,37 @@
+import { isAtOrBelow } from '../../../core/changes/baseline.ts';
+import { differencesOf } from '../../../core/changes/differences.ts';
+import type { DriftEntry } from '../../../core/documents/reports.ts';
+import type { StoredFields } from '../../../core/documents/terraform-records.ts';
+import type { Json } from '../../../core/values/value.ts';
+
+/**
+ * A state does not hold `ignore_changes`. So the changes of a pipeline's deploy are shown as those of undeclared fields
+ * are, and count only with `--strict`. Any other entry is returned as it is.
+ */
+export function asDeploy(entry: DriftEntry, stored: StoredFields, live: Json, isStrict: boolean): DriftEntry {
+  if (entry.drift !== 'modified' || entry.ignored !== null) return entry;
+  const declared = differencesOf(entry).map(({ path, desired, actual }) => ({
+    path,
+    before: desired,
+    actual,
+    wasSet: desired !== null,
+  }));
+  const changes = [...declared, ...entry.unmanaged_fields].map((one) => ({ ...one, danger: null, why: null }));
+  const isIgnored = (path: string) => Object.keys(entry.ignored_fields).some((field) => isAtOrBelow(path, field));
+  const deployedBy = stored.deployerOf(
+    changes.map(({ path }) => path).filter((path) => !isIgnored(path)),
+    live,
+  );
+  if (deployedBy === null) return entry;
+  if (isStrict) return { ...entry, deployedBy };
+  return {
+    ...entry,
+    deployedBy,
+    drift: 'in_sync',
+    fields: [],
+    diff: {},
+    leaves: undefined,
+    unmanaged_fields: changes,
+    dangers: [],
+  };
+}
