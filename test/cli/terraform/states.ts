@@ -1,8 +1,13 @@
 // States as Terraform writes them, and a cloud to read beside them.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { WorldState } from '../../../src/emulator/google/world/state.ts';
 import { infraInside } from '../../support/cli-host.ts';
-import type { Cloud } from '../../support/e2e/cloud.ts';
+import { type Cloud, openCloudInside, TOKEN } from '../../support/e2e/cloud.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { fixture } from '../../support/terraform.ts';
 
-export const READER = 'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }';
+const READER = 'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }';
 
 /** `block` is `pubsub_topic.orders`. `instance` has further keys of the instance, such as `status`. */
 export function stored(block: string, attributes: object, instance: object = {}, mode = 'managed') {
@@ -24,4 +29,17 @@ export function beside(cloud: Cloud, line: string, input = '') {
 export async function reportBeside(cloud: Cloud, line: string, input = '') {
   const { code, stdout } = await beside(cloud, `${line} --format json`, input);
   return { code, ...JSON.parse(stdout) };
+}
+
+/** The fixture back-office as the real Terraform left it, with its state as tf.json. Ann and Bob can act too. */
+export async function openBackOffice(since: (world: WorldState) => void = () => {}): Promise<Cloud> {
+  const world: WorldState = JSON.parse(String(fixture('back-office/world.json')));
+  since(world);
+  const stateFile = join(temporaryFolder(), 'world.json');
+  writeFileSync(stateFile, JSON.stringify(world));
+  const person = (name: string) => ({ name: `user:${name}@acme.example`, permissions: '*' }) as const;
+  const tokens = { [TOKEN]: person('ci'), ann: person('ann'), bob: person('bob') };
+  const cloud = await openCloudInside({ stateFile, tokens });
+  cloud.writeText('tf.json', String(fixture('back-office/terraform.tfstate')));
+  return cloud;
 }

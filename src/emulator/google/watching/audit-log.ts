@@ -17,6 +17,7 @@ interface Spelling {
   readonly resourceName?: string;
   readonly labels?: JsonObject;
   readonly request?: JsonObject;
+  readonly response?: JsonObject;
   /** The operation's last entry does not name the caller. */
   readonly endsUnsigned?: true;
 }
@@ -46,9 +47,17 @@ const SPELLINGS: Readonly<Record<string, Spell>> = {
   },
   container: ({ name }) => ({ resourceName: withZones(name), endsUnsigned: true }),
   pubsub: ({ name }, [, , collection = '']) => ({ labels: { [`${collection.slice(0, -1)}_id`]: name } }),
-  iam: ({ verb, name }, [, project, collection, email], world) => {
+  iam: ({ verb, name }, [, project, collection, email, inner, key], world) => {
     if (collection !== 'serviceAccounts') return {};
-    const id = world.state.resources[`//iam/${name}`]?.['uniqueId'] ?? '100000000000000000000';
+    const id = world.state.resources[`//iam/projects/${project}/serviceAccounts/${email}`]?.['uniqueId'] ?? '100000000000000000000';
+    // Only the response names a new key.
+    if (inner === 'keys')
+      return {
+        methodName: `google.iam.admin.v1.${verb.replace(/^./, (first) => first.toUpperCase())}ServiceAccountKey`,
+        resourceName: `projects/-/serviceAccounts/${id}${verb === 'create' ? '' : `/keys/${key}`}`,
+        labels: { email_id: email },
+        ...(verb === 'create' && { response: { name } }),
+      };
     return {
       ...(verb === 'SetIamPolicy' && { methodName: 'google.iam.admin.v1.SetIAMPolicy' }),
       resourceName: verb === 'create' ? `projects/${project}` : `projects/-/serviceAccounts/${id}`,
@@ -117,6 +126,7 @@ function entriesOf(sequence: number, write: LoggedWrite, world: World): JsonObje
   const first = {
     ...signature,
     request: spelling.request,
+    response: spelling.response,
     serviceData: deltas && { policyDelta: { bindingDeltas: nonEmpty(deltas) } },
   };
   if (ends === undefined) return [entry(0, { ...first, status: {} })];

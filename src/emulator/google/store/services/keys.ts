@@ -1,7 +1,9 @@
 // Credentials whose secret Google returns once, in the create.
+
 import { createHash } from 'node:crypto';
 import { isObject, type Json, type JsonObject, nonEmpty, objectsAt } from '../../../json.ts';
 import { invalidArgument, precondition } from '../../wire/errors.ts';
+import { logStored } from '../operations.ts';
 import { about, type Habits, idOf, type StoreRequest, storedBelow } from '../request.ts';
 import { create, list, read, remove, saveNew } from '../resources.ts';
 
@@ -39,6 +41,7 @@ function createAccountKey(request: StoreRequest): Json {
     validAfterTime: world.now(),
     validBeforeTime: '9999-12-31T23:59:59Z',
   });
+  logStored(about(request, `${name}/${id}`), 'create');
   const file = { type: 'service_account', private_key_id: id, private_key: newSecret(request) };
   const privateKeyData = Buffer.from(JSON.stringify(file)).toString('base64');
   return { ...key, privateKeyType: body['privateKeyType'] ?? 'TYPE_GOOGLE_CREDENTIALS_FILE', privateKeyData };
