@@ -8,8 +8,8 @@ const PARTS = ['records', 'database', 'user'];
 export function yandexResources({ folders, resources, services, grants }: FakeYcState): Resource[] {
   const basic = Object.entries(resources).flatMap(([kind, table]) =>
     Object.values(table)
-      // A default security group comes and goes with its network.
-      .filter((row) => row.deletedReads === undefined && !row.isDefault)
+      // A default security group comes and goes with its network, and a node with its group.
+      .filter((row) => row.deletedReads === undefined && !row.isDefault && row.madeFor === undefined)
       .map((row) => resourceOf(kind, row, [row.folderId])),
   );
   const all = [
@@ -38,7 +38,8 @@ function resourceOf(kind: string, row: JsonObject, containers: readonly string[]
   };
 }
 
-function ofStored(kind: string, { id, folderId, row, parts }: Stored): Resource[] {
+function ofStored(kind: string, { id, folderId, row, parts, madeFor }: Stored): Resource[] {
+  if (madeFor !== undefined) return [];
   const deployed = parts['deployments']?.at(-1) ?? parts['spec']?.[0];
   const resource = resourceOf(kind, { ...row, id, deployed }, [folderId]);
   const contents = PARTS.flatMap((list) =>

@@ -48,8 +48,19 @@ export async function usersOf(
       users.push(...found.filter((other) => other.id !== live.id && isUser(other)));
     }
   }
-  // A container takes its built-in contents along.
-  return { users: users.filter(({ isBuiltIn }) => !(isBuiltIn && definition.isContainer)), problems };
+  const others = users.filter(({ madeFor }) => madeFor?.id !== live.id);
+  const responsible = await Promise.all(others.map((user) => responsibleFor(user, live, folders)));
+  return { users: [...new Map(responsible.map((user) => [user.id, user])).values()], problems };
+}
+
+/** A node's use of a subnet ends with its group. If that group can't be found, the node itself counts. */
+async function responsibleFor(user: Live, used: Live, folders: readonly Reads[]): Promise<Live> {
+  const { madeFor } = user;
+  if (madeFor === undefined) return user;
+  const lists = await Promise.all(folders.map((reads) => listOrCause(reads, kindOf(madeFor.kind))));
+  return (
+    lists.flatMap(({ found }) => found).find(({ id, uses }) => id === madeFor.id && uses.includes(used.id)) ?? user
+  );
 }
 
 function listOrCause({ list }: Reads, kind: KindDefinition): ReturnType<Reads['list']> {

@@ -223,7 +223,7 @@ export function liveOf(
     publicAddresses: [],
     uses: [],
     rules: [],
-    isBuiltIn: false,
+    isBuiltIn: own.madeFor !== undefined,
     importNotes: [],
     outputs: {},
     warnings: [],

@@ -45,6 +45,8 @@ export interface Live {
   readonly rules: readonly LiveRule[];
   /** The cloud creates and deletes it together with another resource. */
   readonly isBuiltIn: boolean;
+  /** That other resource, if this one names it. It stands for this one as a user of what both use. */
+  readonly madeFor?: { readonly kind: string; readonly id: string } | undefined;
   /** Comments for its step in an imported playbook. */
   readonly importNotes: readonly string[];
   /** The kind's own members of a step's result. */
@@ -69,6 +71,8 @@ export interface Item {
   readonly outputs?: JsonObject;
   /** The cloud creates and deletes it together with its parent. */
   readonly isBuiltIn?: boolean;
+  /** It is built in too, if the cloud has made its parent. */
+  readonly isUsualInBuiltInParent?: boolean;
   /** The item's own deletion protection. If it is missing, see `inheritsProtection`. */
   readonly isProtected?: boolean | undefined;
   /** The parent names it as its `currentItem`. */

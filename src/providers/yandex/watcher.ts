@@ -28,11 +28,9 @@ import { operationsWords } from './yc/commands.ts';
 import { openReads, readDocument, type Yc } from './yc/reads.ts';
 
 const BUILT_IN =
-  'resources that the cloud creates and deletes together with a network, a cluster, a machine or a DNS zone';
+  'resources that the cloud creates and deletes together with a network, a cluster, a node group, a machine or a DNS zone';
 const DEFAULTS = 'default log groups, which the cloud creates on first use';
 export const MADE_BY_CLOUD = [BUILT_IN, DEFAULTS];
-const NODES = 'nodes of Kubernetes clusters, with their boot disks';
-const NODE_LABEL = 'managed-kubernetes-node-group-id';
 
 export function yandexWatcher(yc: Yc): Watcher {
   return {
@@ -177,15 +175,12 @@ export function sortByOwner(lives: readonly Live[], { owned, names, isIgnored }:
   const ownedIds = new Set(owned.map(({ resourceId }) => resourceId));
   // A step finds its resource by the labels, once the one that the log names is gone.
   const vacant = new Set(owned.filter(({ resourceId }) => !liveIds.has(resourceId ?? '')).map(({ urn }) => urn));
-  const nodes = lives.filter(({ labels }) => NODE_LABEL in labels);
-  const ofNodes = new Set(nodes.flatMap(({ id, fields }) => [id, textAt(fields, 'boot_disk_id')]));
   const groups = groupBy(lives, (live): string => {
     if (ownedIds.has(live.id) || names?.has(live.id) || vacant.has(urnOf(live))) return 'managed';
     if (live.isBuiltIn) return whyBuiltIn(live);
-    if (ofNodes.has(live.id)) return NODES;
     return isIgnored(urnOf(live)) ? IGNORED : 'unmanaged';
   });
-  const leftOut = [...MADE_BY_CLOUD, NODES, IGNORED].flatMap((why): LeftOut | [] => {
+  const leftOut = [...MADE_BY_CLOUD, IGNORED].flatMap((why): LeftOut | [] => {
     const what = groups.get(why)?.map(({ kind, id, name }) => `${kind} ${id} ${name}`.trimEnd());
     return what === undefined ? [] : { why, what };
   });

@@ -94,10 +94,15 @@ export function yandexHandles(state: FakeYcState, onChange: () => void): Handle[
     };
     const edit = (path: string, value: unknown) =>
       andTell(() => setAt(path.startsWith('deployed.') ? { deployed } : row, path, value ?? CLEARED[path]));
-    return [
-      { key, type, name, parent, fields: structuredClone({ ...row, deployed }), edit, remove: () => andTell(remove) },
-    ];
+    const removeWhole = () => andTell(() => [remove(), removeMadeFor(state, key)]);
+    return [{ key, type, name, parent, fields: structuredClone({ ...row, deployed }), edit, remove: removeWhole }];
   });
+}
+
+/** A network takes its service zones along, and a node group its machines. */
+function removeMadeFor({ resources, services }: FakeYcState, id: string): void {
+  const tables: Record<string, Resource | Stored>[] = [...Object.values(resources), ...Object.values(services)];
+  for (const table of tables) for (const one of Object.values(table)) if (one.madeFor === id) delete table[one.id];
 }
 
 /** The grants to a service account go with it. */
@@ -109,7 +114,7 @@ function removeWithGrants({ grants }: FakeYcState, table: Record<string, Stored>
 
 function basic(kind: string, table: Record<string, Resource>): Found[] {
   return Object.values(table)
-    .filter(({ deletedReads }) => deletedReads === undefined)
+    .filter(({ deletedReads, madeFor }) => deletedReads === undefined && madeFor === undefined)
     .map((row) => ({
       key: row.id,
       type: TYPES[kind],
@@ -119,7 +124,8 @@ function basic(kind: string, table: Record<string, Resource>): Found[] {
     }));
 }
 
-function service({ id, row, parts }: Stored, type: string | undefined, remove: () => unknown): Found[] {
+function service({ id, row, parts, madeFor }: Stored, type: string | undefined, remove: () => unknown): Found[] {
+  if (madeFor !== undefined) return [];
   const name = nameIn(row['name']);
   const child = (list: Fields[], part: Fields, partType: string | undefined, partName: string | undefined): Found => ({
     key: `${id} ${partType} ${part['id'] ?? partName}`,

@@ -194,13 +194,14 @@ export class YcCloud {
     );
   }
 
-  /** Counts the resources of each kind, except the networks' default security groups. */
+  /** Counts the resources of each kind, except those that the cloud has made by itself. */
   get counts(): Readonly<Record<string, number>> {
     const { resources } = this.fake.state();
     return Object.fromEntries(
       Object.entries(resources).map(([kind, all]) => [
         kind,
-        Object.values(all).filter(({ name }) => !name.startsWith('default-sg-')).length,
+        Object.values(all).filter(({ name, madeFor }) => !name.startsWith('default-sg-') && madeFor === undefined)
+          .length,
       ]),
     );
   }

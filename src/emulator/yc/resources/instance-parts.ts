@@ -68,12 +68,16 @@ export function networkInterface(call: Call, base: ZonalBase, text: string): Net
   if (subnet.zoneId !== base.zoneId) throw invalidField('subnet_id', `Subnet ${subnet.id} is in zone ${subnet.zoneId}`);
   const securityGroupIds = groups(call, properties.texts('security-group-ids'), subnet);
   return {
-    macAddress: `d0:0d:${[...randomBytes(4)].map((byte) => byte.toString(16).padStart(2, '0')).join(':')}`,
+    macAddress: newMacAddress(),
     subnetId: subnet.id,
     address: inSubnet(call.world, subnet, properties.text('ipv4-address') ?? properties.text('address')),
     natAddress: publicAddress(call, base, properties),
     securityGroupIds,
   };
+}
+
+export function newMacAddress(): string {
+  return `d0:0d:${[...randomBytes(4)].map((byte) => byte.toString(16).padStart(2, '0')).join(':')}`;
 }
 
 function groups(call: Call, ids: readonly string[], subnet: Subnet): readonly string[] {

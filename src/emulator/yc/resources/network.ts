@@ -1,4 +1,5 @@
 import { precondition } from '../cli/failures.ts';
+import { addServiceZones, removeServiceZones } from '../services/dns.ts';
 import { newId, VPC_PREFIX } from '../world/ids.ts';
 import type { Network } from '../world/state.ts';
 import { commandsOf, labelEdits } from './define.ts';
@@ -26,6 +27,7 @@ export const networkCommands = commandsOf({
       isDefault: true,
       rules: defaultRules(call),
     });
+    addServiceZones(world, network);
     const lag = world.knobs.defaultGroupLagReads ?? 0;
     // The response of the create uses up one read.
     if (lag > 0) network.defaultGroupLagReads = lag + 1;
@@ -38,5 +40,6 @@ export const networkCommands = commandsOf({
     if (used) throw precondition(`Network ${network.id} is not empty`);
     if (network.isHeld && world.knobs.services?.holdsNetworks) throw precondition(`Network ${network.id} is in use`);
     world.remove('security_group', network.defaultSecurityGroupId);
+    removeServiceZones(world, network.id);
   },
 });

@@ -1,10 +1,12 @@
 import { isIPv4, isIPv6 } from 'node:net';
 import { stringsAt } from '../../json.ts';
-import { ClientFailure, invalid, invalidField } from '../cli/failures.ts';
+import { ClientFailure, invalid, invalidField, precondition } from '../cli/failures.ts';
 import type { FlagTypes } from '../cli/flags.ts';
 import { type Call, type Command, TARGET } from '../resources/command.ts';
-import { partOf } from '../world/services.ts';
-import type { Row, Stored } from '../world/state.ts';
+import { newId } from '../world/ids.ts';
+import { partOf, storedOf } from '../world/services.ts';
+import type { Network, Row, Stored } from '../world/state.ts';
+import type { World } from '../world/world.ts';
 import { edit, partList, type Service, serviceCommands, targetIn } from './define.ts';
 import { idsOf, PROTECTION } from './values.ts';
 
@@ -33,7 +35,50 @@ const ZONE: Service = {
       { name, type: 'SOA', ttl: '3600', data: ['ns1.yandexcloud.net. mx.cloud.yandex.net. 1 10800 900 604800 900'] },
     );
   },
+  beforeDelete(_world, { id, madeFor }) {
+    if (madeFor !== undefined) throw precondition(`DNS zone ${id} belongs to the network ${madeFor}`);
+  },
 };
+
+const INTERNAL = 'internal.';
+
+/** The zones that the cloud makes for each network. */
+export function addServiceZones({ state }: World, { id: networkId, folderId, createdAt }: Network): void {
+  for (const zone of [INTERNAL, '10.in-addr.arpa.']) {
+    const id = newId(ZONE.idPrefix);
+    const row = {
+      id,
+      folder_id: folderId,
+      created_at: createdAt,
+      name: `auto-${networkId}-${zone.replaceAll('.', '_')}`,
+      description: `Automatically created DNS zone "${zone}" for network (${networkId})`,
+      zone,
+      private_visibility: { network_ids: [networkId] },
+    };
+    const records = [{ name: zone, type: 'NS', ttl: '3600', data: ['ns.internal.'] }];
+    const made = { id, folderId, row, parts: { records }, madeFor: networkId };
+    state.services[ZONE.words] = { ...state.services[ZONE.words], [id]: made };
+  }
+}
+
+export function removeServiceZones({ state }: World, networkId: string): void {
+  for (const { id, madeFor } of storedOf(state, ZONE.words))
+    if (madeFor === networkId) delete state.services[ZONE.words]?.[id];
+}
+
+/** A network's service zones also have the names and addresses of its machines. */
+function recordsOf(world: World, zone: Stored): readonly Row[] {
+  const subnetIds = world.all('subnet').flatMap(({ id, networkId }) => (networkId === zone.madeFor ? id : []));
+  const ofMachines = world.all('instance').flatMap(({ id, networkInterfaces: [first] }) => {
+    if (first === undefined || !subnetIds.includes(first.subnetId)) return [];
+    const [name, reversed] = [`${id}.auto.${INTERNAL}`, first.address.split('.').reverse().join('.')];
+    return [
+      { name, type: 'A', ttl: '600', data: [first.address] },
+      { name: `${reversed}.in-addr.arpa.`, type: 'PTR', ttl: '600', data: [name] },
+    ];
+  });
+  return [...partOf(zone, 'records'), ...ofMachines.filter(({ name }) => name.endsWith(`.${zone.row['zone']}`))];
+}
 
 const RECORD = /^(\S+) (?:(\d+) )?([A-Z]+) (.+)$/;
 const VALUES: Readonly<Record<string, RegExp>> = { MX: /^\d+ +\S+$/, SRV: /^(\d+ +){3}\S+$/, CAA: /^\d+ +\w+ +\S/ };
@@ -99,7 +144,7 @@ export const dnsCommands: readonly Command[] = [
   {
     words: 'dns zone list-records',
     flags: { ...TARGET, limit: 'int' },
-    run: (call) => partList(call, 'record_sets', partOf(targetIn(ZONE, call), 'records'), 'object'),
+    run: (call) => partList(call, 'record_sets', recordsOf(call.world, targetIn(ZONE, call)), 'object'),
   },
   recordCommand('add-records', { description: 'string' }, (live = {}, given) => ({
     ...given,

@@ -5,9 +5,10 @@ import type { Call, Command } from '../resources/command.ts';
 import { checkDiskStep } from '../resources/disk.ts';
 import { checkMachine } from '../resources/platforms.ts';
 import { isPrivate, overlap, parseCidr } from '../world/cidr.ts';
-import { edit, type Service, serviceCommands } from './define.ts';
+import { edit, type Service, serviceCommands, stored } from './define.ts';
 import { checkRole } from './grants.ts';
 import { ACCOUNT } from './iam.ts';
+import { removeMadeFor, replaceNodes, reserveRanges } from './kubernetes-parts.ts';
 import { ANYTIME, DEPLOY_POLICY, MASTER_LOGGING, maintenance } from './kubernetes-policies.ts';
 import { KEY } from './security.ts';
 import { bytes, choice, each, existing, idOf, idsOf } from './values.ts';
@@ -63,10 +64,14 @@ const CLUSTER: Service = {
     checkRanges(objectAt(row, 'ip_allocation_policy') ?? {});
   },
   // The cluster manages its machines through its account, also while it is deleted.
-  created: ({ world }, { row, folderId }) =>
-    checkRole(world, String(row['service_account_id']), AGENT_ROLES, [folderId]),
-  beforeDelete: (world, { row, folderId }) =>
-    checkRole(world, String(row['service_account_id']), AGENT_ROLES, [folderId]),
+  created({ world }, cluster) {
+    checkRole(world, String(cluster.row['service_account_id']), AGENT_ROLES, [cluster.folderId]);
+    reserveRanges(world, cluster);
+  },
+  beforeDelete(world, cluster) {
+    checkRole(world, String(cluster.row['service_account_id']), AGENT_ROLES, [cluster.folderId]);
+    removeMadeFor(world, cluster);
+  },
 };
 
 function checkRanges(policy: JsonObject): void {
@@ -163,6 +168,9 @@ const NODE_GROUP: Service = {
     if (from !== undefined && from !== to) throw invalid('The type of the scale policy cannot be changed');
     checkTemplate(objectAt(row, 'node_template') ?? {});
   },
+  afterSettings: ({ world }, group) =>
+    replaceNodes(world, group, stored(CLUSTER, world, String(group.row['cluster_id']))),
+  beforeDelete: removeMadeFor,
   defaults: {
     // It has a cluster instead.
     folder_id: undefined,

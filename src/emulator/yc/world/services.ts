@@ -18,7 +18,9 @@ export function checkUnused(state: FakeYcState, id: string): void {
   const services = Object.values(state.services).flatMap((table) => Object.values(table));
   const user = services.find(
     (other) =>
-      other.id !== id && mentions([other.row, other.parts['hosts'], other.parts['deployments']?.filter(isLive)]),
+      other.id !== id &&
+      other.madeFor !== id &&
+      mentions([other.row, other.parts['hosts'], other.parts['deployments']?.filter(isLive)]),
   );
   const { subnet, instance } = state.resources;
   const older = [

@@ -9,6 +9,8 @@ export interface Resource {
   name: string;
   description: string;
   labels: Record<string, string>;
+  /** The id of the cluster or node group for which the cloud has made it. */
+  readonly madeFor?: string;
   /** The number of reads that will still miss it. */
   hiddenReads?: number;
   /** The number of reads that will still show `lagStatus`. */
@@ -132,6 +134,8 @@ export interface Stored {
   readonly row: Row;
   /** Its lists that have commands of their own, such as `users` or `versions`. */
   readonly parts: Record<string, Row[]>;
+  /** The id of the network for which the cloud has made it. */
+  readonly madeFor?: string;
   /** Its latest operation. */
   operation?: string;
 }

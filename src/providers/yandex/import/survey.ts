@@ -31,7 +31,7 @@ export async function surveyNamed(reads: Reads, names: readonly string[] | undef
   for (const kind of kinds.filter(isListable)) lives.push(...(await livesOf(reads, kind)));
   const unlisted = kinds.filter((kind) => !isListable(kind)).map(({ plural }) => plural);
   const rest = names === undefined ? OTHER_KINDS : names.includes('all') ? UNKNOWN_KINDS : 'all other kinds';
-  return { lives, notSearched: [...unlisted, rest] };
+  return { lives: withBuiltInParts(lives), notSearched: [...unlisted, rest] };
 }
 
 /** Every kind but grants. A profile may have no rights in a service, so only a basic kind's failure throws ReadFailed. */
@@ -47,7 +47,13 @@ export async function surveyReadable(reads: Reads): Promise<Survey> {
       else lives.push(...listed.found);
     }
   }
-  return { lives, notSearched: [...notSearched, UNKNOWN_KINDS] };
+  return { lives: withBuiltInParts(lives), notSearched: [...notSearched, UNKNOWN_KINDS] };
+}
+
+/** A node's boot disk has no mark of its own. */
+function withBuiltInParts(lives: readonly Live[]): readonly Live[] {
+  const diskIds = new Set(lives.filter(({ isBuiltIn }) => isBuiltIn).map(({ fields }) => fields['boot_disk_id']));
+  return lives.map((live) => (diskIds.has(live.id) ? { ...live, isBuiltIn: true } : live));
 }
 
 /** Completes listed resources with the fields that a list lacks. */
@@ -61,11 +67,14 @@ async function livesOf(reads: Reads, definition: KindDefinition): Promise<readon
   const children: Live[] = [];
   // The grants on the cloud are not in the folder, and take more rights to list.
   for (const place of parentsOf(definition).filter(({ kind }) => kind !== CLOUD_KIND)) {
-    const owners = place.kind.scope === 'cloud' ? [{ id: folderId, name: 'here' }] : await listAll(reads, [place.kind]);
-    for (const { id, name } of owners) {
+    const owners: readonly Pick<Live, 'id' | 'name' | 'madeFor'>[] =
+      place.kind.scope === 'cloud' ? [{ id: folderId, name: 'here' }] : await listAll(reads, [place.kind]);
+    for (const { id, name, madeFor } of owners) {
       const parent = { ...place, id };
-      for (const item of await reads.items(definition, parent))
-        children.push(asLive(definition, item, { parent, name, folderId }));
+      for (const item of await reads.items(definition, parent)) {
+        const isBuiltIn = item.isBuiltIn || (madeFor !== undefined && item.isUsualInBuiltInParent === true);
+        children.push(asLive(definition, { ...item, isBuiltIn }, { parent, name, folderId }));
+      }
     }
   }
   return children;

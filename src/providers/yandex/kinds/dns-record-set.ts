@@ -45,6 +45,9 @@ const ADD_DOT = 'Add the dot. It may follow a result, as in "{{ steps.api.resour
 
 const dataRule = matches(/^[ -~]{1,1024}$/, 'A value of a record has 1 to 1024 printable ASCII characters.', /[ -~]/);
 
+/** The names that the cloud gives to machines, database hosts, its own servers, and the addresses of all these. */
+const CLOUDS_OWN_NAME = /(^|\.)((ns|auto|[a-z-]+\d)\.internal|yandexcloud\.net|(in-addr|ip6)\.arpa)\.$/;
+
 export const dnsRecordSet = defineChild(
   {
     kind: 'dns_record_set',
@@ -104,6 +107,7 @@ export const dnsRecordSet = defineChild(
       isBuiltIn:
         type === 'SOA' ||
         (type === 'NS' && data.every((server) => /^ns[\w.]*\.yandex(cloud)?\.net\.$|^ns\.internal\.$/.test(server))),
+      isUsualInBuiltInParent: CLOUDS_OWN_NAME.test(name),
       fields: { name, type, ttl, data: sorted(type === 'TXT' ? data.map(joinPieces) : data) },
       // The server deletes a value only if it is given in the server's normalised form.
       outputs: { name, type, stored: data, ...(description !== '' && !markerOf({ description }) && { description }) },

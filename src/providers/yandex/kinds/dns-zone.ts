@@ -6,6 +6,7 @@ import { choiceField, problem, textField } from '../../kit/inputs.ts';
 import { DELETION_PROTECTION } from '../inputs/fields.ts';
 import { matches } from '../inputs/formats.ts';
 import { DESCRIPTION, defineKind, liveReferences, protectionObstacle, references } from '../kind.ts';
+import type { Live } from '../live.ts';
 import { anyBase, bool, id, listOf } from '../yc/answers.ts';
 import { network } from './network.ts';
 
@@ -55,8 +56,9 @@ export const dnsZone = defineKind({
   ],
   check: checkZone,
   row,
-  live: ({ description, zone, public_visibility: outside, private_visibility: inside, deletion_protection }) => ({
+  live: ({ name, description, zone, public_visibility: outside, private_visibility: inside, deletion_protection }) => ({
     uses: inside?.network_ids ?? [],
+    madeFor: networkOfServiceZone(name, inside?.network_ids ?? []),
     deletionObstacle: protectionObstacle(deletion_protection),
     outputs: { zone },
     fields: {
@@ -68,6 +70,12 @@ export const dnsZone = defineKind({
     },
   }),
 });
+
+/** The cloud gives each network zones such as `auto-NETWORK-internal_`, for the names of its machines and hosts. */
+function networkOfServiceZone(name: string, networkIds: readonly string[]): Live['madeFor'] {
+  const networkId = /^auto-([a-z0-9]+)-.*_$/.exec(name)?.[1] ?? '';
+  return networkIds.includes(networkId) ? { kind: network.kind, id: networkId } : undefined;
+}
 
 function checkZone(values: ValueObject): readonly InputProblem[] {
   const [zone, visibility] = [textAt(values, 'zone'), values['visibility']];

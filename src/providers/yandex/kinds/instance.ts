@@ -179,6 +179,7 @@ export const instance = defineKind({
     const interfaces = found.network_interfaces;
     const [first] = interfaces;
     const nat = first?.primary_v4_address?.one_to_one_nat;
+    const groupId = found.labels['managed-kubernetes-node-group-id'];
     const diskIds = [found.boot_disk, ...found.secondary_disks].flatMap((item) => item?.disk_id ?? []);
     return {
       status: statusOf(found.status, STATUSES),
@@ -187,9 +188,11 @@ export const instance = defineKind({
       warnings: found.status === 'STOPPED' && nat !== undefined && nat.address === undefined ? [ADDRESS_LOST] : [],
       uses: [
         ...diskIds,
-        found.service_account_id,
+        // A node's account is a setting of its cluster.
+        groupId ? '' : found.service_account_id,
         ...interfaces.flatMap((item) => [item.subnet_id, ...item.security_group_ids]),
       ],
+      madeFor: groupId ? { kind: 'kubernetes_node_group', id: groupId } : undefined,
       importNotes: importNotes(found),
       fields: {
         zone_id: found.zone_id,

@@ -129,7 +129,7 @@ export const securityGroup = defineKind({
       status: statusOf(found.status, STATUSES),
       uses: [found.network_id, ...found.rules.flatMap((rule) => rule.security_group_id ?? [])],
       rules,
-      isBuiltIn: found.default_for_network,
+      madeFor: found.default_for_network ? { kind: network.kind, id: found.network_id } : undefined,
       deletionObstacle: found.default_for_network ? IS_DEFAULT : null,
       fields: {
         description: found.description,

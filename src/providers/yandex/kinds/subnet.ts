@@ -6,6 +6,7 @@ import type { Update } from '../inputs/changes.ts';
 import { domainRule, ipv4Network, ipv4Rule, subnetCidrRule } from '../inputs/formats.ts';
 import { vpcName } from '../inputs/names.ts';
 import { added, addedLate, DESCRIPTION, defineKind, reference, ZONE } from '../kind.ts';
+import type { Live } from '../live.ts';
 import type { Words } from '../model.ts';
 import { base, freeText, id, listOf, word } from '../yc/answers.ts';
 import { listArgument } from '../yc/flag-values.ts';
@@ -73,9 +74,10 @@ export const subnet = defineKind({
   isInOneNetwork: true,
   succession: { clashes: [{ reason: "The ranges of a network's subnets can't overlap.", between: sharesRange }] },
   row,
-  live: ({ description, zone_id, network_id, v4_cidr_blocks, route_table_id, dhcp_options }) => ({
+  live: ({ name, description, zone_id, network_id, v4_cidr_blocks, route_table_id, dhcp_options }) => ({
     zoneId: zone_id,
     uses: [network_id, route_table_id],
+    madeFor: clusterOfReservation(name),
     fields: {
       description,
       zone_id,
@@ -86,6 +88,12 @@ export const subnet = defineKind({
     },
   }),
 });
+
+/** A cluster keeps the ranges of its pods and of its services free, with a subnet for each. */
+function clusterOfReservation(name: string): Live['madeFor'] {
+  const clusterId = /^k8s-cluster-([a-z0-9]{20})-(?:pod|service)-cidr-reservation$/.exec(name)?.[1];
+  return clusterId === undefined ? undefined : { kind: 'kubernetes_cluster', id: clusterId };
+}
 
 function dhcpFlags(options: ValueObject): Words {
   return Object.entries(DHCP_FLAGS).flatMap(([key, flag]) =>

@@ -14,7 +14,7 @@ export async function planned(cloud: YcCloud, address: string, ...flags: readonl
 /** Somebody changes the only resource of a kind in the console. */
 export function inConsole(cloud: YcCloud, words: string, change: (stored: Stored) => unknown): void {
   cloud.fake.change(({ services }) => {
-    for (const stored of Object.values(services[words] ?? {})) change(stored);
+    for (const stored of Object.values(services[words] ?? {})) if (stored.madeFor === undefined) change(stored);
   });
 }
 

@@ -106,8 +106,9 @@ export async function destroy(cloud: YcCloud, ...flags: readonly string[]) {
   return digest ? await cloud.run([...argv, '--confirm', digest]) : planned;
 }
 
+/** Without those that the cloud has made by itself. */
 export function stored(cloud: YcCloud, words: string): readonly Stored[] {
-  return Object.values(cloud.fake.state().services[words] ?? {});
+  return Object.values(cloud.fake.state().services[words] ?? {}).filter(({ madeFor }) => madeFor === undefined);
 }
 
 export function theOne(cloud: YcCloud, words: string): Stored {
@@ -120,8 +121,8 @@ export function theOne(cloud: YcCloud, words: string): Stored {
 export function census(cloud: YcCloud): Readonly<Record<string, number>> {
   const { services, grants } = cloud.fake.state();
   const counts: Record<string, number> = { ...cloud.counts, grants: Object.values(grants).flat().length };
-  for (const [words, table] of Object.entries(services))
-    for (const { parts } of Object.values(table)) {
+  for (const words of Object.keys(services))
+    for (const { parts } of stored(cloud, words)) {
       counts[words] = (counts[words] ?? 0) + 1;
       for (const [part, rows] of Object.entries(parts))
         counts[`${words}: ${part}`] = (counts[`${words}: ${part}`] ?? 0) + rows.length;

@@ -52,5 +52,5 @@ test("a zone's own records are left out as parts of it", async () => {
     '--kind',
     'dns.record_set',
   ]);
-  expect(stdout + stderr).toMatch(/machine or\s+a DNS zone \(2\)/);
+  expect(stdout + stderr).toMatch(/machine or\s+a DNS zone \(4\)/);
 });
