@@ -18,8 +18,10 @@ import { InputValues } from './modules/input-values.ts';
 import { moduleOpener } from './modules/instance.ts';
 import { Outputs } from './modules/outputs.ts';
 import { Environment } from './render/environment.ts';
+import { KeyLevel } from './render/key-levels.ts';
 import { Needs } from './render/needs.ts';
 import type { RenderContext } from './render/render.ts';
+import { Renderer } from './render/render.ts';
 import { Variables } from './render/variables.ts';
 import { checkOverrides, type PlaybooksReading, readWorkload } from './render/workload.ts';
 import { StepTokens, type TokenOf } from './secrets/tokens.ts';
@@ -253,9 +255,15 @@ function openPlaybook(playbook: Unrendered, compiler: TemplateCompiler, shared: 
     callerGuard && { source: 'the caller', spec: callerGuard, node: null },
   ];
   const inputs = new InputValues({ declared: written.inputs, workload: variables.workload, given: null, findings });
+  const renderer = (level: KeyLevel) => new Renderer({ ...context, keys: () => level });
+  const inherited = new KeyLevel({ node: project?.defaults ?? null, outer: null, renderer });
+  const own = new KeyLevel({ node: written.defaults, outer: inherited, renderer });
+  // A playbook that is run directly and has a default of `infra.project` means its own key.
+  const keys = () => ({ own, inherited: own });
   const context: PlaybookContext = {
     findings,
-    variables: new Variables({ ...variables, inputs }, compiler),
+    keys: () => own,
+    variables: new Variables({ ...variables, inputs, keys }, compiler),
     results: new StepIndex(written.name, shared),
     executionId,
     catalogues,

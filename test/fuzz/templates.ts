@@ -1,4 +1,5 @@
 import { Environment } from '../../src/playbook/render/environment.ts';
+import { KeyLevel } from '../../src/playbook/render/key-levels.ts';
 import { Renderer } from '../../src/playbook/render/render.ts';
 import { Variables } from '../../src/playbook/render/variables.ts';
 import { TemplateCompiler } from '../../src/playbook/template/compiler.ts';
@@ -40,7 +41,8 @@ export function renderTemplate(text: string) {
     resolve: noStep,
     output: noStep,
   };
-  const renderer = new Renderer({ variables, results, findings, executionId: null });
+  const level = new KeyLevel({ node: null, outer: null, renderer: () => renderer });
+  const renderer: Renderer = new Renderer({ variables, results, findings, executionId: null, keys: () => level });
   return { value: renderer.shown(scalarNode(text, { origin, offset: 0 })), diagnostics: findings.list() };
 }
 

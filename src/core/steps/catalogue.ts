@@ -3,6 +3,7 @@ import type { DangerCatalogue } from '../changes/dangers.ts';
 import type { Diagnostic } from '../diagnostics.ts';
 import type { UncoveredGrant } from '../documents/reports.ts';
 import type { Json, JsonObject, Value, ValueObject } from '../values/value.ts';
+import type { UsedKeys, WrittenInput } from './common-keys.ts';
 import type {
   ActionSpec,
   ChangeContext,
@@ -106,6 +107,8 @@ export interface ActionCatalogue {
    * Splits an input that lists several services or grants into one input for each. Null if there is nothing to split.
    */
   expandInput(action: ActionSpec, input: ValueObject): Expansion | null;
+  /** The keys of place with which the provider completes this step's input. Default: none. */
+  placeKeysUsedBy?(action: ActionSpec, step: WrittenInput): UsedKeys;
 }
 
 /**

@@ -57,6 +57,8 @@ export interface ActionSpec extends ResultSources {
     isFixed?(path: Keys): boolean;
     /** The fields inside the one at `path`, which has no list positions. Null if it takes any key, as a map does. */
     keysAt?(path: Keys): readonly string[] | null;
+    /** If the kind's `labels` are no labels of the user's: whether a key of them has a meaning for this input. */
+    labelTest?: ((input: ValueObject) => (key: string) => boolean) | undefined;
   };
   /** The inputs that `desired` has under another key, or not at all (null). */
   readonly desiredKeys?: Readonly<Record<string, string | null>>;

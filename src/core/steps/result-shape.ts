@@ -1,4 +1,5 @@
 import type { ValueObject } from '../values/value.ts';
+import type { CommonKeys } from './common-keys.ts';
 
 /** The shape of a step's result: a scalar (`value`), anything (`any`), an object with known keys, or a list. */
 export type ResultShape =
@@ -65,7 +66,7 @@ export interface DeclaredResult {
   readonly inputs: readonly string[];
   /** Only a place that can't wait for the result takes this value; see core/values/declared.ts. */
   readonly onlyIfNeeded?: boolean;
-  read(input: ValueObject): string | undefined;
+  read(input: ValueObject, commonKeys: () => CommonKeys | undefined): string | undefined;
 }
 
 /**

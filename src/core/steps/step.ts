@@ -3,6 +3,7 @@ import { compareText, groupBy } from '../graph.ts';
 import type { Secrets } from '../secrets/secret.ts';
 import type { Json, JsonObject, ReferenceLookup, Value, ValueObject } from '../values/value.ts';
 import { type Address, withinStack } from './address.ts';
+import type { CommonKeys } from './common-keys.ts';
 import type { InputFile, ListedFiles } from './local-files.ts';
 import type { Phrase } from './phrases.ts';
 import type { ServiceUrls } from './services.ts';
@@ -155,7 +156,9 @@ export interface Step {
   readonly provider: string;
   /** The action's full name. Empty if this is not a provider step. */
   readonly action: string;
+  /** As written: the provider completes its short names with `commonKeys`. */
   readonly input: ValueObject;
+  readonly commonKeys?: CommonKeys | undefined;
   /** The content that `input.file` or `input.archive` names. Loaded only if the command may upload it. */
   readonly file?: InputFile | undefined;
   /**

@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { type Keys, mapLeaves, memberAt, placeText } from '../../core/paths.ts';
 import { type Rendered, Secret } from '../../core/secrets/secret.ts';
+import { EXAMPLE_PLACES, isPlaceKey } from '../../core/steps/common-keys.ts';
 import { isUnknown, type Value } from '../../core/values/value.ts';
 import { type RenderContext, Renderer } from '../render/render.ts';
 import { type InputSource, secretByKey, type Variables } from '../render/variables.ts';
@@ -126,7 +127,11 @@ export class InputValues implements InputSource {
     const misspelling = given?.misspelt.get(key);
     if (given && misspelling) return new PassedError([misspelling], given.node);
     const detail = `${given?.use ?? 'The playbook'} needs the input "${key}"${about}.`;
-    const hint = given ? `with: { ${key}: <${spec.type}> }` : `--set ${key}=<${spec.type}>, or a --workload file`;
+    const takesKey = isPlaceKey(key) && String(spec.default).includes(`infra.${key}`);
+    const asKey = takesKey ? `write ${key}: ${EXAMPLE_PLACES[key]} in defaults or on the step, or ` : '';
+    const hint = given
+      ? `${asKey}with: { ${key}: <${spec.type}> }`
+      : `--set ${key}=<${spec.type}>, or a --workload file`;
     const place = given ? nodeAt(given.node, [child(given.node, 'with') ? 'with' : 'use']) : entry;
     const findings = this.#of.findings.apart();
     findings.add('MISSING_KEY', detail, place, { hint });

@@ -4,8 +4,12 @@ import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { memberAt } from '../../core/paths.ts';
 import { isCollection } from '../../core/secrets/secret.ts';
 import { printAddress } from '../../core/steps/address.ts';
+import type { PlaceKey } from '../../core/steps/common-keys.ts';
 import { sourcesAt } from '../../core/steps/sources.ts';
 import { didYouMean, nearest } from '../../core/text/nearest.ts';
+import { withDeclared } from '../../core/values/declared.ts';
+import { display, scalarText, type Value } from '../../core/values/value.ts';
+import { KeyLevel, type Place } from '../render/key-levels.ts';
 import { Renderer } from '../render/render.ts';
 import { mentionsKey } from '../render/workload.ts';
 import { readFields, readLogicalId } from '../steps/fields.ts';
@@ -14,7 +18,9 @@ import { type ModuleUse, type PlaybookContext, StepIndex, WorkflowEntry } from '
 import { type Iteration, MAX_STEPS, SPLIT_HINT } from '../steps/loops.ts';
 import { readGuard } from '../syntax/guard.ts';
 import { mergeDefaults, onlyKeys } from '../syntax/keys.ts';
-import { entryOf, filled, type MapNode, nodeAt, positionOf } from '../yaml/tree.ts';
+import { unlessFailing } from '../template/expression.ts';
+import { Missing } from '../template/paths.ts';
+import { child, entryOf, filled, type MapNode, nodeAt, positionOf } from '../yaml/tree.ts';
 import { type Arguments, InputValues } from './input-values.ts';
 import { Outputs } from './outputs.ts';
 import { Passing } from './passing.ts';
@@ -71,12 +77,21 @@ function openUse(call: Call, openModule: PlaybookContext['openModule']): ModuleU
   const inputs = new InputValues({ declared: written.inputs, workload: sources.workload, given, findings });
   const inherited = merged(caller.defaults, tool.node);
   const guards = [readGuard(written.defaults, 'the module', findings), readGuard(tool.node, 'the step', findings)];
+  const outer = caller.keys(iteration);
+  const own = new KeyLevel({
+    node: written.defaults,
+    outer,
+    renderer: (level) => new Renderer({ ...context, keys: () => level }),
+    refusalOf: (key, place) => conflictWithInput(key, place, call, context),
+  });
   const context: PlaybookContext = {
     ...caller,
     findings,
+    keys: () => own,
     variables: caller.variables.forModule({
       ...sources,
       inputs,
+      keys: () => ({ own, inherited: outer }),
     }),
     results: new StepIndex(written.name, null),
     defaults: merged(inherited, written.defaults),
@@ -98,6 +113,25 @@ function openUse(call: Call, openModule: PlaybookContext['openModule']): ModuleU
     },
     checkInputs: () => inputs.check(context),
   };
+}
+
+/** Whoever gives a module `project: acme-logs` does not expect its short names in the caller's project. */
+function conflictWithInput(
+  key: PlaceKey,
+  { value }: Place,
+  { entry, tool, module }: Call,
+  { variables }: PlaybookContext,
+) {
+  const given = child(child(entry.written.node, 'with'), key) ?? child(entry.written.node, 'with');
+  const isInput = module.written.inputs?.has(key) ?? (given !== null && variables.trees.inputs?.names.includes(key));
+  const input = isInput ? unlessFailing(() => variables.lookup('workload', [key])) : null;
+  if (input == null || input instanceof Missing || input === '') return undefined;
+  const [ofInput, ofKey] = [input as Value, value].map((one) => scalarText(display(withDeclared(one))));
+  if (ofInput?.replace(`${key}s/`, '') === ofKey) return undefined;
+  const detail = `The input "${key}" of ${tool.use} is ${ofInput}, but its steps use the inherited key "${key}", which is ${ofKey}.`;
+  const hint = `write ${key}: ${ofInput} beside \`use\`, or ${key}: "{{ workload.${key} }}" in the module's defaults`;
+  const source = entry.context.findings.locate(positionOf(given ?? entry.written.node));
+  return diagnostic('INPUT_CONFLICT', detail, { source, hint });
 }
 
 const MERGED = new WeakMap<MapNode, { readonly under: MapNode | null; readonly result: MapNode | null }>();

@@ -1,4 +1,5 @@
 // A step that uses a module, and what a module may not say.
+import { COMMON_KEYS } from '../../core/steps/common-keys.ts';
 import type { Reconcile, Step } from '../../core/steps/step.ts';
 import { SHORT_KEYS, STEP_KEYS } from '../syntax/keys.ts';
 import { isTemplate } from '../template/compiler.ts';
@@ -10,6 +11,7 @@ const CALLERS_KEYS = ['auth', 'endpoint', 'stack', 'prune'];
 /** The tool keys that a step may hand to its module's steps. */
 const HANDED_KEYS = [
   'stack',
+  ...COMMON_KEYS,
   'reconcile',
   'dry_run',
   'protect',

@@ -1,5 +1,6 @@
 import { elementName, mapLeaves } from '../../core/paths.ts';
 import { type Rendered, type RenderedObject, Secret } from '../../core/secrets/secret.ts';
+import { isPlaceKey } from '../../core/steps/common-keys.ts';
 import {
   flattened,
   fromSteps,
@@ -29,6 +30,7 @@ import { Findings } from '../yaml/findings.ts';
 import { type ListNode, type MapNode, mayOmit, positionText, scalarOf, type TreeNode } from '../yaml/tree.ts';
 import { defer, markedIn, outlineOf, pendingResult, reachedAt } from './deferring.ts';
 import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './elements.ts';
+import { type KeyLevel, placeValue } from './key-levels.ts';
 import { findText } from './positions.ts';
 import { Reads } from './reads.ts';
 import type { StepResults } from './step-results.ts';
@@ -40,6 +42,8 @@ export interface RenderContext {
   readonly findings: Findings;
   /** Null outside of `infra exec`. */
   readonly executionId: Json;
+  /** The keys such as `project` that count here. A step's own keys may read its loop's variables. */
+  readonly keys: (loop: LoopVariables) => KeyLevel;
   /** In a module: renders a node of the caller's defaults with the caller's variables. Null for its own nodes. */
   readonly inherited?: (node: TreeNode) => ((isTracing: boolean) => Passed) | null;
 }
@@ -285,6 +289,14 @@ export class Renderer implements Scope {
 
   /** May give OMITTED. */
   #member(node: TreeNode, isUsedWhole: boolean): Rendered | undefined {
+    const own = this.#ownMember(node, isUsedWhole);
+    if (node.beneath === undefined || own === undefined) return own;
+    const beneath = this.#member(node.beneath, isUsedWhole);
+    if (own === OMITTED || beneath === undefined) return beneath;
+    return beneath !== OMITTED && isRenderedMap(beneath) && isRenderedMap(own) ? { ...beneath, ...own } : own;
+  }
+
+  #ownMember(node: TreeNode, isUsedWhole: boolean): Rendered | undefined {
     if (node.kind === 'map') return this.#map(node, isUsedWhole);
     if (node.kind === 'scalar' && (typeof node.value !== 'string' || !isTemplate(node.value)))
       return node.decimal ?? node.value;
@@ -424,6 +436,7 @@ export class Renderer implements Scope {
   #variable(name: string, path: Path): Operand {
     const { variables, results, executionId } = this.#context;
     const [iter, { sources, iterSources = NO_SOURCES }] = [this.#iter, this.#loop];
+    if (name === 'infra' && isPlaceKey(path[0])) return placeValue(this.#context.keys(this.#loop), path[0], path);
     // A step that is called `infra` or `needs` has been looked for already.
     if (variables.has(name) || name === 'infra' || name === 'needs') return variables.lookup(name, path);
     if (name === 'execution_id' && executionId !== null) return variables.read(executionId, name, path);

@@ -1,6 +1,7 @@
 import { memberAt } from '../../core/paths.ts';
 import { type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { isPublicText, isSecretField } from '../../core/secrets/secret-places.ts';
+import { isPlaceKey } from '../../core/steps/common-keys.ts';
 import { joinSources, NO_SOURCES, placedAt, sourcesAt } from '../../core/steps/sources.ts';
 import { type JsonObject, OMITTED } from '../../core/values/value.ts';
 import { type AttributeUse, AttributeUses } from '../template/attributes.ts';
@@ -27,6 +28,7 @@ import { defer } from './deferring.ts';
 import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './elements.ts';
 import type { Environment } from './environment.ts';
 import { type Filesets, isInUnlisted, traitsOf } from './fileset-values.ts';
+import { type KeyLevel, placeValue } from './key-levels.ts';
 import { Needs } from './needs.ts';
 import { Reads } from './reads.ts';
 
@@ -42,6 +44,8 @@ export interface VariableSources {
   readonly environment: Environment;
   /** The variable `infra`. A module has that of its `root`. */
   readonly infra?: JsonObject;
+  /** The keys that the workload reads as `infra.project` and so on, and those that the inputs' defaults read. */
+  readonly keys?: () => { readonly own: KeyLevel; readonly inherited: KeyLevel };
   /** The variable `needs`, if any stack of infra.yaml has a need. A module has that of its `root`. */
   readonly needs?: Needs | undefined;
   readonly inputs?: InputSource;
@@ -59,7 +63,8 @@ export interface InputSource {
 }
 
 const USES_FILE = /(?<![\w.])files(?:ets)?\s*[.[]/;
-const USES_VARIABLE = /(?<![\w.])(?:workload|data|files|filesets|env)\s*[.[|}]/;
+const USES_VARIABLE =
+  /(?<![\w.])(?:(?:workload|data|files|filesets|env)\s*[.[|}]|infra\s*\.\s*(?:project|region|zone)\b)/;
 const USES_NEEDS = /(?<!\$)\{\{[^}]*(?<![\w.])needs\s*[.[]/;
 const NO_NEEDS = new Needs(new Map(), new Map());
 
@@ -184,6 +189,7 @@ export class Variables implements Scope {
     if (standIn) return standIn;
     if (name === 'workload') return this.#readWorkload(path);
     if (name === 'filesets' && isInUnlisted(this.#sources.filesets, path)) return String(path[1]);
+    if (name === 'infra' && isPlaceKey(path[0])) return placeValue(this.#keys, path[0], path);
     const root = name === 'infra' ? (this.#sources.root ?? this).#sources.infra : this.#roots.get(name);
     if (root !== undefined) return this.read(root, name, path);
     const hint = 'a value under `workload` can use workload, env, infra, needs, and data if the playbook has `data:`';
@@ -192,6 +198,13 @@ export class Variables implements Scope {
       `There is no variable "${name}" for the templates under workload.`,
       hint,
     );
+  }
+
+  /** An input's default reads the inherited keys, because a module may set its own keys from that input. */
+  get #keys(): KeyLevel | undefined {
+    const { keys, inputs } = this.#sources;
+    const isOfInput = inputs?.names.some((name) => this.#open.at(-1) === formatPath(['workload', name])) === true;
+    return isOfInput ? keys?.().inherited : keys?.().own;
   }
 
   #readWorkload(path: Path): Rendered | Missing {

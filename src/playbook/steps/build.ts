@@ -5,7 +5,7 @@ import { flattened, joinSources, NO_SOURCES } from '../../core/steps/sources.ts'
 import { BLANK_STEP, type GuardSpec, type Playbook, type Step } from '../../core/steps/step.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import { knownLater } from '../../core/values/placeholders.ts';
-import { display, lazily, omit, scalarText, type ValueObject } from '../../core/values/value.ts';
+import { display, lazily, omit, referencesIn, scalarText, type ValueObject } from '../../core/values/value.ts';
 import { tighten } from '../modules/use-step.ts';
 import { Positions, type RenderedTool } from '../render/positions.ts';
 import { Renderer } from '../render/render.ts';
@@ -14,10 +14,12 @@ import { SecretInput } from '../secrets/secret-input.ts';
 import { addGuards, readGuard } from '../syntax/guard.ts';
 import { onlyKeys, PROVIDERS, withDefaults } from '../syntax/keys.ts';
 import { child, entryOf, filled, type MapNode, mapNode, nodeAt, positionOf, scalarOf } from '../yaml/tree.ts';
+import { withoutStrayLabels } from './default-labels.ts';
 import { type FieldReader, fieldReader, readFields, readFlag, readModifiers, renderField } from './fields.ts';
 import { awaitedSources, sourcesOfPart } from './input-sources.ts';
 import type { ChosenTool, PlaybookContext, WorkflowEntry } from './instances.ts';
 import { elementOf, type Iteration, MAX_STEPS, SPLIT_HINT } from './loops.ts';
+import { checkOwnKeys, commonKeysOf, usePlaceKeys } from './place-keys.ts';
 import { readReplaceOn } from './replace-on.ts';
 
 /** Stands for `execution_id` in a `desc` outside of `infra exec`. */
@@ -46,6 +48,8 @@ export class StepBuilder {
   }
 
   #buildUses(entry: WorkflowEntry): readonly Step[] {
+    const { findings } = entry.context;
+    const before = findings.reports;
     for (const iteration of entry.iterations() ?? []) {
       const use = entry.useOf(iteration);
       if (use === null) continue;
@@ -63,6 +67,9 @@ export class StepBuilder {
       use.outputs.list();
       for (const inner of use.context.results.own.values()) entry.inner.push(inner);
     }
+    // A step that is switched off may be the one that uses a key.
+    const mayUseLater = (inner: WorkflowEntry) => inner.skip !== null && inner.context.scope?.module.isShipped !== true;
+    if (findings.reports === before && !entry.withInner().some(mayUseLater)) checkOwnKeys(entry);
     return entry.inner.flatMap(({ steps }) => steps);
   }
 
@@ -88,6 +95,7 @@ export class StepBuilder {
       findings.add('YAML_LIMIT', detail, node, { hint: SPLIT_HINT });
       return [];
     }
+    if (findings.reports === before && steps.size > 0) checkOwnKeys(entry);
     if (findings.reports > before) this.broken.add(entry.name);
     return [...steps.values()];
   }
@@ -135,7 +143,11 @@ export class StepBuilder {
     const renderer = new Renderer(entry.context, iteration);
     const { input: given, secrets } = readInput(entry, chosen, renderer);
     const ofInput = renderer.takeSources();
-    const input = action.generic === undefined ? checkInputKeys(entry, chosen, renderer, given) : given;
+    const ownTool = entry.written.tool.kind === 'provider' ? entry.written.tool.node : null;
+    const input =
+      action.generic === undefined
+        ? checkInputKeys(entry, chosen, renderer, given)
+        : withoutStrayLabels(given, chosen, ownTool, () => new Renderer(entry.context, iteration));
     const rendered = { tool, entry, iter: iteration.iter, dataReads: renderer.dataReads, locate: findings.locate };
     const { parts, writtenAs } = expand(rendered, chosen, renderer, input);
     this.#count += Math.max(1, parts.length);
@@ -145,6 +157,8 @@ export class StepBuilder {
     const hasOwnRelease = (safeguards ?? fields).protect === false && statesProtect(entry, renderer);
     // Keys such as `auth` and `until` are not written to the resource.
     renderer.takeSources();
+    const level = entry.context.keys(iteration);
+    const commonKeys = commonKeysOf(level, chosen);
     const shared = {
       name: entry.name,
       index: 0,
@@ -154,6 +168,7 @@ export class StepBuilder {
       provider: catalogue.provider,
       action: action.name,
       guard,
+      ...(commonKeys && { commonKeys }),
       ...(secrets && { secrets }),
       ...fields,
       ...(until && { until }),
@@ -167,22 +182,29 @@ export class StepBuilder {
       dependsOn: [...new Set([...renderer.dependencies, ...iteration.dependencies, ...(scope?.dependencies ?? [])])],
     };
     const ofModifiers = flattened(renderer.takeSources());
-    const sourcesOf = (own: ValueObject) => {
-      const awaited = shared.dependsOn.length === 0 ? NO_SOURCES : awaitedSources(own, shared);
+    const sourcesOf = (own: ValueObject, dependsOn: readonly string[]) => {
+      const awaited = dependsOn.length === 0 ? NO_SOURCES : awaitedSources(own, shared);
       const sources = joinSources([sourcesOfPart(ofInput, input, own), ofModifiers, awaited]);
       return sources === NO_SOURCES ? undefined : sources;
     };
     const address = entry.address + brackets(iteration.keys);
-    return parts.map((part) => ({
-      address: address + brackets(part.keys),
-      segments: entry.addressOf([...iteration.keys, ...part.keys]),
-      ...shared,
-      input: part.input,
-      // `addInputFiles` sets it. Adding a key to so large an object takes a kilobyte.
-      file: undefined,
-      sources: sourcesOf(part.input),
-      positions: new InstancePositions(rendered, part.input, writtenAs),
-    }));
+    const { modifiers } = shared;
+    return parts.map((part) => {
+      const own = usePlaceKeys(entry, level, chosen, { input: part.input, modifiers, commonKeys });
+      const awaited = own === part.input ? [] : referencesIn(own).map((reference) => reference.address);
+      const dependsOn = awaited.length === 0 ? shared.dependsOn : [...new Set([...shared.dependsOn, ...awaited])];
+      return {
+        address: address + brackets(part.keys),
+        segments: entry.addressOf([...iteration.keys, ...part.keys]),
+        ...shared,
+        dependsOn,
+        input: own,
+        // `addInputFiles` sets it. Adding a key to so large an object takes a kilobyte.
+        file: undefined,
+        sources: sourcesOf(own, dependsOn),
+        positions: new InstancePositions(rendered, own, writtenAs),
+      };
+    });
   }
 }
 

@@ -11,7 +11,8 @@ import type { Unknown, Value, ValueObject } from '../../core/values/value.ts';
 import type { Outputs } from '../modules/outputs.ts';
 import type { Safeguards } from '../modules/use-step.ts';
 import { pendingResult, type ResolvedReference } from '../render/deferring.ts';
-import { type RenderContext, Renderer } from '../render/render.ts';
+import { hasCommonKeys, KeyLevel } from '../render/key-levels.ts';
+import { type LoopVariables, type RenderContext, Renderer } from '../render/render.ts';
 import type { StepResults } from '../render/step-results.ts';
 import type { Variables } from '../render/variables.ts';
 import type { GuardLevel } from '../syntax/guard.ts';
@@ -26,6 +27,7 @@ import { asLoopResult, formatPath, type Path } from '../template/paths.ts';
 import { child, type MapNode, scalarOf } from '../yaml/tree.ts';
 import { type ChosenAction, chooseAction } from './actions.ts';
 import { type Iteration, iterationsOf } from './loops.ts';
+import { commonKeysOf } from './place-keys.ts';
 
 export interface PlaybookContext extends RenderContext {
   readonly results: StepIndex;
@@ -62,6 +64,8 @@ export interface ModuleUse {
 export interface ChosenTool extends ChosenAction {
   /** The step's tool, filled from the defaults. */
   readonly tool: MapNode;
+  /** The keys of its input that come from the defaults alone. */
+  readonly defaultedInputs: readonly string[];
 }
 
 /**
@@ -89,7 +93,7 @@ export class WorkflowEntry {
 
   constructor(written: WrittenStep, context: PlaybookContext, prefix: string) {
     this.written = written;
-    this.context = context;
+    this.context = withOwnKeys(written, context);
     this.prefix = prefix;
     this.address = (context.scope ? `${context.scope.module.address}/` : prefix) + written.name;
     this.name = context.scope ? `${context.scope.user.name}/${written.name}` : written.name;
@@ -152,7 +156,10 @@ export class WorkflowEntry {
       const chosen = chooseAction(tool.node, name, this.context, new Renderer(this.context, iteration));
       if (chosen === null) return null;
       checkToolKeys(tool.node, chosen.catalogue.provider, name, findings);
-      const filled = { tool: withDefaults(tool.node, defaults, chosen.action), ...chosen };
+      const merged = withDefaults(tool.node, defaults, chosen.action);
+      const [input, own] = [child(merged, 'input'), child(tool.node, 'input')];
+      const defaultedInputs = input?.kind === 'map' ? [...input.entries.keys()].filter((key) => !child(own, key)) : [];
+      const filled = { tool: merged, defaultedInputs, ...chosen };
       if (!varies && findings.reports === before) tools.set(this.written, { defaults, chosen: filled });
       return filled;
     });
@@ -182,9 +189,10 @@ export class WorkflowEntry {
     if (tailOf !== undefined) return { reference: { ...reference, tailOf } };
     const given = member?.declared ?? action.declaredResults?.find((result) => result.path === reference.path);
     if (given === undefined) return { reference, prefix };
+    const commonKeys = () => commonKeysOf(this.context.keys(iteration), tool);
     const read = (fill: (inputs: ValueObject) => Value) => {
       const inputs = this.#once(`${given.path} ${instance}`, () => this.#inputs(iteration, tool, given.inputs));
-      return inputs === null ? undefined : given.read(fill(inputs) as ValueObject);
+      return inputs === null ? undefined : given.read(fill(inputs) as ValueObject, commonKeys);
     };
     // A name may be made of another step's name. `#once` ends a circle of them.
     const readWhole = () =>
@@ -237,6 +245,20 @@ export class WorkflowEntry {
     if (!this.#cache.has(key)) this.#cache.set(key, null).set(key, work());
     return this.#cache.get(key) as T | null;
   }
+}
+
+/** Gives each iteration of a step that has keys such as `project` a level of its own. */
+function withOwnKeys({ tool }: WrittenStep, outer: PlaybookContext): PlaybookContext {
+  if (!('node' in tool) || !hasCommonKeys(tool.node)) return outer;
+  const levels = new Map<LoopVariables['iter'], KeyLevel>();
+  const keys = (loop: LoopVariables) => {
+    const renderer = (level: KeyLevel) => new Renderer({ ...outer, keys: () => level }, loop);
+    const level =
+      levels.get(loop.iter) ?? new KeyLevel({ node: tool.node, outer: outer.keys(loop), renderer, isOfStep: true });
+    levels.set(loop.iter, level);
+    return level;
+  };
+  return { ...outer, keys };
 }
 
 interface Keyed {

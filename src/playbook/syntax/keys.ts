@@ -2,15 +2,27 @@
 
 import * as z from 'zod/mini';
 import { pointerFor } from '../../core/habits.ts';
+import { PLACE_KEYS } from '../../core/steps/common-keys.ts';
 import type { ActionSpec } from '../../core/steps/resource.ts';
 import { MODIFIER_KEYS } from '../../core/steps/step.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import { omit } from '../../core/values/value.ts';
 import { inputSchema } from '../modules/inputs.ts';
+import { isTemplate } from '../template/compiler.ts';
 import type { Findings } from '../yaml/findings.ts';
 import { ignored, type Key, type KeyTable, optional, required, valueType } from '../yaml/key-table.ts';
 import { checkKeys } from '../yaml/shape.ts';
-import { type Entry, type MapNode, mergeMaps, type TreeNode } from '../yaml/tree.ts';
+import {
+  child,
+  type Entry,
+  entryOf,
+  filled,
+  type MapNode,
+  mapNode,
+  mergeMaps,
+  scalarOf,
+  type TreeNode,
+} from '../yaml/tree.ts';
 import { AUTH, ENDPOINT } from './connection.ts';
 import { GUARD } from './guard.ts';
 import { NEXT } from './routes.ts';
@@ -148,6 +160,22 @@ export const TOOL_KEYS = {
     'The kind of resource, and what to do with it. Required, in the step or in `defaults`: `google.cloudresourcemanager.projects.ensure`.',
   ),
   stack: optional(NAME, 'The stack that owns the resource, such as `prod`.'),
+  project: optional(
+    TEXT,
+    'Google: the project of a resource with a short name, such as `acme-shop`. Templates read it as `infra.project`.',
+  ),
+  region: optional(
+    TEXT,
+    'Google: the region of a regional resource with a short name, such as `europe-west1`. Templates read it as `infra.region`.',
+  ),
+  zone: optional(
+    TEXT,
+    'Google: the zone of a zonal resource with a short name, such as `europe-west1-b`. Templates read it as `infra.zone`.',
+  ),
+  labels: optional(
+    MAPPING,
+    "Labels for each resource that can have some, such as `{ team: shop }`. They are added to those from further out, and the input's own labels win.",
+  ),
   reconcile: optional(
     choice('report', 'enforce', 'adopt'),
     'What `apply` does about a difference: `report` (the default) only shows it, `enforce` changes the cloud, and `adopt` records the live values.',
@@ -229,7 +257,16 @@ export const SHORT_STEP_KEYS: KeyTable = { ...STEP_KEYS, ...SHORT_KEYS };
 
 const PROVIDER_KEYS: Readonly<Record<string, KeyTable>> = {
   google: omit<Key>(TOOL_KEYS, ['settings', 'identity', 'resource_id']),
-  yandex: omit<Key>(TOOL_KEYS, ['runtime', 'service', 'endpoint', 'options', 'version', 'create_only', 'shared_lists']),
+  yandex: omit<Key>(TOOL_KEYS, [
+    'runtime',
+    'service',
+    ...PLACE_KEYS,
+    'endpoint',
+    'options',
+    'version',
+    'create_only',
+    'shared_lists',
+  ]),
 };
 export const PROVIDERS = Object.keys(PROVIDER_KEYS);
 
@@ -285,7 +322,26 @@ export function checkDefaultsKeys(defaults: MapNode | null, findings: Findings):
 /** The playbook's defaults override those of infra.yaml. */
 export function mergeDefaults(project: MapNode | null, playbook: MapNode | null): MapNode | null {
   if (project === null || playbook === null) return playbook ?? project;
-  return mergeMaps(project, playbook, REPLACED_WHOLE);
+  return mergeTools(project, playbook);
+}
+
+const LABEL_INPUTS = ['labels', 'userLabels', 'resourceLabels'];
+
+/** Labels add up even if one side is a template, whose keys are known only once it is rendered. */
+function mergeTools(under: MapNode, over: MapNode): MapNode {
+  const merged = mergeMaps(under, over, REPLACED_WHOLE);
+  const input = entryOf(merged, 'input');
+  const layered = LABEL_INPUTS.flatMap((key): Entry[] => {
+    const [beneath, own] = [filled(under, 'input', key), entryOf(child(over, 'input'), key)];
+    if (beneath === null || own === undefined || scalarOf(own.value) === null) return [];
+    const isPlain = (node: TreeNode) => node.kind === 'map' && node.beneath === undefined;
+    if (isPlain(beneath) && isPlain(own.value)) return [];
+    const isUsable = own.value.kind === 'map' || isTemplate(String(scalarOf(own.value)));
+    return isUsable ? [{ ...own, value: { ...own.value, beneath } }] : [];
+  });
+  if (input?.value.kind !== 'map' || layered.length === 0) return merged;
+  const value = mapNode([...input.value.entries.values(), ...layered], input.value);
+  return { ...merged, entries: new Map(merged.entries).set('input', { ...input, value }) };
 }
 
 /** Fills a tool from the defaults that its action accepts. Guards add up instead: see `addGuards`. */
@@ -301,7 +357,7 @@ export function withDefaults(
     if (!hasEffect(table, key) || key === 'guard') continue;
     entries.set(key, key === 'input' ? { ...entry, value: onlyKeys(entry.value, action.inputKeys) } : entry);
   }
-  return mergeMaps({ ...defaults, entries }, tool, REPLACED_WHOLE);
+  return mergeTools({ ...defaults, entries }, tool);
 }
 
 export function onlyKeys(node: TreeNode, keys: readonly string[]): TreeNode {

@@ -36,6 +36,8 @@ interface NodeBase extends SourceLocation {
   /** The number of nodes in this subtree, with aliases expanded. */
   readonly size: number;
   readonly depth: number;
+  /** Default labels. If both nodes render to maps, this node's entries are added to those. */
+  readonly beneath?: TreeNode;
 }
 
 /** A number that parsing would alter (0123, 1e3, 1.0, integers above 2^53) is kept as its source text. */

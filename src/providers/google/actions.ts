@@ -9,6 +9,7 @@ import { GenericKinds } from './generic/definition.ts';
 import { type Refinement, refine } from './generic/model/refine.ts';
 import { RuleBook } from './generic/model/rule-book.ts';
 import { describeService, type Service } from './generic/model/service-rules.ts';
+import { SHORT_FORMS } from './services/short-forms.ts';
 import { SMALL_SERVICES, type SmallService } from './services/small-services.ts';
 import { planWordsFor } from './words.ts';
 
@@ -61,6 +62,7 @@ const KINDS = FILES.flatMap(({ kind }) => kind ?? []);
 export const RULE_BOOK = new RuleBook(
   FILES.flatMap(({ refinement }) => refinement ?? []),
   FILES.flatMap(({ service }) => service ?? []),
+  SHORT_FORMS,
 );
 export const GENERIC_KINDS = new GenericKinds(RULE_BOOK);
 export const SUCCESSORS = new Map(FILES.flatMap(({ successors = {} }) => Object.entries(successors)));

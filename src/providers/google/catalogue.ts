@@ -43,7 +43,7 @@ import { fieldGrants, includesGrant } from './iam/field-grants.ts';
 import { addressFields, fullNames } from './link/full-names.ts';
 import { complete, validateResolved } from './link/late-inputs.ts';
 import { memberMayWait } from './link/late-members.ts';
-import { bearingOf, link } from './link/link.ts';
+import { bearingOf, link, placeKeysUsedBy } from './link/link.ts';
 import { usageIndex } from './link/name-index.ts';
 import { isRollingOut, type Known, needsIndex, withoutUsers } from './link/needs.ts';
 import { overlapOfUpdate } from './link/read-overlap.ts';
@@ -64,6 +64,7 @@ export const googleCatalogue: ProviderCatalogue = {
   expandInput: ({ name }, input) => actionNamed(name)?.action.expand?.split(input) ?? null,
   link: (steps, strictness, _stackOf, isDry) => link(steps, strictness, isDry),
   bearingOf,
+  placeKeysUsedBy,
   urnOf: (declaration, desired) =>
     declaration.urn ?? withLogicalId(resourceOf(declaration)?.urn(desired) ?? null, declaration.logicalId),
   storedMemberOf: (resourceType, desired, id) => kindOfType(resourceType)?.storedMemberOf?.(desired, id) ?? null,

@@ -6,8 +6,13 @@ metadata:
     `gcloud container clusters get-credentials --dns-endpoint`. The project needs the APIs container and iam. To pull
     images from outside Google, the nodes also need `nat: true` in infra/network.
 inputs:
-  project: { type: string, description: The project's id. }
-  region: { type: string, description: The region of the cluster and its subnet. }
+  project: { type: string, default: "{{ infra.project | default(omit) }}", description: The project's id. }
+  region:
+    {
+      type: string,
+      default: "{{ infra.region | default(omit) }}",
+      description: The region of the cluster and its subnet.,
+    }
   zone:
     type: string
     default: null
@@ -56,6 +61,7 @@ inputs:
           description: >-
             With `true`, the pool uses Spot VMs, which are cheaper and which Google may stop. You can't change this for
             an existing pool.
+defaults: { project: "{{ workload.project }}", region: "{{ workload.region }}" }
 workload:
   parent: projects/{{ workload.project }}
   location: "{{ workload.zone or workload.region }}"

@@ -6,8 +6,9 @@ metadata:
     HTTP. Google issues a certificate once its domain points at the load balancer's address. The project needs the API
     compute, and the API dns if the module writes DNS records.
 inputs:
-  project: { type: string, description: The project's id. }
-  region: { type: string, description: The region of the Cloud Run service. }
+  project: { type: string, default: "{{ infra.project | default(omit) }}", description: The project's id. }
+  region:
+    { type: string, default: "{{ infra.region | default(omit) }}", description: The region of the Cloud Run service. }
   service: { type: string, description: The name of the Cloud Run service. }
   name: { type: string, default: web, description: The name of the load balancer's resources. }
   domain:
@@ -31,6 +32,7 @@ inputs:
       The name of the Cloud DNS zone that gets the A records. With `create_dns_zone`, the default is the value of
       `name`.
   dns_project: { type: string, default: null, description: "The project of the DNS zone, if that is not `project`." }
+defaults: { project: "{{ workload.project }}", region: "{{ workload.region }}" }
 workload:
   global: projects/{{ workload.project }}/global
   endpoints: projects/{{ workload.project }}/regions/{{ workload.region }}/networkEndpointGroups/{{ workload.name }}-{{ workload.service }}

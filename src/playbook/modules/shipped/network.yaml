@@ -5,8 +5,8 @@ metadata:
     A VPC network with one subnet, and private access to services such as Cloud SQL. No port is open by default. The
     project needs the APIs compute and servicenetworking.
 inputs:
-  project: { type: string, description: The project's id. }
-  region: { type: string, description: The region of the subnet. }
+  project: { type: string, default: "{{ infra.project | default(omit) }}", description: The project's id. }
+  region: { type: string, default: "{{ infra.region | default(omit) }}", description: The region of the subnet. }
   name: { type: string, default: main, description: The name of the network and of its subnet. }
   cidr: { type: string, default: 10.0.0.0/20, description: The subnet's IP range. You can widen the range later. }
   private_services:
@@ -38,6 +38,7 @@ inputs:
           items: { type: string }
           default: []
           description: Limits the rule to machines with these network tags.
+defaults: { project: "{{ workload.project }}", region: "{{ workload.region }}" }
 workload:
   global: projects/{{ workload.project }}/global
   regional: projects/{{ workload.project }}/regions/{{ workload.region }}

@@ -5,8 +5,8 @@ metadata:
     Cloud SQL for PostgreSQL with a private address, TLS and backups. Its password is generated, and kept only in Secret
     Manager, in the same region. The project needs the APIs sqladmin and secretmanager.
 inputs:
-  project: { type: string, description: The project's id. }
-  region: { type: string, description: The instance's region. }
+  project: { type: string, default: "{{ infra.project | default(omit) }}", description: The project's id. }
+  region: { type: string, default: "{{ infra.region | default(omit) }}", description: The instance's region. }
   name: { type: string, default: main, description: The instance's name. }
   network:
     type: string
@@ -56,6 +56,7 @@ inputs:
     items: { type: string }
     default: []
     description: The notification channels that get an alert when the disk is 90% full.
+defaults: { project: "{{ workload.project }}", region: "{{ workload.region }}" }
 workload:
   parent: projects/{{ workload.project }}
   instance: "{{ workload.parent }}/instances/{{ workload.name }}"

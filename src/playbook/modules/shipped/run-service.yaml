@@ -5,8 +5,8 @@ metadata:
     A Cloud Run service with a service account of its own. By default, only signed-in `invokers` may call the service.
     The project needs the APIs run and iam.
 inputs:
-  project: { type: string, description: The project's id. }
-  region: { type: string, description: The service's region. }
+  project: { type: string, default: "{{ infra.project | default(omit) }}", description: The project's id. }
+  region: { type: string, default: "{{ infra.region | default(omit) }}", description: The service's region. }
   name:
     type: string
     default: app
@@ -87,6 +87,7 @@ inputs:
     items: { type: string }
     default: []
     description: The notification channels that get an alert when the service gives more than one 5xx response a second.
+defaults: { project: "{{ workload.project }}", region: "{{ workload.region }}" }
 workload:
   parent: projects/{{ workload.project }}
   service: "{{ workload.parent }}/locations/{{ workload.region }}/services/{{ workload.name }}"

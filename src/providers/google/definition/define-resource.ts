@@ -2,6 +2,7 @@ import type { FindUndeclared } from '../../../core/changes/baseline.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { Waiting } from '../../../core/poll-until.ts';
 import type { OwnershipCatalogue, StoppedBy } from '../../../core/steps/catalogue.ts';
+import type { WrittenInput } from '../../../core/steps/common-keys.ts';
 import type {
   ActionSpec,
   ChangeContext,
@@ -31,10 +32,12 @@ import type { ApiFailure, ApiRequest, GoogleClient } from '../transport/client.t
 import type { Timing } from '../transport/timing.ts';
 import { projectIdIn } from './inputs.ts';
 import type { Listing } from './listing.ts';
+import type { Completion, ShortName } from './place-keys.ts';
 
 /** A step's input, split into the resource's fields and the options that steer the change. */
 export interface ParsedInput extends Pick<Declaration, 'desired' | 'options' | 'fields'> {
   readonly problems: readonly LinkProblem[];
+  readonly shortNames?: readonly ShortName[];
 }
 
 /** One action of a kind, such as `ensure` or `delete`. */
@@ -59,6 +62,8 @@ export interface ActionDefinition extends ResultSources {
   readonly fields?: (options: ValueObject) => Declaration['fields'];
   /** Reads the whole step itself; `input` then only documents it. */
   readonly parse?: (step: Step) => ParsedInput;
+  /** Completes the short forms of an input. Default: the key `project` gives the input `project_id` or `project`. */
+  readonly complete?: (step: WrittenInput) => Completion;
   /** Checks and normalises a desired value again after other steps' results were filled in. */
   readonly reparse?: (desired: ValueObject) => Pick<ParsedInput, 'desired' | 'problems'>;
   /** Finds problems that involve several inputs. */

@@ -16,9 +16,10 @@ import {
 import type { InputField } from '../../kit/inputs.ts';
 import { ACTIONS, GENERIC_KINDS, type GoogleAction } from '../actions.ts';
 import type { GenericDefinition } from '../generic/definition.ts';
-import { optionsOf, shortInputs } from '../generic/input/parse.ts';
+import { optionsOf } from '../generic/input/parse.ts';
 import { type Collection, mayOmitName } from '../generic/model/collections.ts';
 import { Field } from '../generic/model/field.ts';
+import { namingOf } from '../generic/model/name-templates.ts';
 import { BOOKKEEPING, isReported, TOP_IDS, TOP_TIMES } from '../generic/model/reported.ts';
 import { showPattern } from '../tables/names.ts';
 import { documentationOf, serviceNames } from '../tables/tables.ts';
@@ -179,8 +180,8 @@ function explainGeneric(
   const facts = {
     actions: actions.map((action) => `google.${action.name}`),
     names: collections.map(({ pattern }) => showPattern(pattern)),
-    short_inputs: shortInputs(api.rules).map(({ keys }) =>
-      [...keys, ...Object.keys(api.rules.naming.context ?? {})].join(' + '),
+    short_inputs: namingOf(api).ofNames.map(({ pieces }) =>
+      [...pieces.map(({ key }) => key), ...Object.keys(api.rules.naming.context ?? {})].join(' + '),
     ),
     found_by:
       mayOmitName(collection) && collection.create?.carries === undefined
@@ -212,7 +213,7 @@ const DELETION_TIME = /^(?:(?:soft|hard)DeleteTime|timeDeleted|retentionExpirati
 /** Google's documents don't mark these fields as output only, so a step that declares one is not refused. */
 function isSetByGoogle(field: Field): boolean {
   const { path, rules } = field;
-  const naming = [...shortInputs(rules).flatMap(({ keys }) => keys), ...(rules.input.extraKeys ?? [])];
+  const naming = ['name', ...Object.values(rules.naming.aliases ?? {}).flat(), ...(rules.input.extraKeys ?? [])];
   if (field.isRequired || field.isWriteOnly || naming.includes(path)) return false;
   // Elsewhere the user may choose an `id` or a `kind`.
   const hasOwnIds = rules.changes.knownInDepth === true || rules.import.reported !== undefined;

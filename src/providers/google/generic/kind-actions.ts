@@ -2,6 +2,7 @@
 
 import { diagnostic } from '../../../core/diagnostics.ts';
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
+import type { WrittenInput } from '../../../core/steps/common-keys.ts';
 import type { FieldRule } from '../../../core/steps/resource.ts';
 import type { DeclaredResult, MemberResult, ResultShape } from '../../../core/steps/result-shape.ts';
 import type { Step } from '../../../core/steps/step.ts';
@@ -11,9 +12,12 @@ import type { ActionDefinition } from '../definition/define-resource.ts';
 import { withPathsAsReferences } from '../definition/folder-paths.ts';
 import type { Answer, Reads } from '../reads/reads.ts';
 import { CONVENTIONS } from '../tables/conventions.ts';
-import { parseStep, shortInputs, type Verb, type Written, writtenAs } from './input/parse.ts';
+import { completeInput } from './input/complete.ts';
+import { parseStep, writtenAs } from './input/parse.ts';
+import type { Verb } from './input/short-name.ts';
 import { type ApiKind, type Collection, mayOmitName } from './model/collections.ts';
 import { Field } from './model/field.ts';
+import { namingOf } from './model/name-templates.ts';
 import { getRequest, listMember, listRequest } from './model/requests.ts';
 import { REVISION, Resource } from './model/resource.ts';
 import { resourceOf } from './model/step-resource.ts';
@@ -51,11 +55,12 @@ export function actionsOf(api: ApiKind): ActionDefinition[] {
     ...(verb === 'ensure' && issued !== undefined && { secrets: { issued: `resource.${issued.field}` } }),
     ...(verb === 'describe' && hasPayload && { secrets: { hasPayload } }),
     parse: (step) => {
-      const { desired, problems } = parseStep(api, verb, withPaths(api, verb, step));
+      const { desired, problems, shortNames = [] } = parseStep(api, verb, withPaths(api, verb, step));
       const isValid = problems.every(({ isFormat }) => isFormat);
       const fields = isValid ? fieldRules(resourceOf(api, desired)) : {};
-      return { desired, problems, fields, options: {} };
+      return { desired, problems, fields, options: {}, shortNames };
     },
+    complete: (step) => completeInput(api, verb, step).completion,
     reparse: (desired) => parseStep(api, verb, writtenAs(desired)),
     request: (desired) => {
       const resource = resourceOf(api, desired);
@@ -69,11 +74,12 @@ export function actionsOf(api: ApiKind): ActionDefinition[] {
  * A delete step without a `guard` may repeat a fact in which an earlier release recorded a folder path as a plain
  * string.
  */
-function withPaths(api: ApiKind, verb: Verb, step: Step): Written {
+function withPaths(api: ApiKind, verb: Verb, step: Step): WrittenInput {
   if (verb === 'delete' && step.guard?.requireOrg == null) return step;
   const patterns = () => api.collections().flatMap(({ pattern, parentPattern }) => [pattern, parentPattern]);
-  const { input, modifiers, lookedUp } = step;
+  const { input, modifiers, commonKeys, lookedUp } = step;
   return {
+    commonKeys,
     input: withPathsAsReferences(input, patterns, lookedUp),
     modifiers: modifiers && withPathsAsReferences(modifiers, patterns, lookedUp),
   };
@@ -95,6 +101,7 @@ function marksOf(api: ApiKind): NonNullable<ActionDefinition['generic']> {
   };
   const [isFixed, isOutputOnly] = [has((field) => field.isFixed), has((field) => field.isOutputOnly)];
   return {
+    labelTest: api.rules.shortForm.labelTest,
     isWriteOnly: has((field) => field.isWriteOnly),
     isSecret: has((field) => field.isSecret),
     refusesLiteral: has((field) => field.refusesLiteral),
@@ -108,12 +115,12 @@ function marksOf(api: ApiKind): NonNullable<ActionDefinition['generic']> {
 }
 
 function declaredResults(api: ApiKind): DeclaredResult[] {
-  const inputs = ['name', ...shortInputs(api.rules).flatMap(({ keys }) => keys)];
+  const inputs = ['name', ...namingOf(api).inputs];
   const result = (field: string, derive: (name: string) => string | undefined): DeclaredResult => ({
     path: `resource.${field}`,
     inputs,
-    read: (input) => {
-      const { name } = parseStep(api, 'describe', { input }).desired;
+    read: (input, commonKeys) => {
+      const { name } = parseStep(api, 'describe', { input, commonKeys: commonKeys() }).desired;
       return typeof name === 'string' ? derive(name) : undefined;
     },
   });
@@ -144,10 +151,11 @@ function resultShape(api: ApiKind): ResultShape {
 /** The keys that a playbook's `defaults.input` may fill in. */
 function inputsOf(api: ApiKind, verb: Verb): InputField[] {
   const collections = api.collections();
+  const { defaultable } = namingOf(api);
   const keys = [
     'name',
     ...(collections.some((one) => mayOmitName(one) && one.create?.carries === undefined) ? ['parent'] : []),
-    ...shortInputs(api.rules).flatMap((short) => short.keys),
+    ...defaultable,
     ...(api.rules.naming.context === undefined ? [] : ['project']),
     // A default that is meant for other kinds must not reach a field that Google calls output only.
     ...collections
@@ -155,7 +163,7 @@ function inputsOf(api: ApiKind, verb: Verb): InputField[] {
       .map(Field.of)
       .flatMap((schema) => schema.writableKeys.filter((key) => !schema.at(key).isOutputOnly)),
   ];
-  return [...new Set(verb === 'list' ? ['parent'] : keys)].map(uncheckedField);
+  return [...new Set(verb === 'list' ? ['parent', ...defaultable] : keys)].map(uncheckedField);
 }
 
 async function describe(resource: Resource, reads: Reads): Promise<Answer<JsonObject>> {

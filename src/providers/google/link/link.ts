@@ -2,7 +2,8 @@ import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { mapLeaves } from '../../../core/paths.ts';
 import { SOURCES, sourcesOf } from '../../../core/secrets/secret-sources.ts';
 import type { Bearing } from '../../../core/steps/catalogue.ts';
-import type { Declaration, FormatStrictness, LinkResult } from '../../../core/steps/resource.ts';
+import { PLACE_KEYS, type UsedKeys, type WrittenInput } from '../../../core/steps/common-keys.ts';
+import type { ActionSpec, Declaration, FormatStrictness, LinkResult } from '../../../core/steps/resource.ts';
 import type { Step } from '../../../core/steps/step.ts';
 import { isHidden } from '../../../core/values/hidden.ts';
 import { displayObject, isKnown, isUnknown, omit, type Value, type ValueObject } from '../../../core/values/value.ts';
@@ -19,7 +20,9 @@ import { idsAsLinks, withLinkAsHolder } from './compute-ids.ts';
 import { type Identity, identitiesOf, withIds } from './identities.ts';
 import { lateMemberProblems } from './late-members.ts';
 import { bearingOfDraft, Order } from './order.ts';
+import { withOwnProject } from './own-project.ts';
 import { type Draft, FolderResolver } from './places.ts';
+import { misplacedShortNames } from './short-names.ts';
 import { slipWarnings } from './slips.ts';
 
 /** Reads the inputs of all steps and ties them together: places, URNs, order. */
@@ -29,6 +32,7 @@ export function link(
   isDry?: (step: Step) => boolean,
 ): LinkResult {
   const { drafts: parsed, diagnostics } = draftAll('google', steps, (step) => parseStep(step, strictness(step)));
+  for (const found of misplacedShortNames(parsed)) diagnostics.push(found);
   const byAddress = new Map(parsed.map((one) => [one.step.address, one]));
   const drafts = parsed.map((one) => draftOf(one, (address) => byAddress.get(address)));
   const places = new FolderResolver(drafts);
@@ -65,19 +69,19 @@ function withSecretModels(declarations: readonly Declaration[]): readonly Declar
   });
 }
 
-type ParsedStep = Omit<Draft, 'project' | 'folderReference'>;
+type ParsedStep = Omit<Draft, 'project' | 'folderReference'> & Pick<ParsedInput, 'shortNames'>;
 
 function parseStep(step: Step, strictness: FormatStrictness): DraftResult<ParsedStep> | null {
   const named = actionNamed(step.action);
   if (named === null) return null;
-  const { action, spec, resource } = named;
-  const parsed = withSecrets(parseOnce(action, step) ?? parseInput(named, step), named, step);
-  const { desired, options, fields } = parsed;
+  const { spec, resource } = named;
+  const parsed = withSecrets(parseOnce(named, step), named, step);
+  const { desired, options, fields, shortNames = [] } = parsed;
   const stray = spec.kind === 'delete' ? [] : strayPaths(desired, resource?.placeKey);
   const problems = [...parsed.problems, ...stray, ...logicalIdProblems(named, step, desired)];
   const diagnostics = problems.map((problem) => linkDiagnostic(problem, step, strictness));
   if (problems.some((problem) => !problem.isFormat)) return { draft: null, diagnostics };
-  return { draft: { step, address: step.address, spec, resource, desired, options, fields }, diagnostics };
+  return { draft: { step, address: step.address, spec, resource, desired, options, fields, shortNames }, diagnostics };
 }
 
 function logicalIdProblems({ resource, spec }: GoogleAction, { logicalId }: Step, desired: ValueObject): LinkProblem[] {
@@ -94,11 +98,28 @@ function logicalIdProblems({ resource, spec }: GoogleAction, { logicalId }: Step
 const parsedSteps = new WeakMap<Step, ParsedInput>();
 
 /** `drift` links a playbook three times, and checking an input against its API table is most of that work. */
-function parseOnce({ parse }: GoogleAction['action'], step: Step): ParsedInput | undefined {
-  if (parse === undefined) return undefined;
-  const parsed = parsedSteps.get(step) ?? parse(step);
+function parseOnce(named: GoogleAction, step: Step): ParsedInput {
+  const { parse, complete } = named.action;
+  if (parse === undefined) return parseHandWritten(named, step);
+  const parsed = parsedSteps.get(step) ?? (complete === undefined ? parseHandWritten(named, step) : parse(step));
   parsedSteps.set(step, parsed);
   return parsed;
+}
+
+function parseHandWritten(named: GoogleAction, step: Step): ParsedInput {
+  const parse = (one: Step) => named.action.parse?.(one) ?? parseInput(named, one);
+  const { input, completion } = withOwnProject(named, step);
+  const { problems, shortNames } = completion;
+  if (problems.length > 0) return { desired: {}, options: {}, fields: {}, problems };
+  return input === step.input ? parse(step) : { ...parse({ ...step, input }), shortNames };
+}
+
+export function placeKeysUsedBy({ name }: ActionSpec, step: WrittenInput): UsedKeys {
+  const named = actionNamed(name);
+  if (named === null) return new Map();
+  const { used, problems } = named.action.complete?.(step) ?? withOwnProject(named, step).completion;
+  // The step's own error comes first: without it, the step might use any key.
+  return problems.length === 0 ? used : new Map(PLACE_KEYS.map((key) => [key, used.get(key) ?? null]));
 }
 
 /** Refuses a secret in the resource's name, and adds the results that the step's secrets are made from. */

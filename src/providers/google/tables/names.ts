@@ -48,8 +48,13 @@ export function fill(pattern: string, ids: readonly string[]): string {
 export function showPattern(pattern: string): string {
   return pattern
     .replace(/^\*\/\*/, '{parent}')
-    .replace(/(\w+)\/\*/g, (_, word: string) => `${word}/{${singular(SHORT_WORDS[word] ?? word)}}`)
+    .replace(/(\w+)\/\*/g, (_, word: string) => `${word}/{${pieceName(word)}}`)
     .replaceAll('*', '{id}');
+}
+
+/** The name of an id in this collection: `keyRing` for `keyRings`. */
+export function pieceName(word: string): string {
+  return singular(SHORT_WORDS[word] ?? word);
 }
 
 export function singular(word: string): string {

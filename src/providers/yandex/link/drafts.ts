@@ -2,7 +2,8 @@ import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { InputProblem } from '../../../core/steps/resource.ts';
 import type { Step } from '../../../core/steps/step.ts';
 import { textAt, type ValueObject } from '../../../core/values/value.ts';
-import { type InputField, problem, readInput, textField } from '../../kit/inputs.ts';
+import { type InputField, type LinkProblem, problem, readInput, textField } from '../../kit/inputs.ts';
+import { withCommonLabels } from '../../kit/labels.ts';
 import { type DraftResult, stepDiagnostic } from '../../kit/linking.ts';
 import { ACTIONS, kindOf, type YandexAction } from '../actions.ts';
 import { idRule, LABEL_LENGTH, labelRule, logicalIdRule } from '../inputs/formats.ts';
@@ -76,9 +77,12 @@ export function draftOf(step: Step, stack: string | null): DraftResult<Draft | R
 }
 
 function readValues(step: Step, { verb, input, definition }: YandexAction, report: Report): ValueObject {
-  const written = { ...step.input, ...(verb === 'ensure' ? step.modifiers : {}) };
+  const ofLabels: LinkProblem[] = [];
+  const takesLabels = verb === 'ensure' && input.some(({ key }) => key === 'labels');
+  const labelled = takesLabels ? withCommonLabels(step.input, ['labels'], step.commonKeys, ofLabels) : step.input;
+  const written = { ...labelled, ...(verb === 'ensure' ? step.modifiers : {}) };
   const { values, problems } = readInput(input, written);
-  report('input', ...problems);
+  report('input', ...ofLabels, ...problems);
   if (verb !== 'ensure' || definition === null) return values;
   if (problems.length === 0) report('input', ...checkChoices(definition, values));
   if (problems.length === 0) report('input', ...checkValues(definition, values));

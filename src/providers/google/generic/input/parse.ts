@@ -1,59 +1,48 @@
 import type { Code } from '../../../../core/diagnostics.ts';
 import { valueAt } from '../../../../core/paths.ts';
+import type { WrittenInput } from '../../../../core/steps/common-keys.ts';
 import { didYouMean } from '../../../../core/text/nearest.ts';
-import {
-  display,
-  isKnown,
-  isMap,
-  isUnknown,
-  joined,
-  once,
-  type Unknown,
-  type Value,
-  type ValueObject,
-} from '../../../../core/values/value.ts';
+import { display, isKnown, isMap, once, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { formatProblem, type LinkProblem, scalar } from '../../../kit/inputs.ts';
+import type { ParsedInput } from '../../definition/define-resource.ts';
 import { relativeName, showPattern } from '../../tables/names.ts';
 import { type ApiKind, type Collection, mayOmitName } from '../model/collections.ts';
 import { Field } from '../model/field.ts';
-import type { Rules } from '../model/refine.ts';
+import { namingOf } from '../model/name-templates.ts';
 import { carriedName } from '../model/requests.ts';
 import { isMadeByRevision, MODIFIER, Resource } from '../model/resource.ts';
+import { completeInput, withLabels } from './complete.ts';
+import type { Verb } from './short-name.ts';
 import { Validator } from './validate.ts';
-
-export type Verb = 'ensure' | 'delete' | 'describe' | 'list';
-
-/** A step's `input`, and the `MODIFIER_KEYS` beside it. */
-export interface Written {
-  readonly input: ValueObject;
-  readonly modifiers?: ValueObject | undefined;
-}
 
 /** Reads a step of a generic kind, without any request. */
 export function parseStep(
   kind: ApiKind,
   verb: Verb,
-  step: Written,
-): { desired: ValueObject; problems: readonly LinkProblem[] } {
+  step: WrittenInput,
+): Pick<ParsedInput, 'desired' | 'problems' | 'shortNames'> {
   const validator = new Validator(kind.name);
-  const given = {
-    ...(kind.rules.input.normalize?.(step.input) ?? step.input),
-    ...readModifiers(kind, step.modifiers ?? {}, validator),
-  };
-  const written = withoutLinks(kind, withShortInputs(kind, verb, given));
+  const { input, completion } = completeInput(kind, verb, step);
+  const given = { ...input, ...readModifiers(kind, step.modifiers ?? {}, validator) };
+  const written = withoutLinks(kind, withoutContext(kind, given));
   for (const key of Object.keys(step.input).filter((one) => one.startsWith(MODIFIER)))
     validator.report('UNKNOWN_KEY', [key], `google.${kind.name} has no field "${key}".`);
-  const resource = validator.problems.length > 0 ? null : locate(kind, verb, written, validator);
-  if (resource === null) return { desired: {}, problems: validator.problems };
-  const desired = { ...written, ...readFields(resource, verb, validator) };
+  const isSound = validator.problems.length + completion.problems.length === 0;
+  const located = isSound ? locate(kind, verb, written, validator) : null;
+  if (located === null) return { desired: {}, problems: [...completion.problems, ...validator.problems] };
+  const resource = verb === 'ensure' ? withLabels(located, step, completion) : located;
+  const { shortNames } = completion;
+  const desired = { ...resource.desired, ...readFields(resource, verb, validator) };
   checkOptions(resource, verb, validator);
-  if (verb !== 'ensure') return { desired, problems: validator.problems };
+  if (verb !== 'ensure') return { desired, problems: validator.problems, shortNames };
   checkCreateOnly(resource, validator);
   checkSharedLists(resource, validator);
   checkCarriers(resource, validator);
   return {
     desired,
+    shortNames,
     problems: [
+      ...completion.problems,
       ...validator.problems,
       ...refusedId(resource),
       ...idleRestart(resource),
@@ -120,14 +109,8 @@ function readModifiers(kind: ApiKind, modifiers: ValueObject, validator: Validat
   );
 }
 
-/** The inputs that each of a refinement's name templates takes. */
-export function shortInputs({ naming: { templates = [] } }: Rules): { template: string; keys: string[] }[] {
-  return [templates].flat().map((template) => ({ template, keys: keysOfTemplate(template) }));
-}
-
-const keysOfTemplate = once((template) => [...new Set(template.match(/(?<=\{)\w+/g))]);
-
-function withShortInputs(kind: ApiKind, verb: Verb, written: ValueObject): ValueObject {
+/** A name without a project takes it as an option. Some APIs have a prefix in their paths that no name has. */
+function withoutContext(kind: ApiKind, written: ValueObject): ValueObject {
   const values = { ...written };
   const { name, project, '@options': options } = written;
   if (kind.rules.naming.context !== undefined && project !== undefined) {
@@ -137,28 +120,7 @@ function withShortInputs(kind: ApiKind, verb: Verb, written: ValueObject): Value
   }
   const base = kind.collections()[0]?.base ?? '';
   if (typeof name === 'string' && name.startsWith(base)) values['name'] = name.slice(base.length);
-  const short = shortInputs(kind.rules).find(({ keys }) => keys.every((key) => pieceOf(values[key]) !== null));
-  const isFull = name !== undefined && isFullName(name, short?.keys ?? []);
-  if (short === undefined || isFull || verb === 'list') return values;
-  const parts = short.template.split(/[{}]/).flatMap((piece, index) => {
-    const value = values[piece];
-    if (index % 2 === 0) return [piece];
-    // `project: projects/p` means `project: p`.
-    return pieceOf(typeof value === 'string' ? value.replace(new RegExp(`^${piece}s/`), '') : value) ?? [];
-  });
-  for (const key of short.keys) delete values[key];
-  return { name: joined(parts), ...values };
-}
-
-/**
- * Whether `name` is more than the last piece of a name with these short inputs. An unknown value shows the address of
- * its step, which has a slash in a module. That slash counts only where the name needs no other short input, because
- * the digests of released plans have such a name as it was written.
- */
-function isFullName(name: Value, keys: readonly string[]): boolean {
-  const standsAlone = keys.every((key) => key === 'name' || key === 'parent');
-  const parts = isUnknown(name) && !standsAlone ? (name.parts ?? []) : [String(display(name))];
-  return !keys.includes('name') || parts.some((part) => typeof part === 'string' && part.includes('/'));
+  return values;
 }
 
 /** Matches the start of a link or full name in the middle of a name, where a short input has put it. */
@@ -176,12 +138,6 @@ function withoutLinks(kind: ApiKind, written: ValueObject): ValueObject {
   const inner = key === 'name' ? INNER_NAME.exec(text)?.[0] : undefined;
   if (inner === undefined || kind.byName(text) !== undefined) return written;
   return kind.byName(relativeName(inner)) === undefined ? written : { ...written, name: relativeName(inner) };
-}
-
-/** Null if the value can't be part of a name. */
-export function pieceOf(value: Value | undefined): string | Unknown | null {
-  if (isUnknown(value)) return value;
-  return typeof value === 'string' || typeof value === 'number' ? String(value) : null;
 }
 
 /** Finds the collection that the step's `name` or `parent` means. */
@@ -255,8 +211,8 @@ function lacksFieldsToFind({ name, key, rules }: Resource, verb: Verb): boolean 
 function locatorHint(kind: ApiKind, all: readonly Collection[], key: 'name' | 'parent'): string {
   const forms = (patterns: readonly string[]) => [...new Set(patterns.map(showPattern))].join(' or ');
   if (key === 'parent') return `write parent: ${forms(all.map(({ parentPattern }) => parentPattern))}`;
-  const short = shortInputs(kind.rules).map(({ keys }) => `, or give ${keys.join(', ')}`);
-  return `write name: ${forms(all.map(({ pattern }) => pattern))}${short.join('')}`;
+  const short = namingOf(kind).ofNames.length > 0 ? 'a short name, or ' : '';
+  return `write name: ${short}${forms(all.map(({ pattern }) => pattern))}`;
 }
 
 function readFields(resource: Resource, verb: Verb, validator: Validator): ValueObject {

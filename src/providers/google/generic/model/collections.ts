@@ -44,6 +44,9 @@ export class ApiKind {
     this.#rulesOf = rulesOf;
   }
 
+  /** Another kind, by its name. */
+  readonly other = once((name) => new ApiKind(name, this.#rulesOf));
+
   get versions(): readonly string[] {
     return versionsOf(this.service).filter((version) => this.collections(version).length > 0);
   }

@@ -53,8 +53,10 @@ export type BuiltKind = ResourceDefinition & { readonly assess: Assess; readonly
 
 /** How a step names the resource, and how it is found. */
 interface NamingRules {
-  /** Short inputs: `projects/{project}/topics/{name}`. The first template whose inputs are all there makes the name. */
-  readonly templates?: string | readonly string[];
+  /** The templates of a short name, where the API's paths don't give them: `b/{name}`. With none, it takes no short name. */
+  readonly templates?: readonly string[];
+  /** Further inputs for a piece of the name. `defaults.input` can give the first of each. */
+  readonly aliases?: ByPath<readonly string[]>;
   /** Result fields that follow from the name, so other steps know them before the resource exists. */
   readonly fromName?: ByPath<(name: string) => string>;
   /** The fields that find a resource whose name Google gives. */
@@ -105,6 +107,24 @@ interface NamingRules {
     readonly afterDelete?: (element: JsonObject, holder: JsonObject) => JsonObject;
     readonly calls?: PartCalls;
   };
+}
+
+/** What a short step needs beyond the templates of its name. */
+export interface ShortFormRules {
+  /** What the piece `location` is if the input has none. Default: the key `region`. */
+  readonly location?: 'zone' | 'global';
+  /** A field that places the resource, and that a step with a short name must have. The key `region` gives `region`. */
+  readonly placeField?: 'region' | 'location';
+  /** The fields that take a short name, each with the kinds that it can mean, or with templates between spaces. */
+  readonly references?: ByPath<string | readonly string[]>;
+  /** The short values of those fields that name no resource. */
+  readonly sentAsWritten?: readonly string[];
+  /** The start of a link, if those fields take no relative name. */
+  readonly referenceBase?: string;
+  /** The field for the key `labels`. Default: `userLabels`, `resourceLabels` or `labels`. */
+  readonly labels?: string;
+  /** If the field `labels` means something else: whether a key of it has a meaning for this input. */
+  readonly labelTest?: (input: ValueObject) => (key: string) => boolean;
 }
 
 /** Inputs that are not plain API fields. */
@@ -548,6 +568,8 @@ export interface Rules {
 
   /** The rules of the kind's API, from `describeService`. */
   readonly service: ServiceRules;
+  /** From `services/short-forms.ts`. */
+  readonly shortForm: ShortFormRules;
 }
 
 /** The rules of a kind that no file refines. */
@@ -568,6 +590,7 @@ export const NO_RULES: Rules = {
   replacement: {},
   import: {},
   service: {},
+  shortForm: {},
 };
 
 export interface Refinement extends Rules {
@@ -576,7 +599,7 @@ export interface Refinement extends Rules {
 }
 
 /** A kind's rules as a person writes them: only the groups that it needs. */
-export type KindRules = Partial<Omit<Rules, 'service'>>;
+export type KindRules = Partial<Omit<Rules, 'service' | 'shortForm'>>;
 
 /** A file in `services/` exports the result as `refinement`. */
 export function refine(kind: string, rules: KindRules): Refinement {

@@ -1,17 +1,21 @@
 import { once } from '../../../../core/values/value.ts';
-import { NO_RULES, type Refinement, type Rules } from './refine.ts';
+import { NO_RULES, type Refinement, type Rules, type ShortFormRules } from './refine.ts';
 import type { Service, ServiceRules } from './service-rules.ts';
 import { SpelledNames } from './spelled-names.ts';
+
+type ShortForms = Readonly<Record<string, ShortFormRules>>;
 
 /** The indexes over the rules in `services/`. None of them reads an API table. */
 export class RuleBook {
   readonly refinements: readonly Refinement[];
   readonly services: readonly Service[];
   readonly spelledNames: SpelledNames;
+  readonly #shortForms: ShortForms;
   readonly #byKind: ReadonlyMap<string, Refinement>;
   readonly #byService: ReadonlyMap<string, Service>;
 
-  constructor(refinements: readonly Refinement[], services: readonly Service[]) {
+  constructor(refinements: readonly Refinement[], services: readonly Service[], shortForms: ShortForms = {}) {
+    this.#shortForms = shortForms;
     this.refinements = refinements;
     this.services = services;
     this.spelledNames = new SpelledNames(services.flatMap(({ referredTo }) => referredTo ?? []));
@@ -21,8 +25,17 @@ export class RuleBook {
 
   /** By the action without `google.` and the verb: `pubsub.topics`. */
   readonly ofKind = once(
-    (kind): Rules => ({ ...(this.#byKind.get(kind) ?? NO_RULES), service: this.ofService(kind.replace(/\..*/, '')) }),
+    (kind): Rules => ({
+      ...(this.#byKind.get(kind) ?? NO_RULES),
+      service: this.ofService(kind.replace(/\..*/, '')),
+      shortForm: this.#shortFormOf(kind),
+    }),
   );
+
+  #shortFormOf(kind: string): ShortFormRules {
+    const outer = kind.includes('.') ? this.#shortFormOf(kind.replace(/\.[^.]*$/, '')) : {};
+    return { ...(outer.location && { location: outer.location }), ...this.#shortForms[kind] };
+  }
 
   ofService(name: string): ServiceRules {
     return this.#byService.get(name) ?? {};

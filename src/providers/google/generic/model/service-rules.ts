@@ -60,6 +60,10 @@ export interface ServiceRules {
   readonly otherPlaces?: readonly string[];
   /** The ways in which fields of any kind refer to its resources, other than by their names. */
   readonly referredTo?: References;
+  /** By collection: what follows a short id in a name. */
+  readonly idSuffixes?: Readonly<Record<string, string>>;
+  /** By collection: the full name for an id that has its own project in it, such as an e-mail address. Else null. */
+  readonly fullNames?: Readonly<Record<string, (id: string) => string | null>>;
   /** Matches the address of its service agent, where that lacks the API's own name. */
   readonly agent?: RegExp;
   /** Like a kind's `import.reported`. */

@@ -65,7 +65,7 @@ const level = refine('accesscontextmanager.accessPolicies.accessLevels', {
     title: 'Office',
     basic: { conditions: [{ ipSubnetworks: ['203.0.113.0/24'] }] },
   },
-  naming: { templates: '{policy}/accessLevels/{name}' },
+  naming: { aliases: { accessPolicy: ['policy'] } },
   changes: { knownInDepth: true },
   compare: {
     // A key that somebody adds to a condition, such as `negate`, changes who is let in.
@@ -94,7 +94,7 @@ const perimeter = refine(PERIMETER, {
     title: 'Data',
     status: { resources: ['projects/555000111222'], restrictedServices: ['storage.googleapis.com'] },
   },
-  naming: { templates: '{policy}/servicePerimeters/{name}' },
+  naming: { aliases: { accessPolicy: ['policy'] } },
   changes: { knownInDepth: true, fixed: ['perimeterType'] },
   requests: { complete: { update: withEtagInMask } },
   compare: { same: Object.fromEntries(IDENTITIES.map((path) => [path, sameIdentity])) },

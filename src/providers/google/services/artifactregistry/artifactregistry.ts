@@ -17,7 +17,6 @@ export const refinement = [
   refine('artifactregistry.repositories', {
     noun: 'artifact repository',
     example: { project: 'acme-ci', location: 'europe', name: 'images', format: 'DOCKER' },
-    naming: { templates: 'projects/{project}/locations/{location}/repositories/{name}' },
     changes: {
       knownInDepth: true,
       // Of a remote repository's upstream only the credentials can change.

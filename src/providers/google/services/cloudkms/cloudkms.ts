@@ -14,11 +14,8 @@ export const service = describeService('cloudkms', {
   referredTo: { byText: [[/^(projects\/.+)\/cryptoKeyVersions\/\d+/, '$1']] },
 });
 
-const RINGS = 'projects/{project}/locations/{location}/keyRings';
-
 const ring = refine('cloudkms.keyRings', {
   example: { project: 'acme-logs', location: 'europe', name: 'main' },
-  naming: { templates: `${RINGS}/{name}` },
   changes: { knownInDepth: true },
   deletion: { refused: { contents: ['cryptoKeys'] } },
   replacement: { reservesName: true },
@@ -28,7 +25,7 @@ const ring = refine('cloudkms.keyRings', {
 const key = refine('cloudkms.keyRings.cryptoKeys', {
   coversMethods: { updatePrimaryVersion: 'google.cloudkms.keyRings.cryptoKeys' },
   example: { project: 'acme-logs', location: 'europe', key_ring: 'main', name: 'audit', purpose: 'ENCRYPT_DECRYPT' },
-  naming: { templates: [`${RINGS}/{key_ring}/cryptoKeys/{name}`, '{key_ring}/cryptoKeys/{name}'] },
+  naming: { aliases: { keyRing: ['key_ring'] } },
   changes: {
     knownInDepth: true,
     changeable: ['nextRotationTime'],

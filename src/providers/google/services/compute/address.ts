@@ -5,9 +5,6 @@ import { COMPUTE_LINKS } from './users.ts';
 
 export const refinement = refine('compute.addresses', {
   example: { project: 'acme-net', region: 'europe-west1', name: 'egress', labels: { team: 'net' } },
-  naming: {
-    templates: ['projects/{project}/regions/{region}/addresses/{name}', 'projects/{project}/global/addresses/{name}'],
-  },
   input: { normalize: withNetworkPath },
   requests: {
     complete: {

@@ -29,9 +29,6 @@ function shortNames({ name, type, resourcePolicies }: ValueObject): LinkProblem[
 export const refinement = refine('compute.disks', {
   coversMethods: { createSnapshot: 'google.compute.snapshots', bulkSetLabels: 'labels' },
   example: { project: 'acme-web', zone: 'europe-west1-b', name: 'data', sizeGb: 100 },
-  naming: {
-    templates: ['projects/{project}/zones/{zone}/disks/{name}', 'projects/{project}/regions/{region}/disks/{name}'],
-  },
   input: { check: shortNames },
   changes: {
     knownInDepth: true,

@@ -16,12 +16,6 @@ const RULES = { key: 'priority', isBuiltIn: isBuiltInRule, weakens: overridesDen
 
 const policy = refine('compute.firewallPolicies', {
   example: { project: 'acme-net', name: 'baseline', description: 'Rules for every network' },
-  naming: {
-    templates: [
-      'projects/{project}/regions/{region}/firewallPolicies/{name}',
-      'projects/{project}/global/firewallPolicies/{name}',
-    ],
-  },
   changes: { fixed: ['shortName', 'policyType'] },
   lists: {
     // The two kinds below add elements, and Google adds default rules.
@@ -58,7 +52,7 @@ const rule = refine('compute.firewallPolicies.rules', {
   },
   traits: { isElement: true },
   naming: {
-    templates: '{policy}/rules/{priority}',
+    aliases: { firewallPolicy: ['policy'], name: ['priority'] },
     part: { of: policy.kind, list: 'rules', key: 'priority', type: 'FirewallPolicyRule' },
   },
   compare: {
@@ -74,7 +68,7 @@ const association = refine('compute.firewallPolicies.associations', {
   noun: 'firewall policy association',
   example: { policy: POLICY, name: 'shared', attachmentTarget: 'projects/acme-net/global/networks/shared' },
   naming: {
-    templates: '{policy}/associations/{name}',
+    aliases: { firewallPolicy: ['policy'] },
     part: { of: policy.kind, list: 'associations', key: 'name', type: 'FirewallPolicyAssociation' },
   },
   changes: { fixed: ['attachmentTarget', 'priority'] },

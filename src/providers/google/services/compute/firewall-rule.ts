@@ -77,7 +77,6 @@ export const refinement = refine('compute.firewalls', {
     sourceRanges: ['35.235.240.0/20'],
     allowed: [{ IPProtocol: 'tcp', ports: ['22'] }],
   },
-  naming: { templates: 'projects/{project}/global/firewalls/{name}' },
   input: { normalize: withNetworkPath, check: (rule) => [...warnIfOpen(rule), ...warnIfLogsStayOff(rule)] },
   changes: {
     knownInDepth: true,

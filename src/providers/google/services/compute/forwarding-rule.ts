@@ -12,12 +12,6 @@ export const refinement = refine('compute.forwardingRules', {
     portRange: '443',
     target: 'projects/acme-web/global/targetHttpsProxies/site',
   },
-  naming: {
-    templates: [
-      'projects/{project}/regions/{region}/forwardingRules/{name}',
-      'projects/{project}/global/forwardingRules/{name}',
-    ],
-  },
   create: {
     setsLater: ({ target }) => (PRIVATE_SERVICE_CONNECT.test(String(target)) ? ['labels'] : []),
     mayDrop: ['labels'],

@@ -30,7 +30,6 @@ export const refinement = refine('compute.networks', {
     removePeering: 'google.compute.networks.peerings',
   },
   example: { project: 'acme-net', name: 'shared', routingConfig: { routingMode: 'GLOBAL' } },
-  naming: { templates: 'projects/{project}/global/networks/{name}' },
   input: { declaredAs: { peerings: 'compute.networks.peerings', subnetworks: 'compute.subnetworks' } },
   changes: { knownInDepth: true, fixed: ['description', 'internalIpv6Range', 'networkProfile', 'IPv4Range'] },
   requests: {

@@ -20,7 +20,7 @@ export const refinement = refine('compute.networks.peerings', {
     exportCustomRoutes: true,
   },
   naming: {
-    templates: '{from}/peerings/{name}',
+    templates: ['projects/{project}/global/networks/{from}/peerings/{name}'],
     part: {
       of: 'compute.networks',
       list: 'peerings',

@@ -11,7 +11,6 @@ export const refinement = refine('compute.routes', {
     destRange: '199.36.153.8/30',
     nextHopGateway: INTERNET,
   },
-  naming: { templates: 'projects/{project}/global/routes/{name}' },
   input: {
     normalize: (input) =>
       withNetworkPath(

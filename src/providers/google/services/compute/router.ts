@@ -19,7 +19,6 @@ const namesPolicy = (peer: Json) =>
 
 const router = refine('compute.routers', {
   example: { project: 'acme-net', region: 'europe-west1', name: 'egress', network: 'shared' },
-  naming: { templates: 'projects/{project}/regions/{region}/routers/{name}' },
   input: { normalize: withNetworkPath },
   changes: {
     knownInDepth: true,
@@ -46,7 +45,6 @@ const CHANGE = ['compute.routers.update'];
 function partOfRouter(list: string, type: string, afterDelete?: typeof withoutItsKey): KindRules {
   return {
     naming: {
-      templates: [`projects/{project}/regions/{region}/routers/{router}/${list}/{name}`, `{router}/${list}/{name}`],
       part: { of: router.kind, list, key: 'name', type, ...(afterDelete && { afterDelete }) },
     },
     permissions: { create: CHANGE, update: CHANGE, delete: CHANGE, read: ['compute.routers.get'] },

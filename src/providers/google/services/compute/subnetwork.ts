@@ -14,7 +14,6 @@ export const refinement = refine('compute.subnetworks', {
     ipCidrRange: '10.0.0.0/24',
     privateIpGoogleAccess: true,
   },
-  naming: { templates: 'projects/{project}/regions/{region}/subnetworks/{name}' },
   input: { normalize: withNetworkPath, check: warnIfLogsStayOff },
   changes: {
     knownInDepth: true,

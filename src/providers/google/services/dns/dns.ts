@@ -42,7 +42,7 @@ function txtRules(record: string): Partial<Rules> {
 const zone = refine('dns.managedZones', {
   noun: 'DNS zone',
   example: { project: 'acme-net', name: 'acme', dnsName: 'acme.example.', description: 'Public zone' },
-  naming: { templates: 'projects/{project}/managedZones/{name}' },
+  naming: { templates: ['projects/{project}/managedZones/{name}'] },
   input: { check: checkZoneName },
   changes: {
     knownInDepth: true,
@@ -83,7 +83,7 @@ const record = refine('dns.managedZones.rrsets', {
     rrdatas: ['203.0.113.10'],
   },
   ...txtRules(''),
-  naming: { templates: 'projects/{project}/managedZones/{zone}/rrsets/{name}/{type}', builtInWhere: apexOf },
+  naming: { templates: ['projects/{project}/managedZones/{zone}/rrsets/{name}/{type}'], builtInWhere: apexOf },
   input: { check: checkRecordNames },
   changes: { knownInDepth: true, changeable: ['routingPolicy'] },
   lists: { sets: ['rrdatas'] },

@@ -24,7 +24,6 @@ export const refinement = refine('iam.roles', {
     includedPermissions: ['storage.buckets.list'],
   },
   naming: {
-    templates: ['{parent}/roles/{name}', 'projects/{project}/roles/{name}'],
     fromName: { name: (name) => name },
   },
   input: {

@@ -8,5 +8,12 @@ export const service = describeService('iam', {
     page: { pageSize: '100' },
     kinds: ['serviceAccounts', 'workloadIdentityPools', 'workloadIdentityPools.providers'],
   },
+  idSuffixes: { serviceAccounts: '@{project}.iam.gserviceaccount.com' },
+  fullNames: {
+    serviceAccounts: (email) => {
+      const project = /@([\w-]+)\.iam\.gserviceaccount\.com$/.exec(email)?.[1];
+      return project === undefined || email.includes('/') ? null : `projects/${project}/serviceAccounts/${email}`;
+    },
+  },
   referredTo: { byText: [[/^projects\/[^/]+\/serviceAccounts\/(.+)/, '$1']] },
 });

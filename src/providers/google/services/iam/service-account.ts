@@ -8,29 +8,19 @@ import type { AccessEffect } from '../../iam/access-effect.ts';
 import { sameMember } from '../../iam/members.ts';
 import { type Reads, valueOr } from '../../reads/reads.ts';
 
-const SPELLINGS = new Map([
-  ['project_id', 'project'],
-  ['accountId', 'account_id'],
-  ['display_name', 'displayName'],
-]);
-
 const emailOf = (desired: ValueObject) => textAt(desired, 'name').replace(/.*\//, '');
 
 export const refinement = refine('iam.serviceAccounts', {
   example: { project: 'acme-ci', account_id: 'deployer', displayName: 'Deploys from CI' },
   naming: {
-    templates: 'projects/{project}/serviceAccounts/{account_id}@{project}.iam.gserviceaccount.com',
+    aliases: { name: ['account_id', 'accountId'], project: ['project', 'project_id'] },
     fromName: { name: (name) => name, email: (name) => emailOf({ name }) },
   },
   input: {
-    normalize: (input) =>
-      Object.fromEntries(
-        Object.entries(input).map(([key, value]) => {
-          const usual = SPELLINGS.get(key) ?? key;
-          // Beside a full name, `accountId` is the API's own field.
-          return [usual in input || (key === 'accountId' && 'name' in input) ? key : usual, value];
-        }),
-      ),
+    normalize: (input) => {
+      const { display_name: displayName, ...others } = input;
+      return displayName === undefined || 'displayName' in input ? input : { ...others, displayName };
+    },
     check,
   },
   member: { prefix: 'serviceAccount:', path: 'resource.email' },

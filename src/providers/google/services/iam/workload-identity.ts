@@ -13,12 +13,10 @@ import {
 } from '../../../kit/widening.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 
-const POOLS = 'projects/{project}/locations/global/workloadIdentityPools';
 const retention = { days: 30, undelete: true };
 
 const pool = refine('iam.workloadIdentityPools', {
   example: { project: 'acme-ci', name: 'github', displayName: 'GitHub Actions' },
-  naming: { templates: `${POOLS}/{name}` },
   changes: { knownInDepth: true, fixed: ['mode'] },
   // Only a trust domain has attestation rules.
   lists: { lacksMembers: ({ mode }) => mode !== 'TRUST_DOMAIN' },
@@ -59,7 +57,7 @@ const provider = refine('iam.workloadIdentityPools.providers', {
     attributeMapping: { 'google.subject': 'assertion.sub' },
     attributeCondition: "assertion.repository_owner == 'acme'",
   },
-  naming: { templates: [`${POOLS}/{pool}/providers/{name}`, '{pool}/providers/{name}'] },
+  naming: { aliases: { workloadIdentityPool: ['pool'] } },
   changes: { knownInDepth: true },
   dangers: {
     ...PROVIDER_DANGERS,

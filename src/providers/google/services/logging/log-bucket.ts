@@ -10,10 +10,6 @@ export const refinement = refine('logging.buckets', {
   noun: 'log bucket',
   example: { project: 'acme-logs', location: 'global', name: 'audit', retentionDays: 400 },
   naming: {
-    templates: [
-      'projects/{project}/locations/{location}/buckets/{name}',
-      '{parent}/locations/{location}/buckets/{name}',
-    ],
     singleton: (name) => /\/_(Default|Required)$/.test(name),
   },
   changes: { knownInDepth: true, canUpdateTo: { locked: onlyOn, analyticsEnabled: onlyOn } },

@@ -43,7 +43,6 @@ export const refinement = refine('logging.sinks', {
     includeChildren: true,
   },
   naming: {
-    templates: ['{parent}/sinks/{name}', 'projects/{project}/sinks/{name}'],
     singleton: (name) => /\/_(Default|Required)$/.test(name),
   },
   changes: { knownInDepth: true },

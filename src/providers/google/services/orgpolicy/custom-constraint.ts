@@ -20,7 +20,6 @@ export const refinement = refine('orgpolicy.customConstraints', {
     condition: 'resource.management.autoUpgrade == false',
     actionType: 'DENY',
   },
-  naming: { templates: '{parent}/customConstraints/{name}' },
   changes: { knownInDepth: true, fixed: ['resourceTypes'] },
   compare: { same: { condition: trimmed } },
   lists: { sets: ['resourceTypes', 'methodTypes'] },

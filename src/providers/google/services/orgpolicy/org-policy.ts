@@ -19,7 +19,7 @@ export const refinement = refine('orgpolicy.policies', {
     constraint: 'iam.disableServiceAccountKeyCreation',
     spec: { rules: [{ enforce: true }] },
   },
-  naming: { templates: ['{resource}/policies/{constraint}', '{parent}/policies/{constraint}'] },
+  naming: { aliases: { name: ['constraint'], parent: ['resource'] } },
   changes: { knownInDepth: true },
   compare: {
     // A condition or value that somebody adds to a rule changes what the rule allows.

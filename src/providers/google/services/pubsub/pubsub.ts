@@ -19,7 +19,6 @@ export const service = describeService('pubsub', {
 
 const topic = refine('pubsub.topics', {
   example: { project: 'acme-logs', name: 'audit', messageRetentionDuration: '86400s' },
-  naming: { templates: 'projects/{project}/topics/{name}' },
   changes: { knownInDepth: true },
   lists: { sets: ['messageStoragePolicy.allowedPersistenceRegions'] },
   create: { refusesDuplicate: true, answersAsRead: true },
@@ -30,11 +29,10 @@ const topic = refine('pubsub.topics', {
 const subscription = refine('pubsub.subscriptions', {
   coversMethods: { modifyPushConfig: 'pushConfig' },
   example: { project: 'acme-logs', name: 'siem', topic: 'projects/acme-logs/topics/audit', expirationPolicy: {} },
-  naming: { templates: 'projects/{project}/subscriptions/{name}' },
   input: {
     // Google refuses a topic's bare name.
     normalize: (input) => {
-      const project = projectOf(textAt(input, 'name')) || textAt(input, 'project').replace(/^projects\//, '');
+      const project = projectOf(textAt(input, 'name'));
       const id = textAt(input, 'topic');
       return project !== '' && /^[a-z][^/]*$/i.test(id)
         ? { ...input, topic: `projects/${project}/topics/${id}` }

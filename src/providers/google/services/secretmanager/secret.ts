@@ -8,9 +8,6 @@ import { refine } from '../../generic/model/refine.ts';
 export const refinement = refine('secretmanager.secrets', {
   coversMethods: { addVersion: 'google.secretmanager.secrets.versions' },
   example: { project: 'acme-ci', name: 'deploy-key', replication: { automatic: {} } },
-  naming: {
-    templates: ['projects/{project}/locations/{location}/secrets/{name}', 'projects/{project}/secrets/{name}'],
-  },
   create: { refusesDuplicate: true, answersAsRead: true },
   changes: { knownInDepth: true, fixed: ['replication'] },
   compare: { movedByGoogle: { 'rotation.nextRotationTime': rotated }, keepFalse: ['replication.automatic'] },

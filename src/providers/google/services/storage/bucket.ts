@@ -23,7 +23,7 @@ export const refinement = refine('storage.buckets', {
     location: 'EU',
     iamConfiguration: { uniformBucketLevelAccess: { enabled: true } },
   },
-  naming: { templates: 'b/{name}', context: { project: 'projectNumber' } },
+  naming: { context: { project: 'projectNumber' } },
   // A name that the project's list lacks may be another project's, so each new bucket is read before its create.
   create: { answersAsRead: true, refusal: (fields, name) => whyLockIsRefused(fields, {}, name) },
   update: { refusal: whyLockIsRefused },

@@ -1,12 +1,12 @@
 import { display, joined, type ValueObject } from '../../../../core/values/value.ts';
-import { pieceOf } from '../../generic/input/parse.ts';
+import { pieceOf } from '../../generic/input/short-name.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { PUBLIC_ACL } from './bucket.ts';
 import { withContent } from './object-content.ts';
 
 export const refinement = refine('storage.buckets.objects', {
   noun: 'bucket object',
-  naming: { updateRecreates: true },
+  naming: { templates: [], updateRecreates: true },
   create: { refusesDuplicate: true },
   input: { normalize: withFullName, extraKeys: ['bucket'] },
   dangers: { '@options.predefinedAcl': PUBLIC_ACL },

@@ -1,0 +1,68 @@
+// Checks that a step uses the keys of place that it has, and none that it may not use.
+
+import { type CommonKeys, PLACE_KEYS, type PlaceKey, type WrittenInput } from '../../core/steps/common-keys.ts';
+import { isUnknown, type ValueObject } from '../../core/values/value.ts';
+import { hasCommonKeys, type KeyLevel } from '../render/key-levels.ts';
+import { entryOf } from '../yaml/tree.ts';
+import type { ChosenTool, WorkflowEntry } from './instances.ts';
+
+/** The keys for one step. Undefined if it has none. */
+export function commonKeysOf(level: KeyLevel, { defaultedInputs }: ChosenTool): CommonKeys | undefined {
+  const { all } = level;
+  if (defaultedInputs.length > 0) return { ...all, defaultedInputs };
+  return Object.keys(all).length === 0 ? undefined : all;
+}
+
+/**
+ * Notes which keys the step uses, and reports the refused ones. Returns the input, with each used key that waits for
+ * another step's result: the planner fills results only into inputs.
+ */
+export function usePlaceKeys(
+  entry: WorkflowEntry,
+  level: KeyLevel,
+  chosen: ChosenTool,
+  step: WrittenInput,
+): ValueObject {
+  const needsCheck = (key: PlaceKey) => {
+    const place = level.place(key);
+    if (place === undefined) return false;
+    return (
+      place.refusal !== undefined || isUnknown(place.value) || (place.level.isOfStep && !place.level.used.has(key))
+    );
+  };
+  if (step.commonKeys === undefined || !PLACE_KEYS.some(needsCheck)) return step.input;
+  const used = chosen.catalogue.placeKeysUsedBy?.(chosen.action, step) ?? new Map<PlaceKey, null>();
+  let { input } = step;
+  for (const [key, inputKey] of used) {
+    const place = level.place(key);
+    place?.level.used.add(key);
+    if (place?.refusal !== undefined) entry.context.findings.push(place.refusal);
+    if (isUnknown(place?.value) && inputKey !== null) input = { ...input, [inputKey]: place.value };
+  }
+  return input;
+}
+
+const WHY_UNUSED: Readonly<Record<PlaceKey, string>> = {
+  project: 'A full name takes no project from a key, and neither does a step that deletes or is authoritative.',
+  region: 'A full name takes no region from a key, and a kind that can be global is regional only by its input.',
+  zone: 'A full name takes no zone from a key, and a regional kind is in a zone only by its input.',
+};
+
+/** Whoever writes such a key expects the resource there. */
+export function checkOwnKeys(entry: WorkflowEntry): void {
+  const { written, context, address } = entry;
+  const { tool } = written;
+  if (!('node' in tool) || !hasCommonKeys(tool.node)) return;
+  const levels = (entry.iterations() ?? []).map(context.keys);
+  for (const key of PLACE_KEYS) {
+    const owners = levels.filter((level) => level.own(key) !== undefined);
+    if (owners.length === 0 || owners.some((level) => level.used.has(key))) continue;
+    const isUse = tool.kind === 'module';
+    const detail = isUse
+      ? `No step of ${tool.use} uses the key "${key}".`
+      : `The step "${written.name}" does not use its key "${key}". ${WHY_UNUSED[key]}`;
+    const asInput = key === 'project' ? 'the project' : `${key} or location`;
+    const hint = isUse ? `remove it, or write with: { ${key}: ... }` : `remove it, or write ${asInput} in the input`;
+    context.findings.add('UNKNOWN_KEY', detail, entryOf(tool.node, key) ?? written.node, { hint, address });
+  }
+}

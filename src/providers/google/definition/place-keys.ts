@@ -1,0 +1,63 @@
+// Completes an input with the keys `project`, `region` and `zone`.
+
+import { type CommonKeys, EXAMPLE_PLACES, type PlaceKey } from '../../../core/steps/common-keys.ts';
+import { withDeclared } from '../../../core/values/declared.ts';
+import { isUnknown, type Unknown, type Value } from '../../../core/values/value.ts';
+import { type InputPath, type LinkProblem, problem } from '../../kit/inputs.ts';
+
+/** A parent or reference that the step gives by its short name, with the full name that it stands for. */
+export interface ShortName {
+  readonly path: InputPath;
+  readonly name: string;
+  /** The API of the resource, if several have such names. */
+  readonly service?: string;
+}
+
+/** The record of completing one step's input. */
+export class Completion {
+  readonly used = new Map<PlaceKey, string | null>();
+  readonly shortNames: ShortName[] = [];
+  readonly problems: LinkProblem[] = [];
+  readonly #keys: CommonKeys;
+  readonly #isTargetWritten: boolean;
+
+  /** A step that deletes or is authoritative takes no place from the keys: its target is always written. */
+  constructor(keys: CommonKeys = {}, isTargetWritten = false) {
+    this.#keys = keys;
+    this.#isTargetWritten = isTargetWritten;
+  }
+
+  /** The key's value in place of the input `inputKey`. Without such an input, the value can't wait for a result. */
+  take(key: PlaceKey, inputKey: string | null): string | Unknown | undefined {
+    const value = this.#isTargetWritten ? undefined : this.#keys[key];
+    if (value === undefined || (inputKey === null && isUnknown(value))) return undefined;
+    this.used.set(key, inputKey);
+    return value;
+  }
+
+  isDefaulted(inputKey: string): boolean {
+    return this.#keys.defaultedInputs?.includes(inputKey) === true;
+  }
+
+  /** One error for all the `inputs` that `subject` lacks. Each has the key that could give it, if there is one. */
+  refuseMissing(subject: string, inputs: readonly (readonly [string, PlaceKey | null])[]): void {
+    const line = (key: string, place: PlaceKey | null) =>
+      `${key}: ${place === null ? '<name>' : EXAMPLE_PLACES[place]}`;
+    const ofKeys = inputs.flatMap(([, place]) => (place === null || this.#isTargetWritten ? [] : line(place, place)));
+    const ofInput = inputs.flatMap(([key, place]) => (place === null || this.#isTargetWritten ? line(key, place) : []));
+    const ways = [
+      ...(ofInput.length > 0 ? [`${ofInput.join(', ')} in the input`] : []),
+      ...(ofKeys.length > 0 ? [`${ofKeys.join(', ')} in defaults or on the step`] : []),
+    ];
+    const ignoresKey = this.#isTargetWritten && inputs.some(([, place]) => place !== null && place in this.#keys);
+    const why = ignoresKey ? ' A step that deletes or is authoritative takes no place from the keys.' : '';
+    const detail = `${subject} needs ${inputs.map(([key]) => `"${key}"`).join(' and ')}.${why}`;
+    this.problems.push(problem([], detail, 'MISSING_KEY', `write ${ways.join(', and ')}`));
+  }
+}
+
+/** The id that a value gives, also through the name that another step declares. Null if it is no bare id. */
+export function shortIdOf(value: Value | undefined): string | null {
+  const text = isUnknown(value) ? withDeclared(value) : value;
+  return typeof text === 'string' && text !== '' && !text.includes('/') ? text : null;
+}

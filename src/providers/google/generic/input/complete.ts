@@ -1,0 +1,89 @@
+// Gives a step's input its long form. Short forms are only spelling: nothing after the parsing sees them.
+
+import type { WrittenInput } from '../../../../core/steps/common-keys.ts';
+import { isMap, mapAt, onceWeakly, type ValueObject } from '../../../../core/values/value.ts';
+import { problem } from '../../../kit/inputs.ts';
+import { withCommonLabels } from '../../../kit/labels.ts';
+import { Completion } from '../../definition/place-keys.ts';
+import type { ApiKind, Collection } from '../model/collections.ts';
+import { Field } from '../model/field.ts';
+import { Resource } from '../model/resource.ts';
+import { type Verb, withFullName } from './short-name.ts';
+import { withFullReferences } from './short-references.ts';
+
+/** Completes the name, the fields of place and the references. */
+export function completeInput(kind: ApiKind, verb: Verb, step: WrittenInput) {
+  const completion = new Completion(step.commonKeys, verb === 'delete');
+  const { input: named, isShort } = withFullName(kind, verb, step.input, completion);
+  if (completion.problems.length > 0) return { input: named, completion };
+  const placed = withPlaceFields(kind, verb, { ...step, input: named }, isShort, completion);
+  const { normalize = (input: ValueObject) => input } = kind.rules.input;
+  if (verb !== 'ensure') return { input: normalize(placed), completion };
+  // Releases completed a few references in `normalize`. That stays for the steps that need no key, for their digests.
+  const isReleased = completion.used.size === 0 && kind.rules.input.normalize !== undefined;
+  const referrer = { kind, completion, isShort, checksResults: !isReleased };
+  const input = isReleased
+    ? withFullReferences(normalize(placed), referrer)
+    : normalize(withFullReferences(placed, referrer));
+  return { input, completion };
+}
+
+/** The places that are no piece of the name: a bucket's project, a tag key's parent, a Cloud SQL instance's region. */
+function withPlaceFields(kind: ApiKind, verb: Verb, step: WrittenInput, isShort: boolean, completion: Completion) {
+  const { input, modifiers = {} } = step;
+  const { naming, shortForm, import: listing } = kind.rules;
+  const added: Record<string, ValueObject[string]> = {};
+  const hasProject = 'project' in input || 'project' in mapAt(modifiers, 'options');
+  if (naming.context !== undefined && !hasProject && (verb === 'ensure' || verb === 'list')) {
+    const project = completion.take('project', 'project');
+    if (project !== undefined) added['project'] = project;
+    else if (step.commonKeys?.project === undefined && modifiers['options'] === undefined)
+      completion.refuseMissing(`google.${kind.name}`, [['project', 'project']]);
+  }
+  if (listing.listedIn?.includes('projects/*') && !('parent' in input || 'name' in input)) {
+    const project = completion.take('project', null);
+    if (project !== undefined) added['parent'] = `projects/${project}`;
+  }
+  const { placeField } = shortForm;
+  // A bucket's name was always short, and releases let Google choose its location.
+  const isNewlyShort = naming.context === undefined ? isShort : completion.used.size > 0;
+  if (placeField === undefined || placeField in input || verb !== 'ensure' || !isNewlyShort)
+    return { ...input, ...added };
+  const region = placeField === 'region' ? completion.take('region', 'region') : undefined;
+  if (region !== undefined) added[placeField] = region;
+  else if (placeField === 'region') completion.refuseMissing(`google.${kind.name}`, [['region', 'region']]);
+  else {
+    const detail = `google.${kind.name} needs "${placeField}". No key gives it, because data can't be moved later.`;
+    completion.problems.push(problem([], detail, 'MISSING_KEY', `write ${placeField}: EU, or a region, in the input`));
+  }
+  return { ...input, ...added };
+}
+
+/** The field for the user's labels, and whether an update can change it. Null if the kind has none. */
+export const labelsFieldOf = onceWeakly((collection: Collection) => {
+  const { labels, labelTest } = collection.rules.shortForm;
+  const schema = Field.of(collection);
+  const paths = labels === undefined ? ['userLabels', 'resourceLabels', ...(labelTest ? [] : ['labels'])] : [labels];
+  const field = paths.map((path) => schema.atPath(path)).find((one) => one.type === 'map' && one.isDeclarable);
+  if (field === undefined) return null;
+  const hasUpdate = (collection.update ?? collection.customUpdate) !== undefined || field.hasOwnMethod;
+  return { path: field.path, isFixed: !hasUpdate || field.isFixed || field.mayBeFixed };
+});
+
+/** Adds the key `labels`. Where a change of them would replace the resource or lose it, only its create gets them. */
+export function withLabels(resource: Resource, { commonKeys }: WrittenInput, completion: Completion): Resource {
+  const field = commonKeys?.labels === undefined ? null : labelsFieldOf(resource.collection);
+  if (field === null) return resource;
+  const { collection, desired, createOnly } = resource;
+  const own = desired[field.path];
+  const labelled = withCommonLabels(desired, field.path.split('.'), commonKeys, completion.problems);
+  const withDefaults = new Resource(collection, labelled);
+  const identifies = withDefaults.key.includes(field.path);
+  if (identifies && own !== undefined) return resource;
+  if ((!identifies && !field.isFixed) || createOnly.includes(field.path)) return withDefaults;
+  const inherited = Object.keys(commonKeys?.labels ?? {}).filter((key) => !isMap(own) || !(key in own));
+  const paths = own === undefined ? [field.path] : inherited.map((key) => `${field.path}.${key}`);
+  return paths.length === 0
+    ? resource
+    : new Resource(collection, { ...labelled, '@create_only': [...createOnly, ...paths] });
+}
