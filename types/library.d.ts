@@ -1870,6 +1870,14 @@ interface Defaults {
   action?: ActionName;
   /** The stack that owns the resource, such as `prod`. */
   stack?: Scalar;
+  /** Google: the project of a resource with a short name, such as `acme-shop`. Templates read it as `infra.project`. */
+  project?: Scalar;
+  /** Google: the region of a regional resource with a short name, such as `europe-west1`. Templates read it as `infra.region`. */
+  region?: Scalar;
+  /** Google: the zone of a zonal resource with a short name, such as `europe-west1-b`. Templates read it as `infra.zone`. */
+  zone?: Scalar;
+  /** Labels for each resource that can have some, such as `{ team: shop }`. They are added to those from further out, and the input's own labels win. */
+  labels?: Mapping<unknown> | Open;
   /** What `apply` does about a difference: `report` (the default) only shows it, `enforce` changes the cloud, and `adopt` records the live values. */
   reconcile?: 'report' | 'enforce' | 'adopt' | Open;
   /** With `true`, plans show the step, but `apply` does not carry it out. */
@@ -2047,6 +2055,14 @@ interface ActionStep extends StepKeys {
   runtime?: 'rest' | 'rust-sdk' | Open;
   /** The stack that owns the resource, such as `prod`. */
   stack?: Scalar;
+  /** Google: the project of a resource with a short name, such as `acme-shop`. Templates read it as `infra.project`. */
+  project?: Scalar;
+  /** Google: the region of a regional resource with a short name, such as `europe-west1`. Templates read it as `infra.region`. */
+  region?: Scalar;
+  /** Google: the zone of a zonal resource with a short name, such as `europe-west1-b`. Templates read it as `infra.zone`. */
+  zone?: Scalar;
+  /** Labels for each resource that can have some, such as `{ team: shop }`. They are added to those from further out, and the input's own labels win. */
+  labels?: Mapping<unknown> | Open;
   /** What `apply` does about a difference: `report` (the default) only shows it, `enforce` changes the cloud, and `adopt` records the live values. */
   reconcile?: 'report' | 'enforce' | 'adopt' | Open;
   /** With `true`, plans show the step, but `apply` does not carry it out. */
@@ -2139,6 +2155,14 @@ interface ActionStep extends StepKeys {
 interface ModuleStep extends StepKeys {
   /** The stack that owns the resource, such as `prod`. */
   stack?: Scalar;
+  /** Google: the project of a resource with a short name, such as `acme-shop`. Templates read it as `infra.project`. */
+  project?: Scalar;
+  /** Google: the region of a regional resource with a short name, such as `europe-west1`. Templates read it as `infra.region`. */
+  region?: Scalar;
+  /** Google: the zone of a zonal resource with a short name, such as `europe-west1-b`. Templates read it as `infra.zone`. */
+  zone?: Scalar;
+  /** Labels for each resource that can have some, such as `{ team: shop }`. They are added to those from further out, and the input's own labels win. */
+  labels?: Mapping<unknown> | Open;
   /** What `apply` does about a difference: `report` (the default) only shows it, `enforce` changes the cloud, and `adopt` records the live values. */
   reconcile?: 'report' | 'enforce' | 'adopt' | Open;
   /** With `true`, plans show the step, but `apply` does not carry it out. */
@@ -2211,6 +2235,14 @@ interface ToolKeys {
   runtime?: 'rest' | 'rust-sdk' | Open;
   /** The stack that owns the resource, such as `prod`. */
   stack?: Scalar;
+  /** Google: the project of a resource with a short name, such as `acme-shop`. Templates read it as `infra.project`. */
+  project?: Scalar;
+  /** Google: the region of a regional resource with a short name, such as `europe-west1`. Templates read it as `infra.region`. */
+  region?: Scalar;
+  /** Google: the zone of a zonal resource with a short name, such as `europe-west1-b`. Templates read it as `infra.zone`. */
+  zone?: Scalar;
+  /** Labels for each resource that can have some, such as `{ team: shop }`. They are added to those from further out, and the input's own labels win. */
+  labels?: Mapping<unknown> | Open;
   /** What `apply` does about a difference: `report` (the default) only shows it, `enforce` changes the cloud, and `adopt` records the live values. */
   reconcile?: 'report' | 'enforce' | 'adopt' | Open;
   /** With `true`, plans show the step, but `apply` does not carry it out. */
@@ -6285,6 +6317,7 @@ interface GoogleAccesscontextmanagerAccessPoliciesListInput {
 
 interface GoogleAccesscontextmanagerAccessPoliciesAccessLevels {
   name?: Scalar;
+  accessPolicy?: Scalar;
   policy?: Scalar;
   basic?: AccesscontextmanagerV1BasicLevel | Open;
   custom?: AccesscontextmanagerV1CustomLevel | Open;
@@ -6299,6 +6332,7 @@ interface GoogleAccesscontextmanagerAccessPoliciesAccessLevelsListInput {
 
 interface GoogleAccesscontextmanagerAccessPoliciesServicePerimeters {
   name?: Scalar;
+  accessPolicy?: Scalar;
   policy?: Scalar;
   description?: Scalar;
   etag?: Scalar;
@@ -6317,6 +6351,9 @@ interface GoogleAccesscontextmanagerAccessPoliciesServicePerimetersListInput {
 interface GoogleAiplatformIndexes {
   name?: Scalar;
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
   description?: Scalar;
   /** Required. */
   displayName?: Scalar;
@@ -6334,6 +6371,9 @@ interface GoogleAiplatformIndexesListInput {
 
 interface GoogleAlloydbClusters {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
   annotations?: Mapping<Scalar> | Open;
   automatedBackupPolicy?: AlloydbV1AutomatedBackupPolicy | Open;
   continuousBackupConfig?: AlloydbV1ContinuousBackupConfig | Open;
@@ -6363,6 +6403,10 @@ interface GoogleAlloydbClustersListInput {
 
 interface GoogleAlloydbClustersInstances {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  cluster?: Scalar;
+  region?: Scalar;
   activationPolicy?: 'ALWAYS' | 'NEVER' | Unspecified | Open;
   annotations?: Mapping<Scalar> | Open;
   availabilityType?: 'ZONAL' | 'REGIONAL' | Unspecified | Open;
@@ -6393,6 +6437,7 @@ interface GoogleArtifactregistryRepositories {
   name?: Scalar;
   project?: Scalar;
   location?: Scalar;
+  region?: Scalar;
   cleanupPolicies?: Mapping<ArtifactregistryV1CleanupPolicy | Open> | Open;
   cleanupPolicyDryRun?: Flag;
   description?: Scalar;
@@ -6416,6 +6461,7 @@ interface GoogleArtifactregistryRepositoriesListInput {
 
 interface GoogleBigqueryDatasets {
   name?: Scalar;
+  project?: Scalar;
   access?: List<BigqueryV2DatasetAccess>;
   /** Required. */
   datasetReference?: BigqueryV2DatasetReference | Open;
@@ -6446,6 +6492,8 @@ interface GoogleBigqueryDatasetsListInput {
 
 interface GoogleBigqueryDatasetsTables {
   name?: Scalar;
+  project?: Scalar;
+  dataset?: Scalar;
   biglakeConfiguration?: BigqueryV2BigLakeConfiguration | Open;
   clustering?: BigqueryV2Clustering | Open;
   defaultCollation?: Scalar;
@@ -6483,6 +6531,8 @@ interface GoogleBigqueryDatasetsTablesListInput {
 interface GoogleBigquerydatatransferTransferConfigs {
   name?: Scalar;
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
   dataRefreshWindowDays?: Numeric;
   dataSourceId?: Scalar;
   destinationDatasetId?: Scalar;
@@ -6507,6 +6557,9 @@ interface GoogleBigquerydatatransferTransferConfigsListInput {
 
 interface GoogleBigqueryreservationCapacityCommitments {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
   edition?: 'STANDARD' | 'ENTERPRISE' | 'ENTERPRISE_PLUS' | Unspecified | Open;
   multiRegionAuxiliary?: Flag;
   plan?: 'FLEX' | 'FLEX_FLAT_RATE' | 'TRIAL' | 'MONTHLY' | 'MONTHLY_FLAT_RATE' | 'ANNUAL' | 'ANNUAL_FLAT_RATE' | 'THREE_YEAR' | 'NONE' | Unspecified | Open;
@@ -6521,6 +6574,8 @@ interface GoogleBigqueryreservationCapacityCommitmentsListInput {
 
 interface GoogleBigtableadminInstancesTables {
   name?: Scalar;
+  project?: Scalar;
+  instance?: Scalar;
   automatedBackupPolicy?: BigtableadminV2AutomatedBackupPolicy | Open;
   changeStreamConfig?: BigtableadminV2ChangeStreamConfig | Open;
   columnFamilies?: Mapping<BigtableadminV2ColumnFamily | Open> | Open;
@@ -6541,6 +6596,7 @@ interface GoogleBigtableadminInstancesTablesListInput {
 interface GoogleBillingbudgetsBudgets {
   name?: Scalar;
   parent?: Scalar;
+  billingAccount?: Scalar;
   /** Required. */
   amount?: BillingbudgetsV1BudgetAmount | Open;
   budgetFilter?: BillingbudgetsV1Filter | Open;
@@ -6559,6 +6615,7 @@ interface GoogleBillingbudgetsBudgetsListInput {
 interface GoogleBinaryauthorizationAttestors {
   /** Required. */
   name?: Scalar;
+  project?: Scalar;
   description?: Scalar;
   etag?: Scalar;
   userOwnedGrafeasNote?: BinaryauthorizationV1UserOwnedGrafeasNote | Open;
@@ -6571,6 +6628,8 @@ interface GoogleBinaryauthorizationAttestorsListInput {
 
 interface GoogleCloudbuildTriggers {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
   approvalConfig?: CloudbuildV1ApprovalConfig | Open;
   autodetect?: Flag;
   bitbucketServerTriggerConfig?: CloudbuildV1BitbucketServerTriggerConfig | Open;
@@ -6604,6 +6663,9 @@ interface GoogleCloudbuildTriggersListInput {
 
 interface GoogleCloudfunctionsFunctions {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
   buildConfig?: CloudfunctionsV2BuildConfig | Open;
   description?: Scalar;
   environment?: 'GEN_1' | 'GEN_2' | Unspecified | Open;
@@ -6666,6 +6728,7 @@ interface GoogleCloudidentityGroupsListInput {
 interface GoogleCloudidentityGroupsMemberships {
   name?: Scalar;
   parent?: Scalar;
+  group?: Scalar;
   /** Required. */
   preferredMemberKey?: CloudidentityV1EntityKey | Open;
   roles?: List<CloudidentityV1MembershipRole>;
@@ -6680,6 +6743,7 @@ interface GoogleCloudkmsKeyRings {
   name?: Scalar;
   project?: Scalar;
   location?: Scalar;
+  region?: Scalar;
   parent?: Scalar;
 }
 
@@ -6691,7 +6755,9 @@ interface GoogleCloudkmsKeyRingsCryptoKeys {
   name?: Scalar;
   project?: Scalar;
   location?: Scalar;
+  keyRing?: Scalar;
   key_ring?: Scalar;
+  region?: Scalar;
   cryptoKeyBackend?: Scalar;
   destroyScheduledDuration?: Seconds;
   importOnly?: Flag;
@@ -6711,6 +6777,11 @@ interface GoogleCloudkmsKeyRingsCryptoKeysListInput {
 interface GoogleCloudkmsKeyRingsCryptoKeysCryptoKeyVersions {
   name?: Scalar;
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  keyRing?: Scalar;
+  cryptoKey?: Scalar;
+  region?: Scalar;
   externalProtectionLevelOptions?: CloudkmsV1ExternalProtectionLevelOptions | Open;
   state?: 'PENDING_GENERATION' | 'ENABLED' | 'DISABLED' | 'DESTROYED' | 'DESTROY_SCHEDULED' | 'PENDING_IMPORT' | 'IMPORT_FAILED' | 'GENERATION_FAILED' | 'PENDING_EXTERNAL_DESTRUCTION' | 'EXTERNAL_DESTRUCTION_FAILED' | Unspecified | Open;
   trustedWrappingEnabled?: Flag;
@@ -6722,6 +6793,8 @@ interface GoogleCloudkmsKeyRingsCryptoKeysCryptoKeyVersionsListInput {
 
 interface GoogleCloudquotasQuotaPreferences {
   name?: Scalar;
+  project?: Scalar;
+  parent?: Scalar;
   contactEmail?: Scalar;
   dimensions?: Mapping<Scalar> | Open;
   etag?: Scalar;
@@ -6732,7 +6805,6 @@ interface GoogleCloudquotasQuotaPreferences {
   quotaId?: Scalar;
   /** Required. */
   service?: Scalar;
-  parent?: Scalar;
 }
 
 interface GoogleCloudquotasQuotaPreferencesListInput {
@@ -6794,6 +6866,9 @@ interface GoogleCloudresourcemanagerTagValuesListInput {
 
 interface GoogleCloudschedulerJobs {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
   appEngineHttpTarget?: CloudschedulerV1AppEngineHttpTarget | Open;
   attemptDeadline?: Seconds;
   description?: Scalar;
@@ -6812,6 +6887,9 @@ interface GoogleCloudschedulerJobsListInput {
 
 interface GoogleCloudtasksQueues {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
   appEngineRoutingOverride?: CloudtasksV2AppEngineRouting | Open;
   httpTarget?: CloudtasksV2HttpTarget | Open;
   rateLimits?: CloudtasksV2RateLimits | Open;
@@ -6827,6 +6905,9 @@ interface GoogleCloudtasksQueuesListInput {
 
 interface GoogleComposerEnvironments {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
   config?: ComposerV1EnvironmentConfig | Open;
   labels?: Mapping<Scalar> | Open;
   mode?: 'DEVELOPMENT' | Unspecified | Open;
@@ -6867,6 +6948,9 @@ interface GoogleComputeAddressesListInput {
 
 interface GoogleComputeAutoscalers {
   name?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
   autoscalingPolicy?: ComputeV1AutoscalingPolicy | Open;
   description?: Scalar;
   target?: Scalar;
@@ -6879,6 +6963,8 @@ interface GoogleComputeAutoscalersListInput {
 
 interface GoogleComputeBackendBuckets {
   name?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
   bucketName?: Scalar;
   cdnPolicy?: ComputeV1BackendBucketCdnPolicy | Open;
   compressionMode?: 'AUTOMATIC' | 'DISABLED' | Open;
@@ -6897,6 +6983,8 @@ interface GoogleComputeBackendBucketsListInput {
 
 interface GoogleComputeBackendServices {
   name?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
   affinityCookieTtlSec?: Numeric;
   backends?: List<ComputeV1Backend>;
   cdnPolicy?: ComputeV1BackendServiceCdnPolicy | Open;
@@ -6953,8 +7041,8 @@ interface GoogleComputeBackendServicesListInput {
 interface GoogleComputeDisks {
   name?: Scalar;
   project?: Scalar;
-  zone?: Scalar;
   region?: Scalar;
+  zone?: Scalar;
   accessMode?: 'READ_ONLY_MANY' | 'READ_WRITE_MANY' | 'READ_WRITE_SINGLE' | Open;
   architecture?: 'ARM64' | 'X86_64' | Unspecified | Open;
   asyncPrimaryDisk?: ComputeV1DiskAsyncReplication | Open;
@@ -7016,6 +7104,9 @@ interface GoogleComputeFirewallPoliciesListInput {
 
 interface GoogleComputeFirewallPoliciesAssociations {
   name?: Scalar;
+  firewallPolicy?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
   policy?: Scalar;
   attachmentTarget?: Scalar;
   priority?: Numeric;
@@ -7028,6 +7119,9 @@ interface GoogleComputeFirewallPoliciesAssociationsListInput {
 
 interface GoogleComputeFirewallPoliciesRules {
   name?: Scalar;
+  firewallPolicy?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
   policy?: Scalar;
   priority?: Numeric;
   action?: Scalar;
@@ -7117,6 +7211,8 @@ interface GoogleComputeForwardingRulesListInput {
 
 interface GoogleComputeFutureReservations {
   name?: Scalar;
+  project?: Scalar;
+  zone?: Scalar;
   aggregateReservation?: ComputeV1AllocationAggregateReservation | Open;
   autoCreatedReservationsDeleteTime?: Scalar;
   autoCreatedReservationsDuration?: ComputeV1Duration | Open;
@@ -7148,6 +7244,8 @@ interface GoogleComputeFutureReservationsListInput {
 
 interface GoogleComputeHealthChecks {
   name?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
   checkIntervalSec?: Numeric;
   description?: Scalar;
   grpcHealthCheck?: ComputeV1GRPCHealthCheck | Open;
@@ -7172,6 +7270,7 @@ interface GoogleComputeHealthChecksListInput {
 
 interface GoogleComputeImages {
   name?: Scalar;
+  project?: Scalar;
   architecture?: 'ARM64' | 'X86_64' | Unspecified | Open;
   archiveSizeBytes?: Numeric;
   description?: Scalar;
@@ -7203,6 +7302,9 @@ interface GoogleComputeImagesListInput {
 
 interface GoogleComputeInstanceGroupManagers {
   name?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
   allInstancesConfig?: ComputeV1InstanceGroupManagerAllInstancesConfig | Open;
   autoHealingPolicies?: List<ComputeV1InstanceGroupManagerAutoHealingPolicy>;
   baseInstanceName?: Scalar;
@@ -7233,6 +7335,9 @@ interface GoogleComputeInstanceGroupManagersListInput {
 
 interface GoogleComputeInstanceGroups {
   name?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
   parent?: Scalar;
   description?: Scalar;
   namedPorts?: List<ComputeV1NamedPort>;
@@ -7246,6 +7351,8 @@ interface GoogleComputeInstanceGroupsListInput {
 
 interface GoogleComputeInstanceTemplates {
   name?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
   description?: Scalar;
   properties?: ComputeV1InstanceProperties | Open;
   sourceInstance?: Scalar;
@@ -7259,6 +7366,8 @@ interface GoogleComputeInstanceTemplatesListInput {
 
 interface GoogleComputeInstances {
   name?: Scalar;
+  project?: Scalar;
+  zone?: Scalar;
   advancedMachineFeatures?: ComputeV1AdvancedMachineFeatures | Open;
   canIpForward?: Flag;
   confidentialInstanceConfig?: ComputeV1ConfidentialInstanceConfig | Open;
@@ -7301,6 +7410,7 @@ interface GoogleComputeInstancesListInput {
 
 interface GoogleComputeInterconnects {
   name?: Scalar;
+  project?: Scalar;
   aaiEnabled?: Flag;
   adminEnabled?: Flag;
   applicationAwareInterconnect?: ComputeV1InterconnectApplicationAwareInterconnect | Open;
@@ -7328,6 +7438,9 @@ interface GoogleComputeInterconnectsListInput {
 
 interface GoogleComputeNetworkEndpointGroups {
   name?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
   annotations?: Mapping<Scalar> | Open;
   appEngine?: ComputeV1NetworkEndpointGroupAppEngine | Open;
   cloudFunction?: ComputeV1NetworkEndpointGroupCloudFunction | Open;
@@ -7369,6 +7482,7 @@ interface GoogleComputeNetworksListInput {
 
 interface GoogleComputeNetworksPeerings {
   name?: Scalar;
+  project?: Scalar;
   from?: Scalar;
   autoCreateRoutes?: Flag;
   exchangeSubnetRoutes?: Flag;
@@ -7388,6 +7502,8 @@ interface GoogleComputeNetworksPeeringsListInput {
 
 interface GoogleComputeReservations {
   name?: Scalar;
+  project?: Scalar;
+  zone?: Scalar;
   advancedDeploymentControl?: ComputeV1ReservationAdvancedDeploymentControl | Open;
   aggregateReservation?: ComputeV1AllocationAggregateReservation | Open;
   confidentialComputeType?: 'CONFIDENTIAL_COMPUTE_TYPE_BMSAI' | 'CONFIDENTIAL_COMPUTE_TYPE_TDX' | Unspecified | Open;
@@ -7405,7 +7521,6 @@ interface GoogleComputeReservations {
   shareSettings?: ComputeV1ShareSettings | Open;
   specificReservation?: ComputeV1AllocationSpecificSKUReservation | Open;
   specificReservationRequired?: Flag;
-  zone?: Scalar;
   parent?: Scalar;
 }
 
@@ -7545,6 +7660,8 @@ interface GoogleComputeRoutesListInput {
 interface GoogleComputeSecurityPolicies {
   name?: Scalar;
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
   adaptiveProtectionConfig?: ComputeV1SecurityPolicyAdaptiveProtectionConfig | Open;
   advancedOptionsConfig?: ComputeV1SecurityPolicyAdvancedOptionsConfig | Open;
   associations?: List<ComputeV1SecurityPolicyAssociation>;
@@ -7566,6 +7683,8 @@ interface GoogleComputeSecurityPoliciesListInput {
 
 interface GoogleComputeServiceAttachments {
   name?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
   connectionPreference?: 'ACCEPT_AUTOMATIC' | 'ACCEPT_MANUAL' | Unspecified | Open;
   consumerAcceptLists?: List<ComputeV1ServiceAttachmentConsumerProjectLimit>;
   consumerRejectLists?: List<Scalar>;
@@ -7589,6 +7708,8 @@ interface GoogleComputeServiceAttachmentsListInput {
 
 interface GoogleComputeSslCertificates {
   name?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
   certificate?: Scalar;
   description?: Scalar;
   managed?: ComputeV1SslCertificateManagedSslCertificate | Open;
@@ -7635,6 +7756,8 @@ interface GoogleComputeSubnetworksListInput {
 
 interface GoogleComputeTargetHttpProxies {
   name?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
   description?: Scalar;
   fingerprint?: Scalar;
   httpKeepAliveTimeoutSec?: Numeric;
@@ -7649,6 +7772,8 @@ interface GoogleComputeTargetHttpProxiesListInput {
 
 interface GoogleComputeTargetHttpsProxies {
   name?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
   authorizationPolicy?: Scalar;
   certificateMap?: Scalar;
   description?: Scalar;
@@ -7670,6 +7795,8 @@ interface GoogleComputeTargetHttpsProxiesListInput {
 
 interface GoogleComputeTargetPools {
   name?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
   backupPool?: Scalar;
   description?: Scalar;
   failoverRatio?: Numeric;
@@ -7686,6 +7813,7 @@ interface GoogleComputeTargetPoolsListInput {
 
 interface GoogleComputeTargetSslProxies {
   name?: Scalar;
+  project?: Scalar;
   certificateMap?: Scalar;
   description?: Scalar;
   proxyHeader?: 'NONE' | 'PROXY_V1' | Open;
@@ -7701,6 +7829,8 @@ interface GoogleComputeTargetSslProxiesListInput {
 
 interface GoogleComputeTargetTcpProxies {
   name?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
   description?: Scalar;
   loadBalancingScheme?: 'EXTERNAL' | 'EXTERNAL_MANAGED' | 'INTERNAL_MANAGED' | Unspecified | Open;
   proxyBind?: Flag;
@@ -7715,6 +7845,8 @@ interface GoogleComputeTargetTcpProxiesListInput {
 
 interface GoogleComputeUrlMaps {
   name?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
   defaultCustomErrorResponsePolicy?: ComputeV1CustomErrorResponsePolicy | Open;
   defaultRouteAction?: ComputeV1HttpRouteAction | Open;
   defaultService?: Scalar;
@@ -7734,6 +7866,8 @@ interface GoogleComputeUrlMapsListInput {
 
 interface GoogleComputeVpnTunnels {
   name?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
   cipherSuite?: ComputeV1VpnTunnelCipherSuite | Open;
   description?: Scalar;
   ikeVersion?: Numeric;
@@ -7761,6 +7895,8 @@ interface GoogleComputeVpnTunnelsListInput {
 
 interface GoogleContainerClusters {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
   addonsConfig?: ContainerV1AddonsConfig | Open;
   alphaClusterFeatureGates?: List<Scalar>;
   anonymousAuthenticationConfig?: ContainerV1AnonymousAuthenticationConfig | Open;
@@ -7839,6 +7975,9 @@ interface GoogleContainerClustersListInput {
 
 interface GoogleContainerClustersNodePools {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  cluster?: Scalar;
   autopilotConfig?: ContainerV1AutopilotConfig | Open;
   autoscaling?: ContainerV1NodePoolAutoscaling | Open;
   bestEffortProvisioning?: ContainerV1BestEffortProvisioning | Open;
@@ -7867,6 +8006,8 @@ interface GoogleContainerClustersNodePoolsListInput {
 interface GoogleContaineranalysisOccurrences {
   name?: Scalar;
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
   advisoryPublishTime?: string | null;
   aiSkillAnalysis?: ContaineranalysisV1AISkillAnalysisOccurrence | Open;
   attestation?: ContaineranalysisV1AttestationOccurrence | Open;
@@ -7895,6 +8036,8 @@ interface GoogleContaineranalysisOccurrencesListInput {
 
 interface GoogleDataprocClusters {
   name?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
   /** Required. */
   clusterName?: Scalar;
   config?: DataprocV1ClusterConfig | Open;
@@ -7911,6 +8054,9 @@ interface GoogleDataprocClustersListInput {
 
 interface GoogleDatastreamStreams {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
   backfillAll?: DatastreamV1BackfillAllStrategy | Open;
   backfillNone?: DatastreamV1BackfillNoneStrategy | Open;
   customerManagedEncryptionKey?: Scalar;
@@ -7959,6 +8105,9 @@ interface GoogleDnsManagedZonesListInput {
 interface GoogleDnsManagedZonesChanges {
   name?: Scalar;
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  managedZone?: Scalar;
   additions?: List<DnsV2ResourceRecordSet> | List<DnsV1ResourceRecordSet>;
   deletions?: List<DnsV2ResourceRecordSet> | List<DnsV1ResourceRecordSet>;
   id?: Scalar;
@@ -7991,6 +8140,9 @@ interface GoogleDnsManagedZonesRrsetsListInput {
 
 interface GoogleDnsResponsePoliciesRules {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  responsePolicy?: Scalar;
   behavior?: 'BYPASS_RESPONSE_POLICY' | Unspecified | Open | 'behaviorUnspecified' | 'bypassResponsePolicy';
   dnsName?: Scalar;
   kind?: Scalar;
@@ -8006,6 +8158,7 @@ interface GoogleDnsResponsePoliciesRulesListInput {
 interface GoogleEssentialcontactsContacts {
   name?: Scalar;
   parent?: Scalar;
+  project?: Scalar;
   /** Required. */
   email?: Scalar;
   /** Required. */
@@ -8021,6 +8174,9 @@ interface GoogleEssentialcontactsContactsListInput {
 interface GoogleEventarcTriggers {
   /** Required. */
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
   channel?: Scalar;
   /** Required. */
   destination?: EventarcV1Destination | Open;
@@ -8039,6 +8195,9 @@ interface GoogleEventarcTriggersListInput {
 
 interface GoogleFileInstances {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
   deletionProtectionEnabled?: Flag;
   deletionProtectionReason?: Scalar;
   description?: Scalar;
@@ -8062,6 +8221,7 @@ interface GoogleFileInstancesListInput {
 
 interface GoogleFirestoreDatabases {
   name?: Scalar;
+  project?: Scalar;
   appEngineIntegrationMode?: 'ENABLED' | 'DISABLED' | Unspecified | Open;
   cmekConfig?: FirestoreV1CmekConfig | Open;
   concurrencyMode?: 'OPTIMISTIC' | 'PESSIMISTIC' | 'OPTIMISTIC_WITH_ENTITY_GROUPS' | Unspecified | Open;
@@ -8087,6 +8247,9 @@ interface GoogleFirestoreDatabasesListInput {
 interface GoogleFirestoreDatabasesCollectionGroupsFields {
   /** Required. */
   name?: Scalar;
+  project?: Scalar;
+  database?: Scalar;
+  collectionGroup?: Scalar;
   indexConfig?: FirestoreV1IndexConfig | Open;
   ttlConfig?: FirestoreV1TtlConfig | Open;
   parent?: Scalar;
@@ -8099,6 +8262,9 @@ interface GoogleFirestoreDatabasesCollectionGroupsFieldsListInput {
 interface GoogleFirestoreDatabasesCollectionGroupsIndexes {
   name?: Scalar;
   parent?: Scalar;
+  project?: Scalar;
+  database?: Scalar;
+  collectionGroup?: Scalar;
   apiScope?: 'ANY_API' | 'DATASTORE_MODE_API' | 'MONGODB_COMPATIBLE_API' | Open;
   density?: 'SPARSE_ALL' | 'SPARSE_ANY' | 'DENSE' | Unspecified | Open;
   fields?: List<FirestoreV1IndexField>;
@@ -8115,11 +8281,12 @@ interface GoogleFirestoreDatabasesCollectionGroupsIndexesListInput {
 
 interface GoogleIamPrincipalAccessBoundaryPolicies {
   name?: Scalar;
+  organization?: Scalar;
+  parent?: Scalar;
   annotations?: Mapping<Scalar> | Open;
   details?: IamV3PrincipalAccessBoundaryPolicyDetails | Open;
   displayName?: Scalar;
   etag?: Scalar;
-  parent?: Scalar;
 }
 
 interface GoogleIamPrincipalAccessBoundaryPoliciesListInput {
@@ -8128,8 +8295,8 @@ interface GoogleIamPrincipalAccessBoundaryPoliciesListInput {
 
 interface GoogleIamRoles {
   name?: Scalar;
-  parent?: Scalar;
   project?: Scalar;
+  parent?: Scalar;
   deleted?: Flag;
   description?: Scalar;
   etag?: Scalar;
@@ -8163,6 +8330,8 @@ interface GoogleIamServiceAccountsListInput {
 interface GoogleIamServiceAccountsKeys {
   name?: Scalar;
   parent?: Scalar;
+  project?: Scalar;
+  serviceAccount?: Scalar;
   disabled?: Flag;
   keyAlgorithm?: 'KEY_ALG_RSA_1024' | 'KEY_ALG_RSA_2048' | Unspecified | Open;
   keyOrigin?: 'USER_PROVIDED' | 'GOOGLE_PROVIDED' | Unspecified | Open;
@@ -8197,6 +8366,7 @@ interface GoogleIamWorkloadIdentityPoolsListInput {
 interface GoogleIamWorkloadIdentityPoolsProviders {
   name?: Scalar;
   project?: Scalar;
+  workloadIdentityPool?: Scalar;
   pool?: Scalar;
   actorProviders?: List<Scalar>;
   attributeCondition?: Scalar;
@@ -8218,6 +8388,8 @@ interface GoogleIamWorkloadIdentityPoolsProvidersListInput {
 interface GoogleIapIapSettings {
   /** Required. */
   name?: Scalar;
+  project?: Scalar;
+  parent?: Scalar;
   accessSettings?: IapV1AccessSettings | Open;
   applicationSettings?: IapV1ApplicationSettings | Open;
 }
@@ -8225,6 +8397,8 @@ interface GoogleIapIapSettings {
 interface GoogleIapIapWebIapSettings {
   /** Required. */
   name?: Scalar;
+  project?: Scalar;
+  iap_web?: Scalar;
   accessSettings?: IapV1AccessSettings | Open;
   applicationSettings?: IapV1ApplicationSettings | Open;
 }
@@ -8232,6 +8406,9 @@ interface GoogleIapIapWebIapSettings {
 interface GoogleIapIapWebServicesIapSettings {
   /** Required. */
   name?: Scalar;
+  project?: Scalar;
+  iap_web?: Scalar;
+  service?: Scalar;
   accessSettings?: IapV1AccessSettings | Open;
   applicationSettings?: IapV1ApplicationSettings | Open;
 }
@@ -8239,14 +8416,19 @@ interface GoogleIapIapWebServicesIapSettings {
 interface GoogleIapIapWebServicesVersionsIapSettings {
   /** Required. */
   name?: Scalar;
+  project?: Scalar;
+  iap_web?: Scalar;
+  service?: Scalar;
+  version?: Scalar;
   accessSettings?: IapV1AccessSettings | Open;
   applicationSettings?: IapV1ApplicationSettings | Open;
 }
 
 interface GoogleLoggingBuckets {
   name?: Scalar;
-  project?: Scalar;
   location?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
   parent?: Scalar;
   analyticsEnabled?: Flag;
   cmekSettings?: LoggingV2CmekSettings | Open;
@@ -8264,6 +8446,7 @@ interface GoogleLoggingBucketsListInput {
 interface GoogleLoggingMetrics {
   /** Required. */
   name?: Scalar;
+  project?: Scalar;
   bucketName?: Scalar;
   bucketOptions?: LoggingV2BucketOptions | Open;
   description?: Scalar;
@@ -8283,8 +8466,8 @@ interface GoogleLoggingMetricsListInput {
 
 interface GoogleLoggingSinks {
   name?: Scalar;
-  parent?: Scalar;
   project?: Scalar;
+  parent?: Scalar;
   bigqueryOptions?: LoggingV2BigQueryOptions | Open;
   description?: Scalar;
   /** Required. */
@@ -8303,6 +8486,9 @@ interface GoogleLoggingSinksListInput {
 
 interface GoogleMemorystoreInstances {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
   allowFewerZonesDeployment?: Flag;
   asyncInstanceEndpointsDeletionEnabled?: Flag;
   authorizationMode?: 'AUTH_DISABLED' | 'IAM_AUTH' | 'TOKEN_AUTH' | Unspecified | Open;
@@ -8341,6 +8527,7 @@ interface GoogleMemorystoreInstancesListInput {
 interface GoogleMonitoringAlertPolicies {
   name?: Scalar;
   parent?: Scalar;
+  project?: Scalar;
   alertStrategy?: MonitoringV3AlertStrategy | Open;
   combiner?: 'AND' | 'OR' | 'AND_WITH_MATCHING_RESOURCE' | Unspecified | Open;
   conditions?: List<MonitoringV3Condition>;
@@ -8361,6 +8548,7 @@ interface GoogleMonitoringAlertPoliciesListInput {
 
 interface GoogleMonitoringDashboards {
   name?: Scalar;
+  project?: Scalar;
   annotations?: MonitoringV1DashboardAnnotations | Open;
   columnLayout?: MonitoringV1ColumnLayout | Open;
   dashboardFilters?: List<MonitoringV1DashboardFilter>;
@@ -8380,6 +8568,7 @@ interface GoogleMonitoringDashboardsListInput {
 
 interface GoogleMonitoringMetricDescriptors {
   name?: Scalar;
+  project?: Scalar;
   description?: Scalar;
   displayName?: Scalar;
   labels?: List<MonitoringV3LabelDescriptor>;
@@ -8399,6 +8588,7 @@ interface GoogleMonitoringMetricDescriptorsListInput {
 interface GoogleMonitoringNotificationChannels {
   name?: Scalar;
   parent?: Scalar;
+  project?: Scalar;
   creationRecord?: MonitoringV3MutationRecord | Open;
   description?: Scalar;
   displayName?: Scalar;
@@ -8417,6 +8607,7 @@ interface GoogleMonitoringNotificationChannelsListInput {
 interface GoogleMonitoringUptimeCheckConfigs {
   name?: Scalar;
   parent?: Scalar;
+  project?: Scalar;
   checkerType?: 'STATIC_IP_CHECKERS' | 'VPC_CHECKERS' | Unspecified | Open;
   contentMatchers?: List<MonitoringV3ContentMatcher>;
   disabled?: Flag;
@@ -8441,6 +8632,9 @@ interface GoogleMonitoringUptimeCheckConfigsListInput {
 
 interface GoogleNetworkconnectivityServiceConnectionPolicies {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
   description?: Scalar;
   etag?: Scalar;
   labels?: Mapping<Scalar> | Open;
@@ -8456,6 +8650,9 @@ interface GoogleNetworkconnectivityServiceConnectionPoliciesListInput {
 
 interface GoogleNetworkservicesGateways {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
   addresses?: List<Scalar>;
   allPorts?: Flag;
   allowGlobalAccess?: Flag;
@@ -8482,6 +8679,9 @@ interface GoogleNetworkservicesGatewaysListInput {
 
 interface GoogleNotebooksInstances {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
   disableProxyAccess?: Flag;
   enableDeletionProtection?: Flag;
   enableManagedEuc?: Flag;
@@ -8526,6 +8726,7 @@ interface GoogleNotebooksInstancesListInput {
 
 interface GoogleOrgpolicyCustomConstraints {
   name?: Scalar;
+  organization?: Scalar;
   parent?: Scalar;
   actionType?: 'ALLOW' | 'DENY' | Unspecified | Open;
   condition?: Scalar;
@@ -8541,8 +8742,9 @@ interface GoogleOrgpolicyCustomConstraintsListInput {
 
 interface GoogleOrgpolicyPolicies {
   name?: Scalar;
-  resource?: Scalar;
+  project?: Scalar;
   constraint?: Scalar;
+  resource?: Scalar;
   parent?: Scalar;
   alternate?: OrgpolicyV2AlternatePolicySpec | Open;
   dryRunSpec?: OrgpolicyV2PolicySpec | Open;
@@ -8556,6 +8758,10 @@ interface GoogleOrgpolicyPoliciesListInput {
 
 interface GooglePrivatecaCaPoolsCertificateAuthorities {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  caPool?: Scalar;
+  region?: Scalar;
   /** Required. */
   config?: PrivatecaV1CertificateConfig | Open;
   gcsBucket?: Scalar;
@@ -8578,6 +8784,8 @@ interface GooglePrivatecaCaPoolsCertificateAuthoritiesListInput {
 
 interface GooglePrivilegedaccessmanagerEntitlements {
   name?: Scalar;
+  project?: Scalar;
+  parent?: Scalar;
   additionalNotificationTargets?: PrivilegedaccessmanagerV1EntitlementAdditionalNotificationTargets | Open;
   approvalWorkflow?: PrivilegedaccessmanagerV1ApprovalWorkflow | Open;
   eligibleUsers?: List<PrivilegedaccessmanagerV1AccessControlEntry>;
@@ -8587,7 +8795,6 @@ interface GooglePrivilegedaccessmanagerEntitlements {
   privilegedAccess?: PrivilegedaccessmanagerV1PrivilegedAccess | Open;
   /** Required. */
   requesterJustificationConfig?: PrivilegedaccessmanagerV1EntitlementRequesterJustificationConfig | Open;
-  parent?: Scalar;
 }
 
 interface GooglePrivilegedaccessmanagerEntitlementsListInput {
@@ -8597,6 +8804,7 @@ interface GooglePrivilegedaccessmanagerEntitlementsListInput {
 interface GooglePubsubSchemas {
   /** Required. */
   name?: Scalar;
+  project?: Scalar;
   compiledProtoSchema?: PubsubV1CompiledProtoSchema | Open;
   definition?: Scalar;
   type?: 'PROTOCOL_BUFFER' | 'AVRO' | Unspecified | Open;
@@ -8660,6 +8868,9 @@ interface GooglePubsubTopicsListInput {
 interface GoogleRedisInstances {
   /** Required. */
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
   alternativeLocationId?: Scalar;
   authEnabled?: Flag;
   authorizedNetwork?: Scalar;
@@ -8694,6 +8905,9 @@ interface GoogleRedisInstancesListInput {
 
 interface GoogleRunDomainmappings {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
   apiVersion?: Scalar;
   kind?: Scalar;
   metadata?: RunV1ObjectMeta | Open;
@@ -8708,6 +8922,9 @@ interface GoogleRunDomainmappingsListInput {
 
 interface GoogleRunJobs {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
   annotations?: Mapping<Scalar> | Open;
   binaryAuthorization?: RunV2BinaryAuthorization | Open;
   client?: Scalar;
@@ -8729,6 +8946,9 @@ interface GoogleRunJobsListInput {
 
 interface GoogleRunServices {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
   annotations?: Mapping<Scalar> | Open;
   binaryAuthorization?: RunV2BinaryAuthorization | Open;
   buildConfig?: RunV2BuildConfig | Open;
@@ -8764,6 +8984,9 @@ interface GoogleRunServicesListInput {
 
 interface GoogleRunWorkerPools {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
   annotations?: Mapping<Scalar> | Open;
   binaryAuthorization?: RunV2BinaryAuthorization | Open;
   client?: Scalar;
@@ -8811,6 +9034,7 @@ interface GoogleSecretmanagerSecretsListInput {
 interface GoogleSpannerInstances {
   /** Required. */
   name?: Scalar;
+  project?: Scalar;
   autoscalingConfig?: SpannerV1AutoscalingConfig | Open;
   /** Required. */
   config?: Scalar;
@@ -8837,6 +9061,8 @@ interface GoogleSpannerInstancesListInput {
 interface GoogleSpannerInstancesDatabases {
   /** Required. */
   name?: Scalar;
+  project?: Scalar;
+  instance?: Scalar;
   databaseDialect?: 'GOOGLE_STANDARD_SQL' | 'POSTGRESQL' | Unspecified | Open;
   enableDropProtection?: Flag;
   encryptionConfig?: SpannerV1EncryptionConfig | Open;
@@ -8853,6 +9079,7 @@ interface GoogleSpannerInstancesDatabasesListInput {
 
 interface GoogleSqladminInstances {
   name?: Scalar;
+  project?: Scalar;
   backendType?: 'FIRST_GEN' | 'SECOND_GEN' | 'EXTERNAL' | Unspecified | Open;
   connectionName?: Scalar;
   currentDiskSize?: Numeric;
@@ -8876,7 +9103,6 @@ interface GoogleSqladminInstances {
   nodeCount?: Numeric;
   onPremisesConfiguration?: SqladminV1OnPremisesConfiguration | Open;
   outOfDiskReport?: SqladminV1SqlOutOfDiskReport | Open;
-  project?: Scalar;
   region?: Scalar;
   replicaConfiguration?: SqladminV1ReplicaConfiguration | Open;
   replicaNames?: List<Scalar>;
@@ -8904,12 +9130,12 @@ interface GoogleSqladminInstancesListInput {
 
 interface GoogleSqladminInstancesDatabases {
   name?: Scalar;
+  project?: Scalar;
+  instance?: Scalar;
   charset?: Scalar;
   collation?: Scalar;
   etag?: Scalar;
-  instance?: Scalar;
   kind?: Scalar;
-  project?: Scalar;
   selfLink?: Scalar;
   sqlserverDatabaseDetails?: SqladminV1SqlServerDatabaseDetails | Open;
   parent?: Scalar;
@@ -8934,12 +9160,13 @@ interface GoogleSqladminInstancesDrReplicasListInput {
 interface GoogleSqladminInstancesSslCerts {
   name?: Scalar;
   parent?: Scalar;
+  project?: Scalar;
+  instance?: Scalar;
   cert?: Scalar;
   certSerialNumber?: Scalar;
   commonName?: Scalar;
   createTime?: string | null;
   expirationTime?: string | null;
-  instance?: Scalar;
   kind?: Scalar;
   selfLink?: Scalar;
   sha1Fingerprint?: Scalar;
@@ -8951,17 +9178,17 @@ interface GoogleSqladminInstancesSslCertsListInput {
 
 interface GoogleSqladminInstancesUsers {
   name?: Scalar;
+  project?: Scalar;
+  instance?: Scalar;
   databaseRoles?: List<Scalar>;
   dualPasswordType?: 'NO_MODIFY_DUAL_PASSWORD' | 'NO_DUAL_PASSWORD' | 'DUAL_PASSWORD' | Unspecified | Open;
   etag?: Scalar;
   host?: Scalar;
   iamEmail?: Scalar;
   iamStatus?: 'INACTIVE' | 'ACTIVE' | Unspecified | Open;
-  instance?: Scalar;
   kind?: Scalar;
   password?: Scalar;
   passwordPolicy?: SqladminV1UserPasswordValidationPolicy | Open;
-  project?: Scalar;
   serverRoles?: List<Scalar>;
   sqlserverUserDetails?: SqladminV1SqlServerUserDetails | Open;
   type?: 'BUILT_IN' | 'CLOUD_IAM_USER' | 'CLOUD_IAM_SERVICE_ACCOUNT' | 'CLOUD_IAM_GROUP' | 'CLOUD_IAM_GROUP_USER' | 'CLOUD_IAM_GROUP_SERVICE_ACCOUNT' | 'CLOUD_IAM_WORKFORCE_IDENTITY' | 'ENTRAID_USER' | Open;
@@ -9026,6 +9253,7 @@ interface GoogleStorageBucketsListInput {
 interface GoogleStorageBucketsNotificationConfigs {
   name?: Scalar;
   parent?: Scalar;
+  bucket?: Scalar;
   custom_attributes?: Mapping<Scalar> | Open;
   etag?: Scalar;
   event_types?: List<Scalar>;
@@ -9094,6 +9322,7 @@ interface GoogleStorageBucketsObjectsListInput {
 interface GoogleStorageHmacKeys {
   name?: Scalar;
   parent?: Scalar;
+  project?: Scalar;
   accessId?: Scalar;
   etag?: Scalar;
   id?: Scalar;
@@ -9112,6 +9341,9 @@ interface GoogleStorageHmacKeysListInput {
 
 interface GoogleTpuNodes {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
   acceleratorConfig?: TpuV2AcceleratorConfig | Open;
   acceleratorType?: Scalar;
   bootDiskConfig?: TpuV2BootDiskConfig | Open;
@@ -9142,6 +9374,9 @@ interface GoogleTpuNodesListInput {
 
 interface GoogleVpcaccessConnectors {
   name?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
   ipCidrRange?: Scalar;
   machineType?: Scalar;
   maxInstances?: Numeric;

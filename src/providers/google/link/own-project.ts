@@ -24,7 +24,7 @@ export function withOwnProject({ action, resource }: GoogleAction, { input, comm
     return { input: labelled, completion };
   const project = completion.take('project', field.key);
   if (project === undefined) {
-    completion.refuseMissing(`google.${action.name}`, [[field.key, 'project']]);
+    if (field.required) completion.refuseMissing(`google.${action.name}`, [[field.key, 'project']]);
     return { input: labelled, completion };
   }
   const completed: ValueObject = { ...labelled, [field.key]: project };
