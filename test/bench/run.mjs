@@ -27,7 +27,14 @@ import { judge, linesOf, summaryOf } from './support/report.mjs';
 import { sharedLog } from './support/shared-log.mjs';
 import { slowApply } from './support/slow-apply.mjs';
 import { startUp } from './support/start-up.mjs';
-import { createThreeHundred, rateLimited, readThreeHundred, twentyStacks } from './support/ten-projects.mjs';
+import { manyStates } from './support/states.mjs';
+import {
+  createThreeHundred,
+  rateLimited,
+  readThreeHundred,
+  twentyStacks,
+  twentyStates,
+} from './support/ten-projects.mjs';
 import { terraform, terraformFolders } from './support/terraform.mjs';
 import { uses } from './support/uses.mjs';
 import { watching } from './support/watching.mjs';
@@ -50,6 +57,8 @@ const SUITES = {
   doubling,
   terraform,
   'terraform-folders': terraformFolders,
+  'twenty-states': twentyStates,
+  'many-states': manyStates,
   'start-up': startUp,
   'data-file': dataFile,
   'many-resources': manyResources,

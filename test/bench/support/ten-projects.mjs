@@ -6,6 +6,7 @@ import { withEmulator } from './emulated.mjs';
 import { BARE_CLIENT, median, round, run } from './measure.mjs';
 import { placesIn, resourcesAt, resourcesIn, seedOfProjects } from './playbooks.mjs';
 import { NO_SLOWER } from './report.mjs';
+import { writeStates } from './states.mjs';
 
 export const LATENCY_MS = 50;
 export const PROJECTS = Array.from({ length: 10 }, (_, index) => `bench-project-${index}`);
@@ -68,6 +69,31 @@ export async function twentyStacks(bench) {
     };
   };
   return [await withTenProjects(bench, (one) => withTenProjects(bench, (all) => measure(one, all), inStacks))];
+}
+
+/** `drift` of the resources in 20 of Terraform's states, alternating with the `drift` of their playbook. */
+export async function twentyStates(bench) {
+  if (bench.isOther) return [];
+  const measure = async ({ infra, cwd, origin }) => {
+    await create({ infra });
+    const { words, env } = writeStates(cwd, origin, [...STACKS.values()]);
+    const pairs = await repeat(READ_ROUNDS, async () => [
+      await infra(['drift'], 'in_sync'),
+      await infra(['drift'], 'in_sync', { selection: words, env }),
+    ]);
+    const [ofLog, ofStates] = [pairs.map(([first]) => first), pairs.map(([, second]) => second)];
+    const [value, base] = [medianOf(ofStates, 'ms'), medianOf(ofLog, 'ms')];
+    return {
+      name: 'drift --from-terraform of the 300 resources in 20 states',
+      value,
+      unit: 'ms',
+      ratio: round(value / base),
+      against: "the playbook's drift",
+      note: `${medianOf(ofStates, 'sent')} requests; the playbook's takes ${base} ms and ${medianOf(ofLog, 'sent')} requests`,
+      atMost: { ratio: 1.5 },
+    };
+  };
+  return [await withTenProjects(bench, measure)];
 }
 
 /** The plan and the apply that create the resources, each time in an empty cloud. */
@@ -139,7 +165,7 @@ function withTenProjects({ folder, cli }, body, write = inOnePlaybook) {
       writeFileSync(join(cwd, 'calls.json'), JSON.stringify(calls));
       return { ...(await run([BARE_CLIENT, emulator.origin, 'calls.json', '50'], { cwd })), sent: calls.length };
     };
-    return body({ infra: infraIn(cwd, cli, emulator, write), bare });
+    return body({ infra: infraIn(cwd, cli, emulator, write), bare, cwd, origin: emulator.origin });
   });
 }
 
@@ -159,9 +185,10 @@ export function inStacks(cwd, origin) {
 
 /** Returns a function that runs a command, and fails unless its summary has all resources under `expected`. */
 function infraIn(cwd, cli, { origin, requests, env }, write = inOnePlaybook) {
-  const selection = write(cwd, origin);
-  return async (command, expected) => {
-    const { ms, stdout } = await run([cli, ...command, selection, '--format', 'json', '-q'], { cwd, env });
+  const usual = [write(cwd, origin)];
+  return async (command, expected, { selection = usual, env: more } = {}) => {
+    const args = [cli, ...command, ...selection, '--format', 'json', '-q'];
+    const { ms, stdout } = await run(args, { cwd, env: { ...env, ...more } });
     const { summary, digest } = JSON.parse(stdout);
     if (summary[expected] !== RESOURCES) throw new Error(`${command[0]} found ${JSON.stringify(summary)}`);
     return { ms, digest, sent: (await requests()).total };
