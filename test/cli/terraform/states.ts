@@ -7,7 +7,7 @@ import { type Cloud, openCloudInside, TOKEN } from '../../support/e2e/cloud.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fixture } from '../../support/terraform.ts';
 
-const READER = 'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }';
+export const READER = 'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }';
 
 /** `block` is `pubsub_topic.orders`. `instance` has further keys of the instance, such as `status`. */
 export function stored(block: string, attributes: object, instance: object = {}, mode = 'managed') {
