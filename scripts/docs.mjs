@@ -43,7 +43,11 @@ function page(title, intro, sections) {
 
 /** Keeps the page's introduction. */
 function shippedPage({ shippedModules, describeShipped }, text) {
-  const defaultOf = ({ default: value }) => (value === null ? '' : quoted([JSON.stringify(value)]));
+  const defaultOf = ({ default: value }) => {
+    const key = /^\{\{ infra\.(\w+) /.exec(value)?.[1];
+    if (key !== undefined) return `the key ${quoted([key])}`;
+    return value === null ? '' : quoted([JSON.stringify(value)]);
+  };
   const row = (input) => [
     quoted([input.name]),
     input.type,

@@ -86,7 +86,6 @@ export const SHORT_FORMS: Readonly<Record<string, ShortFormRules>> = {
     references: {
       network: NETWORK,
       healthChecks: 'compute.healthChecks',
-      securityPolicy: 'compute.securityPolicies',
       'backends.group': ['compute.instanceGroups', 'compute.networkEndpointGroups'],
     },
   },
@@ -111,7 +110,6 @@ export const SHORT_FORMS: Readonly<Record<string, ShortFormRules>> = {
       targetPools: 'compute.targetPools',
     },
   },
-  'compute.instanceGroups': { references: { network: NETWORK } },
   'compute.instances': {
     references: {
       machineType: 'zones/{zone}/machineTypes/{name}',

@@ -1,13 +1,13 @@
 // Gives a step's input its long form. Short forms are only spelling: nothing after the parsing sees them.
 
 import type { WrittenInput } from '../../../../core/steps/common-keys.ts';
-import { isMap, mapAt, onceWeakly, type ValueObject } from '../../../../core/values/value.ts';
+import { mapAt, onceWeakly, type ValueObject } from '../../../../core/values/value.ts';
 import { problem } from '../../../kit/inputs.ts';
 import { withCommonLabels } from '../../../kit/labels.ts';
 import { Completion } from '../../definition/place-keys.ts';
 import type { ApiKind, Collection } from '../model/collections.ts';
 import { Field } from '../model/field.ts';
-import { Resource } from '../model/resource.ts';
+import { CREATE_LABELS, Resource } from '../model/resource.ts';
 import { type Verb, withFullName } from './short-name.ts';
 import { withFullReferences } from './short-references.ts';
 
@@ -70,20 +70,16 @@ export const labelsFieldOf = onceWeakly((collection: Collection) => {
   return { path: field.path, isFixed: !hasUpdate || field.isFixed || field.mayBeFixed };
 });
 
-/** Adds the key `labels`. Where a change of them would replace the resource or lose it, only its create gets them. */
+/** Adds the key `labels`. Where their edit would replace the resource or lose it, they are no field of the step. */
 export function withLabels(resource: Resource, { commonKeys }: WrittenInput, completion: Completion): Resource {
-  const field = commonKeys?.labels === undefined ? null : labelsFieldOf(resource.collection);
-  if (field === null) return resource;
-  const { collection, desired, createOnly } = resource;
-  const own = desired[field.path];
-  const labelled = withCommonLabels(desired, field.path.split('.'), commonKeys, completion.problems);
-  const withDefaults = new Resource(collection, labelled);
-  const identifies = withDefaults.key.includes(field.path);
-  if (identifies && own !== undefined) return resource;
-  if ((!identifies && !field.isFixed) || createOnly.includes(field.path)) return withDefaults;
-  const inherited = Object.keys(commonKeys?.labels ?? {}).filter((key) => !isMap(own) || !(key in own));
-  const paths = own === undefined ? [field.path] : inherited.map((key) => `${field.path}.${key}`);
-  return paths.length === 0
-    ? resource
-    : new Resource(collection, { ...labelled, '@create_only': [...createOnly, ...paths] });
+  const labels = commonKeys?.labels;
+  const field = labels && labelsFieldOf(resource.collection);
+  if (labels === undefined || field == null) return resource;
+  const { collection, desired } = resource;
+  const labelled = new Resource(
+    collection,
+    withCommonLabels(desired, field.path.split('.'), commonKeys, completion.problems),
+  );
+  const isOfCreate = field.isFixed || labelled.key.includes(field.path);
+  return isOfCreate ? new Resource(collection, { ...desired, [CREATE_LABELS]: { [field.path]: labels } }) : labelled;
 }

@@ -1,5 +1,6 @@
 import { valueAt, withValue } from '../../../../core/paths.ts';
 import {
+  display,
   displayObject,
   isJsonObject,
   type Json,
@@ -17,7 +18,7 @@ import { isUnspecified } from '../merge/scalars.ts';
 import type { Slots } from './calls.ts';
 import type { Field } from './field.ts';
 import type { ChangedFields } from './refine.ts';
-import type { Resource } from './resource.ts';
+import { CREATE_LABELS, type Resource } from './resource.ts';
 
 /** A resource as it was last read. */
 export interface Live {
@@ -158,7 +159,8 @@ export function createWrite(resource: Resource): Write {
   const later = setAfterCreate(resource);
   const isSent = (value: Json, { type, path }: Field) =>
     value !== null && (value !== '' || type === 'text' || type === 'any') && !later.includes(path);
-  const fields = mergePatch(rules.requests.defaults, filtered(resource.fields, schema, isSent));
+  const defaults = { ...rules.requests.defaults, ...objectOf(display(resource.desired[CREATE_LABELS] ?? null)) };
+  const fields = mergePatch(defaults, filtered(resource.fields, schema, isSent));
   if (rules.naming.part !== undefined) return partWrite(resource, 'create', () => fields);
   const where = (isBeside: boolean) =>
     Object.fromEntries(Object.entries(fields).filter(([key]) => schema.at(key).isBeside === isBeside));

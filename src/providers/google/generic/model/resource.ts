@@ -25,6 +25,8 @@ import type { Rules } from './refine.ts';
  */
 export const MODIFIER = '@';
 export const REVISION = '@revision';
+/** The field with the labels of the key `labels`, if only the create may send them. */
+export const CREATE_LABELS = '@labels';
 
 const NATURAL_KEYS = ['displayName', 'shortName', 'title', 'email'];
 
