@@ -255,7 +255,8 @@ function openPlaybook(playbook: Unrendered, compiler: TemplateCompiler, shared: 
     callerGuard && { source: 'the caller', spec: callerGuard, node: null },
   ];
   const inputs = new InputValues({ declared: written.inputs, workload: variables.workload, given: null, findings });
-  const renderer = (level: KeyLevel) => new Renderer({ ...context, keys: () => level });
+  const renderer = (level: KeyLevel, apart = findings) =>
+    new Renderer({ ...context, findings: apart, keys: () => level });
   const inherited = new KeyLevel({ node: project?.defaults ?? null, outer: null, renderer });
   const own = new KeyLevel({ node: written.defaults, outer: inherited, renderer });
   // A playbook that is run directly and has a default of `infra.project` means its own key.

@@ -33,6 +33,5 @@ test('the released playbooks have the same digests with the keys of place in the
     writeFileSync(file, text);
     compared += 1;
   }
-  console.log(compared, byText.size);
-  expect(compared).toBeGreaterThan(15);
+  expect(compared).toBeGreaterThan(30);
 });

@@ -111,6 +111,16 @@ export const PLAYBOOK = {
     'Two names of one input have different values',
     'The step sets one input under two names, such as `role` and `roles`.',
   ),
+  PLACE_CONFLICT: entry(
+    'usage',
+    'A short name could mean two places',
+    "The playbook gives two different projects, regions or zones for one short name, and infra does not guess. For example, a step names a network that only another project has, or a module's input `project` differs from the key that its steps inherit.",
+  ),
+  PLACE_UNUSED: entry(
+    'usage',
+    'A key of place has no effect',
+    'A step has the key `project`, `region` or `zone`, but its resource is not placed by that key. So the resource would not be where the key says.',
+  ),
   SECRET_MISPLACED: entry(
     'usage',
     'A secret stands where it would be shown',

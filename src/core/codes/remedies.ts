@@ -54,6 +54,8 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   CONDITIONAL_ROUTE: 'Base the condition on `workload`, `data`, `files` or `env`.',
   GUARD_CONTRADICTION: 'Give the guards the same values, or remove the wrong guard.',
   INPUT_CONFLICT: 'Remove one of the two keys.',
+  PLACE_CONFLICT: 'Write the full name, or give the step the key that you mean.',
+  PLACE_UNUSED: "Remove the key, or write the place in the step's input.",
   SECRET_MISPLACED: 'Use the secret only in a field of `input` that may hold a secret.',
   SECRET_USED: 'Check that you expect this field to get this secret.',
   SECRET_NOT_COMPARED: 'To compare the secret, give `infra drift` the playbook, and set the secret\'s environment variable.',

@@ -81,7 +81,7 @@ function openUse(call: Call, openModule: PlaybookContext['openModule']): ModuleU
   const own = new KeyLevel({
     node: written.defaults,
     outer,
-    renderer: (level) => new Renderer({ ...context, keys: () => level }),
+    renderer: (level, apart = findings) => new Renderer({ ...context, findings: apart, keys: () => level }),
     refusalOf: (key, place) => conflictWithInput(key, place, call, context),
   });
   const context: PlaybookContext = {
@@ -131,7 +131,7 @@ function conflictWithInput(
   const detail = `The input "${key}" of ${tool.use} is ${ofInput}, but its steps use the inherited key "${key}", which is ${ofKey}.`;
   const hint = `write ${key}: ${ofInput} beside \`use\`, or ${key}: "{{ workload.${key} }}" in the module's defaults`;
   const source = entry.context.findings.locate(positionOf(given ?? entry.written.node));
-  return diagnostic('INPUT_CONFLICT', detail, { source, hint });
+  return diagnostic('PLACE_CONFLICT', detail, { source, hint });
 }
 
 const MERGED = new WeakMap<MapNode, { readonly under: MapNode | null; readonly result: MapNode | null }>();

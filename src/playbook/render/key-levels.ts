@@ -10,9 +10,10 @@ import {
   type PlaceKey,
 } from '../../core/steps/common-keys.ts';
 import { withDeclared } from '../../core/values/declared.ts';
-import { isKnown, isMap, isUnknown, scalarText, type Unknown, type ValueObject } from '../../core/values/value.ts';
+import { isMap, isUnknown, scalarText, type Unknown, type ValueObject } from '../../core/values/value.ts';
 import { PassedError } from '../template/passed.ts';
 import { follow, Missing, type Path } from '../template/paths.ts';
+import type { Findings } from '../yaml/findings.ts';
 import { child, entryOf, type MapNode, positionOf, positionText, type TreeNode } from '../yaml/tree.ts';
 import type { Renderer } from './render.ts';
 
@@ -23,6 +24,8 @@ export interface Place {
   readonly node: TreeNode;
   /** Why no step may use the value. */
   readonly refusal?: Diagnostic;
+  /** The refusal is that the zone lies outside a nearer region. */
+  readonly isOutsideRegion?: true;
 }
 
 interface LevelSource {
@@ -30,7 +33,7 @@ interface LevelSource {
   readonly node: MapNode | null;
   readonly outer: KeyLevel | null;
   /** Makes a renderer whose templates read their own keys from `level`. */
-  readonly renderer: (level: KeyLevel) => Renderer;
+  readonly renderer: (level: KeyLevel, findings?: Findings) => Renderer;
   /** The level is a step's, where a key that nothing uses is an error. */
   readonly isOfStep?: boolean;
   /** Judges a key that this level takes from further out. */
@@ -57,8 +60,10 @@ export class KeyLevel {
   readonly used = new Set<PlaceKey>();
   readonly #source: LevelSource;
   readonly #places = new Map<PlaceKey, Place | undefined>();
+  /** The keys that are being rendered. */
+  readonly #open = new Set<PlaceKey>();
+  #labels: ValueObject | undefined;
   #all: CommonKeys | undefined;
-  #open = 0;
 
   constructor(source: LevelSource) {
     this.#source = source;
@@ -68,33 +73,21 @@ export class KeyLevel {
     return this.#source.isOfStep === true;
   }
 
-  place(key: PlaceKey): Place | undefined {
-    if (this.#places.has(key)) return this.#places.get(key);
-    const node = child(this.#source.node, key);
-    // In `project: "{{ infra.project }}-logs"`, the template reads the inherited value.
-    if (node !== null) this.#places.set(key, this.#source.outer?.place(key));
-    const value = node === null ? undefined : this.#render(key, node);
-    const place = node === null || value === undefined ? this.#inherited(key) : { value, level: this, node };
-    this.#places.set(key, place);
-    return place;
-  }
-
-  #inherited(key: PlaceKey): Place | undefined {
-    const { outer, refusalOf } = this.#source;
-    const place = outer?.place(key);
-    if (place === undefined) return undefined;
-    const refusal = place.refusal ?? refusalOf?.(key, place) ?? this.#strayZone(key, place);
-    return refusal === undefined ? place : { ...place, refusal };
-  }
-
   /** The values of all four keys. */
   get all(): CommonKeys {
     if (this.#all !== undefined) return this.#all;
     const places = PLACE_KEYS.map((key) => [key, this.place(key)?.value]).filter(([, value]) => value !== undefined);
-    const labels = this.#labels();
+    const labels = this.#allLabels();
     const all = { ...Object.fromEntries(places), ...(Object.keys(labels).length > 0 && { labels }) };
-    if (this.#open === 0) this.#all = all;
+    if (this.#open.size === 0) this.#all = all;
     return all;
+  }
+
+  place(key: PlaceKey): Place | undefined {
+    // In `project: "{{ infra.project }}-logs"`, the template reads the inherited value.
+    if (this.#open.has(key)) return this.#source.outer?.place(key);
+    if (!this.#places.has(key)) this.#places.set(key, this.#render(key) ?? this.#inherited(key));
+    return this.#places.get(key);
   }
 
   /** The value of the level's own key. */
@@ -103,41 +96,68 @@ export class KeyLevel {
     return place?.level === this ? place : undefined;
   }
 
-  #render(key: PlaceKey, node: TreeNode): string | Unknown | undefined {
-    const renderer = this.#source.renderer(this);
-    this.#open += 1;
+  #inherited(key: PlaceKey): Place | undefined {
+    const place = this.#source.outer?.place(key);
+    if (place === undefined) return undefined;
+    const region = key === 'zone' ? this.own('region') : undefined;
+    const { refusal: outer, isOutsideRegion, ...plain } = place;
+    // The nearest region decides whether the zone fits.
+    const refusal = (region && isOutsideRegion ? undefined : outer) ?? this.#source.refusalOf?.(key, place);
+    if (refusal !== undefined) return refusal === outer ? place : { ...plain, refusal };
+    const stray = region && outsideRegion(place, region);
+    return stray === undefined ? plain : { ...plain, refusal: stray, isOutsideRegion: true };
+  }
+
+  /** A default may read a variable that only the playbooks which use it have. So its error waits for a use. */
+  #render(key: PlaceKey): Place | undefined {
+    const node = child(this.#source.node, key);
+    if (node === null) return undefined;
+    const { findings: reported } = this.#source.renderer(this);
+    const findings = reported.apart();
+    const renderer = this.#source.renderer(this, findings);
+    this.#open.add(key);
     const rendered = renderer.omits(node) ? null : renderer.value(node, key);
-    this.#open -= 1;
+    this.#open.delete(key);
     if (rendered === null) return undefined;
-    // After an error the key still has a value, so that no step reports it as missing too.
-    const value = rendered === undefined ? EXAMPLE_PLACES[key] : withDeclared(rendered);
-    if (isUnknown(value)) return value;
+    const value = withDeclared(rendered ?? null);
     const text = typeof value === 'object' ? '' : scalarText(value).replace(new RegExp(`^${key}s/`), '');
-    if (/^[^\s/]+$/.test(text)) return text;
-    renderer.findings.mustBe(key, `the id of a ${key}, such as ${EXAMPLE_PLACES[key]}`, node);
-    return EXAMPLE_PLACES[key];
+    if (isUnknown(value) || /^[^\s/]+$/.test(text))
+      return { value: isUnknown(value) ? value : text, level: this, node };
+    if (!findings.failed) findings.mustBe(key, `the id of a ${key}, such as ${EXAMPLE_PLACES[key]}`, node);
+    const [refusal] = findings.list();
+    if (refusal !== undefined && (this.isOfStep || rendered !== undefined)) reported.push(refusal);
+    // The key still has a value, so that no step reports it as missing too.
+    return { value: EXAMPLE_PLACES[key], level: this, node, ...(refusal && { refusal }) };
   }
 
   /** A label without a value drops the inherited one. */
-  #labels(): ValueObject {
-    const inherited = this.#source.outer?.all.labels ?? {};
-    const node = child(this.#source.node, 'labels');
-    if (node === null) return inherited;
-    const renderer = this.#source.renderer(this);
-    const own = renderer.omits(node) ? null : renderer.static(node, 'labels');
-    if (own == null) return inherited;
-    if (!isMap(own) || !isKnown(own) || Object.values(own).some((value) => value !== null && typeof value === 'object'))
-      return renderer.findings.mustBe('labels', 'a mapping of strings, such as { team: shop }', node) ?? inherited;
-    const merged = Object.entries({ ...inherited, ...own }).filter(([, value]) => value !== null);
-    return Object.fromEntries(merged.map(([name, value]) => [name, String(value)]));
+  #allLabels(): ValueObject {
+    if (this.#labels !== undefined) return this.#labels;
+    const { outer, node: keys, renderer } = this.#source;
+    // A label may read another step's name, for which that step asks for its keys.
+    this.#labels = outer === null ? {} : outer.#allLabels();
+    const node = child(keys, 'labels');
+    const own = node === null ? {} : renderLabels(node, renderer(this));
+    const merged = Object.entries({ ...this.#labels, ...own }).filter(([, value]) => value !== null);
+    this.#labels = Object.fromEntries(merged.map(([name, value]) => [name, String(value)]));
+    this.#all = undefined;
+    return this.#labels;
   }
+}
 
-  #strayZone(key: PlaceKey, { value: zone, node: zoneNode }: Place): Diagnostic | undefined {
-    const region = key === 'zone' ? this.own('region') : undefined;
-    if (typeof region?.value !== 'string' || typeof zone !== 'string' || zone.startsWith(`${region.value}-`))
-      return undefined;
-    const detail = `The zone ${zone}, from ${positionText(zoneNode)}, is not in the region ${region.value}.`;
-    const hint = `write zone: ${region.value}-b, or another of its zones, beside this region`;
-    return diagnostic('INPUT_CONFLICT', detail, { source: positionOf(region.node), hint });
-  }
+function renderLabels(node: TreeNode, renderer: Renderer): ValueObject {
+  const labels = renderer.omits(node) ? null : renderer.static(node, 'labels');
+  if (labels == null) return {};
+  if (isMap(labels) && Object.values(labels).every((value) => value === null || typeof value !== 'object'))
+    return labels;
+  renderer.findings.mustBe('labels', 'a mapping of strings, such as { team: shop }', node);
+  return {};
+}
+
+function outsideRegion(zone: Place, region: Place): Diagnostic | undefined {
+  if (typeof zone.value !== 'string' || typeof region.value !== 'string' || zone.value.startsWith(`${region.value}-`))
+    return undefined;
+  const detail = `The zone ${zone.value}, from ${positionText(zone.node)}, is not in the region ${region.value}.`;
+  const hint = `write zone: ${region.value}-b, or another of its zones, beside this region`;
+  return diagnostic('PLACE_CONFLICT', detail, { source: positionOf(region.node), hint });
 }

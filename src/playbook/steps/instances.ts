@@ -252,7 +252,8 @@ function withOwnKeys({ tool }: WrittenStep, outer: PlaybookContext): PlaybookCon
   if (!('node' in tool) || !hasCommonKeys(tool.node)) return outer;
   const levels = new Map<LoopVariables['iter'], KeyLevel>();
   const keys = (loop: LoopVariables) => {
-    const renderer = (level: KeyLevel) => new Renderer({ ...outer, keys: () => level }, loop);
+    const renderer = (level: KeyLevel, findings = outer.findings) =>
+      new Renderer({ ...outer, findings, keys: () => level }, loop);
     const level =
       levels.get(loop.iter) ?? new KeyLevel({ node: tool.node, outer: outer.keys(loop), renderer, isOfStep: true });
     levels.set(loop.iter, level);

@@ -63,6 +63,6 @@ export function checkOwnKeys(entry: WorkflowEntry): void {
       : `The step "${written.name}" does not use its key "${key}". ${WHY_UNUSED[key]}`;
     const asInput = key === 'project' ? 'the project' : `${key} or location`;
     const hint = isUse ? `remove it, or write with: { ${key}: ... }` : `remove it, or write ${asInput} in the input`;
-    context.findings.add('UNKNOWN_KEY', detail, entryOf(tool.node, key) ?? written.node, { hint, address });
+    context.findings.add('PLACE_UNUSED', detail, entryOf(tool.node, key) ?? written.node, { hint, address });
   }
 }

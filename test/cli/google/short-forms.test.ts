@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ACCOUNT, type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
+import type { PlanDocument } from '../../support/e2e/contract.ts';
 import { google, link, playbookText, type Step, yamlText } from '../../support/e2e/playbooks.ts';
 import { errorsIn } from '../language/support.ts';
 
@@ -25,7 +26,7 @@ async function cloudOf(steps: readonly Step[], defaults: Input = KEYS, files: Re
 
 async function planIn(cloud: Cloud) {
   const ended = await cloud.run(['plan', 'playbook.yaml', '--emulator', '--format', 'json']);
-  const plan = JSON.parse(ended.stdout);
+  const plan: PlanDocument = JSON.parse(ended.stdout);
   expect(plan.diagnostics.filter(({ severity }: Input) => severity === 'error')).toEqual([]);
   expect(plan.digest).toMatch(/^\w{64}$/);
   return plan;
@@ -129,6 +130,11 @@ it.each<[string, string, Input, Input?]>([
     'projects/acme-db/instances/main/users/a',
     'sqladmin.instances.users',
     { parent: 'projects/acme-db/instances/main' },
+  ],
+  [
+    `${P}/instances/main/drReplicas/failover`,
+    'sqladmin.instances.drReplicas',
+    { name: undefined, instance: 'main', failoverDrReplicaName: 'spare' },
   ],
   [`${ORG}/sinks/a`, 'logging.sinks', { parent: ORG }],
   [`${P}/sinks/a`, 'logging.sinks', {}, { input: { organization: '1' } }],
@@ -291,6 +297,17 @@ describe('no place is guessed', () => {
     expect(await errorsOf(...parts)).toEqual([expect.stringContaining(text)]);
   });
 
+  it('the errors have codes of their own', async () => {
+    const steps = [machine({}, { region: 'us-east1' }), topic('orders', { zone: 'us-east1-b' })];
+    expect((await errorsOf(steps)).map((line) => line.split(' ')[1])).toEqual(['PLACE_CONFLICT', 'PLACE_UNUSED']);
+  });
+
+  it("a default's undefined variable is an error only for a step that uses the key", async () => {
+    const defaults = { ...KEYS, zone: '{{ workload.zone }}' };
+    expect(await desiredOf([ensure('run.jobs', { name: 'a' })], defaults)).toEqual({ name: `${LOCATION}/jobs/a` });
+    expect(await errorsOf([machine({})], defaults)).toEqual([expect.stringContaining('TEMPLATE_UNDEFINED')]);
+  });
+
   it('a zone outside a nearer region is no error while no step uses it', async () => {
     const job = ensure('run.jobs', { name: 'a' }, { region: 'us-east1' });
     expect(await desiredOf([job])).toEqual({ name: `${P}/locations/us-east1/jobs/a` });
@@ -387,7 +404,7 @@ describe('labels', () => {
     });
     const yandex = {
       stack: 'web',
-      auth: { type: 'yc_cli' },
+      auth: { type: 'yc_profile' },
       settings: { folder_id: 'b1g0000000000000000a' },
       identity: { project: 'acme', owner: 'web' },
     };

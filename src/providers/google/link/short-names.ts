@@ -33,7 +33,7 @@ export function misplacedShortNames(drafts: readonly Named[]): readonly Diagnost
       const key = path.findLast((one) => !/^\d+$/.test(one));
       const detail = `"${path.join('.')}" means ${name}, but the playbook declares that name only as ${nameOf(other)}, in step "${other.step.address}".`;
       const hint = `write ${key}: ${nameOf(other)}, or the other full name if you mean that one`;
-      return stepDiagnostic(step, { code: 'INPUT_CONFLICT', path, detail, hint });
+      return stepDiagnostic(step, { code: 'PLACE_CONFLICT', path, detail, hint });
     }),
   );
 }

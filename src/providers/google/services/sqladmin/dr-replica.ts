@@ -41,6 +41,7 @@ const designate = (cluster: JsonObject) => patch({ [REPLICA]: cluster[REPLICA] ?
 export const drReplica = refine('sqladmin.instances.drReplicas', {
   noun: 'DR replica designation',
   naming: {
+    templates: [`projects/{project}/instances/{instance}/${DR_PART}`],
     part: {
       of: 'sqladmin.instances',
       list: 'drReplicas',

@@ -24,6 +24,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   'jobs.companies': TOP_LEVEL,
   'pollen.mapTypes.heatmapTiles': NO_WORD,
   'remotebuildexecution.actionResults': NO_WORD,
+  'sqladmin.instances.drReplicas': OWN_INPUTS,
 };
 
 const singular = (word: string) =>
