@@ -31,6 +31,7 @@ const TYPES = {
       projectNumber: number,
       location: 'EU',
       storageClass: 'STANDARD',
+      iamConfiguration: { publicAccessPrevention: 'inherited', uniformBucketLevelAccess: { enabled: false } },
       softDeletePolicy: { retentionDurationSeconds: '604800' },
     },
   }),
