@@ -1,5 +1,12 @@
 import { REDACTED } from '../../../core/values/hidden.ts';
-import { isJsonObject, type Json, type JsonObject, mapMembers, objectOf } from '../../../core/values/value.ts';
+import {
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  mapMembers,
+  objectOf,
+  onceWeakly,
+} from '../../../core/values/value.ts';
 import { argumentAt } from '../../kit/terraform/arguments.ts';
 import {
   type Attribute,
@@ -114,11 +121,14 @@ function linkAsName(text: string): string {
   return text.startsWith('https://www.googleapis.com/') ? relativeName(text).replace(/\?uniqueId=\d+$/, '') : text;
 }
 
-export function optionOf(type: string, collection: Collection, key: string): string | undefined {
-  const { create, update, delete: remove } = collection;
-  const wanted = folded(ruleAt(TYPES.get(type)?.optionFor, key) ?? key);
+/** The query parameters of a collection's writes, by their folded names. */
+const offeredBy = onceWeakly(({ create, update, delete: remove }: Collection): ReadonlyMap<string, string> => {
   const offered = [create, update, remove].flatMap((method) => Object.keys(method?.options ?? {}));
-  const option = offered.find((one) => folded(one) === wanted);
+  return new Map(offered.reverse().map((option) => [folded(option), option]));
+});
+
+export function optionOf(type: string, collection: Collection, key: string): string | undefined {
+  const option = offeredBy(collection).get(folded(ruleAt(TYPES.get(type)?.optionFor, key) ?? key));
   return option !== undefined && fieldOf(type, Field.of(collection), [key]) === null ? option : undefined;
 }
 
@@ -127,7 +137,7 @@ type Path = readonly string[];
 /** Turns snake_case attributes and blocks into the API's fields. Null stands for a value that is left out. */
 function fieldsOf(type: string, attributes: Attributes, located: Located): JsonObject {
   const rule = TYPES.get(type) ?? {};
-  const root = new Field(located.collection);
+  const root = Field.of(located.collection);
   const body = rule.body === undefined ? {} : ofBody(rule.body);
   return { ...body, ...ofBlock(attributes.takeRest(), root, []) };
 
@@ -328,11 +338,18 @@ export function hasPath(parent: Field, [key, ...rest]: Path): boolean {
   return key === undefined || (parent.keys.includes(key) && hasPath(parent.at(key), rest));
 }
 
-/** Terraform names a repeated block in the singular. */
+/** A field's members by their folded names. Terraform names a repeated block in the singular. */
+const membersOf = onceWeakly((parent: Field): ReadonlyMap<string, string> => {
+  const lists = parent.keys.filter((key) => parent.at(key).type === 'list');
+  const names = [
+    ...parent.keys.map((key) => [folded(key), key] as const),
+    ...lists.map((key) => [folded(singular(key)), key] as const),
+  ];
+  // The first entry of a name wins.
+  return new Map(names.reverse());
+});
+
 function fieldNamed(key: string, parent: Field): string[] | null {
-  const wanted = folded(key);
-  const found =
-    parent.keys.find((one) => folded(one) === wanted) ??
-    parent.keys.find((one) => folded(singular(one)) === wanted && parent.at(one).type === 'list');
+  const found = membersOf(parent).get(folded(key));
   return found === undefined ? null : [found];
 }

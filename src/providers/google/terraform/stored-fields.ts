@@ -50,7 +50,7 @@ export function storedFieldsOf(
   const api = GENERIC_KINDS.named(draft.action.replace(/\.ensure$/, ''))?.api;
   const version = draft.tool?.['version'];
   const collection = api && Resource.find(api, { ...draft.input, ...(version && { '@version': version }) })?.collection;
-  const root = collection ? new Field(collection) : null;
+  const root = collection ? Field.of(collection) : null;
   const isAssumed = (value: Json, { path }: Field) => assumed[path] === value;
   // Google's rollouts change these, and a state has them whether or not anybody has set them.
   const isRolledOut = ({ path, rules }: Field) => rules.service.setByRollouts?.test(path) === true;

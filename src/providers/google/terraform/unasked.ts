@@ -58,7 +58,7 @@ export function declaredOfLive(type: string, collection: Collection, sides: Live
   const stored = new Set(pathsIn(sides.offline));
   const fields = without(
     sides.live,
-    new Field(collection),
+    Field.of(collection),
     (value, field) => !stored.has(field.path) && (isGoogles(value, field) || isDefault(value, field)),
   );
   return withoutDefaults(fields, collection, (value, field) => !stored.has(field.path) && isDocumented(value, field));
@@ -68,7 +68,7 @@ export function declaredOfLive(type: string, collection: Collection, sides: Live
 export function chosenPaths(collection: Collection, step: Omit<LiveFields, 'offline'>): string[] {
   const [isGoogles, paths] = [isLeftToGoogle(collection, step), new Set<string>()];
   const { isMoved } = rulesOf(collection);
-  without(step.live, new Field(collection), (value, field) => {
+  without(step.live, Field.of(collection), (value, field) => {
     if (isGoogles(value, field) && !isMoved(field)) paths.add(field.path);
     return false;
   });
@@ -127,7 +127,7 @@ function withoutDefaults(fields: Json, collection: Collection, isDefault: (value
     if (kept.length === 0 && field.path !== '') return value;
     return Object.fromEntries(kept.map(([key, member]) => [key, strip(member, field.at(key))]));
   };
-  return objectOf(strip(fields, new Field(collection)));
+  return objectOf(strip(fields, Field.of(collection)));
 }
 
 /** Whether no step should declare the field. One that a create may choose is not Google's alone. */
@@ -139,7 +139,7 @@ export function isGooglesAlone(field: Field, collection: Collection): boolean {
 export function declaredOfState(stored: JsonObject, collection: Collection): Declared {
   const { isChosen, isMoved } = rulesOf(collection);
   const createOnly = new Set<string>();
-  const fields = without(stored, new Field(collection), (_, field) => {
+  const fields = without(stored, Field.of(collection), (_, field) => {
     if (isChosen(field) && !isMoved(field)) createOnly.add(field.path);
     return isGooglesAlone(field, collection);
   });
