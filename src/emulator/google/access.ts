@@ -22,6 +22,7 @@ const ROLES: Readonly<Record<string, RegExp>> = {
     /^resourcemanager\.(tagValueBindings\.|tagBindings\.|tag(Key|Value)s\.(get|list)$)|TagBinding$/,
   'roles/iam.serviceAccountUser': /^iam\.serviceAccounts\.(actAs|get|list)$/,
   'roles/secretmanager.secretAccessor': /^secretmanager\.versions\.access$/,
+  'roles/storage.objectViewer': /^storage\.objects\.(get|list)$/,
   'roles/logging.viewer': /^logging\.\w+\.(get|list)$/,
   'roles/cloudasset.viewer': /^cloudasset\.assets\./,
   'roles/iam.securityReviewer': /\.(getIamPolicy|list)$/,

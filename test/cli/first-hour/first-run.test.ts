@@ -3,14 +3,18 @@ import { expect, test } from 'vitest';
 import { ACCOUNT, ACCOUNT_ID } from '../../support/e2e/cloud.ts';
 import { PERSON, signIn } from '../../support/personal-login.ts';
 import { digestIn } from '../../support/quoted-output.ts';
+import { stateOf, stored } from '../terraform/states.ts';
 
 const README = readFileSync(new URL('../../../README.md', import.meta.url), 'utf8');
-const [, PROSE = '', BLOCK = ''] = /## A first run.*?\n(.*?)```sh\n(.*?)```/s.exec(README) ?? [];
-const COMMANDS = [...BLOCK.matchAll(/^infra (.*?) *(?:#.*)?$/gm)].map(([, command = '']) => command);
+const [SIGN_IN = '', WITH_TERRAFORM = '', BY_HAND = ''] =
+  /## A first run(.*?)\n## /s.exec(README)?.[1]?.split('\n### ') ?? [];
+const commandsIn = (text: string) => [...text.matchAll(/^infra (.*?) *(?:#.*)?$/gm)].map(([, command = '']) => command);
+const bindingsIn = (text: string) => text.match(/roles\/[\w.]+/g)?.map((role) => ({ role, members: [PERSON] })) ?? [];
+const COMMANDS = commandsIn(BY_HAND);
 const TOPIC = '/v1/projects/acme-shop/topics/orders';
 const SERVICES = '/v2/projects/acme-shop/locations/europe-west1/services';
 
-const bindings = PROSE.match(/roles\/[\w.]+/g)?.map((role) => ({ role, members: [PERSON] })) ?? [];
+const bindings = bindingsIn(SIGN_IN);
 const services = ['pubsub.googleapis.com', 'run.googleapis.com'];
 const seed = {
   organizations: [],
@@ -23,7 +27,7 @@ test.each([
   { who: 'only the roles that it names', permissions: [] },
   { who: 'every permission', permissions: '*' as const },
 ])("with $who, the README's first run names a change's author, and sends no write", async ({ permissions }) => {
-  const quotaProject = /set-quota-project (\S+)/.exec(BLOCK)?.[1];
+  const quotaProject = /set-quota-project (\S+)/.exec(SIGN_IN)?.[1];
   const { cloud, run, calls, writes } = await signIn({ seed, quotaProject, permissions });
   await cloud.outOfBand('PUT', TOPIC, { labels: { team: 'shop' } }, 'pubsub');
   await cloud.outOfBand('POST', `${SERVICES}?serviceId=web`, { template: { containers: [{ image: 'web' }] } }, 'run');
@@ -48,6 +52,24 @@ test.each([
   const { code, stdout } = await run(COMMANDS.at(-1) ?? '');
   expect([code, stdout]).toEqual([2, expect.stringMatching(/team: shop → data\s+by colleague@example.com/)]);
   expect(calls.length).toBeGreaterThan(20);
+  expect(writes()).toEqual([]);
+});
+
+test("with only the roles that it names, the README's two lines beside Terraform name the authors", async () => {
+  const { cloud, run, writes } = await signIn({ seed, quotaProject: 'acme-shop', permissions: [] });
+  const attributes = { id: TOPIC.slice('/v1/'.length), name: 'orders', labels: { team: 'shop' } };
+  const state = JSON.parse(stateOf([stored('pubsub_topic.orders', attributes)]));
+  const storage = (method: string, path: string, body: object) => cloud.outOfBand(method, path, body, 'storage');
+  await storage('POST', '/storage/v1/b?project=acme-shop', { name: 'acme-tfstate' });
+  await storage('PUT', '/storage/v1/b/acme-tfstate/iam', { bindings: bindingsIn(WITH_TERRAFORM) });
+  await storage('POST', '/upload/storage/v1/b/acme-tfstate/o?uploadType=media&name=default.tfstate', state);
+  await cloud.outOfBand('PUT', TOPIC, { labels: { team: 'data' } }, 'pubsub');
+  await cloud.outOfBand('PUT', `${TOPIC}-copy`, {}, 'pubsub');
+  cloud.clock.advance(600_000);
+  const [drift = '', orphans = ''] = commandsIn(WITH_TERRAFORM);
+  const found = (finding: RegExp) => ({ code: 2, stdout: expect.stringMatching(finding) });
+  expect(await run(drift)).toMatchObject(found(/team: shop → data\s+by colleague@example.com/));
+  expect(await run(orphans)).toMatchObject(found(/orders-copy\s+by colleague@example.com/));
   expect(writes()).toEqual([]);
 });
 
