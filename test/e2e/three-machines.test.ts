@@ -101,7 +101,7 @@ test.each(FORGES)(
     expect(forge.issues).toMatchObject([{ isOpen: false }]);
 
     // Only the shared log knows that the old subscription is ours to prune.
-    edit(cwd, 'playbook.yaml', 'subscriptions/worker', 'subscriptions/mailer');
+    edit(cwd, 'playbook.yaml', 'name: worker', 'name: mailer');
     edit(cwd, 'playbook.yaml', 'team: platform', 'team: shop');
     const second = forge.open();
     await run({ name: 'pull_request', pull: second });

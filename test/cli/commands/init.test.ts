@@ -26,6 +26,7 @@ test.each([
   const { written, placeholders } = JSON.parse(await succeed(`${line} --format json`, { cwd }));
   expect(placeholders).toContain('--project');
   for (const path of written) expect(read(path)).not.toMatch(/__[a-z][a-zA-Z]+__/);
+  expect(read(playbook).match(/workload\.project\b/g)).toHaveLength(1);
   const schema = /^# yaml-language-server: \$schema=(.+)/.exec(read(playbook))?.[1] ?? '';
   expect(JSON.parse(read(schema))).toHaveProperty('$schema');
   await succeed(`fmt --check ${playbook} infra.yaml`, { cwd });

@@ -1,3 +1,3 @@
   - step: apis
     action: google.serviceusage.services.enable
-    input: { project_id: "{{ workload.project }}", services: [pubsub.googleapis.com] }
+    input: { services: [pubsub.googleapis.com] }

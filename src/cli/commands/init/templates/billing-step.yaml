@@ -1,3 +1,3 @@
   - step: billing__billingWhen__
     action: google.cloudbilling.projects.link
-    input: { project_id: "{{ workload.project }}", billing_account: __billingAccount__ }
+    input: { billing_account: __billingAccount__ }

@@ -47,6 +47,7 @@ __appliers__
 __previewValues__
 defaults:
   stack: __bootstrap__
+  project: "{{ workload.project }}"
   reconcile: enforce
   dropped_fields: clear
   auth: { type: gcp_adc }
@@ -54,38 +55,36 @@ defaults:
 workflow:
   - step: project
     action: google.cloudresourcemanager.projects.ensure
-    input: { project_id: "{{ workload.project }}", parent: "{{ workload.parent }}" }
+    input: { project_id: "{{ infra.project }}", parent: "{{ workload.parent }}" }
 
   - step: billing
     when: "{{ workload.billing_account is not none }}"
     action: google.cloudbilling.projects.link
-    input: { project_id: "{{ workload.project }}", billing_account: "{{ workload.billing_account }}" }
+    input: { billing_account: "{{ workload.billing_account }}" }
 
   - step: apis
     loop: { in: "{{ workload.apis }}", iterator: api }
     action: google.serviceusage.services.enable
-    input: { project_id: "{{ workload.project }}", service_name: "{{ iter.api }}.googleapis.com" }
+    input: { service_name: "{{ iter.api }}.googleapis.com" }
 
   - step: log
     action: google.storage.buckets.ensure
     protect: true
     input:
       name: "{{ workload.bucket }}"
-      project: "{{ workload.project }}"
       location: "{{ workload.location }}"
       versioning: { enabled: true }
       iamConfiguration: { uniformBucketLevelAccess: { enabled: true }, publicAccessPrevention: enforced }
 
   - step: pool
     action: google.iam.workloadIdentityPools.ensure
-    input: { project: "{{ workload.project }}", name: "infra-{{ workload.repository_id }}" }
+    input: { name: "infra-{{ workload.repository_id }}" }
 
   # Each provider admits the jobs that meet all its conditions, and marks them with its identity's name.
   - step: providers
     loop: &identities { in: "{{ workload.identities }}", iterator: identity }
     action: google.iam.workloadIdentityPools.providers.ensure
     input:
-      project: "{{ workload.project }}"
       pool: infra-{{ workload.repository_id }}
       name: "{{ iter.identity.key }}"
       oidc: { issuerUri: __issuer__ }
@@ -97,9 +96,7 @@ workflow:
   - step: accounts
     loop: *identities
     action: google.iam.serviceAccounts.ensure
-    input:
-      project: "{{ workload.project }}"
-      account_id: infra-{{ iter.identity.key }}-{{ workload.repository_id }}
+    input: { name: "infra-{{ iter.identity.key }}-{{ workload.repository_id }}" }
 
   - step: sign_in
     depends_on: [pool]
@@ -116,15 +113,14 @@ workflow:
     input:
       resource: "{{ steps.log.resource }}"
       roles: "{{ iter.identity.value.log_roles }}"
-      member: serviceAccount:{{ steps.accounts[iter.identity.key].resource.email }}
+      member: "{{ steps.accounts[iter.identity.key].resource.member }}"
 
   - step: project_access
     loop: *identities
     action: google.cloudresourcemanager.projects.iam.ensure_binding
     input:
-      project_id: "{{ workload.project }}"
       roles: "{{ iter.identity.value.project_roles }}"
-      member: serviceAccount:{{ steps.accounts[iter.identity.key].resource.email }}
+      member: "{{ steps.accounts[iter.identity.key].resource.member }}"
 __previewSteps__
 outputs:
   # The value of the repository's variable INFRA_PROJECT_NUMBER.

@@ -10,6 +10,8 @@ workload:
 
 # These keys apply to every step.
 defaults:
+  # It completes short names. For kinds that have a place, add region: or zone: here too.
+  project: "{{ workload.project }}"
   # enforce changes the cloud to match. report only shows the difference.
   reconcile: enforce
   # A step that you remove is deleted in the cloud, so a removed member loses access. The plan shows it first.
@@ -25,12 +27,12 @@ __projectSteps__
   - step: topic
     action: google.pubsub.topics.ensure
     input:
-      name: projects/{{ workload.project }}/topics/events-{{ infra.stack }}
+      name: events-{{ infra.stack }}
       labels: { team: platform }
 
   # A step that uses another step's result runs after it.
   - step: subscription
     action: google.pubsub.subscriptions.ensure
     input:
-      name: projects/{{ workload.project }}/subscriptions/worker-{{ infra.stack }}
+      name: worker-{{ infra.stack }}
       topic: "{{ steps.topic.resource.name }}"

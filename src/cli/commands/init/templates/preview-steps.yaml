@@ -19,7 +19,6 @@
     protect: true
     input:
       name: "{{ workload.preview.bucket }}"
-      project: "{{ workload.project }}"
       location: "{{ workload.location }}"
       versioning: { enabled: true }
       iamConfiguration: { uniformBucketLevelAccess: { enabled: true }, publicAccessPrevention: enforced }
@@ -27,7 +26,6 @@
   - step: preview_provider
     action: google.iam.workloadIdentityPools.providers.ensure
     input:
-      project: "{{ workload.project }}"
       pool: infra-{{ workload.repository_id }}
       name: preview
       oidc: { issuerUri: __issuer__ }
@@ -38,7 +36,7 @@
 
   - step: preview_account
     action: google.iam.serviceAccounts.ensure
-    input: { project: "{{ workload.project }}", account_id: "infra-preview-{{ workload.repository_id }}" }
+    input: { name: "infra-preview-{{ workload.repository_id }}" }
 
   - step: preview_sign_in
     depends_on: [pool]
@@ -53,11 +51,11 @@
     input:
       resource: "{{ steps.preview_log.resource }}"
       roles: [roles/storage.objectViewer, roles/storage.objectCreator]
-      member: serviceAccount:{{ steps.preview_account.resource.email }}
+      member: "{{ steps.preview_account.resource.member }}"
 
   - step: preview_project_access
     action: google.cloudresourcemanager.projects.iam.ensure_binding
     input:
       project_id: "{{ workload.preview.project }}"
       roles: "{{ workload.preview.project_roles }}"
-      member: serviceAccount:{{ steps.preview_account.resource.email }}
+      member: "{{ steps.preview_account.resource.member }}"
