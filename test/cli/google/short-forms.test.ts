@@ -147,6 +147,20 @@ it.each<[string, string, Input, Input?]>([
   expect(await desiredOf([ensure(kind, { name: 'a', ...input })], { ...KEYS, ...defaults })).toMatchObject({ name });
 });
 
+it('defaults.input leaves the released steps of other kinds as they were', async () => {
+  const defaults = { ...KEYS, input: { project: 'acme-logs', instance: 'other' } };
+  const list = google('list', 'sqladmin.instances.users.list', { parent: `${P}/instances/main` });
+  const service = ensure('run.services', { name: `${LOCATION}/services/web` }, {}, 'web');
+  const seen = google('seen', 'run.services.describe', { name: '{{ steps.web.resource.name }}' });
+  const cloud = await cloudOf([list, service, seen], defaults);
+  const { steps } = JSON.parse((await cloud.run(['plan', 'playbook.yaml', '--offline', '--format', 'json'])).stdout);
+  expect(Object.fromEntries(steps.map(({ address, desired }: Input) => [address, desired]))).toEqual({
+    list: { parent: `${P}/instances/main` },
+    web: { name: `${LOCATION}/services/web` },
+    seen: { name: '(known after apply: web.resource.name)' },
+  });
+});
+
 const module = (workflow: readonly Step[], more: Input = {}) => ({
   apiVersion: 'infra/v1',
   metadata: { name: 'm' },

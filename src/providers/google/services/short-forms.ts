@@ -59,7 +59,7 @@ const GLOBAL: ShortFormRules = { location: 'global' };
 const ZONAL: ShortFormRules = { location: 'zone' };
 
 /** By kind. The `location` of a service, or of a kind, also holds for the kinds inside it. */
-export const SHORT_FORMS: Readonly<Record<string, ShortFormRules>> = {
+const BY_KIND: Readonly<Record<string, ShortFormRules>> = {
   'alloydb.clusters': { references: { network: NETWORK, 'networkConfig.network': NETWORK } },
   apikeys: GLOBAL,
   'artifactregistry.repositories': {
@@ -210,4 +210,43 @@ export const SHORT_FORMS: Readonly<Record<string, ShortFormRules>> = {
   'storage.buckets': { placeField: 'location' },
   tpu: ZONAL,
   'vmwareengine.privateClouds': ZONAL,
+};
+
+/** The kinds that took a short `name` up to 0.8.0. This list never grows. */
+const SHORT_IN_RELEASES = [
+  'accesscontextmanager.accessPolicies.accessLevels',
+  'accesscontextmanager.accessPolicies.servicePerimeters',
+  'artifactregistry.repositories',
+  'cloudkms.keyRings',
+  'cloudkms.keyRings.cryptoKeys',
+  'compute.addresses',
+  'compute.disks',
+  'compute.firewallPolicies',
+  'compute.firewallPolicies.associations',
+  'compute.firewalls',
+  'compute.forwardingRules',
+  'compute.networks',
+  'compute.networks.peerings',
+  'compute.routers',
+  'compute.routers.bgpPeers',
+  'compute.routers.interfaces',
+  'compute.routers.nats',
+  'compute.routes',
+  'compute.subnetworks',
+  'dns.managedZones',
+  'dns.managedZones.rrsets',
+  'iam.roles',
+  'iam.workloadIdentityPools',
+  'iam.workloadIdentityPools.providers',
+  'logging.buckets',
+  'logging.sinks',
+  'orgpolicy.customConstraints',
+  'pubsub.subscriptions',
+  'pubsub.topics',
+  'secretmanager.secrets',
+];
+
+export const SHORT_FORMS: Readonly<Record<string, ShortFormRules>> = {
+  ...BY_KIND,
+  ...Object.fromEntries(SHORT_IN_RELEASES.map((kind) => [kind, { ...BY_KIND[kind], wasShort: true }])),
 };

@@ -1,7 +1,7 @@
 // Gives a step's input its long form. Short forms are only spelling: nothing after the parsing sees them.
 
 import type { WrittenInput } from '../../../../core/steps/common-keys.ts';
-import { mapAt, onceWeakly, type ValueObject } from '../../../../core/values/value.ts';
+import { mapAt, onceWeakly, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { problem } from '../../../kit/inputs.ts';
 import { withCommonLabels } from '../../../kit/labels.ts';
 import { Completion } from '../../definition/place-keys.ts';
@@ -34,7 +34,8 @@ function withPlaceFields(kind: ApiKind, verb: Verb, step: WrittenInput, isShort:
   const { naming, shortForm, import: listing } = kind.rules;
   const added: Record<string, ValueObject[string]> = {};
   const hasProject = 'project' in input || 'project' in mapAt(modifiers, 'options');
-  if (naming.context !== undefined && !hasProject && (verb === 'ensure' || verb === 'list')) {
+  const isInside = 'parent' in input || textAt(input, 'name').split('/').length > 2;
+  if (naming.context !== undefined && !hasProject && !isInside && (verb === 'ensure' || verb === 'list')) {
     const project = completion.take('project', 'project');
     if (project !== undefined) added['project'] = project;
     else if (step.commonKeys?.project === undefined && modifiers['options'] === undefined)

@@ -72,7 +72,9 @@ class NameBuilder {
     const candidate = this.#choose(templates.map((template) => this.#withHead(template)));
     const full = candidate && this.#fill(candidate);
     const isStray = (key: string) =>
-      this.#naming.inputs.has(key) && this.#completion.isDefaulted(key) && !this.#naming.isField(key);
+      this.#naming.inputs.has(key) &&
+      this.#completion.isDefaulted(key) &&
+      (this.#verb === 'list' || !this.#naming.isField(key));
     const isLocator = (key: string) => full === undefined && key === 'parent' && !('name' in this.#input);
     const stray = Object.keys(this.#input).filter((key) => isStray(key) && !isLocator(key));
     if (full === undefined) return { input: omit(this.#input, stray), isShort: false };
@@ -92,10 +94,11 @@ class NameBuilder {
     const ofParents = this.#verb === 'list' ? ofListParents : ofCreateParents;
     const ofSingletons = ofNames.filter(({ pieces }) => pieces.every(({ sort }) => sort !== 'name'));
     if (ofParents.length === 0) return ['name', this.#verb === 'list' ? [] : ofSingletons];
-    const needsNone = ofParents.some(({ pieces }) => pieces.length === 0) && !this.#hasPiece('own');
+    const needsNone = ofParents.some(({ pieces }) => pieces.length === 0) && !this.#hasOwnPiece();
     return ['parent', 'parent' in this.#input || needsNone ? [] : ofParents];
   }
 
+  /** A name that waits for a result is a full one, unless the step shows that it is not. */
   #isShortName(name: Value): boolean {
     if (!isUnknown(name)) {
       const text = pieceOf(name);
@@ -109,14 +112,20 @@ class NameBuilder {
     if (this.#kind.rules.naming.context !== undefined) return !String(display(name)).includes('/');
     if (hasSlash(name)) return false;
     const [first] = name.parts?.filter((part) => part !== '') ?? [];
-    if (this.#hasPiece('own') || typeof first === 'string') return true;
+    if (this.#hasOwnPiece() || typeof first === 'string') return true;
     if (this.#verb === 'ensure' && shortIdOf(name) !== null) return true;
-    return this.#hasPiece('any') && !NAMING_RESULT.test(first?.path ?? '');
+    const hasAllPieces = this.#naming.ofNames.some(
+      ({ pieces }) => pieces.length > 1 && pieces.every((one) => this.#isGiven(one)),
+    );
+    return this.#kind.rules.shortForm.wasShort === true && (hasAllPieces || this.#keyOf('parent') !== undefined);
   }
 
-  #hasPiece(whose: 'own' | 'any'): boolean {
-    const counts = (key: string) => whose === 'any' || !this.#completion.isDefaulted(key);
-    return Object.keys(this.#input).some((key) => this.#naming.inputs.has(key) && counts(key));
+  #isGiven({ key, sort }: Piece): boolean {
+    return this.#keyOf(key) !== undefined || (sort === 'place' && this.#naming.locationKey === null);
+  }
+
+  #hasOwnPiece(): boolean {
+    return Object.keys(this.#input).some((key) => this.#naming.inputs.has(key) && this.#isOwn(key));
   }
 
   /** The spelling under which the input has this piece. The step's own comes before a default. */
@@ -163,10 +172,12 @@ class NameBuilder {
     if (typeof value === 'string' || hasSlash(value)) return typeof value !== 'string' || value.includes('/');
     if (piece.sort !== 'holder') return false;
     const outer = pieces.filter(({ at }) => at < piece.at);
-    if (outer.length > 0 && outer.every(({ key }) => this.#keyOf(key) !== undefined)) return false;
+    const isCompute = this.#kind.rules.service.hasNumericIds === true;
+    // Releases took a project and a region around Compute's parents, but never a project alone.
+    if (outer.length > (isCompute ? 1 : 0) && outer.every((one) => this.#isGiven(one))) return false;
     // Compute's `name` is an id, but linking puts the step's link in its place.
     const isId = shortIdOf(value) !== null || /Id$/.test(value.refs.at(-1)?.path ?? '');
-    return !isId || (this.#kind.rules.service.hasNumericIds === true && NAMING_RESULT.test(value.refs[0]?.path ?? ''));
+    return !isId || (isCompute && NAMING_RESULT.test(value.refs[0]?.path ?? ''));
   }
 
   #belowParent(template: NameTemplate, head: Text): Candidate | null {
@@ -263,7 +274,8 @@ class NameBuilder {
 
   #noteShortParent({ pieces, segments }: NameTemplate, textOf: (segments: readonly string[]) => readonly Text[]): void {
     const holder = pieces.findLast(({ sort, word }) => sort === 'holder' && !word.startsWith('{'));
-    if (holder === undefined || this.#completion.used.size === 0) return;
+    const isAsReleased = this.#kind.rules.shortForm.wasShort === true && this.#completion.used.size === 0;
+    if (holder === undefined || isAsReleased) return;
     const parts = textOf(segments.slice(0, holder.at + 1)).map((part) => (isUnknown(part) ? shortIdOf(part) : part));
     if (parts.includes(null)) return;
     const path = [this.#keyOf(holder.key) ?? holder.key];

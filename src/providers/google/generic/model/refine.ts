@@ -121,6 +121,8 @@ export interface ShortFormRules {
   readonly sentAsWritten?: readonly string[];
   /** The start of a link, if those fields take no relative name. */
   readonly referenceBase?: string;
+  /** Releases took a short name with all its pieces in the input, and such a step keeps its meaning. */
+  readonly wasShort?: boolean;
   /** The field for the key `labels`. Default: `userLabels`, `resourceLabels` or `labels`. */
   readonly labels?: string;
   /** If the field `labels` means something else: whether a key of it has a meaning for this input. */
