@@ -73,6 +73,12 @@ export interface Bearing {
   readonly looksFor: readonly string[] | null;
 }
 
+/** A value as a step's input has it, and as its declaration has it once the short names are completed. */
+export interface Spelled {
+  readonly written: Json;
+  readonly declared: Json;
+}
+
 export type Overlap = 'same' | 'some' | 'none';
 
 /** A step that changes an existing resource, with that resource's cloud id. */
@@ -222,6 +228,8 @@ export interface PlanCatalogue extends DangerCatalogue {
    * stop the Cloud SQL instance of a database user. Undefined if the type has no container that can be stopped.
    */
   stoppedBy?(resourceType: string): StoppedBy | undefined;
+  /** A live value of the field at `path`, with its references as short as the step would write them. */
+  spelledFor?(step: Step, path: string, value: Json): Spelled | undefined;
   /** The fields that a step may declare instead of `field`, such as the other members of a "one of" group. */
   alternativesTo?(resourceType: string, field: string): readonly string[];
   /** How the provider reaches its cloud, `rest` or `yc`. Plans and results print it under the JSON key `backend`. */

@@ -6,6 +6,9 @@ export type PlaceKey = (typeof PLACE_KEYS)[number];
 
 export const COMMON_KEYS: readonly string[] = [...PLACE_KEYS, 'labels'];
 
+/** The fields that the key `labels` may go to. A kind that has several takes the first. */
+export const LABEL_FIELDS = ['settings.userLabels', 'userLabels', 'resourceLabels', 'labels'];
+
 export function isPlaceKey(key: unknown): key is PlaceKey {
   return PLACE_KEYS.some((one) => one === key);
 }

@@ -28,6 +28,7 @@ import {
 } from '../../core/values/value.ts';
 import { hasOtherId, namesakeOf } from '../../ownership/identity.ts';
 import { edited, inputEdits, withWholeBlocks } from '../../playbook/edit/input-edits.ts';
+import { withoutEmptiedLabels } from '../../playbook/edit/key-labels.ts';
 import type { WriteResult } from '../../providers/lifecycle-provider.ts';
 import { comesFromList } from '../access/step-access.ts';
 import { awaitsManualRollout } from '../decide/outdated.ts';
@@ -474,12 +475,15 @@ function adoptedDesired(run: ObservedStep): JsonObject {
  * if some edit is impossible. The adoption records these values, because the cloud's normalised values would leave the
  * next plan something to record.
  */
-export function editedDesired({ desired, live }: ObservedStep): JsonObject | null {
-  const leaves = live?.change.leaves ?? [];
+export function editedDesired({ item, desired, live }: ObservedStep): JsonObject | null {
+  const leaves = (live?.change.leaves ?? []).map((leaf) => ({
+    ...leaf,
+    actual: item.catalogue.spelledFor?.(item.step, leaf.path, leaf.actual)?.declared ?? leaf.actual,
+  }));
   const declared = displayObject(desired);
   const edits = withWholeBlocks(leaves, declared).map((difference) => inputEdits(declared, difference) ?? []);
   if (edits.length === 0 || edits.some((own) => own.length === 0)) return null;
-  return objectOf(edited(declared, edits.flat()));
+  return objectOf(withoutEmptiedLabels(item.step, edited(declared, edits.flat())));
 }
 
 /**

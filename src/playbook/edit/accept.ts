@@ -5,14 +5,15 @@ import type { EditObstacle } from '../../core/documents/playbook-edit.ts';
 import { isCredentialText } from '../../core/secrets/credential-texts.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { holdsHiddenSetting } from '../../core/values/hidden.ts';
-import { displayObject, isJsonObject, type Json, type JsonObject, once } from '../../core/values/value.ts';
+import { isJsonObject, type Json, type JsonObject, once } from '../../core/values/value.ts';
 import { DATA_ENDING } from '../files/data-files.ts';
 import { isObjectPath, type PlanSource } from '../files/playbook-files.ts';
 import { SHELL_PIPE } from '../files/read-bytes.ts';
 import { Findings } from '../yaml/findings.ts';
 import { readYaml } from '../yaml/read.ts';
 import { positionOf, type SourceLocation } from '../yaml/tree.ts';
-import { type Difference, holderOf, inputEdits, nearestKeys, placeOfField } from './input-edits.ts';
+import { type Difference, editableValues, holderOf, inputEdits, nearestKeys, placeOfField } from './input-edits.ts';
+import { labelEdits, ownLabel } from './key-labels.ts';
 import { placeOfValue, type TracedEdit, traceEdit } from './node-edits.ts';
 import { overrideOf } from './overrides.ts';
 import { type EditableFile, type EditedFile, type OtherStack, type Proposal, type Reader, Trial } from './trial.ts';
@@ -72,7 +73,7 @@ export async function acceptLiveValues<D extends StepDifference>(
 ): Promise<Acceptance<D>> {
   const files = editableFiles(editing.source, editing.cwd);
   const paths = new Set(files.map(({ path }) => path));
-  const inputOf = once((step: Step) => displayObject(step.input));
+  const inputOf = once(editableValues);
   const holderKey = ({ step, path }: D) => JSON.stringify([step.address, holderOf(inputOf(step), path)]);
   const withNewMember = new Set(differences.filter(isNewMember).map(holderKey));
   // If a grant's `groupByEmail` has taken the place of its `userByEmail`, the removal alone would leave it no member.
@@ -123,7 +124,7 @@ async function prove(editing: Editing, files: readonly EditableFile[], attempts:
   const tree = file === undefined || shared.length === 0 ? null : readYaml(file.text, file.path, new Findings());
   const overrides = shared.flatMap(([attempt, proposal]) => {
     const nodeEdits = attempt.traces.flatMap(({ trace, edit }) => (tree && overrideOf(trace, edit, tree)) ?? []);
-    return nodeEdits.length === attempt.traces.length ? { attempt, override: { ...proposal, nodeEdits } } : [];
+    return nodeEdits.length === proposal.nodeEdits.length ? { attempt, override: { ...proposal, nodeEdits } } : [];
   });
   const tried = home === undefined ? [] : overrides;
   const unproven = await trial.refusedAmong(
@@ -150,11 +151,13 @@ function filesOf({ nodeEdits }: Proposal): readonly string[] {
 
 function attemptFor(difference: StepDifference, input: JsonObject, editable: ReadonlySet<string>): Attempt {
   const { step } = difference;
-  const edits = inputEdits(input, difference) ?? [];
-  const traces = edits.map((edit) => traceEdit(step, edit, editable));
-  const nodeEdits = traces.flatMap(({ nodeEdit }) => (typeof nodeEdit === 'string' ? [] : nodeEdit));
+  const edits = [...(inputEdits(input, difference) ?? []), ...labelEdits(input, difference)];
+  const labels = edits.flatMap((edit) => ownLabel(step, edit) ?? []);
+  const traces = edits.flatMap((edit) => (ownLabel(step, edit) === null ? traceEdit(step, edit, editable) : []));
+  const nodeEdits = [...traces.flatMap(({ nodeEdit }) => (typeof nodeEdit === 'string' ? [] : nodeEdit)), ...labels];
   const failed = traces.find(({ nodeEdit }) => typeof nodeEdit === 'string');
-  const obstacle = obstacleOfValue(difference) ?? (edits.length === 0 ? 'not_written' : failed?.nodeEdit);
+  const ofLabels = labels.every(({ node }) => editable.has(node.origin.file)) ? null : 'not_in_your_files';
+  const obstacle = obstacleOfValue(difference) ?? (edits.length === 0 ? 'not_written' : (failed?.nodeEdit ?? ofLabels));
   const proposal = typeof obstacle === 'string' ? obstacle : { address: step.address, inputEdits: edits, nodeEdits };
   const named = failed ?? traces[0];
   return { source: named ? named.place : placeOfValue(step, nearestKeys(input, difference.path)), proposal, traces };

@@ -30,6 +30,14 @@ export interface Difference {
   readonly unsetPath?: string | undefined;
 }
 
+/** In an edit's keys, it stands for the key `labels` beside the input. */
+export const KEY_LABELS = '@labels';
+
+/** The values that edits change: the step's input, and the labels from its keys. */
+export function editableValues({ input, commonKeys }: Step): JsonObject {
+  return displayObject({ ...input, [KEY_LABELS]: commonKeys?.labels ?? {} });
+}
+
 /** Joins the differences inside a block that the live resource lacks, because the block can only be removed whole. */
 export function withWholeBlocks(differences: readonly Difference[], declared: Json): readonly Difference[] {
   const whole = differences.map((difference): Difference => {
@@ -108,7 +116,10 @@ function membersAt(value: Json, path: string) {
     // Plans name an element by its `name`, by another member that tells the elements apart, or by its position.
     const named = elements.filter(({ member }) => `${memberOf(member, 'name')}` === id);
     const known = named.length > 0 ? named : elements.filter(({ member }) => hasId(member, id));
-    return [...known, ...elements.filter(({ key }) => `${key}` === id)];
+    // The input may have a short name where the plan has the full one.
+    const short = [2, 1].flatMap((length) => (id.includes('/') ? id.split('/').slice(-length).join('/') : []));
+    const byShort = short.flatMap((name) => elements.filter(({ member }) => hasId(member, name)));
+    return [...known, ...elements.filter(({ key }) => `${key}` === id), ...byShort];
   }
   if (!isJsonObject(value) || !path.startsWith('.')) return [];
   const names = [...path.matchAll(/(?<=.)(?:[.[]|$)/g)].map(({ index }) => path.slice(1, index));

@@ -12,11 +12,13 @@ import { edited, type InputEdit, type Keys } from './input-edits.ts';
 import type { Trace } from './sources.ts';
 import type { NodeEdit } from './splices.ts';
 
-/** A new key in a map of the stack's workload file. Several overrides may need the same key. */
+/** A new key in a map of the stack's workload file, or of a step's labels. Several overrides may need the same key. */
 export interface Override {
   readonly kind: 'override';
   readonly node: TreeNode;
   readonly key: string;
+  /** The key before which it goes. Default: it goes last. */
+  readonly before?: string | undefined;
   /** The part of the workload that the key gets, before the edit. */
   readonly value: Json;
   /** Its keys start in the workload. */
@@ -79,7 +81,7 @@ export function insertionsFor(overrides: readonly Override[]): readonly NodeEdit
     if (first === undefined) return [];
     const edits = own.map(({ edit, depth }) => ({ ...edit, keys: edit.keys.slice(depth) as Keys }));
     const value = edited(own.map((one) => one.value).reduce(merged), edits);
-    return { kind: 'insert', node: first.node, key: first.key, value };
+    return { kind: 'insert', node: first.node, key: first.key, value, before: first.before };
   });
 }
 

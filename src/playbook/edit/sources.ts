@@ -17,7 +17,7 @@ import {
   type SourceLocation,
   type TreeNode,
 } from '../yaml/tree.ts';
-import { type InputEdit, type Keys, unspelt } from './input-edits.ts';
+import { type InputEdit, KEY_LABELS, type Keys, unspelt } from './input-edits.ts';
 import { operandWith, pathOf } from './operands.ts';
 import { refitted } from './refit.ts';
 import { StepScope } from './scopes.ts';
@@ -68,7 +68,8 @@ export class Trace {
     if (!(positions instanceof InstancePositions)) return;
     const { tool, entry, iter } = positions.rendered;
     let scope = StepScope.of(entry, iter);
-    this.source = unlessFailing(() => this.#inNode(tool, ['input', ...edit.keys], scope)) ?? null;
+    const keys = edit.keys[0] === KEY_LABELS ? edit.keys.with(0, 'labels') : ['input', ...edit.keys];
+    this.source = unlessFailing(() => this.#inNode(tool, keys, scope)) ?? null;
     while (scope.caller !== null) scope = scope.caller.scope;
     this.workload = scope.context.variables;
   }

@@ -30,8 +30,13 @@ export type NodeEdit = { readonly node: NodePlace } & (
   /** Changes a part of a string. The splice counts in the text as it is read. */
   | { readonly kind: 'splice'; readonly splice: Splice }
   | { readonly kind: 'remove'; readonly key: string | number }
-  /** In a list, the value goes before the element at `key`. */
-  | { readonly kind: 'insert'; readonly key: string | number; readonly value: Json }
+  /** In a list, the value goes before the element at `key`. In a map, it goes last, or before the key `before`. */
+  | {
+      readonly kind: 'insert';
+      readonly key: string | number;
+      readonly value: Json;
+      readonly before?: string | undefined;
+    }
 );
 
 /** Puts `text` in place of the characters from `start` up to `end`. */
@@ -183,7 +188,9 @@ export class YamlText {
       if (isSeq(collection)) return { before: Number(edit.key), text: this.#flowText(edit.value) };
       const [key, { value }] = [String(edit.key), edit];
       const text = collection.flow ? `${this.#flowText(key)}: ${this.#flowText(value)}` : blockEntry(key, value);
-      return { before: items.length, text };
+      // The first key of a list's element shares its line with the element's dash.
+      const next = edit.before === undefined ? -1 : indexOf(edit.before);
+      return { before: next > 0 ? next : items.length, text };
     });
     return {
       members: items.map((item) => this.#trimmed(spanOf(item))),

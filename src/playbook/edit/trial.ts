@@ -2,11 +2,12 @@
 import { realpathSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { groupBy } from '../../core/graph.ts';
+import { PLACE_KEYS } from '../../core/steps/common-keys.ts';
 import type { Playbook, Step } from '../../core/steps/step.ts';
 import { display, displayObject, once } from '../../core/values/value.ts';
 import type { DataFiles, PlanSource, TextFile } from '../files/playbook-files.ts';
 import { revealed } from '../template/secrecy.ts';
-import { differingKeys, edited, type InputEdit, type Keys } from './input-edits.ts';
+import { differingKeys, editableValues, edited, type InputEdit, type Keys } from './input-edits.ts';
 import { insertionsFor, type Override } from './overrides.ts';
 import { Trace } from './sources.ts';
 import { type NodeEdit, type NodePlace, type Splice, spliced, YamlText } from './splices.ts';
@@ -152,7 +153,7 @@ export class Trial {
       after.delete(step.address);
       if (now === undefined || besideInput(now) !== besideInput(step)) return { step, places: [] };
       if (playbook === this.#own.playbook && skippedInputs(now) !== skippedInputs(step)) return { step, places: [] };
-      const keys = differingKeys(edited(displayObject(step.input), editsOf(step)), displayObject(now.input));
+      const keys = differingKeys(edited(editableValues(step), editsOf(step)), editableValues(now));
       return keys.length === 0 ? [] : { step, places: keys.flatMap((own) => this.#placesOn(step, own)) };
     });
     const hasOtherOutputs = loaded !== null && outputsOf(loaded) !== outputsOf(playbook);
@@ -194,14 +195,15 @@ function editId({ node, ...edit }: NodeEdit | Override): string {
 function besideInput(step: Step): string {
   const { action, stack, reconcile, dryRun, protect, replace, settings, identity, logicalId, resourceId } = step;
   const modifiers = displayObject(step.modifiers ?? {});
+  const places = PLACE_KEYS.map((key) => display(step.commonKeys?.[key] ?? null));
   const keys = [action, stack, reconcile, dryRun, protect, replace, settings, identity, logicalId, resourceId];
   const secrets = [...(step.secrets?.values() ?? [])].map((one) => (one.refs.length > 0 ? one.form : revealed(one)));
-  return JSON.stringify([step.skip === null, modifiers, step.dependsOn, step.droppedFields, keys, secrets]);
+  return JSON.stringify([step.skip === null, modifiers, places, step.dependsOn, step.droppedFields, keys, secrets]);
 }
 
 /** A skipped step may run another time. */
 function skippedInputs({ declares = [] }: Step): string {
-  return JSON.stringify(declares.map(({ input }) => displayObject(input)));
+  return JSON.stringify(declares.map((step) => [editableValues(step), besideInput(step)]));
 }
 
 /** Other stacks may read them. */

@@ -35,6 +35,7 @@ import {
 } from './actions.ts';
 import type { LinkedStep, ResourceDefinition } from './definition/define-resource.ts';
 import { dataStateOf, withGuardOff } from './generic/deletion/data-state.ts';
+import { withShortReferences } from './generic/input/spelling.ts';
 import { withLogicalId } from './generic/keys/logical-id.ts';
 import { settableValues } from './generic/merge/comparison.ts';
 import { checkGuardOffline, createdPlace, placesOf } from './guard.ts';
@@ -65,6 +66,10 @@ export const googleCatalogue: ProviderCatalogue = {
   link: (steps, strictness, _stackOf, isDry) => link(steps, strictness, isDry),
   bearingOf,
   placeKeysUsedBy,
+  spelledFor: (step, path, value) => {
+    const api = GENERIC_KINDS.byAction(step.action)?.api;
+    return api && withShortReferences(api, step, path, value);
+  },
   urnOf: (declaration, desired) =>
     declaration.urn ?? withLogicalId(resourceOf(declaration)?.urn(desired) ?? null, declaration.logicalId),
   storedMemberOf: (resourceType, desired, id) => kindOfType(resourceType)?.storedMemberOf?.(desired, id) ?? null,

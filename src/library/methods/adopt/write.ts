@@ -173,7 +173,8 @@ function valuesToWrite(step: Step, adopted: PlanStep, catalogue: ProviderCatalog
     const namesNone = (danger: DescribedDanger) => !differences.some(({ path }) => overlap(danger.path, path));
     return differences.map(({ path, desired, actual, unsetPath }) => {
       const dangers = caused.filter((danger) => overlap(danger.path, path) || namesNone(danger));
-      return { step, path, desired, actual, unsetPath, dangers };
+      const spelled = (value: Json) => catalogue.spelledFor?.(step, path, value)?.written ?? value;
+      return { step, path, desired: spelled(desired), actual: spelled(actual), unsetPath, dangers };
     });
   });
 }
@@ -186,9 +187,11 @@ function causedBy(field: string, live: JsonObject, dangersWith: (fields: JsonObj
 }
 
 /** A provider's ownership marks share their map with the step's own labels. */
-function isMark(path: string, { input }: Step, { marks = {} }: ProviderCatalogue): boolean {
+function isMark(path: string, { input, commonKeys }: Step, { marks = {} }: ProviderCatalogue): boolean {
   const [field = '', ...key] = path.split('.');
-  return Object.hasOwn(marks, field) && !Object.hasOwn(mapAt(input, field), key.join('.'));
+  return (
+    Object.hasOwn(marks, field) && !Object.hasOwn({ ...commonKeys?.labels, ...mapAt(input, field) }, key.join('.'))
+  );
 }
 
 /** A danger's path names no elements of lists. That of a grant is null. */
