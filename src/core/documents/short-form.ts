@@ -25,6 +25,8 @@ export interface StepWords {
 
 export interface Shortened<Step> {
   readonly workload: ValueObject;
+  /** The keys such as `project` that the steps take from the playbook's `defaults`. */
+  readonly defaults: ValueObject;
   /** Another provider's steps are unchanged, and have no `words`. */
   readonly steps: readonly (Step & { readonly words?: StepWords })[];
   /** Takes the variables' values out of a text that is the same in every environment, such as a loop's key. */
@@ -34,7 +36,7 @@ export interface Shortened<Step> {
 }
 
 /**
- * Leaves out the cloud's defaults, and puts variables in place of the values of one environment. The steps of a `scope`
+ * Writes short names, leaves out the cloud's defaults, and puts variables in place of the values of one environment. The steps of a `scope`
  * have no author whose structure could be kept, so some are merged, and the values that the cloud chose go too.
  */
 export type Shortener = <Step extends LongStep>(

@@ -1,10 +1,10 @@
 // The short form of an imported playbook. The provider shortens the steps; this file names and arranges them.
 
 import { linkedInput, type StepDraft } from '../../core/documents/inventory.ts';
-import type { ShortForm, StepWords } from '../../core/documents/short-form.ts';
+import type { Shortened, ShortForm, StepWords } from '../../core/documents/short-form.ts';
 import { expression } from '../../core/documents/translation.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
-import { objectOf, unknownOf, type ValueObject } from '../../core/values/value.ts';
+import { objectOf, unknownOf } from '../../core/values/value.ts';
 import { type PlaybookText, writePlaybook } from '../../playbook/syntax/write-playbook.ts';
 import { check } from './check.ts';
 import { nameSteps } from './names.ts';
@@ -14,8 +14,14 @@ import { placed } from './terraform/loops.ts';
 const ABOUT_VALUES = 'For another environment, give another --stack, and other values by --workload or --set.';
 
 /** With variables, and with a stack that `--stack` can replace. One section needs no heading. */
-export function inShortForm(playbook: PlaybookText, workload: ValueObject, { usualStack }: ShortForm): PlaybookText {
-  const { comment, defaults, sections } = playbook;
+export function inShortForm(
+  playbook: PlaybookText,
+  short: Pick<Shortened<unknown>, 'workload' | 'defaults'>,
+  { usualStack }: ShortForm,
+): PlaybookText {
+  const { comment, sections } = playbook;
+  const { workload } = short;
+  const defaults = { ...playbook.defaults, ...short.defaults };
   const { stack } = defaults;
   const hasVariables = Object.keys(workload).length > 0;
   // If infra.yaml names another stack, a run without --stack must not move the resources there.
@@ -72,7 +78,7 @@ export async function shortPlaybook(
       step: placeOf(key).name,
       tool: objectOf(placed(tool, placeOf)),
     }));
-    return writePlaybook(inShortForm({ ...head, sections }, short.workload, form));
+    return writePlaybook(inShortForm({ ...head, sections }, short, form));
   };
   // A reference may close a cycle, or stand where a plan needs a value. Variables take the place of references then.
   // Services often have each other's URLs, so those references go first.

@@ -1,6 +1,6 @@
 import { advice, type Hint, hintText, infra } from '../../core/advice.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, failure, isError } from '../../core/diagnostics.ts';
-import type { ShortForm } from '../../core/documents/short-form.ts';
+import type { Shortened, ShortForm } from '../../core/documents/short-form.ts';
 import type { TerraformResource, Translation, TranslationStep, Translator } from '../../core/documents/translation.ts';
 import type { Edges } from '../../core/graph.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
@@ -61,16 +61,18 @@ export async function importTerraform(request: TerraformImport): Promise<Terrafo
   );
   const standing = (resource: TerraformResource) => standingOf(resource, holds, partial);
   const handOver = handOverOf([...resources, ...request.foreign], standing);
-  const short = request.short && shortSteps(request.short.shorten(steps, 'terraform'));
-  const written = inReadingOrder(short?.steps ?? steps, order.needs);
+  const short = request.short?.shorten(steps, 'terraform');
+  const named = short === undefined ? steps : shortSteps(short);
+  const written = inReadingOrder(named, order.needs);
   const textWith = (loops: Layout['loops']) =>
     playbookText(
       request,
       translation,
       { steps: written, loops, added: order.added, holds, workload: short?.workload },
       handOver,
+      short,
     );
-  const loops = loopsAmong((short?.steps ?? steps).filter(({ key }) => !holds.has(key)));
+  const loops = loopsAmong(named.filter(({ key }) => !holds.has(key)));
   const looped = textWith(loops);
   // Instances may depend on each other in a way that their loops can't.
   const text = loops.size === 0 || 'steps' in (await check(looped, request.catalogues)) ? looped : textWith(new Map());
@@ -156,9 +158,9 @@ function playbookText(
   { leftOut, defaults, remarks }: Translation,
   layout: Layout,
   handOver: HandOver,
+  shortened?: Shortened<TranslationStep>,
 ): string {
-  const { workload } = layout;
-  const hasAddresses = workload === undefined;
+  const hasAddresses = shortened === undefined;
   const comment = [
     `Terraform's resources, with their values in the ${valuesFrom}.${hasAddresses ? ' The desc of each step is its Terraform address.' : ''}`,
     '',
@@ -179,7 +181,7 @@ function playbookText(
     hasShortSteps: true,
     closingComment: handOverLines(handOver, completeCommands),
   };
-  return writePlaybook(short && workload ? inShortForm(playbook, workload, short) : playbook);
+  return writePlaybook(short && shortened ? inShortForm(playbook, shortened, short) : playbook);
 }
 
 function nothingIn(path: string, { leftOut }: Translation): DiagnosticError {

@@ -47,7 +47,8 @@ describe.each(['landing-zone', 'web-service'])('%s', (name) => {
     const cloud = await standing(name);
     await imported(cloud, flags, SECRETS);
     const long = await planned(cloud, [], SECRETS);
-    await imported(cloud, [...flags, '--short'], SECRETS);
+    const text = await imported(cloud, [...flags, '--short'], SECRETS);
+    expect(text.match(/^ {6}name: projects\/.*/gm)).toBeNull();
     const short = await planned(cloud, [], SECRETS);
     // A private connection manages its peering.
     expect(short.changes).toEqual(
@@ -79,7 +80,6 @@ test.each([
 });
 
 const P = `projects/${project}`;
-const VARIABLE = 'projects/{{ workload.project }}';
 
 async function short(resources: readonly object[]) {
   const modules = resources.map((one) => ({ address: 'call' in one ? one.call : undefined, resources: [one] }));
@@ -129,11 +129,11 @@ describe('names', () => {
     expect(workload).toEqual({ project, region: 'us-central1', region_2: 'europe-west1' });
     expect(steps['subnets']).toEqual({
       loop: {
-        in: { web: { region: '{{ workload.region }}' }, data: { region: '{{ workload.region_2 }}' } },
+        in: { web: {}, data: { region: '{{ workload.region_2 }}' } },
         iterator: 'subnet',
       },
       action: 'google.compute.subnetworks.ensure',
-      input: { name: `${VARIABLE}/regions/{{ iter.subnet.value.region }}/subnetworks/{{ iter.subnet.key }}` },
+      input: { name: '{{ iter.subnet.key }}', region: '{{ iter.subnet.value.region | default(omit) }}' },
     });
   });
 
@@ -185,6 +185,53 @@ describe('names', () => {
   });
 });
 
+describe('keys', () => {
+  const network = (id: string, label: string) =>
+    resource(`compute_network.${label}`, { id: `projects/${id}/global/networks/vpc`, project: id, name: 'vpc' });
+  const inputsOf = ({ steps }: Awaited<ReturnType<typeof short>>) =>
+    Object.values<{ input: object }>(steps).map(({ input }) => input);
+
+  test('the project and region are said once, and a reference is a short name', async () => {
+    const api = resource('project_service.run', { project, service: 'run.googleapis.com' });
+    const written = await short([subnet('us-east1', 'web', { network: `${P}/global/networks/vpc` }), api]);
+    expect(written.defaults).toMatchObject({ project: '{{ workload.project }}', region: '{{ workload.region }}' });
+    expect(written.defaults).not.toHaveProperty('zone');
+    expect(inputsOf(written)).toEqual(
+      expect.arrayContaining([{ name: 'web', network: 'vpc' }, { service_name: 'run.googleapis.com' }]),
+    );
+  });
+
+  test("a reference stays whole if another project's step has that name", async () => {
+    const own = subnet('us-east1', 'web', { network: `${P}/global/networks/vpc` });
+    const { steps } = await short([network('acme-host', 'host'), own, topic('a'), topic('b')]);
+    expect(steps['subnet'].input.network).toMatch(/^projects\/.*\/global\/networks\/vpc$/);
+    expect(steps['network_host'].input).toMatchObject({ project: '{{ workload.project_host }}', name: 'vpc' });
+  });
+
+  test('no project is the default unless it has most of the steps', async () => {
+    const { defaults } = await short([network('acme-host', 'host'), network('acme-data', 'data')]);
+    expect(defaults).not.toHaveProperty('project');
+  });
+
+  test('an authoritative step keeps its project', async () => {
+    const binding = resource('project_iam_binding.team', {
+      project,
+      role: 'roles/browser',
+      members: ['user:a@b.example'],
+    });
+    const { steps } = await short([binding, topic('a')]);
+    expect(steps['grant_team'].input.project_id).toBe('{{ workload.project }}');
+  });
+
+  test('the labels that every resource has are said once', async () => {
+    const topics = [topic('a', { labels: { team: 'web' } }), topic('b', { labels: { team: 'web', tier: 'gold' } })];
+    const written = await short(topics);
+    expect(written.defaults.labels).toEqual({ team: 'web' });
+    expect(inputsOf(written)).toEqual([{ name: 'a' }, { name: 'b', labels: { tier: 'gold' } }]);
+    expect((await short([...topics, topic('c')])).defaults).not.toHaveProperty('labels');
+  });
+});
+
 describe('variables', () => {
   test("the company's domain, a role and another project keep the characters of the project's id", async () => {
     const members = ['group:ops@acme-logs.com', 'user:acme-logs@example.com'];
@@ -202,13 +249,13 @@ describe('variables', () => {
   test('an id that is a plain word counts only where it names a project', async () => {
     const values = { id: 'projects/logging/topics/logging', project: 'logging', name: 'logging' };
     const { steps } = await short([resource('pubsub_topic.main', { ...values, labels: { team: 'logging' } })]);
-    expect(steps['topic'].input).toEqual({ name: `${VARIABLE}/topics/logging`, labels: { team: 'logging' } });
+    expect(steps['topic'].input).toEqual({ name: 'logging', labels: { team: 'logging' } });
   });
 
   test('an id may start with a domain', async () => {
     const id = 'acme.example:legacy';
     const { workload, steps } = await short([topic('main', { id: `projects/${id}/topics/main`, project: id })]);
-    expect([workload, steps['topic'].input]).toEqual([{ project: id }, { name: `${VARIABLE}/topics/main` }]);
+    expect([workload, steps['topic'].input]).toEqual([{ project: id }, { name: 'main' }]);
   });
 
   test("a bucket's name is a variable, unless it has the project's id", async () => {
@@ -380,7 +427,7 @@ describe('defaults', () => {
       name: 'logs',
       soft_delete_policy: [{ retention_duration_seconds: 0 }],
     });
-    expect(Object.keys(input)).toEqual(['project', 'location', 'softDeletePolicy']);
+    expect(Object.keys(input)).toEqual(['location', 'softDeletePolicy']);
   });
 
   test.each([

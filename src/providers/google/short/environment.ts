@@ -60,7 +60,7 @@ const NUMBER =
   /(?:\bprojects\/|-(?=\d+\.[\w-]+\.run\.app))(\d{6,})\b|(?<![\w-])(?:service-|bq-)?(\d{6,})(?:-compute)?@[\w.-]+\.gserviceaccount\.com/g;
 /** Such a URL has a hash in place of its project and region. */
 const HASHED_URL = /(https:\/\/[\w-]+\.a\.run\.app)\b/g;
-const REGION =
+export const REGION =
   '(?:africa|asia|australia|europe|me|(?:north|south)america|us)-(?:central|(?:north|south)?(?:east|west)?)\\d+';
 const REGION_IN_NAME = new RegExp(`(?:^|\\b(?:regions|zones|locations)/)(${REGION})(?:-[a-z])?(?=/|$)`, 'gi');
 const ZONE_IN_NAME = new RegExp(`(?:^|\\b(?:zones|locations)/)(${REGION}-[a-z])(?=/|$)`, 'g');
@@ -88,7 +88,7 @@ export function environmentOf(steps: readonly LongStep[]): { variables: Variable
       addressesOutsideRanges(texts),
       ({ before, after }) => !/\d\.$/.test(before) && !/^\.\d/.test(after),
     ),
-    ...numbered('folder', folders, ({ before }) => before.endsWith('folders/')),
+    ...numbered('folder', folders, ({ before, key }) => before.endsWith('folders/') || key === 'folder'),
     ...numbered('organization', found(/\borganizations\/(\d{6,})\b/g), () => true),
     ...numbered('billing_account', found(/(?:^|billingAccounts\/)((?:[\dA-F]{6}-){2}[\dA-F]{6})\b/g), () => true),
   ];

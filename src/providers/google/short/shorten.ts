@@ -1,6 +1,7 @@
 import type { LongStep, Shortened } from '../../../core/documents/short-form.ts';
-import { isUnknown, textAt, unknownOf } from '../../../core/values/value.ts';
+import { isUnknown, omit, textAt, unknownOf, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { BUCKETS } from '../services/storage/terraform.ts';
+import { underCommonKeys } from './common-keys.ts';
 import { withoutDefaults } from './defaults.ts';
 import { withGroupedGrants } from './grants.ts';
 import { inputOf, kindOf } from './tools.ts';
@@ -18,20 +19,32 @@ export function shortenSteps<Step extends LongStep>(
   const plain = all.map((step) => (isGoogle(step) ? { ...step, tool: withoutDefaults(step.tool, reserved) } : step));
   const variables = new Variables(plain.filter(isGoogle), reserved ?? new Map());
   const withoutValues = (text: string) => variables.withoutValues(text);
-  const steps = (source === 'scope' ? withGroupedGrants(plain, withoutValues) : plain).map((step) =>
-    isGoogle(step) ? { ...withShortBucketName(variables.applyTo(step)), words: wordsOf(step.tool, variables) } : step,
-  );
-  return { workload: variables.workload(), steps, withoutValues, withWords: (text) => variables.withWords(text) };
+  const grouped = source === 'scope' ? withGroupedGrants(plain, withoutValues) : plain;
+  const ofGoogle = new Map(grouped.filter(isGoogle).map(({ key, tool }) => [key, tool]));
+  // Another cloud's steps would take default labels too.
+  const { keys, tools } = underCommonKeys(ofGoogle, grouped.every(isGoogle));
+  const defaults = variables.inKeys({ ...keys });
+  const steps = grouped.map((step) => {
+    const short = tools.get(step.key);
+    if (short === undefined) return step;
+    const tool = isBucket(short) ? withName(short, inputOf(step.tool)['name'] ?? null) : short;
+    return { ...withShortBucketName(variables.applyTo({ ...step, tool })), words: wordsOf(step.tool, variables) };
+  });
+  const withWords = (text: string) => variables.withWords(text);
+  return { workload: variables.workload(), defaults, steps, withoutValues, withWords };
+}
+
+const isBucket = (tool: ValueObject) => kindOf(tool) === BUCKETS.kind;
+
+function withName(tool: ValueObject, name: Value): ValueObject {
+  return { ...tool, input: { name, ...omit(inputOf(tool), ['name']) } };
 }
 
 /** The API's `b/` goes last, because it shows the search for variables which names are those of buckets. */
 function withShortBucketName<Step extends LongStep>(step: Step): Step {
-  const { name, ...input } = inputOf(step.tool);
+  const { name } = inputOf(step.tool);
   const [first, ...rest] = isUnknown(name) ? (name.parts ?? []) : [textAt(inputOf(step.tool), 'name')];
-  if (kindOf(step.tool) !== BUCKETS.kind || typeof first !== 'string') return step;
+  if (!isBucket(step.tool) || typeof first !== 'string') return step;
   const parts = [first.replace(/^b\//, ''), ...rest].filter((part) => part !== '');
-  return {
-    ...step,
-    tool: { ...step.tool, input: { name: rest.length === 0 ? parts.join('') : unknownOf(parts), ...input } },
-  };
+  return { ...step, tool: withName(step.tool, rest.length === 0 ? parts.join('') : unknownOf(parts)) };
 }

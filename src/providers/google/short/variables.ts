@@ -83,19 +83,29 @@ export class Variables {
 
   applyTo<Step extends LongStep>(step: Step): Step {
     const notes = [...step.notes];
+    const replaced = this.#replacer(step.key, notes);
+    const tool = mapMembers(step.tool, (value, key) =>
+      key === 'input' || key === 'options' ? replaced(value, '') : value,
+    );
+    return { ...step, tool, notes };
+  }
+
+  /** The keys under `defaults` take no step's result. */
+  inKeys(keys: ValueObject): ValueObject {
+    return mapMembers(keys, this.#replacer(null, []));
+  }
+
+  #replacer(own: string | null, notes: string[]) {
     const replaced = (value: Value, key: string): Value => {
       if (Array.isArray(value)) return value.map((item: Value) => replaced(item, key));
       if (isMap(value)) return this.#withKeys(mapMembers(value, replaced), notes);
       if (typeof value !== 'string' && !isUnknown(value)) return value;
       const given = typeof value === 'string' ? [value] : (value.parts ?? []);
-      const parts = given.flatMap((part) => (typeof part === 'string' ? this.#partsOf(part, key, step.key) : part));
+      const parts = given.flatMap((part) => (typeof part === 'string' ? this.#partsOf(part, key, own) : part));
       if (parts.some((part) => typeof part !== 'string')) return this.#using(parts);
       return (typeof value === 'string' && MAY_BE_BASE64.test(key) && this.#decoded(value, key)) || value;
     };
-    const tool = mapMembers(step.tool, (value, key) =>
-      key === 'input' || key === 'options' ? replaced(value, '') : value,
-    );
-    return { ...step, tool, notes };
+    return replaced;
   }
 
   withoutValues(text: string): string {

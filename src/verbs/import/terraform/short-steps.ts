@@ -3,7 +3,6 @@
 import type { Shortened, StepWords } from '../../../core/documents/short-form.ts';
 import type { TranslationStep } from '../../../core/documents/translation.ts';
 import { groupBy } from '../../../core/graph.ts';
-import type { ValueObject } from '../../../core/values/value.ts';
 import { titledNames, withNoun } from '../short.ts';
 import { PLAIN_KEY } from './loops.ts';
 
@@ -15,11 +14,8 @@ const FILLERS = new Set(
 );
 const LONGEST_KEY = 40;
 
-export function shortSteps(shortened: Shortened<TranslationStep>): {
-  steps: TranslationStep[];
-  workload: ValueObject;
-} {
-  const { steps, workload } = shortened;
+export function shortSteps(shortened: Shortened<TranslationStep>): TranslationStep[] {
+  const { steps } = shortened;
   const worded = steps.map((step) => ({ ...step, words: step.words ?? wordsOfType(step) }));
   const blocks = [...groupBy(worded, ({ loop, key }) => loop?.key ?? key).values()];
   const byNoun = groupBy(blocks, ([first]) => first?.words.noun);
@@ -32,7 +28,7 @@ export function shortSteps(shortened: Shortened<TranslationStep>): {
       });
     }),
   );
-  return { steps: steps.map((step) => renamed.get(step.key) ?? step), workload };
+  return steps.map((step) => renamed.get(step.key) ?? step);
 }
 
 /** `isAlone`: its block has no other instance. `isOnlyOfKind`: no other block has its noun. */
