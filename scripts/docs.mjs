@@ -16,6 +16,8 @@ export { REMEDIES } from './src/core/codes/remedies.ts';
 export { RETIRED_CODES } from './src/core/codes/retired.ts';
 export { EXIT } from './src/library/exit-codes.ts';
 export { ACTIONS, CURATED, GENERIC_KINDS } from './src/providers/google/actions.ts';
+export { namingOf } from './src/providers/google/generic/model/name-templates.ts';
+export { keysByInput, keysOf, shortStep } from './src/providers/google/describe/short-form.ts';
 export { showPattern } from './src/providers/google/tables/names.ts';
 export { ACTIONS as YANDEX_ACTIONS, ALL_KINDS as YANDEX_KINDS, kindName } from './src/providers/yandex/actions.ts';
 export { CHANGES as YANDEX_CHANGES } from './src/providers/yandex/inputs/changes.ts';
@@ -115,7 +117,7 @@ function errorsPage({ BLOCK_REASONS, CODES, REMEDIES, RETIRED_CODES, EXIT }) {
 function actionsPage(code) {
   const intro = [
     "A step's `action` names a kind of resource, and what to do with it. This page lists each kind's actions and inputs.",
-    '```yaml\n- step: orders\n  action: google.pubsub.topics.ensure\n  input: { project: acme-shop, name: orders }\n```',
+    '```yaml\n- step: orders\n  action: google.pubsub.topics.ensure\n  project: acme-shop\n  input: { name: orders }\n```',
     'There are three sorts of actions. An **ensure** action reads the resource, and creates or updates it only if it differs from the step. A **delete** action runs only in a plan whose digest you have confirmed. A **read** action never writes.',
   ];
   return page('Actions', intro, [...googleText(code), ...yandexText(code)]);
@@ -146,7 +148,8 @@ function googleText({ ACTIONS, CURATED, GENERIC_KINDS, showPattern }) {
     'Write an action in full, as in `action: google.pubsub.topics.ensure`. If the step has `service: pubsub.googleapis.com`, `action: topics.ensure` is enough.',
     `Unless its section says otherwise, a kind's action ends in one of ${quoted(USUAL_VERBS.google)}.`,
     'Inputs in **bold** are required. `storage.buckets.{create,get}` stands for two IAM permissions.',
-    'For many kinds, `infra` builds the full resource name from *short inputs*. With the form `projects/{project}/topics/{name}`, the inputs `project: acme` and `name: audit` mean `projects/acme/topics/audit`.',
+    '`infra` builds the full resource name from *short inputs*. With the form `projects/{project}/topics/{name}`, `project: acme` and `name: audit` mean `projects/acme/topics/audit`.',
+    'The examples have the keys `project`, `region` and `zone` beside their `input`. Write them once in `defaults` instead, for all steps.',
     table(['service', 'kinds'], index),
     ...sections.flatMap(({ noun, text }) => [`### ${noun[0].toUpperCase()}${noun.slice(1)}`, ...text]),
   ];
@@ -154,12 +157,15 @@ function googleText({ ACTIONS, CURATED, GENERIC_KINDS, showPattern }) {
 
 function writtenKind(variants) {
   const [{ noun, service, fields = {}, retention }] = variants;
-  const inputText = ({ key, required }) => (required ? `**\`${key}\`**` : `\`${key}\``);
+  const inputText = (action) => {
+    const given = code.keysByInput(`google.${action}`);
+    return ({ key, required }) => (required && !given.has(key) ? `**\`${key}\`**` : `\`${key}\``);
+  };
   const otherNames = variants
     .flatMap(({ actions }) => actions.flatMap(({ input }) => input))
     .flatMap(({ key, aliases }) => (aliases.length === 0 ? [] : `\`${key}\` (${quoted(aliases)})`));
   const rows = variants.flatMap(({ actions }) =>
-    actions.map(({ name, kind, input }) => [`\`google.${name}\``, kind, input.map(inputText).join(', ')]),
+    actions.map(({ name, kind, input }) => [`\`google.${name}\``, kind, input.map(inputText(name)).join(', ')]),
   );
   const withRule = (...rules) => quoted(Object.keys(fields).filter((field) => rules.includes(fields[field])));
   const text = [
@@ -168,6 +174,7 @@ function writtenKind(variants) {
     table(['action', 'sort', 'inputs'], rows),
     ...new Set(variants.flatMap(({ actions }) => actions.flatMap(({ expand }) => expand?.description ?? []))),
     ...facts({
+      Keys: keysText(variants.flatMap(({ actions }) => code.keysOf(`google.${actions[0].name}`))),
       'Inputs with other accepted spellings': [...new Set(otherNames)].join(', '),
       'Changed in place': withRule('mutable', 'movable', 'merged'),
       'After a delete': retention && `for ${retention.days} days, a step with \`undelete: true\` restores the resource`,
@@ -180,7 +187,9 @@ function writtenKind(variants) {
 function curatedKind(kind, showPattern) {
   const { noun, service, type, actions, api } = kind;
   const { example, naming, changes, deletion } = api.rules;
-  const { templates: name = [], foundBy: key = [] } = naming;
+  const { foundBy: key = [] } = naming;
+  const isNamedByGoogle = key.length > 0 || ('parent' in example && !('name' in example));
+  const name = isNamedByGoogle ? [] : code.namingOf(api).ofNames.map(({ text }) => text);
   const { fixed = [] } = changes;
   const { alsoDeletes: deletes } = deletion;
   const text = [
@@ -190,7 +199,9 @@ function curatedKind(kind, showPattern) {
         'google',
         actions.map((action) => action.name.slice(type.length + 1)),
       ),
-      'Its full name, built from your inputs': quoted([name].flat()),
+      'Its full name, built from your inputs': quoted(name),
+      Keys: keysText(code.keysOf(`google.${type}.ensure`, api.collections()[0])),
+      'Fields that take a short name': quoted(Object.keys(api.rules.shortForm.references ?? {})),
       'Forms of `name`':
         name.length + key.length === 0 && quoted(api.collections().map(({ pattern }) => showPattern(pattern))),
       'Google chooses its name, so `infra` recognises it by': quoted(key),
@@ -203,13 +214,18 @@ function curatedKind(kind, showPattern) {
   return { noun, service, text };
 }
 
+function keysText(keys) {
+  return quoted(keys).replaceAll(' as ', '` as `');
+}
+
 /** Empty for a kind that has just the usual actions. */
 function otherVerbs(cloud, verbs) {
   return verbs.join() === USUAL_VERBS[cloud].join() ? '' : quoted(verbs);
 }
 
 function exampleText(action, input) {
-  return `\`\`\`yaml\n${stringify({ action: `google.${action}`, input }, { lineWidth: 0 })}\`\`\``;
+  const { step: _name, ...step } = code.shortStep(`google.${action}`, input);
+  return `\`\`\`yaml\n${stringify(step, { lineWidth: 0 })}\`\`\``;
 }
 
 /** `storage.buckets.{create,get}`. */

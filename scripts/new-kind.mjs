@@ -69,7 +69,7 @@ function fail(message) {
   process.exit(1);
 }
 
-/** A kind that has rules for its naming keeps them, so its example has the full name. */
+/** The example has the full name, from which `infra explain` derives the short form. */
 function firstRules({ pattern, parentPattern, create }) {
   const idOf = (key) => IDS[key] ?? 'example';
   const filled = (template) => template.replace(/\{(\w+)\}/g, (_, key) => idOf(key));
@@ -79,10 +79,7 @@ function firstRules({ pattern, parentPattern, create }) {
     const example = { parent: filled(showPattern(parentPattern)), displayName: 'Example' };
     return { ...noun, example, ...(!hasNaming && { naming: { foundBy: ['displayName'] } }) };
   }
-  const template = showPattern(pattern).replace(/\{\w+\}$/, '{name}');
-  if (hasNaming) return { ...noun, example: { name: filled(template) } };
-  const example = Object.fromEntries((template.match(/(?<=\{)\w+/g) ?? []).map((key) => [key, idOf(key)]));
-  return { ...noun, example, naming: { templates: template } };
+  return { ...noun, example: { name: filled(showPattern(pattern)) } };
 }
 
 /** The members of `rules` as source, a line each. */

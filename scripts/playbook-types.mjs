@@ -8,6 +8,7 @@ export { playbookSchemaText } from './src/cli/commands/schema/playbook.ts';
 export { shippedInputs } from './src/cli/commands/schema/shipped.ts';
 export { providerSchemas } from './src/library/wiring/catalogues.ts';
 export { SHORT_KEYS } from './src/playbook/syntax/keys.ts';
+export { PLACE_KEYS } from './src/core/steps/common-keys.ts';
 export { USE_KEYS } from './src/playbook/modules/use-step.ts';
 `;
 
@@ -125,7 +126,7 @@ export async function playbookTypes(code) {
   const stepKeys = (isWanted) => keysOf(definitions.step, isWanted);
   const isShort = (key) => key in code.SHORT_KEYS;
   const tool = definitions.tool.then;
-  const known = knownCalls(providers, definitions, writer);
+  const known = knownCalls(providers, definitions, writer, code.PLACE_KEYS);
   const generic = genericCalls(providers);
   const modules = [...code.shippedInputs()].map(([use, inputs]) => {
     const name = typeName(`${use} call`);
@@ -161,7 +162,7 @@ export async function playbookTypes(code) {
 }
 
 /** One interface for the actions of a kind that share their input. */
-function knownCalls(providers, definitions, { declare }) {
+function knownCalls(providers, definitions, { declare }, placeKeys) {
   const groups = new Map();
   for (const { name, input } of providers.flatMap(({ actions }) => actions)) {
     const key = JSON.stringify([name.replace(/\.\w+$/, ''), input]);
@@ -179,7 +180,10 @@ function knownCalls(providers, definitions, { declare }) {
       input: { anyOf: [named, { $ref: '#/definitions/templateOrEmpty' }] },
     };
     // The compiler tells members apart by `service` only if one of them has no pattern for it.
-    const beside = [`service?: ${provider === 'google' ? `Service<${literal(service)}>` : 'undefined'};`];
+    const beside =
+      provider === 'google'
+        ? [`service?: Service<${literal(service)}>;`]
+        : ['service?: undefined;', ...placeKeys.map((key) => `${key}?: never;`)];
     return { name, text: declare(name, { required: ['action'], properties }, beside) };
   });
 }

@@ -2617,16 +2617,21 @@ type Call =
   | GoogleCloudresourcemanagerOrganizationsGetCall
   | GoogleCloudresourcemanagerProjectsEnsureCall
   | GoogleCloudresourcemanagerProjectsDeleteCall
+  | GoogleCloudresourcemanagerProjectsDescribeCall
   | GoogleComputeProjectsMetadataEnsureCall
   | GoogleComputeProjectsMetadataDeleteCall
   | GoogleComputeSharedVpcHostsEnsureCall
+  | GoogleComputeSharedVpcHostsDeleteCall
   | GoogleComputeSharedVpcServiceProjectsEnsureCall
+  | GoogleComputeSharedVpcServiceProjectsDeleteCall
   | GoogleIamBindingsEnsureCall
   | GoogleIamBindingsDeleteCall
   | GoogleSecretmanagerSecretsVersionsEnsureCall
+  | GoogleSecretmanagerSecretsVersionsDeleteCall
   | GoogleServicenetworkingServicesConnectionsEnsureCall
   | GoogleServicenetworkingServicesConnectionsDeleteCall
   | GoogleServiceusageServiceIdentitiesEnsureCall
+  | GoogleServiceusageServiceIdentitiesDeleteCall
   | GoogleServiceusageServicesEnableCall
   | GoogleServiceusageServicesDisableCall
   | GoogleServiceusageServicesListEnabledCall
@@ -3204,8 +3209,14 @@ interface GoogleCloudresourcemanagerProjectsEnsureCall {
 }
 
 interface GoogleCloudresourcemanagerProjectsDeleteCall {
-  action: 'google.cloudresourcemanager.projects.delete' | 'google.cloudresourcemanager.projects.describe' | 'projects.delete' | 'projects.describe';
+  action: 'google.cloudresourcemanager.projects.delete' | 'projects.delete';
   input?: GoogleCloudresourcemanagerProjectsDeleteInput | Open;
+  service?: Service<'cloudresourcemanager'>;
+}
+
+interface GoogleCloudresourcemanagerProjectsDescribeCall {
+  action: 'google.cloudresourcemanager.projects.describe' | 'projects.describe';
+  input?: GoogleCloudresourcemanagerProjectsDescribeInput | Open;
   service?: Service<'cloudresourcemanager'>;
 }
 
@@ -3222,14 +3233,26 @@ interface GoogleComputeProjectsMetadataDeleteCall {
 }
 
 interface GoogleComputeSharedVpcHostsEnsureCall {
-  action: 'google.compute.sharedVpcHosts.ensure' | 'google.compute.sharedVpcHosts.delete' | 'sharedVpcHosts.ensure' | 'sharedVpcHosts.delete';
+  action: 'google.compute.sharedVpcHosts.ensure' | 'sharedVpcHosts.ensure';
   input?: GoogleComputeSharedVpcHostsEnsureInput | Open;
   service?: Service<'compute'>;
 }
 
+interface GoogleComputeSharedVpcHostsDeleteCall {
+  action: 'google.compute.sharedVpcHosts.delete' | 'sharedVpcHosts.delete';
+  input?: GoogleComputeSharedVpcHostsDeleteInput | Open;
+  service?: Service<'compute'>;
+}
+
 interface GoogleComputeSharedVpcServiceProjectsEnsureCall {
-  action: 'google.compute.sharedVpcServiceProjects.ensure' | 'google.compute.sharedVpcServiceProjects.delete' | 'sharedVpcServiceProjects.ensure' | 'sharedVpcServiceProjects.delete';
+  action: 'google.compute.sharedVpcServiceProjects.ensure' | 'sharedVpcServiceProjects.ensure';
   input?: GoogleComputeSharedVpcServiceProjectsEnsureInput | Open;
+  service?: Service<'compute'>;
+}
+
+interface GoogleComputeSharedVpcServiceProjectsDeleteCall {
+  action: 'google.compute.sharedVpcServiceProjects.delete' | 'sharedVpcServiceProjects.delete';
+  input?: GoogleComputeSharedVpcServiceProjectsDeleteInput | Open;
   service?: Service<'compute'>;
 }
 
@@ -3246,8 +3269,14 @@ interface GoogleIamBindingsDeleteCall {
 }
 
 interface GoogleSecretmanagerSecretsVersionsEnsureCall {
-  action: 'google.secretmanager.secrets.versions.ensure' | 'google.secretmanager.secrets.versions.delete' | 'secrets.versions.ensure' | 'secrets.versions.delete';
+  action: 'google.secretmanager.secrets.versions.ensure' | 'secrets.versions.ensure';
   input?: GoogleSecretmanagerSecretsVersionsEnsureInput | Open;
+  service?: Service<'secretmanager'>;
+}
+
+interface GoogleSecretmanagerSecretsVersionsDeleteCall {
+  action: 'google.secretmanager.secrets.versions.delete' | 'secrets.versions.delete';
+  input?: GoogleSecretmanagerSecretsVersionsDeleteInput | Open;
   service?: Service<'secretmanager'>;
 }
 
@@ -3264,8 +3293,14 @@ interface GoogleServicenetworkingServicesConnectionsDeleteCall {
 }
 
 interface GoogleServiceusageServiceIdentitiesEnsureCall {
-  action: 'google.serviceusage.serviceIdentities.ensure' | 'google.serviceusage.serviceIdentities.delete' | 'serviceIdentities.ensure' | 'serviceIdentities.delete';
+  action: 'google.serviceusage.serviceIdentities.ensure' | 'serviceIdentities.ensure';
   input?: GoogleServiceusageServiceIdentitiesEnsureInput | Open;
+  service?: Service<'serviceusage'>;
+}
+
+interface GoogleServiceusageServiceIdentitiesDeleteCall {
+  action: 'google.serviceusage.serviceIdentities.delete' | 'serviceIdentities.delete';
+  input?: GoogleServiceusageServiceIdentitiesDeleteInput | Open;
   service?: Service<'serviceusage'>;
 }
 
@@ -4827,558 +4862,837 @@ interface YandexComputeInstanceEnsureCall {
   action: 'yandex.compute.instance.ensure';
   input?: YandexComputeInstanceEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexComputeInstanceDeleteCall {
   action: 'yandex.compute.instance.delete' | 'yandex.compute.instance.list';
   input?: YandexComputeInstanceDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexComputeInstanceGetCall {
   action: 'yandex.compute.instance.get';
   input?: YandexComputeInstanceGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexComputeDiskEnsureCall {
   action: 'yandex.compute.disk.ensure';
   input?: YandexComputeDiskEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexComputeDiskDeleteCall {
   action: 'yandex.compute.disk.delete' | 'yandex.compute.disk.list';
   input?: YandexComputeDiskDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexComputeDiskGetCall {
   action: 'yandex.compute.disk.get';
   input?: YandexComputeDiskGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexVpcNetworkEnsureCall {
   action: 'yandex.vpc.network.ensure';
   input?: YandexVpcNetworkEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexVpcNetworkDeleteCall {
   action: 'yandex.vpc.network.delete' | 'yandex.vpc.network.list';
   input?: YandexVpcNetworkDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexVpcNetworkGetCall {
   action: 'yandex.vpc.network.get';
   input?: YandexVpcNetworkGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexVpcSubnetEnsureCall {
   action: 'yandex.vpc.subnet.ensure';
   input?: YandexVpcSubnetEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexVpcSubnetDeleteCall {
   action: 'yandex.vpc.subnet.delete' | 'yandex.vpc.subnet.list';
   input?: YandexVpcSubnetDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexVpcSubnetGetCall {
   action: 'yandex.vpc.subnet.get';
   input?: YandexVpcSubnetGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexVpcAddressEnsureCall {
   action: 'yandex.vpc.address.ensure';
   input?: YandexVpcAddressEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexVpcAddressDeleteCall {
   action: 'yandex.vpc.address.delete' | 'yandex.vpc.address.list';
   input?: YandexVpcAddressDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexVpcAddressGetCall {
   action: 'yandex.vpc.address.get';
   input?: YandexVpcAddressGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexVpcSecurityGroupEnsureCall {
   action: 'yandex.vpc.security_group.ensure';
   input?: YandexVpcSecurityGroupEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexVpcSecurityGroupDeleteCall {
   action: 'yandex.vpc.security_group.delete' | 'yandex.vpc.security_group.list';
   input?: YandexVpcSecurityGroupDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexVpcSecurityGroupGetCall {
   action: 'yandex.vpc.security_group.get';
   input?: YandexVpcSecurityGroupGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexCertificatemanagerCertificateEnsureCall {
   action: 'yandex.certificatemanager.certificate.ensure';
   input?: YandexCertificatemanagerCertificateEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexCertificatemanagerCertificateDeleteCall {
   action: 'yandex.certificatemanager.certificate.delete' | 'yandex.certificatemanager.certificate.list';
   input?: YandexCertificatemanagerCertificateDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexCertificatemanagerCertificateGetCall {
   action: 'yandex.certificatemanager.certificate.get';
   input?: YandexCertificatemanagerCertificateGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexCloudregistryRegistryEnsureCall {
   action: 'yandex.cloudregistry.registry.ensure';
   input?: YandexCloudregistryRegistryEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexCloudregistryRegistryDeleteCall {
   action: 'yandex.cloudregistry.registry.delete' | 'yandex.cloudregistry.registry.list';
   input?: YandexCloudregistryRegistryDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexCloudregistryRegistryGetCall {
   action: 'yandex.cloudregistry.registry.get';
   input?: YandexCloudregistryRegistryGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexDnsRecordSetEnsureCall {
   action: 'yandex.dns.record_set.ensure';
   input?: YandexDnsRecordSetEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexDnsRecordSetDeleteCall {
   action: 'yandex.dns.record_set.delete';
   input?: YandexDnsRecordSetDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexDnsZoneEnsureCall {
   action: 'yandex.dns.zone.ensure';
   input?: YandexDnsZoneEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexDnsZoneDeleteCall {
   action: 'yandex.dns.zone.delete' | 'yandex.dns.zone.list';
   input?: YandexDnsZoneDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexDnsZoneGetCall {
   action: 'yandex.dns.zone.get';
   input?: YandexDnsZoneGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexIamAccessKeyEnsureCall {
   action: 'yandex.iam.access_key.ensure';
   input?: YandexIamAccessKeyEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexIamAccessKeyDeleteCall {
   action: 'yandex.iam.access_key.delete';
   input?: YandexIamAccessKeyDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexIamAuthorizedKeyEnsureCall {
   action: 'yandex.iam.authorized_key.ensure';
   input?: YandexIamAuthorizedKeyEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexIamAuthorizedKeyDeleteCall {
   action: 'yandex.iam.authorized_key.delete';
   input?: YandexIamAuthorizedKeyDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexIamGrantEnsureCall {
   action: 'yandex.iam.grant.ensure';
   input?: YandexIamGrantEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexIamGrantDeleteCall {
   action: 'yandex.iam.grant.delete';
   input?: YandexIamGrantDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexIamServiceAccountEnsureCall {
   action: 'yandex.iam.service_account.ensure';
   input?: YandexIamServiceAccountEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexIamServiceAccountDeleteCall {
   action: 'yandex.iam.service_account.delete' | 'yandex.iam.service_account.list';
   input?: YandexIamServiceAccountDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexIamServiceAccountGetCall {
   action: 'yandex.iam.service_account.get';
   input?: YandexIamServiceAccountGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexKmsKeyEnsureCall {
   action: 'yandex.kms.key.ensure';
   input?: YandexKmsKeyEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexKmsKeyDeleteCall {
   action: 'yandex.kms.key.delete' | 'yandex.kms.key.list';
   input?: YandexKmsKeyDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexKmsKeyGetCall {
   action: 'yandex.kms.key.get';
   input?: YandexKmsKeyGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexKubernetesClusterEnsureCall {
   action: 'yandex.kubernetes.cluster.ensure';
   input?: YandexKubernetesClusterEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexKubernetesClusterDeleteCall {
   action: 'yandex.kubernetes.cluster.delete' | 'yandex.kubernetes.cluster.list';
   input?: YandexKubernetesClusterDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexKubernetesClusterGetCall {
   action: 'yandex.kubernetes.cluster.get';
   input?: YandexKubernetesClusterGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexKubernetesNodeGroupEnsureCall {
   action: 'yandex.kubernetes.node_group.ensure';
   input?: YandexKubernetesNodeGroupEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexKubernetesNodeGroupDeleteCall {
   action: 'yandex.kubernetes.node_group.delete' | 'yandex.kubernetes.node_group.list';
   input?: YandexKubernetesNodeGroupDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexKubernetesNodeGroupGetCall {
   action: 'yandex.kubernetes.node_group.get';
   input?: YandexKubernetesNodeGroupGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexLoadbalancerNetworkBalancerEnsureCall {
   action: 'yandex.loadbalancer.network_balancer.ensure';
   input?: YandexLoadbalancerNetworkBalancerEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexLoadbalancerNetworkBalancerDeleteCall {
   action: 'yandex.loadbalancer.network_balancer.delete' | 'yandex.loadbalancer.network_balancer.list';
   input?: YandexLoadbalancerNetworkBalancerDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexLoadbalancerNetworkBalancerGetCall {
   action: 'yandex.loadbalancer.network_balancer.get';
   input?: YandexLoadbalancerNetworkBalancerGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexLoadbalancerTargetGroupEnsureCall {
   action: 'yandex.loadbalancer.target_group.ensure';
   input?: YandexLoadbalancerTargetGroupEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexLoadbalancerTargetGroupDeleteCall {
   action: 'yandex.loadbalancer.target_group.delete' | 'yandex.loadbalancer.target_group.list';
   input?: YandexLoadbalancerTargetGroupDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexLoadbalancerTargetGroupGetCall {
   action: 'yandex.loadbalancer.target_group.get';
   input?: YandexLoadbalancerTargetGroupGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexLockboxSecretEnsureCall {
   action: 'yandex.lockbox.secret.ensure';
   input?: YandexLockboxSecretEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexLockboxSecretDeleteCall {
   action: 'yandex.lockbox.secret.delete' | 'yandex.lockbox.secret.list';
   input?: YandexLockboxSecretDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexLockboxSecretGetCall {
   action: 'yandex.lockbox.secret.get';
   input?: YandexLockboxSecretGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexLockboxVersionEnsureCall {
   action: 'yandex.lockbox.version.ensure';
   input?: YandexLockboxVersionEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexLockboxVersionDeleteCall {
   action: 'yandex.lockbox.version.delete';
   input?: YandexLockboxVersionDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexLoggingGroupEnsureCall {
   action: 'yandex.logging.group.ensure';
   input?: YandexLoggingGroupEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexLoggingGroupDeleteCall {
   action: 'yandex.logging.group.delete' | 'yandex.logging.group.list';
   input?: YandexLoggingGroupDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexLoggingGroupGetCall {
   action: 'yandex.logging.group.get';
   input?: YandexLoggingGroupGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexPostgresqlClusterEnsureCall {
   action: 'yandex.postgresql.cluster.ensure';
   input?: YandexPostgresqlClusterEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexPostgresqlClusterDeleteCall {
   action: 'yandex.postgresql.cluster.delete' | 'yandex.postgresql.cluster.list';
   input?: YandexPostgresqlClusterDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexPostgresqlClusterGetCall {
   action: 'yandex.postgresql.cluster.get';
   input?: YandexPostgresqlClusterGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexPostgresqlDatabaseEnsureCall {
   action: 'yandex.postgresql.database.ensure';
   input?: YandexPostgresqlDatabaseEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexPostgresqlDatabaseDeleteCall {
   action: 'yandex.postgresql.database.delete';
   input?: YandexPostgresqlDatabaseDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexPostgresqlUserEnsureCall {
   action: 'yandex.postgresql.user.ensure';
   input?: YandexPostgresqlUserEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexPostgresqlUserDeleteCall {
   action: 'yandex.postgresql.user.delete';
   input?: YandexPostgresqlUserDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexResourcemanagerFolderEnsureCall {
   action: 'yandex.resourcemanager.folder.ensure';
   input?: YandexResourcemanagerFolderEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexResourcemanagerFolderDeleteCall {
   action: 'yandex.resourcemanager.folder.delete' | 'yandex.resourcemanager.folder.list';
   input?: YandexResourcemanagerFolderDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexResourcemanagerFolderGetCall {
   action: 'yandex.resourcemanager.folder.get';
   input?: YandexResourcemanagerFolderGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexServerlessApiGatewayEnsureCall {
   action: 'yandex.serverless.api_gateway.ensure';
   input?: YandexServerlessApiGatewayEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexServerlessApiGatewayDeleteCall {
   action: 'yandex.serverless.api_gateway.delete' | 'yandex.serverless.api_gateway.list';
   input?: YandexServerlessApiGatewayDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexServerlessApiGatewayGetCall {
   action: 'yandex.serverless.api_gateway.get';
   input?: YandexServerlessApiGatewayGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexServerlessContainerEnsureCall {
   action: 'yandex.serverless.container.ensure';
   input?: YandexServerlessContainerEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexServerlessContainerDeleteCall {
   action: 'yandex.serverless.container.delete' | 'yandex.serverless.container.list';
   input?: YandexServerlessContainerDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexServerlessContainerGetCall {
   action: 'yandex.serverless.container.get';
   input?: YandexServerlessContainerGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexServerlessFunctionEnsureCall {
   action: 'yandex.serverless.function.ensure';
   input?: YandexServerlessFunctionEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexServerlessFunctionDeleteCall {
   action: 'yandex.serverless.function.delete' | 'yandex.serverless.function.list';
   input?: YandexServerlessFunctionDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexServerlessFunctionGetCall {
   action: 'yandex.serverless.function.get';
   input?: YandexServerlessFunctionGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexServerlessTriggerEnsureCall {
   action: 'yandex.serverless.trigger.ensure';
   input?: YandexServerlessTriggerEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexServerlessTriggerDeleteCall {
   action: 'yandex.serverless.trigger.delete' | 'yandex.serverless.trigger.list';
   input?: YandexServerlessTriggerDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexServerlessTriggerGetCall {
   action: 'yandex.serverless.trigger.get';
   input?: YandexServerlessTriggerGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexStorageBucketEnsureCall {
   action: 'yandex.storage.bucket.ensure';
   input?: YandexStorageBucketEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexStorageBucketDeleteCall {
   action: 'yandex.storage.bucket.delete' | 'yandex.storage.bucket.list';
   input?: YandexStorageBucketDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexStorageBucketGetCall {
   action: 'yandex.storage.bucket.get';
   input?: YandexStorageBucketGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexVpcGatewayEnsureCall {
   action: 'yandex.vpc.gateway.ensure';
   input?: YandexVpcGatewayEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexVpcGatewayDeleteCall {
   action: 'yandex.vpc.gateway.delete' | 'yandex.vpc.gateway.list';
   input?: YandexVpcGatewayDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexVpcGatewayGetCall {
   action: 'yandex.vpc.gateway.get';
   input?: YandexVpcGatewayGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexVpcRouteTableEnsureCall {
   action: 'yandex.vpc.route_table.ensure';
   input?: YandexVpcRouteTableEnsureInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexVpcRouteTableDeleteCall {
   action: 'yandex.vpc.route_table.delete' | 'yandex.vpc.route_table.list';
   input?: YandexVpcRouteTableDeleteInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexVpcRouteTableGetCall {
   action: 'yandex.vpc.route_table.get';
   input?: YandexVpcRouteTableGetInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface YandexInventoryDiscoverCall {
   action: 'yandex.inventory.discover';
   input?: YandexInventoryDiscoverInput | Open;
   service?: undefined;
+  project?: never;
+  region?: never;
+  zone?: never;
 }
 
 interface InfraGkeClusterCall {
@@ -5754,7 +6068,7 @@ interface GoogleBigqueryDatasetsAuthorizationsEnsureInput {
 }
 
 interface GoogleCloudbillingProjectsLinkInput {
-  /** Required. */
+  /** Default: the key `project`. */
   project_id?: Scalar;
   /** The same as project_id. */
   projectId?: Scalar;
@@ -5935,7 +6249,7 @@ interface GoogleCloudresourcemanagerFoldersIamGetPolicyInput {
 }
 
 interface GoogleCloudresourcemanagerProjectsIamEnsureBindingInput {
-  /** Required. */
+  /** Default: the key `project`. */
   project_id?: Scalar;
   /** The same as project_id. */
   projectId?: Scalar;
@@ -5976,7 +6290,7 @@ interface GoogleCloudresourcemanagerProjectsIamRemoveBindingInput {
 }
 
 interface GoogleCloudresourcemanagerProjectsIamGetPolicyInput {
-  /** Required. */
+  /** Default: the key `project`. */
   project_id?: Scalar;
   /** The same as project_id. */
   projectId?: Scalar;
@@ -6122,8 +6436,15 @@ interface GoogleCloudresourcemanagerProjectsDeleteInput {
   projectId?: Scalar;
 }
 
+interface GoogleCloudresourcemanagerProjectsDescribeInput {
+  /** Default: the key `project`. */
+  project_id?: Scalar;
+  /** The same as project_id. */
+  projectId?: Scalar;
+}
+
 interface GoogleComputeProjectsMetadataEnsureInput {
-  /** Required. */
+  /** Default: the key `project`. */
   project?: Scalar;
   /** The same as project. */
   project_id?: Scalar;
@@ -6144,6 +6465,15 @@ interface GoogleComputeProjectsMetadataDeleteInput {
 }
 
 interface GoogleComputeSharedVpcHostsEnsureInput {
+  /** Default: the key `project`. */
+  project_id?: Scalar;
+  /** The same as project_id. */
+  projectId?: Scalar;
+  /** The same as project_id. */
+  project?: Scalar;
+}
+
+interface GoogleComputeSharedVpcHostsDeleteInput {
   /** Required. */
   project_id?: Scalar;
   /** The same as project_id. */
@@ -6153,6 +6483,21 @@ interface GoogleComputeSharedVpcHostsEnsureInput {
 }
 
 interface GoogleComputeSharedVpcServiceProjectsEnsureInput {
+  /** Required. */
+  host_project?: Scalar;
+  /** The same as host_project. */
+  host?: Scalar;
+  /** Default: the key `project`. */
+  project_id?: Scalar;
+  /** The same as project_id. */
+  projectId?: Scalar;
+  /** The same as project_id. */
+  project?: Scalar;
+  /** The same as project_id. */
+  service_project?: Scalar;
+}
+
+interface GoogleComputeSharedVpcServiceProjectsDeleteInput {
   /** Required. */
   host_project?: Scalar;
   /** The same as host_project. */
@@ -6219,6 +6564,22 @@ interface GoogleSecretmanagerSecretsVersionsEnsureInput {
   secret?: Scalar;
   /** The same as secret. */
   parent?: Scalar;
+  /** Default: the key `project`. */
+  project?: Scalar;
+  /** The same as project. */
+  project_id?: Scalar;
+  generate?: {
+    length?: number | Numeral | Open;
+  } | Open;
+  data?: Scalar;
+  revision?: Scalar;
+}
+
+interface GoogleSecretmanagerSecretsVersionsDeleteInput {
+  /** Required. */
+  secret?: Scalar;
+  /** The same as secret. */
+  parent?: Scalar;
   project?: Scalar;
   /** The same as project. */
   project_id?: Scalar;
@@ -6232,6 +6593,7 @@ interface GoogleSecretmanagerSecretsVersionsEnsureInput {
 interface GoogleServicenetworkingServicesConnectionsEnsureInput {
   /** Required. */
   network?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   /** The same as project. */
   project_id?: Scalar;
@@ -6259,6 +6621,19 @@ interface GoogleServicenetworkingServicesConnectionsDeleteInput {
 }
 
 interface GoogleServiceusageServiceIdentitiesEnsureInput {
+  /** Default: the key `project`. */
+  project_id?: Scalar;
+  /** The same as project_id. */
+  projectId?: Scalar;
+  /** The same as project_id. */
+  project?: Scalar;
+  /** Required. */
+  service?: Scalar;
+  /** The same as service. */
+  service_name?: Scalar;
+}
+
+interface GoogleServiceusageServiceIdentitiesDeleteInput {
   /** Required. */
   project_id?: Scalar;
   /** The same as project_id. */
@@ -6272,7 +6647,7 @@ interface GoogleServiceusageServiceIdentitiesEnsureInput {
 }
 
 interface GoogleServiceusageServicesEnableInput {
-  /** Required. */
+  /** Default: the key `project`. */
   project_id?: Scalar;
   /** The same as project_id. */
   projectId?: Scalar;
@@ -6296,7 +6671,7 @@ interface GoogleServiceusageServicesDisableInput {
 }
 
 interface GoogleServiceusageServicesListEnabledInput {
-  /** Required. */
+  /** Default: the key `project`. */
   project_id?: Scalar;
   /** The same as project_id. */
   projectId?: Scalar;
@@ -6328,6 +6703,8 @@ interface GoogleAccesscontextmanagerAccessPoliciesAccessLevels {
 
 interface GoogleAccesscontextmanagerAccessPoliciesAccessLevelsListInput {
   parent?: Scalar;
+  accessPolicy?: Scalar;
+  policy?: Scalar;
 }
 
 interface GoogleAccesscontextmanagerAccessPoliciesServicePerimeters {
@@ -6346,12 +6723,16 @@ interface GoogleAccesscontextmanagerAccessPoliciesServicePerimeters {
 
 interface GoogleAccesscontextmanagerAccessPoliciesServicePerimetersListInput {
   parent?: Scalar;
+  accessPolicy?: Scalar;
+  policy?: Scalar;
 }
 
 interface GoogleAiplatformIndexes {
   name?: Scalar;
   parent?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   description?: Scalar;
@@ -6363,15 +6744,22 @@ interface GoogleAiplatformIndexes {
   labels?: Mapping<Scalar> | Open;
   metadata?: unknown;
   metadataSchemaUri?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleAiplatformIndexesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleAlloydbClusters {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   annotations?: Mapping<Scalar> | Open;
@@ -6386,7 +6774,7 @@ interface GoogleAlloydbClusters {
   labels?: Mapping<Scalar> | Open;
   maintenanceUpdatePolicy?: AlloydbV1MaintenanceUpdatePolicy | Open;
   maintenanceVersionSelectionPolicy?: 'MAINTENANCE_VERSION_SELECTION_POLICY_LATEST' | 'MAINTENANCE_VERSION_SELECTION_POLICY_DEFAULT' | Unspecified | Open;
-  /** Required. */
+  /** Required. Takes a short name of networks. */
   network?: Scalar;
   networkConfig?: AlloydbV1NetworkConfig | Open;
   pscConfig?: AlloydbV1PscConfig | Open;
@@ -6395,15 +6783,22 @@ interface GoogleAlloydbClusters {
   subscriptionType?: 'STANDARD' | 'TRIAL' | Unspecified | Open;
   tags?: Mapping<Scalar> | Open;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleAlloydbClustersListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleAlloydbClustersInstances {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   cluster?: Scalar;
   region?: Scalar;
@@ -6427,15 +6822,23 @@ interface GoogleAlloydbClustersInstances {
   queryInsightsConfig?: AlloydbV1QueryInsightsInstanceConfig | Open;
   readPoolConfig?: AlloydbV1ReadPoolConfig | Open;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleAlloydbClustersInstancesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  cluster?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleArtifactregistryRepositories {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   cleanupPolicies?: Mapping<ArtifactregistryV1CleanupPolicy | Open> | Open;
@@ -6453,14 +6856,20 @@ interface GoogleArtifactregistryRepositories {
   virtualRepositoryConfig?: ArtifactregistryV1VirtualRepositoryConfig | Open;
   vulnerabilityScanningConfig?: ArtifactregistryV1VulnerabilityScanningConfig | Open;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleArtifactregistryRepositoriesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleBigqueryDatasets {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   access?: List<BigqueryV2DatasetAccess>;
   /** Required. */
@@ -6488,10 +6897,12 @@ interface GoogleBigqueryDatasets {
 
 interface GoogleBigqueryDatasetsListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleBigqueryDatasetsTables {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   dataset?: Scalar;
   biglakeConfiguration?: BigqueryV2BigLakeConfiguration | Open;
@@ -6526,11 +6937,14 @@ interface GoogleBigqueryDatasetsTables {
 
 interface GoogleBigqueryDatasetsTablesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  dataset?: Scalar;
 }
 
 interface GoogleBigquerydatatransferTransferConfigs {
   name?: Scalar;
   parent?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   location?: Scalar;
   dataRefreshWindowDays?: Numeric;
@@ -6549,15 +6963,23 @@ interface GoogleBigquerydatatransferTransferConfigs {
   scheduleOptions?: BigquerydatatransferV1ScheduleOptions | Open;
   scheduleOptionsV2?: BigquerydatatransferV1ScheduleOptionsV2 | Open;
   userId?: Numeric;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleBigquerydatatransferTransferConfigsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleBigqueryreservationCapacityCommitments {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   edition?: 'STANDARD' | 'ENTERPRISE' | 'ENTERPRISE_PLUS' | Unspecified | Open;
@@ -6566,14 +6988,20 @@ interface GoogleBigqueryreservationCapacityCommitments {
   renewalPlan?: 'FLEX' | 'FLEX_FLAT_RATE' | 'TRIAL' | 'MONTHLY' | 'MONTHLY_FLAT_RATE' | 'ANNUAL' | 'ANNUAL_FLAT_RATE' | 'THREE_YEAR' | 'NONE' | Unspecified | Open;
   slotCount?: Numeric;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleBigqueryreservationCapacityCommitmentsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleBigtableadminInstancesTables {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   instance?: Scalar;
   automatedBackupPolicy?: BigtableadminV2AutomatedBackupPolicy | Open;
@@ -6591,6 +7019,8 @@ interface GoogleBigtableadminInstancesTables {
 
 interface GoogleBigtableadminInstancesTablesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  instance?: Scalar;
 }
 
 interface GoogleBillingbudgetsBudgets {
@@ -6610,11 +7040,13 @@ interface GoogleBillingbudgetsBudgets {
 
 interface GoogleBillingbudgetsBudgetsListInput {
   parent?: Scalar;
+  billingAccount?: Scalar;
 }
 
 interface GoogleBinaryauthorizationAttestors {
   /** Required. */
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   description?: Scalar;
   etag?: Scalar;
@@ -6624,10 +7056,12 @@ interface GoogleBinaryauthorizationAttestors {
 
 interface GoogleBinaryauthorizationAttestorsListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleCloudbuildTriggers {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   location?: Scalar;
   approvalConfig?: CloudbuildV1ApprovalConfig | Open;
@@ -6655,15 +7089,23 @@ interface GoogleCloudbuildTriggers {
   triggerTemplate?: CloudbuildV1RepoSource | Open;
   webhookConfig?: CloudbuildV1WebhookConfig | Open;
   parent?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleCloudbuildTriggersListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleCloudfunctionsFunctions {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   buildConfig?: CloudfunctionsV2BuildConfig | Open;
@@ -6674,6 +7116,7 @@ interface GoogleCloudfunctionsFunctions {
   labels?: Mapping<Scalar> | Open;
   serviceConfig?: CloudfunctionsV2ServiceConfig | Open;
   parent?: Scalar;
+  zone?: Scalar;
   automaticUpdatePolicy?: CloudfunctionsV1AutomaticUpdatePolicy | Open;
   availableMemoryMb?: Numeric;
   buildEnvironmentVariables?: Mapping<Scalar> | Open;
@@ -6704,6 +7147,10 @@ interface GoogleCloudfunctionsFunctions {
 
 interface GoogleCloudfunctionsFunctionsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleCloudidentityGroups {
@@ -6737,23 +7184,33 @@ interface GoogleCloudidentityGroupsMemberships {
 
 interface GoogleCloudidentityGroupsMembershipsListInput {
   parent?: Scalar;
+  group?: Scalar;
 }
 
 interface GoogleCloudkmsKeyRings {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleCloudkmsKeyRingsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleCloudkmsKeyRingsCryptoKeys {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   keyRing?: Scalar;
   key_ring?: Scalar;
@@ -6768,16 +7225,25 @@ interface GoogleCloudkmsKeyRingsCryptoKeys {
   rotationPeriod?: Seconds;
   versionTemplate?: CloudkmsV1CryptoKeyVersionTemplate | Open;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleCloudkmsKeyRingsCryptoKeysListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  keyRing?: Scalar;
+  key_ring?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleCloudkmsKeyRingsCryptoKeysCryptoKeyVersions {
   name?: Scalar;
   parent?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   keyRing?: Scalar;
   cryptoKey?: Scalar;
@@ -6785,14 +7251,22 @@ interface GoogleCloudkmsKeyRingsCryptoKeysCryptoKeyVersions {
   externalProtectionLevelOptions?: CloudkmsV1ExternalProtectionLevelOptions | Open;
   state?: 'PENDING_GENERATION' | 'ENABLED' | 'DISABLED' | 'DESTROYED' | 'DESTROY_SCHEDULED' | 'PENDING_IMPORT' | 'IMPORT_FAILED' | 'GENERATION_FAILED' | 'PENDING_EXTERNAL_DESTRUCTION' | 'EXTERNAL_DESTRUCTION_FAILED' | Unspecified | Open;
   trustedWrappingEnabled?: Flag;
+  zone?: Scalar;
 }
 
 interface GoogleCloudkmsKeyRingsCryptoKeysCryptoKeyVersionsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  keyRing?: Scalar;
+  cryptoKey?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleCloudquotasQuotaPreferences {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   parent?: Scalar;
   contactEmail?: Scalar;
@@ -6805,14 +7279,26 @@ interface GoogleCloudquotasQuotaPreferences {
   quotaId?: Scalar;
   /** Required. */
   service?: Scalar;
+  folder?: Scalar;
+  location?: Scalar;
+  organization?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleCloudquotasQuotaPreferencesListInput {
   parent?: Scalar;
+  folder?: Scalar;
+  location?: Scalar;
+  organization?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleCloudresourcemanagerLiens {
   name?: Scalar;
+  /** Default: the key `project`. */
   parent?: Scalar;
   createTime?: string | null;
   origin?: Scalar;
@@ -6837,6 +7323,7 @@ interface GoogleCloudresourcemanagerTagBindingsListInput {
 
 interface GoogleCloudresourcemanagerTagKeys {
   name?: Scalar;
+  /** Default: the key `project`. */
   parent?: Scalar;
   allowedValuesRegex?: Scalar;
   description?: Scalar;
@@ -6866,7 +7353,9 @@ interface GoogleCloudresourcemanagerTagValuesListInput {
 
 interface GoogleCloudschedulerJobs {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   appEngineHttpTarget?: CloudschedulerV1AppEngineHttpTarget | Open;
@@ -6879,15 +7368,22 @@ interface GoogleCloudschedulerJobs {
   state?: 'PAUSED' | 'ENABLED' | Unspecified | Open;
   timeZone?: Scalar;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleCloudschedulerJobsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleCloudtasksQueues {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   appEngineRoutingOverride?: CloudtasksV2AppEngineRouting | Open;
@@ -6897,15 +7393,22 @@ interface GoogleCloudtasksQueues {
   stackdriverLoggingConfig?: CloudtasksV2StackdriverLoggingConfig | Open;
   state?: 'PAUSED' | 'RUNNING' | Unspecified | Open;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleCloudtasksQueuesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComposerEnvironments {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   config?: ComposerV1EnvironmentConfig | Open;
@@ -6914,14 +7417,20 @@ interface GoogleComposerEnvironments {
   state?: 'CREATING' | 'RUNNING' | 'UPDATING' | 'HIBERNATED' | 'DELETING' | 'ERROR' | Unspecified | Open;
   storageConfig?: ComposerV1StorageConfig | Open;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComposerEnvironmentsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeAddresses {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
   address?: Scalar;
@@ -6932,37 +7441,54 @@ interface GoogleComputeAddresses {
   ipv6EndpointType?: 'NETLB' | 'VM' | Open;
   labelFingerprint?: Scalar;
   labels?: Mapping<Scalar> | Open;
+  /** Takes a short name of networks. */
   network?: Scalar;
   networkAttachment?: Scalar;
   networkTier?: 'FIXED_STANDARD' | 'PREMIUM' | 'STANDARD' | 'STANDARD_OVERRIDES_FIXED_STANDARD' | Open;
   prefixLength?: Numeric;
   purpose?: 'DNS_RESOLVER' | 'GCE_ENDPOINT' | 'IPSEC_INTERCONNECT' | 'NAT_AUTO' | 'PASSTHROUGH_LOAD_BALANCER_AVAILABILITY_GROUP0' | 'PASSTHROUGH_LOAD_BALANCER_AVAILABILITY_GROUP1' | 'PRIVATE_SERVICE_CONNECT' | 'SERVERLESS' | 'SHARED_LOADBALANCER_VIP' | 'VPC_PEERING' | Open;
   serviceClassId?: Scalar;
+  /** Takes a short name of subnetworks. */
   subnetwork?: Scalar;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeAddressesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeAutoscalers {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
+  /** Default: the key `zone`. */
   zone?: Scalar;
   autoscalingPolicy?: ComputeV1AutoscalingPolicy | Open;
   description?: Scalar;
+  /** Takes a short name of instanceGroupManagers. */
   target?: Scalar;
   parent?: Scalar;
+  location?: Scalar;
 }
 
 interface GoogleComputeAutoscalersListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
+  location?: Scalar;
 }
 
 interface GoogleComputeBackendBuckets {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
   bucketName?: Scalar;
@@ -6975,14 +7501,21 @@ interface GoogleComputeBackendBuckets {
   loadBalancingScheme?: 'EXTERNAL_MANAGED' | 'INTERNAL_MANAGED' | Open;
   params?: ComputeV1BackendBucketParams | Open;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeBackendBucketsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeBackendServices {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
   affinityCookieTtlSec?: Numeric;
@@ -7005,6 +7538,7 @@ interface GoogleComputeBackendServices {
   failoverPolicy?: ComputeV1BackendServiceFailoverPolicy | Open;
   fingerprint?: Scalar;
   haPolicy?: ComputeV1BackendServiceHAPolicy | Open;
+  /** Takes a short name of healthChecks. */
   healthChecks?: List<Scalar>;
   iap?: ComputeV1BackendServiceIAP | Open;
   ipAddressSelectionPolicy?: 'IPV4_ONLY' | 'IPV6_ONLY' | 'PREFER_IPV6' | Unspecified | Open;
@@ -7014,6 +7548,7 @@ interface GoogleComputeBackendServices {
   logConfig?: ComputeV1BackendServiceLogConfig | Open;
   maxStreamDuration?: ComputeV1Duration | Open;
   metadatas?: Mapping<Scalar> | Open;
+  /** Takes a short name of networks. */
   network?: Scalar;
   networkPassThroughLbTrafficPolicy?: ComputeV1BackendServiceNetworkPassThroughLbTrafficPolicy | Open;
   orchestrationInfo?: ComputeV1BackendServiceOrchestrationInfo | Open;
@@ -7032,16 +7567,24 @@ interface GoogleComputeBackendServices {
   timeoutSec?: Numeric;
   tlsSettings?: ComputeV1BackendServiceTlsSettings | Open;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeBackendServicesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeDisks {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
+  /** Default: the key `zone`. */
   zone?: Scalar;
   accessMode?: 'READ_ONLY_MANY' | 'READ_WRITE_MANY' | 'READ_WRITE_SINGLE' | Open;
   architecture?: 'ARM64' | 'X86_64' | Unspecified | Open;
@@ -7061,8 +7604,10 @@ interface GoogleComputeDisks {
   provisionedIops?: Numeric;
   provisionedThroughput?: Numeric;
   replicaZones?: List<Scalar>;
+  /** Takes a short name of resourcePolicies. */
   resourcePolicies?: List<Scalar>;
   sizeGb?: Numeric;
+  /** Takes a short name of disks. */
   sourceDisk?: Scalar;
   sourceImage?: Scalar;
   sourceImageEncryptionKey?: ComputeV1CustomerEncryptionKey | Open;
@@ -7074,17 +7619,24 @@ interface GoogleComputeDisks {
   sourceSnapshotEncryptionKey?: ComputeV1CustomerEncryptionKey | Open;
   sourceStorageObject?: Scalar;
   storagePool?: Scalar;
+  /** Takes a short name of diskTypes. */
   type?: Scalar;
   parent?: Scalar;
+  location?: Scalar;
 }
 
 interface GoogleComputeDisksListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
+  location?: Scalar;
 }
 
 interface GoogleComputeFirewallPolicies {
   name?: Scalar;
   parent?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
   associations?: List<ComputeV1FirewallPolicyAssociation>;
@@ -7096,30 +7648,46 @@ interface GoogleComputeFirewallPolicies {
   policyType?: 'RDMA_ROCE_POLICY' | 'ULL_POLICY' | 'VPC_POLICY' | Open;
   rules?: List<ComputeV1FirewallPolicyRule>;
   shortName?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeFirewallPoliciesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeFirewallPoliciesAssociations {
   name?: Scalar;
   firewallPolicy?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
   policy?: Scalar;
   attachmentTarget?: Scalar;
   priority?: Numeric;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeFirewallPoliciesAssociationsListInput {
   parent?: Scalar;
+  firewallPolicy?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  policy?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeFirewallPoliciesRules {
   name?: Scalar;
   firewallPolicy?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
   policy?: Scalar;
@@ -7139,14 +7707,24 @@ interface GoogleComputeFirewallPoliciesRules {
   targetType?: 'INSTANCES' | 'INTERNAL_MANAGED_LB' | Open;
   tlsInspect?: Flag;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeFirewallPoliciesRulesListInput {
   parent?: Scalar;
+  firewallPolicy?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  policy?: Scalar;
+  priority?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeFirewalls {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   allowed?: List<ComputeV1FirewallAllowed>;
   denied?: List<ComputeV1FirewallDenied>;
@@ -7155,6 +7733,7 @@ interface GoogleComputeFirewalls {
   direction?: 'EGRESS' | 'INGRESS' | Open;
   disabled?: Flag;
   logConfig?: ComputeV1FirewallLogConfig | Open;
+  /** Takes a short name of networks. */
   network?: Scalar;
   params?: ComputeV1FirewallParams | Open;
   priority?: Numeric;
@@ -7168,10 +7747,12 @@ interface GoogleComputeFirewalls {
 
 interface GoogleComputeFirewallsListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleComputeForwardingRules {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
   IPAddress?: Scalar;
@@ -7180,6 +7761,7 @@ interface GoogleComputeForwardingRules {
   allPorts?: Flag;
   allowGlobalAccess?: Flag;
   allowPscGlobalAccess?: Flag;
+  /** Takes a short name of backendServices. */
   backendService?: Scalar;
   description?: Scalar;
   externalManagedBackendBucketMigrationState?: 'PREPARE' | 'TEST_ALL_TRAFFIC' | 'TEST_BY_PERCENTAGE' | Open;
@@ -7192,6 +7774,7 @@ interface GoogleComputeForwardingRules {
   labels?: Mapping<Scalar> | Open;
   loadBalancingScheme?: 'EXTERNAL' | 'EXTERNAL_MANAGED' | 'EXTERNAL_PASSTHROUGH' | 'INTERNAL' | 'INTERNAL_MANAGED' | 'INTERNAL_SELF_MANAGED' | 'INVALID' | Open;
   metadataFilters?: List<ComputeV1MetadataFilter>;
+  /** Takes a short name of networks. */
   network?: Scalar;
   networkTier?: 'FIXED_STANDARD' | 'PREMIUM' | 'STANDARD' | 'STANDARD_OVERRIDES_FIXED_STANDARD' | Open;
   noAutomateDnsZone?: Flag;
@@ -7200,18 +7783,28 @@ interface GoogleComputeForwardingRules {
   serviceDirectoryRegistrations?: List<ComputeV1ForwardingRuleServiceDirectoryRegistration>;
   serviceLabel?: Scalar;
   sourceIpRanges?: List<Scalar>;
+  /** Takes a short name of subnetworks. */
   subnetwork?: Scalar;
+  /** Takes a short name of targetHttpProxies or targetHttpsProxies or targetSslProxies or targetTcpProxies or targetGrpcProxies or targetPools or targetInstances or targetVpnGateways. */
   target?: Scalar;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeForwardingRulesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeFutureReservations {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `zone`. */
   zone?: Scalar;
   aggregateReservation?: ComputeV1AllocationAggregateReservation | Open;
   autoCreatedReservationsDeleteTime?: Scalar;
@@ -7236,14 +7829,21 @@ interface GoogleComputeFutureReservations {
   storagePoolProperties?: ComputeV1FutureReservationStoragePoolProperties | Open;
   timeWindow?: ComputeV1FutureReservationTimeWindow | Open;
   parent?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
 }
 
 interface GoogleComputeFutureReservationsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  zone?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
 }
 
 interface GoogleComputeHealthChecks {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
   checkIntervalSec?: Numeric;
@@ -7262,14 +7862,21 @@ interface GoogleComputeHealthChecks {
   type?: 'GRPC' | 'GRPC_WITH_TLS' | 'HTTP' | 'HTTP2' | 'HTTPS' | 'INVALID' | 'SSL' | 'TCP' | Open;
   unhealthyThreshold?: Numeric;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeHealthChecksListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeImages {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   architecture?: 'ARM64' | 'X86_64' | Unspecified | Open;
   archiveSizeBytes?: Numeric;
@@ -7298,12 +7905,15 @@ interface GoogleComputeImages {
 
 interface GoogleComputeImagesListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleComputeInstanceGroupManagers {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
+  /** Default: the key `zone`. */
   zone?: Scalar;
   allInstancesConfig?: ComputeV1InstanceGroupManagerAllInstancesConfig | Open;
   autoHealingPolicies?: List<ComputeV1InstanceGroupManagerAutoHealingPolicy>;
@@ -7313,12 +7923,14 @@ interface GoogleComputeInstanceGroupManagers {
   fingerprint?: Scalar;
   instanceFlexibilityPolicy?: ComputeV1InstanceGroupManagerInstanceFlexibilityPolicy | Open;
   instanceLifecyclePolicy?: ComputeV1InstanceGroupManagerInstanceLifecyclePolicy | Open;
+  /** Takes a short name of instanceTemplates. */
   instanceTemplate?: Scalar;
   listManagedInstancesResults?: 'PAGELESS' | 'PAGINATED' | Open;
   namedPorts?: List<ComputeV1NamedPort>;
   resourcePolicies?: ComputeV1InstanceGroupManagerResourcePolicies | Open;
   standbyPolicy?: ComputeV1InstanceGroupManagerStandbyPolicy | Open;
   statefulPolicy?: ComputeV1StatefulPolicy | Open;
+  /** Takes a short name of targetPools. */
   targetPools?: List<Scalar>;
   targetSize?: Numeric;
   targetSizePolicy?: ComputeV1InstanceGroupManagerTargetSizePolicy | Open;
@@ -7327,18 +7939,26 @@ interface GoogleComputeInstanceGroupManagers {
   updatePolicy?: ComputeV1InstanceGroupManagerUpdatePolicy | Open;
   versions?: List<ComputeV1InstanceGroupManagerVersion>;
   parent?: Scalar;
+  location?: Scalar;
 }
 
 interface GoogleComputeInstanceGroupManagersListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
+  location?: Scalar;
 }
 
 interface GoogleComputeInstanceGroups {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
+  /** Default: the key `zone`. */
   zone?: Scalar;
   parent?: Scalar;
+  location?: Scalar;
   description?: Scalar;
   namedPorts?: List<ComputeV1NamedPort>;
   network?: unknown;
@@ -7347,10 +7967,15 @@ interface GoogleComputeInstanceGroups {
 
 interface GoogleComputeInstanceGroupsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
+  location?: Scalar;
 }
 
 interface GoogleComputeInstanceTemplates {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
   description?: Scalar;
@@ -7358,15 +7983,23 @@ interface GoogleComputeInstanceTemplates {
   sourceInstance?: Scalar;
   sourceInstanceParams?: ComputeV1SourceInstanceParams | Open;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeInstanceTemplatesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeInstances {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `zone`. */
   zone?: Scalar;
   advancedMachineFeatures?: ComputeV1AdvancedMachineFeatures | Open;
   canIpForward?: Flag;
@@ -7383,6 +8016,7 @@ interface GoogleComputeInstances {
   labelFingerprint?: Scalar;
   labels?: Mapping<Scalar> | Open;
   localSsdEncryptionMode?: 'EPHEMERAL_KEY_ENCRYPTION' | 'STANDARD_ENCRYPTION' | Unspecified | Open;
+  /** Takes a short name of machineTypes. */
   machineType?: Scalar;
   metadata?: ComputeV1Metadata | Open;
   minCpuPlatform?: Scalar;
@@ -7391,6 +8025,7 @@ interface GoogleComputeInstances {
   params?: ComputeV1InstanceParams | Open;
   privateIpv6GoogleAccess?: 'ENABLE_BIDIRECTIONAL_ACCESS_TO_GOOGLE' | 'ENABLE_OUTBOUND_VM_ACCESS_TO_GOOGLE' | 'INHERIT_FROM_SUBNETWORK' | Open;
   reservationAffinity?: ComputeV1ReservationAffinity | Open;
+  /** Takes a short name of resourcePolicies. */
   resourcePolicies?: List<Scalar>;
   scheduling?: ComputeV1Scheduling | Open;
   serviceAccounts?: List<ComputeV1ServiceAccount>;
@@ -7402,14 +8037,21 @@ interface GoogleComputeInstances {
   tags?: ComputeV1Tags | Open;
   workloadIdentityConfig?: ComputeV1WorkloadIdentityConfig | Open;
   parent?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
 }
 
 interface GoogleComputeInstancesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  zone?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
 }
 
 interface GoogleComputeInterconnects {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   aaiEnabled?: Flag;
   adminEnabled?: Flag;
@@ -7434,10 +8076,12 @@ interface GoogleComputeInterconnects {
 
 interface GoogleComputeInterconnectsListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleComputeNetworkEndpointGroups {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
   zone?: Scalar;
@@ -7447,21 +8091,29 @@ interface GoogleComputeNetworkEndpointGroups {
   cloudRun?: ComputeV1NetworkEndpointGroupCloudRun | Open;
   defaultPort?: Numeric;
   description?: Scalar;
+  /** Takes a short name of networks. */
   network?: Scalar;
   networkEndpointType?: 'GCE_VM_IP' | 'GCE_VM_IP_DEDICATED_BACKEND' | 'GCE_VM_IP_PORT' | 'GCE_VM_IP_PORTMAP' | 'INTERNET_FQDN_PORT' | 'INTERNET_IP_PORT' | 'NON_GCP_PRIVATE_IP_PORT' | 'PRIVATE_SERVICE_CONNECT' | 'SERVERLESS' | Open;
   pscData?: ComputeV1NetworkEndpointGroupPscData | Open;
   pscTargetService?: Scalar;
+  /** Takes a short name of subnetworks. */
   subnetwork?: Scalar;
   networkEndpoints?: List<ComputeV1NetworkEndpoint>;
   parent?: Scalar;
+  location?: Scalar;
 }
 
 interface GoogleComputeNetworkEndpointGroupsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
+  location?: Scalar;
 }
 
 interface GoogleComputeNetworks {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   IPv4Range?: Scalar;
   autoCreateSubnetworks?: Flag;
@@ -7478,10 +8130,12 @@ interface GoogleComputeNetworks {
 
 interface GoogleComputeNetworksListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleComputeNetworksPeerings {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   from?: Scalar;
   autoCreateRoutes?: Flag;
@@ -7490,6 +8144,7 @@ interface GoogleComputeNetworksPeerings {
   exportSubnetRoutesWithPublicIp?: Flag;
   importCustomRoutes?: Flag;
   importSubnetRoutesWithPublicIp?: Flag;
+  /** Takes a short name of networks. */
   network?: Scalar;
   stackType?: 'IPV4_IPV6' | 'IPV4_ONLY' | Open;
   updateStrategy?: 'CONSENSUS' | 'INDEPENDENT' | 'UNSPECIFIED' | Open;
@@ -7498,11 +8153,15 @@ interface GoogleComputeNetworksPeerings {
 
 interface GoogleComputeNetworksPeeringsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  from?: Scalar;
 }
 
 interface GoogleComputeReservations {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `zone`. */
   zone?: Scalar;
   advancedDeploymentControl?: ComputeV1ReservationAdvancedDeploymentControl | Open;
   aggregateReservation?: ComputeV1AllocationAggregateReservation | Open;
@@ -7522,15 +8181,23 @@ interface GoogleComputeReservations {
   specificReservation?: ComputeV1AllocationSpecificSKUReservation | Open;
   specificReservationRequired?: Flag;
   parent?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
 }
 
 interface GoogleComputeReservationsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  zone?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
 }
 
 interface GoogleComputeRouters {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   region?: Scalar;
   bgp?: ComputeV1RouterBgp | Open;
   bgpPeers?: List<ComputeV1RouterBgpPeer>;
@@ -7540,18 +8207,27 @@ interface GoogleComputeRouters {
   md5AuthenticationKeys?: List<ComputeV1RouterMd5AuthenticationKey>;
   nats?: List<ComputeV1RouterNat>;
   nccGateway?: Scalar;
+  /** Takes a short name of networks. */
   network?: Scalar;
   params?: ComputeV1RouterParams | Open;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeRoutersListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeRoutersBgpPeers {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   region?: Scalar;
   router?: Scalar;
   advertiseMode?: 'CUSTOM' | 'DEFAULT' | Open;
@@ -7577,15 +8253,24 @@ interface GoogleComputeRoutersBgpPeers {
   peerIpv6NexthopAddress?: Scalar;
   routerApplianceInstance?: Scalar;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeRoutersBgpPeersListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  router?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeRoutersInterfaces {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   region?: Scalar;
   router?: Scalar;
   ipRange?: Scalar;
@@ -7596,18 +8281,28 @@ interface GoogleComputeRoutersInterfaces {
   redundantInterface?: Scalar;
   subnetwork?: Scalar;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeRoutersInterfacesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  router?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeRoutersNats {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   region?: Scalar;
   router?: Scalar;
   autoNetworkTier?: 'FIXED_STANDARD' | 'PREMIUM' | 'STANDARD' | 'STANDARD_OVERRIDES_FIXED_STANDARD' | Open;
+  /** Takes a short name of addresses. */
   drainNatIps?: List<Scalar>;
   enableDynamicPortAllocation?: Flag;
   enableEndpointIndependentMapping?: Flag;
@@ -7618,6 +8313,7 @@ interface GoogleComputeRoutersNats {
   minPortsPerVm?: Numeric;
   nat64Subnetworks?: List<ComputeV1RouterNatSubnetworkToNat64>;
   natIpAllocateOption?: 'AUTO_ONLY' | 'MANUAL_ONLY' | Open;
+  /** Takes a short name of addresses. */
   natIps?: List<Scalar>;
   rules?: List<ComputeV1RouterNatRule>;
   sourceSubnetworkIpRangesToNat?: 'ALL_SUBNETWORKS_ALL_IP_RANGES' | 'ALL_SUBNETWORKS_ALL_PRIMARY_IP_RANGES' | 'LIST_OF_SUBNETWORKS' | Open;
@@ -7629,23 +8325,34 @@ interface GoogleComputeRoutersNats {
   type?: 'PRIVATE' | 'PUBLIC' | Open;
   udpIdleTimeoutSec?: Numeric;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeRoutersNatsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  router?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeRoutes {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   description?: Scalar;
   destRange?: Scalar;
+  /** Takes a short name of networks. */
   network?: Scalar;
   nextHopGateway?: Scalar;
   nextHopIlb?: Scalar;
+  /** Takes a short name of instances. */
   nextHopInstance?: Scalar;
   nextHopIp?: Scalar;
   nextHopNetwork?: Scalar;
+  /** Takes a short name of vpnTunnels. */
   nextHopVpnTunnel?: Scalar;
   params?: ComputeV1RouteParams | Open;
   priority?: Numeric;
@@ -7655,11 +8362,13 @@ interface GoogleComputeRoutes {
 
 interface GoogleComputeRoutesListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleComputeSecurityPolicies {
   name?: Scalar;
   parent?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
   adaptiveProtectionConfig?: ComputeV1SecurityPolicyAdaptiveProtectionConfig | Open;
@@ -7675,15 +8384,23 @@ interface GoogleComputeSecurityPolicies {
   shortName?: Scalar;
   type?: 'CLOUD_ARMOR' | 'CLOUD_ARMOR_EDGE' | 'CLOUD_ARMOR_NETWORK' | Open;
   userDefinedFields?: List<ComputeV1SecurityPolicyUserDefinedField>;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeSecurityPoliciesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeServiceAttachments {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   region?: Scalar;
   connectionPreference?: 'ACCEPT_AUTOMATIC' | 'ACCEPT_MANUAL' | Unspecified | Open;
   consumerAcceptLists?: List<ComputeV1ServiceAttachmentConsumerProjectLimit>;
@@ -7700,14 +8417,21 @@ interface GoogleComputeServiceAttachments {
   reconcileConnections?: Flag;
   targetService?: Scalar;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeServiceAttachmentsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeSslCertificates {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
   certificate?: Scalar;
@@ -7717,15 +8441,23 @@ interface GoogleComputeSslCertificates {
   selfManaged?: ComputeV1SslCertificateSelfManagedSslCertificate | Open;
   type?: 'MANAGED' | 'SELF_MANAGED' | Unspecified | Open;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeSslCertificatesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeSubnetworks {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   region?: Scalar;
   allowSubnetCidrRoutesOverlap?: Flag;
   description?: Scalar;
@@ -7737,6 +8469,7 @@ interface GoogleComputeSubnetworks {
   ipCollection?: Scalar;
   ipv6AccessType?: 'EXTERNAL' | 'INTERNAL' | Open;
   logConfig?: ComputeV1SubnetworkLogConfig | Open;
+  /** Takes a short name of networks. */
   network?: Scalar;
   params?: ComputeV1SubnetworkParams | Open;
   privateIpGoogleAccess?: Flag;
@@ -7748,30 +8481,45 @@ interface GoogleComputeSubnetworks {
   secondaryIpRanges?: List<ComputeV1SubnetworkSecondaryRange>;
   stackType?: 'IPV4_IPV6' | 'IPV4_ONLY' | 'IPV6_ONLY' | Open;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeSubnetworksListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeTargetHttpProxies {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
   description?: Scalar;
   fingerprint?: Scalar;
   httpKeepAliveTimeoutSec?: Numeric;
   proxyBind?: Flag;
+  /** Takes a short name of urlMaps. */
   urlMap?: Scalar;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeTargetHttpProxiesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeTargetHttpsProxies {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
   authorizationPolicy?: Scalar;
@@ -7782,20 +8530,31 @@ interface GoogleComputeTargetHttpsProxies {
   proxyBind?: Flag;
   quicOverride?: 'DISABLE' | 'ENABLE' | 'NONE' | Open;
   serverTlsPolicy?: Scalar;
+  /** Takes a short name of sslCertificates. */
   sslCertificates?: List<Scalar>;
+  /** Takes a short name of sslPolicies. */
   sslPolicy?: Scalar;
   tlsEarlyData?: 'DISABLED' | 'PERMISSIVE' | 'STRICT' | 'UNRESTRICTED' | Open;
+  /** Takes a short name of urlMaps. */
   urlMap?: Scalar;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeTargetHttpsProxiesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeTargetPools {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   region?: Scalar;
   backupPool?: Scalar;
   description?: Scalar;
@@ -7805,50 +8564,71 @@ interface GoogleComputeTargetPools {
   securityPolicy?: unknown;
   sessionAffinity?: 'CLIENT_IP' | 'CLIENT_IP_NO_DESTINATION' | 'CLIENT_IP_PORT_PROTO' | 'CLIENT_IP_PROTO' | 'GENERATED_COOKIE' | 'HEADER_FIELD' | 'HTTP_COOKIE' | 'NONE' | 'STRONG_COOKIE_AFFINITY' | Open;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeTargetPoolsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeTargetSslProxies {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   certificateMap?: Scalar;
   description?: Scalar;
   proxyHeader?: 'NONE' | 'PROXY_V1' | Open;
+  /** Takes a short name of backendServices. */
   service?: Scalar;
+  /** Takes a short name of sslCertificates. */
   sslCertificates?: List<Scalar>;
+  /** Takes a short name of sslPolicies. */
   sslPolicy?: Scalar;
   parent?: Scalar;
 }
 
 interface GoogleComputeTargetSslProxiesListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleComputeTargetTcpProxies {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
   description?: Scalar;
   loadBalancingScheme?: 'EXTERNAL' | 'EXTERNAL_MANAGED' | 'INTERNAL_MANAGED' | Unspecified | Open;
   proxyBind?: Flag;
   proxyHeader?: 'NONE' | 'PROXY_V1' | Open;
+  /** Takes a short name of backendServices. */
   service?: Scalar;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeTargetTcpProxiesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeUrlMaps {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
   defaultCustomErrorResponsePolicy?: ComputeV1CustomErrorResponsePolicy | Open;
   defaultRouteAction?: ComputeV1HttpRouteAction | Open;
+  /** Takes a short name of backendServices or backendBuckets. */
   defaultService?: Scalar;
   defaultUrlRedirect?: ComputeV1HttpRedirectAction | Open;
   description?: Scalar;
@@ -7858,15 +8638,23 @@ interface GoogleComputeUrlMaps {
   pathMatchers?: List<ComputeV1PathMatcher>;
   tests?: List<ComputeV1UrlMapTest>;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeUrlMapsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeVpnTunnels {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   region?: Scalar;
   cipherSuite?: ComputeV1VpnTunnelCipherSuite | Open;
   description?: Scalar;
@@ -7875,27 +8663,40 @@ interface GoogleComputeVpnTunnels {
   labels?: Mapping<Scalar> | Open;
   localTrafficSelector?: List<Scalar>;
   params?: ComputeV1VpnTunnelParams | Open;
+  /** Takes a short name of externalVpnGateways. */
   peerExternalGateway?: Scalar;
   peerExternalGatewayInterface?: Numeric;
+  /** Takes a short name of vpnGateways. */
   peerGcpGateway?: Scalar;
   peerIp?: Scalar;
   remoteTrafficSelector?: List<Scalar>;
+  /** Takes a short name of routers. */
   router?: Scalar;
   sharedSecret?: Scalar;
   sharedSecretHash?: Scalar;
+  /** Takes a short name of targetVpnGateways. */
   targetVpnGateway?: Scalar;
+  /** Takes a short name of vpnGateways. */
   vpnGateway?: Scalar;
   vpnGatewayInterface?: Numeric;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleComputeVpnTunnelsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleContainerClusters {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   addonsConfig?: ContainerV1AddonsConfig | Open;
   alphaClusterFeatureGates?: List<Scalar>;
@@ -7967,15 +8768,22 @@ interface GoogleContainerClusters {
   zone?: Scalar;
   projectId?: Scalar;
   parent?: Scalar;
+  region?: Scalar;
 }
 
 interface GoogleContainerClustersListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
+  region?: Scalar;
 }
 
 interface GoogleContainerClustersNodePools {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   cluster?: Scalar;
   autopilotConfig?: ContainerV1AutopilotConfig | Open;
@@ -7997,15 +8805,22 @@ interface GoogleContainerClustersNodePools {
   projectId?: Scalar;
   zone?: Scalar;
   parent?: Scalar;
+  region?: Scalar;
 }
 
 interface GoogleContainerClustersNodePoolsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  cluster?: Scalar;
+  zone?: Scalar;
+  region?: Scalar;
 }
 
 interface GoogleContaineranalysisOccurrences {
   name?: Scalar;
   parent?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   location?: Scalar;
   advisoryPublishTime?: string | null;
@@ -8028,15 +8843,23 @@ interface GoogleContaineranalysisOccurrences {
   secret?: ContaineranalysisV1SecretOccurrence | Open;
   upgrade?: ContaineranalysisV1UpgradeOccurrence | Open;
   vulnerability?: ContaineranalysisV1VulnerabilityOccurrence | Open;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleContaineranalysisOccurrencesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleDataprocClusters {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   region?: Scalar;
   /** Required. */
   clusterName?: Scalar;
@@ -8046,15 +8869,23 @@ interface GoogleDataprocClusters {
   projectId?: Scalar;
   virtualClusterConfig?: DataprocV1VirtualClusterConfig | Open;
   parent?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleDataprocClustersListInput {
   parent?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  location?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleDatastreamStreams {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   backfillAll?: DatastreamV1BackfillAllStrategy | Open;
@@ -8070,14 +8901,20 @@ interface GoogleDatastreamStreams {
   sourceConfig?: DatastreamV1SourceConfig | Open;
   state?: 'NOT_STARTED' | 'RUNNING' | 'PAUSED' | 'MAINTENANCE' | 'FAILED' | 'FAILED_PERMANENTLY' | 'STARTING' | 'DRAINING' | Unspecified | Open;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleDatastreamStreamsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleDnsManagedZones {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   cloudLoggingConfig?: DnsV2ManagedZoneCloudLoggingConfig | Open | DnsV1ManagedZoneCloudLoggingConfig;
   creationTime?: Scalar;
@@ -8100,11 +8937,13 @@ interface GoogleDnsManagedZones {
 
 interface GoogleDnsManagedZonesListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleDnsManagedZonesChanges {
   name?: Scalar;
   parent?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   location?: Scalar;
   managedZone?: Scalar;
@@ -8115,14 +8954,22 @@ interface GoogleDnsManagedZonesChanges {
   kind?: Scalar;
   startTime?: Scalar;
   status?: 'PENDING' | 'DONE' | Open | 'pending' | 'done';
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleDnsManagedZonesChangesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  managedZone?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleDnsManagedZonesRrsets {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   zone?: Scalar;
   type?: Scalar;
@@ -8136,10 +8983,14 @@ interface GoogleDnsManagedZonesRrsets {
 
 interface GoogleDnsManagedZonesRrsetsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  zone?: Scalar;
+  type?: Scalar;
 }
 
 interface GoogleDnsResponsePoliciesRules {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   location?: Scalar;
   responsePolicy?: Scalar;
@@ -8149,15 +9000,23 @@ interface GoogleDnsResponsePoliciesRules {
   localData?: DnsV2ResponsePolicyRuleLocalData | Open | DnsV1ResponsePolicyRuleLocalData;
   ruleName?: Scalar;
   parent?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleDnsResponsePoliciesRulesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  responsePolicy?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleEssentialcontactsContacts {
   name?: Scalar;
   parent?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   /** Required. */
   email?: Scalar;
@@ -8165,16 +9024,23 @@ interface GoogleEssentialcontactsContacts {
   languageTag?: Scalar;
   /** Required. */
   notificationCategorySubscriptions?: List<'ALL' | 'SUSPENSION' | 'SECURITY' | 'TECHNICAL' | 'BILLING' | 'LEGAL' | 'PRODUCT_UPDATES' | 'TECHNICAL_INCIDENTS' | Unspecified>;
+  folder?: Scalar;
+  organization?: Scalar;
 }
 
 interface GoogleEssentialcontactsContactsListInput {
   parent?: Scalar;
+  folder?: Scalar;
+  organization?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleEventarcTriggers {
   /** Required. */
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   channel?: Scalar;
@@ -8187,15 +9053,22 @@ interface GoogleEventarcTriggers {
   serviceAccount?: Scalar;
   transport?: EventarcV1Transport | Open;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleEventarcTriggersListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleFileInstances {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `zone`. */
   location?: Scalar;
   zone?: Scalar;
   deletionProtectionEnabled?: Flag;
@@ -8213,14 +9086,20 @@ interface GoogleFileInstances {
   tags?: Mapping<Scalar> | Open;
   tier?: 'STANDARD' | 'PREMIUM' | 'BASIC_HDD' | 'BASIC_SSD' | 'HIGH_SCALE_SSD' | 'ENTERPRISE' | 'ZONAL' | 'REGIONAL' | Unspecified | Open;
   parent?: Scalar;
+  region?: Scalar;
 }
 
 interface GoogleFileInstancesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleFirestoreDatabases {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   appEngineIntegrationMode?: 'ENABLED' | 'DISABLED' | Unspecified | Open;
   cmekConfig?: FirestoreV1CmekConfig | Open;
@@ -8242,11 +9121,13 @@ interface GoogleFirestoreDatabases {
 
 interface GoogleFirestoreDatabasesListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleFirestoreDatabasesCollectionGroupsFields {
   /** Required. */
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   database?: Scalar;
   collectionGroup?: Scalar;
@@ -8257,11 +9138,15 @@ interface GoogleFirestoreDatabasesCollectionGroupsFields {
 
 interface GoogleFirestoreDatabasesCollectionGroupsFieldsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  database?: Scalar;
+  collectionGroup?: Scalar;
 }
 
 interface GoogleFirestoreDatabasesCollectionGroupsIndexes {
   name?: Scalar;
   parent?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   database?: Scalar;
   collectionGroup?: Scalar;
@@ -8277,6 +9162,9 @@ interface GoogleFirestoreDatabasesCollectionGroupsIndexes {
 
 interface GoogleFirestoreDatabasesCollectionGroupsIndexesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  database?: Scalar;
+  collectionGroup?: Scalar;
 }
 
 interface GoogleIamPrincipalAccessBoundaryPolicies {
@@ -8287,14 +9175,22 @@ interface GoogleIamPrincipalAccessBoundaryPolicies {
   details?: IamV3PrincipalAccessBoundaryPolicyDetails | Open;
   displayName?: Scalar;
   etag?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleIamPrincipalAccessBoundaryPoliciesListInput {
   parent?: Scalar;
+  organization?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleIamRoles {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   parent?: Scalar;
   deleted?: Flag;
@@ -8304,14 +9200,18 @@ interface GoogleIamRoles {
   stage?: 'ALPHA' | 'BETA' | 'GA' | 'DEPRECATED' | 'DISABLED' | 'EAP' | Open;
   title?: Scalar;
   roleId?: Scalar;
+  organization?: Scalar;
 }
 
 interface GoogleIamRolesListInput {
   parent?: Scalar;
+  organization?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleIamServiceAccounts {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   account_id?: Scalar;
   description?: Scalar;
@@ -8321,15 +9221,21 @@ interface GoogleIamServiceAccounts {
   /** Required. */
   accountId?: Scalar;
   parent?: Scalar;
+  project_id?: Scalar;
 }
 
 interface GoogleIamServiceAccountsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  account_id?: Scalar;
+  accountId?: Scalar;
+  project_id?: Scalar;
 }
 
 interface GoogleIamServiceAccountsKeys {
   name?: Scalar;
   parent?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   serviceAccount?: Scalar;
   disabled?: Flag;
@@ -8345,10 +9251,13 @@ interface GoogleIamServiceAccountsKeys {
 
 interface GoogleIamServiceAccountsKeysListInput {
   parent?: Scalar;
+  project?: Scalar;
+  serviceAccount?: Scalar;
 }
 
 interface GoogleIamWorkloadIdentityPools {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   description?: Scalar;
   disabled?: Flag;
@@ -8357,14 +9266,22 @@ interface GoogleIamWorkloadIdentityPools {
   inlineTrustConfig?: IamV1InlineTrustConfig | Open;
   mode?: 'FEDERATION_ONLY' | 'TRUST_DOMAIN' | 'SYSTEM_TRUST_DOMAIN' | Unspecified | Open;
   parent?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleIamWorkloadIdentityPoolsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleIamWorkloadIdentityPoolsProviders {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   workloadIdentityPool?: Scalar;
   pool?: Scalar;
@@ -8379,54 +9296,74 @@ interface GoogleIamWorkloadIdentityPoolsProviders {
   saml?: IamV1Saml | Open;
   x509?: IamV1X509 | Open;
   parent?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleIamWorkloadIdentityPoolsProvidersListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  workloadIdentityPool?: Scalar;
+  pool?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleIapIapSettings {
   /** Required. */
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   parent?: Scalar;
   accessSettings?: IapV1AccessSettings | Open;
   applicationSettings?: IapV1ApplicationSettings | Open;
+  folder?: Scalar;
+  organization?: Scalar;
 }
 
 interface GoogleIapIapWebIapSettings {
   /** Required. */
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   iap_web?: Scalar;
   accessSettings?: IapV1AccessSettings | Open;
   applicationSettings?: IapV1ApplicationSettings | Open;
+  parent?: Scalar;
 }
 
 interface GoogleIapIapWebServicesIapSettings {
   /** Required. */
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   iap_web?: Scalar;
   service?: Scalar;
   accessSettings?: IapV1AccessSettings | Open;
   applicationSettings?: IapV1ApplicationSettings | Open;
+  parent?: Scalar;
 }
 
 interface GoogleIapIapWebServicesVersionsIapSettings {
   /** Required. */
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   iap_web?: Scalar;
   service?: Scalar;
   version?: Scalar;
   accessSettings?: IapV1AccessSettings | Open;
   applicationSettings?: IapV1ApplicationSettings | Open;
+  parent?: Scalar;
 }
 
 interface GoogleLoggingBuckets {
   name?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   region?: Scalar;
   parent?: Scalar;
@@ -8437,15 +9374,27 @@ interface GoogleLoggingBuckets {
   locked?: Flag;
   restrictedFields?: List<Scalar>;
   retentionDays?: Numeric;
+  billingAccount?: Scalar;
+  folder?: Scalar;
+  organization?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleLoggingBucketsListInput {
   parent?: Scalar;
+  billingAccount?: Scalar;
+  location?: Scalar;
+  folder?: Scalar;
+  organization?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleLoggingMetrics {
   /** Required. */
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   bucketName?: Scalar;
   bucketOptions?: LoggingV2BucketOptions | Open;
@@ -8462,10 +9411,12 @@ interface GoogleLoggingMetrics {
 
 interface GoogleLoggingMetricsListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleLoggingSinks {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   parent?: Scalar;
   bigqueryOptions?: LoggingV2BigQueryOptions | Open;
@@ -8478,15 +9429,24 @@ interface GoogleLoggingSinks {
   includeChildren?: Flag;
   interceptChildren?: Flag;
   outputVersionFormat?: 'V2' | 'V1' | Unspecified | Open;
+  billingAccount?: Scalar;
+  folder?: Scalar;
+  organization?: Scalar;
 }
 
 interface GoogleLoggingSinksListInput {
   parent?: Scalar;
+  billingAccount?: Scalar;
+  folder?: Scalar;
+  organization?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleMemorystoreInstances {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   allowFewerZonesDeployment?: Flag;
@@ -8518,15 +9478,21 @@ interface GoogleMemorystoreInstances {
   transitEncryptionMode?: 'TRANSIT_ENCRYPTION_DISABLED' | 'SERVER_AUTHENTICATION' | Unspecified | Open;
   zoneDistributionConfig?: MemorystoreV1ZoneDistributionConfig | Open;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleMemorystoreInstancesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleMonitoringAlertPolicies {
   name?: Scalar;
   parent?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   alertStrategy?: MonitoringV3AlertStrategy | Open;
   combiner?: 'AND' | 'OR' | 'AND_WITH_MATCHING_RESOURCE' | Unspecified | Open;
@@ -8544,10 +9510,12 @@ interface GoogleMonitoringAlertPolicies {
 
 interface GoogleMonitoringAlertPoliciesListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleMonitoringDashboards {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   annotations?: MonitoringV1DashboardAnnotations | Open;
   columnLayout?: MonitoringV1ColumnLayout | Open;
@@ -8564,10 +9532,12 @@ interface GoogleMonitoringDashboards {
 
 interface GoogleMonitoringDashboardsListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleMonitoringMetricDescriptors {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   description?: Scalar;
   displayName?: Scalar;
@@ -8583,11 +9553,13 @@ interface GoogleMonitoringMetricDescriptors {
 
 interface GoogleMonitoringMetricDescriptorsListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleMonitoringNotificationChannels {
   name?: Scalar;
   parent?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   creationRecord?: MonitoringV3MutationRecord | Open;
   description?: Scalar;
@@ -8602,11 +9574,13 @@ interface GoogleMonitoringNotificationChannels {
 
 interface GoogleMonitoringNotificationChannelsListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleMonitoringUptimeCheckConfigs {
   name?: Scalar;
   parent?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   checkerType?: 'STATIC_IP_CHECKERS' | 'VPC_CHECKERS' | Unspecified | Open;
   contentMatchers?: List<MonitoringV3ContentMatcher>;
@@ -8628,11 +9602,14 @@ interface GoogleMonitoringUptimeCheckConfigs {
 
 interface GoogleMonitoringUptimeCheckConfigsListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleNetworkconnectivityServiceConnectionPolicies {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   description?: Scalar;
@@ -8642,15 +9619,22 @@ interface GoogleNetworkconnectivityServiceConnectionPolicies {
   pscConfig?: NetworkconnectivityV1PscConfig | Open;
   serviceClass?: Scalar;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleNetworkconnectivityServiceConnectionPoliciesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleNetworkservicesGateways {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   addresses?: List<Scalar>;
@@ -8671,15 +9655,22 @@ interface GoogleNetworkservicesGateways {
   subnetwork?: Scalar;
   type?: 'OPEN_MESH' | 'SECURE_WEB_GATEWAY' | Unspecified | Open;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleNetworkservicesGatewaysListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleNotebooksInstances {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `zone`. */
   location?: Scalar;
   zone?: Scalar;
   disableProxyAccess?: Flag;
@@ -8690,6 +9681,7 @@ interface GoogleNotebooksInstances {
   instanceOwners?: List<Scalar>;
   labels?: Mapping<Scalar> | Open;
   parent?: Scalar;
+  region?: Scalar;
   upgradeHistory?: List<NotebooksV1UpgradeHistoryEntry>;
   acceleratorConfig?: NotebooksV1AcceleratorConfig | Open;
   bootDiskSizeGb?: Numeric;
@@ -8722,6 +9714,10 @@ interface GoogleNotebooksInstances {
 
 interface GoogleNotebooksInstancesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleOrgpolicyCustomConstraints {
@@ -8738,10 +9734,12 @@ interface GoogleOrgpolicyCustomConstraints {
 
 interface GoogleOrgpolicyCustomConstraintsListInput {
   parent?: Scalar;
+  organization?: Scalar;
 }
 
 interface GoogleOrgpolicyPolicies {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   constraint?: Scalar;
   resource?: Scalar;
@@ -8750,15 +9748,24 @@ interface GoogleOrgpolicyPolicies {
   dryRunSpec?: OrgpolicyV2PolicySpec | Open;
   etag?: Scalar;
   spec?: OrgpolicyV2PolicySpec | Open;
+  folder?: Scalar;
+  organization?: Scalar;
 }
 
 interface GoogleOrgpolicyPoliciesListInput {
   parent?: Scalar;
+  folder?: Scalar;
+  organization?: Scalar;
+  project?: Scalar;
+  constraint?: Scalar;
+  resource?: Scalar;
 }
 
 interface GooglePrivatecaCaPoolsCertificateAuthorities {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   caPool?: Scalar;
   region?: Scalar;
@@ -8776,14 +9783,21 @@ interface GooglePrivatecaCaPoolsCertificateAuthorities {
   type?: 'SELF_SIGNED' | 'SUBORDINATE' | Unspecified | Open;
   userDefinedAccessUrls?: PrivatecaV1UserDefinedAccessUrls | Open;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GooglePrivatecaCaPoolsCertificateAuthoritiesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  caPool?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GooglePrivilegedaccessmanagerEntitlements {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   parent?: Scalar;
   additionalNotificationTargets?: PrivilegedaccessmanagerV1EntitlementAdditionalNotificationTargets | Open;
@@ -8795,15 +9809,27 @@ interface GooglePrivilegedaccessmanagerEntitlements {
   privilegedAccess?: PrivilegedaccessmanagerV1PrivilegedAccess | Open;
   /** Required. */
   requesterJustificationConfig?: PrivilegedaccessmanagerV1EntitlementRequesterJustificationConfig | Open;
+  folder?: Scalar;
+  location?: Scalar;
+  organization?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GooglePrivilegedaccessmanagerEntitlementsListInput {
   parent?: Scalar;
+  folder?: Scalar;
+  location?: Scalar;
+  organization?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GooglePubsubSchemas {
   /** Required. */
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   compiledProtoSchema?: PubsubV1CompiledProtoSchema | Open;
   definition?: Scalar;
@@ -8813,11 +9839,13 @@ interface GooglePubsubSchemas {
 
 interface GooglePubsubSchemasListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GooglePubsubSubscriptions {
   /** Required. */
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   ackDeadlineSeconds?: Numeric;
   bigqueryConfig?: PubsubV1BigQueryConfig | Open;
@@ -8836,18 +9864,20 @@ interface GooglePubsubSubscriptions {
   retainAckedMessages?: Flag;
   retryPolicy?: PubsubV1RetryPolicy | Open;
   tags?: Mapping<Scalar> | Open;
-  /** Required. */
+  /** Required. Takes a short name of topics. */
   topic?: Scalar;
   parent?: Scalar;
 }
 
 interface GooglePubsubSubscriptionsListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GooglePubsubTopics {
   /** Required. */
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   ingestionDataSourceSettings?: PubsubV1IngestionDataSourceSettings | Open;
   kmsKeyName?: Scalar;
@@ -8863,12 +9893,15 @@ interface GooglePubsubTopics {
 
 interface GooglePubsubTopicsListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleRedisInstances {
   /** Required. */
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   alternativeLocationId?: Scalar;
@@ -8897,15 +9930,22 @@ interface GoogleRedisInstances {
   tier?: 'BASIC' | 'STANDARD_HA' | Unspecified | Open;
   transitEncryptionMode?: 'SERVER_AUTHENTICATION' | 'DISABLED' | Unspecified | Open;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleRedisInstancesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleRunDomainmappings {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   apiVersion?: Scalar;
@@ -8914,15 +9954,22 @@ interface GoogleRunDomainmappings {
   spec?: RunV1DomainMappingSpec | Open;
   status?: RunV1DomainMappingStatus | Open;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleRunDomainmappingsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleRunJobs {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   annotations?: Mapping<Scalar> | Open;
@@ -8938,15 +9985,22 @@ interface GoogleRunJobs {
   /** Required. */
   template?: RunV2ExecutionTemplate | Open;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleRunJobsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleRunServices {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   annotations?: Mapping<Scalar> | Open;
@@ -8971,6 +10025,7 @@ interface GoogleRunServices {
   template?: RunV2RevisionTemplate | Open;
   traffic?: List<RunV2TrafficTarget>;
   parent?: Scalar;
+  zone?: Scalar;
   apiVersion?: Scalar;
   kind?: Scalar;
   metadata?: RunV1ObjectMeta | Open;
@@ -8980,11 +10035,17 @@ interface GoogleRunServices {
 
 interface GoogleRunServicesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleRunWorkerPools {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   annotations?: Mapping<Scalar> | Open;
@@ -9001,14 +10062,20 @@ interface GoogleRunWorkerPools {
   /** Required. */
   template?: RunV2WorkerPoolRevisionTemplate | Open;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleRunWorkerPoolsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleSecretmanagerSecrets {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   location?: Scalar;
   annotations?: Mapping<Scalar> | Open;
@@ -9025,18 +10092,25 @@ interface GoogleSecretmanagerSecrets {
   versionAliases?: Mapping<Numeric> | Open;
   versionDestroyTtl?: Seconds;
   parent?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleSecretmanagerSecretsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleSpannerInstances {
   /** Required. */
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   autoscalingConfig?: SpannerV1AutoscalingConfig | Open;
-  /** Required. */
+  /** Required. Takes a short name of instanceConfigs. */
   config?: Scalar;
   defaultBackupScheduleType?: 'NONE' | 'AUTOMATIC' | Unspecified | Open;
   /** Required. */
@@ -9056,11 +10130,13 @@ interface GoogleSpannerInstances {
 
 interface GoogleSpannerInstancesListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleSpannerInstancesDatabases {
   /** Required. */
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   instance?: Scalar;
   databaseDialect?: 'GOOGLE_STANDARD_SQL' | 'POSTGRESQL' | Unspecified | Open;
@@ -9075,10 +10151,13 @@ interface GoogleSpannerInstancesDatabases {
 
 interface GoogleSpannerInstancesDatabasesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  instance?: Scalar;
 }
 
 interface GoogleSqladminInstances {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   backendType?: 'FIRST_GEN' | 'SECOND_GEN' | 'EXTERNAL' | Unspecified | Open;
   connectionName?: Scalar;
@@ -9103,6 +10182,7 @@ interface GoogleSqladminInstances {
   nodeCount?: Numeric;
   onPremisesConfiguration?: SqladminV1OnPremisesConfiguration | Open;
   outOfDiskReport?: SqladminV1SqlOutOfDiskReport | Open;
+  /** Default: the key `region`. */
   region?: Scalar;
   replicaConfiguration?: SqladminV1ReplicaConfiguration | Open;
   replicaNames?: List<Scalar>;
@@ -9126,10 +10206,12 @@ interface GoogleSqladminInstances {
 
 interface GoogleSqladminInstancesListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleSqladminInstancesDatabases {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   instance?: Scalar;
   charset?: Scalar;
@@ -9143,10 +10225,13 @@ interface GoogleSqladminInstancesDatabases {
 
 interface GoogleSqladminInstancesDatabasesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  instance?: Scalar;
 }
 
 interface GoogleSqladminInstancesDrReplicas {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   instance?: Scalar;
   failoverDrReplicaName?: Scalar;
@@ -9155,11 +10240,14 @@ interface GoogleSqladminInstancesDrReplicas {
 
 interface GoogleSqladminInstancesDrReplicasListInput {
   parent?: Scalar;
+  project?: Scalar;
+  instance?: Scalar;
 }
 
 interface GoogleSqladminInstancesSslCerts {
   name?: Scalar;
   parent?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   instance?: Scalar;
   cert?: Scalar;
@@ -9174,10 +10262,13 @@ interface GoogleSqladminInstancesSslCerts {
 
 interface GoogleSqladminInstancesSslCertsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  instance?: Scalar;
 }
 
 interface GoogleSqladminInstancesUsers {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   instance?: Scalar;
   databaseRoles?: List<Scalar>;
@@ -9197,10 +10288,13 @@ interface GoogleSqladminInstancesUsers {
 
 interface GoogleSqladminInstancesUsersListInput {
   parent?: Scalar;
+  project?: Scalar;
+  instance?: Scalar;
 }
 
 interface GoogleStorageBuckets {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   acl?: List<StorageV1BucketAccessControl>;
   autoclass?: StorageV1BucketAutoclass | Open;
@@ -9248,6 +10342,7 @@ interface GoogleStorageBuckets {
 
 interface GoogleStorageBucketsListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleStorageBucketsNotificationConfigs {
@@ -9267,6 +10362,7 @@ interface GoogleStorageBucketsNotificationConfigs {
 
 interface GoogleStorageBucketsNotificationConfigsListInput {
   parent?: Scalar;
+  bucket?: Scalar;
 }
 
 interface GoogleStorageBucketsObjects {
@@ -9322,6 +10418,7 @@ interface GoogleStorageBucketsObjectsListInput {
 interface GoogleStorageHmacKeys {
   name?: Scalar;
   parent?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
   accessId?: Scalar;
   etag?: Scalar;
@@ -9337,11 +10434,14 @@ interface GoogleStorageHmacKeys {
 
 interface GoogleStorageHmacKeysListInput {
   parent?: Scalar;
+  project?: Scalar;
 }
 
 interface GoogleTpuNodes {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `zone`. */
   location?: Scalar;
   zone?: Scalar;
   acceleratorConfig?: TpuV2AcceleratorConfig | Open;
@@ -9362,6 +10462,7 @@ interface GoogleTpuNodes {
   shieldedInstanceConfig?: TpuV2ShieldedInstanceConfig | Open;
   tags?: List<Scalar>;
   parent?: Scalar;
+  region?: Scalar;
   network?: Scalar;
   /** Required. */
   tensorflowVersion?: Scalar;
@@ -9370,11 +10471,17 @@ interface GoogleTpuNodes {
 
 interface GoogleTpuNodesListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleVpcaccessConnectors {
   name?: Scalar;
+  /** Default: the key `project`. */
   project?: Scalar;
+  /** Default: the key `region`. */
   location?: Scalar;
   region?: Scalar;
   ipCidrRange?: Scalar;
@@ -9386,10 +10493,15 @@ interface GoogleVpcaccessConnectors {
   network?: Scalar;
   subnet?: VpcaccessV1Subnet | Open;
   parent?: Scalar;
+  zone?: Scalar;
 }
 
 interface GoogleVpcaccessConnectorsListInput {
   parent?: Scalar;
+  project?: Scalar;
+  location?: Scalar;
+  region?: Scalar;
+  zone?: Scalar;
 }
 
 interface YandexComputeInstanceEnsureInput {

@@ -99,6 +99,7 @@ function pageOf(kind, { title, facts, example, fields, inputsBelow, result, type
   const inputs = fields.filter(isInput);
   const objects = inputs.map((field) => [field.name, inputsBelow(field)]).filter(([, inner]) => inner.length > 0);
   const shortInputs = (facts.short_inputs ?? []).map((keys) => keys.split(' + ').map(code).join(' and '));
+  const keys = (facts.keys ?? []).map((key) => key.split(' as ').map(code).join(' as '));
   return paragraphs(
     `# ${kind}`,
     `${title === undefined ? '' : `${title[0].toUpperCase()}${title.slice(1)}. `}Actions: ${codes(facts.actions)}.`,
@@ -111,6 +112,7 @@ function pageOf(kind, { title, facts, example, fields, inputsBelow, result, type
     '## Inputs',
     ...(facts.names?.length ? [`The full \`name\` has the form ${codes(facts.names)}.`] : []),
     ...(shortInputs.length > 0 ? [`A step may give ${shortInputs.join(', or ')} instead.`] : []),
+    ...(keys.length > 0 ? [`It takes these keys, from the step or \`defaults\`: ${keys.join(', ')}.`] : []),
     inputTable(inputs),
     ...objects.map(([name, inner]) => `::: details The fields of ${code(name)}\n${inputTable(inner, name)}\n:::`),
     '## Immutable fields',

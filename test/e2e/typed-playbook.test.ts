@@ -44,6 +44,12 @@ const ACCEPTED: Readonly<Record<string, string>> = {
   'a short generic action': step("service: 'aiplatform.googleapis.com', action: 'datasets.ensure', input: { any: 1 }"),
   'the action of the defaults': step('input: { any: 1 }'),
   "another version's field": step(`${TOPIC}, version: 'v1beta2', input: { name: 'a', ...{ betaField: true } }`),
+  'the keys in defaults': playbook("defaults: { project: 'a', region: 'b', zone: 'c', labels: { team: 'd' } }"),
+  'the keys and the pieces of a name': step(
+    "action: 'google.sqladmin.instances.databases.ensure', project: 'a', input: { instance: 'b', name: 'c' }",
+  ),
+  'the keys of a module': step("use: 'infra/network', project: '{{ infra.project }}', labels: { team: 'a' }"),
+  "labels for Yandex's step": step("action: 'yandex.vpc.network.ensure', labels: { team: 'a' }"),
   'an own module': step("use: './queue.yaml', with: { any: 1 }"),
   "another tool of NoETL's": step("tool: { kind: 'python', code: 'pass' }"),
   'an own key': playbook("'x-common': { any: 1 }"),
@@ -81,6 +87,7 @@ const REFUSED: Readonly<Record<string, readonly [line: string, message: RegExp]>
     step("action: 'yandex.vpc.subnet.ensure', input: { name: 'a', ipv4_cdir: 'a' }"),
     /Did you mean to write 'ipv4_cidr'/,
   ],
+  "a key of Yandex's step": [step("action: 'yandex.vpc.subnet.ensure', zone: 'a'"), /'zone'/],
   "an input's choice": [
     step("action: 'google.run.services.ensure', input: { ingress: 'INGRESS_TRAFIC_ALL' }"),
     /Did you mean '"INGRESS_TRAFFIC_ALL"'/,

@@ -5,6 +5,7 @@ import type { Code, Diagnostic, SourcePosition } from '../diagnostics.ts';
 import type { ProviderFact } from '../log/facts.ts';
 import { forbids } from '../policies/findings.ts';
 import type { LiveMembership } from '../steps/authority.ts';
+import type { PlaceKey } from '../steps/common-keys.ts';
 import type { WriteChange } from '../steps/resource.ts';
 import type { ExactJson, JsonObject } from '../values/value.ts';
 import { type Gap, gapsOf, namedGap } from './gaps.ts';
@@ -241,13 +242,13 @@ export interface Explanation {
   /** The explanation's lists, by heading: `actions`, `names`, `versions`, `options`, `kinds`. */
   readonly facts: Readonly<Record<string, readonly string[]>>;
   readonly fields: readonly { readonly name: string; readonly type: string; readonly traits: readonly string[] }[];
-  /** An input of the kind's main action. */
+  /** An input of the kind's main action. It needs no key such as `project`. */
   readonly example: JsonObject | null;
-  /** The step with that input, after the steps that it refers to. */
+  /** The step of that input, with its project and place as keys, after the steps that it refers to. */
   readonly example_steps: readonly ExampleStep[];
 }
 
-export interface ExampleStep {
+export interface ExampleStep extends Readonly<Partial<Record<PlaceKey, string>>> {
   readonly step: string;
   readonly action: string;
   readonly input: JsonObject;

@@ -15,9 +15,13 @@ const TRAIT_WORDS: Readonly<Record<string, string>> = {
   'not answered': 'not returned',
 };
 
-const HEADINGS: Readonly<Record<string, string>> = { limits: 'Limits (methods that no step can ask for)' };
+const HEADINGS: Readonly<Record<string, string>> = {
+  limits: 'Limits (methods that no step can ask for)',
+  keys: 'Keys, from the step or `defaults`',
+  short_references: 'Fields that take a short name',
+};
 /** Lists of names that a first step does not need. */
-const AFTER_FIELDS = ['options', 'immutable_fields', 'limits'];
+const AFTER_FIELDS = ['short_references', 'options', 'immutable_fields', 'limits'];
 
 export function fieldInWords({ name, type, traits }: FieldRow): FieldRow {
   return { name, type: type.replace(/(^|of )text$/, '$1string'), traits: traits.map((one) => TRAIT_WORDS[one] ?? one) };

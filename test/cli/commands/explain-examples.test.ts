@@ -38,7 +38,11 @@ describe.each(CLOUDS)('$cloud', ({ kinds, defaults }) => {
     const [, pasted = ''] = stdout.split('Example, to paste under `workflow`:\n');
     const json = JSON.parse((await infraInside(['explain', kind, '--format', 'json'], { cwd })).stdout);
     expect(parse(pasted)).toEqual(json.example_steps);
-    expect(json.example_steps.at(-1)).toMatchObject({ action: expect.stringContaining(kind), input: json.example });
+    const { action, input } = json.example_steps.at(-1);
+    expect(action).toContain(kind);
+    // `example` has the project and place too, which the step has as keys.
+    expect(Object.keys(json.example)).toEqual(expect.arrayContaining(Object.keys(input)));
+    expect(JSON.stringify([input.name, input.project, input.parent])).not.toContain('projects/');
 
     const folder = emulatedFolder(ENV);
     folder.write(`${headOf(defaults)}workflow:\n${pasted}`);

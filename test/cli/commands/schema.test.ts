@@ -71,6 +71,11 @@ describe('the schema of a playbook', () => {
     'use: ./queue.yaml, with: { tier: "{{ iter.t }}" }, loop: [{ in: [dev], iterator: t }], stack: prod',
     'use: infra/postgres, with: { disk_gb: "{{ x }}", version: 17 }, logical_id: old',
     'tool: { kind: shell, command: ls }',
+    `${FIREWALL}, project: "{{ infra.project }}-net", labels: { team: net }, input: { name: a, network: b }`,
+    'action: google.container.clusters.nodePools.ensure, region: us-east1, input: { cluster: a, name: b }',
+    'action: google.cloudkms.keyRings.cryptoKeys.list, input: { location: us, keyRing: a }',
+    'use: infra/network, project: acme-net, region: us-east1, zone: us-east1-b, labels: "{{ x }}"',
+    `${GROUP}, labels: { team: net }`,
   ])('accepts %s', async (keys) => {
     expect(await stepErrors(keys)).toBe('');
   });
@@ -87,6 +92,9 @@ describe('the schema of a playbook', () => {
     ['service: cloudresourcemanager.googleapis.com, action: projects.ensure, input: { lables: {} }', 'lables'],
     [`${GROUP}, input: { rules: [{ port: 70000 }] }`, '/rules/0/port'],
     [`${GROUP}, settings: { folder: a }`, '"folder"'],
+    [`${GROUP}, zone: ru-central1-a`, '/zone'],
+    [`tool: { kind: provider, ${GROUP}, project: a }`, '/project'],
+    [`${FIREWALL}, labels: [a]`, '/labels'],
     ['action: google.pubsub.topcs.ensure', '/action'],
     ['use: infra/netwrk', '/use'],
     ['use: infra/network, with: { projct: a }', 'projct'],
@@ -128,6 +136,7 @@ it.each([
     true,
   ],
   ['{ credentials: { ci: { type: service_account, key_file: /k } }, stacks: { a: { settings: { b: 1 } } } }', true],
+  ['{ defaults: { project: acme-shop, region: us-east1, zone: us-east1-b, labels: { team: shop } } }', true],
   ['{ defaults: { auth: admin } }', false],
   ['{ parallelism: 0 }', false],
   ['{ credentials: { ci: { type: service_account } } }', false],

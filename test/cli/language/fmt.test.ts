@@ -101,3 +101,13 @@ test('a comment beside an anchor stays at the top of its map', async () => {
   expect(read()).toMatch(/# shared\s+(&t\s+)?kind: provider/);
   expect((await run('fmt', '--check', 'p.yaml')).stdout).toBe('');
 });
+
+test('the keys of place and `labels` stand between the stack and the other settings', async () => {
+  const keys = 'protect: true, labels: { a: b }, zone: z, region: r, project: p, stack: s';
+  const tidy = 'stack: s, project: p, region: r, zone: z, labels: { a: b }, protect: true';
+  const { run, read } = folderWith(
+    `defaults: { ${keys} }\nworkflow:\n  - { input: {}, ${keys}, action: a, step: one }\n`,
+  );
+  await run('fmt', 'p.yaml');
+  expect(read()).toBe(`defaults: { ${tidy} }\nworkflow:\n  - { step: one, action: a, ${tidy}, input: {} }\n`);
+});

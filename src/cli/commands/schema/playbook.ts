@@ -1,4 +1,5 @@
 // The JSON Schemas of the files that people write. They come from the key tables and from the providers' inputs.
+import { PLACE_KEYS } from '../../../core/steps/common-keys.ts';
 import {
   type ActionSchema,
   type JsonSchema,
@@ -38,6 +39,10 @@ const has = (key: string, value: JsonSchema = {}): JsonSchema => ({
 });
 const where = (key: string, value: JsonSchema): JsonSchema => ({ type: 'object', properties: { [key]: value } });
 const when = (condition: JsonSchema, then: JsonSchema): JsonSchema => ({ if: condition, then });
+
+const YANDEX_HAS_NO_PLACE = when(has('action', { type: 'string', pattern: '^yandex\\.' }), {
+  properties: Object.fromEntries(PLACE_KEYS.map((key) => [key, false])),
+});
 
 /** `services` are the Google services to describe beside the curated kinds. */
 export async function playbookSchemaText(services: readonly string[] = []): Promise<string> {
@@ -106,6 +111,7 @@ function stepSchema(nested: Schemas): JsonSchema {
     when(has(key), { properties: Object.fromEntries(others.map((other) => [other, false])) });
   const rules = [
     ref('input'),
+    YANDEX_HAS_NO_PLACE,
     alone('tool', 'use', ...Object.keys(SHORT_KEYS)),
     alone('use', 'until', ...Object.keys(omit(SHORT_KEYS, USE_KEYS))),
     ...[...shipped].map(([name, inputs]) => when(has('use', { const: name }), where('with', inputs))),
@@ -120,7 +126,7 @@ function stepSchema(nested: Schemas): JsonSchema {
 /** infra never runs NoETL's other tools, so their keys are not checked. */
 function toolSchema(nested: Schemas): JsonSchema {
   const isOurs = { anyOf: [has('kind', { const: 'provider' }), { ...has('action'), not: has('kind') }] };
-  const ours = { ...renderedTable(TOOL_KEYS, nested), allOf: [ref('input')] };
+  const ours = { ...renderedTable(TOOL_KEYS, nested), allOf: [ref('input'), YANDEX_HAS_NO_PLACE] };
   return { properties: { kind: { type: 'string', examples: ['provider'] } }, ...when(isOurs, ours) };
 }
 

@@ -3,21 +3,12 @@ import type { Explanation } from '../../../core/documents/reports.ts';
 import { didYouMean } from '../../../core/text/nearest.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
 import { effectTraits } from '../../kit/effects.ts';
-import {
-  exampleOf,
-  exampleStep,
-  examplesIn,
-  inOrderOfUse,
-  inputAt,
-  membersOf,
-  NO_EXAMPLE,
-  rowOf,
-} from '../../kit/explaining.ts';
+import { examplesIn, inOrderOfUse, inputAt, membersOf, NO_EXAMPLE, rowOf } from '../../kit/explaining.ts';
 import type { InputField } from '../../kit/inputs.ts';
 import { ACTIONS, GENERIC_KINDS, type GoogleAction } from '../actions.ts';
 import type { GenericDefinition } from '../generic/definition.ts';
 import { optionsOf } from '../generic/input/parse.ts';
-import { type Collection, mayOmitName } from '../generic/model/collections.ts';
+import { type ApiKind, type Collection, mayOmitName } from '../generic/model/collections.ts';
 import { Field } from '../generic/model/field.ts';
 import { namingOf } from '../generic/model/name-templates.ts';
 import { BOOKKEEPING, isReported, TOP_IDS, TOP_TIMES } from '../generic/model/reported.ts';
@@ -26,6 +17,7 @@ import { documentationOf, serviceNames } from '../tables/tables.ts';
 import EXAMPLES_TEXT from './examples.yaml?raw';
 import { immutableInputs, immutablePaths, isImmutable } from './immutable-fields.ts';
 import { limitsOf } from './limits.ts';
+import { keysOf, referredBy, shortExample, shortInputsOf, shortStep, withKeyTraits } from './short-form.ts';
 
 const IN_DEPTH = 'This kind is known in depth: infra has rules for its immutable fields and normalised values.';
 const BY_GENERAL_RULES =
@@ -124,10 +116,8 @@ function exampleFor(action: string, own: JsonObject | undefined) {
   if (input === undefined) return NO_EXAMPLE;
   // An entry in another resource's list can be planned only with that resource.
   const holders = Object.entries(examples()).filter(([, { name }]) => name !== undefined && name === input['resource']);
-  return exampleOf(
-    exampleStep(action, input),
-    holders.map(([kind, held]) => exampleStep(`${kind}.ensure`, held)),
-  );
+  const needed = holders.map(([kind, held]) => shortStep(`${kind}.ensure`, held));
+  return { example: shortExample(action, input), example_steps: [...needed, shortStep(action, input)] };
 }
 
 function explainBuiltIn(name: string): Explanation {
@@ -135,13 +125,15 @@ function explainBuiltIn(name: string): Explanation {
   if (main === undefined) throw new TypeError(`${name} is not written by hand`);
   const { definition } = main;
   const immutable = main.spec.kind === 'ensure' ? immutableInputs(main) : [];
-  const fields = [...main.action.input.map((input) => inputRow(input, immutable)), ...listRows(main)];
+  const inputs = main.action.input.map((input) => inputRow(input, immutable));
+  const fields = [...inputs.map(withKeyTraits(main.spec.name)), ...listRows(main)];
   // The API tables may add reads to a kind that is written by hand.
   const reads = main.spec.generic ? GENERIC_KINDS.byAction(main.spec.name)?.actions : undefined;
   const names = [...actions.map(({ spec }) => spec.name), ...(reads ?? []).map((action) => `google.${action.name}`)];
   const notes = main.spec.generic ? definition.notes : undefined;
   const facts = {
     actions: names,
+    keys: keysOf(main.spec.name),
     ...(notes === undefined ? {} : { notes: [notes] }),
     immutable_fields: immutable,
     limits: limitsOf(GENERIC_KINDS.byAction(main.spec.name)?.api.collections() ?? [], main.resource?.coversMethods),
@@ -170,7 +162,13 @@ function explainGeneric(
   }
   const object = field.innermost;
   const members = object.keys.filter((key) => path.length > 0 || key !== 'name').map((key) => object.at(key));
-  const fieldRow = (one: Field) => ({ name: one.path, type: typeOf(one), traits: traitsOf(one, collection) });
+  const main = `google.${(actions.find(({ kind }) => kind === 'ensure') ?? actions[0])?.name}`;
+  const withKeys = withKeyTraits(main);
+  const fieldRow = (one: Field) => {
+    const referred = referredBy(api, one.path);
+    const short = referred.length === 0 ? [] : [`takes a short name of ${referred.join(' or ')}`];
+    return withKeys({ name: one.path, type: typeOf(one), traits: [...traitsOf(one, collection, api), ...short] });
+  };
   const takesFile = path.length === 0 && actions.some((action) => action.fileInputs !== undefined);
   const example = exampleFor(`google.${api.name}.ensure`, api.rules.example);
   const fields = inOrderOfUse([...(takesFile ? CONTENT_ROWS : []), ...members.map(fieldRow)], example.example, path);
@@ -180,9 +178,9 @@ function explainGeneric(
   const facts = {
     actions: actions.map((action) => `google.${action.name}`),
     names: collections.map(({ pattern }) => showPattern(pattern)),
-    short_inputs: namingOf(api).ofNames.map(({ pieces }) =>
-      [...pieces.map(({ key }) => key), ...Object.keys(api.rules.naming.context ?? {})].join(' + '),
-    ),
+    short_inputs: shortInputsOf(api),
+    keys: keysOf(main, collection),
+    short_references: Object.keys(api.rules.shortForm.references ?? {}),
     found_by:
       mayOmitName(collection) && collection.create?.carries === undefined
         ? (api.rules.naming.foundBy ??
@@ -210,10 +208,18 @@ function typeOf(field: Field): string {
 
 const DELETION_TIME = /^(?:(?:soft|hard)DeleteTime|timeDeleted|retentionExpirationTime|restoreToken)$/;
 
+function piecesOf(api: ApiKind): string[] {
+  return namingOf(api).ofNames.flatMap(({ pieces }) => pieces.map(({ key }) => key));
+}
+
 /** Google's documents don't mark these fields as output only, so a step that declares one is not refused. */
-function isSetByGoogle(field: Field): boolean {
+function isSetByGoogle(field: Field, api: ApiKind): boolean {
   const { path, rules } = field;
-  const naming = ['name', ...Object.values(rules.naming.aliases ?? {}).flat(), ...(rules.input.extraKeys ?? [])];
+  const naming = [
+    ...piecesOf(api),
+    ...Object.values(rules.naming.aliases ?? {}).flat(),
+    ...(rules.input.extraKeys ?? []),
+  ];
   if (field.isRequired || field.isWriteOnly || naming.includes(path)) return false;
   // Elsewhere the user may choose an `id` or a `kind`.
   const hasOwnIds = rules.changes.knownInDepth === true || rules.import.reported !== undefined;
@@ -221,15 +227,16 @@ function isSetByGoogle(field: Field): boolean {
   return isRecord || BOOKKEEPING.test(path.replace(/.*\./, '')) || (isReported(field) && !field.hasOwnMethod);
 }
 
-function traitsOf(field: Field, collection: Collection): string[] {
+function traitsOf(field: Field, collection: Collection, api: ApiKind): string[] {
   if (!field.isDeclarable) return ['output only', ...(field.isSecret ? ['secret'] : [])];
   const { rules } = collection;
   const { type, values } = field.innermost;
   const isFixed = isImmutable(field, collection);
   const twin = rules.compare.currentIn?.[field.path];
+  const isUncertain = field.isUnlisted || field.isIn('uncertain') || (field.mayBeFixed && !isFixed);
   const traits = {
     required: field.isRequired,
-    'set by Google': isSetByGoogle(field),
+    'set by Google': isSetByGoogle(field, api),
     fixed: isFixed,
     'some changes are fixed': rules.changes.canUpdateTo?.[field.path] !== undefined && !field.isIn('fixed'),
     'a change needs a stop': rules.changes.needsStop?.includes(field.path),
@@ -237,7 +244,7 @@ function traitsOf(field: Field, collection: Collection): string[] {
     'not answered': field.isIn('notReturned') && !field.isWriteOnly,
     secret: field.isSecret,
     ordered: field.type === 'list' && field.isOrdered,
-    'Google may refuse a change': field.isUnlisted || field.isIn('uncertain') || (field.mayBeFixed && !isFixed),
+    'Google may refuse a change': isUncertain && !piecesOf(api).includes(field.path),
   };
   return [
     ...Object.entries(traits).flatMap(([trait, holds]) => (holds ? trait : [])),

@@ -13,14 +13,17 @@ import {
   type ProviderSchema,
   ref,
 } from '../../../core/values/json-schema.ts';
+import { omit } from '../../../core/values/value.ts';
 import { propertiesOf } from '../../kit/input-schema.ts';
 import { ACTIONS, GENERIC_KINDS, type GoogleAction } from '../actions.ts';
 import type { GenericDefinition } from '../generic/definition.ts';
 import { SCALARS } from '../generic/input/validate.ts';
 import { Field } from '../generic/model/field.ts';
+import { namingOf } from '../generic/model/name-templates.ts';
 import type { Rules } from '../generic/model/refine.ts';
 import { kindsOfPath } from '../tables/names.ts';
 import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
+import { keysByInput, referredBy } from './short-form.ts';
 
 const VERB = '(ensure|delete|describe|list)';
 
@@ -68,6 +71,8 @@ function otherActions(actions: readonly ActionSchema[]): string[] {
   ];
 }
 
+const fromKey = (key: string) => `Default: the key \`${key}\`.`;
+
 function writtenAction({ spec, action: { input, expand } }: GoogleAction): ActionSchema {
   const names = [ref('text'), listOf(ref('text'))];
   const lists = {
@@ -75,7 +80,9 @@ function writtenAction({ spec, action: { input, expand } }: GoogleAction): Actio
     anyOf: [...names, { type: 'object', additionalProperties: { anyOf: names } }],
   };
   const expanded = Object.fromEntries((expand?.keys ?? []).map((key) => [key, lists]));
-  return { name: spec.name, input: closedObject({ ...propertiesOf(input), ...expanded }) };
+  const properties: Record<string, JsonSchema> = { ...propertiesOf(input), ...expanded };
+  for (const [name, key] of keysByInput(spec.name)) properties[name] = described(ref('text'), fromKey(key));
+  return { name: spec.name, input: closedObject(properties) };
 }
 
 /**
@@ -85,6 +92,7 @@ function genericActions({ api, actions }: GenericDefinition, types: ApiTypes): A
   const resources = api.collections().map((collection) => new Field(collection));
   const keys = new Set([
     ...actions.flatMap(({ input }) => input.map(({ key }) => key)),
+    ...namingOf(api).inputs,
     ...(api.rules.input.extraKeys ?? []),
     ...resources.flatMap(({ writableKeys }) => writableKeys),
   ]);
@@ -95,10 +103,19 @@ function genericActions({ api, actions }: GenericDefinition, types: ApiTypes): A
     const distinct = [...new Map(schemas.map((schema) => [JSON.stringify(schema), schema])).values()];
     return distinct.length > 1 ? anyOf(...distinct) : (distinct[0] ?? ref('text'));
   };
-  const input = types.define(`google.${api.name}`, () =>
-    closedObject(Object.fromEntries([...keys].map((key) => [key, schemaOf(key)]))),
-  );
-  const listInput = closedObject({ parent: ref('text') });
+  const given = keysByInput(`google.${(actions.find(({ kind }) => kind === 'ensure') ?? actions[0])?.name}`);
+  const memberOf = (key: string): [string, JsonSchema] => {
+    const [schema, commonKey, referred] = [schemaOf(key), given.get(key), referredBy(api, key)];
+    if (commonKey !== undefined) return [key, described(ref('text'), fromKey(commonKey))];
+    if (referred.length === 0) return [key, schema];
+    const description = [schema['description'] ?? [], `Takes a short name of ${referred.join(' or ')}.`]
+      .flat()
+      .join(' ');
+    return [key, described(omit(schema, ['description']), description)];
+  };
+  const input = types.define(`google.${api.name}`, () => closedObject(Object.fromEntries([...keys].map(memberOf))));
+  const ofList = ['parent', ...namingOf(api).inputs, ...Object.keys(api.rules.naming.context ?? {})];
+  const listInput = closedObject(Object.fromEntries(ofList.map((key) => [key, ref('text')])));
   return actions.map(({ name }) => ({ name: `google.${name}`, input: name.endsWith('.list') ? listInput : input }));
 }
 
