@@ -154,11 +154,14 @@ it('defaults.input leaves the released steps of other kinds as they were', async
   const seen = google('seen', 'run.services.describe', { name: '{{ steps.web.resource.name }}' });
   const cloud = await cloudOf([list, service, seen], defaults);
   const { steps } = JSON.parse((await cloud.run(['plan', 'playbook.yaml', '--offline', '--format', 'json'])).stdout);
-  expect(Object.fromEntries(steps.map(({ address, desired }: Input) => [address, desired]))).toEqual({
-    list: { parent: `${P}/instances/main` },
-    web: { name: `${LOCATION}/services/web` },
-    seen: { name: '(known after apply: web.resource.name)' },
-  });
+  const urls = steps.map(({ would_call }: { would_call: { url: string }[] }) =>
+    would_call[0]?.url.replace(/.*\/v\d\//, ''),
+  );
+  expect(urls.sort()).toEqual([
+    '(known after apply: web.resource.name)',
+    `${P}/instances/main/users`,
+    `${LOCATION}/services?serviceId=web`,
+  ]);
 });
 
 const module = (workflow: readonly Step[], more: Input = {}) => ({
