@@ -174,12 +174,16 @@ history:
       run: [history --since 2026-03-03 --until 2026-03-03 --emulator]
 
 drift:
-  purpose: Finds changes that were made outside `infra`. It compares each owned resource with the values that you last applied, and changes nothing.
-  see: "[handling drift](../guides/drift.md)"
+  purpose: Finds changes that were made outside `infra`. It compares each owned resource with the values that you last applied, and changes nothing. With `--from-terraform`, it compares the cloud with Terraform's states instead.
+  see: "[handling drift](../guides/drift.md), [drift from Terraform's states](../reference/terraform-drift.md)"
   exits: { 0: There is no drift., 2: "A resource differs, is missing, or could not be checked.", 4: null, 6: null }
   examples:
     - { title: Check a stack, run: [drift --stack prod --emulator] }
     - { title: Find a change that was made by hand, in: drifted, run: [drift --stack prod --emulator], exit: 2 }
+    - title: Find a change behind Terraform's back
+      in: terraformed
+      run: [drift --from-terraform terraform.tfstate --emulator]
+      exit: 2
 
 orphans:
   purpose: Lists the resources that a stack still owns, but that no playbook declares any more. It changes nothing. Delete them with [`infra plan --prune`](plan.md), or keep them with [`infra forget`](forget.md).

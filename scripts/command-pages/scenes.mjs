@@ -32,10 +32,17 @@ const SCENES = {
     from: 'applied',
     make: (shell) => shell.edit('"team":"shop"', '"team":"ops"', '.infra/emulator/google.json'),
   },
+  terraformed: { from: 'drifted', make: writeState },
   unowned: { from: 'applied', make: (shell) => writeFileSync(join(shell.cwd, LOG), '') },
   granted: { from: 'applied', make: grantRole },
   killed: { from: 'applied', make: killApply },
 };
+
+function writeState(shell) {
+  const attributes = { id: 'projects/acme-shop/topics/orders', name: 'orders', labels: { team: 'shop' } };
+  const resources = [{ mode: 'managed', type: 'google_pubsub_topic', name: 'orders', instances: [{ attributes }] }];
+  writeFileSync(join(shell.cwd, 'terraform.tfstate'), JSON.stringify({ version: 4, serial: 1, resources }));
+}
 
 function grantRole(shell) {
   shell.edit('outputs:', `${GRANT}outputs:`);

@@ -27,6 +27,8 @@ export interface RecordedStep {
   readonly action: string;
   readonly input: JsonObject;
   readonly modifiers: JsonObject;
+  /** The required inputs that only `stored` compares. The claim has null for them. */
+  readonly inBaseline?: readonly string[];
   /** The cloud id, for a resource whose input does not have it. */
   readonly resourceId: string | null;
   /** False for a tainted or deposed instance. */

@@ -1,5 +1,6 @@
 // `drift --from-terraform`: the claims of Terraform's states take the place of the log's.
-import type { Code } from '../../core/diagnostics.ts';
+import type { Advice } from '../../core/advice.ts';
+import type { Code, Diagnostic } from '../../core/diagnostics.ts';
 import { VERDICTS } from '../../core/documents/enums.ts';
 import { type Gap, type GapReason, gapsOf } from '../../core/documents/gaps.ts';
 import { countEach } from '../../core/documents/plan.ts';
@@ -21,6 +22,7 @@ const ABOUT_PLAYBOOKS: readonly string[] = [
   'OLDER_SOURCE',
   'EMPTY_NOT_SENT',
   'FIELD_MOVED',
+  'NEWER_VERSION',
 ] satisfies Code[];
 
 /** The claims of all states, by resource. */
@@ -45,7 +47,7 @@ export class TerraformClaims {
       claims
         .filter(
           (claim, at) =>
-            at === 0 || (claim.isCompared && !jsonEquals(claim.owned.lastDesired, claims[0]?.owned.lastDesired)),
+            at === 0 || (claim.isCompared && !jsonEquals(valuesOf(claim), claims[0] && valuesOf(claims[0]))),
         )
         .map((claim, at) => {
           const owned = at === 0 ? claim.owned : { ...claim.owned, stack: String(at) };
@@ -65,6 +67,12 @@ export class TerraformClaims {
     return this.#ownership.keyOf(urn);
   }
 
+  /** `--grants` names a state's project by its id, also where a binding has its number. */
+  withProjectId(resource: string): string {
+    const id = textAt(objectOf(this.#ownership.withId(resource)[0]?.lastDesired), 'project_id');
+    return id === '' ? resource : `projects/${id}`;
+  }
+
   /** Where Terraform has the resource. `first` is the claim that it was compared with. */
   placeOf(urn: string, first?: Claim): InTerraform | undefined {
     const claims = (this.#byKey.get(this.keyOf(urn)) ?? []).filter(({ isCompared }) => isCompared);
@@ -75,6 +83,17 @@ export class TerraformClaims {
   lockOf(places: readonly { readonly state: string }[]): Pick<InTerraform, 'locked'> {
     return places.some(({ state }) => this.#locked.has(state)) ? { locked: true } : {};
   }
+}
+
+/** The versions of a secret differ only in their ids. */
+function valuesOf({ owned }: Claim): Json {
+  return [owned.lastDesired, owned.resourceId];
+}
+
+/** No command of infra's mends a resource of Terraform's. */
+function withoutOwnAdvice(item: Diagnostic): Diagnostic {
+  const isOwn = (part: Advice[number]) => typeof part === 'object' && 'verb' in part && part.verb !== 'doctor';
+  return item.advice?.some(isOwn) ? { ...item, hint: null } : item;
 }
 
 function modelOf(owned: readonly Owned[]): OwnershipModel {
@@ -111,7 +130,7 @@ export async function findTerraformDrift(request: DriftRequest, claims: Terrafor
       ),
       ...gapsOfStates(claims.states),
     ],
-    diagnostics: found.diagnostics.filter(({ code }) => !ABOUT_PLAYBOOKS.includes(code)),
+    diagnostics: found.diagnostics.filter(({ code }) => !ABOUT_PLAYBOOKS.includes(code)).map(withoutOwnAdvice),
   };
   return extra === null ? report : withFoundGrants(request, report, [extra]);
 }
@@ -149,23 +168,21 @@ async function findExtraMembers(request: DriftRequest, claims: TerraformClaims) 
     );
   if (exclusives.length === 0) return null;
   const opened = await request.readers.open({ provider: 'google', ...request.authOf(UNSCOPED, 'google') });
-  const byResource = groupBy(exclusives, ({ desired }) => textAt(desired, 'resource'));
-  const searches = [...byResource].map(async ([resource, own]) => {
-    const query = { mine: [], leftOutPolicies: [resource], all: claims.model, leaveOut: null, now: request.now };
-    const found = opened.kind === 'open' ? await opened.provider.watcher?.findGrants(query) : undefined;
-    const grants = (found?.grants ?? []).flatMap((grant) => {
-      const place = own.find((one) => covers(one, grant))?.place;
-      return place === undefined
-        ? []
-        : { ...grant, stack: UNSCOPED, isExtraMember: true, terraform: { ...place, ...claims.lockOf([place]) } };
-    });
-    return { grants, diagnostics: found?.diagnostics ?? [] };
-  });
-  const found = await Promise.all(searches);
-  return {
-    grants: found.flatMap(({ grants }) => grants),
-    diagnostics: found.flatMap(({ diagnostics }) => diagnostics),
+  const byResource = groupBy(exclusives, ({ desired }) => claims.withProjectId(textAt(desired, 'resource')));
+  const query = {
+    mine: [],
+    leftOutPolicies: [...byResource.keys()],
+    all: claims.model,
+    leaveOut: null,
+    now: request.now,
   };
+  const found = opened.kind === 'open' ? await opened.provider.watcher?.findGrants(query) : undefined;
+  const grants = (found?.grants ?? []).flatMap((grant) => {
+    const place = byResource.get(grant.resource)?.find((one) => covers(one, grant))?.place;
+    if (place === undefined) return [];
+    return { ...grant, stack: UNSCOPED, isExtraMember: true, terraform: { ...place, ...claims.lockOf([place]) } };
+  });
+  return { grants, diagnostics: found?.diagnostics ?? (opened.kind === 'unusable' ? [opened.why] : []) };
 }
 
 /** Terraform has a binding for each condition of a role. */

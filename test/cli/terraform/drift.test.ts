@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { openInstance } from '../../../src/library/instance.ts';
 import { fakeHost, runInfra } from '../../support/cli-host.ts';
-import { type Cloud, codesOf, expectExit, openCloudInside } from '../../support/e2e/cloud.ts';
+import { type Cloud, codesOf, expectExit, ORG_ID, openCloudInside } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fixture } from '../../support/terraform.ts';
 import { rewinding } from '../shared-set-up.ts';
 import { byHand, FIREWALL, MACHINE, machine, openShop, SHOP, STEPS, setMetadata } from '../watching/support.ts';
-import { beside, READER, reportBeside, stateOf, stored } from './states.ts';
+import { beside, reportBeside, stateOf, stored } from './states.ts';
 
 const DRIFT = 'drift --from-terraform tf.json';
 const SERVICE = `${SHOP}/locations/europe-west1/services/web`;
@@ -17,6 +17,7 @@ const FUNCTION = `${SHOP}/locations/europe-west1/functions/hook`;
 const ANN = 'user:ann@acme.example';
 const BOB = 'user:bob@acme.example';
 const KEY = 'ann:ssh-ed25519 AAAA ann';
+const LOGIN = `bob:ssh-rsa BBBB google-ssh {"expireOn":"${new Date().toISOString()}"}`;
 const MARKS = { 'managed-by': 'github-actions', 'commit-sha': 'aaa' };
 const ARCHIVE = { bucket: 'acme-files', object: 'v1.zip' };
 
@@ -206,12 +207,76 @@ describe('fields', () => {
     const cloud = await withState(
       stored('compute_instance.vm', { id: MACHINE, metadata: { 'ssh-keys': KEY }, boot_disk: [{}] }),
     );
-    const login = `bob:ssh-rsa BBBB google-ssh {"expireOn":"${new Date().toISOString()}"}`;
-    await setMetadata(cloud, { 'ssh-keys': `${KEY}\n${login}` });
+    await setMetadata(cloud, { 'ssh-keys': `${KEY}\n${LOGIN}` });
     expect((await reportBeside(cloud, `${DRIFT} --strict`)).code).toBe(0);
     await setMetadata(cloud, { 'ssh-keys': `${KEY}\nbob:ssh-rsa BBBB bob` });
     const { code, stdout } = await beside(cloud, DRIFT);
     expect([code, stdout]).toEqual([2, expect.stringMatching(/a\s+new SSH key/)]);
+  });
+
+  test.each([
+    ['item', { key: 'ssh-keys', value: KEY }, [KEY]],
+    ['', { metadata: { team: 'web', 'ssh-keys': KEY } }, [KEY]],
+    ['', { metadata: { team: 'web' } }, []],
+  ])("a project's SSH keys are compared in the same way: %s %j", async (form, values, keys) => {
+    const type = ['compute_project_metadata', form].filter(Boolean).join('_');
+    const cloud = await withState(stored(`${type}.all`, { project: 'acme-shop', ...values }));
+    const driftWith = async (line: string) => {
+      const items = [
+        { key: 'team', value: 'web' },
+        { key: 'ssh-keys', value: [...keys, line].join('\n') },
+      ];
+      const { commonInstanceMetadata } = Object(
+        await cloud.outOfBand('GET', `/compute/v1/${SHOP}`, undefined, 'compute'),
+      );
+      await byHand(cloud, 'bob', `POST compute compute/v1/${SHOP}/setCommonInstanceMetadata`, {
+        ...commonInstanceMetadata,
+        items,
+      });
+      return reportBeside(cloud, `${DRIFT} --who`);
+    };
+    expect((await driftWith(LOGIN)).code).toBe(0);
+    const { code, resources } = await driftWith('bob:ssh-rsa BBBB bob');
+    expect(code).toBe(2);
+    expect(resources[0]).toMatchObject({
+      unmanaged_fields: [{ danger: 'public-access' }],
+      changed_by: [{ who: 'bob@acme.example' }, {}],
+    });
+  });
+
+  test('resources with one title are told apart by the names that Google gave', async () => {
+    const cloud = await shop();
+    const channel = async (label: string) => {
+      const body = { displayName: 'on call', type: 'email' };
+      const { name } = Object(await cloud.outOfBand('POST', `/v3/${SHOP}/notificationChannels`, body, 'monitoring'));
+      return {
+        name,
+        block: stored(`monitoring_notification_channel.${label}`, {
+          id: name,
+          name,
+          project: 'acme-shop',
+          display_name: 'on call',
+        }),
+      };
+    };
+    const [a, b] = [await channel('a'), await channel('b')];
+    cloud.writeText('tf.json', stateOf([a.block, b.block]));
+    expect(await reportBeside(cloud, DRIFT)).toMatchObject({ code: 0, summary: { in_sync: 2 } });
+    await byHand(cloud, 'ann', `PATCH monitoring v3/${b.name}?updateMask=displayName`, { displayName: 'old' });
+    expect((await reportBeside(cloud, DRIFT)).summary).toMatchObject({ in_sync: 1, modified: 1 });
+  });
+
+  test("a secret's version is missing once it is disabled, although a newer one works", async () => {
+    const name = `${SHOP}/secrets/key/versions/1`;
+    const cloud = await withState(
+      stored('secret_manager_secret_version.v', { id: name, name, secret: `${SHOP}/secrets/key` }),
+    );
+    for (const data of ['YQ==', 'Yg=='])
+      await byHand(cloud, 'ann', `POST secretmanager v1/${SHOP}/secrets/key:addVersion`, { payload: { data } });
+    const quiet = await reportBeside(cloud, DRIFT);
+    expect([quiet.code, codesOf(quiet.diagnostics)]).toEqual([0, ['SECRET_NOT_COMPARED']]);
+    await byHand(cloud, 'ann', `POST secretmanager v1/${name}:disable`);
+    expect((await reportBeside(cloud, DRIFT)).summary.missing).toBe(1);
   });
 
   test('ignore of infra.yaml covers a field', async () => {
@@ -301,6 +366,19 @@ describe('grants', () => {
     expect(JSON.stringify(report)).not.toContain('ann@');
   });
 
+  test.each(['acme-shop', '4200'])('a binding of the project %s finds an extra member', async (project) => {
+    const cloud = await withState(
+      stored('project_iam_binding.viewers', { project, role, members: [ANN] }),
+      stored('project.shop', { project_id: 'acme-shop', number: '4200', org_id: ORG_ID }),
+    );
+    const policy = { bindings: [{ role, members: [ANN, BOB] }] };
+    await byHand(cloud, 'bob', `POST cloudresourcemanager v3/${SHOP}:setIamPolicy`, { policy });
+    for (const flags of ['--who', '--who --grants']) {
+      const { grants } = await reportBeside(cloud, `${DRIFT} ${flags}`);
+      expect(grants).toMatchObject([{ member: BOB, changed_by: [{ who: 'bob@acme.example' }] }]);
+    }
+  });
+
   test('a revoked grant is missing', async () => {
     const cloud = await withState(grant('member', { role, member: ANN }));
     expect(await reportBeside(cloud, DRIFT)).toMatchObject({ code: 2, resources: [{ drift: 'missing' }] });
@@ -356,7 +434,7 @@ describe('states', () => {
 
   test('the library gives the same report', async () => {
     const cloud = await withState(topic('gone'));
-    cloud.writeText('.config/infra/config.yaml', READER);
+    const { resources } = await reportBeside(cloud, DRIFT);
     const infra = await openInstance(fakeHost({ home: cloud.folder, env: cloud.env(), uid: process.getuid?.() ?? 0 }), {
       cwd: cloud.folder,
     });
@@ -365,7 +443,7 @@ describe('states', () => {
       credential: 'reader',
       endpoint: cloud.emulator.url,
     });
-    expect(report.resources).toEqual((await reportBeside(cloud, DRIFT)).resources);
+    expect(report.resources).toEqual(resources);
   });
 });
 

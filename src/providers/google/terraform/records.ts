@@ -9,11 +9,14 @@ import { REDACTED } from '../../../core/values/hidden.ts';
 import { type Json, objectOf, omit, textAt } from '../../../core/values/value.ts';
 import type { Instance, TerraformDocument } from '../../kit/terraform/document.ts';
 import { memberOrNull } from '../../kit/terraform/json.ts';
+import { GENERIC_KINDS } from '../actions.ts';
 import { type TranslatedStep, WHY } from '../definition/terraform-attributes.ts';
+import { Resource } from '../generic/model/resource.ts';
 import { isGrantAction } from '../services/iam/terraform-grants.ts';
 import { joiningOf } from './joining.ts';
 import type { Translated } from './references.ts';
-import { storedFieldsOf } from './stored-fields.ts';
+import { isGeneric } from './steps.ts';
+import { hasProjectKeys, storedFieldsOf } from './stored-fields.ts';
 import { draftAll, isGoogleResource, typeOf, withUnenforcedKeys } from './translate.ts';
 import { WRITTEN_TYPES } from './types.ts';
 
@@ -38,7 +41,7 @@ export function googleRecords(state: TerraformDocument): StateRecords {
     (attributes.omissions.length > 0 && attributes.omissions.every(({ why }) => why === WHY.repeated));
   const current = all.filter(({ instance }) => !leaving.has(instance) && isGoogleResource(instance));
   return {
-    steps: all.flatMap((one) => one.steps.map((step) => recordOf(step, one, !leaving.has(one.instance)))),
+    steps: all.flatMap((one) => withProjectKeys(one).map((step) => recordOf(step, one, !leaving.has(one.instance)))),
     unconverted: current.filter((one) => !isConverted(one)).map(({ instance }) => instance.type),
     foreign: instances.filter((one) => !one.isData && !isGoogleResource(one)).map(({ type }) => type),
     leaving: [...leaving].filter(isGoogleResource).map(({ address }) => address),
@@ -46,11 +49,19 @@ export function googleRecords(state: TerraformDocument): StateRecords {
   };
 }
 
+/** `google_compute_project_metadata` has all of a project's items, so it also says that there are no SSH keys. */
+function withProjectKeys({ instance, steps }: Translated): readonly TranslatedStep[] {
+  const [first] = steps;
+  if (first === undefined || typeOf(instance) !== 'compute_project_metadata' || steps.some(hasProjectKeys))
+    return steps;
+  return [...steps, { ...first, suffix: 'ssh-keys', input: { ...first.input, key: 'ssh-keys', value: '' } }];
+}
+
 function recordOf(draft: TranslatedStep, { instance, attributes }: Translated, isCompared: boolean): RecordedStep {
   const losses = attributes.omissions.filter(({ why }) => !COMPARED_ANYWAY.includes(why));
   const lost = [...new Set(losses.map(({ detail }) => detail.replace(/[: ].*/s, '')))];
   const isMain = draft.suffix === undefined;
-  const { step, stored } = storedFieldsOf(withGivenName(draft), instance, attributes, lost);
+  const { step, stored } = storedFieldsOf(withGivenName(draft, instance), instance, attributes, lost);
   const { tool = {} } = withUnenforcedKeys({
     ...step,
     createOnly: [...(step.createOnly ?? []), ...attributes.partial],
@@ -63,25 +74,35 @@ function recordOf(draft: TranslatedStep, { instance, attributes }: Translated, i
     action: `google.${step.action}`,
     input,
     modifiers: Object.fromEntries(Object.entries(tool).filter(([key]) => MODIFIER_KEYS.includes(key))),
-    resourceId: isMain ? containerIdOf(instance) : null,
+    ...(hasProjectKeys(step) && { inBaseline: ['value'] }),
+    resourceId: isMain ? cloudIdOf(instance) : null,
     isCompared,
     unconverted: isMain ? lost : [],
     stored,
   };
 }
 
-/** The name finds the resource even after somebody has changed its title. */
-function withGivenName(step: TranslatedStep): TranslatedStep {
-  const { givenName, input } = step;
-  return givenName === undefined
-    ? step
-    : { ...step, input: { name: givenName.name, ...omit(input, givenName.replaces) } };
+/** The name that Google gave finds the resource even if its title has changed, or another resource has the same. */
+function withGivenName(step: TranslatedStep, instance: Instance): TranslatedStep {
+  const { values } = instance;
+  const { givenName, input, action, suffix } = step;
+  if (givenName !== undefined) return { ...step, input: { name: givenName.name, ...omit(input, givenName.replaces) } };
+  const api = isGeneric(typeOf(instance)) ? GENERIC_KINDS.named(action.replace(/\.ensure$/, ''))?.api : undefined;
+  const found = api && suffix === undefined && !('name' in input) ? Resource.find(api, input) : null;
+  const given = textAt(values, 'name') || textAt(values, 'id');
+  const name = found && given && found.nameOf({ name: given });
+  const isFound = api && name && Resource.find(api, { name })?.collection.get !== undefined;
+  return isFound
+    ? { ...step, input: { name, ...(found.schema.has('parent') ? input : omit(input, ['parent'])) } }
+    : step;
 }
 
-function containerIdOf(instance: Instance): string | null {
-  const { container } = WRITTEN_TYPES.get(typeOf(instance)) ?? {};
-  const id = container === 'project' ? `projects/${instance.values['number']}` : textAt(instance.values, 'name');
-  return container !== undefined && /^(projects|folders)\/\d+$/.test(id) ? id : null;
+/** The cloud id of a project, a folder or a secret's version. */
+function cloudIdOf(instance: Instance): string | null {
+  const { values } = instance;
+  const { container, needsSecret } = WRITTEN_TYPES.get(typeOf(instance)) ?? {};
+  const id = container === 'project' ? `projects/${values['number']}` : textAt(values, 'name') || textAt(values, 'id');
+  return (container ?? needsSecret) && /^(projects|folders)\/(.*\/)?\d+$/.test(id) ? id : null;
 }
 
 /** The comparison takes a hidden value for unchanged, and hides the live one in its place. */

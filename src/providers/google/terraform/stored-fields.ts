@@ -8,7 +8,7 @@ import { GENERIC_KINDS } from '../actions.ts';
 import { isGeneratedLabel } from '../definition/generated-labels.ts';
 import type { Attributes, StoredAs, TranslatedStep } from '../definition/terraform-attributes.ts';
 import type { HasNewCode } from '../definition/terraform-rules.ts';
-import { LOGIN_ITEMS, markOfKeys } from '../generic/merge/login-keys.ts';
+import { LOGIN_ITEMS, markOfKeys, SSH_ITEMS } from '../generic/merge/login-keys.ts';
 import { Field } from '../generic/model/field.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { isPipelineLabel, pipelineSince } from '../inventory/deploys.ts';
@@ -61,7 +61,7 @@ export function storedFieldsOf(
     name: textAt(input, 'name'),
     isUnasked: collection ? isUnaskedIn(type, collection) : isNever,
     fields: draft.suffix === undefined ? attributes.fields : new Map(),
-    marks: { ...assumed, ...keyRings },
+    marks: { ...assumed, ...keyRings, ...(hasProjectKeys(draft) && { value: projectKeysIn(values, draft) }) },
     lostWords: lost.flatMap(wordsInPath),
     seenLabels: { ...objectOf(values['effective_annotations']), ...objectOf(values['effective_labels']) },
     pipelineMarks: {
@@ -76,6 +76,15 @@ export function storedFieldsOf(
 const withoutPositions = (path: string) => path.replace(/\[.*?\]/g, '');
 const wordsInPath = (path: string) => path.split('.').slice(-2).flatMap(wordsOf);
 const isNever = () => false;
+
+export function hasProjectKeys({ action, input }: TranslatedStep): boolean {
+  return action === 'compute.projects.metadata.ensure' && SSH_ITEMS.includes(textAt(input, 'key'));
+}
+
+/** The step's own value may be hidden. */
+function projectKeysIn(values: JsonObject, { input }: TranslatedStep): Json {
+  return markOfKeys(textAt(values, 'value') || textAt(objectOf(values['metadata']), textAt(input, 'key')));
+}
 
 /** Each login from the console adds a key that expires. So only a machine's lasting keys are compared, as a set. */
 function withoutLogins(input: JsonObject, root: Field | null, { metadata }: JsonObject) {

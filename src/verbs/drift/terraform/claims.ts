@@ -117,7 +117,11 @@ function link({ address, action, modifiers }: RecordedStep, input: Step['input']
   return { declaration: declarations.get(address), refused: [...new Set(refused)] };
 }
 
-function ownedOf(urn: string, { action, desired }: Declaration, { address, resourceId }: RecordedStep): Owned {
+function ownedOf(
+  urn: string,
+  { action, desired }: Declaration,
+  { address, resourceId, inBaseline = [] }: RecordedStep,
+): Owned {
   const { provider, service, resourceType } = action;
   return {
     urn,
@@ -126,7 +130,7 @@ function ownedOf(urn: string, { action, desired }: Declaration, { address, resou
     service,
     resourceType,
     resourceId,
-    lastDesired: displayObject(desired),
+    lastDesired: { ...displayObject(desired), ...Object.fromEntries(inBaseline.map((key) => [key, null])) },
     lastExecutionId: 0,
     origin: null,
     began: 'noop',

@@ -6,7 +6,7 @@ import { type Json, type JsonObject, listOf, objectOf, omit, textAt } from '../.
 import type { MergeInput } from './field-node.ts';
 
 /** `sshKeys` is the older name, which guests still read. */
-const SSH_ITEMS = ['ssh-keys', 'sshKeys'];
+export const SSH_ITEMS = ['ssh-keys', 'sshKeys'];
 /** Each line asks for a new Windows password, once. */
 const WINDOWS_ITEM = 'windows-keys';
 
@@ -40,6 +40,19 @@ export function withLoginKeys(fields: FoundFields, { schema, live }: MergeInput)
     }),
   );
   return { ...fields, settings: [...fields.settings, ...settings], omitted: [...fields.omitted, ...logins] };
+}
+
+/** The value of a project's metadata item as a key ring, with the temporary keys of logins left out. */
+export function asKeyRing(value: string): FoundFields {
+  const [path, mark] = ['value', markOfKeys(value)];
+  const expiries = linesOf(value).flatMap((line) => expiryOf(line) ?? []);
+  return {
+    live: {},
+    settings: [{ path, keys: [], value: listOf(mark).length, mark, isKeyRing: true }],
+    skipped: new Set(),
+    elements: new Map(),
+    omitted: expiries.map((expiresAt) => ({ reason: 'login_keys', path, expiresAt })),
+  };
 }
 
 /** The lasting keys in the value of a metadata item, as a baseline has them. */

@@ -22,6 +22,7 @@ import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-pro
 import { apiAction } from '../../definition/api-action.ts';
 import { type ResourceDefinition, resultShape, type Writing } from '../../definition/define-resource.ts';
 import { identityField, projectField } from '../../definition/inputs.ts';
+import { asKeyRing } from '../../generic/merge/login-keys.ts';
 import { quotedForms } from '../../generic/secrets/live-secrets.ts';
 import { projectUrn, segment } from '../../names.ts';
 import { ABSENT, afterFailedRead, found, isInsidePending } from '../../reads/observing.ts';
@@ -167,6 +168,11 @@ async function observe(target: Target, reads: Reads, secret = knownSecret(target
   const metadata = await readMetadata(desired, reads);
   if (metadata.kind === 'failed') return afterFailedRead(metadata, target, reads, projectIn(desired));
   const live = liveValue(metadata.value, desired);
+  // Beside Terraform, SSH keys have no declared value. They are compared as a machine's are, also if the item is gone.
+  if (desired['value'] === null) {
+    const undeclared = () => ({ ...asKeyRing(String(live ?? '')), undo: () => [] });
+    return found(target, {}, { id: nameOf(desired), actual: displayObject(desired), undeclared });
+  }
   if (live === undefined) return ABSENT;
   const value = shownValue(live, target, secret);
   // Without a step, the target is the fact itself.
