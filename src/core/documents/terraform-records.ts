@@ -16,6 +16,8 @@ export type Stored =
 /** A state's knowledge of one resource, beside the values that its step declares. */
 export interface StoredFields {
   stateOf(setting: Setting, now: FoundFields): Stored;
+  /** Whether this value of the state is a default that means the same as no live value. */
+  mayBeLeftOut(path: string, value: Json): boolean;
   /** The pipeline whose new deploy explains all these differing paths of the `live` resource, or null. */
   deployerOf(paths: readonly string[], live: Json): string | null;
 }

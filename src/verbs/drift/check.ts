@@ -21,6 +21,7 @@ import type { DriftRequest } from './request.ts';
 import { uncomparedSecrets } from './secrets.ts';
 import type { StaleResult } from './stale.ts';
 import { isOfStack, type Subject } from './subjects.ts';
+import { withoutAbsentDefaults } from './terraform/defaults.ts';
 import { asDeploy } from './terraform/deploys.ts';
 import { undeclaredDrift } from './undeclared.ts';
 import { violationsOf } from './violations.ts';
@@ -52,7 +53,9 @@ interface Surroundings {
 export async function checkSubject(request: DriftRequest, subject: Subject, around: Surroundings): Promise<Check> {
   const { urn, step, owned, desired, declaredBy } = subject;
   const { playbook, policies } = request;
-  const seen = await subject.observe(around.peers);
+  const read = await subject.observe(around.peers);
+  const stored = owned && request.storedOf?.(owned);
+  const seen = stored ? withoutAbsentDefaults(read, desired, stored) : read;
   const live = seen.kind === 'present' ? seen : null;
   const id = live?.id ?? null;
   const undeclared = undeclaredDrift(request, subject, seen, playbook === null || declaredBy !== undefined);

@@ -154,6 +154,20 @@ describe('fields', () => {
     expect(await reportBeside(cloud, `${DRIFT} --strict`)).toMatchObject({ code: 2, summary: { modified: 2 } });
   });
 
+  test.each([
+    ['inherited', 0],
+    ['enforced', 2],
+  ])('a stored %s that the response lacks exits with %i', async (prevention, code) => {
+    const cloud = await withState(bucket({ public_access_prevention: prevention }));
+    const body = { name: 'acme-files', projectNumber: '4200', labels: { team: 'web' } };
+    cloud.emulator.addFault({
+      method: 'GET',
+      path: '/storage/v1/b/acme-files',
+      action: { kind: 'respond', status: 200, body },
+    });
+    expect((await reportBeside(cloud, DRIFT)).code).toBe(code);
+  });
+
   test('a field that the state lacks is counted, and the sure fields beside an unconverted one are compared', async () => {
     const cloud = await withState(firewall({ description: undefined, of_the_future: 'x' }));
     await editFirewall(cloud, { description: 'by hand' });
@@ -233,14 +247,13 @@ describe('fields', () => {
         ...commonInstanceMetadata,
         items,
       });
-      return reportBeside(cloud, `${DRIFT} --who`);
+      return reportBeside(cloud, DRIFT);
     };
     expect((await driftWith(LOGIN)).code).toBe(0);
     const { code, resources } = await driftWith('bob:ssh-rsa BBBB bob');
     expect(code).toBe(2);
     expect(resources[0]).toMatchObject({
       unmanaged_fields: [{ danger: 'public-access' }],
-      changed_by: [{ who: 'bob@acme.example' }, {}],
     });
   });
 

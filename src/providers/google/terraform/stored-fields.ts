@@ -7,7 +7,7 @@ import type { Instance } from '../../kit/terraform/document.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { isGeneratedLabel } from '../definition/generated-labels.ts';
 import type { Attributes, StoredAs, TranslatedStep } from '../definition/terraform-attributes.ts';
-import type { HasNewCode } from '../definition/terraform-rules.ts';
+import type { HasNewCode, TypeRule } from '../definition/terraform-rules.ts';
 import { LOGIN_ITEMS, markOfKeys, SSH_ITEMS } from '../generic/merge/login-keys.ts';
 import { Field } from '../generic/model/field.ts';
 import { Resource } from '../generic/model/resource.ts';
@@ -27,6 +27,7 @@ interface Knowledge {
   readonly isUnasked: (value: Json, field: Field) => boolean;
   /** By the field's path without list positions. */
   readonly fields: ReadonlyMap<string, StoredAs>;
+  readonly assumed: NonNullable<TypeRule['assumed']>;
   /** By a setting's path, the values that were taken out of the step. */
   readonly marks: Readonly<Record<string, Json>>;
   /** The words in the paths of the attributes that have a value, and that the conversion has left out. */
@@ -51,17 +52,17 @@ export function storedFieldsOf(
   const version = draft.tool?.['version'];
   const collection = api && Resource.find(api, { ...draft.input, ...(version && { '@version': version }) })?.collection;
   const root = collection ? Field.of(collection) : null;
-  const isAssumed = (value: Json, { path }: Field) => assumed[path] === value;
   // Google's rollouts change these, and a state has them whether or not anybody has set them.
   const isRolledOut = ({ path, rules }: Field) => rules.service.setByRollouts?.test(path) === true;
-  const settled = root && without(draft.input, root, (value, field) => isAssumed(value, field) || isRolledOut(field));
+  const settled = root && without(draft.input, root, (_, field) => isRolledOut(field));
   const { input, keyRings } = withoutLogins(objectOf(settled ?? draft.input), root, values);
   const stored = new StateFields({
     root,
     name: textAt(input, 'name'),
     isUnasked: collection ? isUnaskedIn(type, collection) : isNever,
     fields: draft.suffix === undefined ? attributes.fields : new Map(),
-    marks: { ...assumed, ...keyRings, ...(hasProjectKeys(draft) && { value: projectKeysIn(values, draft) }) },
+    assumed,
+    marks: { ...keyRings, ...(hasProjectKeys(draft) && { value: projectKeysIn(values, draft) }) },
     lostWords: lost.flatMap(wordsInPath),
     seenLabels: { ...objectOf(values['effective_annotations']), ...objectOf(values['effective_labels']) },
     pipelineMarks: {
@@ -119,6 +120,16 @@ class StateFields implements StoredFields {
     if (this.#isDefault(setting, now)) return storedAs === 'zero' ? 'unknown' : 'usual';
     if (storedAs !== undefined) return { mark: null };
     return wordsInPath(withoutPositions(setting.path)).some((word) => lostWords.includes(word)) ? 'unsure' : 'unknown';
+  }
+
+  mayBeLeftOut(path: string, value: Json): boolean {
+    const { root, assumed, isUnasked } = this.#known;
+    // Google leaves out `false` and `0`, so no other switch or amount equals an absent one.
+    if (root === null || typeof value !== 'string' || /^\d/.test(value)) return false;
+    const field = withoutPositions(path)
+      .split('.')
+      .reduce((outer, key) => (outer.type === 'list' ? outer.item : outer).at(key), root);
+    return assumed[field.path] === value || isUnasked(value, field);
   }
 
   deployerOf(paths: readonly string[], live: Json): string | null {
