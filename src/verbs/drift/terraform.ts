@@ -166,8 +166,9 @@ async function findExtraMembers(request: DriftRequest, claims: TerraformClaims) 
     .filter(({ place }) =>
       isSelected(request, (word) => isNameOf(ownership, { urn: '', step: place.address }, word, request)),
     );
-  if (exclusives.length === 0) return null;
-  const opened = await request.readers.open({ provider: 'google', ...request.authOf(UNSCOPED, 'google') });
+  const provider = exclusives[0]?.provider;
+  if (provider === undefined) return null;
+  const opened = await request.readers.open({ provider, ...request.authOf(UNSCOPED, provider) });
   const byResource = groupBy(exclusives, ({ desired }) => claims.withProjectId(textAt(desired, 'resource')));
   const query = {
     mine: [],

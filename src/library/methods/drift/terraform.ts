@@ -77,14 +77,15 @@ export async function driftFromTerraform(call: Call) {
   });
 }
 
-function checkUsage({ flags, playbooks, listener }: Call): void {
+function checkUsage({ command, flags, playbooks, listener }: Call): void {
   const [word] = playbooks.length > 0 ? ['playbook'] : flagWords(flags, 'stack', ...STACKS_FLAGS);
   if (word !== undefined) {
     const detail = `--from-terraform compares the cloud with Terraform's states, so it takes no ${word}.`;
-    throw failure('USAGE', detail, 'run infra drift once for the states, and once for your stacks');
+    throw failure('USAGE', detail, 'check the states in one run, and your stacks in another');
   }
   const idle = ['sets', 'workloads', 'allowPaths', 'guardOrg', 'eventlog', 'readEventlogs', 'skipInvalid'] as const;
-  for (const warning of withoutEffect(flags, idle, 'on infra drift with --from-terraform')) listener.warnNow(warning);
+  for (const warning of withoutEffect(flags, idle, `on infra ${command} with --from-terraform`))
+    listener.warnNow(warning);
 }
 
 async function checkStates({ flags }: Call, request: DriftRequest, claims: TerraformClaims): Promise<DriftReport> {

@@ -70,6 +70,8 @@ export interface WrittenType {
   readonly steps: (attributes: Attributes) => TranslatedStep[];
   /** The resource's name, if a search for unmanaged resources can find it. */
   readonly nameOf?: (attributes: Attributes) => string;
+  /** For `drift`: adds steps for what the resource rules out by not having it. */
+  readonly withImplied?: (steps: readonly TranslatedStep[]) => readonly TranslatedStep[];
   /** The resource consists only of its secret, so it can't be imported without that. */
   readonly needsSecret?: true;
   readonly implied?: TypeRule['implied'];

@@ -16,7 +16,7 @@ import { isGrantAction } from '../services/iam/terraform-grants.ts';
 import { joiningOf } from './joining.ts';
 import type { Translated } from './references.ts';
 import { isGeneric } from './steps.ts';
-import { hasProjectKeys, storedFieldsOf } from './stored-fields.ts';
+import { storedFieldsOf } from './stored-fields.ts';
 import { draftAll, isGoogleResource, typeOf, withUnenforcedKeys } from './translate.ts';
 import { WRITTEN_TYPES } from './types.ts';
 
@@ -41,7 +41,7 @@ export function googleRecords(state: TerraformDocument): StateRecords {
     (attributes.omissions.length > 0 && attributes.omissions.every(({ why }) => why === WHY.repeated));
   const current = all.filter(({ instance }) => !leaving.has(instance) && isGoogleResource(instance));
   return {
-    steps: all.flatMap((one) => withProjectKeys(one).map((step) => recordOf(step, one, !leaving.has(one.instance)))),
+    steps: all.flatMap((one) => comparedSteps(one).map((step) => recordOf(step, one, !leaving.has(one.instance)))),
     unconverted: current.filter((one) => !isConverted(one)).map(({ instance }) => instance.type),
     foreign: instances.filter((one) => !one.isData && !isGoogleResource(one)).map(({ type }) => type),
     leaving: [...leaving].filter(isGoogleResource).map(({ address }) => address),
@@ -49,19 +49,15 @@ export function googleRecords(state: TerraformDocument): StateRecords {
   };
 }
 
-/** `google_compute_project_metadata` has all of a project's items, so it also says that there are no SSH keys. */
-function withProjectKeys({ instance, steps }: Translated): readonly TranslatedStep[] {
-  const [first] = steps;
-  if (first === undefined || typeOf(instance) !== 'compute_project_metadata' || steps.some(hasProjectKeys))
-    return steps;
-  return [...steps, { ...first, suffix: 'ssh-keys', input: { ...first.input, key: 'ssh-keys', value: '' } }];
+function comparedSteps({ instance, steps }: Translated): readonly TranslatedStep[] {
+  return WRITTEN_TYPES.get(typeOf(instance))?.withImplied?.(steps) ?? steps;
 }
 
 function recordOf(draft: TranslatedStep, { instance, attributes }: Translated, isCompared: boolean): RecordedStep {
   const losses = attributes.omissions.filter(({ why }) => !COMPARED_ANYWAY.includes(why));
   const lost = [...new Set(losses.map(({ detail }) => detail.replace(/[: ].*/s, '')))];
   const isMain = draft.suffix === undefined;
-  const { step, stored } = storedFieldsOf(withGivenName(draft, instance), instance, attributes, lost);
+  const { step, stored, inBaseline } = storedFieldsOf(withGivenName(draft, instance), instance, attributes, lost);
   const { tool = {} } = withUnenforcedKeys({
     ...step,
     createOnly: [...(step.createOnly ?? []), ...attributes.partial],
@@ -74,7 +70,7 @@ function recordOf(draft: TranslatedStep, { instance, attributes }: Translated, i
     action: `google.${step.action}`,
     input,
     modifiers: Object.fromEntries(Object.entries(tool).filter(([key]) => MODIFIER_KEYS.includes(key))),
-    ...(hasProjectKeys(step) && { inBaseline: ['value'] }),
+    inBaseline,
     resourceId: isMain ? cloudIdOf(instance) : null,
     isCompared,
     unconverted: isMain ? lost : [],

@@ -8,11 +8,12 @@ import { GENERIC_KINDS } from '../actions.ts';
 import { isGeneratedLabel } from '../definition/generated-labels.ts';
 import type { Attributes, StoredAs, TranslatedStep } from '../definition/terraform-attributes.ts';
 import type { HasNewCode, TypeRule } from '../definition/terraform-rules.ts';
-import { LOGIN_ITEMS, markOfKeys, SSH_ITEMS } from '../generic/merge/login-keys.ts';
+import { LOGIN_ITEMS, markOfKeys } from '../generic/merge/login-keys.ts';
 import { Field } from '../generic/model/field.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { isPipelineLabel, pipelineSince } from '../inventory/deploys.ts';
 import { without } from '../inventory/reported.ts';
+import { hasProjectKeys, projectKeysIn } from '../services/compute/terraform-projects.ts';
 import { typeOf } from './translate.ts';
 import { TYPES } from './types.ts';
 import { isUnaskedIn } from './unasked.ts';
@@ -71,21 +72,12 @@ export function storedFieldsOf(
     },
     hasNewCode: deployedCode?.(values),
   });
-  return { step: { ...draft, input }, stored };
+  return { step: { ...draft, input }, stored, inBaseline: hasProjectKeys(draft) ? ['value'] : [] };
 }
 
 const withoutPositions = (path: string) => path.replace(/\[.*?\]/g, '');
 const wordsInPath = (path: string) => path.split('.').slice(-2).flatMap(wordsOf);
 const isNever = () => false;
-
-export function hasProjectKeys({ action, input }: TranslatedStep): boolean {
-  return action === 'compute.projects.metadata.ensure' && SSH_ITEMS.includes(textAt(input, 'key'));
-}
-
-/** The step's own value may be hidden. */
-function projectKeysIn(values: JsonObject, { input }: TranslatedStep): Json {
-  return markOfKeys(textAt(values, 'value') || textAt(objectOf(values['metadata']), textAt(input, 'key')));
-}
 
 /** Each login from the console adds a key that expires. So only a machine's lasting keys are compared, as a set. */
 function withoutLogins(input: JsonObject, root: Field | null, { metadata }: JsonObject) {

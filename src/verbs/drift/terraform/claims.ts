@@ -20,6 +20,7 @@ export interface Claim {
 /** An `_iam_binding` or `_iam_policy`: no other member may have the role, or any role if that is null. */
 export interface Exclusive {
   readonly place: TerraformPlace;
+  readonly provider: string;
   readonly role: string | null;
   /** The resource of the policy, and the condition. */
   readonly desired: JsonObject;
@@ -48,7 +49,8 @@ export function claimsOf(
     if (isCompared && declarations.length > 0) unconvertedFields.push(...step.unconverted, ...withheld);
     for (const declaration of declarations) {
       const { urn, authority, desired } = declaration;
-      if (authority && isCompared) exclusives.push({ place, role: authority.role, desired: displayObject(desired) });
+      if (authority && isCompared)
+        exclusives.push({ place, provider: catalogue.provider, role: authority.role, desired: displayObject(desired) });
       if (urn !== null) claims.push({ owned: ownedOf(urn, declaration, step), place, isCompared, stored });
     }
   }

@@ -1,10 +1,13 @@
-import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
+import { type Json, type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import { objectsIn } from '../../../kit/terraform/json.ts';
 import { answered, gone } from '../../definition/terraform-answers.ts';
 import { Attributes, isBlock, type TranslatedStep, Withheld, whole } from '../../definition/terraform-attributes.ts';
 import { plainSteps, type WrittenType } from '../../definition/terraform-rules.ts';
+import { markOfKeys, SSH_ITEMS } from '../../generic/merge/login-keys.ts';
 import { segment } from '../../names.ts';
 import type { Reads } from '../../reads/reads.ts';
+
+const METADATA_ACTION = 'compute.projects.metadata.ensure';
 
 /** The types that are settings of a project. */
 export const PROJECT_TYPES: Readonly<Record<string, WrittenType>> = {
@@ -24,6 +27,7 @@ export const PROJECT_TYPES: Readonly<Record<string, WrittenType>> = {
   },
   compute_project_metadata: {
     steps: metadataSteps,
+    withImplied: withProjectKeys,
     refresh: async (stored, reads) => ({ metadata: await projectMetadata(stored, reads) }),
   },
   compute_project_metadata_item: {
@@ -35,7 +39,7 @@ export const PROJECT_TYPES: Readonly<Record<string, WrittenType>> = {
 };
 
 function metadataStep(attributes: Attributes, key: string, value: string): TranslatedStep {
-  return { action: 'compute.projects.metadata.ensure', input: { project: attributes.need('project'), key, value } };
+  return { action: METADATA_ACTION, input: { project: attributes.need('project'), key, value } };
 }
 
 function metadataSteps(attributes: Attributes): TranslatedStep[] {
@@ -46,6 +50,22 @@ function metadataSteps(attributes: Attributes): TranslatedStep[] {
     ...metadataStep(attributes, key, items.secretText(key)),
     suffix: key,
   }));
+}
+
+export function hasProjectKeys({ action, input }: TranslatedStep): boolean {
+  return action === METADATA_ACTION && SSH_ITEMS.includes(textAt(input, 'key'));
+}
+
+/** `google_compute_project_metadata` has all of a project's items, so it may say that there are no keys. */
+function withProjectKeys(steps: readonly TranslatedStep[]): readonly TranslatedStep[] {
+  const [first] = steps;
+  if (first === undefined || steps.some(hasProjectKeys)) return steps;
+  return [...steps, { ...first, suffix: 'ssh-keys', input: { ...first.input, key: 'ssh-keys', value: '' } }];
+}
+
+/** The lasting keys of such a step, from its resource's attributes. The step's own value may be hidden. */
+export function projectKeysIn(values: JsonObject, { input }: TranslatedStep): Json {
+  return markOfKeys(textAt(values, 'value') || textAt(objectOf(values['metadata']), textAt(input, 'key')));
 }
 
 async function computeProject(project: string, reads: Reads, method = ''): Promise<JsonObject> {
