@@ -82,7 +82,7 @@ test.each([
   await create(
     `node-group create --name nodes --cluster-id ${clusterId} --location ${location} --network-interface subnets=${subnetId} --cores 2 --memory 4 --fixed-size 2`,
   );
-  const plan = await json(cloud, 'destroy playbook.yaml');
+  const plan: Awaited<ReturnType<YcCloud['plan']>>['plan'] = await json(cloud, 'destroy playbook.yaml');
   const named = stepAt(plan, address).diagnostics.map(({ detail }) => /^The (.*) \(\w+\) uses it/.exec(detail)?.[1]);
   expect(named.sort()).toEqual(users);
 });
