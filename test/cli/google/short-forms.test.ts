@@ -164,6 +164,35 @@ it('defaults.input leaves the released steps of other kinds as they were', async
   ]);
 });
 
+it("a parent may be another step's name, whether Google returns its id or its full name", async () => {
+  const apis = ['container', 'cloudkms', 'compute'].map((api) => `${api}.googleapis.com`);
+  const pool = (step: string, from: string) =>
+    ensure('container.clusters.nodePools', { cluster: `{{ steps.${from}.resource.name }}`, name: step }, {}, step);
+  const cloud = await cloudOf([
+    google('apis', 'serviceusage.services.enable', { services: apis }),
+    ensure('container.clusters', { name: 'apps', initialNodeCount: 1 }, {}, 'cluster'),
+    google('seen', 'container.clusters.describe', { name: 'apps' }),
+    pool('declared', 'cluster'),
+    pool('read', 'seen'),
+    ensure('cloudkms.keyRings', { name: 'ring' }, { project: 'acme-shop', region: 'us-east1' }, 'ring'),
+    ensure('cloudkms.keyRings.cryptoKeys', {
+      keyRing: '{{ steps.ring.resource.name }}',
+      name: 'key',
+      purpose: 'ENCRYPT_DECRYPT',
+    }),
+  ]);
+  expectExit(
+    await cloud.run(['apply', 'playbook.yaml', '--emulator', '--confirm', (await planIn(cloud)).digest ?? '']),
+    0,
+  );
+  const plan = await planIn(cloud);
+  expect(['declared', 'read', 'it'].map((step) => stepAt(plan, step).urn?.replace(/.*:/, ''))).toEqual([
+    `${LOCATION}/clusters/apps/nodePools/declared`,
+    `${LOCATION}/clusters/apps/nodePools/read`,
+    `${P}/locations/us-east1/keyRings/ring/cryptoKeys/key`,
+  ]);
+});
+
 const module = (workflow: readonly Step[], more: Input = {}) => ({
   apiVersion: 'infra/v1',
   metadata: { name: 'm' },

@@ -15,7 +15,7 @@ import { CONVENTIONS } from '../tables/conventions.ts';
 import { completeInput } from './input/complete.ts';
 import { parseStep, writtenAs } from './input/parse.ts';
 import type { Verb } from './input/short-name.ts';
-import { type ApiKind, type Collection, mayOmitName } from './model/collections.ts';
+import { type ApiKind, type Collection, hasIdAsName, mayOmitName } from './model/collections.ts';
 import { Field } from './model/field.ts';
 import { namingOf } from './model/name-templates.ts';
 import { getRequest, listMember, listRequest } from './model/requests.ts';
@@ -137,8 +137,7 @@ function memberOf({ rules: { member } }: ApiKind, verb: Verb): MemberResult | un
 function returnedName(api: ApiKind, name: string): string | undefined {
   const resource = Resource.find(api, { name });
   if (resource === null) return undefined;
-  const sent = resource.collection.create?.carries?.['name'];
-  if (sent === '{id}') return resource.idsOf(name).at(-1);
+  if (hasIdAsName(resource.collection)) return resource.idsOf(name).at(-1);
   const isKept = CONVENTIONS.some(({ service, keepsNames }) => keepsNames && service === api.service);
   return isKept && !/^\d+$/.test(resource.project) ? name : undefined;
 }

@@ -12,7 +12,7 @@ import {
 } from '../../../../core/values/value.ts';
 import { type Completion, shortIdOf } from '../../definition/place-keys.ts';
 import { relativeName } from '../../tables/names.ts';
-import type { ApiKind } from '../model/collections.ts';
+import { type ApiKind, hasIdAsName } from '../model/collections.ts';
 import { isZone, type NameTemplate, type Naming, namingOf, type Piece, placedIn } from '../model/name-templates.ts';
 
 export type Verb = 'ensure' | 'delete' | 'describe' | 'list';
@@ -176,7 +176,10 @@ class NameBuilder {
     // Releases took a project and a region around Compute's parents, but never a project alone.
     if (outer.length > (isCompute ? 1 : 0) && outer.every((one) => this.#isGiven(one))) return false;
     // Compute's `name` is an id, but linking puts the step's link in its place.
-    const isId = shortIdOf(value) !== null || /Id$/.test(value.refs.at(-1)?.path ?? '');
+    const path = value.refs.at(-1)?.path ?? '';
+    const holder = this.#kind.other(this.#kind.name.replace(new RegExp(`(?<=\\.${piece.word})\\..*`), ''));
+    const isNameOfHolder = path === 'resource.name' && holder.collections().some(hasIdAsName);
+    const isId = shortIdOf(value) !== null || isNameOfHolder || /Id$/.test(path);
     return !isId || (isCompute && NAMING_RESULT.test(value.refs[0]?.path ?? ''));
   }
 

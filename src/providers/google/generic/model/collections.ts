@@ -157,6 +157,11 @@ export function isFoundByFact({ create, get, list, api, type = '' }: Collection)
   return isNamedByGoogle && answersName && get !== undefined && list === undefined;
 }
 
+/** Whether a resource's `name` is its bare id, and not its full name. */
+export function hasIdAsName({ create }: Collection): boolean {
+  return Object.entries(create?.carries ?? {}).some(([slot, sent]) => /(^|\.)name$/.test(slot) && sent === '{id}');
+}
+
 /** Whether a step may leave the name to Google, and find the resource by a list or by its fact. */
 export function mayOmitName(collection: Collection): boolean {
   const { create, list, rules } = collection;
