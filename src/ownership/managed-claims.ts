@@ -3,7 +3,7 @@
 import { advice, infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
 import { compareText, groupBy } from '../core/graph.ts';
-import { type Owned, originOf } from '../core/log/fold.ts';
+import { type Owned, wasTakenOver } from '../core/log/fold.ts';
 import type { Json } from '../core/values/value.ts';
 import type { Ownership } from './identity.ts';
 
@@ -15,7 +15,7 @@ export interface Claim {
 
 /** Each claim that the stack has taken over, with its provider's judge. Without such a claim, no code is loaded. */
 async function withJudges({ catalogues, model }: Ownership, claims: readonly Claim[]) {
-  const takenOver = claims.filter(({ owned }) => originOf(owned) === 'adopted' || originOf(owned) === 'found');
+  const takenOver = claims.filter(({ owned }) => wasTakenOver(owned));
   const groups = [...groupBy(takenOver, ({ owned }) => owned.provider)].map(async ([provider, own]) => {
     const judge = await catalogues.get(provider)?.originsAmong?.([...model.owned.values()]);
     return judge === undefined ? [] : own.map((claim) => ({ ...claim, judge }));

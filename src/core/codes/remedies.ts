@@ -118,7 +118,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   PREDECESSOR_STAYS: 'Delete only the old resource: plan with `--prune --target <urn>`, as the warning shows, and apply. Then plan the whole playbook again.',
   STACK_NEEDED: 'Destroy the stacks that need it first. If such a stack keeps resources, give them up with `infra forget`, or remove this stack from its `needs` in infra.yaml.',
   STILL_OWNED: 'To delete the resource, follow the hint and run `destroy` again. To keep it without owning it, run `infra forget <urn>`.',
-  FORMER_RESOURCE: 'Delete the former resource with `--prune`, or keep it without owning it with `infra forget <urn>`.',
+  FORMER_RESOURCE: 'Keep the former resource without owning it with `infra forget <urn>`, or delete it with `--prune`.',
   STEP_MOVED: 'Apply the old stack with `--prune`, before the new stack or in the same plan.',
   OTHER_STACK: 'Declare the resource in only one stack. To move the resource to this stack, pass `--take-over <stack>` with the other stack\'s name.',
   ADOPT_ABSENT: 'Correct the name, or create the resource with `reconcile: enforce`.',

@@ -199,6 +199,11 @@ export function originOf({ origin, began }: Pick<Owned, 'origin' | 'began'>): Or
   return origin ?? (began === 'noop' ? 'found' : null);
 }
 
+/** Whether the resource existed before the stack owned it. */
+export function wasTakenOver(owned: Pick<Owned, 'origin' | 'began'>): boolean {
+  return originOf(owned) === 'adopted' || originOf(owned) === 'found';
+}
+
 export function urnsOfStack(model: OwnershipModel, stack: string): readonly string[] {
   return [...forStack(model, stack).owned.keys()];
 }

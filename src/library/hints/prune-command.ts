@@ -14,7 +14,7 @@ export function pruneCommandFor(run: Run, report: Plan | ApplyReport): string | 
   const left = unprunedIn(report);
   if (run.flags.prune || report.command === 'adopt' || left.length === 0) return null;
   // The report advises `forget` for these, which must come before any prune.
-  if (left.some(({ managed_by }) => managed_by !== undefined)) return null;
+  if (left.some(({ adopted }) => adopted)) return null;
   if (report.command === 'destroy')
     return applyCommandFor('destroy', { ...run, flags: { ...run.flags, prune: true } }, false);
   const { playbook, options } = run.loaded;

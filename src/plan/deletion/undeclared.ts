@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { UndeclaredEntry } from '../../core/documents/plan.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
-import type { Owned } from '../../core/log/fold.ts';
+import { type Owned, wasTakenOver } from '../../core/log/fold.ts';
 import { type Playbook, playbooksIn } from '../../core/steps/step.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
 import type { Ownership } from '../../ownership/identity.ts';
@@ -78,6 +78,7 @@ export async function findUndeclared(
         playbook,
         last_desired,
         protected: ownership.isProtected(owned),
+        ...(wasTakenOver(owned) && { adopted: true as const }),
       };
       const managed_by = managers.get(owned);
       return managed_by === undefined ? entry : { ...entry, managed_by };

@@ -140,7 +140,7 @@ function ofOtherPlaybooks({ prepared, ownership }: Planning, { all, declared }: 
 
 function skippedWarning({ urn }: Owned): Diagnostic {
   const detail = `The stack still owns ${urn}. Its step is held, is skipped or is no ensure step, so destroy leaves it.`;
-  const hint = advice`Let the step run under reconcile: enforce, or remove it and destroy with --prune. To keep the resource unmanaged: ${infra('forget', urn)}`;
+  const hint = advice`To keep the resource unmanaged, run \`${infra('forget', urn)}\`. To delete it, let the step run under reconcile: enforce, or remove it and destroy with --prune.`;
   return diagnostic('STILL_OWNED', detail, { urn, hint });
 }
 

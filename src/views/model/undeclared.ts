@@ -38,8 +38,13 @@ export function undeclaredSection({
 
 function wayOut(left: readonly UndeclaredEntry[], verb: string): string {
   const managed = left.filter(({ managed_by }) => managed_by !== undefined);
-  if (managed.length === 0) return `${verb} with --prune to delete them.`;
+  const adopted = left.filter((item) => item.adopted);
+  if (adopted.length === 0) return `${verb} with --prune to delete them.`;
   if (managed.length === left.length) return 'Other resources manage them, so give them up with infra forget.';
+  if (adopted.length === left.length && managed.length === 0)
+    return `It adopted them: infra forget <step> gives one up, and leaves it in the cloud. ${verb} with --prune to delete them.`;
+  if (adopted.length > managed.length)
+    return `To leave an adopted one in the cloud, give it up with infra forget <step>. ${verb} with --prune to delete the rest.`;
   return `Give the managed ones up with infra forget first. ${verb} with --prune to delete the rest.`;
 }
 
@@ -94,7 +99,7 @@ function undeclaredDetails(item: UndeclaredEntry): readonly string[] {
     ...(typeof called === 'string' && !item.urn.endsWith(called) ? [JSON.stringify(called)] : []),
     ...(isJsonObject(condition) ? [`condition ${JSON.stringify(condition['title'] ?? '')}`] : []),
     ...(item.step === null ? [] : [`from step ${item.step}`]),
-    ...(item.managed_by === undefined ? [] : [`managed by ${item.managed_by}`]),
+    ...(item.managed_by === undefined ? (item.adopted ? ['adopted'] : []) : [`managed by ${item.managed_by}`]),
     ...(item.protected ? ['protected'] : []),
   ];
 }

@@ -176,6 +176,8 @@ export const undeclaredEntry = z.object({
   playbook: maybeText,
   /** The resource that manages this one, in words. Such a resource should be forgotten, and not pruned. */
   managed_by: z.optional(z.string()),
+  /** The resource existed before the stack owned it. */
+  adopted: z.optional(z.literal(true)),
 });
 export const undeclared = z.array(undeclaredEntry);
 const playbook = z.object({ path: text, name: text, sha256: text });
