@@ -11,7 +11,8 @@ import { isJsonObject, textAt } from '../core/values/value.ts';
 
 /** The resource or grant whose change history is asked for. */
 export type Finding =
-  | ({ readonly about: 'resource' } & Identified)
+  /** `inheritsFrom` has the cloud ids of other resources whose changed fields the finding shows. */
+  | ({ readonly about: 'resource'; readonly inheritsFrom?: readonly string[] } & Identified)
   | { readonly about: 'grant'; readonly resource: string; readonly role: string; readonly member: string }
   | { readonly about: 'unmanaged'; readonly type: string; readonly id: string; readonly scope: string };
 

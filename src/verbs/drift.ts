@@ -10,7 +10,7 @@ import { readSessions } from '../ownership/readers.ts';
 import { unansweredClaims, withUnanswered } from '../plan/deletion/unanswered-claims.ts';
 import { findUndeclared } from '../plan/deletion/undeclared.ts';
 import { earlierRequest } from '../plan/intents/messages.ts';
-import { checkSubject } from './drift/check.ts';
+import { type Check, checkSubject } from './drift/check.ts';
 import { reviewManaged } from './drift/managed.ts';
 import { countOmissions } from './drift/omissions.ts';
 import type { DriftRequest } from './drift/request.ts';
@@ -27,9 +27,12 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
   const results = await checkResults(request, subjects, sessions);
   const stale = groupBy(results.stale, ({ urn }) => urn);
   const peers = selected.flatMap(({ declaration }) => declaration ?? []);
-  const checks = await Promise.all(
-    selected.map((subject) => checkSubject(request, subject, { ownership, peers, stale })),
-  );
+  const running: Promise<Check>[] = [];
+  for (const [at, subject] of selected.entries()) {
+    const earlier = () => Promise.all(running.slice(0, at));
+    running.push(checkSubject(request, subject, { ownership, peers, stale, earlier }));
+  }
+  const checks = await Promise.all(running);
   const resolved = new Map([...located, ...checks.flatMap((check) => (check.resolved ? [check.resolved] : []))]);
   const undeclared = await findUndeclared(request, ownership, { playbooks, resolved, options });
   const unanswered = await unansweredClaims(request, ownership, { playbooks, resolved, options });

@@ -25,6 +25,8 @@ export interface Setting {
    * none. So a baseline that lacks this path has never recorded the keys; it does not say that there were none.
    */
   readonly isKeyRing?: boolean;
+  /** For keys that the machine inherits: the cloud id of the project's item, as in `Omission.of`. */
+  readonly of?: string;
   /**
    * The field names the cloud's own copy of the declared code, which each deployment renews. A baseline that lacks
    * this path has never recorded it.
@@ -192,7 +194,7 @@ export function omissionsOf(baseline: Baseline, now: UndeclaredFields): readonly
     ...now.omitted,
     ...unrecordedCode.map(({ path }) => ({ reason: 'unrecorded_code', path }) as const),
     ...read.filter(hasHiddenValue).map(({ path }) => ({ reason: 'undeclared_values', path }) as const),
-    ...unrecordedKeys(baseline, now).map(({ path }) => ({ reason: 'unrecorded_keys', path }) as const),
+    ...unrecordedKeys(baseline, now).map(({ path, of }) => ({ reason: 'unrecorded_keys', path, of }) as const),
     ...unrecordedSettings(baseline, now).map(({ path }) => ({ reason: 'unrecorded_fields', path }) as const),
   ];
 }
@@ -361,17 +363,19 @@ function changeOfCode({ path, value }: Setting): UnmanagedField {
   return { path, before: null, actual: value, danger: 'new-code', wasSet: true, why: 'somebody has deployed it again' };
 }
 
-function changeOfKeys({ path, value, mark }: Setting, remembered: Json): UnmanagedField {
+function changeOfKeys({ path, value, mark, of }: Setting, remembered: Json): UnmanagedField {
   const known = listOf(remembered);
   const gained = listOf(mark).filter((key) => !known.includes(key)).length;
+  const holder = of === undefined ? 'the machine' : 'each machine of the project';
   return {
     path,
     before: remembered === null ? null : known.length,
     actual: value,
     danger: gained === 0 ? null : 'public-access',
     wasSet: remembered !== null,
-    why: gained === 0 ? null : `the machine has ${gained === 1 ? 'a new SSH key' : `${gained} new SSH keys`}`,
+    why: gained === 0 ? null : `${holder} has ${gained === 1 ? 'a new SSH key' : `${gained} new SSH keys`}`,
     newKeys: gained,
+    ...(of !== undefined && { of }),
   };
 }
 

@@ -44,6 +44,8 @@ export interface UnmanagedField {
    * Only for a machine's SSH keys, where `before` and `actual` are numbers of keys: how many of the live keys are new.
    */
   readonly newKeys?: number;
+  /** The cloud id of another resource that has the field, such as the project's item for keys that a machine inherits. */
+  readonly of?: string;
 }
 
 /** The top-level fields that differ, each with its desired and its actual value. */

@@ -20,7 +20,7 @@ export interface Omission {
    * The cloud id of another resource that has this part, such as the policy around a rule. It is counted once, and not
    * at all if a stack owns that resource.
    */
-  readonly of?: string;
+  readonly of?: string | undefined;
   /** For an expiring login key: the time at which it expires, in milliseconds since the epoch. */
   readonly expiresAt?: number;
 }

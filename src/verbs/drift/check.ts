@@ -47,6 +47,8 @@ interface Surroundings {
   readonly peers: readonly Declaration[];
   /** By URN. */
   readonly stale: ReadonlyMap<string, readonly StaleResult[]>;
+  /** The checks of the resources that come earlier in the report. */
+  earlier(): Promise<readonly Check[]>;
 }
 
 /** Reads one resource, and compares it with the log. */
@@ -59,6 +61,7 @@ export async function checkSubject(request: DriftRequest, subject: Subject, arou
   const live = seen.kind === 'present' ? seen : null;
   const id = live?.id ?? null;
   const undeclared = undeclaredDrift(request, subject, seen, playbook === null || declaredBy !== undefined);
+  const unmanaged = await withoutRepeats(undeclared.changes, around);
   const isOwnedElsewhere = owned === null && around.ownership.withId(id).some((one) => isOfStack(request, one));
   const ownedLive = owned === null ? null : live;
   const stale = around.stale.get(urn) ?? [];
@@ -69,7 +72,7 @@ export async function checkSubject(request: DriftRequest, subject: Subject, arou
     entry: isOwnedElsewhere
       ? null
       : {
-          ...compare(request, subject, seen, { unmanaged: undeclared.changes, stale }),
+          ...compare(request, subject, seen, { unmanaged, stale }),
           source: declaredBy?.source,
           isEnforced,
           irreversible: undeclared.irreversible,
@@ -87,6 +90,17 @@ export async function checkSubject(request: DriftRequest, subject: Subject, arou
     uncomparedSecrets: ownedLive === null ? 0 : uncomparedPlaces(desired, ownedLive).length,
     resolved: owned === null && step !== null && !('why' in seen) ? [step, { urn, id }] : null,
   };
+}
+
+/** A change that many resources inherit is reported with the first of them, or by the step that declares the field. */
+async function withoutRepeats(changes: readonly UnmanagedField[], { ownership, earlier }: Surroundings) {
+  if (changes.every(({ of }) => of === undefined)) return changes;
+  const reported = (await earlier()).flatMap(({ entry }) =>
+    entry?.ignored === null ? entry.unmanaged_fields.filter(({ path }) => !(path in entry.ignored_fields)) : [],
+  );
+  const isRepeat = ({ of, danger }: UnmanagedField) =>
+    ownership.withId(of).length > 0 || reported.some((one) => one.of === of && one.danger === danger);
+  return changes.filter((change) => change.of === undefined || !isRepeat(change));
 }
 
 function compare(

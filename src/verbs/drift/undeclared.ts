@@ -1,5 +1,11 @@
 import { advice, finished, infra, PLAYBOOK } from '../../core/advice.ts';
-import { changesSince, dangerousValues, omissionsOf, undoOfChanges } from '../../core/changes/baseline.ts';
+import {
+  changesSince,
+  dangerousValues,
+  type FoundFields,
+  omissionsOf,
+  undoOfChanges,
+} from '../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../core/changes/change.ts';
 import type { Omission } from '../../core/changes/omissions.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
@@ -37,7 +43,7 @@ export function undeclaredDrift(
   const [now, judge] = [seen.undeclared(desired), { catalogue, resourceType: owned.resourceType }];
   const stored = storedOf?.(owned);
   if (stored) {
-    const { doubts, ...compared } = changesSinceState(stored, now, judge);
+    const { doubts, ...compared } = changesSinceState(stored, { ...now, ...withoutInherited(now) }, judge);
     const warnings = doubts.map(({ path, why, danger }) =>
       diagnostic('DANGEROUS_VALUE', `${path} may differ from Terraform's state (${danger}): ${why}.`, {
         urn: owned.urn,
@@ -61,4 +67,13 @@ export function undeclaredDrift(
     diagnostic('DANGEROUS_VALUE', `${path} is not declared (${danger}): ${why}.`, { urn: owned.urn, hint }),
   );
   return { ...NOTHING, omitted: now.omitted, lacksBaseline: true, warnings };
+}
+
+/** A machine's state has no record of its project's SSH keys. */
+function withoutInherited({ settings, omitted }: FoundFields): Pick<FoundFields, 'settings' | 'omitted'> {
+  const inherited = settings.filter(({ of, value }) => of !== undefined && value !== 0);
+  return {
+    settings: settings.filter(({ of }) => of === undefined),
+    omitted: [...omitted, ...inherited.map(({ path, of }): Omission => ({ reason: 'project_metadata', path, of }))],
+  };
 }

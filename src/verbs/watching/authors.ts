@@ -1,5 +1,6 @@
 import { hintOf } from '../../core/advice.ts';
 import { isAtOrBelow } from '../../core/changes/baseline.ts';
+import type { UnmanagedField } from '../../core/changes/change.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../../core/documents/reports.ts';
 import type { Author, Authored } from '../../core/documents/watching.ts';
@@ -38,7 +39,7 @@ export async function withDriftAuthors(
       : [];
   const inquiryOf = ({ urn, stack, drift, desired, fields, unmanaged_fields }: DriftEntry): Inquiry | null => {
     if (drift === 'missing' || drift === 'modified' || unmanaged_fields.length > 0)
-      return aboutOwned(request, ownership, urn, [...fields, ...unmanaged_fields.map(({ path }) => path)]);
+      return aboutOwned(request, ownership, urn, [...fields.map((path) => ({ path })), ...unmanaged_fields]);
     if (drift !== 'untracked') return null;
     const { item } =
       declared.find((one) => one.urn === urn || jsonEquals(displayObject(one.item.declaration.desired), desired)) ?? {};
@@ -103,20 +104,20 @@ function timesOf(lastFact: number | null, open: readonly OpenChange[]): Pick<Inq
   };
 }
 
-/** `paths` are the fields that differ. */
 function aboutOwned(
   request: ReportRequest,
   ownership: Ownership,
   urn: string,
-  paths: readonly string[] = [],
+  differing: readonly Pick<UnmanagedField, 'path' | 'of'>[] = [],
 ): Inquiry | null {
   const owned = ownership.entryOf(urn);
   if (owned === null) return null;
   const declaration = ownership.declarationOf(owned);
   const reader = declaration && openReader(request, owned.stack, declaration);
-  const open = owned.memory?.open_changes?.filter(({ path }) => paths.some((one) => isAtOrBelow(one, path))) ?? [];
+  const open =
+    owned.memory?.open_changes?.filter(({ path }) => differing.some((one) => isAtOrBelow(one.path, path))) ?? [];
   return {
-    finding: { about: 'resource', ...owned },
+    finding: { about: 'resource', ...owned, inheritsFrom: differing.flatMap(({ of }) => of ?? []) },
     ...timesOf(request.state.marks?.get(owned.urn)?.decidedAt ?? request.historySince ?? null, open),
     reader: reader ?? Promise.resolve({ kind: 'unusable', why: unknownKind(urn) }),
   };

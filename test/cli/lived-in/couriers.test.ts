@@ -39,17 +39,17 @@ describe.each([
     expect((await cloud.plan()).plan.steps.filter(({ change }) => change !== 'none')).toEqual([]);
   });
 
-  test('of twenty changes by people, eighteen are findings, and drift names the other two', async () => {
+  test('of twenty changes by people, nineteen are findings, and drift names the other one', async () => {
     const { cloud } = await adopted();
     const project = couriers(7);
     for (const change of Object.values(CHANGES)) change(project);
     await become(cloud, project, hasSearch);
     const found = (await findings(cloud, '--unmanaged --grants')).join('\n');
     const missed = Object.keys(CHANGES).filter((pattern) => !new RegExp(pattern).test(found));
-    expect(missed, found).toEqual(['service-990011223344', 'ssh-keys']);
+    expect(missed, found).toEqual(['service-990011223344']);
     const { stdout } = await cloud.run(['drift', 'playbook.yaml', '--grants', '-v']);
     expect(stdout).toContain('service-990011223344');
-    expect(stdout).toMatch(/Not checked: .*project metadata.*Firebase's accounts/);
+    expect(stdout).toMatch(/Not checked: .*Firebase's accounts/);
   });
 });
 

@@ -120,13 +120,32 @@ async function setProjectItems(cloud: Cloud, values: Record<string, string>): Pr
   await byHand(cloud, 'ann', `POST compute compute/v1/${SHOP}/setCommonInstanceMetadata`, metadata);
 }
 
-test("the project's keys and scripts are named as not checked, until a step declares them", async () => {
+test("a new key of the project is reported once, with its author, and an edit of a machine doesn't accept it", async () => {
+  const second = (fields = {}) => ({
+    ...machine({ name: `${SHOP}/zones/us-east1-b/instances/vm2`, ...fields }),
+    step: 'vm2',
+  });
+  const cloud = await openShop([machine(), second()]);
+  await setProjectItems(cloud, { 'ssh-keys': `${login(MINUTE)}\n${EVE}` });
+  const found = await report(cloud, 'drift playbook.yaml --who');
+  const keys = { path: 'project.metadata[ssh-keys]', before: 0, actual: 1, danger: 'public-access' };
+  expect(found.resources).toMatchObject([{ drift: 'modified', unmanaged_fields: [keys] }, { drift: 'in_sync' }]);
+  expect(JSON.stringify(found.resources[0])).toContain('ann@');
+  expect(JSON.stringify(found)).not.toContain('canary');
+
+  await applySteps(cloud, [machine({ labels: { team: 'shop' } }), second({ labels: { team: 'shop' } })]);
+  expect(await drift(cloud)).toMatchObject({ code: 2, fields: [keys] });
+  await adopt(cloud);
+  expect(await drift(cloud)).toMatchObject(QUIET);
+});
+
+test("the project's scripts are named as not checked, and a step that declares its keys takes them over", async () => {
   const cloud = await standing();
   await setProjectItems(cloud, { 'google-compute-default-zone': 'us-east1-b', 'ssh-keys': login(MINUTE) });
   expect(await drift(cloud)).toMatchObject(QUIET);
 
   await setProjectItems(cloud, { 'ssh-keys': `${login(MINUTE)}\n${EVE}`, 'startup-script': 'canary' });
-  expect(await drift(cloud)).toMatchObject({ code: 0, not_checked: [{ reason: 'project_metadata', count: 2 }] });
+  expect(await drift(cloud)).toMatchObject({ code: 2, not_checked: [{ reason: 'project_metadata', count: 1 }] });
   expect((await cloud.run(['drift', 'playbook.yaml', '-v'])).stdout).not.toContain('canary');
 
   const keys = google('keys', 'compute.projects.metadata.ensure', {
@@ -135,7 +154,7 @@ test("the project's keys and scripts are named as not checked, until a step decl
     value: ADA,
   });
   await applySteps(cloud, [machine(), keys]);
-  expect(await drift(cloud)).toMatchObject({ not_checked: [{ reason: 'project_metadata', count: 1 }] });
+  expect(await drift(cloud)).toMatchObject({ code: 0, not_checked: [{ reason: 'project_metadata', count: 1 }] });
 });
 
 test("a refused read of the project's metadata is named as not checked", async () => {

@@ -26,7 +26,10 @@ interface Spelling {
 type Spell = (write: LoggedWrite, segments: readonly string[], world: World) => Spelling;
 
 const SPELLINGS: Readonly<Record<string, Spell>> = {
-  compute: ({ verb }, segments) => {
+  compute: ({ verb, name }, segments) => {
+    // The project's own settings, such as its metadata.
+    if (name.endsWith('/global/'))
+      return { methodName: `v1.compute.projects.${verb}`, resourceName: segments.slice(0, 2).join('/') };
     const method = ownEntry({ create: 'insert', update: 'patch' }, verb) ?? verb;
     return { methodName: `v1.compute.${segments.at(-2)}.${method}` };
   },

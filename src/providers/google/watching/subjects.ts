@@ -29,8 +29,11 @@ export function containerIn(name: string): string {
 /** Null for a kind that this version does not know. */
 export function subjectOf(finding: Finding): Subject | null {
   if (finding.about === 'grant') return inPolicyOf(finding.resource, finding);
-  if (finding.about === 'resource') return subjectOfFact(finding);
-  return { service: finding.type, names: [finding.id], loggedUnder: [], home: finding.scope };
+  if (finding.about === 'unmanaged')
+    return { service: finding.type, names: [finding.id], loggedUnder: [], home: finding.scope };
+  const subject = subjectOfFact(finding);
+  const projects = finding.inheritsFrom?.map(containerIn) ?? [];
+  return subject && { ...subject, loggedUnder: [...subject.loggedUnder, ...projects] };
 }
 
 export function subjectOfFact({ resourceType, urn, lastDesired, resourceId }: Identified): Subject | null {

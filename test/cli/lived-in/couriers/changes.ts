@@ -42,7 +42,7 @@ export const CHANGES: Readonly<Record<string, (project: Project) => void>> = {
       topic: `${PROJECT}/topics/positions`,
       pushConfig: { pushEndpoint: 'https://partner.example/positions' },
     }),
-  'ssh-keys': (project) =>
+  'instances/gke-bastion modified': (project) =>
     project.addShort('person', 'compute', PROJECT, {
       commonInstanceMetadata: { items: [{ key: 'ssh-keys', value: 'guest:ssh-ed25519 AAAA guest' }] },
     }),

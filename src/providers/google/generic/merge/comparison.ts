@@ -42,6 +42,7 @@ import { type Copies, deployableSources } from '../read/copies.ts';
 import { readExecution } from '../read/execution.ts';
 import { wasSetLater } from '../read/follow-ups.ts';
 import { type Lookups, withLookups } from '../read/lookups.ts';
+import { keysOfProject } from '../read/project-keys.ts';
 import { readinessOf, repairFields } from '../read/readiness.ts';
 import { remarksOn } from '../read/remarks.ts';
 import type { DeclaredSecrets } from '../secrets/declared-secrets.ts';
@@ -70,6 +71,7 @@ export interface MergeHistory {
   /** The paths of cleared fields to which Google has given its default. */
   readonly defaulted?: readonly string[];
   readonly isWritten?: boolean;
+  readonly checksUndeclared?: Target['checksUndeclared'];
   /** The sort of an earlier write whose response was never read. */
   readonly unanswered?: 'create' | 'update' | undefined;
   readonly secrets?: DeclaredSecrets;
@@ -116,6 +118,7 @@ export async function compareLive(
 ): Promise<PresentObservation> {
   const execution = await readExecution(resource, live, reads);
   const leftOut = await notYetSet(resource, live, mergeHistory, reads);
+  const ofProject = await keysOfProject(resource, mergeHistory, reads);
   const { input, merged, former } = await withLookups(resource, reads, (lookupsFor) => {
     const read = Object.assign(inputOf(resource, live.body, mergeHistory, lookupsFor(live.body)), { leftOut });
     // A token whose execution exists has been used, even if the playbook has had other tokens since.
@@ -183,7 +186,7 @@ export async function compareLive(
   // Extended in place: a spread with new keys gives each of thousands of observations a hidden class of its own.
   return Object.assign(withReadiness(seen, readinessOf(resource, live.body, circumstances)), {
     insteadOfReplacement: insteadOfReplacement(resource),
-    undeclared: (desired) => undeclaredFields(input, concealed, desired),
+    undeclared: (desired) => undeclaredFields(input, concealed, desired, ofProject),
     whyUnsent: (edit) => whyUnsent(resource, decided, change, edit),
   } satisfies Partial<PresentObservation>);
 }

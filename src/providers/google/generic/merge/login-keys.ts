@@ -61,13 +61,6 @@ export function markOfKeys(value: string): Json {
   return marks.size === 0 ? 0 : asSet([...marks]);
 }
 
-/** Whether the metadata item lets somebody in for good. The keys that Google's logins add expire. */
-export function hasLastingKeys(item: JsonObject): boolean {
-  return (
-    SSH_ITEMS.includes(textAt(item, 'key')) && linesOf(textAt(item, 'value')).some((line) => expiryOf(line) === null)
-  );
-}
-
 /**
  * A machine's fields without the metadata items that logins from the console rewrite. A step that declared them would
  * differ after each login, while the baseline tells their lasting keys from the temporary ones.

@@ -52,7 +52,12 @@ interface Node {
 }
 
 /** The settable fields of a live resource that `desired` does not declare. `concealed` is it without its secrets. */
-export function undeclaredFields(input: MergeInput, concealed: Json, desired: Json): UndeclaredFields {
+export function undeclaredFields(
+  input: MergeInput,
+  concealed: Json,
+  desired: Json,
+  inherited: readonly Setting[],
+): UndeclaredFields {
   const walk = new SettingsWalk(
     input,
     namesOnly(input.live, concealed),
@@ -63,7 +68,11 @@ export function undeclaredFields(input: MergeInput, concealed: Json, desired: Js
   // The fingerprint is kept, so drift reports that a payload has changed without showing it.
   const shown = settings.map((one) => ({ ...one, value: withoutPayloads(one.value, one.keys.join('.')) }));
   const found = withLoginKeys(withSwitches({ live, settings: shown, skipped, elements, omitted }, input), input);
-  return { undo: undoOf(input, desired, { declaredKeys, ...found }), ...found };
+  return {
+    undo: undoOf(input, desired, { declaredKeys, ...found }),
+    ...found,
+    settings: [...found.settings, ...inherited],
+  };
 }
 
 /** The live resource with only the names of its variables and options: `--port=***redacted***`. */

@@ -249,6 +249,8 @@ interface ListRules {
   readonly lacksMembers?: (live: JsonObject) => boolean;
   /** A machine's metadata items, whose SSH keys a baseline remembers one by one. */
   readonly loginKeys?: string;
+  /** Reads the metadata items of a machine's project, whose SSH keys open the machine too. Null if that fails. */
+  readonly projectItems?: (project: string, reads: Reads) => Promise<readonly JsonObject[] | null>;
   /** Like `shared`, for lists whose elements may have their own steps. `entries` has such steps of all resources. */
   readonly sharedWithEntries?: (
     name: string,
@@ -487,6 +489,12 @@ interface ReplacementRules {
   readonly refusal?: (declared: JsonObject, live: JsonObject) => Refusal | null;
 }
 
+/** Takes the fields that an import would write, and the live resource with its parent. */
+export type Reshape = (
+  fields: JsonObject,
+  live: { readonly name: string; readonly body: JsonObject; readonly above: JsonObject },
+) => JsonObject;
+
 /** How `import` finds the resource and writes its step. */
 interface ImportRules {
   /**
@@ -512,6 +520,8 @@ interface ImportRules {
   readonly locations?: readonly string[];
   /** Like `omits`, for the fields that Google renews only in some resources of the kind. */
   readonly renewedIn?: (live: JsonObject) => Paths;
+  /** Makes the fields such that a create accepts them, as where Google returns one setting in two forms. */
+  readonly reshape?: Reshape;
 }
 
 /** Google takes one operation at a time, so steps with the same lock are written one after the other. */

@@ -234,9 +234,11 @@ export async function observeLive(resource: Resource, live: Live, target: Target
   const seen = create === null ? compared : { ...compared, isOfOperation: isMadeBy(create.body, live.body) };
   // The warnings are about the fields, which a delete does not care for.
   if (target.purpose === 'delete') return { ...seen, warnings: [] };
+  // Before an import is adopted, the stack owns neither the resource nor the parts that other steps declare.
+  const isLogged = (target.recorded ?? target.interrupted ?? target.history?.memory) != null;
   const warnings = [
     ...seen.warnings,
-    ...unfinishedCreate(resource, live, target.stackUrns),
+    ...(isLogged ? unfinishedCreate(resource, live, target.stackUrns) : []),
     ...keptFromFormerUrn(resource, live, target),
   ];
   const omitted = async () => [
@@ -272,6 +274,7 @@ async function compareWithLog(resource: Resource, live: Live, target: Target, re
     unanswered,
     createdWith: unanswered === 'create' ? Object.keys(sentInCreate(resource)) : undefined,
     emptyValues: target.emptyValues,
+    checksUndeclared: target.checksUndeclared,
     copies: await compareCopies(resource, live.body, target, reads),
   };
   const seen = await compareLive(resource, live, mergeHistory, reads);

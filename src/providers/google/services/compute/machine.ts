@@ -27,7 +27,7 @@ import { refine, type Same } from '../../generic/model/refine.ts';
 import { relativeName } from '../../tables/names.ts';
 import { BOOT_SCRIPTS } from './boot-scripts.ts';
 import { whyNoRestart, withMachineDisks, withoutInitializeParams, withTemplateDisks } from './machine-disks.ts';
-import { itemsOfProject } from './overrides.ts';
+import { itemsOfProject, projectItems } from './overrides.ts';
 import { usersAmong } from './users.ts';
 
 const defaultAccount: Same = (declared, live) =>
@@ -284,6 +284,7 @@ const machine = refine('compute.instances', {
     // The console and gcloud add `ssh-keys`.
     shared: { 'metadata.items': true },
     loginKeys: 'metadata.items',
+    projectItems,
     ordered: ORDERED,
     sets: SETS,
   },

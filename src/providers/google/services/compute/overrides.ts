@@ -2,10 +2,11 @@
 import type { Omission } from '../../../../core/changes/omissions.ts';
 import { valueAt } from '../../../../core/paths.ts';
 import { type JsonObject, listOf, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
-import { hasLastingKeys } from '../../generic/merge/login-keys.ts';
 import { isEntryOfStep } from '../../generic/model/guarding-lists.ts';
 import type { Live } from '../../generic/model/requests.ts';
+import { segment } from '../../names.ts';
 import type { Reads } from '../../reads/reads.ts';
+import { projectOf } from '../../tables/names.ts';
 
 /** The first rule that matches decides, so somebody else's rule can override a step's. */
 export function rulesOfOthers(
@@ -25,15 +26,22 @@ const ITEMS = 'commonInstanceMetadata.items';
 /** The items that run code on every machine of a project, or open its serial console. */
 const OPENS_MACHINES = /(startup|shutdown|specialize)-script|^serial-port-enable$/;
 
-/** The metadata items of the machine's project that can let somebody in. */
-export async function itemsOfProject({ name }: Live, reads: Reads): Promise<readonly Omission[]> {
-  const project = name.replace(/\/zones\/.*/, '');
-  const answer = await reads.get({ service: 'compute.googleapis.com', method: 'GET', path: `compute/v1/${project}` });
+/** Null if they can't be read. */
+export async function projectItems(project: string, reads: Reads): Promise<readonly JsonObject[] | null> {
+  const path = `compute/v1/projects/${segment(project)}`;
+  const answer = await reads.get({ service: 'compute.googleapis.com', method: 'GET', path });
+  if (answer.kind === 'ok') return listOf(valueAt(answer.value, ITEMS)).map(objectOf);
   // The same host has just served the machine, so only an endpoint that lacks this method responds like that.
-  if (answer.kind === 'failed' && (answer.status === 404 || answer.isErrorPage)) return [];
-  if (answer.kind === 'failed') return [{ reason: 'unread_metadata', path: ITEMS }];
-  return listOf(valueAt(answer.value, ITEMS))
-    .map(objectOf)
-    .filter((item) => hasLastingKeys(item) || OPENS_MACHINES.test(textAt(item, 'key')))
-    .map((item) => ({ reason: 'project_metadata', path: ITEMS, of: `${project}/metadata/${textAt(item, 'key')}` }));
+  return answer.status === 404 || answer.isErrorPage ? [] : null;
+}
+
+/** The metadata items of the machine's project that can let somebody in, and that its baseline does not have. */
+export async function itemsOfProject({ name }: Live, reads: Reads): Promise<readonly Omission[]> {
+  const project = projectOf(name);
+  const items = await projectItems(project, reads);
+  if (items === null) return [{ reason: 'unread_metadata', path: ITEMS }];
+  return items
+    .map((item) => textAt(item, 'key'))
+    .filter((key) => OPENS_MACHINES.test(key))
+    .map((key) => ({ reason: 'project_metadata', path: ITEMS, of: `projects/${project}/metadata/${key}` }));
 }
