@@ -131,7 +131,7 @@ function header(drafted: DraftedScope, { unmanaged, ofStates, short }: ImportReq
   return [
     `What is live in ${drafted.scope}${unmanaged === undefined ? '' : ` and owned by ${owners}`}, as infra import found it.`,
     '',
-    ...(drafted.unmarked === 0 ? RECORDED : markedLines(drafted)),
+    ...(drafted.unmarked === 0 ? recordedLines(drafted) : markedLines(drafted)),
     ...(drafted.remarks.length === 0 ? [] : ['', ...drafted.remarks]),
     ...(counts.length === 0 ? [] : ['', ...counts]),
     ...drafted.leftOut.flatMap((one) => (counted.includes(one) ? [] : leftOutLines(one, NAMED))),
@@ -142,11 +142,18 @@ export const THIS_FILE = { placeholder: '<this file>' };
 const ADOPT = advice`  ${infra('adopt', THIS_FILE)}, review it, then run it again with --confirm <digest>`;
 const PLAN_AND_APPLY = advice`  ${infra('plan', THIS_FILE)}, then ${infra('apply', THIS_FILE, '--confirm', { placeholder: '<digest>' })}`;
 
-const RECORDED = [
-  'Its plan changes nothing. To record that the stack owns these resources, run either:',
-  ADOPT,
-  PLAN_AND_APPLY,
-];
+function recordedLines({ steps }: DraftedScope): readonly Hint[] {
+  const failed = steps.filter(({ hasFailed }) => hasFailed).map(({ key }) => `  ${key.replace(/^[\w.]+:/, '')}`);
+  const toRecord = 'To record that the stack owns these resources, run either:';
+  if (failed.length === 0) return [`Its plan changes nothing. ${toRecord}`, ADOPT, PLAN_AND_APPLY];
+  return [
+    'The cloud reports these as failed. The plan deploys such a resource again, or is blocked if no update can repair it:',
+    ...failed,
+    `The others are as declared. ${toRecord}`,
+    ADOPT,
+    PLAN_AND_APPLY,
+  ];
+}
 
 function markedLines({ unmarked }: DraftedScope): readonly Hint[] {
   const these = unmarked === 1 ? 'One of these resources does' : `${unmarked} of these resources do`;

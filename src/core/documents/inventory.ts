@@ -103,6 +103,8 @@ export interface StepDraft {
   /** The keys of the step's `tool` other than `provider`, `action` and `input`. */
   readonly tool: JsonObject;
   readonly input: JsonObject;
+  /** The live resource is in a failed state. One of the `notes` says which. */
+  readonly hasFailed?: boolean;
   /**
    * The inputs that refer to another draft, by dotted path. If that draft is missing, the literal value in `input` is
    * used.

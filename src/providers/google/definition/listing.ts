@@ -35,7 +35,7 @@ export interface Listed {
 /** A step that declares a live resource. */
 export interface ListedStep
   extends Pick<StepDraft, 'key' | 'names' | 'action' | 'input'>,
-    Partial<Pick<StepDraft, 'tool' | 'within' | 'notes' | 'given'>> {
+    Partial<Pick<StepDraft, 'tool' | 'within' | 'notes' | 'given' | 'hasFailed'>> {
   /** The project, folder or organisation in whose section the step is written. Null: the section of the folders. */
   readonly home: string | null;
   /** The name of the resource if the step has to be left out. Default: `key`. */

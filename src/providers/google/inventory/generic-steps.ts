@@ -31,6 +31,7 @@ import type { Field } from '../generic/model/field.ts';
 import { BOOKKEEPING, TOP_IDS, TOP_TIMES } from '../generic/model/reported.ts';
 import { filtered } from '../generic/model/requests.ts';
 import { isMadeByRevision, Resource } from '../generic/model/resource.ts';
+import { reportedFailure } from '../generic/read/readiness.ts';
 import { withoutSecrets } from '../generic/secrets/live-secrets.ts';
 import { hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
 import { idOf } from '../names.ts';
@@ -65,7 +66,8 @@ export function genericSteps(
     const imported = withoutLoginItems(importedFields(kind.type, own, item.list), item.list.rules.lists.loginKeys);
     const { setByRollouts } = item.list.rules.service;
     const settled = without(imported, item.list.schema, (_, { path }) => setByRollouts?.test(path) === true);
-    const { fields, places } = leaveOutSecrets(objectOf(settled), isSecretAt);
+    const reshaped = item.list.rules.import.reshape?.(objectOf(settled), item) ?? objectOf(settled);
+    const { fields, places } = leaveOutSecrets(reshaped, isSecretAt);
     const byKey = withoutName(item, fields);
     const found = byKey && new Resource(item.list.collection, byKey);
     const isFoundByUnique = item.list.rules.naming.foundBy === undefined;
@@ -180,6 +182,7 @@ function stepOf(
     ([field, value]) => field !== 'name' && typeof value === 'string' && NUMBERED.test(value),
   );
   const title = 'name' in kept ? name.replace(/.*\/|@.*/g, '') : titleOf(name, body);
+  const failure = reportedFailure(list, body);
   const uri = 'uri' in kept ? '' : textAt(body, 'uri');
   return {
     key: NUMBERED.test(name) ? name : `${type}:${name}`,
@@ -190,8 +193,10 @@ function stepOf(
     action: `google.${type}.ensure`,
     input,
     tool: modifiers,
+    hasFailed: failure !== null,
     deployed: leftToPipeline(list.rules, body, kept),
     notes: [
+      ...(failure === null ? [] : [failure]),
       ...problems.map(({ detail }) => `Left as it is: ${detail}`),
       ...secretPlaces.map((place) => `Left as it is: ${place} is secret. To manage it, take it from env.`),
     ],

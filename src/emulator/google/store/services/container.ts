@@ -194,7 +194,19 @@ function rewriteSecrets(_cluster: JsonObject, _before: JsonObject | undefined, r
   return { fields: { databaseEncryption: { ...wanted, currentState: `CURRENT_STATE_${work}_ERROR` } } };
 }
 
+/** GKE returns both forms of these settings, and takes only one. */
+function checkCreate(cluster: JsonObject, live: JsonObject | undefined, request: StoreRequest): void {
+  if (live !== undefined || !isStrict(request) || playsGoogle(request)) return;
+  const has = (...paths: string[]) =>
+    paths.some((path) => valueAt(objectAt(request.body, 'cluster') ?? cluster, path) != null);
+  if (has('loggingConfig', 'monitoringConfig') && has('loggingService', 'monitoringService'))
+    throw refusal(
+      'Cannot specify logging_config or monitoring_config together with logging_service or monitoring_service.',
+    );
+}
+
 const CLUSTERS: Habits = {
+  check: checkCreate,
   fixed: ['privateClusterConfig.masterIpv4CidrBlock'],
   defaults: (cluster, request) => ({
     status: 'RUNNING',

@@ -1,4 +1,12 @@
-import { type Json, type JsonObject, objectOf, type Value } from '../../../../core/values/value.ts';
+import { valueAt } from '../../../../core/paths.ts';
+import {
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  jsonEquals,
+  objectOf,
+  type Value,
+} from '../../../../core/values/value.ts';
 import { formatProblem, type LinkProblem } from '../../../kit/inputs.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import type { Completion, Same } from './refine.ts';
@@ -109,4 +117,22 @@ export function withFields(implied: (body: JsonObject, desired: JsonObject) => J
 export function withMask(request: ApiRequest, edit: (paths: readonly string[]) => readonly string[]): ApiRequest {
   const updateMask = [...new Set(edit(String(request.query?.['updateMask']).split(',')))].join(',');
   return { ...request, query: { ...request.query, updateMask } };
+}
+
+/** Without the members at these dotted paths, and without the objects that had no other member. */
+export function withoutPaths(fields: JsonObject, paths: readonly string[]): JsonObject {
+  const kept = Object.entries(fields).flatMap(([key, member]) => {
+    if (paths.includes(key)) return [];
+    const inner = paths.flatMap((path) => (path.startsWith(`${key}.`) ? path.slice(key.length + 1) : []));
+    if (inner.length === 0 || !isJsonObject(member) || jsonEquals(member, {})) return [[key, member]];
+    const rest = withoutPaths(member, inner);
+    return jsonEquals(rest, {}) ? [] : [[key, rest]];
+  });
+  return Object.fromEntries(kept);
+}
+
+/** Google keeps the settings of a feature that is off, and leaves out its switch. A step that had them would get a warning. */
+export function withoutIdleBlock(fields: JsonObject, block: string, switchName: string): JsonObject {
+  const settings = Object.keys(objectOf(valueAt(fields, block)));
+  return settings.length === 0 || settings.includes(switchName) ? fields : withoutPaths(fields, [block]);
 }

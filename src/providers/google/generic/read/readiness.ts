@@ -64,6 +64,12 @@ export function repairFields(resource: Resource, live: JsonObject): readonly str
   return declared.length > 0 && failureIn(resource, live) !== null ? declared : [];
 }
 
+/** The failure for which a plan repairs or blocks the resource's step, as a sentence. Else null. */
+export function reportedFailure(resource: Resource, live: JsonObject): string | null {
+  const failure = knowsFailures(resource.rules) ? failureIn(resource, live) : null;
+  return failure && reported(failure);
+}
+
 /** Only a kind's own rules fail a step. In an unknown kind, a failed state may be that of its last run. */
 function knowsFailures({ changes, health }: Rules): boolean {
   return changes.knownInDepth === true || Object.keys(health).length > 0;

@@ -1,5 +1,5 @@
 import { valueAt } from '../../../../core/paths.ts';
-import { objectOf, textAt } from '../../../../core/values/value.ts';
+import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import { stopsAt } from '../../../kit/dangers.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
 import { unansweredDefault } from '../../generic/model/common-rules.ts';
@@ -14,6 +14,13 @@ const portCalls: CallsFor = (_, { pattern }) => [
     content: ({ namedPorts = [] }) => ({ body: { namedPorts } }),
   },
 ];
+
+/** `versions` overrides `instanceTemplate`, so a step with both would ignore an edit of the latter. Only a canary needs it. */
+function withOneTemplateField(group: JsonObject): JsonObject {
+  const templates = listOf(group['versions']).map((version) => objectOf(version)['instanceTemplate']);
+  const isRepeated = templates.length <= 1 && templates.every((template) => template === group['instanceTemplate']);
+  return omit(group, [isRepeated ? 'versions' : 'instanceTemplate']);
+}
 
 const manager = refine('compute.instanceGroupManagers', {
   coversMethods: { resize: 'targetSize', setInstanceTemplate: 'instanceTemplate', setTargetPools: 'targetPools' },
@@ -47,6 +54,7 @@ const manager = refine('compute.instanceGroupManagers', {
   dangers: { targetSize: stopsAt(0) },
   deletion: { refused: { users: usersAmong(['autoscalers', 'backendServices']) } },
   replacement: { contents: [] },
+  import: { reshape: withOneTemplateField },
 });
 
 const autoscaler = refine('compute.autoscalers', {

@@ -1,5 +1,6 @@
-import { displayObject, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
+import { displayObject, type JsonObject, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
+import { withoutIdleBlock } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 import type { OwnList } from '../../generic/model/refused-delete.ts';
 import { DNS_POLICIES } from './network-access.ts';
@@ -72,6 +73,8 @@ export function withNetworkPath(input: ValueObject): ValueObject {
   const network = textAt(input, 'network');
   return /^[a-z][\w-]*$/.test(network) ? { ...input, network: `global/networks/${network}` } : input;
 }
+
+export const withoutIdleLogs = (fields: JsonObject) => withoutIdleBlock(fields, 'logConfig', 'enable');
 
 /** Terraform's `log_config` has no switch, so a block that is copied from there looks complete and logs nothing. */
 export function warnIfLogsStayOff(fields: ValueObject): LinkProblem[] {

@@ -1,7 +1,7 @@
 import { protects } from '../../../kit/dangers.ts';
 import { containsRange } from '../../../kit/narrowing.ts';
 import { refine } from '../../generic/model/refine.ts';
-import { warnIfLogsStayOff, withNetworkPath } from './network.ts';
+import { warnIfLogsStayOff, withNetworkPath, withoutIdleLogs } from './network.ts';
 import { usersAmong } from './users.ts';
 
 export const refinement = refine('compute.subnetworks', {
@@ -33,6 +33,7 @@ export const refinement = refine('compute.subnetworks', {
     oneFieldPerUpdate: true,
   },
   import: {
+    reshape: withoutIdleLogs,
     // The older name of `logConfig.enable`.
     omits: ['enableFlowLogs'],
   },

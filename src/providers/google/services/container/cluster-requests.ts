@@ -12,7 +12,17 @@ export function setAfterClusterCreate(fields: JsonObject): readonly string[] {
   return valueAt(fields, `${DISK_DRIVER}.enabled`) === false ? [DISK_DRIVER] : [];
 }
 
-export const withDiskDriver: Completion = (request, desired) =>
+export const completeCluster: Completion = (request, desired) =>
+  withFirstPool(withDiskDriver(request, desired), desired);
+
+/** GKE creates no cluster without a pool, even if the next request deletes that pool. */
+const withFirstPool: Completion = (request, desired) => {
+  const hasPool = ['initialNodeCount', 'nodePools'].some((key) => key in desired);
+  if (hasPool || valueAt(desired, '@options.removeDefaultNodePool') !== true) return request;
+  return { ...request, body: withValue(objectOf(request.body), ['cluster', 'initialNodeCount'], 1) };
+};
+
+const withDiskDriver: Completion = (request, desired) =>
   setAfterClusterCreate(desired).length === 0
     ? request
     : { ...request, body: withValue(objectOf(request.body), `cluster.${DISK_DRIVER}.enabled`.split('.'), true) };

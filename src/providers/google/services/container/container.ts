@@ -25,16 +25,17 @@ import { describeService, hostLabel } from '../../generic/model/service-rules.ts
 import { projectOf } from '../../tables/names.ts';
 import {
   betaApiCalls,
+  completeCluster,
   locationCalls,
   serviceCalls,
   setAfterClusterCreate,
   whyDnsScopeStays,
   whyEndpointIsRefused,
   whyOwnZoneIsMissing,
-  withDiskDriver,
 } from './cluster-requests.ts';
 import { CLUSTER_EFFECTS, POOL_EFFECTS } from './effects.ts';
 import { unfinishedEncryption } from './encryption.ts';
+import { importedCluster, importedPool } from './imported.ts';
 import { unwatchedDefaultPool } from './managed-pools.ts';
 
 export const service = describeService('container', {
@@ -204,6 +205,7 @@ const pool = refine('container.clusters.nodePools', {
     'config.shieldedInstanceConfig.enableIntegrityMonitoring': protects(),
   },
   effects: POOL_EFFECTS,
+  import: { reshape: importedPool },
   lock: { per: 'clusters', with: 'clusters' },
 });
 
@@ -223,7 +225,7 @@ const cluster = refine('container.clusters', {
   order: { bringsPool: workloadPoolOf },
   coversMethods: { updateMaster: 'initialClusterVersion' },
   input: { check: blocksThatStayOff },
-  requests: { complete: { create: withDiskDriver } },
+  requests: { complete: { create: completeCluster } },
   create: {
     refusal: (fields, name) => whyOwnZoneIsMissing(fields, name) ?? whyEndpointIsRefused(fields),
     setsLater: setAfterClusterCreate,
@@ -363,7 +365,10 @@ const cluster = refine('container.clusters', {
   effects: CLUSTER_EFFECTS,
   health: { waiting: unfinishedEncryption },
   lock: { per: 'clusters' },
-  import: { mirrors: { kind: 'container.clusters.nodePools', fields: ['nodePools', 'nodeConfig'] } },
+  import: {
+    mirrors: { kind: 'container.clusters.nodePools', fields: ['nodePools', 'nodeConfig'] },
+    reshape: importedCluster,
+  },
   replacement: { isNoLoss: ({ name }) => name === 'default-pool' },
 });
 

@@ -1,5 +1,5 @@
 import { advice, onRealCloud } from '../../../../core/advice.ts';
-import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { type Json, type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
 import { withMask } from '../../generic/model/common-rules.ts';
@@ -26,6 +26,13 @@ const withOneNode: Completion = (request) => {
   if (fields['instanceType'] === 'FREE_INSTANCE' || CAPACITIES.some((key) => fields[key])) return request;
   return { ...request, body: { ...body, instance: { ...fields, nodeCount: 1 } } };
 };
+
+/** Google returns the capacity in both units, also where it is free or an autoscaler sets it. A create takes one at most. */
+function withOneCapacity(fields: JsonObject): JsonObject {
+  if ('autoscalingConfig' in fields || fields['instanceType'] === 'FREE_INSTANCE')
+    return omit(fields, ['nodeCount', 'processingUnits']);
+  return omit(fields, [fields['nodeCount'] ? 'processingUnits' : 'nodeCount']);
+}
 
 const instance = refine('spanner.instances', {
   create: { refusal: whyCapacityIsRefused },
@@ -56,6 +63,7 @@ const instance = refine('spanner.instances', {
       ],
     },
   },
+  import: { reshape: withOneCapacity },
   dangers: { defaultBackupScheduleType: protects('AUTOMATIC') },
 });
 
