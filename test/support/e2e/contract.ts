@@ -108,6 +108,7 @@ export const undeclaredSchema = z.array(
     playbook: z.string().nullable(),
     last_desired: z.unknown(),
     protected: z.boolean(),
+    adopted: z.literal(true).optional(),
   }),
 );
 
