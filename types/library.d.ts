@@ -831,6 +831,7 @@ export interface Plan {
     step: string | null;
     playbook: string | null;
     managed_by?: string;
+    adopted?: true;
   }>;
   outputs: Record<string, unknown>;
   output_changes?: Array<{
@@ -1020,6 +1021,7 @@ export interface ApplyReport {
     step: string | null;
     playbook: string | null;
     managed_by?: string;
+    adopted?: true;
   }>;
   outputs: Record<string, unknown>;
   output_changes?: Array<{
@@ -1327,6 +1329,7 @@ export interface DriftReport {
     step: string | null;
     playbook: string | null;
     managed_by?: string;
+    adopted?: true;
   }>;
   grants?: Array<{
     resource: string;
@@ -1539,6 +1542,7 @@ export type InfraEvent = {
     step: string | null;
     playbook: string | null;
     managed_by?: string;
+    adopted?: true;
   }>;
   not_checked?: Array<{
     reason: 'unselected_steps' | 'unselected_resources' | 'unlisted_stacks' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_results' | 'unread_members' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'unidentified_types' | 'unchecked_orphans' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'project_metadata' | 'undeclared_values' | 'assigned_values' | 'unrecorded_keys' | 'unrecorded_fields' | 'unrecorded_code' | 'unread_versions' | 'expiring_keys' | 'foreign_versions' | 'default_pools' | 'managed_resources' | 'empty_states' | 'deploys' | 'sensitive_values' | 'unsure_fields' | 'unconverted_fields' | 'unconverted_resources' | 'other_providers' | 'leaving_instances' | 'grants';
