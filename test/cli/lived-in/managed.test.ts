@@ -23,8 +23,8 @@ test('--kind all leaves out what a cluster manages, and naming the kind brings i
   expect(all).toMatch(/default-allow-ssh[\s\S]*nodePools\/default-pool/);
   expect(all).not.toContain('gke-apps');
   const named = stepsOf((await importWith(cloud, '--kind all --kind compute.firewalls --short')).playbook);
-  expect(named).toContain('firewalls/gke-apps');
-  expect(named).not.toContain('disks/gke-apps');
+  expect(named).toContain('gke-apps-f26e689e-all');
+  expect(named).not.toContain('compute.disks');
   const inventory = await discover(cloud, 'inventory --kind all');
   expect(JSON.stringify(inventory.resources)).not.toContain('gke-apps');
   expect(inventory.not_searched).toContainEqual(expect.stringContaining('other resources manage'));
