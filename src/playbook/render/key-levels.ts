@@ -10,12 +10,19 @@ import {
   type PlaceKey,
 } from '../../core/steps/common-keys.ts';
 import { withDeclared } from '../../core/values/declared.ts';
-import { isMap, isUnknown, scalarText, type Unknown, type ValueObject } from '../../core/values/value.ts';
+import {
+  isMap,
+  isUnknown,
+  type Json,
+  scalarText,
+  type Unknown,
+  type Value,
+  type ValueObject,
+} from '../../core/values/value.ts';
 import { PassedError } from '../template/passed.ts';
 import { follow, Missing, type Path } from '../template/paths.ts';
 import type { Findings } from '../yaml/findings.ts';
 import { child, entryOf, type MapNode, positionOf, positionText, type TreeNode } from '../yaml/tree.ts';
-import type { Renderer } from './render.ts';
 
 /** A key of place, as the nearest level has it. */
 export interface Place {
@@ -28,12 +35,20 @@ export interface Place {
   readonly isOutsideRegion?: true;
 }
 
+/** The part of `Renderer` that the keys need. */
+interface KeyRenderer {
+  readonly findings: Findings;
+  omits(node: TreeNode): boolean;
+  value(node: TreeNode, what: string): Value | undefined;
+  static(node: TreeNode, what: string): Json | undefined;
+}
+
 interface LevelSource {
   /** A step's tool, or `defaults`. */
   readonly node: MapNode | null;
   readonly outer: KeyLevel | null;
   /** Makes a renderer whose templates read their own keys from `level`. */
-  readonly renderer: (level: KeyLevel, findings?: Findings) => Renderer;
+  readonly renderer: (level: KeyLevel, findings?: Findings) => KeyRenderer;
   /** The level is a step's, where a key that nothing uses is an error. */
   readonly isOfStep?: boolean;
   /** Judges a key that this level takes from further out. */
@@ -145,7 +160,7 @@ export class KeyLevel {
   }
 }
 
-function renderLabels(node: TreeNode, renderer: Renderer): ValueObject {
+function renderLabels(node: TreeNode, renderer: KeyRenderer): ValueObject {
   const labels = renderer.omits(node) ? null : renderer.static(node, 'labels');
   if (labels == null) return {};
   if (isMap(labels) && Object.values(labels).every((value) => value === null || typeof value !== 'object'))

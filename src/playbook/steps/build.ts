@@ -17,9 +17,9 @@ import { child, entryOf, filled, type MapNode, mapNode, nodeAt, positionOf, scal
 import { withoutStrayLabels } from './default-labels.ts';
 import { type FieldReader, fieldReader, readFields, readFlag, readModifiers, renderField } from './fields.ts';
 import { awaitedSources, sourcesOfPart } from './input-sources.ts';
-import type { ChosenTool, PlaybookContext, WorkflowEntry } from './instances.ts';
+import { type ChosenTool, commonKeysOf, type PlaybookContext, type WorkflowEntry } from './instances.ts';
 import { elementOf, type Iteration, MAX_STEPS, SPLIT_HINT } from './loops.ts';
-import { checkOwnKeys, commonKeysOf, usePlaceKeys } from './place-keys.ts';
+import { checkOwnKeys, usePlaceKeys } from './place-keys.ts';
 import { readReplaceOn } from './replace-on.ts';
 
 /** Stands for `execution_id` in a `desc` outside of `infra exec`. */

@@ -3,6 +3,7 @@ import { groupBy } from '../../core/graph.ts';
 import type { Rendered, RenderedObject } from '../../core/secrets/secret.ts';
 import { type Address, brackets } from '../../core/steps/address.ts';
 import type { ActionCatalogue, Catalogues } from '../../core/steps/catalogue.ts';
+import type { CommonKeys } from '../../core/steps/common-keys.ts';
 import { MEMBER_RESULT } from '../../core/steps/result-shape.ts';
 import type { Skip, Step, StepModule } from '../../core/steps/step.ts';
 import { didYouMean, nearest } from '../../core/text/nearest.ts';
@@ -27,7 +28,6 @@ import { asLoopResult, formatPath, type Path } from '../template/paths.ts';
 import { child, type MapNode, scalarOf } from '../yaml/tree.ts';
 import { type ChosenAction, chooseAction } from './actions.ts';
 import { type Iteration, iterationsOf } from './loops.ts';
-import { commonKeysOf } from './place-keys.ts';
 
 export interface PlaybookContext extends RenderContext {
   readonly results: StepIndex;
@@ -245,6 +245,13 @@ export class WorkflowEntry {
     if (!this.#cache.has(key)) this.#cache.set(key, null).set(key, work());
     return this.#cache.get(key) as T | null;
   }
+}
+
+/** The keys for one step. Undefined if it has none. */
+export function commonKeysOf(level: KeyLevel, { defaultedInputs }: ChosenTool): CommonKeys | undefined {
+  const { all } = level;
+  if (defaultedInputs.length > 0) return { ...all, defaultedInputs };
+  return Object.keys(all).length === 0 ? undefined : all;
 }
 
 /** Gives each iteration of a step that has keys such as `project` a level of its own. */

@@ -1,17 +1,10 @@
 // Checks that a step uses the keys of place that it has, and none that it may not use.
 
-import { type CommonKeys, PLACE_KEYS, type PlaceKey, type WrittenInput } from '../../core/steps/common-keys.ts';
+import { PLACE_KEYS, type PlaceKey, type WrittenInput } from '../../core/steps/common-keys.ts';
 import { isUnknown, type ValueObject } from '../../core/values/value.ts';
 import { hasCommonKeys, type KeyLevel } from '../render/key-levels.ts';
 import { entryOf } from '../yaml/tree.ts';
 import type { ChosenTool, WorkflowEntry } from './instances.ts';
-
-/** The keys for one step. Undefined if it has none. */
-export function commonKeysOf(level: KeyLevel, { defaultedInputs }: ChosenTool): CommonKeys | undefined {
-  const { all } = level;
-  if (defaultedInputs.length > 0) return { ...all, defaultedInputs };
-  return Object.keys(all).length === 0 ? undefined : all;
-}
 
 /**
  * Notes which keys the step uses, and reports the refused ones. Returns the input, with each used key that waits for

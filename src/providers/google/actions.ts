@@ -7,9 +7,8 @@ import type { ActionDefinition, ReadDefinition, ResourceDefinition } from './def
 import type { Successors } from './definition/successors.ts';
 import { GenericKinds } from './generic/definition.ts';
 import { type Refinement, refine } from './generic/model/refine.ts';
-import { RuleBook } from './generic/model/rule-book.ts';
+import { RuleBook, type ShortForms } from './generic/model/rule-book.ts';
 import { describeService, type Service } from './generic/model/service-rules.ts';
-import { SHORT_FORMS } from './services/short-forms.ts';
 import { SMALL_SERVICES, type SmallService } from './services/small-services.ts';
 import { planWordsFor } from './words.ts';
 
@@ -21,6 +20,7 @@ interface ServiceFile {
   readonly kind?: Kind | Kind[];
   readonly refinement?: Refinement | Refinement[];
   readonly successors?: Successors;
+  readonly shortForms?: ShortForms;
 }
 
 // The bundler finds the files. The excluded ones load only when they are needed.
@@ -29,6 +29,7 @@ const FOLDER_FILES = Object.values(
   import.meta.glob(
     [
       './services/*/*.ts',
+      './services/short-forms.ts',
       '!**/terraform.ts',
       '!**/terraform-*.ts',
       '!**/preflight.ts',
@@ -62,7 +63,7 @@ const KINDS = FILES.flatMap(({ kind }) => kind ?? []);
 export const RULE_BOOK = new RuleBook(
   FILES.flatMap(({ refinement }) => refinement ?? []),
   FILES.flatMap(({ service }) => service ?? []),
-  SHORT_FORMS,
+  Object.assign({}, ...FILES.map(({ shortForms }) => shortForms)),
 );
 export const GENERIC_KINDS = new GenericKinds(RULE_BOOK);
 export const SUCCESSORS = new Map(FILES.flatMap(({ successors = {} }) => Object.entries(successors)));

@@ -3,6 +3,7 @@
 
 import type { ValueObject } from '../../../core/values/value.ts';
 import type { ShortFormRules } from '../generic/model/refine.ts';
+import type { ShortForms } from '../generic/model/rule-book.ts';
 
 type References = NonNullable<ShortFormRules['references']>;
 
@@ -59,7 +60,7 @@ const GLOBAL: ShortFormRules = { location: 'global' };
 const ZONAL: ShortFormRules = { location: 'zone' };
 
 /** By kind. The `location` of a service, or of a kind, also holds for the kinds inside it. */
-const BY_KIND: Readonly<Record<string, ShortFormRules>> = {
+const BY_KIND: ShortForms = {
   'alloydb.clusters': { references: { network: NETWORK, 'networkConfig.network': NETWORK } },
   apikeys: GLOBAL,
   'artifactregistry.repositories': {
@@ -246,7 +247,7 @@ const SHORT_IN_RELEASES = [
   'secretmanager.secrets',
 ];
 
-export const SHORT_FORMS: Readonly<Record<string, ShortFormRules>> = {
+export const shortForms: ShortForms = {
   ...BY_KIND,
   ...Object.fromEntries(SHORT_IN_RELEASES.map((kind) => [kind, { ...BY_KIND[kind], wasShort: true }])),
 };

@@ -19,7 +19,7 @@ export function completeInput(kind: ApiKind, verb: Verb, step: WrittenInput) {
   const placed = withPlaceFields(kind, verb, { ...step, input: named }, isShort, completion);
   const { normalize = (input: ValueObject) => input } = kind.rules.input;
   if (verb !== 'ensure') return { input: normalize(placed), completion };
-  // Releases completed a few references in `normalize`. That stays for the steps that need no key, for their digests.
+  // `normalize` completes a few references in its own way. A step that needs no key keeps those values.
   const isReleased = completion.used.size === 0 && kind.rules.input.normalize !== undefined;
   const referrer = { kind, completion, isShort, checksResults: !isReleased };
   const input = isReleased

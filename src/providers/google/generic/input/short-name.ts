@@ -108,7 +108,7 @@ class NameBuilder {
         .some(({ slashes, kind }) => slashes && this.#kind.name.endsWith(kind));
       return !text.includes('/') || (mayHaveSlash && !/^(?:projects\/|(?:https?:)?\/\/)/.test(text));
     }
-    // An unknown value shows the address of its step, which has a slash in a module. Released digests have it so.
+    // An unknown value shows the address of its step, which has a slash in a module. Such a bucket's name stays as written.
     if (this.#kind.rules.naming.context !== undefined) return !String(display(name)).includes('/');
     if (hasSlash(name)) return false;
     const [first] = name.parts?.filter((part) => part !== '') ?? [];

@@ -3,7 +3,7 @@ import { NO_RULES, type Refinement, type Rules, type ShortFormRules } from './re
 import type { Service, ServiceRules } from './service-rules.ts';
 import { SpelledNames } from './spelled-names.ts';
 
-type ShortForms = Readonly<Record<string, ShortFormRules>>;
+export type ShortForms = Readonly<Record<string, ShortFormRules>>;
 
 /** The indexes over the rules in `services/`. None of them reads an API table. */
 export class RuleBook {

@@ -4,7 +4,7 @@ import { googleCatalogue } from '../../../../../src/providers/google/catalogue.t
 import { mayOmitName } from '../../../../../src/providers/google/generic/model/collections.ts';
 import { Field } from '../../../../../src/providers/google/generic/model/field.ts';
 import { namingOf } from '../../../../../src/providers/google/generic/model/name-templates.ts';
-import { SHORT_FORMS } from '../../../../../src/providers/google/services/short-forms.ts';
+import { shortForms } from '../../../../../src/providers/google/services/short-forms.ts';
 import { serviceNames } from '../../../../../src/providers/google/tables/tables.ts';
 import { linked, stepOf } from '../../support/steps.ts';
 
@@ -116,7 +116,7 @@ it('every kind has the same URN and requests in the short and the long form', ()
 
 it('the table of short forms names only kinds and fields that exist', () => {
   const kindOf = (name: string) => GENERIC_KINDS.named(name)?.api;
-  const wrong = Object.entries(SHORT_FORMS).flatMap(([name, { references = {}, labels }]) => {
+  const wrong = Object.entries(shortForms).flatMap(([name, { references = {}, labels }]) => {
     const kind = kindOf(name);
     if (kind === undefined) return serviceNames().includes(name) ? [] : [name];
     const typesAt = (path: string) =>
