@@ -25,6 +25,7 @@ import { policies } from './support/policies.mjs';
 import { rename } from './support/rename.mjs';
 import { judge, linesOf, summaryOf } from './support/report.mjs';
 import { sharedLog } from './support/shared-log.mjs';
+import { shortForm } from './support/short-form.mjs';
 import { slowApply } from './support/slow-apply.mjs';
 import { startUp } from './support/start-up.mjs';
 import { manyStates } from './support/states.mjs';
@@ -74,6 +75,7 @@ const SUITES = {
   policies,
   'shared-log': sharedLog,
   plans,
+  'short-form': shortForm,
   'generic-step': genericStep,
   bindings,
   authoritative,
