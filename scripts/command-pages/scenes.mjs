@@ -27,7 +27,7 @@ const SCENES = {
   written: { make: (shell) => cpSync(SHOP, shell.cwd, { recursive: true }) },
   applied: { from: 'written', make: (shell) => shell.apply('', { now: () => MONDAY }) },
   released: { from: 'applied', make: (shell) => shell.apply('--set release=v2', { now: () => TUESDAY }) },
-  renamed: { from: 'applied', make: (shell) => shell.edit('topics/orders', 'topics/purchases') },
+  renamed: { from: 'applied', make: (shell) => shell.edit('name: orders', 'name: purchases') },
   drifted: {
     from: 'applied',
     make: (shell) => shell.edit('"team":"shop"', '"team":"ops"', '.infra/emulator/google.json'),

@@ -36,6 +36,13 @@ test('the cookbook has plain steps for the kinds that people build most', () => 
   );
 });
 
+test("Google's recipes state their project and place once", () => {
+  const workflows = RECIPES.filter(({ page }) => page === 'google.md').map(({ text }) => text.split('\nworkflow:')[1]);
+  const templates = workflows.join('').match(/\b(workload|infra)\.(project|region|zone|location)\b/g) ?? [];
+  expect(templates.length).toBeLessThanOrEqual(25);
+  expect(workflows.join('')).not.toMatch(/acme-shop|europe-west1/);
+});
+
 test('each fileset of a recipe names an ignore file', () => {
   const filesets = RECIPES.flatMap(({ text }) => Object.values<object>(parse(text).filesets ?? {}));
   expect(filesets).not.toEqual([]);

@@ -156,7 +156,7 @@ test.each([
     expect(preflight.code, preflight.output).toBe(0);
     expect(await merge()).toContain('app/service: created');
     edit(cwd, 'playbook.yaml', 'container/hello', 'container/hello:2');
-    edit(cwd, 'playbook.yaml', 'infra/postgres, with: {', 'infra/postgres, with: { rotation: 2,');
+    edit(cwd, 'playbook.yaml', 'infra/postgres }', 'infra/postgres, with: { rotation: 2 } }');
     expect(await merge()).toContain('app/service: changed');
     expect(await runJob({ name: 'schedule' })).not.toContain('UNCHECKED');
     const search = () => runJob({ name: 'schedule' }, orphansJob(cwd, forge));

@@ -1,16 +1,16 @@
 apiVersion: infra/v1
 metadata: { name: shop }
 workload: { release: v1 }
-defaults: { reconcile: enforce, auth: { type: gcp_adc } }
+defaults: { project: acme-shop, region: europe-west1, reconcile: enforce, auth: { type: gcp_adc } }
 workflow:
   - step: orders
     action: google.pubsub.topics.ensure
-    input: { name: projects/acme-shop/topics/orders, labels: { team: shop } }
+    input: { name: orders, labels: { team: shop } }
   - step: web
     action: google.run.services.ensure
     depends_on: [orders]
     input:
-      name: projects/acme-shop/locations/europe-west1/services/web
+      name: web
       template:
         containers:
           - image: gcr.io/acme-shop/web:{{ workload.release }}

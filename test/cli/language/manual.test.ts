@@ -5,7 +5,8 @@ import { runInfra } from '../../support/cli-host.ts';
 import { planSchema } from '../../support/e2e/contract.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-const PAGE = readFileSync(new URL('../../../docs/reference/playbook.md', import.meta.url), 'utf8');
+const pageOf = (name: string) => readFileSync(new URL(`../../../docs/reference/${name}`, import.meta.url), 'utf8');
+const PAGE = pageOf('playbook.md');
 
 /** A block that starts with a file name is that file. Steps continue org.yaml's workflow; other keys go to its root. */
 function filesOfPage(): ReadonlyMap<string, string> {
@@ -41,4 +42,17 @@ test('the examples of docs/reference/playbook.md plan with the addresses that th
   await run('fmt', 'org.yaml');
   await run('apply', 'org.yaml', '--emulator', '--confirm', plan.digest ?? '');
   await run('plan', 'org.yaml', '--emulator', '--detailed-exitcode');
+});
+
+test('the examples of docs/reference/short-form.md plan the full names in their comments', async () => {
+  const page = pageOf('short-form.md');
+  const [playbook, ...steps] = [...page.matchAll(/```yaml\n(.*?)```/gs)].map(([, block = '']) => block);
+  const cwd = temporaryFolder();
+  writeFileSync(join(cwd, 'shop.yaml'), playbook + steps.join('').replace(/^(?=.)/gm, '  '));
+  const { code, stdout } = await runInfra(['plan', 'shop.yaml', '--emulator', '--format', 'json'], { cwd, home: cwd });
+  expect(code, stdout).toBe(0);
+  const planned = planSchema.parse(JSON.parse(stdout)).steps.map(({ address, urn }) => [address, urn?.split(':')[3]]);
+  const named = [...page.matchAll(/- step: (\w+) # (.*)/g)].map(([, address, name]) => [address, name]);
+  expect(named).not.toEqual([]);
+  expect(planned).toEqual(expect.arrayContaining(named));
 });

@@ -19,6 +19,7 @@ it("applies the README's service of 20 lines on the embedded emulator", async ()
   const { plan } = await cloud.plan('--emulator');
   expectExit(await cloud.run(['apply', '--emulator', '--confirm', plan.digest ?? '']), 0);
   expectExit(await cloud.plan('--emulator', '--detailed-exitcode'), 0);
+  expectExit(await cloud.run(['drift', 'playbook.yaml', '--emulator']), 0);
 });
 
 it('applies a service for dev and prod from 50 lines, and rotates its passwords', { timeout: 240_000 }, async () => {
@@ -50,7 +51,7 @@ it('applies a service for dev and prod from 50 lines, and rotates its passwords'
 it('explains the modules', async () => {
   const cloud = await openCloudInside();
   expect((await cloud.run(['explain', 'infra/postgres'])).stdout).toMatch(
-    /project \(string, required\).*disk_gb \(integer, default 20\).*Outputs: host/s,
+    /project \(string, .*disk_gb \(integer, default 20\).*Outputs: host/s,
   );
   expect(await cloud.run(['explain', 'infra/postgre'])).toMatchObject({
     code: 3,

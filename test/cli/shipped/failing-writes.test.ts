@@ -29,7 +29,7 @@ const reading = (id: string, role: string, rotation: number) =>
     const inputs: Record<string, object> = { app: { env_from: { KEY: id }, roles: [role] }, db: { rotation } };
     const secret = { name: `${SECRETS}/${id}`, replication: { automatic: {} } };
     return [
-      ...steps.flatMap((one) => (one.with ? { ...one, with: { ...one.with, ...inputs[one.step] } } : [])),
+      ...steps.flatMap((one) => (one.use ? { ...one, with: { ...one.with, ...inputs[one.step] } } : [])),
       { step: 'key', action: 'google.secretmanager.secrets.ensure', protect: false, input: secret },
       {
         step: 'value',
@@ -42,7 +42,8 @@ const reading = (id: string, role: string, rotation: number) =>
 const renamed: Edit = (text) =>
   text
     .replace('account_id: shop-app', 'account_id: shop-web')
-    .replace(/(addresses|sslCertificates|networkEndpointGroups)\/shop\b/g, '$1/shop-2')
+    .replace(/((?:addresses|sslCertificates|networkEndpointGroups)\.ensure\s+input:\s+name: shop)$/gm, '$1-2')
+    .replace(/((?:addresses\/|networkEndpointGroups\/|sslCertificates:\s+- )shop)\b/g, '$1-2')
     .replace('shop-https', 'shop-https-2')
     .replace('displayName: On call', 'displayName: Day shift')
     .replace('revision: 1', 'revision: 2');
@@ -51,7 +52,7 @@ const renamed: Edit = (text) =>
 const unprotected: Edit = (text) => {
   const playbook = parse(text.replace('deletionProtectionEnabled: true', 'deletionProtectionEnabled: false'));
   for (const one of playbook.workflow) {
-    if (one.step === 'db') one.with.deletion_protection = false;
+    if (one.step === 'db') one.with = { ...one.with, deletion_protection: false };
     if (one.step !== 'project' && one.step !== 'network') (one.tool ?? one).protect = false;
   }
   return yamlText(playbook);

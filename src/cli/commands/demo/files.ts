@@ -46,7 +46,7 @@ export async function storedDigests(folder: string): Promise<readonly string[]> 
 /** The small stack of the demo's story. */
 const OPS_PLAYBOOK = `apiVersion: infra/v1
 metadata: { name: ops }
-defaults: { stack: ops, reconcile: enforce, auth: { type: gcp_adc }, input: { project: acme-ops } }
+defaults: { stack: ops, project: acme-ops, reconcile: enforce, auth: { type: gcp_adc } }
 workflow:
   - step: project
     action: google.cloudresourcemanager.projects.ensure
@@ -62,6 +62,7 @@ workflow:
     action: google.storage.buckets.ensure
     input:
       name: acme-ops-logs
+      location: EU
       labels: { team: ops } # who pays
 `;
 
