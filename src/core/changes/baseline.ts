@@ -363,10 +363,11 @@ function changeOfCode({ path, value }: Setting): UnmanagedField {
   return { path, before: null, actual: value, danger: 'new-code', wasSet: true, why: 'somebody has deployed it again' };
 }
 
-function changeOfKeys({ path, value, mark, of }: Setting, remembered: Json): UnmanagedField {
+function changeOfKeys({ path, keys, value, mark, of }: Setting, remembered: Json): UnmanagedField {
   const known = listOf(remembered);
   const gained = listOf(mark).filter((key) => !known.includes(key)).length;
-  const holder = of === undefined ? 'the machine' : 'each machine of the project';
+  // A project's keys are at no place of a machine.
+  const holder = keys.length > 0 ? 'the machine' : 'each machine of the project';
   return {
     path,
     before: remembered === null ? null : known.length,

@@ -247,13 +247,14 @@ describe('fields', () => {
         ...commonInstanceMetadata,
         items,
       });
-      return reportBeside(cloud, DRIFT);
+      return reportBeside(cloud, `${DRIFT} --who`);
     };
     expect((await driftWith(LOGIN)).code).toBe(0);
     const { code, resources } = await driftWith('bob:ssh-rsa BBBB bob');
     expect(code).toBe(2);
     expect(resources[0]).toMatchObject({
       unmanaged_fields: [{ danger: 'public-access' }],
+      changed_by: [{ who: 'bob@acme.example' }, {}],
     });
   });
 
