@@ -19,6 +19,12 @@ import { outputEntries } from './drift/stale.ts';
 import { findSubjects, isOfStack } from './drift/subjects.ts';
 import { logGaps, stackNotice } from './watching/owned.ts';
 
+/**
+ * The most checks at once, since each holds memory while it waits. A lane is a run of neighbours, so all APIs are read
+ * side by side although the resources are sorted.
+ */
+const LANES = 1000;
+
 /** `infra drift`: compares the owned resources in the log with the live ones. It writes nothing. */
 export async function findDrift(request: DriftRequest, sessions = readSessions()): Promise<DriftReport> {
   const { state, stack, options } = request;
@@ -28,9 +34,12 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
   const stale = groupBy(results.stale, ({ urn }) => urn);
   const peers = selected.flatMap(({ declaration }) => declaration ?? []);
   const running: Promise<Check>[] = [];
+  const laneSize = Math.ceil(selected.length / LANES);
   for (const [at, subject] of selected.entries()) {
     const earlier = () => Promise.all(running.slice(0, at));
-    running.push(checkSubject(request, subject, { ownership, peers, stale, earlier }));
+    const check = () => checkSubject(request, subject, { ownership, peers, stale, earlier });
+    const before = at % laneSize === 0 ? undefined : running.at(-1);
+    running.push(before?.then(check) ?? check());
   }
   const checks = await Promise.all(running);
   const resolved = new Map([...located, ...checks.flatMap((check) => (check.resolved ? [check.resolved] : []))]);
