@@ -12,11 +12,12 @@ export type TokenSupply = (refused?: string) => Promise<string>;
 /** A stand-in gets no token. `endpoint` takes the place of Google's host, with a token that is meant for it. */
 export type StorageAccess = { readonly standIn: string } | { readonly token: TokenSupply; readonly endpoint?: string };
 
+export const STORAGE_HOST = 'storage.googleapis.com';
 const PERMISSIONS = 'readers need storage.objects.get and storage.objects.list, writers also storage.objects.create';
 
 export function cloudStorage(location: BucketLocation, http: HttpClient, access: StorageAccess): ObjectStore {
   const { url, bucket, prefix } = location;
-  const endpoint = 'standIn' in access ? access.standIn : (access.endpoint ?? 'https://storage.googleapis.com');
+  const endpoint = 'standIn' in access ? access.standIn : (access.endpoint ?? `https://${STORAGE_HOST}`);
   const objects = `storage/v1/b/${bucket}/o`;
   const escaped = (name: string) => encodeURIComponent(prefix + name);
 

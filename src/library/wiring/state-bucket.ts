@@ -2,7 +2,7 @@
 import { type Diagnostic, DiagnosticError, diagnostic, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import { baseUrlOf } from '../../core/steps/services.ts';
 import { endpointOf } from '../../eventlog/stores/bucket.ts';
-import { cloudStorage, type StorageAccess } from '../../eventlog/stores/cloud-storage.ts';
+import { cloudStorage, STORAGE_HOST, type StorageAccess } from '../../eventlog/stores/cloud-storage.ts';
 import { RetryingStore } from '../../eventlog/stores/retrying-store.ts';
 import { HttpClient } from '../../http/client.ts';
 import { readProxy } from '../../http/proxy.ts';
@@ -48,7 +48,7 @@ async function accessOf(call: Call, workspace: Workspace, readers: Readers): Pro
     throw new DiagnosticError([noAuth(call.command, 'google', 'or the states as local files')]);
   const opened = await readers.google.connect(authority);
   if (opened.kind === 'unusable') throw new DiagnosticError([{ ...opened.why, severity: 'error' }]);
-  const endpoint = opened.access && baseUrlOf(opened.access.endpoints, 'storage.googleapis.com');
+  const endpoint = opened.access && baseUrlOf(opened.access.endpoints, STORAGE_HOST);
   if (opened.access === undefined || !endpoint) throw new TypeError('the connection does not reach Cloud Storage');
   return { endpoint, token: tokenSupply(opened.access.credential) };
 }

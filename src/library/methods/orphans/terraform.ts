@@ -29,7 +29,8 @@ import { HISTORY_MS } from '../drift/terraform.ts';
 export async function besideTerraform(call: Call, from: UnmanagedRequest['from']) {
   const { flags, host, listener } = call;
   const idle = ['sets', 'workloads', 'allowPaths', 'guardOrg'] as const;
-  for (const warning of withoutEffect(flags, idle, 'on infra orphans without a playbook')) listener.warnNow(warning);
+  for (const warning of withoutEffect(flags, idle, `on infra ${call.command} without a playbook`))
+    listener.warnNow(warning);
   const catalogues = await call.catalogues.loadAll();
   const workspace = await openWorkspace(call);
   const applied = await lastAppliedLender(call, workspace);
