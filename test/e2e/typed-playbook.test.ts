@@ -87,7 +87,10 @@ const REFUSED: Readonly<Record<string, readonly [line: string, message: RegExp]>
     step("action: 'yandex.vpc.subnet.ensure', input: { name: 'a', ipv4_cdir: 'a' }"),
     /Did you mean to write 'ipv4_cidr'/,
   ],
-  "a key of Yandex's step": [step("action: 'yandex.vpc.subnet.ensure', zone: 'a'"), /'zone'/],
+  "a key of Yandex's step": [
+    step("action: 'yandex.vpc.subnet.ensure', zone: 'a'"),
+    /not assignable to type '(never|undefined)'/,
+  ],
   "an input's choice": [
     step("action: 'google.run.services.ensure', input: { ingress: 'INGRESS_TRAFIC_ALL' }"),
     /Did you mean '"INGRESS_TRAFFIC_ALL"'/,

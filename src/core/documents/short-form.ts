@@ -42,10 +42,13 @@ export interface Shortened<Step> {
 export type Shortener = <Step extends LongStep>(
   steps: readonly Step[],
   source: 'scope' | 'terraform',
+  defaultInputs: readonly string[],
 ) => Shortened<Step>;
 
 export interface ShortForm {
   readonly shorten: Shortener;
   /** The stack of a run without `--stack`, from infra.yaml. */
   readonly usualStack: string | null;
+  /** The inputs that `defaults.input` of infra.yaml gives to every step. They beat the playbook's keys. */
+  readonly defaultInputs: readonly string[];
 }

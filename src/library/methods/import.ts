@@ -51,7 +51,7 @@ async function fromScope(call: Call, resource?: string): Promise<ImportReport> {
   const { leaveOut, provider } = call.flags;
   if (leaveOut.length > 0 && provider === 'yandex')
     throw failure('USAGE', '--leave-out filters grants, and an import of Yandex Cloud has no grants.');
-  return withScope(call, async ({ reader, kinds, stack, usualStack, identity, auth, endpoint, unmanaged, ofStates }) =>
+  return withScope(call, async ({ reader, kinds, stack, inherited, identity, auth, endpoint, unmanaged, ofStates }) =>
     runImport({
       reader,
       resource,
@@ -61,7 +61,7 @@ async function fromScope(call: Call, resource?: string): Promise<ImportReport> {
       unmanaged,
       ofStates,
       short: call.flags.short
-        ? { shorten: await shortener(), usualStack, catalogues: await call.catalogues.loadAll() }
+        ? { shorten: await shortener(), ...inherited, catalogues: await call.catalogues.loadAll() }
         : undefined,
       completeCommands: (line) => completeCommands(call, line),
       auth: auth === null ? null : authText(auth),

@@ -1,5 +1,6 @@
 import { type Diagnostic, DiagnosticError, diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
 import type { ForeignClaims, UnmanagedQuery } from '../../core/documents/inventory.ts';
+import type { ShortForm } from '../../core/documents/short-form.ts';
 import type { OwnershipModel } from '../../core/log/fold.ts';
 import type { Json } from '../../core/values/value.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
@@ -12,6 +13,7 @@ import { withLogs } from '../wiring/logs.ts';
 import { withReaders } from '../wiring/providers.ts';
 import { noAuth } from '../workspace/authority.ts';
 import { literalDefault } from '../workspace/configuration.ts';
+import { inheritedFrom } from '../workspace/inherited.ts';
 import { openWorkspace, type Workspace } from '../workspace/workspace.ts';
 import type { Call } from './call.ts';
 
@@ -20,8 +22,8 @@ interface OpenedScope extends OwnAuthority {
   readonly reader: InventoryProvider;
   readonly kinds: readonly string[] | undefined;
   readonly stack: string | null;
-  /** The `stack` of infra.yaml. */
-  readonly usualStack: string | null;
+  /** What infra.yaml gives to a playbook. */
+  readonly inherited: Omit<ShortForm, 'shorten'>;
   /** `defaults.identity` of infra.yaml, if it is a literal. */
   readonly identity: Json;
   /** Set under `--unmanaged`. */
@@ -59,7 +61,7 @@ export async function withScope<T>(call: Call, body: (scope: OpenedScope) => Pro
       reader: opened.provider,
       kinds,
       stack: flags.stack ?? workspace.config.stack,
-      usualStack: workspace.config.stack,
+      inherited: inheritedFrom(workspace.config),
       identity,
       unmanaged: model && unmanagedQuery(model, provider, owners),
       ofStates: claims ? [...claims.skipped, ...unidentifiedWarning(claims.byProvider.get(provider))] : undefined,

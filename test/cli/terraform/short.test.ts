@@ -213,6 +213,17 @@ describe('keys', () => {
     expect(defaults).not.toHaveProperty('project');
   });
 
+  test.each([
+    ['{ project: acme-other }', 'projects/{{ workload.project }}/topics/t'],
+    ['{ labels: { team: web } }', 't'],
+  ])('if infra.yaml has the default input %s, the name is %s', async (input, name) => {
+    const cloud = await openCloudInside();
+    cloud.writeText('infra.yaml', `defaults: { input: ${input} }\n`);
+    cloud.writeText('tf.json', JSON.stringify({ values: { root_module: { resources: [topic('t')] } } }));
+    const { stdout } = await cloud.run(['import', ...TERRAFORM, '--short']);
+    expect(parse(stdout).workflow[0].input.name).toBe(name);
+  });
+
   test('an authoritative step keeps its project', async () => {
     const binding = resource('project_iam_binding.team', {
       project,

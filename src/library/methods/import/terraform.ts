@@ -22,6 +22,7 @@ import { foreignResources, offlineTranslator, readTerraform, shortener } from '.
 import { withReaders } from '../../wiring/providers.ts';
 import { authText, endpointText, noAuth, stackAuthority, suitsProvider } from '../../workspace/authority.ts';
 import { literalDefault } from '../../workspace/configuration.ts';
+import { inheritedFrom } from '../../workspace/inherited.ts';
 import { openWorkspace, type Workspace } from '../../workspace/workspace.ts';
 
 type LiveImport = Parameters<InventoryProvider['translateLive']>[0];
@@ -56,7 +57,7 @@ export async function fromTerraform(call: Call, file: string): Promise<ImportRep
     foreign: await foreignResources(document, [...catalogues.keys()]),
     catalogues,
     stack,
-    short: flags.short ? { shorten: await shortener(), usualStack: config.stack } : undefined,
+    short: flags.short ? { shorten: await shortener(), ...inheritedFrom(config) } : undefined,
     completeCommands: flags.emulator ? (line) => completeCommands(call, line) : undefined,
   });
   const origin = { path, resources, held, partial, removed, unmanaged };

@@ -1,4 +1,5 @@
 import type { LongStep, Shortened } from '../../../core/documents/short-form.ts';
+import { LABEL_FIELDS } from '../../../core/steps/common-keys.ts';
 import { isUnknown, omit, textAt, unknownOf, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { BUCKETS } from '../services/storage/terraform.ts';
 import { underCommonKeys } from './common-keys.ts';
@@ -14,6 +15,7 @@ const isGoogle = ({ tool }: LongStep) => textAt(tool, 'action').startsWith('goog
 export function shortenSteps<Step extends LongStep>(
   all: readonly Step[],
   source: 'scope' | 'terraform',
+  defaultInputs: readonly string[],
 ): Shortened<Step> {
   const reserved = source === 'scope' ? reservedAddresses(all) : null;
   const plain = all.map((step) => (isGoogle(step) ? { ...step, tool: withoutDefaults(step.tool, reserved) } : step));
@@ -22,7 +24,10 @@ export function shortenSteps<Step extends LongStep>(
   const grouped = source === 'scope' ? withGroupedGrants(plain, withoutValues) : plain;
   const ofGoogle = new Map(grouped.filter(isGoogle).map(({ key, tool }) => [key, tool]));
   // Another cloud's steps would take default labels too.
-  const { keys, tools } = underCommonKeys(ofGoogle, grouped.every(isGoogle));
+  const sharesLabels = grouped.every(isGoogle) && defaultInputs.length === 0;
+  // A default input such as `project` or `region` would move a short name, and never a full one.
+  const mayBeShort = defaultInputs.every((key) => LABEL_FIELDS.includes(key));
+  const { keys, tools } = mayBeShort ? underCommonKeys(ofGoogle, sharesLabels) : { keys: {}, tools: ofGoogle };
   const defaults = variables.inKeys({ ...keys });
   const steps = grouped.map((step) => {
     const short = tools.get(step.key);
