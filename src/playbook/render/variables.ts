@@ -1,8 +1,9 @@
 import { memberAt } from '../../core/paths.ts';
 import { type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { isPublicText, isSecretField } from '../../core/secrets/secret-places.ts';
-import { isPlaceKey } from '../../core/steps/common-keys.ts';
+import { isPlaceKey, PLACE_KEYS } from '../../core/steps/common-keys.ts';
 import { joinSources, NO_SOURCES, placedAt, sourcesAt } from '../../core/steps/sources.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
 import { type JsonObject, OMITTED } from '../../core/values/value.ts';
 import { type AttributeUse, AttributeUses } from '../template/attributes.ts';
 import { Budget } from '../template/budget.ts';
@@ -191,6 +192,9 @@ export class Variables implements Scope {
     if (name === 'filesets' && isInUnlisted(this.#sources.filesets, path)) return String(path[1]);
     if (name === 'infra' && isPlaceKey(path[0])) return placeValue(this.#keys, path[0], path);
     const root = name === 'infra' ? (this.#sources.root ?? this).#sources.infra : this.#roots.get(name);
+    const isNoKey = name === 'infra' && path.length > 0 && memberAt(root, [String(path[0])]) === undefined;
+    const meant = isNoKey ? didYouMean(String(path[0]), PLACE_KEYS) : null;
+    if (meant) return new Missing(`infra has no ${JSON.stringify(path[0])}`, () => meant);
     if (root !== undefined) return this.read(root, name, path);
     const hint = 'a value under `workload` can use workload, env, infra, needs, and data if the playbook has `data:`';
     throw new TemplateError(
