@@ -10,7 +10,7 @@ import { openRealisticCloud } from '../../support/realistic-cloud.ts';
 // Each write of a service's life fails once: in its create, in an edit that moves it to new resources, and in a prune.
 
 type Edit = (text: string) => string;
-type Step = { readonly step: string; readonly with?: object };
+type Step = { readonly step: string; readonly use?: string; readonly with?: object };
 
 const SECRETS = 'projects/acme-shop/secrets';
 const MOST_RUNS = 40;
