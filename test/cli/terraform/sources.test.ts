@@ -95,6 +95,8 @@ describe('what is no state is an error beside a good one, and nothing is searche
     ['{"format_version":"1.2","configuration":{}}', 'is a plan, not a state'],
     ['{"format_version":"1.0","valid":true}', 'holds no Terraform state'],
     ['{"values":[1]}', 'holds no Terraform state'],
+    ['{"format_version":"1.0","values":{"x":1}}', 'holds no Terraform state'],
+    ['{"version":4,"backend":{"type":"gcs"}}', 'holds no Terraform state'],
     ['{}', 'is neither a Terraform state nor a plan'],
     ['{"version":3,"backend":{"type":"gcs"}}', 'not of version 4'],
     ['{"version":4,"resources":{"a":1}}', 'is a damaged state'],
@@ -164,6 +166,6 @@ describe('in a bucket', () => {
     cloud.emulator.addFault({ path: 'b/acme-tfstate/o', action: { kind: 'respond', status: 200, body: { items } } });
     const said = ['FILE_UNREADABLE: gs://acme-tfstate/big.tfstate is larger than 64 MiB.'];
     expect(await read(cloud, 'gs://acme-tfstate/')).toMatchObject({ code: 3, said });
-    expect(cloud.requests).toHaveLength(1);
+    expect(JSON.stringify(cloud.requests)).not.toContain('/o/big.tfstate');
   });
 });

@@ -37,9 +37,11 @@ export function readState(text: string, path: string, isSensitive: IsSensitive):
   };
 }
 
+const NO_STATE = 'holds no Terraform state';
 const DAMAGED = 'is a damaged state: its resources are not in the form that Terraform writes';
 
-function problemOfRaw({ resources }: JsonObject): string | null {
+function problemOfRaw({ resources, lineage }: JsonObject): string | null {
+  if (resources === undefined && lineage === undefined) return NO_STATE;
   const isWhole = isListOf(resources, ({ instances }) => isListOf(instances, () => true));
   return isWhole ? null : DAMAGED;
 }
@@ -49,7 +51,8 @@ function problemOfShown(root: JsonObject): string | null {
   const { values } = root;
   const isEmpty = Object.keys(root).every((key) => KEYS_OF_EMPTY_STATE.includes(key));
   if (isEmpty) return null;
-  if (!('format_version' in root) || !isJsonObject(values)) return 'holds no Terraform state';
+  if (!('format_version' in root) || !isJsonObject(values)) return NO_STATE;
+  if (Object.keys(values).some((key) => key !== 'outputs') && !('root_module' in values)) return NO_STATE;
   return isModule(values['root_module'] ?? {}) ? null : DAMAGED;
 }
 
