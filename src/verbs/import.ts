@@ -19,6 +19,7 @@ import { onlyResource } from './import/one-resource.ts';
 import { sectionsOf } from './import/sections.ts';
 import { shortPlaybook } from './import/short.ts';
 import type { InventoryRequest } from './inventory.ts';
+import { draftsWithoutSecrets, withoutSecrets } from './watching/state-secrets.ts';
 
 export interface ImportRequest extends InventoryRequest {
   /** The name or id of the only resource to import. */
@@ -35,8 +36,8 @@ export interface ImportRequest extends InventoryRequest {
   readonly leaveOut: readonly string[] | null;
   /** `--unmanaged`: writes only the resources that no stack owns, as short steps. */
   readonly unmanaged?: UnmanagedQuery | undefined;
-  /** Set if Terraform's states own resources too: the warnings about those states. */
-  readonly ofStates?: readonly Diagnostic[] | undefined;
+  /** Set if Terraform's states own resources too: the warnings about those states, and their secrets. */
+  readonly ofStates?: { readonly warnings: readonly Diagnostic[]; readonly secrets: readonly string[] } | undefined;
   /** Set under `--short`. Scripts of the first releases expect NoETL's form without it. */
   readonly short?: (ShortForm & { readonly catalogues: Catalogues }) | undefined;
   /** Adds the run's flags to the commands in the playbook's comment. */
@@ -71,10 +72,12 @@ export async function runImport(request: ImportRequest): Promise<ImportResult> {
     isElsewhere: endpoint !== null,
   });
   if (listed.kind === 'failed') throw new DiagnosticError([listed.why]);
-  const drafted = request.resource === undefined ? listed : onlyResource(listed, request.resource);
+  const chosen = request.resource === undefined ? listed : onlyResource(listed, request.resource);
+  const secrets = request.ofStates?.secrets ?? [];
+  const drafted = { ...chosen, found: draftsWithoutSecrets(chosen.found, secrets) };
   const { provider, scope, steps, leftOut } = drafted.found;
   const { notSearched = [] } = drafted;
-  const warnings = [...(drafted.warnings ?? []), ...(request.ofStates ?? [])];
+  const warnings = [...withoutSecrets(drafted.warnings ?? [], secrets), ...(request.ofStates?.warnings ?? [])];
   if (steps.length === 0) throw new DiagnosticError([nothingIn(drafted.found, request, drafted), ...warnings]);
   const hasShortSteps = unmanaged !== undefined;
   const gaps = [...partialListLines(notSearched), ...warnings.map(({ detail }) => detail)];

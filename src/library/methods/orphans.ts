@@ -9,6 +9,7 @@ import { type FoundOrphans, findOrphans, type OrphansRequest } from '../../verbs
 import { withOrphanAuthors } from '../../verbs/watching/authors.ts';
 import { joinOrphans } from '../../verbs/watching/join-reports.ts';
 import { refuseUnknown, unlistedStacks } from '../../verbs/watching/owned.ts';
+import { withoutSecrets } from '../../verbs/watching/state-secrets.ts';
 import { findGrants, findUnmanaged, type UnmanagedRequest, withForeignOwner } from '../../verbs/watching/unmanaged.ts';
 import type { WrittenRemoval } from '../../views/model/verbs/orphans.ts';
 import { type Flags, flagWords, hasSeveralStacks } from '../flags.ts';
@@ -112,12 +113,13 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
     );
     const diagnostics = [...playbooks.flatMap(({ notices }) => notices), ...(terraform?.skipped ?? []), ...remarks];
     const unlisted = flags.all ? unlistedStacks(state.model, stacks ?? []) : [];
-    const report = {
+    const whole = {
       ...joined,
       ...(terraform && { states: terraform.states }),
       gaps: [...unlisted, ...(joined.gaps ?? [])],
       diagnostics,
     };
+    const report = withoutSecrets(whole, terraform?.secrets ?? []);
     streamReport(call, report);
     return keep({ report, removal: removal?.written ?? null, owned: ownedResources(catalogues, state.model) });
   }).catch((error: unknown) => {

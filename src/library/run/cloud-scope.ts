@@ -5,6 +5,7 @@ import type { OwnershipModel } from '../../core/log/fold.ts';
 import type { Json } from '../../core/values/value.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
 import type { InventoryProvider } from '../../providers/lifecycle-provider.ts';
+import type { ImportRequest } from '../../verbs/import.ts';
 import { unmanagedQuery } from '../../verbs/watching/unmanaged.ts';
 import type { Flags } from '../flags.ts';
 import { lastAppliedLender } from '../playbooks/for-reading.ts';
@@ -28,8 +29,8 @@ interface OpenedScope extends OwnAuthority {
   readonly identity: Json;
   /** Set under `--unmanaged`. */
   readonly unmanaged: UnmanagedQuery | undefined;
-  /** Set under `--unmanaged --from-terraform`: the warnings about the states. */
-  readonly ofStates: readonly Diagnostic[] | undefined;
+  /** Set under `--unmanaged --from-terraform`: the warnings about the states, and their secrets. */
+  readonly ofStates: ImportRequest['ofStates'];
 }
 
 /** Opens a reader on the scope that the flags name. Throws DiagnosticError without a scope or usable auth. */
@@ -64,7 +65,12 @@ export async function withScope<T>(call: Call, body: (scope: OpenedScope) => Pro
       inherited: inheritedFrom(workspace.config),
       identity,
       unmanaged: model && unmanagedQuery(model, provider, owners),
-      ofStates: claims ? [...claims.skipped, ...unidentifiedWarning(claims.byProvider.get(provider))] : undefined,
+      ofStates: claims
+        ? {
+            warnings: [...claims.skipped, ...unidentifiedWarning(claims.byProvider.get(provider))],
+            secrets: claims.secrets,
+          }
+        : undefined,
     });
   });
 }

@@ -16,6 +16,8 @@ export interface OwnedByStates {
   readonly byProvider: ReadonlyMap<string, ForeignClaims>;
   /** Under `--grants`: the converted resources and grants, as `drift` has them. */
   readonly model: OwnershipModel | undefined;
+  /** No output may have these. */
+  readonly secrets: readonly string[];
   readonly skipped: readonly Diagnostic[];
 }
 
@@ -24,6 +26,7 @@ export async function readClaims(call: Call, workspace: Workspace, readers: Read
   const google = call.flags.grants ? call.catalogues.get('google') : undefined;
   const { taken, skipped } = await readStates(call, workspace, readers, async ({ document, ...state }) => ({
     name: state.name,
+    secrets: document.secrets.texts,
     claims: await foreignClaims(document),
     converted: google ? [claimsOf(state, await terraformRecords(document), google)] : [],
   }));
@@ -38,6 +41,7 @@ export async function readClaims(call: Call, workspace: Workspace, readers: Read
         taken.flatMap(({ converted }) => converted),
         call.catalogues,
       ).model,
+    secrets: taken.flatMap(({ secrets }) => secrets),
     skipped,
   };
 }

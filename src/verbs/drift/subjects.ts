@@ -143,6 +143,7 @@ function select(request: DriftRequest, ownership: Ownership, subjects: readonly 
   const matches = (subject: Subject, word: string) =>
     word === subject.declaredUrn ||
     isNameOf(ownership, { ...subject.author, urn: subject.urn, stack: subject.stack }, word, request);
-  refuseUnknown(request, (word) => subjects.some((subject) => matches(subject, word)));
+  const hint = request.storedOf && 'terraform state list prints the addresses';
+  refuseUnknown(request, (word) => subjects.some((subject) => matches(subject, word)), hint);
   return subjects.filter((subject) => isSelected(request, (word) => matches(subject, word)));
 }

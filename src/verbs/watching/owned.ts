@@ -1,5 +1,5 @@
 // The parts that the reports on owned resources share: `drift`, `orphans` and `log owned`.
-import { advice, infra } from '../../core/advice.ts';
+import { advice, type Hint, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import { type Gap, gapsOf, namedGap } from '../../core/documents/gaps.ts';
 import type { OrphanEntry } from '../../core/documents/reports.ts';
@@ -66,12 +66,12 @@ export function unlistedStacks(
 export function refuseUnknown(
   { targets, excludes, knownWords }: Selection & Pick<ReportRequest, 'knownWords'>,
   isKnown: (word: string) => boolean,
+  hint: Hint = advice`${infra('log owned')} lists what is owned`,
 ): void {
   if (knownWords !== undefined) {
     for (const word of [...targets, ...excludes].filter(isKnown)) knownWords.add(word);
     return;
   }
-  const hint = advice`${infra('log owned')} lists what is owned`;
   const unknown = (word: string) =>
     diagnostic('UNKNOWN_STEP', `no resource has the URN, address or step name ${JSON.stringify(word)}.`, { hint });
   throwErrors([...targets, ...excludes].filter((word) => !isKnown(word)).map(unknown));

@@ -39,6 +39,8 @@ async function withEdits(): Promise<Cloud> {
   const labels = { team: 'canary-of-an-output-alone' };
   await byHand(cloud, 'ann', `PATCH pubsub v1/${SHOP}/topics/stock`, { topic: { labels }, updateMask: 'labels' });
   await byHand(cloud, 'ann', `PUT pubsub v1/${SHOP}/topics/stray`);
+  await byHand(cloud, 'ann', `PUT pubsub v1/${SHOP}/topics/of-canary-of-an-output-alone`);
+  await byHand(cloud, 'ann', `PUT pubsub v1/${SHOP}/topics/copy`, { labels });
   rmSync(join(cloud.folder, 'tf.json'));
   return cloud;
 }
@@ -108,4 +110,18 @@ test("nor does a refusal of the cloud that repeats a resource's values", async (
     expect(stdout + stderr).toContain('Bad:');
     expect(leaksOf(CANARIES, { stdout, stderr })).toEqual([]);
   }
+});
+
+test('nor a part of a sensitive output, nor a copy in a URL, in JSON or in base64', async () => {
+  const cloud = await openBackOffice();
+  const password = 'p&"/hush-hush';
+  const value = { host: 'office.acme.example', logins: [{ password }] };
+  cloud.writeText('tf.json', JSON.stringify({ ...JSON.parse(STATE), outputs: { db: { sensitive: true, value } } }));
+  const encoded = Buffer.from(password).toString('base64');
+  const description = [value.host, password, encodeURIComponent(password), JSON.stringify(password), encoded].join(' ');
+  await byHand(cloud, 'ann', `PATCH compute compute/v1/${SHOP}/global/firewalls/web`, { description });
+  const { stdout } = await beside(cloud, 'drift --from-terraform tf.json --format json');
+  // Resources have the host in clear, so it is no secret.
+  expect(stdout).toContain('office.acme.example ***redacted*** ***redacted*** \\"***redacted***\\" ***redacted***"');
+  expect(stdout).not.toContain('hush');
 });

@@ -4,6 +4,7 @@ import { objectOf } from '../../../src/core/values/value.ts';
 import type { WorldState } from '../../../src/emulator/google/world/state.ts';
 import type { Json, JsonObject } from '../../../src/emulator/json.ts';
 import type { Cloud } from '../../support/e2e/cloud.ts';
+import { fixture } from '../../support/terraform.ts';
 import { byHand, SHOP } from '../watching/support.ts';
 import { openBackOffice, reportBeside } from './states.ts';
 
@@ -141,4 +142,15 @@ test("Google's week is no finding, and each of twenty changes by people is one, 
     findings.join('\n'),
   ).toEqual([]);
   expect([codes, changes.length, findings.length], findings.join('\n')).toEqual([[2, 2], 20, 20]);
+});
+
+test("a cluster's copy of a pool that Terraform has since destroyed is no finding, and is counted", async () => {
+  const cloud = await openBackOffice();
+  const state = JSON.parse(String(fixture('back-office/terraform.tfstate')));
+  const cluster = state.resources.find(({ type }: JsonObject) => type === 'google_container_cluster').instances[0];
+  const pools = [...cluster.attributes.node_pool, { ...cluster.attributes.node_pool[0], name: 'earlier' }];
+  Object.assign(cluster.attributes, { remove_default_node_pool: true, node_pool: pools });
+  cloud.writeText('tf.json', JSON.stringify(state));
+  const { code, not_checked } = await reportBeside(cloud, 'drift --from-terraform tf.json --strict');
+  expect([code, JSON.stringify(not_checked)]).toEqual([0, expect.stringContaining('unconverted_fields')]);
 });

@@ -479,3 +479,19 @@ test("--who searches 30 days, and marks Terraform's own writes", async () => {
   const later = await runInfra(argv, { cwd: cloud.folder, home: cloud.folder, env: cloud.env(), now });
   expect(later.stdout).toContain('no change of it in the last 30 days');
 });
+
+test('a resource is compared even if its project comes from a sensitive variable, which is not shown', async () => {
+  const cloud = await withState(firewall({ project: 'acme-shop' }, sensitive('project')));
+  expect(await reportBeside(cloud, DRIFT)).toMatchObject({ code: 0, resources: [{ drift: 'in_sync' }] });
+  await editFirewall(cloud, { sourceRanges: ['0.0.0.0/0'] });
+  const { code, stdout, stderr } = await beside(cloud, `${DRIFT} --who --grants -v`);
+  expect([code, stdout]).toEqual([2, expect.stringContaining('by ann@acme.example')]);
+  expect(stdout + stderr).not.toContain('acme-shop');
+});
+
+test('a binding whose members are null keeps everybody out', async () => {
+  const role = 'roles/secretmanager.viewer';
+  const cloud = await withState(grant('binding', { role, members: null }));
+  await setPolicy(cloud, { role, members: [BOB] });
+  expect(membersOf(await reportBeside(cloud, DRIFT))).toEqual([BOB]);
+});

@@ -7,6 +7,7 @@ import { stacksOf } from '../../../core/log/fold.ts';
 import { DEFAULT_OPTIONS } from '../../../plan/ports.ts';
 import { withOrphanAuthors } from '../../../verbs/watching/authors.ts';
 import { logGaps } from '../../../verbs/watching/owned.ts';
+import { withoutSecrets } from '../../../verbs/watching/state-secrets.ts';
 import {
   findGrants,
   findUnmanaged,
@@ -39,7 +40,7 @@ export async function besideTerraform(call: Call, from: UnmanagedRequest['from']
   const authOf = (_stack: string, provider?: string) => (provider === 'yandex' ? yandex : google).own;
   const state = await withLogs(call, workspace, ({ log }) => log.read(google.target));
   const report = await withReaders(call, workspace, [], async (readers): Promise<OrphansReport> => {
-    const { states, byProvider, model, skipped } = await readClaims(call, workspace, readers);
+    const { states, byProvider, model, secrets, skipped } = await readClaims(call, workspace, readers);
     if (google.own.auth === null && yandex.own.auth === null && !flags.emulator)
       throw new DiagnosticError([google.unloaded ?? noAuth(call.command, 'google', 'or a playbook with an auth')]);
     const request: UnmanagedRequest = {
@@ -91,7 +92,7 @@ export async function besideTerraform(call: Call, from: UnmanagedRequest['from']
         ...others.diagnostics,
       ],
     };
-    return flags.who ? withOrphanAuthors(request, found, inquiries) : found;
+    return withoutSecrets(flags.who ? await withOrphanAuthors(request, found, inquiries) : found, secrets);
   });
   return {
     report: { ...report, diagnostics: completeHints(call, report.diagnostics) },

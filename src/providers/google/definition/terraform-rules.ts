@@ -31,6 +31,8 @@ export interface TypeRule {
   readonly addedTo?: (own: Instance, instances: readonly Instance[]) => readonly string[];
   /** Removes from the step's input the values that Google, or other resources of the state, have added. */
   readonly ownInput?: (input: JsonObject, instances: readonly Instance[], own: Instance) => JsonObject;
+  /** For `drift`: the attributes that only copy other resources as of the last refresh, each with its field. */
+  readonly mirrors?: (values: JsonObject) => Readonly<Record<string, string>>;
   /** Attributes whose edit makes Terraform replace the resource although Google could update it, each with its field. */
   readonly replacesOn?: Readonly<Record<string, string>>;
   /** Moves a part of the finished step into a step of its own. The main step comes first. */

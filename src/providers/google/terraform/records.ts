@@ -18,7 +18,7 @@ import type { Translated } from './references.ts';
 import { isGeneric } from './steps.ts';
 import { storedFieldsOf } from './stored-fields.ts';
 import { draftAll, isGoogleResource, typeOf, withUnenforcedKeys } from './translate.ts';
-import { WRITTEN_TYPES } from './types.ts';
+import { TYPES, WRITTEN_TYPES } from './types.ts';
 
 /** These keep an import from writing a value, and hide nothing from a comparison. */
 const COMPARED_ANYWAY: readonly string[] = [WHY.repeated, WHY.zero, WHY.short, WHY.noSwitch];
@@ -53,9 +53,14 @@ function comparedSteps({ instance, steps }: Translated): readonly TranslatedStep
   return WRITTEN_TYPES.get(typeOf(instance))?.withImplied?.(steps) ?? steps;
 }
 
-function recordOf(draft: TranslatedStep, { instance, attributes }: Translated, isCompared: boolean): RecordedStep {
+function recordOf(whole: TranslatedStep, { instance, attributes }: Translated, isCompared: boolean): RecordedStep {
   const losses = attributes.omissions.filter(({ why }) => !COMPARED_ANYWAY.includes(why));
-  const lost = [...new Set(losses.map(({ detail }) => detail.replace(/[: ].*/s, '')))];
+  const mirrors = TYPES.get(typeOf(instance))?.mirrors?.(instance.values) ?? {};
+  const mirrored = Object.entries(mirrors).filter(([, field]) => field in whole.input);
+  for (const [, field] of mirrored) attributes.note(field, 'unsure');
+  const draft = { ...whole, input: omit(whole.input, Object.values(mirrors)) };
+  const lostPaths = losses.map(({ detail }) => detail.replace(/[: ].*/s, ''));
+  const lost = [...new Set([...lostPaths, ...mirrored.map(([attribute]) => attribute)])];
   const isMain = draft.suffix === undefined;
   const { step, stored, inBaseline } = storedFieldsOf(withGivenName(draft, instance), instance, attributes, lost);
   const { tool = {} } = withUnenforcedKeys({
@@ -122,14 +127,15 @@ function formsOf(text: string): readonly string[] {
 }
 
 /**
- * Ranges and members are always compared, also if they come from a sensitive variable. So the conversion gets them, and
- * the report hides the `opened` texts.
+ * Ranges and members are always compared, also if they come from a sensitive variable, and no resource is found without
+ * its project. So the conversion gets them, and the report hides the `opened` texts.
  */
 function withAccessOpened(document: TerraformDocument) {
-  const opened = new Set<string>();
+  const projects = sensitiveProjects(document.instances);
+  const opened = new Set(projects);
   const open = (value: Json, mask: Json, isElement = false): Json => {
     if (mask === null) return null;
-    if (typeof value === 'string' && mask === true && givesAccess(value)) {
+    if (typeof value === 'string' && mask === true && (givesAccess(value) || projects.includes(value))) {
       opened.add(value);
       return null;
     }
@@ -146,7 +152,13 @@ function withAccessOpened(document: TerraformDocument) {
   const originals = new Map(instances.map((one, at) => [one, document.instances[at]]));
   const { secrets } = document;
   for (const text of secrets.texts.filter(givesAccess)) opened.add(text);
+  const withoutProjects = (value: string) => projects.reduce((rest, id) => rest.replaceAll(id, '-'), value);
   const areIn = (value: string, instance: Instance) =>
-    !opened.has(value) && secrets.areIn(value, originals.get(instance) ?? instance);
+    !opened.has(value) && secrets.areIn(withoutProjects(value), originals.get(instance) ?? instance);
   return { document: { ...document, instances, secrets: { ...secrets, areIn } }, opened: [...opened] };
+}
+
+function sensitiveProjects(instances: readonly Instance[]): readonly string[] {
+  const marked = instances.filter((one) => isGoogleResource(one) && memberOrNull(one.sensitive, 'project') === true);
+  return [...new Set(marked.map(({ values }) => textAt(values, 'project')))].filter((id) => id !== '');
 }

@@ -77,7 +77,7 @@ export function documentOf(parsed: JsonObject, path: string, isSensitive: IsSens
     ...Object.keys(variables)
       .filter((name) => memberOrNull(configuration, 'root_module', 'variables', name, 'sensitive'))
       .map((name) => variables[name]),
-  ].map((one) => textAt(objectOf(one), 'value'));
+  ].map((one) => memberOrNull(one, 'value'));
   const leaving = [
     ...[...changeAt.keys()].filter((address) => !byAddress.has(address)),
     ...deposed.map(({ address }) => `${address} (deposed)`),
@@ -161,7 +161,7 @@ const NAMING = ['id', 'name', 'email', 'project', 'project_id', 'number', 'regio
 export type Secrets = Readonly<ReturnType<typeof secretsOf>>;
 
 /** Finds copies of sensitive values. Terraform does not mark those that a provider computes, such as an `id`. */
-function secretsOf(instances: readonly Instance[], others: readonly string[]) {
+function secretsOf(instances: readonly Instance[], others: readonly Json[]) {
   const marksOf = ({ values, sensitive }: Instance) => markedIn(values, sensitive);
   // A provider builds ids from top-level attributes, so their copies count at any length.
   const topLevel = (one: Instance) => marksOf(one).flatMap(({ name, text }) => (one.values[name] === text ? text : []));
@@ -170,7 +170,7 @@ function secretsOf(instances: readonly Instance[], others: readonly string[]) {
   const open = instances.filter((one) => /^(google|yandex)_/.test(one.type) && own.get(one)?.length === 0);
   const names = new Set(open.flatMap(({ values }) => NAMING.map((key) => values[key])));
   const marks = instances.flatMap(marksOf);
-  const all = new Set([...others, ...marks.map(({ text }) => text)]);
+  const all = new Set([...others.filter((one) => typeof one === 'string'), ...marks.map(({ text }) => text)]);
   const long = [...all].filter((secret) => secret.length >= SHORTEST && !names.has(secret));
   const unlikeTheirNames = long.filter((secret) => !marks.some(({ name, text }) => text === secret && name === secret));
   return {
@@ -178,11 +178,22 @@ function secretsOf(instances: readonly Instance[], others: readonly string[]) {
       const isSegment = (secret: string) => !names.has(secret) && `/${value}/`.includes(`/${secret}/`);
       return long.some((secret) => value.includes(secret)) || own.get(instance)?.some(isSegment) === true;
     },
-    texts: long,
+    texts: [...long, ...secretParts(others, instances)],
     redact: redacting(long),
     /** For keys, and comments that name them. Hiding the word `password` there would give away such a password. */
     redactNames: redacting(unlikeTheirNames),
   };
+}
+
+/** An output is sensitive as a whole, and often is a whole resource. So only a text that no resource has counts. */
+function secretParts(values: readonly Json[], instances: readonly Instance[]): readonly string[] {
+  const wholes = values.filter((one) => typeof one === 'object');
+  const parts = new Set(nonEmptyTextsIn(wholes).filter(({ length }) => length >= SHORTEST));
+  if (parts.size === 0) return [];
+  const stored = new Set(instances.flatMap((one) => nonEmptyTextsIn(one.values)));
+  const unknown = [...parts].filter((part) => !stored.has(part));
+  const joined = unknown.length === 0 ? '' : [...stored].join('\n');
+  return unknown.filter((part) => !joined.includes(part));
 }
 
 function redacting(secrets: readonly string[]): (value: string) => string {

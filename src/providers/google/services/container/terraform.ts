@@ -97,6 +97,8 @@ export const terraform: TerraformRules = {
         'node_pool.name_prefix',
       ],
       ownInput: withOwnPools,
+      // The pools of such a cluster are resources of their own, which Terraform writes after it has read the cluster.
+      mirrors: (cluster) => (cluster['remove_default_node_pool'] === true ? { node_pool: 'nodePools' } : {}),
       explained: {
         keys: {
           node_config: 'input.nodeConfig',

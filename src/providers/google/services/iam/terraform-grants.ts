@@ -102,7 +102,9 @@ export function iamSteps(type: string, resource: string, attributes: Attributes,
 
 function bindingOf(attributes: Attributes): Block {
   const members = whole(attributes.take('member'), 'member') ?? attributes.take('members');
-  if (members === null) throw new Untranslatable(WHY.incomplete, 'it has no member');
+  // A state may have null for an empty set.
+  const isEmptySet = attributes.isStored && attributes.values['members'] === null;
+  if (members === null && !isEmptySet) throw new Untranslatable(WHY.incomplete, 'it has no member');
   return { role: attributes.take('role'), members, condition: attributes.take('condition') };
 }
 

@@ -1,5 +1,7 @@
-import type { DriftReport } from '../../../core/documents/reports.ts';
-import { REDACTED } from '../../../core/values/hidden.ts';
+// Keeps the secrets of Terraform's states out of what is read from the cloud beside them.
+import type { DraftedScope } from '../../core/documents/inventory.ts';
+import { append } from '../../core/graph.ts';
+import { REDACTED } from '../../core/values/hidden.ts';
 
 /** The keys whose values are the report's own words or the user's paths, which a secret may equal by chance. */
 const OWN_WORDS: ReadonlySet<string> = new Set([
@@ -23,7 +25,7 @@ const VALUES: ReadonlySet<string> = new Set(['desired', 'actual', 'before', 'dif
  * The conversion hides a secret where the state has it. The cloud may have a copy anywhere else, and a range or a
  * member is compared even if it is sensitive. So each text of the report is searched.
  */
-export function withoutSecrets(report: DriftReport, secrets: readonly string[]): DriftReport {
+export function withoutSecrets<Report>(report: Report, secrets: readonly string[]): Report {
   if (secrets.length === 0) return report;
   const hide = textHider(secrets);
   const walk = (value: unknown, isValue: boolean): unknown => {
@@ -37,7 +39,32 @@ export function withoutSecrets(report: DriftReport, secrets: readonly string[]):
     );
     return Object.fromEntries(members);
   };
-  return walk(report, false) as DriftReport;
+  return walk(report, false) as Report;
+}
+
+/** A playbook is stored, and an apply would send a placeholder. So a step with a copy of a secret is left out. */
+export function draftsWithoutSecrets(found: DraftedScope, all: readonly string[]): DraftedScope {
+  // The user has typed the scope.
+  const secrets = all.filter((secret) => !found.scope.includes(secret));
+  if (secrets.length === 0) return found;
+  const hide = textHider(secrets);
+  const hasCopy = (text: string) => hide(text) !== text;
+  const held = new Set(found.steps.filter((step) => hasCopy(JSON.stringify(step))));
+  const what = [...held].map(({ key }) => key.replace(/^[\w.]+:/, ''));
+  const leftOut = held.size === 0 ? found.leftOut : [...found.leftOut, { why: HAS_COPY, what }];
+  return {
+    ...found,
+    ...withoutSecrets({ leftOut, remarks: found.remarks }, secrets),
+    steps: found.steps.filter((step) => !held.has(step)),
+  };
+}
+
+const HAS_COPY = "resources with a copy of a secret of Terraform's states";
+
+/** A copy may be in a URL, in a JSON text or in base64. */
+function formsOf(secret: string): readonly string[] {
+  const bytes = Buffer.from(secret);
+  return [secret, encodeURIComponent(bytes.toString()), JSON.stringify(secret).slice(1, -1), bytes.toString('base64')];
 }
 
 const START = 4;
@@ -45,8 +72,8 @@ const START = 4;
 /** There may be thousands of secrets, so they are looked up by their first characters. */
 function textHider(secrets: readonly string[]): (text: string) => string {
   const byStart = new Map<string, string[]>();
-  for (const secret of [...new Set(secrets)].sort((a, b) => b.length - a.length))
-    byStart.set(secret.slice(0, START), [...(byStart.get(secret.slice(0, START)) ?? []), secret]);
+  for (const secret of [...new Set(secrets.flatMap(formsOf))].sort((a, b) => b.length - a.length))
+    append(byStart, secret.slice(0, START), secret);
   return (text) => {
     let [shown, from] = ['', 0];
     for (let at = 0; at + START <= text.length; at++) {
