@@ -52,7 +52,9 @@ const SPELLINGS: Readonly<Record<string, Spell>> = {
   pubsub: ({ name }, [, , collection = '']) => ({ labels: { [`${collection.slice(0, -1)}_id`]: name } }),
   iam: ({ verb, name }, [, project, collection, email, inner, key], world) => {
     if (collection !== 'serviceAccounts') return {};
-    const id = world.state.resources[`//iam/projects/${project}/serviceAccounts/${email}`]?.['uniqueId'] ?? '100000000000000000000';
+    const id =
+      world.state.resources[`//iam/projects/${project}/serviceAccounts/${email}`]?.['uniqueId'] ??
+      '100000000000000000000';
     // Only the response names a new key.
     if (inner === 'keys')
       return {
