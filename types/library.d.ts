@@ -7966,6 +7966,7 @@ interface GoogleComputeInstanceGroups {
   description?: Scalar;
   namedPorts?: List<ComputeV1NamedPort>;
   network?: unknown;
+  /** Takes a short name of instances. */
   instances?: List<Scalar>;
 }
 

@@ -373,7 +373,19 @@ it.each<[string, Input, Input]>([
     { name: 'projects/acme-ci/locations/us-east1/jobs/a', pubsubTarget: { topicName: 'ticks' } },
     { pubsubTarget: { topicName: 'projects/acme-ci/topics/ticks' } },
   ],
+  [
+    'compute.disks',
+    { type: 'pd-ssd', resourcePolicies: ['daily'] },
+    { type: 'zones/europe-west1-b/diskTypes/pd-ssd', resourcePolicies: [`${REGION}/resourcePolicies/daily`] },
+  ],
+  ['compute.disks', { region: 'us-east1', type: 'pd-ssd' }, { type: 'regions/us-east1/diskTypes/pd-ssd' }],
+  ['compute.instanceGroups', { instances: ['web'] }, { instances: [`${ZONE}/instances/web`] }],
   // Google takes these as they are, and releases sent them so.
+  [
+    'compute.instances',
+    { networkInterfaces: [{ network: 'default' }] },
+    { networkInterfaces: [{ network: 'default' }] },
+  ],
   ['container.clusters', { network: 'web', subnetwork: 'web' }, { network: 'web', subnetwork: 'web' }],
   ['compute.forwardingRules', { target: 'all-apis', IPAddress: 'web' }, { target: 'all-apis', IPAddress: 'web' }],
   ['compute.firewalls', { project: 'acme-shop', network: 'web' }, { network: 'global/networks/web' }],

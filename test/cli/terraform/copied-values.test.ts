@@ -11,7 +11,7 @@ async function hintsFor(kind: string, ...inputs: readonly object[]): Promise<str
   cloud.write({ steps: inputs.map((input, at) => google(`s${at}`, `${kind}.ensure`, { ...input })) });
   const { code, stdout } = await cloud.run(['plan', 'playbook.yaml', '--offline']);
   expect(code).toBe(0);
-  return [...stdout.matchAll(/hint: ((?:Write|Add enabled: true to) [\w./-]+)/g)].map(([, hint = '']) => hint).sort();
+  return [...stdout.matchAll(/hint: (Add enabled: true to [\w./-]+)/g)].map(([, hint = '']) => hint).sort();
 }
 
 it.each([
@@ -34,19 +34,4 @@ it("warns of a cluster's blocks that only Terraform turns on by itself", async (
       { name: `${CLUSTER}-2`, masterAuthorizedNetworksConfig: { enabled: true, cidrBlocks } },
     ),
   ).toEqual(['Add enabled: true to autoscaling', 'Add enabled: true to masterAuthorizedNetworksConfig']);
-});
-
-it("warns of a disk's short type and snapshot schedule, and says what Google takes", async () => {
-  expect(
-    await hintsFor(
-      'compute.disks',
-      { name: `${PROJECT}/zones/europe-west1-b/disks/a`, type: 'pd-ssd', resourcePolicies: ['daily'] },
-      { name: `${PROJECT}/regions/europe-west4/disks/b`, type: 'pd-ssd' },
-      { name: `${PROJECT}/zones/europe-west1-b/disks/c`, type: 'zones/europe-west1-b/diskTypes/pd-balanced' },
-    ),
-  ).toEqual([
-    'Write regions/europe-west1/resourcePolicies/daily',
-    'Write regions/europe-west4/diskTypes/pd-ssd',
-    'Write zones/europe-west1-b/diskTypes/pd-ssd',
-  ]);
 });

@@ -22,6 +22,8 @@ const BACKEND_SERVICE = 'compute.backendServices';
 const BACKENDS = [BACKEND_SERVICE, 'compute.backendBuckets'];
 const DISK_TYPE = 'zones/{zone}/diskTypes/{name} regions/{region}/diskTypes/{name}';
 const IN_NETWORK = { network: NETWORK, subnetwork: SUBNET };
+/** A machine takes this one network by its bare name. */
+const DEFAULT_NETWORK = { network: ['default'] };
 const TLS = { sslCertificates: 'compute.sslCertificates', sslPolicy: 'compute.sslPolicies' };
 const NAT = {
   natIps: ADDRESS,
@@ -101,7 +103,7 @@ const BY_KIND: ShortForms = {
       target: [...PROXIES, 'compute.targetPools', 'compute.targetInstances', 'compute.targetVpnGateways'],
     },
     // Bundles of Google's APIs, for Private Service Connect.
-    sentAsWritten: ['all-apis', 'vpc-sc'],
+    sentAsWritten: { target: ['all-apis', 'vpc-sc'] },
   },
   'compute.instanceGroupManagers': {
     references: {
@@ -111,6 +113,7 @@ const BY_KIND: ShortForms = {
       targetPools: 'compute.targetPools',
     },
   },
+  'compute.instanceGroups': { references: { instances: 'compute.instances' } },
   'compute.instances': {
     references: {
       machineType: 'zones/{zone}/machineTypes/{name}',
@@ -120,8 +123,12 @@ const BY_KIND: ShortForms = {
       resourcePolicies: 'compute.resourcePolicies',
       ...below('networkInterfaces', IN_NETWORK),
     },
+    sentAsWritten: DEFAULT_NETWORK,
   },
-  'compute.instanceTemplates': { references: below('properties.networkInterfaces', IN_NETWORK) },
+  'compute.instanceTemplates': {
+    references: below('properties.networkInterfaces', IN_NETWORK),
+    sentAsWritten: DEFAULT_NETWORK,
+  },
   'compute.networkEndpointGroups': { references: IN_NETWORK },
   'compute.networks.peerings': { references: { network: NETWORK } },
   'compute.routers': {

@@ -300,7 +300,7 @@ it("sets a managed group's ports on its instance group, and leaves its size to a
   expect((await group.plan({ targetSize: 2, ...ports(81) })).change).toBe('none');
 });
 
-it("warns of Terraform's short names in a machine, and says what Google takes", async () => {
+it("warns of gcloud's short name of a scope, and says what Google takes", async () => {
   const cloud = await openCloudInside();
   const input = {
     name: `${PROJECT}/zones/europe-west1-b/instances/web`,
@@ -312,9 +312,6 @@ it("warns of Terraform's short names in a machine, and says what Google takes", 
   const { code, stdout } = await cloud.run(['plan', 'playbook.yaml', '--offline']);
   expect(code).toBe(0);
   expect([...stdout.matchAll(/hint: Write (\S+)/g)].map(([, full]) => full).sort()).toEqual([
-    'global/networks/shop',
     'https://www.googleapis.com/auth/cloud-platform',
-    'regions/europe-west1/subnetworks/apps',
-    'zones/europe-west1-b/machineTypes/e2-medium',
   ]);
 });

@@ -62,12 +62,12 @@ function completed(value: Value, targets: readonly string[], path: InputPath, ow
   const { kind, completion } = referrer;
   const text = isUnknown(value) && referrer.checksResults ? shortIdOf(value) : value;
   const [, word, id] = (typeof text === 'string' && SHORT_NAME.exec(text)) || [];
-  if (id === undefined || kind.rules.shortForm.sentAsWritten?.includes(id)) return value;
+  const key = path.findLast((one) => !/^\d+$/.test(one)) ?? '';
+  if (id === undefined || kind.rules.shortForm.sentAsWritten?.[key]?.includes(String(text))) return value;
   const meant = targets.map((target) => targetOf(kind, target)).filter((one) => (word ?? one.word) === one.word);
   const [target] = meant;
   if (target === undefined) return value;
   const field = `"${path.join('.')}"`;
-  const key = path.findLast((one) => !/^\d+$/.test(one));
   if (meant.length > 1) {
     const detail = `The short name "${id}" in ${field} could mean one of several kinds: ${meant.map((one) => one.word).join(', ')}.`;
     const hint = `write ${meant.map((one) => `${key}: ${one.word}/${id}`).join(', or ')}`;

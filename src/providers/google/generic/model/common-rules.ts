@@ -1,13 +1,5 @@
 import { valueAt } from '../../../../core/paths.ts';
-import {
-  isJsonObject,
-  type Json,
-  type JsonObject,
-  jsonEquals,
-  objectOf,
-  type Value,
-} from '../../../../core/values/value.ts';
-import { formatProblem, type LinkProblem } from '../../../kit/inputs.ts';
+import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../../../core/values/value.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import type { Completion, Same } from './refine.ts';
 
@@ -97,13 +89,6 @@ export const EFFECTIVE_MAINTENANCE = {
   currentIn: { maintenanceVersion: 'effectiveMaintenanceVersion' },
   movedByGoogle: { maintenanceVersion: maintained },
 };
-
-/** Terraform and gcloud complete short names themselves. Google documents only the full ones. */
-export function warnIfShort(value: Value | undefined, path: readonly string[], prefix: string): LinkProblem[] {
-  if (typeof value !== 'string' || !/^[a-z][\w.-]*$/.test(value)) return [];
-  const detail = `"${value}" is a short name of Terraform and gcloud. It is sent as it is, and Google may refuse it.`;
-  return [formatProblem(path, { detail, hint: `Write ${prefix}/${value}`, isDoubt: true })];
-}
 
 /** Completes a request's body by the top-level fields that `implied` finds. A field that is sent already stays. */
 export function withFields(implied: (body: JsonObject, desired: JsonObject) => JsonObject | false): Completion {

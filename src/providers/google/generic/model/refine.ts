@@ -117,8 +117,8 @@ export interface ShortFormRules {
   readonly placeField?: 'region' | 'location';
   /** The fields that take a short name, each with the kinds that it can mean, or with templates between spaces. */
   readonly references?: ByPath<string | readonly string[]>;
-  /** The short values of those fields that name no resource. */
-  readonly sentAsWritten?: readonly string[];
+  /** By a field's own name: the short values that Google takes as they are. */
+  readonly sentAsWritten?: ByPath<readonly string[]>;
   /** The start of a link, if those fields take no relative name. */
   readonly referenceBase?: string;
   /** Releases took a short name with all its pieces in the input, and such a step keeps its meaning. */

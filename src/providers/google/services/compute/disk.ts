@@ -1,8 +1,6 @@
-import type { ValueObject } from '../../../../core/values/value.ts';
 import { protectsEach } from '../../../kit/dangers.ts';
-import type { LinkProblem } from '../../../kit/inputs.ts';
 import { ONE_AT_A_TIME } from '../../generic/model/calls.ts';
-import { isNoSmaller, warnIfShort } from '../../generic/model/common-rules.ts';
+import { isNoSmaller } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
 import { projectOf, relativeName } from '../../tables/names.ts';
 import { COMPUTE_LINKS } from './users.ts';
@@ -14,22 +12,9 @@ const ofFamily: Same = (declared, live) => {
   return isFamily && typeof live === 'string' && ['', projectOf(relativeName(live))].includes(project);
 };
 
-function shortNames({ name, type, resourcePolicies }: ValueObject): LinkProblem[] {
-  const place =
-    (typeof name === 'string' && /\/((?:zones|regions)\/[^/]+)\/disks\//.exec(name)?.[1]) || 'zones/REGION-ZONE';
-  const region = place.replace(/^zones\/(.+)-[^-]+$/, 'regions/$1');
-  return [
-    ...warnIfShort(type, ['type'], `${place}/diskTypes`),
-    ...(Array.isArray(resourcePolicies) ? resourcePolicies : []).flatMap((policy, at) =>
-      warnIfShort(policy, ['resourcePolicies', `${at}`], `${region}/resourcePolicies`),
-    ),
-  ];
-}
-
 export const refinement = refine('compute.disks', {
   coversMethods: { createSnapshot: 'google.compute.snapshots', bulkSetLabels: 'labels' },
   example: { project: 'acme-web', zone: 'europe-west1-b', name: 'data', sizeGb: 100 },
-  input: { check: shortNames },
   changes: {
     knownInDepth: true,
     fixed: [

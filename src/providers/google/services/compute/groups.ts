@@ -12,18 +12,11 @@ import {
 } from '../../../../core/values/value.ts';
 import { formatProblem, type LinkProblem, problem } from '../../../kit/inputs.ts';
 import type { MemberClash } from '../../generic/model/calls.ts';
-import { synonyms, warnIfShort } from '../../generic/model/common-rules.ts';
+import { synonyms } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { usersAmong } from './users.ts';
 
-function warnOfShortMachines({ name, instances }: ValueObject): LinkProblem[] {
-  const zone = (typeof name === 'string' && /\/zones\/([^/]+)/.exec(name)?.[1]) || 'REGION-ZONE';
-  const machines: readonly Value[] = Array.isArray(instances) ? instances : [];
-  return machines.flatMap((machine, at) => warnIfShort(machine, ['instances', String(at)], `zones/${zone}/instances`));
-}
-
 const instanceGroup = refine('compute.instanceGroups', {
-  input: { check: warnOfShortMachines },
   changes: { knownInDepth: true },
   lists: { sets: ['instances'] },
   deletion: { refused: { users: usersAmong(['backendServices']) } },

@@ -3,6 +3,7 @@ import {
   isMap,
   type Json,
   type JsonObject,
+  listAt,
   listOf,
   objectOf,
   textAt,
@@ -10,7 +11,7 @@ import {
   type ValueObject,
 } from '../../../../core/values/value.ts';
 import { externalAddress, protects, stopsAt } from '../../../kit/dangers.ts';
-import { type LinkProblem, problem } from '../../../kit/inputs.ts';
+import { formatProblem, type LinkProblem, problem } from '../../../kit/inputs.ts';
 import { admitsKeys, opensIfOn, protectsIfOn } from '../../../kit/switches.ts';
 import { allowsEach, runsAs } from '../../../kit/widening.ts';
 import {
@@ -22,7 +23,7 @@ import {
   type MethodCall,
   ONE_AT_A_TIME,
 } from '../../generic/model/calls.ts';
-import { anyCpuPlatform, warnIfShort, within } from '../../generic/model/common-rules.ts';
+import { anyCpuPlatform, within } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
 import { relativeName } from '../../tables/names.ts';
 import { BOOT_SCRIPTS } from './boot-scripts.ts';
@@ -56,24 +57,17 @@ function surplusElements({ serviceAccounts, networkInterfaces }: ValueObject): r
   ];
 }
 
-function shortNames({ name, machineType, networkInterfaces, serviceAccounts }: ValueObject): readonly LinkProblem[] {
-  const zone = (typeof name === 'string' && /\/zones\/([^/]+)/.exec(name)?.[1]) || 'REGION-ZONE';
-  const region = zone.replace(/-[^-]+$/, '');
-  const mapsIn = (list: Value | undefined): readonly (readonly [string, ValueObject])[] =>
-    Array.isArray(list) ? list.flatMap((one, position) => (isMap(one) ? [[String(position), one] as const] : [])) : [];
-  return [
-    ...warnIfShort(machineType, ['machineType'], `zones/${zone}/machineTypes`),
-    ...mapsIn(networkInterfaces).flatMap(([at, { network, subnetwork }]) => [
-      ...(network === 'default' ? [] : warnIfShort(network, ['networkInterfaces', at, 'network'], 'global/networks')),
-      ...warnIfShort(subnetwork, ['networkInterfaces', at, 'subnetwork'], `regions/${region}/subnetworks`),
-    ]),
-    ...mapsIn(serviceAccounts).flatMap(([at, { scopes }]) =>
-      // The other aliases, such as `storage-ro`, are not the end of their scope's URL.
-      Array.isArray(scopes) && scopes.includes('cloud-platform')
-        ? warnIfShort('cloud-platform', ['serviceAccounts', at, 'scopes'], 'https://www.googleapis.com/auth')
-        : [],
-    ),
-  ];
+/** gcloud's other aliases, such as `storage-ro`, are not the end of their scope's URL. */
+function shortScopes({ serviceAccounts }: ValueObject): readonly LinkProblem[] {
+  const accounts: readonly Value[] = Array.isArray(serviceAccounts) ? serviceAccounts : [];
+  const detail =
+    '"cloud-platform" is a short name of Terraform and gcloud. It is sent as it is, and Google may refuse it.';
+  const hint = 'Write https://www.googleapis.com/auth/cloud-platform';
+  return accounts.flatMap((account, at) =>
+    isMap(account) && listAt(account, 'scopes').includes('cloud-platform')
+      ? formatProblem(['serviceAccounts', String(at), 'scopes'], { detail, hint, isDoubt: true })
+      : [],
+  );
 }
 
 const accountCalls: CallsFor = (edit) =>
@@ -228,7 +222,7 @@ const machine = refine('compute.instances', {
   },
   traits: { memberOf: ['compute.instanceGroups', 'compute.networkEndpointGroups'] },
   health: { states: { PENDING: 'in_progress' } },
-  input: { check: (desired) => [...surplusElements(desired), ...shortNames(desired)] },
+  input: { check: (desired) => [...surplusElements(desired), ...shortScopes(desired)] },
   changes: {
     knownInDepth: true,
     fixed: [
