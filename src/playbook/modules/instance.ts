@@ -20,7 +20,7 @@ import { readGuard } from '../syntax/guard.ts';
 import { mergeDefaults, onlyKeys } from '../syntax/keys.ts';
 import { unlessFailing } from '../template/expression.ts';
 import { Missing } from '../template/paths.ts';
-import { child, entryOf, filled, type MapNode, nodeAt, positionOf } from '../yaml/tree.ts';
+import { entryOf, filled, type MapNode, nodeAt, positionOf } from '../yaml/tree.ts';
 import { type Arguments, InputValues } from './input-values.ts';
 import { Outputs } from './outputs.ts';
 import { Passing } from './passing.ts';
@@ -115,23 +115,31 @@ function openUse(call: Call, openModule: PlaybookContext['openModule']): ModuleU
   };
 }
 
+/** The inputs that say something about a key: a region rules out the zones of other regions, and the reverse. */
+const INPUTS_OF_KEY: Readonly<Record<PlaceKey, readonly PlaceKey[]>> = {
+  project: ['project'],
+  region: ['region', 'zone'],
+  zone: ['zone', 'region'],
+};
+
 /** Whoever gives a module `project: acme-logs` does not expect its short names in the caller's project. */
-function conflictWithInput(
-  key: PlaceKey,
-  { value }: Place,
-  { entry, tool, module }: Call,
-  { variables }: PlaybookContext,
-) {
-  const given = child(child(entry.written.node, 'with'), key) ?? child(entry.written.node, 'with');
-  const isInput = module.written.inputs?.has(key) ?? (given !== null && variables.trees.inputs?.names.includes(key));
-  const input = isInput ? unlessFailing(() => variables.lookup('workload', [key])) : null;
-  if (input == null || input instanceof Missing || input === '') return undefined;
-  const [ofInput, ofKey] = [input as Value, value].map((one) => scalarText(display(withDeclared(one))));
-  if (ofInput?.replace(`${key}s/`, '') === ofKey) return undefined;
-  const detail = `The input "${key}" of ${tool.use} is ${ofInput}, but its steps use the inherited key "${key}", which is ${ofKey}.`;
-  const hint = `write ${key}: ${ofInput} beside \`use\`, or ${key}: "{{ workload.${key} }}" in the module's defaults`;
-  const source = entry.context.findings.locate(positionOf(given ?? entry.written.node));
-  return diagnostic('PLACE_CONFLICT', detail, { source, hint });
+function conflictWithInput(key: PlaceKey, { value }: Place, { entry, tool }: Call, { variables }: PlaybookContext) {
+  const ofKey = scalarText(display(withDeclared(value)));
+  for (const name of INPUTS_OF_KEY[key]) {
+    const isInput = variables.trees.inputs?.names.includes(name) === true;
+    const input = isInput ? unlessFailing(() => variables.lookup('workload', [name])) : null;
+    if (input == null || input instanceof Missing || input === '') continue;
+    const ofInput = scalarText(display(withDeclared(input as Value))).replace(`${name}s/`, '');
+    const [region, zone] = key === 'zone' ? [ofInput, ofKey] : [ofKey, ofInput];
+    // Only a zone of Compute Engine has its region in its name. An input `zone` may mean a DNS zone.
+    if (name === key ? ofInput === ofKey : zone.startsWith(`${region}-`) || !/\d-[a-z]$/.test(zone)) continue;
+    const meant = name === key ? ofInput : key === 'zone' ? `${region}-b` : zone.replace(/-[a-z]$/, '');
+    const detail = `The input "${name}" of ${tool.use} is ${ofInput}, but its steps use the inherited key "${key}", which is ${ofKey}.`;
+    const hint = `write ${key}: ${meant} beside \`use\`, or set ${key} in the module's defaults`;
+    const source = entry.context.findings.locate(positionOf(nodeAt(entry.written.node, ['with', name])));
+    return diagnostic('PLACE_CONFLICT', detail, { source, hint });
+  }
+  return undefined;
 }
 
 const MERGED = new WeakMap<MapNode, { readonly under: MapNode | null; readonly result: MapNode | null }>();

@@ -173,6 +173,6 @@ function outsideRegion(zone: Place, region: Place): Diagnostic | undefined {
   if (typeof zone.value !== 'string' || typeof region.value !== 'string' || zone.value.startsWith(`${region.value}-`))
     return undefined;
   const detail = `The zone ${zone.value}, from ${positionText(zone.node)}, is not in the region ${region.value}.`;
-  const hint = `write zone: ${region.value}-b, or another of its zones, beside this region`;
+  const hint = `write zone: ${region.value}-b, or another of its zones, beside this region; a regional disk or group has its region in the input`;
   return diagnostic('PLACE_CONFLICT', detail, { source: positionOf(region.node), hint });
 }

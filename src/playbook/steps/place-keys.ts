@@ -37,8 +37,8 @@ export function usePlaceKeys(
 
 const WHY_UNUSED: Readonly<Record<PlaceKey, string>> = {
   project: 'A full name takes no project from a key, and neither does a step that deletes or is authoritative.',
-  region: 'A full name takes no region from a key, and a kind that can be global is regional only by its input.',
-  zone: 'A full name takes no zone from a key, and a regional kind is in a zone only by its input.',
+  region: 'Only a short name of a regional resource takes it.',
+  zone: 'Only a short name of a zonal resource takes it.',
 };
 
 /** Whoever writes such a key expects the resource there. */
@@ -54,8 +54,11 @@ export function checkOwnKeys(entry: WorkflowEntry): void {
     const detail = isUse
       ? `No step of ${tool.use} uses the key "${key}".`
       : `The step "${written.name}" does not use its key "${key}". ${WHY_UNUSED[key]}`;
-    const asInput = key === 'project' ? 'the project' : `${key} or location`;
-    const hint = isUse ? `remove it, or write with: { ${key}: ... }` : `remove it, or write ${asInput} in the input`;
+    const inInput =
+      key === 'project'
+        ? 'or write the project in the input'
+        : `or, if the kind also has a ${key === 'zone' ? 'zonal' : 'regional'} form, move it into the input`;
+    const hint = isUse ? `remove it, or write with: { ${key}: ... }` : `remove it, ${inInput}`;
     context.findings.add('PLACE_UNUSED', detail, entryOf(tool.node, key) ?? written.node, { hint, address });
   }
 }

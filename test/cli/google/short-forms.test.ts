@@ -136,6 +136,14 @@ it.each<[string, string, Input, Input?]>([
     'sqladmin.instances.drReplicas',
     { name: undefined, instance: 'main', failoverDrReplicaName: 'spare' },
   ],
+  [`${LOCATION}/instances/a`, 'file.instances', { tier: 'REGIONAL' }],
+  [`${P}/locations/global/buckets/_Default`, 'logging.buckets', { name: '_Default' }],
+  [`${LOCATION}/buckets/a`, 'logging.buckets', {}],
+  [
+    `${P}/managedZones/z/rrsets/a.example./A`,
+    'dns.managedZones.rrsets',
+    { managedZone: 'z', name: 'a.example.', type: 'A' },
+  ],
   [`${ORG}/sinks/a`, 'logging.sinks', { parent: ORG }],
   [`${P}/sinks/a`, 'logging.sinks', {}, { input: { organization: '1' } }],
   [
@@ -307,6 +315,27 @@ describe('no place is guessed', () => {
       { 'm.yaml': module([topic('orders')]) },
     ],
     ['write zone: us-east1-b', [machine({}, { region: 'us-east1' })]],
+    [
+      'write zone: us-east1-b beside `use`',
+      [use({ with: { region: 'us-east1' } })],
+      KEYS,
+      { 'm.yaml': module([machine({})], { inputs: { region: { type: 'string' } } }) },
+    ],
+    [
+      'write instance: projects/acme-host/instances/main',
+      [
+        otherInstance,
+        ensure('sqladmin.instances', { name: 'main' }, {}, 'namesake'),
+        ensure('sqladmin.instances.users', { instance: '{{ steps.db.resource.name }}', name: 'a' }),
+      ],
+    ],
+    [
+      'write network: projects/acme-host/global/networks/shared',
+      [
+        google('net', 'compute.networks.describe', { project: 'acme-host', name: 'shared' }),
+        ensure('compute.firewalls', { name: 'a', network: '{{ steps.net.resource.name }}' }),
+      ],
+    ],
     ['write project: acme-host beside `use`', [use({ with: { project: 'acme-host' } })], KEYS, takesProject],
     [
       'write network: projects/acme-host/global/networks/shared',

@@ -11,6 +11,8 @@ export interface ShortName {
   readonly name: string;
   /** The API of the resource, if several have such names. */
   readonly service?: string;
+  /** The step whose `name` is the short name. The last id of `name` is then `*`. */
+  readonly from?: string | undefined;
 }
 
 /** The record of completing one step's input. */
@@ -60,4 +62,10 @@ export class Completion {
 export function shortIdOf(value: Value | undefined): string | null {
   const text = isUnknown(value) ? withDeclared(value) : value;
   return typeof text === 'string' && text !== '' && !text.includes('/') ? text : null;
+}
+
+/** The address `x`, if the value is `"{{ steps.x.resource.name }}"` and nothing else. */
+export function stepNamedBy(value: Value | undefined): string | undefined {
+  const [only, ...others] = (isUnknown(value) && value.parts?.filter((part) => part !== '')) || [];
+  return typeof only === 'object' && others.length === 0 && only.path === 'resource.name' ? only.address : undefined;
 }

@@ -5,7 +5,9 @@ import { groupBy } from '../../../core/graph.ts';
 import { isOfSamePlaybook } from '../../../core/steps/step.ts';
 import { textAt } from '../../../core/values/value.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
+import { GENERIC_KINDS } from '../actions.ts';
 import type { ShortName } from '../definition/place-keys.ts';
+import { hasIdAsName } from '../generic/model/collections.ts';
 import type { Draft } from './places.ts';
 
 type Named = Pick<Draft, 'step' | 'spec' | 'desired'> & { readonly shortNames?: readonly ShortName[] | undefined };
@@ -14,26 +16,38 @@ type Named = Pick<Draft, 'step' | 'spec' | 'desired'> & { readonly shortNames?: 
 const withoutPlace = (name: string) =>
   name.replace(/^(?:projects\/[^/]+\/)?(?:global\/|(?:regions|zones|locations)\/[^/]+\/)?/, '');
 
-/** Refuses each short name that the playbook declares only in another project or place, as with a Shared VPC. */
+const nameOf = ({ desired }: Named) => textAt(desired, 'name');
+
+/**
+ * Refuses each short name that the playbook declares only in another project or place, as with a Shared VPC, and each
+ * that is the result of a step whose resource is elsewhere.
+ */
 export function misplacedShortNames(drafts: readonly Named[]): readonly Diagnostic[] {
   if (!drafts.some(({ shortNames = [] }) => shortNames.length > 0)) return [];
-  const nameOf = ({ desired }: Named) => textAt(desired, 'name');
   const declaring = drafts.filter((draft) => draft.spec.kind !== 'delete' && nameOf(draft) !== '');
-  const byName = groupBy(declaring, nameOf);
+  const byAddress = new Map(declaring.map((draft) => [draft.step.address, draft]));
   const byId = groupBy(declaring, (draft) => withoutPlace(nameOf(draft)));
   return drafts.flatMap(({ step, shortNames = [] }) =>
-    shortNames.flatMap(({ path, name, service }) => {
+    shortNames.flatMap(({ path, name: written, service, from }) => {
       const fits = (other: Named) => (service ?? other.spec.service) === other.spec.service && other.step !== step;
-      if (byName.get(name)?.some(fits)) return [];
-      const namesakes = byId
-        .get(withoutPlace(name))
-        ?.filter((other) => fits(other) && isOfSamePlaybook(step, other.step));
-      const [other] = namesakes ?? [];
+      const source = from === undefined ? undefined : byAddress.get(from);
+      const name = source === undefined ? written : written.replace('*', nameOf(source).replace(/.*\//, ''));
+      // A result that is a full name is not completed.
+      if (source !== undefined && !answersId(source)) return [];
+      const namesakes = byId.get(withoutPlace(name))?.filter(fits) ?? [];
+      const meant = source !== undefined && namesakes.includes(source) ? [source] : namesakes;
+      if (meant.some((one) => nameOf(one) === name)) return [];
+      const other = meant.find((one) => one === source || isOfSamePlaybook(step, one.step));
       if (other === undefined) return [];
       const key = path.findLast((one) => !/^\d+$/.test(one));
-      const detail = `"${path.join('.')}" means ${name}, but the playbook declares that name only as ${nameOf(other)}, in step "${other.step.address}".`;
-      const hint = `write ${key}: ${nameOf(other)}, or the other full name if you mean that one`;
+      const line = key === path.at(-1) ? `${key}: ${nameOf(other)}` : `${nameOf(other)} in ${key}`;
+      const detail = `"${path.join('.')}" is a short name, and means ${name}. But step "${other.step.address}" has that name as ${nameOf(other)}.`;
+      const hint = `write ${line}, or the other full name if you mean that one`;
       return stepDiagnostic(step, { code: 'PLACE_CONFLICT', path, detail, hint });
     }),
   );
+}
+
+function answersId({ spec }: Named): boolean {
+  return GENERIC_KINDS.byAction(spec.name)?.api.collections().some(hasIdAsName) === true;
 }

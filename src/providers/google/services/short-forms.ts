@@ -58,6 +58,9 @@ const channelLabelTest = ({ type }: ValueObject) => {
   return (key: string) => keys?.includes(key) ?? true;
 };
 
+/** Google makes these two in `global`, unless the organisation has chosen a default location. */
+const locationOfLogBucket = (id: unknown) => (id === '_Default' || id === '_Required' ? 'global' : undefined);
+
 const GLOBAL: ShortFormRules = { location: 'global' };
 const ZONAL: ShortFormRules = { location: 'zone' };
 
@@ -93,7 +96,12 @@ const BY_KIND: ShortForms = {
     },
   },
   'compute.disks': {
-    references: { type: DISK_TYPE, sourceDisk: 'compute.disks', resourcePolicies: 'compute.resourcePolicies' },
+    references: {
+      type: DISK_TYPE,
+      replicaZones: 'projects/{project}/zones/{name}',
+      sourceDisk: 'compute.disks',
+      resourcePolicies: 'compute.resourcePolicies',
+    },
   },
   'compute.firewalls': { references: { network: NETWORK } },
   'compute.forwardingRules': {
@@ -183,10 +191,16 @@ const BY_KIND: ShortForms = {
       'destination.cloudFunction': 'cloudfunctions.functions',
     },
   },
-  'file.instances': ZONAL,
+  'file.instances': {
+    ...ZONAL,
+    locationOf: ({ tier }) => (tier === 'REGIONAL' || tier === 'ENTERPRISE' ? 'region' : undefined),
+  },
   gkehub: GLOBAL,
   iam: GLOBAL,
   ids: ZONAL,
+  'logging.buckets': { locationOf: ({ name }) => locationOfLogBucket(name) },
+  'logging.buckets.links': { locationOf: ({ bucket }) => locationOfLogBucket(bucket) },
+  'logging.buckets.views': { locationOf: ({ bucket }) => locationOfLogBucket(bucket) },
   'logging.logScopes': GLOBAL,
   lustre: ZONAL,
   'monitoring.metricDescriptors': { labelTest: () => () => false },

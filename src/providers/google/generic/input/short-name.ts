@@ -10,7 +10,7 @@ import {
   type Value,
   type ValueObject,
 } from '../../../../core/values/value.ts';
-import { type Completion, shortIdOf } from '../../definition/place-keys.ts';
+import { type Completion, shortIdOf, stepNamedBy } from '../../definition/place-keys.ts';
 import { relativeName } from '../../tables/names.ts';
 import { type ApiKind, hasIdAsName } from '../model/collections.ts';
 import { isZone, type NameTemplate, type Naming, namingOf, type Piece, placedIn } from '../model/name-templates.ts';
@@ -258,7 +258,9 @@ class NameBuilder {
   #placeKeyOf({ sort, word }: Piece): PlaceKey | null {
     if (sort === 'owner') return word === 'projects' ? 'project' : null;
     if (sort !== 'place') return null;
-    return word === 'locations' ? this.#naming.locationKey : word === 'zones' ? 'zone' : 'region';
+    if (word !== 'locations') return word === 'zones' ? 'zone' : 'region';
+    const location = this.#kind.rules.shortForm.locationOf?.(this.#input) ?? this.#naming.locationKey;
+    return location === 'global' ? null : location;
   }
 
   #fromKeys(piece: Piece): Text | undefined {
@@ -279,10 +281,12 @@ class NameBuilder {
     const holder = pieces.findLast(({ sort, word }) => sort === 'holder' && !word.startsWith('{'));
     const isAsReleased = this.#kind.rules.shortForm.wasShort === true && this.#completion.used.size === 0;
     if (holder === undefined || isAsReleased) return;
-    const parts = textOf(segments.slice(0, holder.at + 1)).map((part) => (isUnknown(part) ? shortIdOf(part) : part));
+    const key = this.#keyOf(holder.key) ?? holder.key;
+    const from = stepNamedBy(this.#input[key]);
+    const idOf = (part: Unknown) => (part === this.#input[key] && from !== undefined ? '*' : shortIdOf(part));
+    const parts = textOf(segments.slice(0, holder.at + 1)).map((part) => (isUnknown(part) ? idOf(part) : part));
     if (parts.includes(null)) return;
-    const path = [this.#keyOf(holder.key) ?? holder.key];
-    this.#completion.shortNames.push({ path, name: parts.join(''), service: this.#kind.service });
+    this.#completion.shortNames.push({ path: [key], name: parts.join(''), service: this.#kind.service, from });
   }
 }
 

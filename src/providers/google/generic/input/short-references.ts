@@ -3,7 +3,7 @@
 import type { PlaceKey } from '../../../../core/steps/common-keys.ts';
 import { isMap, isUnknown, onceWeakly, textAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { type InputPath, problem } from '../../../kit/inputs.ts';
-import { type Completion, shortIdOf } from '../../definition/place-keys.ts';
+import { type Completion, stepNamedBy } from '../../definition/place-keys.ts';
 import { projectOf, relativeName } from '../../tables/names.ts';
 import type { ApiKind } from '../model/collections.ts';
 import { isZone, type NameTemplate, namingOf, placedIn, templateOf } from '../model/name-templates.ts';
@@ -56,17 +56,19 @@ export function withFullReferences(input: ValueObject, referrer: Referrer): Valu
 }
 
 /** An id, or the collection and the id. An IP address is none. */
-const SHORT_NAME = /^(?:(\w+)\/)?([a-z][\w.@~+%-]*)$/i;
+const SHORT_NAME = /^(?:(\w+)\/)?([a-z][\w.@~+%-]*|\*)$/i;
 
 function completed(value: Value, targets: readonly string[], path: InputPath, own: string, referrer: Referrer): Value {
   const { kind, completion } = referrer;
-  const text = isUnknown(value) && referrer.checksResults ? shortIdOf(value) : value;
+  const from = referrer.checksResults ? stepNamedBy(value) : undefined;
+  const text = from === undefined ? value : '*';
   const [, word, id] = (typeof text === 'string' && SHORT_NAME.exec(text)) || [];
   const key = path.findLast((one) => !/^\d+$/.test(one)) ?? '';
   if (id === undefined || kind.rules.shortForm.sentAsWritten?.[key]?.includes(String(text))) return value;
   const meant = targets.map((target) => targetOf(kind, target)).filter((one) => (word ?? one.word) === one.word);
   const [target] = meant;
-  if (target === undefined) return value;
+  // A result may also be a full name, which needs neither a kind nor a place.
+  if (target === undefined || (from !== undefined && meant.length > 1)) return value;
   const field = `"${path.join('.')}"`;
   if (meant.length > 1) {
     const detail = `The short name "${id}" in ${field} could mean one of several kinds: ${meant.map((one) => one.word).join(', ')}.`;
@@ -82,13 +84,14 @@ function completed(value: Value, targets: readonly string[], path: InputPath, ow
     template?.text.replace(/\{(\w+)\}/g, (all, piece) =>
       piece === 'name' ? id : (pieceFor(piece, own, referrer) ?? all),
     );
-  if (name === undefined) return value;
+  if (name === undefined || (from !== undefined && name.includes('{'))) return value;
   if (name.includes('{')) {
     const detail = `The short name "${id}" in ${field} needs a ${/\{(\w+)/.exec(name)?.[1]}, and the step's own name has none.`;
     completion.problems.push(problem(path, detail, 'MISSING_KEY', `write ${key}: ${name}`));
     return value;
   }
-  if (target.kind !== null && given == null) completion.shortNames.push({ path, name, service: target.kind.service });
+  if (target.kind !== null && given == null)
+    completion.shortNames.push({ path, name, service: target.kind.service, from });
   return isUnknown(value) ? value : (kind.rules.shortForm.referenceBase ?? '') + name;
 }
 

@@ -83,7 +83,11 @@ const record = refine('dns.managedZones.rrsets', {
     rrdatas: ['203.0.113.10'],
   },
   ...txtRules(''),
-  naming: { templates: ['projects/{project}/managedZones/{zone}/rrsets/{name}/{type}'], builtInWhere: apexOf },
+  naming: {
+    templates: ['projects/{project}/managedZones/{zone}/rrsets/{name}/{type}'],
+    aliases: { zone: ['zone', 'managedZone'] },
+    builtInWhere: apexOf,
+  },
   input: { check: checkRecordNames },
   changes: { knownInDepth: true, changeable: ['routingPolicy'] },
   lists: { sets: ['rrdatas'] },
