@@ -132,3 +132,8 @@ export function pathKeys(path: string): readonly string[] {
     (match) => match[1] ?? match[2] ?? match[3] ?? match[4] ?? '',
   );
 }
+
+/** `containers[app].image` gives `containers.image`. */
+export function withoutPositions(path: string): string {
+  return path.replace(/\[.*?\]/g, '');
+}

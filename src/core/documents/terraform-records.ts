@@ -15,11 +15,23 @@ export type Stored =
 
 /** A state's knowledge of one resource, beside the values that its step declares. */
 export interface StoredFields {
+  /** The paths, without list positions, at which the step has sensitive values. No report may show them. */
+  readonly sensitive: readonly string[];
+  /** The paths of the state's values that no read returns. */
+  readonly unreturned: readonly string[];
+  /** Whether the element may be a copy of a resource that Terraform has destroyed since its last refresh. */
+  mayBeStaleCopy(path: string): boolean;
   stateOf(setting: Setting, now: FoundFields): Stored;
   /** Whether this value of the state is a default that means the same as no live value. */
   mayBeLeftOut(path: string, value: Json): boolean;
   /** The pipeline whose new deploy explains all these differing paths of the `live` resource, or null. */
   deployerOf(paths: readonly string[], live: Json): string | null;
+}
+
+/** A part of the resource with this name that another resource decides, as an autoscaler does a group's size. */
+export interface Governed {
+  readonly name: string;
+  readonly path: string;
 }
 
 /** A step of the import's conversion, with literal values. */
@@ -42,6 +54,7 @@ export interface RecordedStep {
 
 export interface StateRecords {
   readonly steps: readonly RecordedStep[];
+  readonly governed: readonly Governed[];
   /** The types of the resources that have no step, one for each instance. */
   readonly unconverted: readonly string[];
   readonly foreign: readonly string[];

@@ -21,8 +21,9 @@ import type { DriftRequest } from './request.ts';
 import { uncomparedSecrets } from './secrets.ts';
 import type { StaleResult } from './stale.ts';
 import { isOfStack, type Subject } from './subjects.ts';
-import { withoutAbsentDefaults } from './terraform/defaults.ts';
 import { asDeploy } from './terraform/deploys.ts';
+import { againstState } from './terraform/differences.ts';
+import { shownPath, withoutSensitive } from './terraform/sensitive.ts';
 import { undeclaredDrift } from './undeclared.ts';
 import { violationsOf } from './violations.ts';
 
@@ -57,7 +58,9 @@ export async function checkSubject(request: DriftRequest, subject: Subject, arou
   const { playbook, policies } = request;
   const read = await subject.observe(around.peers);
   const stored = owned && request.storedOf?.(owned);
-  const seen = stored ? withoutAbsentDefaults(read, desired, stored) : read;
+  const { seen, unsure } = stored
+    ? againstState(read, desired, stored, request.governedIn?.(owned) ?? [])
+    : { seen: read, unsure: [] };
   const live = seen.kind === 'present' ? seen : null;
   const id = live?.id ?? null;
   const undeclared = undeclaredDrift(request, subject, seen, playbook === null || declaredBy !== undefined);
@@ -83,9 +86,9 @@ export async function checkSubject(request: DriftRequest, subject: Subject, arou
       ...undeclared.warnings,
       ...uncomparedSecrets(urn, desired, seen),
     ],
-    omissions: [...undeclared.omitted, ...((await ownedLive?.omitted?.()) ?? [])]
+    omissions: [...undeclared.omitted, ...unsure, ...((await ownedLive?.omitted?.()) ?? [])]
       .filter(({ of }) => around.ownership.withId(of).length === 0)
-      .map((omission) => ({ ...omission, urn })),
+      .map((omission) => ({ ...omission, path: shownPath(omission.path, stored?.sensitive ?? []), urn })),
     lacksBaseline: undeclared.lacksBaseline,
     uncomparedSecrets: ownedLive === null ? 0 : uncomparedPlaces(desired, ownedLive).length,
     resolved: owned === null && step !== null && !('why' in seen) ? [step, { urn, id }] : null,
@@ -145,13 +148,14 @@ function compare(
   // A member that has displaced a declared one is both a declared and an undeclared difference.
   const ofOthers = unmanagedDangers(unexcused).filter(({ text }) => !ofDrift.some((known) => known.text === text));
   const dangers = [...(ignored === null ? [...ofDrift, ...ofOthers] : []), ...droppedFields(entry)];
-  const stored = owned && reasons.length === 0 ? request.storedOf?.(owned) : null;
+  const stored = owned && request.storedOf?.(owned);
   const judged =
-    stored && live
+    stored && live && reasons.length === 0
       ? asDeploy({ ...entry, dangers }, stored, live.resource, request.strict === true)
       : { ...entry, dangers };
-  request.onResult(judged);
-  return judged;
+  const shown = withoutSensitive(judged, stored?.sensitive ?? []);
+  request.onResult(shown);
+  return shown;
 }
 
 /** The fields that differ. Where an ignore names a part of one, each of its differences counts by itself. */

@@ -22,5 +22,7 @@ export interface DriftRequest
   withPublishedNeeds?(): Promise<{ readonly playbook: Playbook; readonly options: VerbOptions } | null>;
   /** Under `--from-terraform`: what the state has in place of a baseline. Null for a claim that is not compared. */
   storedOf?(owned: Owned): StoredFields | null;
+  /** Under `--from-terraform`: the paths of the resource that other resources of the states decide. */
+  governedIn?(owned: Owned): readonly string[];
   onResult(entry: DriftEntry): void;
 }

@@ -106,8 +106,14 @@ export async function findTerraformDrift(request: DriftRequest, claims: Terrafor
     const claim = claims.claimOf(owned);
     return claim?.isCompared ? claim.stored : null;
   };
+  const governed = groupBy(
+    claims.states.flatMap((state) => state.governed),
+    ({ name }) => name,
+  );
+  const governedIn = ({ lastDesired }: Owned) =>
+    governed.get(textAt(objectOf(lastDesired), 'name'))?.map(({ path }) => path) ?? [];
   const [found, extra] = await Promise.all([
-    findDrift({ ...request, overtaken: claims.rivals, storedOf }),
+    findDrift({ ...request, overtaken: claims.rivals, storedOf, governedIn }),
     findExtraMembers(request, claims),
   ]);
   const resources = [...groupBy(found.resources, ({ urn }) => claims.keyOf(urn)).values()].flatMap((entries) => {

@@ -14,6 +14,7 @@ import type { Observation } from '../../core/steps/resource.ts';
 import type { Json } from '../../core/values/value.ts';
 import type { DriftRequest } from './request.ts';
 import { changesSinceState } from './terraform/baseline.ts';
+import { shownPath, UNSHOWN } from './terraform/sensitive.ts';
 
 /** The verdict on the fields of a resource that its last fact does not declare. */
 export interface UndeclaredDrift {
@@ -44,11 +45,16 @@ export function undeclaredDrift(
   const stored = storedOf?.(owned);
   if (stored) {
     const { doubts, ...compared } = changesSinceState(stored, { ...now, ...withoutInherited(now) }, judge);
+    const { sensitive } = stored;
     const warnings = doubts.map(({ path, why, danger }) =>
-      diagnostic('DANGEROUS_VALUE', `${path} may differ from Terraform's state (${danger}): ${why}.`, {
-        urn: owned.urn,
-        hint: ASK_TERRAFORM,
-      }),
+      diagnostic(
+        'DANGEROUS_VALUE',
+        `${shownPath(path, sensitive)} may differ from Terraform's state (${danger}): ${sensitive.length > 0 ? UNSHOWN : why}.`,
+        {
+          urn: owned.urn,
+          hint: ASK_TERRAFORM,
+        },
+      ),
     );
     return { ...NOTHING, ...compared, warnings };
   }

@@ -46,14 +46,18 @@ const grant = (form: string, values: object, instance = {}) =>
     { project: 'acme-shop', secret_id: `${SHOP}/secrets/key`, ...values },
     instance,
   );
-const service = (values = {}) =>
-  stored('cloud_run_v2_service.web', {
-    id: SERVICE,
-    labels: null,
-    effective_labels: MARKS,
-    template: [{ containers: [{ image: 'gcr.io/acme/web:1', env: [] }] }],
-    ...values,
-  });
+const service = (values = {}, instance = {}) =>
+  stored(
+    'cloud_run_v2_service.web',
+    {
+      id: SERVICE,
+      labels: null,
+      effective_labels: MARKS,
+      template: [{ containers: [{ image: 'gcr.io/acme/web:1', env: [] }] }],
+      ...values,
+    },
+    instance,
+  );
 
 const shop = rewinding(() =>
   openShop([
@@ -215,6 +219,48 @@ describe('fields', () => {
       expect(ended.stdout).toContain('0.0.0.0/0');
       expect(ended.stdout + ended.stderr).not.toContain('10.0.0.0/8');
     }
+  });
+
+  test.each([
+    ['allow', { allowed: [{ IPProtocol: 'tcp', ports: ['7319', '80'] }] }],
+    ['allow', { sourceRanges: ['0.0.0.0/0'] }],
+    ['target_tags', { targetTags: ['zq7', 'web'] }],
+  ])('a sensitive %s is compared, and not shown after %j', async (name, edit) => {
+    const values = { allow: [{ protocol: 'tcp', ports: ['7319'] }], target_tags: ['zq7'] };
+    const cloud = await withState(firewall(values, sensitive(name)));
+    await editFirewall(cloud, { allowed: [{ IPProtocol: 'tcp', ports: ['7319'] }], targetTags: ['zq7'] });
+    const quiet = await reportBeside(cloud, `${DRIFT} --strict`);
+    expect([quiet.code, gapsOf(quiet)['unconverted_fields']]).toEqual([0, undefined]);
+    await editFirewall(cloud, edit);
+    for (const format of ['human', 'json', 'html', 'sarif']) {
+      const ended = await beside(cloud, `${DRIFT} -v --format ${format}`);
+      expectExit(ended, 2);
+      const shown = ended.stdout + ended.stderr + JSON.stringify(quiet);
+      expect(shown).toContain(Object.keys(edit)[0]);
+      expect(shown).not.toMatch(name === 'allow' ? /(?<![\w.])7319\b/ : /zq7/);
+    }
+  });
+
+  test('a dangerous switch is compared although it is sensitive', async () => {
+    const cloud = await withState(service({ invoker_iam_disabled: false }, sensitive('invoker_iam_disabled')));
+    await byHand(cloud, 'ann', `PATCH run v2/${SERVICE}?updateMask=invokerIamDisabled`, { invokerIamDisabled: true });
+    expect((await reportBeside(cloud, DRIFT)).code).toBe(2);
+  });
+
+  test("a project's SSH key that no state knows of is no all-clear", async () => {
+    const cloud = await withState(
+      stored('compute_instance.vm', { id: MACHINE, metadata: { 'ssh-keys': KEY }, boot_disk: [{}] }),
+    );
+    const { commonInstanceMetadata } = Object(
+      await cloud.outOfBand('GET', `/compute/v1/${SHOP}`, undefined, 'compute'),
+    );
+    await byHand(cloud, 'bob', `POST compute compute/v1/${SHOP}/setCommonInstanceMetadata`, {
+      ...commonInstanceMetadata,
+      items: [{ key: 'ssh-keys', value: 'bob:ssh-rsa BBBB bob' }],
+    });
+    const { stdout } = await beside(cloud, `${DRIFT} --grants`);
+    expect(stdout).toMatch(/Partly checked.*Not checked.*1\s+item\s+of\s+project\s+metadata/s);
+    expect(stdout).not.toContain('No drift');
   });
 
   test("a console login is no drift beside the state's SSH keys, and a lasting key is", async () => {

@@ -71,8 +71,9 @@ export async function driftFromTerraform(call: Call) {
     ];
     const secrets = taken.flatMap((state) => state.secrets);
     const report = withoutSecrets({ ...found, diagnostics }, secrets);
-    // The model has the sensitive ranges and members in clear.
-    const model = secrets.length === 0 ? claims.model : { ...claims.model, owned: new Map() };
+    // The model has the sensitive ranges, members and other dangerous values in clear.
+    const hasSensitive = taken.some((state) => state.claims.some(({ stored }) => stored.sensitive.length > 0));
+    const model = secrets.length === 0 && !hasSensitive ? claims.model : { ...claims.model, owned: new Map() };
     return { report, owned: ownedResources(catalogues, model) };
   });
 }

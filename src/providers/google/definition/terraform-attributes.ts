@@ -119,6 +119,8 @@ export class Attributes {
   readonly reported = new Map<string, boolean>();
   /** By the path of the API's field. `drift` compares the live fields that no step declares with these. */
   readonly fields = new Map<string, StoredAs>();
+  /** The paths of the converted fields that Google never returns, so that `drift` can only count them. */
+  readonly unreturned = new Set<string>();
   /** No step will be applied, so one may lack an attribute that restricts its resource. */
   isForComparison = false;
   readonly #used = new Set<string>();

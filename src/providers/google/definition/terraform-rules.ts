@@ -1,3 +1,4 @@
+import type { Governed } from '../../../core/documents/terraform-records.ts';
 import { type Json, type JsonObject, mapMembers } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
 import type { Reads } from '../reads/reads.ts';
@@ -33,6 +34,12 @@ export interface TypeRule {
   readonly ownInput?: (input: JsonObject, instances: readonly Instance[], own: Instance) => JsonObject;
   /** For `drift`: the attributes that only copy other resources as of the last refresh, each with its field. */
   readonly mirrors?: (values: JsonObject) => Readonly<Record<string, string>>;
+  /** For `drift`: matches the paths of elements that may be such copies. One that is gone is counted, and no finding. */
+  readonly mayMirror?: RegExp;
+  /** For `drift`: the part of another resource that this one decides, from this one's input. */
+  readonly governs?: (input: JsonObject) => Governed;
+  /** For `drift`: the fields that the state is sure of, and that a playbook does not need. */
+  readonly alsoCompared?: (values: JsonObject) => JsonObject;
   /** Attributes whose edit makes Terraform replace the resource although Google could update it, each with its field. */
   readonly replacesOn?: Readonly<Record<string, string>>;
   /** Moves a part of the finished step into a step of its own. The main step comes first. */

@@ -40,7 +40,7 @@ import { RESTRICTING, TYPES, terraformRulesOf } from './types.ts';
 import { declaredOfState, isGooglesAlone } from './unasked.ts';
 
 /** Without one of these attributes, a resource would allow or match more than it does. */
-function isRestricting(attribute: string): boolean {
+export function isRestricting(attribute: string): boolean {
   return attribute === 'filter' || RESTRICTING.some((pattern) => pattern.test(attribute));
 }
 
@@ -183,6 +183,13 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
       why !== WHY.short && detail.replace(/:.*/s, '') === path.join('.');
     if (attributes.omissions.slice(before).some(isLost)) attributes.note(field.path, 'unsure');
     else if (field.type === 'map' || field.type === 'list') attributes.note(field.path, 'entries');
+    if (
+      attributes.isForComparison &&
+      converted !== null &&
+      field.innermost.type !== 'object' &&
+      isUnreturned(root, field.path)
+    )
+      attributes.unreturned.add(field.path);
     return converted === null ? {} : objectOf(keys.reduceRight<Json>((inner, one) => ({ [one]: inner }), converted));
   }
 
@@ -304,6 +311,16 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
     attributes.omit(why, path.join('.'));
     return null;
   }
+}
+
+/** Whether no read has the field, or a block around it. Secrets are counted as such. */
+function isUnreturned(root: Field, path: string): boolean {
+  let field = root;
+  const along = path.split('.').map((key) => {
+    field = (field.type === 'list' ? field.item : field).at(key);
+    return field;
+  });
+  return !field.isSecret && along.some((one) => one.isWriteOnly || one.isIn('notReturned'));
 }
 
 /** A trait names only an attribute's own block, and the same block may be settable in another place. */

@@ -14,7 +14,8 @@ import { type TranslatedStep, WHY } from '../definition/terraform-attributes.ts'
 import { Resource } from '../generic/model/resource.ts';
 import { isGrantAction } from '../services/iam/terraform-grants.ts';
 import { joiningOf } from './joining.ts';
-import type { Translated } from './references.ts';
+import type { Compared, Translated } from './references.ts';
+import { withSensitiveDangers } from './sensitive-dangers.ts';
 import { isGeneric } from './steps.ts';
 import { storedFieldsOf } from './stored-fields.ts';
 import { draftAll, isGoogleResource, typeOf, withUnenforcedKeys } from './translate.ts';
@@ -30,11 +31,9 @@ export function googleRecords(state: TerraformDocument): StateRecords {
   const leaving = new Set([...instances.filter(({ isTainted }) => isTainted), ...deposed]);
   // A grant belongs to the first resource that makes it.
   const ordered = [...instances.filter((one) => !leaving.has(one)), ...leaving];
-  const { all, joins } = draftAll(
-    { ...document, instances: ordered },
-    { fill: withSecretsHidden },
-    { isForComparison: true },
-  );
+  const [inOrder, variables] = [{ ...document, instances: ordered }, { fill: withSecretsHidden }];
+  const { all: hidden, joins } = draftAll(inOrder, variables, { isForComparison: true });
+  const all = withSensitiveDangers(hidden, inOrder, variables);
   const drafted = new Set(all.filter(({ steps }) => steps.length > 0).map(({ instance }) => instance));
   const isConverted = ({ instance, attributes }: Translated) =>
     drafted.has(joiningOf(instance) === undefined ? instance : (joins.holderOf(instance) ?? instance)) ||
@@ -42,6 +41,9 @@ export function googleRecords(state: TerraformDocument): StateRecords {
   const current = all.filter(({ instance }) => !leaving.has(instance) && isGoogleResource(instance));
   return {
     steps: all.flatMap((one) => comparedSteps(one).map((step) => recordOf(step, one, !leaving.has(one.instance)))),
+    governed: all.flatMap(
+      ({ instance, steps: [main] }) => (main && TYPES.get(typeOf(instance))?.governs?.(main.input)) ?? [],
+    ),
     unconverted: current.filter((one) => !isConverted(one)).map(({ instance }) => instance.type),
     foreign: instances.filter((one) => !one.isData && !isGoogleResource(one)).map(({ type }) => type),
     leaving: [...leaving].filter(isGoogleResource).map(({ address }) => address),
@@ -53,16 +55,21 @@ function comparedSteps({ instance, steps }: Translated): readonly TranslatedStep
   return WRITTEN_TYPES.get(typeOf(instance))?.withImplied?.(steps) ?? steps;
 }
 
-function recordOf(whole: TranslatedStep, { instance, attributes }: Translated, isCompared: boolean): RecordedStep {
+function recordOf(whole: TranslatedStep, resource: Compared, isCompared: boolean): RecordedStep {
+  const { instance, attributes } = resource;
+  const rule = TYPES.get(typeOf(instance));
   const losses = attributes.omissions.filter(({ why }) => !COMPARED_ANYWAY.includes(why));
-  const mirrors = TYPES.get(typeOf(instance))?.mirrors?.(instance.values) ?? {};
+  const mirrors = rule?.mirrors?.(instance.values) ?? {};
   const mirrored = Object.entries(mirrors).filter(([, field]) => field in whole.input);
   for (const [, field] of mirrored) attributes.note(field, 'unsure');
-  const draft = { ...whole, input: omit(whole.input, Object.values(mirrors)) };
+  const draft = {
+    ...whole,
+    input: { ...rule?.alsoCompared?.(instance.values), ...omit(whole.input, Object.values(mirrors)) },
+  };
   const lostPaths = losses.map(({ detail }) => detail.replace(/[: ].*/s, ''));
   const lost = [...new Set([...lostPaths, ...mirrored.map(([attribute]) => attribute)])];
   const isMain = draft.suffix === undefined;
-  const { step, stored, inBaseline } = storedFieldsOf(withGivenName(draft, instance), instance, attributes, lost);
+  const { step, stored, inBaseline } = storedFieldsOf(withGivenName(draft, instance), resource, lost);
   const { tool = {} } = withUnenforcedKeys({
     ...step,
     createOnly: [...(step.createOnly ?? []), ...attributes.partial],

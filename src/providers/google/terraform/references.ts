@@ -25,6 +25,12 @@ export interface Translated {
   readonly steps: readonly TranslatedStep[];
 }
 
+/** A resource as `drift` compares it. */
+export interface Compared extends Translated {
+  /** The paths, without list positions, at which the main step has sensitive values in clear. */
+  readonly sensitive?: readonly string[];
+}
+
 /** Attributes that take a resource's name and nothing else. Others may have text around a reference. */
 const TAKES_NAME =
   /(^|_)(parent|folder|projects?|(sub)?networks?|name|id|url|link|role|topic|subscription|bucket|secret|repository|router|zone|key|ring|policy|target|ips|address|resources|levels|channels|checks|service|map|certificates|group|instance|gateway|tunnel|connector|template|vpc)$|^tag_value$/;

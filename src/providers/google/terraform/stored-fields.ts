@@ -1,12 +1,11 @@
 // What a state says of the fields that its step does not declare. Its empty and default values are drift's baseline.
 import { type FoundFields, isAtOrBelow, isRelated, type Setting } from '../../../core/changes/baseline.ts';
 import type { Stored, StoredFields } from '../../../core/documents/terraform-records.ts';
-import { memberAt, valueAt, withValue } from '../../../core/paths.ts';
+import { memberAt, valueAt, withoutPositions, withValue } from '../../../core/paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
-import type { Instance } from '../../kit/terraform/document.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { isGeneratedLabel } from '../definition/generated-labels.ts';
-import type { Attributes, StoredAs, TranslatedStep } from '../definition/terraform-attributes.ts';
+import type { StoredAs, TranslatedStep } from '../definition/terraform-attributes.ts';
 import type { HasNewCode, TypeRule } from '../definition/terraform-rules.ts';
 import { LOGIN_ITEMS, markOfKeys } from '../generic/merge/login-keys.ts';
 import { Field } from '../generic/model/field.ts';
@@ -14,14 +13,17 @@ import { Resource } from '../generic/model/resource.ts';
 import { isPipelineLabel, pipelineSince } from '../inventory/deploys.ts';
 import { without } from '../inventory/reported.ts';
 import { hasProjectKeys, projectKeysIn } from '../services/compute/terraform-projects.ts';
+import type { Compared } from './references.ts';
 import { typeOf } from './translate.ts';
 import { TYPES } from './types.ts';
 import { isUnaskedIn } from './unasked.ts';
 import { wordsOf } from './unread.ts';
 
+const NONE: readonly string[] = [];
 const LABELS = /(^|\.)(labels|userLabels|resourceLabels|annotations)$/;
 
-interface Knowledge {
+interface Knowledge extends Pick<StoredFields, 'sensitive' | 'unreturned'> {
+  readonly mayMirror: RegExp | undefined;
   /** Null for a kind with inputs of its own. */
   readonly root: Field | null;
   readonly name: string;
@@ -43,15 +45,12 @@ interface Knowledge {
 /** Splits what the state has into the step to compare, and the knowledge that takes the place of a baseline. */
 export function storedFieldsOf(
   draft: TranslatedStep,
-  instance: Instance,
-  attributes: Attributes,
+  { instance, attributes, sensitive = NONE }: Compared,
   lost: readonly string[],
 ) {
   const [type, { values }] = [typeOf(instance), instance];
-  const { assumed = {}, deployedCode } = TYPES.get(type) ?? {};
-  const api = GENERIC_KINDS.named(draft.action.replace(/\.ensure$/, ''))?.api;
-  const version = draft.tool?.['version'];
-  const collection = api && Resource.find(api, { ...draft.input, ...(version && { '@version': version }) })?.collection;
+  const { assumed = {}, deployedCode, mayMirror } = TYPES.get(type) ?? {};
+  const collection = collectionOf(draft);
   const root = collection ? Field.of(collection) : null;
   // Google's rollouts change these, and a state has them whether or not anybody has set them.
   const isRolledOut = ({ path, rules }: Field) => rules.service.setByRollouts?.test(path) === true;
@@ -59,6 +58,9 @@ export function storedFieldsOf(
   const { input, keyRings } = withoutLogins(objectOf(settled ?? draft.input), root, values);
   const stored = new StateFields({
     root,
+    mayMirror,
+    sensitive,
+    unreturned: draft.suffix === undefined && attributes.unreturned.size > 0 ? [...attributes.unreturned] : NONE,
     name: textAt(input, 'name'),
     isUnasked: collection ? isUnaskedIn(type, collection) : isNever,
     fields: draft.suffix === undefined ? attributes.fields : new Map(),
@@ -75,7 +77,13 @@ export function storedFieldsOf(
   return { step: { ...draft, input }, stored, inBaseline: hasProjectKeys(draft) ? ['value'] : [] };
 }
 
-const withoutPositions = (path: string) => path.replace(/\[.*?\]/g, '');
+/** Undefined for a kind with inputs of its own. */
+export function collectionOf({ action, input, tool }: TranslatedStep) {
+  const api = GENERIC_KINDS.named(action.replace(/\.ensure$/, ''))?.api;
+  const version = tool?.['version'];
+  return api && Resource.find(api, { ...input, ...(version && { '@version': version }) })?.collection;
+}
+
 const wordsInPath = (path: string) => path.split('.').slice(-2).flatMap(wordsOf);
 const isNever = () => false;
 
@@ -94,6 +102,18 @@ class StateFields implements StoredFields {
 
   constructor(known: Knowledge) {
     this.#known = known;
+  }
+
+  get sensitive(): readonly string[] {
+    return this.#known.sensitive;
+  }
+
+  get unreturned(): readonly string[] {
+    return this.#known.unreturned;
+  }
+
+  mayBeStaleCopy(path: string): boolean {
+    return this.#known.mayMirror?.test(path) === true;
   }
 
   stateOf(setting: Setting, now: FoundFields): Stored {

@@ -122,6 +122,8 @@ interface Drafting {
   readonly configuration?: Configuration;
   readonly live?: LiveValues | null;
   readonly isForComparison?: boolean;
+  /** Default: all of the document. */
+  readonly only?: readonly Instance[];
   readonly refusals?: ReadonlyMap<string, string>;
 }
 
@@ -137,13 +139,14 @@ export function draftAll(
     live = null,
     refusals = new Map(),
     isForComparison = false,
+    only = document.instances,
   }: Drafting = {},
 ) {
   const { instances } = document;
   const translated = new Map<Instance, Translated>();
   const claims = new GrantClaims();
   const joins = new Joins(instances);
-  const drafted = instances.filter(({ type, isData }) => isData || !type.startsWith('yandex_')).map(translate);
+  const drafted = only.filter(({ type, isData }) => isData || !type.startsWith('yandex_')).map(translate);
   const all = withoutParts(
     withNeededNames(drafted),
     drafted.filter(staysInTerraform).map(({ instance }) => instance),
@@ -243,7 +246,7 @@ function canBeShared(action: string, path: string): boolean {
 }
 
 /** The values at a path without list positions. A list at its end is one value. */
-function valuesAt(value: Json | undefined, [key, ...rest]: readonly string[]): Json[] {
+export function valuesAt(value: Json | undefined, [key, ...rest]: readonly string[]): Json[] {
   if (key === undefined) return value === undefined ? [] : [value];
   return [value].flat().flatMap((item) => valuesAt(memberOf(item, key), rest));
 }

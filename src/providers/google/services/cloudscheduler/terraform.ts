@@ -4,6 +4,7 @@ export const terraform: TerraformRules = {
   types: {
     cloud_scheduler_job: {
       reshape: { '': ({ paused, ...job }) => ({ ...job, state: paused === true ? 'PAUSED' : null }) },
+      alsoCompared: ({ paused, state }) => (paused === false || state === 'ENABLED' ? { state: 'ENABLED' } : {}),
     },
   },
   defaults: { cloudscheduler: { values: { timeZone: 'Etc/UTC', 'httpTarget.httpMethod': 'POST' } } },

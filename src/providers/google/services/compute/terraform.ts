@@ -32,7 +32,14 @@ const WAF_EXCLUSIONS = Object.fromEntries(
 
 /** Compute types that have a `compute_region_` twin. */
 const ALSO_REGIONAL: Readonly<Record<string, TypeRule>> = {
-  autoscaler: { rename: { stabilization_period: 'stabilizationPeriodSec' } },
+  autoscaler: {
+    rename: { stabilization_period: 'stabilizationPeriodSec' },
+    // An autoscaler is in the zone or region of its group.
+    governs: ({ name, target }) => ({
+      name: String(name).replace(/autoscalers\/[^/]+$/, `instanceGroupManagers/${String(target).replace(/.*\//, '')}`),
+      path: 'targetSize',
+    }),
+  },
   backend_service: {
     reshape: { cdn_policy: withoutUnusedTtls },
   },

@@ -99,6 +99,8 @@ export const terraform: TerraformRules = {
       ownInput: withOwnPools,
       // The pools of such a cluster are resources of their own, which Terraform writes after it has read the cluster.
       mirrors: (cluster) => (cluster['remove_default_node_pool'] === true ? { node_pool: 'nodePools' } : {}),
+      // Any other cluster's state does not say which pools are its own, apart from the one that GKE makes with it.
+      mayMirror: /^nodePools(\[(?!default-pool\])[^\]]*\])?$/,
       explained: {
         keys: {
           node_config: 'input.nodeConfig',
@@ -110,6 +112,10 @@ export const terraform: TerraformRules = {
     container_node_pool: named('container.clusters.nodePools', `${CLUSTERS}/{cluster}/nodePools/{name}`, {
       rename: NODE_NAMES,
       prepare: inItsCluster,
+      governs: ({ name }) => {
+        const [cluster = '', pool] = String(name).split('/nodePools/');
+        return { name: cluster, path: `nodePools[${pool}]` };
+      },
       explained: { notes: ['autoscaling needs enabled: true, which Terraform adds by itself.'] },
       reshape: { ...NODE_SHAPES, '': withCount },
       implied: ['initial_node_count'],

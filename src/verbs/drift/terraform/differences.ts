@@ -1,0 +1,45 @@
+// Takes out of a read the differences from a state that are nobody's change.
+import { isAtOrBelow } from '../../../core/changes/baseline.ts';
+import type { Leaf } from '../../../core/changes/change.ts';
+import type { Omission } from '../../../core/changes/omissions.ts';
+import type { StoredFields } from '../../../core/documents/terraform-records.ts';
+import type { Observation, PresentObservation } from '../../../core/steps/resource.ts';
+import { type Json, objectOf, omit } from '../../../core/values/value.ts';
+
+/**
+ * Terraform stores some defaults that the cloud leaves out, and copies of parts that it may have destroyed since.
+ * Other resources of the states decide the `governed` paths. `unsure` is what this leaves unchecked.
+ */
+export function againstState(
+  read: Observation,
+  desired: Json,
+  stored: StoredFields,
+  governed: readonly string[],
+): { readonly seen: Observation; readonly unsure: readonly Omission[] } {
+  if (read.kind !== 'present') return { seen: read, unsure: [] };
+  const isOwn = ({ path }: { readonly path: string }) => !governed.some((outer) => isAtOrBelow(path, outer));
+  const own = read.change.leaves.filter(isOwn);
+  const gone = own.filter(({ actual, path }) => actual === null && stored.mayBeStaleCopy(path));
+  const leaves = own.filter(
+    (leaf) => leaf.actual !== null || !(gone.includes(leaf) || stored.mayBeLeftOut(leaf.path, leaf.desired)),
+  );
+  const paths = [...gone.map(({ path }) => path), ...stored.unreturned];
+  const unsure = paths.map((path): Omission => ({ reason: 'unsure_fields', path }));
+  const seen = withOnly(leaves, read, desired);
+  const { undeclared } = seen;
+  if (governed.length === 0 || undeclared === undefined) return { seen, unsure };
+  const ownFields: typeof undeclared = (declared) => {
+    const all = undeclared(declared);
+    return { ...all, settings: all.settings.filter(isOwn), omitted: all.omitted.filter(isOwn) };
+  };
+  return { seen: { ...seen, undeclared: ownFields }, unsure };
+}
+
+function withOnly(leaves: readonly Leaf[], seen: PresentObservation, desired: Json): PresentObservation {
+  const { change } = seen;
+  if (leaves.length === change.leaves.length) return seen;
+  const same = change.leaves.map(({ field }) => field).filter((field) => !leaves.some((leaf) => leaf.field === field));
+  const asStored = Object.fromEntries(same.map((field) => [field, objectOf(desired)[field] ?? null]));
+  const normalized = { ...change.normalized, ...asStored };
+  return { ...seen, change: { ...change, leaves, normalized, diff: omit(change.diff, same) } };
+}
