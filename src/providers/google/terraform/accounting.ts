@@ -32,6 +32,10 @@ export interface Setting {
   readonly value: Attribute;
 }
 
+/** Stands for a block without settings, whose presence is its value. */
+const BLOCK = '\0';
+const isOneBlock = (value: Attribute) => Array.isArray(value) && value.length === 1 && isBlock(value[0]);
+
 type Translate = (attributes: Attributes) => readonly TranslatedStep[];
 
 /**
@@ -50,7 +54,7 @@ export function accounted(type: string, attributes: Attributes, translate: Trans
       return JSON.stringify([unlessUntranslatable(() => translate(other)), other.omissions]) !== outcome;
     });
   const isInSteps = (one: Setting) =>
-    pairs.has(pairOf(one.keys, one.value)) || isInName(one, steps) || shapesSteps(one);
+    pairs.has(pairOf(one.keys, isOneBlock(one.value) ? BLOCK : one.value)) || isInName(one, steps) || shapesSteps(one);
   // A value that Google reports is not a setting, unless it can only have come from the configuration.
   const isGoogles = ({ path }: Setting) =>
     outerPaths(path).some((outer) => attributes.reported.has(outer.join('.')) && mayBeComputed(type, outer));
@@ -127,7 +131,13 @@ export function pairOf(keys: readonly string[], value: unknown): string {
 function pairsIn(steps: readonly TranslatedStep[]): ReadonlySet<string> {
   const pairs = new Set<string>();
   for (const { input } of steps)
-    eachLeaf(input, (leaf, keys) => typeof leaf !== 'object' && pairs.add(pairOf(keys, leaf)));
+    eachLeaf(input, (leaf, keys) => {
+      if (typeof leaf === 'object') return;
+      pairs.add(pairOf(keys, leaf));
+      // Terraform has a plain switch for many a block of the API whose only member is `enabled`.
+      if (keys.at(-1) === 'enabled') pairs.add(pairOf(keys.slice(0, -1), leaf));
+      pairs.add(pairOf(keys.slice(0, -1), BLOCK));
+    });
   return pairs;
 }
 

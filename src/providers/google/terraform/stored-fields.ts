@@ -2,7 +2,7 @@
 import { type FoundFields, isAtOrBelow, isRelated, type Setting } from '../../../core/changes/baseline.ts';
 import type { Stored, StoredFields } from '../../../core/documents/terraform-records.ts';
 import { memberAt, valueAt, withoutPositions, withValue } from '../../../core/paths.ts';
-import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
+import { type Json, type JsonObject, listOf, objectOf, once, textAt } from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { isGeneratedLabel } from '../definition/generated-labels.ts';
 import type { StoredAs, TranslatedStep } from '../definition/terraform-attributes.ts';
@@ -20,6 +20,7 @@ import { isUnaskedIn } from './unasked.ts';
 import { wordsOf } from './unread.ts';
 
 const NONE: readonly string[] = [];
+const NOTHING = {};
 const LABELS = /(^|\.)(labels|userLabels|resourceLabels|annotations)$/;
 
 interface Knowledge extends Pick<StoredFields, 'sensitive' | 'unreturned'> {
@@ -49,7 +50,7 @@ export function storedFieldsOf(
   lost: readonly string[],
 ) {
   const [type, { values }] = [typeOf(instance), instance];
-  const { assumed = {}, deployedCode, mayMirror } = TYPES.get(type) ?? {};
+  const { assumed = NOTHING, deployedCode, mayMirror } = TYPES.get(type) ?? {};
   const collection = collectionOf(draft);
   const root = collection ? Field.of(collection) : null;
   // Google's rollouts change these, and a state has them whether or not anybody has set them.
@@ -63,15 +64,12 @@ export function storedFieldsOf(
     unreturned: draft.suffix === undefined && attributes.unreturned.size > 0 ? [...attributes.unreturned] : NONE,
     name: textAt(input, 'name'),
     isUnasked: collection ? isUnaskedIn(type, collection) : isNever,
-    fields: draft.suffix === undefined ? attributes.fields : new Map(),
+    fields: sharedFields(JSON.stringify(draft.suffix === undefined ? [...attributes.fields] : [])),
     assumed,
-    marks: { ...keyRings, ...(hasProjectKeys(draft) && { value: projectKeysIn(values, draft) }) },
+    marks: hasProjectKeys(draft) ? { value: projectKeysIn(values, draft) } : keyRings,
     lostWords: lost.flatMap(wordsInPath),
     seenLabels: { ...objectOf(values['effective_annotations']), ...objectOf(values['effective_labels']) },
-    pipelineMarks: {
-      labels: { ...objectOf(values['labels']), ...objectOf(values['effective_labels']) },
-      template: { labels: objectOf(valueAt(values, 'template.0.labels')) },
-    },
+    pipelineMarks: root?.rules.deploys === undefined ? NOTHING : pipelineMarksIn(values),
     hasNewCode: deployedCode?.(values),
   });
   return { step: { ...draft, input }, stored, inBaseline: hasProjectKeys(draft) ? ['value'] : [] };
@@ -84,6 +82,16 @@ export function collectionOf({ action, input, tool }: TranslatedStep) {
   return api && Resource.find(api, { ...input, ...(version && { '@version': version }) })?.collection;
 }
 
+/** Thousands of resources have the same few sets of fields. */
+const sharedFields = once((entries: string): ReadonlyMap<string, StoredAs> => new Map(JSON.parse(entries)));
+
+function pipelineMarksIn(values: JsonObject): JsonObject {
+  return {
+    labels: { ...objectOf(values['labels']), ...objectOf(values['effective_labels']) },
+    template: { labels: objectOf(valueAt(values, 'template.0.labels')) },
+  };
+}
+
 const wordsInPath = (path: string) => path.split('.').slice(-2).flatMap(wordsOf);
 const isNever = () => false;
 
@@ -91,7 +99,7 @@ const isNever = () => false;
 function withoutLogins(input: JsonObject, root: Field | null, { metadata }: JsonObject) {
   const list = root?.rules.lists.loginKeys;
   const items = list === undefined ? undefined : valueAt(input, list);
-  if (list === undefined || metadata === undefined) return { input, keyRings: {} };
+  if (list === undefined || metadata === undefined) return { input, keyRings: NOTHING };
   const kept = listOf(items).filter((item) => !LOGIN_ITEMS.includes(textAt(objectOf(item), 'key')));
   const rings = LOGIN_ITEMS.map((name) => [`${list}[${name}]`, markOfKeys(textAt(objectOf(metadata), name))]);
   return { input: items ? withValue(input, list.split('.'), kept) : input, keyRings: Object.fromEntries(rings) };

@@ -1,4 +1,12 @@
-import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../../core/values/value.ts';
+import {
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  jsonEquals,
+  objectOf,
+  once,
+  onceWeakly,
+} from '../../../core/values/value.ts';
 import type { Collection } from '../generic/model/collections.ts';
 import { Field } from '../generic/model/field.ts';
 import { isAt, isReported } from '../generic/model/reported.ts';
@@ -10,7 +18,7 @@ import { terraformRulesOf } from './types.ts';
 
 // Server-side defaults: values that a user may set, and that Google returns even if nobody did.
 
-function rulesOf({ service, kind }: Collection) {
+const rulesOf = onceWeakly(({ service, kind }: Collection) => {
   const rows = [service, `${service}.${kind}`].flatMap((key) => terraformRulesOf(service).unasked?.[key] ?? []);
   const chosen = rows.flatMap((row) => row.chosen?.split(/\s+/) ?? []);
   const moved = rows.flatMap((row) => row.moved?.split(/\s+/) ?? []);
@@ -22,7 +30,7 @@ function rulesOf({ service, kind }: Collection) {
     );
   const isMoved = (field: Field) => moved.some((path) => isAt(field, path));
   return { isChosen: (field: Field) => isMoved(field) || chosen.some((path) => isAt(field, path)), isMoved, isDefault };
-}
+});
 
 interface Declared {
   readonly fields: JsonObject;
@@ -86,11 +94,18 @@ function pathsIn(value: Json, prefix = ''): string[] {
 
 /** Whether a resource of this type may get the value as a server-side default. */
 export function isUnaskedIn(type: string, collection: Collection): (value: Json, field: Field) => boolean {
-  const { isChosen, isDefault } = rulesOf(collection);
-  const isDocumented = isDocumentedDefault(type);
-  return (value, field) =>
-    isChosen(field) || isDefault(value, field) || isDocumented(value, field) || /UNSPECIFIED$/.test(String(value));
+  return unaskedTests(collection)(type);
 }
+
+/** `drift` keeps such a test for each resource, so all of a type share one. */
+const unaskedTests = onceWeakly((collection: Collection) =>
+  once((type: string) => {
+    const { isChosen, isDefault } = rulesOf(collection);
+    const isDocumented = isDocumentedDefault(type);
+    return (value: Json, field: Field) =>
+      isChosen(field) || isDefault(value, field) || isDocumented(value, field) || /UNSPECIFIED$/.test(String(value));
+  }),
+);
 
 /** The end of an attribute's or a field's path, in a form that both share. */
 function plain(path: string): string {
@@ -108,7 +123,7 @@ export function meansFalse(type: string): (field: Field) => boolean {
   return (field) => meant.has(plain(field.path));
 }
 
-function isDocumentedDefault(type: string): (value: Json, field: Field) => boolean {
+const isDocumentedDefault = once((type: string): ((value: Json, field: Field) => boolean) => {
   const defaults = new Map([...traitsOf('usual', type)].map(([path, usual]) => [plain(path), usual]));
   return (value, field) => {
     // Without presence, Google reads no value as `false`, whatever its documents say.
@@ -116,7 +131,7 @@ function isDocumentedDefault(type: string): (value: Json, field: Field) => boole
     const usual = defaults.get(plain(field.path));
     return typeof value === 'number' ? Number(usual) === value : usual === String(value);
   };
-}
+});
 
 /** An object that has no other member keeps its defaults, because its presence may have a meaning. */
 function withoutDefaults(fields: Json, collection: Collection, isDefault: (value: Json, field: Field) => boolean) {
