@@ -94,7 +94,7 @@ it("starts a kind's inputs with those of its example, folds a long enum, and lin
   const page = await open('/docs/kinds/google.sqladmin.instances.html');
   const inputs = page.locator('main > div > div > table');
   const names = await inputs.locator('td:first-child').allTextContents();
-  expect(names.slice(0, 3)).toEqual(['region', 'databaseVersion', 'settings']);
+  expect(names.slice(0, 4)).toEqual(['project', 'region', 'databaseVersion', 'settings']);
   expect(await inputs.locator('details:not([open])').first().textContent()).toContain('POSTGRES_16');
   const link = page.getByRole('link', { name: "Google's documentation" });
   expect(await link.getAttribute('href')).toBe('https://cloud.google.com/sql/docs');
