@@ -2,6 +2,7 @@
 
 import { type Diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
+import { once } from '../../core/values/value.ts';
 import type { PlanContext } from '../context.ts';
 import { block, remark } from '../decide/decision.ts';
 import { type Edge, withEdges } from '../graph/edges.ts';
@@ -12,6 +13,7 @@ import { CHECKS } from './table.ts';
 /** Judges what the step proposes, in a plan or under `exec`. The step is blocked if any check has an error. */
 export async function judge(context: PlanContext, run: StepRun): Promise<void> {
   const judgements = await judgeAll(checksAt(context.prepared.verb === 'exec' ? 'exec' : 'plan'), run, context);
+  if (judgements.every(({ findings, awaits }) => findings.length === 0 && awaits === undefined)) return;
   const edges = judgements.flatMap(({ awaits = [] }) => awaits).map((to): Edge => ({ sort: 'user', to }));
   run.item = withEdges(run.item, edges);
   const why = objectionsIn(judgements);
@@ -28,9 +30,9 @@ export async function whyNotSent(context: WriteContext, run: StepRun, stage: Sta
 
 const ROWS = Object.values(CHECKS);
 
-function checksAt(moment: Moment): readonly AnyCheck[] {
-  return ROWS.filter(({ waived }) => waived?.[moment] === undefined);
-}
+const checksAt = once((moment: Moment): readonly AnyCheck[] =>
+  ROWS.filter(({ waived }) => waived?.[moment] === undefined),
+);
 
 function subjectsOf({ proposedWrite, deletion, kind }: StepRun): readonly Subject[] {
   const subjects: Subject[] = kind === 'ensure' ? ['claim'] : [];
