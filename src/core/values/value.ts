@@ -28,7 +28,8 @@ export function listOf(value: Json | undefined): readonly Json[] {
  * ECMAScript prints them. `undefined` members are left out. NaN and Infinity are a bug, and throw.
  */
 export function canonicalJson(value: unknown): string {
-  if (value === null || typeof value === 'boolean' || typeof value === 'string') return JSON.stringify(value);
+  if (typeof value === 'string') return MAY_NEED_ESCAPE.test(value) ? JSON.stringify(value) : `"${value}"`;
+  if (value === null || typeof value === 'boolean') return String(value);
   if (typeof value === 'number') {
     if (!Number.isFinite(value)) throw new TypeError('canonical JSON has no NaN or Infinity');
     return JSON.stringify(value);
@@ -37,6 +38,9 @@ export function canonicalJson(value: unknown): string {
   if (typeof value === 'object') return canonicalObject(value as Record<string, unknown>);
   throw new TypeError(`canonical JSON has no ${typeof value}`);
 }
+
+/** A call of JSON.stringify costs several times as much as this test, and a digest covers many short strings. */
+const MAY_NEED_ESCAPE = /[^ !#-[\]-~]/;
 
 const labelOf = once((key) => `${JSON.stringify(key)}:`);
 
