@@ -72,7 +72,8 @@ export function graphOf(nodes: readonly StepNode[]): Map<string, string[]> {
   const nodeFor = junctionsIn(graph);
   for (const { step, dependsOn, after, edges = [] } of nodes) {
     const linked = [...dependsOn, ...after].filter((other) => graph.has(other));
-    graph.set(step.address, [...linked, ...edges.flatMap(({ to }) => nodeFor(to))]);
+    for (const { to } of edges) linked.push(...nodeFor(to));
+    graph.set(step.address, linked);
   }
   return graph;
 }

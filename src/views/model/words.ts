@@ -16,11 +16,11 @@ type Described = Pick<PlanStep, 'action' | 'words' | 'input' | 'desired' | 'actu
 /** Names and ids longer than this (columns) are cut; real ones are far below. */
 const NAME_WIDTH = 1000;
 
-function singular(noun: string): string {
+const singular = once((noun): string => {
   const words = noun.replaceAll('_', ' ');
   if (words.endsWith('ss')) return words;
   return words.endsWith('ies') ? `${words.slice(0, -3)}y` : words.replace(/s$/, '');
-}
+});
 
 export function plural(noun: string): string {
   if (/(ss|x)$/.test(noun)) return `${noun}es`;
@@ -43,10 +43,14 @@ function nounOf({ action, words }: Pick<PlanStep, 'action' | 'words'>): string {
 type Texts = (key: string) => string | undefined;
 
 function texts({ desired, actual, input }: Described): Texts {
-  const textAt = (keys: Keys) =>
-    [desired, actual, input].map((fields) => memberAt(fields, keys)).find((value) => typeof value === 'string');
-  return (key) => textAt(key.split('.'));
+  const textAt = (fields: Described['desired' | 'actual'], key: string) => {
+    const value = memberAt(fields, keysOf(key));
+    return typeof value === 'string' ? value : undefined;
+  };
+  return (key) => textAt(desired, key) ?? textAt(actual, key) ?? textAt(input, key);
 }
+
+const keysOf = once((key): Keys => key.split('.'));
 
 function short(text: string): string {
   return truncate(escapeText(text), NAME_WIDTH);

@@ -3,7 +3,7 @@ import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostic
 import { eachLeaf, type Keys } from '../../../core/paths.ts';
 import type { Step } from '../../../core/steps/step.ts';
 import { isHidden } from '../../../core/values/hidden.ts';
-import { isUnknown, once, type Value } from '../../../core/values/value.ts';
+import { isUnknown, once, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { sourceOf } from '../../kit/linking.ts';
 import { RULE_BOOK } from '../actions.ts';
 import type { Slip } from '../generic/model/value-forms.ts';
@@ -46,9 +46,9 @@ function visitTexts(value: Value, keys: string[], visit: (text: string, keys: Ke
   else if (isUnknown(value))
     visit(value.parts?.map((part) => (typeof part === 'string' ? part : UNKNOWN_PART)).join('') ?? '', keys);
   else
-    for (const [key, member] of Object.entries(value)) {
+    for (const key in value) {
       keys.push(key);
-      visitTexts(member, keys, visit);
+      visitTexts((value as ValueObject)[key] ?? null, keys, visit);
       keys.pop();
     }
 }
