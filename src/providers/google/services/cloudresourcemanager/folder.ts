@@ -144,6 +144,8 @@ function nameOf(values: ValueObject): string {
 }
 
 function nameFormat(name: string): FormatProblem | null {
+  // Compiling the pattern of Unicode classes takes milliseconds.
+  if (/^[A-Za-z0-9][\w\- ]{1,28}[A-Za-z0-9]$/.test(name)) return null;
   const rule = '3 to 30 letters, digits, spaces, hyphens and underscores, and start and end with a letter or digit';
   if (!/^[\p{L}\p{N}](?:[\p{L}\p{N}_\- ]{0,28}[\p{L}\p{N}])?$/u.test(name))
     return {

@@ -215,6 +215,8 @@ function readLabels(written: ValueObject, path: InputPath): Reading {
 
 /** Letters are lower case, or from a script without case. */
 function labelFormat(value: string, key: string): FormatProblem | null {
+  // Compiling the patterns of Unicode classes takes milliseconds.
+  if (/^[a-z][a-z0-9_-]{0,62}$/.test(key) && /^[a-z0-9_-]{0,63}$/.test(value)) return null;
   const characters = 'lower-case letters, digits, hyphens and underscores';
   if (!/^[\p{Ll}\p{Lo}][\p{Ll}\p{Lo}\p{Lm}\p{M}\p{N}_-]{0,62}$/u.test(key))
     return {
