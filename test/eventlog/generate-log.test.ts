@@ -2,11 +2,11 @@ import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sha256Hex } from '../../src/core/values/value.ts';
-import { generateLog, MILLION_FACTS } from '../bench/support/generate-log.ts';
+import { generateLog, MILLION_ROWS } from '../bench/support/generate-log.ts';
 import { plain } from './support/histories.ts';
 import { openLog, temporaryFolder } from './support/log.ts';
 
-const shape = { ...MILLION_FACTS, facts: 12_000, owned: 500 };
+const shape = { ...MILLION_ROWS, rows: 12_000, owned: 500 };
 
 test('the benchmark log is a valid infra log, and is deterministic', async () => {
   const folder = await temporaryFolder();
@@ -15,10 +15,10 @@ test('the benchmark log is a valid infra log, and is deterministic', async () =>
   await generateLog(again, shape);
   expect(sha256Hex(await readFile(path))).toBe(sha256Hex(await readFile(again)));
   expect((await stat(path)).size).toBe(made.bytes);
-  expect(Math.round(made.bytes / shape.facts / 10)).toBe(shape.bytesPerRow / 10);
   const log = openLog(path);
   await log.verify();
-  const { model } = await log.read('cloud');
+  const { model, openIntents } = await log.read('cloud');
+  expect(openIntents).toEqual([]);
   expect(model.owned.size).toBe(made.owned);
   expect(model.tombstones.size).toBeGreaterThan(0);
 });

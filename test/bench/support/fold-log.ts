@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { openJsonlLog } from '../../../src/eventlog/file/jsonl-file.ts';
-import { generateLog, MILLION_FACTS } from './generate-log.ts';
+import { generateLog, MILLION_ROWS } from './generate-log.ts';
 
-// A program of its own: `generate PATH [FACTS]` writes the log, `fold PATH CACHE` reads it once; one JSON line on stdout.
+// A program of its own: `generate PATH [ROWS]` writes the log, `fold PATH CACHE` reads it once; one JSON line on stdout.
 const [, , verb, path = '', last] = process.argv;
 if (verb === 'generate') {
-  const facts = Number(last ?? MILLION_FACTS.facts);
-  const shape = { ...MILLION_FACTS, facts, owned: (facts * MILLION_FACTS.owned) / MILLION_FACTS.facts };
+  const rows = Number(last ?? MILLION_ROWS.rows);
+  const shape = { ...MILLION_ROWS, rows, owned: (rows * MILLION_ROWS.owned) / MILLION_ROWS.rows };
   process.stdout.write(`${JSON.stringify(await generateLog(path, shape))}\n`);
 } else {
   const start = performance.now();

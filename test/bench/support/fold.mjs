@@ -1,17 +1,19 @@
-import { createReadStream } from 'node:fs';
-import { join } from 'node:path';
+import { createReadStream, mkdtempSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { rolldown } from 'rolldown';
 import { compare, inTurn, median, round, run } from './measure.mjs';
 
+const THIS_CHECKOUT = fileURLToPath(new URL('../../..', import.meta.url));
 const COLD_ROUNDS = 5;
 const WARM_ROUNDS = 15;
 
-/** A log of a million facts: read cold, read on from the checkpoint, and beside it the file itself. */
+/** A log of a million rows: read cold, read on from the checkpoint, and beside it the file itself. */
 export async function fold({ folder, checkout }) {
   const program = await bundleReader(folder, checkout);
   const log = join(folder, 'eventlog.jsonl');
   const cache = join(folder, 'cache');
-  const { bytes, owned } = JSON.parse((await run([program, 'generate', log])).stdout);
+  const { bytes, owned } = await writeLog(log);
   const cold = await rounds(COLD_ROUNDS, [program, 'fold', log]);
   await run([program, 'fold', log, cache]);
   const warm = await rounds(WARM_ROUNDS, [program, 'fold', log, cache]);
@@ -20,7 +22,7 @@ export async function fold({ folder, checkout }) {
   const size = `${round(bytes / 1e6, 0)} MB, ${owned} owned`;
   return [
     {
-      name: 'folding 1,000,000 facts, cold',
+      name: 'folding 1,000,000 rows, cold',
       value: round(cold.ms, 0),
       unit: 'ms',
       against,
@@ -45,14 +47,20 @@ export async function fold({ folder, checkout }) {
 export async function history({ folder, checkout, cli }) {
   const program = await bundleReader(folder, checkout);
   const log = join(folder, 'eventlog.jsonl');
-  await run([program, 'generate', log]);
+  await writeLog(log);
   const newest = [cli, 'history', '--limit', '20', '--eventlog', log];
   const figure = await compare(newest, [program, 'fold', log], COLD_ROUNDS, { cwd: folder });
   const atMost = { ratio: 1, memory: 200 };
-  return [{ name: 'history --limit 20 of 1,000,000 facts', unit: 'ms', against: 'a cold fold', atMost, ...figure }];
+  return [{ name: 'history --limit 20 of 1,000,000 rows', unit: 'ms', against: 'a cold fold', atMost, ...figure }];
 }
 
-export async function bundleReader(folder, checkout) {
+/** Both checkouts read the log that this one writes. It has a million rows, unless `rows` says otherwise. */
+export async function writeLog(path, rows) {
+  const program = await bundleReader(mkdtempSync(join(dirname(path), 'writer-')), THIS_CHECKOUT);
+  return JSON.parse((await run([program, 'generate', path, ...(rows ? [String(rows)] : [])])).stdout);
+}
+
+async function bundleReader(folder, checkout) {
   const build = await rolldown({
     cwd: checkout,
     input: { reader: 'test/bench/support/fold-log.ts' },

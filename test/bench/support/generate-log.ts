@@ -1,49 +1,53 @@
 import { open } from 'node:fs/promises';
 import type { ProviderFact } from '../../../src/core/log/facts.ts';
-import type { RowContext } from '../../../src/eventlog/event-log.ts';
+import type { IntentBody, RowBody, RowContext } from '../../../src/eventlog/event-log.ts';
 import { FIRST_PREV } from '../../../src/eventlog/rows/chain.ts';
 import { encodeRow } from '../../../src/eventlog/rows/encode.ts';
 
 /** A log to measure with: the same options give the same bytes. */
 export interface LogShape {
-  readonly facts: number;
+  readonly rows: number;
   /** Resources that are owned throughout; a tenth as many more come and go. */
   readonly owned: number;
-  /** Bytes a row, at least; a row needs about 820. */
-  readonly bytesPerRow: number;
   readonly seed: number;
 }
 
-export const MILLION_FACTS: LogShape = { facts: 1_000_000, owned: 10_000, bytesPerRow: 850, seed: 1 };
+export const MILLION_ROWS: LogShape = { rows: 1_000_000, owned: 10_000, seed: 1 };
 
 export interface GeneratedLog {
   readonly bytes: number;
   readonly owned: number;
 }
 
-const ROWS_A_RUN = 100;
+const WRITES_A_RUN = 100;
 /** As a run mints it: 16 digits. */
 const FIRST_RUN = 1_796_036_497_065_466;
 const FLUSH_ROWS = 2000;
 const FIRST_TIME = Date.UTC(2026, 0, 1);
 
-/** Writes a log as infra writes it, chain and all. */
+/** Writes a log as applies write it, chain and all. */
 export async function generateLog(path: string, shape: LogShape): Promise<GeneratedLog> {
   const file = await open(path, 'w', 0o600);
   const owned = new Set<string>();
   const random = mulberry32(shape.seed);
   let prev = FIRST_PREV;
   let bytes = 0;
+  let sequence = 0;
   let lines: string[] = [];
   try {
-    for (let index = 0; index < shape.facts; index += 1) {
-      const fact = factAt(index, shape, random, owned);
+    for (let index = 0; sequence < shape.rows; index += 1) {
       const recordedAt = new Date(FIRST_TIME + index * 1000).toISOString();
-      const body = { type: 'provider.fact', provider_fact: fact } as const;
-      const { line, row } = encodeRow(contextAt(index), body, { sequence: index + 1, prev, recordedAt });
-      prev = row.hash;
-      lines.push(line);
-      if (lines.length < FLUSH_ROWS && index + 1 < shape.facts) continue;
+      const fact = factAt(index, shape, random, owned);
+      const operation = fact.verb === 'delete' ? 'delete' : owned.has(fact.urn) ? 'update' : 'create';
+      if (operation === 'delete') owned.delete(fact.urn);
+      else owned.add(fact.urn);
+      for (const body of rowsOfWrite(fact, operation, sequence + 1)) {
+        sequence += 1;
+        const { line, row } = encodeRow(contextAt(index), body, { sequence, prev, recordedAt });
+        prev = row.hash;
+        lines.push(line);
+      }
+      if (lines.length < FLUSH_ROWS && sequence < shape.rows) continue;
       bytes += (await file.write(Buffer.from(lines.join('')))).bytesWritten;
       lines = [];
     }
@@ -53,45 +57,49 @@ export async function generateLog(path: string, shape: LogShape): Promise<Genera
   return { bytes, owned: owned.size };
 }
 
+function rowsOfWrite(fact: ProviderFact, operation: IntentBody['operation'], intent_sequence: number): RowBody[] {
+  const { urn, stack, step: address = '', digest = '' } = fact;
+  const request = { address, urn, stack, operation, operation_id: digest.slice(-32), digest };
+  const memory = { baseline: { display_name: '#d8ca21ca' } };
+  return [
+    { type: 'provider.intent', ...request, provider_fact: fact },
+    { type: 'provider.outcome', intent_sequence, status: 'done', code: null, operation_name: null },
+    { type: 'provider.fact', provider_fact: operation === 'delete' ? fact : { ...fact, memory } },
+  ];
+}
+
 function contextAt(index: number): RowContext {
   return {
-    execution_id: FIRST_RUN + Math.floor(index / ROWS_A_RUN),
+    execution_id: FIRST_RUN + Math.floor(index / WRITES_A_RUN),
     actor: { user: 'bench', host: 'bench.example' },
-    infra: '0.1.0',
+    infra: '0.8.0',
     target: 'cloud',
   };
 }
 
-function factAt(index: number, shape: LogShape, random: () => number, owned: Set<string>): ProviderFact {
+function factAt(index: number, shape: LogShape, random: () => number, owned: ReadonlySet<string>): ProviderFact {
   const passing = index >= shape.owned && index % 50 === 0;
   const pool = passing ? Math.max(1, Math.floor(shape.owned / 10)) : shape.owned;
   const number = index < shape.owned ? index : Math.floor(random() * pool);
   const project = `${passing ? 'passing' : 'project'}-${number}`;
   const urn = `google:cloudresourcemanager:project:${project}`;
   const gone = passing && owned.has(urn);
-  if (gone) owned.delete(urn);
-  else owned.add(urn);
   return {
     urn,
     provider: 'google',
     service: 'cloudresourcemanager',
     resource_type: 'project',
     verb: gone ? 'delete' : 'ensure',
-    outcome: gone ? 'deleted' : index % 3 === 0 ? 'noop' : 'changed',
+    outcome: gone ? 'deleted' : 'changed',
     stack: `stack-${number % 10}`,
-    execution_id: FIRST_RUN + Math.floor(index / ROWS_A_RUN),
+    execution_id: FIRST_RUN + Math.floor(index / WRITES_A_RUN),
     resource_id: `projects/${100_000_000_000 + number}`,
     origin: 'created',
     step: `ensure_project[${project}]`,
-    digest: digestAt(Math.floor(index / ROWS_A_RUN)),
-    desired: { project_id: project, parent: `folders/${number % 100}`, labels: { note: filler(shape, index) } },
+    digest: digestAt(Math.floor(index / WRITES_A_RUN)),
+    playbook: 'projects',
+    desired: { project_id: project, parent: `folders/${number % 100}`, labels: { note: `write-${index}` } },
   };
-}
-
-const ROW_WITHOUT_FILLER = 844;
-
-function filler({ bytesPerRow }: LogShape, index: number): string {
-  return `${index}-`.padEnd(Math.max(0, bytesPerRow - ROW_WITHOUT_FILLER), 'x');
 }
 
 function digestAt(run: number): string {

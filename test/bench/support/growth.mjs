@@ -2,7 +2,7 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { withEmulator } from './emulated.mjs';
-import { bundleReader } from './fold.mjs';
+import { writeLog } from './fold.mjs';
 import { median, round, run } from './measure.mjs';
 import { JOBS, SEED } from './sizes.mjs';
 
@@ -24,7 +24,7 @@ const SIZES = [
   { what: 'existing grants of one policy', job: JOBS.grants, planned: 'none', size: 1400 },
   { what: 'existing records of one zone', job: JOBS.records, planned: 'none', size: 3000 },
   { what: 'existing objects of one bucket', job: JOBS.objects, planned: 'none', size: 3000 },
-  { what: 'facts in the log, for ten steps', job: longLog, planned: 'unknown', size: 200_000, flags: ['--offline'] },
+  { what: 'rows in the log, for ten steps', job: longLog, planned: 'unknown', size: 200_000, flags: ['--offline'] },
 ];
 
 export function tenfold(bench) {
@@ -59,7 +59,7 @@ async function alternate(...plans) {
 function withPlan(bench, { job, size, planned, flags = [] }, body) {
   const cwd = mkdtempSync(join(bench.folder, 'run-'));
   return withEmulator({ folder: cwd }, SEED, 0, async ({ origin, env }) => {
-    const selection = [await job(cwd, origin, size, bench)].flat();
+    const selection = [await job(cwd, origin, size)].flat();
     const infra = async (...words) => {
       // No run finds the log's checkpoint of an earlier one.
       const options = { cwd, env: { ...env, XDG_CACHE_HOME: mkdtempSync(join(cwd, '.cache-')) } };
@@ -76,7 +76,7 @@ function withPlan(bench, { job, size, planned, flags = [] }, body) {
   });
 }
 
-async function longLog(cwd, origin, facts, { checkout }) {
-  await run([await bundleReader(cwd, checkout), 'generate', join(cwd, 'log.jsonl'), String(facts)]);
+async function longLog(cwd, origin, rows) {
+  await writeLog(join(cwd, 'log.jsonl'), rows);
   return [JOBS.steps(cwd, origin, 10), '--eventlog', 'log.jsonl'];
 }
