@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 
@@ -33,8 +34,9 @@ const BASES = {
 };
 
 /** Terraform can't send X-Forwarded-Host, so the first word of each path names the service. */
-async function startRelay(emulatorUrl) {
-  const relay = createServer((asked, answer) => {
+async function startRelay(emulatorUrl, latencyMs) {
+  const relay = createServer(async (asked, answer) => {
+    if (latencyMs() > 0) await setTimeout(latencyMs());
     // The provider cuts that word out of the endpoint of Cloud DNS.
     const [, service = 'dns', path = asked.url] = /^\/to-(\w+)(\/.*)/.exec(asked.url) ?? [];
     const headers = {
@@ -61,7 +63,11 @@ export async function withSandbox(prefix, seed, body, emulatorFlags = ['--state'
   const emulator = spawn(process.execPath, [INFRA, 'emulator', 'google', ...flags], { cwd: folder });
   const exited = once(emulator, 'exit');
   const [url] = /http:\/\/[\d.:]+/.exec(await once(emulator.stdout, 'data'));
-  const relay = await startRelay(url);
+  let latencyMs = 0;
+  const setLatency = (ms) => {
+    latencyMs = ms;
+  };
+  const relay = await startRelay(url, () => latencyMs);
   const host = `127.0.0.1:${relay.address().port}`;
   // The relay is also the proxy, and refuses every other host.
   const env = { HOME: folder, CHECKPOINT_DISABLE: '1', HTTPS_PROXY: host, HTTP_PROXY: host, GCE_METADATA_HOST: host };
@@ -82,7 +88,7 @@ export async function withSandbox(prefix, seed, body, emulatorFlags = ['--state'
       .map((name) => [name + SUFFIX, `http://${host}/to-${BASES[name] ?? `${name.replaceAll('_', '')}/v1`}/`]);
     const google = { access_token: 'made-up', poll_interval: '1s', ...Object.fromEntries(endpoints) };
     write('provider.tf.json', { provider: { google } });
-    return await body({ folder, url, schema, terraform, stopEmulator });
+    return await body({ folder, url, schema, terraform, stopEmulator, setLatency });
   } finally {
     await stopEmulator();
     relay.close();

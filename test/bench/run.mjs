@@ -22,6 +22,7 @@ import { manyResources } from './support/many-resources.mjs';
 import { modules } from './support/modules.mjs';
 import { largePlan, plans, smallPlan, validate } from './support/plans.mjs';
 import { policies } from './support/policies.mjs';
+import { realStacks } from './support/real-stacks.mjs';
 import { rename } from './support/rename.mjs';
 import { judge, linesOf, summaryOf } from './support/report.mjs';
 import { sharedLog } from './support/shared-log.mjs';
@@ -36,13 +37,14 @@ import {
   twentyStacks,
   twentyStates,
 } from './support/ten-projects.mjs';
-import { terraform, terraformFolders } from './support/terraform.mjs';
+import { terraform, terraformFolders, terraformService } from './support/terraform.mjs';
 import { uses } from './support/uses.mjs';
 import { watching } from './support/watching.mjs';
 import { yandex } from './support/yandex.mjs';
 
 /** The suites of `npm run bench -- main`. Together they take about five minutes with `--against`. */
 const MAIN_SUITES = {
+  'real-stacks': realStacks,
   'live-plan': livePlan,
   'large-plan': largePlan,
   'read-300': readThreeHundred,
@@ -58,6 +60,7 @@ const SUITES = {
   doubling,
   terraform,
   'terraform-folders': terraformFolders,
+  'terraform-service': terraformService,
   'twenty-states': twentyStates,
   'many-states': manyStates,
   'start-up': startUp,
@@ -117,9 +120,13 @@ console.log(summaryOf(figures));
 const machine = { node: process.version, cores: cpus().length, arch: process.arch };
 writeFileSync(join(here, 'results.json'), `${JSON.stringify({ machine, figures }, null, 2)}\n`);
 
-/** A suite returns no figures for the other checkout if it has no use for them. */
+/**
+ * A suite returns no figures for the other checkout if it has no use for them. Both take the example playbooks of
+ * `baseline`, because an older release can't read a newer form.
+ */
 function benchOf(checkout, isOther) {
-  return { checkout, isOther, cli: join(checkout, 'bin/infra.js'), folder: mkdtempSync(join(folder, 'suite-')) };
+  const [cli, baseline] = [join(checkout, 'bin/infra.js'), resolve(values.against ?? checkout)];
+  return { checkout, isOther, cli, baseline, folder: mkdtempSync(join(folder, 'suite-')) };
 }
 
 /** An older checkout may lack the feature that a suite measures. */

@@ -1,3 +1,5 @@
+import type { IncomingMessage } from 'node:http';
+
 export interface FrontOptions {
   readonly latencyMs: number;
   readonly sleep?: (ms: number) => Promise<void>;
@@ -6,6 +8,7 @@ export interface FrontOptions {
   /** Of a refusal. A 403 has the reason `rateLimitExceeded`. */
   readonly status?: 429 | 403;
   readonly headers?: Readonly<Record<string, string>>;
+  readonly onRequest?: (request: IncomingMessage, body: Buffer) => void;
 }
 
 export interface FrontCall {

@@ -13,7 +13,7 @@ const ERRORS = {
 
 export async function startFront(
   target,
-  { latencyMs, sleep = setTimeout, allows = () => true, status = 429, headers },
+  { latencyMs, sleep = setTimeout, allows = () => true, status = 429, headers, onRequest },
 ) {
   const agent = new Agent({ keepAlive: true });
   const calls = [];
@@ -27,6 +27,7 @@ export async function startFront(
     const isRefused = call.isWrite && !allows(call.api);
     calls.push({ ...call, isRefused, writesInFlight: { all: inFlight.size, ofApi: ofApi.length, inProject } });
     const body = await buffer(asked);
+    onRequest?.(asked, body);
     if (latencyMs > 0) await sleep(latencyMs);
     inFlight.delete(call);
     if (isRefused) {

@@ -1,11 +1,14 @@
-// The real Terraform, at its defaults, on the 300 resources of ten-projects.mjs.
+// The real Terraform, at its defaults, on the 300 resources of ten-projects.mjs, and on the README's service.
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { withSandbox } from '../../../scripts/terraform/sandbox.mjs';
 import { requestsOf } from './emulated.mjs';
-import { round } from './measure.mjs';
+import { median, round } from './measure.mjs';
 import { placesIn, seedOfProjects } from './playbooks.mjs';
+import { REAL_LATENCY_MS, SEED } from './real-stacks.mjs';
 import { EACH, LATENCY_MS, PROJECTS, RESOURCES, STACKS } from './ten-projects.mjs';
+
+const SERVICE_ROUNDS = 3;
 
 const configurationOf = (places) => `
 locals {
@@ -43,15 +46,19 @@ export function terraformFolders(bench) {
   return withTerraform(bench, measureFolders);
 }
 
+export function terraformService(bench) {
+  return withTerraform(bench, measureService, SEED, 0);
+}
+
 /** INFRA_BENCH_TERRAFORM names the folder that has Terraform and its provider: see docs/performance.md. */
-function withTerraform({ isOther }, measure) {
+function withTerraform({ isOther }, measure, seed = seedOfProjects(PROJECTS), latencyMs = LATENCY_MS) {
   const prefix = process.env.INFRA_BENCH_TERRAFORM;
   if (isOther) return Promise.resolve([]);
   if (prefix === undefined) {
     console.error('INFRA_BENCH_TERRAFORM is not set, so Terraform is not measured.');
     return Promise.resolve([]);
   }
-  return withSandbox(resolve(prefix), seedOfProjects(PROJECTS), measure, ['--latency', String(LATENCY_MS)]);
+  return withSandbox(resolve(prefix), seed, measure, ['--latency', String(latencyMs)]);
 }
 
 async function measureOneFolder({ folder, url, terraform }) {
@@ -69,6 +76,23 @@ async function measureOneFolder({ folder, url, terraform }) {
     await figureOf("Terraform's plan and apply that create the 300 resources", `${RESOURCES} added`, plan, apply),
     await figureOf("Terraform's plan of the 300 resources", 'No changes.', plan),
   ];
+}
+
+async function measureService({ folder, url, terraform, setLatency }) {
+  cpSync(new URL('service.tf', import.meta.url), join(folder, 'main.tf'));
+  await terraform('apply', '-auto-approve', '-no-color');
+  await requestsOf(url);
+  setLatency(REAL_LATENCY_MS);
+  const times = [];
+  while (times.length < SERVICE_ROUNDS) {
+    const start = performance.now();
+    const printed = await terraform('plan', '-no-color');
+    times.push(performance.now() - start);
+    if (!printed.includes('No changes.')) throw new Error(`Terraform's plan is not clean: ${printed.slice(-2000)}`);
+  }
+  const name = `Terraform's clean plan of the README's service, at ${REAL_LATENCY_MS} ms a request`;
+  const note = `${round((await requestsOf(url)).total / SERVICE_ROUNDS, 0)} requests`;
+  return [{ name, value: round(median(times), 0), unit: 'ms', note }];
 }
 
 /** A folder for each stack, two at once, as a script or Terragrunt would run them. `init` is not timed. */
