@@ -27,15 +27,16 @@ const ID_KEYS: ReadonlySet<string> = new Set(['execution_id', 'last_execution_id
 const INTEGER = /^-?[1-9]\d{15,19}$/;
 const QUOTED_ID = /execution_id": ?"-?\d{16}/;
 
-/** Like JSON.stringify, but keeps every digit of integers beyond 2^53. */
+/** Like JSON.stringify with a line end, but keeps every digit of integers beyond 2^53. */
 function exactJson(value: object | Json, indent: number): string {
   try {
-    const text = JSON.stringify(value, null, indent);
+    // V8 copies the whole text when it is first read, and would do so again for a line end that is added later.
+    const text = `${JSON.stringify(value, null, indent)}\n`;
     if (!QUOTED_ID.test(text)) return text;
   } catch {
     // The value holds a bigint.
   }
-  return withLongIntegers(value, indent);
+  return `${withLongIntegers(value, indent)}\n`;
 }
 
 /** A replacer makes JSON.stringify three times slower. */
@@ -63,9 +64,9 @@ function isLongId(holder: unknown, key: string, item: unknown): boolean {
 
 /** Indented JSON that is safe to print on a terminal. The escapes do not change the parsed data. */
 export function renderJson(document: object): string {
-  return `${harmless(exactJson(document, 2))}\n`;
+  return harmless(exactJson(document, 2));
 }
 
 export function jsonLine(value: object | Json): string {
-  return `${harmless(exactJson(value, 0))}\n`;
+  return harmless(exactJson(value, 0));
 }
