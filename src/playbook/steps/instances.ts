@@ -148,9 +148,10 @@ export class WorkflowEntry {
     if (tool.kind !== 'provider') return null;
     const shared = tools.get(this.written);
     if (shared?.defaults === defaults) return shared.chosen;
-    const varies = ['action', 'provider', 'service', 'runtime'].some((key) =>
-      isTemplate(String(scalarOf(child(tool.node, key) ?? child(defaults, key)))),
-    );
+    const varies = ACTION_KEYS.some((key) => {
+      const text = scalarOf(child(tool.node, key) ?? child(defaults, key));
+      return typeof text === 'string' && isTemplate(text);
+    });
     return this.#once(varies ? `tool${brackets(iteration.keys)}` : 'tool', () => {
       const before = findings.reports;
       const chosen = chooseAction(tool.node, name, this.context, new Renderer(this.context, iteration));
@@ -158,8 +159,9 @@ export class WorkflowEntry {
       checkToolKeys(tool.node, chosen.catalogue.provider, name, findings);
       const merged = withDefaults(tool.node, defaults, chosen.action);
       const [input, own] = [child(merged, 'input'), child(tool.node, 'input')];
-      const defaultedInputs = input?.kind === 'map' ? [...input.entries.keys()].filter((key) => !child(own, key)) : [];
-      const filled = { tool: merged, defaultedInputs, ...chosen };
+      const hasDefaults = input !== own && input?.kind === 'map';
+      const defaultedInputs = hasDefaults ? [...input.entries.keys()].filter((key) => !child(own, key)) : [];
+      const filled = { tool: merged, defaultedInputs, catalogue: chosen.catalogue, action: chosen.action };
       if (!varies && findings.reports === before) tools.set(this.written, { defaults, chosen: filled });
       return filled;
     });
@@ -246,6 +248,8 @@ export class WorkflowEntry {
     return this.#cache.get(key) as T | null;
   }
 }
+
+const ACTION_KEYS = ['action', 'provider', 'service', 'runtime'];
 
 /** The keys for one step. Undefined if it has none. */
 export function commonKeysOf(level: KeyLevel, { defaultedInputs }: ChosenTool): CommonKeys | undefined {
