@@ -42,7 +42,7 @@ import { uses } from './support/uses.mjs';
 import { watching } from './support/watching.mjs';
 import { yandex } from './support/yandex.mjs';
 
-/** The suites of `npm run bench -- main`. Together they take about five minutes with `--against`. */
+/** The suites of `npm run bench -- main`. Together they take about ten minutes with `--against`. */
 const MAIN_SUITES = {
   'real-stacks': realStacks,
   'live-plan': livePlan,
