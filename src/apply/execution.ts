@@ -1,6 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { blockedBy, type Diagnostic, diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
 import type { Outcome, PlanStep } from '../core/documents/plan.ts';
+import { firstOf } from '../core/signals.ts';
 import { readinessWarnings } from '../core/steps/readiness.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { readSessions, type Sessions } from '../ownership/readers.ts';
@@ -13,7 +14,7 @@ import type { LifecycleProvider, WaitingStep, WriteHooks } from '../providers/li
 import type { Journal } from './journal.ts';
 import { RecentChanges } from './recent-changes.ts';
 import { Slots } from './slots.ts';
-import { firstOf, withTimeLimit } from './time-limit.ts';
+import { withTimeLimit } from './time-limit.ts';
 
 /** The oldest that a read may be, in milliseconds, for a write to rely on it. After that, `apply` reads again. */
 export const FRESH_MS = 5000;

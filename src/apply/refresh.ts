@@ -58,7 +58,7 @@ export async function refresh(execution: Execution, run: StepRun): Promise<StepE
 
 function needsNewRead({ ports }: Execution, run: StepRun): boolean {
   const { item } = run;
-  const isOld = ports.clock.now() - run.observedAt > FRESH_MS;
+  const isOld = ports.clock.now() - Math.min(run.observedAt, run.readAheadAt) > FRESH_MS;
   // The cloud would refuse the create only once the old resource is gone.
   if (run.deletion !== null) return isOld || !isKnown(run.desired);
   // Another stack's step has just written a shared resource.
@@ -87,6 +87,7 @@ async function compareWithPlan(execution: Execution, context: WriteContext, run:
   }
   run.desired = now.desired;
   run.observedAt = now.observedAt;
+  run.readAheadAt = now.readAheadAt;
   return null;
 }
 

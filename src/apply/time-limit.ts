@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import type { ActionSpec } from '../core/steps/resource.ts';
 import { DEFAULT_POLL, type PollSpec, type Step } from '../core/steps/step.ts';
 
@@ -40,18 +39,4 @@ export function withTimeLimit(signal: AbortSignal, ms: number | null): AbortSign
   signal.addEventListener('abort', stop, { once: true });
   limited.signal.addEventListener('abort', () => signal.removeEventListener('abort', stop), { once: true });
   return limited.signal;
-}
-
-/**
- * Returns a signal that aborts when either signal does. It avoids `AbortSignal.any` for the reason in `withTimeLimit`.
- */
-export function firstOf(one: AbortSignal, other: AbortSignal): AbortSignal {
-  const joined = new AbortController();
-  for (const signal of [one, other]) {
-    if (signal.aborted) joined.abort(signal.reason);
-    // A run's deadline is joined once for each stack.
-    setMaxListeners(0, signal);
-    signal.addEventListener('abort', () => joined.abort(signal.reason), { once: true, signal: joined.signal });
-  }
-  return joined.signal;
 }

@@ -11,6 +11,7 @@ import { Ownership } from '../ownership/identity.ts';
 import { readSessions, type Sessions } from '../ownership/readers.ts';
 import { StepResources } from '../ownership/step-resources.ts';
 import type { OpenedProvider, Target } from '../providers/lifecycle-provider.ts';
+import { AheadReaders } from './ahead-readers.ts';
 import { stacksOfPlaybooks } from './declarations.ts';
 import { logGapIn } from './deletion/log-gap.ts';
 import type { EnginePorts } from './ports.ts';
@@ -50,6 +51,8 @@ export interface Planning extends Aliases {
   /** Set only by `planAsConfirmed`, to plan under the former rules for values that wait for another step's result. */
   readonly olderLateValues?: { refuseExpressions(run: DeclaredStep, isLate: (ref: Reference) => boolean): void };
   readonly sessionOf: Sessions;
+  /** Unset if nothing may be read ahead. */
+  readonly ahead?: AheadReaders | undefined;
   open(item: PreparedStep): Promise<OpenedProvider>;
 }
 
@@ -123,6 +126,7 @@ export async function planningFrom(
     runningIntents: log.openIntents.filter(isOfOtherRun),
     open,
     sessionOf: readSessions(),
+    ahead: new AheadReaders(),
   };
 }
 
@@ -139,7 +143,7 @@ function olderClaimsIn({ verb, options, playbook }: Prepared): OlderClaims {
  * Returns a function that opens a step's provider. Steps with the same auth, endpoint and settings share one provider.
  * In an offline plan, the function opens nothing and always returns `unusable`.
  */
-function providerOpener(ports: EnginePorts, { options }: Prepared): PlanContext['open'] {
+export function providerOpener(ports: EnginePorts, { options }: Prepared): PlanContext['open'] {
   const opened = new Map<string, Promise<OpenedProvider>>();
   const why = diagnostic('UNDECIDED', 'planned offline: nothing was read.');
   if (options.offline) return async () => ({ kind: 'unusable', why });

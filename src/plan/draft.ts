@@ -16,12 +16,10 @@ import { settledOwnership } from './intents/settlement.ts';
 import { judgePlanned } from './policies.ts';
 import type { PreparedStep } from './prepare/link.ts';
 import { isConverging, type Prepared } from './prepare/prepare.ts';
+import { readAhead, STEPS_IN_A_TURN } from './read-ahead.ts';
 import { type LeavingClaims, seenByStack } from './shared-steps.ts';
 import { showStep } from './show.ts';
 import type { StepRun } from './step-run.ts';
-
-/** So the first reads leave early, a signal is heard, and a step that needs no read ends before the next ones start. */
-const STEPS_IN_A_TURN = 200;
 
 /** A plan in the making. Each pass of planner.ts reads what the earlier passes have left here, and adds its part. */
 export class PlanDraft {
@@ -95,8 +93,10 @@ export class PlanDraft {
     contextOf: (item: PreparedStep) => PlanContext,
     items: readonly PreparedStep[],
   ): Promise<readonly StepRun[]> {
+    const unplanned = new Set(items.map(({ step }) => step.address));
     const planOne = async (item: PreparedStep) => {
       const run = await planResource(contextOf(item), item);
+      unplanned.delete(run.address);
       if (this.#mayBeRevised(run)) this.underReview.add(run.address);
       else await this.announce(run);
       return run;
@@ -106,6 +106,8 @@ export class PlanDraft {
         item.step.address,
         lazily(() => planOne(item)),
       );
+    const isReached = ({ dependsOn }: PreparedStep) => !dependsOn.some((address) => unplanned.has(address));
+    if (this.context.ahead !== undefined) void readAhead(this.context.ahead, { ...this.context, isReached }, items);
     const started: Promise<StepRun>[] = [];
     for (const plan of this.#plans.values()) {
       started.push(plan());

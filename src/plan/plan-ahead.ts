@@ -2,14 +2,18 @@
 // its square, a step is planned once, and is linked again only where it can bear on a new step.
 
 import { append } from '../core/graph.ts';
+import { stackPrefix } from '../core/steps/address.ts';
 import type { Bearing } from '../core/steps/catalogue.ts';
 import type { Output, Playbook, Step } from '../core/steps/step.ts';
-import { once } from '../core/values/value.ts';
+import { once, referencesIn } from '../core/values/value.ts';
 import type { Ownership } from '../ownership/identity.ts';
-import { loggedOwnership, planningFrom } from './context.ts';
+import { loggedOwnership, planningFrom, providerOpener } from './context.ts';
 import { prepareWithReads } from './decide/early-reads.ts';
 import { PlanDraft } from './draft.ts';
 import { type EnginePorts, type PlanRequest, readLog } from './ports.ts';
+import type { PreparedStep } from './prepare/link.ts';
+import { prepare, withKeysOf } from './prepare/prepare.ts';
+import { awaitsGuard, readAhead } from './read-ahead.ts';
 import type { StepRun } from './step-run.ts';
 
 type Steps = ReadonlyMap<string, Step>;
@@ -47,7 +51,10 @@ export class PlanAhead {
     this.#logged ??= loggedOwnership(this.#ports, prepared, log, new Set(options.stacks));
     const planning = await planningFrom(this.#ports, prepared, log, this.#logged);
     const earlier = new Map([...this.#planned].map(([address, { run }]) => [address, run]));
-    const draft = new PlanDraft({ ...planning, sessionOf: request.sessionOf ?? planning.sessionOf }, earlier);
+    const draft = new PlanDraft(
+      { ...planning, sessionOf: request.sessionOf ?? planning.sessionOf, ahead: request.ahead },
+      earlier,
+    );
     const order = targets.size === 0 ? [] : prepared.order;
     await draft.planOwn(
       order.flatMap((address) => (this.#planned.has(address) ? [] : (prepared.steps.get(address) ?? []))),
@@ -55,6 +62,46 @@ export class PlanAhead {
     for (const run of draft.own) this.#planned.set(run.address, { step: steps.get(run.address), run });
     const runs = order.flatMap((address) => (targets.has(address) && this.#planned.get(address)?.run) || []);
     return { runs, stackRows: log.stackRows };
+  }
+
+  /** The log's rows on stacks, from which a forecast takes its outputs. Null if it would read nothing. Throws DiagnosticError. */
+  async rowsForForecast(request: PlanRequest) {
+    const { playbook, options, verb, ahead } = request;
+    // An emulator starts anew with each stack that is loaded.
+    if (ahead === undefined || options.offline || options.emulator) return null;
+    const log = await readLog(this.#ports, request, prepare(this.#ports, playbook, options, verb).target);
+    return log.model.owned.size === 0 ? null : log.stackRows;
+  }
+
+  /**
+   * Starts the reads of a playbook that is only a forecast of the one to be planned. Nothing of it is kept but the
+   * responses. Throws DiagnosticError.
+   */
+  async readForecast(request: PlanRequest): Promise<void> {
+    const { playbook, options, verb, ahead, sessionOf } = request;
+    if (ahead === undefined || sessionOf === undefined) return;
+    const ports = this.#ports;
+    const offline = prepare(ports, playbook, options, verb);
+    const log = await readLog(ports, request, offline.target);
+    const ownership = loggedOwnership(ports, offline, log, new Set(options.stacks));
+    const prepared = withKeysOf(ownership, offline, log.openIntents);
+    const items = [...prepared.steps.values()];
+    // A guard that refuses another stack's output stops the whole run.
+    const isOfOtherStack = ({ step, declaration }: PreparedStep) =>
+      referencesIn(declaration.desired).some(({ address }) => !address.startsWith(stackPrefix(step.selectedStack)));
+    if ([...prepared.declared.values()].some((item) => awaitsGuard(item) && isOfOtherStack(item))) return;
+    const context = {
+      ports,
+      prepared,
+      ownership,
+      sessionOf,
+      openIntents: new Map(log.openIntents.map((one) => [one.intent.urn, one])),
+      peers: items.map(({ declaration }) => declaration),
+      open: providerOpener(ports, prepared),
+      planned: () => undefined,
+      isReached: () => false,
+    };
+    await readAhead(ahead, context, items);
   }
 
   /** A stack may have been loaded anew. And a later stack may bring what a step lacked, such as its API. */

@@ -10,6 +10,7 @@ import type { Sessions } from '../ownership/readers.ts';
 import type { Selection } from '../ownership/selection.ts';
 import type { DriftIgnore } from '../playbook/config/project.ts';
 import type { ProviderPool } from '../providers/lifecycle-provider.ts';
+import type { AheadReaders } from './ahead-readers.ts';
 
 export interface Clock {
   /** The current time, in milliseconds since the epoch. */
@@ -57,6 +58,8 @@ export interface ListedStacksQuery {
  * implementations.
  */
 export interface EnginePorts {
+  /** The run records its reads, or replays them. */
+  readonly isTaped?: boolean;
   readonly catalogues: Catalogues;
   readonly pool: ProviderPool;
   readonly log: EventLog;
@@ -174,6 +177,8 @@ export interface PlanRequest {
   readonly settings: RunSettings;
   /** The reads that the run has made already, which a plan need not repeat. An apply does not rely on them. */
   readonly sessionOf?: Sessions;
+  /** Reads ahead for those sessions. Unset for an apply, which reads ahead only under its locks. */
+  readonly ahead?: AheadReaders;
   /** Folds the log once for all the planning of a run. An apply reads the log again under its lock. */
   readonly readLog?: (target: string) => Promise<LogState>;
 }

@@ -59,6 +59,13 @@ export function withPublished(output: Output, published: OutputsRow | undefined)
   return { ...rest, value, sources: publishedSources(published, output.name) };
 }
 
+/** For a forecast: the output with the value that the log has, if only a plan could tell it. */
+export function asPublished(output: Output, published: OutputsRow | undefined): Output {
+  if (output.needsSkipped) return withPublished(output, published);
+  const value = memberOf(published?.outputs, output.name);
+  return value === undefined || isKnown(output.value) ? output : { ...output, value };
+}
+
 /** Whether the error says that a value must be known before the apply. */
 export function needsKnownValue({ code }: Diagnostic): boolean {
   return code === 'STATIC_REQUIRED' || code === 'TEMPLATE_DECIDES';

@@ -236,6 +236,8 @@ export class StepRun {
   sparedEntries: Target['sparedEntries'];
   /** When the resource was last read, in milliseconds since the epoch. */
   observedAt = 0;
+  /** The earliest time at which that read was sent, if it may have been made ahead. */
+  readAheadAt = Number.POSITIVE_INFINITY;
   /** The time of the resource's newest fact before this run, if the log has one. */
   lastFactAt: number | null = null;
   settlement: Settlement | null = null;

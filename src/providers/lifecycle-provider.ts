@@ -135,8 +135,17 @@ export type ReadResult =
   | { readonly kind: 'done'; readonly resource: Json }
   | { readonly kind: 'failed'; readonly why: Diagnostic };
 
+/** Sends a session's reads early. The session uses a response only if it comes to send the very same request. */
+export interface AheadReader extends Pick<ReadSession, 'resolve'> {
+  /** Sends the requests with which `observe` would find the resource. */
+  read(target: Target): Promise<unknown>;
+  /** Forgets the responses that the session has not used, errors too, and sends nothing more. */
+  drop(): void;
+}
+
 /** The reads of one phase, such as a plan. Steps share them, so each is sent once. */
 export interface ReadSession {
+  readonly ahead?: AheadReader;
   /** The id for one of a declaration's `lookups`. Null if there is none; `resolve` then says why. */
   lookUp?(declaration: Declaration, name: string): Promise<string | null>;
   /** Replaces the names that were not looked up before the plan, such as a path in another step's result, by ids. */

@@ -33,7 +33,11 @@ export async function planPlaybook(ports: EnginePorts, request: PlanRequest): Pr
   const log = await readLog(ports, request, prepared.target);
   ports.onLogRead?.(prepared.target, log);
   const started = await startPlanning(ports, prepared, log);
-  const planning = { ...started, sessionOf: request.sessionOf ?? started.sessionOf };
+  const planning = {
+    ...started,
+    sessionOf: request.sessionOf ?? started.sessionOf,
+    ahead: request.ahead ?? started.ahead,
+  };
   refuseUnknownTargets(planning);
   const { plan, digestInput, steps } = await (request.settings.preflight ? planWithPreflight : planForReview)(
     planning,
@@ -109,7 +113,7 @@ export async function planVerb(base: Planning, verb: PlanVerb): Promise<PlanRun>
   const planning = verb === 'destroy' ? await intendAnyDestroy(base) : base;
   const intended = verb === 'adopt' ? intendAdopt(base.prepared) : planning.prepared;
   const prepared = orderByFreedNames(destroyWithNeeds(blockUnresolved(intended, base), base), planning.ownership.model);
-  const planned = await runPlan({ ...planning, prepared }, verb);
+  const planned = await runPlan({ ...planning, prepared }, verb).finally(() => base.ahead?.drop());
   refuseUnknownRemovals(base, planned);
   const diagnostics = withUnanswered(planned.plan.diagnostics, await unansweredIn(base, planned));
   const plan = { ...planned.plan, diagnostics, gaps: gapsOfPlan(base, planned) };

@@ -274,7 +274,8 @@ export interface PlanCatalogue extends DangerCatalogue {
   defer?(declaration: Declaration, desired: ValueObject, input: ValueObject): ValueObject;
   /**
    * The ways in which the step's values break its `guard`, as far as they show without a read of the cloud: the step
-   * names another organisation, billing account or Yandex folder than the guard pins. Empty if there is none.
+   * names another organisation, billing account or Yandex folder than the guard pins. Empty if there is none. Apart from
+   * the step's identity it looks at no nested value, so a plan need not wait for those before it reads ahead.
    */
   checkGuard(guard: GuardSpec, declaration: Declaration, desired: ValueObject): readonly InputProblem[];
   /** Whether a write of this type can change who may set an IAM policy. A session's `reviewAccess` judges those. */

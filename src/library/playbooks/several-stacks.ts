@@ -4,7 +4,7 @@
 import { type Diagnostic, DiagnosticError, diagnosticsOf, failure, shortList } from '../../core/diagnostics.ts';
 import type { Plan } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
-import { publishedBy } from '../../core/log/stack-rows.ts';
+import { publishedBy, type StackRow } from '../../core/log/stack-rows.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { joinStacks } from '../../core/steps/join-stacks.ts';
 import { neededFromPlan } from '../../core/steps/needs.ts';
@@ -15,6 +15,7 @@ import { PlanAhead } from '../../plan/plan-ahead.ts';
 import type { VerbOptions } from '../../plan/ports.ts';
 import { targetsOfStep } from '../../plan/prepare/prepare.ts';
 import {
+  asPublished,
   awaitingOtherStacks,
   needsKnownValue,
   resultsFor,
@@ -139,9 +140,37 @@ class StackLoader {
       .filter((one) => one !== undefined);
   }
 
-  #goOn(run: StacksRun): Promise<LoadedPlaybook> {
-    this.deferAsIn(run.reviewed);
-    return this.load({ ...run, ahead: new PlanAhead(run.ports) });
+  async #goOn(opened: StacksRun): Promise<LoadedPlaybook> {
+    this.deferAsIn(opened.reviewed);
+    const run = { ...opened, ahead: new PlanAhead(opened.ports) };
+    // If an error of the forecast is real, the loading below reports it.
+    await this.#readAhead(run).catch(diagnosticsOf);
+    return await this.load(run);
+  }
+
+  /** Starts the reads of all stacks, without waiting for the plans of their needs. Throws DiagnosticError. */
+  async #readAhead({ ahead, requestFor }: OpenRun): Promise<void> {
+    const stackRows = await ahead.rowsForForecast(await requestFor(this.#joined()));
+    if (stackRows === null) return;
+    const likely = await this.#forecast(stackRows);
+    const isGuarded = likely.playbook.steps.some(({ guard }) => guard !== null);
+    // A guard will judge the planned outputs, so the published ones don't show that it lets a read through.
+    const forecast = isGuarded ? await this.#forecast([]) : likely;
+    if (!isGuarded || forecast.playbook.deferred?.length === 0) await ahead.readForecast(await requestFor(forecast));
+  }
+
+  /** The stacks as they would be if each output that needs a plan had its value in `stackRows`, or stayed unknown. */
+  async #forecast(stackRows: readonly StackRow[]): Promise<LoadedPlaybook> {
+    const loader = new StackLoader(this.#call, this.#selected, this.#options, this.#storedDigest);
+    for (const [stack, loaded] of this.#loaded) loader.#loaded.set(stack, loaded);
+    for (let wave = loader.#nextWave(); wave.length > 0; wave = loader.#nextWave()) {
+      for (const stack of wave.flatMap((one) => loader.#selectedNeeds(one))) {
+        const outputs = loader.#outputsOf(stack).map((output) => asPublished(output, publishedBy(stackRows, stack)));
+        loader.#planned.set(stack, outputs);
+      }
+      await loader.#loadWave(wave);
+    }
+    return loader.#joined();
   }
 
   /** The stacks whose needs are loaded. Those that need a deferred stack are deferred too. */

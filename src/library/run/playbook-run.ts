@@ -7,6 +7,7 @@ import { lazily, once } from '../../core/values/value.ts';
 import type { HasHistory } from '../../eventlog/history.ts';
 import type { SharedPlans } from '../../eventlog/shared/plans.ts';
 import { readSessions } from '../../ownership/readers.ts';
+import { AheadReaders } from '../../plan/ahead-readers.ts';
 import { stacksOfPlaybooks } from '../../plan/declarations.ts';
 import type { EnginePorts, OtherPlaybooks, PlanRequest, PlanResult } from '../../plan/ports.ts';
 import { planPlaybook } from '../../verbs/plan.ts';
@@ -71,7 +72,8 @@ export async function withPlaybookRun<T>(
   const settings = runSettings(call, opened, interrupts);
   const verb = PLAN_VERBS[command] ?? 'apply';
   const isExclusive = [opened.config.project, opened.config.rules].some((file) => file?.isExclusive);
-  const reads = opened.withOtherStacks && { sessionOf: readSessions() };
+  const ahead = new AheadReaders();
+  const reads = opened.withOtherStacks && { sessionOf: readSessions(), ...(call.flags.confirm === null && { ahead }) };
   const requestOf = ({ playbook }: LoadedPlaybook): PlanRequest => ({ verb, playbook, options, settings, ...reads });
   const access = { mayWrite, readOnly: verb === 'adopt', signal: settings.abort };
   return withPorts({ call, workspace: opened, playbooks: [opened], ...access }, async (ports, sharedPlans, use) => {
@@ -113,6 +115,8 @@ export async function withPlaybookRun<T>(
       // A look-alike character is often the cause of the error.
       const causes = loaded.notices.filter(({ code }) => code === 'LOOK_ALIKE');
       throw new DiagnosticError(completeHints(run, [...withResetHints(run, diagnosticsOf(error)), ...causes]));
+    } finally {
+      ahead.drop();
     }
   });
 }

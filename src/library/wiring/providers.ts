@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import { firstOf } from '../../apply/time-limit.ts';
 import { diagnostic } from '../../core/diagnostics.ts';
+import { firstOf } from '../../core/signals.ts';
 import type { Declaration } from '../../core/steps/resource.ts';
 import type { InspectableLog } from '../../eventlog/history.ts';
 import type { SharedPlans } from '../../eventlog/shared/plans.ts';
@@ -46,7 +46,7 @@ export function withPorts<T>(
         : (await import('../../providers/tape.ts')).openTaped(tape, request, connect);
     };
     const checkLocally = async (step: Declaration) => named(step.action.provider).checkLocally?.(step) ?? [];
-    const ports = { ...logPorts(context.call, log), pool: { open, close }, checkLocally };
+    const ports = { ...logPorts(context.call, log), pool: { open, close }, checkLocally, isTaped: tape !== undefined };
     return body(ports, shared?.plans ?? null, use).finally(close);
   });
 }

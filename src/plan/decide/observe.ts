@@ -168,7 +168,9 @@ function isRejectedAuth({ kind, item }: DeclaredStep, why: Diagnostic): boolean 
   return why.code === 'AUTHENTICATION' && kind === 'ensure' && item.reconcile !== 'adopt';
 }
 
-function targetOf(context: PlanContext, run: StepRun, hasMoved: boolean): Target {
+export type TargetContext = Pick<PlanContext, 'prepared' | 'ownership' | 'openIntents' | 'readsAlone' | 'peers'>;
+
+export function targetOf(context: TargetContext, run: StepRun, hasMoved: boolean): Target {
   const { prepared, ownership, openIntents, readsAlone, peers } = context;
   const hasFormerName = run.item.declaration.options['was'] !== undefined;
   const resources = hasFormerName ? new StepResources(ownership, prepared.declared) : null;
@@ -209,24 +211,24 @@ function targetOf(context: PlanContext, run: StepRun, hasMoved: boolean): Target
   };
 }
 
-function purposeOf({ prepared }: PlanContext, { kind, item }: DeclaredStep): Target['purpose'] {
+function purposeOf({ prepared }: TargetContext, { kind, item }: DeclaredStep): Target['purpose'] {
   if (kind === 'delete') return 'delete';
   if (item.reconcile === 'adopt') return 'adopt';
   return isConverging(prepared) && item.reconcile === 'enforce' && item.held === null ? 'enforce' : 'compare';
 }
 
-function declaredUrns({ prepared }: PlanContext, stack: string): readonly string[] {
+function declaredUrns({ prepared }: TargetContext, stack: string): readonly string[] {
   const own = [...prepared.declared.values()].filter((item) => stackName(item.stack) === stack);
   return own.flatMap(({ declaration }) => declaration.urn ?? []);
 }
 
-function emptyValuesOf({ prepared }: PlanContext, run: DeclaredStep, owned: Owned | null): Target['emptyValues'] {
+function emptyValuesOf({ prepared }: TargetContext, run: DeclaredStep, owned: Owned | null): Target['emptyValues'] {
   if (prepared.verb === 'exec') return 'untracked';
   if (!isConverging(prepared) || run.kind !== 'ensure' || run.item.reconcile === 'adopt') return undefined;
   return owned !== null && (originOf(owned) ?? 'created') === 'created' ? 'created' : 'unsent';
 }
 
-function declaredEntries({ prepared }: PlanContext, ownership: Ownership): readonly ValueObject[] {
+function declaredEntries({ prepared }: TargetContext, ownership: Ownership): readonly ValueObject[] {
   const entries = [...prepared.declared.values()].filter(
     ({ spec }) => spec.kind === 'ensure' && isEntry(ownership, spec),
   );
@@ -239,7 +241,7 @@ function declaredEntries({ prepared }: PlanContext, ownership: Ownership): reado
  * only that stack may clear a field that has left the playbook. `prunes` is true if `plan` or `apply` runs with pruning
  * on for this resource or with `dropped_fields: clear`, and the step does not adopt.
  */
-function historyOf({ prepared }: PlanContext, run: DeclaredStep, owned: Owned): FieldHistory {
+function historyOf({ prepared }: TargetContext, run: DeclaredStep, owned: Owned): FieldHistory {
   const isOurs = owned.stack === run.stack && run.kind === 'ensure';
   const mayPrune = isConverging(prepared) && run.item.reconcile !== 'adopt';
   const prunes = mayPrune && (run.item.step.droppedFields === 'clear' || isPruning(prepared, owned));

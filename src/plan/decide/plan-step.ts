@@ -28,6 +28,7 @@ export async function planStep(context: PlanContext, run: StepRun, planReplaceme
   }
   if (run.kind === 'ensure') for (const note of secretNotes(item.step)) run.note(note);
   run.observedAt = context.ports.clock.now();
+  run.readAheadAt = context.ahead?.since ?? run.readAheadAt;
   run.lastFactAt = context.marks?.get(newestEntry(run)?.urn ?? '')?.decidedAt ?? null;
   planWork(run, context.prepared.options);
   if (run.deletion === null) for (const found of unsentEdits(run)) run.note(found);

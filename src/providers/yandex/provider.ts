@@ -28,9 +28,9 @@ import { withArticle } from './kind.ts';
 import type { Live } from './live.ts';
 import { traceLostWrite, whyUndecided, withCompletion } from './lost-writes.ts';
 import type { KindDefinition } from './model.ts';
+import { openSessionWithAhead } from './read-ahead.ts';
 import { summaryOf } from './results.ts';
 import { Search } from './search.ts';
-import { openSession } from './session.ts';
 import type { UserDataPlace } from './user-data/file.ts';
 import { yandexWatcher } from './watcher.ts';
 import { create } from './writes/create.ts';
@@ -67,7 +67,7 @@ export function createYandexReader(yc: YandexOptions): InventoryProvider {
       return { identity, available: errorCode === null, authenticated: null, errorCode };
     },
     checkAuthentication: () => checkAuthentication(yc, identity),
-    openSession: () => openSession({ ...yc, seenPlaces }),
+    openSession: () => openSessionWithAhead(yc, seenPlaces),
     seenPlaces,
     listResources: (kind) => discovery(async () => (await listAll(openReads(yc), [knownKind(kind)])).map(entryOf)),
     getResource: (reference) => discovery(() => getResource(yc, reference)),

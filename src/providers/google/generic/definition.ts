@@ -20,12 +20,19 @@ import { MODIFIER, Resource } from './model/resource.ts';
 import type { RuleBook } from './model/rule-book.ts';
 import { findResource, resourceOf } from './model/step-resource.ts';
 import { assessCreate, assessDelete, assessUpdate } from './read/assess.ts';
-import { observe } from './read/observe.ts';
+import { find, observe } from './read/observe.ts';
 import { lockOf } from './write/locks.ts';
 import { plannedRequests } from './write/planned-requests.ts';
 
 export interface GenericDefinition extends BuiltKind {
   readonly api: ApiKind;
+}
+
+/** `find` belongs to the `observe` beside it, so another `observe` does not inherit it. */
+function extended(kind: GenericDefinition, more: Partial<BuiltKind> | null | undefined): GenericDefinition {
+  const whole = { ...kind, ...more };
+  const isInherited = whole.observe !== kind.observe && whole.find === kind.find;
+  return isInherited ? { ...whole, find: undefined } : whole;
 }
 
 /** Every kind of the API tables. A kind is built, and its table read, when it is first asked for. */
@@ -46,8 +53,8 @@ export class GenericKinds {
       const built = /^\w+\.\w/.test(name) && api.collections().length > 0 ? define(api, this.#book) : null;
       const ofKey = built && asKey(built, api.rules, (desired) => resourceOf(api, desired));
       const ofUnique = built && api.rules.naming.uniqueBy && takingLogicalIds(built);
-      const whole = built && { ...built, ...ofKey, ...ofUnique };
-      this.#built.set(name, whole && { ...whole, ...api.rules.extend?.(whole) });
+      const whole = built && extended(extended(built, ofKey), ofUnique);
+      this.#built.set(name, whole && extended(whole, api.rules.extend?.(whole)));
     }
     return this.#built.get(name) ?? null;
   }
@@ -141,6 +148,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       const { input, modifiers } = writtenAs(omit(desired, [SOURCES]));
       return { action: `google.${type}.delete`, input, tool: modifiers };
     },
+    find: (target, reads) => find(of(target.desired), target, reads),
     observe: (target, reads) => observe(of(target.desired), target, reads),
     assess: async (write, target, reads) => {
       const resource = of(target.desired);

@@ -27,6 +27,7 @@ import { openSecrets } from '../writes/secrets.ts';
 import { patientReads } from '../writes/writing.ts';
 import { writePolicy } from './iam-write.ts';
 import { lanesOf } from './lanes.ts';
+import { readingAhead } from './read-ahead.ts';
 import { openGoogleSession } from './session.ts';
 import { SingleWrite } from './single-write.ts';
 
@@ -54,14 +55,17 @@ export function createGoogleProvider(client: GoogleClient, options: GoogleProvid
   const seenPlaces = new Map<string, string>();
   const shared = { client, timing, quotaProject: options.quotaProject ?? null, caller: options.account };
   const quota = { quotaProject: shared.quotaProject, quotaExempt: options.quotaExempt };
-  const trials = new ApiTrials(client, quota);
+  const trials = new ApiTrials(quota);
   const apiContext = () => ({ reads: new Reads(client), quota, trials, account: options.account });
   return {
     identity,
     capabilities: ALL_CAPABILITIES,
     checkAvailability: () => checkStatus(client, identity),
     checkAuthentication: () => checkStatus(client, identity),
-    openSession: () => openGoogleSession(new Reads(trials.client, { caller: options.account, seenPlaces })),
+    openSession: () => {
+      const { taking, ahead } = readingAhead(client, options.account);
+      return { ...openGoogleSession(new Reads(trials.noting(taking), { caller: options.account, seenPlaces })), ahead };
+    },
     seenPlaces,
     openPatientSession: (step, hooks) => openGoogleSession(patientReads(writingOf([step], { ...shared, hooks }))),
     write: (operations, hooks) => write(operations, { ...shared, hooks }, mutex),

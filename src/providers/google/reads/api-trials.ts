@@ -10,19 +10,23 @@ export interface ApiInProject {
 
 /** What a plan's reads have shown of the APIs that they called. */
 export class ApiTrials {
-  /** Reads that go through it are noted. */
-  readonly client: GoogleClient;
   /** The APIs that the quota project has not stopped. */
   readonly passed = new Set<string>();
   readonly refused: ApiInProject[] = [];
+  readonly #quota: Quota;
 
-  constructor(client: GoogleClient, quota: Quota) {
+  constructor(quota: Quota) {
+    this.#quota = quota;
+  }
+
+  /** Reads that go through the returned client are noted. */
+  noting(client: GoogleClient): GoogleClient {
     const call = async (sent: ApiCall) => {
       const result = await client.call(sent);
-      this.#note(sent, result, quotaProjectFor(quota, sent.service));
+      this.#note(sent, result, quotaProjectFor(this.#quota, sent.service));
       return result;
     };
-    this.client = { ...client, call };
+    return { ...client, call };
   }
 
   #note(call: ApiCall, result: ApiResult, quotaProject: string | null): void {

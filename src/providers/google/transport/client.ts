@@ -37,6 +37,8 @@ export interface ApiCall {
   /** Leave x-goog-user-project out (calls on a project created in this run). */
   readonly omitQuotaProject?: boolean;
   readonly signal?: AbortSignal | undefined;
+  /** Nobody needs the response any more. It ends the call, beside the client's own signal. */
+  readonly dropped?: AbortSignal;
   /** Milliseconds for the call with all its retries. The default, 120,000, leaves out the waits for a rate limit. */
   readonly budgetMs?: number | undefined;
   readonly renew?: Renew | undefined;

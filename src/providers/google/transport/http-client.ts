@@ -2,6 +2,7 @@ import { setMaxListeners } from 'node:events';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { hinted, hintOf } from '../../../core/advice.ts';
 import { causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { firstOf } from '../../../core/signals.ts';
 import { isGoogleHost } from '../../../core/steps/services.ts';
 import type { EndpointSpec } from '../../../core/steps/step.ts';
 import { once } from '../../../core/values/value.ts';
@@ -68,6 +69,7 @@ export function createGoogleClient(given: GoogleClientOptions): GoogleClient {
   const stallOf = once((_quota: string) => new Stall());
   const reportWait = waitReporter(options.onWait, timing);
   const numbers = new ProjectNumbers(send);
+  const orRunsSignal = once((dropped: AbortSignal) => (options.signal ? firstOf(options.signal, dropped) : dropped));
   let isInstant = false;
   let openCalls = 0;
 
@@ -145,7 +147,7 @@ export function createGoogleClient(given: GoogleClientOptions): GoogleClient {
   }
 
   async function send(call: ApiCall): Promise<ApiResult> {
-    const signal = call.signal ?? options.signal;
+    const signal = call.signal ?? (call.dropped === undefined ? options.signal : orRunsSignal(call.dropped));
     if (isTimeUp(signal)) {
       const detail = 'The time given by --timeout is over; nothing more was sent.';
       return { kind: 'unsent', diagnostic: diagnostic('TIMEOUT', detail, { retryable: true }) };

@@ -163,10 +163,7 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
   readSourcesEarly(resource, target, reads);
   const listed = await observeInList(resource, target, reads);
   if (listed !== null) return listed;
-  const lookup =
-    (await byLoggedId(resource, target, reads)) ??
-    (await byLoggedQualifier(resource, target, reads)) ??
-    (await lookUp(resource, reads, resource.name, target.resourceId));
+  const lookup = await lookUpAlone(resource, target, reads);
   switch (lookup.kind) {
     case 'missing':
       return ABSENT;
@@ -178,6 +175,20 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
     case 'found':
       return observeLive(resource, lookup.live, target, reads);
   }
+}
+
+/** Sends the reads by which `observe` finds the resource. */
+export async function find(resource: Resource, target: Target, reads: Reads): Promise<void> {
+  if (resource.urn !== null && (await findInWholeList(resource, target, reads)) === null)
+    await lookUpAlone(resource, target, reads);
+}
+
+async function lookUpAlone(resource: Resource, target: Target, reads: Reads): Promise<Lookup> {
+  return (
+    (await byLoggedId(resource, target, reads)) ??
+    (await byLoggedQualifier(resource, target, reads)) ??
+    (await lookUp(resource, reads, resource.name, target.resourceId))
+  );
 }
 
 /** Finds the resource by the id in its fact, even if another one has taken its title. Null if nothing has that id. */

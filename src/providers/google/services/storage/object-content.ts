@@ -49,6 +49,7 @@ export function withContent(generic: BuiltKind): Partial<BuiltKind> {
       'Give "bucket", "name", and the text as "content", a path as "file" or a fileset as "archive". The content is compared by checksum.',
     actions: generic.actions.map(takingContent),
     removal: (desired, urn) => generic.removal?.(omit(desired, ['content']), urn) ?? {},
+    find: async (target, reads) => generic.find?.(ofFields(target), reads),
     observe: (target, reads) => observe(generic, target, reads),
     assess: async (write, target, reads) => {
       const lacksContent = write.kind === 'create' && !('content' in target.desired) && target.purpose === 'enforce';

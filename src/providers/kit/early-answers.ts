@@ -1,0 +1,39 @@
+interface Entry<Answer> {
+  readonly answer: Promise<Answer>;
+  isTaken: boolean;
+}
+
+/**
+ * The raw responses that a session shares with its reader ahead, by request. That reader has caches of its own, so the
+ * session learns nothing of a response until it asks the very same request.
+ */
+export class EarlyAnswers<Answer> {
+  readonly #entries = new Map<string, Entry<Answer>>();
+  readonly #dropping = new AbortController();
+
+  /** For the reader ahead. `send` must give up once its signal has aborted, which it may have already. */
+  ask(request: string, send: (dropped: AbortSignal) => Promise<Answer>): Promise<Answer> {
+    const { signal } = this.#dropping;
+    return this.#entries.get(request)?.answer ?? this.#keep(request, { answer: send(signal), isTaken: false });
+  }
+
+  /** For the session. An early answer serves it once: a request that it repeats is sent again. */
+  async take(request: string, send: () => Promise<Answer>): Promise<Answer> {
+    const early = this.#entries.get(request);
+    if (early === undefined || early.isTaken) return await this.#keep(request, { answer: send(), isTaken: true });
+    early.isTaken = true;
+    const answer = await early.answer;
+    // The drop may have cut that request short.
+    return this.#dropping.signal.aborted ? await send() : answer;
+  }
+
+  drop(): void {
+    this.#dropping.abort();
+    this.#entries.clear();
+  }
+
+  #keep(request: string, entry: Entry<Answer>): Promise<Answer> {
+    if (!this.#dropping.signal.aborted) this.#entries.set(request, entry);
+    return entry.answer;
+  }
+}
