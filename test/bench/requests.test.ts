@@ -6,7 +6,8 @@ import { parse } from 'yaml';
 import { infraInside } from '../support/cli-host.ts';
 import type { Ended } from '../support/cli-process.ts';
 import { ACCOUNT_ID, type Cloud, expectExit, ORG_ID, TOKEN } from '../support/e2e/cloud.ts';
-import { openRealisticCloud } from '../support/realistic-cloud.ts';
+import { openRealisticCloud, type RealisticCloud } from '../support/realistic-cloud.ts';
+import { CHAIN_SEED, writeChain } from '../support/stack-chain.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { GOOGLE_JOBS, type GoogleJob, YANDEX_FOLDER, yandexPlaybook } from './support/jobs.mjs';
 
@@ -40,6 +41,55 @@ test('each job sends the requests that requests.txt lists', { timeout: 900_000 }
     }
   await expect(rows.join('')).toMatchFileSnapshot('requests.txt');
 });
+
+/** On the fake clock, each request waits until nothing else is under way. */
+const DISTANT = { ...INSTANT, latencyMs: 100 };
+
+// 0.8.0 sent as many requests, in 14 and 16 round trips for a clean plan.
+test.each([
+  { fixture: 'small-service', requests: 17 },
+  { fixture: 'web-service', requests: 34 },
+])('$fixture is planned in four round trips, and updated in eight', { timeout: 120_000 }, async (job) => {
+  const cloud = await openRealisticCloud(DISTANT);
+  cloud.useFixture(job.fixture);
+  const playbook = cloud.readText('playbook.yaml').replace(/ *create_only: .*image.*\n/, '');
+  cloud.writeText('playbook.yaml', playbook);
+  await converge(googleSite(cloud, 'playbook.yaml'));
+
+  expect((await within(cloud, 4, 'plan', 'playbook.yaml', '--detailed-exitcode')).sent).toBe(job.requests);
+  await within(cloud, 4, 'drift', 'playbook.yaml');
+  await within(cloud, 4, 'adopt', 'playbook.yaml');
+  cloud.writeText('playbook.yaml', playbook.replace('container/hello', 'container/hello:2'));
+  const plan = await within(cloud, 4, 'plan', 'playbook.yaml', '--format', 'json');
+  await within(cloud, 8, 'apply', '--confirm', JSON.parse(plan.stdout).digest);
+  expect(cloud.writes.at(-1)).toMatch(/^PATCH .*\/services\//);
+});
+
+// 0.8.0 sent as many requests: a list of each kind, and the first four topics alone.
+test('a chain of twenty stacks is planned in six round trips, also under a guard', { timeout: 120_000 }, async () => {
+  const cloud = await openRealisticCloud({ ...DISTANT, seed: CHAIN_SEED });
+  writeChain(cloud, 20, 'labels');
+  await converge(googleSite(cloud, '--all'));
+  for (const guard of [undefined, { require_org: ORG_ID }]) {
+    setGuard(cloud.folder, guard);
+    expect((await within(cloud, 6, 'plan', '--all', '--detailed-exitcode')).sent).toBe(6);
+  }
+});
+
+test('stacks that take their names from results are read at once', { timeout: 120_000 }, async () => {
+  const cloud = await openRealisticCloud({ ...DISTANT, seed: CHAIN_SEED });
+  writeChain(cloud, 3, 'names');
+  for (const stack of ['s0', 's1', 's2']) await converge(googleSite(cloud, `--stack=${stack}`));
+  expect((await within(cloud, 1, 'plan', '--all', '--detailed-exitcode')).sent).toBe(6);
+});
+
+async function within(cloud: RealisticCloud, mostRoundTrips: number, ...argv: readonly string[]) {
+  cloud.clock.roundTrips = 0;
+  const ended = await counted(googleSite(cloud, ''), ...argv);
+  expect(cloud.clock.roundTrips, argv.join(' ')).toBeGreaterThan(0);
+  expect(cloud.clock.roundTrips, argv.join(' ')).toBeLessThanOrEqual(mostRoundTrips);
+  return ended;
+}
 
 function row(name: string, cells: readonly (string | number)[]): string {
   return `${name.padEnd(32)}${cells.map((cell) => String(cell).padStart(11)).join('')}\n`;

@@ -35,6 +35,8 @@ export function hurriedTiming(): Timing {
  * When nothing is left but sleepers, it jumps to the earliest one.
  */
 export class FakeClock {
+  /** The jumps that ended the wait of a request. If all requests take equally long, those are the round trips in a row. */
+  roundTrips = 0;
   #now = Date.now();
   #seed = 1;
   #isRunning = false;
@@ -111,7 +113,9 @@ export class FakeClock {
       await this.#untilQuiet();
       if (this.#sleepers.size === 0) break;
       this.#now = Math.max(this.#now, Math.min(...[...this.#sleepers].map(({ until }) => until)));
-      for (const sleeper of [...this.#sleepers]) if (sleeper.until <= this.#now) sleeper.wake();
+      const due = [...this.#sleepers].filter(({ until }) => until <= this.#now);
+      if (due.some(({ holdsRequest }) => holdsRequest)) this.roundTrips += 1;
+      for (const sleeper of due) sleeper.wake();
     }
     this.#isRunning = false;
   }

@@ -1,0 +1,139 @@
+// A read made ahead never decides what a later read would not.
+import { expect, test } from 'vitest';
+import { type Cloud, expectExit, ORG_ID } from '../support/e2e/cloud.ts';
+import { google, type Step } from '../support/e2e/playbooks.ts';
+import { openRealisticCloud } from '../support/realistic-cloud.ts';
+import { CHAIN_SEED, writeChain } from '../support/stack-chain.ts';
+
+const TOPICS = 'projects/acme-chain/topics';
+
+const open = () => openRealisticCloud({ knobs: { realistic: false }, operationPolls: 0, seed: CHAIN_SEED });
+
+function topic(name: string, after: string | null, input = {}, tool = {}): Step {
+  const beside = after === null ? {} : { depends_on: [after] };
+  return google(name, 'pubsub.topics.ensure', { name: `${TOPICS}/${name}`, ...input }, tool, beside);
+}
+
+async function applied(...steps: readonly Step[]) {
+  const cloud = await open();
+  cloud.write({ steps });
+  expectExit(await cloud.converge(), 0);
+  cloud.resetRequests();
+  return cloud;
+}
+
+function delay(cloud: Cloud, name: string, delayMs: number): void {
+  cloud.emulator.addFault({ method: 'GET', path: `topics/${name}$`, times: 1, action: { kind: 'delay', delayMs } });
+}
+
+/** Such as `GET first`. */
+const sent = (cloud: Cloud) => cloud.requests.map((request) => request.replace(/ .*\//, ' '));
+
+test('the age of a read counts from when it was sent', async () => {
+  const cloud = await applied(topic('first', null), topic('second', 'first'));
+  const readsBeforeWrite = async (colour: string, delayMs: number) => {
+    cloud.write({ steps: [topic('first', null), topic('second', 'first', { labels: { colour } })] });
+    const { plan } = await cloud.plan();
+    cloud.resetRequests();
+    delay(cloud, 'first', delayMs);
+    expectExit(await cloud.apply(plan.digest), 0);
+    return sent(cloud)
+      .slice(0, sent(cloud).indexOf('PATCH second'))
+      .filter((request) => request === 'GET second').length;
+  };
+  const whenFresh = await readsBeforeWrite('red', 1000);
+  expect(await readsBeforeWrite('blue', 6000)).toBe(whenFresh + 1);
+});
+
+test.each([
+  { what: 'error', action: { kind: 'respond', status: 403, body: { error: { code: 403, message: 'needless' } } } },
+  { what: 'wait', action: { kind: 'delay', delayMs: 60_000 } },
+] as const)('a needless read is dropped with its $what', async ({ action }) => {
+  const cloud = await applied(topic('first', null), topic('second', 'first'));
+  cloud.deny('topics/first$');
+  delay(cloud, 'first', 100);
+  const plain = await cloud.plan('--record', 'plan.recording');
+  expect(sent(cloud)).not.toContain('GET second');
+
+  delay(cloud, 'first', 100);
+  cloud.emulator.addFault({ path: 'topics/second$', action });
+  const startedAt = cloud.clock.now();
+  const ahead = await cloud.plan();
+  expect(sent(cloud)).toContain('GET second');
+  expect(ahead.plan.steps).toEqual(plain.plan.steps);
+  expect(ahead.stdout + ahead.stderr).not.toContain('needless');
+  expect(cloud.clock.now() - startedAt).toBeLessThan(1000);
+});
+
+test('no answer outlives the first write', async () => {
+  const look = google('look', 'pubsub.topics.describe', { name: `${TOPICS}/second` }, {}, { depends_on: ['second'] });
+  const cloud = await applied(topic('first', null), topic('second', 'first'));
+  cloud.write({ steps: [topic('first', null), topic('second', 'first', { labels: { colour: 'red' } }), look] });
+  const { report } = await cloud.converge();
+  expect(report.steps.at(-1)).toMatchObject({ outcome: 'read', resource: { labels: { colour: 'red' } } });
+});
+
+test('no answer serves another credential', async () => {
+  const auth = { type: 'bearer', token_env: 'INFRA_OTHER_TOKEN' };
+  const look = google('look', 'pubsub.topics.describe', { name: `${TOPICS}/second` }, { auth });
+  const cloud = await applied(topic('first', null), topic('second', 'first'));
+  cloud.write({ steps: [topic('first', null), topic('second', 'first'), look] });
+  expectExit(await cloud.run(['plan', 'playbook.yaml'], { INFRA_OTHER_TOKEN: 'token-of-somebody-else' }), 0);
+  const reads = cloud.emulator.requests.filter(({ path }) => path.endsWith('/second'));
+  expect(new Set(reads.map(({ headers }) => headers.authorizationDigest)).size).toBe(2);
+});
+
+test('nothing is read ahead of the verdict on an interrupted write', async () => {
+  const cloud = await applied(topic('first', null), topic('second', 'first'));
+  cloud.write({ steps: [topic('first', null), topic('second', 'first', { labels: { colour: 'red' } })] });
+  cloud.emulator.addFault({ method: 'PATCH', action: { kind: 'reset' } });
+  expect((await cloud.converge()).report.steps.at(-1)?.outcome).toBe('uncertain');
+  cloud.resetRequests();
+  delay(cloud, 'first', 100);
+  cloud.deny('topics/first$');
+  await cloud.plan();
+  expect(sent(cloud)).not.toContain('GET second');
+});
+
+test('neither a step that its guard refuses is read, nor one that depends on it', async () => {
+  const secret = (annotations: object) =>
+    google('first', 'secretmanager.secrets.ensure', {
+      name: 'projects/acme-chain/secrets/first',
+      replication: { automatic: {} },
+      annotations,
+    });
+  const cloud = await applied(secret({ key: 'organizations/999' }), topic('second', 'first'), topic('third', 'second'));
+  const late = topic('second', 'first', { kmsKeyName: '{{ steps.first.resource.annotations.key }}' });
+  const steps = [secret({ key: 'organizations/999' }), late, topic('third', 'second')];
+  cloud.write({ steps, defaults: { guard: { require_org: ORG_ID } } });
+  delay(cloud, 'first', 100);
+  const { plan } = await cloud.plan();
+  expect(plan.steps[1]?.diagnostics).toMatchObject([{ code: 'GUARD' }]);
+  expect(cloud.requests.filter((request) => request.includes('/topics'))).toEqual([]);
+});
+
+test('a step that is not selected is not read', async () => {
+  const cloud = await applied(topic('first', null), topic('second', 'first'), topic('third', 'second'));
+  await cloud.plan('--target', 'second');
+  expect(sent(cloud).toSorted()).toEqual(['GET first', 'GET second']);
+});
+
+test('an apply of several stacks reads ahead only under its locks, and uses no read from before them', async () => {
+  const cloud = await open();
+  writeChain(cloud, 3, 'labels');
+  const digest = async () => JSON.parse((await cloud.run(['plan', '--all', '--format', 'json'])).stdout).digest;
+  expectExit(await cloud.run(['apply', '--confirm', await digest()]), 0);
+  cloud.writeText(
+    's2.yaml',
+    cloud.readText('s2.yaml').replace('labels:', 'messageRetentionDuration: 600s\n        labels:'),
+  );
+  const confirmed = await digest();
+  cloud.resetRequests();
+  expectExit(await cloud.run(['apply', '--confirm', confirmed]), 0);
+  const reads = cloud.requests.map((request) => request.replace(/.*acme-chain\//, ''));
+  // The outputs that load the later stacks are planned before the locks.
+  expect(reads.slice(0, 2)).toEqual(['topics/s0-blue', 'topics/s1-blue']);
+  expect(reads.slice(2, 8).toSorted()).toEqual(
+    ['subscriptions', 'topics'].flatMap((kind) => [0, 1, 2].map((at) => `${kind}/s${at}-blue`)),
+  );
+});
