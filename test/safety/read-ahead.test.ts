@@ -1,7 +1,7 @@
 // A read made ahead never decides what a later read would not.
 import { expect, test } from 'vitest';
-import { type Cloud, expectExit, ORG_ID } from '../support/e2e/cloud.ts';
-import { google, type Step } from '../support/e2e/playbooks.ts';
+import { ACCOUNT_ID, type Cloud, expectExit, ORG, ORG_ID } from '../support/e2e/cloud.ts';
+import { google, link, project, type Step } from '../support/e2e/playbooks.ts';
 import { openRealisticCloud } from '../support/realistic-cloud.ts';
 import { CHAIN_SEED, writeChain } from '../support/stack-chain.ts';
 
@@ -110,6 +110,17 @@ test('neither a step that its guard refuses is read, nor one that depends on it'
   const { plan } = await cloud.plan();
   expect(plan.steps[1]?.diagnostics).toMatchObject([{ code: 'GUARD' }]);
   expect(cloud.requests.filter((request) => request.includes('/topics'))).toEqual([]);
+});
+
+test('billing links are read ahead by the list that the planner will use', async () => {
+  const billed = (id: string) => link(id.replace('-', '_'), { project_id: id, billing_account: ACCOUNT_ID });
+  const cloud = await applied(
+    billed('acme-chain'),
+    project('new', { project_id: 'acme-new', parent: ORG }),
+    billed('acme-new'),
+  );
+  await cloud.plan();
+  expect(cloud.requests.filter((request) => request.includes('acme-new/billingInfo'))).toEqual([]);
 });
 
 test('a step that is not selected is not read', async () => {

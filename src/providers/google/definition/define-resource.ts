@@ -255,7 +255,7 @@ export interface ResourceDefinition extends ReadDefinition {
   /** Finds resources of this kind for `inventory` and `import`. */
   readonly listing?: Listing;
   readonly observe: (target: Target, reads: Reads) => Promise<Observation>;
-  /** Sends the reads with which `observe` starts, and compares nothing. Without it, a plan reads ahead by `observe`. */
+  /** Sends the reads with which `observe` will start, when a plan reads ahead. Default: `observe` itself. */
   readonly find?: ((target: Target, reads: Reads) => Promise<unknown>) | undefined;
   /** Says what a write would meet. Default: nothing. */
   readonly assess?: Assess;

@@ -62,6 +62,7 @@ export const kind: ResourceDefinition = {
     read: ['resourcemanager.projects.get'],
   },
   observe,
+  find,
   assess,
   listing: { name: 'billing_link', list },
   answerProblem: ({ change, desired }, resource) => {
@@ -96,6 +97,18 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
   return found(target, link, { actual: { project_id: project, billing_account: live }, state: 'linked', warnings });
 }
 
+/** The planner counts the links of all steps, also of those that it reads by itself. So this must, to send its requests. */
+function find(target: Target, reads: Reads): Promise<Observation> {
+  const { declaration, desired, peers = [] } = target;
+  const account = accountIn(desired);
+  reads.cached(`peers' links ${account}`, () => {
+    for (const peer of peers)
+      if (peer.action.name === declaration.action.name && accountIn(peer.desired) === account)
+        linksOf(account, reads).wanted.add(projectIdIn(peer.desired));
+  });
+  return observe(target, reads);
+}
+
 async function assess(write: Write, target: Target): Promise<Assessment> {
   if (write.kind !== 'delete') return NO_OBJECTION;
   const obstacles = otherAccount(textAt(write.live.actual, 'billing_account'), target);
@@ -108,11 +121,7 @@ async function assess(write: Write, target: Target): Promise<Assessment> {
  */
 export async function readLink(project: string, account: string | null, reads: Reads): Promise<Answer<JsonObject>> {
   if (account === null) return reads.billingInfo(project);
-  const { wanted, source, pages } = reads.cached(`links ${account}`, () => ({
-    wanted: new Set<string>(),
-    source: reads.pages(linkList(account), 'projectBillingInfo', BILLING_INFO),
-    pages: [] as Promise<Links | null>[],
-  }));
+  const { wanted, source, pages } = linksOf(account, reads);
   wanted.add(project);
   // Lets the other steps that are ready be counted first.
   await new Promise((resolve) => setImmediate(resolve));
@@ -124,6 +133,14 @@ export async function readLink(project: string, account: string | null, reads: R
     if (link !== undefined) return { kind: 'ok', value: link };
   }
   return reads.billingInfo(project);
+}
+
+function linksOf(account: string, reads: Reads) {
+  return reads.cached(`links ${account}`, () => ({
+    wanted: new Set<string>(),
+    source: reads.pages(linkList(account), 'projectBillingInfo', BILLING_INFO),
+    pages: [] as Promise<Links | null>[],
+  }));
 }
 
 function linkList(account: string): ApiRequest {
