@@ -93,7 +93,7 @@ export function startExecution(request: ExecutionRequest): Execution {
   const abort = withTimeLimit(settings.abort, settings.timeoutMs);
   const stop = firstOf(settings.stop, abort);
   // Every waiting step adds a listener to `stop`, so turn off Node's warning about many listeners.
-  setMaxListeners(0, stop);
+  setMaxListeners(0, stop, abort, settings.stop);
   return {
     ...request,
     nonce: ports.randomHex(16),

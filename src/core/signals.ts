@@ -1,5 +1,3 @@
-import { setMaxListeners } from 'node:events';
-
 /**
  * Returns a signal that aborts when either signal does. It avoids `AbortSignal.any`, because Node 20 may garbage-collect
  * a timeout signal that only it refers to.
@@ -8,8 +6,6 @@ export function firstOf(one: AbortSignal, other: AbortSignal): AbortSignal {
   const joined = new AbortController();
   for (const signal of [one, other]) {
     if (signal.aborted) joined.abort(signal.reason);
-    // A run's deadline is joined once for each stack.
-    setMaxListeners(0, signal);
     signal.addEventListener('abort', () => joined.abort(signal.reason), { once: true, signal: joined.signal });
   }
   return joined.signal;

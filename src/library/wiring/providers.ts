@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { setMaxListeners } from 'node:events';
 import { diagnostic } from '../../core/diagnostics.ts';
 import { firstOf } from '../../core/signals.ts';
 import type { Declaration } from '../../core/steps/resource.ts';
@@ -76,6 +77,8 @@ export async function withReaders<T>(
   body: (readers: Readers) => Promise<T>,
 ): Promise<T> {
   const interrupts = call.listenForInterrupts(false);
+  // A run's deadline is joined once for each stack.
+  setMaxListeners(0, interrupts.abort, call.deadline);
   const signal = firstOf(interrupts.abort, call.deadline);
   const context = { call, workspace, playbooks, mayWrite: false, readOnly: true, signal };
   const { google, yandex, named, close } = cloudsOf(context);

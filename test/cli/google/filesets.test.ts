@@ -222,7 +222,9 @@ describe('a site', () => {
     expect(await reads('plan')).toHaveLength(2);
     expectExit(await cloud.run(['apply', '--confirm', (await cloud.plan()).plan.digest ?? '']), 0);
     expect(await reads('plan')).toEqual(['/storage/v1/b/acme-site/o']);
-    expect(cloud.emulator.requests.at(-1)?.query).toMatchObject({ prefix: ['v1/p00'] });
+    expect(cloud.emulator.requests.find(({ path }) => path.endsWith('/o'))?.query).toMatchObject({
+      prefix: ['v1/p00'],
+    });
     expect(await reads('drift')).toHaveLength(1);
 
     for (const name of names.slice(0, 30)) cloud.writeText(`public/${name}`, 'new');
