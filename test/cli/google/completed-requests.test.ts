@@ -130,7 +130,7 @@ it.each([
   [
     'compute.backendServices',
     `${REGION}/backendServices/a`,
-    { loadBalancingScheme: 'INTERNAL', backends: [{ group: 'g', capacityScaler: 1 }] },
+    { loadBalancingScheme: 'INTERNAL', backends: [{ group: 'instanceGroups/g', capacityScaler: 1 }] },
     'capacityScaler',
   ],
   ['compute.routers.nats', `${REGION}/routers/r/nats/a`, { type: 'PRIVATE', rules: [{ ruleNumber: 1 }] }, 'no ranges'],

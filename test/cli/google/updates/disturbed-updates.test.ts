@@ -24,7 +24,7 @@ it.each([
 ])("neither learns nor overwrites somebody's change of %s during an update", async (field, theirs) => {
   const cloud = await openProject();
   const first = { labels: { team: 'ours' }, messageRetentionDuration: '600s' };
-  const edited = { ...first, schemaSettings: { schema: 'orders' } };
+  const edited = { ...first, schemaSettings: { schema: `${PROJECT}/schemas/orders` } };
   await applySteps(cloud, topic(first));
   const digest = await planned(cloud, edited);
   answer(cloud, 2, { ...edited, [field]: theirs });
@@ -34,7 +34,7 @@ it.each([
 });
 
 describe('a spelling after a lost answer', () => {
-  const schema = (text: string) => ({ schemaSettings: { schema: text } });
+  const schema = (text: string) => ({ schemaSettings: { schema: `${PROJECT}/schemas/${text}` } });
 
   it.each([
     ['new@v2', 'none'],
