@@ -34,7 +34,7 @@ it.each([
 });
 
 describe('a spelling after a lost answer', () => {
-  const schema = (text: string) => ({ schemaSettings: { schema: `${PROJECT}/schemas/${text}` } });
+  const schema = (text: string) => ({ schemaSettings: { firstRevisionId: text } });
 
   it.each([
     ['new@v2', 'none'],
