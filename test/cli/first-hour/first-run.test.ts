@@ -116,7 +116,7 @@ test.each([
   }
   expect(outputs[0]?.match(/warning\[API_DISABLED/g)).toHaveLength(1);
   for (const api of off) expect(outputs[0]).toContain(`${api}.googleapis.com`);
-  expect(cloud.readText('shop.yaml')).toContain('topics/orders');
+  expect(cloud.readText('shop.yaml')).toMatch(/pubsub\.topics\.ensure\s+input:\W+name: orders/);
   for (const action of lost) expect(cloud.readText('shop.yaml')).not.toContain(action);
   expect(writes()).toEqual([]);
 });

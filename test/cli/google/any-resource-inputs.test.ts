@@ -28,7 +28,7 @@ it.each([
     'write messageTransforms.disabled',
     topic({}, { create_only: ['messageTransforms[0].disabled'] }),
   ],
-  ['name:', 'option "project"', google('it', 'storage.buckets.ensure', { name: 'b/logs' })],
+  ['name:', 'needs "project"', google('it', 'storage.buckets.ensure', { name: 'b/logs' })],
   ['rootPassword:', 'must come from the environment', database('in-plain-text')],
   ['action:', 'did you mean "google.pubsub.topics.ensure"', google('it', 'pubsub.topic.ensure', {})],
   ['version:', 'takes no "version"', folder('it', { parent: ORG, display_name: 'team' }, { version: 'v1' })],

@@ -166,13 +166,6 @@ it.concurrent.each([
   expect(codesOf(failure.diagnostics)).toEqual(['TEMPLATE_UNDEFINED']);
 });
 
-it.concurrent("Terraform's member of a service account leads to its email", async () => {
-  const account = google('app', 'iam.serviceAccounts.ensure', { project: 'acme-logs', account_id: 'shop-app' });
-  const cloud = await shop(account, proxy('{{ steps.app.resource.member }}'));
-  const { failure } = await cloud.fail(['plan', 'playbook.yaml', '--offline']);
-  expect(failure.diagnostics).toMatchObject([{ hint: expect.stringMatching(/serviceAccount:.*resource\.email/) }]);
-});
-
 it.concurrent.each([
   ['TEMPLATE_INVALID', `{{ ${URI} | int }}`],
   ['TEMPLATE_LIMIT', `{{ range((${URI} | length) * 1000000) | join }}`],

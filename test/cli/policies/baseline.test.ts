@@ -167,7 +167,9 @@ const REQUIRED: Readonly<Record<string, unknown>> = {
 };
 
 it.each(shippedModules())('is passed by %s with its defaults', async (use) => {
-  const inputs = describeShipped(use).inputs.filter(({ required }) => required);
+  const inputs = describeShipped(use).inputs.filter(
+    ({ name, required }) => required || /^(project|region)$/.test(name),
+  );
   const given = Object.fromEntries(inputs.map(({ name }) => [name, REQUIRED[name]]));
   const result = await planned([{ step: 'one', use, with: given }], use.includes('yandex') ? YANDEX : {});
   expectExit(result, 0);

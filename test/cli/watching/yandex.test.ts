@@ -19,7 +19,8 @@ test("Yandex's operations name the author, and its lists find what no stack owns
   expect(await json('orphans playbook.yaml --unmanaged')).toMatchObject({
     unmanaged: [],
     managed: 2,
-    left_out: [{ count: 1 }],
+    // The cloud makes a default security group and DNS zones for each network.
+    left_out: [{ count: 5 }],
   });
 
   await cloud.yc(...'vpc subnet update --name sub --description theirs'.split(' '));

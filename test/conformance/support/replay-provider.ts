@@ -102,7 +102,7 @@ async function checkChangedFields(recording: Recording, fields: JsonObject): Pro
 function changed(value: Json, field: Field): Json | undefined {
   if (field.isWriteOnly || /(etag|ingerprint)$/.test(field.path) || value === null) return undefined;
   if (field.type === 'boolean') return !value;
-  if (field.type === 'text') return `${value}/x`;
+  if (field.type === 'text') return String(value).endsWith('.') ? `x.${value}` : `${value}/x`;
   if (['integer', 'int64', 'number'].includes(field.type)) return Number(value) + 1;
   for (const [key, item] of typeof value === 'object' ? Object.entries(value) : []) {
     const other = changed(item, Array.isArray(value) ? field.item : field.at(key));

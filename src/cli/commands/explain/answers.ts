@@ -81,7 +81,8 @@ async function listModules() {
 
 function explainModule(module: ModuleDescription) {
   const inputs = module.inputs.map((input) => {
-    const optional = input.default === null ? 'optional' : `default ${scalarText(input.default)}`;
+    const fallback = scalarText(input.default).replace(/^\{\{ infra\.(project|region|zone) .*/, 'the key $1');
+    const optional = input.default === null ? 'optional' : `default ${fallback}`;
     return `  ${input.name} (${input.type}, ${input.required ? 'required' : optional})\n      ${input.description}`.trimEnd();
   });
   const paragraphs = [
