@@ -86,10 +86,14 @@ export class PlanAhead {
     const ownership = loggedOwnership(ports, offline, log, new Set(options.stacks));
     const prepared = withKeysOf(ownership, offline, log.openIntents);
     const items = [...prepared.steps.values()];
-    // A guard that refuses another stack's output stops the whole run.
-    const isOfOtherStack = ({ step, declaration }: PreparedStep) =>
-      referencesIn(declaration.desired).some(({ address }) => !address.startsWith(stackPrefix(step.selectedStack)));
-    if ([...prepared.declared.values()].some((item) => awaitsGuard(item) && isOfOtherStack(item))) return;
+    // A guard stops the whole run if it refuses another stack's output, or what an early read or a lookup gives.
+    const isRead = (address: string) => prepared.steps.get(address)?.spec.kind === 'read';
+    const mayStopRun = ({ step, declaration }: PreparedStep) =>
+      declaration.lookups !== undefined ||
+      referencesIn(declaration.desired).some(
+        ({ address }) => isRead(address) || !address.startsWith(stackPrefix(step.selectedStack)),
+      );
+    if ([...prepared.declared.values()].some((item) => awaitsGuard(item) && mayStopRun(item))) return;
     const context = {
       ports,
       prepared,

@@ -65,6 +65,39 @@ test.each([
   expect(cloud.clock.now() - startedAt).toBeLessThan(1000);
 });
 
+test('needless reads that hang leave the planner its slots', async () => {
+  const secret = (name: string, after: string) =>
+    google(
+      name,
+      'secretmanager.secrets.versions.ensure',
+      { secret: `projects/acme-chain/secrets/${name}`, generate: {} },
+      { revision: 1 },
+      { depends_on: [after] },
+    );
+  const holder = (name: string, after: string) =>
+    google(
+      `${name}_secret`,
+      'secretmanager.secrets.ensure',
+      { name: `projects/acme-chain/secrets/${name}`, replication: { automatic: {} } },
+      {},
+      { depends_on: [after] },
+    );
+  const needless = ['a', 'b', 'c', 'd'].flatMap((name) => [
+    holder(`idle_${name}`, 'denied'),
+    secret(`idle_${name}`, 'denied'),
+  ]);
+  const owned = [topic('denied', null), topic('slow', null), ...needless];
+  const cloud = await applied(...owned);
+  cloud.write({ steps: [...owned, holder('needed', 'slow')] });
+  cloud.deny('topics/denied$');
+  delay(cloud, 'slow', 100);
+  cloud.emulator.addFault({ path: 'secrets/idle', times: 99, action: { kind: 'delay', delayMs: 20_000 } });
+  const startedAt = cloud.clock.now();
+  await cloud.plan('--parallelism', '6');
+  expect(sent(cloud)).toContain('GET needed');
+  expect(cloud.clock.now() - startedAt).toBeLessThan(1000);
+});
+
 test('no answer outlives the first write', async () => {
   const look = google('look', 'pubsub.topics.describe', { name: `${TOPICS}/second` }, {}, { depends_on: ['second'] });
   const cloud = await applied(topic('first', null), topic('second', 'first'));

@@ -2,7 +2,6 @@
 
 import { type Diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
-import { once } from '../../core/values/value.ts';
 import type { PlanContext } from '../context.ts';
 import { block, remark } from '../decide/decision.ts';
 import { type Edge, withEdges } from '../graph/edges.ts';
@@ -30,9 +29,9 @@ export async function whyNotSent(context: WriteContext, run: StepRun, stage: Sta
 
 const ROWS = Object.values(CHECKS);
 
-const checksAt = once((moment: Moment): readonly AnyCheck[] =>
-  ROWS.filter(({ waived }) => waived?.[moment] === undefined),
-);
+function checksAt(moment: Moment): readonly AnyCheck[] {
+  return ROWS.filter(({ waived }) => waived?.[moment] === undefined);
+}
 
 function subjectsOf({ proposedWrite, deletion, kind }: StepRun): readonly Subject[] {
   const subjects: Subject[] = kind === 'ensure' ? ['claim'] : [];

@@ -1,6 +1,7 @@
 interface Entry<Answer> {
   readonly answer: Promise<Answer>;
   isTaken: boolean;
+  readonly onTaken?: () => void;
 }
 
 /**
@@ -11,10 +12,18 @@ export class EarlyAnswers<Answer> {
   readonly #entries = new Map<string, Entry<Answer>>();
   readonly #dropping = new AbortController();
 
-  /** For the reader ahead. `send` must give up once its signal has aborted, which it may have already. */
-  ask(request: string, send: (dropped: AbortSignal) => Promise<Answer>): Promise<Answer> {
-    const { signal } = this.#dropping;
-    return this.#entries.get(request)?.answer ?? this.#keep(request, { answer: send(signal), isTaken: false });
+  /**
+   * For the reader ahead. `send` must give up once its signal has aborted, which it may have already. `taken` resolves
+   * once the session waits for the answer.
+   */
+  ask(request: string, send: (dropped: AbortSignal, taken: Promise<void>) => Promise<Answer>): Promise<Answer> {
+    const known = this.#entries.get(request);
+    if (known !== undefined) return known.answer;
+    let onTaken = () => {};
+    const taken = new Promise<void>((resolve) => {
+      onTaken = resolve;
+    });
+    return this.#keep(request, { answer: send(this.#dropping.signal, taken), isTaken: false, onTaken });
   }
 
   /** For the session. An early answer serves it once: a request that it repeats is sent again. */
@@ -22,6 +31,7 @@ export class EarlyAnswers<Answer> {
     const early = this.#entries.get(request);
     if (early === undefined || early.isTaken) return await this.#keep(request, { answer: send(), isTaken: true });
     early.isTaken = true;
+    early.onTaken?.();
     const answer = await early.answer;
     // The drop may have cut that request short.
     return this.#dropping.signal.aborted ? await send() : answer;

@@ -1,15 +1,27 @@
+import { once } from '../../../core/values/value.ts';
 import { EarlyAnswers } from '../../kit/early-answers.ts';
 import type { AheadReader } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
 import { Reads } from '../reads/reads.ts';
-import type { ApiCall, ApiResult, GoogleClient } from '../transport/client.ts';
+import { type ApiCall, type ApiResult, apiAt, type GoogleClient, MOST_AT_ONCE } from '../transport/client.ts';
+import { ConcurrencyLimit } from '../transport/throttle.ts';
 import { openGoogleSession } from './session.ts';
 
 /** A reader ahead, and the client with which one session takes its responses. */
 export function readingAhead(client: GoogleClient, caller: string | undefined) {
   const answers = new EarlyAnswers<ApiResult>();
   const taking: GoogleClient = { ...client, call: (call) => answers.take(keyOf(call), () => client.call(call)) };
-  const ask = (call: ApiCall) => answers.ask(keyOf(call), (dropped) => client.call({ ...call, dropped }));
+  // Reads that may prove needless get only half of an API's slots, so that they never hold up the planner's own.
+  const roomOf = once(
+    (api: string) => new ConcurrencyLimit(() => Math.floor((client.shareOf?.(api) ?? MOST_AT_ONCE) / 2)),
+  );
+  const ask = (call: ApiCall) =>
+    answers.ask(keyOf(call), async (dropped, taken) => {
+      const room = roomOf(apiAt(call.service));
+      const slot = room.enter();
+      await Promise.race([slot, taken]);
+      return await client.call({ ...call, dropped }).finally(() => void slot.then(() => room.leave()));
+    });
   const reads = new Reads({ ...client, call: ask }, { caller });
   const ahead: AheadReader = {
     resolve: openGoogleSession(reads).resolve,
