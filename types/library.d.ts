@@ -7607,6 +7607,7 @@ interface GoogleComputeDisks {
   physicalBlockSizeBytes?: Numeric;
   provisionedIops?: Numeric;
   provisionedThroughput?: Numeric;
+  /** Takes a short name of zones. */
   replicaZones?: List<Scalar>;
   /** Takes a short name of resourcePolicies. */
   resourcePolicies?: List<Scalar>;
@@ -8984,6 +8985,7 @@ interface GoogleDnsManagedZonesRrsets {
   signatureRrdatas?: List<Scalar>;
   ttl?: Numeric;
   parent?: Scalar;
+  managedZone?: Scalar;
 }
 
 interface GoogleDnsManagedZonesRrsetsListInput {
@@ -8991,6 +8993,7 @@ interface GoogleDnsManagedZonesRrsetsListInput {
   project?: Scalar;
   zone?: Scalar;
   type?: Scalar;
+  managedZone?: Scalar;
 }
 
 interface GoogleDnsResponsePoliciesRules {
