@@ -1,6 +1,6 @@
 import type { Forge } from './forge.ts';
 
-/** What a nightly check looks for, in the words of its issue and of the job's log. */
+/** The subject of a nightly check, in the words of its issue and of the job's log. */
 export interface Subject {
   /** It marks the issue, so that the next run finds it. */
   readonly command: string;

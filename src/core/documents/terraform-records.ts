@@ -1,8 +1,8 @@
-// What `drift --from-terraform` keeps of a state. It is compared with the cloud as a log's facts are.
+// The records that `drift --from-terraform` keeps of a state. They are compared with the cloud as a log's facts are.
 import type { FoundFields, Setting } from '../changes/baseline.ts';
 import type { Json, JsonObject } from '../values/value.ts';
 
-/** What a state says of a live field that the conversion does not declare. */
+/** A state's word on a live field that the conversion does not declare. */
 export type Stored =
   /** The state has this mark for it; null if the field is empty there. */
   | { readonly mark: Json }

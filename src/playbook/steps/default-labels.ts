@@ -1,6 +1,6 @@
 // The labels of `defaults.input`.
 
-import { isMap, type ValueObject } from '../../core/values/value.ts';
+import { isMap, omit, type ValueObject } from '../../core/values/value.ts';
 import type { Renderer } from '../render/render.ts';
 import { child, type MapNode } from '../yaml/tree.ts';
 import type { ChosenTool } from './instances.ts';
@@ -15,12 +15,12 @@ export function withoutStrayLabels(
   written: MapNode | null,
   renderer: () => Renderer,
 ): ValueObject {
-  const { labels, ...others } = input;
+  const { labels } = input;
   const ownNode = child(child(written, 'input'), 'labels');
   const merged = child(child(tool, 'input'), 'labels');
   const hasMeaning = merged === null || merged === ownNode ? undefined : action.generic?.labelTest?.(input);
   if (hasMeaning === undefined || !isMap(labels)) return input;
   const own = ownNode && (renderer().omits(ownNode) ? null : renderer().shown(ownNode));
   const kept = Object.entries(labels).filter(([key]) => hasMeaning(key) || (isMap(own) && key in own));
-  return kept.length === 0 && !isMap(own) ? others : { ...input, labels: Object.fromEntries(kept) };
+  return kept.length === 0 && !isMap(own) ? omit(input, ['labels']) : { ...input, labels: Object.fromEntries(kept) };
 }

@@ -1,4 +1,4 @@
-// What Managed Kubernetes makes in other services: a cluster's reserved subnets, and a node group's machines.
+// The resources that Managed Kubernetes makes in other services: reserved subnets, and a node group's machines.
 import { type JsonObject, objectAt, objectsAt, stringsAt } from '../../json.ts';
 import { inSubnet } from '../resources/address.ts';
 import { newMacAddress } from '../resources/instance-parts.ts';

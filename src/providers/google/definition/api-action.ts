@@ -36,7 +36,8 @@ function modifierProblems(step: Step, { name, input }: ApiAction): LinkProblem[]
   });
 }
 
-const NAMING_PATH = /^resource(?:_id|\.(?:name|selfLink|id))?$/;
+/** The results that have a resource's full name in most APIs. */
+export const NAMING_PATH = /^resource(?:_id|\.(?:name|selfLink|id))?$/;
 
 /** The address `x`, if the value is `"{{ steps.x.resource.name }}"` and nothing else. */
 function namedStep(value: Value | undefined): string | undefined {

@@ -32,7 +32,7 @@ import type { ApiFailure, ApiRequest, GoogleClient } from '../transport/client.t
 import type { Timing } from '../transport/timing.ts';
 import { projectIdIn } from './inputs.ts';
 import type { Listing } from './listing.ts';
-import type { Completion, ShortName } from './place-keys.ts';
+import type { InputCompletion, ShortName } from './place-keys.ts';
 
 /** A step's input, split into the resource's fields and the options that steer the change. */
 export interface ParsedInput extends Pick<Declaration, 'desired' | 'options' | 'fields'> {
@@ -63,7 +63,7 @@ export interface ActionDefinition extends ResultSources {
   /** Reads the whole step itself; `input` then only documents it. */
   readonly parse?: (step: Step) => ParsedInput;
   /** Completes the short forms of an input. Default: the key `project` gives the input `project_id` or `project`. */
-  readonly complete?: (step: WrittenInput) => Completion;
+  readonly complete?: (step: WrittenInput) => InputCompletion;
   /** Checks and normalises a desired value again after other steps' results were filled in. */
   readonly reparse?: (desired: ValueObject) => Pick<ParsedInput, 'desired' | 'problems'>;
   /** Finds problems that involve several inputs. */

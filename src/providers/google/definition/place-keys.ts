@@ -16,7 +16,7 @@ export interface ShortName {
 }
 
 /** The record of completing one step's input. */
-export class Completion {
+export class InputCompletion {
   readonly used = new Map<PlaceKey, string | null>();
   readonly shortNames: ShortName[] = [];
   readonly problems: LinkProblem[] = [];

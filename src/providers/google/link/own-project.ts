@@ -5,10 +5,10 @@ import type { WrittenInput } from '../../../core/steps/common-keys.ts';
 import type { ValueObject } from '../../../core/values/value.ts';
 import { withCommonLabels } from '../../kit/labels.ts';
 import type { GoogleAction } from '../actions.ts';
-import { Completion, shortIdOf } from '../definition/place-keys.ts';
+import { InputCompletion, shortIdOf } from '../definition/place-keys.ts';
 
 export function withOwnProject({ action, resource }: GoogleAction, { input, commonKeys }: WrittenInput) {
-  const completion = new Completion(commonKeys, action.kind === 'delete' || isAuthoritative({ input }));
+  const completion = new InputCompletion(commonKeys, action.kind === 'delete' || isAuthoritative({ input }));
   const takesLabels = action.kind === 'ensure' && action.input.some(({ key }) => key === 'labels');
   const labelled = takesLabels ? withCommonLabels(input, ['labels'], commonKeys, completion.problems) : input;
   const field = action.input.find(({ key }) => key === 'project_id' || key === 'project');

@@ -2,7 +2,7 @@
 
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
-import { isOfSamePlaybook } from '../../../core/steps/step.ts';
+import { isOfSamePlaybook, type Step } from '../../../core/steps/step.ts';
 import { textAt } from '../../../core/values/value.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { GENERIC_KINDS } from '../actions.ts';
@@ -25,27 +25,49 @@ const nameOf = ({ desired }: Named) => textAt(desired, 'name');
 export function misplacedShortNames(drafts: readonly Named[]): readonly Diagnostic[] {
   if (!drafts.some(({ shortNames = [] }) => shortNames.length > 0)) return [];
   const declaring = drafts.filter((draft) => draft.spec.kind !== 'delete' && nameOf(draft) !== '');
-  const byAddress = new Map(declaring.map((draft) => [draft.step.address, draft]));
-  const byId = groupBy(declaring, (draft) => withoutPlace(nameOf(draft)));
+  const declared: Declared = {
+    byAddress: new Map(declaring.map((draft) => [draft.step.address, draft])),
+    byId: groupBy(declaring, (draft) => withoutPlace(nameOf(draft))),
+  };
   return drafts.flatMap(({ step, shortNames = [] }) =>
-    shortNames.flatMap(({ path, name: written, service, from }) => {
-      const fits = (other: Named) => (service ?? other.spec.service) === other.spec.service && other.step !== step;
-      const source = from === undefined ? undefined : byAddress.get(from);
-      const name = source === undefined ? written : written.replace('*', nameOf(source).replace(/.*\//, ''));
-      // A result that is a full name is not completed.
-      if (source !== undefined && !answersId(source)) return [];
-      const namesakes = byId.get(withoutPlace(name))?.filter(fits) ?? [];
-      const meant = source !== undefined && namesakes.includes(source) ? [source] : namesakes;
-      if (meant.some((one) => nameOf(one) === name)) return [];
-      const other = meant.find((one) => one === source || isOfSamePlaybook(step, one.step));
-      if (other === undefined) return [];
-      const key = path.findLast((one) => !/^\d+$/.test(one));
-      const line = key === path.at(-1) ? `${key}: ${nameOf(other)}` : `${nameOf(other)} in ${key}`;
-      const detail = `"${path.join('.')}" is a short name, and means ${name}. But step "${other.step.address}" has that name as ${nameOf(other)}.`;
-      const hint = `write ${line}, or the other full name if you mean that one`;
-      return stepDiagnostic(step, { code: 'PLACE_CONFLICT', path, detail, hint });
+    shortNames.flatMap((short) => {
+      const found = namesakeElsewhere(step, short, declared);
+      return found === null ? [] : placeConflict(step, short, found);
     }),
   );
+}
+
+interface Declared {
+  readonly byAddress: ReadonlyMap<string, Named>;
+  /** By the name without its project and place. */
+  readonly byId: ReadonlyMap<string, readonly Named[]>;
+}
+
+/** The full name that a short one means, and the step that has the short name somewhere else. */
+interface Namesake {
+  readonly name: string;
+  readonly other: Named;
+}
+
+function namesakeElsewhere(step: Step, short: ShortName, { byAddress, byId }: Declared): Namesake | null {
+  const source = short.from === undefined ? undefined : byAddress.get(short.from);
+  // A result that is a full name is not completed.
+  if (source !== undefined && !answersId(source)) return null;
+  const name = source === undefined ? short.name : short.name.replace('*', nameOf(source).replace(/.*\//, ''));
+  const fits = ({ spec, step: own }: Named) => (short.service ?? spec.service) === spec.service && own !== step;
+  const namesakes = byId.get(withoutPlace(name))?.filter(fits) ?? [];
+  const meant = source !== undefined && namesakes.includes(source) ? [source] : namesakes;
+  if (meant.some((one) => nameOf(one) === name)) return null;
+  const other = meant.find((one) => one === source || isOfSamePlaybook(step, one.step));
+  return other === undefined ? null : { name, other };
+}
+
+function placeConflict(step: Step, { path }: ShortName, { name, other }: Namesake): Diagnostic {
+  const key = path.findLast((one) => !/^\d+$/.test(one));
+  const line = key === path.at(-1) ? `${key}: ${nameOf(other)}` : `${nameOf(other)} in ${key}`;
+  const detail = `"${path.join('.')}" is a short name, and means ${name}. But step "${other.step.address}" has that name as ${nameOf(other)}.`;
+  const hint = `write ${line}, or the other full name if you mean that one`;
+  return stepDiagnostic(step, { code: 'PLACE_CONFLICT', path, detail, hint });
 }
 
 function answersId({ spec }: Named): boolean {

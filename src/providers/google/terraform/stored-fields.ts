@@ -1,4 +1,4 @@
-// What a state says of the fields that its step does not declare. Its empty and default values are drift's baseline.
+// A state's values of the fields that its step does not declare. Its empty and default values are drift's baseline.
 import { type FoundFields, isAtOrBelow, isRelated, type Setting } from '../../../core/changes/baseline.ts';
 import type { Stored, StoredFields } from '../../../core/documents/terraform-records.ts';
 import { memberAt, valueAt, withoutPositions, withValue } from '../../../core/paths.ts';

@@ -4,7 +4,7 @@ import type { WrittenInput } from '../../../../core/steps/common-keys.ts';
 import { mapAt, onceWeakly, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { problem } from '../../../kit/inputs.ts';
 import { withCommonLabels } from '../../../kit/labels.ts';
-import { Completion } from '../../definition/place-keys.ts';
+import { InputCompletion } from '../../definition/place-keys.ts';
 import type { ApiKind, Collection } from '../model/collections.ts';
 import { Field } from '../model/field.ts';
 import { CREATE_LABELS, Resource } from '../model/resource.ts';
@@ -13,7 +13,7 @@ import { withFullReferences } from './short-references.ts';
 
 /** Completes the name, the fields of place and the references. */
 export function completeInput(kind: ApiKind, verb: Verb, step: WrittenInput) {
-  const completion = new Completion(step.commonKeys, verb === 'delete');
+  const completion = new InputCompletion(step.commonKeys, verb === 'delete');
   const { input: named, isShort } = withFullName(kind, verb, step.input, completion);
   if (completion.problems.length > 0) return { input: named, completion };
   const placed = withPlaceFields(kind, verb, { ...step, input: named }, isShort, completion);
@@ -29,7 +29,7 @@ export function completeInput(kind: ApiKind, verb: Verb, step: WrittenInput) {
 }
 
 /** The places that are no piece of the name: a bucket's project, a tag key's parent, a Cloud SQL instance's region. */
-function withPlaceFields(kind: ApiKind, verb: Verb, step: WrittenInput, isShort: boolean, completion: Completion) {
+function withPlaceFields(kind: ApiKind, verb: Verb, step: WrittenInput, isShort: boolean, completion: InputCompletion) {
   const { input, modifiers = {} } = step;
   const { naming, shortForm, import: listing } = kind.rules;
   const added: Record<string, ValueObject[string]> = {};
@@ -72,7 +72,7 @@ export const labelsFieldOf = onceWeakly((collection: Collection) => {
 });
 
 /** Adds the key `labels`. Where their edit would replace the resource or lose it, they are no field of the step. */
-export function withLabels(resource: Resource, { commonKeys }: WrittenInput, completion: Completion): Resource {
+export function withLabels(resource: Resource, { commonKeys }: WrittenInput, completion: InputCompletion): Resource {
   const labels = commonKeys?.labels;
   const field = labels && labelsFieldOf(resource.collection);
   if (labels === undefined || field == null) return resource;

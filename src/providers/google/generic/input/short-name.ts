@@ -10,7 +10,8 @@ import {
   type Value,
   type ValueObject,
 } from '../../../../core/values/value.ts';
-import { type Completion, shortIdOf, stepNamedBy } from '../../definition/place-keys.ts';
+import { NAMING_PATH } from '../../definition/api-action.ts';
+import { type InputCompletion, shortIdOf, stepNamedBy } from '../../definition/place-keys.ts';
 import { relativeName } from '../../tables/names.ts';
 import { type ApiKind, hasIdAsName } from '../model/collections.ts';
 import { isZone, type NameTemplate, type Naming, namingOf, type Piece, placedIn } from '../model/name-templates.ts';
@@ -38,7 +39,7 @@ export interface Completed {
   readonly isShort: boolean;
 }
 
-export function withFullName(kind: ApiKind, verb: Verb, input: ValueObject, completion: Completion): Completed {
+export function withFullName(kind: ApiKind, verb: Verb, input: ValueObject, completion: InputCompletion): Completed {
   const naming = namingOf(kind);
   const hasPieces = Object.keys(input).some((key) => naming.inputs.has(key));
   const { name } = input;
@@ -47,19 +48,16 @@ export function withFullName(kind: ApiKind, verb: Verb, input: ValueObject, comp
   return new NameBuilder(kind, verb, input, completion).complete();
 }
 
-/** The results that have a resource's full name in most APIs. */
-const NAMING_RESULT = /^resource(?:_id|\.(?:name|selfLink|id))?$/;
-
 class NameBuilder {
   readonly #kind: ApiKind;
   readonly #naming: Naming;
   readonly #verb: Verb;
   readonly #input: ValueObject;
-  readonly #completion: Completion;
+  readonly #completion: InputCompletion;
   /** The inputs that the name has taken. */
   readonly #taken: string[] = [];
 
-  constructor(kind: ApiKind, verb: Verb, input: ValueObject, completion: Completion) {
+  constructor(kind: ApiKind, verb: Verb, input: ValueObject, completion: InputCompletion) {
     this.#kind = kind;
     this.#naming = namingOf(kind);
     this.#verb = verb;
@@ -180,7 +178,7 @@ class NameBuilder {
     const holder = this.#kind.other(this.#kind.name.replace(new RegExp(`(?<=\\.${piece.word})\\..*`), ''));
     const isNameOfHolder = path === 'resource.name' && holder.collections().some(hasIdAsName);
     const isId = shortIdOf(value) !== null || isNameOfHolder || /Id$/.test(path);
-    return !isId || (isCompute && NAMING_RESULT.test(value.refs[0]?.path ?? ''));
+    return !isId || (isCompute && NAMING_PATH.test(value.refs[0]?.path ?? ''));
   }
 
   #belowParent(template: NameTemplate, head: Text): Candidate | null {

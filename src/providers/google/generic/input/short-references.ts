@@ -3,7 +3,7 @@
 import type { PlaceKey } from '../../../../core/steps/common-keys.ts';
 import { isMap, isUnknown, onceWeakly, textAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { type InputPath, problem } from '../../../kit/inputs.ts';
-import { type Completion, stepNamedBy } from '../../definition/place-keys.ts';
+import { type InputCompletion, stepNamedBy } from '../../definition/place-keys.ts';
 import { projectOf, relativeName } from '../../tables/names.ts';
 import type { ApiKind } from '../model/collections.ts';
 import { isZone, type NameTemplate, namingOf, placedIn, templateOf } from '../model/name-templates.ts';
@@ -29,7 +29,7 @@ const fieldsOf = onceWeakly((kind: ApiKind): Fields => {
 
 interface Referrer {
   readonly kind: ApiKind;
-  readonly completion: Completion;
+  readonly completion: InputCompletion;
   /** The keys may give the pieces that the step's own name lacks. */
   readonly isShort: boolean;
   /** Checks the short names in other steps' results too. They are completed only once they are known. */
