@@ -1,4 +1,4 @@
-// Written by `node scripts/docs.mjs` from the code. Do not edit. The guide is docs/guides/library.md.
+// Written by `npm run docs` from the code. Do not edit. The guide is docs/guides/library.md.
 
 declare global {
   /** Merges with the type of Node or of the DOM, so that this file needs neither. */

@@ -1,4 +1,4 @@
-// Run by scripts/conformance.mjs. Each empty value and each removed object must be sent, or named in the plan.
+// Run by scripts/checks/conformance.mjs. Each empty value and each removed object must be sent, or named in the plan.
 import { afterAll, expect, inject, test } from 'vitest';
 import { serviceNames } from '../../src/providers/google/tables/tables.ts';
 import { sampleOf } from '../support/soak.ts';

@@ -1,4 +1,4 @@
-// Run by scripts/conformance.mjs. Plans an edit of each field in the provider's facts, and prints what became of them.
+// Run by scripts/checks/conformance.mjs. Plans an edit of each field in the provider's facts, and prints what became of them.
 import { readdirSync } from 'node:fs';
 import { afterAll, expect, inject, test } from 'vitest';
 import { sampleOf } from '../support/soak.ts';

@@ -1,4 +1,4 @@
-// Run by scripts/conformance.mjs, which provides the files.
+// Run by scripts/checks/conformance.mjs, which provides the files.
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, inject, test } from 'vitest';

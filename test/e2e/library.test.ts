@@ -27,7 +27,7 @@ beforeAll(async () => {
   for (const name of ['package.json', 'bin', 'types', 'scripts'])
     cpSync(join(ROOT, name), join(source, name), { recursive: true });
   // `dist` is copied, so `prepare` need neither install nor build.
-  writeFileSync(join(source, 'scripts/build.mjs'), '');
+  writeFileSync(join(source, 'scripts/build/build.mjs'), '');
   mkdirSync(join(source, 'node_modules/rolldown'), { recursive: true });
   cpSync(dirname(await builtCli()), join(source, 'dist'), { recursive: true });
   const tarball = run('npm', ['pack', '--silent', '--offline'], { cwd: source }).stdout.trim();

@@ -32,7 +32,7 @@ function nodeInCopy() {
   // A contributor who follows docs/adding-a-kind.md has these files already.
   for (const path of WRITTEN) rmSync(join(cwd, path), { force: true });
   // The reference pages take seconds to write, and no test here reads them.
-  writeFileSync(join(cwd, 'scripts/docs.mjs'), '');
+  writeFileSync(join(cwd, 'scripts/docs/reference.mjs'), '');
   // Node parses further certificates at every start.
   const env = { NODE_EXTRA_CA_CERTS: '' };
   return (...argv: string[]) => execa(process.execPath, argv, { cwd, env, timeout: 300_000 });
@@ -43,7 +43,7 @@ test('a kind as new:kind writes it passes its own test and the test of all examp
 }, async () => {
   const node = nodeInCopy();
 
-  await node('scripts/new-kind.mjs', 'google.pubsub.schemas');
+  await node('scripts/scaffold/new-kind.mjs', 'google.pubsub.schemas');
 
   const tests = [OWN_TEST, 'test/cli/google/curated-kinds.test.ts', '--testNamePattern', 'is created'];
   const { stdout } = await node('node_modules/vitest/vitest.mjs', 'run', ...tests, '--maxWorkers=1', '--reporter=json');
@@ -55,7 +55,7 @@ test("new:kind writes a small service's kind into its entry of the table", { tim
   const table = 'src/providers/google/services/small-services.ts';
   // The entry has this kind, has only other kinds, and has no kinds.
   for (const kind of ['netapp.volumes.snapshots', 'netapp.hostGroups', 'modelarmor.templates']) {
-    const newKind = () => node('scripts/new-kind.mjs', `google.${kind}`);
+    const newKind = () => node('scripts/scaffold/new-kind.mjs', `google.${kind}`);
     const { stdout } = await newKind();
     expect(stdout.split('\n').filter((line) => line.includes(' src/'))).toEqual([`edited ${table}`]);
     await expect(newKind()).rejects.toThrow(`google.${kind} is already written out in ${table}.`);

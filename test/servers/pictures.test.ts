@@ -24,7 +24,7 @@ const infra = (line: string) =>
     reject: false,
   });
 
-copyFileSync(fileURLToPath(new URL('../../scripts/review.yaml', import.meta.url)), join(cwd, 'acme.yaml'));
+copyFileSync(fileURLToPath(new URL('../../scripts/docs/review.yaml', import.meta.url)), join(cwd, 'acme.yaml'));
 await infra(`apply --confirm ${JSON.parse((await infra('plan acme.yaml --format json')).stdout).digest}`);
 await Promise.all(
   [

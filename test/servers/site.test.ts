@@ -9,7 +9,7 @@ import { ROOT } from '../support/cli-process.ts';
 
 const ORIGIN = 'http://127.0.0.1';
 
-await execa(process.execPath, ['scripts/site.mjs'], { cwd: ROOT });
+await execa(process.execPath, ['scripts/docs/site.mjs'], { cwd: ROOT });
 const browser = await chromium.launch({ executablePath: (await execa('which', ['chromium'])).stdout });
 afterAll(() => browser.close());
 

@@ -4,10 +4,14 @@ import { FRUGAL_COLLECTOR } from '../support/node-flags.ts';
 
 /** `npm run simulate`, in a process of its own: a simulated run replaces `Date`, and the bundle the network. */
 export async function simulate(...flags: readonly string[]) {
-  const { exitCode, all } = await execa(process.execPath, [...FRUGAL_COLLECTOR, 'scripts/simulate.mjs', ...flags], {
-    cwd: ROOT,
-    all: true,
-    reject: false,
-  });
+  const { exitCode, all } = await execa(
+    process.execPath,
+    [...FRUGAL_COLLECTOR, 'scripts/checks/simulate.mjs', ...flags],
+    {
+      cwd: ROOT,
+      all: true,
+      reject: false,
+    },
+  );
   return { exitCode, output: all };
 }

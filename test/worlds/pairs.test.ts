@@ -7,7 +7,7 @@ import { allWorlds, coverOfPairs } from './table.ts';
 
 /** In a process of its own: a world replaces `Date`, and the bundle the network. */
 function worlds(...args: string[]) {
-  return execa(process.execPath, [...FRUGAL_COLLECTOR, 'scripts/worlds.mjs', ...args], {
+  return execa(process.execPath, [...FRUGAL_COLLECTOR, 'scripts/checks/worlds.mjs', ...args], {
     cwd: ROOT,
     all: true,
     reject: false,

@@ -86,7 +86,7 @@ const REVIEW = /^[\s\S]*Digest: .*\n/;
 /** The end of a confirmed run, whose start repeats its plan. */
 const RESULT = /^.*Result: [\s\S]*/m;
 
-/** The README's pictures show this story. `node scripts/demo-pictures.mjs` draws them again. */
+/** The README's pictures show this story. `npm run docs:pictures` draws them again. */
 async function tellStory(session: Session, folder: string): Promise<void> {
   await addOpsPlaybook(folder);
   session.say('1. Plan a small stack. The cloud is an emulator: no account, no network.');

@@ -1,7 +1,7 @@
 // The real Terraform, at its defaults, on the 300 resources of ten-projects.mjs, and on the README's service.
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { withSandbox } from '../../../scripts/terraform/sandbox.mjs';
+import { withSandbox } from '../../../scripts/tables/terraform/sandbox.mjs';
 import { requestsOf } from './emulated.mjs';
 import { median, round } from './measure.mjs';
 import { placesIn, seedOfProjects } from './playbooks.mjs';

@@ -7,7 +7,7 @@ export type Rules = Readonly<
   Partial<Record<'pattern' | 'length' | 'value' | 'size' | 'key_pattern' | 'key_length', string>>
 >;
 
-/** scripts/yandex-rules.mjs derives them, because the SDK lacks the options of the protos. */
+/** scripts/tables/yandex-rules.mjs derives them, because the SDK lacks the options of the protos. */
 export const RULES: Readonly<Record<string, Rules>> = TABLE.fields;
 
 const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600 };

@@ -15,7 +15,10 @@ it('the build fails when an upgraded package words a replaced text differently',
   const parser = join(checkout, 'node_modules/yaml/dist/parse/parser.js');
   writeFileSync(parser, readFileSync(parser, 'utf8').replace('env.LOG_TOKENS', "env['LOG_TOKENS']"));
 
-  const { status, stderr } = spawnSync(process.execPath, ['scripts/build.mjs'], { cwd: checkout, encoding: 'utf8' });
+  const { status, stderr } = spawnSync(process.execPath, ['scripts/build/build.mjs'], {
+    cwd: checkout,
+    encoding: 'utf8',
+  });
   expect(stderr).toContain('no longer matches:\nyaml has "node_process.env.LOG_TOKENS" 0 times, not 1\n');
   expect(status).toBe(1);
   expect(existsSync(join(checkout, 'dist'))).toBe(false);

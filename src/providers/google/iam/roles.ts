@@ -1,5 +1,5 @@
 // Google's roles: which exist, and which can set a policy. The table is large, so import this file lazily.
-// `scripts/role-tables.mjs` makes roles.json from iann0036/iam-dataset (Ian Mckay, MIT License).
+// `scripts/tables/role-tables.mjs` makes roles.json from iann0036/iam-dataset (Ian Mckay, MIT License).
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { type JsonObject, listOf } from '../../../core/values/value.ts';
 import type { Answer, Reads } from '../reads/reads.ts';

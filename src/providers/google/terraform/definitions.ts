@@ -1,4 +1,4 @@
-// Reads arguments.json, which scripts/terraform/arguments.mjs writes. Each type here is without its `google_` prefix.
+// Reads arguments.json, which scripts/tables/terraform/arguments.mjs writes. Each type here is without its `google_` prefix.
 import { once } from '../../../core/values/value.ts';
 import { type Argument, parseArguments } from '../../kit/terraform/arguments.ts';
 import PROVIDER from './arguments.json' with { type: 'json' };

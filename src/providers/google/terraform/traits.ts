@@ -1,7 +1,7 @@
 import { once } from '../../../core/values/value.ts';
 import TRAITS from './traits.json' with { type: 'json' };
 
-// traits.json comes from the provider's schema and source: scripts/terraform/traits.mjs.
+// traits.json comes from the provider's schema and source: scripts/tables/terraform/traits.mjs.
 
 type Trait = keyof typeof TRAITS;
 

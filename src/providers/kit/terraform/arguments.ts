@@ -1,4 +1,4 @@
-// The arguments of a Terraform type, as scripts/terraform/arguments.mjs writes them: `name size# nat? ids* labels= block(name)`.
+// The arguments of a Terraform type, as scripts/tables/terraform/arguments.mjs writes them: `name size# nat? ids* labels= block(name)`.
 import type { Json, JsonObject } from '../../../core/values/value.ts';
 
 const SIGNS = { '#': 'number', '?': 'boolean', '*': 'list', '=': 'map', '(': 'block' } as const;

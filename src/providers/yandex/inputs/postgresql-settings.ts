@@ -1,4 +1,4 @@
-// The input `postgresql_config`. scripts/yandex-rules.mjs derives the table of its settings from Yandex's protos.
+// The input `postgresql_config`. scripts/tables/yandex-rules.mjs derives the table of its settings from Yandex's protos.
 import { didYouMean } from '../../../core/text/nearest.ts';
 import { isUnknown, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { accepted, type InputPath, type Reading, rejected, scalar } from '../../kit/inputs.ts';

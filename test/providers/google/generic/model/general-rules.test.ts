@@ -29,7 +29,7 @@ function generate(types: Record<string, object>, methods: object = {}, proto = '
   const service = 'service Toy { option (google.api.default_host) = "toy.googleapis.com"; }';
   writeFileSync(join(input, 'v1/toy.proto'), service + proto);
   execFileSync(process.execPath, [
-    'scripts/api-tables/refresh.mjs',
+    'scripts/tables/api-tables/refresh.mjs',
     '--documents',
     input,
     '--protos',

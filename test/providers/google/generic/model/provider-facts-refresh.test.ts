@@ -49,7 +49,7 @@ it('takes paths and flags from YAML and Go, for the fields that the API tables h
     mkdirSync(dirname(join(checkout, path)), { recursive: true });
     writeFileSync(join(checkout, path), typeof content === 'string' ? content : JSON.stringify(content, null, 1));
   }
-  const script = ['scripts/provider-facts/refresh.mjs', checkout, '--out', out];
+  const script = ['scripts/tables/provider-facts/refresh.mjs', checkout, '--out', out];
   const printed = execFileSync(process.execPath, script, { encoding: 'utf8' });
   const factsOf = (service: string) => JSON.parse(readFileSync(join(out, `${service}.json`), 'utf8'));
 

@@ -80,7 +80,7 @@ it('prints the fields that a refresh changes', () => {
     writeFileSync(join(documents, 'toy.v1.json'), JSON.stringify(document));
     return execFileSync(
       process.execPath,
-      ['scripts/api-tables/refresh.mjs', '--documents', documents, '--protos', documents, '--out', out],
+      ['scripts/tables/api-tables/refresh.mjs', '--documents', documents, '--protos', documents, '--out', out],
       {
         encoding: 'utf8',
       },

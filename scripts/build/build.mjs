@@ -1,0 +1,244 @@
+// Builds dist/ (or the folder of --out): a tiny CommonJS entry, chunks that are loaded when a command needs them, and V8's code cache for them.
+
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import nodeModule from 'node:module';
+import { tmpdir } from 'node:os';
+import { dirname, join, relative, resolve, sep } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { rolldown } from 'rolldown';
+import { viteImportGlobPlugin } from 'rolldown/experimental';
+import { billOfMaterials } from './bill-of-materials.mjs';
+import { bundledPackages } from './bundled-packages.mjs';
+import { isDistFresh } from './fresh-build.mjs';
+import { plainExports } from './plain-exports.mjs';
+import { rawImports } from './raw-imports.mjs';
+import { replacing } from './replacing.mjs';
+import { secondCopies } from './second-copies.mjs';
+import { thirdPartyLicences } from './third-party-licences.mjs';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+const require = nodeModule.createRequire(import.meta.url);
+const { values } = parseArgs({ options: { out: { type: 'string' }, 'if-stale': { type: 'boolean' } } });
+const dist = values.out === undefined ? join(root, 'dist') : resolve(values.out);
+const readJson = (name) => JSON.parse(readFileSync(join(root, name), 'utf8'));
+const manifest = readJson('package.json');
+
+/**
+ * The bundled packages must not obey these switches of the environment. After an upgrade that changes a count, read how
+ * the package now uses the environment.
+ */
+const replacements = replacing([
+  // For every token, yaml looks up two debugging switches. That is slow, and they would print secrets.
+  { inPackage: 'yaml', text: 'node_process.env.LOG_TOKENS', by: 'false', times: 1 },
+  { inPackage: 'yaml', text: 'node_process.env.LOG_STREAM', by: 'false', times: 1 },
+  // These two would print requests and tokens under DEBUG and GOOGLE_SDK_NODE_LOGGING, and they write to the environment.
+  { inPackage: 'debug', text: 'process.env', by: 'Object({ })', times: 7 },
+  { inPackage: 'google-logging-utils', text: 'process.env', by: 'Object({ })', times: 4 },
+  // With DEBUG_AUTH, the probe of the metadata server prints its errors.
+  { inPackage: 'gcp-metadata', text: 'process.env.DEBUG_AUTH', by: 'false', times: 1 },
+  // AWS's warning is about its later versions, and the bundled version is pinned.
+  {
+    inPackage: '@aws-sdk/core',
+    text: 'process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED',
+    by: '"true"',
+    times: 1,
+  },
+]);
+
+/** Defers loading slow, rarely used Node modules until one of their functions is called. */
+const lazily = (modules) => ({
+  name: 'lazily',
+  resolveId: (source) => (source in modules ? `\0lazy:${source}` : null),
+  load: (id) => {
+    if (!id.startsWith('\0lazy:node:')) return null;
+    const name = id.slice('\0lazy:node:'.length);
+    return modules[`node:${name}`]
+      .map((key) => `exports.${key} = (...all) => require('${name}').${key}(...all);`)
+      .join('\n');
+  },
+});
+
+/** Saves 3 ms and more: commander, the git index check and `main` import them at the top, and may never call them. */
+const lazyInProgram = lazily({
+  'node:child_process': ['spawn', 'spawnSync', 'execFile'],
+  'node:v8': ['setFlagsFromString'],
+});
+
+/** Saves 8 ms on each start of the fake `yc`. */
+const lazyInFakeYc = lazily({
+  'node:child_process': ['spawn'],
+  'node:crypto': ['createHash', 'randomBytes', 'randomUUID'],
+  'node:tty': ['isatty'],
+});
+
+/** One character beyond Latin-1 doubles the memory that V8 needs for a source file, and slows parsing. */
+const MINIFY = { compress: true, mangle: true, codegen: { removeWhitespace: true, asciiOnly: true } };
+
+/**
+ * Ordinary playbooks don't need these packages, but synchronous code may call them at any time. So each is a file of its
+ * own, which the first use of an export loads. A package's entries share their modules, so they share that file.
+ */
+const ON_DEMAND = { yaml: ['yaml', 'yaml/util'], re2js: ['re2js'], cel: ['@bufbuild/cel', '@bufbuild/cel/ext'] };
+
+const wholePackage = {
+  name: 'whole-package',
+  resolveId: (source) => (source.startsWith('\0whole:') ? source : null),
+  load(id) {
+    if (!id.startsWith('\0whole:')) return null;
+    return ON_DEMAND[id.slice('\0whole:'.length)].map((entry) => `exports['${entry}'] = require('${entry}');`).join('');
+  },
+};
+
+const onDemand = ([name, entries]) => ({
+  name: `${name}-on-demand`,
+  resolveId(source) {
+    if (source === `./${name}.cjs`) return { id: source, external: true };
+    return entries.includes(source) ? `\0on-demand:${source}` : null;
+  },
+  load(id) {
+    const entry = entries.find((one) => id === `\0on-demand:${one}`);
+    if (entry === undefined) return null;
+    return `let loaded;
+      for (const key of ${JSON.stringify(Object.keys(require(entry)))})
+        Object.defineProperty(exports, key, { enumerable: true, get: () => (loaded ??= require('./${name}.cjs')['${entry}'])[key] });`;
+  },
+});
+
+const mainIsBuilt = {
+  name: 'main-is-built',
+  resolveId: (source) => (source === './main.ts' ? { id: './main.cjs', external: true } : null),
+};
+
+const POLICY_CODE = /src[\\/](policy[\\/]|core[\\/]policies[\\/]|providers[\\/]google[\\/].*\bpolicies\b)/;
+
+let main;
+let offline;
+/** The ids of all modules in the bundles. */
+const bundled = [];
+if (!(values['if-stale'] && isDistFresh(root))) {
+  await bundle();
+  warmCodeCache();
+}
+
+/**
+ * Opening a file costs about as much as running it. So one chunk has the code of every command, one the code of
+ * the playbook commands, and one that of policies. The rest splits at lazy imports.
+ */
+function chunkOf(id, graph) {
+  // zod's index exports its JSON Schema generator, which only `infra schema` calls.
+  if (/zod.*json-schema/.test(id)) return null;
+  main ??= reachable(['src/cli/main.ts'], graph);
+  offline ??= reachable(
+    ['plan', 'validate'].flatMap((name) => [`src/cli/commands/${name}.ts`, `src/library/methods/${name}.ts`]),
+    graph,
+  );
+  return main.has(id) ? 'main' : offline.has(id) ? 'workflow' : null;
+}
+
+/** The modules and their transitive static imports. */
+function reachable(paths, graph) {
+  const found = new Set(paths.map((path) => join(root, path)));
+  for (const id of found) for (const next of graph.getModuleInfo(id)?.importedIds ?? []) found.add(next);
+  return found;
+}
+
+async function bundle() {
+  const next = `${dist}.next`;
+  rmSync(next, { recursive: true, force: true });
+  await write(
+    { main: 'src/cli/main.ts', library: 'src/library/entry.ts' },
+    {
+      codeSplitting: {
+        groups: [
+          { name: chunkOf, debugName: 'main and workflow', priority: 1 },
+          { name: 'policy', test: POLICY_CODE },
+        ],
+      },
+      // This chunk has over 1,000 exports. V8 needs quadratic time to define them on an ordinary object, but it keeps an
+      // object without a prototype as a hash table.
+      intro: ({ name }) => (name === 'workflow' ? 'module.exports = exports = Object.create(null);' : ''),
+    },
+    [lazyInProgram, plainExports, ...Object.entries(ON_DEMAND).map(onDemand)],
+  );
+  for (const name of Object.keys(ON_DEMAND)) await write({ [name]: `\0whole:${name}` }, {}, [wholePackage]);
+  // On its own, so that it shares nothing with the chunks and `--version` loads none of them.
+  await write({ entry: 'src/cli/entry.ts' }, {}, [mainIsBuilt]);
+  const twice = secondCopies(bundled);
+  if (twice.length > 0) throw new Error(`The bundle holds these files twice:\n${twice.join('\n')}`);
+  // A separate program, run by the fake `yc` executable.
+  await write({ 'fake-yc': 'src/cli/fake-yc-entry.ts' }, { chunkFileNames: 'fake-yc-[name].cjs' }, [lazyInFakeYc]);
+  replacements.requireAll();
+  for (const tables of ['api-tables', 'provider-facts'])
+    cpSync(join(root, 'src/providers/google/tables', tables), join(next, tables), { recursive: true });
+  cpSync(join(root, 'src/playbook/modules/shipped'), join(next, 'shipped'), { recursive: true });
+  // Both ways to load the library give the same InfraError.
+  writeFileSync(join(next, 'library.mjs'), "export { InfraError, openInfra } from './library.cjs';\n");
+  // TypeScript lets a CommonJS file import only the types of a CommonJS file.
+  cpSync(join(root, 'types/library.d.ts'), join(next, 'library.d.cts'));
+  const packages = bundledPackages(bundled);
+  writeFileSync(join(next, 'THIRD-PARTY-LICENCES.txt'), thirdPartyLicences(packages));
+  // Scanners find a CycloneDX file by this suffix.
+  writeFileSync(join(next, 'sbom.cdx.json'), billOfMaterials(manifest, packages, readJson('package-lock.json')));
+  rmSync(dist, { recursive: true, force: true });
+  renameSync(next, dist);
+}
+
+async function write(input, output, plugins) {
+  const build = await rolldown({
+    cwd: root,
+    input,
+    platform: 'node',
+    preserveEntrySignatures: 'allow-extension',
+    plugins: [...plugins, replacements.plugin, rawImports, viteImportGlobPlugin({ root })],
+    transform: { target: 'node20', define: { INFRA_VERSION: JSON.stringify(manifest.version) } },
+  });
+  const { output: files } = await build.write({
+    dir: `${dist}.next`,
+    format: 'cjs',
+    // The source is tested as ES modules, which are strict. Sloppy code would box a `this` that is a string, and ignore failed assignments.
+    strict: true,
+    minify: MINIFY,
+    // For the source maps. Node's wrapper shifts the columns of the first line, so that line has no code.
+    postBanner: '// infra',
+    sourcemap: true,
+    sourcemapExcludeSources: true,
+    // As seen from dist/, wherever --out puts the build.
+    sourcemapPathTransform: (path, map) =>
+      relative(join(root, 'dist'), resolve(dirname(map), path)).replaceAll(sep, '/'),
+    dynamicImportInCjs: false,
+    entryFileNames: '[name].cjs',
+    chunkFileNames: '[name].cjs',
+    ...output,
+  });
+  await build.close();
+  for (const file of files) if (file.type === 'chunk') bundled.push(...file.moduleIds);
+}
+
+/** The first command that loads a chunk decides which of its functions are cached. A failure only costs speed. */
+function warmCodeCache() {
+  const preload =
+    nodeModule.enableCompileCache === undefined ? ['--require', join(root, 'scripts/build/record-code-cache.cjs')] : [];
+  const cwd = mkdtempSync(join(tmpdir(), 'infra-build-'));
+  // The builder's own log, configuration and cache stay out of reach.
+  const options = { cwd, env: { PATH: process.env.PATH, HOME: cwd }, encoding: 'utf8' };
+  const infra = (flags, ...command) =>
+    spawnSync(process.execPath, [...flags, join(dist, 'entry.cjs'), ...command], options).stdout;
+  const playbook = join(root, 'scripts/build/warm-up.yaml');
+  const emulated = [playbook, '--emulator', '--set', 'action=apply'];
+  infra(preload, 'plan', playbook, '--offline', '--no-save', '--policy', join(root, 'scripts/build/warm-up-policies'));
+  const [digest = ''] = /\b[0-9a-f]{64}\b/.exec(infra([], 'plan', ...emulated)) ?? [];
+  infra(preload, 'apply', ...emulated, '--confirm', digest);
+  infra(preload, 'drift', '--emulator');
+  infra(preload, 'plan', join(root, 'fixtures/playbooks/yandex-gateway/playbook.yaml'), '--emulator', '--no-save');
+  infra(preload, 'plan', playbook, '--offline', '--no-save', '--policy', 'infra/baseline');
+  infra(preload, 'validate', playbook);
+  infra(preload, 'history', '--emulator');
+  infra(preload, 'explain', 'BUG');
+  const startYc = `require(process.argv[1]).main({ stateFile: 'yc.json' })`;
+  const listing = ['vpc', 'network', 'list', '--folder-id', 'warm-up', '--format', 'json'];
+  writeFileSync(join(cwd, 'yc.json'), JSON.stringify({ format: 1, folders: { 'warm-up': {} } }));
+  spawnSync(process.execPath, [...preload, '--eval', startYc, join(dist, 'fake-yc.cjs'), ...listing], options);
+  rmSync(cwd, { recursive: true, force: true });
+}

@@ -1,0 +1,42 @@
+import { existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { rolldown } from 'rolldown';
+import { viteImportGlobPlugin } from 'rolldown/experimental';
+import { rawImports } from './raw-imports.mjs';
+
+export const root = fileURLToPath(new URL('../..', import.meta.url));
+
+/**
+ * Imports a module that re-exports from the src/ of `checkout`. It is bundled first, because Node 20 does not read
+ * TypeScript. `besides` has further files for the bundle's folder, by name. `alias` maps an import to another file.
+ * `plugins` are further plugins of the bundler.
+ */
+export async function loadSource(text, checkout = root, besides = {}, alias = {}, plugins = []) {
+  const folder = mkdtempSync(join(root, 'node_modules/.infra-source-'));
+  // The module loads its API tables lazily, so the folder must stay until exit.
+  process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
+  for (const tables of ['api-tables', 'provider-facts'])
+    symlinkSync(join(checkout, 'src/providers/google/tables', tables), join(folder, tables), 'junction');
+  // An older checkout has its modules in the second place.
+  const shipped = ['src/playbook/modules/shipped', 'src/playbook/shipped'].map((path) => join(checkout, path));
+  symlinkSync(shipped.find(existsSync), join(folder, 'shipped'), 'junction');
+  for (const [name, content] of Object.entries(besides)) writeFileSync(join(folder, name), content);
+  const entry = join(checkout, 'source-entry.ts');
+  const virtual = {
+    name: 'source-entry',
+    resolveId: (source) => (source === entry ? entry : null),
+    load: (id) => (id === entry ? text : null),
+  };
+  const build = await rolldown({
+    cwd: checkout,
+    input: entry,
+    platform: 'node',
+    resolve: { alias },
+    checks: { ineffectiveDynamicImport: false },
+    plugins: [virtual, rawImports, viteImportGlobPlugin({ root: checkout }), ...plugins],
+  });
+  await build.write({ dir: folder, format: 'esm', entryFileNames: 'source.mjs', chunkFileNames: '[name].mjs' });
+  await build.close();
+  return await import(pathToFileURL(join(folder, 'source.mjs')).href);
+}

@@ -1,0 +1,74 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+
+const PROVIDER_FACTS = `The files in provider-facts/ have field paths and flags from magic-modules, and none of its code or text.
+
+Source: https://github.com/GoogleCloudPlatform/magic-modules, by Google LLC and its contributors.
+Its YAML definitions are under the Apache License 2.0: https://www.apache.org/licenses/LICENSE-2.0
+Its Go schemas, in mmv1/third_party/terraform, are under the Mozilla Public License 2.0: https://mozilla.org/MPL/2.0/
+
+The names of Terraform's types and arguments come from there, from https://github.com/hashicorp/terraform-provider-google
+and from https://github.com/yandex-cloud/terraform-provider-yandex. Both providers are under the Mozilla Public License 2.0.
+
+The types and bounds of PostgreSQL's settings come from https://github.com/yandex-cloud/cloudapi,
+Copyright (c) 2018 YANDEX LLC, under the MIT License: https://opensource.org/license/mit
+`;
+
+const ROLE_TABLES = `The names of Google's roles, and their permissions to set IAM policies, come from https://github.com/iann0036/iam-dataset.
+
+${readFileSync(new URL('./iam-dataset-licence.txt', import.meta.url), 'utf8')}`;
+
+/** Words that only the full text of each licence has. A notice that merely links to its licence lacks them. */
+const TERMS = {
+  'Apache-2.0': 'TERMS AND CONDITIONS FOR USE, REPRODUCTION, AND DISTRIBUTION',
+  'BSD-3-Clause': 'Redistribution and use in source and binary forms',
+  ISC: 'Permission to use, copy, modify, and',
+  MIT: 'Permission is hereby granted, free of charge',
+};
+
+/** infra has this licence too. Unlike the others, its text is the same for every copyright holder. */
+const APACHE = readFileSync(new URL('../../LICENSE', import.meta.url), 'utf8');
+
+/** The licence texts of the bundled packages, which must ship with their code. Throws if a text is not found. */
+export function thirdPartyLicences(packages) {
+  return [...packages.map(noticeOf), ROLE_TABLES, PROVIDER_FACTS].join(`\n${'-'.repeat(80)}\n\n`);
+}
+
+function noticeOf(found) {
+  const { name, version, license = 'no licence' } = found;
+  const texts = textsOf(found, /^(licen[cs]e|notice)([.-](?![cm]?[jt]s|json).*)?$/i);
+  if (!hasTerms(texts, license)) texts.push(...readmeSections(found), ...copyrightHeaders(found));
+  if (!hasTerms(texts, license) && license.includes('Apache-2.0')) texts.push(APACHE);
+  if (!hasTerms(texts, license)) {
+    const known = `scripts/build/third-party-licences.mjs knows ${Object.keys(TERMS).join(', ')}`;
+    throw new Error(`${name} ${version} is bundled, but the text of its licence (${license}) is not found; ${known}.`);
+  }
+  return `${name} ${version}, ${license}\n\n${[...new Set(texts.map((text) => text.trim()))].join('\n\n')}\n`;
+}
+
+/** `license` is an SPDX expression, such as `(Apache-2.0 AND BSD-3-Clause)`. */
+function hasTerms(texts, license) {
+  const words = texts.join(' ').replace(/\s+/g, ' ');
+  const choices = license.replace(/[()]/g, '').split(' OR ');
+  return choices.some((choice) => choice.split(' AND ').every((id) => id in TERMS && words.includes(TERMS[id])));
+}
+
+/** A folder of bundled files may have a licence of its own, as undici's `fetch` does. */
+function textsOf({ folder, files }, fileName) {
+  return [...new Set([folder, ...files.map((file) => dirname(file))])].flatMap((place) =>
+    readdirSync(place)
+      .filter((entry) => fileName.test(entry))
+      .sort()
+      .map((entry) => readFileSync(join(place, entry), 'utf8')),
+  );
+}
+
+function readmeSections({ folder }) {
+  const section = /^#* *licen[cs]e *\r?\n(?:[-=]+\r?\n)?([\s\S]*?)(?=^#|^\[.+\]: |(?![\s\S]))/im;
+  return textsOf({ folder, files: [] }, /^readme/i).flatMap((readme) => section.exec(readme)?.[1] ?? []);
+}
+
+function copyrightHeaders({ files }) {
+  const headers = files.flatMap((file) => /^\/\/ Copyright .*\n(?:\/\/.*\n)*/m.exec(readFileSync(file, 'utf8')) ?? []);
+  return headers.map((header) => header.replace(/^\/\/ ?/gm, ''));
+}

@@ -1,0 +1,128 @@
+// Runs a checkout's command line inside this process, with a fixed clock and seeded ids, so that two runs agree.
+import crypto from 'node:crypto';
+import { subscribe } from 'node:diagnostics_channel';
+import { existsSync, readFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import { dirname, join } from 'node:path';
+import { Readable } from 'node:stream';
+import { loadSource } from '../../build/load-source.mjs';
+import { edgesOf, keepingPlans } from './edges.mjs';
+
+const NOW = Date.parse('2026-01-01T00:00:00Z');
+const ENVIRONMENT = { INFRA_COMPARE_TOKEN: 'a-token', COMPARE_SECRET: 'a-secret-of-the-comparison' };
+const VARYING_KEYS = new Set(['execution_id', 'head', 'duration_ms']);
+
+/** The requests of the running command. */
+let requests = [];
+/** Counted by size, so that a new use of random bytes shifts few of the others. */
+const draws = new Map();
+
+export async function loadBuild(checkout) {
+  const source = `export { runCli } from './src/cli/program.ts';
+    export { finishedPlans } from './src/plan/plan-run.ts';
+    export { createYcInside } from './test/support/yc-inside.ts';`;
+  const build = await loadSource(source, checkout, { 'fake-yc.cjs': '' }, {}, [keepingPlans(checkout)]);
+  return (folder) => {
+    draws.clear();
+    return (...argv) => runCommand(build, folder, argv);
+  };
+}
+
+async function runCommand(build, folder, argv) {
+  const stdout = [];
+  requests = [];
+  const exit = await build.runCli(
+    [...argv, '--format', 'json', '-q', '--parallelism', '1'],
+    hostOf(build, folder, stdout),
+  );
+  const text = steady(stdout.join('').replaceAll(folder, '.'));
+  const output = text === '' ? {} : JSON.parse(text, (key, value) => (VARYING_KEYS.has(key) ? null : value));
+  const sent = requests.map(({ line, body }) => steady(`${line} ${Buffer.concat(body)}`.trim()));
+  const isRead = (line) =>
+    /^GET |^POST \S+:(getIamPolicy|testIamPermissions|search)|^POST \S+\/list[A-Z]|^yc .*\b(get|list)\b/.test(line);
+  return {
+    exit,
+    output,
+    digested: digestInputOf(folder, output.digest),
+    edges: build.finishedPlans.splice(0).map(edgesOf),
+    reads: sent.filter(isRead),
+    writes: sent.filter((line) => !isRead(line)),
+  };
+}
+
+/** The stored plan says why a digest differs. */
+function digestInputOf(folder, digest) {
+  const stored = ['plans', 'emulator/plans'].map((plans) => join(folder, '.infra', plans, `${digest}.json`));
+  const file = stored.find(existsSync);
+  if (file === undefined) return null;
+  const { digest_input: input } = JSON.parse(steady(readFileSync(file, 'utf8')));
+  // Two missing inputs would be equal, and a recording's digests are compared by nothing else.
+  if (input === undefined) throw new Error(`${file} has no digest_input.`);
+  return input;
+}
+
+/** Without ports, times, nonces and temporary files. */
+function steady(text) {
+  return text
+    .replace(/127\.0\.0\.1:\d+/g, '127.0.0.1')
+    .replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, '(time)')
+    .replace(/\b[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12}\b/g, '(nonce)')
+    .replace(/\/infra-[\w-]+-\w{6}\//g, '/(temporary)/');
+}
+
+function hostOf({ createYcInside }, folder, stdout) {
+  const stream = (write) => ({ isTTY: false, columns: null, write });
+  let elapsed = 0;
+  const sleep = async (ms) => {
+    elapsed += ms;
+  };
+  return {
+    cwd: folder,
+    home: folder,
+    env: { ...ENVIRONMENT, HOME: folder },
+    user: 'maintainer',
+    uid: process.getuid?.() ?? null,
+    hostname: 'comparison',
+    stdinIsTTY: false,
+    openStdin: () => Readable.from([]),
+    stdout: stream((text) => stdout.push(text)),
+    stderr: stream(() => undefined),
+    ask: async () => null,
+    runnerOf: (program) => {
+      const yc = createYcInside({ ...program, stateFile: join(dirname(program.executable), '../yc.json') });
+      return {
+        run: (command, ...rest) => {
+          requests.push({ line: `yc ${command.join(' ')}`, body: [] });
+          return yc.run(command, ...rest);
+        },
+      };
+    },
+    onSignal: () => () => undefined,
+    quit: () => undefined,
+    now: () => NOW + elapsed,
+    timing: { now: () => NOW + elapsed, sleep, random: () => 0.5 },
+  };
+}
+
+// Every server of this process is a stand-in for the cloud. Listening for `data` would take the body from it.
+subscribe('http.server.request.start', ({ request }) => {
+  const body = [];
+  const push = request.push.bind(request);
+  request.push = (chunk) => {
+    if (chunk !== null) body.push(chunk);
+    return push(chunk);
+  };
+  requests.push({ line: `${request.method} ${request.url}`, body });
+});
+
+Date.now = () => NOW;
+crypto.randomBytes = (size) => {
+  draws.set(size, (draws.get(size) ?? 0) + 1);
+  return crypto
+    .createHash('shake256', { outputLength: size })
+    .update(`${size} ${draws.get(size)}`)
+    .digest();
+};
+// Nothing else draws five bytes, so that passwords stay equal between two builds.
+crypto.randomInt = (below) => crypto.randomBytes(5).readUIntBE(0, 5) % below;
+syncBuiltinESMExports();

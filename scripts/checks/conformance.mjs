@@ -1,0 +1,82 @@
+// Plans an edit of each field in the provider's facts, and an empty value for each field of the API tables. Replays
+// recorded traffic of Google's APIs, checks yc's command lines, and loads Google's policies; see docs/maintainers/checks.md.
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import { startVitest } from 'vitest/node';
+
+const SUBFOLDERS = ['recorded', 'recorded-more', 'transcripts'];
+
+const { values, positionals } = commandLine();
+const [given, ...prefixes] = positionals;
+const root = resolve(process.env.INIT_CWD ?? '.', given ?? '.');
+// The provider's facts need no recordings.
+const recordings = given === undefined ? [] : recordingsIn(root);
+if (given !== undefined && recordings.length === 0) refuse(`${given} has no recordings (*.json, *.log).`);
+const checksAll = given !== undefined && prefixes.length === 0;
+const checksFacts = prefixes.length === 0 || prefixes.includes('facts');
+const checksEmpty = prefixes.length === 0 || prefixes.includes('empty');
+const ycReference = join(root, 'reference/examples/yc-commands.json');
+const checksYc = checksAll ? existsSync(ycReference) : prefixes.includes('yc');
+if (checksYc && !existsSync(ycReference)) refuse(`There is no ${ycReference}.`);
+const policies = join(root, 'policies');
+const checksPolicies = checksAll ? isFolder(policies) : prefixes.includes('policies');
+if (checksPolicies && !isFolder(policies)) refuse(`There is no ${policies}.`);
+const google = prefixes.filter((prefix) => !['yc', 'policies', 'facts', 'empty'].includes(prefix));
+const chosen = checksAll ? recordings : [...new Set(google.flatMap(startingWith))];
+const services = values.service ?? [];
+const isChecked = {
+  'provider-facts': checksFacts,
+  'empty-values': checksEmpty,
+  recordings: chosen.length > 0,
+  policies: checksPolicies,
+  'yc-commands': checksYc,
+};
+
+// Only the gate asks for a sample.
+process.env.INFRA_TEST_PERCENT ??= '100';
+
+await startVitest('test', [], {
+  root: fileURLToPath(new URL('../..', import.meta.url)),
+  config: 'test/conformance/vitest.config.ts',
+  watch: false,
+  include: Object.keys(isChecked)
+    .filter((name) => isChecked[name])
+    .map((name) => `test/conformance/${name}.replay.ts`),
+  provide: { facts: { recordings, services }, services, recordings: chosen, policies, ycReference },
+  reporters: values.report === undefined ? ['dot'] : ['dot', ['json', { outputFile: values.report }]],
+});
+
+function commandLine() {
+  try {
+    const options = { report: { type: 'string' }, service: { type: 'string', multiple: true } };
+    return parseArgs({ allowPositionals: true, options });
+  } catch (error) {
+    return refuse(error.message);
+  }
+}
+
+function recordingsIn(folder) {
+  if (!isFolder(folder)) refuse(`${folder} is not a folder.`);
+  const subfolders = SUBFOLDERS.map((name) => join(folder, name)).filter(isFolder);
+  return (subfolders.length > 0 ? subfolders : [folder])
+    .flatMap((place) => readdirSync(place).map((name) => join(place, name)))
+    .filter((path) => /\.(json|log)$/.test(path));
+}
+
+function startingWith(prefix) {
+  const found = recordings.filter((path) => basename(path).startsWith(prefix));
+  return found.length > 0 ? found : refuse(`No recording in ${given} starts with ${prefix}.`);
+}
+
+function isFolder(path) {
+  return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+}
+
+function refuse(reason) {
+  console.error(
+    `${reason}\nUsage: npm run conformance -- [<folder> [facts | empty | yc | policies | <start of a kind's name>...]] [--service <name>] [--report <file>]`,
+  );
+  process.exit(2);
+}

@@ -1,0 +1,62 @@
+// Gives seeded inputs to the readers of test/fuzz: npm run fuzz -- [--inputs N] [--from SEED] [--minutes M] [reader...]
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { loadSource, root } from '../build/load-source.mjs';
+
+/** Each reader's share of the inputs. A log is read five times, so it gets fewer. */
+const SHARES = { yaml: 4, json: 3, templates: 2, logs: 1 };
+const ENTRY = `
+export { tryYaml as yaml } from './test/fuzz/yaml.ts';
+export { tryJson as json } from './test/fuzz/json.ts';
+export { tryTemplate as templates } from './test/fuzz/templates.ts';
+export { tryLog as logs } from './test/fuzz/logs.ts';
+export { OpenFile } from './src/eventlog/open-file.ts';
+`;
+const MOST_FAILURES = 10;
+
+const number = (fallback) => ({ type: 'string', default: String(fallback) });
+const { values, positionals } = parseArgs({
+  options: { inputs: number(1_000_000), from: number(0), minutes: number(60) },
+  allowPositionals: true,
+});
+const [inputs, from, minutes] = [values.inputs, values.from, values.minutes].map(Number);
+const names = positionals.length > 0 ? positionals : Object.keys(SHARES);
+if (![inputs, from, minutes].every(Number.isSafeInteger) || !names.every((name) => Object.hasOwn(SHARES, name))) {
+  console.error(
+    `--inputs, --from and --minutes take whole numbers. The readers are ${Object.keys(SHARES).join(', ')}.`,
+  );
+  process.exit(3);
+}
+
+process.chdir(root);
+const { OpenFile, ...readers } = await loadSource(ENTRY);
+const folder = mkdtempSync(join(tmpdir(), 'infra-fuzz-'));
+process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
+const scratch = new OpenFile(join(folder, 'log.jsonl'), 'a+');
+const deadline = performance.now() + minutes * 60_000;
+const tallies = names.map((name) => ({ name, tried: 0, failed: 0 }));
+const total = (key) => tallies.reduce((sum, tally) => sum + tally[key], 0);
+const isOver = () => total('tried') >= inputs || total('failed') >= MOST_FAILURES || performance.now() > deadline;
+
+// The readers take turns, so a run that ends early has tried them all.
+while (!isOver())
+  for (const tally of tallies)
+    for (let turn = 0; turn < SHARES[tally.name] && !isOver(); turn += 1) await tryNext(tally);
+scratch.close();
+for (const { name, tried, failed } of tallies) console.log(`${name}: ${tried} inputs, ${failed} failed`);
+const seconds = [process.uptime(), process.cpuUsage().user / 1e6].map(Math.round);
+console.log(`${total('tried')} of ${inputs} inputs in ${seconds[0]} s, with ${seconds[1]} s of processor time`);
+if (total('failed') > 0 || total('tried') < inputs) process.exitCode = 1;
+
+async function tryNext(tally) {
+  const seed = from + tally.tried;
+  tally.tried += 1;
+  try {
+    await readers[tally.name](seed, scratch);
+  } catch (error) {
+    tally.failed += 1;
+    console.log(`npm run fuzz -- ${tally.name} --inputs 1 --from ${seed}\n${error.message}\n`);
+  }
+}

@@ -1,0 +1,72 @@
+// Writes short/documented-defaults.json: the defaults that Google's descriptions state without a condition.
+//   node scripts/tables/api-tables/defaults.mjs <folder of discovery documents>
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { statedDefault } from '../terraform/documented-defaults.mjs';
+import { shortTypeName, Types } from './fields.mjs';
+
+const GOOGLE = new URL('../../../src/providers/google/', import.meta.url);
+const readJson = (path) => JSON.parse(readFileSync(path, 'utf8'));
+
+/** Other wordings, each rewritten to one that `statedDefault` reads. */
+const WORDINGS = [
+  [/^(Optional|Immutable)\. /, ''],
+  [/\bDefault(?: value)?: /g, 'Default is '],
+  [/\b(?:default value|default) (?:for this field |of this field )?(?:is set to|is|will be)\b/gi, 'default is'],
+  [
+    /(?<=\bIf (?:not (?:specified|set|provided)|unspecified|unset), )the (?:[a-z]+ ){1,3}(?=(?:will )?defaults? to)/g,
+    '',
+  ],
+  [/\bThis (?:field |value )?(?:is (?:optional|not required) and )?defaults to\b/g, 'Defaults to'],
+  [/,? (?:if|when) (?:not (?:specified|set|provided)|unspecified|unset|omitted)(?=\.(?: |$)|$)/g, ''],
+  [
+    /\bIf (?:this (?:field |value )?is )?(?:not (?:specified|set|provided)|unspecified|unset), (?:it is assumed to be (\S+)|(\S+) (?:is|will be) (?:used|assumed)\.)/g,
+    (_, assumed, used) => `Default is ${assumed ?? `${used}.`}`,
+  ],
+  [/(?<=(?:efault is|efaults to) \d+)(?:s| seconds?)(?=\.(?: |$)|$)/g, ' seconds'],
+];
+
+/** Recorded responses have another default than the description. */
+const CONTRADICTED = [
+  'BasicYarnAutoscalingConfig.scaleDownMinWorkerFraction',
+  'BasicYarnAutoscalingConfig.scaleUpMinWorkerFraction',
+  'HiveMetastoreConfig.endpointProtocol',
+  'ObservabilityInstanceConfig.queryPlansPerMinute',
+];
+
+/** The stated default, if it is a value of a field with this notation. */
+function defaultOf(name, { description = '' }, notation) {
+  const [type, flags = ''] = notation.split('~');
+  const text = WORDINGS.reduce((so, [wording, usual]) => so.replace(wording, usual), description.replace(/\s+/g, ' '));
+  const stated = statedDefault(text);
+  if (stated === undefined || flags.includes('*')) return undefined;
+  const isInSeconds = text.includes(`${stated} seconds`);
+  if (type === 'D') return isInSeconds ? `${stated}s` : /^\d+s$/.exec(stated)?.[0];
+  if (isInSeconds && !/Sec(ond)?s?$/.test(name)) return undefined;
+  if ('ild'.includes(type)) return /^[\d.]+$/.test(stated) ? Number(stated) : undefined;
+  // Without presence, Google reads no value as `false`, whatever the description says.
+  if (type === 'b') return { false: false, true: flags.includes('?') || undefined }[stated.toLowerCase()];
+  if (type.startsWith('=')) return type.slice(1).split('|').includes(stated) ? stated : undefined;
+  return type === 's' && !isInSeconds ? stated : undefined;
+}
+
+function defaultsIn(document, packed) {
+  return Object.entries(new Types(document).schemas).flatMap(([id, { properties = {} }]) => {
+    const type = id in packed ? id : shortTypeName(id);
+    return Object.entries(properties).flatMap(([name, property]) => {
+      const value = defaultOf(name, property, packed[type]?.[name] ?? '-');
+      return value === undefined || CONTRADICTED.includes(`${type}.${name}`) ? [] : [[`${type}.${name}`, value]];
+    });
+  });
+}
+
+const lines = readdirSync(new URL('tables/api-tables', GOOGLE))
+  .sort()
+  .flatMap((file) => {
+    const [[version, { types }]] = Object.entries(readJson(new URL(`tables/api-tables/${file}`, GOOGLE)));
+    const api = file.replace(/json$/, version);
+    const path = join(process.argv[2], `${api}.json`);
+    const defaults = existsSync(path) ? defaultsIn(readJson(path), types ?? {}) : [];
+    return defaults.length === 0 ? [] : `"${api}":${JSON.stringify(Object.fromEntries(defaults))}`;
+  });
+writeFileSync(new URL('short/documented-defaults.json', GOOGLE), `{\n${lines.join(',\n')}\n}\n`);
