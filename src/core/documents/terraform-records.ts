@@ -10,7 +10,7 @@ export type Stored =
   | 'usual'
   /** The state does not say. The value is compared only if it is dangerous. */
   | 'unknown'
-  /** The state may have it in an attribute that was not converted. */
+  /** An attribute that was not converted has the live value, or the value is a digest or key that no state has. */
   | 'unsure';
 
 /** A state's knowledge of one resource, beside the values that its step declares. */

@@ -1,4 +1,4 @@
-import { advice, finished, infra, PLAYBOOK } from '../../core/advice.ts';
+import { advice, infra, PLAYBOOK } from '../../core/advice.ts';
 import {
   changesSince,
   dangerousValues,
@@ -14,7 +14,6 @@ import type { Observation } from '../../core/steps/resource.ts';
 import type { Json } from '../../core/values/value.ts';
 import type { DriftRequest } from './request.ts';
 import { changesSinceState } from './terraform/baseline.ts';
-import { shownPath, UNSHOWN } from './terraform/sensitive.ts';
 
 /** The verdict on the fields of a resource that its last fact does not declare. */
 export interface UndeclaredDrift {
@@ -30,7 +29,6 @@ const NOTHING: UndeclaredDrift = { changes: [], irreversible: [], lacksBaseline:
 
 const ACCEPT = advice`To undo it, declare the field. To accept it: ${infra('adopt', PLAYBOOK, '--baseline')}`;
 const ACCEPT_ELSEWHERE = advice`To undo it, declare the field. To accept it, use the playbook that declares it: ${infra('adopt', { placeholder: '<its-playbook>' }, '--baseline')}`;
-const ASK_TERRAFORM = advice`To see whether it does: ${finished('terraform plan -refresh-only')}`;
 
 /** `desired` is the fact's, in our keys. `isDeclared`: the run's playbook has a step for the resource. */
 export function undeclaredDrift(
@@ -43,21 +41,7 @@ export function undeclaredDrift(
   if (!owned || !catalogue || seen.kind !== 'present' || seen.softDeleted || !seen.undeclared) return NOTHING;
   const [now, judge] = [seen.undeclared(desired), { catalogue, resourceType: owned.resourceType }];
   const stored = storedOf?.(owned);
-  if (stored) {
-    const { doubts, ...compared } = changesSinceState(stored, { ...now, ...withoutInherited(now) }, judge);
-    const { sensitive } = stored;
-    const warnings = doubts.map(({ path, why, danger }) =>
-      diagnostic(
-        'DANGEROUS_VALUE',
-        `${shownPath(path, sensitive)} may differ from Terraform's state (${danger}): ${sensitive.length > 0 ? UNSHOWN : why}.`,
-        {
-          urn: owned.urn,
-          hint: ASK_TERRAFORM,
-        },
-      ),
-    );
-    return { ...NOTHING, ...compared, warnings };
-  }
+  if (stored) return { ...NOTHING, ...changesSinceState(stored, { ...now, ...withoutInherited(now) }, judge) };
   const baseline = owned.memory?.baseline;
   if (baseline !== undefined) {
     const changes = changesSince(baseline, now, judge);

@@ -187,6 +187,7 @@ describe('fields', () => {
     ['an older provider did not have', {}],
     ['stands beside an unconverted attribute', { invoker_iam_disabled: false, of_the_future: 'x' }],
     ['is missing beside an unconverted attribute', { of_the_future: 'x' }],
+    ['an unconverted attribute of a similar name does not have', { invoker_check: 'on' }],
   ])('a dangerous field that %s is compared', async (_, values) => {
     const cloud = await withState(service(values));
     await byHand(cloud, 'ann', `PATCH run v2/${SERVICE}?updateMask=invokerIamDisabled`, { invokerIamDisabled: true });
@@ -196,11 +197,11 @@ describe('fields', () => {
     });
   });
 
-  test('a dangerous value that may be in an unconverted attribute is a warning', async () => {
-    const cloud = await withState(service({ invoker_check: 'off' }));
+  test('a dangerous value that the state has in an unconverted attribute is no change', async () => {
+    const cloud = await withState(service({ invoker_check_skipped: true }));
     await byHand(cloud, 'ann', `PATCH run v2/${SERVICE}?updateMask=invokerIamDisabled`, { invokerIamDisabled: true });
     const { code, diagnostics } = await reportBeside(cloud, DRIFT);
-    expect([code, codesOf(diagnostics)]).toEqual([0, ['DANGEROUS_VALUE']]);
+    expect([code, codesOf(diagnostics)]).toEqual([0, []]);
   });
 
   test('ranges are compared although the import would leave their firewall out', async () => {

@@ -1,7 +1,7 @@
 // A state's values of the fields that its step does not declare. Its empty and default values are drift's baseline.
 import { type FoundFields, isAtOrBelow, isRelated, type Setting } from '../../../core/changes/baseline.ts';
 import type { Stored, StoredFields } from '../../../core/documents/terraform-records.ts';
-import { memberAt, valueAt, withoutPositions, withValue } from '../../../core/paths.ts';
+import { eachLeaf, memberAt, valueAt, withoutPositions, withValue } from '../../../core/paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, once, textAt } from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { isGeneratedLabel } from '../definition/generated-labels.ts';
@@ -36,6 +36,8 @@ interface Knowledge extends Pick<StoredFields, 'sensitive' | 'unreturned'> {
   readonly marks: Readonly<Record<string, Json>>;
   /** The words in the paths of the attributes that have a value, and that the conversion has left out. */
   readonly lostWords: readonly string[];
+  /** The scalars in those attributes, as `scalarsIn` spells them. */
+  readonly lostScalars: readonly string[];
   /** The labels and annotations that Terraform saw at its last read, also those that it does not manage. */
   readonly seenLabels: JsonObject;
   /** The labels of the resource and of its revisions, in the API's form. */
@@ -68,6 +70,7 @@ export function storedFieldsOf(
     assumed,
     marks: hasProjectKeys(draft) ? { value: projectKeysIn(values, draft) } : keyRings,
     lostWords: lost.flatMap(wordsInPath),
+    lostScalars: lost.length === 0 ? NONE : scalarsIn(values, (path) => lost.some((outer) => isAtOrBelow(path, outer))),
     seenLabels: { ...objectOf(values['effective_annotations']), ...objectOf(values['effective_labels']) },
     pipelineMarks: root?.rules.deploys === undefined ? NOTHING : pipelineMarksIn(values),
     hasNewCode: deployedCode?.(values),
@@ -94,6 +97,21 @@ function pipelineMarksIn(values: JsonObject): JsonObject {
 
 const wordsInPath = (path: string) => path.split('.').slice(-2).flatMap(wordsOf);
 const isNever = () => false;
+
+/** The values other than zeros at the wanted paths. The API may have a full name for a short one, and capitals. */
+function scalarsIn(value: Json, isWanted: (path: string) => boolean = () => true): readonly string[] {
+  const scalars: string[] = [];
+  eachLeaf(value, (leaf, keys) => {
+    const path = keys.filter((key) => !/^\d+$/.test(String(key))).join('.');
+    if (leaf && isWanted(path))
+      scalars.push(
+        String(leaf)
+          .replace(/^(https:\/\/|projects\/).*\//, '')
+          .toLowerCase(),
+      );
+  });
+  return scalars;
+}
 
 /** Each login from the console adds a key that expires. So only a machine's lasting keys are compared, as a set. */
 function withoutLogins(input: JsonObject, root: Field | null, { metadata }: JsonObject) {
@@ -135,11 +153,12 @@ class StateFields implements StoredFields {
     }
     if (this.#isSeenLabel(setting) || this.#isInName(setting)) return 'usual';
     const storedAs = this.#storedAs(setting);
-    if (storedAs === 'unsure') return 'unsure';
+    if (storedAs === 'unsure') return this.#amongLost(setting);
     // A state also has `false` and `0` for attributes that Terraform never reads.
     if (this.#isDefault(setting, now)) return storedAs === 'zero' ? 'unknown' : 'usual';
     if (storedAs !== undefined) return { mark: null };
-    return wordsInPath(withoutPositions(setting.path)).some((word) => lostWords.includes(word)) ? 'unsure' : 'unknown';
+    const isNamedAlike = wordsInPath(withoutPositions(setting.path)).some((word) => lostWords.includes(word));
+    return isNamedAlike ? this.#amongLost(setting) : 'unknown';
   }
 
   mayBeLeftOut(path: string, value: Json): boolean {
@@ -158,6 +177,11 @@ class StateFields implements StoredFields {
     const isOfDeploy = (path: string) =>
       code.some((outer) => isAtOrBelow(withoutPositions(path), outer)) || isPipelineLabel(path, objectOf(live));
     return code.length > 0 && paths.every(isOfDeploy) ? pipelineSince(pipelineMarks, objectOf(live)) : null;
+  }
+
+  /** Compares a field that may be an unconverted attribute by its values alone. */
+  #amongLost({ value }: Setting): Stored {
+    return scalarsIn(value).every((scalar) => this.#known.lostScalars.includes(scalar)) ? 'unsure' : 'unknown';
   }
 
   #isSeenLabel({ keys, value }: Setting): boolean {

@@ -18,10 +18,7 @@ const UNSURE: readonly Omission['reason'][] = [
   'unrecorded_fields',
 ];
 
-/**
- * Compares the undeclared fields with what a state says of them. `doubts` are the dangerous live values that the state
- * may have in an attribute that was not converted.
- */
+/** Compares the undeclared fields with what a state says of them. */
 export function changesSinceState(stored: StoredFields, now: UndeclaredFields, judge: Judge) {
   const states = new Map(now.settings.map((setting) => [setting.path, stored.stateOf(setting, now)]));
   const known = [...states].flatMap(([path, state]) =>
@@ -31,8 +28,9 @@ export function changesSinceState(stored: StoredFields, now: UndeclaredFields, j
   const open = now.settings.filter(
     ({ path, mark }) => !isEmptyMark(mark) && typeof states.get(path) === 'string' && states.get(path) !== 'usual',
   );
-  const dangerous = dangerousValues({ ...now, settings: open }, judge);
-  const compared = dangerous.filter(({ path }) => states.get(path) === 'unknown');
+  const compared = dangerousValues({ ...now, settings: open }, judge).filter(
+    ({ path }) => states.get(path) === 'unknown',
+  );
   const unsure = open.filter(({ path }) => !compared.some((one) => one.path === path));
   const omitted = [
     ...omissionsOf(baseline, now).map(
@@ -42,7 +40,6 @@ export function changesSinceState(stored: StoredFields, now: UndeclaredFields, j
   ];
   return {
     changes: [...changesSince(baseline, now, judge), ...compared],
-    doubts: dangerous.filter((one) => !compared.includes(one)),
     omitted,
   };
 }

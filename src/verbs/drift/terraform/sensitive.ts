@@ -6,7 +6,7 @@ import { REDACTED } from '../../../core/values/hidden.ts';
 import { isJsonObject, type Json, mapMembers } from '../../../core/values/value.ts';
 
 /** The words of a danger may quote any field of its resource. */
-export const UNSHOWN = 'no details, because the resource has sensitive values';
+const UNSHOWN = 'no details, because the resource has sensitive values';
 
 /** A path may name an element or an entry of a sensitive field, so it ends at that field. */
 export function shownPath(path: string, sensitive: readonly string[]): string {
