@@ -98,6 +98,37 @@ test('needless reads that hang leave the planner its slots', async () => {
   expect(cloud.clock.now() - startedAt).toBeLessThan(1000);
 });
 
+const OVER_QUOTA = {
+  kind: 'respond',
+  status: 429,
+  headers: { 'retry-after': '10' },
+  body: { error: { code: 429, status: 'RESOURCE_EXHAUSTED', message: 'quota' } },
+} as const;
+
+test('a rate limit on a needless read pauses no needed one', async () => {
+  const owned = [topic('denied', null), topic('needless', 'denied'), topic('slow', null)];
+  const cloud = await applied(...owned);
+  cloud.write({ steps: [...owned, topic('needed', 'slow')] });
+  cloud.deny('topics/denied$');
+  delay(cloud, 'denied', 100);
+  delay(cloud, 'slow', 100);
+  cloud.emulator.addFault({ path: 'topics/needless$', times: 99, action: OVER_QUOTA });
+  const startedAt = cloud.clock.now();
+  await cloud.plan();
+  expect(sent(cloud).toSorted()).toEqual(['GET denied', 'GET needed', 'GET needless', 'GET slow']);
+  expect(cloud.clock.now() - startedAt).toBeLessThan(1000);
+});
+
+test('a rate limit on a read that proves needed is waited out', async () => {
+  const cloud = await applied(topic('first', null), topic('second', 'first'));
+  delay(cloud, 'first', 100);
+  cloud.emulator.addFault({ path: 'topics/second$', times: 1, action: OVER_QUOTA });
+  const startedAt = cloud.clock.now();
+  const { plan } = await cloud.plan();
+  expect(plan.steps.map(({ change }) => change)).toEqual(['none', 'none']);
+  expect(cloud.clock.now() - startedAt).toBeGreaterThanOrEqual(10_000);
+});
+
 test('no answer outlives the first write', async () => {
   const look = google('look', 'pubsub.topics.describe', { name: `${TOPICS}/second` }, {}, { depends_on: ['second'] });
   const cloud = await applied(topic('first', null), topic('second', 'first'));
@@ -143,6 +174,25 @@ test('neither a step that its guard refuses is read, nor one that depends on it'
   const { plan } = await cloud.plan();
   expect(plan.steps[1]?.diagnostics).toMatchObject([{ code: 'GUARD' }]);
   expect(cloud.requests.filter((request) => request.includes('/topics'))).toEqual([]);
+});
+
+test('no later stack is read if a guard may refuse the output of an earlier one', async () => {
+  const cloud = await open();
+  writeChain(cloud, 3, 'labels');
+  const edit = (file: string, from: string | RegExp, to: string) =>
+    cloud.writeText(file, cloud.readText(file).replace(from, to));
+  const planned = () => cloud.run(['plan', '--all', '--format', 'json']);
+  expectExit(await cloud.run(['apply', '--confirm', JSON.parse((await planned()).stdout).digest]), 0);
+  edit('infra.yaml', /^/, `guard: { require_org: '${ORG_ID}' }\n`);
+  edit(
+    's0.yaml',
+    'outputs:',
+    "outputs:\n  key: organizations/999{{ steps.topic.resource.labels.colour | replace('blue', '') }}",
+  );
+  edit('s1.yaml', 'labels:', "kmsKeyName: '{{ needs.s0.outputs.key }}'\n        labels:");
+  cloud.resetRequests();
+  expect(JSON.parse((await planned()).stdout).diagnostics).toMatchObject([{ code: 'GUARD' }]);
+  expect(sent(cloud)).toEqual(['GET s0-blue']);
 });
 
 test('billing links are read ahead by the list that the planner will use', async () => {

@@ -1,7 +1,16 @@
+/** A request that was sent ahead, and may prove needless. */
+export interface EarlyRequest {
+  /** Nobody needs the answer any more. It may have aborted already. */
+  readonly dropped: AbortSignal;
+  /** Resolves once the session waits for the answer, or all answers are dropped. */
+  readonly decided: Promise<void>;
+  isTaken(): boolean;
+}
+
 interface Entry<Answer> {
   readonly answer: Promise<Answer>;
   isTaken: boolean;
-  readonly onTaken?: () => void;
+  readonly decide?: () => void;
 }
 
 /**
@@ -12,18 +21,17 @@ export class EarlyAnswers<Answer> {
   readonly #entries = new Map<string, Entry<Answer>>();
   readonly #dropping = new AbortController();
 
-  /**
-   * For the reader ahead. `send` must give up once its signal has aborted, which it may have already. `taken` resolves
-   * once the session waits for the answer.
-   */
-  ask(request: string, send: (dropped: AbortSignal, taken: Promise<void>) => Promise<Answer>): Promise<Answer> {
+  /** For the reader ahead. `send` must give up once the request is dropped. */
+  ask(request: string, send: (early: EarlyRequest) => Promise<Answer>): Promise<Answer> {
     const known = this.#entries.get(request);
     if (known !== undefined) return known.answer;
-    let onTaken = () => {};
-    const taken = new Promise<void>((resolve) => {
-      onTaken = resolve;
+    let decide = () => {};
+    const decided = new Promise<void>((resolve) => {
+      decide = resolve;
     });
-    return this.#keep(request, { answer: send(this.#dropping.signal, taken), isTaken: false, onTaken });
+    const isTaken = () => this.#entries.get(request)?.isTaken === true;
+    const answer = send({ dropped: this.#dropping.signal, decided, isTaken });
+    return this.#keep(request, { answer, isTaken: false, decide });
   }
 
   /** For the session. An early answer serves it once: a request that it repeats is sent again. */
@@ -31,7 +39,7 @@ export class EarlyAnswers<Answer> {
     const early = this.#entries.get(request);
     if (early === undefined || early.isTaken) return await this.#keep(request, { answer: send(), isTaken: true });
     early.isTaken = true;
-    early.onTaken?.();
+    early.decide?.();
     const answer = await early.answer;
     // The drop may have cut that request short.
     return this.#dropping.signal.aborted ? await send() : answer;
@@ -39,6 +47,7 @@ export class EarlyAnswers<Answer> {
 
   drop(): void {
     this.#dropping.abort();
+    for (const { decide } of this.#entries.values()) decide?.();
     this.#entries.clear();
   }
 

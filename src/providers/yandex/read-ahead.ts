@@ -11,7 +11,7 @@ export function openSessionWithAhead(yc: Yc, seenPlaces: Map<string, string>): R
   const answers = new EarlyAnswers<CommandResult>();
   const take: CommandRunner['run'] = (...call) => answers.take(JSON.stringify(call[0]), () => yc.runner.run(...call));
   const ask: CommandRunner['run'] = (...call) =>
-    answers.ask(JSON.stringify(call[0]), async (dropped) => (dropped.aborted ? DROPPED : yc.runner.run(...call)));
+    answers.ask(JSON.stringify(call[0]), async ({ dropped }) => (dropped.aborted ? DROPPED : yc.runner.run(...call)));
   const { resolve, observe } = openSession({ ...yc, runner: { run: ask } });
   return {
     ...openSession({ ...yc, runner: { run: take }, seenPlaces }),

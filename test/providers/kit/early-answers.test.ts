@@ -20,7 +20,7 @@ test('the reader ahead repeats no request of the session', async () => {
 test('a drop forgets the answers, and a request that it cuts short is sent again', async () => {
   const answers = new EarlyAnswers<string>();
   await answers.ask('done', answer('early'));
-  void answers.ask('slow', (dropped) => new Promise((end) => dropped.addEventListener('abort', () => end('cut'))));
+  void answers.ask('slow', ({ dropped }) => new Promise((end) => dropped.addEventListener('abort', () => end('cut'))));
   const waiting = answers.take('slow', answer('own'));
   answers.drop();
   await answers.ask('late', answer('early'));

@@ -16,11 +16,11 @@ export function readingAhead(client: GoogleClient, caller: string | undefined) {
     (api: string) => new ConcurrencyLimit(() => Math.floor((client.shareOf?.(api) ?? MOST_AT_ONCE) / 2)),
   );
   const ask = (call: ApiCall) =>
-    answers.ask(keyOf(call), async (dropped, taken) => {
+    answers.ask(keyOf(call), async (early) => {
       const room = roomOf(apiAt(call.service));
       const slot = room.enter();
-      await Promise.race([slot, taken]);
-      return await client.call({ ...call, dropped }).finally(() => void slot.then(() => room.leave()));
+      await Promise.race([slot, early.decided]);
+      return await client.call({ ...call, early }).finally(() => void slot.then(() => room.leave()));
     });
   const reads = new Reads({ ...client, call: ask }, { caller });
   const ahead: AheadReader = {

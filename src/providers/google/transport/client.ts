@@ -2,6 +2,7 @@ import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { hostOfService } from '../../../core/steps/services.ts';
 import type { ByteParts } from '../../../core/values/bytes.ts';
 import type { Json, JsonObject } from '../../../core/values/value.ts';
+import type { EarlyRequest } from '../../kit/early-answers.ts';
 
 /** A short name from `core/steps/services.ts`, or a host such as `pubsub.googleapis.com`. */
 export type GoogleService = string;
@@ -37,8 +38,8 @@ export interface ApiCall {
   /** Leave x-goog-user-project out (calls on a project created in this run). */
   readonly omitQuotaProject?: boolean;
   readonly signal?: AbortSignal | undefined;
-  /** Nobody needs the response any more. It ends the call, beside the client's own signal. */
-  readonly dropped?: AbortSignal;
+  /** The call is a read made ahead. Its drop ends the call, beside the client's own signal. */
+  readonly early?: EarlyRequest;
   /** Milliseconds for the call with all its retries. The default, 120,000, leaves out the waits for a rate limit. */
   readonly budgetMs?: number | undefined;
   readonly renew?: Renew | undefined;

@@ -125,12 +125,20 @@ export function createGoogleClient(given: GoogleClientOptions): GoogleClient {
       // Only a budget that the caller has set also bounds the wait for a rate limit.
       const isCharged = quota === null || call.budgetMs !== undefined;
       if (isCharged) budgetMs -= timing.now() - sentAt;
+      // A rate limit slows all calls to the API down. So it counts only once the planner needs this response.
+      const needless = quota !== null && call.early?.isTaken() === false ? call.early : null;
+      if (needless !== null) {
+        throttle.leave();
+        await needless.decided;
+        if (needless.dropped.aborted) break;
+      }
       if (isProgress(call, attempt)) stall.progressed();
       const delayMs = retries.delayAfter(attempt);
       const isStalled = quota !== null && !stall.allows(timing.now(), delayMs ?? 0);
       const isFinal = delayMs === null || isStalled || (isCharged && delayMs > budgetMs);
       if (isStalled && stall.isGivenUp) throttle.release();
-      leaveThrottle(throttle, attempt, { sentAt, retryInMs: isFinal ? null : delayMs });
+      tellThrottle(throttle, attempt, { sentAt, retryInMs: isFinal ? null : delayMs });
+      if (needless === null) throttle.leave();
       if (isFinal) return retries.result(attempt);
       const signedOut = await refreshIfRejected(credential, attempt, token);
       if (signedOut !== null) return retries.result(signedOut);
@@ -147,7 +155,7 @@ export function createGoogleClient(given: GoogleClientOptions): GoogleClient {
   }
 
   async function send(call: ApiCall): Promise<ApiResult> {
-    const signal = call.signal ?? (call.dropped === undefined ? options.signal : orRunsSignal(call.dropped));
+    const signal = call.signal ?? (call.early === undefined ? options.signal : orRunsSignal(call.early.dropped));
     if (isTimeUp(signal)) {
       const detail = 'The time given by --timeout is over; nothing more was sent.';
       return { kind: 'unsent', diagnostic: diagnostic('TIMEOUT', detail, { retryable: true }) };
@@ -214,8 +222,8 @@ function waitReporter(onWait: GoogleClientOptions['onWait'], timing: Timing) {
   };
 }
 
-/** Tells the throttle how the attempt went, and releases its slot. `retryInMs` is null after a call's last attempt. */
-function leaveThrottle(
+/** Tells the throttle how the attempt went. `retryInMs` is null after a call's last attempt. */
+function tellThrottle(
   throttle: Throttle,
   attempt: Attempt,
   { sentAt, retryInMs }: { sentAt: number; retryInMs: number | null },
@@ -224,7 +232,6 @@ function leaveThrottle(
   // A limit that outlasts the budget fails the other calls too, and slowing them down would only delay the report.
   if (isLimited && retryInMs !== null) throttle.limited(sentAt, retryInMs);
   if (!isLimited && (attempt.kind === 'ok' || attempt.kind === 'refused')) throttle.succeeded();
-  throttle.leave();
 }
 
 /** A read that finds nothing counts as progress. A refused write does not: it may be repeated for minutes. */
