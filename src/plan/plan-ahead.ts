@@ -4,6 +4,7 @@
 import { append } from '../core/graph.ts';
 import { stackPrefix } from '../core/steps/address.ts';
 import type { Bearing } from '../core/steps/catalogue.ts';
+import type { Declaration } from '../core/steps/resource.ts';
 import type { Output, Playbook, Step } from '../core/steps/step.ts';
 import { once, referencesIn } from '../core/values/value.ts';
 import type { Ownership } from '../ownership/identity.ts';
@@ -31,6 +32,8 @@ export class PlanAhead {
   readonly #byName = new Map<string | null, Step[]>();
   #unindexed: readonly Step[] = [];
   #logged: Ownership | undefined;
+  /** The forecast's steps of generic kinds. As peers they only decide whether a resource is read from a list. */
+  #forecast: readonly Declaration[] = [];
 
   constructor(ports: EnginePorts) {
     this.#ports = { ...ports, emit: () => undefined, policies: undefined };
@@ -55,6 +58,11 @@ export class PlanAhead {
       { ...planning, sessionOf: request.sessionOf ?? planning.sessionOf, ahead: request.ahead },
       earlier,
     );
+    const peers = draft.context.peers ?? [];
+    const loaded = new Set(peers.map(({ address }) => address));
+    const later = this.#forecast.filter(({ address }) => !loaded.has(address));
+    // The forecast has asked for the lists that the whole plan will use. A single read would cost a round trip.
+    draft.context = { ...draft.context, peers: [...peers, ...later] };
     const order = targets.size === 0 ? [] : prepared.order;
     await draft.planOwn(
       order.flatMap((address) => (this.#planned.has(address) ? [] : (prepared.steps.get(address) ?? []))),
@@ -74,8 +82,8 @@ export class PlanAhead {
   }
 
   /**
-   * Starts the reads of a playbook that is only a forecast of the one to be planned. Nothing of it is kept but the
-   * responses. Throws DiagnosticError.
+   * Starts the reads of a playbook that is only a forecast of the one to be planned. It decides only which
+   * requests are sent. Throws DiagnosticError.
    */
   async readForecast(request: PlanRequest): Promise<void> {
     const { playbook, options, verb, ahead, sessionOf } = request;
@@ -105,6 +113,7 @@ export class PlanAhead {
       planned: () => undefined,
       isReached: () => false,
     };
+    this.#forecast = context.peers.filter(({ action }) => action.generic !== undefined);
     await readAhead(ahead, context, items);
   }
 

@@ -65,14 +65,13 @@ test.each([
   expect(cloud.writes.at(-1)).toMatch(/^PATCH .*\/services\//);
 });
 
-// 0.8.0 sent as many requests: a list of each kind, and the first four topics alone.
 test('a chain of twenty stacks is planned in six round trips, also under a guard', { timeout: 120_000 }, async () => {
   const cloud = await openRealisticCloud({ ...DISTANT, seed: CHAIN_SEED });
   writeChain(cloud, 20, 'labels');
   await converge(googleSite(cloud, '--all'));
   for (const guard of [undefined, { require_org: ORG_ID }]) {
     setGuard(cloud.folder, guard);
-    expect((await within(cloud, 6, 'plan', '--all', '--detailed-exitcode')).sent).toBe(6);
+    expect((await within(cloud, 6, 'plan', '--all', '--detailed-exitcode')).sent).toBe(2);
   }
 });
 
