@@ -1,12 +1,13 @@
-// Builds dist/ (or the folder of --out): a tiny CommonJS entry, chunks that are loaded when a command needs them, and V8's code cache for them.
+// Builds dist/ (or the folder of --out): a tiny CommonJS entry, chunks that are loaded when a command needs them, V8's code cache
+// for them, and the library's types.
 
-import { spawnSync } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import nodeModule from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
+import { parseArgs, promisify } from 'node:util';
 import { rolldown } from 'rolldown';
 import { viteImportGlobPlugin } from 'rolldown/experimental';
 import { billOfMaterials } from './bill-of-materials.mjs';
@@ -22,6 +23,8 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const require = nodeModule.createRequire(import.meta.url);
 const { values } = parseArgs({ options: { out: { type: 'string' }, 'if-stale': { type: 'boolean' } } });
 const dist = values.out === undefined ? join(root, 'dist') : resolve(values.out);
+/** Takes the place of `dist` once it is complete. */
+const next = `${dist}.next`;
 const readJson = (name) => JSON.parse(readFileSync(join(root, name), 'utf8'));
 const manifest = readJson('package.json');
 
@@ -118,7 +121,12 @@ let offline;
 /** The ids of all modules in the bundles. */
 const bundled = [];
 if (!(values['if-stale'] && isDistFresh(root))) {
-  await bundle();
+  rmSync(next, { recursive: true, force: true });
+  // The types take seconds, so another process writes them meanwhile.
+  const writeTypes = [join(root, 'scripts/build/write-types.mjs'), next];
+  await Promise.all([promisify(execFile)(process.execPath, writeTypes), bundle()]);
+  rmSync(dist, { recursive: true, force: true });
+  renameSync(next, dist);
   warmCodeCache();
 }
 
@@ -140,13 +148,11 @@ function chunkOf(id, graph) {
 /** The modules and their transitive static imports. */
 function reachable(paths, graph) {
   const found = new Set(paths.map((path) => join(root, path)));
-  for (const id of found) for (const next of graph.getModuleInfo(id)?.importedIds ?? []) found.add(next);
+  for (const id of found) for (const other of graph.getModuleInfo(id)?.importedIds ?? []) found.add(other);
   return found;
 }
 
 async function bundle() {
-  const next = `${dist}.next`;
-  rmSync(next, { recursive: true, force: true });
   await write(
     { main: 'src/cli/main.ts', library: 'src/library/entry.ts' },
     {
@@ -175,14 +181,10 @@ async function bundle() {
   cpSync(join(root, 'src/playbook/modules/shipped'), join(next, 'shipped'), { recursive: true });
   // Both ways to load the library give the same InfraError.
   writeFileSync(join(next, 'library.mjs'), "export { InfraError, openInfra } from './library.cjs';\n");
-  // TypeScript lets a CommonJS file import only the types of a CommonJS file.
-  cpSync(join(root, 'types/library.d.ts'), join(next, 'library.d.cts'));
   const packages = bundledPackages(bundled);
   writeFileSync(join(next, 'THIRD-PARTY-LICENCES.txt'), thirdPartyLicences(packages));
   // Scanners find a CycloneDX file by this suffix.
   writeFileSync(join(next, 'sbom.cdx.json'), billOfMaterials(manifest, packages, readJson('package-lock.json')));
-  rmSync(dist, { recursive: true, force: true });
-  renameSync(next, dist);
 }
 
 async function write(input, output, plugins) {
@@ -195,7 +197,7 @@ async function write(input, output, plugins) {
     transform: { target: 'node20', define: { INFRA_VERSION: JSON.stringify(manifest.version) } },
   });
   const { output: files } = await build.write({
-    dir: `${dist}.next`,
+    dir: next,
     format: 'cjs',
     // The source is tested as ES modules, which are strict. Sloppy code would box a `this` that is a string, and ignore failed assignments.
     strict: true,

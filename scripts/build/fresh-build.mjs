@@ -5,7 +5,7 @@ import { join } from 'node:path';
 export function isDistFresh(root) {
   const changedAt = (path) => statSync(join(root, path), { throwIfNoEntry: false })?.ctimeMs ?? 0;
   const builtAt = changedAt('dist/entry.cjs');
-  const sources = ['src', 'scripts', 'types'].flatMap((folder) => [
+  const sources = ['src', 'scripts'].flatMap((folder) => [
     folder,
     ...readdirSync(join(root, folder), { recursive: true }).map((path) => join(folder, path)),
   ]);

@@ -1,4 +1,4 @@
-// Writes types/library.d.ts: the options from the table of flags, and the results from the JSON schemas.
+// Makes the text of dist/library.d.ts: the options from the table of flags, and the results from the JSON schemas.
 import { PLAYBOOK_TYPE_EXPORTS, playbookTypes } from './playbook-types.mjs';
 
 export const LIBRARY_EXPORTS = `${PLAYBOOK_TYPE_EXPORTS}
@@ -36,7 +36,7 @@ const ALWAYS_PRESENT = ['outputs'];
 /** Only commands that the library lacks have these. */
 const OTHER_EVENTS = ['owned_result', 'inventory_result', 'import_result'];
 
-const HEAD = `// Written by \`npm run docs\` from the code. Do not edit. The guide is docs/guides/library.md.
+const HEAD = `// Written by the build from the code. Do not edit. The guide is docs/guides/library.md.
 
 declare global {
   /** Merges with the type of Node or of the DOM, so that this file needs neither. */

@@ -1,4 +1,4 @@
-// Writes the type of a playbook for types/library.d.ts, from the JSON Schema that `infra schema` prints.
+// Writes the type of a playbook for dist/library.d.ts, from the JSON Schema that `infra schema` prints.
 //
 // The compiler finds a misspelt key only if one member of a union is left after it has compared `action`, `use` and
 // `kind`. So no two members may accept the same action, and no pattern may cover an action that is known.

@@ -1,14 +1,13 @@
-// Writes the generated pages of docs/ and the library's types from the tables in the code; with --check only says whether they are current.
+// Writes the generated pages of docs/ from the tables in the code; with --check only says whether they are current.
 
 import { stringify } from 'yaml';
-import { LIBRARY_EXPORTS, libraryTypes } from '../build/library-types.mjs';
 import { loadSource } from '../build/load-source.mjs';
 import { EXIT_MEANINGS } from './exit-meanings.mjs';
 import { current, keepCurrent, table } from './generated-files.mjs';
 import { PLAYBOOK_EXPORTS, playbookPage } from './playbook-page.mjs';
 
 const NOTICE = '<!-- Written by `npm run docs` from the code. Do not edit. -->';
-const ENTRY = `${PLAYBOOK_EXPORTS}${LIBRARY_EXPORTS}
+const ENTRY = `${PLAYBOOK_EXPORTS}
 export { describeShipped, shippedModules } from './src/playbook/modules/describe.ts';
 export { CODES } from './src/core/diagnostics.ts';
 export { BLOCK_REASONS } from './src/core/codes/block-reasons.ts';
@@ -35,7 +34,6 @@ const pages = {
   'docs/reference/shipped-modules.md': shippedPage(code, current('docs/reference/shipped-modules.md')),
   'docs/reference/playbook.md': playbookPage(code, current('docs/reference/playbook.md')),
   'docs/reference/values.md': playbookPage(code, current('docs/reference/values.md')),
-  'types/library.d.ts': await libraryTypes(code),
 };
 keepCurrent('docs', pages);
 

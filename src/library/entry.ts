@@ -1,5 +1,5 @@
-// The package's entry point for programs. Whatever it exports is promised, and declared in types/library.d.ts.
-import type * as Promised from '../../types/library.d.ts';
+// The package's entry point for programs. Whatever it exports is promised, and declared in dist/library.d.ts.
+import type * as Promised from '@stateless-infra/infra';
 import { InfraError as Failure } from './instance/infra-error.ts';
 import { openInstance } from './instance.ts';
 import { processSystem } from './system/system.ts';

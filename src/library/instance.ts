@@ -2,7 +2,7 @@
 
 import { realpath, stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import type { Infra } from '../../types/library.d.ts';
+import type { Infra } from '@stateless-infra/infra';
 import { DiagnosticError, diagnostic, failure, messageOf } from '../core/diagnostics.ts';
 import type { StreamEvent } from '../core/documents/events.ts';
 import { omit } from '../core/values/value.ts';

@@ -17,6 +17,8 @@ test('the dependencies are the packages that the source imports', () => {
     .map(({ target }) => /^(@[^/]+\/)?[^/]+/.exec(target)?.[0]);
   // @bufbuild/cel has it as a peer.
   const expected = new Set([...imported, '@bufbuild/protobuf']);
+  // The library imports its own types.
+  expected.delete(manifest.name);
   expect(Object.keys(manifest.dependencies)).toEqual([...expected].sort());
 });
 

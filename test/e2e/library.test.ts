@@ -24,7 +24,7 @@ function run(command: string, argv: readonly string[], { cwd = project, env = {}
 beforeAll(async () => {
   project = temporaryFolder();
   [source, installed] = [temporaryFolder(), join(project, 'node_modules/@stateless-infra/infra')];
-  for (const name of ['package.json', 'bin', 'types', 'scripts'])
+  for (const name of ['package.json', 'bin', 'scripts'])
     cpSync(join(ROOT, name), join(source, name), { recursive: true });
   // `dist` is copied, so `prepare` need neither install nor build.
   writeFileSync(join(source, 'scripts/build/build.mjs'), '');

@@ -106,7 +106,7 @@ beforeAll(async () => {
   const cwd = temporaryFolder();
   const installed = join(cwd, 'node_modules/@stateless-infra/infra');
   mkdirSync(installed, { recursive: true });
-  for (const name of ['package.json', 'types']) cpSync(join(ROOT, name), join(installed, name), { recursive: true });
+  cpSync(join(ROOT, 'package.json'), join(installed, 'package.json'));
   symlinkSync(dirname(await builtCli()), join(installed, 'dist'));
   const guide = readFileSync(join(ROOT, 'docs/guides/library.md'), 'utf8');
   const files = {

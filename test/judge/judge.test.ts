@@ -153,11 +153,11 @@ describe('the judge', () => {
     expect(losses({ steps: [], diagnostics: [], ...plan })).toHaveLength(count);
   });
 
-  it('imports only the emulators and the types of the JSON', () => {
+  it('imports only the emulators from the source', () => {
     const texts = readdirSync(new URL('.', import.meta.url)).map((file) =>
       readFileSync(new URL(file, import.meta.url)),
     );
     const outside = new Set(texts.join('\n').match(/(?<=from ')(\.\.\/)+[^/']+\/[^/']+/g));
-    expect([...outside].sort()).toEqual(['../../src/emulator', '../../types/library.d.ts']);
+    expect([...outside].sort()).toEqual(['../../src/emulator']);
   });
 });

@@ -1,8 +1,9 @@
 // Says whether a resource that stays has lost something that it names or runs on. It knows only the emulators' state
 // and a plan's JSON, so it shares no mistake with the engine.
+
+import type { Diagnostic, PlannedStep } from '@stateless-infra/infra';
 import type { WorldState } from '../../src/emulator/google/world/state.ts';
 import type { FakeYcState } from '../../src/emulator/yc/world/state.ts';
-import type { Diagnostic, PlannedStep } from '../../types/library.d.ts';
 import { googleResources } from './google.ts';
 import { mentions, type Resource, type Snapshot } from './resource.ts';
 import { type Use, useOf } from './uses.ts';

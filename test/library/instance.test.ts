@@ -1,10 +1,10 @@
 import { getEventListeners } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { InfraEvent, OpenOptions, PlanOptions } from '@stateless-infra/infra';
 import { describe, expect, it } from 'vitest';
 import { InfraError } from '../../src/library/instance/infra-error.ts';
 import { openInstance } from '../../src/library/instance.ts';
-import type { InfraEvent, OpenOptions, PlanOptions } from '../../types/library.d.ts';
 import { fakeHost, infraInside } from '../support/cli-host.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 

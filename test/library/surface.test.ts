@@ -1,11 +1,13 @@
 // Whatever the package exports is promised. A name may be added here, but never changed or removed.
 import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import * as entry from '../../src/library/entry.ts';
 import { METHOD_FLAGS } from '../../src/library/flags.ts';
 import { INSTANCE_FLAGS, optionsOfFlags } from '../../src/library/instance/options.ts';
+import { builtCli } from '../support/safety/built-cli.ts';
 
-const TYPES = readFileSync(new URL('../../types/library.d.ts', import.meta.url), 'utf8');
+const TYPES = readFileSync(join(dirname(await builtCli()), 'library.d.ts'), 'utf8');
 const words = (text: string) => text.trim().split(/\s+/);
 
 it('exports two values, and an instance has nine methods', async () => {

@@ -47,10 +47,10 @@ describe.each(RELEASES)('$release', ({ release, interfaces, eventTypes }) => {
     cwd = hasProgram ? leftFolder(`${release}/stacks`) : temporaryFolder();
     const installed = join(cwd, 'node_modules/@stateless-infra/infra');
     mkdirSync(installed, { recursive: true });
-    for (const name of ['package.json', 'types']) cpSync(join(ROOT, name), join(installed, name), { recursive: true });
+    cpSync(join(ROOT, 'package.json'), join(installed, 'package.json'));
     symlinkSync(dirname(await builtCli()), join(installed, 'dist'));
     cpSync(program, cwd, { recursive: true });
-    if (!hasProgram) writeFileSync(join(cwd, 'library.d.ts'), gunzipSync(readFileSync(join(cwd, 'library.d.ts.gz'))));
+    writeFileSync(join(cwd, 'library.d.ts'), gunzipSync(readFileSync(join(cwd, 'library.d.ts.gz'))));
     writeFileSync(join(cwd, 'package.json'), '{ "type": "module" }');
   });
 

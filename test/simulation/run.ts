@@ -1,4 +1,4 @@
-import type { Plan, PlannedStep } from '../../types/library.d.ts';
+import type { Plan, PlannedStep } from '@stateless-infra/infra';
 import { Dice } from './dice.ts';
 import { ALL_EDITS, type Features, featuresOf, type RunEvent } from './events.ts';
 import { isYandex, KINDS, kindWithId } from './kinds/catalogue.ts';

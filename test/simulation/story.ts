@@ -1,4 +1,4 @@
-import type { ApplyReport } from '../../types/library.d.ts';
+import type { ApplyReport } from '@stateless-infra/infra';
 import { type Command, diagnosticsOf, stepsOf } from './oracle/seen.ts';
 
 /** What happened in a simulated run, a line for each edit, act, trouble and command. */

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Diagnostic, Plan } from '../../types/library.d.ts';
+import type { Diagnostic, Plan } from '@stateless-infra/infra';
 import { describeLoss, Judge, type ShownPlan, snapshotOf } from '../judge/judge.ts';
 import type { Resource, Snapshot } from '../judge/resource.ts';
 import { Dice } from '../simulation/dice.ts';

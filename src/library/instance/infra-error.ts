@@ -1,4 +1,4 @@
-import type { Diagnostic, Difference, InfraError as Promised } from '../../../types/library.d.ts';
+import type { Diagnostic, Difference, InfraError as Promised } from '@stateless-infra/infra';
 import type { ExitCode } from '../exit-codes.ts';
 import { nameSourceInStack } from '../system/source-stack.ts';
 

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { Plan } from '../../../types/library.js';
+import type { Plan } from '@stateless-infra/infra';
 import { infra } from '../../support/cli-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 

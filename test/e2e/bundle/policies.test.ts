@@ -1,8 +1,9 @@
 // The conditions' tables of cases, through the built program. Each case has a policy, and a step that only it judges.
+
+import type { Diagnostic, Plan } from '@stateless-infra/infra';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { REDACTED } from '../../../src/core/values/hidden.ts';
 import type { JsonObject } from '../../../src/core/values/value.ts';
-import type { Diagnostic, Plan } from '../../../types/library.js';
 import {
   ENDLESS,
   FIELD_CHECKS,

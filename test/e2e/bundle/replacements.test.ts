@@ -8,7 +8,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 it('the build fails when an upgraded package words a replaced text differently', { timeout: 180_000 }, () => {
   const checkout = temporaryFolder();
   mkdirSync(join(checkout, 'node_modules'));
-  for (const path of ['src', 'scripts', 'types', 'LICENSE', 'package.json', 'package-lock.json', 'node_modules/yaml'])
+  for (const path of ['src', 'scripts', 'LICENSE', 'package.json', 'package-lock.json', 'node_modules/yaml'])
     cpSync(join(ROOT, path), join(checkout, path), { recursive: true });
   for (const name of readdirSync(join(ROOT, 'node_modules')).filter((entry) => entry !== 'yaml'))
     symlinkSync(join(ROOT, 'node_modules', name), join(checkout, 'node_modules', name));

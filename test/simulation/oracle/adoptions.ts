@@ -1,5 +1,5 @@
 // Rules 3 and 4, judged after `adopt`.
-import type { ApplyReport, DriftReport, Plan, PlannedStep } from '../../../types/library.d.ts';
+import type { ApplyReport, DriftReport, Plan, PlannedStep } from '@stateless-infra/infra';
 import { liveForm, livePath } from '../kinds/kind.ts';
 import type { Declared } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';

@@ -1,5 +1,5 @@
 // Rules 1 and 2, judged at each request that deletes something.
-import type { PlannedStep } from '../../../types/library.d.ts';
+import type { PlannedStep } from '@stateless-infra/infra';
 import { isYandex } from '../kinds/catalogue.ts';
 import type { Kind } from '../kinds/kind.ts';
 import { PREVIEW } from '../playbooks.ts';

@@ -1,5 +1,5 @@
 // Rule 5, judged by a report of `drift --strict`.
-import type { DriftEntry, DriftReport } from '../../../types/library.d.ts';
+import type { DriftEntry, DriftReport } from '@stateless-infra/infra';
 import { liveForm, livePath } from '../kinds/kind.ts';
 import { isSame, valueAt } from '../values.ts';
 import { isAccess, labelOf, type Thing, type Things } from '../world/things.ts';

@@ -1,5 +1,5 @@
 // Rules 2, 3 and 6 for Google's keys. An account has many keys of one label, so each is known by its id.
-import type { PlannedStep } from '../../../types/library.d.ts';
+import type { PlannedStep } from '@stateless-infra/infra';
 import type { Declared } from '../playbooks.ts';
 import { labelOf, type Thing, type Things } from '../world/things.ts';
 import type { Ledger } from './ledger.ts';

@@ -1,4 +1,4 @@
-import type { AppliedStep, PlannedStep } from '../../../types/library.d.ts';
+import type { AppliedStep, PlannedStep } from '@stateless-infra/infra';
 import { type Kind, livePath } from '../kinds/kind.ts';
 import { type Declared, PREVIEW, STACKS, type Stack } from '../playbooks.ts';
 import { valueAt } from '../values.ts';

@@ -1,4 +1,4 @@
-import type { ApplyReport, DriftReport, Plan, PlannedStep } from '../../../types/library.d.ts';
+import type { ApplyReport, DriftReport, Plan, PlannedStep } from '@stateless-infra/infra';
 import type { Snapshot } from '../../judge/resource.ts';
 import type { Kind } from '../kinds/kind.ts';
 import { BASE, STACKS, type Stack } from '../playbooks.ts';

@@ -1,5 +1,5 @@
 // Rule 6, judged by the documents of `log owned` and `log show`.
-import type { Diagnostic } from '../../../types/library.d.ts';
+import type { Diagnostic } from '@stateless-infra/infra';
 import { labelOf, type Thing, type Things } from '../world/things.ts';
 import type { Excuse } from './exceptions.ts';
 import type { Biography, Ledger } from './ledger.ts';

@@ -1,5 +1,5 @@
 // Rules 3, 4 and 7, judged by a plan.
-import type { Plan, PlannedStep } from '../../../types/library.d.ts';
+import type { Plan, PlannedStep } from '@stateless-infra/infra';
 import { liveForm, livePath } from '../kinds/kind.ts';
 import { isSpoke } from '../kinds/roles.ts';
 import type { Declared } from '../playbooks.ts';

@@ -1,5 +1,5 @@
 // Rule 3, judged by the report of a confirmed run.
-import type { AppliedStep } from '../../../types/library.d.ts';
+import type { AppliedStep } from '@stateless-infra/infra';
 import { liveForm, livePath } from '../kinds/kind.ts';
 import type { Declared } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';

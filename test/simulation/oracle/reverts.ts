@@ -1,5 +1,5 @@
 // Rules 1 and 5, judged for `--revert`.
-import type { DriftReport, Plan, PlannedStep } from '../../../types/library.d.ts';
+import type { DriftReport, Plan, PlannedStep } from '@stateless-infra/infra';
 import { Breach, type Command, type Confirmed, stepsOf } from './seen.ts';
 
 export const UNSHOWN_REVERT = 'a revert changed a field that the plan did not show';

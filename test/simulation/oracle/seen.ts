@@ -1,4 +1,4 @@
-import type { ApplyReport, Diagnostic, Plan, PlannedStep } from '../../../types/library.d.ts';
+import type { ApplyReport, Diagnostic, Plan, PlannedStep } from '@stateless-infra/infra';
 import type { Output } from '../outputs.ts';
 import type { Declared, Stack } from '../playbooks.ts';
 import { type Fields, valueAt } from '../values.ts';

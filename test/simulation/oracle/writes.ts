@@ -1,6 +1,6 @@
 // Rules 1, 7 and 9, judged at each request that changes the world.
 
-import type { PlannedStep } from '../../../types/library.d.ts';
+import type { PlannedStep } from '@stateless-infra/infra';
 import { liveForm, livePath, type MutableField } from '../kinds/kind.ts';
 import { type Declared, FORBIDDEN, POLICED, PREVIEW } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';

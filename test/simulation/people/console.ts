@@ -1,5 +1,5 @@
 // Somebody works in the console. Each act returns its line of the story, or null if there was nothing to do.
-import type { Plan } from '../../../types/library.d.ts';
+import type { Plan } from '@stateless-infra/infra';
 import type { Dice } from '../dice.ts';
 import { type Kind, liveForm, livePath } from '../kinds/kind.ts';
 import { GATE } from '../oracle/readiness.ts';

@@ -1,5 +1,5 @@
 // The remedies that are no whole command: a flag to add, an edit of a step, or work in the console.
-import type { Diagnostic, Plan, PlannedStep } from '../../../types/library.d.ts';
+import type { Diagnostic, Plan, PlannedStep } from '@stateless-infra/infra';
 import type { Dice } from '../dice.ts';
 import { isYandex, KINDS } from '../kinds/catalogue.ts';
 import type { Kind } from '../kinds/kind.ts';

@@ -1,6 +1,6 @@
 // The team runs infra for one of its stacks.
 
-import type { DriftReport, Plan } from '../../../types/library.d.ts';
+import type { DriftReport, Plan } from '@stateless-infra/infra';
 import type { Dice } from '../dice.ts';
 import { judgeAcceptedValues } from '../oracle/adoptions.ts';
 import { judgeReverted, judgeRevertPlan } from '../oracle/reverts.ts';

@@ -1,5 +1,5 @@
 // Rule 8: once the faults stop, the team does what infra tells it.
-import type { Diagnostic, Plan } from '../../../types/library.d.ts';
+import type { Diagnostic, Plan } from '@stateless-infra/infra';
 import { pendingStep } from '../oracle/plans.ts';
 import { Breach, type Command, diagnosticsOf, errorsOf } from '../oracle/seen.ts';
 import { type Playbook, STACKS } from '../playbooks.ts';

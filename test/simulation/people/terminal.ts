@@ -1,4 +1,4 @@
-import type { ApplyReport, Plan } from '../../../types/library.d.ts';
+import type { ApplyReport, Plan } from '@stateless-infra/infra';
 import { Dice } from '../dice.ts';
 import { TYPED_SECRET } from '../kinds/kind.ts';
 import { Oracle, type Witness } from '../oracle/oracle.ts';

@@ -1,4 +1,4 @@
-import type { PlannedStep } from '../../../types/library.d.ts';
+import type { PlannedStep } from '@stateless-infra/infra';
 import type { Fields } from '../values.ts';
 
 /** A resource as an outsider sees it in either cloud. A grant or a NAT is a thing of its own. */
