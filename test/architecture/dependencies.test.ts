@@ -13,7 +13,7 @@ const NEVER_BUNDLED = /\/(lightningcss|axe-core$|argparse$)/;
 test('the dependencies are the packages that the source imports', () => {
   const imported = sourceFiles()
     .flatMap(({ imports }) => imports)
-    .filter(({ target }) => !/^(src\/|types\/|node:)/.test(target))
+    .filter(({ target }) => !/^(src\/|node:)/.test(target))
     .map(({ target }) => /^(@[^/]+\/)?[^/]+/.exec(target)?.[0]);
   // @bufbuild/cel has it as a peer.
   const expected = new Set([...imported, '@bufbuild/protobuf']);
