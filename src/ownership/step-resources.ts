@@ -1,6 +1,7 @@
 import { blockedBy, type Diagnostic } from '../core/diagnostics.ts';
+import { groupBy } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
-import { type Owned, stackName } from '../core/log/fold.ts';
+import { claimsOn, type Owned, stackName } from '../core/log/fold.ts';
 import type { OwnershipCatalogue } from '../core/steps/catalogue.ts';
 import type { ActionSpec, Declaration } from '../core/steps/resource.ts';
 import { localAddress, type Step } from '../core/steps/step.ts';
@@ -11,6 +12,7 @@ import {
   type Json,
   jsonEquals,
   objectOf,
+  onceWeakly,
   type Reference,
   referencesIn,
   resolveValue,
@@ -35,6 +37,8 @@ export interface LinkedStep {
    * they have one, `declaration` is only a stand-in.
    */
   readonly awaitedReads?: readonly string[];
+  /** Set while the step is planned as a rename by its title: the URN under which the log still has its resource. */
+  readonly formerUrn?: string;
 }
 
 /**
@@ -89,12 +93,16 @@ export class StepResources {
     return owned.findLast((one) => one.step === localAddress(step) && withId(one.urn) === urn)?.urn;
   }
 
-  /**
-   * The owned resource that the step declares, of whichever stack, or null. It is looked up by URN. A kind that can be
-   * renamed, such as a folder, is then looked up by parent and name, and last by the former values in the step's
-   * `was:`.
-   */
+  /** The owned resource that the step declares, of whichever stack, or null. It may still have its former title. */
   ownedOf(item: LinkedStep): Owned | null {
+    return this.namedBy(item) ?? this.underFormerTitle(item);
+  }
+
+  /**
+   * The owned resource that the step's input names. It is looked up by URN. A kind that can be renamed, such as a
+   * folder, is then looked up by parent and name, and last by the former values in the step's `was:`.
+   */
+  namedBy(item: LinkedStep): Owned | null {
     const known = this.#owned.get(item.step.address);
     if (known !== undefined) return known;
     const urn = this.urnOf(item);
@@ -102,6 +110,32 @@ export class StepResources {
     const owned = byUrn ?? this.#byPlace(item, {}) ?? this.formerOf(item) ?? this.#belowPath(item);
     this.#owned.set(item.step.address, owned);
     return owned;
+  }
+
+  /**
+   * For a kind with the trait `renamedBy`: the resource that the step applied last, if nothing but its title sets it
+   * apart from the one that the step declares, and no other stack or step has it. Only a read can tell whether the new
+   * title is free. `filled` has the step's values with other steps' results.
+   */
+  underFormerTitle(item: LinkedStep, filled?: ValueObject): Owned | null {
+    const { catalogue, spec, declaration } = item;
+    const title = spec.kind === 'ensure' ? catalogue.traitsOf(spec.resourceType).renamedBy : undefined;
+    const former = title === undefined ? undefined : lastRecordOf(item, this.#ownership);
+    if (title === undefined || former?.resourceId == null || claimsOn(former).length > 1) return null;
+    const desired = filled ?? this.#withIds(item, (other) => this.#idOf(other));
+    const recorded = objectOf(former.lastDesired);
+    const [before, now] = [recorded[title], desired[title]];
+    if (typeof before !== 'string' || typeof now !== 'string' || before === now) return null;
+    const keyOf = (values: ValueObject) => {
+      const urn = catalogue.urnOf({ ...declaration, urn: null }, values);
+      return urn && this.#ownership.canonicalUrn(urn);
+    };
+    if ('name' in desired || keyOf({ ...desired, [title]: before }) !== keyOf(recorded)) return null;
+    const declaresFormer = ({ spec: { resourceType }, declaration: other }: LinkedStep) =>
+      resourceType === spec.resourceType &&
+      (other.desired['name'] === former.resourceId ||
+        (other.desired[title] === before && (keyOf(other.desired) ?? keyOf(recorded)) === keyOf(recorded)));
+    return [...this.#steps.values()].some(declaresFormer) ? null : former;
   }
 
   /**
@@ -195,6 +229,14 @@ export class StepResources {
 export function isAliasOf({ aliasSuffix, action }: Declaration, urn: string): boolean {
   if (aliasSuffix === undefined || !urn.endsWith(aliasSuffix)) return false;
   return urn.startsWith(`${action.provider}:${action.service}:${action.resourceType}:`);
+}
+
+const ownedByStep = onceWeakly(({ model }: Ownership) => groupBy([...model.owned.values()], ({ step }) => step));
+
+/** The owned resource that the step has recorded last under its address, whatever the step declares now. */
+export function lastRecordOf(item: LinkedStep, ownership: Ownership): Owned | undefined {
+  const ofAddress = ownedByStep(ownership).get(localAddress(item.step));
+  return ofAddress?.findLast((one) => isRecordOf(item, one, one.resourceType));
 }
 
 export function isRecordOf(item: LinkedStep, { stack, playbook, step }: Owned | ProviderFact, type: string): boolean {

@@ -90,7 +90,9 @@ export class Declarations {
       const { step, spec, declaration } = item;
       const playbook = playbooks.find((part) => isPartOf(part, step));
       if (spec.kind === 'read' || playbook === undefined) continue;
-      const [urn, owned, live] = [resources.urnOf(item), resources.ownedOf(item), resolved?.get(address)];
+      const [urn, live] = [resources.urnOf(item), resolved?.get(address)];
+      // A read has shown whether a step with a new title still means its old resource.
+      const owned = live === undefined ? resources.ownedOf(item) : resources.namedBy(item);
       const declarer = { playbook, step, item, urn, uniqueUrn: resources.uniqueUrnOf(item) };
       const named = [{ urn }, owned, live, ...ownership.withId(live?.id)].flatMap((one) => one?.urn ?? []);
       const former = resources.formerOf(item);

@@ -2,21 +2,11 @@
 // start at once. Nothing here decides anything: the planner asks as ever, and may find its response on the way already.
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { groupBy } from '../core/graph.ts';
 import { type Owned, stackName } from '../core/log/fold.ts';
 import { namesNobody } from '../core/steps/authority.ts';
-import { localAddress } from '../core/steps/step.ts';
-import {
-  isKnown,
-  isUnknown,
-  objectOf,
-  once,
-  onceWeakly,
-  referencesIn,
-  type ValueObject,
-} from '../core/values/value.ts';
+import { isKnown, isUnknown, objectOf, once, referencesIn, type ValueObject } from '../core/values/value.ts';
 import type { Ownership } from '../ownership/identity.ts';
-import { isRecordOf } from '../ownership/step-resources.ts';
+import { lastRecordOf } from '../ownership/step-resources.ts';
 import type { AheadReader } from '../providers/lifecycle-provider.ts';
 import type { AheadReaders } from './ahead-readers.ts';
 import type { PlanContext } from './context.ts';
@@ -71,17 +61,11 @@ function mayReadAhead({ ports, prepared, ownership, openIntents }: AheadContext,
   );
 }
 
-const ownedByStep = onceWeakly(({ model }: Ownership) => groupBy([...model.owned.values()], ({ step }) => step));
-
 /** The step, with the logged values in place of unknown ones. Null unless the planner may read an owned resource for it. */
 function asLogged(item: PreparedStep, ownership: Ownership): StepRun | null {
-  const { spec, step, declaration, verdict, awaitedReads } = item;
+  const { spec, declaration, verdict, awaitedReads } = item;
   if (spec.kind === 'read' || verdict !== null || awaitedReads !== undefined || namesNobody(declaration)) return null;
-  const isOfStep = (one: Owned) => isRecordOf(item, one, spec.resourceType);
-  const owned =
-    declaration.urn === null
-      ? ownedByStep(ownership).get(localAddress(step))?.findLast(isOfStep)
-      : ownership.entryOf(declaration.urn);
+  const owned = declaration.urn === null ? lastRecordOf(item, ownership) : ownership.entryOf(declaration.urn);
   if (owned == null) return null;
   const run = new StepRun(item, ownership);
   if (!isKnown(run.desired)) run.desired = withLogged(run.desired, owned);

@@ -366,10 +366,11 @@ export class StepRun {
 
   /**
    * The log's entry under exactly this step's URN, whichever stack owns it. An entry for the same resource under
-   * another URN is not found.
+   * another URN is not found, unless the step gives that resource a new title.
    */
   get owned(): Owned | undefined {
-    return this.ownership.model.owned.get(this.urn ?? '');
+    const { owned } = this.ownership.model;
+    return owned.get(this.urn ?? '') ?? owned.get(this.item.formerUrn ?? '');
   }
 
   /** The live resource, if it was read and exists. */
@@ -402,7 +403,7 @@ export class StepRun {
   get recorded(): Json {
     const { urn, item } = this;
     if (item.step.knownDesired === null) {
-      const logged = urn === null ? null : (this.ownership.entryOf(urn)?.lastDesired ?? null);
+      const logged = urn === null ? null : ((this.ownership.entryOf(urn) ?? this.owned)?.lastDesired ?? null);
       // An older fact may have a value in clear that the step now marks as a secret. Hide it, so that no plan prints
       // it.
       return item.step.secrets === undefined ? logged : hideLike(logged, [display(this.desired)]);

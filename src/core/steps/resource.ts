@@ -448,6 +448,8 @@ export interface ResourceTraits {
    * the resource. Null while they are unknown, and if it is given by its cloud id. The resource keeps its first URN.
    */
   readonly uniqueUrn?: (desired: ValueObject) => string | null;
+  /** The title in which the URN ends, if a step with a new one renames its resource. The resource gets the new URN. */
+  readonly renamedBy?: string;
 }
 
 /** The protection that follows from one resource's field values, in addition to the traits of its type. */

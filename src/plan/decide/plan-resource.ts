@@ -7,6 +7,7 @@ import { moveNotes, remarking } from '../moved-steps.ts';
 import type { PreparedStep } from '../prepare/link.ts';
 import { type Settlement, StepRun } from '../step-run.ts';
 import { noteLateWarnings } from './late-results.ts';
+import { renamingInPlace } from './new-titles.ts';
 import { planStep } from './plan-step.ts';
 import { planReplacement } from './replacement.ts';
 import { planRevert, wantsRevert, withoutBaseline } from './revert.ts';
@@ -14,7 +15,7 @@ import { dangerousDrift, undeclaredDriftOf } from './undeclared-drift.ts';
 
 /**
  * Plans one step of a whole plan. Beyond `planStep`, it plans the step again if the first read disproves an assumption,
- * and decides whether the resource is replaced or its undeclared fields are reverted.
+ * and decides whether the resource is renamed or replaced, or its undeclared fields are reverted.
  */
 export async function planResource(context: PlanContext, item: PreparedStep): Promise<StepRun> {
   const unguarded = withoutCloudGuard(item, context.ownership);
@@ -22,6 +23,7 @@ export async function planResource(context: PlanContext, item: PreparedStep): Pr
   if (unguarded !== null && !isDisposableOrNew(run)) run = await planPastInterruption(context, item);
   const moved = await remarking(context, run);
   if (moved !== null) run = await planPastInterruption(context, moved);
+  run = await renamingInPlace(context, run, (renaming) => planPastInterruption(context, renaming));
   run = await withUndeclaredDrift(context, run);
   noteLateWarnings(run);
   adviseOnBlockingUsers(context, run);

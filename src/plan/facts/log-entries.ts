@@ -29,7 +29,7 @@ export function newestEntry(run: DecidedStep): Owned | null {
  * resources are matched by id and URN alone.
  */
 export interface Author {
-  readonly item: Pick<LinkedStep, 'stack' | 'declaration'> & Partial<Pick<LinkedStep, 'catalogue'>>;
+  readonly item: Pick<LinkedStep, 'stack' | 'declaration' | 'formerUrn'> & Partial<Pick<LinkedStep, 'catalogue'>>;
   readonly ownership: Ownership;
 }
 

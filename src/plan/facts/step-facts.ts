@@ -528,8 +528,10 @@ function renamedAway({ urn, lastDesired }: Owned, fact: ProviderFact): ProviderF
  * Returns the step's declaration, set to remove each label that its stack applied last time and that the step no longer
  * declares.
  */
-export function withDroppedLabels({ ownership, item: { declaration, catalogue, stack } }: Author): Declaration {
-  const owned = declaration.urn === null ? null : ownership.entryOf(declaration.urn, stack);
+export function withDroppedLabels({ ownership, item }: Author): Declaration {
+  const { declaration, catalogue, stack, formerUrn } = item;
+  const entryOf = (urn?: string | null) => (urn == null ? null : ownership.entryOf(urn, stack));
+  const owned = entryOf(declaration.urn) ?? entryOf(formerUrn);
   if (owned?.stack !== stackName(stack)) return declaration;
   // Remove nothing after an old adoption, which names no playbook: its fact also has other people's labels.
   if (owned.playbook === null && owned.origin === 'adopted') return declaration;

@@ -105,6 +105,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       mayBeBuiltInPart: rules.naming.builtInWhere !== undefined,
       isContainer: true,
       ...(rules.naming.uniqueBy && { uniqueUrn: (desired) => findResource(api, desired)?.uniqueUrn ?? null }),
+      ...(rules.naming.renamedBy && { renamedBy: rules.naming.renamedBy }),
       ...rules.traits,
     },
     ...(rules.deletion.retention === undefined ? {} : { retention: rules.deletion.retention }),

@@ -11,7 +11,7 @@ export const refinement = refine('billingbudgets.budgets', {
     amount: { specifiedAmount: { currencyCode: 'EUR', units: '1000' } },
     thresholdRules: [{ thresholdPercent: 0.9 }],
   },
-  naming: { foundBy: ['displayName'] },
+  naming: { foundBy: ['displayName'], renamedBy: 'displayName' },
   changes: { knownInDepth: true },
   compare: {
     same: {

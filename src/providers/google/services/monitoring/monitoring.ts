@@ -11,6 +11,7 @@ export const service = describeService('monitoring', {
 });
 
 const alertPolicy = refine('monitoring.alertPolicies', {
+  naming: { renamedBy: 'displayName' },
   changes: { knownInDepth: true },
   lists: { ordered: ['conditions.conditionThreshold.denominatorAggregations'], sets: ['notificationChannels'] },
   health: {
@@ -38,6 +39,7 @@ const channel = refine('monitoring.notificationChannels', {
 });
 
 const uptimeCheck = refine('monitoring.uptimeCheckConfigs', {
+  naming: { renamedBy: 'displayName' },
   changes: {
     knownInDepth: true,
     fixed: ['monitoredResource', 'resourceGroup', 'syntheticMonitor', 'checkerType', 'httpCheck.requestMethod'],
@@ -50,6 +52,7 @@ const uptimeCheck = refine('monitoring.uptimeCheckConfigs', {
 const WIDGETS = ['gridLayout.widgets', 'rowLayout.rows.widgets', 'columnLayout.columns.widgets'];
 
 const dashboard = refine('monitoring.dashboards', {
+  naming: { renamedBy: 'displayName' },
   // A tile without `xPos` or `yPos` is at the edge.
   compare: { exact: ['mosaicLayout.tiles'] },
   lists: {
