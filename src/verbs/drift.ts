@@ -1,7 +1,7 @@
 import { infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { FORMAT_VERSION, VERDICTS } from '../core/documents/enums.ts';
-import { gapsOf } from '../core/documents/gaps.ts';
+import { gapsOf, secretsGap } from '../core/documents/gaps.ts';
 import { countEach } from '../core/documents/plan.ts';
 import type { DriftReport } from '../core/documents/reports.ts';
 import { groupBy } from '../core/graph.ts';
@@ -51,7 +51,6 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
   for (const entry of outputs) request.onResult(entry);
   const resources = [...checks.flatMap(({ entry }) => entry ?? []), ...outputs];
   const verdicts = resources.map(({ ignored, drift }) => (ignored === null ? drift : 'ignored'));
-  const secrets = checks.reduce((sum, check) => sum + check.uncomparedSecrets, 0);
   const live = new Map(checks.map(({ entry, resource }) => [entry?.urn, resource]));
   const doubtful = selected.filter(
     ({ owned, declaredBy }) => owned && !declaredBy && mayHaveOldAddress(owned, (urn) => live.get(urn) ?? null),
@@ -74,7 +73,9 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
       no_baseline: checks.filter(({ lacksBaseline }) => lacksBaseline).length,
     },
     gaps: [
-      ...gapsOf({ unselected_resources: total - selected.length, secrets, unread_results }),
+      ...gapsOf({ unselected_resources: total - selected.length }),
+      ...secretsGap(checks.flatMap(({ uncomparedSecrets }) => uncomparedSecrets)),
+      ...gapsOf({ unread_results }),
       ...gaps,
       ...managed.gaps,
       ...logGaps(state),

@@ -1,7 +1,8 @@
 import { infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, shortList, throwErrors } from '../core/diagnostics.ts';
-import { type Gap, gapsOf, uncomparedPlaces } from '../core/documents/gaps.ts';
+import { type Gap, gapsOf, secretsGap, type UncomparedSecret, uncomparedSecretsOf } from '../core/documents/gaps.ts';
 import { hasChanges, type Plan, type PlanVerb } from '../core/documents/plan.ts';
+import { SOURCES } from '../core/secrets/secret-sources.ts';
 import { isUrn, stackPrefix } from '../core/steps/address.ts';
 import { uncheckedIn } from '../core/steps/needs.ts';
 import { displayObject } from '../core/values/value.ts';
@@ -141,18 +142,29 @@ export function emitSummary(ports: EnginePorts, plan: Plan): void {
 
 function gapsOfPlan({ prepared, logGap, ownership, ports }: Planning, { steps, excluded }: PlanRun): readonly Gap[] {
   const runs = [...steps.values()];
-  const secretsOf = ({ kind, change, desired, live }: StepRun) =>
-    kind === 'ensure' && change === 'none' && live !== null ? uncomparedPlaces(displayObject(desired), live) : [];
   const isUnread = ({ change, observation }: StepRun) => change === 'unknown' || observation?.kind === 'unreadable';
   const { all, stacks = [] } = prepared.options;
   const unlisted = all ? unlistedStacks(ownership.model, stacks, ports.isEphemeral) : [];
-  const counted = gapsOf({
-    unselected_steps: prepared.skipped.filter(({ why }) => why.reason === 'unselected').length + excluded.length,
-    secrets: isConverging(prepared) ? runs.flatMap(secretsOf).length : 0,
-    unread: runs.filter(isUnread).length + uncheckedIn(prepared.playbook),
-    unread_log: Number(logGap !== null),
-  });
-  return [...unlisted, ...counted];
+  const unselected = prepared.skipped.filter(({ why }) => why.reason === 'unselected').length + excluded.length;
+  return [
+    ...unlisted,
+    ...gapsOf({ unselected_steps: unselected }),
+    ...secretsGap(isConverging(prepared) ? runs.flatMap(unsentSecrets) : []),
+    ...gapsOf({
+      unread: runs.filter(isUnread).length + uncheckedIn(prepared.playbook),
+      unread_log: Number(logGap !== null),
+    }),
+  ];
+}
+
+/** An update sends a secret only with a new revision or source, or as a part of a changed field. */
+function unsentSecrets({ address, item, kind, change, desired, live }: StepRun): readonly UncomparedSecret[] {
+  if (kind !== 'ensure' || live === null || (change !== 'none' && change !== 'update')) return [];
+  const secrets = uncomparedSecretsOf({ address, step: item.step, desired: displayObject(desired) }, live);
+  if (change === 'none' || secrets.length === 0) return secrets;
+  const changed = Object.keys(live.change.diff);
+  const isRevised = changed.some((field) => ['revision', '@revision', SOURCES].includes(field));
+  return isRevised ? [] : secrets.filter(({ field, sort }) => sort === 'supplied' && !changed.includes(field));
 }
 
 async function intendAnyDestroy(base: Planning): Promise<Planning> {

@@ -5,7 +5,7 @@ import { comparableSides, driftFrom, driftVerdict } from '../../core/changes/dif
 import { type Differing, differencesOf } from '../../core/changes/differences.ts';
 import type { Omission } from '../../core/changes/omissions.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import { uncomparedPlaces } from '../../core/documents/gaps.ts';
+import { type UncomparedSecret, uncomparedSecretsOf } from '../../core/documents/gaps.ts';
 import type { DriftEntry } from '../../core/documents/reports.ts';
 import type { Violation } from '../../core/policies/findings.ts';
 import type { Declaration, Observation, PresentObservation } from '../../core/steps/resource.ts';
@@ -37,7 +37,7 @@ export interface Check {
   readonly violations: readonly Violation[];
   readonly omissions: readonly (Omission & { readonly urn: string })[];
   readonly lacksBaseline: boolean;
-  readonly uncomparedSecrets: number;
+  readonly uncomparedSecrets: readonly UncomparedSecret[];
   /** For a resource that only the playbook has: its step's address, and what the read has found. */
   readonly resolved: readonly [string, Resolved] | null;
 }
@@ -90,7 +90,10 @@ export async function checkSubject(request: DriftRequest, subject: Subject, arou
       .filter(({ of }) => around.ownership.withId(of).length === 0)
       .map((omission) => ({ ...omission, path: shownPath(omission.path, stored?.sensitive ?? []), urn })),
     lacksBaseline: undeclared.lacksBaseline,
-    uncomparedSecrets: ownedLive === null ? 0 : uncomparedPlaces(desired, ownedLive).length,
+    uncomparedSecrets:
+      ownedLive === null
+        ? []
+        : uncomparedSecretsOf({ address: declaredBy?.address ?? step ?? urn, step: declaredBy, desired }, ownedLive),
     resolved: owned === null && step !== null && !('why' in seen) ? [step, { urn, id }] : null,
   };
 }

@@ -3,6 +3,7 @@ import type { Gap } from '../../core/documents/gaps.ts';
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import type { DriftReport, DriftSummary, OrphansReport } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
+import { stackPrefix } from '../../core/steps/address.ts';
 import { mapMembers } from '../../core/values/value.ts';
 
 export function joinDrift(stacks: readonly string[], first: DriftReport, others: readonly DriftReport[]): DriftReport {
@@ -16,7 +17,7 @@ export function joinDrift(stacks: readonly string[], first: DriftReport, others:
     resources: all.flatMap(({ resources }) => resources),
     undeclared: all.flatMap(({ undeclared }) => undeclared),
     summary: mapMembers(first.summary, total) as DriftSummary,
-    gaps: joinGaps(all),
+    gaps: joinGaps(all.map(({ stack, gaps = [] }) => ({ gaps: gaps.map((gap) => withStackInSteps(gap, stack)) }))),
     leftOut: joinLeftOut(all.flatMap(({ leftOut = [] }) => leftOut)),
     unallowed: all.flatMap(({ unallowed = [] }) => unallowed),
     violations: first.violations && all.flatMap(({ violations = [] }) => violations),
@@ -53,14 +54,22 @@ export function joinOrphans(
   };
 }
 
+/** Two stacks may have a step of the same name. */
+function withStackInSteps(gap: Gap, stack: string | null): Gap {
+  const prefix = stackPrefix(stack ?? undefined);
+  const prefixed = (steps: readonly string[] = []) => steps.map((one) => (one.startsWith(prefix) ? one : prefix + one));
+  return gap.reason === 'secrets' ? { ...gap, names: prefixed(gap.names), unset: prefixed(gap.unset) } : gap;
+}
+
 /** The stacks share the log, so its gaps count once. */
 function joinGaps(reports: readonly { readonly gaps?: readonly Gap[] }[]): readonly Gap[] {
   const all = reports.flatMap(({ gaps = [] }) => gaps);
   return [...groupBy(all, ({ reason }) => reason)].map(([reason, gaps]) => {
     const names = [...new Set(gaps.flatMap((gap) => gap.names ?? []))];
+    const unset = gaps.flatMap((gap) => gap.unset ?? []);
     const isOfLog = reason === 'no_log' || reason === 'unread_log';
     const count = isOfLog ? 1 : gaps.reduce((sum, gap) => sum + gap.count, 0);
-    return { reason, count, ...(names.length > 0 && { names }) };
+    return { reason, count, ...(names.length > 0 && { names }), ...(unset.length > 0 && { unset }) };
   });
 }
 

@@ -28,7 +28,10 @@ export function renderText(whole: View, options: HumanOptions): string {
     block(dangerLines(view.dangers, options)),
     block(ending),
   ];
-  return fitted(paragraphs.filter((text) => text !== '').join('\n'), options);
+  const filled = paragraphs.filter((text) => text !== '');
+  // A plan with nothing to list is three lines: its title, its counts and its verdict.
+  const isBare = view.sections.length === 0 && filled.length === 2 && ending.length === 2 && view.title !== null;
+  return fitted(filled.join(isBare ? '' : '\n'), options);
 }
 
 function shortened(whole: View, options: HumanOptions): View {

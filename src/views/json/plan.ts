@@ -1,7 +1,7 @@
 import type { FieldDetails, UnmanagedField } from '../../core/changes/change.ts';
 import { dangerNames, otherStacksOf } from '../../core/changes/dangers.ts';
 import { OUTCOMES, SUMMARY_KEYS } from '../../core/documents/enums.ts';
-import type { Gap } from '../../core/documents/gaps.ts';
+import { type Gap, isRoutineGap } from '../../core/documents/gaps.ts';
 import type { AppliedStep, ApplyReport, Plan, PlanStep } from '../../core/documents/plan.ts';
 import type { Printed } from '../../core/documents/schemas/parts.ts';
 import type { applied, appliedStep, planned, plannedStep } from '../../core/documents/schemas/plans.ts';
@@ -127,7 +127,13 @@ export function outputChangeKeys({ output_changes }: Pick<Plan, 'output_changes'
 }
 
 export function notChecked(gaps: readonly Gap[] = []) {
-  return { not_checked: gaps.map((gap) => ({ reason: gap.reason, count: gap.count, text: gapText(gap) })) };
+  const entryOf = (gap: Gap) => ({
+    reason: gap.reason,
+    count: gap.count,
+    text: gapText(gap),
+    ...(isRoutineGap(gap) && { routine: true }),
+  });
+  return { not_checked: gaps.map(entryOf) };
 }
 
 function sharedKeys<Summary, Step>(plan: Plan | ApplyReport, summary: Summary, steps: readonly Step[]) {

@@ -1,15 +1,15 @@
 import { shortList } from '../../core/diagnostics.ts';
-import type { Gap, GapReason } from '../../core/documents/gaps.ts';
+import { type Gap, type GapReason, isRoutineGap } from '../../core/documents/gaps.ts';
 import { kindsText } from '../../core/documents/inventory.ts';
 import { count, escapeText } from '../text.ts';
 
 /** Each completes "Not checked: ...". */
-const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[]) => string>> = {
+const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[], gap: Gap) => string>> = {
   unselected_steps: (number) => `${count(number, 'step')} that --target or --exclude left out`,
   unselected_resources: (number) => `${count(number, 'resource')} that --target or --exclude left out`,
   unlisted_stacks: (number, names) =>
     `${count(number, 'stack')} that infra.yaml does not list (${shortList(names)}; if you no longer need one, destroy --stack NAME --retired removes it)`,
-  secrets: (number) => `${count(number, 'secret')} that can't be compared (a new revision sends a secret again)`,
+  secrets: (number, names, { unset = [] }) => secretWords(number, names, unset.map(escapeText)),
   no_baseline: (number) =>
     `the undeclared fields of ${count(number, 'resource')} without a baseline (adopt --baseline records one)`,
   unread: (number) => `${count(number, 'resource')} that could not be read`,
@@ -61,9 +61,20 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[
   grants: () => 'grants that others made (--grants reads them)',
 };
 
+function secretWords(number: number, supplied: readonly string[], unset: readonly string[]): string {
+  const named = (steps: readonly string[], why: string) =>
+    steps.length === 0
+      ? []
+      : `the ${steps.length === 1 ? 'secret of step' : 'secrets of steps'} ${steps.join(', ')} (${why})`;
+  const parts = [
+    named(supplied, 'a new value is sent only with a new revision'),
+    named(unset, 'this run lacks the value to compare'),
+  ].flat();
+  return parts.join(', and ') || `${count(number, 'secret')} from other steps, such as a generated password`;
+}
+
 /** For the gaps that are the same in each run of a stack. `-v` and JSON have the whole words. */
 const FEW_WORDS: Partial<typeof WORDS> = {
-  secrets: (number) => `${count(number, 'secret')} (resent by revision)`,
   unread_members: (number) => `${count(number, 'list')} of members`,
   unsearched_grants: (number) => `the grants on ${count(number, 'Yandex resource')}`,
   undeclared_values: (number) => count(number, 'undeclared value'),
@@ -89,7 +100,13 @@ export interface Verdict {
  */
 export function verdictLine(verdict: Verdict | string, gaps: readonly Gap[] = [], { verbose = false } = {}): string {
   const { whole, partial } = typeof verdict === 'string' ? { whole: verdict, partial: verdict } : verdict;
-  return withGapTexts(gaps.length === 0 ? whole : partial, gaps.map(verbose ? gapText : shortGapText));
+  const told = toldGaps(gaps);
+  return withGapTexts(told.length === 0 ? whole : partial, told.map(verbose ? gapText : shortGapText));
+}
+
+/** The gaps that a report for people has. */
+export function toldGaps(gaps: readonly Gap[]): readonly Gap[] {
+  return gaps.filter((gap) => !isRoutineGap(gap));
 }
 
 /** For a caller that has the gaps from a command's JSON. */
@@ -97,10 +114,10 @@ export function withGapTexts(line: string, texts: readonly string[]): string {
   return texts.length === 0 ? line : `${line} Not checked: ${texts.join(', and ')}.`;
 }
 
-export function gapText({ reason, count: number, names = [] }: Gap): string {
-  return WORDS[reason](number, names.map(escapeText));
+export function gapText(gap: Gap): string {
+  return WORDS[gap.reason](gap.count, gap.names?.map(escapeText) ?? [], gap);
 }
 
 function shortGapText(gap: Gap): string {
-  return FEW_WORDS[gap.reason]?.(gap.count, []) ?? gapText(gap);
+  return FEW_WORDS[gap.reason]?.(gap.count, [], gap) ?? gapText(gap);
 }

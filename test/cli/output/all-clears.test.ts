@@ -1,5 +1,8 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type Cloud, expectExit } from '../../support/e2e/cloud.ts';
+import { ROOT } from '../../support/cli-process.ts';
+import { type Cloud, expectExit, openCloudInside } from '../../support/e2e/cloud.ts';
 import { google, type Step } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
 
@@ -56,20 +59,70 @@ test('each verb counts what --target or --exclude left out', async () => {
   await expectGap(cloud, ['orphans', 'playbook.yaml', '--exclude', orphan], 'unselected_resources', '1 resource that');
 });
 
-test('plan and drift count a secret that they cannot compare, and name revision', async () => {
-  const secret = `${PROJECT}/secrets/payment`;
+const SECRET = `${PROJECT}/secrets/payment`;
+const secret = google('secret', 'secretmanager.secrets.ensure', { name: SECRET, replication: { automatic: {} } });
+
+test('plan and drift name the step of a supplied secret that they cannot compare, and how to send a new value', async () => {
+  const data = "{{ 'an-api-key' | secret }}";
+  const cloud = await given(secret, google('key', 'secretmanager.secrets.versions.ensure', { secret: SECRET, data }));
+  for (const line of ['plan playbook.yaml', 'drift --grants playbook.yaml', 'drift --grants --stack prod'])
+    await expectGap(
+      cloud,
+      line.split(' '),
+      'secrets',
+      'secret of step key .a new value is sent only with a new revision',
+    );
+});
+
+test('an update names the supplied secret that it does not send, unless the revision is new', async () => {
   const instance = `${PROJECT}/instances/main`;
-  const cloud = await given(
-    google('secret', 'secretmanager.secrets.ensure', { name: secret, replication: { automatic: {} } }),
-    google('value', 'secretmanager.secrets.versions.ensure', { secret, generate: {} }),
+  const steps = (input: object, keys = {}) => [
     google('db', 'sqladmin.instances.ensure', { name: instance, settings: { tier: 'db-f1-micro' } }),
-    google('user', 'sqladmin.instances.users.ensure', {
-      name: `${instance}/users/app`,
-      password: '{{ steps.value.value }}',
-    }),
-  );
-  for (const verb of ['plan', 'drift --grants'])
-    await expectGap(cloud, [...verb.split(' '), 'playbook.yaml'], 'secrets', '1 secret.*revision');
+    google(
+      'user',
+      'sqladmin.instances.users.ensure',
+      { name: `${instance}/users/app`, password: "{{ 'a-password' | secret }}", ...input },
+      keys,
+    ),
+  ];
+  const cloud = await given(...steps({}));
+  const gapsWith = async (keys: object) => {
+    cloud.write({ steps: steps({ passwordPolicy: { allowedFailedAttempts: 3 } }, keys), defaults: { stack: 'prod' } });
+    return (await cloud.plan()).plan.not_checked;
+  };
+  expect(await gapsWith({})).toMatchObject([{ text: expect.stringContaining('step user') }]);
+  expect(await gapsWith({ revision: 2 })).toEqual([]);
+});
+
+test('drift without the step asks for no revision for a secret that the cloud returns', async () => {
+  const containers = [{ image: 'gcr.io/shop/api', env: [{ name: 'DSN', value: "{{ 'a-dsn' | secret }}" }] }];
+  const name = `${PROJECT}/locations/europe-west1/services/api`;
+  const cloud = await given(google('api', 'run.services.ensure', { name, template: { containers } }));
+  expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).not.toContain('Not checked');
+  cloud.write({ steps: [topic('orders')], defaults: { stack: 'prod' } });
+  const { stdout } = await cloud.run(['drift', 'playbook.yaml']);
+  expect(stdout).toContain('the secret of step api (this run lacks the value to compare)');
+});
+
+test("the README's service has short all-clears, and only JSON counts its generated password", async () => {
+  const cloud = await openCloudInside();
+  const text = readFileSync(join(ROOT, 'fixtures/playbooks/small-service/playbook.yaml'), 'utf8');
+  const { endpoint, auth } = cloud.defaults;
+  cloud.writeText('playbook.yaml', text.replace('{ type: gcp_adc }', `${JSON.stringify(auth)}, endpoint: ${endpoint}`));
+  const { digest } = JSON.parse((await cloud.run(['plan', 'playbook.yaml', '--format', 'json'])).stdout);
+  expectExit(await cloud.run(['apply', 'playbook.yaml', '--confirm', digest]), 0);
+  const endings = {
+    'plan playbook.yaml': /^Nothing to do: everything is as playbook.yaml declares. No apply is needed.$/,
+    'drift playbook.yaml': /^No drift of fields: \d+ in sync. Not checked: others' grants \(--grants\).$/,
+    'drift --stack shop --grants': /^No drift: \d+ in sync.$/,
+  };
+  for (const [line, ending] of Object.entries(endings)) {
+    const { stdout } = await cloud.run([...line.split(' '), '--out', 'json=out.json']);
+    const lines = stdout.trimEnd().split('\n');
+    expect(lines.length, stdout).toBeLessThanOrEqual(3);
+    expect(lines.at(-1)).toMatch(ending);
+    expect(JSON.parse(cloud.readText('out.json')).not_checked[0]).toMatchObject({ reason: 'secrets', routine: true });
+  }
 });
 
 test('orphans without an event log says so, and keeps its exit code', async () => {

@@ -133,7 +133,10 @@ async function orphans(job: Job): Promise<ExitCode> {
 
 async function reportInIssue(job: Job, subject: Subject, { code, markdown, json }: VerbResult): Promise<ExitCode> {
   const done = await trackFindings(job.forge, subject, job.name, code === EXIT.pending ? markdown : null);
-  const gaps = listAt(json, 'not_checked').map((gap) => textAt(objectOf(gap), 'text'));
+  const gaps = listAt(json, 'not_checked')
+    .map((gap) => objectOf(gap))
+    .filter((gap) => gap['routine'] !== true)
+    .map((gap) => textAt(gap, 'text'));
   job.runner.say(withGapTexts(done, gaps));
   return EXIT.done;
 }

@@ -40,7 +40,7 @@ export const diagnostic = named('diagnostic', {
 });
 export const diagnostics = z.array(diagnostic);
 
-export const notChecked = listOf({ reason: z.enum(GAP_REASONS), count, text });
+export const notChecked = listOf({ reason: z.enum(GAP_REASONS), count, text, routine: z.optional(z.boolean()) });
 
 /** The coverage of a search by `orphans --unmanaged`. */
 export const SEARCHED = {

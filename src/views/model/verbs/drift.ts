@@ -1,4 +1,5 @@
 import { ranked } from '../../../core/changes/dangers.ts';
+import { LEFT_OUT } from '../../../core/changes/omissions.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { VERDICTS } from '../../../core/documents/enums.ts';
 import { countEach, type Verdict } from '../../../core/documents/plan.ts';
@@ -12,7 +13,7 @@ import {
 import { groupBy } from '../../../core/graph.ts';
 import { pendingWords } from '../../../core/steps/readiness.ts';
 import { count, escapeText, nonZero } from '../../text.ts';
-import { verdictLine } from '../all-clear.ts';
+import { toldGaps, verdictLine } from '../all-clear.ts';
 import { authorTexts } from '../authors.ts';
 import { notQuotedBy } from '../danger-kinds.ts';
 import { driftDangerLines } from '../dangers.ts';
@@ -137,14 +138,15 @@ function isStandingNote({ code, severity }: Diagnostic): boolean {
 
 function leftOutSentence({ leftOut = [] }: DriftReport, verbose: boolean): string {
   const total = leftOut.reduce((sum, { what }) => sum + what.length, 0);
-  return total === 0 || verbose ? '' : ` Left out on purpose: ${total} (see -v).`;
+  const isRoutine = leftOut.every(({ why }) => why === LEFT_OUT.moved_fields || why === LEFT_OUT.create_only);
+  return isRoutine || verbose ? '' : ` Left out on purpose: ${total} (see -v).`;
 }
 
 function verdictOf(report: DriftReport): string {
   if (hasDrift(report)) return 'Drift';
   if (report.resources.length === 0) return 'Nothing compared';
   if (report.resources.some((item) => groupOf(item) === 'deploy')) return 'Deployed';
-  const gaps = driftGaps(report);
+  const gaps = toldGaps(driftGaps(report));
   if (gaps.length === 0) return 'No drift';
   return gaps.every(({ reason }) => reason === 'grants') ? 'No drift of fields' : 'Partly checked';
 }
