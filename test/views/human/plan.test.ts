@@ -218,7 +218,6 @@ describe("the plan's closing advice", () => {
   test('nothing to do', () => {
     expect(renderPlan(planOf([planStep({ change: 'none', present: true })]), PLAIN)).toMatchInlineSnapshot(`
       "Plan of org.yaml (org-foundation), on the real cloud, read live, stack foundation
-
       Plan: 0 to create, 0 to change, 0 to delete; 1 already as declared.
       Nothing to do: everything is as org.yaml declares. No apply is needed.
       "
