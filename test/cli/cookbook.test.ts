@@ -12,6 +12,7 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 import { applyInOneRun, SLOW } from './realistic/support.ts';
 
 const FOLDER = join(ROOT, 'docs/cookbook');
+const VARIABLES = { STRIPE_KEY: 'the-first-key' };
 const RECIPES = readdirSync(FOLDER).flatMap((page) =>
   readFileSync(join(FOLDER, page), 'utf8')
     .split(/^## /m)
@@ -50,7 +51,7 @@ test('each fileset of a recipe names an ignore file', () => {
 });
 
 test.each(RECIPES)('$page: $task: applies, plans clean and is destroyed', SLOW, async ({ text, files }) => {
-  const folder = emulatedFolder();
+  const folder = emulatedFolder(VARIABLES);
   folder.write(text);
   folder.write('playbooks: [playbook.yaml]\npolicies: [infra/baseline]\n', 'infra.yaml');
   for (const file of files) folder.write(file.text, file.name);
@@ -78,11 +79,25 @@ test.each(RECIPES.filter(({ page }) => page === 'google.md'))(
     const createsProject = text.includes('cloudresourcemanager.projects.ensure');
     const projects = createsProject ? [] : [{ projectId: 'acme-shop', parent: ORG, billingAccountName: ACCOUNT }];
     const cloud = await openRealisticCloud({ seed: { projects } });
-    cloud.writeText('playbook.yaml', yamlText(withDefaults(text, cloud.defaults)));
+    const withoutVariables = text.replace(/data: "{{ env\.\w+ }}"/, 'generate: {}');
+    cloud.writeText('playbook.yaml', yamlText(withDefaults(withoutVariables, cloud.defaults)));
     for (const file of files) cloud.writeText(file.name, file.text);
     await applyInOneRun(cloud);
   },
 );
+
+test("a third party's key is rotated by its variable and its revision", async () => {
+  const text = RECIPES.find(({ task }) => task?.startsWith('Rotate'))?.text ?? '';
+  const variables = { ...VARIABLES };
+  const folder = emulatedFolder(variables);
+  folder.write(text);
+  await folder.apply();
+  variables.STRIPE_KEY = 'the-second-key';
+  expectExit(await folder.run('plan', '--detailed-exitcode'), 0);
+  folder.write(text.replace('revision: 1', 'revision: 2'));
+  const changed = (await folder.apply()).steps.filter(({ change }) => change !== 'none');
+  expect(changed.map(({ address }) => address)).toEqual(['key', 'service']);
+});
 
 test('the playbook beside the code plans its archive', async () => {
   const guide = readFileSync(join(ROOT, 'docs/guides/code-and-files.md'), 'utf8');
