@@ -27,7 +27,7 @@ const WIDEST_LINE = 200;
 const code = await loadSource(
   `${SCENE_EXPORTS}
 export { VERB_GROUPS, VERBS } from './src/cli/program.ts';
-export { inGroups } from './src/cli/flag-groups.ts';
+export { FLAG_GROUPS, inGroups } from './src/cli/flag-groups.ts';
 export { EXIT } from './src/library/exit-codes.ts';
 export { closeOpened } from './test/support/opened.ts';
 `,
@@ -38,10 +38,13 @@ export { closeOpened } from './test/support/opened.ts';
 const written = parse(readFileSync(join(root, 'scripts/docs/command-pages/pages.yaml'), 'utf8'));
 const named = process.argv.slice(2).filter((word) => word !== '--check');
 const play = examplePlayer(code);
-const pages = { 'docs/commands/README.md': indexPage() };
-for (const [name, , load] of code.VERBS.filter(([name]) => named.length === 0 || named.includes(name))) {
+const commands = new Map();
+for (const [name, , load] of code.VERBS) commands.set(name, (await load()).command);
+const sharedFlags = findSharedFlags();
+const pages = { 'docs/commands/README.md': indexPage(), 'docs/commands/flags.md': flagsPage() };
+for (const [name, command] of [...commands].filter(([name]) => named.length === 0 || named.includes(name))) {
   try {
-    pages[`docs/commands/${name}.md`] = await commandPage(name, (await load()).command);
+    pages[`docs/commands/${name}.md`] = await commandPage(name, command);
   } catch (error) {
     console.error(`The page of ${name}: ${error.message}`);
     process.exitCode = 1;
@@ -62,7 +65,7 @@ function indexPage() {
     fenced('yaml', [`# ${name}`, readFileSync(join(SHOP, name), 'utf8').trimEnd()]),
   );
   return page('Commands', [
-    'On most days you need four commands: [`plan`](plan.md), [`apply`](apply.md), [`drift`](drift.md) and [`orphans`](orphans.md). [The command line](../reference/command-line.md) has the rules that all commands share.',
+    'On most days you need four commands: [`plan`](plan.md), [`apply`](apply.md), [`drift`](drift.md) and [`orphans`](orphans.md). [Shared flags](flags.md) has the flags that several commands take, and [The command line](../reference/command-line.md) the rules that all share.',
     ...groups,
     '## The files of the examples',
     'The examples show real output, without the progress lines. They run on the built-in emulator; leave `--emulator` out to use your cloud. To follow along, save these two files, and run `infra apply --emulator`.',
@@ -70,7 +73,7 @@ function indexPage() {
   ]);
 }
 
-async function commandPage(name, { operands, flags, examples: lines }) {
+async function commandPage(name, { operands, examples: lines }) {
   if (written[name] === undefined) throw new Error('scripts/docs/command-pages/pages.yaml has no entry for it.');
   const { purpose, see, examples, exits } = written[name];
   const played = [];
@@ -88,7 +91,7 @@ async function commandPage(name, { operands, flags, examples: lines }) {
     '### More command lines',
     fenced('sh', lines),
     '## Flags',
-    ...flagTables(flags),
+    ...flagsSection(name),
     '## Exit codes',
     exitTable(exits),
     `See also: ${see}, [all exit codes](../reference/errors.md#exit-codes).`,
@@ -104,18 +107,59 @@ function exampleText({ title, text = [], lines: most = Number.POSITIVE_INFINITY 
   return [`### ${title}`, text, fenced('console', session.slice(1))].flat();
 }
 
-/** A short list needs no groups. */
-function flagTables(flags) {
-  const grouped = code.inGroups(flags).filter(({ flag }) => !flag.isRefused);
-  const tableOf = (rows) =>
-    table(
-      ['flag', 'meaning'],
-      rows.map(({ flag }) => helpRow(flag)),
+/** Each flag of a command, with its heading in the help and its row in a table. */
+function flagRows(name) {
+  return code
+    .inGroups(commands.get(name).flags)
+    .filter(({ flag }) => !flag.isRefused)
+    .map(({ flag, heading }) => ({ command: name, heading, syntax: flag.syntax, cells: helpRow(flag) }));
+}
+
+/** The flags that several commands describe in the same words, each once and with those commands. */
+function findSharedFlags() {
+  const byText = new Map();
+  for (const row of [...commands.keys()].flatMap(flagRows)) {
+    const text = String(row.cells);
+    byText.set(text, { ...row, users: [...(byText.get(text)?.users ?? []), row.command] });
+  }
+  return new Map([...byText].filter(([, { users }]) => users.length > 1));
+}
+
+function flagsSection(name) {
+  const rows = flagRows(name);
+  const own = rows.filter(({ cells }) => !sharedFlags.has(String(cells)));
+  const shared = rows.filter((row) => !own.includes(row)).map((row) => `\`${longNameOf(row)}\``);
+  const ownTable = table(
+    ['flag', 'meaning'],
+    own.map(({ cells }) => cells),
+  );
+  return [
+    ...(own.length === 0 ? [] : [ownTable]),
+    ...(shared.length === 0 ? [] : [`[Shared flags](flags.md): ${shared.join(', ')}.`]),
+  ];
+}
+
+function longNameOf({ syntax }) {
+  return /--[a-z-]+/.exec(syntax)[0];
+}
+
+function flagsPage() {
+  const rows = [...sharedFlags.values()].sort(
+    (a, b) => longNameOf(a).localeCompare(longNameOf(b), 'en') || b.users.length - a.users.length,
+  );
+  const withUsers = (row) => {
+    const [flag, meaning] = row.cells;
+    const isUsual = rows.every(
+      (other) => longNameOf(other) !== longNameOf(row) || other.users.length <= row.users.length,
     );
-  if (grouped.length <= 12) return [tableOf(grouped)];
-  return [...new Set(grouped.map(({ heading }) => heading))].flatMap((heading, index) => [
-    ...(index === 0 ? [] : [`**${heading}**`]),
-    tableOf(grouped.filter((row) => row.heading === heading)),
+    return [flag, isUsual ? meaning : `For ${row.users.map((name) => `\`${name}\``).join(', ')}: ${meaning}`];
+  };
+  return page('Shared flags', [
+    "Several commands take these flags. A [command's page](README.md) names those that it takes, and describes its own.",
+    ...Object.keys(code.FLAG_GROUPS).flatMap((heading) => {
+      const ofGroup = rows.filter((row) => row.heading === heading);
+      return ofGroup.length === 0 ? [] : [`## ${heading}`, table(['flag', 'meaning'], ofGroup.map(withUsers))];
+    }),
   ]);
 }
 
