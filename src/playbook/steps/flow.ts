@@ -91,8 +91,18 @@ function isFlagWord(node: TreeNode): boolean {
   return node.kind === 'scalar' && (node.value === null || parseAs(FLAG, node.value).success);
 }
 
-function alwaysRuns({ name, tool, when, admission, routes }: WrittenStep): boolean {
-  return 'node' in tool && name !== 'start' && when === null && admission.length + routes.length === 0;
+function alwaysRuns(step: WrittenStep): boolean {
+  return 'node' in step.tool && step.when === null && step.admission.length === 0 && !leadsOn(step);
+}
+
+function leadsOn(step: WrittenStep): boolean {
+  return step.routes.length > 0 || routingCases(step) !== null;
+}
+
+/** NoETL's `case`, if it names a following step. */
+function routingCases({ node }: WrittenStep): TreeNode | null {
+  const cases = child(node, 'case');
+  return cases !== null && namesStep(cases) ? cases : null;
 }
 
 function skipOf({ tool }: WrittenStep, whyNotRun: Phrase | undefined): Skip | null {
@@ -101,9 +111,10 @@ function skipOf({ tool }: WrittenStep, whyNotRun: Phrase | undefined): Skip | nu
   return whyNotRun === undefined ? null : { kind: 'unreachable', why: whyNotRun };
 }
 
+/** `start` is a name like any other, unless the steps lead to each other. */
 function entryPoints(steps: readonly WrittenStep[]): readonly string[] {
   const names = steps.map(({ name }) => name);
-  if (names.includes('start')) return ['start'];
+  if (names.includes('start') && steps.some(leadsOn)) return ['start'];
   return steps.some(({ routes }) => routes.length > 0) ? names.slice(0, 1) : names;
 }
 
@@ -119,8 +130,8 @@ function denialOf(entry: WorkflowEntry): Phrase | null {
 function takenArcs(entry: WorkflowEntry, relevant: ReadonlySet<string>): readonly Route[] {
   const step = entry.written;
   const last = step.routes.findLastIndex(({ to }) => relevant.has(to));
-  const cases = child(step.node, 'case');
-  if (last >= 0 && cases !== null && namesStep(cases))
+  const cases = routingCases(step);
+  if (last >= 0 && cases !== null)
     refuse(cases, entry, '`case` can override `next` at run time.', 'write the cases as arcs of `next` with `when`');
   const taken: Route[] = [];
   for (const route of step.routes.slice(0, last + 1)) {

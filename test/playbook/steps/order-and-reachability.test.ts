@@ -88,6 +88,13 @@ describe('order', () => {
 describe('an unreachable step', () => {
   it('does not occur in a playbook without routes', async () => {
     expect(await order(step('a') + step('b'))).toEqual({ a: '', b: '' });
+    expect(await order(step('a') + step('start') + step('b'))).toEqual({ a: '', start: '', b: '' });
+    expect(await order(step('start', '', '') + step('b'))).toEqual({ start: 'routing', b: '' });
+  });
+
+  it('is not run because only a `case` of start leads to it', async () => {
+    const start = step('start', 'case: [{ when: "{{ false }}", then: [{ step: a }] }]', 'tool: { kind: shell }');
+    expect(await order(start + step('a'))).toEqual({ start: 'not_provider', a: 'unreachable' });
   });
 
   it('is determined from start, else from the first step, and noted', async () => {
