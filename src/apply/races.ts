@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { append } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
-import { assertsOwnership, claimsOn, endsOwnership } from '../core/log/fold.ts';
+import { assertsOwnership, claimsOn, endsOwnership, saysGone } from '../core/log/fold.ts';
 import type { CreationMark } from '../core/steps/creation-mark.ts';
 import { objectOf } from '../core/values/value.ts';
 import type { IntentBody, LaterRow, OpenIntent } from '../eventlog/event-log.ts';
@@ -68,7 +68,8 @@ export class Races {
     if (operation === 'delete') return this.#whyNotDeleted(fact) ?? this.#whyNotTakenAlong(others);
     // A create was planned for an absent resource, so a delete that has ended changes nothing for it.
     const why = this.whyNotClaimed(fact, operation === 'create' ? ['open'] : undefined);
-    return why ?? this.#whyUrnIsTaken(fact) ?? this.#whyNotTakenAlong(others);
+    const twice = operation === 'create' ? this.#whyMadeTwice(fact) : null;
+    return why ?? this.#whyUrnIsTaken(fact) ?? twice ?? this.#whyNotTakenAlong(others);
   }
 
   /** Why a fact that needed no request may not be logged. Null if it may. */
@@ -140,6 +141,17 @@ export class Races {
       .get(fact.urn)
       ?.find(({ write, unique }) => write.state !== 'failed' && isOfOther(unique));
     return stale(other?.write, () => 'has given this URN to another resource since the plan');
+  }
+
+  /** The log has one cloud id for a URN, so it would lose track of one of the two resources. */
+  #whyMadeTwice({ urn, provider, resource_type, desired }: ProviderFact): Diagnostic | null {
+    const claim = this.#claims.find(() => [urn]);
+    const traits = claim && this.#ownership.catalogues.get(provider)?.traitsOf(resource_type);
+    if (!traits?.isNamedByCloud?.(objectOf(desired))) return null;
+    return stale(
+      claim,
+      () => 'has taken ownership of this resource since the plan, and a create would make a second one',
+    );
   }
 
   #uniqueUrnOf({ provider, resource_type, desired }: ProviderFact): string | null {
@@ -304,11 +316,6 @@ class WriteIndex {
 
 function placed({ urn, provider, resource_type, desired }: ProviderFact): Placed {
   return { urn, provider, resourceType: resource_type, lastDesired: desired };
-}
-
-/** Whether the fact says that the resource no longer exists, and not only that a claim or a URN has ended. */
-function saysGone(fact: ProviderFact): boolean {
-  return endsOwnership(fact) && fact.forgotten !== true && fact.renamed_to === undefined;
 }
 
 function stale(write: ConcurrentWrite | undefined, deed: (write: ConcurrentWrite) => string): Diagnostic | null {

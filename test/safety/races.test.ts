@@ -99,6 +99,22 @@ describe.each([
     expect(outcomes(await finish())).toEqual({ slow: 'deleted', route: 'STALE', network: 'blocked' });
   });
 
+  test('two stacks do not both create a resource that Google names', async () => {
+    const { gate, stack } = await startRace(log);
+    const board = step('board', 'monitoring.dashboards.ensure', {
+      parent: `projects/${PROJECT}`,
+      displayName: 'Shop',
+      gridLayout: { columns: '2' },
+    });
+    const held = gate.hold('POST', '/dashboards');
+    const [first, prod] = [stack('dev', [board]).apply(), stack('prod', [board])];
+    await held.reached;
+    expect(outcomes(await prod.apply())).toEqual({ board: 'STALE' });
+    held.open();
+    expect(outcomes(await first)).toEqual({ board: 'changed' });
+    expect(outcomes(await prod.apply())).toEqual({ board: 'noop' });
+  });
+
   test('of a batch of grants only the claimed one stays', async () => {
     const { cloud, stack, finish } = await duringDestroy([grant('ann'), grant('bob')]);
     expect((await stack('prod', [grant('ann'), grant('eve')]).apply()).code).toBe(0);

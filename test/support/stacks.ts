@@ -29,7 +29,7 @@ export const bucket = (name = 'acme-{{ infra.stack }}', keys: object = {}) => ({
 });
 
 /** A repository with dev, prod and previews, on a cloud that has their projects. */
-export async function openStacks(): Promise<Stacks> {
+export async function openStacks(options: { readonly operationPolls?: number } = {}): Promise<Stacks> {
   const services = APIS.map((name) => `${name}.googleapis.com`);
   const billingAccountName = 'billingAccounts/0A1B2C-3D4E5F-6A7B8C';
   const projects = ['acme-dev', 'acme-prod'].map((projectId) => ({
@@ -38,7 +38,7 @@ export async function openStacks(): Promise<Stacks> {
     services,
     billingAccountName,
   }));
-  const cloud = await openCloudInside({ seed: { projects } });
+  const cloud = await openCloudInside({ ...options, seed: { projects } });
   cloud.writeText('infra.yaml', STACKS);
   for (const name of ['dev', 'prod']) cloud.writeText(`envs/${name}.yaml`, `project: acme-${name}\n`);
   return new Stacks(cloud);

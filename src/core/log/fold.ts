@@ -254,6 +254,11 @@ export function endsOwnership({ verb, outcome }: ProviderFact): boolean {
   return verb === 'delete' && (outcome === 'deleted' || outcome === 'absent');
 }
 
+/** Whether the fact says that the resource no longer exists, and not only that a claim or a URN has ended. */
+export function saysGone(fact: ProviderFact): boolean {
+  return endsOwnership(fact) && fact.forgotten !== true && fact.renamed_to === undefined;
+}
+
 /**
  * For a `fact` that ends ownership: whether it ends only its own stack's claim, and leaves other stacks' claims in
  * place. True if the fact has `shared`, or is a `forget` by another stack than that of `owned`, the resource's current

@@ -450,6 +450,8 @@ export interface ResourceTraits {
   readonly uniqueUrn?: (desired: ValueObject) => string | null;
   /** The title in which the URN ends, if a step with a new one renames its resource. The resource gets the new URN. */
   readonly renamedBy?: string;
+  /** Whether the cloud chooses the name of a resource with these fields, so that a second create may make a duplicate. */
+  readonly isNamedByCloud?: (desired: ValueObject) => boolean;
 }
 
 /** The protection that follows from one resource's field values, in addition to the traits of its type. */

@@ -20,8 +20,8 @@ import { hideLike } from '../../core/secrets/secret-places.ts';
 import { reasonText } from '../../core/steps/hold.ts';
 import type { FieldRule, PresentObservation } from '../../core/steps/resource.ts';
 import { displayObject, jsonEquals } from '../../core/values/value.ts';
-import { isCreate } from '../facts/creation.ts';
-import { newestEntry } from '../facts/log-entries.ts';
+import { endsDeletedRelease, isCreate } from '../facts/creation.ts';
+import { entriesOfStep, newestEntry } from '../facts/log-entries.ts';
 import { withDroppedLabels } from '../facts/step-facts.ts';
 import { positionOf } from '../prepare/references.ts';
 import type { PlannedStep } from '../step-run.ts';
@@ -53,7 +53,7 @@ export function unsentEdits(run: PlannedStep): readonly Diagnostic[] {
     return [...ofInput, ...unchangedProtection(run, claim.protect, entry)];
   }
   // The log keeps a URN's `protect` after its claim ends, and applies it to a resource that a step finds or adopts.
-  const isNew = entry === null && run.item.held === null;
+  const isNew = entry === null && run.item.held === null && !endsDeletedRelease(run, entriesOfStep(run));
   return isNew ? unchangedProtection(run, run.ownership.model.protection.get(run.urn), null) : [];
 }
 

@@ -1,10 +1,10 @@
 // Sets the keys of a fact that tell how its resource was created: the UID, and whether an ephemeral stack made it.
 import { CHANGE_TRAITS } from '../../core/documents/plan.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
-import { claimsOn, type Owned } from '../../core/log/fold.ts';
+import { claimsOn, type Owned, saysGone } from '../../core/log/fold.ts';
 import { type CreationMark, isMarkInside, markInside } from '../../core/steps/creation-mark.ts';
 import { displayObject } from '../../core/values/value.ts';
-import { hasOtherId, namesakeOf } from '../../ownership/identity.ts';
+import { hasOtherId, namesakeOf, type Ownership } from '../../ownership/identity.ts';
 import type { Creation } from '../../providers/lifecycle-provider.ts';
 import type { DecidedStep } from '../step-run.ts';
 
@@ -17,13 +17,15 @@ type Making = Pick<ProviderFact, 'creation_mark' | 'ephemeral' | 'remade' | 'def
  *   the mark of `entries`, the log's entries for the resource, or records the live mark if they have none.
  * - `ephemeral` says that an ephemeral stack created the resource, and is still ephemeral.
  * - `remade` is set for a create of a resource that other stacks claim or once claimed (`isShared`).
- * - `default_protection` keeps a new resource from inheriting the `protect` of an earlier one.
+ * - `default_protection` keeps a new resource from inheriting the `protect` of an earlier one. A resource that the
+ *   step finds or adopts gets it too, if it would inherit `protect: false` from one that was deleted.
  */
 export function creationOf(run: DecidedStep, entries: readonly Owned[], isShared: boolean): Making {
   if (!isCreate(run)) {
     const [logged, live] = [repeatedFromLog(run, entries), run.live?.creationMark];
-    if (run.change === 'adopt') return { ...logged, ...marked(live) };
-    return { ...marked(logged.creation_mark ?? live ?? markInside(containersMark(run))), ...logged };
+    const reset = endsDeletedRelease(run, entries) && { default_protection: true };
+    if (run.change === 'adopt') return { ...logged, ...marked(live), ...reset };
+    return { ...marked(logged.creation_mark ?? live ?? markInside(containersMark(run))), ...logged, ...reset };
   }
   return {
     ...marked(markInside(containersMark(run))),
@@ -37,6 +39,17 @@ function endsEarlierProtection({ item, ownership, urn }: DecidedStep, entries: r
   if (item.step.protect !== null || urn === null) return false;
   const isOfClaim = entries.flatMap(claimsOn).some(({ protect }) => protect !== undefined);
   return isOfClaim || [{ urn }, ...entries].some((one) => ownership.hasStatedProtection(one.urn));
+}
+
+/** Whether the step's first claim leaves behind the `protect: false` of a deleted resource of the same name. */
+export function endsDeletedRelease({ item, ownership, urn }: DecidedStep, entries: readonly Owned[]): boolean {
+  return item.step.protect === null && entries.length === 0 && isReleaseOfDeleted(ownership, urn ?? '');
+}
+
+/** A resource that was only given up or renamed still exists, and keeps its `protect`. */
+function isReleaseOfDeleted({ model }: Ownership, urn: string): boolean {
+  const ending = model.tombstones.get(urn);
+  return ending !== undefined && saysGone(ending) && model.protection.get(urn) === false;
 }
 
 export function isCreate({ change }: DecidedStep): boolean {
@@ -101,9 +114,15 @@ export function asCreated(fact: ProviderFact, { creationMark, isUnproven }: Crea
  * the resource. A UID in the log's `entries` wins over the `live` one, so that a resource that was recreated out of
  * band is still recognised as such.
  */
-export function asNotCreated(fact: ProviderFact, entries: readonly Owned[] = [], live?: CreationMark): ProviderFact {
-  const { ephemeral: _ephemeral, remade: _remade, default_protection: _default, ...found } = fact;
-  return { ...found, ...marked(entries.flatMap((one) => one.creationMark ?? [])[0] ?? live) };
+export function asNotCreated(
+  fact: ProviderFact,
+  ownership: Ownership,
+  entries: readonly Owned[] = [],
+  live?: CreationMark,
+): ProviderFact {
+  const { ephemeral: _ephemeral, remade: _remade, default_protection: isReset, ...found } = fact;
+  const reset = isReset && isReleaseOfDeleted(ownership, fact.urn) && { default_protection: true };
+  return { ...found, ...reset, ...marked(entries.flatMap((one) => one.creationMark ?? [])[0] ?? live) };
 }
 
 function marked(mark: CreationMark | undefined): Making {

@@ -236,7 +236,7 @@ function ownFactsOfWrite(run: DecidedStep, result: WriteResult): readonly Provid
   const earlier = run.item.spec.isGrant ? ownEntry(run) : null;
   const origin = (earlier && originOf(earlier)) ?? 'found';
   const stays = earlier?.isEphemeral && fact.ephemeral && { ephemeral: true };
-  const found = asNotCreated(fact, entriesOfStep(run), result.creationMark);
+  const found = asNotCreated(fact, run.ownership, entriesOfStep(run), result.creationMark);
   return withRename(run, { ...found, ...stays, outcome: 'noop', origin });
 }
 

@@ -36,7 +36,7 @@ export function settleIntent(author: Author, logged: OpenIntent, evidence: Inten
 function whenDone(inquiry: Inquiry): Conclusion {
   const { unappliedFields, unproven } = inquiry.finding?.kind === 'found' ? inquiry.finding : {};
   const written = factOfWrite(inquiry, unappliedFields);
-  const fact = unproven === undefined ? written : asFound(withoutFields(written, unproven.unreadFields));
+  const fact = unproven === undefined ? written : asFound(inquiry, withoutFields(written, unproven.unreadFields));
   return { verdict: 'done', facts: withRename(inquiry.author, fact) };
 }
 
@@ -53,7 +53,7 @@ function whenNotApplied(inquiry: Inquiry): Conclusion {
   const isOurs = wasAnswered(logged) && !isOthers;
   if (keepsLoggedClaim(inquiry, seen, isOurs)) return nothing;
   const fact = { ...factOfWrite(inquiry), desired: seen.change.normalized };
-  return { ...nothing, facts: [isOurs ? fact : asFound(fact)] };
+  return { ...nothing, facts: [isOurs ? fact : asFound(inquiry, fact)] };
 }
 
 /** Records nothing. A provider that knows why no read can tell says so in `doubt`. */
@@ -97,8 +97,8 @@ function factOfWrite({ author, logged, finding, seen }: Inquiry, unapplied: read
   return withLaterClaims(author, withFreshBaseline(created, seen.kind === 'present' ? seen.undeclared : undefined));
 }
 
-function asFound(fact: ProviderFact): ProviderFact {
-  return { ...asNotCreated(fact), origin: 'found' };
+function asFound({ author }: Inquiry, fact: ProviderFact): ProviderFact {
+  return { ...asNotCreated(fact, author.ownership), origin: 'found' };
 }
 
 function withoutFields(fact: ProviderFact, fields: readonly string[]): ProviderFact {

@@ -31,6 +31,8 @@ interface Signs {
   readonly isOthers: boolean;
   /** The request stopped the resource for an update, and never started it again. */
   readonly isLeftStopped: boolean;
+  /** The request was an update, and its resource no longer exists. */
+  readonly hasLostResource: boolean;
 }
 
 type Row = readonly [verdict: Settlement['verdict'], when: (signs: Signs) => boolean];
@@ -56,6 +58,8 @@ const VERDICTS: readonly Row[] = [
   ['done', ({ showsEffect }) => showsEffect === true],
   ['pending', ({ operation, read }) => operation === 'running' && read === 'present'],
   ['unresolved', ({ showsEffect }) => showsEffect === null],
+  // The step needs a create now, for which the update's operation can't stand.
+  ['not_applied', ({ hasLostResource }) => hasLostResource],
   ['pending', ({ operation }) => operation === 'unknown'],
   ['hidden', ({ read }) => read === 'not_visible'],
 ];
@@ -77,6 +81,7 @@ export function verdictOn(author: Author, open: OpenIntent, evidence: IntentEvid
     outlivesDelete: isDelete && isGone(seen) === false && !isSameResource(author, open, seen),
     isOthers: isMadeByOthers(open, seen),
     isLeftStopped: seen.kind === 'present' && seen.restart === 'interrupted',
+    hasLostResource: open.intent.operation === 'update' && seen.kind === 'absent',
   };
   return VERDICTS.find(([, when]) => when(signs))?.[0] ?? 'not_applied';
 }

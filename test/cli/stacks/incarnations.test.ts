@@ -251,6 +251,43 @@ describe('a bucket that is created anew by a step without protect', () => {
   });
 });
 
+describe("somebody else's bucket with the name of one that the stack has deleted", () => {
+  const makeByHand = ({ cloud }: Stacks) =>
+    cloud.outOfBand('POST', '/storage/v1/b?project=acme-dev', {
+      name: 'acme-dev',
+      location: 'EU',
+      versioning: { enabled: true },
+    });
+
+  async function destroyed(): Promise<Stacks> {
+    const stacks = await openStacks();
+    stacks.write([bucket(undefined, { protect: false })]);
+    await stacks.confirm('apply --stack dev');
+    await stacks.confirm('destroy --stack dev');
+    stacks.write([bucket()]);
+    return stacks;
+  }
+
+  test.each(['apply', 'adopt'])('does not inherit protect: false by %s', async (verb) => {
+    const stacks = await destroyed();
+    await makeByHand(stacks);
+    expect(await stacks.confirm(`${verb} --stack dev`)).not.toContain('PROTECTION_UNCHANGED');
+    expect(await deletesOf(stacks, 'destroy --stack dev --include-found', 2)).toBe(0);
+  });
+
+  test('does not inherit it from an interrupted create', async () => {
+    const stacks = await destroyed();
+    await stacks.confirm('apply --stack dev');
+    stacks.cutLastRow();
+    stacks.cutLastRow();
+    await stacks.cloud.outOfBand('DELETE', '/storage/v1/b/acme-dev');
+    skipMinutes(10);
+    await makeByHand(stacks);
+    await stacks.confirm('apply --stack dev');
+    expect(await deletesOf(stacks, 'destroy --stack dev --include-found', 2)).toBe(0);
+  });
+});
+
 test('a topic that is created anew does not inherit protect: true', async () => {
   const stacks = await openStacks();
   stacks.write([topic('news', { protect: true })]);
@@ -259,4 +296,18 @@ test('a topic that is created anew does not inherit protect: true', async () => 
   stacks.write([topic('news')]);
   await stacks.confirm('apply --stack dev');
   expect(await deletesOf(stacks, 'destroy --stack dev')).toBe(1);
+});
+
+test('a create whose resource was deleted before a run saw its operation end names the way out', async () => {
+  const stacks = await openStacks({ operationPolls: 3 });
+  stacks.write([{ ...web(), poll: { max_attempts: 1, interval_ms: 1 } }]);
+  await stacks.confirm('apply --stack dev', 7);
+  const operation = Object(stacks.cloud.rows.at(-1)).operation_name;
+  for (let polls = 0; polls < 3; polls += 1) await stacks.cloud.outOfBand('GET', `/${operation}`, undefined, 'run');
+  const deletion = Object(await remove(stacks)).name;
+  for (let polls = 0; polls < 3; polls += 1) await stacks.cloud.outOfBand('GET', `/v2/${deletion}`, undefined, 'run');
+  stacks.write([web()]);
+  const [, abandon = ''] = /infra (recover .*?--abandon \S+)/.exec(await stacks.confirm('apply --stack dev', 7)) ?? [];
+  expect((await stacks.run(abandon)).code).toBe(0);
+  expect(await stacks.confirm('apply --stack dev')).toContain('1 changed');
 });

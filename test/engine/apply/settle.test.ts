@@ -169,6 +169,17 @@ test('a running operation is resumed under its own nonce and intent', async () =
   expect(house.cloud.creations).toEqual([boxUrn('a')]);
 });
 
+test('the operation of an update is not resumed as the create of a resource that is gone', async () => {
+  const house = new House();
+  house.cloud.addBox('a', { title: 'old' });
+  await interrupted(house, { kind: 'pending', operation: 'operations/1' });
+  house.cloud.finishOperation('operations/1');
+  house.cloud.boxes.delete('a');
+  expect(outcomesOf(await house.applied(ONE))).toEqual({ a: 'changed' });
+  expect(house.log.intents.map(({ operation }) => operation)).toEqual(['update', 'create']);
+  expect((await house.log.read('cloud')).openIntents).toEqual([]);
+});
+
 test('an operation that ended in the meantime is settled by reading, nothing is sent', async () => {
   const house = new House();
   const confirm = await interrupted(house, { kind: 'pending', operation: 'operations/1' });

@@ -64,7 +64,7 @@ function judgeOutcome(
   const { name, kind } = run.shown.declared.find(({ address }) => address === step.address) ?? {};
   // The write of a policy names all its members, also those that it leaves as they are.
   const isAbout = ({ isWrite, fate, request }: Exchange) =>
-    isWrite && fate === 'answered' && kind?.loop !== 'Google: IAM' && request.includes(name ?? step.resource_id ?? '');
+    isWrite && fate === 'answered' && kind?.loop !== 'Google: IAM' && namesResource(request, name, step.resource_id);
   if (step.outcome === 'changed' && !sent.some((one) => changes(one).length > 0 || isAbout(one))) {
     const isUnanswered = ({ by, isWrite, fate, request, answer }: Exchange) =>
       by === 'infra' && isWrite && (fate === 'lost' || /"code":\s*5\d\d/.test(answer)) && request.includes(name ?? '');
@@ -80,6 +80,11 @@ function judgeOutcome(
     changes(one).some(({ before, after, thing }) => !before || (!after && one.after.has(thing.parent ?? '')));
   if (WITHOUT_WRITE.includes(step.outcome) && step.change !== 'create' && run.exchanges.some(wasMadeOrDeleted))
     throw new Breach(3, `a step is called ${step.outcome}, and the run wrote its resource`, step.address);
+}
+
+/** The update of a resource that the cloud names has its id, and not the name by which the step knows it. */
+function namesResource(request: string, name: string | undefined, id: string | null): boolean {
+  return request.includes(name ?? id ?? '') || (id !== null && request.includes(`/${id}?`));
 }
 
 function isPoll({ request }: Exchange): boolean {

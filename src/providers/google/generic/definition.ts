@@ -106,6 +106,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       isContainer: true,
       ...(rules.naming.uniqueBy && { uniqueUrn: (desired) => findResource(api, desired)?.uniqueUrn ?? null }),
       ...(rules.naming.renamedBy && { renamedBy: rules.naming.renamedBy }),
+      isNamedByCloud: (desired) => findResource(api, desired)?.name === '',
       ...rules.traits,
     },
     ...(rules.deletion.retention === undefined ? {} : { retention: rules.deletion.retention }),

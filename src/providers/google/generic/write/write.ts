@@ -1,3 +1,4 @@
+import { advice, type Hint, infra, SOME_URN } from '../../../../core/advice.ts';
 import { departureFrom, type OwnEffects, staleBecause } from '../../../../core/changes/as-planned.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { type Keys, memberAt } from '../../../../core/paths.ts';
@@ -291,9 +292,18 @@ class Writer {
     // No later run could find this name, so it is recorded without a confirming read.
     if (given !== '' && this.#resource.isFoundByFact) return done({ id: given, resource: { name: given } });
     const isRenamed = given !== '' && given !== this.#reader.name;
-    const hint = isRenamed ? `Google named it ${given}. Write that "name", or declare it by "parent".` : null;
+    const hint = isRenamed
+      ? `Google named it ${given}. Write that "name", or declare it by "parent".`
+      : this.#hintIfResumed();
     const detail = 'Google accepted the create, but a read does not show the resource.';
     return uncertain(this.#operation, diagnostic('OUTCOME_UNKNOWN', detail, { hint }));
+  }
+
+  /** Each run would resume an earlier run's operation again, also if somebody has deleted its resource since. */
+  #hintIfResumed(): Hint | null {
+    if (this.#operation.pendingOperation === null) return null;
+    const abandon = infra('recover', '--abandon', this.#resource.urn ?? SOME_URN);
+    return advice`Apply again in a few minutes. If somebody has deleted the resource: ${abandon}`;
   }
 
   /** The stack owns the resource that the response describes, even if it has been recreated out of band since. */
