@@ -5,8 +5,8 @@ import { DiagnosticError } from '../../core/diagnostics.ts';
 import { claimsOn } from '../../core/log/fold.ts';
 import { appliedWith, publishedBy } from '../../core/log/stack-rows.ts';
 import { type NeededOutput, type NeededStack, type NeededStacks, publishedSources } from '../../core/steps/needs.ts';
-import { combinedOutputs, type Dependant, type Playbook, type Publisher } from '../../core/steps/step.ts';
-import type { JsonObject } from '../../core/values/value.ts';
+import { combinedOutputs, type Dependant, type Output, type Playbook, type Publisher } from '../../core/steps/step.ts';
+import { isKnown, type JsonObject } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { storeLocation } from '../../eventlog/stores/location.ts';
 import { targetsOfStep } from '../../plan/prepare/prepare.ts';
@@ -82,6 +82,25 @@ function asValues(outputs: JsonObject): NeededStack['outputs'] {
 export function publishedNeeds({ selected }: Configuration, log: Pick<LogState, 'stackRows'>): NeededStacks {
   const names = [...(selected?.needs.values() ?? [])];
   return new Map(names.map((name) => [name, { outputs: publishedValues(log, name), unlisted: UNREAD }]));
+}
+
+/** The same, but a stack that has published nothing yet gives those outputs of its playbooks that need no step's result. */
+export async function foreseenNeeds(
+  config: Configuration,
+  log: Pick<LogState, 'stackRows'>,
+  outputsOf: (stack: string) => Promise<readonly Output[]>,
+): Promise<NeededStacks> {
+  const needed = new Map(publishedNeeds(config, log));
+  for (const name of needed.keys())
+    if (publishedBy(log.stackRows, name) === undefined)
+      needed.set(name, { outputs: foreseenValues(await outputsOf(name)), unlisted: UNREAD });
+  return needed;
+}
+
+function foreseenValues(outputs: readonly Output[]): NeededStack['outputs'] {
+  const foreseen = ({ value, isSecret, needsSkipped }: Output): NeededOutput =>
+    isKnown(value) && !isSecret && !needsSkipped ? { kind: 'value', value } : UNREAD;
+  return new Map(outputs.map((output) => [output.name, foreseen(output)]));
 }
 
 function publishedValues({ stackRows }: Pick<LogState, 'stackRows'>, needed: string): NeededStack['outputs'] {

@@ -4,7 +4,8 @@ import { realpath } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { type Diagnostic, DiagnosticError, isError, throwErrors } from '../../core/diagnostics.ts';
 import type { NeededStacks } from '../../core/steps/needs.ts';
-import { playbooksIn } from '../../core/steps/step.ts';
+import { combinedOutputs, type Output, playbooksIn } from '../../core/steps/step.ts';
+import { once } from '../../core/values/value.ts';
 import {
   DEFAULT_OPTIONS,
   type ListedStack,
@@ -28,7 +29,7 @@ import {
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { knownTokens } from './credentials.ts';
 import { loadPlaybook } from './load-playbook.ts';
-import { publishedNeeds } from './needs.ts';
+import { foreseenNeeds } from './needs.ts';
 import { readWorkloads } from './open.ts';
 
 type Loaded = Awaited<ReturnType<OtherPlaybooks['load']>>;
@@ -70,15 +71,20 @@ export function loadListedStacks(
   const names = [...new Set([named, lasting, run.config.stack ?? []].flat())].filter((name) => !query.except.has(name));
   // Like `drift`, this needs none of a stack's secrets.
   const bystander: Call = { ...call, command: 'drift', flags: { ...call.flags, workloads: [] } };
-  const load = async (name: string): Promise<ListedStack> => {
+  const outputsOf = async (name: string): Promise<readonly Output[]> => {
+    const stack = names.includes(name) ? await load(name) : null;
+    return stack?.errors.length === 0 ? combinedOutputs(stack.playbooks.flatMap(({ others }) => others)) : [];
+  };
+  const load = once(async (name: string): Promise<ListedStack> => {
     const config = selectStack(run.config, name);
     const options = { ...DEFAULT_OPTIONS, emulator: run.options.emulator, stack: name };
     const loaded = await orErrors(async () => {
       const fullSource = { ...NO_SOURCE, workloads: await readWorkloads(bystander, config) };
-      return loadListed(bystander, { config, options, fullSource }, config, publishedNeeds(config, query));
+      const needed = await foreseenNeeds(config, query, outputsOf);
+      return loadListed(bystander, { config, options, fullSource }, config, needed);
     });
     return { name, ...loaded };
-  };
+  });
   return Promise.all(names.sort().map(load));
 }
 

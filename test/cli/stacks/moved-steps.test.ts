@@ -285,6 +285,20 @@ describe('the other stack', () => {
     await expectSettled(stacks);
   });
 
+  test.each([
+    ['acme-prod', ['jobs'], PRUNED],
+    ['acme-dev', ['jobs'], { ...HELD, held: [DECLARED.replace('jobs', 'queue')] }],
+    ['acme-dev', '{{ steps.rest.resource.labels }}', { ...PRUNED, warnings: ['NEEDS_UNKNOWN'] }],
+  ])('in %s loops over %j, an output of a stack that was never applied', async (project, queues, expected) => {
+    const stacks = await afterMoving();
+    list(stacks, 'new: { playbooks: [new.yaml], needs: [base] }\n  base: { playbooks: [base.yaml] }');
+    stacks.write([topicNamed('rest', 'base')], { outputs: { queues } }, 'base.yaml');
+    const loop = { in: '{{ needs.base.outputs.queues }}', iterator: 'name' };
+    const input = { name: `projects/${project}/topics/{{ iter.name }}` };
+    stacks.write([{ ...JOBS, step: 'queue', loop, input }], {}, 'new.yaml');
+    expect(await prune(stacks)).toEqual(expected);
+  });
+
   test('may mean the resource by the result of a read, also with other settings', async () => {
     const stacks = await afterMoving([
       topicNamed('jobs', 'jobs', { labels: { of: 'old' } }),
