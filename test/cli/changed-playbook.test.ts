@@ -1,7 +1,8 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { type FakeHostOptions, runInfra } from '../support/cli-host.ts';
+import { yamlText } from '../support/e2e/playbooks.ts';
 import { machine, startCloud } from '../support/team.ts';
 import { BUCKET, topic } from '../support/team-project.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -105,6 +106,35 @@ test('a project that was moved is compared at its new place', async () => {
   project.edit('org/teams/web.yaml');
   renameSync(project.cwd, `${project.cwd}-moved`);
   expect(await project.warnings({ cwd: `${project.cwd}-moved` })).toEqual(['org/teams/web.yaml has changed.']);
+});
+
+test.each([
+  ['moved', renameSync, []],
+  ['copied', (from: string, to: string) => cpSync(from, to, { recursive: true }), []],
+  ['moved, with several stacks', renameSync, ['--all']],
+])('a stored replacement applies in a project that was %s', async (_how, move, flags) => {
+  const cwd = join(temporaryFolder(), 'project');
+  mkdirSync(cwd);
+  writeFileSync(join(cwd, 'infra.yaml'), 'stack: shop\nstacks: { shop: { playbooks: [p.yaml] } }\n');
+  const plan = async (location: string, ...more: readonly string[]): Promise<string> => {
+    const input = { project: 'acme-shop', name: 'acme-files', location };
+    const workflow = [{ step: 'files', action: 'google.storage.buckets.ensure', protect: false, input }];
+    const defaults = { reconcile: 'enforce', auth: { type: 'gcp_adc' } };
+    writeFileSync(
+      join(cwd, 'p.yaml'),
+      yamlText({ apiVersion: 'infra/v1', metadata: { name: 'p' }, defaults, workflow }),
+    );
+    return JSON.parse((await runInfra(['plan', '--emulator', '--format', 'json', ...more], { cwd })).stdout).digest;
+  };
+  const apply = (digest: string, folder: string) =>
+    runInfra(['apply', '--emulator', '--format', 'json', '--confirm', digest], { cwd: folder });
+  await apply(await plan('EU'), cwd);
+  const digest = await plan('US', ...flags, '--replace', flags.length > 0 ? 'shop:files' : 'files');
+  move(cwd, `${cwd}-2`);
+  expect(JSON.parse((await apply(digest, `${cwd}-2`)).stdout)).toMatchObject({
+    steps: [{ change: 'replace', outcome: 'changed' }],
+    diagnostics: [],
+  });
 });
 
 test.each([

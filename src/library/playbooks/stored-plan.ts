@@ -1,9 +1,12 @@
-import { dirname } from 'node:path';
+import { existsSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import { advice, infra } from '../../core/advice.ts';
 import { causeOf, type Diagnostic, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
 import type { PlanToShare, SharedPlans } from '../../eventlog/shared/plans.ts';
 import type { PlanResult } from '../../plan/ports.ts';
 import { loadPlan, loadSharedPlan, type StoredPlan, savePlan, sharePlan } from '../../plan/store/plan-store.ts';
+import { isInside } from '../../playbook/files/globs.ts';
+import type { PlaybookFile } from '../../playbook/files/playbook-files.ts';
 import type { Call } from '../run/call.ts';
 import { withLog } from '../wiring/logs.ts';
 import { allowedFoldersOf } from '../workspace/allowed-folders.ts';
@@ -58,11 +61,23 @@ export async function planToApply(call: Call, config: Configuration, digest: str
   const stored = await loadPlan(folder.plans, digest).catch((error: unknown) => {
     throw isDamage(error) ? new DiagnosticError([damaged(digest, causeOf(error).detail)]) : error;
   });
-  if (stored !== null) return stored;
+  if (stored !== null) return inThisCheckout(stored, call.host.cwd, dirname(folder.root));
   const workspace = workspaceOf(call.host, call.flags, config, false);
   if (workspace.eventlog.kind === 'shared') return sharedPlanToApply(call, workspace, digest);
   const detail = `No plan with the digest ${digest} is kept in ${folder.plans}. Nothing was sent.`;
   throw failure('DIGEST_STALE', detail, await missingPlanHint(call, config, digest));
+}
+
+/**
+ * A project may have been moved or checked out again, together with its `.infra`, which is in `root`. Under their former
+ * paths, the plan's playbooks would count as others than those of infra.yaml, and would find none of their files.
+ */
+function inThisCheckout(stored: StoredPlan, cwd: string, root: string): StoredPlan {
+  const moved = (file: PlaybookFile): PlaybookFile => {
+    const here = resolve(cwd, file.path);
+    return isInside(file.fullPath, root) || !existsSync(here) ? file : { ...file, fullPath: here };
+  };
+  return { ...stored, source: { ...stored.source, files: stored.source.files.map(moved) } };
 }
 
 function sharedPlanToApply(call: Call, workspace: Workspace, digest: string): Promise<StoredPlan> {
