@@ -5,10 +5,11 @@ import { policyErrorsOf } from '../../core/policies/findings.ts';
 import { MethodFailure } from '../caller.ts';
 import { flagWords, hasSeveralStacks, STACKS_FLAGS } from '../flags.ts';
 import { applyCommandFor, asPlanned, completeReport, pathWord } from '../hints/next-command.ts';
+import { noteApply } from '../playbooks/idle-applies.ts';
 import { openStoredPlan } from '../playbooks/open.ts';
 import { openSelected, openStoredStacks } from '../playbooks/several-stacks.ts';
 import { inStack } from '../playbooks/stacks.ts';
-import { changedPlaybookWarning, reviewedPlan } from '../playbooks/stored-plan.ts';
+import { changedPlaybookWarning, keepPlan, reviewedPlan } from '../playbooks/stored-plan.ts';
 import { type Applied, applyPlan } from '../run/apply-plan.ts';
 import type { Call } from '../run/call.ts';
 import { makePlan, type PlaybookRun, runPlaybook } from '../run/playbook-run.ts';
@@ -81,7 +82,12 @@ async function askAndApply(run: PlaybookRun): Promise<ApplyResult> {
   if (plan.digest === null) throw new MethodFailure(plan.steps.flatMap(whyUnread));
   const isRefused = plan.steps.some(({ preflight }) => preflight?.answer === 'no');
   const isIdle = !hasChanges(plan) && !(reviewed.onlyRefreshes && run.ports.log.writable);
-  if (isRefused || policyErrorsOf(plan.steps).length > 0 || isIdle) return { kind: 'shown', plan };
+  if (isRefused || policyErrorsOf(plan.steps).length > 0) return { kind: 'shown', plan };
+  if (isIdle) {
+    await keepPlan(run.loaded, reviewed, run.host.now());
+    noteApply(run.loaded, plan, run.host.now());
+    return { kind: 'shown', plan };
+  }
   if (hasWork(plan) && !(await agreed(run, 'Apply exactly this?'))) return { kind: 'declined' };
   return applyPlan(run, { confirm: plan.digest, reviewed });
 }

@@ -6,6 +6,7 @@ import { failure, shortList } from '../../core/diagnostics.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import { type HasHistory, type NewestFirstReader, readNewestFirst } from '../../eventlog/history.ts';
+import { timeOf } from '../../eventlog/rows/row-order.ts';
 import { loadPlan, loadSharedPlan, type StoredPlan } from '../../plan/store/plan-store.ts';
 import { realPathOf } from '../../playbook/files/confinement.ts';
 import { isInside } from '../../playbook/files/globs.ts';
@@ -17,6 +18,7 @@ import { readTargetState } from '../run/log-target.ts';
 import { openLogEarly, readLogEarly } from '../wiring/logs.ts';
 import { type Configuration, selectStack } from '../workspace/configuration.ts';
 import { type Workspace, workspaceOf } from '../workspace/workspace.ts';
+import { idleApplyOf, type TimedApply } from './idle-applies.ts';
 import { inStack } from './stacks.ts';
 
 const NAME_THEM = 'name the playbooks on the command line, or list them in infra.yaml';
@@ -77,7 +79,13 @@ async function lastApplies(call: Call, workspace: Workspace, target: string, cla
 
   const sought = new Set(claims.flatMap(({ playbook }) => playbook ?? []));
   const applies: EarlierApply[] = [];
-  for (const [digest, names] of await playbooksByDigest(log, target, claims)) {
+  const stack = claims[0]?.stack ?? '';
+  const logged = await loggedApplies(log, target, stack);
+  const idle = [...sought].flatMap((name) => {
+    const apply = idleApplyOf(folder, [target, stack, name]);
+    return apply === null ? [] : { ...apply, names: new Set([name]) };
+  });
+  for (const { digest, names } of newestFirst(idle, logged)) {
     const own = [...names].filter((name) => sought.has(name));
     if (own.length === 0) continue;
     const stored = await storedPlan(digest);
@@ -102,22 +110,37 @@ async function playbookNames({ host }: Call, paths: readonly string[]): Promise<
 
 const DIGEST = /^[0-9a-f]{64}$/;
 
-/** The digests of the claims' stack, newest first, each with the names of the playbooks whose steps wrote a fact. */
-async function playbooksByDigest(log: HasHistory, target: string, [claim]: readonly Owned[]) {
+/** An apply with the names of its playbooks. */
+type NamedApply = TimedApply & { readonly names: Set<string> };
+
+/** Puts each idle apply before the first logged one that is not newer. The log keeps its order, whatever its clocks say. */
+function newestFirst(idle: readonly NamedApply[], logged: readonly NamedApply[]): readonly NamedApply[] {
+  const all = [...logged];
+  for (const apply of idle) {
+    const older = all.findIndex(({ at }) => at <= apply.at);
+    all.splice(older < 0 ? all.length : older, 0, apply);
+  }
+  return all;
+}
+
+/** The stack's applies, newest first, each with the playbooks whose steps wrote a fact. */
+async function loggedApplies(log: HasHistory, target: string, ofStack: string): Promise<readonly NamedApply[]> {
   const start = () => {
-    const byDigest = new Map<string, Set<string>>();
+    const byDigest = new Map<string, NamedApply>();
     const reader: NewestFirstReader = {
-      wants: (head) => head.resource()?.stack === claim?.stack,
+      wants: (head) => head.resource()?.stack === ofStack,
       add: ({ entry }) => {
         if (entry.item.kind !== 'fact' || entry.target !== target) return;
         const { stack, digest = '', playbook, forgotten } = entry.item.fact;
-        if (stack !== claim?.stack || playbook === undefined || forgotten || !DIGEST.test(digest)) return;
-        byDigest.set(digest, (byDigest.get(digest) ?? new Set<string>()).add(playbook));
+        if (stack !== ofStack || playbook === undefined || forgotten || !DIGEST.test(digest)) return;
+        const apply = byDigest.get(digest) ?? { digest, at: timeOf(entry.recordedAt) ?? 0, names: new Set<string>() };
+        apply.names.add(playbook);
+        byDigest.set(digest, apply);
       },
     };
     return { ...reader, byDigest };
   };
-  return (await readNewestFirst(log, start)).byDigest;
+  return [...(await readNewestFirst(log, start)).byDigest.values()];
 }
 
 /** The call's own `--set` and `--workload` take the place of the stored ones. */

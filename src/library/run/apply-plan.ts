@@ -8,6 +8,7 @@ import { MethodFailure } from '../caller.ts';
 import { flagWords, hasSeveralStacks } from '../flags.ts';
 import { applyCommandFor, completeCommands, completeHints, completeReport } from '../hints/next-command.ts';
 import { pruneCommandFor } from '../hints/prune-command.ts';
+import { noteApply } from '../playbooks/idle-applies.ts';
 import { openSelected } from '../playbooks/several-stacks.ts';
 import { inStack } from '../playbooks/stacks.ts';
 import { keepPlan, keepSharedPlan, reviewedPlan } from '../playbooks/stored-plan.ts';
@@ -98,6 +99,8 @@ export async function applyPlan(run: PlaybookRun, confirmed: Confirmed, check?: 
   const diagnostics = [...loaded.notices, ...result.report.diagnostics];
   const report = completeReport(run, withEditedOutputs(loaded.folder, { ...result.report, diagnostics }));
   rememberOutputs(loaded.folder, report);
+  const isIdle = report.steps.every(({ provider_fact }) => provider_fact === null);
+  if (report.command === 'apply') noteApply(loaded, report, isIdle ? host.now() : null);
   const applyCommand = applyCommandFor(report.command, run, true);
   const recoverCommand = completeCommands(run, infra('recover'));
   const scope = flagWords(run.flags, 'reconcile', 'targets', 'excludes', 'prune', 'includeFound', 'revert');

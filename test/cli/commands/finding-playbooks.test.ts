@@ -1,6 +1,7 @@
 import { renameSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { runInfra } from '../../support/cli-host.ts';
 import { topic } from '../../support/stacks.ts';
 import { machine, startCloud } from '../../support/team.ts';
 import { BUCKET, topic as teamTopic } from '../../support/team-project.ts';
@@ -135,6 +136,22 @@ test('an apply that only prunes counts as the last one', async () => {
   await folder.confirm('apply app.yaml --stack prod');
   expect(await folder.confirm('apply app.yaml --stack prod --set names=[orders] --prune')).toContain('1 deleted');
   expect(await folder.run('drift')).toEqual(ending(0, 'with --set names'));
+});
+
+test('an apply that records nothing counts as the last one, until another follows', async () => {
+  const folder = await openPlainFolder();
+  const steps = (team: string) => [queue('orders', team), { ...queue('tap'), when: '{{ workload.debug }}' }];
+  folder.write(steps('web'), { workload: { debug: false } });
+  await folder.confirm('apply app.yaml --stack prod --set debug=true');
+  await folder.confirm('apply app.yaml --stack prod');
+  expect(await folder.run('orphans')).toEqual(ending(2, 'tap'));
+  expect((await folder.run('graph')).output).not.toContain('--set');
+  folder.write(steps('shop'), { workload: { debug: false } });
+  await folder.confirm('apply app.yaml --stack prod --set debug=true');
+  expect(await folder.run('orphans')).toEqual(ending(0, 'with --set debug'));
+  const [cwd, env] = [folder.cloud.folder, folder.cloud.env()];
+  expect((await runInfra(['apply', 'app.yaml', '--stack', 'prod'], { cwd, env, tty: true })).code).toBe(0);
+  expect(await folder.run('orphans')).toEqual(ending(2, 'tap'));
 });
 
 test('a shared log leads another machine to its own copy of the playbook, and has the history', async () => {
