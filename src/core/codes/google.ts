@@ -171,6 +171,14 @@ export const GOOGLE = {
     'A field left the playbook and is still live',
     'You removed a field from the step, but the value that you applied earlier is still set in the cloud.',
   ),
+  FIELD_FOLLOWS: note(
+    'A derived value changes too',
+    "Google derived this value from a field that you change, as a Scheduler job's token gets its audience from the job's address. No step declares the value, so the update changes both.",
+  ),
+  FIELD_LEFT_BEHIND: warn(
+    "A value still matches a changed field's old value",
+    "Somebody has set this field to the value of another field that you now change, such as a push subscription's audience to its endpoint. infra keeps a person's value, although it may no longer fit.",
+  ),
   FIELD_UNLISTED: warn(
     'Google does not list a changed field as changeable',
     "You changed a field that is missing from Google's list of the fields that an update can change. Those lists are often out of date, so `apply` tries the update anyway.",

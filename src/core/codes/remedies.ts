@@ -206,6 +206,8 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   NEWER_VERSION: 'Find out who added the version. To make your step\'s value the latest version again, raise the step\'s `revision`.',
   FIELD_DROPPED: 'To clear the field, declare it as `null`, apply with `--prune`, or set `dropped_fields: clear`. To leave it to others, name it in `create_only`.',
   FIELD_MAY_BE_FIXED: 'If Google refuses the update, undo the change or plan with `--replace <step>`.',
+  FIELD_FOLLOWS: 'Nothing, if the new value is right. To keep the live value, declare it in the step.',
+  FIELD_LEFT_BEHIND: 'Declare the value that you want. With `null`, Google goes by the changed field again.',
   FIELD_UNLISTED: 'If Google refuses the update, undo the change or plan with `--replace <step>`.',
   FIXED_FIELD_UNKNOWN: 'If you know that the value will differ, give this resource a new name too, or plan with `--replace <step>`.',
   DEPLOYED_ELSEWHERE: 'To keep this image, run `infra adopt --write`. To leave all deploys to a pipeline, list the image under `create_only`, and apply.',

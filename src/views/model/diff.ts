@@ -2,6 +2,7 @@ import { diffArrays } from 'diff/lib/diff/array.js';
 import { isRelated } from '../../core/changes/baseline.ts';
 import type { FieldDetails } from '../../core/changes/change.ts';
 import { type Differing, differencesOf } from '../../core/changes/differences.ts';
+import { type Diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { Spelling } from '../../core/log/facts.ts';
 import { SOURCES } from '../../core/secrets/secret-sources.ts';
 import { isLongText } from '../../core/text/inline-value.ts';
@@ -12,20 +13,32 @@ import { fieldName, isNested, sourcesByPlace, valueLines, valueText } from './va
 /** `change`: `live → declared`. `drift`: `last applied → live`. `compare`: `declared x, live y`. */
 export type DiffStyle = 'change' | 'drift' | 'compare';
 
+type Shown = Differing & Pick<FieldDetails, 'reverted'> & { readonly diagnostics?: readonly Diagnostic[] };
+
+/** These warnings say already that Google may refuse the step's update. */
+const DOUBTS: readonly string[] = ['FIELD_MAY_BE_FIXED', 'FIELD_UNLISTED'];
+
 /** One line for each difference. A string of several lines gets one for each changed line. */
-export function diffTexts(differing: Differing & Pick<FieldDetails, 'reverted'>, style: DiffStyle): readonly string[] {
-  return differencesOf(differing).flatMap(({ path, desired, actual, changeable }) => {
+export function diffTexts(differing: Shown, style: DiffStyle): readonly string[] {
+  const differences = differencesOf(differing);
+  const isWarned = differing.diagnostics?.some(({ code }) => DOUBTS.includes(code));
+  const doubted =
+    style !== 'change' || isWarned ? [] : differences.filter(({ changeable }) => changeable === 'unknown');
+  const lines = differences.flatMap(({ path, desired, actual }) => {
     const remarks = [
       ...(differing.reverted?.some((one) => isRelated(one, path)) ? ['back to its baseline'] : []),
-      ...(style === 'change' && changeable === 'unknown' ? ['Google may refuse this change'] : []),
+      ...(doubted.length === 1 && doubted[0]?.path === path ? ['Google may refuse this change'] : []),
     ];
     const remark = remarks.length === 0 ? '' : `  (${remarks.join('; ')})`;
     const [from, to] = style === 'change' ? [actual, desired] : [desired, actual];
     if (path === SOURCES) return changedSources(from, to);
-    const lines = style !== 'compare' || [from, to].some(holdsLongText) ? changedLines(from, to) : [];
-    if (lines.length === 0) return [`${fieldName(path)}: ${sidesText(from, to, style)}${remark}`];
-    return [`${fieldName(path)}:${style === 'compare' ? ' - declared, + live' : ''}${remark}`, ...lines];
+    const changed = style !== 'compare' || [from, to].some(holdsLongText) ? changedLines(from, to) : [];
+    if (changed.length === 0) return [`${fieldName(path)}: ${sidesText(from, to, style)}${remark}`];
+    return [`${fieldName(path)}:${style === 'compare' ? ' - declared, + live' : ''}${remark}`, ...changed];
   });
+  if (doubted.length < 2) return lines;
+  const fields = new Set(doubted.map(({ path }) => fieldName(path.replace(/\[.*?\]/g, ''))));
+  return [...lines, `(Google may refuse the change of ${shortList([...fields])})`];
 }
 
 /** One line for each field that differs from its baseline. */

@@ -3,12 +3,14 @@ import { markDeleted } from '../iam/identities.ts';
 import { DEFAULT_ACCOUNT, type Habits, type Host, idOf, ownerNumber, type StoreRequest } from './request.ts';
 import { create, read } from './resources.ts';
 import { PERIMETERS } from './services/accesscontextmanager.ts';
+import { inBothForms } from './services/alloydb.ts';
 import { BIGQUERY, connectionAccounts } from './services/bigquery.ts';
 import { BIGTABLE } from './services/bigtable.ts';
 import { CLOUD_BUILD } from './services/cloudbuild.ts';
 import { CLOUD_FUNCTIONS } from './services/cloudfunctions.ts';
 import { CLOUD_IDENTITY } from './services/cloudidentity.ts';
 import { CLOUD_KMS } from './services/cloudkms.ts';
+import { withAudience } from './services/cloudscheduler.ts';
 import { COMPUTE } from './services/compute.ts';
 import { GKE } from './services/container.ts';
 import { DNS } from './services/dns.ts';
@@ -183,6 +185,7 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   alloydb: {
     ...LONG,
     methods: { createsecondary: create },
+    rewrites: (resource) => ({ machineConfig: inBothForms(objectAt(resource, 'machineConfig')) }),
     collections: {
       clusters: { defaults: ({ secondaryConfig }) => ({ clusterType: secondaryConfig ? 'SECONDARY' : 'PRIMARY' }) },
       users: AT_ONCE,
@@ -254,7 +257,7 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   },
   privateca: { ...LONG, collections: { certificateAuthorities: AUTHORITIES, certificates: AT_ONCE } },
   cloudscheduler: {
-    rewrites: ({ state = 'ENABLED' }) => ({ state }),
+    rewrites: (job) => ({ state: job['state'] ?? 'ENABLED', httpTarget: withAudience(objectAt(job, 'httpTarget')) }),
     setters: { pause: () => ({ state: 'PAUSED' }), resume: () => ({ state: 'ENABLED' }) },
   },
   ...all('biglake bigqueryreservation parametermanager servicedirectory vision', {}),

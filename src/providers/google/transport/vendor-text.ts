@@ -19,5 +19,14 @@ export function vendorText(text: string, secrets: readonly string[], limit = MAX
     .replace(/[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Zl}\p{Zp}]/gu, '')
     .trim();
   const clean = scrub(plain, secrets);
-  return clean.length <= limit ? clean : `${clean.slice(0, limit - 1).replace(/[\uD800-\uDBFF]$/, '')}…`;
+  return clean.length <= limit ? clean : withoutMiddle(clean, limit);
+}
+
+const GAP = ' … ';
+
+/** A long refusal starts with what failed, repeats the request, and ends with the reason. */
+function withoutMiddle(text: string, limit: number): string {
+  const start = text.slice(0, Math.floor(limit / 2)).replace(/[\uD800-\uDBFF]$/, '');
+  const end = text.slice(start.length + GAP.length - limit).replace(/^[\uDC00-\uDFFF]/, '');
+  return start + GAP + end;
 }

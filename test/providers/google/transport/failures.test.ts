@@ -737,6 +737,12 @@ describe('vendor texts', () => {
     expect(vendorText('m\nHelp Token: Ab_c-1\nmore', secrets)).toBe('m more');
   });
 
+  it('keep the reason at the end of a long refusal', () => {
+    const text = vendorText(`Invalid query: ${'😀'.repeat(2000)} The metric does not exist.`, secrets);
+    expect(text).toMatch(/^Invalid query: 😀+ … 😀+ The metric does not exist\.$/u);
+    expect(text.length).toBeLessThanOrEqual(1000);
+  });
+
   it('hide a secret that control characters had split', () => {
     expect(vendorText('sec\u200bret', ['secret'])).toBe(REDACTED);
   });

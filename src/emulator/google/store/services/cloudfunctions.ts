@@ -13,11 +13,24 @@ function uriOf(service: StoreRequest): string {
   return `https://${service.id}-${ownerNumber(service.world, service.name)}.${idOf(service, 'locations')}.run.app`;
 }
 
+/** For 128 MiB of memory, and each double of that. */
+const PROCESSORS = ['0.0833', '0.1666', '0.3333', '0.5833', '1', '2', '2', '4', '8'];
+
+function withProcessors(config: JsonObject): JsonObject {
+  const [, amount, unit] = /^(\d+)([MG])i?$/.exec(String(config['availableMemory'])) ?? [];
+  const doublings = Math.ceil(Math.log2((Number(amount) * (unit === 'G' ? 1024 : 1)) / 128));
+  return { ...config, availableCpu: config['availableCpu'] || PROCESSORS[doublings] };
+}
+
 function addresses(resource: JsonObject, request: StoreRequest): JsonObject {
   const service = serviceOf(request);
   return {
     url: `https://${idOf(request, 'locations')}-${idOf(request, 'projects')}.cloudfunctions.net/${request.id}`,
-    serviceConfig: { ...objectAt(resource, 'serviceConfig'), service: service.name, uri: uriOf(service) },
+    serviceConfig: {
+      ...withProcessors(objectAt(resource, 'serviceConfig') ?? {}),
+      service: service.name,
+      uri: uriOf(service),
+    },
   };
 }
 

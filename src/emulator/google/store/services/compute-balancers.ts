@@ -84,6 +84,24 @@ function provisioned(certificate: JsonObject, request: StoreRequest): JsonObject
   return isListed ? { ...certificate, managed: { ...managed, status: 'ACTIVE' } } : certificate;
 }
 
+const CHECK_PORTS = {
+  tcpHealthCheck: 80,
+  httpHealthCheck: 80,
+  sslHealthCheck: 443,
+  httpsHealthCheck: 443,
+  http2HealthCheck: 443,
+};
+
+function withDefaultPort(check: JsonObject): JsonObject {
+  const blocks = Object.entries(CHECK_PORTS).flatMap(([key, port]) => {
+    const block = objectAt(check, key);
+    const isFixed =
+      block && !block['portName'] && (block['portSpecification'] ?? 'USE_FIXED_PORT') === 'USE_FIXED_PORT';
+    return isFixed ? [[key, { ...block, port: block['port'] || port }]] : [];
+  });
+  return Object.fromEntries(blocks);
+}
+
 export const BALANCER_KINDS: Readonly<Record<string, Habits>> = {
   addresses: {
     defaults: (address, request) => ({
@@ -97,6 +115,7 @@ export const BALANCER_KINDS: Readonly<Record<string, Habits>> = {
   forwardingRules: FORWARDING_RULES,
   healthChecks: {
     defaults: () => ({ checkIntervalSec: 5, timeoutSec: 5, healthyThreshold: 2, unhealthyThreshold: 2 }),
+    rewrites: (check, request) => respelled({ ...check, ...withDefaultPort(check) }, request),
   },
   sslCertificates: {
     methods: {

@@ -13,8 +13,8 @@ import { type Habits, type Host, isStrict, type StoreRequest, storedBelow } from
 import { read, remove, save } from '../resources.ts';
 
 const ALERT_POLICIES: Habits = {
-  defaults: () => ({ enabled: true }),
   rewrites: (policy, { name, world }) => ({
+    enabled: policy['enabled'] ?? true,
     conditions: objectsAt(policy, 'conditions').map((condition) => ({
       ...condition,
       name: condition['name'] ?? `${name}/conditions/${world.nextOperationNumber()}`,
@@ -33,10 +33,9 @@ function obscured(labels: JsonObject): JsonObject {
 
 const CHANNELS: Habits = {
   fixed: ['type'],
-  defaults: () => ({ enabled: true }),
   rewrites: (channel) => {
     const labels = objectAt(channel, 'labels');
-    return { labels: labels && obscured(labels) };
+    return { enabled: channel['enabled'] ?? true, labels: labels && obscured(labels) };
   },
   beforeDelete: (_, request) => {
     if (!isStrict(request) || request.query['force'] === 'true') return;
@@ -86,6 +85,10 @@ export const MONITORING: Host = {
     uptimeCheckConfigs: {
       fixed: ['monitoredResource', 'resourceGroup', 'checkerType', 'httpCheck.requestMethod'],
       defaults: () => ({ checkerType: 'STATIC_IP_CHECKERS', period: '60s' }),
+      rewrites: (check) => {
+        const http = objectAt(check, 'httpCheck');
+        return { httpCheck: http && { ...http, port: http['port'] || (http['useSsl'] === true ? 443 : 80) } };
+      },
     },
   },
 };

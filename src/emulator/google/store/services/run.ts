@@ -47,11 +47,14 @@ function filledTemplate(template: JsonObject, { world, name }: StoreRequest): Js
     const limited = merge({ resources: { ...billing, limits: { cpu: '1000m', memory: '512Mi' } } }, container);
     return all.length === 1 || objectsAt(container, 'ports').length > 0 ? asIngress(limited, template) : limited;
   });
+  const isFractional =
+    containers.length === 1 &&
+    containers.every((one) => /^(0?\.\d+|\d{1,3}m)$/.test(String(valueAt(one, 'resources.limits.cpu'))));
   return {
     ...template,
     containers,
     timeout: template['timeout'] ?? '300s',
-    maxInstanceRequestConcurrency: template['maxInstanceRequestConcurrency'] ?? 80,
+    maxInstanceRequestConcurrency: template['maxInstanceRequestConcurrency'] ?? (isFractional ? 1 : 80),
     serviceAccount: template['serviceAccount'] ?? `${ownerNumber(world, name)}-compute@developer.gserviceaccount.com`,
   };
 }

@@ -107,8 +107,18 @@ export interface Changed {
 /** Why a dropped field stays live. */
 export type Stay = 'not pruning' | 'old fact' | 'safeguard' | 'fixed';
 
+/** An undeclared value that Google derived from the field `source`, and that the update moves along with it. */
+interface Derived extends Pick<Changed, 'node' | 'before' | 'after'> {
+  readonly kind: 'derived';
+  readonly path: string;
+  readonly source: string;
+}
+
 export type Finding =
   | Changed
+  | Derived
+  /** A person's value that matches the old value of the changed field `source`. It stays. */
+  | { readonly kind: 'left behind'; readonly path: string; readonly source: string }
   /** A field that left the playbook. `stays` is null if the update clears it. */
   | { readonly kind: 'dropped'; readonly path: string; readonly actual: Json; readonly stays: Stay | null }
   | { readonly kind: 'remembered'; readonly path: string; readonly prunable: boolean; readonly secret?: true }

@@ -11,6 +11,7 @@ import {
 } from '../../../../core/values/value.ts';
 import { mergePatch } from '../../tables/tables.ts';
 import type { Field } from '../model/field.ts';
+import { withDerived } from './derived.ts';
 import { isAppliedSwitch, lackedEmpty, returnedEmpty } from './empty-values.ts';
 import {
   changed,
@@ -170,6 +171,7 @@ function mergeScalar(input: MergeInput, node: FieldNode, declared: Json): Merged
 
 function isSameScalar(input: MergeInput, node: FieldNode, declared: Json): boolean {
   const { field, live } = node;
+  if (field.isIn('onUnlessSet') && (declared ?? true) === true) return live !== false;
   if (declared === null) return (isAbsent(live, field) && !isSwitchedOn(input, node)) || isDefaultZero(input, node);
   if (live === undefined) return isAbsent(declared, field);
   if (typeof live === 'object') return false;
@@ -222,7 +224,7 @@ function mergeObject(merger: Merger, node: FieldNode, declared: JsonObject): Mer
   // Most members of a response are output only, and no update sends or clears those.
   const isMerged = (key: string) => Object.hasOwn(declared, key) || !field.at(key).isOutputOnly;
   const keys = keysOfBoth(declared, objectOf(live)).filter(isMerged);
-  const merged = joinMembers(keys.map((key) => [key, member(key)]));
+  const merged = withDerived(input, node, declared, joinMembers(keys.map((key) => [key, member(key)])));
   const isEmpty = Object.keys(declared).length === 0;
   if (isJsonObject(live))
     return isEmpty ? { ...merged, findings: [...merged.findings, ...returnedEmpty(input, node)] } : merged;

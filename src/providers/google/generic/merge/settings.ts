@@ -72,6 +72,7 @@ export function undeclaredFields(
     undo: undoOf(input, desired, { declaredKeys, ...found }),
     ...found,
     settings: [...found.settings, ...inherited],
+    onUnlessSet: input.schema.rules.compare.onUnlessSet ?? [],
   };
 }
 

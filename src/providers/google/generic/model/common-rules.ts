@@ -49,8 +49,13 @@ const UNITS: Readonly<Record<string, number>> = {
 export const sameQuantity: Same = (declared, live) => thousandthsOf(declared) === thousandthsOf(live);
 
 function thousandthsOf(quantity: Json | undefined): number {
+  return Math.round(amountOf(quantity) * 1000);
+}
+
+/** A quantity's number of processors or bytes. NaN for any other value. */
+export function amountOf(quantity: Json | undefined): number {
   const [, amount, unit = ''] = /^([\d.]+)([a-z]*)$/i.exec(String(quantity)) ?? [];
-  return Math.round(Number(amount) * Number(UNITS[unit]) * 1000);
+  return Number(amount) * Number(UNITS[unit]);
 }
 
 export function isNoSmaller(declared: Json, live: Json | undefined): boolean {

@@ -223,6 +223,8 @@ interface CompareRules {
   readonly serverRewritten?: Paths;
   /** Fields whose `false`, `0` or `{}` differs from no value. */
   readonly keepFalse?: Paths;
+  /** Top-level switches that are on unless they are `false`, whether or not Google returns them. */
+  readonly onUnlessSet?: Paths;
   /** Objects and maps that are managed whole: a key that is left out has to be empty. */
   readonly exact?: Paths;
   /** Dropped fields that `--prune` keeps, beyond protection, backups, retention and keys. Only `null` clears them. */
@@ -405,6 +407,21 @@ interface CreateRules {
   readonly answersAsRead?: boolean;
 }
 
+/** How Google fills in a field that a request leaves out. */
+export interface Derivation {
+  /** The field that it goes by. Both are inside the same top-level field. */
+  readonly from: string;
+  /**
+   * Google's value for this source, given the innermost object that has both fields. Undefined if it has none, or the
+   * source is unknown: an update then leaves the field out.
+   */
+  value(source: Json | undefined, object: JsonObject): Json | undefined;
+  /** Whether the live value is Google's spelling of the derived one. */
+  same?(derived: Json, live: Json): boolean;
+  /** Google uses the value without storing it. So a live one is a person's: it stays, and the plan warns. */
+  readonly isNeverStored?: true;
+}
+
 /** How changed fields become update requests. */
 interface UpdateRules {
   /** Why Google would refuse an update that turns `live` into `next`. Not asked while nothing differs. */
@@ -442,6 +459,8 @@ interface UpdateRules {
   readonly removeFirst?: Paths;
   /** A list whose methods add and remove members gains before it loses, except for the members that clash. */
   readonly clashingMembers?: ByPath<MemberClash>;
+  /** Fields that Google derives from another. If no step has declared one, it follows an edit of that other field. */
+  readonly derived?: ByPath<Derivation>;
   /** Live fields that an update leaves out unless the step declares them. */
   readonly notSentBack?: Paths;
   /** Top-level fields that Google wants in every update, outside the mask. They keep their live values. */

@@ -13,10 +13,10 @@ import { dataLoss } from '../deletion/data-loss.ts';
 import { hasDelete } from '../deletion/obstacles.ts';
 import { findOccupants } from '../deletion/occupants.ts';
 import { unbindingWarnings } from '../deletion/unbinding.ts';
-import { settableValues } from '../merge/comparison.ts';
+import { mergeBehind, settableValues } from '../merge/comparison.ts';
 import type { Resource } from '../model/resource.ts';
 import { earlyLinkOfCreate, earlyLinksOfUpdate } from './back-links.ts';
-import { writeOnlyNotes } from './remarks.ts';
+import { derivedRemarks, writeOnlyNotes } from './remarks.ts';
 
 export function assessCreate(resource: Resource, replaces: PresentObservation | null): Assessment {
   const { name, rules, fields } = resource;
@@ -54,7 +54,8 @@ export async function assessUpdate(
   target: Target,
   reads: Reads,
 ): Promise<Assessment> {
-  return { obstacles: await earlyLinksOfUpdate(resource, live, target, reads), warnings: effectsOf(resource, live) };
+  const warnings = [...effectsOf(resource, live), ...derivedRemarks(mergeBehind(live).merged.findings)];
+  return { obstacles: await earlyLinksOfUpdate(resource, live, target, reads), warnings };
 }
 
 function effectsOf({ rules: { effects } }: Resource, live: PresentObservation): Diagnostic[] {

@@ -1,5 +1,7 @@
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { hasPath, valueAt } from '../../../../core/paths.ts';
+import { inlineValue } from '../../../../core/text/inline-value.ts';
+import { holdsHidden } from '../../../../core/values/hidden.ts';
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import { fixedButUnknown, insteadOfReplacement, sentDespiteProvider } from '../deletion/obstacles.ts';
@@ -44,6 +46,24 @@ export function writeOnlyNotes(
       return `${field.path}: write-only, ${isRecorded ? 'compared with the last applied value' : 'not compared'}`;
     });
   return [...new Set(details)].map((detail) => diagnostic('WRITE_ONLY', detail));
+}
+
+/** What an update does to the values that go with a changed field. */
+export function derivedRemarks(findings: readonly Finding[]): Diagnostic[] {
+  const moved = ofKind(findings, 'derived').map(({ path, source, before, after }) => {
+    // The live value may be a copy of a secret.
+    const values = holdsHidden(after)
+      ? ''
+      : `: ${inlineValue(before)} → ${after === null ? '(left to Google)' : inlineValue(after)}`;
+    const hint = 'To keep the live value, declare it.';
+    return diagnostic('FIELD_FOLLOWS', `${path} follows ${source}${values}`, { hint });
+  });
+  const left = ofKind(findings, 'left behind').map(({ path, source }) =>
+    diagnostic('FIELD_LEFT_BEHIND', `Somebody has set ${path} to the old ${source}, and the update keeps it.`, {
+      hint: `Declare the value that you want, or null to let it follow ${source}.`,
+    }),
+  );
+  return [...moved, ...left];
 }
 
 function doubtedResendWarnings(resource: Resource): Diagnostic[] {

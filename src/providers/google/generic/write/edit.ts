@@ -109,7 +109,8 @@ type Values = Pick<Merged, 'managed' | 'next'> & { readonly untouched: JsonObjec
 
 function scopeOf(resource: Resource, { input, merged, isRevised, redeployed }: Decided): Scope {
   const changes = ofKind(merged.findings, 'changed');
-  const paths = [...changes.map(pathOfChange), ...(isRevised ? revisedFields(resource).map((key) => [key]) : [])];
+  const written = [...changes, ...ofKind(merged.findings, 'derived')];
+  const paths = [...written.map(pathOfChange), ...(isRevised ? revisedFields(resource).map((key) => [key]) : [])];
   paths.push(
     ...repairFields(resource, input.live).flatMap((key) => (topLevelKeys({ paths }).includes(key) ? [] : [[key]])),
   );

@@ -2,7 +2,7 @@ import { displayObject, type JsonObject, objectOf, textAt } from '../../../../co
 import { keepsFor, opensToInternet, opensWith, protects, stopsAt } from '../../../kit/dangers.ts';
 import { allowsEach } from '../../../kit/widening.ts';
 import { withFields } from '../../generic/model/common-rules.ts';
-import { type Completion, refine } from '../../generic/model/refine.ts';
+import { type Completion, type Derivation, refine } from '../../generic/model/refine.ts';
 import { describeService, hostLabel } from '../../generic/model/service-rules.ts';
 import { loginAccess } from '../../iam/member-access.ts';
 
@@ -54,10 +54,26 @@ const cluster = refine('alloydb.clusters', {
   },
 });
 
+const PROCESSORS_IN_TYPE = /(?<=-)\d+(?=-|$)/;
+
+/** Google returns the size in both forms, and refuses two that disagree. */
+const MACHINE_SIZE: Readonly<Record<string, Derivation>> = {
+  'machineConfig.cpuCount': {
+    from: 'machineConfig.machineType',
+    value: (type) => Number(PROCESSORS_IN_TYPE.exec(String(type))?.[0]) || undefined,
+  },
+  // Any other series is a person's choice.
+  'machineConfig.machineType': {
+    from: 'machineConfig.cpuCount',
+    value: (count) => (Number(count) > 0 ? `n2-highmem-${count}` : undefined),
+  },
+};
+
 const instance = refine('alloydb.clusters.instances', {
   coversMethods: { createsecondary: 'google.alloydb.clusters.instances' },
   requests: { complete: { create: secondaryIf(isSecondaryInstance) } },
   changes: { knownInDepth: true, fixed: ['instanceType', 'networkConfig.allocatedIpRangeOverride'] },
+  update: { derived: MACHINE_SIZE },
   effects: [
     {
       sort: 'restart',

@@ -1,8 +1,8 @@
 import { textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { protects, restricts } from '../../../kit/dangers.ts';
 import { loosens, runsAs } from '../../../kit/widening.ts';
-import { sameQuantity, within } from '../../generic/model/common-rules.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { amountOf, sameQuantity, within } from '../../generic/model/common-rules.ts';
+import { type Derivation, refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import { MEMORY, PROCESSORS } from '../../generic/model/value-forms.ts';
 import { REVISIONS } from '../run/revisions.ts';
@@ -18,6 +18,32 @@ export const service = describeService('cloudfunctions', {
 
 const CLOSED = ['ALLOW_INTERNAL_ONLY', 'ALLOW_INTERNAL_AND_GCLB'];
 
+/** For each size of memory in MiB, the processors that Google gives it. */
+const PROCESSORS_BY_MEMORY = {
+  128: '0.0833',
+  256: '0.1666',
+  512: '0.3333',
+  1024: '0.5833',
+  2048: '1',
+  4096: '2',
+  8192: '2',
+  16384: '4',
+  32768: '8',
+};
+
+/** `256M` counts as `256Mi`, and `0.167` as `0.1666`. */
+const isAbout = (amount: number, other: number, share: number) => Math.abs(amount / other - 1) < share;
+
+const CPU: Derivation = {
+  from: 'serviceConfig.availableMemory',
+  value: (memory = '256M', { maxInstanceRequestConcurrency: requests = 1 }) => {
+    const isSize = ([mib]: readonly string[]) => isAbout(amountOf(memory), Number(mib) * 2 ** 20, 0.1);
+    // Several requests at once need a whole processor, so whoever asked for them has chosen the processors too.
+    return Number(requests) > 1 ? undefined : Object.entries(PROCESSORS_BY_MEMORY).find(isSize)?.[1];
+  },
+  same: (derived, live) => isAbout(amountOf(live), amountOf(derived), 0.03),
+};
+
 export const refinement = refine('cloudfunctions.functions', {
   changes: {
     knownInDepth: true,
@@ -28,6 +54,7 @@ export const refinement = refine('cloudfunctions.functions', {
     serverRewritten: ['buildConfig.source.storageSource'],
     same: { 'serviceConfig.availableCpu': sameQuantity, 'serviceConfig.availableMemory': sameQuantity },
   },
+  update: { derived: { 'serviceConfig.availableCpu': CPU } },
   copies: copiesObjects('buildConfig.source.storageSource', 'sourceArchiveUrl'),
   deploys: { code: ['buildConfig.source', 'sourceArchiveUrl', 'sourceRepository', 'sourceUploadUrl'] },
   lists: { sets: ['eventTrigger.eventFilters'], keyed: { 'eventTrigger.eventFilters': 'attribute' } },

@@ -13,12 +13,13 @@ export const service = describeService('cloudscheduler', {
 });
 
 const withoutFinalSlash = (uri: Json | undefined) => String(uri).replace(/^([^?]*)\/(?=\?|$)/, '$1');
+const isSameUri = (ours: Json, live: Json | undefined) => withoutFinalSlash(ours) === withoutFinalSlash(live);
 
 export const refinement = refine('cloudscheduler.jobs', {
   changes: { knownInDepth: true },
   compare: {
     same: {
-      'httpTarget.uri': (declared, live) => withoutFinalSlash(declared) === withoutFinalSlash(live),
+      'httpTarget.uri': isSameUri,
       // Google ignores the deadline of a job that publishes a message.
       attemptDeadline: (_declared, live, job) => live === undefined && 'pubsubTarget' in job,
     },
@@ -29,5 +30,8 @@ export const refinement = refine('cloudscheduler.jobs', {
     'httpTarget.oidcToken.serviceAccountEmail': runsAs(),
   },
   health: { failure: ({ state }) => (state === 'UPDATE_FAILED' || state === 'DISABLED' ? `state is ${state}` : null) },
-  update: { methods: { state: { PAUSED: 'pause', ENABLED: 'resume' } } },
+  update: {
+    methods: { state: { PAUSED: 'pause', ENABLED: 'resume' } },
+    derived: { 'httpTarget.oidcToken.audience': { from: 'httpTarget.uri', value: (uri) => uri, same: isSameUri } },
+  },
 });

@@ -3,7 +3,7 @@ import { isJsonObject, isKnown, type JsonObject, type ValueObject } from '../../
 import { protects, restricts } from '../../../kit/dangers.ts';
 import { formatProblem, type LinkProblem, problem } from '../../../kit/inputs.ts';
 import { withFields } from '../../generic/model/common-rules.ts';
-import { type Refusal, refine } from '../../generic/model/refine.ts';
+import { type Derivation, type Refusal, refine } from '../../generic/model/refine.ts';
 import { whyLimitIsRefused, whyTtlIsRefused, withoutUnusedTtls } from './backend-settings.ts';
 import { usersAmong } from './users.ts';
 
@@ -37,11 +37,23 @@ function whyPortIsMissing({ grpcHealthCheck, grpcTlsHealthCheck }: JsonObject): 
   };
 }
 
+const DEFAULT_PORTS = { tcp: 80, ssl: 443, http: 80, https: 443, http2: 443 };
+
+/** Only a check of a fixed port has a port. */
+const PORTS = Object.entries(DEFAULT_PORTS).map(([protocol, port]): [string, Derivation] => [
+  `${protocol}HealthCheck.port`,
+  {
+    from: `${protocol}HealthCheck.portSpecification`,
+    value: (specification = 'USE_FIXED_PORT') => (specification === 'USE_FIXED_PORT' ? port : undefined),
+  },
+]);
+
 const healthCheck = refine('compute.healthChecks', {
   requests: { complete: { create: withCheckType, update: withCheckType } },
   create: { refusal: whyPortIsMissing },
   input: { check: warnOfOtherType },
   changes: { knownInDepth: true, changeable: ['type'] },
+  update: { derived: Object.fromEntries(PORTS) },
   choices: { alternatives: [PROTOCOLS.map((protocol) => `${protocol}HealthCheck`)] },
   deletion: { refused: { users: usersAmong(['backendServices', 'instanceGroupManagers']) } },
   dangers: { 'logConfig.enable': protects() },

@@ -9,7 +9,13 @@ export const service = describeService('logging', {
 
 export const refinement = [
   refine('logging.metrics', {
-    changes: { fixed: ['metricDescriptor.metricKind', 'metricDescriptor.valueType'] },
+    changes: {
+      changeable: [
+        ...['filter', 'description', 'disabled', 'bucketName', 'valueExtractor', 'labelExtractors', 'bucketOptions'],
+        'metricDescriptor',
+      ],
+      fixed: ['metricDescriptor.metricKind', 'metricDescriptor.valueType'],
+    },
     import: { reported: ['metricDescriptor.name', 'metricDescriptor.type'] },
   }),
   refine('logging.exclusions', { lock: { per: 'parent' } }),

@@ -1,5 +1,5 @@
-import { objectOf } from '../../../../core/values/value.ts';
-import { protects, turnsOff } from '../../../kit/dangers.ts';
+import { type Json, objectOf } from '../../../../core/values/value.ts';
+import { type DangerRule, turnsOff } from '../../../kit/dangers.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
 import { withFields, within } from '../../generic/model/common-rules.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
@@ -10,9 +10,18 @@ export const service = describeService('monitoring', {
   reported: ['conditions.name', 'verificationStatus', '.validity', 'internalCheckers.state'],
 });
 
+/** A policy or channel without `enabled` is on. */
+const SWITCHED_OFF: DangerRule = {
+  kind: 'protection-off',
+  needsBothSides: true,
+  find: (path, [before], [after]) =>
+    after?.value === false && before?.value !== false ? [`${path} is turned off`] : [],
+};
+
 const alertPolicy = refine('monitoring.alertPolicies', {
   naming: { renamedBy: 'displayName' },
   changes: { knownInDepth: true },
+  compare: { onUnlessSet: ['enabled'] },
   lists: { ordered: ['conditions.conditionThreshold.denominatorAggregations'], sets: ['notificationChannels'] },
   health: {
     failure: ({ validity }) => {
@@ -21,7 +30,7 @@ const alertPolicy = refine('monitoring.alertPolicies', {
     },
   },
   lock: { per: 'projects' },
-  dangers: { enabled: protects() },
+  dangers: { enabled: SWITCHED_OFF },
 });
 
 const CREDENTIALS = within('labels', ['auth_token', 'password', 'service_key']);
@@ -31,12 +40,18 @@ const channel = refine('monitoring.notificationChannels', {
   compare: {
     // Google returns these credentials truncated, or not at all.
     serverRewritten: CREDENTIALS,
+    onUnlessSet: ['enabled'],
   },
   secrets: { mayBeLiteral: CREDENTIALS },
   deletion: { refused: { users: { kinds: ['monitoring.alertPolicies'] }, option: 'force' } },
   lock: { per: 'projects', with: 'alertPolicies' },
-  dangers: { enabled: protects() },
+  dangers: { enabled: SWITCHED_OFF },
 });
+
+const PORTS = new Map<Json, number>([
+  [false, 80],
+  [true, 443],
+]);
 
 const uptimeCheck = refine('monitoring.uptimeCheckConfigs', {
   naming: { renamedBy: 'displayName' },
@@ -45,14 +60,18 @@ const uptimeCheck = refine('monitoring.uptimeCheckConfigs', {
     fixed: ['monitoredResource', 'resourceGroup', 'syntheticMonitor', 'checkerType', 'httpCheck.requestMethod'],
   },
   compare: { same: { 'httpCheck.path': (declared, live) => live === `/${declared}` } },
+  update: { derived: { 'httpCheck.port': { from: 'httpCheck.useSsl', value: (ssl = false) => PORTS.get(ssl) } } },
   lock: { per: 'projects', with: 'alertPolicies' },
   dangers: { disabled: turnsOff },
 });
 
+const LAYOUTS = ['gridLayout', 'mosaicLayout', 'rowLayout', 'columnLayout'];
 const WIDGETS = ['gridLayout.widgets', 'rowLayout.rows.widgets', 'columnLayout.columns.widgets'];
 
 const dashboard = refine('monitoring.dashboards', {
   naming: { renamedBy: 'displayName' },
+  // An update replaces the whole dashboard.
+  changes: { changeable: ['displayName', 'dashboardFilters', 'annotations', 'labels', ...LAYOUTS] },
   // A tile without `xPos` or `yPos` is at the edge.
   compare: { exact: ['mosaicLayout.tiles'] },
   lists: {

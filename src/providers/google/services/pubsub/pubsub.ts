@@ -47,6 +47,11 @@ const subscription = refine('pubsub.subscriptions', {
     same: { 'pushConfig.attributes.x-goog-version': (declared, live = 'v1') => declared === live },
   },
   choices: { alternatives: [['pushConfig', 'bigqueryConfig', 'bigtableConfig', 'cloudStorageConfig']] },
+  update: {
+    derived: {
+      'pushConfig.oidcToken.audience': { from: 'pushConfig.pushEndpoint', value: (url) => url, isNeverStored: true },
+    },
+  },
   deletion: { alsoDeletes: 'the messages that it has not delivered' },
   words: { hasNoData: false },
   dangers: {

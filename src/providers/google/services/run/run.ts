@@ -7,8 +7,8 @@ import { type Rules, refine, type Same } from '../../generic/model/refine.ts';
 import { describeService, hostLabel, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 import { MEMORY, PROCESSORS } from '../../generic/model/value-forms.ts';
 import { copiesObjects, copiesObjectsOnce } from '../storage/object-sources.ts';
+import { DERIVED } from './derived.ts';
 import { EXECUTION, refuseLongTokens } from './executions.ts';
-import { withProbesOnNewPort } from './probes.ts';
 import { PINNABLE_REVISIONS, starvedRevision } from './revisions.ts';
 
 export const service = describeService('run', {
@@ -96,9 +96,9 @@ const runService = refine('run.services', {
   },
   health: { repair: NEW_REVISION, waiting: starvedRevision },
   effects: [{ sort: 'revision', fields: ['template'] }],
-  requests: { complete: { update: withProbesOnNewPort } },
   update: {
     ...serviceRules.update,
+    derived: DERIVED,
     // Google refuses a changed template under the name of an existing revision.
     // It also refuses a pinned revision beside the type that means the latest one.
     notSentBack: ['template.revision', 'traffic.revision'],

@@ -30,6 +30,8 @@ it('finds every path of every refinement in its API table', () => {
       rules.compare.serverRewritten,
       rules.update.notSentBack,
       rules.update.sentAlong,
+      rules.compare.onUnlessSet,
+      Object.entries(rules.update.derived ?? {}).flatMap(([path, { from }]) => [path, from]),
       rules.changes.needsStop,
       rules.effects?.flatMap(({ fields }) => fields),
       rules.traits?.rolledOutFields,
