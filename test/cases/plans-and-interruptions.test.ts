@@ -1,7 +1,9 @@
+import { existsSync } from 'node:fs';
 import { beforeAll, expect, it, vi } from 'vitest';
 import { ensureBuilt } from '../support/cli-process.ts';
 import { type Cloud, codesOf, expectExit, linesOf, ORG, openCloudInside, stepAt, TOKEN } from '../support/e2e/cloud.ts';
 import { folder, google, grant, project } from '../support/e2e/playbooks.ts';
+import { heldClock, interrupt } from '../support/time-limits.ts';
 
 beforeAll(ensureBuilt);
 
@@ -10,9 +12,9 @@ const SEED = {
   projects: [{ projectId: 'acme-web', number: '555', displayName: 'Acme Web', parent: 'folders/1' }],
 };
 
-/** Two nested folders; the response to the first create is delayed. */
-async function slowCloud(): Promise<{ readonly cloud: Cloud; readonly digest: string }> {
-  const cloud = await openCloudInside();
+/** Two nested folders, planned. */
+async function slowCloud(clock = heldClock()): Promise<{ readonly cloud: Cloud; readonly digest: string }> {
+  const cloud = await openCloudInside({ clock });
   cloud.write({
     steps: [
       folder('outer', { parent: ORG, display_name: 'outer one' }),
@@ -41,12 +43,14 @@ it.concurrent("only the declared grant is compared: the policy's other members a
 });
 
 it.concurrent('SIGTERM: requests in flight finish and are recorded, nothing new starts, exit 143', async () => {
-  const { cloud, digest } = await slowCloud();
-  cloud.emulator.addFault({ method: 'POST', path: '^/v3/folders$', action: { kind: 'delay', delayMs: 600 } });
-  const { child, ended } = cloud.start(['apply', 'playbook.yaml', '--confirm', digest]);
+  const clock = heldClock();
+  const { cloud, digest } = await slowCloud(clock);
+  cloud.emulator.addFault({ method: 'POST', path: '^/v3/folders$', action: { kind: 'delay', delayMs: 1 } });
+  const running = cloud.start(['apply', 'playbook.yaml', '--confirm', digest]);
   await vi.waitFor(() => expect(cloud.writes).toHaveLength(1), { timeout: 45_000, interval: 10 });
-  child.kill('SIGTERM');
-  const { code, stderr } = await ended;
+  await interrupt(running, 'SIGTERM');
+  clock.release();
+  const { code, stderr } = await running.ended;
   expect(code).toBe(143);
   expect(stderr).toContain('outer');
   expect(cloud.writes).toHaveLength(1);
@@ -109,12 +113,12 @@ it.concurrent('a plan never records an adoption or ownership', async () => {
   const { plan } = await cloud.plan();
   expect(stepAt(plan, 'web').change).toBe('adopt');
   expect(stepAt(plan, 'one').record).toBe('own');
-  expect(() => cloud.rows).toThrow();
+  expect(existsSync(cloud.logFile)).toBe(false);
   cloud.write({
     steps: [project('web', { project_id: 'acme-web', parent: 'folders/1' }, { reconcile: 'adopt', dry_run: true })],
   });
   expectExit(await cloud.exec(), 0);
-  expect(() => cloud.rows).toThrow();
+  expect(existsSync(cloud.logFile)).toBe(false);
 });
 
 it.concurrent('a change of protection alone is shown, confirmed and recorded', async () => {

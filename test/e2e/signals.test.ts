@@ -7,16 +7,20 @@ import { infraInside } from '../support/cli-host.ts';
 import { chainPlaybook } from '../support/cli-playbooks.ts';
 import { ensureBuilt, startInfra } from '../support/cli-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { heldClock, interrupt } from '../support/time-limits.ts';
 
 beforeAll(ensureBuilt);
 
 const LENGTH = 4;
 let cwd = '';
 let emulator: GoogleEmulator;
+let clock = heldClock();
 
 beforeEach(async () => {
   cwd = temporaryFolder();
+  clock = heldClock();
   emulator = await startGoogleEmulator({
+    clock,
     seed: { organizations: [{ id: '123456789012', displayName: 'acme.example' }] },
     operationPolls: 0,
   });
@@ -38,7 +42,7 @@ function creations(): number {
 
 /** Starts an apply whose second folder create stalls, and returns once that request is in flight. */
 async function applyUntilHeld(digest: string, action: 'hang' | 'delay') {
-  const fault = action === 'hang' ? { kind: 'hang' as const } : { kind: 'delay' as const, delayMs: 1500 };
+  const fault = action === 'hang' ? { kind: 'hang' as const } : { kind: 'delay' as const, delayMs: 1 };
   emulator.addFault({ method: 'POST', path: '/v3/folders', nth: 2, times: 1, action: fault });
   const run = startInfra(['apply', '--confirm', digest], settings());
   let told = '';
@@ -60,9 +64,10 @@ describe('an interrupted apply', () => {
     ['SIGTERM', 143],
   ] as const)('lets requests in flight finish (%s)', async (signal, expected) => {
     const digest = await plannedDigest();
-    const { child, ended } = await applyUntilHeld(digest, 'delay');
-    child.kill(signal);
-    const { code, stderr, stdout } = await ended;
+    const running = await applyUntilHeld(digest, 'delay');
+    await interrupt(running, signal);
+    clock.release();
+    const { code, stderr, stdout } = await running.ended;
     expect(stderr).toContain('Interrupted: nothing new starts; waiting for f1.');
     expect(code).toBe(expected);
     expect(stdout).toMatch(/Done \(2\):[\s\S]*f1[\s\S]*Not done \(2\):[\s\S]*f2 +not started[\s\S]*f3 +not started/);

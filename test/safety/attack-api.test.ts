@@ -1,10 +1,13 @@
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { afterEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../src/emulator/google/options.ts';
+import type { Ended } from '../support/cli-process.ts';
+import type { Cloud } from '../support/e2e/cloud.ts';
+import { closeAfterwards } from '../support/opened.ts';
 import { foundationPlaybook, ORG_ID } from '../support/safety/foundation.ts';
-import { type HostileServer, hostileServer, page } from '../support/safety/hostile.ts';
-import { type Ended, Site } from '../support/safety/site.ts';
+import { openFoundation, storePlan } from '../support/safety/foundation-cloud.ts';
+import { hostileServer, page } from '../support/safety/hostile.ts';
 
 const impatient = (url: string): string =>
   foundationPlaybook(url).replace('interval_ms: 1', 'interval_ms: 1, max_attempts: 3');
@@ -15,23 +18,12 @@ const RAW = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u200e\u200f\u202a-\u202e\u
 const OURS =
   /^\/(v3\/(folders|projects)|v3\/(organizations|projects|folders)\/[A-Za-z0-9-]+(:(getIamPolicy|setIamPolicy|move|testIamPermissions))?|v[13]\/operations\/[A-Za-z0-9._~-]+|v1\/billingAccounts\/[A-F0-9-]+(\/projects)?|v1\/projects\/[a-z0-9-]+\/(billingInfo|services(\/[a-z.]+:enable|:batchEnable|:batchGet)?))$/;
 
-const open: (Site | HostileServer)[] = [];
-afterEach(async () => {
-  for (const item of open.splice(0)) await item.close();
-});
-
-async function siteOf(): Promise<Site> {
-  const site = await Site.open({ playbook: impatient });
-  open.push(site);
-  return site;
-}
-
-function expectBounded(site: Site, ended: Ended): void {
+function expectBounded(cloud: Cloud, ended: Ended): void {
   expect(ended.stdout + ended.stderr).not.toMatch(TRACE);
   expect(ended.stdout + ended.stderr).not.toMatch(RAW);
   expect(ended.code).not.toBe(1);
-  expect(site.emulator.requests.length).toBeLessThan(3000);
-  expect(site.emulator.requests.map(({ path }) => path).filter((path) => !OURS.test(path))).toEqual([]);
+  expect(cloud.emulator.requests.length).toBeLessThan(3000);
+  expect(cloud.emulator.requests.map(({ path }) => path).filter((path) => !OURS.test(path))).toEqual([]);
 }
 
 const respond = (path: string, body: unknown, more: Partial<Fault> = {}): Fault => ({
@@ -140,13 +132,13 @@ describe('an API that lies to a plan', () => {
       [6],
     ],
   ])('%s', async (_name, fault, codes) => {
-    const site = await siteOf();
-    site.emulator.addFault(fault);
+    const cloud = await openFoundation({ playbook: impatient });
+    cloud.emulator.addFault(fault);
     const started = process.cpuUsage();
-    const ended = await site.runHere(['plan', 'foundation.yaml', '--no-save', '-v']);
+    const ended = await cloud.run(['plan', 'foundation.yaml', '--no-save', '-v']);
     // Measures CPU time, so that a loaded machine does not fail the test.
     expect(process.cpuUsage(started).user).toBeLessThan(10_000_000);
-    expectBounded(site, ended);
+    expectBounded(cloud, ended);
     expect(codes, ended.stdout + ended.stderr).toContain(ended.code);
     expect(Object.hasOwn(Object.prototype, 'polluted')).toBe(false);
   });
@@ -163,12 +155,11 @@ describe('an API that lies to a plan', () => {
       response.on('error', () => undefined);
       more();
     });
-    open.push(server);
-    const site = await Site.open({ playbook: () => impatient(server.url) });
-    open.push(site);
-    const ended = await site.run(['plan', 'foundation.yaml', '--no-save', '--parallelism', '1'], {
-      env: { INFRA_ALLOW_ENDPOINT: server.url },
-    });
+    closeAfterwards(server);
+    const cloud = await openFoundation({ playbook: () => impatient(server.url) });
+    const ended = await cloud.start(['plan', 'foundation.yaml', '--no-save', '--parallelism', '1'], {
+      INFRA_ALLOW_ENDPOINT: server.url,
+    }).ended;
     expect(ended.code, ended.stderr).toBe(6);
     expect(sent).toBeLessThan(2000);
     expect(ended.stdout + ended.stderr).not.toMatch(TRACE);
@@ -178,10 +169,9 @@ describe('an API that lies to a plan', () => {
     const server = await hostileServer((_met, response) =>
       page(200, '{}', { 'x-long': 'x'.repeat(200_000) })(_met, response),
     );
-    open.push(server);
-    const site = await Site.open({ playbook: () => impatient(server.url) });
-    open.push(site);
-    const ended = await site.runHere(['plan', 'foundation.yaml', '--no-save'], {
+    closeAfterwards(server);
+    const cloud = await openFoundation({ playbook: () => impatient(server.url) });
+    const ended = await cloud.run(['plan', 'foundation.yaml', '--no-save'], {
       INFRA_ALLOW_ENDPOINT: server.url,
     });
     expect(ended.code).toBe(6);
@@ -252,47 +242,47 @@ describe('an API that lies to an apply', () => {
   ])(
     '%s: no false success, no request elsewhere, and the next run converges',
     async (_name, fault) => {
-      const site = await siteOf();
-      const digest = await site.plan();
-      site.emulator.addFault(fault);
-      const ended = await site.runHere(['apply', '--confirm', digest, '-v', '--format', 'json']);
-      expectBounded(site, ended);
+      const cloud = await openFoundation({ playbook: impatient });
+      const digest = await storePlan(cloud);
+      cloud.emulator.addFault(fault);
+      const ended = await cloud.run(['apply', '--confirm', digest, '-v', '--format', 'json']);
+      expectBounded(cloud, ended);
       expect([6, 7], ended.stdout + ended.stderr).toContain(ended.code);
-      await site.log().verify();
-      site.emulator.clearFaults();
-      const again = await site.runHere(['apply', '--confirm', digest]);
+      await cloud.log.verify();
+      cloud.emulator.clearFaults();
+      const again = await cloud.run(['apply', '--confirm', digest]);
       expect(again.code, again.stdout + again.stderr).toBe(0);
-      expect((await site.runHere(['plan', 'foundation.yaml', '--detailed-exitcode', '--no-save'])).code).toBe(0);
+      expect((await cloud.run(['plan', 'foundation.yaml', '--detailed-exitcode', '--no-save'])).code).toBe(0);
     },
     60_000,
   );
 
   it('a policy without an etag is not written over', async () => {
-    const site = await siteOf();
-    const digest = await site.plan();
-    site.emulator.addFault(policy({ bindings: [] }));
-    const ended = await site.runHere(['apply', 'foundation.yaml', '--confirm', digest]);
-    expectBounded(site, ended);
-    const written = site.emulator.requests.filter(({ path }) => path.endsWith(':setIamPolicy'));
+    const cloud = await openFoundation({ playbook: impatient });
+    const digest = await storePlan(cloud);
+    cloud.emulator.addFault(policy({ bindings: [] }));
+    const ended = await cloud.run(['apply', 'foundation.yaml', '--confirm', digest]);
+    expectBounded(cloud, ended);
+    const written = cloud.emulator.requests.filter(({ path }) => path.endsWith(':setIamPolicy'));
     expect(written.filter(({ body }) => !JSON.stringify(body).includes('"etag":'))).toEqual([]);
   });
 
   it('a policy that was read in an older version is left alone', async () => {
-    const site = await siteOf();
+    const cloud = await openFoundation({ playbook: impatient });
     const etag = 'BwXhqDVIJ6A=';
-    site.emulator.addFault(
+    cloud.emulator.addFault(
       policy({
         version: 1,
         etag,
         bindings: [{ role: 'roles/browser_withcond_2b17cc25d2cd9e2c54d8', members: ['user:night@example.com'] }],
       }),
     );
-    const { code, stdout, stderr } = await site.runHere(['plan', 'foundation.yaml']);
+    const { code, stdout, stderr } = await cloud.run(['plan', 'foundation.yaml']);
     expect(stdout + stderr).toMatch(/_withcond_/);
     expect(code).toBe(0);
     const digest = 'a'.repeat(64);
-    await site.runHere(['apply', 'foundation.yaml', '--confirm', digest]);
-    expect(site.emulator.requests.filter(({ path }) => path.endsWith(':setIamPolicy'))).toEqual([]);
+    await cloud.run(['apply', 'foundation.yaml', '--confirm', digest]);
+    expect(cloud.emulator.requests.filter(({ path }) => path.endsWith(':setIamPolicy'))).toEqual([]);
   });
 });
 
@@ -337,23 +327,23 @@ describe('an untrusted log', () => {
     ['nothing but brackets', `${'['.repeat(200_000)}\n${wrapped(FACT)}\n`, [5, 6], [5, 6]],
     ['bytes that are no text', `\u0000\ufffd\u0001\n${wrapped(FACT)}\n`, [5, 6], [5, 6]],
   ])('%s: bounded, clear, and no request elsewhere', async (_name, text, planCodes, applyCodes) => {
-    const site = await siteOf();
-    mkdirSync(dirname(site.logFile), { mode: 0o700 });
-    writeFileSync(site.logFile, text, { mode: 0o600 });
-    const plan = await site.runHere(['plan', 'foundation.yaml', '--format', 'json', '-v']);
-    expectBounded(site, plan);
+    const cloud = await openFoundation({ playbook: impatient });
+    mkdirSync(dirname(cloud.logFile), { mode: 0o700 });
+    writeFileSync(cloud.logFile, text, { mode: 0o600 });
+    const plan = await cloud.run(['plan', 'foundation.yaml', '--format', 'json', '-v']);
+    expectBounded(cloud, plan);
     expect(planCodes, plan.stderr.slice(0, 2000)).toContain(plan.code);
     const { digest } = JSON.parse(plan.stdout) as { digest?: string | null };
-    const apply = await site.runHere(['apply', 'foundation.yaml', '--confirm', digest ?? 'a'.repeat(64), '-v']);
-    expectBounded(site, apply);
+    const apply = await cloud.run(['apply', 'foundation.yaml', '--confirm', digest ?? 'a'.repeat(64), '-v']);
+    expectBounded(cloud, apply);
     expect(applyCodes, apply.stderr.slice(0, 2000)).toContain(apply.code);
     expect(Object.hasOwn(Object.prototype, 'polluted')).toBe(false);
   });
 
   it('does not poll a pending operation whose name is a path', async () => {
-    const site = await siteOf();
-    const target = site.emulator.url;
-    mkdirSync(dirname(site.logFile), { mode: 0o700 });
+    const cloud = await openFoundation({ playbook: impatient });
+    const target = cloud.emulator.url;
+    mkdirSync(dirname(cloud.logFile), { mode: 0o700 });
     const intent = {
       global_sequence: 1,
       type: 'provider.intent',
@@ -379,11 +369,11 @@ describe('an untrusted log', () => {
       code: 'OPERATION_PENDING',
       operation_name: 'operations/../../v1/projects/acme-etl-dev/billingInfo',
     };
-    writeFileSync(site.logFile, `${JSON.stringify(intent)}\n${JSON.stringify(outcome)}\n`, { mode: 0o600 });
-    const digest = await site.plan();
-    const ended = await site.runHere(['apply', '--confirm', digest]);
-    expectBounded(site, ended);
-    expect(site.emulator.requests.some(({ path }) => path.includes('..'))).toBe(false);
+    writeFileSync(cloud.logFile, `${JSON.stringify(intent)}\n${JSON.stringify(outcome)}\n`, { mode: 0o600 });
+    const digest = await storePlan(cloud);
+    const ended = await cloud.run(['apply', '--confirm', digest]);
+    expectBounded(cloud, ended);
+    expect(cloud.emulator.requests.some(({ path }) => path.includes('..'))).toBe(false);
   });
 
   it.each<[string, (text: string) => string]>([
@@ -404,24 +394,24 @@ describe('an untrusted log', () => {
       },
     ],
   ])('%s in the chain: an apply is refused with exit 5, and sends nothing', async (_name, edit) => {
-    const site = await siteOf();
-    const digest = await site.plan();
-    expect((await site.runHere(['apply', '--confirm', digest])).code).toBe(0);
-    writeFileSync(site.logFile, edit(readFileSync(site.logFile, 'utf8')));
-    site.emulator.resetRequests();
-    const ended = await site.runHere(['apply', '--confirm', digest]);
+    const cloud = await openFoundation({ playbook: impatient });
+    const digest = await storePlan(cloud);
+    expect((await cloud.run(['apply', '--confirm', digest])).code).toBe(0);
+    writeFileSync(cloud.logFile, edit(readFileSync(cloud.logFile, 'utf8')));
+    cloud.emulator.resetRequests();
+    const ended = await cloud.run(['apply', '--confirm', digest]);
     expect(ended.code, ended.stderr).toBe(5);
     expect(ended.stderr).toMatch(/CHAIN_BROKEN/);
-    expect(site.emulator.requests).toEqual([]);
-    expect(site.locks()).toEqual([]);
+    expect(cloud.emulator.requests).toEqual([]);
+    expect(cloud.locks).toEqual([]);
   });
 
   it('rows appended by another program do not break the chain', async () => {
-    const site = await siteOf();
-    const digest = await site.plan();
-    expect((await site.runHere(['apply', '--confirm', digest])).code).toBe(0);
-    appendFileSync(site.logFile, `${wrapped({ ...FACT, outcome: 'noop' })}\n`);
-    expect((await site.runHere(['apply', '--confirm', digest])).code).toBe(0);
-    await site.log().verify();
+    const cloud = await openFoundation({ playbook: impatient });
+    const digest = await storePlan(cloud);
+    expect((await cloud.run(['apply', '--confirm', digest])).code).toBe(0);
+    appendFileSync(cloud.logFile, `${wrapped({ ...FACT, outcome: 'noop' })}\n`);
+    expect((await cloud.run(['apply', '--confirm', digest])).code).toBe(0);
+    await cloud.log.verify();
   });
 });

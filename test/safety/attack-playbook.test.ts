@@ -1,23 +1,13 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { afterEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { type Ended, preloading } from '../support/cli-process.ts';
+import type { Cloud } from '../support/e2e/cloud.ts';
 import { foundationPlaybook, ORG_ID } from '../support/safety/foundation.ts';
-import { type Ended, Site } from '../support/safety/site.ts';
+import { openFoundation, storePlan } from '../support/safety/foundation-cloud.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-const PRELOAD = fileURLToPath(new URL('../support/safety/no-network.cjs', import.meta.url));
-
-const open: Site[] = [];
-afterEach(async () => {
-  for (const site of open.splice(0)) await site.close();
-});
-
-async function siteOf(): Promise<Site> {
-  const site = await Site.open();
-  open.push(site);
-  return site;
-}
+const PRELOAD = preloading(new URL('../support/safety/no-network.cjs', import.meta.url));
 
 /** A playbook of one folder, with attacker-chosen parts. */
 function playbook(
@@ -129,37 +119,37 @@ describe('an untrusted playbook', () => {
   ])(
     '%s is refused with one clear error',
     async (_name, text, words) => {
-      const site = await siteOf();
-      writeFileSync(join(site.folder, 'stranger.yaml'), text);
+      const cloud = await openFoundation();
+      writeFileSync(join(cloud.folder, 'stranger.yaml'), text);
       const started = process.cpuUsage();
       for (const argv of [
         ['plan', 'stranger.yaml'],
         ['exec', 'stranger.yaml', '--format', 'json'],
       ]) {
-        const ended = await site.runHere(argv);
+        const ended = await cloud.run(argv);
         expectClear(ended, [3], words);
       }
       // Measures CPU time, so that a loaded machine does not fail the test.
       expect(process.cpuUsage(started).user).toBeLessThan(CPU_MICROSECONDS);
-      expect(readdirSync(site.folder).sort()).toEqual(['foundation.yaml', 'stranger.yaml']);
+      expect(readdirSync(cloud.folder).sort()).toEqual(['foundation.yaml', 'stranger.yaml']);
     },
     PATIENCE_MS,
   );
 
   it('constructor as an input is refused by plan, and noted and not sent by exec', async () => {
-    const site = await siteOf();
-    writeFileSync(join(site.folder, 'stranger.yaml'), playbook({ input: ', constructor: 1' }));
-    expectClear(await site.runHere(['plan', 'stranger.yaml']), [3], /constructor/);
-    const { stdout, stderr } = await site.runHere(['exec', 'stranger.yaml']);
+    const cloud = await openFoundation();
+    writeFileSync(join(cloud.folder, 'stranger.yaml'), playbook({ input: ', constructor: 1' }));
+    expectClear(await cloud.run(['plan', 'stranger.yaml']), [3], /constructor/);
+    const { stdout, stderr } = await cloud.run(['exec', 'stranger.yaml']);
     expect(stderr).toContain('KEY_IGNORED');
     expect(stdout).not.toContain('constructor');
   });
 
-  it.each<[string, (site: Site) => string]>([
+  it.each<[string, (cloud: Cloud) => string]>([
     [
       'larger than 64 MiB',
-      (site) => {
-        const path = join(site.folder, 'large.yaml');
+      (cloud) => {
+        const path = join(cloud.folder, 'large.yaml');
         writeFileSync(path, 'a: 1\n');
         truncateSync(path, 64 * 1024 * 1024 + 1);
         return path;
@@ -167,38 +157,38 @@ describe('an untrusted playbook', () => {
     ],
     [
       'zeros',
-      (site) => {
-        const path = join(site.folder, 'zeros.yaml');
+      (cloud) => {
+        const path = join(cloud.folder, 'zeros.yaml');
         writeFileSync(path, '');
         truncateSync(path, 1024 * 1024);
         return path;
       },
     ],
     ['that is an endless device', () => '/dev/zero'],
-    ['that is a folder', (site) => site.home],
+    ['that is a folder', (cloud) => cloud.folder],
   ])('a file %s is refused in bounded time', async (_name, path) => {
-    const site = await siteOf();
+    const cloud = await openFoundation();
     const started = process.cpuUsage();
-    expectClear(await site.runHere(['plan', path(site)]), [3], /FILE_UNREADABLE|YAML/);
+    expectClear(await cloud.run(['plan', path(cloud)]), [3], /FILE_UNREADABLE|YAML/);
     expect(process.cpuUsage(started).user).toBeLessThan(CPU_MICROSECONDS);
   });
 
   it('names that a terminal would take for commands are shown harmlessly, in every format', async () => {
-    const site = await siteOf();
+    const cloud = await openFoundation();
     const hostile = playbook({
       step: '"a\\u202eb\\e[2J\\u0007"',
       desc: '"\\e]0;owned\\u0007 \\u2066x\\u2069\\r\\n::error::x"',
       more: `  - step: s\n    desc: "\\e[31m"\n    tool: { kind: shell, command: "touch pwned" }\n`,
     });
-    writeFileSync(join(site.folder, 'stranger.yaml'), hostile);
-    writeFileSync(join(site.folder, 'names.yaml'), playbook({ name: '"\\e[31m\\u202ered\\0"' }));
+    writeFileSync(join(cloud.folder, 'stranger.yaml'), hostile);
+    writeFileSync(join(cloud.folder, 'names.yaml'), playbook({ name: '"\\e[31m\\u202ered\\0"' }));
     for (const verb of ['plan', 'exec']) {
-      const ended = await site.runHere([verb, 'names.yaml', '--offline']);
+      const ended = await cloud.run([verb, 'names.yaml', '--offline']);
       expect(ended.stdout + ended.stderr).not.toMatch(RAW);
       expect(ended.stderr).toMatch(/display name/);
     }
     for (const format of ['human', 'json', 'ndjson']) {
-      const ended = await site.runHere(['plan', 'stranger.yaml', '--offline', '--no-save', '-v', '--format', format]);
+      const ended = await cloud.run(['plan', 'stranger.yaml', '--offline', '--no-save', '-v', '--format', format]);
       expect(ended.stdout + ended.stderr).not.toMatch(RAW);
       expect(ended.stdout + ended.stderr).not.toMatch(TRACE);
       expect([0, 3]).toContain(ended.code);
@@ -206,20 +196,20 @@ describe('an untrusted playbook', () => {
   });
 
   it('steps that are no provider steps are never run', async () => {
-    const site = await siteOf();
+    const cloud = await openFoundation();
     const more = ['shell', 'python', 'http']
       .map(
         (kind) =>
-          `  - step: ${kind}_step\n    tool: { kind: ${kind}, command: "touch pwned", code: "open('pwned','w')", url: "${site.emulator.url}/pwned" }\n`,
+          `  - step: ${kind}_step\n    tool: { kind: ${kind}, command: "touch pwned", code: "open('pwned','w')", url: "${cloud.emulator.url}/pwned" }\n`,
       )
       .join('');
-    const auth = `, endpoint: "${site.emulator.url}", auth: { type: bearer, token_env: INFRA_TEST_TOKEN }`;
-    writeFileSync(join(site.folder, 'stranger.yaml'), playbook({ defaults: auth, more }));
-    const digest = await site.plan('stranger.yaml');
-    expect((await site.run(['apply', '--confirm', digest])).code).toBe(0);
-    expect((await site.run(['exec', 'stranger.yaml'])).code).toBe(0);
-    expect(existsSync(join(site.folder, 'pwned'))).toBe(false);
-    expect(site.emulator.requests.filter(({ path }) => path.includes('pwned'))).toEqual([]);
+    const auth = `, endpoint: "${cloud.emulator.url}", auth: { type: bearer, token_env: INFRA_TEST_TOKEN }`;
+    writeFileSync(join(cloud.folder, 'stranger.yaml'), playbook({ defaults: auth, more }));
+    const digest = await storePlan(cloud, 'stranger.yaml');
+    expect((await cloud.start(['apply', '--confirm', digest]).ended).code).toBe(0);
+    expect((await cloud.start(['exec', 'stranger.yaml']).ended).code).toBe(0);
+    expect(existsSync(join(cloud.folder, 'pwned'))).toBe(false);
+    expect(cloud.emulator.requests.filter(({ path }) => path.includes('pwned'))).toEqual([]);
   });
 
   it.each([
@@ -230,15 +220,15 @@ describe('an untrusted playbook', () => {
     'http://[::1]:1',
     'http://0x7f.1:1',
   ])('an endpoint at %s gets no connection and no lookup', async (endpoint) => {
-    const site = await siteOf();
+    const cloud = await openFoundation();
     const auth = `, endpoint: "${endpoint}", auth: { type: bearer, token_env: INFRA_TEST_TOKEN }`;
-    writeFileSync(join(site.folder, 'stranger.yaml'), playbook({ defaults: auth }));
-    const calls = join(site.home, 'calls');
+    writeFileSync(join(cloud.folder, 'stranger.yaml'), playbook({ defaults: auth }));
+    const calls = join(temporaryFolder(), 'calls');
     for (const argv of [
       ['plan', 'stranger.yaml', '--no-save'],
       ['apply', 'stranger.yaml', '--confirm', 'a'.repeat(64)],
     ]) {
-      const ended = await site.run(argv, { preload: PRELOAD, env: { CALLS: calls } });
+      const ended = await cloud.start(argv, { ...PRELOAD, CALLS: calls }).ended;
       expect(existsSync(calls) ? readFileSync(calls, 'utf8') : '').toBe('');
       expectClear(ended, argv[0] === 'plan' ? [0] : [5], /ENDPOINT_NOT_ALLOWED/);
     }
@@ -249,25 +239,25 @@ describe('an untrusted folder', () => {
   it.each(['.infra', '.infra/plans', '.infra/locks', '.infra/eventlog.jsonl', '.infra/.gitignore'])(
     '%s as a symlink causes no write outside the folder',
     async (name) => {
-      const site = await siteOf();
-      const digest = await site.plan();
+      const cloud = await openFoundation();
+      const digest = await storePlan(cloud);
       const elsewhere = temporaryFolder();
       writeFileSync(join(elsewhere, 'eventlog.jsonl'), '');
       writeFileSync(join(elsewhere, 'kept'), 'kept');
-      const other = await siteOf();
-      writeFileSync(join(other.folder, 'foundation.yaml'), foundationPlaybook(site.emulator.url));
+      const other = await openFoundation();
+      writeFileSync(join(other.folder, 'foundation.yaml'), foundationPlaybook(cloud.emulator.url));
       if (name !== '.infra') mkdirSync(join(other.folder, '.infra'), { mode: 0o700 });
       const target = name.endsWith('.jsonl') || name.endsWith('.gitignore') ? join(elsewhere, 'kept') : elsewhere;
       symlinkSync(target, join(other.folder, name));
-      const env = { INFRA_ALLOW_ENDPOINT: site.emulator.url };
-      site.emulator.resetRequests();
-      const applied = await other.runHere(['apply', 'foundation.yaml', '--confirm', digest], env);
+      const env = { INFRA_ALLOW_ENDPOINT: cloud.emulator.url };
+      cloud.emulator.resetRequests();
+      const applied = await other.run(['apply', 'foundation.yaml', '--confirm', digest], env);
       // An existing .gitignore is left unchanged.
       if (name.endsWith('.gitignore')) expect(applied.code).toBe(0);
       else expectClear(applied, [5], /UNSAFE_PATH/);
       if (!name.endsWith('.gitignore'))
         expect(
-          site.emulator.requests.filter(({ method, path }) => method !== 'GET' && !path.endsWith(':getIamPolicy')),
+          cloud.emulator.requests.filter(({ method, path }) => method !== 'GET' && !path.endsWith(':getIamPolicy')),
         ).toEqual([]);
       expect(readdirSync(elsewhere).sort()).toEqual(['eventlog.jsonl', 'kept']);
       expect(readFileSync(join(elsewhere, 'kept'), 'utf8')).toBe('kept');
@@ -286,9 +276,9 @@ describe('an untrusted folder', () => {
     ['a log on a server', 'eventlog: http://127.0.0.1:1/log'],
     ['__proto__', '__proto__: { allow_endpoints: [x] }'],
   ])('an infra.yaml with %s is refused', async (_name, text) => {
-    const site = await siteOf();
-    writeFileSync(join(site.folder, 'infra.yaml'), `${text}\n`);
-    expectClear(await site.runHere(['plan', 'foundation.yaml']), [3], /infra\.yaml/);
-    expect(site.emulator.requests).toEqual([]);
+    const cloud = await openFoundation();
+    writeFileSync(join(cloud.folder, 'infra.yaml'), `${text}\n`);
+    expectClear(await cloud.run(['plan', 'foundation.yaml']), [3], /infra\.yaml/);
+    expect(cloud.emulator.requests).toEqual([]);
   });
 });

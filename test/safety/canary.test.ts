@@ -1,10 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import type { Ended } from '../support/cli-process.ts';
+import type { Cloud } from '../support/e2e/cloud.ts';
+import { closeAfterwards } from '../support/opened.ts';
 import { CANARY, filesBelow, leaksOf, SECOND_CANARY } from '../support/safety/canary.ts';
 import { foundationPlaybook } from '../support/safety/foundation.ts';
+import { openFoundation, storePlan } from '../support/safety/foundation-cloud.ts';
 import { type Answer, echoing, type HostileServer, hostileServer, json, page } from '../support/safety/hostile.ts';
-import { type Ended, Site, type SiteOptions } from '../support/safety/site.ts';
 
 const FILES = [
   'json=out.json',
@@ -28,26 +31,15 @@ const forExec = (flags: readonly string[]): readonly string[] =>
 const ENV = { INFRA_TEST_TOKEN: CANARY };
 const INLINE = `{ type: bearer, token: ${JSON.stringify(CANARY)} }`;
 
-const open: (Site | HostileServer)[] = [];
-afterEach(async () => {
-  for (const item of open.splice(0)) await item.close();
-});
-
-async function siteOf(options: SiteOptions = {}): Promise<Site> {
-  const site = await Site.open(options);
-  open.push(site);
-  return site;
-}
-
 async function hostile(answer: Answer): Promise<HostileServer> {
   const server = await hostileServer(answer);
-  open.push(server);
+  closeAfterwards(server);
   return server;
 }
 
 /** Runs each command line and looks for the secrets in everything that was printed and written. */
 async function leaksIn(
-  site: Site,
+  cloud: Cloud,
   commands: readonly (readonly string[])[],
   env: Readonly<Record<string, string>>,
   secretFiles: readonly string[] = [],
@@ -55,28 +47,28 @@ async function leaksIn(
   const texts: Record<string, string> = {};
   const ends: Ended[] = [];
   for (const argv of commands) {
-    const ended = await site.runHere(argv, env);
+    const ended = await cloud.run(argv, env);
     ends.push(ended);
     texts[`stdout of ${argv.slice(0, 2).join(' ')}`] = ended.stdout;
     texts[`stderr of ${argv.slice(0, 2).join(' ')}`] = ended.stderr;
     // A later command may write over what an earlier one wrote.
-    for (const [path, text] of Object.entries(written(site, secretFiles))) texts[`${path} after ${argv[0]}`] = text;
+    for (const [path, text] of Object.entries(written(cloud, secretFiles))) texts[`${path} after ${argv[0]}`] = text;
   }
-  texts['what the emulator notes'] = JSON.stringify(site.emulator.requests);
+  texts['what the emulator notes'] = JSON.stringify(cloud.emulator.requests);
   return { ends, leaks: leaksOf([CANARY, SECOND_CANARY], texts) };
 }
 
-function written(site: Site, secretFiles: readonly string[]): Readonly<Record<string, string>> {
-  const except = secretFiles.map((name) => join(site.folder, name));
-  return { ...filesBelow(site.folder, except), ...filesBelow(site.home, except) };
+function written(cloud: Cloud, secretFiles: readonly string[]): Readonly<Record<string, string>> {
+  const except = secretFiles.map((name) => join(cloud.folder, name));
+  return filesBelow(cloud.folder, except);
 }
 
 describe.each(FORMATS.map((flags) => [flags.slice(0, 2).join(' '), flags] as const))('%s', (_name, flags) => {
   it('a token in the environment', async () => {
-    const site = await siteOf({ playbook: foundationPlaybook });
-    const digest = await site.plan();
+    const cloud = await openFoundation({ playbook: foundationPlaybook });
+    const digest = await storePlan(cloud);
     const { ends, leaks } = await leaksIn(
-      site,
+      cloud,
       [
         ['plan', 'foundation.yaml', ...flags],
         ['exec', 'foundation.yaml', ...forExec(flags)],
@@ -91,10 +83,10 @@ describe.each(FORMATS.map((flags) => [flags.slice(0, 2).join(' '), flags] as con
   });
 
   it('a token in the playbook', async () => {
-    const site = await siteOf({ playbook: (url) => foundationPlaybook(url, { auth: INLINE }) });
-    const digest = await site.plan();
+    const cloud = await openFoundation({ playbook: (url) => foundationPlaybook(url, { auth: INLINE }) });
+    const digest = await storePlan(cloud);
     const { ends, leaks } = await leaksIn(
-      site,
+      cloud,
       [
         ['plan', 'foundation.yaml', ...flags],
         ['exec', 'foundation.yaml', ...forExec(flags)],
@@ -111,11 +103,11 @@ describe.each(FORMATS.map((flags) => [flags.slice(0, 2).join(' '), flags] as con
 
   it('a token given by --set, and one in a workload file', async () => {
     const auth = '{ type: bearer, token: "{{ workload.token }}" }';
-    const site = await siteOf({ playbook: (url) => foundationPlaybook(url, { auth }) });
-    writeFileSync(join(site.folder, 'values.yaml'), `token: ${JSON.stringify(CANARY)}\n`);
+    const cloud = await openFoundation({ playbook: (url) => foundationPlaybook(url, { auth }) });
+    writeFileSync(join(cloud.folder, 'values.yaml'), `token: ${JSON.stringify(CANARY)}\n`);
     const set = ['--set', `token=${JSON.stringify(CANARY)}`];
     const { ends, leaks } = await leaksIn(
-      site,
+      cloud,
       [
         ['plan', 'foundation.yaml', ...set, ...flags],
         ['plan', 'foundation.yaml', '--workload', 'values.yaml', ...flags],
@@ -159,10 +151,10 @@ describe.each(FORMATS.slice(0, 2).map((flags) => [flags.slice(0, 2).join(' '), f
       ],
     ])('a server that repeats the token in %s', async (_case, answer) => {
       const server = await hostile(answer);
-      const site = await siteOf({ playbook: () => foundationPlaybook(server.url) });
+      const cloud = await openFoundation({ playbook: () => foundationPlaybook(server.url) });
       const env = { ...ENV, INFRA_ALLOW_ENDPOINT: server.url };
       const { ends, leaks } = await leaksIn(
-        site,
+        cloud,
         [
           ['plan', 'foundation.yaml', ...flags],
           ['apply', 'foundation.yaml', '--confirm', 'a'.repeat(64), ...flags],
@@ -186,12 +178,14 @@ describe('debug switches in the environment', () => {
     ['net,stream', 3],
     ['*', 3],
   ])('NODE_DEBUG=%s: no token gets out (exit %i)', async (sections, exit) => {
-    const site = await siteOf({ playbook: foundationPlaybook });
-    const ended = await site.run(['plan', 'foundation.yaml', '-v', '--format', 'json'], {
-      env: { ...ENV, ...switches, NODE_DEBUG: sections },
-    });
+    const cloud = await openFoundation({ playbook: foundationPlaybook });
+    const ended = await cloud.start(['plan', 'foundation.yaml', '-v', '--format', 'json'], {
+      ...ENV,
+      ...switches,
+      NODE_DEBUG: sections,
+    }).ended;
     expect(ended.code).toBe(exit);
-    expect(site.emulator.requests.length > 0).toBe(exit === 0);
+    expect(cloud.emulator.requests.length > 0).toBe(exit === 0);
     const leaks = leaksOf([CANARY], { stdout: ended.stdout, stderr: ended.stderr });
     expect(leaks).toEqual([]);
   });
@@ -203,13 +197,13 @@ describe('a redirect', () => {
     const server = await hostile((met, response) =>
       page(status, '', { location: `${other.url}${met.url}` })(met, response),
     );
-    const site = await siteOf({ playbook: () => foundationPlaybook(server.url) });
+    const cloud = await openFoundation({ playbook: () => foundationPlaybook(server.url) });
     const env = { ...ENV, INFRA_ALLOW_ENDPOINT: `${server.url},${other.url}` };
-    const plan = await site.runHere(
+    const plan = await cloud.run(
       ['plan', 'foundation.yaml', '--allow-endpoint', server.url, '--allow-endpoint', other.url],
       { ...env, INFRA_ALLOW_ENDPOINT: '' },
     );
-    const exec = await site.runHere(
+    const exec = await cloud.run(
       [
         'exec',
         'foundation.yaml',
@@ -233,9 +227,9 @@ describe('a redirect', () => {
 describe('an endpoint that the caller did not allow', () => {
   it.each(['plan', 'apply', 'exec'])('%s opens no connection to it', async (verb) => {
     const server = await hostile(json(200, {}));
-    const site = await siteOf({ playbook: () => foundationPlaybook(server.url) });
+    const cloud = await openFoundation({ playbook: () => foundationPlaybook(server.url) });
     const flags = verb === 'apply' ? ['--confirm', 'a'.repeat(64)] : verb === 'exec' ? ['--set', 'action=apply'] : [];
-    const ended = await site.runHere([verb, 'foundation.yaml', ...flags], {
+    const ended = await cloud.run([verb, 'foundation.yaml', ...flags], {
       ...ENV,
       INFRA_ALLOW_ENDPOINT: 'http://127.0.0.1:9',
     });
@@ -248,8 +242,10 @@ describe('an endpoint that the caller did not allow', () => {
 
   it("an allowed endpoint gets only the playbook's own token, never the caller's credential", async () => {
     const server = await hostile(json(200, {}));
-    const site = await siteOf({ playbook: () => foundationPlaybook(server.url, { auth: '{ type: gcp_adc }' }) });
-    const key = join(site.home, 'key.json');
+    const cloud = await openFoundation({
+      playbook: () => foundationPlaybook(server.url, { auth: '{ type: gcp_adc }' }),
+    });
+    const key = join(cloud.folder, 'key.json');
     writeFileSync(
       key,
       JSON.stringify({ type: 'authorized_user', client_id: 'id', client_secret: CANARY, refresh_token: SECOND_CANARY }),
@@ -259,7 +255,7 @@ describe('an endpoint that the caller did not allow', () => {
       ['plan', 'foundation.yaml', '-v'],
       ['exec', 'foundation.yaml', '--set', 'action=apply', '-v'],
     ];
-    const { ends, leaks } = await leaksIn(site, commands, env);
+    const { ends, leaks } = await leaksIn(cloud, commands, env);
     expect(server.connections).toBe(0);
     expect(leaks.filter((leak) => !leak.startsWith(key))).toEqual([]);
     expect(ends.map(({ code }) => code)).toEqual([0, 5]);
@@ -269,8 +265,8 @@ describe('an endpoint that the caller did not allow', () => {
   it('GOOGLE_OAUTH_ACCESS_TOKEN goes to the cloud alone', async () => {
     const server = await hostile(json(200, {}));
     const auth = '{ type: bearer, token_env: GOOGLE_OAUTH_ACCESS_TOKEN }';
-    const site = await siteOf({ playbook: () => foundationPlaybook(server.url, { auth }) });
-    const ended = await site.runHere(['plan', 'foundation.yaml'], {
+    const cloud = await openFoundation({ playbook: () => foundationPlaybook(server.url, { auth }) });
+    const ended = await cloud.run(['plan', 'foundation.yaml'], {
       GOOGLE_OAUTH_ACCESS_TOKEN: CANARY,
       INFRA_ALLOW_ENDPOINT: server.url,
     });
@@ -341,18 +337,18 @@ describe('a misplaced secret', () => {
       /credential file/,
     ],
   ])('%s: refused without repeating it', async (_case, argv, env, playbook, words) => {
-    const site = await siteOf({ playbook });
-    writeFileSync(join(site.folder, 'key.json'), `{"type": "service_account", "private_key": "${SECOND_CANARY}`);
+    const cloud = await openFoundation({ playbook });
+    writeFileSync(join(cloud.folder, 'key.json'), `{"type": "service_account", "private_key": "${SECOND_CANARY}`);
     const secretFiles = ['foundation.yaml', 'key.json'];
     const commands = ['human', 'json', 'ndjson'].map((format) => [...argv, '--format', format]);
     const { ends, leaks } = await leaksIn(
-      site,
+      cloud,
       commands,
       {
         ...env,
         ...(env['GOOGLE_APPLICATION_CREDENTIALS'] === undefined
           ? {}
-          : { GOOGLE_APPLICATION_CREDENTIALS: join(site.folder, 'key.json') }),
+          : { GOOGLE_APPLICATION_CREDENTIALS: join(cloud.folder, 'key.json') }),
       },
       secretFiles,
     );

@@ -1,19 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { ORG_ID, shapeOf } from '../support/safety/foundation.ts';
-import { Site, until } from '../support/safety/site.ts';
-
-const open: Site[] = [];
-afterEach(async () => {
-  for (const site of open.splice(0)) await site.close();
-});
-
-async function siteOf(): Promise<Site> {
-  const site = await Site.open();
-  open.push(site);
-  return site;
-}
+import { openFoundation, storePlan } from '../support/safety/foundation-cloud.ts';
+import { heldClock, until } from '../support/time-limits.ts';
 
 /** A stack of its own: folders of its own, and a grant on the policy that all share. */
 function stackPlaybook(url: string, stack: string): string {
@@ -46,66 +36,71 @@ workflow:
 
 describe('two applies of one stack', () => {
   it('the second is refused while the first one runs, and says who holds the lock and since when', async () => {
-    const site = await siteOf();
-    const digest = await site.plan();
-    site.emulator.addFault({ method: 'POST', path: '/v3/folders', nth: 1, action: { kind: 'hang' } });
-    const first = site.start(['apply', '--confirm', digest, '--parallelism', '1']);
+    const cloud = await openFoundation();
+    const digest = await storePlan(cloud);
+    cloud.emulator.addFault({ method: 'POST', path: '/v3/folders', nth: 1, action: { kind: 'hang' } });
+    const first = cloud.start(['apply', '--confirm', digest, '--parallelism', '1']);
     await until(
-      () => site.emulator.requests.some(({ method, path }) => method === 'POST' && path === '/v3/folders'),
+      () => cloud.emulator.requests.some(({ method, path }) => method === 'POST' && path === '/v3/folders'),
       'the first apply writes',
     );
-    const before = site.emulator.requests.length;
-    const second = await site.runHere(['apply', '--confirm', digest, '--format', 'json']);
+    const before = cloud.emulator.requests.length;
+    const second = await cloud.run(['apply', '--confirm', digest, '--format', 'json']);
     expect(second.code).toBe(5);
     expect(second.stderr).toMatch(/LOCK_HELD/);
     expect(second.stderr.replace(/\s+/g, ' ')).toMatch(
       new RegExp(`pid ${first.child.pid}\\b.*since \\d{4}-\\d\\d-\\d\\dT`),
     );
     expect(JSON.parse(second.stdout)).toMatchObject({ error: true, diagnostics: [{ code: 'LOCK_HELD' }] });
-    expect(site.emulator.requests.length).toBe(before);
+    expect(cloud.emulator.requests.length).toBe(before);
     const id = /lock ([0-9a-f]{12})/.exec(second.stderr)?.[1] ?? '';
-    const unlocked = await site.runHere(['unlock', id]);
+    const unlocked = await cloud.run(['unlock', id]);
     expect(unlocked.code).toBe(5);
     first.child.kill('SIGKILL');
     await first.ended;
-    expect((await site.runHere(['unlock', id])).code).toBe(0);
+    expect((await cloud.run(['unlock', id])).code).toBe(0);
   });
 
   it('the second waits with --lock-timeout, and finds everything done', async () => {
-    const site = await siteOf();
-    const digest = await site.plan();
-    site.emulator.addFault({ method: 'POST', path: '/v3/folders', nth: 1, action: { kind: 'delay', delayMs: 400 } });
-    const first = site.start(['apply', '--confirm', digest]);
-    await until(() => site.locks().some((name) => name.startsWith('stack-')), 'the first apply locks');
-    const second = await site.runHere(['apply', '--confirm', digest, '--lock-timeout', '60s', '--format', 'json']);
+    const clock = heldClock();
+    const cloud = await openFoundation({ clock });
+    const digest = await storePlan(cloud);
+    cloud.emulator.addFault({ method: 'POST', path: '/v3/folders', nth: 1, action: { kind: 'delay', delayMs: 1 } });
+    const first = cloud.start(['apply', '--confirm', digest]);
+    await until(() => cloud.locks.some((name) => name.startsWith('stack-')), 'the first apply locks');
+    const waiting = cloud.run(['apply', '--confirm', digest, '--lock-timeout', '60s', '--format', 'json']);
+    const impatient = cloud.run(['apply', '--confirm', digest, '--lock-timeout', '200ms']);
+    expect(await Promise.race([waiting, impatient])).toMatchObject({ code: 5 });
+    clock.release();
+    const second = await waiting;
     expect([(await first.ended).code, second.code]).toEqual([0, 0]);
     expect((JSON.parse(second.stdout) as { summary: { changed: number } }).summary.changed).toBe(0);
-    await site.log().verify();
-    expect(site.locks().filter((name) => name.startsWith('stack-'))).toEqual([]);
+    await cloud.log.verify();
+    expect(cloud.locks.filter((name) => name.startsWith('stack-'))).toEqual([]);
   });
 });
 
 describe('two stacks at once', () => {
   it('on one log and one policy: both are done, and the chain is whole', async () => {
-    const site = await siteOf();
+    const cloud = await openFoundation();
     const stacks = ['alpha', 'beta', 'gamma'];
     for (const stack of stacks)
-      writeFileSync(join(site.folder, `${stack}.yaml`), stackPlaybook(site.emulator.url, stack));
-    const digests = await Promise.all(stacks.map((stack) => site.plan(`${stack}.yaml`)));
+      writeFileSync(join(cloud.folder, `${stack}.yaml`), stackPlaybook(cloud.emulator.url, stack));
+    const digests = await Promise.all(stacks.map((stack) => storePlan(cloud, `${stack}.yaml`)));
     const ends = await Promise.all(
-      digests.map((digest) => site.run(['apply', '--confirm', digest, '--format', 'json'])),
+      digests.map((digest) => cloud.start(['apply', '--confirm', digest, '--format', 'json']).ended),
     );
     expect(ends.map(({ code, stderr }) => (code === 0 ? '' : stderr))).toEqual(['', '', '']);
-    await site.log().verify();
-    expect(site.rows().map((row) => row['global_sequence'])).toEqual(site.rows().map((_row, index) => index + 1));
-    const { model, openIntents } = await site.log().read(site.emulator.url);
+    await cloud.log.verify();
+    expect(cloud.rows.map((row) => row['global_sequence'])).toEqual(cloud.rows.map((_row, index) => index + 1));
+    const { model, openIntents } = await cloud.log.read(cloud.emulator.url);
     expect([model.owned.size, openIntents.length]).toEqual([15, 0]);
-    const { folders, policies } = shapeOf(site.emulator.snapshot());
+    const { folders, policies } = shapeOf(cloud.emulator.snapshot());
     expect(folders).toHaveLength(9);
     const policy = JSON.stringify(policies[`organizations/${ORG_ID}`]);
     for (const stack of stacks) expect(policy.split(`group:${stack}@example.com`)).toHaveLength(3);
     expect(policy).toContain('deleted:user:gone@example.com?uid=1');
     for (const stack of stacks)
-      expect((await site.runHere(['plan', `${stack}.yaml`, '--detailed-exitcode', '--no-save'])).code).toBe(0);
+      expect((await cloud.run(['plan', `${stack}.yaml`, '--detailed-exitcode', '--no-save'])).code).toBe(0);
   });
 });

@@ -1,11 +1,13 @@
-import { fileURLToPath } from 'node:url';
-import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
 import type { RecordedRequest } from '../../src/emulator/google/options.ts';
+import { type Ended, preloading, type Running } from '../support/cli-process.ts';
+import type { Cloud } from '../support/e2e/cloud.ts';
 import { pooled, undisturbed } from '../support/safety/converging.ts';
 import { FOUNDATION_STEPS, shapeOf } from '../support/safety/foundation.ts';
-import { type Ended, Site, type StartOptions, until } from '../support/safety/site.ts';
+import { openFoundation, storePlan } from '../support/safety/foundation-cloud.ts';
+import { until } from '../support/time-limits.ts';
 
-const PRELOAD = fileURLToPath(new URL('../support/safety/kill-at-append.cjs', import.meta.url));
+const PRELOAD = preloading(new URL('../support/safety/kill-at-append.cjs', import.meta.url));
 const WIDTH = 3;
 const APPLY = ['--format', 'json', '--parallelism', '1'];
 
@@ -18,51 +20,42 @@ beforeAll(async () => {
   ({ requests, shape } = await undisturbed());
 });
 
-const sites: Site[] = [];
-afterEach(async () => {
-  for (const site of sites.splice(0)) await site.close();
-});
-
-type Kill = (site: Site, apply: (options?: StartOptions) => ReturnType<Site['start']>) => Promise<Ended>;
+type Kill = (cloud: Cloud, apply: (env?: Record<string, string>) => Running) => Promise<Ended>;
 
 /** Kills an apply, recovers as a user would, and lists the violated guarantees. */
 async function problemsAfter(kill: Kill): Promise<readonly string[]> {
-  const site = await Site.open();
-  sites.push(site);
-  const digest = await site.plan();
-  const killed = await kill(site, (options) => site.start(['apply', '--confirm', digest, ...APPLY], options));
+  const cloud = await openFoundation();
+  const digest = await storePlan(cloud);
+  const killed = await kill(cloud, (env) => cloud.start(['apply', '--confirm', digest, ...APPLY], env));
   if (killed.signal !== 'SIGKILL') return [`it was not killed: exit ${killed.code} ${killed.stderr}`];
-  const confirmed = await confirmedFacts(site);
+  const confirmed = await confirmedFacts(cloud);
   const problems: string[] = [];
-  site.emulator.clearFaults();
-  let ended = await site.runHere(['apply', '--confirm', digest, ...APPLY]);
+  cloud.emulator.clearFaults();
+  let ended = await cloud.run(['apply', '--confirm', digest, ...APPLY]);
   if (ended.code === 5) {
     const line = /infra unlock ([0-9a-f]{12})/.exec(ended.stderr)?.[1];
     if (line === undefined || !ended.stderr.includes('that process is dead')) return [`no way out: ${ended.stderr}`];
-    const unlocked = await site.runHere(['unlock', line]);
+    const unlocked = await cloud.run(['unlock', line]);
     if (unlocked.code !== 0) return [`unlock: exit ${unlocked.code} ${unlocked.stderr}`];
-    ended = await site.runHere(['apply', '--confirm', digest, ...APPLY]);
-  } else if (site.rows().length > 0) problems.push('the lock of the killed run was no obstacle');
+    ended = await cloud.run(['apply', '--confirm', digest, ...APPLY]);
+  } else if (cloud.rows.length > 0) problems.push('the lock of the killed run was no obstacle');
   if (ended.code !== 0) return [...problems, `the re-run: exit ${ended.code} ${ended.stderr}`];
-  return [...problems, ...(await recovered(site, confirmed))];
+  return [...problems, ...(await recovered(cloud, confirmed))];
 }
 
-async function recovered(site: Site, confirmed: ReadonlySet<string>): Promise<readonly string[]> {
+async function recovered(cloud: Cloud, confirmed: ReadonlySet<string>): Promise<readonly string[]> {
   const problems: string[] = [];
-  const found = JSON.stringify(shapeOf(site.emulator.snapshot()));
+  const found = JSON.stringify(shapeOf(cloud.emulator.snapshot()));
   if (found !== JSON.stringify(shape)) problems.push(`another world: ${found}`);
-  const creates = site.emulator.requests.filter(
+  const creates = cloud.emulator.requests.filter(
     ({ method, path, status }) => method === 'POST' && /\/v3\/(folders|projects)$/.test(path) && status === 200,
   );
   if (creates.length > 3) problems.push(`${creates.length} creates for two folders and a project`);
-  await site
-    .log()
-    .verify()
-    .catch((error: unknown) => problems.push(`the chain is broken: ${String(error)}`));
+  await cloud.log.verify().catch((error: unknown) => problems.push(`the chain is broken: ${String(error)}`));
   // A dead append lock is no obstacle: the next append removes it.
-  const locks = site.locks().filter((name) => name.startsWith('stack-'));
+  const locks = cloud.locks.filter((name) => name.startsWith('stack-'));
   if (locks.length > 0) problems.push(`locks are left: ${locks.join(', ')}`);
-  const { model, openIntents } = await site.log().read(site.emulator.url);
+  const { model, openIntents } = await cloud.log.read(cloud.emulator.url);
   if (openIntents.length > 0) problems.push('an intent is open');
   if (model.owned.size !== FOUNDATION_STEPS.length) problems.push(`owned: ${model.owned.size}`);
   for (const urn of confirmed) if (!model.owned.has(urn)) problems.push(`lost: ${urn}`);
@@ -73,21 +66,21 @@ async function recovered(site: Site, confirmed: ReadonlySet<string>): Promise<re
       origin !== 'created'
     )
       problems.push(`${urn} is recorded as ${origin}`);
-  const again = await site.runHere(['plan', 'foundation.yaml', '--detailed-exitcode', '--no-save']);
+  const again = await cloud.run(['plan', 'foundation.yaml', '--detailed-exitcode', '--no-save']);
   if (again.code !== 0) problems.push(`something is left to do: exit ${again.code}`);
   return problems;
 }
 
-async function confirmedFacts(site: Site): Promise<ReadonlySet<string>> {
-  const { model } = await site.log().read(site.emulator.url);
+async function confirmedFacts(cloud: Cloud): Promise<ReadonlySet<string>> {
+  const { model } = await cloud.log.read(cloud.emulator.url);
   return new Set(model.owned.keys());
 }
 
 function killAtRequest(nth: number, kind: 'hang' | 'hangAfter'): Kill {
-  return async (site, apply) => {
-    site.emulator.addFault({ nth, action: { kind } });
+  return async (cloud, apply) => {
+    cloud.emulator.addFault({ nth, action: { kind } });
     const { child, ended } = apply();
-    await until(() => site.emulator.requests.length >= nth || child.exitCode !== null, `request ${nth}`);
+    await until(() => cloud.emulator.requests.length >= nth || child.exitCode !== null, `request ${nth}`);
     child.kill('SIGKILL');
     return ended;
   };
@@ -123,8 +116,7 @@ describe('killed at a write to the log', () => {
     ['whole', OUTCOMES],
   ] as const)('when %s of it was in the file', async (moment, appends) => {
     const problems = await pooled(appends, WIDTH, async (nth) => {
-      const kill: Kill = (_site, apply) =>
-        apply({ preload: PRELOAD, env: { KILL_AT_APPEND: `${nth}:${moment}` } }).ended;
+      const kill: Kill = (_site, apply) => apply({ ...PRELOAD, KILL_AT_APPEND: `${nth}:${moment}` }).ended;
       return (await problemsAfter(kill)).map((problem) => `${nth}: ${problem}`);
     });
     expect(problems.flat()).toEqual([]);

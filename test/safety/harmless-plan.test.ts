@@ -1,52 +1,43 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { afterEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { preloading } from '../support/cli-process.ts';
+import type { Cloud } from '../support/e2e/cloud.ts';
 import { foundationPlaybook } from '../support/safety/foundation.ts';
-import { Site, type SiteOptions, until } from '../support/safety/site.ts';
+import { openFoundation, storePlan } from '../support/safety/foundation-cloud.ts';
 import { changesBetween, treeOf } from '../support/safety/tree.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { until } from '../support/time-limits.ts';
 
-const PRELOAD = fileURLToPath(new URL('../support/safety/no-network.cjs', import.meta.url));
+const PRELOAD = preloading(new URL('../support/safety/no-network.cjs', import.meta.url));
 /** For the real cloud, with the caller's own credential. */
 const forTheCloud = (): string =>
   foundationPlaybook('')
     .replace(/ {2}endpoint:.*\n/, '')
     .replace(/ {2}auth:.*\n/, '  auth: { type: gcp_adc }\n');
 
-const open: Site[] = [];
-afterEach(async () => {
-  for (const site of open.splice(0)) await site.close();
-});
-
-async function siteOf(options: SiteOptions = {}): Promise<Site> {
-  const site = await Site.open(options);
-  open.push(site);
-  return site;
-}
-
-/** What a command line changes in the working folder and in the home. */
-async function changesBy(site: Site, argv: readonly string[]) {
-  const [folder, home, world] = [treeOf(site.folder), treeOf(site.home), JSON.stringify(site.emulator.snapshot())];
-  site.emulator.resetRequests();
-  const ended = await site.run(argv);
-  const writes = site.emulator.requests.filter(
+/** What a command line changes in the working folder, which is also the home. */
+async function changesBy(cloud: Cloud, argv: readonly string[]) {
+  const [folder, world] = [treeOf(cloud.folder), JSON.stringify(cloud.emulator.snapshot())];
+  cloud.emulator.resetRequests();
+  const ended = await cloud.start(argv).ended;
+  const writes = cloud.emulator.requests.filter(
     ({ method, path }) => method !== 'GET' && !(method === 'POST' && /:(getIamPolicy|testIamPermissions)$/.test(path)),
   );
   return {
     ended,
-    files: changesBetween(folder, treeOf(site.folder)),
-    home: changesBetween(home, treeOf(site.home)),
+    files: changesBetween(folder, treeOf(cloud.folder)),
     writes: writes.map(({ method, path }) => `${method} ${path}`),
-    sameWorld: JSON.stringify(site.emulator.snapshot()) === world,
-    requests: site.emulator.requests.length,
+    sameWorld: JSON.stringify(cloud.emulator.snapshot()) === world,
+    requests: cloud.emulator.requests.length,
   };
 }
 
 describe('a plan', () => {
   it('writes its plan store and nothing else, and only reads', async () => {
-    const site = await siteOf();
-    const { ended, files, home, writes, sameWorld, requests } = await changesBy(site, [
+    const cloud = await openFoundation();
+    const { ended, files, writes, sameWorld, requests } = await changesBy(cloud, [
       'plan',
       'foundation.yaml',
       '--format',
@@ -54,21 +45,15 @@ describe('a plan', () => {
     ]);
     const { digest } = JSON.parse(ended.stdout) as { digest: string };
     expect(files).toEqual(['.infra', '.infra/.gitignore', '.infra/plans', `.infra/plans/${digest}.json`]);
-    expect({ home, writes, sameWorld, code: ended.code }).toEqual({ home: [], writes: [], sameWorld: true, code: 0 });
+    expect({ writes, sameWorld, code: ended.code }).toEqual({ writes: [], sameWorld: true, code: 0 });
     expect(requests).toBeGreaterThan(5);
   });
 
   it('with --no-save writes nothing at all', async () => {
-    const site = await siteOf();
-    const { ended, files, home, writes, sameWorld } = await changesBy(site, [
-      'plan',
-      'foundation.yaml',
-      '--no-save',
-      '-v',
-    ]);
-    expect({ files, home, writes, sameWorld, code: ended.code }).toEqual({
+    const cloud = await openFoundation();
+    const { ended, files, writes, sameWorld } = await changesBy(cloud, ['plan', 'foundation.yaml', '--no-save', '-v']);
+    expect({ files, writes, sameWorld, code: ended.code }).toEqual({
       files: [],
-      home: [],
       writes: [],
       sameWorld: true,
       code: 0,
@@ -76,25 +61,25 @@ describe('a plan', () => {
   });
 
   it('leaves a log with an open intent as it is', async () => {
-    const site = await siteOf();
-    const digest = await site.plan();
-    site.emulator.addFault({ method: 'POST', path: '/v3/folders', action: { kind: 'hangAfter' } });
-    const { child, ended: killed } = site.start(['apply', '--confirm', digest]);
+    const cloud = await openFoundation();
+    const digest = await storePlan(cloud);
+    cloud.emulator.addFault({ method: 'POST', path: '/v3/folders', action: { kind: 'hangAfter' } });
+    const { child, ended: killed } = cloud.start(['apply', '--confirm', digest]);
     await until(
-      () => site.emulator.requests.some(({ method, path }) => method === 'POST' && path === '/v3/folders'),
+      () => cloud.emulator.requests.some(({ method, path }) => method === 'POST' && path === '/v3/folders'),
       'it writes',
     );
     child.kill('SIGKILL');
     await killed;
-    expect((await site.log().read(site.emulator.url)).openIntents).not.toEqual([]);
-    site.emulator.clearFaults();
-    const { ended, files, home, writes } = await changesBy(site, ['plan', 'foundation.yaml', '--no-save']);
-    expect({ files, home, writes, code: ended.code }).toEqual({ files: [], home: [], writes: [], code: 0 });
+    expect((await cloud.log.read(cloud.emulator.url)).openIntents).not.toEqual([]);
+    cloud.emulator.clearFaults();
+    const { ended, files, writes } = await changesBy(cloud, ['plan', 'foundation.yaml', '--no-save']);
+    expect({ files, writes, code: ended.code }).toEqual({ files: [], writes: [], code: 0 });
   });
 
   it('that is refused writes nothing', async () => {
-    const site = await siteOf();
-    writeFileSync(join(site.folder, 'wrong.yaml'), 'apiVersion: infra/v1\nworkflow: 3\n');
+    const cloud = await openFoundation();
+    writeFileSync(join(cloud.folder, 'wrong.yaml'), 'apiVersion: infra/v1\nworkflow: 3\n');
     for (const argv of [
       ['plan', 'wrong.yaml'],
       ['plan', 'none.yaml'],
@@ -102,10 +87,9 @@ describe('a plan', () => {
       ['apply', '--confirm', 'a'.repeat(64)],
       ['apply', 'foundation.yaml'],
     ]) {
-      const { ended, files, home, requests } = await changesBy(site, argv);
-      expect({ files, home, requests, ended: [3, 5].includes(ended.code ?? 0) }, argv.join(' ')).toEqual({
+      const { ended, files, requests } = await changesBy(cloud, argv);
+      expect({ files, requests, ended: [3, 5].includes(ended.code ?? 0) }, argv.join(' ')).toEqual({
         files: [],
-        home: [],
         requests: 0,
         ended: true,
       });
@@ -113,9 +97,9 @@ describe('a plan', () => {
   });
 
   it('under exec, dry: writes nothing and sends nothing', async () => {
-    const site = await siteOf();
-    const { ended, files, home, requests } = await changesBy(site, ['exec', 'foundation.yaml']);
-    expect({ files, home, requests, code: ended.code }).toEqual({ files: [], home: [], requests: 0, code: 0 });
+    const cloud = await openFoundation();
+    const { ended, files, requests } = await changesBy(cloud, ['exec', 'foundation.yaml']);
+    expect({ files, requests, code: ended.code }).toEqual({ files: [], requests: 0, code: 0 });
   });
 });
 
@@ -131,29 +115,29 @@ describe('without a network', () => {
   it.each(CASES)(
     '%s: no connection, no lookup, no credential file, no child process',
     async (_name, argv, playbook) => {
-      const site = await siteOf();
-      writeFileSync(join(site.folder, 'cloud.yaml'), playbook());
+      const cloud = await openFoundation();
+      writeFileSync(join(cloud.folder, 'cloud.yaml'), playbook());
       // Opening a pipe without a writer blocks forever.
-      const pipe = join(site.home, 'credentials.json');
+      const pipe = join(temporaryFolder(), 'credentials.json');
       expect(spawnSync('mkfifo', [pipe]).status).toBe(0);
-      const calls = join(site.home, 'calls');
-      const ended = await site.run(argv, {
-        preload: PRELOAD,
-        env: { CALLS: calls, GOOGLE_APPLICATION_CREDENTIALS: pipe, GOOGLE_OAUTH_ACCESS_TOKEN: 'x'.repeat(40) },
-      });
+      const calls = join(temporaryFolder(), 'calls');
+      const ended = await cloud.start(argv, {
+        ...PRELOAD,
+        CALLS: calls,
+        GOOGLE_APPLICATION_CREDENTIALS: pipe,
+        GOOGLE_OAUTH_ACCESS_TOKEN: 'x'.repeat(40),
+      }).ended;
       expect(existsSync(calls) ? readFileSync(calls, 'utf8') : '').toBe('');
       expect(ended.code).toBe(argv[0] === 'apply' ? 3 : 0);
-      expect(site.emulator.requests).toEqual([]);
+      expect(cloud.emulator.requests).toEqual([]);
     },
   );
 
   it('a plan --offline of a playbook with an endpoint that is allowed', async () => {
-    const site = await siteOf();
-    const calls = join(site.home, 'calls');
-    const ended = await site.run(['plan', 'foundation.yaml', '--offline', '--no-save'], {
-      preload: PRELOAD,
-      env: { CALLS: calls },
-    });
+    const cloud = await openFoundation();
+    const calls = join(temporaryFolder(), 'calls');
+    const ended = await cloud.start(['plan', 'foundation.yaml', '--offline', '--no-save'], { ...PRELOAD, CALLS: calls })
+      .ended;
     expect(existsSync(calls)).toBe(false);
     expect(ended.code).toBe(0);
   });

@@ -1,36 +1,27 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import type { Cloud } from '../support/e2e/cloud.ts';
+import { closeAfterwards } from '../support/opened.ts';
 import { undisturbed } from '../support/safety/converging.ts';
 import { foundationPlaybook, isDone, shapeOf } from '../support/safety/foundation.ts';
+import { openFoundation, storePlan } from '../support/safety/foundation-cloud.ts';
 import { type HostileServer, hostileServer } from '../support/safety/hostile.ts';
-import { Site, until } from '../support/safety/site.ts';
-import { startChildLimitWhen } from '../support/time-limits.ts';
+import { heldClock, interrupt, startChildLimitWhen, until } from '../support/time-limits.ts';
 
 const FIRST_FOLDER = { method: 'POST', path: '/v3/folders', nth: 1 } as const;
 
-const open: (Site | HostileServer)[] = [];
-afterEach(async () => {
-  for (const item of open.splice(0)) await item.close();
-});
+const foldersAsked = (cloud: Cloud): number =>
+  cloud.emulator.requests.filter(({ method, path }) => method === 'POST' && path === '/v3/folders').length;
+const stackLocks = (cloud: Cloud): readonly string[] => cloud.locks.filter((name) => name.startsWith('stack-'));
 
-async function siteOf(): Promise<Site> {
-  const site = await Site.open();
-  open.push(site);
-  return site;
-}
-
-const foldersAsked = (site: Site): number =>
-  site.emulator.requests.filter(({ method, path }) => method === 'POST' && path === '/v3/folders').length;
-const stackLocks = (site: Site): readonly string[] => site.locks().filter((name) => name.startsWith('stack-'));
-
-async function expectConverged(site: Site, digest: string): Promise<void> {
-  site.emulator.clearFaults();
-  const again = await site.runHere(['apply', '--confirm', digest]);
+async function expectConverged(cloud: Cloud, digest: string): Promise<void> {
+  cloud.emulator.clearFaults();
+  const again = await cloud.run(['apply', '--confirm', digest]);
   expect(again.code, again.stderr).toBe(0);
-  expect(shapeOf(site.emulator.snapshot())).toEqual((await undisturbed()).shape);
-  await site.log().verify();
-  expect((await site.log().read(site.emulator.url)).openIntents).toEqual([]);
+  expect(shapeOf(cloud.emulator.snapshot())).toEqual((await undisturbed()).shape);
+  await cloud.log.verify();
+  expect((await cloud.log.read(cloud.emulator.url)).openIntents).toEqual([]);
 }
 
 describe('an interrupted apply', () => {
@@ -38,74 +29,75 @@ describe('an interrupted apply', () => {
     ['SIGINT', 130],
     ['SIGTERM', 143],
   ] as const)('%s: requests in flight finish, nothing new starts, exit %i', async (signal, code) => {
-    const site = await siteOf();
-    const digest = await site.plan();
-    site.emulator.addFault({ ...FIRST_FOLDER, action: { kind: 'delay', delayMs: 600 } });
-    const { child, ended } = site.start(['apply', '--confirm', digest, '--parallelism', '1']);
-    await until(() => foldersAsked(site) === 1, 'a folder is asked for');
-    child.kill(signal);
-    const { code: got, stdout, stderr } = await ended;
+    const clock = heldClock();
+    const cloud = await openFoundation({ clock });
+    const digest = await storePlan(cloud);
+    cloud.emulator.addFault({ ...FIRST_FOLDER, action: { kind: 'delay', delayMs: 1 } });
+    const running = cloud.start(['apply', '--confirm', digest, '--parallelism', '1']);
+    await until(() => foldersAsked(cloud) === 1, 'a folder is asked for');
+    await interrupt(running, signal);
+    clock.release();
+    const { code: got, stdout, stderr } = await running.ended;
     expect(got, stderr).toBe(code);
     expect(stderr).toContain('waiting for folders[00-shared]');
-    expect(foldersAsked(site)).toBe(1);
-    expect(isDone('folders[00-shared]', site.emulator.snapshot())).toBe(true);
-    expect(isDone('folders[10-platform]', site.emulator.snapshot())).toBe(false);
+    expect(foldersAsked(cloud)).toBe(1);
+    expect(isDone('folders[00-shared]', cloud.emulator.snapshot())).toBe(true);
+    expect(isDone('folders[10-platform]', cloud.emulator.snapshot())).toBe(false);
     expect(
-      site.rows().some((row) => row['type'] === 'provider.fact' && JSON.stringify(row).includes('folders[00-shared]')),
+      cloud.rows.some((row) => row['type'] === 'provider.fact' && JSON.stringify(row).includes('folders[00-shared]')),
     ).toBe(true);
-    expect(stackLocks(site)).toEqual([]);
+    expect(stackLocks(cloud)).toEqual([]);
     expect(stdout).toContain('not started');
-    await expectConverged(site, digest);
+    await expectConverged(cloud, digest);
   });
 
   it('a second SIGINT records requests in flight as uncertain, releases the lock and exits 7', async () => {
-    const site = await siteOf();
-    const digest = await site.plan();
-    site.emulator.addFault({ ...FIRST_FOLDER, action: { kind: 'hangAfter' } });
-    const running = site.start(['apply', '--confirm', digest, '--parallelism', '1']);
-    await until(() => foldersAsked(site) === 1, 'a folder is asked for');
+    const cloud = await openFoundation();
+    const digest = await storePlan(cloud);
+    cloud.emulator.addFault({ ...FIRST_FOLDER, action: { kind: 'hangAfter' } });
+    const running = cloud.start(['apply', '--confirm', digest, '--parallelism', '1']);
+    await until(() => foldersAsked(cloud) === 1, 'a folder is asked for');
     running.child.kill('SIGINT');
     await until(() => running.output.stderr.includes('Interrupt again'), 'it says what it waits for');
     running.child.kill('SIGINT');
     const { code, stderr } = await running.ended;
     expect(code, stderr).toBe(7);
-    expect(
-      site
-        .rows()
-        .filter((row) => row['type'] === 'provider.outcome')
-        .at(-1),
-    ).toMatchObject({ status: 'uncertain' });
-    expect(stackLocks(site)).toEqual([]);
-    await expectConverged(site, digest);
+    expect(cloud.rows.filter((row) => row['type'] === 'provider.outcome').at(-1)).toMatchObject({
+      status: 'uncertain',
+    });
+    expect(stackLocks(cloud)).toEqual([]);
+    await expectConverged(cloud, digest);
   });
 
   it('before anything was written: nothing is written', async () => {
-    const site = await siteOf();
-    const digest = await site.plan();
-    site.emulator.addFault({ method: 'GET', path: '/v3/folders', nth: 1, action: { kind: 'delay', delayMs: 400 } });
-    const { child, ended } = site.start(['apply', '--confirm', digest]);
-    await until(() => site.emulator.requests.some(({ path }) => path === '/v3/folders'), 'it plans again');
-    child.kill('SIGINT');
-    const { code, stderr } = await ended;
+    const clock = heldClock();
+    const cloud = await openFoundation({ clock });
+    const digest = await storePlan(cloud);
+    cloud.emulator.addFault({ method: 'GET', path: '/v3/folders', nth: 1, action: { kind: 'delay', delayMs: 1 } });
+    const running = cloud.start(['apply', '--confirm', digest]);
+    await until(() => cloud.emulator.requests.some(({ path }) => path === '/v3/folders'), 'it plans again');
+    await interrupt(running, 'SIGINT');
+    clock.release();
+    const { code, stderr } = await running.ended;
     expect(code, stderr).toBe(130);
-    expect(site.rows()).toEqual([]);
-    expect(stackLocks(site)).toEqual([]);
-    await expectConverged(site, digest);
+    expect(cloud.rows).toEqual([]);
+    expect(stackLocks(cloud)).toEqual([]);
+    await expectConverged(cloud, digest);
   });
 });
 
 describe('a server that never answers', () => {
-  async function silent(): Promise<{ readonly site: Site; readonly server: HostileServer }> {
+  async function silent(): Promise<{ readonly cloud: Cloud; readonly server: HostileServer }> {
     const server = await hostileServer(() => undefined);
-    const site = await siteOf();
-    open.push(server);
-    writeFileSync(join(site.folder, 'silent.yaml'), foundationPlaybook(server.url));
-    return { site, server };
+    const cloud = await openFoundation();
+    closeAfterwards(server);
+    writeFileSync(join(cloud.folder, 'silent.yaml'), foundationPlaybook(server.url));
+    return { cloud, server };
   }
 
   it('a plan ends with the first SIGINT', async () => {
-    const { site, server } = await silent();
-    const { child, ended } = site.start(['plan', 'silent.yaml', '--allow-endpoint', server.url]);
+    const { cloud, server } = await silent();
+    const { child, ended } = cloud.start(['plan', 'silent.yaml', '--allow-endpoint', server.url]);
     await until(() => server.requests.length > 0, 'it reads');
     const sent = performance.now();
     child.kill('SIGINT');
@@ -118,36 +110,38 @@ describe('a server that never answers', () => {
     ['exec', ['--set', 'action=apply']],
     ['apply', ['--confirm', 'a'.repeat(64)]],
   ])('%s ends with --timeout', async (verb, flags) => {
-    const { site, server } = await silent();
-    const started = performance.now();
+    const { cloud, server } = await silent();
     const env = startChildLimitWhen(123, () => server.requests.length > 0);
-    const { code, stdout, stderr } = await site.run(
+    const running = cloud.start(
       [verb, 'silent.yaml', '--timeout', '123ms', '--allow-endpoint', server.url, ...flags],
-      { env },
+      env,
     );
+    await until(() => server.requests.length > 0, 'it reads');
+    const started = performance.now();
+    const { code, stdout, stderr } = await running.ended;
     expect(performance.now() - started).toBeLessThan(8000);
     expect(code, stderr).toBe(6);
     expect(stdout + stderr).toContain('--timeout');
-    expect(site.locks().filter((name) => name.startsWith('stack-'))).toEqual([]);
+    expect(cloud.locks.filter((name) => name.startsWith('stack-'))).toEqual([]);
   });
 });
 
 describe('a reader that goes away', () => {
   it.each(['human', 'ndjson'])('stdout closed early (%s): the apply still completes', async (format) => {
-    const site = await siteOf();
-    const digest = await site.plan();
-    const { child, ended } = site.start(['apply', '--confirm', digest, '--format', format]);
+    const cloud = await openFoundation();
+    const digest = await storePlan(cloud);
+    const { child, ended } = cloud.start(['apply', '--confirm', digest, '--format', format]);
     child.stdout?.destroy();
     const { code, stderr } = await ended;
     expect(code, stderr).toBe(0);
     expect(stderr).not.toMatch(/EPIPE|at .*\.cjs/);
-    expect(shapeOf(site.emulator.snapshot())).toEqual((await undisturbed()).shape);
+    expect(shapeOf(cloud.emulator.snapshot())).toEqual((await undisturbed()).shape);
   });
 
   it('stderr closed early: the apply still completes', async () => {
-    const site = await siteOf();
-    const digest = await site.plan();
-    const { child, ended } = site.start(['apply', '--confirm', digest, '-v']);
+    const cloud = await openFoundation();
+    const digest = await storePlan(cloud);
+    const { child, ended } = cloud.start(['apply', '--confirm', digest, '-v']);
     child.stderr?.destroy();
     expect((await ended).code).toBe(0);
   });

@@ -1,11 +1,6 @@
-import { afterEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { CANARY, filesBelow, leaksOf } from '../support/safety/canary.ts';
-import { Site } from '../support/safety/site.ts';
-
-const open: Site[] = [];
-afterEach(async () => {
-  for (const site of open.splice(0)) await site.close();
-});
+import { openFoundation } from '../support/safety/foundation-cloud.ts';
 
 /** A playbook whose workload has a token that is used both for auth and in another field. */
 function playbook(url: string, { desc, name }: { readonly desc: string; readonly name: string }): string {
@@ -34,18 +29,17 @@ function variablePlaybook(url: string, written: Parameters<typeof playbook>[1]):
 }
 
 async function run(written: Parameters<typeof playbook>[1], commands: readonly (readonly string[])[]) {
-  const site = await Site.open({ playbook: (url) => playbook(url, written) });
-  open.push(site);
+  const cloud = await openFoundation({ playbook: (url) => playbook(url, written) });
   const texts: Record<string, string> = {};
   const codes: (number | null)[] = [];
   for (const argv of commands) {
-    const ended = await site.runHere(argv, {});
+    const ended = await cloud.run(argv, {});
     codes.push(ended.code);
     texts[`stdout of ${argv.join(' ')}`] = ended.stdout;
     texts[`stderr of ${argv.join(' ')}`] = ended.stderr;
   }
-  Object.assign(texts, filesBelow(site.folder, [`${site.folder}/foundation.yaml`]));
-  texts['what was sent'] = JSON.stringify(site.emulator.requests);
+  Object.assign(texts, filesBelow(cloud.folder, [`${cloud.folder}/foundation.yaml`]));
+  texts['what was sent'] = JSON.stringify(cloud.emulator.requests);
   return { codes, texts, leaks: leaksOf([CANARY], texts) };
 }
 
@@ -72,16 +66,15 @@ it.each(FORMATS)('a token in an input is refused and shown nowhere (%s %s)', asy
 
 it('a token in a deferred template is never sent or shown', async () => {
   const late = "{{ (steps.first.resource.name ~ workload.secret_value) | replace('organizations', '') }}";
-  const site = await Site.open({
+  const cloud = await openFoundation({
     playbook: (url) =>
       playbook(url, { desc: 'd', name: late }).replace(
         'workflow:\n',
         'workflow:\n  - step: first\n    tool: { kind: provider, provider: google, action: google.cloudresourcemanager.folders.ensure, input: { parent: organizations/123456789012, display_name: first } }\n',
       ),
   });
-  open.push(site);
-  const ended = await site.runHere(['exec', 'foundation.yaml'], {});
-  const texts = { ...ended, code: '', signal: '', sent: JSON.stringify(site.emulator.requests) };
+  const ended = await cloud.run(['exec', 'foundation.yaml'], {});
+  const texts = { ...ended, code: '', signal: '', sent: JSON.stringify(cloud.emulator.requests) };
   expect(leaksOf([CANARY], texts)).toEqual([]);
 });
 
@@ -91,8 +84,7 @@ it.each([
 ])(
   'a token from a variable that also appears in %s is never shown, stored or sent',
   async (_where, written, wanted) => {
-    const site = await Site.open({ playbook: (url) => variablePlaybook(url, written) });
-    open.push(site);
+    const cloud = await openFoundation({ playbook: (url) => variablePlaybook(url, written) });
     const texts: Record<string, string> = {};
     const codes: (number | null)[] = [];
     for (const argv of [
@@ -100,13 +92,13 @@ it.each([
       ['apply', 'foundation.yaml', '--confirm', 'a'.repeat(64)],
       ['exec', 'foundation.yaml'],
     ]) {
-      const ended = await site.runHere(argv, { INFRA_CANARY: CANARY });
+      const ended = await cloud.run(argv, { INFRA_CANARY: CANARY });
       codes.push(ended.code);
       texts[`stdout of ${argv[0]}`] = ended.stdout;
       texts[`stderr of ${argv[0]}`] = ended.stderr;
     }
-    Object.assign(texts, filesBelow(site.folder, [`${site.folder}/foundation.yaml`]));
-    texts['what was sent'] = JSON.stringify(site.emulator.requests);
+    Object.assign(texts, filesBelow(cloud.folder, [`${cloud.folder}/foundation.yaml`]));
+    texts['what was sent'] = JSON.stringify(cloud.emulator.requests);
     expect(codes).toEqual(wanted);
     expect(leaksOf([CANARY], texts)).toEqual([]);
   },

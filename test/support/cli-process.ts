@@ -2,6 +2,8 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { expect } from 'vitest';
+import { closeAfterwards } from './opened.ts';
 import { builtCli } from './safety/built-cli.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
@@ -12,6 +14,13 @@ export interface Ended {
   readonly signal: NodeJS.Signals | null;
   readonly stdout: string;
   readonly stderr: string;
+}
+
+export interface Running {
+  readonly child: ChildProcess;
+  readonly ended: Promise<Ended>;
+  /** The output so far. */
+  readonly output: { readonly stdout: string; readonly stderr: string };
 }
 
 export interface SpawnOptions {
@@ -48,13 +57,11 @@ export function environment(home: string, extra: SpawnOptions['env']): NodeJS.Pr
   };
 }
 
-export function startInfra(
-  argv: readonly string[],
-  options: SpawnOptions = {},
-): { readonly child: ChildProcess; readonly ended: Promise<Ended> } {
+export function startInfra(argv: readonly string[], options: SpawnOptions = {}): Running {
   if (entry === '') throw new Error('the program is not built: await ensureBuilt first');
   const cwd = options.cwd ?? temporaryFolder();
   const child = spawn(process.execPath, [entry, ...argv], { cwd, env: environment(cwd, options.env), stdio: 'pipe' });
+  closeAfterwards({ close: () => void child.kill('SIGKILL') });
   const output = { stdout: '', stderr: '' };
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     output.stdout += text;
@@ -67,11 +74,36 @@ export function startInfra(
     child.once('error', reject);
     child.once('close', (code, signal) => resolve({ code, signal, ...output }));
   });
-  return { child, ended };
+  return { child, ended, output };
+}
+
+/** The variable that loads a script before the program. */
+export function preloading(script: URL): Readonly<Record<string, string>> {
+  return { NODE_OPTIONS: `--require ${JSON.stringify(fileURLToPath(script))}` };
 }
 
 /** Runs the built program as a user would, to its end. */
 export async function infra(argv: readonly string[], options: SpawnOptions = {}): Promise<Ended> {
   await ensureBuilt();
   return await startInfra(argv, options).ended;
+}
+
+export function linesOf(text: string): readonly string[] {
+  return text.split('\n').filter((line) => line !== '');
+}
+
+/** Parses the JSON object on stdout; on failure shows the process's other output. */
+export function parsed<T>(ended: Ended, schema: { parse(value: unknown): T }): T {
+  try {
+    return schema.parse(JSON.parse(ended.stdout));
+  } catch (error) {
+    throw new Error(
+      `exit ${ended.code}\n${String(error)}\n--- stdout\n${ended.stdout.slice(0, 2000)}\n--- stderr\n${ended.stderr}`,
+    );
+  }
+}
+
+/** Expects an exit code, and shows the process's output on failure. */
+export function expectExit(ended: Ended, code: number): void {
+  expect(ended.code, `stdout:\n${ended.stdout.slice(0, 4000)}\nstderr:\n${ended.stderr}`).toBe(code);
 }

@@ -2,8 +2,10 @@
 import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
 import type { Clock } from '../../src/emulator/google/world/clock.ts';
+import type { Running } from './cli-process.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 const require = createRequire(import.meta.url);
@@ -36,4 +38,21 @@ export function heldClock(): Clock & { release(): void } {
     release = resolve;
   });
   return { now: () => Date.now(), sleep: () => released, release };
+}
+
+/** Shorter than the 60 s after which the program gives up on a request by itself. */
+const PATIENCE_MS = 45_000;
+
+export async function until(condition: () => boolean, what: string): Promise<void> {
+  const deadline = Date.now() + PATIENCE_MS;
+  while (!condition()) {
+    if (Date.now() > deadline) throw new Error(`not in time: ${what}`);
+    await pause(10);
+  }
+}
+
+/** Sends the first signal, and waits until the program has taken it. Release a held response only then. */
+export async function interrupt({ child, output }: Running, signal: NodeJS.Signals): Promise<void> {
+  child.kill(signal);
+  await until(() => output.stderr.includes('Interrupted: nothing new starts'), 'it takes the signal');
 }

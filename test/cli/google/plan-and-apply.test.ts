@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import {
   type Cloud,
@@ -398,7 +399,7 @@ it.concurrent('plan writes nothing but its plan store; --no-save nothing at all'
   expect(JSON.parse(cloud.readText(`.infra/plans/${plan.digest}.json`))).toMatchObject({
     plan: { digest: plan.digest },
   });
-  expect(() => cloud.rows).toThrow();
+  expect(existsSync(cloud.logFile)).toBe(false);
   expect(cloud.readText(`.infra/plans/${plan.digest}.json`)).not.toContain(TOKEN);
 });
 

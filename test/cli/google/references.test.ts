@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { ACCOUNT, expectExit, linesOf, ORG, ORG_ID, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
 import { enable, folder, google, grant, link, project, type Step } from '../../support/e2e/playbooks.ts';
@@ -303,7 +304,7 @@ it.concurrent('--eventlog and INFRA_EVENTLOG choose the log; --actor sets the ac
   expectExit(await cloud.apply(plan.digest, '--eventlog', 'logs/a.jsonl', '--actor', 'robot'), 0);
   const rows = linesOf(cloud.readText('logs/a.jsonl')).map((line) => JSON.parse(line));
   expect(rows.map((row) => row.actor.user)).toEqual(['robot', 'robot', 'robot']);
-  expect(() => cloud.rows).toThrow();
+  expect(existsSync(cloud.logFile)).toBe(false);
   const seen = await cloud.run(['plan', 'playbook.yaml', '--format', 'json'], { INFRA_EVENTLOG: 'logs/a.jsonl' });
   expect(JSON.parse(seen.stdout).steps[0]).toMatchObject({ change: 'none', record: null });
   const unseen = await cloud.plan();

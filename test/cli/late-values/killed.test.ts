@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { ensureBuilt } from '../../support/cli-process.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
-import { until } from '../../support/safety/site.ts';
+import { until } from '../../support/time-limits.ts';
 import { backend, liveService, liveVariable, PROJECT, proxy, publisher, ROLE, RUNNER, shop, URI } from './support.ts';
 
 const STEPS = [
@@ -27,9 +27,7 @@ it.each([
   cloud.emulator.addFault({ method: 'POST', path, nth, action: { kind } });
   const { child, ended } = cloud.start(apply);
   const sent = () => cloud.requests.filter((request) => request === `POST ${path}`).length;
-  await until(() => sent() >= nth || child.exitCode !== null, 'the request', 60_000).finally(() =>
-    child.kill('SIGKILL'),
-  );
+  await until(() => sent() >= nth || child.exitCode !== null, 'the request').finally(() => child.kill('SIGKILL'));
   expect((await ended).signal).toBe('SIGKILL');
   cloud.emulator.clearFaults();
 

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { codesOf, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { folder, google, grant, project } from '../../support/e2e/playbooks.ts';
@@ -185,7 +186,7 @@ it.concurrent('applied steps take the lock and write intents and facts; dry ones
   const input = { parent: ORG, display_name: '00-shared' };
   cloud.write({ steps: [folder('shared', input)] });
   expectExit(await cloud.exec(), 0);
-  expect(() => cloud.rows).toThrow();
+  expect(existsSync(cloud.logFile)).toBe(false);
   cloud.write({ steps: [folder('shared', input, { dry_run: false })] });
   const ended = await cloud.exec();
   expectExit(ended, 0);

@@ -5,6 +5,7 @@ import { expect, it, vi } from 'vitest';
 import { codesOf, expectExit, ORG, openCloud, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
 import { folder, google, grant, project } from '../../support/e2e/playbooks.ts';
 import { builtCli } from '../../support/safety/built-cli.ts';
+import { heldClock, interrupt } from '../../support/time-limits.ts';
 
 const SHARED = folder('shared', { parent: ORG, display_name: '00-shared' });
 const hasPython = spawnSync('python3', ['-c', 'import pty']).status === 0;
@@ -264,16 +265,18 @@ it.runIf(hasPython)('8: the user said no; yes applies exactly what was shown', a
 });
 
 it.concurrent('exit 130: interrupted, after requests in flight finished and were logged', async () => {
-  const cloud = await openCloud();
+  const clock = heldClock();
+  const cloud = await openCloud({ clock });
   cloud.write({
     steps: [SHARED, project('dns', { project_id: 'acme-dns', parent: '{{ steps.shared.resource.name }}' })],
   });
   const { plan } = await cloud.inside.plan();
-  cloud.emulator.addFault({ method: 'POST', path: '^/v3/folders$', action: { kind: 'delay', delayMs: 700 } });
-  const { child, ended } = cloud.start(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']);
+  cloud.emulator.addFault({ method: 'POST', path: '^/v3/folders$', action: { kind: 'delay', delayMs: 1 } });
+  const running = cloud.start(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']);
   await vi.waitFor(() => expect(cloud.writes).toEqual(['POST /v3/folders']), { timeout: 45_000, interval: 10 });
-  child.kill('SIGINT');
-  const { code, stderr } = await ended;
+  await interrupt(running, 'SIGINT');
+  clock.release();
+  const { code, stderr } = await running.ended;
   expect(code).toBe(130);
   expect(stderr).toContain('shared');
   expect(cloud.writes).toEqual(['POST /v3/folders']);

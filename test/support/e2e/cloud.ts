@@ -1,6 +1,4 @@
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { expect } from 'vitest';
+import { cpSync, rmSync } from 'node:fs';
 import {
   type GoogleEmulator,
   type GoogleEmulatorOptions,
@@ -8,20 +6,15 @@ import {
 } from '../../../src/emulator/google/server.ts';
 import type { Folder, Project, StoredPolicy, WorldState } from '../../../src/emulator/google/world/state.ts';
 import { infraInside } from '../cli-host.ts';
-import { type Ended, ensureBuilt, infra, type RunsInfra, startInfra } from '../cli-process.ts';
+import { type Ended, ensureBuilt, infra, linesOf, type RunsInfra } from '../cli-process.ts';
 import { closeAfterwards } from '../opened.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
-import {
-  type ApplyDocument,
-  applySchema,
-  type ExecLine,
-  execLineSchema,
-  type FailureDocument,
-  failureSchema,
-  type PlanDocument,
-  planSchema,
-} from './contract.ts';
-import { type PlaybookParts, playbookText } from './playbooks.ts';
+import { AnyCloud } from './any-cloud.ts';
+import { type ExecLine, execLineSchema } from './contract.ts';
+import { type PlaybookParts, playbookText, type Step } from './playbooks.ts';
+
+export { expectExit, linesOf, parsed } from '../cli-process.ts';
+export type { Applied, Planned } from './any-cloud.ts';
 
 export const ORG_ID = '123456789012';
 export const ORG = `organizations/${ORG_ID}`;
@@ -33,18 +26,6 @@ export const SEED = {
   organizations: [{ id: ORG_ID, displayName: 'acme.example' }],
   billingAccounts: [{ id: ACCOUNT_ID, parent: ORG }],
 } satisfies GoogleEmulatorOptions['seed'];
-
-export interface Planned extends Ended {
-  readonly plan: PlanDocument;
-}
-
-export interface Applied extends Ended {
-  readonly report: ApplyDocument;
-}
-
-export interface Failed extends Ended {
-  readonly failure: FailureDocument;
-}
 
 /** A fresh organisation on an in-process emulator, and a folder to run the built program in. */
 export async function openCloud(options: GoogleEmulatorOptions = {}): Promise<Cloud> {
@@ -62,15 +43,12 @@ async function openCloudFor(run: RunsInfra, options: GoogleEmulatorOptions): Pro
   return closeAfterwards(new Cloud(emulator, run));
 }
 
-export class Cloud {
+export class Cloud extends AnyCloud {
   readonly emulator: GoogleEmulator;
-  readonly folder: string;
-  readonly #runs: RunsInfra;
 
   constructor(emulator: GoogleEmulator, runs: RunsInfra, folder = temporaryFolder()) {
+    super(folder, runs);
     this.emulator = emulator;
-    this.folder = folder;
-    this.#runs = runs;
   }
 
   /** The same cloud and folder with the program in-process, for the set-up and follow-up of a process. */
@@ -101,13 +79,17 @@ export class Cloud {
     this.writeText(file, playbookText({ ...parts, defaults: { ...this.defaults, ...parts.defaults } }));
   }
 
-  writeText(file: string, text: string): void {
-    mkdirSync(dirname(join(this.folder, file)), { recursive: true });
-    writeFileSync(join(this.folder, file), text);
+  /** The same for the stack prod, whose polls follow each other at once. */
+  declare(steps: readonly Step[], defaults = {}, file = 'playbook.yaml'): void {
+    this.write({ steps, defaults: { stack: 'prod', poll: { interval_ms: 1 }, ...defaults } }, file);
   }
 
-  readText(file: string): string {
-    return readFileSync(join(this.folder, file), 'utf8');
+  /** The start of a test: writes the playbook, applies it, and forgets the requests. */
+  async given(parts: PlaybookParts): Promise<this> {
+    this.write(parts);
+    await this.applied();
+    this.resetRequests();
+    return this;
   }
 
   get defaults(): Readonly<Record<string, unknown>> {
@@ -118,49 +100,8 @@ export class Cloud {
     };
   }
 
-  /** Runs the program with the caller's token and this cloud's endpoint allowed. */
-  run(argv: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<Ended> {
-    return this.#runs(argv, { cwd: this.folder, env: this.env(env) });
-  }
-
-  /** Like `run`, but returns while the program is running. */
-  start(
-    argv: readonly string[],
-    env: Readonly<Record<string, string>> = {},
-    input = '',
-  ): ReturnType<typeof startInfra> {
-    return startInfra(argv, { cwd: this.folder, env: this.env(env), input });
-  }
-
   env(extra: Readonly<Record<string, string>> = {}): Readonly<Record<string, string>> {
     return { INFRA_TEST_TOKEN: TOKEN, INFRA_ALLOW_ENDPOINT: this.emulator.url, ...extra };
-  }
-
-  async plan(...flags: readonly string[]): Promise<Planned> {
-    return this.planOf('playbook.yaml', ...flags);
-  }
-
-  async planOf(file: string, ...flags: readonly string[]): Promise<Planned> {
-    const ended = await this.run(['plan', file, '--format', 'json', ...flags]);
-    return { ...ended, plan: parsed(ended, planSchema) };
-  }
-
-  /** Applies a digest, which must not be refused. */
-  async apply(digest: string | null, ...flags: readonly string[]): Promise<Applied> {
-    const ended = await this.run(['apply', 'playbook.yaml', '--confirm', digest ?? '', '--format', 'json', ...flags]);
-    return { ...ended, report: parsed(ended, applySchema) };
-  }
-
-  /** Plans and applies the plan. */
-  async converge(...flags: readonly string[]): Promise<Applied> {
-    const { plan } = await this.plan(...flags);
-    return this.apply(plan.digest, ...flags);
-  }
-
-  /** A command that fails as a whole, with its JSON. */
-  async fail(argv: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<Failed> {
-    const ended = await this.run([...argv, '--format', 'json'], env);
-    return { ...ended, failure: parsed(ended, failureSchema) };
   }
 
   async exec(...flags: readonly string[]): Promise<Ended & { readonly lines: readonly ExecLine[] }> {
@@ -245,34 +186,14 @@ export class Cloud {
       .flatMap(([name, { state }]) => (state === 'ENABLED' ? [name] : []))
       .sort();
   }
-
-  /** The rows of the event log, as JSON. */
-  get rows(): readonly Readonly<Record<string, unknown>>[] {
-    return linesOf(this.readText('.infra/eventlog.jsonl')).map((line) => JSON.parse(line));
-  }
 }
 
 export function isWrite(request: string): boolean {
   return !request.startsWith('GET ') && !/:(getIamPolicy|testIamPermissions)$|\/list[A-Z]\w+$/.test(request);
 }
 
-export function linesOf(text: string): readonly string[] {
-  return text.split('\n').filter((line) => line !== '');
-}
-
 export function execLines(ended: Ended): readonly ExecLine[] {
   return linesOf(ended.stdout).map((line) => execLineSchema.parse(JSON.parse(line)));
-}
-
-/** Parses the JSON object on stdout; on failure shows the process's other output. */
-export function parsed<T>(ended: Ended, schema: { parse(value: unknown): T }): T {
-  try {
-    return schema.parse(JSON.parse(ended.stdout));
-  } catch (error) {
-    throw new Error(
-      `exit ${ended.code}\n${String(error)}\n--- stdout\n${ended.stdout.slice(0, 2000)}\n--- stderr\n${ended.stderr}`,
-    );
-  }
 }
 
 /** The step at an address. */
@@ -288,9 +209,4 @@ export function stepAt<T extends { readonly address: string }>(
 
 export function codesOf(items: readonly { readonly code: string }[]): readonly string[] {
   return items.map(({ code }) => code);
-}
-
-/** Expects an exit code, and shows the process's output on failure. */
-export function expectExit(ended: Ended, code: number): void {
-  expect(ended.code, `stdout:\n${ended.stdout.slice(0, 4000)}\nstderr:\n${ended.stderr}`).toBe(code);
 }

@@ -4,20 +4,13 @@ import * as z from 'zod';
 import { installFakeYc } from '../../../src/emulator/yc/install.ts';
 import type { FakeYcSeed } from '../../../src/emulator/yc/options.ts';
 import { infraInside } from '../cli-host.ts';
-import { builtFakeYc, type Ended, infra, ROOT, type RunsInfra, startInfra } from '../cli-process.ts';
+import { builtFakeYc, type Ended, infra, ROOT, type RunsInfra } from '../cli-process.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { controlFakeYc, type FakeYcControl } from '../yc-control.ts';
 import { createYcInside } from '../yc-inside.ts';
-import { linesOf, parsed } from './cloud.ts';
-import {
-  type ApplyDocument,
-  applySchema,
-  diagnosticSchema,
-  type FailureDocument,
-  failureSchema,
-  type PlanDocument,
-  planSchema,
-} from './contract.ts';
+import { AnyCloud } from './any-cloud.ts';
+import { parsed } from './cloud.ts';
+import { type ApplyDocument, diagnosticSchema } from './contract.ts';
 
 export const FOLDER = 'b1gexamplefolder0001';
 export const OTHER_FOLDER = 'b1gexamplefolder0002';
@@ -96,16 +89,13 @@ export function copyOf(cloud: YcCloud): YcCloud {
   return new YcCloud(home, tools, executable, controlFakeYc(join(tools, 'state.json')), cloud.runs);
 }
 
-export class YcCloud {
-  readonly folder: string;
+export class YcCloud extends AnyCloud {
   readonly tools: string;
   readonly executable: string;
   readonly fake: FakeYcControl;
-  readonly runs: RunsInfra;
 
   constructor(folder: string, tools: string, executable: string, fake: FakeYcControl, runs: RunsInfra) {
-    this.runs = runs;
-    this.folder = folder;
+    super(folder, runs);
     this.tools = tools;
     this.executable = executable;
     this.fake = fake;
@@ -121,47 +111,18 @@ export class YcCloud {
     this.writeText('playbook.yaml', edit(GATEWAY));
   }
 
-  writeText(file: string, text: string, mode = 0o600): void {
+  /** Only the owner may read the files, as the caller's configuration requires. */
+  override writeText(file: string, text: string, mode = 0o600): void {
     mkdirSync(dirname(join(this.folder, file)), { recursive: true, mode: 0o700 });
-    writeFileSync(join(this.folder, file), text, { mode });
-  }
-
-  readText(file: string): string {
-    return readFileSync(join(this.folder, file), 'utf8');
+    super.writeText(file, text, mode);
   }
 
   env(extra: Readonly<Record<string, string>> = {}): Readonly<Record<string, string>> {
     return { INFRA_YC: this.executable, ...extra };
   }
 
-  run(argv: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<Ended> {
-    return this.runs(argv, { cwd: this.folder, env: this.env(env) });
-  }
-
-  start(argv: readonly string[]): ReturnType<typeof startInfra> {
-    return startInfra(argv, { cwd: this.folder, env: this.env() });
-  }
-
-  async plan(...flags: readonly string[]): Promise<Ended & { readonly plan: PlanDocument }> {
-    const ended = await this.run(['plan', 'playbook.yaml', '--format', 'json', ...flags]);
-    return { ...ended, plan: parsed(ended, planSchema) };
-  }
-
-  async apply(digest: string | null, ...flags: readonly string[]): Promise<Ended & { readonly report: ApplyDocument }> {
-    const ended = await this.run(['apply', 'playbook.yaml', '--confirm', digest ?? '', '--format', 'json', ...flags]);
-    return { ...ended, report: parsed(ended, applySchema) };
-  }
-
-  async converge(...flags: readonly string[]): Promise<Ended & { readonly report: ApplyDocument }> {
-    return this.apply((await this.plan()).plan.digest, ...flags);
-  }
-
-  async fail(
-    argv: readonly string[],
-    env: Readonly<Record<string, string>> = {},
-  ): Promise<Ended & { readonly failure: FailureDocument }> {
-    const ended = await this.run([...argv, '--format', 'json'], env);
-    return { ...ended, failure: parsed(ended, failureSchema) };
+  resetRequests(): void {
+    this.fake.clearCommands();
   }
 
   async recover(...flags: readonly string[]): Promise<Ended & { readonly document: RecoverDocument }> {
@@ -204,10 +165,6 @@ export class YcCloud {
           .length,
       ]),
     );
-  }
-
-  get rows(): readonly Readonly<Record<string, unknown>>[] {
-    return linesOf(this.readText('.infra/eventlog.jsonl')).map((line) => JSON.parse(line));
   }
 }
 

@@ -5,6 +5,7 @@ import { type Cloud, expectExit, ORG } from '../../../support/e2e/cloud.ts';
 import { confirmed } from '../../../support/e2e/ownership.ts';
 import { google, grant, type Step } from '../../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../support/e2e/resources.ts';
+import { heldClock, until } from '../../../support/time-limits.ts';
 import * as yandex from '../../yandex/services/support.ts';
 
 const PIPELINE = 'serviceAccount:ci@acme-admin.iam.gserviceaccount.com';
@@ -62,9 +63,15 @@ it('removes the role of a pipeline last if an authoritative step takes it away',
 });
 
 it("removes a leaver's grant without waiting", async () => {
-  const cloud = await applied(onProject(LEAVER));
-  cloud.emulator.addFault({ method: 'DELETE', path: '/subnetworks/', action: { kind: 'delay', delayMs: 300 } });
-  expectExit(await WAYS['--prune'](cloud), 0);
+  const clock = heldClock();
+  const cloud = await openProject(0, clock);
+  await applySteps(cloud, [onProject(LEAVER), ...RESOURCES]);
+  cloud.resetRequests();
+  cloud.emulator.addFault({ method: 'DELETE', path: '/subnetworks/', action: { kind: 'delay', delayMs: 1 } });
+  const pruning = WAYS['--prune'](cloud);
+  await until(() => written(cloud).includes('projects'), 'the grant goes while the subnet is still there');
+  clock.release();
+  expectExit(await pruning, 0);
   expect(written(cloud).at(-1)).toBe('networks');
 });
 
