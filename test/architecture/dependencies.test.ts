@@ -2,9 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sourceFiles } from './source-files.ts';
 
-const json = (file: string) => JSON.parse(readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8'));
-const manifest = json('package.json');
-const locked = Object.entries<{ license?: string; resolved?: string }>(json('package-lock.json').packages);
+const readJson = (file: string) => JSON.parse(readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8'));
+const manifest = readJson('package.json');
+const locked = Object.entries<{ license?: string; resolved?: string }>(readJson('package-lock.json').packages);
 
 const PERMISSIVE = /^(MIT|Apache-2\.0|ISC|BlueOak-1\.0\.0|BSD-[23]-Clause|0BSD)$/;
 /** Only tests load Vite's CSS compiler and axe (MPL-2.0), and only js-yaml's own command loads argparse (PSF-2.0). */

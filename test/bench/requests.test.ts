@@ -54,7 +54,7 @@ test.each([
   cloud.useFixture(job.fixture);
   const playbook = cloud.readText('playbook.yaml').replace(/ *create_only: .*image.*\n/, '');
   cloud.writeText('playbook.yaml', playbook);
-  await converge(googleSite(cloud, 'playbook.yaml'));
+  await planAndApply(googleSite(cloud, 'playbook.yaml'));
 
   expect((await within(cloud, 4, 'plan', 'playbook.yaml', '--detailed-exitcode')).sent).toBe(job.requests);
   await within(cloud, 4, 'drift', 'playbook.yaml');
@@ -68,7 +68,7 @@ test.each([
 test('a chain of twenty stacks is planned in six round trips, also under a guard', { timeout: 120_000 }, async () => {
   const cloud = await openRealisticCloud({ ...DISTANT, seed: CHAIN_SEED });
   writeChain(cloud, 20, 'labels');
-  await converge(googleSite(cloud, '--all'));
+  await planAndApply(googleSite(cloud, '--all'));
   for (const guard of [undefined, { require_org: ORG_ID }]) {
     setGuard(cloud.folder, guard);
     expect((await within(cloud, 6, 'plan', '--all', '--detailed-exitcode')).sent).toBe(2);
@@ -78,7 +78,7 @@ test('a chain of twenty stacks is planned in six round trips, also under a guard
 test('stacks that take their names from results are read at once', { timeout: 120_000 }, async () => {
   const cloud = await openRealisticCloud({ ...DISTANT, seed: CHAIN_SEED });
   writeChain(cloud, 3, 'names');
-  for (const stack of ['s0', 's1', 's2']) await converge(googleSite(cloud, `--stack=${stack}`));
+  for (const stack of ['s0', 's1', 's2']) await planAndApply(googleSite(cloud, `--stack=${stack}`));
   expect((await within(cloud, 1, 'plan', '--all', '--detailed-exitcode')).sent).toBe(6);
 });
 
@@ -95,13 +95,13 @@ function row(name: string, cells: readonly (string | number)[]): string {
 }
 
 async function countRequests(site: Site): Promise<readonly number[]> {
-  const converging = await converge(site);
+  const converging = await planAndApply(site);
   const nextPlan = await counted(site, 'plan', site.selection, ...site.planFlags, '--no-save', '--detailed-exitcode');
   const drift = await counted(site, 'drift', site.selection);
   return [...converging, nextPlan, drift].map(({ sent }) => sent);
 }
 
-async function converge(site: Site) {
+async function planAndApply(site: Site) {
   const plan = await counted(site, 'plan', site.selection, ...site.planFlags, '--format', 'json');
   return [plan, await counted(site, 'apply', '--confirm', JSON.parse(plan.stdout).digest)];
 }
@@ -132,7 +132,7 @@ function googleSite(cloud: Cloud, selection: string, planFlags: readonly string[
 
 async function openGoogleJob({ seed, before, write, flags }: GoogleJob): Promise<Site> {
   const cloud = await openRealisticCloud({ ...INSTANT, seed });
-  if (before !== undefined) await converge(googleSite(cloud, before(cloud.folder, cloud.emulator.url)));
+  if (before !== undefined) await planAndApply(googleSite(cloud, before(cloud.folder, cloud.emulator.url)));
   return googleSite(cloud, write(cloud.folder, cloud.emulator.url), flags);
 }
 

@@ -30,15 +30,10 @@ async function twoPlaybooks(): Promise<Cloud> {
   return cloud;
 }
 
-async function json(cloud: Pick<Cloud, 'run'>, code: number, ...argv: readonly string[]) {
+async function jsonWithExit(cloud: Pick<Cloud, 'run'>, code: number, ...argv: readonly string[]) {
   const ended = await cloud.run([...argv, '--format', 'json']);
   expectExit(ended, code);
   return JSON.parse(ended.stdout);
-}
-
-async function confirmed(cloud: Pick<Cloud, 'run'>, verb: string, ...words: readonly string[]) {
-  const { digest } = await json(cloud, 0, verb === 'apply' ? 'plan' : verb, ...words);
-  return await json(cloud, 0, verb, ...words, '--confirm', digest);
 }
 
 it('several playbooks make one graph, and only steps of the same name get a prefix', async () => {
@@ -71,21 +66,21 @@ it('the order of the arguments and a repeated file leave the digest alone', asyn
 
 it('a stored plan has all its playbooks, and is resumed after a partial apply', async () => {
   const cloud = await twoPlaybooks();
-  const { digest } = await json(cloud, 0, 'plan', ...BOTH);
+  const { digest } = await jsonWithExit(cloud, 0, 'plan', ...BOTH);
   rmSync(join(cloud.folder, 'org'), { recursive: true });
   const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'no' } };
   cloud.emulator.addFault({ method: 'POST', path: '/v3/projects', action: { kind: 'respond', status: 400, body } });
-  await json(cloud, 7, 'apply', '--confirm', digest);
+  await jsonWithExit(cloud, 7, 'apply', '--confirm', digest);
   cloud.emulator.clearFaults();
-  expect((await json(cloud, 0, 'apply', '--confirm', digest)).summary).toMatchObject({ changed: 3, noop: 2 });
+  expect((await jsonWithExit(cloud, 0, 'apply', '--confirm', digest)).summary).toMatchObject({ changed: 3, noop: 2 });
   expect(cloud.projectOf('acme-site').parent).toBe(cloud.folderNamed('net-prod').name);
 });
 
 it('each playbook writes the same facts as it would alone', async () => {
   const cloud = await twoPlaybooks();
-  const { steps } = await confirmed(cloud, 'apply', ...BOTH);
+  const { steps } = await cloud.confirm('apply', ...BOTH);
   expect(steps[1].provider_fact).toMatchObject({ playbook: 'web', step: 'folders', stack: 'web' });
-  await json(cloud, 0, 'plan', BOTH[0], '--detailed-exitcode');
+  await jsonWithExit(cloud, 0, 'plan', BOTH[0], '--detailed-exitcode');
 });
 
 it.each([
@@ -99,15 +94,15 @@ it.each([
 
 it('adopt, drift, orphans, recover and destroy take them too', async () => {
   const cloud = await twoPlaybooks();
-  await confirmed(cloud, 'apply', ...BOTH, '--eventlog', 'lost.jsonl');
-  expect((await confirmed(cloud, 'adopt', ...BOTH)).summary.adopted).toBe(5);
-  expect(await json(cloud, 0, 'drift', ...BOTH)).toMatchObject({ summary: { in_sync: 5 }, undeclared: [] });
-  expect((await json(cloud, 0, 'drift', ...BOTH, '--target', 'folders')).resources).toHaveLength(2);
-  expect((await json(cloud, 0, 'drift', ...BOTH, '--target', 'net/folders')).resources).toHaveLength(1);
-  expect((await json(cloud, 0, 'orphans', ...BOTH, '--stack', 'web')).orphans).toEqual([]);
-  await json(cloud, 0, 'recover', ...BOTH);
+  await cloud.confirm('apply', ...BOTH, '--eventlog', 'lost.jsonl');
+  expect((await cloud.confirm('adopt', ...BOTH)).summary.adopted).toBe(5);
+  expect(await jsonWithExit(cloud, 0, 'drift', ...BOTH)).toMatchObject({ summary: { in_sync: 5 }, undeclared: [] });
+  expect((await jsonWithExit(cloud, 0, 'drift', ...BOTH, '--target', 'folders')).resources).toHaveLength(2);
+  expect((await jsonWithExit(cloud, 0, 'drift', ...BOTH, '--target', 'net/folders')).resources).toHaveLength(1);
+  expect((await jsonWithExit(cloud, 0, 'orphans', ...BOTH, '--stack', 'web')).orphans).toEqual([]);
+  await jsonWithExit(cloud, 0, 'recover', ...BOTH);
   expect((await cloud.run(['destroy', ...BOTH])).stdout).toContain('infra destroy org/net.yaml org/web.yaml --confirm');
-  expect((await confirmed(cloud, 'destroy', ...BOTH)).summary.deleted).toBe(5);
+  expect((await cloud.confirm('destroy', ...BOTH)).summary.deleted).toBe(5);
 });
 
 it.each([
@@ -137,9 +132,9 @@ it('a token in one playbook keeps every text out of the stored plan', async () =
   const cloud = await twoPlaybooks();
   const token = 'a-token-spelt-in-the-second-playbook';
   cloud.writeText(BOTH[1], cloud.readText(BOTH[1]).replace('token_env: INFRA_TEST_TOKEN', `token: ${token}`));
-  const { digest } = await json(cloud, 0, 'plan', ...BOTH);
+  const { digest } = await jsonWithExit(cloud, 0, 'plan', ...BOTH);
   expect(cloud.readText(`.infra/plans/${digest}.json`)).not.toContain(token);
-  expect((await json(cloud, 5, 'apply', '--confirm', digest)).diagnostics[0].hint).toContain(BOTH.join(' '));
+  expect((await jsonWithExit(cloud, 5, 'apply', '--confirm', digest)).diagnostics[0].hint).toContain(BOTH.join(' '));
 });
 
 it('each playbook is pruned by its own defaults', async () => {
@@ -155,7 +150,7 @@ it('each playbook is pruned by its own defaults', async () => {
     );
   write('net', 'roles/editor');
   write('web', 'roles/editor');
-  await confirmed(cloud, 'apply', ...BOTH);
+  await cloud.confirm('apply', ...BOTH);
   write('net', 'roles/viewer', { dry_run: true });
   write('web', 'roles/viewer', { prune: true });
   expect((await cloud.planOf(...BOTH)).plan.undeclared).toHaveLength(2);
@@ -166,9 +161,9 @@ it('each playbook is pruned by its own defaults', async () => {
 it('a playbook of infra.yaml may refer to the one that is planned', async () => {
   const cloud = await twoPlaybooks();
   cloud.writeText('infra.yaml', 'playbooks: [org/*.yaml]\n');
-  await confirmed(cloud, 'apply', ...BOTH);
+  await cloud.confirm('apply', ...BOTH);
   cloud.writeText(BOTH[0], cloud.readText(BOTH[0]).replace('acme-host', 'acme-new-host'));
-  expect((await json(cloud, 0, 'plan', BOTH[0], '--prune')).summary).toMatchObject({ create: 1, delete: 1 });
+  expect((await jsonWithExit(cloud, 0, 'plan', BOTH[0], '--prune')).summary).toMatchObject({ create: 1, delete: 1 });
 });
 
 it('Yandex steps keep their URNs, their dependencies and their own folder of user data', async () => {
@@ -184,10 +179,10 @@ it('Yandex steps keep their URNs, their dependencies and their own folder of use
     gateway.replace('stack: gateway', 'stack: lab').replace('gateway-network', 'lab-network'),
   );
   cloud.writeText('lab.yaml', playbookText({ name: 'lab', defaults, steps: workflow.slice(0, 1) }));
-  await confirmed(cloud, 'apply', 'lab.yaml', 'vm/gateway.yaml');
+  await cloud.confirm('apply', 'lab.yaml', 'vm/gateway.yaml');
   expect(cloud.counts).toEqual({ ...ONE_EACH, network: 2 });
-  await json(cloud, 0, 'plan', 'vm/gateway.yaml', '--detailed-exitcode');
-  expect((await confirmed(cloud, 'destroy', 'lab.yaml', 'vm/gateway.yaml')).summary.deleted).toBe(7);
+  await jsonWithExit(cloud, 0, 'plan', 'vm/gateway.yaml', '--detailed-exitcode');
+  expect((await cloud.confirm('destroy', 'lab.yaml', 'vm/gateway.yaml')).summary.deleted).toBe(7);
 });
 
 it("a stored plan keeps each playbook's own data files", async () => {
@@ -200,9 +195,9 @@ it("a stored plan keeps each playbook's own data files", async () => {
     );
     cloud.writeText(`${name}/team.yaml`, `name: ${name}-team\n`);
   }
-  const { digest } = await json(cloud, 0, 'plan', 'net/org.yaml', 'web/org.yaml');
+  const { digest } = await jsonWithExit(cloud, 0, 'plan', 'net/org.yaml', 'web/org.yaml');
   cloud.writeText('web/team.yaml', 'name: edited\n');
-  await json(cloud, 0, 'apply', '--confirm', digest);
+  await jsonWithExit(cloud, 0, 'apply', '--confirm', digest);
   expect(
     Object.values(cloud.state.folders)
       .map(({ displayName }) => displayName)

@@ -271,12 +271,12 @@ it.concurrent('a dry report reads the cloud; a dry enforce does not', async () =
 
 it.concurrent('a project pending deletion is missing; one that answers 403 is unchecked, and is not deleted', async () => {
   const cloud = await openCloud();
-  const report = (input: Record<string, unknown>) =>
+  const execReport = (input: Record<string, unknown>) =>
     exec(cloud, project('p', input, { ...REPORT, known_desired: input }));
   await cloud.outOfBand('DELETE', '/v3/projects/acme-web');
-  expect((await report(WEB)).data).toMatchObject({ drift: { drift: 'missing' } });
+  expect((await execReport(WEB)).data).toMatchObject({ drift: { drift: 'missing' } });
   const purged = { project_id: 'acme-purged' };
-  expect((await report(purged)).data).toMatchObject({ drift: { drift: 'unchecked' }, present: 'unknown' });
+  expect((await execReport(purged)).data).toMatchObject({ drift: { drift: 'unchecked' }, present: 'unknown' });
   expect((await exec(cloud, google('remove', 'cloudresourcemanager.projects.delete', purged))).error).toBeDefined();
 });
 

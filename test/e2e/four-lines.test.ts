@@ -28,7 +28,7 @@ test.each([
   ['Yandex', onYandex],
 ] as const)('plan, apply, drift and orphans on %s', async (_, open) => {
   const { cloud, step, defaults } = await open();
-  const declare = (...names: readonly string[]) => {
+  const declareSteps = (...names: readonly string[]) => {
     const head = { apiVersion: 'infra/v1', metadata: { name: 'org' }, defaults: { ...defaults, stack: 'prod' } };
     cloud.writeText(
       'playbook.yaml',
@@ -40,7 +40,7 @@ test.each([
     expectExit(ended, code);
     return ended;
   };
-  declare('media', 'web');
+  declareSteps('media', 'web');
   expect(readdirSync(cloud.folder)).toEqual(['playbook.yaml']);
 
   const [digest] = /[0-9a-f]{64}/.exec((await type('infra plan playbook.yaml')).stdout) ?? [];
@@ -51,6 +51,6 @@ test.each([
   expect((await type('infra orphans')).stdout).toContain('No orphans');
   expect((await type('infra doctor')).stdout).toMatch(/ok +(google|yandex) identity/);
 
-  declare('media');
+  declareSteps('media');
   expect((await type('infra orphans', 2)).stdout).toMatch(/(google|yandex):\S+web/);
 });

@@ -19,7 +19,7 @@ function setPublicConfigRead(cwd: string, isOn: boolean): void {
   writeFileSync(path, JSON.stringify(state));
 }
 
-async function drift(cwd: string) {
+async function baselineDrift(cwd: string) {
   const { resources, not_checked } = (await json(cwd, 'drift', ...STACK, '--strict')).document;
   const fields = resources.flatMap((entry: { unmanaged_fields: unknown[] }) => entry.unmanaged_fields);
   return {
@@ -36,7 +36,7 @@ async function confirmed(cwd: string, plans: readonly string[], confirms = plans
 test('a dangerous value that 0.4.0 did not record is not checked, also after an update, until it is adopted', async () => {
   const cwd = leftFolder('0.4.0/stacks');
   setPublicConfigRead(cwd, true);
-  expect(await drift(cwd)).toEqual({ changed: [], unrecorded: 1 });
+  expect(await baselineDrift(cwd)).toEqual({ changed: [], unrecorded: 1 });
 
   const playbook = join(cwd, 'files.yaml');
   writeFileSync(playbook, readFileSync(playbook, 'utf8').replace('name: "acme-files', 'max_size_gib: 5, $&'));
@@ -44,12 +44,12 @@ test('a dangerous value that 0.4.0 did not record is not checked, also after an 
     code: 0,
     document: { steps: [{ change: 'none' }, { change: 'update' }] },
   });
-  expect(await drift(cwd)).toEqual({ changed: [], unrecorded: 1 });
+  expect(await baselineDrift(cwd)).toEqual({ changed: [], unrecorded: 1 });
 
   expect(await confirmed(cwd, ['adopt', '--baseline'])).toMatchObject({ code: 0 });
-  expect(await drift(cwd)).toEqual({ changed: [], unrecorded: 0 });
+  expect(await baselineDrift(cwd)).toEqual({ changed: [], unrecorded: 0 });
   setPublicConfigRead(cwd, false);
-  expect(await drift(cwd)).toEqual({ changed: ['public_config_read'], unrecorded: 0 });
+  expect(await baselineDrift(cwd)).toEqual({ changed: ['public_config_read'], unrecorded: 0 });
 });
 
 /** Appends the fact of an update by a release that took the bucket's unrecorded value for somebody's change. */
@@ -75,13 +75,13 @@ test.each([
   const cwd = leftFolder(`${first}/stacks`);
   setPublicConfigRead(cwd, true);
   for (const release of ['0.6.0', '0.7.0']) carryOn(cwd, release);
-  expect(await drift(cwd)).toEqual(report);
+  expect(await baselineDrift(cwd)).toEqual(report);
 });
 
 test.each(['0.5.0', '0.6.0', '0.7.0'])('a baseline of %s shows that value as a change', async (release) => {
   const cwd = leftFolder(`${release}/stacks`);
   setPublicConfigRead(cwd, true);
-  expect(await drift(cwd)).toEqual({ changed: ['public_config_read'], unrecorded: 0 });
+  expect(await baselineDrift(cwd)).toEqual({ changed: ['public_config_read'], unrecorded: 0 });
 });
 
 test.each([

@@ -14,12 +14,9 @@ function topic(name: string, after: string | null, input = {}, tool = {}): Step 
   return google(name, 'pubsub.topics.ensure', { name: `${TOPICS}/${name}`, ...input }, tool, beside);
 }
 
-async function applied(...steps: readonly Step[]) {
+async function openChain(...steps: readonly Step[]) {
   const cloud = await open();
-  cloud.write({ steps });
-  expectExit(await cloud.converge(), 0);
-  cloud.resetRequests();
-  return cloud;
+  return await cloud.given({ steps });
 }
 
 function delay(cloud: Cloud, name: string, delayMs: number): void {
@@ -30,7 +27,7 @@ function delay(cloud: Cloud, name: string, delayMs: number): void {
 const sent = (cloud: Cloud) => cloud.requests.map((request) => request.replace(/ .*\//, ' '));
 
 test('the age of a read counts from when it was sent', async () => {
-  const cloud = await applied(topic('first', null), topic('second', 'first'));
+  const cloud = await openChain(topic('first', null), topic('second', 'first'));
   const readsBeforeWrite = async (colour: string, delayMs: number) => {
     cloud.write({ steps: [topic('first', null), topic('second', 'first', { labels: { colour } })] });
     const { plan } = await cloud.plan();
@@ -49,7 +46,7 @@ test.each([
   { what: 'error', action: { kind: 'respond', status: 403, body: { error: { code: 403, message: 'needless' } } } },
   { what: 'wait', action: { kind: 'delay', delayMs: 60_000 } },
 ] as const)('a needless read is dropped with its $what', async ({ action }) => {
-  const cloud = await applied(topic('first', null), topic('second', 'first'));
+  const cloud = await openChain(topic('first', null), topic('second', 'first'));
   cloud.deny('topics/first$');
   delay(cloud, 'first', 100);
   const plain = await cloud.plan('--record', 'plan.recording');
@@ -87,7 +84,7 @@ test('needless reads that hang leave the planner its slots', async () => {
     secret(`idle_${name}`, 'denied'),
   ]);
   const owned = [topic('denied', null), topic('slow', null), ...needless];
-  const cloud = await applied(...owned);
+  const cloud = await openChain(...owned);
   cloud.write({ steps: [...owned, holder('needed', 'slow')] });
   cloud.deny('topics/denied$');
   delay(cloud, 'slow', 100);
@@ -107,7 +104,7 @@ const OVER_QUOTA = {
 
 test('a rate limit on a needless read pauses no needed one', async () => {
   const owned = [topic('denied', null), topic('needless', 'denied'), topic('slow', null)];
-  const cloud = await applied(...owned);
+  const cloud = await openChain(...owned);
   cloud.write({ steps: [...owned, topic('needed', 'slow')] });
   cloud.deny('topics/denied$');
   delay(cloud, 'denied', 100);
@@ -120,7 +117,7 @@ test('a rate limit on a needless read pauses no needed one', async () => {
 });
 
 test('a rate limit on a read that proves needed is waited out', async () => {
-  const cloud = await applied(topic('first', null), topic('second', 'first'));
+  const cloud = await openChain(topic('first', null), topic('second', 'first'));
   delay(cloud, 'first', 100);
   cloud.emulator.addFault({ path: 'topics/second$', times: 1, action: OVER_QUOTA });
   const startedAt = cloud.clock.now();
@@ -131,7 +128,7 @@ test('a rate limit on a read that proves needed is waited out', async () => {
 
 test('no answer outlives the first write', async () => {
   const look = google('look', 'pubsub.topics.describe', { name: `${TOPICS}/second` }, {}, { depends_on: ['second'] });
-  const cloud = await applied(topic('first', null), topic('second', 'first'));
+  const cloud = await openChain(topic('first', null), topic('second', 'first'));
   cloud.write({ steps: [topic('first', null), topic('second', 'first', { labels: { colour: 'red' } }), look] });
   const { report } = await cloud.converge();
   expect(report.steps.at(-1)).toMatchObject({ outcome: 'read', resource: { labels: { colour: 'red' } } });
@@ -140,7 +137,7 @@ test('no answer outlives the first write', async () => {
 test('no answer serves another credential', async () => {
   const auth = { type: 'bearer', token_env: 'INFRA_OTHER_TOKEN' };
   const look = google('look', 'pubsub.topics.describe', { name: `${TOPICS}/second` }, { auth });
-  const cloud = await applied(topic('first', null), topic('second', 'first'));
+  const cloud = await openChain(topic('first', null), topic('second', 'first'));
   cloud.write({ steps: [topic('first', null), topic('second', 'first'), look] });
   expectExit(await cloud.run(['plan', 'playbook.yaml'], { INFRA_OTHER_TOKEN: 'token-of-somebody-else' }), 0);
   const reads = cloud.emulator.requests.filter(({ path }) => path.endsWith('/second'));
@@ -148,7 +145,7 @@ test('no answer serves another credential', async () => {
 });
 
 test('nothing is read ahead of the verdict on an interrupted write', async () => {
-  const cloud = await applied(topic('first', null), topic('second', 'first'));
+  const cloud = await openChain(topic('first', null), topic('second', 'first'));
   cloud.write({ steps: [topic('first', null), topic('second', 'first', { labels: { colour: 'red' } })] });
   cloud.emulator.addFault({ method: 'PATCH', action: { kind: 'reset' } });
   expect((await cloud.converge()).report.steps.at(-1)?.outcome).toBe('uncertain');
@@ -166,7 +163,11 @@ test('neither a step that its guard refuses is read, nor one that depends on it'
       replication: { automatic: {} },
       annotations,
     });
-  const cloud = await applied(secret({ key: 'organizations/999' }), topic('second', 'first'), topic('third', 'second'));
+  const cloud = await openChain(
+    secret({ key: 'organizations/999' }),
+    topic('second', 'first'),
+    topic('third', 'second'),
+  );
   const late = topic('second', 'first', { kmsKeyName: '{{ steps.first.resource.annotations.key }}' });
   const steps = [secret({ key: 'organizations/999' }), late, topic('third', 'second')];
   cloud.write({ steps, defaults: { guard: { require_org: ORG_ID } } });
@@ -197,7 +198,7 @@ test('no later stack is read if a guard may refuse the output of an earlier one'
 
 test('billing links are read ahead by the list that the planner will use', async () => {
   const billed = (id: string) => link(id.replace('-', '_'), { project_id: id, billing_account: ACCOUNT_ID });
-  const cloud = await applied(
+  const cloud = await openChain(
     billed('acme-chain'),
     project('new', { project_id: 'acme-new', parent: ORG }),
     billed('acme-new'),
@@ -207,7 +208,7 @@ test('billing links are read ahead by the list that the planner will use', async
 });
 
 test('a step that is not selected is not read', async () => {
-  const cloud = await applied(topic('first', null), topic('second', 'first'), topic('third', 'second'));
+  const cloud = await openChain(topic('first', null), topic('second', 'first'), topic('third', 'second'));
   await cloud.plan('--target', 'second');
   expect(sent(cloud).toSorted()).toEqual(['GET first', 'GET second']);
 });

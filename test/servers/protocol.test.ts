@@ -116,7 +116,7 @@ describe.each([
   test('a fresh machine reads the outputs that another has published, until a destroy withdraws them', async () => {
     const [cloud, log] = [await startCloud(), await server.newLog('outputs')];
     /** Runs a verb on a fresh machine, and confirms its plan. The output of `org` names the topic of `app`. */
-    const confirm = async (verb: string, stack: string, name = 'first') => {
+    const confirmOnNewMachine = async (verb: string, stack: string, name = 'first') => {
       const { cwd, run } = machine(cloud, log);
       const org = { ...JSON.parse(playbookOf(cloud.url, 'org', [topic('base')])), outputs: { name } };
       writeFileSync(join(cwd, 'p.yaml'), JSON.stringify(org));
@@ -128,15 +128,15 @@ describe.each([
       return plan.code === 0 ? await run(verb, ...flags, '--confirm', plan.json.digest) : plan;
     };
     const unpublished = { code: 3, text: expect.stringContaining('OUTPUT_NOT_PUBLISHED') };
-    expect(await confirm('apply', 'app')).toMatchObject(unpublished);
+    expect(await confirmOnNewMachine('apply', 'app')).toMatchObject(unpublished);
     for (const name of ['first', 'second']) {
-      expect(await confirm('apply', 'org', name)).toMatchObject({ code: 0 });
-      expect(await confirm('apply', 'app', 'unapplied')).toMatchObject({ code: 0 });
+      expect(await confirmOnNewMachine('apply', 'org', name)).toMatchObject({ code: 0 });
+      expect(await confirmOnNewMachine('apply', 'app', 'unapplied')).toMatchObject({ code: 0 });
     }
     expect(topicWrites(cloud)).toEqual(['base', 'first', 'second']);
-    expect((await confirm('destroy', 'org')).text).toContain('STACK_NEEDED');
-    for (const stack of ['app', 'org']) expect(await confirm('destroy', stack)).toMatchObject({ code: 0 });
-    expect(await confirm('apply', 'app')).toMatchObject(unpublished);
+    expect((await confirmOnNewMachine('destroy', 'org')).text).toContain('STACK_NEEDED');
+    for (const stack of ['app', 'org']) expect(await confirmOnNewMachine('destroy', stack)).toMatchObject({ code: 0 });
+    expect(await confirmOnNewMachine('apply', 'app')).toMatchObject(unpublished);
     expect((await machine(cloud, log).run('log', 'verify')).json).toMatchObject({ ok: true });
   });
 

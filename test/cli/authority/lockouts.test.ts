@@ -24,7 +24,7 @@ type Steps = Awaited<ReturnType<Cloud['plan']>>['plan']['steps'];
 const blocks = ({ steps }: { readonly steps: Steps }) =>
   steps.filter(({ change }) => change === 'blocked').flatMap(({ diagnostics }) => codesOf(diagnostics));
 
-async function applied(cloud: Cloud, steps: Parameters<typeof declare>[1], ...flags: readonly string[]) {
+async function applyAccess(cloud: Cloud, steps: Parameters<typeof declare>[1], ...flags: readonly string[]) {
   declare(cloud, steps);
   expectExit(await cloud.converge(...flags), 0);
 }
@@ -38,7 +38,7 @@ describe('the last administrator', () => {
   test('stays if a delete step and a prune would each remove one of two', async () => {
     const cloud = await emptyProject();
     await byHand(cloud, [[OWNER, BO]]);
-    await applied(cloud, [one('ann', OWNER, ANN)]);
+    await applyAccess(cloud, [one('ann', OWNER, ANN)]);
     expect(await blocksOf(cloud, [removal(OWNER, BO)], '--prune')).toEqual(['SELF_LOCKOUT', 'SELF_LOCKOUT']);
     expect(await blocksOf(cloud, [removal(OWNER, BO)])).toEqual([]);
   });
@@ -65,7 +65,7 @@ describe('the last administrator', () => {
 
   test('keeps its account from a prune, a replacement and a destroy, although no log has the grant', async () => {
     const cloud = await emptyProject();
-    await applied(cloud, [account, browser]);
+    await applyAccess(cloud, [account, browser]);
     await byHand(cloud, [[ORG_ADMIN, ROBOT]], ORG);
     expect(await blocksOf(cloud, [browser], '--prune')).toEqual(['SELF_LOCKOUT']);
     expect(await blocksOf(cloud, [account, browser], '--replace', 'robot')).toEqual(['SELF_LOCKOUT']);
@@ -81,19 +81,19 @@ describe('the last administrator', () => {
     const labels = { 'cloudidentity.googleapis.com/groups.discussion_forum': '' };
     const input = { parent: 'customers/C01234567', groupKey: { id: 'admins@acme.example' }, labels };
     const admins = google('admins', 'cloudidentity.groups.ensure', input, { protect: false });
-    await applied(cloud, [admins, browser]);
+    await applyAccess(cloud, [admins, browser]);
     await byHand(cloud, [[ORG_ADMIN, member]], ORG);
     expect(await blocksOf(cloud, [browser], '--prune')).toEqual(['SELF_LOCKOUT']);
-    await applied(cloud, [browser], '--prune', '--allow-self-lockout');
-    await applied(cloud, [admins, browser]);
+    await applyAccess(cloud, [browser], '--prune', '--allow-self-lockout');
+    await applyAccess(cloud, [admins, browser]);
     expect(live(cloud, ORG)).toEqual([expect.stringContaining(`deleted:${member}?uid=`)]);
   });
 
   test('loses its account once the same plan has given the role to somebody else', async () => {
     const cloud = await emptyProject();
-    await applied(cloud, [account]);
+    await applyAccess(cloud, [account]);
     await byHand(cloud, [[OWNER, ROBOT]]);
-    await applied(cloud, [one('ann', OWNER, ANN)], '--prune');
+    await applyAccess(cloud, [one('ann', OWNER, ANN)], '--prune');
     expect(live(cloud)).toEqual([expect.stringContaining('deleted:'), `${OWNER} ${ANN}`]);
   });
 
@@ -102,7 +102,7 @@ describe('the last administrator', () => {
     const home = project('home', { project_id: 'acme-robots', parent: ORG }, { protect: false });
     const member = 'serviceAccount:robot-1@acme-robots.iam.gserviceaccount.com';
     const admin = grant('admin', { organization: ORG, role: ORG_ADMIN, member });
-    await applied(cloud, [home, admin]);
+    await applyAccess(cloud, [home, admin]);
     const deletion = google('out', 'cloudresourcemanager.projects.delete', { project_id: 'acme-robots' });
     expect(await blocksOf(cloud, [admin, deletion])).toEqual(['SELF_LOCKOUT']);
     await byHand(cloud, [[ORG_ADMIN, ANN]], ORG);
@@ -116,7 +116,7 @@ describe('a custom role', () => {
     await byHand(cloud, [[OWNER, BO]]);
     const handOver = access({ [OWNER]: [], [CUSTOM]: [ANN] });
     expect(await blocksOf(cloud, [keeper('storage.buckets.list'), handOver])).toEqual(['SELF_LOCKOUT']);
-    await applied(cloud, [keeper(SETS), handOver]);
+    await applyAccess(cloud, [keeper(SETS), handOver]);
     expect(live(cloud)).toEqual([`${CUSTOM} ${ANN}`]);
     expect(await blocksOf(cloud, [keeper(SETS), removal(CUSTOM, ANN)])).toEqual(['SELF_LOCKOUT']);
     expect(await blocksOf(cloud, [keeper('storage.buckets.list'), handOver])).toEqual(['SELF_LOCKOUT', 'BLOCKED']);
@@ -162,15 +162,18 @@ describe('a dataset', () => {
     const out = google('out', 'iam.bindings.delete', { resource, role: DATA_OWNER, member: ANN });
     for (const step of [only({}), out, dataset([bo])])
       expect(await blocksOf(cloud, [step], '--allow-self-lockout')).toEqual(['LAST_OWNER']);
-    await applied(cloud, [out, google('bo', 'iam.bindings.ensure', { resource, role: DATA_OWNER, member: BO })]);
+    await applyAccess(cloud, [out, google('bo', 'iam.bindings.ensure', { resource, role: DATA_OWNER, member: BO })]);
     expect(entriesOf(cloud)).not.toContain('ann@');
   });
 
   test.each(['destroy', 'prune'])('takes the grant of its only owner along in a %s', async (way) => {
     const cloud = await emptyProject();
     const costs = google('costs', 'bigquery.datasets.ensure', { name, access: [bo] }, { protect: false });
-    await applied(cloud, [costs, google('ann', 'iam.bindings.ensure', { resource, role: DATA_OWNER, member: ANN })]);
-    if (way === 'prune') await applied(cloud, [browser], '--prune');
+    await applyAccess(cloud, [
+      costs,
+      google('ann', 'iam.bindings.ensure', { resource, role: DATA_OWNER, member: ANN }),
+    ]);
+    if (way === 'prune') await applyAccess(cloud, [browser], '--prune');
     else expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml')).done, 0);
     expect(entriesOf(cloud)).toBeUndefined();
     expect(JSON.stringify((await owned(cloud)).document)).not.toContain('costs');
@@ -179,9 +182,9 @@ describe('a dataset', () => {
   test("keeps Google's export accounts, and another account of Google's blocks an authoritative step", async () => {
     const system = (id: string) => ({ role: 'OWNER', userByEmail: `${id}@system.gserviceaccount.com` });
     const cloud = await withEntries([ann, system('billing-export-bigquery')]);
-    await applied(cloud, [only({ [DATA_OWNER]: [BO] })]);
+    await applyAccess(cloud, [only({ [DATA_OWNER]: [BO] })]);
     expect(entriesOf(cloud)).toContain('billing-export-bigquery@');
-    await applied(cloud, [dataset([ann, bo])]);
+    await applyAccess(cloud, [dataset([ann, bo])]);
     expect(entriesOf(cloud)).toContain('billing-export-bigquery@');
     await byHand(cloud, [[BROWSER, 'serviceAccount:new-export@system.gserviceaccount.com']]);
     expect(await blocksOf(cloud, [access({ [BROWSER]: [ANN] })])).toEqual(['UNKNOWN_AGENT']);
@@ -189,7 +192,7 @@ describe('a dataset', () => {
 
   test('loses its last condition with the policy version that BigQuery asks for', async () => {
     const cloud = await withEntries([ann, { ...bo, condition: { title: 'days', expression: 'true' } }]);
-    await applied(cloud, [dataset([ann])]);
+    await applyAccess(cloud, [dataset([ann])]);
     expect(entriesOf(cloud)).not.toContain('bo@');
   });
 
@@ -203,9 +206,9 @@ describe('a dataset', () => {
         member,
         condition,
       });
-    await applied(cloud, [reader(ANN)]);
+    await applyAccess(cloud, [reader(ANN)]);
     expect(JSON.stringify(cloud.emulator.requests.map(({ body }) => body))).not.toMatch(/ersion\\?":3/);
-    await applied(cloud, [reader(BO, { title: 'days', expression: 'true' })]);
+    await applyAccess(cloud, [reader(BO, { title: 'days', expression: 'true' })]);
     expectExit(await cloud.plan('--detailed-exitcode'), 0);
   });
 });
@@ -233,6 +236,6 @@ test('a policy that would be too large gets a warning, and none of its new grant
   expect(codesOf(plan.steps.flatMap(({ diagnostics }) => diagnostics))).toEqual(['POLICY_TOO_LARGE']);
   const { report } = await cloud.apply(plan.digest);
   expect(report.steps.map(({ outcome }) => outcome)).toEqual(['failed', 'failed']);
-  await applied(cloud, [more('red')]);
+  await applyAccess(cloud, [more('red')]);
   expect(live(cloud)).toHaveLength(499);
 });

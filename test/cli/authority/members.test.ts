@@ -19,7 +19,7 @@ const withAliases = rewinding(async () => {
 
 const other = google('topic', 'pubsub.topics.ensure', { name: 'projects/acme-logs/topics/orders' });
 
-async function applied(cloud: Cloud, steps: Parameters<typeof declare>[1], ...flags: readonly string[]) {
+async function applyAccess(cloud: Cloud, steps: Parameters<typeof declare>[1], ...flags: readonly string[]) {
   declare(cloud, steps);
   const ended = await cloud.converge(...flags);
   expectExit(ended, 0);
@@ -41,7 +41,7 @@ describe('the deleted form of a member', () => {
   ])('goes with its grant by %s, as the plan shows', async (_, steps, flags) => {
     const cloud = await withAliases();
     await cloud.outOfBand('POST', ACCOUNT, { accountId: 'partner' }, 'iam');
-    await applied(cloud, [one('partner', OWNER, PARTNER)]);
+    await applyAccess(cloud, [one('partner', OWNER, PARTNER)]);
     await byHand(cloud, [[EDITOR, PARTNER]]);
     await cloud.outOfBand('DELETE', `${ACCOUNT}/${EMAIL}`, undefined, 'iam');
     if (steps !== null) declare(cloud, steps);
@@ -60,7 +60,7 @@ describe('the deleted form of a member', () => {
 describe('an alias', () => {
   test('is reported with its stored address, and that grant is owned', async () => {
     const cloud = await withAliases();
-    const { diagnostics } = stepAt(await applied(cloud, [one('jo', EDITOR, JO)]), 'jo');
+    const { diagnostics } = stepAt(await applyAccess(cloud, [one('jo', EDITOR, JO)]), 'jo');
     expect(diagnostics).toMatchObject([{ code: 'MEMBER_ALIAS', detail: expect.stringContaining(JOANNA) }]);
     expect(cloud.writes).toHaveLength(1);
     await expectClean(cloud);
@@ -69,14 +69,14 @@ describe('an alias', () => {
     expect(codesOf((await cloud.plan('--prune')).plan.steps.flatMap((step) => step.diagnostics))).toEqual([
       'MEMBER_FORMS_GO',
     ]);
-    await applied(cloud, [other], '--prune');
+    await applyAccess(cloud, [other], '--prune');
     expect(live(cloud)).toEqual([]);
   });
 
   test('only finds a grant that the stored address had, which then outlasts the stack', async () => {
     const cloud = await withAliases();
     await byHand(cloud, [[EDITOR, JOANNA]]);
-    expect(JSON.stringify(await applied(cloud, [one('jo', EDITOR, JO)]))).toContain(JOANNA);
+    expect(JSON.stringify(await applyAccess(cloud, [one('jo', EDITOR, JO)]))).toContain(JOANNA);
     await expectClean(cloud);
     await confirmed(cloud, 'destroy', 'playbook.yaml');
     expect(live(cloud)).toEqual([`${EDITOR} ${JOANNA}`]);
@@ -88,16 +88,16 @@ describe('an alias', () => {
       cloud,
       [ANN, JOANNA].map((member) => [EDITOR, member] as const),
     );
-    expect(JSON.stringify(await applied(cloud, [one('jo', EDITOR, JO)]))).toContain(`one of ${ANN}`);
+    expect(JSON.stringify(await applyAccess(cloud, [one('jo', EDITOR, JO)]))).toContain(`one of ${ANN}`);
     await confirmed(cloud, 'destroy', 'playbook.yaml', '--include-found');
     expect(live(cloud)).toHaveLength(2);
   });
 
   test('hands its grant over to a step that names the stored address', async () => {
     const cloud = await withAliases();
-    await applied(cloud, [one('jo', EDITOR, JO)]);
+    await applyAccess(cloud, [one('jo', EDITOR, JO)]);
     cloud.resetRequests();
-    await applied(cloud, [one('jo', EDITOR, JOANNA)], '--prune');
+    await applyAccess(cloud, [one('jo', EDITOR, JOANNA)], '--prune');
     expect(cloud.writes).toEqual([]);
     await expectClean(cloud);
     expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml')).done, 0);
@@ -106,19 +106,19 @@ describe('an alias', () => {
 
   test('may stand beside its stored address, which keeps the grant when the alias goes', async () => {
     const cloud = await withAliases();
-    await applied(cloud, [one('joanna', EDITOR, JOANNA)]);
-    await applied(cloud, [one('joanna', EDITOR, JOANNA), one('jo', EDITOR, JO)]);
+    await applyAccess(cloud, [one('joanna', EDITOR, JOANNA)]);
+    await applyAccess(cloud, [one('joanna', EDITOR, JOANNA), one('jo', EDITOR, JO)]);
     await expectClean(cloud);
-    await applied(cloud, [one('joanna', EDITOR, JOANNA)], '--prune', '--include-found');
+    await applyAccess(cloud, [one('joanna', EDITOR, JOANNA)], '--prune', '--include-found');
     expect(live(cloud)).toEqual([`${EDITOR} ${JOANNA}`]);
   });
 
   test('is told from another in the same write, and an authoritative step allows its stored address', async () => {
     const cloud = await withAliases();
-    await applied(cloud, [access({ [EDITOR]: [JO, BO, ANN] })]);
+    await applyAccess(cloud, [access({ [EDITOR]: [JO, BO, ANN] })]);
     expect(live(cloud)).toEqual([ANN, JOANNA, ROBERT].map((member) => `${EDITOR} ${member}`));
     await expectClean(cloud);
-    await applied(cloud, [access({ [EDITOR]: [BO, ANN] })]);
+    await applyAccess(cloud, [access({ [EDITOR]: [BO, ANN] })]);
     expect(live(cloud)).toEqual([ANN, ROBERT].map((member) => `${EDITOR} ${member}`));
     await expectClean(cloud);
   });

@@ -470,7 +470,7 @@ describe('the lockout', () => {
 });
 
 describe('the authority ends', () => {
-  async function applied() {
+  async function withEvesGrants() {
     const cloud = await emptyProject();
     declare(cloud, [access({ [BROWSER]: [ANN], [EDITOR]: [] })]);
     await cloud.converge();
@@ -482,7 +482,7 @@ describe('the authority ends', () => {
   }
 
   test('with the input or the step', async () => {
-    const cloud = await applied();
+    const cloud = await withEvesGrants();
     declare(cloud, [access({ [BROWSER]: [ANN] }, null)]);
     expectExit(await cloud.plan('--detailed-exitcode'), 0);
     declare(cloud, [one('other', 'roles/viewer', BO)]);
@@ -490,13 +490,13 @@ describe('the authority ends', () => {
   });
 
   test("with a destroy, which leaves other people's grants", async () => {
-    const cloud = await applied();
+    const cloud = await withEvesGrants();
     expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml', '--prune')).done, 0);
     expect(live(cloud)).toEqual([`${BROWSER} ${EVE}`, `${EDITOR} ${EVE}`]);
   });
 
   test('and is no part of an adoption', async () => {
-    const cloud = await applied();
+    const cloud = await withEvesGrants();
     await confirmed(cloud, 'adopt', 'playbook.yaml');
     expect(cloud.writes).toEqual([]);
   });

@@ -28,10 +28,6 @@ export function removal(role: string, member: string): Step {
   return google('out', 'cloudresourcemanager.projects.iam.remove_binding', { project_id: 'acme-logs', role, member });
 }
 
-export function declare(cloud: Cloud, steps: readonly Step[], defaults: Keys = {}): void {
-  cloud.write({ steps, defaults: { stack: 'prod', poll: { interval_ms: 1 }, ...defaults } });
-}
-
 const asBinding = ([role, member, condition]: Binding) => ({
   role,
   members: [member],
@@ -74,3 +70,5 @@ export function removals({ plan }: { readonly plan: { readonly steps: readonly S
     })
     .sort();
 }
+
+export { declare } from '../../support/e2e/verbs.ts';

@@ -11,7 +11,7 @@ import { openPlainFolder, queue, remove } from './everyday.ts';
 const ending = (code: number, text: string) => ({ code, output: expect.stringContaining(text) });
 const USING = 'using app.yaml, which stack prod last applied';
 
-async function applied() {
+async function openOrders() {
   const folder = await openPlainFolder();
   folder.write([queue('orders')], { outputs: { topic: '{{ steps.orders.resource.name }}' } });
   await folder.confirm('apply app.yaml --stack prod');
@@ -19,7 +19,7 @@ async function applied() {
 }
 
 test('a command that only reads takes the last applied playbook, and one that leads to a write does not', async () => {
-  const folder = await applied();
+  const folder = await openOrders();
   for (const line of [
     'drift',
     'drift --stack prod',
@@ -46,7 +46,7 @@ test('a command that only reads takes the last applied playbook, and one that le
 test.each(['playbooks: [app.yaml]', 'stacks: { prod: { playbooks: [app.yaml] } }'])(
   'every command reads %s',
   async (config) => {
-    const folder = await applied();
+    const folder = await openOrders();
     remove(folder, '.infra/plans');
     folder.cloud.writeText('infra.yaml', config);
     for (const verb of ['validate', 'plan', 'drift', 'orphans', 'output', 'graph', 'show orders', 'destroy'])
@@ -58,7 +58,7 @@ test.each(['playbooks: [app.yaml]', 'stacks: { prod: { playbooks: [app.yaml] } }
 );
 
 test("the log's only stack stands in for a default stack, and several ask for --stack", async () => {
-  const folder = await applied();
+  const folder = await openOrders();
   folder.cloud.writeText('infra.yaml', 'stacks: { prod: { playbooks: [app.yaml] }, dev: { playbooks: [dev.yaml] } }');
   folder.write([queue('trial')], {}, 'dev.yaml');
   expect(await folder.run('orphans')).toEqual(ending(0, USING));
@@ -67,7 +67,7 @@ test("the log's only stack stands in for a default stack, and several ask for --
 });
 
 test('playbooks that were applied one by one are all taken, or none', async () => {
-  const folder = await applied();
+  const folder = await openOrders();
   folder.write([queue('mails')], {}, 'more.yaml');
   await folder.confirm('apply more.yaml --stack prod');
   expect(await folder.run('orphans')).toEqual(ending(0, 'using more.yaml, app.yaml'));
@@ -100,7 +100,7 @@ test('a secret value was not stored, so its flag is named', async () => {
 });
 
 test('nothing is guessed for another playbook under the old path, a link that leads out, or a lost plan', async () => {
-  const folder = await applied();
+  const folder = await openOrders();
   folder.write([queue('mails')], { metadata: { name: 'other' } });
   expect(await folder.run('orphans')).toEqual(ending(3, 'no stored plan leads to the file'));
   const [inside, outside] = [join(folder.cloud.folder, 'app.yaml'), join(temporaryFolder(), 'app.yaml')];
@@ -112,7 +112,7 @@ test('nothing is guessed for another playbook under the old path, a link that le
 });
 
 test("the playbook's endpoint still needs the caller's leave", async () => {
-  const { cloud } = await applied();
+  const { cloud } = await openOrders();
   cloud.resetRequests();
   for (const line of ['drift --stack prod', 'doctor', 'inventory --from projects/acme-dev']) {
     const { stdout, stderr } = await cloud.run(line.split(' '), { INFRA_ALLOW_ENDPOINT: '' });
@@ -167,25 +167,25 @@ test('a shared log leads another machine to its own copy of the playbook, and ha
 });
 
 test('a mistyped stack is named as the cause, with the stacks that exist', async () => {
-  const folder = await applied();
+  const folder = await openOrders();
   expect(await folder.run('orphans --stack prdo')).toEqual(ending(3, 'These stacks own something: prod'));
 });
 
 test('doctor signs in as the last applied playbook does, and says so once', async () => {
-  const { code, output } = await (await applied()).run('doctor');
+  const { code, output } = await (await openOrders()).run('doctor');
   expect([code, output]).toEqual([0, expect.stringMatching(/ok +google identity/)]);
   expect(output.split(USING)).toHaveLength(2);
 });
 
 test('without that playbook, doctor goes on and inventory asks for a credential', async () => {
-  const folder = await applied();
+  const folder = await openOrders();
   remove(folder, 'app.yaml');
   expect(await folder.run('doctor')).toEqual(ending(0, 'app.yaml, which is no file'));
   expect((await folder.run('inventory --from projects/acme-dev')).output).toContain('error[AUTH_REQUIRED]');
 });
 
 test('why follows a step that the last applied playbook has renamed', async () => {
-  const folder = await applied();
+  const folder = await openOrders();
   folder.write([{ ...queue('orders'), step: 'sales' }]);
   expect(await folder.run('why sales')).toEqual(ending(0, 'topics/orders'));
   expect((await folder.run('why orders')).output).not.toContain(USING);

@@ -4,7 +4,7 @@ import { openPlainFolder, queue } from './everyday.ts';
 
 const PATH = '/v1/projects/acme-dev/topics/orders';
 
-async function applied() {
+async function openQueues() {
   const folder = await openPlainFolder();
   folder.write([queue('orders'), queue('mails')]);
   await folder.confirm('apply app.yaml --stack prod');
@@ -12,7 +12,7 @@ async function applied() {
 }
 
 test('the list has a line for each resource, with its step and all its stacks, and sends no request', async () => {
-  const folder = await applied();
+  const folder = await openQueues();
   await folder.confirm('apply app.yaml --stack second --target orders');
   folder.cloud.resetRequests();
   const { stdout } = await folder.cloud.run(['show']);
@@ -29,7 +29,7 @@ test('the list has a line for each resource, with its step and all its stacks, a
 });
 
 test('a step or a URN gives the live values, also those that no step declares', async () => {
-  const folder = await applied();
+  const folder = await openQueues();
   const live = { labels: { team: 'ops' }, messageRetentionDuration: '900s' };
   await folder.cloud.outOfBand('PATCH', PATH, { topic: live, updateMask: 'labels,messageRetentionDuration' });
   const document = await folder.json('show orders');
@@ -39,7 +39,7 @@ test('a step or a URN gives the live values, also those that no step declares', 
 });
 
 test('an unknown step, a deleted resource, a refused read and a missing log each get one error', async () => {
-  const folder = await applied();
+  const folder = await openQueues();
   expect((await folder.json('show ordres')).diagnostics).toMatchObject([
     { code: 'UNKNOWN_STEP', hint: expect.stringContaining('orders') },
   ]);
@@ -51,7 +51,7 @@ test('an unknown step, a deleted resource, a refused read and a missing log each
 });
 
 test('a playbook may come before the step, as in `output`, or alone', async () => {
-  const folder = await applied();
+  const folder = await openQueues();
   expect((await folder.json('show app.yaml')).resources).toHaveLength(2);
   for (const line of ['show app.yaml orders', 'show orders app.yaml'])
     expect((await folder.json(line)).resources, line).toMatchObject([{ step: 'orders', live: {} }]);
@@ -65,7 +65,7 @@ test('a lost value of the last apply is the one error', async () => {
 });
 
 test('a renamed step is found under its new name, which the log lacks', async () => {
-  const folder = await applied();
+  const folder = await openQueues();
   folder.write([{ ...queue('orders'), step: 'sales' }, queue('mails')]);
   for (const line of ['show sales', 'show sales app.yaml --stack prod'])
     expect((await folder.json(line)).resources, line).toMatchObject([{ live: { name: PATH.slice('/v1/'.length) } }]);

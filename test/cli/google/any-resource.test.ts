@@ -136,16 +136,18 @@ it('shows drift from the log alone, adopts it, and destroys dependants first', a
     topic({ labels: { team: 'sec' } }),
     google('budget', 'billingbudgets.budgets.ensure', BUDGET),
   ]);
-  const json = async (...argv: string[]) => JSON.parse((await cloud.run([...argv, '--format', 'json'])).stdout);
-  const confirm = async (verb: string) =>
-    expectExit(await cloud.run([verb, 'playbook.yaml', '--confirm', (await json(verb, 'playbook.yaml')).digest]), 0);
+  const confirmVerb = async (verb: string) =>
+    expectExit(
+      await cloud.run([verb, 'playbook.yaml', '--confirm', (await cloud.json(verb, 'playbook.yaml')).digest]),
+      0,
+    );
   const drifted = async () =>
-    (await json('drift', 'playbook.yaml')).resources.flatMap((one: { fields: string[] }) => one.fields);
+    (await cloud.json('drift', 'playbook.yaml')).resources.flatMap((one: { fields: string[] }) => one.fields);
   await cloud.outOfBand('PATCH', `/v1/${TOPIC}`, { topic: { labels: { team: 'ops' } }, updateMask: 'labels' });
   expect(await drifted()).toEqual(['labels']);
-  await confirm('adopt');
+  await confirmVerb('adopt');
   expect(await drifted()).toEqual([]);
-  await confirm('destroy');
+  await confirmVerb('destroy');
   expect(cloud.writes).toHaveLength(4);
   expect(cloud.writes.filter((write) => write.includes('/compute/'))).toEqual([
     `DELETE /compute/v1/${SUBNET}`,

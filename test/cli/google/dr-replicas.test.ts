@@ -29,13 +29,12 @@ const designated = ({ state }: Cloud) =>
   Object(state.resources[`//sqladmin/${MAIN}`]?.['replicationCluster']).failoverDrReplicaName;
 const designate = (cloud: Cloud, replicationCluster: object | null) =>
   cloud.outOfBand('PATCH', `/v1/${MAIN}`, Object({ replicationCluster }), 'sqladmin');
-const drift = (cloud: Cloud) => cloud.run(['drift', 'playbook.yaml', '--strict']);
 
 it('builds a primary with its DR replica in one run, and destroys both in one run', async () => {
   const cloud = await openStrict();
   const { writes } = await applySteps(cloud, [designation(), replica(), primary()]);
   expect(writes.map(({ body }) => Object(body).name ?? body)).toEqual(['main', 'spare', INLINE]);
-  expectExit(await drift(cloud), 0);
+  expectExit(await cloud.drift('--strict'), 0);
   cloud.resetRequests();
   expectExit(await destroyAll(cloud), 0);
   const sent = cloud.emulator.requests.filter(({ method }) => method !== 'GET');
@@ -62,7 +61,7 @@ it('moves the designation to a new replica before it prunes the old one, and the
   declare(cloud, [primary(), replica('other')]);
   expectExit(await cloud.converge('--prune'), 0);
   expect(designated(cloud)).toBeUndefined();
-  expectExit(await drift(cloud), 0);
+  expectExit(await cloud.drift('--strict'), 0);
 });
 
 it('keeps the designation of a primary that destroy keeps, and its replica', async () => {
@@ -80,11 +79,11 @@ it('reports a designation that changed out of band, with or without a step', asy
   const cloud = await openStrict();
   await applySteps(cloud, [primary(), replica()]);
   await designate(cloud, INLINE.replicationCluster);
-  expect((await drift(cloud)).stdout).toContain('replicationCluster.failoverDrReplicaName');
+  expect((await cloud.drift('--strict')).stdout).toContain('replicationCluster.failoverDrReplicaName');
   await designate(cloud, null);
   await applySteps(cloud, [primary(), replica(), designation()]);
   await designate(cloud, null);
-  expectExit(await drift(cloud), 2);
+  expectExit(await cloud.drift('--strict'), 2);
   await applySteps(cloud, [primary(), replica(), designation()]);
   expect(designated(cloud)).toBe('acme-logs:spare');
 });
@@ -106,12 +105,12 @@ it("names an existing replica in the primary's step, and hands that over to a st
   await applySteps(cloud, [primary(), replica()]);
   await applySteps(cloud, [primary(INLINE), replica()]);
   expect(designated(cloud)).toBe('acme-logs:spare');
-  expectExit(await drift(cloud), 0);
+  expectExit(await cloud.drift('--strict'), 0);
   declare(cloud, [primary(), replica(), designation()]);
   cloud.resetRequests();
   for (const _ of [1, 2]) expectExit(await cloud.converge('--prune'), 0);
   expect(cloud.writes).toEqual([]);
-  expectExit(await drift(cloud), 0);
+  expectExit(await cloud.drift('--strict'), 0);
   expectExit(await destroyAll(cloud, '--include-found'), 0);
   expect(cloud.state.resources).toEqual({});
 });

@@ -27,7 +27,7 @@ const zip = (archive: unknown = '{{ filesets.site }}') => ({
   input: { bucket: 'acme-site', name: 'app.zip', archive },
 });
 
-function declare(cloud: Cloud, workflow: readonly object[], top: object = {}, file = 'playbook.yaml'): void {
+function declareSite(cloud: Cloud, workflow: readonly object[], top: object = {}, file = 'playbook.yaml'): void {
   const defaults = { ...cloud.defaults, stack: 'prod', poll: { interval_ms: 1 } };
   const head = { apiVersion: 'infra/v1', metadata: { name: file }, filesets: { site: { folder: 'public' } } };
   cloud.writeText(file, yamlText({ ...head, defaults, workflow, ...top }));
@@ -37,7 +37,7 @@ function declare(cloud: Cloud, workflow: readonly object[], top: object = {}, fi
 async function openSite(names: readonly string[], workflow: readonly object[] = [bucket, pages()]): Promise<Cloud> {
   const cloud = await openProject();
   for (const name of names) cloud.writeText(`public/${name}`, name);
-  declare(cloud, workflow);
+  declareSite(cloud, workflow);
   return cloud;
 }
 
@@ -136,7 +136,7 @@ describe('a site', () => {
     const single = { ...zip(), step: 'one', input: { bucket: 'acme-site', name: 'c', file: '{{ filesets.site.a }}' } };
     const cloud = await openSite(['a', 'b']);
     const outputs = { link: '{{ steps.page.a.resource.id }}' };
-    declare(cloud, [bucket, pages(), { ...zip(), depends_on: ['page[a]'] }, single], { outputs });
+    declareSite(cloud, [bucket, pages(), { ...zip(), depends_on: ['page[a]'] }, single], { outputs });
     expectExit(await cloud.converge(), 0);
     remove(cloud, 'public');
     expectExit(await cloud.run(['plan', 'playbook.yaml', '--prune']), 3);
@@ -160,8 +160,8 @@ describe('a site', () => {
     expectExit(await cloud.converge(), 0);
     // The loop moves to another playbook of the stack, so the log still names this one.
     cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml, site.yaml]');
-    declare(cloud, [pages()], {}, 'site.yaml');
-    declare(cloud, [bucket], { filesets: undefined });
+    declareSite(cloud, [pages()], {}, 'site.yaml');
+    declareSite(cloud, [bucket], { filesets: undefined });
     remove(cloud, 'public');
     for (const verb of ['plan', 'destroy']) expectExit(await cloud.run([verb, 'playbook.yaml', '--prune']), 3);
   });
@@ -170,8 +170,8 @@ describe('a site', () => {
     const cloud = await openSite(['a']);
     expectExit(await cloud.converge(), 0);
     cloud.writeText('infra.yaml', 'stacks: { prod: { playbooks: [playbook.yaml] }, web: { playbooks: [web.yaml] } }');
-    declare(cloud, [pages()], { defaults: cloud.defaults }, 'web.yaml');
-    declare(cloud, [bucket], { filesets: undefined });
+    declareSite(cloud, [pages()], { defaults: cloud.defaults }, 'web.yaml');
+    declareSite(cloud, [bucket], { filesets: undefined });
     remove(cloud, 'public');
     const { plan } = await cloud.plan('--stack', 'prod', '--prune');
     expect(plan.diagnostics).toMatchObject([{ detail: expect.stringContaining('page of stack "web"') }]);
@@ -179,7 +179,7 @@ describe('a site', () => {
 
     // A loop that is still here prunes its own files, whatever another stack calls its loop.
     cloud.writeText('own/b', 'b');
-    declare(cloud, [bucket, pages()], { filesets: { site: { folder: 'own' } } });
+    declareSite(cloud, [bucket, pages()], { filesets: { site: { folder: 'own' } } });
     expect((await cloud.plan('--stack', 'prod', '--prune')).plan.summary).toMatchObject({ delete: 1, held: 0 });
   });
 
@@ -218,7 +218,7 @@ describe('a site', () => {
       expectExit(await cloud.run([...argv, 'playbook.yaml']), 0);
       return cloud.emulator.requests.map(({ path }) => path).filter((path) => path.includes('/acme-site/o'));
     };
-    declare(cloud, [bucket, pages({ name: 'v1/{{ iter.f.key }}' })]);
+    declareSite(cloud, [bucket, pages({ name: 'v1/{{ iter.f.key }}' })]);
     expect(await reads('plan')).toHaveLength(2);
     expectExit(await cloud.run(['apply', '--confirm', (await cloud.plan()).plan.digest ?? '']), 0);
     expect(await reads('plan')).toEqual(['/storage/v1/b/acme-site/o']);
@@ -253,7 +253,7 @@ describe('an archive', () => {
     expect(unpacked.map(([name, bytes]) => [name, Buffer.from(bytes).toString()])).toEqual(names.map((n) => [n, n]));
 
     cpSync(join(cloud.folder, 'public'), join(cloud.folder, 'moved'), { recursive: true });
-    declare(cloud, [bucket, zip(), hook], { filesets: { site: { folder: 'moved' } } });
+    declareSite(cloud, [bucket, zip(), hook], { filesets: { site: { folder: 'moved' } } });
     const file = join(cloud.folder, 'moved/index.js');
     utimesSync(file, 1, 1);
     chmodSync(file, 0o600);
@@ -302,7 +302,7 @@ test('a module uploads its own fileset, a given one and its own file, each from 
     { ...pages({ name: 'own' }), step: 'own' },
     { step: 'plain', action: OBJECTS, input: { bucket: 'acme-site', name: 'plain', file: 'public/a' } },
   ];
-  declare(cloud, workflow, { inputs: { given: { type: 'object' } }, defaults: undefined }, 'web/site.yaml');
+  declareSite(cloud, workflow, { inputs: { given: { type: 'object' } }, defaults: undefined }, 'web/site.yaml');
   expectExit(await cloud.converge(), 0);
   const contents = await Promise.all(['given', 'own', 'plain'].map((name) => download(cloud, name)));
   expect(contents.map(String)).toEqual(['a', "the module's", "the module's"]);
@@ -317,7 +317,7 @@ describe('allow_paths', () => {
     cloud.writeText('.git/HEAD', '');
     for (const name of ['code/a.js', 'code/.env', 'code/.hidden.yaml', 'other/b.js']) cloud.writeText(name, 'a: 1');
     cloud.writeText('infra.yaml', yamlText({ allow_paths: allowed }));
-    declare(cloud, [bucket, step], { filesets: { site: { folder: '../code', ...site } } }, 'infra/app.yaml');
+    declareSite(cloud, [bucket, step], { filesets: { site: { folder: '../code', ...site } } }, 'infra/app.yaml');
     return cloud;
   }
   const outcome = async (cloud: Cloud, ...flags: readonly string[]) => {
@@ -348,7 +348,7 @@ describe('allow_paths', () => {
     expect(await outcome(await beside(['code'], { include: ['.env'] }))).toMatch(noDot);
     expect(await outcome(await beside(['code'], {}, zip({ a: '../code/.env' })))).toMatch(noDot);
     const cloud = await beside(['code']);
-    declare(cloud, [bucket], { filesets: undefined, data: { a: '../code/.*.yaml' } }, 'infra/app.yaml');
+    declareSite(cloud, [bucket], { filesets: undefined, data: { a: '../code/.*.yaml' } }, 'infra/app.yaml');
     expect(await outcome(cloud)).toMatch(noDot);
   });
 

@@ -61,13 +61,13 @@ it.each([0, 1])('does not repeat statements that a killed run has sent (further 
 it.each([3, 4, 7])('runs the statements once if runs stop waiting for operations of %i polls', async (polls) => {
   const cloud = await openProject(polls);
   cloud.write({ steps: DATABASE, defaults: { stack: 'prod', poll: { interval_ms: 1, max_attempts: 1 } } });
-  const converge = async () => {
+  const convergeSteps = async () => {
     const { digest } = (await cloud.plan()).plan;
     return (await cloud.run(['apply', 'playbook.yaml', '--confirm', String(digest)])).code;
   };
-  expect(await converge()).not.toBe(0);
+  expect(await convergeSteps()).not.toBe(0);
   let code = null;
-  for (let runs = 0; runs < 12 && code !== 0; runs += 1) code = await converge();
+  for (let runs = 0; runs < 12 && code !== 0; runs += 1) code = await convergeSteps();
   expect([code, cloud.writes.filter((write) => write.endsWith('/ddl')).length]).toEqual([0, 1]);
 });
 

@@ -170,7 +170,7 @@ it('owns a resource whose create worked and lost its answer', async () => {
 
 describe('the answer of a create stands for the read after it', () => {
   /** The requests of the apply, from its first write on. */
-  async function applied(cloud: Cloud) {
+  async function applyCountingReads(cloud: Cloud) {
     const result = await cloud.converge();
     expectExit(result, 0);
     const requests = cloud.requests.slice(cloud.requests.findIndex((request) => !request.startsWith('GET')));
@@ -179,11 +179,11 @@ describe('the answer of a create stands for the read after it', () => {
 
   it('among fifty creates, with the facts of a read', async () => {
     const cloud = await cloudFor([...topics(48), bucket(0), secret(0)]);
-    const many = await applied(cloud);
+    const many = await applyCountingReads(cloud);
     expect(many.reads).toEqual([]);
     expect((await cloud.plan()).plan.summary).toMatchObject({ none: 50 });
 
-    const few = await applied(await cloudFor([topic(0), bucket(0), secret(0)]));
+    const few = await applyCountingReads(await cloudFor([topic(0), bucket(0), secret(0)]));
     expect(few.reads).toHaveLength(3);
     for (const { address, provider_fact: fact } of few.report.steps)
       expect(stepAt(many.report, address).provider_fact).toEqual({
@@ -199,7 +199,7 @@ describe('the answer of a create stands for the read after it', () => {
       name: `${PROJECT}/subscriptions/siem`,
       topic: `${PROJECT}/topics/topic-7`,
     });
-    const { reads } = await applied(await cloudFor([...topics(50), subscription]));
+    const { reads } = await applyCountingReads(await cloudFor([...topics(50), subscription]));
     expect(reads).toEqual([`GET ${TOPICS}/topic-7`, `GET /v1/${PROJECT}/subscriptions/siem`]);
   });
 

@@ -33,7 +33,6 @@ const migrate = (token: string, tag = token, tool = {}) =>
     tool,
   );
 
-const drift = (cloud: RealisticCloud) => cloud.run(['drift', '--stack', 'shop', 'playbook.yaml']);
 const flat = ({ stdout }: { readonly stdout: string }) => stdout.replace(/\s+/g, ' ');
 
 function respond(cloud: RealisticCloud, path: string, body: object, status = 200) {
@@ -91,7 +90,7 @@ describe('a resource in progress', () => {
     const planned = flat(await cloud.run(['plan', 'playbook.yaml']));
     expect(planned).toContain('Its state is CREATING');
     expect(planned).not.toContain('everything is as');
-    const drifted = await drift(cloud);
+    const drifted = await cloud.drift('--stack', 'shop');
     expectExit(drifted, 0);
     expect(flat(drifted)).toContain('1 not known to be ready');
     const idle = await timed(cloud, () => applyAsText(cloud));
@@ -220,7 +219,7 @@ describe('pinned traffic', () => {
     expectExit(applied, 0);
     expect(flat(applied)).toContain('gets no traffic, because somebody has pinned web-00001-emu');
     expect(flat(applied)).toContain('Still open: web (waiting for somebody)');
-    expect(flat(await drift(cloud))).toContain('gets no traffic');
+    expect(flat(await cloud.drift('--stack', 'shop'))).toContain('gets no traffic');
     write(cloud, web('2', { traffic }));
     expect(await codes(cloud)).toEqual([]);
   });
@@ -257,7 +256,7 @@ describe('a job with runExecutionToken', () => {
       { detail: 'The execution migrate-2 has failed.', hint: expect.stringContaining('runExecutionToken') },
     ]);
     expectExit(await cloud.apply(plan.digest), 5);
-    expectExit(await drift(cloud), 2);
+    expectExit(await cloud.drift('--stack', 'shop'), 2);
     write(cloud, ...release('2', '3'));
     expectExit(await cloud.converge(), 5);
     expect(cloud.writes).toEqual([]);
@@ -365,7 +364,7 @@ describe('until', () => {
     write(cloud, gate({ timeout: '2m' }));
     expect((await timed(cloud, () => cloud.converge())).minutes).toBeCloseTo(2, 0);
     expect(codesOf(stepAt((await cloud.plan()).plan, 'gate').diagnostics)).toEqual(['NOT_READY']);
-    expect(flat(await drift(cloud))).toContain('resource.labels.open is missing');
+    expect(flat(await cloud.drift('--stack', 'shop'))).toContain('resource.labels.open is missing');
     expectExit(await cloud.converge(), 0);
 
     write(cloud, gate({ timeout: '2m' }), topic('events', { gate: '{{ steps.gate.resource.labels.open }}' }));

@@ -60,11 +60,6 @@ async function applyAsText(cloud: RealisticCloud) {
   return { ...ended, minutes: (cloud.clock.now() - started) / MINUTE };
 }
 
-const drift = async (cloud: RealisticCloud) => {
-  const ended = await cloud.run(['drift', '--stack', 'shop', 'playbook.yaml', '--format', 'json']);
-  return { code: ended.code, resources: JSON.parse(ended.stdout).resources };
-};
-
 describe('patience', () => {
   it('outlasts a grant that needs seven minutes, says why, and asks for a new revision', async () => {
     const cloud = await open({ grantSeconds: 415 });
@@ -122,7 +117,7 @@ describe('patience', () => {
     write(cloud, pubsub, topic);
     const before = cloud.clock.now();
     expect(codesOf(stepAt((await cloud.plan()).plan, 'topic').diagnostics)).toContain('API_DISABLED');
-    await drift(cloud);
+    await cloud.report('drift --stack shop playbook.yaml');
     expect(cloud.clock.now()).toBe(before);
 
     const other = await open();
@@ -151,7 +146,7 @@ describe('a failed operation', () => {
     failNext(cloud, 'POST', '/services\\?');
     expectExit(await cloud.converge(), 7);
     const failed = { drift: 'modified', why: expect.stringContaining('Ready condition is false') };
-    expect(await drift(cloud)).toMatchObject({ code: 2, resources: [failed] });
+    expect(await cloud.report('drift --stack shop playbook.yaml')).toMatchObject({ code: 2, resources: [failed] });
     const destroy = await cloud.run(['destroy', 'playbook.yaml', '--format', 'json']);
     expect(JSON.parse(destroy.stdout).summary.delete).toBe(1);
 
@@ -162,7 +157,7 @@ describe('a failed operation', () => {
     });
     expect(codesOf(step.diagnostics)).toEqual(['FAILED_STATE']);
     expectExit(await cloud.converge(), 0);
-    expect((await drift(cloud)).code).toBe(0);
+    expect((await cloud.report('drift --stack shop playbook.yaml')).code).toBe(0);
   });
 
   it('records the values that Google kept, so that a reverted playbook removes them', async () => {
@@ -257,7 +252,9 @@ it('goes on past the databases of a stopped instance, and says that they were no
     'service changed',
   ]);
   expect(stepAt(report, 'app').diagnostics).toMatchObject([{ code: 'INSTANCE_STOPPED', severity: 'warning' }]);
-  expect((await drift(cloud)).resources).toContainEqual(expect.objectContaining({ drift: 'unchecked' }));
+  expect((await cloud.report('drift --stack shop playbook.yaml')).resources).toContainEqual(
+    expect.objectContaining({ drift: 'unchecked' }),
+  );
 });
 
 it('blocks the users and databases that a plan would change after it has stopped their instance', async () => {

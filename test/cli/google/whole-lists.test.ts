@@ -34,7 +34,7 @@ function ofManyKinds(index: number): Step[] {
   ];
 }
 
-async function cloudWith(steps: readonly Step[], pageSize?: number): Promise<Cloud> {
+async function openListed(steps: readonly Step[], pageSize?: number): Promise<Cloud> {
   const seed = { projects: [{ projectId: 'acme-logs', parent: ORG }] };
   const cloud = await (pageSize === undefined ? openProject() : openCloudInside({ seed, pageSize }));
   await applySteps(cloud, steps);
@@ -42,9 +42,9 @@ async function cloudWith(steps: readonly Step[], pageSize?: number): Promise<Clo
   return cloud;
 }
 
-const withFiveTopics = rewinding(() => cloudWith(topics(5)));
+const withFiveTopics = rewinding(() => openListed(topics(5)));
 
-function declare(cloud: Cloud, steps: readonly Step[], stack = 'prod'): void {
+function declareIn(cloud: Cloud, steps: readonly Step[], stack = 'prod'): void {
   cloud.write({ steps, defaults: { stack } });
 }
 
@@ -54,22 +54,20 @@ function answerLists(cloud: Cloud, action: FaultAction): void {
 
 const answer = (body: unknown, status = 200): FaultAction => ({ kind: 'respond', status, body });
 const refusal = (code: number, status: string) => answer({ error: { code, status, message: 'no' } }, code);
-const drift = async (cloud: Cloud, ...flags: string[]) =>
-  JSON.parse((await cloud.run(['drift', 'playbook.yaml', ...flags, '--format', 'json'])).stdout);
 
 it('plans and finds drift by one list of each collection, with the results of single reads', async () => {
   const zone = google('zone', 'dns.managedZones.ensure', {
     name: `${PROJECT}/managedZones/acme`,
     dnsName: 'acme.example.',
   });
-  const cloud = await cloudWith([zone, ...numbers(6).flatMap(ofManyKinds)]);
+  const cloud = await openListed([zone, ...numbers(6).flatMap(ofManyKinds)]);
   await cloud.outOfBand('PATCH', `${TOPICS}/topic-1?updateMask=labels`, { labels: { team: 'other' } });
   await cloud.outOfBand('PATCH', '/storage/v1/b/thing-1', { labels: { team: 'other' } });
   await cloud.outOfBand('DELETE', `${TOPICS}/topic-2`);
   const readAll = async () => {
     const results = [];
     const requests = [];
-    for (const read of [async () => (await cloud.plan()).plan, () => drift(cloud)]) {
+    for (const read of [async () => (await cloud.plan()).plan, () => cloud.json('drift playbook.yaml')]) {
       results.push(await read());
       requests.push(cloud.requests.toSorted());
       cloud.resetRequests();
@@ -132,18 +130,18 @@ describe('a resource is read alone', () => {
   it('where few are declared or selected, and by exec', async () => {
     const cloud = await withFiveTopics();
     await cloud.plan('--target', 'topic_1');
-    await drift(cloud, '--target', 'topic_1');
+    await cloud.json('drift playbook.yaml', '--target', 'topic_1');
     cloud.write({ steps: topics(5), defaults: { stack: 'prod', dry_run: false } });
     expectExit(await cloud.exec(), 0);
-    declare(cloud, topics(4));
+    declareIn(cloud, topics(4));
     await cloud.plan();
     expect(cloud.requests).toHaveLength(1 + 1 + 5 + 4);
     expect(cloud.requests).not.toContain(`GET ${TOPICS}`);
   });
 
   it('beyond the pages that the declared ones are worth', async () => {
-    const cloud = await cloudWith(topics(40), 4);
-    declare(cloud, topics(40).slice(30));
+    const cloud = await openListed(topics(40), 4);
+    declareIn(cloud, topics(40).slice(30));
     expect((await cloud.plan()).plan.summary).toMatchObject({ create: 0, update: 0 });
     expect(cloud.requests.filter((request) => request === `GET ${TOPICS}`)).toHaveLength(2);
   });
@@ -153,7 +151,7 @@ describe('a resource is read alone', () => {
     const buckets = numbers(5).map((index) =>
       google(`bucket_${index}`, 'storage.buckets.ensure', { name: `thing-${index}`, project: 'acme-logs', acl }),
     );
-    const cloud = await cloudWith(buckets);
+    const cloud = await openListed(buckets);
     await cloud.plan();
     expect(cloud.requests).not.toContain('GET /storage/v1/b');
   });
@@ -162,7 +160,7 @@ describe('a resource is read alone', () => {
     const cloud = await withFiveTopics();
     answerLists(cloud, answer(await cloud.outOfBand('GET', TOPICS)));
     await cloud.outOfBand('PATCH', `${TOPICS}/topic-0?updateMask=labels`, { labels: { team: 'theirs' } });
-    declare(cloud, [topic(0, { labels: { team: 'ours' } }), ...topics(5).slice(1)]);
+    declareIn(cloud, [topic(0, { labels: { team: 'ours' } }), ...topics(5).slice(1)]);
     const { report } = await cloud.converge();
     expect(report.steps[0]).toMatchObject({ outcome: 'refused', diagnostics: [{ code: 'STALE' }] });
     expect(cloud.writes).toEqual([]);
@@ -170,7 +168,7 @@ describe('a resource is read alone', () => {
 
   it('before its update, which then goes ahead', async () => {
     const cloud = await withFiveTopics();
-    declare(cloud, [topic(0, { labels: { team: 'ours' } }), ...topics(5).slice(1)]);
+    declareIn(cloud, [topic(0, { labels: { team: 'ours' } }), ...topics(5).slice(1)]);
     expectExit(await cloud.converge(), 0);
     const [list, own] = [`GET ${TOPICS}`, `${TOPICS}/topic-0`];
     expect(cloud.requests).toEqual([list, list, `GET ${own}`, `PATCH ${own}`, `GET ${own}`]);
@@ -186,7 +184,7 @@ describe('a resource is read alone', () => {
 
 it('follows the pages of a list, also for steps that wait for one another', async () => {
   const chain = topics(20).map((step, index) => (index === 0 ? step : { ...step, depends_on: [`topic_${index - 1}`] }));
-  const cloud = await cloudWith(chain, 7);
+  const cloud = await openListed(chain, 7);
   await cloud.plan();
   expect(cloud.requests).toEqual(Array(3).fill(`GET ${TOPICS}`));
 });
@@ -201,9 +199,9 @@ it('meets a rate limit on a list by asking for it again, not by single reads', a
 
 it('lists for the drift of resources that no stack owns', async () => {
   const cloud = await withFiveTopics();
-  declare(cloud, topics(5), 'other');
+  declareIn(cloud, topics(5), 'other');
   cloud.writeText('other.jsonl', '');
-  await drift(cloud, '--eventlog', 'other.jsonl');
+  await cloud.json('drift playbook.yaml', '--eventlog', 'other.jsonl');
   expect(cloud.requests).toEqual([`GET ${TOPICS}`]);
 });
 

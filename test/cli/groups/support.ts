@@ -29,13 +29,9 @@ export const member = (who: string, groupStep: string, input = {}, keys = {}) =>
 export const browser = (step: string, principal: string) =>
   grant(step, { organization: ORG, role: 'roles/browser', member: principal });
 
-export function declare(cloud: Cloud, steps: readonly Step[], defaults = {}, file = 'playbook.yaml'): void {
-  cloud.write({ steps, defaults: { stack: 'prod', poll: { interval_ms: 1 }, ...defaults } }, file);
-}
-
 export async function applied(steps: readonly Step[], defaults = {}): Promise<Cloud> {
   const cloud = await openCloudInside();
-  declare(cloud, steps, defaults);
+  cloud.declare(steps, defaults);
   expectExit(await cloud.converge(), 0);
   cloud.resetRequests();
   return cloud;
@@ -71,3 +67,5 @@ export async function joinByHand(cloud: Cloud, who: string, groupName: string, r
   const body = { preferredMemberKey: { id: at(who) }, roles };
   await cloud.outOfBand('POST', `/v1/${nameOf(cloud, groupName)}/memberships`, body, 'cloudidentity');
 }
+
+export { declare } from '../../support/e2e/verbs.ts';

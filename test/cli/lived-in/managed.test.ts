@@ -73,14 +73,14 @@ test("a function's new source is drift until it is adopted, and infra's own depl
   const project = shopOn(0);
   project.set(`${LOCATION}/functions/export`, 'buildConfig.source.storageSource.generation', '2');
   await become(cloud, project);
-  const drift = () => report(cloud, 'drift playbook.yaml');
-  const [exported] = (await drift()).resources;
+  const driftReport = () => report(cloud, 'drift playbook.yaml');
+  const [exported] = (await driftReport()).resources;
   expect(exported).toMatchObject({ drift: 'modified', unmanaged_fields: [{ danger: 'new-code' }] });
   await adopt(cloud, '--write');
-  expect((await drift()).code).toBe(0);
+  expect((await driftReport()).code).toBe(0);
   cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace('function-source.zip', 'next.zip'));
   expectExit(await cloud.converge(), 0);
-  expect((await drift()).code).toBe(0);
+  expect((await driftReport()).code).toBe(0);
 });
 
 test('a step that has the text of a managed certificate survives its renewal', async () => {
@@ -129,11 +129,13 @@ test("drift names a function's code that no baseline has, until the function is 
     ...memory,
     baseline: omit(memory.baseline ?? {}, ['buildConfig.source.storageSource']),
   }));
-  const drift = () => cloud.run(['drift', 'playbook.yaml']);
-  expect(await drift()).toMatchObject({ code: 0, stdout: expect.stringMatching(/Not checked: .*code of 1 function/) });
+  expect(await cloud.drift()).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/Not checked: .*code of 1 function/),
+  });
   cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace('function-source.zip', 'next.zip'));
   expectExit(await cloud.converge(), 0);
-  expect(await drift()).toMatchObject({ code: 0, stdout: expect.not.stringContaining('code of') });
+  expect(await cloud.drift()).toMatchObject({ code: 0, stdout: expect.not.stringContaining('code of') });
 });
 
 test("a person's machine keeps its network, even if it is named like a node", async () => {

@@ -194,7 +194,7 @@ test('a failed update keeps the former sources', async () => {
 test('an older fact keeps the value that it was written with until its update succeeds', async () => {
   const stacks = await openNeeds();
   const publish = (step: string) => writeBase(stacks, labelled(`steps.${step}.resource.name`).labels, TOPICS);
-  const applied = () => rowsOf(stacks).findLast(({ type }) => type === 'stack.needs').outputs.peer;
+  const recordedPeer = () => rowsOf(stacks).findLast(({ type }) => type === 'stack.needs').outputs.peer;
   publish('red');
   stacks.write([user('site', `${SHARED}.peer`)]);
   await stacks.confirm('apply --all');
@@ -202,10 +202,10 @@ test('an older fact keeps the value that it was written with until its update su
   publish('blue');
   refuse(stacks, 'PATCH', '/v1/projects/acme-dev/topics/site');
   await stacks.confirm('apply --all', 6);
-  expect(applied()).toBe('projects-acme-dev-topics-red');
+  expect(recordedPeer()).toBe('projects-acme-dev-topics-red');
   stacks.cloud.emulator.clearFaults();
   await stacks.confirm('apply --stack app');
-  expect(applied()).toBe('projects-acme-dev-topics-blue');
+  expect(recordedPeer()).toBe('projects-acme-dev-topics-blue');
 });
 
 test('drift has the values of an apply that changed nothing', async () => {

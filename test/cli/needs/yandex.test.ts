@@ -70,12 +70,6 @@ test('a stack builds on the network and the account of another, which then stay'
       yamlText({ apiVersion: 'infra/v1', metadata: { name }, defaults, workflow, outputs }),
     );
   };
-  const json = async (line: string) => JSON.parse((await cloud.run([...line.split(' '), '--format', 'json'])).stdout);
-  const confirm = async (line: string) => {
-    const plan = await json(line.replace(/^apply/, 'plan'));
-    expect(plan.digest, JSON.stringify(plan)).toEqual(expect.any(String));
-    expectExit(await cloud.run([...line.split(' '), '--confirm', plan.digest]), 0);
-  };
   cloud.writeText(
     'infra.yaml',
     'stacks: { net: { playbooks: [net.yaml] }, app: { playbooks: [app.yaml], needs: [net] } }',
@@ -83,17 +77,17 @@ test('a stack builds on the network and the account of another, which then stay'
   write('net', FOLDER, [SPARE, ...NET], OUTPUTS);
   write('app', '{{ needs.net.outputs.folder }}', APP);
   expectExit(await cloud.run('plan --stack app --offline --eventlog gs://acme-log/infra'.split(' ')), 0);
-  await confirm('destroy --stack app');
+  await cloud.confirm('destroy --stack app');
 
-  await confirm('apply --stack net');
-  await confirm('apply --stack app');
+  await cloud.confirm('apply --stack net');
+  await cloud.confirm('apply --stack app');
   expectExit(await cloud.run('plan --stack app --detailed-exitcode'.split(' ')), 0);
-  expect((await json('destroy --stack net')).summary).toMatchObject({ delete: 0, blocked: 4 });
+  expect((await cloud.json('destroy --stack net')).summary).toMatchObject({ delete: 0, blocked: 4 });
 
   write('net', FOLDER, [SPARE]);
-  expect((await json('plan --stack net --prune')).summary).toMatchObject({ delete: 0, held: 3 });
-  await confirm('apply --stack net');
-  expect((await json('drift --stack app')).summary).toMatchObject({ in_sync: 5 });
-  await confirm('destroy --stack app');
-  expect((await json('plan --stack net --prune')).summary).toMatchObject({ delete: 3, held: 0 });
+  expect((await cloud.json('plan --stack net --prune')).summary).toMatchObject({ delete: 0, held: 3 });
+  await cloud.confirm('apply --stack net');
+  expect((await cloud.json('drift --stack app')).summary).toMatchObject({ in_sync: 5 });
+  await cloud.confirm('destroy --stack app');
+  expect((await cloud.json('plan --stack net --prune')).summary).toMatchObject({ delete: 3, held: 0 });
 });

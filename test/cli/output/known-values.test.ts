@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { type Cloud, expectExit, stepAt } from '../../support/e2e/cloud.ts';
-import { google, type Step } from '../../support/e2e/playbooks.ts';
+import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
+import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
+import { declare } from '../../support/e2e/verbs.ts';
 
 const GRANT = [
   google('agent', 'serviceusage.serviceIdentities.ensure', {
@@ -26,10 +27,6 @@ const rule = (source: string, more = {}) =>
     ...more,
   });
 const LATE_RANGE = '{{ steps.address.resource.address }}/32';
-
-function declare(cloud: Cloud, steps: readonly Step[]): void {
-  cloud.write({ steps, defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
-}
 
 it('names who gained a role in every format of the report', async () => {
   const cloud = await openProject();

@@ -27,7 +27,7 @@ const team = (id: string, more = {}) => ({ step: id, use: './team.yaml', with: {
 const project = google('base', 'cloudresourcemanager.projects.ensure', { project_id: 'acme-base', parent: ORG });
 const write = (cloud: Cloud, ...steps: Step[]) => cloud.write({ defaults: { stack: 'shop' }, steps });
 
-async function applied(...steps: Step[]) {
+async function openTeam(...steps: Step[]) {
   const cloud = await openCloudInside();
   cloud.writeText('team.yaml', TEAM);
   write(cloud, ...steps);
@@ -58,13 +58,13 @@ async function reports(cloud: Cloud, command: 'plan' | 'destroy', ...flags: stri
 }
 
 test('a create', async () => {
-  const cloud = await applied(project);
+  const cloud = await openTeam(project);
   write(cloud, project, team('red'));
   await reports(cloud, 'plan');
 });
 
 test('a failure', async () => {
-  const cloud = await applied(project);
+  const cloud = await openTeam(project);
   write(cloud, project, team('red'));
   const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'No.' } };
   cloud.emulator.addFault({ method: 'POST', path: '/v3/projects$', action: { kind: 'respond', status: 400, body } });
@@ -72,7 +72,7 @@ test('a failure', async () => {
 });
 
 test("a module's use that is no longer declared is one line", async () => {
-  const cloud = await applied(project, team('red'));
+  const cloud = await openTeam(project, team('red'));
   write(cloud, project);
   const { plan } = await reports(cloud, 'plan');
   expect(plan).toContain('No longer declared (8):\n  red, 8 resources, 1 of them protected (-v lists them)\n');
@@ -80,7 +80,7 @@ test("a module's use that is no longer declared is one line", async () => {
 });
 
 test('a held prune is the protected resource, with those that it keeps', async () => {
-  const cloud = await applied(project, team('red'));
+  const cloud = await openTeam(project, team('red'));
   write(cloud, project, team('blue'));
   const { plan, report } = await reports(cloud, 'plan', '--prune');
   for (const text of [plan, report]) {
@@ -92,7 +92,7 @@ test('a held prune is the protected resource, with those that it keeps', async (
 });
 
 test('a held destroy', async () => {
-  const cloud = await applied(team('red'), team('blue', { protect: false }));
+  const cloud = await openTeam(team('red'), team('blue', { protect: false }));
   const { plan } = await reports(cloud, 'destroy');
   expect(plan).toContain('It keeps 7 resources that it contains or needs: red (7 steps)');
   expect(plan).toContain('protect: false to its step, or to the step that uses its module.');
@@ -103,7 +103,7 @@ test('the prune of the contents of a protected project gives its reason once, an
     google(`old_${id}`, 'pubsub.topics.ensure', { name: `projects/acme-red/topics/old-${id}` }),
   );
   const red = team('red', { protect: true });
-  const cloud = await applied(red, ...topics);
+  const cloud = await openTeam(red, ...topics);
   write(cloud, red, project);
   const plan = (await reports(cloud, 'plan', '--prune')).plan.replace(/\s+/g, ' ');
   expect(plan).toContain('To delete it alone, declare it again with protect: false');
@@ -111,7 +111,7 @@ test('the prune of the contents of a protected project gives its reason once, an
 });
 
 test('the counts of a fold, the summary and the result agree, and progress has the former addresses', async () => {
-  const cloud = await applied(project, team('red', { protect: false }));
+  const cloud = await openTeam(project, team('red', { protect: false }));
   write(cloud, project);
   const { plan, report, progress } = await reports(cloud, 'plan', '--prune');
   expect(plan).toContain('- red: delete 1 resource, and 7 go with their container (-v lists them)');
@@ -122,7 +122,7 @@ test('the counts of a fold, the summary and the result agree, and progress has t
 });
 
 test('a step that is only recorded counts alike in the plan and in the result', async () => {
-  const cloud = await applied(project, team('red'));
+  const cloud = await openTeam(project, team('red'));
   write(cloud, project, team('red', { protect: false }));
   const { plan, report } = await reports(cloud, 'plan');
   expect(plan).toContain('8 to record in the log only; 1 already as declared.');
@@ -140,7 +140,7 @@ test('the dangers name each lost data store once, and -v has the whole warning',
     link('pays', { project_id: 'acme-red', billing_account: ACCOUNT_ID }),
     google('sql', 'serviceusage.services.enable', api),
   ];
-  const cloud = await applied(
+  const cloud = await openTeam(
     project,
     ...red,
     google('db', 'sqladmin.instances.ensure', instance, free),
@@ -166,7 +166,7 @@ test('the dangers name each lost data store once, and -v has the whole warning',
 
 test('the resources that lose their protection stand under their use of the module, and the reason stands once', async () => {
   const both = (protect: boolean) => [team('red', { protect }), team('blue', { protect })];
-  const cloud = await applied(...both(true));
+  const cloud = await openTeam(...both(true));
   write(cloud, ...both(false));
   const { plan } = await reports(cloud, 'plan');
   expect(plan).toContain('Protection turned off (16):');

@@ -179,11 +179,11 @@ test.each(['plan', 'plan --brief', 'drift'])('%s says once that the token is mis
 
 test('a new or edited output is told until an apply has reported it', async () => {
   const folder = await openPlainFolder();
-  const declare = (team: string, outputs: object) => folder.write([queue('orders', team)], { outputs });
+  const declareOrders = (team: string, outputs: object) => folder.write([queue('orders', team)], { outputs });
   const name = '{{ steps.orders.resource.name }}';
-  declare('web', { kept: name, release: 'monday' });
+  declareOrders('web', { kept: name, release: 'monday' });
   await folder.confirm('apply app.yaml');
-  declare('ops', { kept: name, release: 'tuesday', added: `${name}/health` });
+  declareOrders('ops', { kept: name, release: 'tuesday', added: `${name}/health` });
   const news = /Outputs \(2\) release tuesday added \S+health/;
   expect((await folder.run('plan app.yaml')).output).toMatch(news);
   expect(await folder.confirm('apply app.yaml')).toMatch(news);

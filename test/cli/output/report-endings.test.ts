@@ -64,14 +64,14 @@ test('drift --grants judges the grants that it finds, and calls an exempt one no
   await cloud.run(['apply', 'other.yaml', '--eventlog', 'o.jsonl', '--confirm', digest]);
   cloud.write({ steps: [grant('own', 'roles/browser')] });
   await cloud.converge();
-  const drift = (exempt: object[], ...flags: string[]) => {
+  const driftExempting = (exempt: object[], ...flags: string[]) => {
     cloud.writeText('infra.yaml', yamlText({ policies: ['infra/baseline'], exempt }));
     return cloud.run(['drift', 'playbook.yaml', '--grants', ...flags]);
   };
-  const { violations } = JSON.parse((await drift([], '--format', 'json')).stdout);
+  const { violations } = JSON.parse((await driftExempting([], '--format', 'json')).stdout);
   const urn = `google:iam:binding:projects/${PROJECT}/roles/editor/group:stranger@acme.example`;
   expect(violations).toMatchObject([{ urn, policy: 'no-basic-role', address: null, exempted: null }]);
-  const { stdout } = await drift([{ policy: 'no-basic-role', urn, reason: 'The old deployer.' }]);
+  const { stdout } = await driftExempting([{ policy: 'no-basic-role', urn, reason: 'The old deployer.' }]);
   expect(stdout).toContain('1 exempt from a policy');
   expect(stdout).not.toMatch(/error|violation/i);
 });

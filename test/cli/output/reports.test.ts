@@ -29,42 +29,42 @@ beforeEach(() => {
 });
 
 const run = (argv: readonly string[]) => runInfra([...argv, '--emulator'], { cwd });
-const json = async (argv: readonly string[]) => {
+const jsonOnEmulator = async (argv: readonly string[]) => {
   const { code, stdout } = await run([...argv, '--format', 'json']);
   return { code, document: JSON.parse(stdout) };
 };
 
-async function applied(): Promise<string> {
-  const { document } = await json(['plan', 'p.yaml']);
-  const done = await json(['apply', '--confirm', document.digest]);
+async function applyForHead(): Promise<string> {
+  const { document } = await jsonOnEmulator(['plan', 'p.yaml']);
+  const done = await jsonOnEmulator(['apply', '--confirm', document.digest]);
   expect(done.code).toBe(0);
   return done.document.head;
 }
 
 describe('drift', () => {
   it('finds nested resources with and without their playbook, but not from another log', async () => {
-    await applied();
-    expect(await json(['drift', 'p.yaml', '--stack', 'prod'])).toMatchObject({
+    await applyForHead();
+    expect(await jsonOnEmulator(['drift', 'p.yaml', '--stack', 'prod'])).toMatchObject({
       code: 0,
       document: { summary: { in_sync: 3 } },
     });
-    const blind = await json(['drift', 'p.yaml', '--eventlog', 'none.jsonl']);
+    const blind = await jsonOnEmulator(['drift', 'p.yaml', '--eventlog', 'none.jsonl']);
     expect(blind.code).toBe(3);
     writeFileSync(join(cwd, 'empty.jsonl'), '');
-    const unowned = await json(['drift', 'p.yaml', '--eventlog', 'empty.jsonl']);
+    const unowned = await jsonOnEmulator(['drift', 'p.yaml', '--eventlog', 'empty.jsonl']);
     expect(unowned).toMatchObject({ code: 2, document: { summary: { untracked: 3, in_sync: 0 } } });
   });
 
   it('applies an ignore of infra.yaml, with its reason, until it expires', async () => {
-    await applied();
+    await applyForHead();
     writeFileSync(
       join(cwd, 'q.yaml'),
       playbook('').replace('display_name: outer', 'display_name: other, was: { display_name: outer }'),
     );
-    const { document } = await json(['plan', 'q.yaml', '--eventlog', 'other.jsonl']);
+    const { document } = await jsonOnEmulator(['plan', 'q.yaml', '--eventlog', 'other.jsonl']);
     expect((await run(['apply', 'q.yaml', '--confirm', document.digest, '--eventlog', 'other.jsonl'])).code).toBe(0);
     const target = ['--target', 'outer'];
-    expect(await json(['drift', 'p.yaml', ...target])).toMatchObject({
+    expect(await jsonOnEmulator(['drift', 'p.yaml', ...target])).toMatchObject({
       code: 2,
       document: { resources: [{ drift: 'modified', fields: ['display_name'], ignored: null }] },
     });
@@ -74,27 +74,27 @@ describe('drift', () => {
         `ignore: [{ urn: "google:*outer", field: display_name, reason: by hand, until: ${until} }]\n`,
       );
     ignoring('2999-01-01');
-    expect(await json(['drift', 'p.yaml', ...target])).toMatchObject({
+    expect(await jsonOnEmulator(['drift', 'p.yaml', ...target])).toMatchObject({
       code: 0,
       document: { resources: [{ ignored: 'by hand' }], summary: { ignored: 1 } },
     });
     ignoring('2000-01-01');
-    expect((await json(['drift', 'p.yaml', ...target])).code).toBe(2);
+    expect((await jsonOnEmulator(['drift', 'p.yaml', ...target])).code).toBe(2);
   });
 });
 
 describe('orphans', () => {
   it('of a part of the playbook are written as a playbook that removes them', async () => {
-    await applied();
+    await applyForHead();
     writeFileSync(join(cwd, 'part.yaml'), playbook(''));
-    const found = await json(['orphans', 'part.yaml', '--plan-destroy', 'removal.yaml']);
+    const found = await jsonOnEmulator(['orphans', 'part.yaml', '--plan-destroy', 'removal.yaml']);
     expect(found).toMatchObject({ code: 2, document: { orphans: [{ urn: INNER }, { resource_type: 'binding' }] } });
-    const again = await json(['orphans', 'part.yaml', '--plan-destroy', 'removal.yaml']);
+    const again = await jsonOnEmulator(['orphans', 'part.yaml', '--plan-destroy', 'removal.yaml']);
     expect(again).toMatchObject({ code: 3, document: { diagnostics: [{ code: 'USAGE' }] } });
-    const { document } = await json(['plan', 'removal.yaml']);
+    const { document } = await jsonOnEmulator(['plan', 'removal.yaml']);
     expect(document.summary).toMatchObject({ delete: 2, blocked: 0 });
     expect((await run(['apply', 'removal.yaml', '--confirm', document.digest])).code).toBe(0);
-    expect(await json(['orphans', 'part.yaml'])).toMatchObject({ code: 0, document: { orphans: [] } });
+    expect(await jsonOnEmulator(['orphans', 'part.yaml'])).toMatchObject({ code: 0, document: { orphans: [] } });
     const nothing = await run(['orphans', 'part.yaml', '--plan-destroy', 'none.yaml']);
     expect(nothing.code).toBe(0);
     expect(existsSync(join(cwd, 'none.yaml'))).toBe(false);
@@ -103,23 +103,23 @@ describe('orphans', () => {
 
 describe('log', () => {
   it('filters rows by stack, subject and count', async () => {
-    await applied();
-    const all = (await json(['log', 'show'])).document.rows;
-    expect((await json(['log', 'show', '--stack', 'prod'])).document.rows.length).toBeGreaterThan(0);
-    expect((await json(['log', 'show', '--stack', 'nobody'])).document.rows).toEqual([]);
-    expect((await json(['log', 'show', '--limit', '2'])).document.rows).toEqual(all.slice(-2));
-    const inner = (await json(['log', 'show', '--target', 'inner'])).document.rows;
+    await applyForHead();
+    const all = (await jsonOnEmulator(['log', 'show'])).document.rows;
+    expect((await jsonOnEmulator(['log', 'show', '--stack', 'prod'])).document.rows.length).toBeGreaterThan(0);
+    expect((await jsonOnEmulator(['log', 'show', '--stack', 'nobody'])).document.rows).toEqual([]);
+    expect((await jsonOnEmulator(['log', 'show', '--limit', '2'])).document.rows).toEqual(all.slice(-2));
+    const inner = (await jsonOnEmulator(['log', 'show', '--target', 'inner'])).document.rows;
     expect(inner.length).toBeGreaterThan(0);
-    expect((await json(['log', 'show', '--target', INNER])).document.rows).toEqual(inner);
+    expect((await jsonOnEmulator(['log', 'show', '--target', INNER])).document.rows).toEqual(inner);
     expect((await run(['log', 'show', '--limit', '2'])).stdout).toMatch(/row \d+ is done/);
     expect((await run(['log', 'shwo'])).stderr).toContain('did you mean "show"');
   });
 
   it('is verified, also against a head that was kept', async () => {
-    const head = await applied();
-    expect(await json(['log', 'verify', '--head', head])).toMatchObject({ code: 0, document: { ok: true } });
+    const head = await applyForHead();
+    expect(await jsonOnEmulator(['log', 'verify', '--head', head])).toMatchObject({ code: 0, document: { ok: true } });
     const other = `${head.split(':')[0]}:${'0'.repeat(64)}`;
-    const failed = await json(['log', 'verify', '--head', other]);
+    const failed = await jsonOnEmulator(['log', 'verify', '--head', other]);
     expect([failed.code, failed.document.ok ?? false]).toEqual([5, false]);
     expect((await run(['log', 'verify', '--head', 'nonsense'])).code).toBe(3);
     const text = readFileSync(join(cwd, LOG), 'utf8');
@@ -130,22 +130,22 @@ describe('log', () => {
   });
 
   it('lists the resources owned at a given time', async () => {
-    await applied();
-    expect((await json(['log', 'owned', '--at', '2000-01-01'])).document.owned).toEqual([]);
-    expect((await json(['log', 'owned', '--at', '2999-01-01'])).document.owned).toHaveLength(3);
+    await applyForHead();
+    expect((await jsonOnEmulator(['log', 'owned', '--at', '2000-01-01'])).document.owned).toEqual([]);
+    expect((await jsonOnEmulator(['log', 'owned', '--at', '2999-01-01'])).document.owned).toHaveLength(3);
     expect((await run(['log', 'owned', '--at', 'yesterday'])).code).toBe(3);
     expect((await run(['log', 'owned', '--stack', 'prod'])).stdout).toContain('3 resources owned');
   });
 });
 
 it('recover has nothing to settle after a complete apply, and abandons only open intents', async () => {
-  await applied();
-  expect(await json(['recover'])).toMatchObject({
+  await applyForHead();
+  expect(await jsonOnEmulator(['recover'])).toMatchObject({
     code: 0,
     document: { resolved: [], unresolved: [], rolled_back: [], abandoned: [] },
   });
   expect((await run(['recover'])).code).toBe(0);
-  expect(await json(['recover', '--abandon', INNER])).toMatchObject({ code: 3, document: { error: true } });
+  expect(await jsonOnEmulator(['recover', '--abandon', INNER])).toMatchObject({ code: 3, document: { error: true } });
 });
 
 describe('explain', () => {

@@ -3,15 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { type Cloud, expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
+import { report } from '../../support/e2e/verbs.ts';
 import { openStacks, topic } from '../../support/stacks.ts';
 import { rewinding } from '../shared-set-up.ts';
 
 const flat = (text: string) => text.replace(/\s+/g, ' ');
-
-async function report(cloud: Cloud, line: string) {
-  const { code, stdout } = await cloud.run([...line.split(' '), '--format', 'json']);
-  return { code, ...JSON.parse(stdout) };
-}
 
 function respond(cloud: Cloud, path: string, status: number, body: object): void {
   cloud.emulator.addFault({ method: 'GET', path, action: { kind: 'respond', status, body } });

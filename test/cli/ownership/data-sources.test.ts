@@ -53,7 +53,7 @@ const write = (cloud: Cloud, steps: readonly Step[]) => cloud.write({ defaults: 
 const ownedUrns = async (cloud: Cloud) => (await owned(cloud)).document.owned.map(({ urn }) => urn);
 const planOf = (cloud: Cloud, verb: string) => json(cloud, verbPlanSchema, verb, 'playbook.yaml');
 
-async function applied(steps: readonly Step[]): Promise<Cloud> {
+async function openApp(steps: readonly Step[]): Promise<Cloud> {
   const cloud = await openCloudInside({ seed });
   write(cloud, steps);
   expectExit(await cloud.converge(), 0);
@@ -63,7 +63,7 @@ async function applied(steps: readonly Step[]): Promise<Cloud> {
 
 describe.each(Object.entries(USERS))('a read that gives %s', (_, users) => {
   const steps = [described(), ...users];
-  const standing = rewinding(() => applied(steps));
+  const standing = rewinding(() => openApp(steps));
 
   it('lets destroy delete what the stack made', async () => {
     const cloud = await standing();
@@ -84,7 +84,7 @@ describe.each(Object.entries(USERS))('a read that gives %s', (_, users) => {
   });
 
   it('leaves the resource declared for prune, drift and orphans', async () => {
-    const cloud = await applied([...steps, topic('old', 'projects/acme-shop/topics/old')]);
+    const cloud = await openApp([...steps, topic('old', 'projects/acme-shop/topics/old')]);
     write(cloud, steps);
     const old = ['google:pubsub:topics:projects/acme-shop/topics/old'];
     const drifted = (await drift(cloud, 'playbook.yaml')).document;
@@ -122,7 +122,7 @@ describe.each([agent, named])('a read that waits for an update of its project: $
   ];
 
   it('does not let prune delete the resource that its result names', async () => {
-    const cloud = await applied(stepsWith('web'));
+    const cloud = await openApp(stepsWith('web'));
     const urns = await ownedUrns(cloud);
     write(cloud, stepsWith('shop'));
     expect((await cloud.plan('--prune')).plan.undeclared).toEqual([]);
@@ -132,7 +132,7 @@ describe.each([agent, named])('a read that waits for an update of its project: $
   });
 });
 
-const withNamedTopic = rewinding(() => applied([described(), named]));
+const withNamedTopic = rewinding(() => openApp([described(), named]));
 
 it('prune deletes the former resource when a read gives another name', async () => {
   const cloud = await withNamedTopic();
@@ -183,7 +183,7 @@ it('destroy goes by the log when the described resource is gone', async () => {
 
 it('destroy orders deletions through a read', async () => {
   const first = topic('first', 'projects/acme-shop/topics/first');
-  const cloud = await applied([first, { ...described(), depends_on: ['first'] }, named]);
+  const cloud = await openApp([first, { ...described(), depends_on: ['first'] }, named]);
   expect(stepAt((await planOf(cloud, 'destroy')).document, 'first').depends_on).toEqual(['user']);
 });
 

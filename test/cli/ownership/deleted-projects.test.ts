@@ -11,16 +11,13 @@ const STEPS = [
   grant('team', { project_id: 'acme-web', role: 'roles/browser', member: 'group:team@example.com' }),
 ];
 
-async function applied(): Promise<Cloud> {
+async function openOwnedProject(): Promise<Cloud> {
   const cloud = await openCloudInside();
-  cloud.write({ defaults: { stack: 'prod' }, steps: STEPS });
-  expectExit(await cloud.converge(), 0);
-  cloud.resetRequests();
-  return cloud;
+  return await cloud.given({ defaults: { stack: 'prod' }, steps: STEPS });
 }
 
 it('services and grants of a project that is being deleted are missing with it, at no further request', async () => {
-  const cloud = await applied();
+  const cloud = await openOwnedProject();
   const before = await drift(cloud, 'playbook.yaml');
   expect(new Set(Object.values(verdicts(before)))).toEqual(new Set(['in_sync']));
   const reads = cloud.requests.filter((request) => !request.endsWith('/billingInfo')).sort();
@@ -35,7 +32,7 @@ it('services and grants of a project that is being deleted are missing with it, 
 });
 
 it('one read of an unlisted project covers all its contents', async () => {
-  const cloud = await applied();
+  const cloud = await openOwnedProject();
   await cloud.outOfBand('DELETE', `/v3/${cloud.projectOf('acme-web').name}`);
   const urns = ['dns', 'iam'].map((name) => `google:serviceusage:service:acme-web/${name}.googleapis.com`);
   const seen = await drift(cloud, 'playbook.yaml', ...urns.flatMap((urn) => ['--target', urn]));
@@ -44,7 +41,7 @@ it('one read of an unlisted project covers all its contents', async () => {
 });
 
 it('nothing is reported as untracked after a destroy', async () => {
-  const cloud = await applied();
+  const cloud = await openOwnedProject();
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(done, 0);
   const seen = await drift(cloud, 'playbook.yaml');
@@ -52,7 +49,7 @@ it('nothing is reported as untracked after a destroy', async () => {
 });
 
 it('adopting a project pending deletion says how and until when it can be restored', async () => {
-  const cloud = await applied();
+  const cloud = await openOwnedProject();
   await cloud.outOfBand('DELETE', `/v3/${cloud.projectOf('acme-web').name}`);
   const { document } = await json(cloud, verbPlanSchema, 'adopt', 'playbook.yaml', '--target', 'web');
   expect(stepAt(document, 'web').diagnostics).toMatchObject([

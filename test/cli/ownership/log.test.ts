@@ -10,17 +10,15 @@ const LOG = '.infra/eventlog.jsonl';
 const FOLDER = `google:cloudresourcemanager:folder:${ORG}/one`;
 const PROJECT = 'google:cloudresourcemanager:project:acme-web';
 
-async function converged(): Promise<Cloud> {
+async function openFolderAndProject(): Promise<Cloud> {
   const cloud = await openCloudInside();
-  cloud.write({
+  return await cloud.given({
     defaults: { stack: 'prod' },
     steps: [
       folder('one', { parent: ORG, display_name: 'one' }),
       project('web', { project_id: 'acme-web', parent: '{{ steps.one.resource.name }}' }),
     ],
   });
-  expectExit(await cloud.converge(), 0);
-  return cloud;
 }
 
 const verify = (cloud: Cloud, ...argv: readonly string[]) => json(cloud, verifySchema, 'log', 'verify', ...argv);
@@ -40,7 +38,7 @@ it('verify confirms the chain and the head that apply printed', async () => {
 });
 
 it('verify reports the rows whose integrity it cannot check', async () => {
-  const cloud = await converged();
+  const cloud = await openFolderAndProject();
   const rows = cloud.rows.length;
   const fact = JSON.stringify({
     provider_fact: cloud.rows.find(({ type }) => type === 'provider.fact')?.['provider_fact'],
@@ -59,7 +57,7 @@ it('verify reports the rows whose integrity it cannot check', async () => {
 });
 
 it('one changed byte of any row makes verify name that row; an apply then refuses', async () => {
-  const cloud = await converged();
+  const cloud = await openFolderAndProject();
   const lines = linesOf(cloud.readText(LOG));
   for (const [index, line] of lines.entries()) {
     // In the payload, the hash and the sequence number.
@@ -84,7 +82,7 @@ it('one changed byte of any row makes verify name that row; an apply then refuse
 });
 
 it('show filters rows by stack, subject and count, and writes nothing', async () => {
-  const cloud = await converged();
+  const cloud = await openFolderAndProject();
   const before = treeOf(cloud.folder);
   const rows = async (...argv: readonly string[]) =>
     JSON.parse((await cloud.run(['log', 'show', '--format', 'json', ...argv])).stdout).rows;
@@ -135,7 +133,7 @@ it('owned lists the resources owned now or at a given time', async () => {
 });
 
 it('owned and drift say so where the log is about other targets only', async () => {
-  const cloud = await converged();
+  const cloud = await openFolderAndProject();
   const said = `only for ${cloud.emulator.url} (--endpoint ${cloud.emulator.url})`;
   const elsewhere = ['--endpoint', 'http://127.0.0.1:9'];
   const away = await cloud.run(['log', 'owned', ...elsewhere]);
@@ -146,7 +144,7 @@ it('owned and drift say so where the log is about other targets only', async () 
 });
 
 it('why tells the history of a resource under every name that it had', async () => {
-  const cloud = await converged();
+  const cloud = await openFolderAndProject();
   cloud.write({
     defaults: { stack: 'prod' },
     steps: [
@@ -169,7 +167,7 @@ it('why tells the history of a resource under every name that it had', async () 
 });
 
 it('forget ends ownership without a cloud call, once its digest is confirmed', async () => {
-  const cloud = await converged();
+  const cloud = await openFolderAndProject();
   cloud.resetRequests();
   const forget = ['forget', PROJECT, '--endpoint', cloud.emulator.url];
   const shown = await cloud.run([...forget, '--format', 'json']);

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { ACCOUNT, type Cloud, codesOf, expectExit, linesOf, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
+import { ACCOUNT, codesOf, expectExit, linesOf, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { eventSchema } from '../../support/e2e/contract.ts';
 import { orphans, owned } from '../../support/e2e/ownership.ts';
 import { enable, folder, google, grant, link, project } from '../../support/e2e/playbooks.ts';
@@ -9,12 +9,6 @@ import { changesBetween, treeOf } from '../../support/safety/tree.ts';
 import { rewinding } from '../shared-set-up.ts';
 
 const PROJECT = 'google:cloudresourcemanager:project';
-
-/** Applies a playbook under a name of its own. */
-async function apply(cloud: Cloud, file: string): Promise<void> {
-  const { plan } = await cloud.planOf(file);
-  expectExit(await cloud.run(['apply', file, '--confirm', plan.digest ?? '']), 0);
-}
 
 function projects(stack: string, ids: readonly string[]) {
   return {
@@ -37,7 +31,7 @@ const threePlaybooks = rewinding(async () => {
   cloud.write(projects('prod', ['prod-a1', 'prod-a2', 'prod-a3']), 'a.yaml');
   cloud.write(projects('prod', ['prod-b1', 'prod-b2']), 'b.yaml');
   cloud.write(projects('dev', ['dev-c1', 'dev-c2']), 'c.yaml');
-  for (const file of ['a.yaml', 'b.yaml', 'c.yaml']) await apply(cloud, file);
+  for (const file of ['a.yaml', 'b.yaml', 'c.yaml']) await cloud.confirm('apply', file);
   cloud.resetRequests();
   return cloud;
 });
@@ -113,7 +107,7 @@ it('takes the playbooks and the stack of infra.yaml; none found is an error', as
 it('a resource that two stacks claim is a conflict, not an orphan of the declaring stack', async () => {
   const cloud = await threePlaybooks();
   cloud.write(projects('dev', ['prod-a1', 'dev-c1', 'dev-c2']), 'c.yaml');
-  await apply(cloud, 'c.yaml');
+  await cloud.confirm('apply', 'c.yaml');
   const found = await orphans(cloud, 'c.yaml', '--stack', 'dev');
   expectExit(found, 0);
   expect(found.document.conflicts).toEqual([{ urn: `${PROJECT}:prod-a1`, stacks: ['prod', 'dev'] }]);

@@ -7,11 +7,12 @@ const LOG = '.infra/eventlog.jsonl';
 const FOLDER = `google:cloudresourcemanager:folder:${ORG}/one`;
 
 /** A cloud at an endpoint that the playbook names, with a folder made there. */
-async function converged(): Promise<Cloud> {
+async function openOneFolder(): Promise<Cloud> {
   const cloud = await openCloudInside();
-  cloud.write({ defaults: { stack: 'prod' }, steps: [folder('one', { parent: ORG, display_name: 'one' })] });
-  expectExit(await cloud.converge(), 0);
-  return cloud;
+  return await cloud.given({
+    defaults: { stack: 'prod' },
+    steps: [folder('one', { parent: ORG, display_name: 'one' })],
+  });
 }
 
 /** The same log with rows of the real cloud as well. */
@@ -30,7 +31,7 @@ function mix(cloud: Cloud): void {
 const owned = (cloud: Cloud, ...argv: readonly string[]) => json(cloud, ownedSchema, 'log', 'owned', ...argv);
 
 it('log owned and forget need no target where all rows of the log name the same one', async () => {
-  const cloud = await converged();
+  const cloud = await openOneFolder();
   const shown = await owned(cloud);
   expect(shown.document).toMatchObject({ target: cloud.emulator.url, owned: [{ urn: FOLDER }] });
   expect((await owned(cloud, '--at', '2999-01-01')).document.owned).toHaveLength(1);
@@ -44,7 +45,7 @@ it('log owned and forget need no target where all rows of the log name the same 
 });
 
 it('rows of several targets are never mixed: without a flag it is the real cloud, and the others are named', async () => {
-  const cloud = await converged();
+  const cloud = await openOneFolder();
   mix(cloud);
   const plain = await owned(cloud, '--eventlog', 'mixed.jsonl');
   expect(plain.document).toMatchObject({ target: 'cloud', owned: [{ urn: FOLDER.replace('/one', '/two') }] });
@@ -55,7 +56,7 @@ it('rows of several targets are never mixed: without a flag it is the real cloud
 });
 
 it("drift and recover contact the log's endpoint only if the caller allows it", async () => {
-  const cloud = await converged();
+  const cloud = await openOneFolder();
   cloud.resetRequests();
   const refused = await cloud.run(['drift', '--format', 'json'], { INFRA_ALLOW_ENDPOINT: '' });
   expectExit(refused, 2);

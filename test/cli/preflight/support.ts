@@ -30,20 +30,16 @@ export function openAs(me: Partial<Principal> = {}, seed: GoogleEmulatorOptions[
   });
 }
 
-export function declare(cloud: Cloud, steps: readonly Step[]): void {
-  cloud.write({ steps, defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
-}
-
 /** Applies the steps as an administrator. */
 export async function given(cloud: Cloud, steps: readonly Step[]): Promise<void> {
-  declare(cloud, steps);
+  cloud.declare(steps);
   const { digest } = JSON.parse((await cloud.run(['plan', 'playbook.yaml', '--format', 'json'], ADMIN)).stdout);
   expectExit(await cloud.run(['apply', '--confirm', digest], ADMIN), 0);
 }
 
 /** Plans with `--preflight`, and checks that the cloud is as before. */
 export async function preflight(cloud: Cloud, steps: readonly Step[], ...flags: readonly string[]) {
-  declare(cloud, steps);
+  cloud.declare(steps);
   const before = cloud.state;
   cloud.resetRequests();
   const planned = await cloud.plan('--preflight', ...flags);
@@ -66,3 +62,5 @@ export function refuse(cloud: Cloud, path: string, status: number, message: stri
 export function questionsOf(cloud: Cloud): readonly string[] {
   return cloud.requests.filter((request) => /test(Iam)?Permissions$/.test(request)).sort();
 }
+
+export { declare } from '../../support/e2e/verbs.ts';

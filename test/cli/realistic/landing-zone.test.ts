@@ -84,7 +84,7 @@ it('works as typed', SLOW, async () => {
 it('retires a team, and reports a failed step, in 50 lines each', SLOW, async () => {
   const cloud = await openRealisticCloud();
   cloud.useFixture(NAME);
-  const applied = async (...flags: string[]) => {
+  const planAndApplyText = async (...flags: string[]) => {
     const planned = await cloud.run(['plan', ...flags]);
     const digest = /^Digest: (\w{64})/m.exec(planned.stdout)?.[1] ?? '';
     return { plan: planned.stdout, report: (await cloud.run(['apply', '--confirm', digest])).stdout };
@@ -93,29 +93,29 @@ it('retires a team, and reports a failed step, in 50 lines each', SLOW, async ()
   const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'No.' } };
   const action = { kind: 'respond', status: 400, body } as const;
   cloud.emulator.addFault({ method: 'POST', path: '/v3/folders$', nth: 1, action });
-  const { report: first } = await applied('--all');
+  const { report: first } = await planAndApplyText('--all');
   expect(first.split('\n').length, first).toBeLessThanOrEqual(50);
   expect(first).toMatch(/^Done \(\d+\):\n {2}\+ \d+ steps {2}done as planned \(-v lists them\)\n\n/m);
   expect(first).toMatch(/Not published, because their steps did not succeed: .*org:folders/s);
   for (const role of ['compute.xpnAdmin', 'resourcemanager.folderAdmin', 'orgpolicy.policyAdmin'])
     expect(first).toContain(`roles/${role}`);
 
-  await applied('--all');
+  await planAndApplyText('--all');
   await cloud.outOfBand('POST', '/_emulator/knobs', { billingProjectCap: 10 });
   cloud.writeText(DATA, `${teams}  search: { team: search, budget: 100, services: [bigquery], protect: false }\n`);
   cloud.emulator.addFault({ method: 'POST', path: '/v3/projects$', nth: 1, action });
-  const { report } = await applied('--all');
+  const { report } = await planAndApplyText('--all');
   expect(report.match(/error\[/g)).toHaveLength(1);
   expect(report.split('\n').length).toBeLessThanOrEqual(50);
 
-  const { report: added } = await applied('--all');
+  const { report: added } = await planAndApplyText('--all');
   expect(added).toMatch(/\[projects\/\d+\s+\(acme-search-prod\)\]/);
   cloud.writeText(DATA, teams);
   const { stdout: ofAll } = await cloud.run(['plan', '--all', '--prune']);
   expect(ofAll.split('\n').length, ofAll).toBeLessThanOrEqual(50);
   expect(ofAll).toContain('  audit, net-dev, net-prod, org, security, teams-dev: 0 to create');
   expect((await cloud.run(['plan', '--all', '--prune', '-v'])).stdout).toMatch(/net-dev:host {2}.*\n {2}audit: 0/s);
-  const { plan } = await applied('--stack', 'teams-prod', '--prune');
+  const { plan } = await planAndApplyText('--stack', 'teams-prod', '--prune');
   expect(plan).toContain('- projects[search]: delete 5 resources, and 6 go with their container');
   expect(plan).toContain('delete project acme-search-prod');
   expect(plan.replace(/\s+/g, ' ')).toContain(

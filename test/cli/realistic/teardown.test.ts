@@ -28,7 +28,7 @@ const DATABASE = 'db/databases[app]';
 const refusal = (message: string) =>
   ({ kind: 'respond', status: 400, body: { error: { code: 400, message } } }) as const;
 
-async function applied(workflow: readonly object[], knobs: EmulatorKnobs = {}, projects = [PROJECT]) {
+async function openShop(workflow: readonly object[], knobs: EmulatorKnobs = {}, projects = [PROJECT]) {
   const cloud = await openRealisticCloud({ holdsPolls: true, knobs, seed: { projects } });
   const defaults = { stack: 'shop', ...cloud.defaults };
   cloud.writeText(
@@ -54,7 +54,7 @@ const servicesLeft = (cloud: Cloud) => [...new Set(Object.keys(cloud.state.resou
 const owned = async (cloud: Cloud) => JSON.parse((await cloud.run(['log', 'owned', '--format', 'json'])).stdout).owned;
 
 it('removes all that costs money at once, and the rest as Google lets go of it', SLOW, async () => {
-  const cloud = await applied([NETWORK, DB, APP]);
+  const cloud = await openShop([NETWORK, DB, APP]);
   const first = await destroy(cloud);
   expectExit(first, 7);
   const behindConnection = {
@@ -91,13 +91,13 @@ it('removes all that costs money at once, and the rest as Google lets go of it',
 it("destroys the README's service with its own project in one run", SLOW, async () => {
   const values = { project: SITE.project, parent: ORG, billing_account: ACCOUNT, services: APIS };
   const project = { step: 'project', use: 'infra/project', protect: false, with: values };
-  const cloud = await applied([project, NETWORK, DB, APP], {}, []);
+  const cloud = await openShop([project, NETWORK, DB, APP], {}, []);
   expectExit(await destroy(cloud), 0);
   expect(cloud.projectOf(SITE.project).state).toBe('DELETE_REQUESTED');
 });
 
 it('deletes an instance whose database and user stay in use, without waiting for them', SLOW, async () => {
-  const cloud = await applied([NETWORK, DB, APP], { ...NO_HOLDS, sessionSeconds: 86_400 });
+  const cloud = await openShop([NETWORK, DB, APP], { ...NO_HOLDS, sessionSeconds: 86_400 });
   const ownsTables = refusal('Invalid request: role "app" cannot be dropped because some objects depend on it');
   cloud.emulator.addFault({ method: 'DELETE', path: '/users', action: ownsTables });
   const destroyed = await destroy(cloud);
@@ -108,7 +108,7 @@ it('deletes an instance whose database and user stay in use, without waiting for
 });
 
 it('reports the open sessions, and keeps the password, if the instance stays too', SLOW, async () => {
-  const cloud = await applied([NETWORK, DB, APP], { sessionSeconds: 86_400 });
+  const cloud = await openShop([NETWORK, DB, APP], { sessionSeconds: 86_400 });
   const ownsTables = refusal('Invalid request: role "app" cannot be dropped because some objects depend on it');
   cloud.emulator.addFault({ method: 'DELETE', path: '/users', action: ownsTables });
   cloud.emulator.addFault({ method: 'DELETE', path: '/instances/main$', action: refusal('No.') });
@@ -118,21 +118,21 @@ it('reports the open sessions, and keeps the password, if the instance stays too
 });
 
 it('keeps the instance if its database is refused for another reason', SLOW, async () => {
-  const cloud = await applied([NETWORK, DB]);
+  const cloud = await openShop([NETWORK, DB]);
   cloud.emulator.addFault({ method: 'DELETE', path: '/databases/', action: refusal('No.') });
   const { left } = await destroy(cloud);
   expect(left).toMatchObject({ [DATABASE]: 'failed', 'db/instance': 'blocked', 'network/subnet': 'blocked' });
 });
 
 it("waits for a deleted service's sessions if only the database goes", SLOW, async () => {
-  const cloud = await applied([NETWORK, DB, APP], { sessionSeconds: 120 });
+  const cloud = await openShop([NETWORK, DB, APP], { sessionSeconds: 120 });
   const destroyed = await destroy(cloud, '--target', DATABASE, '--target', 'app');
   expect(stepAt(destroyed.report, DATABASE).outcome).toBe('deleted');
   expect(cloud.writes.filter((write) => write.includes('/databases/app')).length).toBeGreaterThan(5);
 });
 
 it('takes the users of an instance that somebody has deleted for gone', SLOW, async () => {
-  const cloud = await applied([NETWORK, DB], NO_HOLDS);
+  const cloud = await openShop([NETWORK, DB], NO_HOLDS);
   await cloud.outOfBand('DELETE', '/v1/projects/acme-shop/instances/main', undefined, 'sqladmin');
   const destroyed = await destroy(cloud);
   expectExit(destroyed, 0);
@@ -140,14 +140,14 @@ it('takes the users of an instance that somebody has deleted for gone', SLOW, as
 });
 
 it('does not take a user for gone that it may not read in a live instance', SLOW, async () => {
-  const cloud = await applied([NETWORK, DB]);
+  const cloud = await openShop([NETWORK, DB]);
   cloud.deny('/users');
   const { plan } = await cloud.plan();
   expect(codesOf(stepAt(plan, 'db/user').diagnostics)).toContain('PERMISSION_DENIED');
 });
 
 it("finds neither the stack's connection, nor automatic backups, nor Cloud Run's address unmanaged", SLOW, async () => {
-  const cloud = await applied([NETWORK, DB, APP], { assetSeconds: 0 });
+  const cloud = await openShop([NETWORK, DB, APP], { assetSeconds: 0 });
   const search = async () => {
     const { stdout } = await cloud.run(['orphans', 'playbook.yaml', '--unmanaged', '--format', 'json']);
     const { unmanaged, left_out: leftOut } = JSON.parse(stdout);

@@ -27,7 +27,7 @@ const storing = (step: string, id: string, result = 'privateKeyData') =>
 
 const pair = (step: string, id: string, fields = {}, tool = {}) => [keyStep(step, fields, tool), storing(step, id)];
 
-async function applied(...steps: readonly Step[]): Promise<Cloud> {
+async function openAccountWith(...steps: readonly Step[]): Promise<Cloud> {
   const cloud = await openProject();
   await applySteps(cloud, [...BASE, ...steps]);
   return cloud;
@@ -50,7 +50,7 @@ async function prune(cloud: Cloud, ...steps: readonly Step[]): Promise<void> {
 
 describe('an edit of a key', () => {
   it('keeps the key if it declares or drops a value that the key has', async () => {
-    const cloud = await applied(...pair('key', 'one'));
+    const cloud = await openAccountWith(...pair('key', 'one'));
     await expectSameKeys(cloud, ...pair('key', 'one', { ...RSA_2048, privateKeyType: 'TYPE_GOOGLE_CREDENTIALS_FILE' }));
     await expectSameKeys(cloud, ...pair('key', 'one'));
   });
@@ -58,7 +58,7 @@ describe('an edit of a key', () => {
   it.each([{ keyAlgorithm: 'KEY_ALG_RSA_1024' }, { privateKeyType: 'TYPE_PKCS12_FILE' }])(
     'to %o is blocked until the revision asks for a new key',
     async (fields) => {
-      const cloud = await applied(...pair('key', 'one'));
+      const cloud = await openAccountWith(...pair('key', 'one'));
       const before = liveKeys(cloud);
       declare(cloud, [...BASE, ...pair('key', 'one', fields)]);
       const { change, diagnostics } = stepAt((await cloud.plan('--prune')).plan, 'key');
@@ -75,7 +75,7 @@ describe('an edit of a key', () => {
       google('key', 'storage.hmacKeys.ensure', { parent: PROJECT, serviceAccountEmail: EMAIL, ...fields }),
       storing('key', 'one', 'secret'),
     ];
-    const cloud = await applied(...hmac({}));
+    const cloud = await openAccountWith(...hmac({}));
     await expectSameKeys(cloud, ...hmac({ state: 'ACTIVE' }));
     const { writes } = await applySteps(cloud, [...BASE, ...hmac({ state: 'INACTIVE' })]);
     expect(writes).toMatchObject([{ method: 'PUT', body: { state: 'INACTIVE' } }]);
@@ -91,7 +91,7 @@ describe("a key's renamed step", () => {
       keyStep(name, fields, { revision }),
       storing(name, 'one', 'privateKeyData | b64decode'),
     ];
-    const cloud = await applied(...steps('key', 1));
+    const cloud = await openAccountWith(...steps('key', 1));
     const [old] = liveKeys(cloud);
     await expectSameKeys(cloud, ...steps('partner', 1));
     await applySteps(cloud, [...BASE, ...steps('vendor', 2)]);
@@ -103,14 +103,14 @@ describe("a key's renamed step", () => {
   });
 
   it('keeps the key when its version step goes too', async () => {
-    const cloud = await applied(...pair('key', 'one'));
+    const cloud = await openAccountWith(...pair('key', 'one'));
     const before = liveKeys(cloud);
     await prune(cloud, keyStep('partner'));
     expect(liveKeys(cloud)).toEqual(before);
   });
 
   it('leaves its former name to a new key', async () => {
-    const cloud = await applied(...pair('key', 'one'));
+    const cloud = await openAccountWith(...pair('key', 'one'));
     const before = liveKeys(cloud);
     await prune(cloud, ...pair('key', 'two'), ...pair('former', 'one'));
     expect(liveKeys(cloud)).toHaveLength(2);
@@ -121,7 +121,7 @@ describe("a key's renamed step", () => {
 
 describe('two keys of one account', () => {
   it('are made together, rotated one by one, and keep their keys without version steps', async () => {
-    const cloud = await applied(...pair('a', 'one'), ...pair('b', 'two'));
+    const cloud = await openAccountWith(...pair('a', 'one'), ...pair('b', 'two'));
     const before = liveKeys(cloud);
     await expectSameKeys(cloud, ...pair('b', 'one'), ...pair('a', 'two'));
     await prune(cloud, ...pair('a', 'one'), ...pair('b', 'two', {}, { revision: 2 }));
@@ -132,7 +132,7 @@ describe('two keys of one account', () => {
   });
 
   it('overlap while a new step takes over the secret', async () => {
-    const cloud = await applied(...pair('old', 'one'));
+    const cloud = await openAccountWith(...pair('old', 'one'));
     await prune(cloud, keyStep('old'), ...pair('new', 'one'));
     expect(liveKeys(cloud)).toHaveLength(2);
     await prune(cloud, ...pair('new', 'one'));
@@ -140,7 +140,7 @@ describe('two keys of one account', () => {
   });
 
   it('may belong to two stacks whose steps have one name', async () => {
-    const cloud = await applied(...pair('key', 'one'));
+    const cloud = await openAccountWith(...pair('key', 'one'));
     cloud.write({ steps: pair('key', 'two'), defaults: { stack: 'staging' } });
     expectExit(await cloud.converge('--prune'), 0);
     expect(liveKeys(cloud)).toHaveLength(2);
@@ -148,7 +148,7 @@ describe('two keys of one account', () => {
   });
 
   it('are told apart by a clean-up playbook', async () => {
-    const cloud = await applied(...pair('a', 'one'));
+    const cloud = await openAccountWith(...pair('a', 'one'));
     const before = liveKeys(cloud);
     await prune(cloud, ...pair('a', 'one'), ...pair('b', 'two'));
     declare(cloud, [...BASE, ...pair('a', 'one')]);
@@ -184,14 +184,14 @@ describe('an HMAC key', () => {
     ['with', stored('two')],
     ['without', [hmac]],
   ])("of another stack does not block the destroy of a key's step %s a version step", async (_, steps) => {
-    const cloud = await applied(...stored('one'));
+    const cloud = await openAccountWith(...stored('one'));
     cloud.write({ steps, defaults: { stack: 'staging' } });
     const plan = JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
     expect(stepAt(plan, 'key')).toMatchObject({ change: 'none', diagnostics: [] });
   });
 
   it('is made after a collision', async () => {
-    const cloud = await applied();
+    const cloud = await openAccountWith();
     cloud.emulator.addFault(collision('POST'));
     await prune(cloud, ...stored('one'));
     expect(methodsSent(cloud)).toEqual(['POST', 'POST']);
@@ -201,7 +201,7 @@ describe('an HMAC key', () => {
     ['PUT', ['PUT', 'PUT', 'DELETE']],
     ['DELETE', ['PUT', 'DELETE', 'DELETE']],
   ])('is deleted after a collision of its %s', async (method, sent) => {
-    const cloud = await applied(...stored('one'));
+    const cloud = await openAccountWith(...stored('one'));
     cloud.resetRequests();
     cloud.emulator.addFault(collision(method));
     await prune(cloud);
@@ -211,7 +211,7 @@ describe('an HMAC key', () => {
 
 describe('a key that was recorded by its fields', () => {
   it('keeps its URN through edits and renames', async () => {
-    const cloud = await applied();
+    const cloud = await openAccountWith();
     await strangersKey(cloud);
     await applySteps(cloud, [...BASE, keyStep('key', RSA_2048)]);
     const urnOf = async (step: string) => stepAt((await cloud.plan()).plan, step).urn;

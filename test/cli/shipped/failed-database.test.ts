@@ -5,7 +5,7 @@ import { yamlText } from '../../support/e2e/playbooks.ts';
 import { openRealisticCloud } from '../../support/realistic-cloud.ts';
 
 /** The fixture without its app. The database keeps the module's defaults, unless `db` says otherwise. */
-function declare(cloud: Cloud, fixture: string, db = {}): void {
+function declareDatabase(cloud: Cloud, fixture: string, db = {}): void {
   const playbook = parse(fixture);
   const workflow = playbook.workflow
     .filter(({ step }: { step: string }) => step !== 'app')
@@ -20,7 +20,7 @@ it('gives a remedy that works for a failed create of a protected database', asyn
   const cloud = await openRealisticCloud({ knobs: { diskQuotaGb: 1000 } });
   cloud.useFixture('small-service');
   const fixture = cloud.readText('playbook.yaml');
-  declare(cloud, fixture);
+  declareDatabase(cloud, fixture);
   const action = { kind: 'lroErrorAfter', error: { code: 9, message: 'The create fails.' } } as const;
   cloud.emulator.addFault({ method: 'POST', path: '/instances$', times: 1, action });
   expectExit(await cloud.converge(), 7);
@@ -30,7 +30,7 @@ it('gives a remedy that works for a failed create of a protected database', asyn
   const hint = failed.diagnostics[0]?.hint ?? '';
   expect(hint).toContain('Give the resource another name');
 
-  declare(cloud, fixture, { name: 'main-2' });
+  declareDatabase(cloud, fixture, { name: 'main-2' });
   expectExit(await cloud.converge(), 0);
   const forget = [...(/`infra (forget [^`]+)`/.exec(hint)?.[1]?.split(' ') ?? []), '--format', 'json'];
   expectExit(await cloud.run([...forget, '--confirm', JSON.parse((await cloud.run(forget)).stdout).digest]), 0);
@@ -43,12 +43,12 @@ it('names a way out when an edit meets a failed database that takes no update', 
   const cloud = await openRealisticCloud({ knobs: { diskQuotaGb: 1000 } });
   cloud.useFixture('small-service');
   const fixture = cloud.readText('playbook.yaml');
-  declare(cloud, fixture);
+  declareDatabase(cloud, fixture);
   const action = { kind: 'lroErrorAfter', error: { code: 9, message: 'The create fails.' } } as const;
   cloud.emulator.addFault({ method: 'POST', path: '/instances$', times: 1, action });
   expectExit(await cloud.converge(), 7);
 
-  declare(cloud, fixture, { tier: 'db-custom-2-7680' });
+  declareDatabase(cloud, fixture, { tier: 'db-custom-2-7680' });
   const { outcome, diagnostics } = stepAt((await cloud.converge()).report, 'db/instance');
   expect(outcome).toBe('failed');
   expect(diagnostics.find(({ code }) => code === 'FAILED_STATE')?.hint).toContain('declare the live values');

@@ -15,7 +15,7 @@ const make = ({ cloud }: Stacks) =>
 const remove = ({ cloud }: Stacks) => cloud.outOfBand('DELETE', `/v2/${PARENT}/services/web`, undefined, 'run');
 const makeAgain = (stacks: Stacks) => remove(stacks).then(() => make(stacks));
 
-async function applied(before?: (stacks: Stacks) => Promise<unknown>): Promise<Stacks> {
+async function openWeb(before?: (stacks: Stacks) => Promise<unknown>): Promise<Stacks> {
   const stacks = await openStacks();
   await before?.(stacks);
   stacks.write([web()]);
@@ -36,7 +36,7 @@ function skipMinutes(minutes: number): void {
 
 describe('a service that somebody made again under its name', () => {
   test('is kept as declared, and deleted only after the adopt that the plan prints', async () => {
-    const stacks = await applied();
+    const stacks = await openWeb();
     await makeAgain(stacks);
     stacks.write([web('2')]);
     expect(await stacks.confirm('apply --stack dev')).toContain('1 changed');
@@ -51,20 +51,20 @@ describe('a service that somebody made again under its name', () => {
     ['made', undefined],
     ['found', make],
   ])('is left under --include-found if the stack %s the first', async (_, before) => {
-    const stacks = await applied(before);
+    const stacks = await openWeb(before);
     await makeAgain(stacks);
     expect(await deletesOf(stacks, 'destroy --stack dev --include-found')).toBe(0);
   });
 
   test.each(['apply --stack dev --prune', 'destroy --stack dev --prune'])('is left by %s', async (line) => {
-    const stacks = await applied();
+    const stacks = await openWeb();
     await makeAgain(stacks);
     stacks.write([topic('jobs')]);
     expect(await deletesOf(stacks, line)).toBe(0);
   });
 
   test('blocks a delete step', async () => {
-    const stacks = await applied();
+    const stacks = await openWeb();
     await makeAgain(stacks);
     stacks.write([{ step: 'web', action: 'google.run.services.delete', input: { name: web().input.name } }]);
     const { steps } = await stacks.json('plan --stack dev');
@@ -72,7 +72,7 @@ describe('a service that somebody made again under its name', () => {
   });
 
   test('is deleted if the fact has no mark, for which no plan records one', async () => {
-    const stacks = await applied();
+    const stacks = await openWeb();
     const { digest } = await stacks.json('plan --stack dev');
     stacks.rewriteFacts(({ creation_mark: _mark, ...fact }) => fact);
     await makeAgain(stacks);
@@ -115,12 +115,12 @@ test('a service account that somebody made again is left by destroy', async () =
 });
 
 test('a service that the stack found is deleted under --include-found', async () => {
-  expect(await deletesOf(await applied(make), 'destroy --stack dev --include-found')).toBe(1);
+  expect(await deletesOf(await openWeb(make), 'destroy --stack dev --include-found')).toBe(1);
 });
 
 describe('after a create without a response, a service as declared', () => {
   async function madeAfter(minutes: number): Promise<Stacks> {
-    const stacks = await applied();
+    const stacks = await openWeb();
     stacks.cutAfterCreateIntent();
     skipMinutes(minutes);
     await makeAgain(stacks);
@@ -212,7 +212,7 @@ describe('a resource that an interrupted create may have made again, and that so
 });
 
 test('a delete step that meets a namesake names the forget of each stack that claims the old resource', async () => {
-  const stacks = await applied();
+  const stacks = await openWeb();
   await stacks.confirm('apply --stack prod');
   await makeAgain(stacks);
   stacks.write([{ step: 'web', action: 'google.run.services.delete', input: { name: web().input.name } }]);

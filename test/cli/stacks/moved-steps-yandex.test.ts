@@ -26,9 +26,8 @@ async function afterMoving(steps: readonly object[]) {
   };
   const write = (name: string, workflow: readonly object[]) =>
     cloud.writeText(`${name}.yaml`, yamlText({ apiVersion: 'infra/v1', metadata: { name }, defaults, workflow }));
-  const json = async (line: string) => JSON.parse((await cloud.run([...line.split(' '), '--format', 'json'])).stdout);
   const apply = async (line: string) => {
-    const plan = await json(line);
+    const plan = await cloud.json(line);
     expect(plan.digest, JSON.stringify(plan)).toEqual(expect.any(String));
     expectExit(await cloud.run(['apply', '--confirm', plan.digest]), 0);
     return plan;
@@ -39,18 +38,19 @@ async function afterMoving(steps: readonly object[]) {
   await apply('plan --stack old');
   write('old', [REST]);
   write('new', steps);
-  return { cloud, json, apply };
+  return { cloud, apply };
 }
 
 test('a destroy keeps resources whose steps have moved to another stack, until the hints hand them over', async () => {
-  const { cloud, json, apply } = await afterMoving(named('shop'));
-  expect((await json('plan --all --prune')).summary.delete).toBe(0);
-  expect((await json('destroy --stack old --prune')).summary.delete).toBe(1);
-  expect((await json('orphans --stack old --plan-destroy clean.yaml')).orphans).toHaveLength(4);
+  const { cloud, apply } = await afterMoving(named('shop'));
+  expect((await cloud.json('plan --all --prune')).summary.delete).toBe(0);
+  expect((await cloud.json('destroy --stack old --prune')).summary.delete).toBe(1);
+  expect((await cloud.json('orphans --stack old --plan-destroy clean.yaml')).orphans).toHaveLength(4);
   expect(() => cloud.readText('clean.yaml')).toThrow('ENOENT');
 
-  const steps: { held: string | null; diagnostics: { hint: string }[] }[] = (await json('destroy --stack old --prune'))
-    .steps;
+  const steps: { held: string | null; diagnostics: { hint: string }[] }[] = (
+    await cloud.json('destroy --stack old --prune')
+  ).steps;
   expect(steps.flatMap(({ held }) => held ?? []).sort()).toEqual(
     ['files', 'grant', 'sa', 'vpc'].map((name) => `declared by stack "new" (step ${name})`),
   );
@@ -59,14 +59,14 @@ test('a destroy keeps resources whose steps have moved to another stack, until t
     await cloud.yc(...words.split(' '));
   for (const hint of hints) {
     expect((await apply(hint.split(': infra ')[1] ?? '')).summary).toMatchObject({ create: 0, delete: 0 });
-    expect((await json('plan --stack old --prune')).summary.delete).toBe(0);
+    expect((await cloud.json('plan --stack old --prune')).summary.delete).toBe(0);
   }
 
   for (const stack of ['old', 'new']) {
-    expect(await json(`plan --stack ${stack} --prune`)).toMatchObject({ undeclared: [], diagnostics: [] });
+    expect(await cloud.json(`plan --stack ${stack} --prune`)).toMatchObject({ undeclared: [], diagnostics: [] });
     expectExit(await cloud.run(['plan', '--stack', stack, '--prune', '--detailed-exitcode']), 0);
   }
-  expect((await json('destroy --stack new')).summary.delete).toBe(4);
+  expect((await cloud.json('destroy --stack new')).summary.delete).toBe(4);
 });
 
 test.each([
@@ -74,40 +74,40 @@ test.each([
   ['two jobs', ['plan --stack old --prune', 'plan --stack new']],
 ])('steps move in %s: their resources get the new labels, and keep their protection', async (_, lines) => {
   const [vpc, ...others] = named('shop');
-  const { cloud, json, apply } = await afterMoving([{ ...vpc, protect: true }, ...others]);
+  const { cloud, apply } = await afterMoving([{ ...vpc, protect: true }, ...others]);
   cloud.writeText('new.yaml', cloud.readText('new.yaml').replace(/^ *protect: \w+\n/gm, ''));
-  const early = await json('plan --stack new');
+  const early = await cloud.json('plan --stack new');
   expect(early.summary, JSON.stringify(early)).toMatchObject({ blocked: 0, create: 0, update: 0 });
 
   for (const line of lines) expect((await apply(line)).summary).toMatchObject({ create: 0, delete: 0, blocked: 0 });
 
-  expect((await json('log owned --stack old')).owned).toHaveLength(1);
-  expect((await json('log owned --stack new')).owned).toHaveLength(4);
+  expect((await cloud.json('log owned --stack old')).owned).toHaveLength(1);
+  expect((await cloud.json('log owned --stack new')).owned).toHaveLength(4);
   expectExit(await cloud.run(['plan', '--all', '--prune', '--detailed-exitcode']), 0);
-  const { steps } = await json('destroy --stack new');
+  const { steps } = await cloud.json('destroy --stack new');
   expect(steps.filter(({ held }: { held: string | null }) => held !== null)).toMatchObject([{ step: 'vpc' }]);
 });
 
 test('the same steps with other names keep nothing, whether or not they are applied', async () => {
-  const { json, apply } = await afterMoving(named('shop-{{ infra.stack }}'));
-  expect((await json('plan --stack old --prune')).summary.delete).toBe(4);
+  const { cloud, apply } = await afterMoving(named('shop-{{ infra.stack }}'));
+  expect((await cloud.json('plan --stack old --prune')).summary.delete).toBe(4);
   await apply('plan --stack new');
-  expect((await json('plan --stack old --prune')).summary.delete).toBe(4);
+  expect((await cloud.json('plan --stack old --prune')).summary.delete).toBe(4);
 });
 
 test('a stack whose folder is an unpublished output counts by its facts, with a warning', async () => {
-  const { cloud, json } = await afterMoving(named('shop').slice(0, 1));
+  const { cloud } = await afterMoving(named('shop').slice(0, 1));
   cloud.writeText(
     'infra.yaml',
     'stacks: { old: { playbooks: [old.yaml] }, new: { playbooks: [new.yaml], needs: [old] } }',
   );
   cloud.writeText('new.yaml', cloud.readText('new.yaml').replace(FOLDER, '"{{ needs.old.outputs.folder }}"'));
-  const plan = await json('plan --stack old --prune');
+  const plan = await cloud.json('plan --stack old --prune');
   expect(plan).toMatchObject({ summary: { delete: 1 }, diagnostics: [{ code: 'NEEDS_UNKNOWN' }] });
 });
 
 test('a name with an unpublished output keeps the resources that fit it', async () => {
-  const { cloud, json } = await afterMoving([
+  const { cloud } = await afterMoving([
     step('a', 'vpc.network', { name: 'shop-blue' }),
     step('b', 'vpc.network', { name: 'mail-blue' }),
   ]);
@@ -119,10 +119,10 @@ test('a name with an unpublished output keeps the resources that fit it', async 
     'new.yaml',
     cloud.readText('new.yaml').replace('mail-', 'post-').replaceAll('blue', '{{ needs.old.outputs.team }}'),
   );
-  const plan = await json('plan --stack old --prune');
+  const plan = await cloud.json('plan --stack old --prune');
   expect(plan).toMatchObject({ summary: { delete: 1 }, diagnostics: [] });
   expect(plan.steps).toContainEqual(expect.objectContaining({ record: 'offer' }));
   expectExit(await cloud.run(['apply', '--confirm', plan.digest]), 0);
-  const { steps } = await json('plan --stack old --prune');
+  const { steps } = await cloud.json('plan --stack old --prune');
   expect(steps).toContainEqual(expect.objectContaining({ held: 'perhaps declared by stack "new" (step a)' }));
 });

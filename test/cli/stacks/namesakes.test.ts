@@ -13,7 +13,7 @@ const OBJECT = {
   input: { bucket: NAME, name: 'data.csv', content: 'x' },
 };
 
-async function applied(stack: string, steps: readonly object[]): Promise<Stacks> {
+async function openStack(stack: string, steps: readonly object[]): Promise<Stacks> {
   const stacks = await openStacks();
   stacks.write(steps);
   await stacks.confirm(`apply --stack ${stack}`);
@@ -26,7 +26,7 @@ async function makeAgain({ cloud }: Stacks, fields: object = { versioning: { ena
 }
 
 async function withNamesake(stack: string, keys: object = {}): Promise<Stacks> {
-  const stacks = await applied(stack, [bucket(NAME, keys)]);
+  const stacks = await openStack(stack, [bucket(NAME, keys)]);
   await makeAgain(stacks);
   return stacks;
 }
@@ -48,7 +48,7 @@ async function printedAdopt(stacks: Stacks, line: string): Promise<string> {
 
 const ofDev = rewinding(() => withNamesake('dev', OPEN));
 const ofPreview = rewinding(() => withNamesake('pr-1'));
-const previewsOwn = rewinding(() => applied('pr-1', [bucket(NAME)]));
+const previewsOwn = rewinding(() => openStack('pr-1', [bucket(NAME)]));
 
 describe('a bucket that somebody made again under its name', () => {
   test.each(['destroy --stack pr-1', 'destroy app.yaml --stack pr-1 --include-found'])(
@@ -103,7 +103,7 @@ describe('a bucket that somebody made again under its name', () => {
   });
 
   test('is only noted by drift, and changes no digest', async () => {
-    const stacks = await applied('dev', [bucket(NAME)]);
+    const stacks = await openStack('dev', [bucket(NAME)]);
     const { digest } = await stacks.json('plan --stack dev');
     await makeAgain(stacks);
     expect((await stacks.json('plan --stack dev')).digest).toBe(digest);
@@ -114,7 +114,7 @@ describe('a bucket that somebody made again under its name', () => {
   });
 
   test('is told from one whose create was settled after a kill', async () => {
-    const stacks = await applied('dev', [bucket(NAME, OPEN)]);
+    const stacks = await openStack('dev', [bucket(NAME, OPEN)]);
     stacks.cutAfterCreateIntent();
     await stacks.confirm('apply --stack dev');
     await makeAgain(stacks);
@@ -130,7 +130,7 @@ describe('a bucket that somebody made again under its name', () => {
 
 describe("an object in a bucket's namesake", () => {
   const withEmptyNamesake = async (keys: object) => {
-    const stacks = await applied('dev', [
+    const stacks = await openStack('dev', [
       bucket(NAME, { ...keys, input: { name: NAME, project: 'acme-dev' } }),
       { ...OBJECT, ...keys },
     ]);
@@ -163,7 +163,7 @@ describe("an object in a bucket's namesake", () => {
 
 test("a module leaves the deletion protection of a database's namesake on", async () => {
   const place = { project: 'acme-dev', region: 'europe-west1' };
-  const stacks = await applied('dev', [
+  const stacks = await openStack('dev', [
     { step: 'network', use: 'infra/network', with: { ...place, private_services: true } },
   ]);
   stacks.write([{ step: 'db', use: 'infra/postgres', with: place }]);
@@ -243,7 +243,7 @@ test("a preview's new bucket is disposable although prod once shared the old one
 });
 
 test("a later create ends the first maker's claim to have made a topic", async () => {
-  const stacks = await applied('dev', [topic('events')]);
+  const stacks = await openStack('dev', [topic('events')]);
   await stacks.cloud.outOfBand('DELETE', '/v1/projects/acme-dev/topics/events');
   await stacks.confirm('apply --stack prod');
   const [{ urn }] = (await stacks.json('log owned')).owned;
@@ -260,7 +260,7 @@ test.each(['forget', 'destroy'])(
       input: { name: `projects/${project}/secrets/key`, replication: { automatic: {} } },
     });
     const project = { step: 'project', action: 'google.cloudresourcemanager.projects.ensure' };
-    const stacks = await applied('pr-1', [secret('acme-dev')]);
+    const stacks = await openStack('pr-1', [secret('acme-dev')]);
     stacks.write([{ ...project, input: { project_id: 'acme-dev', parent: ORG } }], {}, 'project.yaml');
     await stacks.confirm('apply project.yaml --stack dev');
     stacks.write([secret(stacks.cloud.projectOf('acme-dev').name.replace('projects/', ''))], {}, 'prod.yaml');

@@ -135,7 +135,7 @@ it("lets --all build and destroy a team's project inside another stack's perimet
   };
   const stacks = 'stacks: { org: { playbooks: [org.yaml] }, team: { playbooks: [team.yaml], needs: [org] } }\n';
   cloud.writeText('infra.yaml', EXCLUSIVE + stacks);
-  const confirm = async (verb: 'plan' | 'destroy') => {
+  const confirmUnblocked = async (verb: 'plan' | 'destroy') => {
     const plan = JSON.parse((await cloud.run([verb, '--all', '--format', 'json'])).stdout);
     expect(plan).toMatchObject({ summary: { blocked: 0 }, deferred: [] });
     expect(plan).not.toHaveProperty('other_stacks');
@@ -147,12 +147,12 @@ it("lets --all build and destroy a team's project inside another stack's perimet
   ]) {
     writeOrg(service ?? '');
     writeTeam(...ids);
-    await confirm('plan');
+    await confirmUnblocked('plan');
     for (const line of ['plan --all', 'plan --stack org', 'plan --stack team'])
       expectExit(await cloud.run([...line.split(' '), '--detailed-exitcode']), 0);
     expectExit(await cloud.run(['drift', '--all']), 0);
   }
-  await confirm('destroy');
+  await confirmUnblocked('destroy');
   expect(JSON.stringify(cloud.state.resources)).not.toContain('accessPolicies');
 });
 

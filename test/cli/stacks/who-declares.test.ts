@@ -90,7 +90,7 @@ const WAYS = [
 ];
 
 /** Applies the steps as old.yaml, in a project that has the account and the dataset. */
-async function applied(config: string, steps: readonly object[]) {
+async function openOldAndNew(config: string, steps: readonly object[]) {
   const stacks = await openStacks();
   const write = (name: string, more: readonly object[]) =>
     stacks.write([topicNamed(name, name), ...more], {}, `${name}.yaml`);
@@ -125,7 +125,7 @@ describe.each([
   ['playbook', 'stacks: { old: { playbooks: [old.yaml, new.yaml] } }', 'new.yaml --stack old'],
 ])('beside another %s', (_, config, other) => {
   it.each(WAYS.slice(0, 2))('$way that is in doubt names a plan which ends it', async ({ before, after }) => {
-    const { stacks, write } = await applied(config, before);
+    const { stacks, write } = await openOldAndNew(config, before);
     write('old', after);
     write('new', [readAccount, dataset([EMAIL])]);
     const { output } = await stacks.run('plan old.yaml --stack old --prune');
@@ -139,7 +139,7 @@ describe.each([
   it.each(WAYS.slice(0, 2))(
     "$way keeps an agent's role that a new or an edited step may declare",
     async ({ after }) => {
-      const { stacks, write } = await applied(config, []);
+      const { stacks, write } = await openOldAndNew(config, []);
       const number = stacks.cloud.projectOf('acme-dev').name.replace('projects/', '');
       const agent = google('agent', 'serviceusage.serviceIdentities.ensure', {
         project_id: 'acme-dev',
@@ -166,7 +166,7 @@ describe.each([
   );
 
   it.each(WAYS)('$way is not held by steps that mean other grants', async ({ before, after, revoked }) => {
-    const { stacks, write } = await applied(config, before);
+    const { stacks, write } = await openOldAndNew(config, before);
     const elsewhere = [sink, trial, grant('on_trial', { member: `user:${LEAVER}`, resource: FOUND })];
     write('new', elsewhere);
     await stacks.confirm(`apply ${other}`);
@@ -177,7 +177,7 @@ describe.each([
   });
 
   it.each(WAYS)('$way revokes the leaver alone', async ({ before, after, forms, revoked }) => {
-    const { stacks, write } = await applied(config, before);
+    const { stacks, write } = await openOldAndNew(config, before);
     write('old', after);
     expect(await revoked(stacks)).toEqual([MOVER, LEAVER]);
     for (const [form, steps] of Object.entries(forms)) {
@@ -192,7 +192,7 @@ it.each([
   ['beside a grant step', [grant('bo', { member: 'user:bo@acme.example' })]],
 ])('a list %s names the entry that it keeps in doubt, and drops it once the doubt ends', async (_, beside) => {
   const retired = 'retired@acme-prod.iam.gserviceaccount.com';
-  const { stacks, write } = await applied(TWO_STACKS, [dataset([retired, LEAVER]), ...beside]);
+  const { stacks, write } = await openOldAndNew(TWO_STACKS, [dataset([retired, LEAVER]), ...beside]);
   write('old', [dataset([]), ...beside]);
   write('new', AS_GRANT['a grant step for an account that is read']);
   const output = await stacks.confirm('apply --stack old');
@@ -221,7 +221,7 @@ it('a gs:// URL with an unknown name may mean a bucket, and the plan of both sta
     viewer('on_logs', 'gs://acme-logs'),
     viewer('on_all', 'projects/acme-dev'),
   ];
-  const { stacks, write } = await applied(WITH_NEED, [...buckets, ...grants]);
+  const { stacks, write } = await openOldAndNew(WITH_NEED, [...buckets, ...grants]);
   stacks.write([topicNamed('old', 'old'), ...buckets], { outputs: { bucket: 'acme-files' } }, 'old.yaml');
   write('new', [viewer('moved', 'gs://{{ needs.old.outputs.bucket }}')]);
   expect(await plannedSteps(stacks, 'delete')).toMatchObject([{ urn: expect.stringContaining(':projects/acme-dev/') }]);
@@ -246,7 +246,11 @@ it("a membership whose group is an unpublished output keeps no other member's", 
   const name = '{{ steps.devs.resource.name }}';
   const membership = (step: string, id: string, parent = name) =>
     google(step, 'cloudidentity.groups.memberships.ensure', { parent, preferredMemberKey: { id } });
-  const { stacks, write } = await applied(WITH_NEED, [group, membership('mover', MOVER), membership('leaver', LEAVER)]);
+  const { stacks, write } = await openOldAndNew(WITH_NEED, [
+    group,
+    membership('mover', MOVER),
+    membership('leaver', LEAVER),
+  ]);
   stacks.write([topicNamed('old', 'old'), group], { outputs: { group: name } }, 'old.yaml');
   write('new', [membership('moved', MOVER, '{{ needs.old.outputs.group }}')]);
   expect(namedIn(JSON.stringify(await plannedSteps(stacks, 'delete')))).toEqual([LEAVER]);

@@ -1,13 +1,13 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import type { AnyCloud } from '../../support/e2e/any-cloud.ts';
 import { type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
 import { confirmed, drift, owned } from '../../support/e2e/ownership.ts';
 import { folder, grant, type Step } from '../../support/e2e/playbooks.ts';
 import { FOLDER, type YcCloud } from '../../support/e2e/yandex.ts';
 import { openCloud, theOne } from '../yandex/services/support.ts';
 
-type AnyCloud = Cloud | YcCloud;
 type Found = { readonly code: string; readonly severity: string; readonly detail: string; readonly hint: string };
 
 const BOTH = 'playbooks: [shop.yaml, blog.yaml]';
@@ -27,11 +27,6 @@ async function review(cloud: AnyCloud, ...argv: readonly string[]) {
   };
 }
 
-async function apply(cloud: AnyCloud, ...argv: readonly string[]): Promise<void> {
-  const { digest } = await review(cloud, 'plan', ...argv);
-  expectExit(await cloud.run(['apply', ...argv, '--confirm', digest]), 0);
-}
-
 async function unanswered(cloud: AnyCloud, ...argv: readonly string[]): Promise<readonly Found[]> {
   return (await review(cloud, ...argv)).diagnostics.filter(({ code }) => code === 'NO_PLAYBOOK');
 }
@@ -42,7 +37,7 @@ async function cleanUp(cloud: AnyCloud, found: Found | undefined): Promise<void>
   const { stdout, stderr } = await cloud.run(words.map((word) => word.replaceAll("'", '')));
   expect(stdout + stderr).toContain('infra plan clean-up.yaml');
   expect(readFileSync(join(cloud.folder, 'clean-up.yaml'), 'utf8')).toMatch(/127\.0\.0\.1|yc_profile/);
-  await apply(cloud, 'clean-up.yaml');
+  await cloud.confirm('apply', 'clean-up.yaml');
 }
 
 async function ownedUrns(cloud: Cloud): Promise<string> {
@@ -58,7 +53,7 @@ describe('a folder that another playbook declares', () => {
     cloud.writeText('infra.yaml', BOTH);
     write(cloud, 'shop', MEDIA);
     write(cloud, 'blog', VIDEO);
-    await apply(cloud, 'shop.yaml');
+    await cloud.confirm('apply', 'shop.yaml');
     return cloud;
   }
   const video = async (cloud: Cloud) => stepAt(await review(cloud, 'plan', 'blog.yaml'), 'video');
@@ -84,7 +79,7 @@ describe('a folder that another playbook declares', () => {
   it('is not renamed while its playbook does not load, and that stops no other rename', async () => {
     const cloud = await withShopsFolder();
     write(cloud, 'blog', folder('own', { parent: ORG, display_name: 'own' }));
-    await apply(cloud, 'blog.yaml');
+    await cloud.confirm('apply', 'blog.yaml');
     write(cloud, 'blog', VIDEO, folder('own', { parent: ORG, display_name: 'mine', was: { display_name: 'own' } }));
     cloud.writeText('shop.yaml', 'workflow: [');
     const plan = await review(cloud, 'plan', 'blog.yaml');
@@ -94,8 +89,8 @@ describe('a folder that another playbook declares', () => {
   it('may be shared', async () => {
     const cloud = await withShopsFolder();
     write(cloud, 'blog', MEDIA);
-    await apply(cloud, 'blog.yaml');
-    await apply(cloud, 'shop.yaml');
+    await cloud.confirm('apply', 'blog.yaml');
+    await cloud.confirm('apply', 'shop.yaml');
   });
 });
 
@@ -105,8 +100,8 @@ describe('a grant that two playbooks declare', () => {
     cloud.writeText('infra.yaml', BOTH);
     write(cloud, 'shop', viewer('ops'));
     write(cloud, 'blog', viewer('ops'), viewer('editors'));
-    await apply(cloud, 'shop.yaml');
-    await apply(cloud, 'blog.yaml');
+    await cloud.confirm('apply', 'shop.yaml');
+    await cloud.confirm('apply', 'blog.yaml');
     return cloud;
   }
 
@@ -132,7 +127,7 @@ describe('a grant that two playbooks declare', () => {
 it('--take-over is refused while another playbook of the stack declares the resource', async () => {
   const cloud = await openCloudInside();
   cloud.write({ name: 'old', defaults: { stack: 'dev' }, steps: [viewer('ops')] }, 'old.yaml');
-  await apply(cloud, 'old.yaml');
+  await cloud.confirm('apply', 'old.yaml');
   cloud.writeText('infra.yaml', 'playbooks: [shop.yaml, blog.yaml, old.yaml]');
   write(cloud, 'shop', viewer('ops'));
   write(cloud, 'blog', viewer('ops'));
@@ -149,7 +144,7 @@ describe('a claim that no playbook covers', () => {
   it('is listed after its playbook was renamed, outlives --prune, and goes by the printed command', async () => {
     const cloud = await openCloudInside();
     write(cloud, 'old', viewer('ops'), viewer('agency'), viewer('web'));
-    await apply(cloud, 'old.yaml');
+    await cloud.confirm('apply', 'old.yaml');
     cloud.writeText('infra.yaml', BOTH);
     write(cloud, 'shop', viewer('ops'));
     write(cloud, 'blog', viewer('web'));
@@ -159,10 +154,10 @@ describe('a claim that no playbook covers', () => {
       expect(found[0]?.detail).not.toMatch(/ops@|web@/);
       expect((await cloud.run([verb, 'shop.yaml'])).stdout).toContain('agency@');
     }
-    await apply(cloud, 'shop.yaml');
+    await cloud.confirm('apply', 'shop.yaml');
     expect((await cloud.run(['plan', 'shop.yaml'])).stdout).toContain('some resources have no playbook');
     expect(await unanswered(cloud, 'plan', 'shop.yaml', '--target', 'ops')).toEqual([]);
-    await apply(cloud, 'shop.yaml', '--prune');
+    await cloud.confirm('apply', 'shop.yaml', '--prune');
     expect(await ownedUrns(cloud)).toContain('agency@');
 
     await cleanUp(cloud, (await unanswered(cloud, 'plan', 'shop.yaml', '--stack', 'prod'))[0]);
@@ -174,7 +169,7 @@ describe('a claim that no playbook covers', () => {
     const cloud = await openCloudInside();
     write(cloud, 'shop', viewer('ops'));
     write(cloud, 'blog', folder('media', { parent: ORG, display_name: 'media' }));
-    await apply(cloud, 'blog.yaml');
+    await cloud.confirm('apply', 'blog.yaml');
     const [found] = await unanswered(cloud, 'plan', 'shop.yaml');
     expect(found).toMatchObject({ severity: 'note', hint: expect.stringContaining('protect: false') });
     expect(found?.hint).not.toContain('orphans');
@@ -196,7 +191,7 @@ describe('a claim that no playbook covers', () => {
   ])('is listed in the stack of a loop element when %s', async (_, steps, config) => {
     const cloud = await openCloudInside();
     write(cloud, 'shop', teams('agency', 'web'));
-    await apply(cloud, 'shop.yaml');
+    await cloud.confirm('apply', 'shop.yaml');
     cloud.writeText('infra.yaml', config);
     write(cloud, 'shop', ...steps);
     const found = (await unanswered(cloud, 'plan', 'shop.yaml')).find(({ detail }) => detail.includes('team-agency'));
@@ -207,9 +202,9 @@ describe('a claim that no playbook covers', () => {
   it('is listed in the stack of a removed step that was applied on its own', async () => {
     const cloud = await openCloudInside();
     write(cloud, 'shop', viewer('ops'));
-    await apply(cloud, 'shop.yaml');
+    await cloud.confirm('apply', 'shop.yaml');
     write(cloud, 'shop', viewer('ops'), viewer('audit', { stack: 'security' }));
-    await apply(cloud, 'shop.yaml');
+    await cloud.confirm('apply', 'shop.yaml');
     write(cloud, 'shop', viewer('ops'));
     const found = await unanswered(cloud, 'destroy', 'shop.yaml');
     expect(found).toMatchObject([{ detail: expect.stringMatching(/"security".*audit@/) }]);
@@ -225,7 +220,7 @@ describe('a claim that no playbook covers', () => {
     cloud.writeText('prod.yaml', 'teams: [ops]');
     const step = { ...viewer('{{ iter.team }}'), step: 'team', loop: { in: '{{ workload.teams }}', iterator: 'team' } };
     cloud.write({ workload: { teams: [] }, steps: [step] });
-    await apply(cloud, '--all');
+    await cloud.confirm('apply', '--all');
     cloud.writeText('dev.yaml', 'teams: []');
     for (const selection of ['--stack', '--stacks'])
       expect(await unanswered(cloud, 'plan', selection, 'dev', '--prune')).toEqual([]);
@@ -234,9 +229,9 @@ describe('a claim that no playbook covers', () => {
   it('is not one of the same playbook in another stack', async () => {
     const cloud = await openCloudInside();
     cloud.write({ steps: [viewer('debug')] });
-    await apply(cloud, 'playbook.yaml', '--stack', 'dev');
+    await cloud.confirm('apply', 'playbook.yaml', '--stack', 'dev');
     cloud.write({ steps: [viewer('ops')] });
-    await apply(cloud, 'playbook.yaml', '--stack', 'prod');
+    await cloud.confirm('apply', 'playbook.yaml', '--stack', 'prod');
     expect(await unanswered(cloud, 'plan', 'playbook.yaml', '--stack', 'prod')).toEqual([]);
   });
 });
@@ -246,8 +241,8 @@ it("an everyday plan and drift load none of the stack's other playbooks", async 
   cloud.writeText('infra.yaml', BOTH);
   write(cloud, 'shop', viewer('ops'));
   write(cloud, 'blog', viewer('web'));
-  await apply(cloud, 'blog.yaml');
-  await apply(cloud, 'shop.yaml');
+  await cloud.confirm('apply', 'blog.yaml');
+  await cloud.confirm('apply', 'shop.yaml');
   // Whoever parses or loads this reports an error.
   cloud.writeText('blog.yaml', `${cloud.readText('blog.yaml')}\ndata: [`);
   write(cloud, 'shop', viewer('ops'), viewer('new'));
@@ -273,7 +268,7 @@ describe("two playbooks' steps of one name on Yandex", () => {
   });
   const ROBOT = { step: 'robot', action: 'yandex.iam.service_account.ensure', input: { name: 'robot' } };
 
-  function declare(cloud: YcCloud, name: string, ...workflow: readonly object[]): void {
+  function writePlaybook(cloud: YcCloud, name: string, ...workflow: readonly object[]): void {
     const defaults = {
       provider: 'yandex',
       stack: 'prod',
@@ -288,9 +283,9 @@ describe("two playbooks' steps of one name on Yandex", () => {
   async function withShopsDisk(config: string | null = BOTH): Promise<YcCloud> {
     const cloud = await openCloud();
     if (config !== null) cloud.writeText('infra.yaml', config);
-    declare(cloud, 'shop', disk('shop-data'));
-    declare(cloud, 'blog', disk('blog-data'));
-    await apply(cloud, 'shop.yaml');
+    writePlaybook(cloud, 'shop', disk('shop-data'));
+    writePlaybook(cloud, 'blog', disk('blog-data'));
+    await cloud.confirm('apply', 'shop.yaml');
     return cloud;
   }
   const data = async (cloud: YcCloud, ...argv: readonly string[]) => stepAt(await review(cloud, ...argv), 'data');
@@ -304,7 +299,7 @@ describe("two playbooks' steps of one name on Yandex", () => {
     for (const argv of [['plan'], ['adopt'], ['plan', '--replace', 'data']])
       expect(await data(cloud, ...argv, 'blog.yaml')).toMatchObject(REFUSED);
     expect((await data(cloud, 'plan', 'shop.yaml')).change).toBe('none');
-    declare(cloud, 'blog', disk('blog-data', { logical_id: 'blog-data' }));
+    writePlaybook(cloud, 'blog', disk('blog-data', { logical_id: 'blog-data' }));
     expect((await data(cloud, 'plan', 'blog.yaml')).change).toBe('create');
   });
 
@@ -312,7 +307,7 @@ describe("two playbooks' steps of one name on Yandex", () => {
     const cloud = await withShopsDisk();
     rmSync(join(cloud.folder, '.infra'), { recursive: true });
     const [id] = Object.keys(cloud.fake.state().resources.disk);
-    declare(cloud, 'blog', disk('blog-data', { resource_id: id }));
+    writePlaybook(cloud, 'blog', disk('blog-data', { resource_id: id }));
     expect(await data(cloud, 'plan', 'blog.yaml')).toMatchObject(REFUSED);
   });
 
@@ -321,24 +316,24 @@ describe("two playbooks' steps of one name on Yandex", () => {
     cloud.writeText('infra.yaml', BOTH);
     const ours = access('editor');
     const theirs = { ...ours, step: 'theirs', input: { ...ours.input, service_account_dependency: 'writer' } };
-    declare(cloud, 'shop', ROBOT, ours);
-    declare(cloud, 'blog', { ...ROBOT, step: 'writer', input: { name: 'writer' } }, theirs);
-    await apply(cloud, 'shop.yaml');
+    writePlaybook(cloud, 'shop', ROBOT, ours);
+    writePlaybook(cloud, 'blog', { ...ROBOT, step: 'writer', input: { name: 'writer' } }, theirs);
+    await cloud.confirm('apply', 'shop.yaml');
     await cloud.yc('iam', 'service-account', 'delete', '--id', theOne(cloud, 'iam service-account').id, '--async');
     expect((await data(cloud, 'plan', 'shop.yaml')).change).toBe('create');
   });
 
   it('share a disk that they declare alike, and rename it together', async () => {
     const cloud = await withShopsDisk();
-    declare(cloud, 'blog', disk('shop-data'));
-    await apply(cloud, 'blog.yaml');
-    for (const name of ['shop', 'blog']) declare(cloud, name, disk('our-data'));
+    writePlaybook(cloud, 'blog', disk('shop-data'));
+    await cloud.confirm('apply', 'blog.yaml');
+    for (const name of ['shop', 'blog']) writePlaybook(cloud, name, disk('our-data'));
     expect((await data(cloud, 'plan', 'shop.yaml')).change).toBe('update');
   });
 
   it('are one step, with a warning of the new name, if it has moved or if its playbook was renamed', async () => {
     const cloud = await withShopsDisk();
-    declare(cloud, 'shop', NETWORK);
+    writePlaybook(cloud, 'shop', NETWORK);
     const warned = { change: 'update', diagnostics: [{ code: 'OTHER_PLAYBOOK', severity: 'warning' }] };
     expect(await data(cloud, 'plan', 'blog.yaml')).toMatchObject(warned);
     cloud.writeText('infra.yaml', 'playbooks: [blog.yaml]');
@@ -347,17 +342,17 @@ describe("two playbooks' steps of one name on Yandex", () => {
 
   it('are refused if they give a grant to different roles', async () => {
     const cloud = await withShopsDisk();
-    declare(cloud, 'shop', ROBOT, access('viewer'));
-    declare(cloud, 'blog', ROBOT, access('storage.viewer'));
-    await apply(cloud, 'shop.yaml');
+    writePlaybook(cloud, 'shop', ROBOT, access('viewer'));
+    writePlaybook(cloud, 'blog', ROBOT, access('storage.viewer'));
+    await cloud.confirm('apply', 'shop.yaml');
     expect(await data(cloud, 'plan', 'blog.yaml')).toMatchObject(REFUSED);
   });
 
   it('make a shared grant again after its account was deleted by hand', async () => {
     const cloud = await withShopsDisk();
-    for (const name of ['shop', 'blog']) declare(cloud, name, ROBOT, access('viewer'));
-    await apply(cloud, 'shop.yaml');
-    await apply(cloud, 'blog.yaml');
+    for (const name of ['shop', 'blog']) writePlaybook(cloud, name, ROBOT, access('viewer'));
+    await cloud.confirm('apply', 'shop.yaml');
+    await cloud.confirm('apply', 'blog.yaml');
     cloud.fake.change(({ services }) => {
       services['iam service-account'] = {};
     });
@@ -366,8 +361,8 @@ describe("two playbooks' steps of one name on Yandex", () => {
 
   it("leave a removed playbook's resource to the printed command", async () => {
     const cloud = await withShopsDisk('playbooks: [blog.yaml]');
-    declare(cloud, 'gone', NETWORK);
-    await apply(cloud, 'gone.yaml');
+    writePlaybook(cloud, 'gone', NETWORK);
+    await cloud.confirm('apply', 'gone.yaml');
     cloud.writeText('infra.yaml', 'playbooks: [shop.yaml]');
     await cleanUp(cloud, (await unanswered(cloud, 'plan', 'shop.yaml'))[0]);
     expect(await unanswered(cloud, 'plan', 'shop.yaml')).toEqual([]);
@@ -382,23 +377,23 @@ it("a delete that another stack's undeclared subnet blocks says that this stack 
     settings: { folder_id: FOLDER },
     identity: { project: 'acme', owner: 'platform' },
   };
-  const declare = (name: string, step: object) =>
+  const writePlaybook = (name: string, step: object) =>
     cloud.writeText(
       `${name}.yaml`,
       JSON.stringify({ apiVersion: 'infra/v1', metadata: { name }, defaults, workflow: [step] }),
     );
   cloud.writeText('infra.yaml', 'stacks: { base: { playbooks: [base.yaml] }, app: { playbooks: [app.yaml] } }');
   const network = (name: string) => ({ step: name, action: 'yandex.vpc.network.ensure', input: { name } });
-  declare('base', network('hub'));
-  await apply(cloud, '--stack', 'base');
+  writePlaybook('base', network('hub'));
+  await cloud.confirm('apply', '--stack', 'base');
   const [network_id] = Object.keys(cloud.fake.state().resources.network);
   const input = { name: 'spoke', network_id, zone_id: 'ru-central1-a', ipv4_cidr: '10.0.0.0/24' };
-  declare('app', { step: 'spoke', action: 'yandex.vpc.subnet.ensure', input });
-  await apply(cloud, '--stack', 'app');
-  declare('app', network('own'));
-  declare('base', { step: 'hub', action: 'yandex.vpc.network.delete' });
+  writePlaybook('app', { step: 'spoke', action: 'yandex.vpc.subnet.ensure', input });
+  await cloud.confirm('apply', '--stack', 'app');
+  writePlaybook('app', network('own'));
+  writePlaybook('base', { step: 'hub', action: 'yandex.vpc.network.delete' });
   const hub = async () => stepAt(await review(cloud, 'plan', '--stack', 'base'), 'hub');
   expect((await hub()).diagnostics[0]?.hint).toMatch(/infra plan --stack app.* add --prune/);
-  await apply(cloud, '--stack', 'app', '--prune');
+  await cloud.confirm('apply', '--stack', 'app', '--prune');
   expect((await hub()).change).toBe('delete');
 });

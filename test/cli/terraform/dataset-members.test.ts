@@ -12,7 +12,7 @@ const MEMBERS = [
   ['projectReaders', `projectViewer:${project}`],
 ];
 
-async function cloudWith(grant: object, verb = 'ensure') {
+async function openDataset(grant: object, verb = 'ensure') {
   const cloud = await openCloudInside({ seed: { projects: [{ projectId: project, parent: ORG }] } });
   const write = (input: object) => {
     const steps = [
@@ -27,7 +27,7 @@ async function cloudWith(grant: object, verb = 'ensure') {
 }
 
 test.each([FULL_NAME, '{{ steps.sales.resource }}'])('on %s, both spellings are one grant', async (name) => {
-  const { cloud, write } = await cloudWith({ resource: name, members: MEMBERS.map(([theirs]) => theirs) });
+  const { cloud, write } = await openDataset({ resource: name, members: MEMBERS.map(([theirs]) => theirs) });
   expectExit(await cloud.converge(), 0);
   const dataset = await cloud.outOfBand('GET', `/bigquery/v2/${DATASET}`, undefined, 'bigquery');
   const entries = MEMBERS.map(([specialGroup]) => ({ role, specialGroup }));
@@ -38,13 +38,13 @@ test.each([FULL_NAME, '{{ steps.sales.resource }}'])('on %s, both spellings are 
 });
 
 test("a removal takes Terraform's name too", async () => {
-  const { cloud } = await cloudWith({ resource: FULL_NAME, member: 'projectReaders' }, 'delete');
+  const { cloud } = await openDataset({ resource: FULL_NAME, member: 'projectReaders' }, 'delete');
   const { plan } = await cloud.plan('--offline');
   expect(plan.steps.find(({ address }) => address === 'grant')?.urn).toContain(`projectViewer:${project}`);
 });
 
 test('a bucket has no such member', async () => {
-  const { cloud, write } = await cloudWith({ resource: '{{ steps.files.resource }}', member: 'projectOwners' });
+  const { cloud, write } = await openDataset({ resource: '{{ steps.files.resource }}', member: 'projectOwners' });
   expect((await cloud.plan()).plan.steps.find(({ address }) => address === 'grant')).toMatchObject({
     change: 'blocked',
     diagnostics: [{ code: 'INVALID_VALUE', detail: expect.stringContaining('only on a BigQuery dataset') }],

@@ -18,7 +18,7 @@ test("each trigger of the guide's playbook changes its own step, and no other", 
     return JSON.parse(ended.stdout);
   }
   const apply = (digest: string) => run('apply', 'shop.yaml', '--prune', '--confirm', digest);
-  async function applied() {
+  async function applyForChanges() {
     const { digest, steps } = await plan();
     expectExit(await apply(digest), 0);
     return steps.filter(({ change }) => change !== 'none');
@@ -26,20 +26,20 @@ test("each trigger of the guide's playbook changes its own step, and no other", 
   cloud.writeText('shop.yaml', PLAYBOOK);
   cloud.writeText('startup.sh', 'echo one\n');
   find('1.4.0');
-  expect(await applied()).toHaveLength(4);
-  expect(await applied()).toEqual([]);
+  expect(await applyForChanges()).toHaveLength(4);
+  expect(await applyForChanges()).toEqual([]);
 
   const reviewed = await plan();
   find('1.5.0');
   expectExit(await apply(reviewed.digest), 5);
-  const migration = await applied();
+  const migration = await applyForChanges();
   expect(migration).toMatchObject([{ address: 'migrate', change: 'update' }]);
   expect(JSON.stringify(migration[0]?.diff)).toContain('runExecutionToken');
 
   cloud.writeText('startup.sh', 'echo two\n');
-  expect(await applied()).toMatchObject([{ address: 'workers', change: 'create' }, { change: 'delete' }]);
+  expect(await applyForChanges()).toMatchObject([{ address: 'workers', change: 'create' }, { change: 'delete' }]);
   expect((await run('output', 'shop.yaml', 'template')).stdout).toMatch(/^workers-[0-9a-f]{8}\n$/);
 
   cloud.writeText('shop.yaml', PLAYBOOK.replace('2026-q4', '2027-q1'));
-  expect(await applied()).toMatchObject([{ address: 'session', change: 'update' }]);
+  expect(await applyForChanges()).toMatchObject([{ address: 'session', change: 'update' }]);
 });

@@ -40,7 +40,7 @@ async function importLive(cloud: Cloud, state: string, env = {}) {
   return result;
 }
 
-async function confirm(cloud: Cloud, preview: string, verb: string, env = {}): Promise<void> {
+async function confirmWithEnv(cloud: Cloud, preview: string, verb: string, env = {}): Promise<void> {
   const shown = await cloud.run([preview, 'playbook.yaml', '--format', 'json'], env);
   expectExit(shown, 0);
   expectExit(await cloud.run([verb, 'playbook.yaml', '--confirm', JSON.parse(shown.stdout).digest], env), 0);
@@ -93,7 +93,7 @@ describe.each([
     expect(plan).toEqual({ steps, as_declared: steps, differing: [] });
     expect(resources).toEqual({ whole, ...(secrets > 0 && { partial: 2 }), held: 0, left_out: secrets });
     expect(gaps).toMatchObject(secrets === 0 ? [] : [{ reason: 'not_imported', count: secrets }]);
-    await confirm(cloud, 'adopt', 'adopt');
+    await confirmWithEnv(cloud, 'adopt', 'adopt');
     expect(await changesIn(cloud)).toEqual([]);
     expect(cloud.writes).toEqual([]);
   });
@@ -108,7 +108,7 @@ describe.each([
       'playbook.yaml',
       JSON.stringify({ ...parse(playbook), defaults: { ...empty.defaults, poll: { interval_ms: 1 } } }),
     );
-    await confirm(empty, 'plan', 'apply', SECRETS);
+    await confirmWithEnv(empty, 'plan', 'apply', SECRETS);
     expect(factsOf(empty)).toEqual(factsOf(cloud));
   });
 
@@ -134,7 +134,7 @@ describe.each([
 const P = `projects/${project}`;
 const stateOf = (...resources: object[]) => JSON.stringify({ values: { root_module: { resources } } });
 
-async function cloudWith(inputs: Record<string, object>): Promise<Cloud> {
+async function openUnderOtherLog(inputs: Record<string, object>): Promise<Cloud> {
   const cloud = await openCloudInside({ seed: { projects: [{ projectId: project, parent: ORG }] }, knobs });
   const workflow = Object.entries(inputs).map(([kind, input], index) => ({
     step: `s${index}`,
@@ -169,7 +169,7 @@ test('an id is enough, and the values are the declared ones', async () => {
     'run.services': { name: `${P}/locations/europe-west1/services/web`, template: { containers: [{ image: 'app' }] } },
     'storage.buckets': { name: 'b/acme-site', project, location: 'EU' },
   };
-  const cloud = await cloudWith({
+  const cloud = await openUnderOtherLog({
     ...inputs,
     'storage.buckets.objects': { bucket: 'acme-site', name: 'a/b.txt', content: 'hello' },
     'compute.projects.metadata': { project, key: 'enable-oslogin', value: 'TRUE' },
@@ -202,7 +202,7 @@ test('values that no read returns come from the state, and others that Google la
   const [cache, topic] = [`${P}/locations/europe-west1/clusters/cache`, `${P}/topics/t`];
   const redis = `${P}/locations/europe-west1/instances/old`;
   const network = `${P}/global/networks/main`;
-  const cloud = await cloudWith({
+  const cloud = await openUnderOtherLog({
     'compute.networks': { name: network },
     'redis.clusters': { name: cache, shardCount: 3, pscConfigs: [{ network }] },
     'redis.instances': { name: redis, tier: 'BASIC', memorySizeGb: 1, locationId: 'europe-west1-c' },
@@ -232,7 +232,7 @@ test('a `true` or a map entry that Google does not show is named, and its resour
     (name) => `${P}/${name}`,
   );
   const web = `${P}/global/instanceTemplates/web`;
-  const cloud = await cloudWith({
+  const cloud = await openUnderOtherLog({
     'pubsub.topics': { name: bare },
     'pubsub.subscriptions': { name: mail, topic: bare },
     'compute.instanceTemplates': { name: web, properties: { metadata: { items: [{ key: 'team', value: 'shop' }] } } },
@@ -261,7 +261,7 @@ test('a `true` or a map entry that Google does not show is named, and its resour
 
 test('a forwarding rule without its address, and a database without its configured replicas, are partial', async () => {
   const [rule, db] = [`${P}/global/forwardingRules/web`, `${P}/instances/db`];
-  const cloud = await cloudWith({
+  const cloud = await openUnderOtherLog({
     'compute.forwardingRules': { name: rule, IPAddress: '203.0.113.7' },
     'sqladmin.instances': { name: db, settings: { tier: 'db-f1-micro' } },
   });
@@ -278,7 +278,7 @@ test('a forwarding rule without its address, and a database without its configur
 test("a database's secret certificate hides no setting that is named like one of its members", async () => {
   const network = { value: '192.0.2.0/24', expirationTime: '2040-01-01T00:00:00Z' };
   const settings = { tier: 'db-f1-micro', ipConfiguration: { authorizedNetworks: [network] } };
-  const cloud = await cloudWith({ 'sqladmin.instances': { name: `${P}/instances/db`, settings } });
+  const cloud = await openUnderOtherLog({ 'sqladmin.instances': { name: `${P}/instances/db`, settings } });
   const instance = resource(
     'sql_database_instance.db',
     { id: 'db', name: 'db', project: P.split('/')[1], server_ca_cert: [{ expiration_time: '2036-01-01T00:00:00Z' }] },
@@ -291,7 +291,7 @@ test("a database's secret certificate hides no setting that is named like one of
 test("a fleet's feature leaves its memberships' settings to Terraform", async () => {
   const id = `${P}/locations/global/features/servicemesh`;
   const membershipSpecs = { [`${P}/locations/global/memberships/a`]: { mesh: { management: 'MANAGEMENT_AUTOMATIC' } } };
-  const cloud = await cloudWith({ 'gkehub.features': { name: id, membershipSpecs } });
+  const cloud = await openUnderOtherLog({ 'gkehub.features': { name: id, membershipSpecs } });
   const { playbook } = await importLive(
     cloud,
     stateOf(
@@ -305,7 +305,7 @@ test("a fleet's feature leaves its memberships' settings to Terraform", async ()
 
 test("MySQL's IAM user is found under its short name", async () => {
   const [type, address] = ['CLOUD_IAM_USER', 'ann@acme.example'];
-  const cloud = await cloudWith({
+  const cloud = await openUnderOtherLog({
     'sqladmin.instances': {
       name: `${P}/instances/db`,
       databaseVersion: 'MYSQL_8_0',
@@ -320,7 +320,7 @@ test("MySQL's IAM user is found under its short name", async () => {
 
 test("a bucket's notification and reader come over, and an object without its content is held", async () => {
   const [bucket, topic] = ['acme-site', `${P}/topics/t`];
-  const cloud = await cloudWith({
+  const cloud = await openUnderOtherLog({
     'storage.buckets': { name: `b/${bucket}`, project, location: 'EU' },
     'pubsub.topics': { name: topic },
     'storage.buckets.notificationConfigs': { parent: `b/${bucket}`, topic, payload_format: 'NONE' },
@@ -350,7 +350,7 @@ test("a bucket's notification and reader come over, and an object without its co
 
 test("a dataset's grant and a NAT in the provider's region come over", async () => {
   const [network, router] = [`${P}/global/networks/main`, `${P}/regions/europe-west1/routers/edge`];
-  const cloud = await cloudWith({
+  const cloud = await openUnderOtherLog({
     'bigquery.datasets': { name: `${P}/datasets/sales`, access: [{ role: 'READER', groupByEmail: 'bi@acme.example' }] },
     'compute.networks': { name: network },
     'compute.routers': { name: router, network },
@@ -373,7 +373,9 @@ test("a dataset's grant and a NAT in the provider's region come over", async () 
 });
 
 test('missing and forbidden resources stay in Terraform, and a rotated secret stays hidden', async () => {
-  const cloud = await cloudWith({ 'pubsub.topics': { name: `${P}/topics/here`, labels: { note: 'canary-new' } } });
+  const cloud = await openUnderOtherLog({
+    'pubsub.topics': { name: `${P}/topics/here`, labels: { note: 'canary-new' } },
+  });
   cloud.deny(`/v1/${P}/topics/hidden`);
   const { left_out: leftOut, removed } = await importLive(
     cloud,
@@ -397,7 +399,7 @@ test('missing and forbidden resources stay in Terraform, and a rotated secret st
 
 test('an edit of an imported resource leaves those that refer to it alone', async () => {
   const [network, subnet] = [`${P}/global/networks/main`, `${P}/regions/europe-west1/subnetworks/apps`];
-  const cloud = await cloudWith({
+  const cloud = await openUnderOtherLog({
     'compute.networks': { name: network, routingConfig: { routingMode: 'GLOBAL' } },
     'compute.subnetworks': { name: subnet, network, ipCidrRange: '10.0.0.0/24' },
   });
@@ -415,7 +417,7 @@ test.each([
   [{ protocol: 'TCP', consistentHash: { minimumRingSize: '1024' } }, ['protocol', 'consistentHash']],
 ])("of %j, only Google's documented defaults are dropped, and no object is emptied", async (fields, kept) => {
   const input = { name: `${P}/global/backendServices/web`, loadBalancingScheme: 'INTERNAL_SELF_MANAGED', ...fields };
-  const cloud = await cloudWith({ 'compute.backendServices': input });
+  const cloud = await openUnderOtherLog({ 'compute.backendServices': input });
   const { playbook } = await importLive(cloud, stateOf(resource('compute_backend_service.x', { id: input.name })));
   const expected = Object.entries(input).filter(([key]) => !(key in fields) || kept.includes(key));
   expect(parse(playbook).workflow[0].input).toEqual(Object.fromEntries(expected));
@@ -471,7 +473,7 @@ describe("a perimeter's elements", () => {
     );
     expect(left_out).toContainEqual({ why: WHY.gone, what: [expect.stringContaining('resource.next')] });
     cloud.resetRequests();
-    await confirm(cloud, 'adopt', 'adopt');
+    await confirmWithEnv(cloud, 'adopt', 'adopt');
     expect([await changesIn(cloud), cloud.writes]).toEqual([[], []]);
   });
 });

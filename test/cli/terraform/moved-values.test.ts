@@ -49,7 +49,7 @@ describe("a dataset's access", () => {
 describe('shared_lists', () => {
   const entries = (...names: string[]) =>
     names.map((name) => ({ role: name === 'jo' ? 'OWNER' : 'READER', userByEmail: `${name}@acme.example` }));
-  const declare = (cloud: Cloud, names: string[], shared_lists = ['access']) =>
+  const declareDataset = (cloud: Cloud, names: string[], shared_lists = ['access']) =>
     cloud.write({
       defaults: { stack: 'data' },
       steps: [
@@ -62,12 +62,12 @@ describe('shared_lists', () => {
 
   test("applies the step's own edits, and keeps other people's elements", async () => {
     const cloud = await open();
-    declare(cloud, ['jo', 'kim']);
+    declareDataset(cloud, ['jo', 'kim']);
     expectExit(await cloud.converge(), 0);
     await call(cloud, 'PATCH', { access: entries('jo', 'kim', 'stranger') });
     expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none' }]);
 
-    declare(cloud, ['jo', 'lee']);
+    declareDataset(cloud, ['jo', 'lee']);
     expectExit(await cloud.converge(), 0);
     expect(Object(await call(cloud, 'GET')).access).toEqual(entries('jo', 'lee', 'stranger'));
     expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none' }]);
@@ -97,7 +97,7 @@ describe('shared_lists', () => {
     ['location', 'such lists of this kind: access'],
   ])('refuses %s', async (path, hint) => {
     const cloud = await open();
-    declare(cloud, ['jo'], [path]);
+    declareDataset(cloud, ['jo'], [path]);
     const ended = await cloud.run(['plan', 'playbook.yaml', '--offline']);
     expectExit(ended, 3);
     expect(ended.stderr.toLowerCase()).toContain(hint);

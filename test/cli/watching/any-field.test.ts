@@ -34,7 +34,7 @@ test.each(FIXTURES)(
     for (const file of playbooksOfFixture(name)) cloud.writeText(file, withEditedSteps(cloud.readText(file)));
     const applied = await converge(fixture);
     await expectQuiet(fixture);
-    const { owned }: { owned: Owned[] } = await json(fixture, 'log owned');
+    const { owned }: { owned: Owned[] } = await fixture.cloud.json('log owned');
     // A grant has no field that an update could change.
     if (owned.some(({ resource_type: type }) => type !== 'binding')) expect(applied).toContain('"update"');
 
@@ -48,26 +48,22 @@ test('the guide names each field that a kind takes out of the baseline', () => {
   expect(excepted.filter((path) => !isNamedInGuide(path))).toEqual([]);
 });
 
-async function json({ cloud }: FixtureCloud, line: string) {
-  return JSON.parse((await cloud.run([...line.split(' '), '--format', 'json'])).stdout);
-}
-
 /** Returns the apply's JSON. */
 async function converge(fixture: Fixture): Promise<string> {
-  const { digest } = await json(fixture, `plan ${fixture.selection}`);
+  const { digest } = await fixture.cloud.json(`plan ${fixture.selection}`);
   const applied = await fixture.cloud.run(['apply', fixture.selection, '--confirm', digest, '--format', 'json']);
   expectExit(applied, 0);
   return applied.stdout;
 }
 
 async function expectQuiet(fixture: Fixture): Promise<void> {
-  const { resources, summary } = await json(fixture, `drift ${fixture.selection} --strict`);
+  const { resources, summary } = await fixture.cloud.json(`drift ${fixture.selection} --strict`);
   expect(resources.filter(({ drift }: Entry) => drift !== 'in_sync')).toEqual([]);
   expect(summary).toMatchObject({ no_baseline: 0 });
 }
 
 async function verdictsOf(fixture: Fixture): Promise<ReadonlyMap<string, string>> {
-  const { resources }: { resources: Entry[] } = await json(fixture, `drift ${fixture.selection} --strict`);
+  const { resources }: { resources: Entry[] } = await fixture.cloud.json(`drift ${fixture.selection} --strict`);
   return new Map(resources.map(({ urn, drift }) => [urn, drift]));
 }
 

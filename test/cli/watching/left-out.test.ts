@@ -7,7 +7,7 @@ import { adopt, byHand, FIREWALL, machine, openShop, report, SHOP, STEPS, setMet
 const DATASET = `${SHOP}/datasets/sales`;
 const dataset = google('sales', 'bigquery.datasets.ensure', { name: DATASET });
 
-async function drift(cloud: Cloud, flags = '') {
+async function driftWithCounts(cloud: Cloud, flags = '') {
   const found = await report(cloud, `drift playbook.yaml --strict --grants ${flags}`.trim());
   const counts = found.left_out.map(({ reason, count }: { reason: string; count: number }) => [reason, count]);
   return { ...found, left: Object.fromEntries(counts) };
@@ -22,14 +22,14 @@ test("a dataset is quiet if a step declares one of its default grants, and a str
       member: 'projectViewer:acme-shop',
     }),
   ]);
-  const quiet = await drift(cloud);
+  const quiet = await driftWithCounts(cloud);
   expect(quiet).toMatchObject({ code: 0, grants: [], not_checked: [] });
   expect(quiet.left['default grants of buckets and datasets']).toBe(2);
   const { access } = (await cloud.outOfBand('GET', `/bigquery/v2/${DATASET}`)) as { access: object[] };
   await byHand(cloud, 'ann', `PATCH bigquery bigquery/v2/${DATASET}`, {
     access: [...access, { role: 'READER', userByEmail: 'eve@acme.example' }],
   });
-  expect((await drift(cloud)).resources[0].unmanaged_fields).toMatchObject([{ path: 'access' }]);
+  expect((await driftWithCounts(cloud)).resources[0].unmanaged_fields).toMatchObject([{ path: 'access' }]);
 });
 
 test("--grants counts default grants, agents and ignored grants, and lists another project's owners", async () => {
@@ -42,14 +42,16 @@ test("--grants counts default grants, agents and ignored grants, and lists anoth
     ],
   });
   cloud.writeText('infra.yaml', 'ignore: [{ urn: "google:iam:binding:*/user:bob@*", reason: agreed }]');
-  const found = await drift(cloud);
+  const found = await driftWithCounts(cloud);
   expect(found.grants).toMatchObject([{ member: 'projectOwner:other' }]);
   expect(found.left).toEqual({
     'default grants of buckets and datasets': 1,
     "grants of Google's service agents": 1,
     'grants that infra.yaml ignores': 1,
   });
-  expect((await drift(cloud, '--leave-out projectOwner:other')).left['grants that --leave-out names']).toBe(1);
+  expect((await driftWithCounts(cloud, '--leave-out projectOwner:other')).left['grants that --leave-out names']).toBe(
+    1,
+  );
   const printed = async (...flags: string[]) =>
     (await cloud.run(['drift', 'playbook.yaml', '--grants', ...flags])).stdout;
   expect(await printed()).toContain('Left out on purpose: 3 (see -v)');
@@ -65,16 +67,16 @@ test('an uploaded object has a baseline, and stays quiet after a further upload'
     google('robots', 'storage.buckets.objects.ensure', { bucket: 'acme-files', name: 'robots.txt', content }),
   ];
   const cloud = await openShop(steps('one'));
-  expect(await drift(cloud)).toMatchObject({ code: 0, not_checked: [] });
+  expect(await driftWithCounts(cloud)).toMatchObject({ code: 0, not_checked: [] });
   await applySteps(cloud, steps('two'));
-  expect(await drift(cloud)).toMatchObject({ code: 0, not_checked: [] });
+  expect(await driftWithCounts(cloud)).toMatchObject({ code: 0, not_checked: [] });
 });
 
 test('the fields that each deployment sets are counted, and are no change', async () => {
   const [name, template] = [`${SHOP}/locations/us-east1/services/app`, { containers: [{ image: 'app:1' }] }];
   const cloud = await openShop([google('app', 'run.services.ensure', { name, template })]);
   await byHand(cloud, 'ann', `PATCH run v2/${name}`, { template, client: 'gcloud', clientVersion: '500.0.0' });
-  const { code, left } = await drift(cloud);
+  const { code, left } = await driftWithCounts(cloud);
   expect([code, left]).toEqual([0, { 'fields that Google moves by itself': 2 }]);
 });
 
@@ -89,7 +91,7 @@ test("GKE's upgrade of a pool's version and image is no change", async () => {
     version: '1.35.6-gke.1000',
     config: { nodeImageConfig: { image: 'gke-1356-gke1000-cos' } },
   });
-  const { code, left } = await drift(cloud);
+  const { code, left } = await driftWithCounts(cloud);
   expect([code, left['fields that Google moves by itself']]).toEqual([0, 3]);
 });
 
@@ -98,7 +100,10 @@ test('a value of which the baseline has only the name is not checked', async () 
   await setMetadata(cloud, { 'startup-script': 'true', 'enable-oslogin': 'TRUE' });
   await adopt(cloud);
   await setMetadata(cloud, { 'startup-script': 'false', 'enable-oslogin': 'TRUE' });
-  expect(await drift(cloud)).toMatchObject({ code: 0, not_checked: [{ reason: 'undeclared_values', count: 1 }] });
+  expect(await driftWithCounts(cloud)).toMatchObject({
+    code: 0,
+    not_checked: [{ reason: 'undeclared_values', count: 1 }],
+  });
 });
 
 test("create_only fields, unknown fields and other people's list elements are counted", async () => {
@@ -118,7 +123,7 @@ test("create_only fields, unknown fields and other people's list elements are co
   });
   const body = { ...((await cloud.outOfBand('GET', `/compute/v1/${FIREWALL}`)) as object), priority: 1, novelty: 'on' };
   cloud.emulator.addFault({ method: 'GET', path: 'firewalls/ssh$', action: { kind: 'respond', status: 200, body } });
-  const { code, left } = await drift(cloud);
+  const { code, left } = await driftWithCounts(cloud);
   expect([code, left]).toEqual([
     0,
     {

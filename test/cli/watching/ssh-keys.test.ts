@@ -17,7 +17,7 @@ function login(lastsMs: number): string {
   return `bob:ssh-rsa AAAAcanary${lastsMs} google-ssh ${JSON.stringify({ userName: 'canary@acme.example', expireOn })}`;
 }
 
-async function drift(cloud: Cloud) {
+async function strictDrift(cloud: Cloud) {
   const { code, resources, not_checked, left_out, diagnostics } = await report(
     cloud,
     'drift playbook.yaml --strict --grants',
@@ -39,9 +39,9 @@ test.each([
   ['ssh-keys', KEYS, `${EVE} google-ssh {"expireOn"}`],
 ])('a lasting key that is added to %s is dangerous, case %#', async (item, path, line) => {
   const cloud = await standing();
-  expect(await drift(cloud)).toMatchObject(QUIET);
+  expect(await strictDrift(cloud)).toMatchObject(QUIET);
   await setMetadata(cloud, { [item]: `${login(MINUTE)}\n${line}\n` });
-  expect(await drift(cloud)).toMatchObject(gained(0, 1, path));
+  expect(await strictDrift(cloud)).toMatchObject(gained(0, 1, path));
 });
 
 test('an exchanged key is dangerous, a removed one harmless, and another order no change', async () => {
@@ -49,52 +49,52 @@ test('an exchanged key is dangerous, a removed one harmless, and another order n
   await setMetadata(cloud, { 'ssh-keys': `${ADA}\n${EVE}` });
   await adopt(cloud);
   await setMetadata(cloud, { 'ssh-keys': `${EVE}\r\n\n ${ADA}` });
-  expect(await drift(cloud)).toMatchObject(QUIET);
+  expect(await strictDrift(cloud)).toMatchObject(QUIET);
   await setMetadata(cloud, { 'ssh-keys': `${ADA}\n${EVE}3` });
-  expect(await drift(cloud)).toMatchObject(gained(2, 2));
+  expect(await strictDrift(cloud)).toMatchObject(gained(2, 2));
   expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toContain('1 key added, 1 removed');
   await setMetadata(cloud, {});
-  expect((await drift(cloud)).fields).toEqual([{ path: KEYS, before: 2, actual: 0, danger: null }]);
+  expect((await strictDrift(cloud)).fields).toEqual([{ path: KEYS, before: 2, actual: 0, danger: null }]);
 });
 
 test("the keys of Google's logins are counted, and one with a distant end spoils the all-clear", async () => {
   const cloud = await standing();
   await setMetadata(cloud, { 'ssh-keys': `${login(-MINUTE)}\n${login(5 * MINUTE)}` });
-  expect(await drift(cloud)).toMatchObject({
+  expect(await strictDrift(cloud)).toMatchObject({
     ...QUIET,
     left_out: [{ reason: expect.stringContaining('SSH'), count: 2 }],
   });
   await setMetadata(cloud, { 'ssh-keys': login(1e6 * MINUTE) });
-  expect(await drift(cloud)).toMatchObject({ ...QUIET, not_checked: [{ reason: 'expiring_keys', count: 1 }] });
+  expect(await strictDrift(cloud)).toMatchObject({ ...QUIET, not_checked: [{ reason: 'expiring_keys', count: 1 }] });
 });
 
 test('an apply accepts no key, also beside declared items, and no output or file has any part of it', async () => {
   const cloud = await standing();
   await setMetadata(cloud, { 'ssh-keys': `${EVE}\n${login(MINUTE)}` });
   const { plan } = await applySteps(cloud, [machine({ metadata: { items: [{ key: 'role', value: 'web' }] } })]);
-  expect(await drift(cloud)).toMatchObject(gained(0, 1));
+  expect(await strictDrift(cloud)).toMatchObject(gained(0, 1));
   const printed: unknown[] = [plan];
   for (const format of ['human', 'json', 'markdown', 'html', 'sarif', 'junit'])
     printed.push(await cloud.run(['drift', 'playbook.yaml', '-v', '--format', format]));
   printed.push(await adopt(cloud));
-  expect(await drift(cloud)).toMatchObject(QUIET);
+  expect(await strictDrift(cloud)).toMatchObject(QUIET);
   expect(JSON.stringify([printed, cloud.rows])).not.toContain('canary');
 });
 
 test('a baseline from before keys were watched raises no alarm, and names them until they are recorded', async () => {
   const cloud = await standing();
   rewriteMemory(cloud, ({ baseline = {} }) => ({ baseline: omit(baseline, [KEYS, OLD_KEYS]) }));
-  expect(await drift(cloud)).toMatchObject(QUIET);
+  expect(await strictDrift(cloud)).toMatchObject(QUIET);
   await setMetadata(cloud, { 'ssh-keys': ADA });
   const unknown = { ...QUIET, not_checked: [{ reason: 'unrecorded_keys', count: 1 }] };
-  expect(await drift(cloud)).toMatchObject(unknown);
+  expect(await strictDrift(cloud)).toMatchObject(unknown);
   await applySteps(cloud, [machine({ labels: { team: 'web' } })]);
-  expect(await drift(cloud)).toMatchObject(unknown);
+  expect(await strictDrift(cloud)).toMatchObject(unknown);
   const { steps } = await adopt(cloud, '--baseline');
   expect(steps[0].unmanaged_fields).toEqual([{ path: KEYS, before: null, actual: 1, danger: 'public-access' }]);
-  expect(await drift(cloud)).toMatchObject(QUIET);
+  expect(await strictDrift(cloud)).toMatchObject(QUIET);
   await setMetadata(cloud, { 'ssh-keys': `${ADA}\n${EVE}` });
-  expect(await drift(cloud)).toMatchObject(gained(1, 2));
+  expect(await strictDrift(cloud)).toMatchObject(gained(1, 2));
 });
 
 test("a key beside the declared ones of a machine or a project is drift, and isn't shown", async () => {
@@ -134,18 +134,18 @@ test("a new key of the project is reported once, with its author, and an edit of
   expect(JSON.stringify(found)).not.toContain('canary');
 
   await applySteps(cloud, [machine({ labels: { team: 'shop' } }), second({ labels: { team: 'shop' } })]);
-  expect(await drift(cloud)).toMatchObject({ code: 2, fields: [keys] });
+  expect(await strictDrift(cloud)).toMatchObject({ code: 2, fields: [keys] });
   await adopt(cloud);
-  expect(await drift(cloud)).toMatchObject(QUIET);
+  expect(await strictDrift(cloud)).toMatchObject(QUIET);
 });
 
 test("the project's scripts are named as not checked, and a step that declares its keys takes them over", async () => {
   const cloud = await standing();
   await setProjectItems(cloud, { 'google-compute-default-zone': 'us-east1-b', 'ssh-keys': login(MINUTE) });
-  expect(await drift(cloud)).toMatchObject(QUIET);
+  expect(await strictDrift(cloud)).toMatchObject(QUIET);
 
   await setProjectItems(cloud, { 'ssh-keys': `${login(MINUTE)}\n${EVE}`, 'startup-script': 'canary' });
-  expect(await drift(cloud)).toMatchObject({ code: 2, not_checked: [{ reason: 'project_metadata', count: 1 }] });
+  expect(await strictDrift(cloud)).toMatchObject({ code: 2, not_checked: [{ reason: 'project_metadata', count: 1 }] });
   expect((await cloud.run(['drift', 'playbook.yaml', '-v'])).stdout).not.toContain('canary');
 
   const keys = google('keys', 'compute.projects.metadata.ensure', {
@@ -154,14 +154,14 @@ test("the project's scripts are named as not checked, and a step that declares i
     value: ADA,
   });
   await applySteps(cloud, [machine(), keys]);
-  expect(await drift(cloud)).toMatchObject({ code: 0, not_checked: [{ reason: 'project_metadata', count: 1 }] });
+  expect(await strictDrift(cloud)).toMatchObject({ code: 0, not_checked: [{ reason: 'project_metadata', count: 1 }] });
 });
 
 test("a refused read of the project's metadata is named as not checked", async () => {
   const cloud = await standing();
   const body = { error: { code: 403, message: "Required 'compute.projects.get' permission." } };
   cloud.emulator.addFault({ path: `/compute/v1/${SHOP}$`, action: { kind: 'respond', status: 403, body } });
-  expect(await drift(cloud)).toMatchObject({ code: 0, not_checked: [{ reason: 'unread_metadata', count: 1 }] });
+  expect(await strictDrift(cloud)).toMatchObject({ code: 0, not_checked: [{ reason: 'unread_metadata', count: 1 }] });
   cloud.emulator.clearFaults();
 });
 

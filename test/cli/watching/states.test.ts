@@ -58,7 +58,7 @@ describe('on Google', () => {
   });
 });
 
-async function drift(cloud: YcCloud, ...flags: string[]) {
+async function driftFindings(cloud: YcCloud, ...flags: string[]) {
   const { code, stdout } = await cloud.run(['drift', 'playbook.yaml', '--format', 'json', ...flags]);
   const found = JSON.parse(stdout);
   return { code, ...found, findings: found.resources.filter((one: { drift: string }) => one.drift !== 'in_sync') };
@@ -86,7 +86,10 @@ describe('on Yandex', () => {
   test('a certificate that will never be issued drifts and blocks its step, until it is replaced', async () => {
     const cloud = await standing();
     setMembers(cloud, CERTIFICATE, { status: 'INVALID' });
-    expect(await drift(cloud)).toMatchObject({ code: 2, findings: [{ why: expect.stringContaining('INVALID') }] });
+    expect(await driftFindings(cloud)).toMatchObject({
+      code: 2,
+      findings: [{ why: expect.stringContaining('INVALID') }],
+    });
     expect(await changes(cloud)).toEqual({ tls: 'blocked' });
     await applied(cloud, '--replace', 'tls');
     expect(await changes(cloud)).toEqual({});
@@ -103,7 +106,7 @@ describe('on Yandex', () => {
     const cloud = await standing();
     setMembers(cloud, CERTIFICATE, { status: 'ISSUED' });
     setMembers(cloud, words, members);
-    expect(await drift(cloud)).toMatchObject({ code, diagnostics: [{ code: warning }] });
+    expect(await driftFindings(cloud)).toMatchObject({ code, diagnostics: [{ code: warning }] });
     expect(await changes(cloud)).toEqual({});
   });
 });
@@ -127,9 +130,9 @@ describe("a Lockbox secret's entries", () => {
     ['secret_access_key', 'key'],
   ])('a version without %s is drift and a warning of the plan, and a new revision mends it', async (entry, step) => {
     const cloud = await standing();
-    expect(await drift(cloud, '--strict')).toMatchObject({ code: 0, not_checked: [{ reason: 'grants' }] });
+    expect(await driftFindings(cloud, '--strict')).toMatchObject({ code: 0, not_checked: [{ reason: 'grants' }] });
     await addVersion(cloud, [{ key: entry }]);
-    expect(await drift(cloud)).toMatchObject({ code: 2, findings: [{ why: expect.stringContaining(entry) }] });
+    expect(await driftFindings(cloud)).toMatchObject({ code: 2, findings: [{ why: expect.stringContaining(entry) }] });
     const { plan } = await cloud.plan();
     expect(plan.steps.find(({ address }) => address === step)).toMatchObject({
       change: 'none',
@@ -143,7 +146,7 @@ describe("a Lockbox secret's entries", () => {
   test("the values that a stranger's version may have replaced are not checked", async () => {
     const cloud = await standing();
     await addVersion(cloud, [{ key: 'password', text_value: 'theirs' }]);
-    expect(await drift(cloud)).toMatchObject({
+    expect(await driftFindings(cloud)).toMatchObject({
       code: 0,
       not_checked: [{ reason: 'foreign_versions', count: 3 }, { reason: 'grants' }],
     });

@@ -91,15 +91,9 @@ export function rewriteMemory(cloud: Cloud, rewrite: (memory: FieldMemory) => Fi
 }
 
 export async function adopt(cloud: Cloud, flags = '') {
-  const reviewed = await report(cloud, `adopt playbook.yaml ${flags}`.trim());
-  expect((await report(cloud, `adopt playbook.yaml --confirm ${reviewed.digest} ${flags}`.trim())).code).toBe(0);
+  const reviewed = await cloud.report(`adopt playbook.yaml ${flags}`.trim());
+  expect((await cloud.report(`adopt playbook.yaml --confirm ${reviewed.digest} ${flags}`.trim())).code).toBe(0);
   return reviewed;
-}
-
-export async function report(cloud: Cloud, line: string) {
-  cloud.resetRequests();
-  const { code, stdout } = await cloud.run([...line.split(' '), '--format', 'json']);
-  return { code, ...JSON.parse(stdout) };
 }
 
 export function sent(cloud: Cloud, ending: string): number {
@@ -108,15 +102,17 @@ export function sent(cloud: Cloud, ending: string): number {
 
 /** Plans and applies with `--revert`, and returns the plan. */
 export async function revert(cloud: Cloud, flags = '') {
-  const planned = await report(cloud, `plan playbook.yaml --revert ${flags}`.trim());
-  const applied = await report(cloud, `apply playbook.yaml --revert --confirm ${planned.digest} ${flags}`.trim());
+  const planned = await cloud.report(`plan playbook.yaml --revert ${flags}`.trim());
+  const applied = await cloud.report(`apply playbook.yaml --revert --confirm ${planned.digest} ${flags}`.trim());
   expect(applied.code, JSON.stringify(applied)).toBe(0);
   return planned;
 }
 
 /** The paths of the undeclared fields that `drift` reports, sorted. */
 export async function unmanagedPaths(cloud: Cloud): Promise<readonly string[]> {
-  const { resources } = await report(cloud, 'drift playbook.yaml');
+  const { resources } = await cloud.report('drift playbook.yaml');
   const fields = resources.flatMap((one: { unmanaged_fields: object[] }) => one.unmanaged_fields);
   return fields.map(({ path }: { path: string }) => path).toSorted();
 }
+
+export { report } from '../../support/e2e/verbs.ts';

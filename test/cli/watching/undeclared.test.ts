@@ -28,7 +28,7 @@ const patchBucket = (cloud: Cloud, body: object) => byHand(cloud, 'ann', 'PATCH 
 const open = (cloud: Cloud) => patchFirewall(cloud, { sourceRanges: ['0.0.0.0/0'] });
 const OPENED = { path: 'sourceRanges', before: null, actual: ['0.0.0.0/0'], danger: 'public-access' };
 
-async function drift(cloud: Cloud, flags = '') {
+async function driftWithFields(cloud: Cloud, flags = '') {
   const { code, resources, ...rest } = await report(cloud, `drift playbook.yaml ${flags}`.trim());
   const fields = resources.flatMap((one: { unmanaged_fields: object[] }) => one.unmanaged_fields);
   return { code, verdicts: resources.map((one: { drift: string }) => one.drift), fields, ...rest };
@@ -36,9 +36,9 @@ async function drift(cloud: Cloud, flags = '') {
 
 test('a dangerous change is drift, and leads every format with its author', async () => {
   const cloud = await openShop([ssh(), bucket]);
-  expect(await drift(cloud, '--strict')).toMatchObject({ code: 0, fields: [], summary: { no_baseline: 0 } });
+  expect(await driftWithFields(cloud, '--strict')).toMatchObject({ code: 0, fields: [], summary: { no_baseline: 0 } });
   await open(cloud);
-  expect(await drift(cloud)).toMatchObject({ code: 2, verdicts: ['modified', 'in_sync'], fields: [OPENED] });
+  expect(await driftWithFields(cloud)).toMatchObject({ code: 2, verdicts: ['modified', 'in_sync'], fields: [OPENED] });
   for (const format of ['human', 'markdown', 'html', 'sarif', 'junit', 'github']) {
     const { stdout } = await cloud.run(['drift', 'playbook.yaml', '--who', '--format', format]);
     expect(stdout.replace(/\s+/g, ' '), format).toMatch(/sourceRanges.*0\.0\.0\.0\/0.*ann@.?acme/);
@@ -55,16 +55,16 @@ test('a harmless change is shown, counts only with --strict, and makes no record
     { path: 'priority', before: 1000, actual: 900, danger: null },
     { path: 'description', before: null, actual: 'mine', danger: null },
   ]);
-  expect(await drift(cloud)).toMatchObject({ code: 0, verdicts: ['in_sync'], fields });
+  expect(await driftWithFields(cloud)).toMatchObject({ code: 0, verdicts: ['in_sync'], fields });
   expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toContain('priority: 1000 → 900');
-  expect(await drift(cloud, '--strict')).toMatchObject({ code: 2, verdicts: ['modified'], fields });
+  expect(await driftWithFields(cloud, '--strict')).toMatchObject({ code: 2, verdicts: ['modified'], fields });
   expect((await cloud.plan()).plan).toMatchObject({ digest, steps: [{ change: 'none', record: null }] });
 });
 
 test('no apply of another field, record or take-over accepts a change, and declaring the field undoes it', async () => {
   const cloud = await withFirewall();
   await open(cloud);
-  const stillOpen = async () => expect(await drift(cloud)).toMatchObject({ code: 2, fields: [OPENED] });
+  const stillOpen = async () => expect(await driftWithFields(cloud)).toMatchObject({ code: 2, fields: [OPENED] });
   await applySteps(cloud, [ssh({ description: 'edited' })]);
   await stillOpen();
   expect((await cloud.run(['drift', 'playbook.yaml', '--who'])).stdout).toContain('by ann@acme.example');
@@ -74,7 +74,7 @@ test('no apply of another field, record or take-over accepts a change, and decla
   expectExit(await cloud.converge('--take-over', 'prod'), 0);
   await stillOpen();
   await applySteps(cloud, [ssh({ description: 'edited', priority: 1000, sourceRanges: null })], { stack: 'next' });
-  expect(await drift(cloud, '--strict')).toMatchObject({ code: 0, fields: [] });
+  expect(await driftWithFields(cloud, '--strict')).toMatchObject({ code: 0, fields: [] });
 });
 
 test("adopt's digest covers the changes that it accepts", async () => {
@@ -90,11 +90,14 @@ test("adopt's digest covers the changes that it accepts", async () => {
     dangers: ['public-access'],
     unmanaged_fields: expect.arrayContaining([OPENED]),
   });
-  expect(await drift(cloud, '--strict')).toMatchObject({ code: 0, fields: [] });
+  expect(await driftWithFields(cloud, '--strict')).toMatchObject({ code: 0, fields: [] });
   expect((await report(cloud, 'adopt playbook.yaml')).steps).toMatchObject([{ change: 'none' }]);
   // The range is known by its fingerprint, so another one beside it opens nothing new.
   await patchFirewall(cloud, { sourceRanges: ['10.0.0.0/8', '0.0.0.0/0'] });
-  expect(await drift(cloud)).toMatchObject({ code: 0, fields: [{ path: 'sourceRanges', before: null, danger: null }] });
+  expect(await driftWithFields(cloud)).toMatchObject({
+    code: 0,
+    fields: [{ path: 'sourceRanges', before: null, danger: null }],
+  });
   expect(cloud.readText('.infra/eventlog.jsonl')).not.toContain('0.0.0.0/0');
 });
 
@@ -105,7 +108,7 @@ test('a guard that is turned off or removed, and a rule that deletes data, are d
     logging: { logBucket: 'acme-audit' },
     iamConfiguration: { publicAccessPrevention: 'enforced' },
   });
-  expect((await drift(cloud)).code).toBe(0);
+  expect((await driftWithFields(cloud)).code).toBe(0);
   await adopt(cloud);
   await patchBucket(cloud, {
     versioning: { enabled: false },
@@ -113,7 +116,7 @@ test('a guard that is turned off or removed, and a rule that deletes data, are d
     iamConfiguration: { publicAccessPrevention: 'inherited' },
     lifecycle: { rule: [{ action: { type: 'Delete' }, condition: { age: 1 } }] },
   });
-  const { fields } = await drift(cloud);
+  const { fields } = await driftWithFields(cloud);
   expect(Object.fromEntries(fields.map((one: typeof OPENED) => [one.path, [one.before, one.danger]]))).toEqual({
     'versioning.enabled': [true, 'protection-off'],
     'logging.logBucket': [null, 'protection-off'],
@@ -131,18 +134,18 @@ test('ignore names a path, or the object that has it', async () => {
       JSON.stringify({ ignore: paths.map((field) => ({ urn: '*', field, reason: 'agreed' })) }),
     );
   ignoring('logConfig');
-  expect((await drift(cloud)).code).toBe(2);
+  expect((await driftWithFields(cloud)).code).toBe(2);
   ignoring('sourceRanges');
-  expect([(await drift(cloud)).code, (await drift(cloud, '--strict')).code]).toEqual([0, 2]);
+  expect([(await driftWithFields(cloud)).code, (await driftWithFields(cloud, '--strict')).code]).toEqual([0, 2]);
   ignoring('sourceRanges', 'logConfig');
-  expect(await drift(cloud, '--strict')).toMatchObject({ code: 0, summary: { ignored: 1 } });
+  expect(await driftWithFields(cloud, '--strict')).toMatchObject({ code: 0, summary: { ignored: 1 } });
 });
 
 test('without a baseline a dangerous value is a warning, until adopt --baseline records one', async () => {
   const cloud = await openShop([ssh({ description: 'ours' }), bucket]);
   rewriteMemory(cloud, () => ({}));
   await open(cloud);
-  const warned = await drift(cloud, '--strict --grants');
+  const warned = await driftWithFields(cloud, '--strict --grants');
   expect(warned).toMatchObject({
     code: 0,
     summary: { no_baseline: 2 },
@@ -154,14 +157,14 @@ test('without a baseline a dangerous value is a warning, until adopt --baseline 
   expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).not.toContain('No drift');
   expect(warned.diagnostics[0].hint).toContain('adopt playbook.yaml --baseline');
   cloud.write({ steps: [bucket], defaults: { stack: 'prod' } });
-  expect((await drift(cloud)).diagnostics).toContainEqual(
+  expect((await driftWithFields(cloud)).diagnostics).toContainEqual(
     expect.objectContaining({
       hint: expect.stringMatching(/playbook that declares it.*adopt <its-playbook> --baseline/),
     }),
   );
 
   await applySteps(cloud, [ssh({ description: 'edited' }), bucket]);
-  expect(codesOf((await drift(cloud)).diagnostics)).toEqual(['DANGEROUS_VALUE']);
+  expect(codesOf((await driftWithFields(cloud)).diagnostics)).toEqual(['DANGEROUS_VALUE']);
 
   await patchFirewall(cloud, { description: 'theirs' });
   const { steps } = await adopt(cloud, '--baseline');
@@ -192,7 +195,7 @@ test('a canary in an undeclared variable or argument is in no output, log or sto
       template: { containers: [{ image: 'app:1', env: [{ name: 'MOOD', value }], args: [`--mood=${value}`, value] }] },
     });
   await deploy(CANARY);
-  expect((await drift(cloud)).fields.map(({ path }: typeof OPENED) => path)).toEqual(
+  expect((await driftWithFields(cloud)).fields.map(({ path }: typeof OPENED) => path)).toEqual(
     expect.arrayContaining(['template.containers[0].env[MOOD]', 'template.containers[0].args']),
   );
   const printed: unknown[] = [];
@@ -201,7 +204,7 @@ test('a canary in an undeclared variable or argument is in no output, log or sto
       printed.push(await cloud.run([verb, 'playbook.yaml', '-v', '--format', format]));
   printed.push(await adopt(cloud));
   await deploy(`${CANARY}-2`);
-  expect(await drift(cloud, '--strict')).toMatchObject({ code: 0, fields: [] });
+  expect(await driftWithFields(cloud, '--strict')).toMatchObject({ code: 0, fields: [] });
   printed.push((await applySteps(cloud, [app('app:2')])).plan);
   const files = readdirSync(join(cloud.folder, '.infra'), { recursive: true, encoding: 'utf8' }).filter((name) =>
     /\.jsonl?$/.test(name),
@@ -215,27 +218,25 @@ test("a project's undeclared name and labels are watched", async () => {
   const cloud = await openShop([
     google('new', 'cloudresourcemanager.projects.ensure', { project_id: 'acme-new', parent: ORG }),
   ]);
-  expect(await drift(cloud, '--strict')).toMatchObject({ code: 0, summary: { no_baseline: 0 } });
+  expect(await driftWithFields(cloud, '--strict')).toMatchObject({ code: 0, summary: { no_baseline: 0 } });
   await byHand(cloud, 'ann', 'PATCH cloudresourcemanager v3/projects/acme-new?updateMask=labels', {
     labels: { team: 'web' },
   });
-  expect((await drift(cloud)).fields).toEqual([{ path: 'labels.team', before: null, actual: 'web', danger: null }]);
+  expect((await driftWithFields(cloud)).fields).toEqual([
+    { path: 'labels.team', before: null, actual: 'web', danger: null },
+  ]);
 });
 
 test("Yandex's undeclared fields are watched too", async () => {
   const cloud = await converged([NET, ensure('ip', 'vpc.address', { zone_id: 'ru-central1-a' })]);
-  const json = async (line: string) => {
-    const { code, stdout } = await cloud.run([...line.split(' '), '--format', 'json']);
-    return { code, ...JSON.parse(stdout) };
-  };
   const changes = async () => {
-    const { code, resources } = await json('drift playbook.yaml');
+    const { code, resources } = await cloud.report('drift playbook.yaml');
     return [code, ...resources.flatMap((one: { unmanaged_fields: object[] }) => one.unmanaged_fields)];
   };
-  expect(await json('drift playbook.yaml --strict')).toMatchObject({ code: 0, summary: { no_baseline: 0 } });
+  expect(await cloud.report('drift playbook.yaml --strict')).toMatchObject({ code: 0, summary: { no_baseline: 0 } });
   await cloud.yc(...'vpc address update --name ip --deletion-protection=true'.split(' '));
   expect(await changes()).toEqual([0, { path: 'deletion_protection', before: false, actual: true, danger: null }]);
-  await json(`adopt playbook.yaml --confirm ${(await json('adopt playbook.yaml')).digest}`);
+  await cloud.report(`adopt playbook.yaml --confirm ${(await cloud.report('adopt playbook.yaml')).digest}`);
   await cloud.yc(...'vpc address update --name ip --deletion-protection=false'.split(' '));
   expect(await changes()).toEqual([
     2,

@@ -194,12 +194,12 @@ test('import --unmanaged writes exactly those resources, and after adopt none is
 test('a whole service that was just applied has nothing unmanaged, and no unrecorded grant', async () => {
   const cwd = temporaryFolder();
   cpSync(join(ROOT, 'fixtures/playbooks/web-service'), cwd, { recursive: true });
-  const json = async (verb: string, ...flags: string[]) =>
+  const jsonOnEmulator = async (verb: string, ...flags: string[]) =>
     JSON.parse(
       (await infraInside([verb, 'playbook.yaml', '--emulator', '--format', 'json', ...flags], { cwd })).stdout,
     );
-  await json('apply', '--confirm', (await json('plan')).digest);
-  const found = await json('orphans', '--unmanaged', '--grants');
+  await jsonOnEmulator('apply', '--confirm', (await jsonOnEmulator('plan')).digest);
+  const found = await jsonOnEmulator('orphans', '--unmanaged', '--grants');
   expect(found).toMatchObject({ unmanaged: [], grants: [], diagnostics: [] });
   expect(found.managed).toBeGreaterThan(30);
 });

@@ -18,19 +18,21 @@ import {
 const CANARY = 'canary-of-the-metadata';
 const DENIED = { kind: 'fail', failure: 'permission_denied' } as const;
 
-async function report(cloud: YcCloud, line: string) {
+async function reportWithText(cloud: YcCloud, line: string) {
   const [verb = '', ...flags] = line.split(' ');
   const { code, stdout } = await cloud.run([verb, 'playbook.yaml', ...flags, '--format', 'json']);
   return { code, stdout, ...JSON.parse(stdout) };
 }
 
 async function undeclared(cloud: YcCloud) {
-  const { resources } = await report(cloud, 'drift');
+  const { resources } = await reportWithText(cloud, 'drift');
   return resources.flatMap((one: { unmanaged_fields: object[] }) => one.unmanaged_fields);
 }
 
 async function adopt(cloud: YcCloud): Promise<void> {
-  expect((await report(cloud, `adopt --confirm ${(await report(cloud, 'adopt')).digest}`)).code).toBe(0);
+  expect((await reportWithText(cloud, `adopt --confirm ${(await reportWithText(cloud, 'adopt')).digest}`)).code).toBe(
+    0,
+  );
 }
 
 describe("a machine's metadata", () => {
@@ -53,7 +55,7 @@ describe("a machine's metadata", () => {
     tamper(cloud);
     declare(cloud, edited(steps, { machine: { description: 'Web' } }));
     await applied(cloud);
-    const drift = await report(cloud, 'drift');
+    const drift = await reportWithText(cloud, 'drift');
     expect(drift.code).toBe(2);
     expect(await undeclared(cloud)).toMatchObject([
       { path: 'metadata.ssh-keys', before: 1, actual: 2, danger: 'public-access' },
@@ -72,7 +74,7 @@ describe("a machine's metadata", () => {
     tamper(cloud);
     cloud.writeText('.infra/eventlog.jsonl', '');
     await applied(cloud);
-    expect(await report(cloud, 'drift --strict')).toMatchObject({
+    expect(await reportWithText(cloud, 'drift --strict')).toMatchObject({
       code: 0,
       not_checked: [
         { reason: 'undeclared_values', count: 2 },
@@ -81,7 +83,7 @@ describe("a machine's metadata", () => {
       ],
     });
     cloud.fake.addFaults({ match: 'compute instance get', action: DENIED });
-    expect(await report(cloud, 'drift --strict')).toMatchObject({
+    expect(await reportWithText(cloud, 'drift --strict')).toMatchObject({
       code: 0,
       not_checked: [
         { reason: 'assigned_values', count: 1 },
@@ -141,34 +143,34 @@ describe('--grants', () => {
       grants[FOLDER] = [...(grants[FOLDER] ?? []), { role: 'admin', subject: 'userAccount:eve' }];
     });
     const urn = `yandex:iam:grant:resourcemanager_folder/${FOLDER}/admin/userAccount:eve`;
-    const { violations } = await report(cloud, 'drift --grants');
+    const { violations } = await reportWithText(cloud, 'drift --grants');
     expect(violations).toContainEqual(expect.objectContaining({ urn, policy: 'no-basic-role' }));
   });
 
   test.each(['drift', 'orphans'])('%s finds the access bindings that no stack owns', async (verb) => {
     const cloud = await standing();
-    expect(await report(cloud, `${verb} --grants`)).toMatchObject({ code: 0, grants: [], not_checked: [] });
+    expect(await reportWithText(cloud, `${verb} --grants`)).toMatchObject({ code: 0, grants: [], not_checked: [] });
     const { id } = theOne(cloud, 'lockbox secret');
     cloud.fake.change(({ grants }) => {
       grants[id] = [...(grants[id] ?? []), { role: 'viewer', subject: 'system:allUsers' }];
       grants[FOLDER] = [...(grants[FOLDER] ?? []), { role: 'admin', subject: 'userAccount:eve' }];
     });
     const open = { resource: `lockbox_secret/${id}`, role: 'viewer', member: 'system:allUsers' };
-    expect(await report(cloud, `${verb} --grants --who`)).toMatchObject({
+    expect(await reportWithText(cloud, `${verb} --grants --who`)).toMatchObject({
       code: 2,
       grants: expect.arrayContaining([
         { ...open, condition: null, changed_by: expect.any(Array) },
         expect.objectContaining({ role: 'admin', member: 'userAccount:eve' }),
       ]),
     });
-    expect((await report(cloud, `${verb} --grants --leave-out userAccount:*`)).grants).toMatchObject([open]);
+    expect((await reportWithText(cloud, `${verb} --grants --leave-out userAccount:*`)).grants).toMatchObject([open]);
     expect((await cloud.run([verb, 'playbook.yaml', '--grants'])).stdout).toContain('system:allUsers has viewer');
   });
 
   test.each(['drift', 'orphans'])('%s names the grants that it has not read', async (verb) => {
     const cloud = await cloudWith({ ...only(steps, 'secret'), files: ['storage.bucket', { name: 'acme-files' }] });
     cloud.fake.addFaults({ match: 'lockbox secret list-access-bindings', action: DENIED });
-    const { code, not_checked } = await report(cloud, `${verb} --grants`);
+    const { code, not_checked } = await reportWithText(cloud, `${verb} --grants`);
     expect([code, not_checked.map(({ reason }: { reason: string }) => reason).sort()]).toEqual([
       0,
       ['unread_policies', 'unsearched_grants'],

@@ -15,8 +15,7 @@ import { converged, ensure, NET, SUBNET } from '../yandex/support.ts';
 
 test("Yandex's operations name the author, and its lists find what no stack owns", async () => {
   const cloud = await converged([NET, ensure('sub', 'vpc.subnet', { ...SUBNET, description: 'ours' })]);
-  const json = async (line: string) => JSON.parse((await cloud.run([...line.split(' '), '--format', 'json'])).stdout);
-  expect(await json('orphans playbook.yaml --unmanaged')).toMatchObject({
+  expect(await cloud.json('orphans playbook.yaml --unmanaged')).toMatchObject({
     unmanaged: [],
     managed: 2,
     // The cloud makes a default security group and DNS zones for each network.
@@ -28,7 +27,7 @@ test("Yandex's operations name the author, and its lists find what no stack owns
     ...'vpc subnet create --name stray --network-name net --zone ru-central1-a --range 10.9.0.0/24'.split(' '),
   );
   const changed = async () =>
-    (await json('drift playbook.yaml --who')).resources.flatMap(
+    (await cloud.json('drift playbook.yaml --who')).resources.flatMap(
       (one: { changed_by?: object[] }) => one.changed_by ?? [],
     );
   expect(await changed()).toMatchObject([
@@ -37,7 +36,7 @@ test("Yandex's operations name the author, and its lists find what no stack owns
   cloud.fake.change((state) => Object.assign(state.knobs, { logins: { ajefakeuser000000001: 'ann' } }));
   expect(await changed()).toMatchObject([{ who: 'ann' }]);
   expect((await cloud.run(['drift', 'playbook.yaml', '--who'])).stdout).toMatch(/by ann\b.*\(Update subnet\)/);
-  const { unmanaged } = await json('orphans playbook.yaml --unmanaged --who');
+  const { unmanaged } = await cloud.json('orphans playbook.yaml --unmanaged --who');
   expect(unmanaged).toMatchObject([
     { name: 'stray', kind: 'subnet', changed_by: [{ who: 'ann', method: 'Create subnet' }] },
   ]);
@@ -45,20 +44,21 @@ test("Yandex's operations name the author, and its lists find what no stack owns
 
 test('an imported step names its owned dependency by its step, and an untracked resource has authors', async () => {
   const cloud = await converged([ensure('main_net', 'vpc.network', { name: 'net' })]);
-  const json = async (line: string) => JSON.parse((await cloud.run([...line.split(' '), '--format', 'json'])).stdout);
   await cloud.yc(
     ...'vpc subnet create --name stray --network-name net --zone ru-central1-a --range 10.9.0.0/24'.split(' '),
   );
-  expect(await json(`orphans playbook.yaml --unmanaged --from ${FOLDER}`)).toMatchObject({
+  expect(await cloud.json(`orphans playbook.yaml --unmanaged --from ${FOLDER}`)).toMatchObject({
     unmanaged: [{ name: 'stray' }],
   });
-  const { playbook, steps } = await json(`import --provider yandex --from ${FOLDER} --credential sandbox --unmanaged`);
+  const { playbook, steps } = await cloud.json(
+    `import --provider yandex --from ${FOLDER} --credential sandbox --unmanaged`,
+  );
   expect([steps, playbook]).toEqual([1, expect.stringContaining('network_dependency: main_net')]);
   cloud.writeText('found.yaml', playbook);
-  expect((await json('plan playbook.yaml found.yaml')).summary).toMatchObject({ create: 0, blocked: 0 });
+  expect((await cloud.json('plan playbook.yaml found.yaml')).summary).toMatchObject({ create: 0, blocked: 0 });
 
   cloud.writeText('.infra/eventlog.jsonl', '');
-  const { resources } = await json('drift playbook.yaml --who');
+  const { resources } = await cloud.json('drift playbook.yaml --who');
   expect(resources).toMatchObject([{ drift: 'untracked', changed_by: [{ method: 'Create network' }] }]);
 });
 

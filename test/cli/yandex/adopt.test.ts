@@ -1,8 +1,8 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { codesOf, expectExit, parsed, stepAt } from '../../support/e2e/cloud.ts';
-import { driftSchema, verbPlanSchema, verbReportSchema } from '../../support/e2e/ownership.ts';
+import { codesOf, expectExit, stepAt } from '../../support/e2e/cloud.ts';
+import { driftSchema, json, verbPlanSchema, verbReportSchema } from '../../support/e2e/ownership.ts';
 import { ADDRESSES, EMPTY, FOLDER, openYcCloudInside, type YcCloud } from '../../support/e2e/yandex.ts';
 import { changesBetween, treeOf } from '../../support/safety/tree.ts';
 import { copying } from '../shared-set-up.ts';
@@ -20,11 +20,6 @@ const byHand = copying(async () => {
   cloud.fake.clearCommands();
   return cloud;
 });
-
-async function json<T>(cloud: YcCloud, schema: { parse(value: unknown): T }, ...argv: readonly string[]) {
-  const ended = await cloud.run([...argv, '--format', 'json']);
-  return { ...ended, document: parsed(ended, schema) };
-}
 
 /** Plans an adoption and confirms it; returns both results. */
 async function adopt(cloud: YcCloud, file = 'playbook.yaml', ...flags: readonly string[]) {

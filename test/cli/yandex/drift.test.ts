@@ -15,7 +15,7 @@ function forgetAll(cloud: YcCloud): void {
   cloud.writeText('.infra/eventlog.jsonl', '');
 }
 
-async function drift(cloud: YcCloud, ...flags: readonly string[]) {
+async function driftByName(cloud: YcCloud, ...flags: readonly string[]) {
   cloud.fake.clearCommands();
   const ended = await cloud.run(['drift', 'playbook.yaml', '--format', 'json', ...flags]);
   const { resources } = parsed(ended, driftSchema);
@@ -32,7 +32,7 @@ function repeated(cloud: YcCloud): readonly string[] {
 it("a live, unowned resource is untracked, even if it refers to other steps' results", async () => {
   const cloud = await converged();
   forgetAll(cloud);
-  const found = await drift(cloud);
+  const found = await driftByName(cloud);
   expectExit(found, 2);
   expect(found.verdicts).toEqual(everywhere('untracked'));
   expect(repeated(cloud)).toEqual([]);
@@ -44,7 +44,7 @@ it.each(['ERROR', 'CRASHED'])('a machine in the status %s drifts, and blocks its
   cloud.fake.change((state) => {
     for (const machine of Object.values(state.resources.instance)) Object.assign(machine, { status });
   });
-  const found = await drift(cloud);
+  const found = await driftByName(cloud);
   expectExit(found, 2);
   expect(found.entries.get('instance')).toMatchObject({ drift: 'modified', why: expect.stringContaining(status) });
   const { plan } = await cloud.plan();
@@ -60,25 +60,25 @@ it('an unowned machine is untracked when all its dependencies are owned', async 
   // Known by its id alone, as the log has it.
   const [network] = Object.keys(cloud.fake.state().resources.network);
   await cloud.yc('vpc', 'network', 'update', network ?? '', '--new-name', 'theirs');
-  const found = await drift(cloud);
+  const found = await driftByName(cloud);
   expect(found.verdicts).toEqual({ ...everywhere('in_sync'), network: 'modified', instance: 'untracked' });
   expect(repeated(cloud)).toEqual([]);
 }, 60_000);
 
 it('an absent resource is not managed, whether or not its dependencies exist', async () => {
   const cloud = await openYcCloudInside();
-  expect((await drift(cloud)).verdicts).toEqual(everywhere('not_managed'));
+  expect((await driftByName(cloud)).verdicts).toEqual(everywhere('not_managed'));
   const { plan } = await cloud.plan('--target', 'network');
   expectExit(await cloud.apply(plan.digest, '--target', 'network'), 0);
   forgetAll(cloud);
-  expect((await drift(cloud)).verdicts).toEqual({ ...everywhere('not_managed'), network: 'untracked' });
+  expect((await driftByName(cloud)).verdicts).toEqual({ ...everywhere('not_managed'), network: 'untracked' });
 }, 60_000);
 
 it('an unreadable resource is unchecked, with the reason', async () => {
   const cloud = await converged();
   forgetAll(cloud);
   cloud.fake.addFaults({ match: 'vpc network list', action: { kind: 'exit', when: 'before' } });
-  const found = await drift(cloud);
+  const found = await driftByName(cloud);
   expectExit(found, 2);
   const rest = { address: 'untracked', boot_disk: 'untracked' };
   expect(found.verdicts).toEqual({ ...everywhere('unchecked'), ...rest });

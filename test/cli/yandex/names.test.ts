@@ -16,13 +16,13 @@ function deletion(step: string, logicalId: string): string {
 `;
 }
 
-function declare(cloud: YcCloud, ...steps: readonly string[]): void {
+function declareLines(cloud: YcCloud, ...steps: readonly string[]): void {
   cloud.gateway((text) => `${text.slice(0, text.indexOf('workflow:'))}workflow:\n${steps.join('')}`);
 }
 
 async function made(...steps: readonly string[]): Promise<YcCloud> {
   const cloud = await openYcCloudInside();
-  declare(cloud, ...steps);
+  declareLines(cloud, ...steps);
   expectExit(await cloud.converge(), 0);
   cloud.fake.clearCommands();
   return cloud;
@@ -49,7 +49,7 @@ it.each([
   const cloud = await withMain();
   await take(cloud);
   const [holder] = Object.values(cloud.fake.state().resources.network).filter(({ name }) => name === 'taken');
-  declare(cloud, network('main', 'taken'));
+  declareLines(cloud, network('main', 'taken'));
   const { plan } = await cloud.plan();
   const step = stepAt(plan, 'main');
   expect(step).toMatchObject({ change: 'blocked', would_call: [] });
@@ -66,7 +66,7 @@ it('the rename is also blocked for a network selected by id', async () => {
   const cloud = await openYcCloudInside();
   const other = (await cloud.yc('vpc', 'network', 'create', '--name', 'legacy')) as { id: string };
   await foreign(cloud, 'taken');
-  declare(cloud, network('main', 'taken', `, resource_id: ${other.id}`));
+  declareLines(cloud, network('main', 'taken', `, resource_id: ${other.id}`));
   expect(stepAt((await cloud.plan()).plan, 'main')).toMatchObject({
     change: 'blocked',
     diagnostics: [{ code: 'CONFLICT' }],
@@ -75,7 +75,7 @@ it('the rename is also blocked for a network selected by id', async () => {
 
 it("takes a name once, after another step's rename frees it", async () => {
   const cloud = await made(network('a', 'net-a'), network('b', 'net-b'), network('c', 'net-c'));
-  declare(cloud, network('a', 'net-b'), network('b', 'net-c'), network('c', 'net-d'), network('d', 'net-a'));
+  declareLines(cloud, network('a', 'net-b'), network('b', 'net-c'), network('c', 'net-d'), network('d', 'net-a'));
   const { plan } = await cloud.plan();
   expect(plan.steps.map(({ address, change, depends_on: needs }) => [address, change, needs])).toEqual([
     ['c', 'update', []],
@@ -99,7 +99,7 @@ it("takes a name once, after another step's rename frees it", async () => {
 
 it('takes a name after a deletion in the same plan frees it', async () => {
   const cloud = await made(network('old', 'net-a'));
-  declare(cloud, network('new', 'net-a'), deletion('drop', 'old'));
+  declareLines(cloud, network('new', 'net-a'), deletion('drop', 'old'));
   const { plan } = await cloud.plan();
   expect(stepAt(plan, 'new')).toMatchObject({ change: 'create', depends_on: ['drop'] });
   expectExit(await cloud.apply(plan.digest), 0);
@@ -108,14 +108,14 @@ it('takes a name after a deletion in the same plan frees it', async () => {
 
 it('does not take a name when the step that frees it fails or is held', async () => {
   const cloud = await made(network('a', 'net-a'), network('b', 'net-b'));
-  declare(cloud, network('a', 'net-b'), network('b', 'net-c'));
+  declareLines(cloud, network('a', 'net-b'), network('b', 'net-c'));
   const { plan } = await cloud.plan();
   cloud.fake.addFaults({ match: 'vpc network update', nth: 1, action: { kind: 'exit', when: 'before' } });
   const ended = await cloud.apply(plan.digest);
   expectExit(ended, 7);
   expect(outcomes(ended)).toEqual({ b: 'uncertain', a: 'blocked' });
   cloud.fake.clearFaults();
-  declare(cloud, network('a', 'net-b'), network('b', 'net-c', ', dry_run: true'));
+  declareLines(cloud, network('a', 'net-b'), network('b', 'net-c', ', dry_run: true'));
   expect(stepAt((await cloud.plan()).plan, 'a')).toMatchObject({
     change: 'blocked',
     diagnostics: [{ code: 'CONFLICT' }],
@@ -124,7 +124,7 @@ it('does not take a name when the step that frees it fails or is held', async ()
 
 it('two networks cannot swap names, and both steps say so', async () => {
   const cloud = await made(network('a', 'net-a'), network('b', 'net-b'));
-  declare(cloud, network('a', 'net-b'), network('b', 'net-a'));
+  declareLines(cloud, network('a', 'net-b'), network('b', 'net-a'));
   const { plan } = await cloud.plan();
   for (const address of ['a', 'b'])
     expect(stepAt(plan, address)).toMatchObject({

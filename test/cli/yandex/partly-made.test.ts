@@ -27,22 +27,18 @@ async function destroyed(cloud: YcCloud, ...flags: readonly string[]) {
   return { ...ended, report: parsed(ended, applySchema.extend({ command })) };
 }
 
-async function applied(cloud: YcCloud, ...flags: readonly string[]) {
-  return await cloud.apply((await cloud.plan(...flags)).plan.digest, ...flags);
-}
-
 /** Applies the gateway with the given fault on one create. */
 async function cut(match: string, action: FakeYcFaultAction): Promise<YcCloud> {
   const cloud = await openYcCloudInside();
   cloud.fake.addFaults({ match, action });
-  await applied(cloud);
+  await cloud.converge();
   cloud.fake.clearFaults();
   return cloud;
 }
 
 it('destroys a partly created gateway; resources never created block nothing', async () => {
   const cloud = await openYcCloudInside();
-  expectExit(await applied(cloud, '--exclude', 'instance'), 0);
+  expectExit(await cloud.converge('--exclude', 'instance'), 0);
   const { code, plan, changes } = await planned(cloud);
   expect(code).toBe(0);
   expect(changes).toEqual(MADE);
@@ -84,7 +80,7 @@ it('a live, unowned resource is blocked, and so are its dependencies', async () 
 
 it("someone else's namesake of a resource never created is kept and blocks nothing", async () => {
   const cloud = await openYcCloudInside();
-  expectExit(await applied(cloud, '--exclude', 'address'), 0);
+  expectExit(await cloud.converge('--exclude', 'address'), 0);
   const theirs = ['--name', 'gateway-address', '--labels', 'managed-by=terraform'];
   await cloud.yc('vpc', 'address', 'create', '--external-ipv4', 'zone=ru-central1-a', ...theirs);
   expect((await planned(cloud)).changes).toEqual({ ...MADE, address: 'none' });
@@ -101,7 +97,7 @@ async function forgetting(cloud: YcCloud): Promise<string | null> {
 
 it('an unreadable resource is blocked with the reason, and nothing is sent', async () => {
   const cloud = await openYcCloudInside();
-  expectExit(await applied(cloud, '--exclude', 'instance'), 0);
+  expectExit(await cloud.converge('--exclude', 'instance'), 0);
   cloud.fake.addFaults({ match: 'compute instance list', action: { kind: 'fail', failure: 'permission_denied' } });
   const done = await destroyed(cloud);
   expect(outcomes(done)).toEqual(everywhere('blocked'));

@@ -18,11 +18,11 @@ async function openStacks(): Promise<YcCloud> {
   const stacks = { 'pr-1': { credential: 'sandbox' }, prod: { credential: 'sandbox' } };
   cloud.writeText('.config/infra/config.yaml', JSON.stringify({ credentials, stacks }));
   cloud.writeText('infra.yaml', JSON.stringify({ stacks: { 'pr-*': { ephemeral: true }, prod: {} } }));
-  declare(cloud, 'pr-1', [FIRST, SECOND]);
+  declareStack(cloud, 'pr-1', [FIRST, SECOND]);
   return cloud;
 }
 
-function declare(cloud: YcCloud, stack: string, workflow: readonly object[]): void {
+function declareStack(cloud: YcCloud, stack: string, workflow: readonly object[]): void {
   const defaults = {
     stack,
     reconcile: 'enforce',
@@ -38,7 +38,7 @@ function declare(cloud: YcCloud, stack: string, workflow: readonly object[]): vo
 }
 
 /** Reviews a command and confirms it. Each `yc` command of the confirmed run waits for `before`. */
-async function confirm(cloud: YcCloud, argv: readonly string[], before = async (_command: string) => {}) {
+async function confirmIntercepted(cloud: YcCloud, argv: readonly string[], before = async (_command: string) => {}) {
   const [verb = '', ...rest] = argv;
   const review = await cloud.run([verb === 'apply' ? 'plan' : verb, ...rest, '--format', 'json']);
   const { digest } = JSON.parse(review.stdout);
@@ -59,7 +59,7 @@ async function confirm(cloud: YcCloud, argv: readonly string[], before = async (
 /** Starts a command, and returns once it is about to send its first `yc` command that matches. */
 async function holding(cloud: YcCloud, argv: readonly string[], matches: (command: string) => boolean) {
   const [reached, opened] = [newSignal(), newSignal()];
-  const running = confirm(cloud, argv, async (command) => {
+  const running = confirmIntercepted(cloud, argv, async (command) => {
     if (!matches(command)) return;
     reached.fire();
     await opened.reached;
@@ -77,17 +77,17 @@ const networks = (cloud: YcCloud) => Object.values(cloud.fake.state().resources.
 function useInProd(cloud: YcCloud, name: string) {
   const network_id = networks(cloud).find((one) => one.name === name)?.id;
   const input = { name: 'inner', network_id };
-  declare(cloud, 'prod', [
+  declareStack(cloud, 'prod', [
     { step: 'inner', tool: { kind: 'provider', action: 'yandex.vpc.route_table.ensure', input } },
   ]);
-  return confirm(cloud, ['apply', 'prod.yaml']);
+  return confirmIntercepted(cloud, ['apply', 'prod.yaml']);
 }
 
 const refused = (words: string) => ({ code: 5, stdout: expect.stringContaining(words) });
 
 test('a clean-up loses to an earlier claim inside its resource, and wins over a later one', async () => {
   const cloud = await openStacks();
-  expect(await confirm(cloud, ['apply', 'pr-1.yaml'])).toMatchObject({ code: 0 });
+  expect(await confirmIntercepted(cloud, ['apply', 'pr-1.yaml'])).toMatchObject({ code: 0 });
   const finish = await holding(cloud, ['destroy', '--stack', 'pr-1'], (command) => command.includes('network delete'));
   expect(await useInProd(cloud, 'second')).toMatchObject(refused('stack pr-1 is deleting'));
   expect(await useInProd(cloud, 'first')).toMatchObject({ code: 0 });
@@ -109,11 +109,11 @@ test('the rollback of an interrupted run keeps a grant that another stack has cl
   const cloud = await openStacks();
   const input = { folder_id: FOLDER, role: 'viewer', subject: 'userAccount:ajeexampleuser000001' };
   const grant = { step: 'grant', tool: { kind: 'provider', action: 'yandex.iam.grant.ensure', input } };
-  declare(cloud, 'pr-1', [grant, network('last', { depends_on: ['grant'] })]);
-  declare(cloud, 'prod', [grant]);
+  declareStack(cloud, 'pr-1', [grant, network('last', { depends_on: ['grant'] })]);
+  declareStack(cloud, 'prod', [grant]);
   cloud.fake.addFaults({ match: 'vpc network create', action: { kind: 'die', when: 'after' } });
-  await confirm(cloud, ['apply', 'pr-1.yaml', '--no-rollback']);
-  expect(await confirm(cloud, ['apply', 'prod.yaml'])).toMatchObject({ code: 0 });
+  await confirmIntercepted(cloud, ['apply', 'pr-1.yaml', '--no-rollback']);
+  expect(await confirmIntercepted(cloud, ['apply', 'prod.yaml'])).toMatchObject({ code: 0 });
   const { document } = await cloud.recover('--rollback');
   expect(document.rolled_back).toMatchObject([{ address: 'last' }]);
   expect(document.unresolved).toMatchObject([{ address: 'grant', verdict: 'conflict' }]);

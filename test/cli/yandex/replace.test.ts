@@ -50,10 +50,12 @@ it('says in the apply and in drift that an input of the create waits for a new m
   declare(cloud, edited);
   const applied = await cloud.run(['apply', '--confirm', String((await cloud.plan()).plan.digest)]);
   expect(applied).toMatchObject({ code: 0, stdout: expect.stringContaining('Still open: vm') });
-  const drift = () => cloud.run(['drift', 'playbook.yaml']);
-  expect(await drift()).toMatchObject({ code: 0, stdout: expect.stringContaining('created with another SSH key') });
+  expect(await cloud.drift()).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('created with another SSH key'),
+  });
   expectExit(await cloud.apply((await cloud.plan('--replace', 'vm')).plan.digest, '--replace', 'vm'), 0);
-  expect((await drift()).stdout).not.toContain('ACTION_NEEDED');
+  expect((await cloud.drift()).stdout).not.toContain('ACTION_NEEDED');
 });
 
 it('follows replace_on for an edit, also of an input of the create, and not for a change by hand', async () => {

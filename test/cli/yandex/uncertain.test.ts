@@ -219,7 +219,7 @@ it('stays unsettled without a credential to read it', async () => {
 
 it('still removes a label whose removal never arrived, after the step is edited again', async () => {
   const cloud = await openYcCloudInside();
-  const declare = (input: object) => {
+  const declareNetwork = (input: object) => {
     const identity = { project: 'acme', owner: 'team' };
     const access = { auth: { type: 'yc_profile' }, settings: { folder_id: FOLDER }, identity };
     const step = { step: 'network', action: 'yandex.vpc.network.ensure', ...access, input: { name: 'main', ...input } };
@@ -230,13 +230,13 @@ it('still removes a label whose removal never arrived, after the step is edited 
     };
     cloud.writeText('playbook.yaml', JSON.stringify({ ...head, workflow: [step] }));
   };
-  declare({ labels: { team: 'a', tier: 'b' } });
+  declareNetwork({ labels: { team: 'a', tier: 'b' } });
   expectExit(await cloud.converge(), 0);
-  declare({ labels: { team: 'a' } });
+  declareNetwork({ labels: { team: 'a' } });
   cloud.fake.addFaults({ match: 'vpc network remove-labels', action: { kind: 'exit', when: 'before', code: 1 } });
   expectExit(await cloud.converge(), 7);
   cloud.fake.clearFaults();
-  declare({ labels: { team: 'a' }, description: 'edited' });
+  declareNetwork({ labels: { team: 'a' }, description: 'edited' });
   expectExit(await cloud.converge(), 0);
   expect(await cloud.yc('vpc', 'network', 'get', '--name', 'main')).not.toHaveProperty('labels.tier');
 });

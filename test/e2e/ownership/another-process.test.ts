@@ -6,10 +6,10 @@ import { changesBetween, treeOf } from '../../support/safety/tree.ts';
 
 beforeAll(ensureBuilt);
 
-const converged = async () => founded(await openCloudInside());
+const openFounded = async () => founded(await openCloudInside());
 
 it("another process reads an apply's log, finds everything in sync, and writes nothing", async () => {
-  const cloud = await converged();
+  const cloud = await openFounded();
   const before = treeOf(cloud.folder);
   const found = await drift(cloud, 'playbook.yaml');
   expectExit(found, 0);
@@ -20,7 +20,7 @@ it("another process reads an apply's log, finds everything in sync, and writes n
 });
 
 it('takes its log from stdin', async () => {
-  const cloud = await converged();
+  const cloud = await openFounded();
   const log = cloud.readText('.infra/eventlog.jsonl');
   const { ended } = cloud.start(['drift', 'playbook.yaml', '--eventlog', '-', '--format', 'json'], {}, log);
   const done = await ended;

@@ -24,10 +24,6 @@ export function version(data = '{{ steps.key.resource.privateKeyData }}', tool =
 
 export const storedKey = (revision: number) => [account, secret, key(revision), version()];
 
-export function declare(cloud: Cloud, steps: readonly Step[]): void {
-  cloud.write({ steps, defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
-}
-
 /** The ids of the account's keys, without Google's own. */
 export function liveKeys({ state }: Cloud): readonly string[] {
   return Object.keys(state.resources).flatMap((name) => /\/keys\/(\w+)$/.exec(name)?.[1] ?? []);
@@ -60,3 +56,5 @@ export async function strangersKey(cloud: Cloud): Promise<string> {
   const made = await cloud.outOfBand('POST', `/v1/${KEYS}`, {}, 'iam');
   return String(Object(made).name).replace(/.*\//, '');
 }
+
+export { declare } from './verbs.ts';

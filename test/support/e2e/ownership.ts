@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import type { AnyCloud } from './any-cloud.ts';
 import { ACCOUNT, type Cloud, expectExit, ORG, parsed } from './cloud.ts';
 import { applySchema, diagnosticSchema, planSchema, undeclaredSchema } from './contract.ts';
 import { enable, folder, grant, link, project } from './playbooks.ts';
@@ -104,7 +105,7 @@ export const verbPlanSchema = planSchema.extend({ command: verbs });
 export const verbReportSchema = applySchema.extend({ command: verbs });
 
 /** Runs a verb that answers with one JSON object. */
-export async function json<T>(cloud: Cloud, schema: { parse(value: unknown): T }, ...argv: readonly string[]) {
+export async function json<T>(cloud: AnyCloud, schema: { parse(value: unknown): T }, ...argv: readonly string[]) {
   const ended = await cloud.run([...argv, '--format', 'json']);
   return { ...ended, document: parsed(ended, schema) };
 }

@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import type { AnyCloud } from './any-cloud.ts';
 import { type Cloud, expectExit, ORG } from './cloud.ts';
 import type { Step } from './playbooks.ts';
 
@@ -36,3 +37,9 @@ export async function expectGuarded(cloud: Cloud, step: Step): Promise<void> {
   expect(failure.diagnostics).toMatchObject([{ code: 'GUARD', detail: expect.stringContaining('belongs to') }]);
   expect(cloud.writes).toEqual([]);
 }
+
+export const json = (cloud: AnyCloud, line: string, ...words: readonly string[]) => cloud.json(line, ...words);
+export const report = (cloud: AnyCloud, line: string, ...words: readonly string[]) => cloud.report(line, ...words);
+export const confirm = (cloud: AnyCloud, line: string, ...words: readonly string[]) => cloud.confirm(line, ...words);
+export const drift = (cloud: AnyCloud, ...flags: readonly string[]) => cloud.drift(...flags);
+export const declare = (cloud: Cloud, ...parts: Parameters<Cloud['declare']>) => cloud.declare(...parts);

@@ -13,7 +13,7 @@ function write(cloud: Cloud, name: string, steps: readonly Step[]): void {
   cloud.write({ name, defaults: { ...DEFAULTS, stack: name }, steps }, `${name}.yaml`);
 }
 
-async function json(cloud: Cloud, ...argv: readonly string[]) {
+async function jsonOfSuccess(cloud: Cloud, ...argv: readonly string[]) {
   const ended = await cloud.run([...argv, '--format', 'json']);
   expectExit(ended, 0);
   return JSON.parse(ended.stdout);
@@ -21,19 +21,21 @@ async function json(cloud: Cloud, ...argv: readonly string[]) {
 
 /** Plans with the verb and confirms. Returns the plan. */
 async function carryOut(cloud: Cloud, verb: 'apply' | 'destroy', ...words: readonly string[]) {
-  const plan = await json(cloud, verb === 'apply' ? 'plan' : verb, ...words);
-  await json(cloud, verb, ...words, '--confirm', plan.digest);
+  const plan = await jsonOfSuccess(cloud, verb === 'apply' ? 'plan' : verb, ...words);
+  await jsonOfSuccess(cloud, verb, ...words, '--confirm', plan.digest);
   return plan;
 }
 
 async function expectSettled(cloud: Cloud, ...files: readonly string[]): Promise<void> {
   expectExit(await cloud.run(['plan', ...files, '--detailed-exitcode']), 0);
-  expect(await json(cloud, 'drift', ...files)).toMatchObject({ undeclared: [], summary: { untracked: 0 } });
-  expect((await json(cloud, 'orphans', ...files, '--stack', files.at(-1)?.split('.')[0] ?? '')).orphans).toEqual([]);
+  expect(await jsonOfSuccess(cloud, 'drift', ...files)).toMatchObject({ undeclared: [], summary: { untracked: 0 } });
+  expect(
+    (await jsonOfSuccess(cloud, 'orphans', ...files, '--stack', files.at(-1)?.split('.')[0] ?? '')).orphans,
+  ).toEqual([]);
 }
 
 const owned = async (cloud: Cloud, stack: string): Promise<readonly string[]> =>
-  (await json(cloud, 'log', 'owned', '--stack', stack)).owned.map(({ urn }: { urn: string }) => urn).sort();
+  (await jsonOfSuccess(cloud, 'log', 'owned', '--stack', stack)).owned.map(({ urn }: { urn: string }) => urn).sort();
 
 describe('a path in a field of a generic kind', () => {
   const users = (path: string) => [
@@ -204,7 +206,7 @@ describe("a folder below another playbook's folder", () => {
   it.each([1, 2])('resumes under its digest after %d folders were created', async (skip) => {
     const cloud = await twoPlaybooks();
     const files = ['envs.yaml', 'teams.yaml'];
-    const apply = ['apply', ...files, '--confirm', (await json(cloud, 'plan', ...files)).digest];
+    const apply = ['apply', ...files, '--confirm', (await jsonOfSuccess(cloud, 'plan', ...files)).digest];
     const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'no' } };
     const action = { kind: 'respond', status: 400, body } as const;
     cloud.emulator.addFault({ method: 'POST', path: '/v3/folders', nth: skip + 1, action });
@@ -226,7 +228,7 @@ describe("a folder below another playbook's folder", () => {
     await carryOut(cloud, 'apply', 'envs.yaml', 'teams.yaml');
     const urn = `${URN}${cloud.folderNamed('dev').name}/shop`;
     expect(stepAt((await cloud.planOf('teams.yaml', '--target', alias)).plan, 'team').change).toBe('none');
-    expect((await json(cloud, 'drift', 'teams.yaml', '--target', alias)).resources).toMatchObject([{ urn }]);
+    expect((await jsonOfSuccess(cloud, 'drift', 'teams.yaml', '--target', alias)).resources).toMatchObject([{ urn }]);
     expect((await cloud.run(['why', alias])).stdout).toContain(urn);
     expect((await cloud.run(['forget', alias])).stdout).toContain(urn);
   });
@@ -251,7 +253,7 @@ describe("a folder below another playbook's folder", () => {
       outcome: 'changed',
     };
     cloud.writeText('facts.jsonl', `${JSON.stringify({ provider_fact })}\n`);
-    const { steps, undeclared } = await json(cloud, 'destroy', 'teams.yaml', '--read-eventlog', 'facts.jsonl');
+    const { steps, undeclared } = await jsonOfSuccess(cloud, 'destroy', 'teams.yaml', '--read-eventlog', 'facts.jsonl');
     expect([steps, undeclared]).toMatchObject([[{ change: 'delete', urn: provider_fact.urn }], []]);
   });
 

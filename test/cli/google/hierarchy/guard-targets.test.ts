@@ -54,7 +54,7 @@ const member = (name: string) =>
   });
 
 /** A cloud in which the steps were applied without a guard. */
-async function cloudWith(...steps: readonly Step[]): Promise<Cloud> {
+async function openWorld(...steps: readonly Step[]): Promise<Cloud> {
   const cloud = await openCloudInside({ seed: WORLD });
   cloud.write({ steps });
   if (steps.length > 0) expectExit(await cloud.converge(), 0);
@@ -71,13 +71,13 @@ async function refused(cloud: Cloud, verb = 'plan', ...flags: readonly string[])
 
 describe.concurrent("another organisation's bucket that an unchanged step declares", () => {
   it.each(['gs://some-files', '{{ steps.files.resource }}'])('gets no grant as %s', async (resource) => {
-    const cloud = await cloudWith(bucket('their-web'));
+    const cloud = await openWorld(bucket('their-web'));
     cloud.write({ steps: [bucket('their-web'), admin({ resource })], defaults: { guard: GUARD } });
     expect(await refused(cloud)).toEqual(['admin']);
   });
 
   it('loses no grant by a prune or a destroy', async () => {
-    const cloud = await cloudWith(bucket('their-web'), admin());
+    const cloud = await openWorld(bucket('their-web'), admin());
     cloud.write({ steps: [bucket('their-web'), admin()], defaults: { guard: GUARD } });
     expect(await refused(cloud, 'destroy', '--target', 'admin')).toEqual(['admin']);
     cloud.write({ steps: [bucket('their-web')], defaults: { guard: GUARD } });
@@ -85,7 +85,7 @@ describe.concurrent("another organisation's bucket that an unchanged step declar
   });
 
   it('loses no grant to an authoritative step', async () => {
-    const cloud = await cloudWith(bucket('their-web'), admin(), {
+    const cloud = await openWorld(bucket('their-web'), admin(), {
       ...admin({ member: 'user:bob@acme.example' }),
       step: 'bob',
     });
@@ -95,26 +95,26 @@ describe.concurrent("another organisation's bucket that an unchanged step declar
 });
 
 it.concurrent("the caller's guard holds for a prune after the last step has left", async () => {
-  const cloud = await cloudWith(topic('their-web'));
+  const cloud = await openWorld(topic('their-web'));
   cloud.write({ steps: [google('look', 'cloudresourcemanager.projects.describe', { project_id: 'acme-shop' })] });
   expect(await refused(cloud, 'plan', '--prune', '--guard-org', ORG_ID)).toHaveLength(1);
 });
 
 it.concurrent('a bucket is judged by the project that has it, whatever project its step names', async () => {
-  const cloud = await cloudWith(bucket('their-web'));
+  const cloud = await openWorld(bucket('their-web'));
   const input = { project: 'acme-shop', name: 'some-files' };
   cloud.write({ steps: [google('files', 'storage.buckets.delete', input)], defaults: { guard: GUARD } });
   expect(stepAt((await cloud.plan()).plan, 'files').change).toBe('blocked');
 });
 
 it.concurrent('a grant on a bucket that the run creates relies on the check of that create', async () => {
-  const cloud = await cloudWith();
+  const cloud = await openWorld();
   cloud.write({ steps: [bucket('acme-shop'), admin()], defaults: { guard: GUARD } });
   expectExit(await cloud.converge(), 0);
 });
 
 it.concurrent('a grant is refused on a bucket that an unguarded step creates elsewhere', async () => {
-  const cloud = await cloudWith();
+  const cloud = await openWorld();
   cloud.write({ steps: [bucket('their-web'), admin({}, { guard: GUARD })] });
   expect(await refused(cloud)).toEqual(['admin']);
   cloud.write({ steps: [bucket('acme-shop'), admin({}, { guard: GUARD })] });
@@ -128,20 +128,20 @@ describe('beside an unguarded step that moves something out of the organisation'
     ['project', project('moved', { project_id: 'acme-shop', parent: OTHER })],
     ['folder', movedFolder],
   ])('the plan refuses a write in that %s', async (_, moved) => {
-    const cloud = await cloudWith();
+    const cloud = await openWorld();
     cloud.write({ steps: [moved, topic('acme-shop', { guard: GUARD })] });
     expect(await refused(cloud)).toEqual(['topic']);
   });
 
   it('a write elsewhere goes on', async () => {
-    const cloud = await cloudWith();
+    const cloud = await openWorld();
     cloud.write({ steps: [movedFolder, folder('team', { display_name: 'team', parent: ORG }, { guard: GUARD })] });
     expectExit(await cloud.converge(), 0);
   });
 });
 
 it.concurrent('a create whose name and input show no container is refused', async () => {
-  const cloud = await cloudWith();
+  const cloud = await openWorld();
   const job = google('job', 'storagetransfer.transferJobs.ensure', {
     name: 'transferJobs/copy',
     projectId: 'their-web',
@@ -152,7 +152,7 @@ it.concurrent('a create whose name and input show no container is refused', asyn
 
 describe.concurrent.each([GUARD, { require_org_display_name: 'acme.example' }])('under %o', (guard) => {
   it("a group of the organisation's customer is made, edited, joined and destroyed", async () => {
-    const cloud = await cloudWith();
+    const cloud = await openWorld();
     for (const steps of [
       [group('C0acme'), member('ada')],
       [group('C0acme', 'Second'), member('ada'), member('bob')],
@@ -165,7 +165,7 @@ describe.concurrent.each([GUARD, { require_org_display_name: 'acme.example' }])(
   });
 
   it('a group of another customer is neither made nor joined', async () => {
-    const [empty, made] = [await cloudWith(), await cloudWith(group('C0other'))];
+    const [empty, made] = [await openWorld(), await openWorld(group('C0other'))];
     empty.write({ steps: [group('C0other')], defaults: { guard } });
     expect(await refused(empty)).toEqual(['admins']);
     made.write({ steps: [group('C0other'), member('ada')], defaults: { guard } });
@@ -174,7 +174,7 @@ describe.concurrent.each([GUARD, { require_org_display_name: 'acme.example' }])(
 });
 
 it.concurrent('a deny policy is judged by the container in its name', async () => {
-  const cloud = await cloudWith();
+  const cloud = await openWorld();
   const denying = (owner: string) => ({
     steps: [
       google('deny', 'iam.policies.denypolicies.ensure', {
@@ -191,7 +191,7 @@ it.concurrent('a deny policy is judged by the container in its name', async () =
 });
 
 it.concurrent('a workforce pool is made and edited under the guard of its organisation', async () => {
-  const cloud = await cloudWith();
+  const cloud = await openWorld();
   for (const description of ['First', 'Second']) {
     const input = { name: 'locations/global/workforcePools/acme-staff', parent: ORG, description };
     cloud.write({ steps: [google('pool', 'iam.workforcePools.ensure', input)], defaults: { guard: GUARD } });
@@ -200,7 +200,7 @@ it.concurrent('a workforce pool is made and edited under the guard of its organi
 });
 
 it.concurrent('a plan that may not read the ancestry warns, and an apply that may not is refused', async () => {
-  const cloud = await cloudWith();
+  const cloud = await openWorld();
   cloud.write({ steps: [topic('acme-shop')], defaults: { guard: GUARD } });
   cloud.deny('^/v3/folders/700$');
   const { code, plan } = await cloud.plan();
@@ -210,7 +210,7 @@ it.concurrent('a plan that may not read the ancestry warns, and an apply that ma
 });
 
 it.concurrent('an apply is refused whole if a project has left the organisation since the plan', async () => {
-  const cloud = await cloudWith();
+  const cloud = await openWorld();
   cloud.write({ steps: [topic('acme-shop')], defaults: { guard: GUARD } });
   const { plan } = await cloud.plan();
   await cloud.outOfBand('POST', '/v3/projects/acme-shop:move', { destinationParent: OTHER });
@@ -219,7 +219,7 @@ it.concurrent('an apply is refused whole if a project has left the organisation 
 });
 
 it.concurrent('a refused plan streams no digest', async () => {
-  const cloud = await cloudWith();
+  const cloud = await openWorld();
   cloud.write({ steps: [topic('their-web')], defaults: { guard: GUARD } });
   const { code, stdout } = await cloud.run(['plan', 'playbook.yaml', '--format', 'ndjson']);
   expect([code, stdout.includes('"step_planned"'), stdout.includes('"plan_summary"')]).toEqual([5, true, false]);

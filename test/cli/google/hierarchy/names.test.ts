@@ -108,17 +108,17 @@ it('lets another step reuse the old name after a rename', async () => {
 it('refuses a rename to the name of a sibling in a loop that is keyed by name', async () => {
   const cloud = await openCloudInside();
   const input = { parent: ORG, display_name: '{{ iter.it.name }}', was: { display_name: '{{ iter.it.was }}' } };
-  const declare = (...elements: readonly object[]) =>
+  const declareFolders = (...elements: readonly object[]) =>
     cloud.write({ steps: [folder('f', input, {}, { loop: { in: elements, iterator: 'it' } })] });
   const [old, renamed] = [
     { name: 'old', was: 'older' },
     { name: 'new', was: 'old' },
   ];
-  declare(old, { name: 'new', was: 'other' });
+  declareFolders(old, { name: 'new', was: 'other' });
   await cloud.converge();
-  declare(old, renamed);
+  declareFolders(old, renamed);
   expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none' }, { change: 'none' }]);
-  declare(renamed);
+  declareFolders(renamed);
   expect((await cloud.plan()).plan.steps).toMatchObject([
     { change: 'blocked', diagnostics: [{ code: 'FOLDER_NAME_TAKEN' }] },
   ]);

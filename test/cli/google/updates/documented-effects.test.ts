@@ -75,14 +75,14 @@ it("names only a log bucket's first key as permanent", async () => {
 
 it("names a group's security label as permanent", async () => {
   const cloud = await openProject();
-  const declare = (...sorts: string[]) => {
+  const declareGroup = (...sorts: string[]) => {
     const labels = Object.fromEntries(sorts.map((sort) => [`cloudidentity.googleapis.com/groups.${sort}`, '']));
     const input = { parent: 'customers/C01234567', groupKey: { id: 'admins@acme.example' }, labels };
     cloud.write({ steps: [google('group', 'cloudidentity.groups.ensure', input)] });
   };
-  declare('discussion_forum');
+  declareGroup('discussion_forum');
   expectExit(await cloud.converge(), 0);
-  declare('discussion_forum', 'security');
+  declareGroup('discussion_forum', 'security');
   expect(stepAt((await cloud.plan()).plan, 'group').dangers).toEqual(['irreversible']);
 });
 

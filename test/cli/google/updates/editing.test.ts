@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, stepAt } from '../../../support/e2e/cloud.ts';
 import { google } from '../../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../support/e2e/resources.ts';
+import { drift } from '../../../support/e2e/verbs.ts';
 import { rewinding } from '../../shared-set-up.ts';
 
 const TOPIC = `${PROJECT}/topics/audit`;
 const topic = (fields = {}) => [google('it', 'pubsub.topics.ensure', { name: TOPIC, ...fields })];
-const declare = (cloud: Cloud, steps: ReturnType<typeof topic>) =>
+const declareWithTwoPolls = (cloud: Cloud, steps: ReturnType<typeof topic>) =>
   cloud.write({ steps, defaults: { stack: 'prod', poll: { interval_ms: 1, max_attempts: 2 } } });
 const plan = (cloud: Cloud, ...flags: string[]) => cloud.run(['plan', 'playbook.yaml', ...flags]);
-const drift = (cloud: Cloud, ...flags: string[]) => cloud.run(['drift', 'playbook.yaml', ...flags]);
 
 /** Applies the playbook. Every read after the one of the apply's own plan gets this answer. */
 async function applyAnswered(cloud: Cloud, fields: object, ...flags: string[]) {
@@ -40,7 +40,7 @@ it('names a dropped field in every plan and drift, until a prune clears it', asy
 it('accepts the default that Google gives a pruned field', async () => {
   const cloud = await openProject();
   await applySteps(cloud, topic({ messageRetentionDuration: '900s' }));
-  declare(cloud, topic());
+  declareWithTwoPolls(cloud, topic());
   expectExit(await applyAnswered(cloud, { messageRetentionDuration: '600s' }, '--prune'), 0);
   expectExit(await plan(cloud, '--prune', '--detailed-exitcode'), 0);
 });
@@ -55,7 +55,7 @@ it('accepts a pruned string that was the default, and warns', async () => {
     }),
   ];
   await applySteps(cloud, service({ cpu: '2', memory: '512Mi' }));
-  declare(cloud, service({ cpu: '2' }));
+  declareWithTwoPolls(cloud, service({ cpu: '2' }));
   cloud.resetRequests();
   const pruned = await cloud.converge('--prune');
   expectExit(pruned, 0);
@@ -69,7 +69,7 @@ it('accepts a pruned string that was the default, and warns', async () => {
 it('takes no removed label for a default, and names the value that differs', async () => {
   const cloud = await openProject();
   await applySteps(cloud, topic({ labels: { a: 'b', c: 'd' } }));
-  declare(cloud, topic({ labels: { a: 'b' } }));
+  declareWithTwoPolls(cloud, topic({ labels: { a: 'b' } }));
   const { report } = await applyAnswered(cloud, { labels: { a: 'b', c: 'd' } });
   expect(stepAt(report, 'it')).toMatchObject({
     outcome: 'failed',
@@ -88,7 +88,7 @@ it.each([
   await applySteps(cloud, topic());
   const edit = { topic: { messageRetentionDuration: '900s' }, updateMask: 'messageRetentionDuration' };
   await cloud.outOfBand('PATCH', `/v1/${TOPIC}`, edit, 'pubsub');
-  declare(cloud, topic(fields));
+  declareWithTwoPolls(cloud, topic(fields));
   const [step] = JSON.parse((await plan(cloud, '--format', 'json', ...flags)).stdout).steps;
   expect(step.danger_details).toContainEqual(
     expect.objectContaining({ name: 'outside-change', path: 'messageRetentionDuration' }),
@@ -97,14 +97,14 @@ it.each([
 
 it("learns Google's spelling of a text, and warns once", async () => {
   const cloud = await openProject();
-  declare(cloud, topic({ kmsKeyName: 'Key' }));
+  declareWithTwoPolls(cloud, topic({ kmsKeyName: 'Key' }));
   const { report } = await applyAnswered(cloud, { kmsKeyName: 'key' });
   expect(stepAt(report, 'it')).toMatchObject({ outcome: 'changed', diagnostics: [{ code: 'SPELLING_LEARNED' }] });
   for (const ended of [await plan(cloud, '--detailed-exitcode', '-v'), await drift(cloud, '-v')]) {
     expectExit(ended, 0);
     expect(ended.stdout).toMatch(/Google normalises Key to key[\s\S]*1 normalised value/);
   }
-  declare(cloud, topic({ kmsKeyName: 'other' }));
+  declareWithTwoPolls(cloud, topic({ kmsKeyName: 'other' }));
   expect(stepAt((await cloud.plan()).plan, 'it').change).toBe('update');
 });
 
@@ -121,7 +121,7 @@ it.each([
   ['a duration', { messageRetentionDuration: '900s' }, { messageRetentionDuration: '600s' }],
 ])('does not learn %s', async (_, declared, answered) => {
   const cloud = await withOldKey();
-  declare(cloud, topic(declared));
+  declareWithTwoPolls(cloud, topic(declared));
   const { report } = await applyAnswered(cloud, answered);
   expect(codesOf(stepAt(report, 'it').diagnostics)).toContain('VALUE_NOT_KEPT');
 });
@@ -135,7 +135,7 @@ it('prints one line for a changed image, and the changed lines of a long text', 
   });
   const service = (image: string) => [google('it', 'run.services.ensure', { name, ...fields(image) })];
   await applySteps(cloud, service('a'));
-  declare(cloud, service('b'));
+  declareWithTwoPolls(cloud, service('b'));
   const planned = await plan(cloud);
   expect(Object.keys(stepAt((await cloud.plan()).plan, 'it').diff)).toEqual(['description', 'template']);
   await fetch(`${cloud.emulator.url}/v2/${name}`, {

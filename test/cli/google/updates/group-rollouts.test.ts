@@ -10,7 +10,7 @@ const URL = `/compute/v1/${GROUP}`;
 const PROACTIVE = { updatePolicy: { type: 'PROACTIVE' } };
 
 /** Each release has a template, an account and a grant of its own. */
-function declare(cloud: Cloud, release: number, fields = {}, tool = {}): void {
+function declareRelease(cloud: Cloud, release: number, fields = {}, tool = {}): void {
   const email = `release-${release}@acme-logs.iam.gserviceaccount.com`;
   const instanceTemplate = `${PROJECT}/global/instanceTemplates/web-${release}`;
   const steps = [
@@ -35,7 +35,7 @@ function declare(cloud: Cloud, release: number, fields = {}, tool = {}): void {
 }
 
 async function release(cloud: Cloud, number: number, fields = {}, tool = {}) {
-  declare(cloud, number, fields, tool);
+  declareRelease(cloud, number, fields, tool);
   const { code, report } = await cloud.converge('--prune');
   const deleted = report.steps.filter(({ outcome }) => outcome === 'deleted').length;
   return { code, deleted, told: stepAt(report, 'group').diagnostics.map((one) => one.code) };
@@ -52,7 +52,7 @@ describe('a roll-out that waits for a person', () => {
 
   it('is named by plan, apply and drift, until a revert ends it', async () => {
     const { cloud } = await open();
-    declare(cloud, 2);
+    declareRelease(cloud, 2);
     expect(stepAt((await cloud.plan()).plan, 'group').diagnostics).toMatchObject([{ code: 'ACTION_NEEDED' }]);
     expectExit(await cloud.converge(), 0);
     const drift = await cloud.run(['drift', 'playbook.yaml']);
@@ -64,7 +64,7 @@ describe('a roll-out that waits for a person', () => {
   it('is not claimed of a revert, whose leftovers the next prune deletes', async () => {
     const { cloud } = await open();
     await release(cloud, 2);
-    declare(cloud, 1);
+    declareRelease(cloud, 1);
     const report = JSON.stringify((await cloud.converge('--prune')).report);
     expect(report).not.toMatch(/has not reached|its own warning/);
     expect(await release(cloud, 1)).toEqual({ code: 0, deleted: 3, told: [] });
@@ -87,7 +87,7 @@ describe('a roll-out that waits for a person', () => {
     const drift = await cloud.run(['drift', 'playbook.yaml']);
     expectExit(drift, 0);
     expect(drift.stdout + drift.stderr).toContain('per-instance');
-    declare(cloud, 1, PROACTIVE);
+    declareRelease(cloud, 1, PROACTIVE);
     expect(stepAt((await cloud.plan()).plan, 'group').dangers).toEqual(['stopped-workload']);
     expectExit(await cloud.converge(), 0);
     expect((await release(cloud, 1, PROACTIVE)).told).toEqual([]);
@@ -175,7 +175,7 @@ describe('a roll-out that Google drives', () => {
     const cloud = await openRealisticCloud({ seed, knobs: { readySeconds: 380 } });
     expect((await release(cloud, 1, PROACTIVE)).code).toBe(0);
     expect(await release(cloud, 2, PROACTIVE)).toEqual({ code: 0, deleted: 3, told: ['INTERRUPTS'] });
-    declare(cloud, 3, PROACTIVE, { timeout: '150s' });
+    declareRelease(cloud, 3, PROACTIVE, { timeout: '150s' });
     const { plan } = await cloud.plan('--prune');
     const unfinished = await cloud.apply(plan.digest, '--prune');
     expect(unfinished).toMatchObject({ code: 7, report: { summary: { pending: 1, deleted: 0 } } });

@@ -42,7 +42,7 @@ function fieldsOf({ disk, tier, backups, ranges, protocol, team }: Values) {
   };
 }
 
-function declare(cloud: Cloud, declared: Values): void {
+function declareShop(cloud: Cloud, declared: Values): void {
   const { db, firewall, bucket } = fieldsOf(declared);
   const step = (name: string, kind: string, input: JsonObject) => ({
     step: name,
@@ -71,7 +71,7 @@ function declare(cloud: Cloud, declared: Values): void {
 
 async function appliedCloud(): Promise<Cloud> {
   const cloud = await openCloudInside();
-  declare(cloud, FIRST);
+  declareShop(cloud, FIRST);
   expect((await cloud.converge()).code).toBe(0);
   return cloud;
 }
@@ -91,7 +91,7 @@ test('`actual` is the live value, whatever is declared and whatever others have 
     const changed = fieldsOf({ ...outside, disk: 100 });
     for (const [address, body] of Object.entries(changed))
       await cloud.outOfBand('PATCH', paths[address as keyof typeof paths], body);
-    declare(cloud, declared);
+    declareShop(cloud, declared);
     const { plan } = await cloud.plan();
     for (const [address, path] of Object.entries(paths)) {
       const live = objectOf(await cloud.outOfBand('GET', path));
@@ -107,7 +107,7 @@ test('`actual` is the live value, whatever is declared and whatever others have 
 
 test('a disk that has grown is shown with its live size, and makes no plan stale', async () => {
   const cloud = await appliedCloud();
-  declare(cloud, { ...FIRST, tier: 'db-custom-1-3840' });
+  declareShop(cloud, { ...FIRST, tier: 'db-custom-1-3840' });
   const reviewed = await cloud.plan();
   await cloud.outOfBand('PATCH', INSTANCE, { settings: { dataDiskSizeGb: 100 } });
   const { plan } = await cloud.plan();
@@ -118,7 +118,7 @@ test('a disk that has grown is shown with its live size, and makes no plan stale
 
 test("the JSON names each step's kind and dangers", async () => {
   const cloud = await appliedCloud();
-  declare(cloud, { ...FIRST, backups: false, ranges: ['0.0.0.0/0'] });
+  declareShop(cloud, { ...FIRST, backups: false, ranges: ['0.0.0.0/0'] });
   const { plan } = await cloud.plan();
   expect(plan.steps.map(({ kind, dangers }) => [kind, dangers]).sort()).toEqual([
     ['compute.firewalls', ['public-access']],

@@ -112,32 +112,32 @@ describe('a machine that somebody is stopping', () => {
   async function stopping() {
     const projects = [{ projectId: 'acme-logs', parent: ORG, services: ['compute.googleapis.com'] }];
     const cloud = await openRealisticCloud({ seed: { projects } });
-    const converge = (edit: object, tool = {}) => {
+    const convergeSteps = (edit: object, tool = {}) => {
       const input = { name: `${PROJECT}/${ZONE}/instances/app`, ...MACHINE, ...edit };
       cloud.write({ steps: [NETWORK, google('app', 'compute.instances.ensure', input, tool)] });
       return cloud.converge();
     };
-    expectExit(await converge({}), 0);
+    expectExit(await convergeSteps({}), 0);
     await cloud.outOfBand('POST', `${URL}/stop`);
     expect(await read(cloud)).toMatchObject({ status: 'STOPPING' });
     await expect(cloud.outOfBand('POST', `${URL}/setMachineType`, LARGER)).rejects.toThrow('not ready');
-    return { cloud, converge };
+    return { cloud, convergeSteps };
   }
 
   it.each([ALLOWED, {}])('is changed once it has stopped, and stays stopped with %j', async (tool) => {
-    const { cloud, converge } = await stopping();
+    const { cloud, convergeSteps } = await stopping();
     const metadata = { items: [{ key: 'startup-script', value: 'serve' }] };
-    const applied = await converge({ ...LARGER, metadata }, tool);
+    const applied = await convergeSteps({ ...LARGER, metadata }, tool);
     expectExit(applied, 0);
     expect(await read(cloud)).toMatchObject({ status: 'TERMINATED', ...RESIZED });
     expect(stepAt(applied.report, 'app').diagnostics.map(({ code }) => code)).not.toContain('NOT_IN_EFFECT');
   });
 
   it('makes a plan of its status stale, and the next plan starts it', async () => {
-    const { cloud, converge } = await stopping();
+    const { cloud, convergeSteps } = await stopping();
     const edit = { ...LARGER, status: 'RUNNING' };
-    expectExit(await converge(edit), 5);
-    expectExit(await converge(edit), 0);
+    expectExit(await convergeSteps(edit), 5);
+    expectExit(await convergeSteps(edit), 0);
     expect(await read(cloud)).toMatchObject({ status: 'RUNNING', ...RESIZED });
   });
 });

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Cloud, expectExit, ORG, stepAt } from '../../../support/e2e/cloud.ts';
 import { google, project, type Step } from '../../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../support/e2e/resources.ts';
+import { declare } from '../../../support/e2e/verbs.ts';
 import { rewinding } from '../../shared-set-up.ts';
 
 const TOPIC = `${PROJECT}/topics/audit`;
@@ -24,10 +25,6 @@ const network = google('it', 'compute.networks.ensure', {
   name: 'main',
   autoCreateSubnetworks: false,
 });
-
-function declare(cloud: Cloud, steps: readonly Step[], defaults = {}): void {
-  cloud.write({ steps, defaults: { stack: 'prod', poll: { interval_ms: 1 }, ...defaults } });
-}
 
 async function given(...steps: readonly Step[]): Promise<Cloud> {
   const cloud = await openProject();

@@ -248,15 +248,18 @@ it('edits no playbook if the log does not take the adoption', async () => {
 });
 
 it('keeps a workload file JSON, with its mark, line ends and tabs', async () => {
-  const json = (workload: object) => `\uFEFF${JSON.stringify(workload, null, '\t')}\n`.replaceAll('\n', '\r\n');
+  const asWindowsSaves = (workload: object) =>
+    `\uFEFF${JSON.stringify(workload, null, '\t')}\n`.replaceAll('\n', '\r\n');
   const steps = bucket('assets', 'cors: "{{ workload.cors }}", labels: "{{ workload.labels }}"');
   const cors = (...origin: string[]) => [{ origin, method: ['GET'] }];
-  const files = { 'w.json': json({ cors: cors('a.example'), labels: { team: 'web', size: 1, tier: 'gold' } }) };
+  const files = {
+    'w.json': asWindowsSaves({ cors: cors('a.example'), labels: { team: 'web', size: 1, tier: 'gold' } }),
+  };
   const cloud = await applied((own) => ({ ...files, 'playbook.yaml': playbook(own, steps) }), '--workload=w.json');
   await cloud.outOfBand('PATCH', BUCKET, { cors: cors('a.example', 'b.example'), labels: { size: 'big', tier: null } });
   await reviewAndWrite(cloud, '--workload=w.json');
   expect(readFileSync(join(cloud.folder, 'w.json'), 'utf8')).toBe(
-    json({ cors: cors('a.example', 'b.example'), labels: { team: 'web', size: 'big' } }),
+    asWindowsSaves({ cors: cors('a.example', 'b.example'), labels: { team: 'web', size: 'big' } }),
   );
 });
 

@@ -89,7 +89,7 @@ workflow:
 `,
 };
 
-async function json(cloud: Cloud, stack: string, ...argv: string[]) {
+async function jsonOfStack(cloud: Cloud, stack: string, ...argv: string[]) {
   return JSON.parse((await cloud.run([...argv, '--stack', stack, '--format=json'])).stdout);
 }
 
@@ -98,7 +98,7 @@ const withRepository = rewinding(async () => {
   const defaults = JSON.stringify(cloud.defaults).slice(1, -1);
   for (const [path, text] of Object.entries(FILES)) cloud.writeText(path, text.replace('DEFAULTS', defaults));
   for (const stack of ['dev', 'prod']) {
-    const { digest } = await json(cloud, stack, 'plan');
+    const { digest } = await jsonOfStack(cloud, stack, 'plan');
     expectExit(await cloud.run(['apply', '--stack', stack, '--confirm', digest]), 0);
   }
   return cloud;
@@ -115,8 +115,8 @@ const editTopic = (cloud: Cloud, name: string, topic: object) =>
 /** Confirms `adopt --write` for dev, and gives the files that it changed. */
 async function accepted(cloud: Cloud) {
   const before = Object.keys(FILES).map((path) => [path, cloud.readText(path)] as const);
-  const { digest } = await json(cloud, 'dev', 'adopt', '--write');
-  const { write } = await json(cloud, 'dev', 'adopt', '--write', '--confirm', digest);
+  const { digest } = await jsonOfStack(cloud, 'dev', 'adopt', '--write');
+  const { write } = await jsonOfStack(cloud, 'dev', 'adopt', '--write', '--confirm', digest);
   const changed = before.flatMap(([path, text]) =>
     cloud.readText(path) === text ? [] : [[path, cloud.readText(path)]],
   );
@@ -170,7 +170,7 @@ it('names the line of each value that it leaves alone', async () => {
 it('refuses a data file that changed since the review', async () => {
   const cloud = await withRepository();
   await editBucket(cloud, 'images', { storageClass: 'COLDLINE' });
-  const { digest } = await json(cloud, 'dev', 'adopt', '--write');
+  const { digest } = await jsonOfStack(cloud, 'dev', 'adopt', '--write');
   cloud.writeText('data/stores/dev.yaml', `${FILES['data/stores/dev.yaml']}# a remark\n`);
   expectExit(await cloud.run(['adopt', '--write', '--stack=dev', '--confirm', digest]), 5);
 });

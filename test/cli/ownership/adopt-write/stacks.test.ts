@@ -29,12 +29,13 @@ async function accepted(files: Files, ...run: string[]) {
   const all = Object.entries({ 'dev.yaml': 'name: dev', 'prod.yaml': 'name: prod', ...files });
   const defaults = JSON.stringify(cloud.defaults).slice(1, -1);
   for (const [path, text] of all) cloud.writeText(path, text.replace('DEFAULTS', defaults));
-  const json = async (...argv: string[]) => JSON.parse((await cloud.run([...argv, ...run, '--format=json'])).stdout);
-  expectExit(await cloud.run(['apply', ...run, '--confirm', (await json('plan')).digest]), 0);
+  const jsonOfRun = async (...argv: string[]) =>
+    JSON.parse((await cloud.run([...argv, ...run, '--format=json'])).stdout);
+  expectExit(await cloud.run(['apply', ...run, '--confirm', (await jsonOfRun('plan')).digest]), 0);
   const change = { topic: { messageRetentionDuration: '600s' }, updateMask: 'messageRetentionDuration' };
   await cloud.outOfBand('PATCH', '/v1/projects/acme-shop/topics/dev', change);
   const review = (await cloud.run(['adopt', '--write', ...run])).stdout;
-  const { write } = await json('adopt', '--write', '--confirm', (await json('adopt', '--write')).digest);
+  const { write } = await jsonOfRun('adopt', '--write', '--confirm', (await jsonOfRun('adopt', '--write')).digest);
   return {
     review,
     values: write.values,

@@ -27,13 +27,9 @@ async function given(...steps: Step[]): Promise<Cloud> {
 
 const freeWithUser = rewinding(() => given(instance(FREE), user()));
 
-function declare(cloud: Cloud, ...steps: Step[]): void {
-  cloud.write({ steps, defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
-}
-
 /** Plans and confirms. `deleted` has the last word of each DELETE's path, in order. */
 async function remove(cloud: Cloud, how: 'destroy' | 'prune', ...staying: Step[]) {
-  if (how === 'prune') declare(cloud, topic('other'), ...staying);
+  if (how === 'prune') cloud.declare([topic('other'), ...staying]);
   const flags = ['playbook.yaml', ...(how === 'prune' ? ['--prune'] : []), '--format', 'json'];
   const { stdout } = await cloud.run([how === 'prune' ? 'plan' : how, ...flags]);
   cloud.resetRequests();
@@ -93,7 +89,7 @@ it.each(BOTH)('%s respects deletion protection that was turned on by hand', asyn
 it('leaves a guarded store and its contents out of a clean-up', async () => {
   const cloud = await given(instance(FREE), user(), topic('old'));
   await byHand(cloud, 'PATCH', SQL, GUARDED);
-  declare(cloud, topic('other'));
+  cloud.declare([topic('other')]);
   await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'clean.yaml']);
   expect((await cloud.planOf('clean.yaml')).plan.steps).toMatchObject([{ action: 'google.pubsub.topics.delete' }]);
 });
@@ -104,7 +100,7 @@ it.each([
   ['protect: true on its data', 'protected', [instance(), database({ protect: true })]],
 ])('a delete step under %s is held as %s', async (_, held, steps) => {
   const cloud = await given(...steps);
-  declare(cloud, google('main', 'sqladmin.instances.delete', { name: SQL }));
+  cloud.declare([google('main', 'sqladmin.instances.delete', { name: SQL })]);
   expect(stepAt((await cloud.plan()).plan, 'main')).toMatchObject({ change: 'delete', held });
 });
 
@@ -118,7 +114,7 @@ describe("a project's delete and the deletion protection of an instance in it", 
     ['off', null, {}],
   ])('declared %s: the delete step is held as %s', async (_, held, fields) => {
     const cloud = await given(shop, instance(FREE, { name, ...fields }));
-    declare(cloud, google('shop', 'cloudresourcemanager.projects.delete', { project_id: 'acme-shop' }));
+    cloud.declare([google('shop', 'cloudresourcemanager.projects.delete', { project_id: 'acme-shop' })]);
     expect(stepAt((await cloud.plan()).plan, 'shop')).toMatchObject({ change: 'delete', held });
   });
 
@@ -135,7 +131,7 @@ describe("a project's delete and the deletion protection of an instance in it", 
     const cloud = await given(shop);
     await applySteps(cloud, [instance(FREE, { name })], { stack: 'data' });
     await byHand(cloud, 'PATCH', name, fields);
-    declare(cloud, shop);
+    cloud.declare([shop]);
     const { stdout } = await cloud.run(['destroy', 'playbook.yaml', '--format', 'json']);
     expect(JSON.parse(stdout).steps).toMatchObject([{ change: 'delete', held }]);
   });
@@ -235,7 +231,7 @@ it('deletes a parent whose etag moved during the slow delete of its contents', a
 
 it('prunes and cleans up in the order of recorded dependencies', async () => {
   const cloud = await given(topic('bbb'), topic('aaa', 'bbb'), topic('ccc', 'aaa'));
-  declare(cloud, topic('other'));
+  cloud.declare([topic('other')]);
   await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'clean.yaml']);
   expect((await cloud.planOf('clean.yaml')).plan.steps.map(({ urn }) => urn?.slice(-3))).toEqual(['ccc', 'aaa', 'bbb']);
   expect((await remove(cloud, 'prune')).deleted).toEqual(['ccc', 'aaa', 'bbb']);
@@ -243,7 +239,7 @@ it('prunes and cleans up in the order of recorded dependencies', async () => {
 
 it('records nothing for a new dependency alone', async () => {
   const cloud = await given(topic('aaa'), topic('bbb'));
-  declare(cloud, topic('aaa'), topic('bbb', 'aaa'));
+  cloud.declare([topic('aaa'), topic('bbb', 'aaa')]);
   expect(stepAt((await cloud.plan()).plan, 'bbb').record).toBeNull();
 });
 
@@ -270,7 +266,7 @@ it.each([
 ])('deletes nothing while a log has %s', async (_, text) => {
   const cloud = await given(topic('aaa'));
   cloud.writeText('theirs.jsonl', text);
-  declare(cloud, topic('other'));
+  cloud.declare([topic('other')]);
   const logs = ['--read-eventlog', 'theirs.jsonl', '--skip-invalid'];
   expectExit(await cloud.converge('--prune', ...logs), 5);
   expect(cloud.writes.filter((one) => one.startsWith('DELETE'))).toEqual([]);

@@ -17,16 +17,13 @@ const steps = (protect: boolean | undefined) => {
   ];
 };
 
-async function converged(protect: boolean | undefined): Promise<Cloud> {
+async function openProd(protect: boolean | undefined): Promise<Cloud> {
   const cloud = await openCloudInside();
-  cloud.write({ defaults: { stack: 'prod' }, steps: steps(protect) });
-  expectExit(await cloud.converge(), 0);
-  cloud.resetRequests();
-  return cloud;
+  return await cloud.given({ defaults: { stack: 'prod' }, steps: steps(protect) });
 }
 
-const unprotected = rewinding(() => converged(false));
-const protectedByDefault = rewinding(() => converged(undefined));
+const unprotected = rewinding(() => openProd(false));
+const protectedByDefault = rewinding(() => openProd(undefined));
 
 it('a protected project is kept and listed with its billing, APIs and grants; the rest is deleted', async () => {
   const cloud = await protectedByDefault();

@@ -3,7 +3,7 @@ import { type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '.
 import { google, type Step } from '../../../support/e2e/playbooks.ts';
 import { applySteps, PROJECT } from '../../../support/e2e/resources.ts';
 
-async function cloudWith(...stages: readonly (readonly Step[])[]): Promise<Cloud> {
+async function openInStages(...stages: readonly (readonly Step[])[]): Promise<Cloud> {
   const seed = {
     organizations: [{ id: '123456789012', displayName: 'acme.example' }],
     projects: [{ projectId: 'acme-logs', parent: ORG }],
@@ -14,7 +14,7 @@ async function cloudWith(...stages: readonly (readonly Step[])[]): Promise<Cloud
   return cloud;
 }
 
-function declare(cloud: Cloud, steps: readonly Step[]): void {
+function declareOrNothing(cloud: Cloud, steps: readonly Step[]): void {
   cloud.write({ steps: [...steps, { step: 'end' }], defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
 }
 
@@ -24,19 +24,19 @@ async function destroy(cloud: Cloud, ...flags: readonly string[]) {
 }
 
 async function cleanUp(cloud: Cloud) {
-  declare(cloud, []);
+  declareOrNothing(cloud, []);
   await cloud.run(['orphans', 'playbook.yaml', '--stack', 'prod', '--plan-destroy', 'clean-up.yaml']);
   cloud.writeText('playbook.yaml', cloud.readText('clean-up.yaml'));
   return await cloud.converge();
 }
 
 async function prune(cloud: Cloud, steps: readonly Step[] = []) {
-  declare(cloud, steps);
+  declareOrNothing(cloud, steps);
   return await cloud.converge('--prune');
 }
 
 function destroyPruned(cloud: Cloud) {
-  declare(cloud, []);
+  declareOrNothing(cloud, []);
   return destroy(cloud, '--prune');
 }
 
@@ -54,22 +54,22 @@ describe.each(['policies', 'responsePolicies'])('a network with one of the DNS %
   const deleteNetwork = google('network', 'compute.networks.delete', { name: NETWORK });
   const deletePolicy = google('policy', `dns.${kind}.delete`, { name: POLICY });
   const byDeleteSteps = (cloud: Cloud) => {
-    declare(cloud, [deleteNetwork, deletePolicy]);
+    declareOrNothing(cloud, [deleteNetwork, deletePolicy]);
     return cloud.converge();
   };
 
   it.each([destroy, prune, destroyPruned, cleanUp, byDeleteSteps].map((way) => [way.name, way] as const))(
     'goes after the policy, which is unbound first: %s',
     async (_, way) => {
-      const cloud = await cloudWith([network, bound('network')]);
+      const cloud = await openInStages([network, bound('network')]);
       expectExit(await way(cloud), 0);
       expect(writesOf(cloud)).toEqual(['PATCH dns', 'DELETE dns', 'DELETE hub']);
     },
   );
 
   it('is not deleted while the policy stays, unless the same plan unbinds it', async () => {
-    const cloud = await cloudWith([network, bound('network')]);
-    declare(cloud, [deleteNetwork]);
+    const cloud = await openInStages([network, bound('network')]);
+    declareOrNothing(cloud, [deleteNetwork]);
     expect(codesOf(stepAt((await cloud.plan()).plan, 'network').diagnostics)).toContain('IN_USE');
     expectExit(await prune(cloud, [bound()]), 0);
     expect(writesOf(cloud)).toEqual(['PATCH dns', 'DELETE hub']);
@@ -77,21 +77,21 @@ describe.each(['policies', 'responsePolicies'])('a network with one of the DNS %
 
   it('is named by the plan that unbinds it, and is not unbound by an older plan', async () => {
     const spoke = google('spoke', 'compute.networks.ensure', { name: `${PROJECT}/global/networks/spoke` });
-    const cloud = await cloudWith([network, spoke, bound('network')]);
-    declare(cloud, [deletePolicy]);
+    const cloud = await openInStages([network, spoke, bound('network')]);
+    declareOrNothing(cloud, [deletePolicy]);
     const { plan } = await cloud.plan();
     const warning = { code: 'UNBINDS', detail: expect.stringContaining('networks/hub') };
     expect(stepAt(plan, 'policy').diagnostics).toMatchObject([warning]);
 
     await applySteps(cloud, [network, spoke, bound('network', 'spoke')]);
-    declare(cloud, [deletePolicy]);
+    declareOrNothing(cloud, [deletePolicy]);
     cloud.resetRequests();
     expectExit(await cloud.run(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']), 5);
     expect(cloud.writes).toEqual([]);
   });
 
   it('stays if the delete of the unbound policy fails, and the report says what was sent', async () => {
-    const cloud = await cloudWith([network, bound('network')]);
+    const cloud = await openInStages([network, bound('network')]);
     const body = { error: { code: 400, message: 'no' } };
     cloud.emulator.addFault({ method: 'DELETE', path: '/dns', action: { kind: 'respond', status: 400, body } });
     expect((await destroy(cloud)).stdout).toContain('PARTLY_DONE');
@@ -101,7 +101,7 @@ describe.each(['policies', 'responsePolicies'])('a network with one of the DNS %
   });
 
   it('lets the policy be replaced, and pruned for one of another name', async () => {
-    const cloud = await cloudWith([network, bound('network')]);
+    const cloud = await openInStages([network, bound('network')]);
     expectExit(await cloud.converge('--replace', 'policy'), 0);
     const networks = [{ networkUrl: '{{ steps.network.resource.selfLink }}' }];
     const renamed = google('policy', `dns.${kind}.ensure`, { name: `${POLICY}2`, networks });
@@ -121,7 +121,7 @@ describe.each(['policies', 'responsePolicies'])('a network with one of the DNS %
       },
       { protect: true },
     );
-    const cloud = await cloudWith([network, bound('network'), machine]);
+    const cloud = await openInStages([network, bound('network'), machine]);
     await destroy(cloud);
     expect(cloud.writes).toEqual([]);
   });
@@ -149,7 +149,7 @@ describe("a record of a zone's apex", () => {
   it.each(['acme.example.', '{{ steps.zone.resource.dnsName }}'])(
     'is updated in a new zone, named %s',
     async (name) => {
-      const cloud = await cloudWith();
+      const cloud = await openInStages();
       const { plan, writes } = await applySteps(cloud, [
         zone,
         record('ns', 'NS', name, { zone: '{{ steps.zone.resource.name }}' }),
@@ -169,7 +169,7 @@ describe("a record of a zone's apex", () => {
     it.each([destroy, withFound, prune, destroyPruned, cleanUp].map((way) => [way.name, way] as const))(
       'goes with the zone, unlike a delegation: %s',
       async (_name, way) => {
-        const cloud = await cloudWith(...stages);
+        const cloud = await openInStages(...stages);
         expectExit(await way(cloud), 0);
         expect(writesOf(cloud)).toEqual(['DELETE NS', 'DELETE acme']);
         if (way !== cleanUp) expect(await owned(cloud)).toEqual([]);
@@ -177,8 +177,8 @@ describe("a record of a zone's apex", () => {
     );
 
     it('stays while the zone stays, and can be forgotten', async () => {
-      const cloud = await cloudWith(...stages);
-      declare(cloud, [zone, delegation]);
+      const cloud = await openInStages(...stages);
+      declareOrNothing(cloud, [zone, delegation]);
       const ended = await cloud.converge('--prune', '--include-found');
       expectExit(ended, 2);
       expect(ended.stdout).toContain('infra forget');
@@ -194,12 +194,12 @@ describe("a record of a zone's apex", () => {
     });
     const rrdatas = '{{ steps.child.resource.nameServers }}';
     const steps = [zone, child, record('eu', 'NS', '{{ steps.child.resource.dnsName }}', { rrdatas })];
-    const { plan } = await applySteps(await cloudWith(), steps);
+    const { plan } = await applySteps(await openInStages(), steps);
     expect(JSON.stringify(stepAt(plan, 'eu'))).toContain('POST');
   });
 
   it('keeps its zone if it is protected', async () => {
-    const cloud = await cloudWith([
+    const cloud = await openInStages([
       zone,
       google('ns', 'dns.managedZones.rrsets.ensure', { name: NS, ttl: 300 }, { protect: true }),
     ]);
@@ -208,9 +208,9 @@ describe("a record of a zone's apex", () => {
   });
 
   it('is refused by the plan of a delete step or a replacement', async () => {
-    const cloud = await cloudWith([zone, ...apex]);
+    const cloud = await openInStages([zone, ...apex]);
     expect(stepAt((await cloud.plan('--replace', 'ns')).plan, 'ns').change).toBe('blocked');
-    declare(cloud, [google('ns', 'dns.managedZones.rrsets.delete', { name: NS })]);
+    declareOrNothing(cloud, [google('ns', 'dns.managedZones.rrsets.delete', { name: NS })]);
     expect(codesOf(stepAt((await cloud.plan()).plan, 'ns').diagnostics)).toEqual(['UNSUPPORTED']);
   });
 });
@@ -223,7 +223,7 @@ it("a folder's built-in log bucket goes with the folder, as the records of an ap
     { protect: false },
   );
   const name = '{{ steps.folder.resource.name }}/locations/global/buckets/_Default';
-  const cloud = await cloudWith(
+  const cloud = await openInStages(
     [folder],
     [folder, google('logs', 'logging.buckets.ensure', { name, retentionDays: 60 }, { protect: false })],
   );

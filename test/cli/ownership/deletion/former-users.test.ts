@@ -42,7 +42,7 @@ async function given(...steps: Step[]): Promise<Cloud> {
 const running = rewinding(() => given(...STAYING, ...NEEDED, ...UNRELATED, service('old')));
 const viewing = rewinding(() => given(...STAYING, role('viewer'), service('new')));
 
-function declare(cloud: Cloud, ...steps: Step[]): void {
+function declareAfresh(cloud: Cloud, ...steps: Step[]): void {
   cloud.write({ steps, defaults: { stack: 'prod', poll: { interval_ms: 1, max_attempts: 20 } } });
   cloud.resetRequests();
 }
@@ -72,7 +72,7 @@ function expectOnlyUnrelatedGone(cloud: Cloud): void {
 
 it('keeps what a service needed when its update fails, and prunes it when the same digest is applied again', async () => {
   const cloud = await running();
-  declare(cloud, ...STAYING, service('new'));
+  declareAfresh(cloud, ...STAYING, service('new'));
   refuseOnce(cloud, 'PATCH', '/services/app');
   const failed = await cloud.converge('--prune');
   expectExit(failed, 7);
@@ -92,7 +92,7 @@ it.each([
   ['not selected', [service('new')], ['--exclude', 'app'], 'this run leaves out'],
 ])('holds what a service needs while its update is %s', async (_, steps, flags, why) => {
   const cloud = await running();
-  declare(cloud, ...STAYING, ...steps);
+  declareAfresh(cloud, ...STAYING, ...steps);
   const applied = await cloud.converge('--prune', ...flags);
   expectExit(applied, 2);
   expectOnlyUnrelatedGone(cloud);
@@ -101,7 +101,7 @@ it.each([
 
 it('holds what a service needs while its update is blocked', async () => {
   const cloud = await running();
-  declare(cloud, ...STAYING, service('new'));
+  declareAfresh(cloud, ...STAYING, service('new'));
   cloud.deny('/services/app');
   await cloud.converge('--prune');
   expectOnlyLeaverGone(cloud);
@@ -109,7 +109,7 @@ it('holds what a service needs while its update is blocked', async () => {
 
 it.each([[[]], [['--exclude', 'app']]])('revokes a grant of a service that is as declared (%s)', async (flags) => {
   const cloud = await viewing();
-  declare(cloud, ...STAYING, service('new'));
+  declareAfresh(cloud, ...STAYING, service('new'));
   expectExit(await cloud.converge('--prune', ...flags), 0);
   expect(cloud.membersOf(PROJECT, 'roles/viewer')).toEqual([]);
 });
@@ -119,7 +119,7 @@ it.each(['CONDITION_FAILED', 'CONDITION_RECONCILING'])(
   async (state) => {
     const cloud = await running();
     // As an earlier release left it: the fact and the live service both name the new secret.
-    declare(cloud, ...STAYING, service('new'));
+    declareAfresh(cloud, ...STAYING, service('new'));
     await cloud.converge();
     const [, live] = Object.entries(cloud.state.resources).find(([name]) => name.endsWith(SERVICE)) ?? [];
     const body = { ...live, terminalCondition: { type: 'Ready', state } };
@@ -141,7 +141,7 @@ it('holds what a pinned revision may use, until all traffic goes to the latest o
   const serving = (reads: string, ...traffic: object[]) =>
     service(reads, {}, { revision: `app-${reads}` }, { traffic });
   const cloud = await given(...STAYING, ...NEEDED, ...UNRELATED, serving('old', LATEST));
-  declare(cloud, ...STAYING, serving('new', pin('app-old', 90), { ...LATEST, percent: 10 }));
+  declareAfresh(cloud, ...STAYING, serving('new', pin('app-old', 90), { ...LATEST, percent: 10 }));
   for (const flags of [[], [], ['--exclude', 'app']]) {
     const said = (await cloud.converge('--prune', ...flags)).stdout.replace(/\s+/g, ' ');
     expect(said).toContain('needed by app, whose pinned revision may use it');
@@ -151,7 +151,7 @@ it('holds what a pinned revision may use, until all traffic goes to the latest o
   }
   expect(cloud.membersOf(PROJECT, 'roles/browser')).toEqual([]);
 
-  declare(cloud, ...STAYING, serving('new', pin('app-new')));
+  declareAfresh(cloud, ...STAYING, serving('new', pin('app-new')));
   await cloud.converge('--prune');
   expect(liveNames(cloud)).toContain('secrets/old');
   expectExit(await cloud.converge('--prune'), 0);
@@ -168,7 +168,7 @@ function deletedBy({ plan }: Awaited<ReturnType<Cloud['plan']>>): string[] {
 
 async function pinnedToOld(tool = {}): Promise<Cloud> {
   const cloud = await given(...STAYING, ...NEEDED, role('browser', 'user:ann@acme.example'), service('old'));
-  declare(cloud, ...STAYING, service('new', tool, {}, PINS_OLD));
+  declareAfresh(cloud, ...STAYING, service('new', tool, {}, PINS_OLD));
   expectExit(await cloud.converge(), 0);
   return cloud;
 }
@@ -179,7 +179,7 @@ it("holds the grants of a pinned service's accounts in other projects, and no ot
   const stranger = 'job-run@their-project.iam.gserviceaccount.com';
   const theirs = google('theirs', 'iam.serviceAccounts.ensure', { project: 'their-project', account_id: 'job-run' });
   const cloud = await given(...STAYING, theirs, elsewhere('ours', EMAIL), elsewhere('other', stranger), service('new'));
-  declare(cloud, ...STAYING, theirs, service('new', {}, {}, PINS_OLD));
+  declareAfresh(cloud, ...STAYING, theirs, service('new', {}, {}, PINS_OLD));
   expect(deletedBy(await cloud.plan('--prune'))).toEqual([`serviceAccount:${stranger}`]);
 });
 
@@ -189,9 +189,9 @@ it('holds what the pinned revision of a worker pool may use', async () => {
     google('worker', 'run.workerPools.ensure', { name, template: { containers: [{ image }] }, ...fields });
   const cloud = await given(secret('old'), pool('shop/worker:1'));
   const split = { type: 'INSTANCE_SPLIT_ALLOCATION_TYPE_REVISION', revision: 'worker-old', percent: 100 };
-  declare(cloud, pool('shop/worker:2', { instanceSplits: [split] }));
+  declareAfresh(cloud, pool('shop/worker:2', { instanceSplits: [split] }));
   expect(deletedBy(await cloud.plan('--prune'))).toEqual([]);
-  declare(cloud, pool('shop/worker:2'));
+  declareAfresh(cloud, pool('shop/worker:2'));
   expect(deletedBy(await cloud.plan('--prune'))).toEqual(['old']);
 });
 
@@ -204,19 +204,19 @@ it('leaves what a pinned revision may use out of a clean-up', async () => {
 
 it('holds what the pinned revision of a protected service may use, when the service leaves the playbook', async () => {
   const cloud = await pinnedToOld({ protect: true });
-  declare(cloud, ...STAYING);
+  declareAfresh(cloud, ...STAYING);
   expect(deletedBy(await cloud.plan('--prune'))).toEqual(['user:ann@acme.example']);
 });
 
 it('keeps the grants of a pruned service that could not be deleted, or that is protected', async () => {
   const cloud = await viewing();
-  declare(cloud, ...STAYING);
+  declareAfresh(cloud, ...STAYING);
   refuseOnce(cloud, 'DELETE', '/services/app');
   expectExit(await cloud.converge('--prune'), 6);
   expect(cloud.membersOf(PROJECT, 'roles/viewer')).toHaveLength(1);
 
   await applySteps(cloud, [...STAYING, service('new', { protect: true })]);
-  declare(cloud, ...STAYING);
+  declareAfresh(cloud, ...STAYING);
   expectExit(await cloud.converge('--prune'), 2);
   expect(cloud.membersOf(PROJECT, 'roles/viewer')).toHaveLength(1);
 });
@@ -225,7 +225,7 @@ it('makes a delete step wait too', async () => {
   const cloud = await given(...STAYING, ...NEEDED, service('old'));
   const input = { project_id: 'acme-logs', role: 'roles/viewer', member: `serviceAccount:${EMAIL}` };
   const revoke = google('revoke', 'cloudresourcemanager.projects.iam.remove_binding', input);
-  declare(cloud, revoke, ...STAYING, service('new'));
+  declareAfresh(cloud, revoke, ...STAYING, service('new'));
   expect(stepAt((await cloud.plan('--target', 'revoke')).plan, 'revoke').change).toBe('blocked');
   refuseOnce(cloud, 'PATCH', '/services/app');
   expect(stepAt((await cloud.converge()).report, 'revoke').outcome).toBe('blocked');
@@ -235,7 +235,7 @@ it('makes a delete step wait too', async () => {
 
 it('leaves what an outdated service needs out of a clean-up', async () => {
   const cloud = await running();
-  declare(cloud, ...STAYING, service('new'));
+  declareAfresh(cloud, ...STAYING, service('new'));
   await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'clean.yaml']);
   const { plan } = await cloud.planOf('clean.yaml');
   expect(plan.steps.map(({ urn }) => urn?.split('/').at(-1)).sort()).toEqual(['unrelated', 'user:ann@acme.example']);
@@ -254,7 +254,7 @@ it('keeps an address that a record names by its number when the update of the re
   const place = { project: 'acme-logs', zone: 'acme', name: 'acme.example.', type: 'A', ttl: 60 };
   const record = (ip: string) => google('record', 'dns.managedZones.rrsets.ensure', { ...place, rrdatas: [ip] });
   const cloud = await given(address, zone, record('203.0.113.7'));
-  declare(cloud, zone, record('203.0.113.8'));
+  declareAfresh(cloud, zone, record('203.0.113.8'));
   refuseOnce(cloud, 'PATCH', '/rrsets/');
   expectExit(await cloud.converge('--prune'), 6);
   expect(liveNames(cloud)).toContain('addresses/old');
@@ -274,7 +274,7 @@ it('keeps a resource that a dropped field still names', async () => {
     dead,
     subscription({ deadLetterPolicy: { deadLetterTopic: `${PROJECT}/topics/dead` } }),
   );
-  declare(cloud, topic, subscription());
+  declareAfresh(cloud, topic, subscription());
   await cloud.converge();
   refuseOnce(cloud, 'PATCH', '/subscriptions/sub');
   expect((await cloud.converge('--prune')).code).not.toBe(0);

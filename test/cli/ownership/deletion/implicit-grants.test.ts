@@ -15,14 +15,14 @@ const viewers = (tool = {}) =>
   );
 const DELETE = expect.stringMatching(/^DELETE .*datasets\/sales/);
 
-async function applied(...steps: readonly Step[]): Promise<Cloud> {
+async function openGranted(...steps: readonly Step[]): Promise<Cloud> {
   const cloud = await openProject();
   await applySteps(cloud, steps);
   cloud.resetRequests();
   return cloud;
 }
 
-const declare = (cloud: Cloud, ...steps: readonly Step[]) =>
+const declareOrNothing = (cloud: Cloud, ...steps: readonly Step[]) =>
   cloud.write({ steps: [...steps, { step: 'end' }], defaults: { stack: 'prod' } });
 const destroy = async (cloud: Cloud, ...flags: readonly string[]) =>
   (await confirmed(cloud, 'destroy', 'playbook.yaml', ...flags)).done;
@@ -32,41 +32,41 @@ it.each<[string, Step[], (cloud: Cloud) => ReturnType<Cloud['run']>]>([
   ['destroy --prune', [dataset()], (cloud) => destroy(cloud, '--prune')],
   ['a prune', [], (cloud) => cloud.converge('--prune')],
 ])('%s deletes a new dataset with its declared default grant, in one request', async (_, declared, remove) => {
-  const cloud = await applied(dataset(), viewers());
-  declare(cloud, ...declared);
+  const cloud = await openGranted(dataset(), viewers());
+  declareOrNothing(cloud, ...declared);
   expectExit(await remove(cloud), 0);
   expect(cloud.writes).toEqual([DELETE]);
   expect((await owned(cloud)).document.owned).toEqual([]);
 });
 
 it('a clean-up deletes the dataset, and has no step for the grant', async () => {
-  const cloud = await applied(dataset(), viewers());
-  declare(cloud);
+  const cloud = await openGranted(dataset(), viewers());
+  declareOrNothing(cloud);
   await cloud.run(['orphans', 'playbook.yaml', '--stack', 'prod', '--plan-destroy', 'clean.yaml']);
   const { plan } = await cloud.planOf('clean.yaml');
   expect(plan.steps.map(({ action }) => action)).toEqual(['google.bigquery.datasets.delete']);
 });
 
 it('never revokes the grant while the dataset stays', async () => {
-  const cloud = await applied(dataset({ protect: true }), viewers());
+  const cloud = await openGranted(dataset({ protect: true }), viewers());
   expect(stepAt((await destroy(cloud)).document, 'viewers').held).toBe('found as declared, not made by this stack');
   await applySteps(cloud, [dataset(), viewers()]);
   cloud.resetRequests();
   expectExit(await destroy(cloud, '--target', 'viewers'), 2);
-  declare(cloud, dataset());
+  declareOrNothing(cloud, dataset());
   expectExit(await cloud.converge('--prune'), 2);
   expect(cloud.writes).toEqual([]);
 });
 
 it('keeps the dataset for a protected grant', async () => {
-  const cloud = await applied(dataset(), viewers({ protect: true }));
+  const cloud = await openGranted(dataset(), viewers({ protect: true }));
   expectExit(await destroy(cloud), 2);
   expect(cloud.writes).toEqual([]);
 });
 
 it('deletes a new project with a declared API that was enabled already', async () => {
   const web = project('web', { project_id: 'acme-web', parent: ORG }, { protect: false });
-  const cloud = await applied(web);
+  const cloud = await openGranted(web);
   await cloud.outOfBand('POST', '/v1/projects/acme-web/services/logging.googleapis.com:enable', {});
   await applySteps(cloud, [web, enable('api', { project_id: 'acme-web', service: 'logging.googleapis.com' })]);
   cloud.resetRequests();

@@ -26,7 +26,7 @@ function write(cloud: Cloud, steps: readonly Step[], defaults = {}): void {
   cloud.resetRequests();
 }
 
-async function applied(steps: readonly Step[], then: readonly Step[]): Promise<Cloud> {
+async function openEdited(steps: readonly Step[], then: readonly Step[]): Promise<Cloud> {
   const cloud = await openCloudInside({
     seed: { projects: [{ projectId: 'acme-logs', parent: ORG, billingAccountName: ACCOUNT }] },
   });
@@ -47,7 +47,7 @@ function runPrinted(cloud: Cloud, output: string, words: RegExp) {
   return cloud.run(line.trim().split(' ').slice(1));
 }
 
-const withoutCache = rewinding(() => applied([topic('orders'), cache()], [topic('orders')]));
+const withoutCache = rewinding(() => openEdited([topic('orders'), cache()], [topic('orders')]));
 
 it('lists what left the playbook as plan does, and exits 2 while it stays', async () => {
   const cloud = await withoutCache();
@@ -67,7 +67,7 @@ it.each(['human', 'markdown', 'html', 'ndjson'])('names it in the format %s', as
 });
 
 it('has the digest of a stack that owns nothing else', async () => {
-  const cloud = await applied([topic('orders')], [topic('orders')]);
+  const cloud = await openEdited([topic('orders')], [topic('orders')]);
   const { digest } = await planned(cloud);
   await applySteps(cloud, [topic('orders'), cache()]);
   write(cloud, [topic('orders')]);
@@ -133,7 +133,7 @@ it.each<[string, Step[], Step[]]>([
   ['a renamed resource', [topic('orders')], [{ ...topic('mails'), step: 'orders' }]],
   ['a workflow without resources', [topic('orders')], [{ step: 'end' }]],
 ])('after %s, only --prune exits 0', async (_, before, after) => {
-  const cloud = await applied(before, after);
+  const cloud = await openEdited(before, after);
   expectExit((await destroy(cloud)).done, 2);
   expectExit((await destroy(cloud, '--prune')).done, 0);
   expect(await ownedUrns(cloud)).toEqual([]);
@@ -143,7 +143,7 @@ it.each<[string, Step]>([
   ['held', topic('orders', { reconcile: 'report' })],
   ['skipped', topic('orders', {}, { when: false })],
 ])('exits 2 for the resource of a %s step, which --prune leaves too', async (_, step) => {
-  const cloud = await applied([topic('orders'), topic('mails')], [step, topic('mails')]);
+  const cloud = await openEdited([topic('orders'), topic('mails')], [step, topic('mails')]);
   const { done } = await destroy(cloud, '--prune');
   expectExit(done, 2);
   expect(done.document.diagnostics.at(-1)).toMatchObject({
@@ -154,7 +154,7 @@ it.each<[string, Step]>([
 });
 
 it('exits 2 for the interrupted create of a removed step, and names the way to delete it', async () => {
-  const cloud = await applied([api, cache()], [api]);
+  const cloud = await openEdited([api, cache()], [api]);
   const last = cloud.rows.findLastIndex((row) => row['type'] === 'provider.intent');
   const lines = cloud.readText('.infra/eventlog.jsonl').split('\n');
   cloud.writeText('.infra/eventlog.jsonl', `${lines.slice(0, last + 1).join('\n')}\n`);
@@ -168,7 +168,7 @@ it('exits 2 for the interrupted create of a removed step, and names the way to d
 });
 
 it('keeps a protected resource under --prune, with what it needs', async () => {
-  const cloud = await applied([api, cache({}), topic('orders')], [api, topic('orders')]);
+  const cloud = await openEdited([api, cache({}), topic('orders')], [api, topic('orders')]);
   const { done } = await destroy(cloud, '--prune');
   expectExit(done, 2);
   expect(stepAt(done.document, CACHE)).toMatchObject({ held: 'protected', diagnostics: [{ code: 'NOT_PRUNED' }] });
@@ -178,7 +178,7 @@ it('keeps a protected resource under --prune, with what it needs', async () => {
 const connected = [api, network, cache(FREE, { authorizedNetwork: NETWORK })];
 
 it('keeps the API and the network of an undeclared resource that stays', async () => {
-  const cloud = await applied(connected, [api, network]);
+  const cloud = await openEdited(connected, [api, network]);
   const { done } = await destroy(cloud);
   expectExit(done, 2);
   expect(stepAt(done.document, 'network').held).toBe(`needed by ${CACHE}, which is no longer declared and stays`);
@@ -189,7 +189,7 @@ it.each<[string, Step]>([
   ['held', cache({ ...FREE, reconcile: 'report' }, { authorizedNetwork: NETWORK })],
   ['skipped', { ...cache(FREE, { authorizedNetwork: NETWORK }), when: false }],
 ])('keeps a target that the resource of a %s step needs', async (_, step) => {
-  const cloud = await applied(connected, [api, network, step]);
+  const cloud = await openEdited(connected, [api, network, step]);
   const { done } = await destroy(cloud, '--target', 'network');
   expect(stepAt(done.document, 'network').held).toBe(`needed by ${CACHE}, which this destroy skips`);
   expect(cloud.writes).toEqual([]);
@@ -199,7 +199,7 @@ it.each<[string, Step[]]>([
   ['user', connected.slice(0, 2)],
   ['dependencies', connected.slice(2)],
 ])('deletes users first when it prunes the %s', async (_, declared) => {
-  const cloud = await applied(connected, declared);
+  const cloud = await openEdited(connected, declared);
   const { done } = await destroy(cloud, '--prune');
   expectExit(done, 0);
   expect(done.document.steps[0]?.urn).toBe(CACHE);
@@ -207,7 +207,7 @@ it.each<[string, Step[]]>([
 });
 
 it('does not prune what an unselected step uses', async () => {
-  const cloud = await applied(connected, connected.slice(2));
+  const cloud = await openEdited(connected, connected.slice(2));
   expectExit((await destroy(cloud, '--prune', '--target', 'network')).done, 2);
   expect(cloud.writes).toEqual([]);
 });
@@ -216,7 +216,7 @@ const web = project('web', { project_id: 'acme-web', parent: ORG }, FREE);
 const inWeb = google('events', 'pubsub.topics.ensure', { name: 'projects/acme-web/topics/events' });
 
 it('lets a project take undeclared contents along, which --prune then records', async () => {
-  const cloud = await applied([web, inWeb], [web]);
+  const cloud = await openEdited([web, inWeb], [web]);
   expectExit((await destroy(cloud)).done, 2);
   expectExit((await destroy(cloud, '--prune')).done, 0);
   expect(deleted(cloud)).toEqual(['acme-web']);
@@ -224,14 +224,14 @@ it('lets a project take undeclared contents along, which --prune then records', 
 });
 
 it('sends no request for pruned contents of a project that it deletes', async () => {
-  const cloud = await applied([web, inWeb], [web]);
+  const cloud = await openEdited([web, inWeb], [web]);
   expectExit((await destroy(cloud, '--prune')).done, 0);
   expect(deleted(cloud)).toEqual(['acme-web']);
   expect(await ownedUrns(cloud)).toEqual([]);
 });
 
 it('goes on with the same digest after a failure', async () => {
-  const cloud = await applied(connected, connected.slice(0, 2));
+  const cloud = await openEdited(connected, connected.slice(0, 2));
   const argv = ['destroy', 'playbook.yaml', '--prune', '--confirm', (await planned(cloud, '--prune')).digest ?? ''];
   const error = { code: 400, status: 'FAILED_PRECONDITION', message: 'Not now.' };
   const action = { kind: 'respond', status: 400, body: { error } } as const;
@@ -251,7 +251,7 @@ it('keeps the range of a private connection that left the playbook, though their
     network: NETWORK,
     reservedPeeringRanges: ['range'],
   });
-  const cloud = await applied([network, range, connection], [network, range]);
+  const cloud = await openEdited([network, range, connection], [network, range]);
   const plan = await planned(cloud);
   expect(stepAt(plan, 'range').held).toContain('which is no longer declared and stays');
   expect(stepAt(plan, 'network').change).toBe('blocked');

@@ -116,9 +116,6 @@ async function given(...steps: Step[]): Promise<Cloud> {
   return cloud;
 }
 
-const declare = (cloud: Cloud, ...steps: Step[]) =>
-  cloud.write({ steps, defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
-
 async function destroyOf(cloud: Cloud) {
   const { document, code } = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
   return { code, digest: document.digest, outer: stepAt(document, 'outer') };
@@ -132,12 +129,12 @@ async function upload({ emulator }: Cloud): Promise<void> {
 
 it.each(CASES)('names what is in the way of %s, unless the same plan deletes it', async (_, steps, words) => {
   const cloud = await given(...steps);
-  declare(cloud, ...steps.slice(0, -1));
+  cloud.declare([...steps.slice(0, -1)]);
   const { outer } = await destroyOf(cloud);
   expect(outer.change).toBe('blocked');
   expect(outer.diagnostics).toMatchObject([{ detail: expect.stringContaining(words), hint: expect.any(String) }]);
 
-  declare(cloud, other);
+  cloud.declare([other]);
   expectExit(await cloud.converge('--prune'), 0);
   expect(Object.keys(cloud.state.resources)).toEqual([expect.stringContaining('topics/other')]);
 });
@@ -153,7 +150,7 @@ it('counts noncurrent versions, also those that the plan would make', async () =
 
 it("offers Google's option, and deletes with it", async () => {
   const cloud = await given(dataset(), table);
-  declare(cloud, dataset());
+  cloud.declare([dataset()]);
   expect((await destroyOf(cloud)).outer.diagnostics[0]?.hint).toContain('options: { deleteContents: true }');
   await applySteps(cloud, [dataset({ options: { deleteContents: true } })]);
   expect(stepAt((await confirmed(cloud, 'destroy', 'playbook.yaml')).done.document, 'outer').outcome).toBe('deleted');
@@ -169,9 +166,9 @@ it('blocks a delete step, and waits for a user that the plan updates', async () 
     ensure(id, 'compute.backendServices', { name: `${PROJECT}/global/backendServices/${id}` });
   const drop = google('drop', 'compute.backendServices.delete', { name: `${PROJECT}/global/backendServices/old` });
   const cloud = await given(backend('old'), backend('new'), map('old'));
-  declare(cloud, drop, backend('new'), map('old'));
+  cloud.declare([drop, backend('new'), map('old')]);
   expect(stepAt((await cloud.plan()).plan, 'drop').diagnostics).toMatchObject([{ code: 'IN_USE' }]);
-  declare(cloud, drop, backend('new'), map('new'));
+  cloud.declare([drop, backend('new'), map('new')]);
   expectExit(await cloud.converge(), 0);
 });
 
@@ -210,7 +207,7 @@ it("names a Bigtable instance's protected tables, and deletes it once they are n
   const cloud = await given(instance, tableOf('kept', true), tableOf('free', false));
   const forget = ['forget', `google:bigtableadmin:instances.tables:${name}/tables/kept`, '--format', 'json'];
   await cloud.run([...forget, '--confirm', JSON.parse((await cloud.run(forget)).stdout).digest]);
-  declare(cloud, drop);
+  cloud.declare([drop]);
   const { diagnostics } = stepAt((await cloud.plan()).plan, 'outer');
   expect(diagnostics.filter(({ code }) => code === 'NOT_EMPTY')).toMatchObject([
     {

@@ -22,7 +22,7 @@ const RESOURCES = [
 const onProject = (member: string) => grant('admin', { project_id: 'acme-logs', role: 'roles/compute.admin', member });
 const onOrganization = (member: string) => grant('browser', { organization: ORG, role: 'roles/browser', member });
 
-async function applied(...grants: readonly Step[]): Promise<Cloud> {
+async function openNetworkWith(...grants: readonly Step[]): Promise<Cloud> {
   const cloud = await openProject();
   await applySteps(cloud, [...grants, ...RESOURCES]);
   cloud.resetRequests();
@@ -42,14 +42,14 @@ const written = (cloud: Cloud) => cloud.writes.map((request) => request.split('/
 
 describe.each(Object.entries(WAYS))('%s', (_way, remove) => {
   it.each([PIPELINE, 'group:deployers@acme.example'])('removes the grants of %s last, outwards', async (member) => {
-    const cloud = await applied(onOrganization(member), onProject(member));
+    const cloud = await openNetworkWith(onOrganization(member), onProject(member));
     expectExit(await remove(cloud), 0);
     expect(written(cloud)).toEqual(['subnetworks', 'networks', 'projects', 'organizations']);
   });
 });
 
 it('removes the role of a pipeline last if an authoritative step takes it away', async () => {
-  const cloud = await applied(onProject(PIPELINE));
+  const cloud = await openNetworkWith(onProject(PIPELINE));
   const input = { project_id: 'acme-logs', role: 'roles/compute.admin', member: LEAVER, authoritative: 'roles' };
   await cloud.run([
     'forget',
@@ -76,7 +76,7 @@ it("removes a leaver's grant without waiting", async () => {
 });
 
 it('leaves the old role to a pipeline whose new role is refused', async () => {
-  const cloud = await applied(onProject(PIPELINE));
+  const cloud = await openNetworkWith(onProject(PIPELINE));
   const viewer = grant('admin', { project_id: 'acme-logs', role: 'roles/compute.viewer', member: PIPELINE });
   cloud.write({ steps: [viewer], defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
   const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'no' } };

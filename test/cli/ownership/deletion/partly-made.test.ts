@@ -6,7 +6,7 @@ import { enable, folder, grant, link, project, type Step } from '../../../suppor
 const FREE = { protect: false };
 const OUTER = folder('a', { parent: ORG, display_name: 'faa' }, FREE);
 
-async function cloudWith(...steps: readonly Step[]): Promise<Cloud> {
+async function openUnapplied(...steps: readonly Step[]): Promise<Cloud> {
   const cloud = await openCloudInside();
   cloud.write({ defaults: { stack: 'prod' }, steps });
   return cloud;
@@ -31,7 +31,7 @@ it.each([
   ['by its name', 'folders/by-display-name/faa'],
 ])('deletes a folder whose child, placed %s, was never created', async (_how, parent) => {
   const guard = { require_org: ORG };
-  const cloud = await cloudWith(
+  const cloud = await openUnapplied(
     folder('a', { parent: ORG, display_name: 'faa' }, { ...FREE, guard }),
     folder('b', { parent, display_name: 'fbb' }, { ...FREE, guard }),
   );
@@ -47,7 +47,7 @@ it.each([
 });
 
 it('deletes the resources of a half-failed apply; steps that never ran block nothing', async () => {
-  const cloud = await cloudWith(
+  const cloud = await openUnapplied(
     OUTER,
     project('web', { project_id: 'acme-web', parent: '{{ steps.a.resource.name }}' }, FREE),
     link('billing', { project_id: 'acme-web', billing_account: ACCOUNT }),
@@ -76,7 +76,7 @@ it('deletes the resources of a half-failed apply; steps that never ran block not
 
 it('the guard ignores resources that were never created', async () => {
   const guard = { require_org: ORG };
-  const cloud = await cloudWith(
+  const cloud = await openUnapplied(
     folder('a', { parent: ORG, display_name: 'faa' }, { ...FREE, guard }),
     project('web', { project_id: 'acme-web', parent: '{{ steps.a.resource.name }}' }, { ...FREE, guard }),
     enable('api', { project_id: 'acme-web', service: 'dns.googleapis.com' }, { guard }),
@@ -88,7 +88,7 @@ it('the guard ignores resources that were never created', async () => {
 });
 
 it('an unowned resource is not deleted, and keeps its folder', async () => {
-  const cloud = await cloudWith(
+  const cloud = await openUnapplied(
     OUTER,
     folder('b', { parent: '{{ steps.a.resource.name }}', display_name: 'fbb' }, FREE),
     folder('free', { parent: ORG, display_name: 'free' }, FREE),
@@ -102,7 +102,7 @@ it('an unowned resource is not deleted, and keeps its folder', async () => {
 });
 
 it("deletes the resource of an interrupted create, and logs that create's outcome", async () => {
-  const cloud = await cloudWith(
+  const cloud = await openUnapplied(
     OUTER,
     project('web', { project_id: 'acme-web', parent: '{{ steps.a.resource.name }}' }, FREE),
   );
@@ -119,7 +119,7 @@ it("deletes the resource of an interrupted create, and logs that create's outcom
 });
 
 it('closes an old interrupted create that left no folder, and deletes the parent', async () => {
-  const cloud = await cloudWith(
+  const cloud = await openUnapplied(
     OUTER,
     folder('b', { parent: '{{ steps.a.resource.name }}', display_name: 'fbb' }, FREE),
   );
@@ -135,7 +135,7 @@ it('closes an old interrupted create that left no folder, and deletes the parent
 });
 
 it('an interrupted create that cannot be read is uncertain, and blocks its parent until settled', async () => {
-  const cloud = await cloudWith(
+  const cloud = await openUnapplied(
     OUTER,
     folder('b', { parent: '{{ steps.a.resource.name }}', display_name: 'fbb' }, FREE),
     folder('free', { parent: ORG, display_name: 'free' }, FREE),

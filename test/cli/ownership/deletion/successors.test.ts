@@ -24,13 +24,13 @@ async function given(steps: readonly Step[], elapsed = () => 0): Promise<Cloud> 
   return cloud;
 }
 
-function declare(cloud: Cloud, steps: readonly Step[]): Cloud {
+function declareAfresh(cloud: Cloud, steps: readonly Step[]): Cloud {
   cloud.write({ steps, defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
   cloud.resetRequests();
   return cloud;
 }
 
-const edited = async (before: readonly Step[], after: readonly Step[]) => declare(await given(before), after);
+const edited = async (before: readonly Step[], after: readonly Step[]) => declareAfresh(await given(before), after);
 const methodsOf = (cloud: Cloud) => cloud.writes.map((write) => write.split(' ')[0]);
 const found = (plan: Planned['plan'], code: string) =>
   plan.steps.flatMap(({ diagnostics }) => diagnostics.filter((one) => one.code === code));
@@ -50,7 +50,7 @@ it('does not replace a subnet by one with the range of another step', async () =
     change: 'blocked',
     diagnostics: [{ code: 'CONFLICT', detail: expect.stringContaining("can't overlap") }],
   });
-  declare(cloud, withApp('10.3.0.0/24'));
+  declareAfresh(cloud, withApp('10.3.0.0/24'));
   expectExit(await cloud.converge('--replace', 'app'), 0);
 });
 
@@ -233,10 +233,10 @@ describe('a managed certificate', () => {
     let elapsed = 0;
     const cloud = await given(BEFORE, () => elapsed);
     const next = certificate('new', 'next');
-    declare(cloud, [certificate('old'), next, proxy('certificate', 'next')]);
+    declareAfresh(cloud, [certificate('old'), next, proxy('certificate', 'next')]);
     expect(await warnings(cloud, '--prune')).toEqual([]);
     expectExit(await cloud.converge('--prune'), 0);
-    declare(cloud, [next, proxy('next')]);
+    declareAfresh(cloud, [next, proxy('next')]);
     expect(await warnings(cloud, '--prune')).toHaveLength(1);
     elapsed = HOUR;
     expect(await warnings(cloud, '--prune')).toEqual([]);
@@ -291,7 +291,7 @@ describe('a resource whose successor the strict emulator refuses', () => {
     const projects = ['logs', 'old', 'new'].map((id) => ({ projectId: `acme-${id}`, parent: ORG }));
     const cloud = await openCloudInside({ seed: { ...SEED, projects }, knobs: { strictWorkloads: true } });
     await applySteps(cloud, [...others, step('old')]);
-    const { report } = await declare(cloud, [...others, step('new')]).converge();
+    const { report } = await declareAfresh(cloud, [...others, step('new')]).converge();
     expect(stepAt(report, 'it').diagnostics).toMatchObject([{ code: 'CONFLICT' }, { code: 'REQUEST_REFUSED' }]);
     expectExit(await cloud.converge('--prune'), 0);
   });

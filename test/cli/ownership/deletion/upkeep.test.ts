@@ -85,7 +85,7 @@ const redis = google('kept', 'redis.instances.ensure', {
 const bucket = google('kept', 'storage.buckets.ensure', { project: 'acme-logs', name: 'acme-files', location: 'EU' });
 const topic = google('topic', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/orders` });
 
-async function applied(steps: readonly Step[], billingAccountName = ACCOUNT): Promise<Cloud> {
+async function openTwoProjects(steps: readonly Step[], billingAccountName = ACCOUNT): Promise<Cloud> {
   const host = { projectId: 'acme-net', parent: ORG, billingAccountName };
   const cloud = await openCloudInside({ seed: { projects: [{ ...host, projectId: 'acme-logs' }, host] } });
   await applySteps(cloud, steps);
@@ -135,7 +135,7 @@ const CASES: readonly (readonly [string, Step, readonly Step[], readonly Step[]]
 ];
 
 it.each(CASES)('destroy keeps what %s needs, declared or not', async (_, kept, needed, others) => {
-  const cloud = await applied([...needed, kept, ...others]);
+  const cloud = await openTwoProjects([...needed, kept, ...others]);
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(done, 2);
   expect(deletedBy(done.document)).toEqual(others.map(({ step }) => step).sort());
@@ -146,14 +146,17 @@ it.each(CASES)('destroy keeps what %s needs, declared or not', async (_, kept, n
 });
 
 it.each(CASES)('a prune keeps what %s needs', async (_, kept, needed, others) => {
-  const cloud = await applied([...needed, kept, ...others]);
+  const cloud = await openTwoProjects([...needed, kept, ...others]);
   cloud.write({ steps: [{ step: 'end' }], defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
   const { report } = await cloud.converge('--prune');
   expect(deletedBy(report)).toEqual(others.map(({ step }) => step).sort());
 });
 
 it('keeps the billing of a project that the stack does not own', async () => {
-  const cloud = await applied([link('billing', { project_id: 'acme-logs', billing_account: ACCOUNT }), bucket], '');
+  const cloud = await openTwoProjects(
+    [link('billing', { project_id: 'acme-logs', billing_account: ACCOUNT }), bucket],
+    '',
+  );
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expect(done.document.steps.map(({ held }) => held)).toEqual(['protected', 'needed by kept, which is kept']);
 });
@@ -185,7 +188,7 @@ it("keeps the billing and APIs of a project that another stack's perimeter holds
 });
 
 it("keeps the API of a protected resource in the stack's other playbook", async () => {
-  const cloud = await applied([api('datastore'), topic]);
+  const cloud = await openTwoProjects([api('datastore'), topic]);
   cloud.write({ name: 'data', steps: [firestore('DATASTORE_MODE')], defaults: { stack: 'prod' } }, 'data.yaml');
   const { plan } = await cloud.planOf('data.yaml');
   expectExit(await cloud.run(['apply', 'data.yaml', '--confirm', plan.digest ?? '']), 0);
@@ -199,7 +202,7 @@ it('keeps the far network of an undeclared peering that blocks the delete of its
     name: 'to-far',
     network: 'far',
   });
-  const cloud = await applied([network, far, peering]);
+  const cloud = await openTwoProjects([network, far, peering]);
   cloud.write({ steps: [network, far], defaults: { stack: 'prod' } });
   cloud.resetRequests();
   await confirmed(cloud, 'destroy', 'playbook.yaml');

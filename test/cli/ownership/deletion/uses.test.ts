@@ -16,7 +16,7 @@ function service(id: string, peer: string, tool = {}, more = {}): Step {
   return google(id, 'run.services.ensure', { name: serviceName(id), template: { containers, ...more } }, tool);
 }
 
-function declare(cloud: Cloud, steps: readonly Step[], stack = 'prod'): void {
+function declareAfresh(cloud: Cloud, steps: readonly Step[], stack = 'prod'): void {
   cloud.write({ steps, defaults: { stack, poll: { interval_ms: 1 } } });
   cloud.resetRequests();
 }
@@ -30,9 +30,9 @@ it('builds the graph only for a plan that removes something, and then once', asy
   const indexed = vi.spyOn(googleCatalogue, 'usesAmong');
   const named = vi.spyOn(googleCatalogue, 'namesOf');
   onTestFinished(() => void vi.restoreAllMocks());
-  declare(cloud, [topic('old'), topic('stays'), topic('new')]);
+  declareAfresh(cloud, [topic('old'), topic('stays'), topic('new')]);
   expectExit(await cloud.converge('--prune'), 0);
-  declare(cloud, [topic('stays')]);
+  declareAfresh(cloud, [topic('stays')]);
   await cloud.plan();
   expect([indexed.mock.calls, named.mock.calls]).toEqual([[], []]);
   await cloud.plan('--prune');
@@ -44,7 +44,7 @@ it('holds all removals in the plan while a step is blocked, until that step only
   await applySteps(cloud, [topic('old'), topic('older'), topic('broken')]);
   const drop = google('drop', 'pubsub.topics.delete', { name: `${PROJECT}/topics/older` });
   cloud.deny('/topics/broken');
-  declare(cloud, [topic('broken'), drop]);
+  declareAfresh(cloud, [topic('broken'), drop]);
   const { report } = await cloud.converge('--prune');
   for (const address of [topicUrn('old'), 'drop'])
     expect(stepAt(report, address)).toMatchObject({
@@ -54,7 +54,7 @@ it('holds all removals in the plan while a step is blocked, until that step only
     });
   expect(cloud.writes).toEqual([]);
 
-  declare(cloud, [topic('broken', { reconcile: 'report' }), drop]);
+  declareAfresh(cloud, [topic('broken', { reconcile: 'report' }), drop]);
   await cloud.converge('--prune');
   expect(deletes(cloud)).toEqual(['older', 'old']);
 });
@@ -63,7 +63,7 @@ it('sends a delete first only if the step that depends on it writes', async () =
   const cloud = await openProject();
   await applySteps(cloud, [topic('first'), topic('last'), topic('same')]);
   const drop = (id: string) => google(id, 'pubsub.topics.delete', { name: `${PROJECT}/topics/${id}` });
-  declare(cloud, [
+  declareAfresh(cloud, [
     drop('first'),
     drop('last'),
     { ...topic('new'), depends_on: ['first'] },
@@ -77,7 +77,7 @@ it('deletes resources that mention each other, and then what they use', async ()
   const cloud = await openProject();
   const pair = [service('ping', `${serviceName('pong')},${PROJECT}/topics/bus`), service('pong', serviceName('ping'))];
   await applySteps(cloud, [...pair, topic('bus'), topic('stays')]);
-  declare(cloud, [topic('stays')]);
+  declareAfresh(cloud, [topic('stays')]);
   expectExit(await cloud.converge('--prune'), 0);
   expect(deletes(cloud).toSorted()).toEqual(['bus', 'ping', 'pong']);
   expect(deletes(cloud).indexOf('ping')).toBeLessThan(deletes(cloud).indexOf('bus'));
@@ -93,7 +93,7 @@ it("keeps from a destroy what another stack's protected resource uses through an
     [front, service('back', `${PROJECT}/topics/needed`), service('toy', `${PROJECT}/topics/spare`)],
     { stack: 'app' },
   );
-  declare(cloud, base);
+  declareAfresh(cloud, base);
   const destroyed = await destroyAll(cloud);
   expectExit(destroyed, 2);
   expect(deletes(cloud)).toEqual(['spare']);
@@ -115,7 +115,7 @@ it.each([[{}], [{ authoritative: 'roles' }]])(
     ];
     await applySteps(cloud, base('web-old'));
     await applySteps(cloud, [service('web', '', {}, { serviceAccount: emailOf('web-old') })], { stack: 'app' });
-    declare(cloud, base('web-new'));
+    declareAfresh(cloud, base('web-new'));
     expectExit(await cloud.converge('--prune'), 2);
     expect(cloud.membersOf(PROJECT, 'roles/viewer')).toHaveLength(2);
   },
@@ -130,7 +130,7 @@ it('only warns of a preview that merely mentions a pruned resource', async () =>
     defaults: { stack: 'pr-1' },
   });
   expectExit(await cloud.converge('--stack', 'pr-1'), 0);
-  declare(cloud, [topic('stays')]);
+  declareAfresh(cloud, [topic('stays')]);
   const { plan } = await cloud.plan('--prune');
   expect(stepAt(plan, topicUrn('old'))).toMatchObject({
     held: null,
@@ -165,7 +165,7 @@ it('names the bucket whose key is changed and pruned in one plan, or in two', as
     }),
   ];
   await applySteps(cloud, withKey('old'));
-  declare(cloud, withKey('new'));
+  declareAfresh(cloud, withKey('new'));
   expect((await cloud.plan('--prune')).stdout).toContain('their older data may still be: files (');
   expectExit(await cloud.converge(), 0);
   expect((await cloud.plan('--prune')).stdout).toContain('their older data may still be: files (');
@@ -180,7 +180,7 @@ it('keeps what the live value of a left-out step names, if the run has read it',
   await applySteps(cloud, [topic('old'), web]);
   const containers = [{ image: 'shop/app', env: [{ name: 'TOPIC', value: `${PROJECT}/topics/old` }] }];
   await cloud.outOfBand('PATCH', `/v2/${serviceName('web')}`, { template: { containers } }, 'run');
-  declare(cloud, [web]);
+  declareAfresh(cloud, [web]);
   const { plan } = await cloud.plan('--prune', '--exclude', 'web');
   expect(stepAt(plan, topicUrn('old')).held).toContain('a live value still names it');
   expect(stepAt(plan, topicUrn('old')).diagnostics[0]?.hint).toContain('declare it with an empty value');
@@ -201,7 +201,7 @@ it("keeps a reserved address that is in another kind's field `address`", async (
     }),
   ];
   await applySteps(cloud, directory, { stack: 'app' });
-  declare(cloud, [topic('stays')]);
+  declareAfresh(cloud, [topic('stays')]);
   const { plan } = await cloud.plan('--prune');
   expect(stepAt(plan, `google:compute:addresses:${name}`).held).toContain('endpoints/e');
 });
@@ -219,7 +219,7 @@ it('keeps what an interrupted create uses after its step was removed, until a re
   await applySteps(cloud, topics);
   await applySteps(cloud, [...topics, service('web', `${PROJECT}/topics/old`)]);
   cutAfterLastCreate(cloud);
-  declare(cloud, [topic('stays')]);
+  declareAfresh(cloud, [topic('stays')]);
   expect(stepAt((await cloud.plan('--prune')).plan, topicUrn('old'))).toMatchObject({
     held: expect.stringContaining('services/web, which an unfinished run may have created'),
     diagnostics: [{ hint: expect.stringContaining('infra recover') }],
@@ -233,7 +233,7 @@ it("keeps what another stack's interrupted create uses", async () => {
   await applySteps(cloud, [topic('old'), topic('stays')]);
   await applySteps(cloud, [service('web', `${PROJECT}/topics/old`)], { stack: 'app' });
   cutAfterLastCreate(cloud);
-  declare(cloud, [topic('stays')]);
+  declareAfresh(cloud, [topic('stays')]);
   expect(stepAt((await cloud.plan('--prune')).plan, topicUrn('old'))).toMatchObject({
     held: expect.stringContaining('services/web, which an unfinished run may have created'),
     diagnostics: [{ hint: expect.stringMatching(/infra recover .*--stack app/) }],

@@ -86,7 +86,7 @@ const stacks = fc.array(choice, { minLength: NAMES.length, maxLength: NAMES.leng
   return stack;
 });
 
-function declare(cloud: Cloud, name: string, steps: readonly Step[]): void {
+function declarePlaybook(cloud: Cloud, name: string, steps: readonly Step[]): void {
   const defaults = { stack: 'prod', poll: { interval_ms: 1 } };
   cloud.write({ name, defaults, steps: [...steps, { step: 'end' }] }, `${name}.yaml`);
 }
@@ -102,11 +102,11 @@ async function apply(cloud: Cloud, file: string, ...flags: readonly string[]) {
 
 async function built(stack: readonly Resource[]): Promise<Cloud> {
   const cloud = await openCloudInside();
-  declare(cloud, 'playbook', stepsOf(stack));
+  declarePlaybook(cloud, 'playbook', stepsOf(stack));
   expectExit(await apply(cloud, 'playbook.yaml'), 0);
-  declare(cloud, 'everything', stepsOf(stack));
-  declare(cloud, 'playbook', stepsOf(stack.filter(({ stays }) => !stays)));
-  declare(cloud, 'other', stepsOf(stack.filter(({ stays }) => stays)));
+  declarePlaybook(cloud, 'everything', stepsOf(stack));
+  declarePlaybook(cloud, 'playbook', stepsOf(stack.filter(({ stays }) => !stays)));
+  declarePlaybook(cloud, 'other', stepsOf(stack.filter(({ stays }) => stays)));
   cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml, other.yaml]');
   expectExit(await apply(cloud, 'other.yaml'), 0);
   return cloud;
@@ -115,15 +115,15 @@ async function built(stack: readonly Resource[]): Promise<Cloud> {
 const WAYS = {
   destroy: (cloud: Cloud) => confirmed(cloud, 'destroy', 'playbook.yaml'),
   'destroy --prune': (cloud: Cloud) => {
-    declare(cloud, 'playbook', []);
+    declarePlaybook(cloud, 'playbook', []);
     return confirmed(cloud, 'destroy', 'playbook.yaml', '--prune');
   },
   '--prune': (cloud: Cloud) => {
-    declare(cloud, 'playbook', []);
+    declarePlaybook(cloud, 'playbook', []);
     return apply(cloud, 'playbook.yaml', '--prune');
   },
   'clean-up': async (cloud: Cloud) => {
-    declare(cloud, 'playbook', []);
+    declarePlaybook(cloud, 'playbook', []);
     const written = await cloud.run(['orphans', '--stack', 'prod', '--plan-destroy', 'clean-up.yaml']);
     if (written.stdout.includes('infra plan clean-up.yaml')) await apply(cloud, 'clean-up.yaml');
   },
@@ -191,14 +191,14 @@ it('a delete step and a replacement keep what nobody waives', { timeout: 600_000
       const removal = KINDS[name]?.removal;
       if (removal === undefined) continue;
       const going = stack.filter((one) => [one.name, ...containersOf(one.name)].includes(name));
-      declare(cloud, 'removal', [removal]);
-      declare(cloud, 'playbook', []);
+      declarePlaybook(cloud, 'removal', [removal]);
+      declarePlaybook(cloud, 'playbook', []);
       const [step] = (await cloud.planOf('removal.yaml')).plan.steps;
       const isKept = going.some(({ protect, stays }) => protect === true || stays);
       expect({ name, isHeld: step?.held != null }).toEqual({ name, isHeld: isKept });
 
       if (going.some(({ stays }) => stays) || hasDeclaredShield(stack)) continue;
-      declare(cloud, 'playbook', stepsOf(stack.filter(({ stays }) => !stays)));
+      declarePlaybook(cloud, 'playbook', stepsOf(stack.filter(({ stays }) => !stays)));
       const { plan } = await cloud.planOf('playbook.yaml', '--replace', name);
       const isReplaced = plan.steps.some(({ change }) => change === 'replace');
       const { held } = destroyed.find(({ address }: { address: string }) => address === name);

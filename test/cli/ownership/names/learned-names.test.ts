@@ -28,7 +28,7 @@ const OTHER = project('other', { project_id: 'acme-other', parent: ORG });
 const disable = (name: string) =>
   google('off', 'serviceusage.services.disable', { project_id: name, service: 'dns.googleapis.com' });
 const remove = (name: string) => google('gone', 'cloudresourcemanager.projects.delete', { project_id: name });
-const declare = (cloud: Cloud, steps: readonly Step[], stack = 'prod') => cloud.write({ defaults: { stack }, steps });
+const declareIn = (cloud: Cloud, steps: readonly Step[], stack = 'prod') => cloud.write({ defaults: { stack }, steps });
 
 describe('a project that is owned by its number and declared by its id', () => {
   const rows = [{ ...numberRow, protect: false }, ...rowsInside()];
@@ -63,11 +63,11 @@ describe('a project that is owned by its number and declared by its id', () => {
 describe('protection where no fact pairs number and id', () => {
   it('keeps the project that contains a protected resource', async () => {
     const cloud = await openedWith([namelessRow, ...protectedInside()]);
-    declare(cloud, [WEB]);
+    declareIn(cloud, [WEB]);
     const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
     expectExit(done, 2);
     expect(cloud.writes).toEqual([]);
-    declare(cloud, [OTHER]);
+    declareIn(cloud, [OTHER]);
     const left = await orphans(cloud, 'playbook.yaml', '--plan-destroy', 'removal.yaml');
     expect(left.document.orphans.map(({ urn }) => urn)).toContain(PROJECT);
     expect(() => cloud.readText('removal.yaml')).toThrow();
@@ -78,14 +78,14 @@ describe('protection where no fact pairs number and id', () => {
       { ...numberRow, protect: false },
       { ...dnsRow, protect: true },
     ]);
-    declare(cloud, [OTHER]);
+    declareIn(cloud, [OTHER]);
     await orphans(cloud, 'playbook.yaml', '--plan-destroy', 'removal.yaml');
     expect(() => cloud.readText('removal.yaml')).toThrow();
   });
 
   it('holds an explicit deletion, and blocks it when number and id cannot be matched', async () => {
     const cloud = await openedWith(protectedInside());
-    declare(cloud, [disable('acme-web')]);
+    declareIn(cloud, [disable('acme-web')]);
     expect(stepAt((await cloud.plan()).plan, 'off').held).toBe('protected');
     cloud.deny(`/v3/projects/${NUMBER}`);
     expect(stepAt((await cloud.plan()).plan, 'off').held).toBe('protected');
@@ -101,7 +101,7 @@ describe('protection where no fact pairs number and id', () => {
 
   it('makes orphans fail when the project may contain the protected resource', async () => {
     const cloud = await openedWith([namelessRow, ...protectedInside()]);
-    declare(cloud, [OTHER]);
+    declareIn(cloud, [OTHER]);
     cloud.deny(`/v3/projects/${NUMBER}`);
     cloud.deny('/v3/projects/acme-web');
     const failed = await cloud.fail(['orphans', 'playbook.yaml', '--plan-destroy', 'removal.yaml']);
@@ -120,7 +120,7 @@ describe('protection where no fact pairs number and id', () => {
       [false, true, 'protected'],
     ] as const) {
       const cloud = await openedWith(both(first, second));
-      declare(cloud, INSIDE.slice(1, 2));
+      declareIn(cloud, INSIDE.slice(1, 2));
       const { document } = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
       expect(stepAt(document, 'dns').held).toBe(held);
     }
@@ -133,7 +133,7 @@ describe('one resource that two stacks own under two names', () => {
     const theirs = { urn, desired: { project_id: name, service: 'dns.googleapis.com' }, stack: 'net' };
     const cloud = await openedWith([webRow, theirs]);
     expectExit(await cloud.converge(), 0);
-    declare(cloud, [OTHER], 'net');
+    declareIn(cloud, [OTHER], 'net');
     const left = await orphans(cloud, 'playbook.yaml', '--plan-destroy', 'removal.yaml');
     expectExit(left, 0);
     expect(left.document).toMatchObject({ orphans: [], conflicts: [{ stacks: ['net', 'prod'] }] });
@@ -160,7 +160,7 @@ describe('both names owned by one stack', () => {
 
   it('are released together', async () => {
     const cloud = await openedWith(rows);
-    declare(cloud, INSIDE.slice(1, 2));
+    declareIn(cloud, INSIDE.slice(1, 2));
     expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml')).done, 2);
     const left = (await owned(cloud)).document.owned.map(({ urn }) => urn);
     expect(left.filter((urn) => urn.includes('dns'))).toEqual([]);
@@ -179,7 +179,7 @@ describe('two steps about one resource under two names', () => {
       [[], []],
     ] as const) {
       const cloud = await openedWith(rows);
-      declare(cloud, steps);
+      declareIn(cloud, steps);
       const failed = await cloud.fail(['plan', 'playbook.yaml', ...flags]);
       expectExit(failed, 3);
       expect(failed.failure.diagnostics).toMatchObject([
@@ -196,7 +196,7 @@ describe('either name', () => {
       expect(Object.keys(verdicts(await drift(cloud, 'playbook.yaml', '--target', urn)))).toEqual([NUMBERED_DNS]);
       expect(verdicts(await drift(cloud, 'playbook.yaml', '--exclude', urn))).not.toHaveProperty(NUMBERED_DNS);
     }
-    declare(cloud, [OTHER]);
+    declareIn(cloud, [OTHER]);
     for (const urn of [DNS, NUMBERED_DNS]) {
       const one = await orphans(cloud, 'playbook.yaml', '--target', urn);
       expect(one.document.orphans.map((orphan) => orphan.urn)).toEqual([NUMBERED_DNS]);
@@ -211,7 +211,7 @@ describe('either name', () => {
 
 it('a project is deleted by its number', async () => {
   const cloud = await openedWith([webRow]);
-  declare(cloud, [remove(NUMBER)]);
+  declareIn(cloud, [remove(NUMBER)]);
   expectExit(await cloud.converge(), 0);
   expect((await owned(cloud)).document.owned).toEqual([]);
 });

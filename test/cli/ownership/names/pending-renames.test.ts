@@ -13,12 +13,9 @@ const steps = (top: object, inner: object = {}) => ({
   ],
 });
 
-async function applied(): Promise<Cloud> {
+async function openBeforeRename(): Promise<Cloud> {
   const cloud = await openCloudInside();
-  cloud.write(steps({ display_name: 'xtop' }));
-  expectExit(await cloud.converge(), 0);
-  cloud.resetRequests();
-  return cloud;
+  return await cloud.given(steps({ display_name: 'xtop' }));
 }
 
 async function expectNoOrphan(cloud: Cloud, ...files: readonly string[]): Promise<void> {
@@ -28,14 +25,14 @@ async function expectNoOrphan(cloud: Cloud, ...files: readonly string[]): Promis
 }
 
 it('a pending rename orphans neither the folder nor its contents, going by the log alone', async () => {
-  const cloud = await applied();
+  const cloud = await openBeforeRename();
   cloud.write(steps({ display_name: 'xnew', was: { display_name: 'xtop' } }));
   await expectNoOrphan(cloud, 'playbook.yaml');
   expect(cloud.requests).toEqual([]);
 });
 
 it('a parent that the log knows by another name is the same folder by its id', async () => {
-  const cloud = await applied();
+  const cloud = await openBeforeRename();
   const top = cloud.folderNamed('xtop').name;
   cloud.write(steps({ display_name: 'xtop' }, { parent: top }));
   await expectNoOrphan(cloud, 'playbook.yaml');
@@ -45,7 +42,7 @@ it('a parent that the log knows by another name is the same folder by its id', a
 });
 
 it('a name that only the cloud resolves is looked up there', async () => {
-  const cloud = await applied();
+  const cloud = await openBeforeRename();
   const { defaults, steps: all } = steps({ display_name: 'xtop' });
   cloud.write({ defaults, steps: all.slice(0, 1) }, 'top.yaml');
   const path = { parent: 'folders/by-display-name/xtop', organization: ORG };
@@ -56,7 +53,7 @@ it('a name that only the cloud resolves is looked up there', async () => {
 });
 
 it('a folder with an unknown id that may match an owned folder is an error, not an orphan', async () => {
-  const cloud = await applied();
+  const cloud = await openBeforeRename();
   const { defaults, steps: all } = steps({ display_name: 'xtop' });
   cloud.write({ defaults, steps: all.slice(0, 1) }, 'top.yaml');
   const path = { parent: 'folders/by-display-name/xnew', organization: ORG };
@@ -67,7 +64,7 @@ it('a folder with an unknown id that may match an owned folder is an error, not 
 });
 
 it('a new name without was: is a new folder, and the old one an orphan', async () => {
-  const cloud = await applied();
+  const cloud = await openBeforeRename();
   const { defaults, steps: all } = steps({ display_name: 'other' });
   cloud.write({ defaults, steps: all.slice(0, 3) });
   const found = await orphans(cloud, 'playbook.yaml');
@@ -76,7 +73,7 @@ it('a new name without was: is a new folder, and the old one an orphan', async (
 });
 
 it('drift shows a resource with a pending rename once', async () => {
-  const cloud = await applied();
+  const cloud = await openBeforeRename();
   cloud.write(steps({ display_name: 'xnew', was: { display_name: 'xtop' } }));
   const seen = await drift(cloud, 'playbook.yaml');
   expect(Object.values(verdicts(seen))).toEqual(['in_sync', 'in_sync', 'in_sync', 'in_sync']);

@@ -16,7 +16,7 @@ const GRANT = {
   input: { project_id: 'acme-dev', role: 'roles/viewer', member: 'user:ann@acme.example' },
 };
 
-async function applied(app: readonly object[], org: readonly object[] = [FOLDER, OF_ORG]): Promise<Stacks> {
+async function openOrgAndApp(app: readonly object[], org: readonly object[] = [FOLDER, OF_ORG]): Promise<Stacks> {
   const stacks = await openOrganisation(app);
   stacks.write(org, OUTPUTS, 'org.yaml');
   await stacks.confirm('apply --all');
@@ -29,13 +29,13 @@ async function owned(stacks: Stacks): Promise<readonly string[]> {
 }
 
 test('the lines of the stacks follow the summary, before the offer to prune', async () => {
-  const stacks = await applied([topic('events'), topic('old')]);
+  const stacks = await openOrgAndApp([topic('events'), topic('old')]);
   stacks.write([topic('events')]);
   expect((await stacks.run('destroy --all')).output).toMatch(/no longer declared\. dev: .* prod: .* review this plan/);
 });
 
 test('a stack goes after the stacks that need it, and nothing is left', async () => {
-  const stacks = await applied([PROJECT, topic('events')]);
+  const stacks = await openOrgAndApp([PROJECT, topic('events')]);
   const { steps } = await stacks.json('destroy --all');
   expect(steps.slice(-2).map(({ stack }: { stack: string }) => stack)).toEqual(['org', 'org']);
   await stacks.confirm('destroy --all');
@@ -46,7 +46,7 @@ test('a stack goes after the stacks that need it, and nothing is left', async ()
 });
 
 test('a needed stack stays while a delete has failed, or a resource is protected or not selected', async () => {
-  const stacks = await applied([topic('events', 'events', {}, { protect: "{{ infra.stack == 'prod' }}" })]);
+  const stacks = await openOrgAndApp([topic('events', 'events', {}, { protect: "{{ infra.stack == 'prod' }}" })]);
   for (const selection of ['--all', '--stacks org,dev'])
     expect(changes(await stacks.json(`destroy ${selection}`))).toMatchObject({
       'dev:events': 'delete',
@@ -66,7 +66,7 @@ test('a needed stack stays while a delete has failed, or a resource is protected
 
 test('stacks share an API, a grant and a topic as they would alone', async () => {
   const app = [API, GRANT, { ...OF_ORG, step: 'shared' }];
-  const [together, alone] = [await applied(app, [FOLDER]), await openOrganisation(app)];
+  const [together, alone] = [await openOrgAndApp(app, [FOLDER]), await openOrganisation(app)];
   for (const stack of ['org', 'dev', 'prod']) await alone.confirm(`apply --stack ${stack}`);
   expect(factsOf(together)).toEqual(factsOf(alone));
   for (const selection of ['--all', '--stack dev', '--stack prod'])
@@ -76,7 +76,7 @@ test('stacks share an API, a grant and a topic as they would alone', async () =>
 });
 
 test('a shared grant is removed when its last stack gives it up', async () => {
-  const stacks = await applied([GRANT, topic('events')], [FOLDER, GRANT]);
+  const stacks = await openOrgAndApp([GRANT, topic('events')], [FOLDER, GRANT]);
   const urn = (await owned(stacks)).find((one) => one.includes('viewer')) ?? '';
   stacks.write([topic('events')]);
   await stacks.confirm('apply --all --prune');

@@ -11,7 +11,7 @@ async function openPair(needs = ''): Promise<Stacks> {
   return stacks;
 }
 
-function declare(stacks: Stacks, steps: { old?: readonly object[]; new?: readonly object[] }): void {
+function declareOldAndNew(stacks: Stacks, steps: { old?: readonly object[]; new?: readonly object[] }): void {
   for (const name of ['old', 'new'] as const)
     stacks.write([topicNamed(name, name), ...(steps[name] ?? [])], {}, `${name}.yaml`);
 }
@@ -21,9 +21,9 @@ test.each([[['--all']], [['--stack old', '--stack new']]])(
   async (runs) => {
     const stacks = await openPair();
     const transforms = { messageTransforms: [{ javascriptUdf: { functionName: 'redact', code: '//' } }] };
-    declare(stacks, { old: [topicNamed('jobs', 'jobs', transforms)] });
+    declareOldAndNew(stacks, { old: [topicNamed('jobs', 'jobs', transforms)] });
     await stacks.confirm('apply --all');
-    declare(stacks, { new: [topicNamed('jobs', 'jobs')] });
+    declareOldAndNew(stacks, { new: [topicNamed('jobs', 'jobs')] });
     for (const flags of runs) await stacks.confirm(`apply --prune ${flags}`);
     expect(JSON.stringify(stacks.cloud.state.resources)).not.toContain('redact');
   },
@@ -54,7 +54,7 @@ test('drift names an interrupted create that no step declares any more', async (
   stacks.write([topicNamed('draft', 'draft')], {}, 'old.yaml');
   await stacks.confirm('apply --stack old');
   stacks.cutAfterCreateIntent();
-  declare(stacks, {});
+  declareOldAndNew(stacks, {});
   expect((await stacks.run('drift --stack old')).output).toMatch(/OPEN_INTENT.*topics\/draft.*infra recover/);
   expect((await stacks.run('drift --stack new')).output).not.toContain('OPEN_INTENT');
 });
@@ -65,9 +65,9 @@ test('two stacks whose dropped resources name each other are pruned by the print
     const javascriptUdf = { functionName: 'forward', code: `projects/acme-dev/topics/${peer}` };
     return topicNamed(name, name, { messageTransforms: [{ javascriptUdf }] });
   };
-  declare(stacks, { old: [naming('front', 'back')], new: [naming('back', 'front')] });
+  declareOldAndNew(stacks, { old: [naming('front', 'back')], new: [naming('back', 'front')] });
   for (const stack of ['old', 'new']) await stacks.confirm(`apply --stack ${stack}`);
-  declare(stacks, {});
+  declareOldAndNew(stacks, {});
   const held = await stacks.confirm('apply --stack old --prune', 2);
   expect(held).not.toContain('which a playbook declares');
   await stacks.confirm(`apply ${/infra plan (--stacks \S+ --prune)/.exec(held)?.[1]}`);
@@ -83,7 +83,7 @@ test('a connection that Google holds keeps only what its network uses of a neede
     google('range', 'compute.addresses.ensure', { name: 'projects/acme-dev/global/addresses/services', ...range }),
     google('link', 'servicenetworking.services.connections.ensure', { network, reservedPeeringRanges: ['services'] }),
   ];
-  declare(stacks, { new: steps });
+  declareOldAndNew(stacks, { new: steps });
   await stacks.confirm('apply --all');
   const error = { code: 9, message: 'Producer services are still using this connection.' };
   stacks.cloud.emulator.addFault({ method: 'POST', path: '/connections/', action: { kind: 'lroError', error } });

@@ -43,21 +43,15 @@ async function openNetwork(more: readonly object[] = []): Promise<YcCloud> {
   return cloud;
 }
 
-async function confirm(cloud: YcCloud, verb: string) {
-  const json = async (...words: string[]) =>
-    JSON.parse((await cloud.run([...words, '--all', '--format', 'json'])).stdout);
-  return json(verb, '--confirm', (await json(verb === 'apply' ? 'plan' : verb)).digest);
-}
-
 test("a step's name means the step of its own stack, and no label has the prefix", async () => {
   const cloud = await openNetwork();
-  const { steps } = await confirm(cloud, 'apply');
+  const { steps } = await cloud.confirm('apply --all');
   expect(steps.find(({ address }: { address: string }) => address === 'app:inner')).toMatchObject({
     depends_on: ['app:network'],
     provider_fact: { step: 'inner', desired: { labels: { 'infra-stack': 'app', 'infra-resource': 'inner' } } },
   });
   for (const stack of ['net', 'app']) expectExit(await cloud.run(['plan', '--stack', stack, '--detailed-exitcode']), 0);
-  expect(Object.values(changes(await confirm(cloud, 'destroy')))).toEqual(Array(4).fill('deleted'));
+  expect(Object.values(changes(await cloud.confirm('destroy --all')))).toEqual(Array(4).fill('deleted'));
 });
 
 test("destroy --all deletes an account after another stack's container that runs as it", async () => {
@@ -72,14 +66,14 @@ test("destroy --all deletes an account after another stack's container that runs
     image: 'cr.yandex/x/app:1',
     service_account_id: '{{ needs.net.outputs.id }}',
   });
-  await confirm(cloud, 'apply');
-  expect(changes(await confirm(cloud, 'destroy'))).toEqual({ 'app:it': 'deleted', 'net:it': 'deleted' });
+  await cloud.confirm('apply --all');
+  expect(changes(await cloud.confirm('destroy --all'))).toEqual({ 'app:it': 'deleted', 'net:it': 'deleted' });
 });
 
 test("a stack's rollback keeps what another stack has built on", async () => {
   const cloud = await openNetwork([step('gateway', 'gateway', { name: 'failing' }, { depends_on: ['network'] })]);
   cloud.fake.addFaults({ match: 'vpc gateway create', action: { kind: 'fail', failure: 'unknown_flag' } });
-  expect(changes(await confirm(cloud, 'apply'))).toMatchObject({
+  expect(changes(await cloud.json('apply --all --confirm', (await cloud.json('plan --all')).digest))).toMatchObject({
     'net:gateway': 'failed',
     'net:network': 'changed',
     'app:outer': 'changed',

@@ -1,5 +1,5 @@
 import { type Json, type JsonObject, memberOf, objectOf } from '../../../../src/core/values/value.ts';
-import type { Ended } from '../../../support/cli-process.ts';
+import type { AnyCloud } from '../../../support/e2e/any-cloud.ts';
 
 /** A change past `infra`: another value at one place of an emulator's state. */
 export interface Edit {
@@ -17,11 +17,7 @@ export interface Owned {
 
 /** An emulator with one fixture's playbook. */
 export interface FixtureCloud {
-  readonly cloud: {
-    run(argv: readonly string[]): Promise<Ended>;
-    readText(file: string): string;
-    writeText(file: string, text: string): void;
-  };
+  readonly cloud: AnyCloud;
   state(): JsonObject;
   setState(state: Json): void;
   /** One edit for each settable field. */

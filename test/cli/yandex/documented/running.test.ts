@@ -168,15 +168,15 @@ test('drift tells if a variable without a version has a former one, or if it can
     { ...secret, ...only(EVERYTHING, 'container') },
     { container: { environment: {}, lockbox_variables: [variable] } },
   );
-  const report = async () => (await drift(cloud, '--format', 'json')).stdout;
+  const driftJson = async () => (await drift(cloud, '--format', 'json')).stdout;
   declare(cloud, steps);
   await applied(cloud);
-  expect(await report()).not.toMatch(/ACTION_NEEDED|unread_versions/);
+  expect(await driftJson()).not.toMatch(/ACTION_NEEDED|unread_versions/);
   declare(cloud, edited(steps, { password: { revision: 2 } }));
   await applied(cloud);
-  expect(await report()).toContain('A still has the version');
+  expect(await driftJson()).toContain('A still has the version');
   cloud.fake.change(({ services }) => Object.assign(services, { 'lockbox secret': {} }));
-  expect(await report()).toContain('unread_versions');
+  expect(await driftJson()).toContain('unread_versions');
 });
 
 test("a health check's timeout must be shorter than its declared, live or default interval", async () => {

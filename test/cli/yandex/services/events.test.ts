@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { expectExit } from '../../../support/e2e/cloud.ts';
+import { json } from '../../../support/e2e/verbs.ts';
 import { everythingIn, FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
 import { copying } from '../../shared-set-up.ts';
 import { EVENTS, EVENTS_EDITS, POLICIES, POLICIES_EDITS } from './events.ts';
@@ -28,7 +29,6 @@ const BY_HAND = 'by-hand-77ac01';
 const withEvents = copying(() => cloudWith(EVENTS, { operationPolls: 0 }));
 
 const run = (cloud: YcCloud, line: string) => cloud.run(line.split(' '));
-const json = async (cloud: YcCloud, line: string) => JSON.parse((await run(cloud, `${line} --format json`)).stdout);
 const byHand = (cloud: YcCloud, line: string) => cloud.yc(...line.split(' '));
 const ruleOf = (cloud: YcCloud, name: string) =>
   stored(cloud, 'serverless trigger').find(({ row }) => row['name'] === name)?.row['rule'];

@@ -3,14 +3,13 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { expectExit } from '../../../support/e2e/cloud.ts';
+import { json } from '../../../support/e2e/verbs.ts';
 import { FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
 import { copying } from '../../shared-set-up.ts';
 import { drift, inConsole, planned } from '../documented/support.ts';
 import { applied, changes, cloudWith, declare, EVERYTHING, only, type Steps, settled, theOne } from './support.ts';
 
 const BASE: Steps = { ...only(EVERYTHING, 'account', 'signer'), secret: ['lockbox.secret', { name: 'app' }] };
-const json = async (cloud: YcCloud, line: string) =>
-  JSON.parse((await cloud.run([...line.split(' '), '--format', 'json'])).stdout);
 const idsOf = (cloud: YcCloud, part = 'authorized_keys') =>
   (theOne(cloud, 'iam service-account').parts[part] ?? []).map(({ id }) => String(id));
 

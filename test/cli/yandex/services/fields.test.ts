@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { expectExit } from '../../../support/e2e/cloud.ts';
-import { FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
+import { json } from '../../../support/e2e/verbs.ts';
+import { FOLDER } from '../../../support/e2e/yandex.ts';
 import { SETTINGS, SETTINGS_EDITS } from './settings.ts';
 import {
   applied,
@@ -20,10 +21,6 @@ import {
 
 const RECORDS = only(EVERYTHING, 'net', 'zone', 'web');
 const BUCKET: Steps = { files: ['storage.bucket', { name: 'files' }] };
-
-async function json(cloud: YcCloud, line: string) {
-  return JSON.parse((await cloud.run([...line.split(' '), '--format', 'json'])).stdout);
-}
 
 test('nested settings and lists of ids are created, imported, changed and removed', async () => {
   const cloud = await cloudWith(SETTINGS, { operationPolls: 0 });

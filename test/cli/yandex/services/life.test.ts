@@ -104,7 +104,7 @@ test.each<[string, readonly Mishap[], readonly string[]]>([
     playbook = playbook.replace(from, to);
     return writesOf('apply', ...flags);
   };
-  const drift = () => cloud.run(['drift', '--credential', 'sandbox']);
+  const driftOfLog = () => cloud.run(['drift', '--credential', 'sandbox']);
 
   expect((await writesOf('apply')).toSorted()).toEqual(FIRST_WRITES.toSorted());
   expectOnePassword(cloud);
@@ -118,14 +118,14 @@ test.each<[string, readonly Mishap[], readonly string[]]>([
   expect(await edit(DB_NAME, `${DB_NAME}      disk_gib: 40\n`)).toEqual([`${CLUSTER} update`]);
 
   await cloud.yc('storage', 'bucket', 'update', '--name', 'acme-shop-files', '--public-read');
-  expect(await drift()).toMatchObject({ code: 2, stdout: expect.stringContaining('public_read') });
+  expect(await driftOfLog()).toMatchObject({ code: 2, stdout: expect.stringContaining('public_read') });
   expect(await writesOf('apply')).toEqual(['storage bucket update']);
 
   expect(await edit('public: true', 'public: false', '--prune')).toEqual([
     'serverless container remove-access-binding',
   ]);
   expect(await changes(cloud)).toEqual({});
-  expectExit(await drift(), 0);
+  expectExit(await driftOfLog(), 0);
 
   expect((await writesOf('destroy')).toSorted()).toEqual(LAST_WRITES.toSorted());
   expect(census(cloud)).toEqual({});

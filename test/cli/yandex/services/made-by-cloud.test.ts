@@ -1,6 +1,7 @@
 // A network's service zones, a cluster's reserved subnets and a node group's machines.
 import { expect, test } from 'vitest';
 import { expectExit, stepAt } from '../../../support/e2e/cloud.ts';
+import { json } from '../../../support/e2e/verbs.ts';
 import { FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
 import {
   applied,
@@ -20,10 +21,6 @@ const CLUSTER: Steps = { ...NETWORK, ...only(EVERYTHING, 'account', 'editor', 'k
 const IN_FOLDER = `--provider yandex --folder ${FOLDER} --credential sandbox`;
 
 const open = (steps: Steps) => cloudWith(steps, { operationPolls: 0 });
-
-async function json(cloud: YcCloud, line: string) {
-  return JSON.parse((await cloud.run([...line.split(' '), '--format', 'json'])).stdout);
-}
 
 /** How many of each kind the fake has made by itself. */
 function madeByCloud({ fake }: YcCloud) {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { expectExit } from '../../../support/e2e/cloud.ts';
+import { json } from '../../../support/e2e/verbs.ts';
 import { FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
 import { census, changes, cloudWith, declare, EVERYTHING, only, openCloud, theOne } from './support.ts';
 
@@ -8,10 +9,6 @@ const STEPS = {
   owner: ['postgresql.user', { cluster_dependency: 'pg', name: 'app', conn_limit: 20 }],
 } as const;
 const IN_FOLDER = `--provider yandex --folder ${FOLDER} --credential sandbox`;
-
-async function json(cloud: YcCloud, line: string) {
-  return JSON.parse((await cloud.run([...line.split(' '), '--format', 'json'])).stdout);
-}
 
 const byHand = (cloud: YcCloud, line: string) => cloud.yc(...line.split(' '), '--async');
 
