@@ -3,7 +3,7 @@ import * as z from 'zod/mini';
 import { shortList } from '../../core/diagnostics.ts';
 import { closureOf, topologicalOrder } from '../../core/graph.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
-import { matches } from '../files/globs.ts';
+import { matchesName } from '../../core/text/pattern.ts';
 import { GUARD, type GuardLevel, readGuard } from '../syntax/guard.ts';
 import { mappingOf, optional, required, valueType } from '../yaml/key-table.ts';
 import { checkKeys } from '../yaml/shape.ts';
@@ -66,7 +66,7 @@ function earlierEnvironments(environments: StackLayout['environments'], name: st
 }
 
 function isListed({ patterns }: Pick<Environment, 'patterns'>, key: string): boolean {
-  return patterns.some((pattern) => matches(pattern, key));
+  return patterns.some((pattern) => matchesName(pattern, key));
 }
 
 /** Gives each stack its environment's name, workload files and order. `stacks` must have none of them yet. */
@@ -165,12 +165,12 @@ function checkStacks(file: ConfigFile<unknown>, { stacks, environments }: StackL
   const lasting = [...stacks].flatMap(([key, { isEphemeral }]) => (isPattern(key) || isEphemeral ? [] : key));
   for (const [index, pattern] of patterns.entries()) {
     const place = placeIn(file, name, 'stacks', index);
-    if (!lasting.some((stack) => matches(pattern, stack))) {
+    if (!lasting.some((stack) => matchesName(pattern, stack))) {
       const detail = `Environment ${name} lists ${JSON.stringify(pattern.slice(0, 100))}, which matches no non-ephemeral stack.`;
       const known = lasting.length > 0 ? `you can list ${shortList(lasting)}` : 'list it under stacks: too';
       file.findings.add('CONFIG_INVALID', detail, place, { hint: didYouMean(pattern, lasting) ?? known });
     }
-    for (const stack of environment.stacks.filter((key) => matches(pattern, key))) {
+    for (const stack of environment.stacks.filter((key) => matchesName(pattern, key))) {
       const first = environmentOf({ stacks, environments }, stack)?.name;
       const hint = 'a stack is in at most one environment, so narrow one of the two lists';
       if (first !== name)

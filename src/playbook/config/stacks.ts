@@ -3,7 +3,7 @@ import * as z from 'zod/mini';
 import { shortList } from '../../core/diagnostics.ts';
 import { closureOf, compareText, topologicalOrder } from '../../core/graph.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
-import { matches } from '../files/globs.ts';
+import { matchesName } from '../../core/text/pattern.ts';
 import { GUARD, type GuardLevel, readGuard } from '../syntax/guard.ts';
 import { mappingOf, optional, valueType } from '../yaml/key-table.ts';
 import { checkKeys } from '../yaml/shape.ts';
@@ -67,7 +67,7 @@ export function entryOfStack<Entry>(entries: ReadonlyMap<string, Entry>, stack: 
   if (entries.has(stack)) return entries.get(stack) ?? null;
   const fixedLength = (key: string) => key.replaceAll('*', '').length;
   const [best] = [...entries]
-    .filter(([key]) => matches(key, stack))
+    .filter(([key]) => matchesName(key, stack))
     .sort(([a], [b]) => fixedLength(b) - fixedLength(a));
   return best?.[1] ?? null;
 }

@@ -7,6 +7,8 @@ import { compareText } from '../../core/graph.ts';
 import { hiddenNamesIn } from '../../core/steps/local-files.ts';
 import type { FilesetSpec } from '../syntax/value-types.ts';
 import { realPathOf } from './confinement.ts';
+import { MOST_FOLDERS } from './globs.ts';
+import type { FilesetFolder, Ignores } from './ignore-files.ts';
 import {
   after,
   excluding,
@@ -15,9 +17,7 @@ import {
   matchesFile,
   mayMatchInside,
   type Patterns,
-} from './fileset-patterns.ts';
-import { MOST_FOLDERS } from './globs.ts';
-import type { FilesetFolder, Ignores } from './ignore-files.ts';
+} from './path-patterns.ts';
 import { MAX_BYTES, TOO_LARGE } from './read-bytes.ts';
 
 const MOST_FILES = 20_000;

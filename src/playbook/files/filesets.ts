@@ -13,7 +13,6 @@ import type { Findings } from '../yaml/findings.ts';
 import { checkShape, literalValue } from '../yaml/shape.ts';
 import { nodeAt } from '../yaml/tree.ts';
 import { confinement, realPathOf, refuseHidden } from './confinement.ts';
-import { isMisread } from './fileset-patterns.ts';
 import { Walk } from './fileset-walk.ts';
 import {
   CREATE_IT,
@@ -23,6 +22,7 @@ import {
   readIgnoreFile,
   usualIgnoreFiles,
 } from './ignore-files.ts';
+import { isMisread } from './path-patterns.ts';
 
 export interface FilesetAccess {
   readonly allowedFolders: readonly AllowedFolder[];

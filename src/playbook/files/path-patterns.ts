@@ -1,5 +1,5 @@
-// The `include` and `exclude` of a fileset, matched one name at a time while its folder is walked.
-import { matches } from './globs.ts';
+// Patterns of paths, matched one name at a time while a folder is walked.
+import { matchesName } from '../../core/text/pattern.ts';
 
 const PACKAGES = 'node_modules';
 
@@ -15,25 +15,36 @@ interface Pattern {
 /** The patterns that the path so far can still match. */
 export type Patterns = readonly Pattern[];
 
-/** Without patterns: every file but the hidden ones. As in `data`, `**` skips node_modules, unless its pattern names it. */
+/** Patterns that name files, such as those of `data`. A folder's name does not stand for its contents. */
+export function naming(globs: readonly string[]): Patterns {
+  return globs.map((glob) => ({ rest: segmentsOf(glob), takesHidden: false, takesPackages: false }));
+}
+
+/** A fileset's `include`, by default every file but the hidden ones. `**` skips node_modules, unless its pattern names it. */
 export function including(globs: readonly string[] | undefined): Patterns {
   if (globs === undefined) return [{ rest: ['**', '*'], takesHidden: false, takesPackages: true }];
   return globs.flatMap(formsOf).map((rest) => ({ rest, takesHidden: false, takesPackages: rest.includes(PACKAGES) }));
 }
 
-/** These wildcards skip no name, or an excluded ending would get through in an included `.well-known`. */
+/** A fileset's `exclude`. These wildcards skip no name, or an excluded ending would get through in an included `.well-known`. */
 export function excluding(globs: readonly string[] = []): Patterns {
   return globs.flatMap(formsOf).map((rest) => ({ rest, takesHidden: true, takesPackages: true }));
 }
 
 /** `lib`, `lib/` and `lib/**` all stand for the contents of that folder. */
 function formsOf(glob: string): readonly (readonly string[])[] {
-  const segments = glob.split('/').filter((segment) => segment !== '' && segment !== '.');
+  const segments = segmentsOf(glob);
   const last = segments.at(-1) ?? '';
   if (last === '**') return [[...segments, '*']];
   const contents = [...segments, '**', '*'];
   if (glob.endsWith('/')) return [contents];
   return /[*?]/.test(last) ? [segments] : [segments, contents];
+}
+
+/** Several `**` in a row mean the same as one, and would only cost time. */
+export function segmentsOf(glob: string): readonly string[] {
+  const segments = glob.split('/').filter((segment) => segment !== '' && segment !== '.');
+  return segments.filter((segment, at) => segment !== '**' || segments[at - 1] !== '**');
 }
 
 /** The patterns that remain after the next name of a path. */
@@ -53,7 +64,7 @@ export function after(patterns: Patterns, name: string): Patterns {
 
 function takes({ takesHidden, takesPackages }: Pattern, segment: string, name: string): boolean {
   if (name.startsWith('.') && !segment.startsWith('.') && !takesHidden) return false;
-  return segment === '**' ? takesPackages || name !== PACKAGES : matches(segment, name);
+  return segment === '**' ? takesPackages || name !== PACKAGES : matchesName(segment, name);
 }
 
 export function matchesFile(patterns: Patterns): boolean {
@@ -74,5 +85,5 @@ const FOREIGN_SYNTAX = /\[.+\]|\{.+\}|[!?*+@]\(.+\)|\|/;
 /** Whether the pattern has another tool's syntax, and none of the `names` has those very characters. */
 export function isMisread(glob: string, names: readonly string[]): boolean {
   const foreign = glob.split('/').filter((segment) => FOREIGN_SYNTAX.test(segment));
-  return foreign.some((segment) => !names.some((name) => matches(segment, name)));
+  return foreign.some((segment) => !names.some((name) => matchesName(segment, name)));
 }
