@@ -114,6 +114,15 @@ const mainIsBuilt = {
   resolveId: (source) => (source === './main.ts' ? { id: './main.cjs', external: true } : null),
 };
 
+/** The exports of src/library/entry.ts. */
+const LIBRARY_VALUES = [
+  'InfraError',
+  'extractFactsFromEventlog',
+  'extractFactsFromTierRecords',
+  'foldTierRecords',
+  'openInfra',
+];
+
 const POLICY_CODE = /src[\\/](policy[\\/]|core[\\/]policies[\\/]|providers[\\/]google[\\/].*\bpolicies\b)/;
 
 let main;
@@ -180,7 +189,7 @@ async function bundle() {
     cpSync(join(root, 'src/providers/google/tables', tables), join(next, tables), { recursive: true });
   cpSync(join(root, 'src/playbook/modules/shipped'), join(next, 'shipped'), { recursive: true });
   // Both ways to load the library give the same InfraError.
-  writeFileSync(join(next, 'library.mjs'), "export { InfraError, openInfra } from './library.cjs';\n");
+  writeFileSync(join(next, 'library.mjs'), `export { ${LIBRARY_VALUES.join(', ')} } from './library.cjs';\n`);
   const packages = bundledPackages(bundled);
   writeFileSync(join(next, 'THIRD-PARTY-LICENCES.txt'), thirdPartyLicences(packages));
   // Scanners find a CycloneDX file by this suffix.

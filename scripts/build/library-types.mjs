@@ -77,6 +77,17 @@ export declare class InfraError extends Error {
   readonly exitCode: number;
 }
 
+/** The facts in rows of NoETL's event-log tier, as NoETL wrote them. Throws a SyntaxError if a payload is not JSON. */
+export declare function extractFactsFromTierRecords(records: readonly unknown[]): readonly Fact[];
+
+/** The same for events that are already decoded. */
+export declare function extractFactsFromEventlog(bodies: readonly unknown[]): readonly Fact[];
+
+/** The owned resources after these rows, by URN. The rows must be in the log's order. */
+export declare function foldTierRecords(records: readonly unknown[]): {
+  readonly owned: ReadonlyMap<string, { readonly urn: string; readonly stack: string; readonly lastDesired: unknown }>;
+};
+
 /** A path, or an object in the shape of a playbook's file. \`TypedPlaybook\` checks that shape. */
 export type Playbook = string | object;
 

@@ -3,7 +3,13 @@ import { blockedBy, type Diagnostic, DiagnosticError, throwErrors } from '../cor
 import { FORMAT_VERSION } from '../core/documents/enums.ts';
 import { gapsOf } from '../core/documents/gaps.ts';
 import type { FoundGrants, OrphansReport } from '../core/documents/reports.ts';
-import { forStack, type Owned, type OwnershipModel, type StackConflict, stackConflicts } from '../core/log/fold.ts';
+import {
+  detectStackConflicts,
+  forStack,
+  type Owned,
+  type OwnershipModel,
+  type StackConflict,
+} from '../core/log/fold.ts';
 import { withoutMovedValues } from '../core/secrets/moved-values.ts';
 import { isUnreadAddress } from '../core/steps/needs.ts';
 import { phrase } from '../core/steps/phrases.ts';
@@ -275,7 +281,7 @@ function aliasEntry(ownership: Ownership, group: readonly Owned[]): OrphansRepor
 
 /** Resources that several stacks claim, under one URN or under different ones. */
 function conflictsOf(marks: Marks, aliases: readonly (readonly Owned[])[], stack: string): readonly StackConflict[] {
-  const claimed = stackConflicts(marks).filter(({ stacks }) => stacks.includes(stack));
+  const claimed = detectStackConflicts(marks).filter(({ stacks }) => stacks.includes(stack));
   const known = new Set(claimed.map(({ urn }) => urn));
   const named = aliases.flatMap((group): readonly StackConflict[] => {
     const stacks = [...new Set(group.map((item) => item.stack))].sort();

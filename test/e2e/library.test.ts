@@ -90,8 +90,9 @@ const traits = () => [process.cwd(), { ...process.env }, process.eventNames(), p
 const before = traits();
 const library = await import('@stateless-infra/infra');
 const require = createRequire(import.meta.url);
-assert.deepEqual(Object.keys(library), ['InfraError', 'openInfra']);
-assert.deepEqual(Object.keys(require('@stateless-infra/infra')).sort(), ['InfraError', 'openInfra']);
+const promised = ['InfraError', 'extractFactsFromEventlog', 'extractFactsFromTierRecords', 'foldTierRecords', 'openInfra'];
+assert.deepEqual(Object.keys(library), promised);
+assert.deepEqual(Object.keys(require('@stateless-infra/infra')).sort(), promised);
 assert.equal(require('@stateless-infra/infra').InfraError, library.InfraError);
 assert.equal(require('@stateless-infra/infra/package.json').name, '@stateless-infra/infra');
 require.resolve('@stateless-infra/infra/bin/infra.js');

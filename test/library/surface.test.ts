@@ -10,8 +10,14 @@ import { builtCli } from '../support/safety/built-cli.ts';
 const TYPES = readFileSync(join(dirname(await builtCli()), 'library.d.ts'), 'utf8');
 const words = (text: string) => text.trim().split(/\s+/);
 
-it('exports two values, and an instance has nine methods', async () => {
-  expect(Object.keys(entry).sort()).toEqual(['InfraError', 'openInfra']);
+it('exports these values, and an instance has these methods', async () => {
+  expect(Object.keys(entry).sort()).toEqual([
+    'InfraError',
+    'extractFactsFromEventlog',
+    'extractFactsFromTierRecords',
+    'foldTierRecords',
+    'openInfra',
+  ]);
   expect(Object.keys(await entry.openInfra())).toEqual(
     words('plan apply adopt destroy drift orphans output why validate show history close'),
   );
@@ -19,7 +25,7 @@ it('exports two values, and an instance has nine methods', async () => {
 
 it('declares these names, and imports no inner type', () => {
   expect(TYPES.match(/(?<=^export (?:declare )?(?:function|class|interface|type) )\w+/gm)).toEqual(
-    words(`openInfra Infra InfraError Playbook
+    words(`openInfra Infra InfraError extractFactsFromTierRecords extractFactsFromEventlog foldTierRecords Playbook
       OpenOptions PlanOptions ApplyOptions AdoptOptions DestroyOptions DriftOptions OrphansOptions OutputOptions WhyOptions
       ValidateOptions ShowOptions HistoryOptions
       Diagnostic Fact Plan PlannedStep ApplyReport AppliedStep DriftEntry Orphan Access ShownResource PastRun
@@ -27,6 +33,17 @@ it('declares these names, and imports no inner type', () => {
       Difference InfraEvent TypedPlaybook TypedStep`),
   );
   expect(TYPES).not.toMatch(/^import |import\(/m);
+});
+
+it("folds a row of NoETL's tier as a program has parsed it, and keeps a 64-bit id exact", () => {
+  const fact = `{"urn":"google:cloudresourcemanager:project:a","provider":"google","service":"cloudresourcemanager",
+    "resource_type":"project","verb":"ensure","stack":"prod","desired":{"project_id":"a"},
+    "execution_id":1152921504606846977,"outcome":"changed"}`;
+  const records = [{ global_sequence: 1, payload: `{"context":{"result":{"provider_fact":${fact}}}}` }, null];
+  expect(entry.extractFactsFromTierRecords(records)).toMatchObject([{ execution_id: '1152921504606846977' }]);
+  expect([...entry.foldTierRecords(records).owned.values()]).toMatchObject([
+    { stack: 'prod', lastDesired: { project_id: 'a' } },
+  ]);
 });
 
 const EVERYWHERE = `set workload eventlog readEventlog skipInvalid stack config timeout emulator parallelism

@@ -1,5 +1,4 @@
 import type { Verdict } from '../documents/plan.ts';
-import type { OwnershipModel } from '../log/fold.ts';
 import { failureOf } from '../steps/readiness.ts';
 import type { FieldRule, Observation, PresentObservation } from '../steps/resource.ts';
 import {
@@ -157,21 +156,8 @@ export function driftFrom(recorded: Json, { actual, change }: PresentObservation
   return Object.fromEntries(differing.map(([field, { desired }]) => [field, { desired, actual: live[field] ?? null }]));
 }
 
-/**
- * Compares a resource's live values with the model's last applied values. `actual` is null if it does not exist.
- * @public
- */
-export function computeDrift(
-  model: OwnershipModel,
-  urn: string,
-  actual: JsonObject | null,
-  rules: FieldRules = {},
-): Drift {
-  return compareLive(model.owned.get(urn)?.lastDesired, actual, rules);
-}
-
-/** Compares live values with the last applied values. `recorded` is undefined if the resource is not owned. */
-function compareLive(recorded: Json | undefined, actual: JsonObject | null, rules: FieldRules): Drift {
+/** `recorded` has the last applied values, or is undefined if the resource is not owned. `actual` is null if it is absent. */
+export function computeDrift(recorded: Json | undefined, actual: JsonObject | null, rules: FieldRules = {}): Drift {
   if (recorded === undefined) return { kind: actual === null ? 'not_managed' : 'untracked' };
   if (actual === null) return { kind: 'missing' };
   const fields = driftBetween(recorded, actual, rules);
@@ -186,6 +172,6 @@ function compareLive(recorded: Json | undefined, actual: JsonObject | null, rule
 export function driftVerdict(recorded: Json, seen: Observation, rules: FieldRules): Verdict {
   if (seen.kind === 'unreadable' || seen.kind === 'not_visible') return 'unchecked';
   const live = seen.kind === 'present' && !seen.softDeleted ? seen.change.normalized : null;
-  const { kind } = compareLive(recorded ?? undefined, live, rules);
+  const { kind } = computeDrift(recorded ?? undefined, live, rules);
   return kind === 'in_sync' && seen.kind === 'present' && failureOf(seen) !== undefined ? 'modified' : kind;
 }

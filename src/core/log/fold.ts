@@ -533,16 +533,9 @@ export function contest({ claims, contested }: Claims): Claims {
 
 /**
  * The URNs that several stacks have claimed at the same time, sorted, each with those stacks. A past conflict is still
- * listed, unless facts with `shared` have ended all claims but one. `facts` must be in log order.
- * @public
+ * listed, unless facts with `shared` have ended all claims but one. `claims` come from `foldClaims`.
  */
-export function detectStackConflicts(facts: Iterable<ProviderFact>): readonly StackConflict[] {
-  const claims = new Map<string, Claims>();
-  for (const fact of facts) claims.set(fact.urn, foldClaims(claims.get(fact.urn) ?? NO_CLAIMS, fact));
-  return stackConflicts(claims);
-}
-
-export function stackConflicts(claims: ReadonlyMap<string, Claims>): readonly StackConflict[] {
+export function detectStackConflicts(claims: ReadonlyMap<string, Claims>): readonly StackConflict[] {
   return [...claims]
     .flatMap(([urn, { contested }]) => (contested.length === 0 ? [] : [{ urn, stacks: contested }]))
     .sort((a, b) => compareText(a.urn, b.urn));

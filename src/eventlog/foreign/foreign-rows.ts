@@ -76,19 +76,19 @@ export interface FoundFact {
 
 /**
  * The strict facts of tier rows, event bodies, wrapped or bare facts, as NoETL's function of this name finds them.
- * Parse the rows with parseLossless, or 64-bit ids are rounded. Throws SyntaxError for a payload that is not JSON.
+ * A payload that is a string keeps its 64-bit ids exact. Throws SyntaxError for a payload that is not JSON.
  */
-export function extractFactsFromTierRecords(records: readonly LosslessJson[]): readonly ProviderFact[] {
-  return records.flatMap((record) => strictFactIn(record, { candidates: [] }) ?? []);
+export function extractFactsFromTierRecords(records: readonly unknown[]): readonly ProviderFact[] {
+  return records.flatMap((record) => strictFactIn(record as LosslessJson, { candidates: [] }) ?? []);
 }
 
-/** The same for callers that hold decoded event bodies. @public */
-export function extractFactsFromEventlog(bodies: readonly LosslessJson[]): readonly ProviderFact[] {
+/** The same for callers that hold decoded event bodies. */
+export function extractFactsFromEventlog(bodies: readonly unknown[]): readonly ProviderFact[] {
   return extractFactsFromTierRecords(bodies);
 }
 
-/** Ownership from tier rows, under NoETL's name for this function. @public */
-export function foldTierRecords(records: readonly LosslessJson[]): OwnershipModel {
+/** Ownership from tier rows, under NoETL's name for this function. */
+export function foldTierRecords(records: readonly unknown[]): OwnershipModel {
   return foldFacts(extractFactsFromTierRecords(records));
 }
 

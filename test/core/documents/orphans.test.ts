@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { detectStackConflicts, foldFacts } from '../../../src/core/log/fold.ts';
+import { foldFacts } from '../../../src/core/log/fold.ts';
 import { Ownership } from '../../../src/ownership/identity.ts';
 import { detectAliases, detectOrphans, detectOrphansScoped } from '../../../src/ownership/orphans.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
+import { conflictsAfter } from '../support/conflicts.ts';
 import { fact } from '../support/facts.ts';
 
 /** Here `1` is another spelling of `one`. */
@@ -76,7 +77,7 @@ test('two ways to write one URN are aliases, with and without an id', () => {
 
 const forgotten = { verb: 'delete', outcome: 'absent', forgotten: true } as const;
 
-test.each<[string, Parameters<typeof detectStackConflicts>[0], readonly string[]]>([
+test.each<[string, Parameters<typeof conflictsAfter>[0], readonly string[]]>([
   ['two stacks that ensure one resource', [fact('a'), fact('a', { stack: 'test' })], ['prod', 'test']],
   ['two stacks, in turn', [fact('a'), fact('a', { stack: 'test' }), fact('a')], ['prod', 'test']],
   ['one stack', [fact('a'), fact('a')], []],
@@ -98,10 +99,10 @@ test.each<[string, Parameters<typeof detectStackConflicts>[0], readonly string[]
     ['prod', 'test'],
   ],
 ])('%s', (_, facts, stacks) => {
-  expect(detectStackConflicts(facts)).toEqual(stacks.length === 0 ? [] : [{ urn: fact('a').urn, stacks }]);
+  expect(conflictsAfter(facts)).toEqual(stacks.length === 0 ? [] : [{ urn: fact('a').urn, stacks }]);
 });
 
 test('conflicts are sorted by URN', () => {
   const both = (name: string) => [fact(name), fact(name, { stack: 'test' })];
-  expect(urnsOf(detectStackConflicts([...both('b'), ...both('a')]))).toEqual([fact('a').urn, fact('b').urn]);
+  expect(urnsOf(conflictsAfter([...both('b'), ...both('a')]))).toEqual([fact('a').urn, fact('b').urn]);
 });

@@ -2,15 +2,17 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ProviderFact } from '../../../src/core/log/facts.ts';
-import { detectStackConflicts, stackConflicts } from '../../../src/core/log/fold.ts';
+import { detectStackConflicts } from '../../../src/core/log/fold.ts';
 import { combineModels } from '../../../src/eventlog/fold/combine-logs.ts';
 import { startMarkedFold } from '../../../src/eventlog/fold/fold-log.ts';
+import { conflictsAfter } from '../../core/support/conflicts.ts';
 import { casesOf } from '../../support/soak.ts';
 import { context, factOf } from '../support/facts.ts';
 import { facts } from '../support/histories.ts';
 import { openLog, temporaryFolder } from '../support/log.ts';
 
-const conflictsOf = (marks: Parameters<typeof stackConflicts>[0] | undefined) => stackConflicts(marks ?? new Map());
+const conflictsOf = (marks: Parameters<typeof detectStackConflicts>[0] | undefined) =>
+  detectStackConflicts(marks ?? new Map());
 
 test('finds conflicts between stacks with or without a checkpoint', async () => {
   await fc.assert(
@@ -27,7 +29,7 @@ test('finds conflicts between stacks with or without a checkpoint', async () => 
           );
           await log.read('cloud');
         }
-        expect(conflictsOf((await log.read('cloud')).marks)).toEqual(detectStackConflicts(runs.flat()));
+        expect(conflictsOf((await log.read('cloud')).marks)).toEqual(conflictsAfter(runs.flat()));
       },
     ),
     { numRuns: casesOf(60) },
