@@ -4,7 +4,7 @@ import { read, sourceFiles } from './source-files.ts';
 
 const GOOGLE = 'src/providers/google/';
 const FILES = sourceFiles().filter(({ path }) => path.startsWith(GOOGLE));
-const [, SECTION = ''] = /## Inside `providers\/google`\n(.*?)\n## /s.exec(read('docs/architecture.md')) ?? [];
+const [, SECTION = ''] = /## Inside `providers\/google`\n(.*?)\n## /s.exec(read('docs/maintainers/folders.md')) ?? [];
 
 /** The folder, or the file directly in `providers/google`, that a path belongs to. */
 const partOf = (path: string) => path.slice(GOOGLE.length).replace(/\/.*/, '');
@@ -21,7 +21,7 @@ function leadsDown(from: string, to: string): boolean {
   return partOf(from) === partOf(to) || Number(ROWS.get(partOf(to))) > Number(ROWS.get(partOf(from)));
 }
 
-test("the architecture page lists every part of Google's provider", () => {
+test("the page of folders lists every part of Google's provider", () => {
   expect([...ROWS.keys()].sort()).toEqual([...new Set(FILES.map(({ path }) => partOf(path)))].sort());
 });
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { read, SOURCE_PATHS } from './source-files.ts';
 
 const ENGINE = SOURCE_PATHS.filter((path) => /^src\/(verbs|apply|plan|ownership)\//.test(path));
-const PAGE = read('docs/architecture.md');
+const PAGES = ['architecture', 'maintainers/engine', 'maintainers/commands', 'maintainers/folders'];
 
 const matching = (pattern: RegExp, paths: readonly string[]) => paths.filter((path) => pattern.test(read(path)));
 const filesNamedIn = (text: string) => [...text.matchAll(/`([\w/-]+\.ts)`/g)].map(([, path]) => `src/${path}`);
@@ -33,6 +33,7 @@ test('no file outside the kinds switches on a kind', () => {
   expect(matching(new RegExp(`(case|([tT]ype|kind) [=!]==) ${kind}`), outside)).toEqual([]);
 });
 
-test('every file that docs/architecture.md names exists', () => {
-  expect(filesNamedIn(PAGE).filter((path) => !SOURCE_PATHS.includes(path))).toEqual([]);
+test('every file that the pages on the architecture name exists', () => {
+  const named = PAGES.flatMap((page) => filesNamedIn(read(`docs/${page}.md`)));
+  expect(named.filter((path) => !SOURCE_PATHS.includes(path))).toEqual([]);
 });
