@@ -14,7 +14,7 @@ type PlannedOrApplied = ResultOf<'plan'> | Extract<ResultOf<'apply'>, { kind: 'a
 
 /** A command's own additions. */
 interface Additions {
-  readonly addTo?: (view: View) => View;
+  readonly addTo?: (view: View, detail: Detail) => View;
   readonly json?: () => object;
   /** Asked at a terminal, to confirm the plan at once. Null if it has nothing to confirm. */
   readonly question?: string | null;
@@ -27,7 +27,7 @@ export async function showPlanOrApply(
   { addTo = (view) => view, json = () => planOrApplyDocument(result.report), question = null }: Additions = {},
 ): Promise<ExitCode> {
   const { output, flags, interruptedBy } = run;
-  const view = (detail: Detail) => addTo(viewOf(result, detail));
+  const view = (detail: Detail) => addTo(viewOf(result, detail), detail);
   const exitCode = () =>
     result.kind === 'planned'
       ? exitOfPlan(result.report, flags.detailedExitcode, interruptedBy())

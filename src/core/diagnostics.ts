@@ -136,13 +136,17 @@ export function hasErrors(diagnostics: readonly Diagnostic[]): boolean {
   return diagnostics.some(isError);
 }
 
+/** A shipped module, such as `infra/network`, is no file that the user can open. Its use is. */
+export function inOwnFile(source: SourcePosition): SourcePosition {
+  return source.usedAt !== undefined && /^infra\/[\w-]+$/.test(source.file) ? inOwnFile(source.usedAt) : source;
+}
+
 /**
  * The diagnostic's detail for display. If the problem is inside a module, the positions of the module's uses follow.
  */
-export function detailWithUses({ detail, source }: Diagnostic): string {
+export function detailWithUses({ detail, source }: Diagnostic, shown = source && inOwnFile(source)): string {
   const uses: string[] = [];
-  for (let use = source?.usedAt; use !== undefined; use = use.usedAt)
-    uses.push(`${use.file}:${use.line}:${use.column}`);
+  for (let use = shown?.usedAt; use !== undefined; use = use.usedAt) uses.push(`${use.file}:${use.line}:${use.column}`);
   return uses.length === 0 ? detail : `${detail} (module used at ${uses.join(', from ')})`;
 }
 

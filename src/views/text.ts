@@ -1,5 +1,5 @@
 import { type Hint, hintText, reword } from '../core/advice.ts';
-import type { SourcePosition } from '../core/diagnostics.ts';
+import { inOwnFile, type SourcePosition } from '../core/diagnostics.ts';
 
 // Control and format characters (bidi controls, zero-width ones, tags), lone surrogates, line and paragraph separators.
 // A function, because Unicode classes are slow to compile, and most runs print only ASCII.
@@ -130,7 +130,8 @@ export function hanging(text: Hint, indent: string, width: number): readonly str
 }
 
 export function position(source: SourcePosition): string {
-  return escapeText(`${source.file}:${source.line}:${source.column}`);
+  const { file, line, column } = inOwnFile(source);
+  return escapeText(`${file}:${line}:${column}`);
 }
 
 export function count(number: number, singular: string, plural = `${singular}s`): string {

@@ -55,7 +55,8 @@ describe('plan --emulator', () => {
       .split('\n')
       .map((line) => JSON.parse(line).type);
     expect(types).toEqual(['version', 'plan_start', 'step_planned', 'plan_summary']);
-    expect(stderr).toContain('planning p.yaml');
+    expect(stderr).toBe('');
+    expect((await infraInside(['plan', 'p.yaml', '--emulator', '-v'], { cwd })).stderr).toContain('planning p.yaml');
     expect((await infraInside(['plan', 'p.yaml', '--emulator', '-q'], { cwd })).stderr).toBe('');
   });
 

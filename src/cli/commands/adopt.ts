@@ -28,8 +28,10 @@ async function show(result: ResultOf<'adopt'>, run: MethodRun): Promise<ExitCode
   const { report, differs, edit, editCommand } = result;
   const hasEdit = edit !== null && !edit.isWritten && edit.files.length > 0;
   const code = await showPlanOrApply(result, run, {
-    addTo: (view) =>
-      edit === null ? withClosing(view, acceptedTexts(differs)) : withPlaybookEdit(view, edit, editCommand),
+    addTo: (view, { isBeforePrompt }) =>
+      edit === null
+        ? withClosing(view, acceptedTexts(differs))
+        : withPlaybookEdit(view, edit, isBeforePrompt ? null : editCommand),
     json: () => adoptDocument(result),
     question: result.kind === 'planned' && (hasWork(result.report) || hasEdit) ? 'Adopt exactly this?' : null,
   });

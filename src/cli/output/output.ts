@@ -122,7 +122,7 @@ export class Output implements Listener {
     const { host, format } = this.#settings;
     const stream = format === 'human' ? host.stdout : host.stderr;
     const options = this.#optionsFor(stream);
-    this.#previewed = view(options);
+    this.#previewed = view({ ...options, isBeforePrompt: true });
     stream.write(renderText(this.#previewed, options));
   }
 

@@ -523,6 +523,8 @@ export interface Words {
    * field while it has that value.
    */
   readonly atRest?: JsonObject;
+  /** The label in which `infra` keeps a hash of the step's inputs. It tells a person nothing. */
+  readonly digestLabel?: string;
   /** The verbs that a plan uses for this kind instead of "create" and "delete". */
   readonly verbs?: readonly ['add' | 'enable' | 'link', 'remove' | 'disable'];
 }

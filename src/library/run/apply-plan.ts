@@ -98,9 +98,10 @@ export async function applyPlan(run: PlaybookRun, confirmed: Confirmed, check?: 
     );
   const diagnostics = [...loaded.notices, ...result.report.diagnostics];
   const report = completeReport(run, withEditedOutputs(loaded.folder, { ...result.report, diagnostics }));
-  rememberOutputs(loaded.folder, report);
   const isIdle = report.steps.every(({ provider_fact }) => provider_fact === null);
   if (report.command === 'apply') noteApply(loaded, report, isIdle ? host.now() : null);
+  // A preview's comment replaces the one before, and must still have the URL.
+  if (loaded.playbook.ephemeralStack === undefined) rememberOutputs(loaded.folder, report);
   const applyCommand = applyCommandFor(report.command, run, true);
   const recoverCommand = completeCommands(run, infra('recover'));
   const scope = flagWords(run.flags, 'reconcile', 'targets', 'excludes', 'prune', 'includeFound', 'revert');

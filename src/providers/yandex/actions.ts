@@ -6,6 +6,7 @@ import { AT_REST, isChild, isIssued } from './children/child.ts';
 import { idRule } from './inputs/formats.ts';
 import { fieldKey, inputsOf, secretPathsOf, shortName } from './kind.ts';
 import type { Field, KindDefinition } from './model.ts';
+import { SPEC_LABEL } from './ownership.ts';
 
 const ACCOUNT_AS_MEMBER = { prefix: 'serviceAccount:', path: 'resource.id' };
 
@@ -111,6 +112,7 @@ function planWordsFor(definition: KindDefinition, hasFields: boolean): Words {
     noun,
     title: product === undefined || isGrant || noun.startsWith(product) ? undefined : `${product} ${noun}`,
     placeKeys: [{ key: 'folder_id', words: 'of' }],
+    digestLabel: SPEC_LABEL,
     ...(isIssued(definition) && { atRest: AT_REST }),
     ...(subject === undefined || !hasFields ? {} : { subject }),
   };

@@ -1,6 +1,6 @@
 import { type Hint, hintOf, hintText, joinHints } from '../../core/advice.ts';
 import type { Severity } from '../../core/codes/entry.ts';
-import { type Diagnostic, detailWithUses, type SourcePosition } from '../../core/diagnostics.ts';
+import { type Diagnostic, detailWithUses, inOwnFile, type SourcePosition } from '../../core/diagnostics.ts';
 import type { Difference } from '../../core/documents/events.ts';
 import { groupBy } from '../../core/graph.ts';
 import { isUrn } from '../../core/steps/address.ts';
@@ -39,7 +39,9 @@ export function stepDiagnostics(
 ): readonly string[] {
   return items.flatMap((item) => {
     const address = item.address === step.address ? null : item.address;
-    const source = jsonEquals(item.source, step.source) ? null : item.source;
+    const source = jsonEquals(item.source && inOwnFile(item.source), step.source && inOwnFile(step.source))
+      ? null
+      : item.source;
     return diagnosticLines(
       [{ ...item, detail: source ? item.detail : detailWithUses(item), address, source, urn: null }],
       indent,

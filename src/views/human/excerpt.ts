@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, inOwnFile } from '../../core/diagnostics.ts';
 import { sourceLine } from '../../core/secrets/source-line.ts';
 import { textOf } from '../../core/text/source-text.ts';
 import { displayWidth, escapeText, hanging, truncate } from '../text.ts';
@@ -13,7 +13,8 @@ const AFTER_CARET = 30;
 
 /** An error's line of its file, and a caret under its column. */
 export function excerptLines(found: Diagnostic, indent: string, style: Style): readonly string[] {
-  const { severity, source } = found;
+  const { severity } = found;
+  const source = found.source && inOwnFile(found.source);
   // The text of a `--set` is a bare value: no key tells whether it is secret.
   const text = severity === 'error' && source !== null && source.file !== '--set' ? textOf(source) : undefined;
   const line = source === null || text === undefined ? null : sourceLine(text, source, found);

@@ -40,9 +40,10 @@ export function progressLine(
   }
 }
 
-/** A short log omits it: every apply locks its stack, and the report names blocked steps under their cause. */
+/** A short log omits it: every run plans and locks, and the report names blocked steps under their cause. */
 export function isRoutine(event: EngineEvent): boolean {
-  return event.type === 'lock_acquired' || (event.type === 'step_outcome' && event.step.outcome === 'blocked');
+  if (event.type === 'step_outcome') return event.step.outcome === 'blocked';
+  return event.type === 'plan_start' || event.type === 'lock_acquired';
 }
 
 function operationText({ operation, attempt }: Extract<EngineEvent, { type: 'operation' }>): string {

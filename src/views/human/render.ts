@@ -3,7 +3,7 @@ import { type DangerLine, dangerGroups } from '../model/danger-kinds.ts';
 import type { Line, View } from '../model/view.ts';
 import { block } from '../text.ts';
 import { briefPlan } from './brief-plan.ts';
-import { withUnreadNotesOnce } from './causes.ts';
+import { withSharedNotesOnce } from './causes.ts';
 import { renderDiagnostics } from './diagnostics.ts';
 import { commandLines, fitted, type Room, sentenceLines } from './fit.ts';
 import { folded } from './folds.ts';
@@ -36,7 +36,7 @@ export function renderText(whole: View, options: HumanOptions): string {
 
 function shortened(whole: View, options: HumanOptions): View {
   if (options.brief) return briefPlan(whole);
-  return options.verbose ? whole : folded(withUnreadNotesOnce(whole));
+  return options.verbose ? whole : folded(withSharedNotesOnce(whole));
 }
 
 const PLAIN_DANGERS_LISTED = 10;
@@ -58,7 +58,7 @@ function totalOf(dangers: readonly DangerLine[]): number {
   return dangers.reduce((sum, { count = 1 }) => sum + count, 0);
 }
 
-export function wrappedDanger(
+function wrappedDanger(
   { name, text, sentence = text, items = [] }: DangerLine,
   indent: string,
   room: Room,

@@ -7,7 +7,7 @@ import type { difference, failure } from '../../core/documents/schemas/plans.ts'
 export function diagnosticDocument(item: Diagnostic): Printed<typeof diagnostic> {
   const { code, severity, summary, address, urn, hint, operation, retryable } = item;
   const source = item.source && { file: item.source.file, line: item.source.line, column: item.source.column };
-  const detail = detailWithUses(item);
+  const detail = detailWithUses(item, item.source);
   const reason = item.reason && { reason: item.reason };
   return { code, severity, summary, detail, address, urn, source, hint, operation, retryable, ...reason };
 }

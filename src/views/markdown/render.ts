@@ -2,7 +2,6 @@ import { hintText } from '../../core/advice.ts';
 import { type Diagnostic, detailWithUses, isError, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { diagnosticKey, sortDiagnostics } from '../human/diagnostics.ts';
-import { wrappedDanger } from '../human/render.ts';
 import { entryLines } from '../human/sections.ts';
 import { type DangerLine, dangerGroups } from '../model/danger-kinds.ts';
 import {
@@ -24,15 +23,16 @@ const CLIPPED_WIDTH = 300;
 const CLIPPED_DETAILS = 12;
 /** A comment does not wrap preformatted lines. */
 const WIDTH = 100;
-/** A longer table is folded. */
+/** A section with more entries is folded, and so is a diff of more lines. */
 const OPEN_ROWS = 20;
+const OPEN_LINES = 150;
 
 type Clip = (text: string) => string;
 const whole: Clip = (text) => text;
 const clipped: Clip = (text) => truncate(text, CLIPPED_WIDTH);
 const joined = (lines: readonly string[]) => lines.join('\n');
 
-/** The verdict and the dangers first, the details folded. */
+/** The verdict and the dangers first. Long details are folded. */
 export function renderMarkdown(view: View, { command }: { readonly command: string }): string {
   const stepErrors = view.sections.flatMap(({ entries }) =>
     entries.flatMap((item) => item.diagnostics.filter(isError)),
@@ -83,22 +83,28 @@ function closingPart(lines: readonly Line[]): Part {
   };
 }
 
+/** A list. Only the forms that must save room are preformatted. */
 function dangerParts(dangers: readonly DangerLine[]): readonly Part[] {
-  return dangerGroups(dangers).map(({ title, isKept, members }) => ({
-    name: title,
-    priority: isKept ? PRIORITY.deletionsAndGrants : PRIORITY.problems,
-    lines: members.flatMap((danger) => wrappedDanger(danger, '', { width: WIDTH })).map(preformatted),
-    shorter: () => [
-      members.map(({ text, parts }) =>
-        preformatted(parts.every((part) => text.includes(part)) ? text : parts.join(' ')),
-      ),
-      tree(members.map(({ parts }) => parts.map(clipped))).map(preformatted),
-      tree(members.map(({ parts }) => withShortPath(parts.map(clipped)))).map(preformatted),
-    ],
-    abbreviated: () =>
-      tree(members.map(({ parts }) => withShortPath(parts.map(withShortAccounts).map(clipped)))).map(preformatted),
-    frame: (lines) => `#### ⚠️ ${title} (${members.length})\n\n<pre>\n${joined(lines)}\n</pre>`,
-  }));
+  return dangerGroups(dangers).map(({ title, isKept, members }) => {
+    const items = members.map(({ name, text }) => `- ${code(name)}: ${plain(text)}`);
+    const body = (lines: readonly string[]) =>
+      lines[0] === items[0] ? joined(lines) : `<pre>\n${joined(lines)}\n</pre>`;
+    return {
+      name: title,
+      priority: isKept ? PRIORITY.deletionsAndGrants : PRIORITY.problems,
+      lines: items,
+      shorter: () => [
+        members.map(({ text, parts }) =>
+          preformatted(parts.every((part) => text.includes(part)) ? text : parts.join(' ')),
+        ),
+        tree(members.map(({ parts }) => parts.map(clipped))).map(preformatted),
+        tree(members.map(({ parts }) => withShortPath(parts.map(clipped)))).map(preformatted),
+      ],
+      abbreviated: () =>
+        tree(members.map(({ parts }) => withShortPath(parts.map(withShortAccounts).map(clipped)))).map(preformatted),
+      frame: (lines) => `#### ⚠️ ${title} (${members.length})\n\n${body(lines)}`,
+    };
+  });
 }
 
 /** Leaves out the words that all service accounts share. */
@@ -133,7 +139,7 @@ function sectionPart(section: Section): Part {
   const isTable = section.layout === 'list' || section.layout === 'names' || section.layout === 'table';
   const body = isTable ? tableBody(section) : listingBody(section);
   const hasFailures = section.entries.some(({ status }) => status === 'failed');
-  const isFolded = section.layout === 'steps' || section.entries.length > OPEN_ROWS;
+  const isFolded = section.entries.length > OPEN_ROWS || (section.layout === 'steps' && body.lines.length > OPEN_LINES);
   const title = `${name} (${section.entries.length})`;
   const note = section.note === undefined ? '' : `\n\n${plain(section.note)}`;
   return {

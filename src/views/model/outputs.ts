@@ -12,10 +12,7 @@ function rowsOf(outputs: JsonObject) {
   return Object.entries(outputs).map(([name, value]) => [escapeText(name), escapeText(scalarText(value))] as const);
 }
 
-/**
- * Below the steps of a plan or an apply. The published outputs that change have their own sections. Only text omits the
- * unchanged ones: a preview's comment replaces the one before, and must still have the URL.
- */
+/** Below the steps of a plan or an apply. The published outputs that change have their own sections. */
 export function outputsSection(plan: Pick<Plan, 'outputs' | 'output_changes' | 'unchanged_outputs'>): EntrySection {
   const { outputs = {}, output_changes = [], unchanged_outputs = [] } = plan;
   const published = output_changes.map(({ stack, name }) => stackPrefix(stack) + name);

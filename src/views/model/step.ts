@@ -48,7 +48,7 @@ export function stepEntry(step: PlanStep, options: Detail): StepEntry {
     ink: step.held === null ? ink : 'dim',
     status: statusOf(step),
     rule: step.held === null ? step.change : 'held',
-    details: [...fieldsOf(step, mentioned, options), ...remarksOf(step, options)],
+    details: [...withoutDigestLabel(step, fieldsOf(step, mentioned, options), options), ...remarksOf(step, options)],
     remarks: [],
     diagnostics: step.diagnostics,
     source: step.source,
@@ -166,6 +166,14 @@ function fieldsOf(step: PlanStep, mentioned: ReadonlySet<string>, options: Detai
   }
 }
 
+/** The label stays if it is the only difference, which is then in an input that no read returns. */
+function withoutDigestLabel({ words }: PlanStep, lines: readonly string[], { verbose }: Detail): readonly string[] {
+  const label = words?.digestLabel;
+  if (verbose || label === undefined) return lines;
+  const others = lines.filter((line) => !line.startsWith(`  ${label}: `) && !line.startsWith(`labels.${label}: `));
+  return others.length === 0 ? lines : others;
+}
+
 /** It was compared with nothing, and all its fields would bury the step that is at fault. */
 function isBlockedByAnother({ change, diff, diagnostics }: PlanStep): boolean {
   return change === 'blocked' && Object.keys(diff).length === 0 && diagnostics.some(({ code }) => code === 'BLOCKED');
@@ -195,8 +203,11 @@ function remarksOf(step: PlanStep, options: Detail): readonly string[] {
 }
 
 /** The notes that most first plans have. Listings of steps show them only with `-v`. */
-export function isRoutineNote({ change }: PlanStep, { code, severity }: Diagnostic): boolean {
-  return severity === 'note' && (code === 'WRITE_ONLY' || (code === 'NOT_VISIBLE' && change === 'create'));
+export function isRoutineNote({ change }: PlanStep, { code, severity, detail }: Diagnostic): boolean {
+  if (severity !== 'note') return false;
+  // The step's fields say which steps such a secret comes from.
+  if (code === 'SECRET_USED') return /: secret from steps\.\S+(, steps\.\S+)*$/.test(detail);
+  return code === 'WRITE_ONLY' || (code === 'NOT_VISIBLE' && change === 'create');
 }
 
 function presenceRemark(step: PlanStep): string | null {

@@ -14,6 +14,8 @@ export interface Detail {
   /** Also unchanged steps and requests. */
   readonly verbose: boolean;
   readonly showReads: boolean;
+  /** A question follows the plan, and its answer stands for the digest. */
+  readonly isBeforePrompt?: boolean;
 }
 
 /** An entry's meaning for a pipeline. `deviates`: the run worked, and found something that should not be. */

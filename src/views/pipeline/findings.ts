@@ -1,6 +1,6 @@
 import { hintText } from '../../core/advice.ts';
 import type { Severity } from '../../core/codes/entry.ts';
-import { type Diagnostic, detailWithUses, type SourcePosition } from '../../core/diagnostics.ts';
+import { type Diagnostic, detailWithUses, inOwnFile, type SourcePosition } from '../../core/diagnostics.ts';
 import { DANGERS } from '../model/danger-kinds.ts';
 import { type Entry, entryHead, lineText, type Section, type Status, type View } from '../model/view.ts';
 import { escapeText } from '../text.ts';
@@ -57,11 +57,12 @@ export function quotedFindings({ dangers }: View): readonly Finding[] {
   );
 }
 
-/** A shipped module (`infra/network`) or an installed one is no file that a forge could show. */
-const ELSEWHERE = /^infra\/[\w-]+$|(^|\/)node_modules\//;
+/** An installed module, like a shipped one, is no file that a forge could show. */
+const INSTALLED = /(^|\/)node_modules\//;
 
 export function inRepository(source: SourcePosition): SourcePosition {
-  return source.usedAt !== undefined && ELSEWHERE.test(source.file) ? inRepository(source.usedAt) : source;
+  const own = inOwnFile(source);
+  return own.usedAt !== undefined && INSTALLED.test(own.file) ? inRepository(own.usedAt) : own;
 }
 
 function entryFindings(item: Entry, section: Section): readonly Finding[] {

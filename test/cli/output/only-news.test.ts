@@ -36,17 +36,17 @@ test("the README's service has a short clean plan, clean drift and deploy, with 
   expect((await apply()).stdout).toContain('Outputs (2)');
   for (const verb of ['plan', 'drift']) {
     const clean = await run(verb);
-    expect(clean.stdout).toContain('Not checked: 1 secret');
-    expect(linesOf(clean).length, clean.stdout).toBeLessThanOrEqual(5);
+    expect(clean.stdout).not.toContain('secret');
+    expect(linesOf(clean).length, clean.stdout).toBeLessThanOrEqual(3);
   }
-  expect((await run('plan', '-v')).stdout).toMatch(/Outputs \(2\).*1 secret that can't be compared/s);
+  expect((await run('plan', '-v')).stdout).toContain('Outputs (2)');
   expect((await run('plan', '--format', 'markdown')).stdout).toContain('Outputs (2)');
   expect((await run('drift', '-v')).stdout).toContain('SECRET_NOT_COMPARED');
 
   write(text.replace('container/hello', 'container/hello:2'));
   const deployed = await apply();
   expect(deployed.stdout).toContain('Result: 1 changed');
-  expect(linesOf(deployed).length, deployed.stdout).toBeLessThanOrEqual(8);
+  expect(linesOf(deployed).length, deployed.stdout).toBeLessThanOrEqual(6);
 });
 
 test('--brief has one line for each change, then every deletion, and the same digest', async () => {

@@ -35,7 +35,8 @@ test("the README's service plans in short lines, with its image, its database's 
     expect(format).not.toMatch(/NOT_VISIBLE|WRITE_ONLY|Sent together/);
   }
   const markdown = await plan('--format', 'markdown');
-  expect(widerThan(100, markdown.replace(/<\/?pre.*?>/g, '').replace(/&#?\w+;/g, '_'))).toEqual([]);
+  const preformatted = markdown.match(/(?<=<pre.*?>)[^<]*/g)?.join('\n') ?? markdown;
+  expect(widerThan(100, preformatted.replace(/&#?\w+;/g, '_'))).toEqual([]);
   expect(await plan('-v')).toMatch(/NOT_VISIBLE.*WRITE_ONLY.*Sent together/s);
 
   const narrow = (await run(['plan', 'shop.yaml'], { COLUMNS: '80' })).stdout;

@@ -54,21 +54,20 @@ const TROUBLE = [
 
 test('all done', () => {
   expect(renderApply(reportOf([...DONE, ...IDLE]), PLAIN)).toMatchInlineSnapshot(`
-    "Apply of org.yaml on the real cloud, run 4213370001
+    "Apply of org.yaml on the real cloud
       + folders[a]  created: folder "a", 3.1 s
       + apis        enabled: API dns.googleapis.com of project p, 1 min 1 s
       - old         deleted: project acme-dns-prod "Acme DNS Prod", 812 ms
       ⊕ taken       adopted: project acme-dns-prod "Acme DNS Prod"
 
     Result: 2 changed, 1 deleted, 1 adopted, 1 already as declared, 1 already gone, 1 read.
-    Last log row: 42:c0dec0dec0dec0dec0dec0dec0dec0dec0dec0dec0dec0dec0dec0dec0dec0de
     "
   `);
 });
 
 test('partly done', () => {
   expect(renderApply(reportOf([...DONE, ...TROUBLE]), PLAIN)).toMatchInlineSnapshot(`
-    "Apply of org.yaml on the real cloud, run 4213370001
+    "Apply of org.yaml on the real cloud
 
     Done (4):
       + folders[a]  created: folder "a", 3.1 s
@@ -100,7 +99,6 @@ test('partly done', () => {
             operation: operations/cp.2
 
     Result: 2 changed, 1 deleted, 1 adopted, 1 held, 1 blocked, 1 failed, 1 refused, 1 rolled back, 1 still running, 1 uncertain.
-    Last log row: 42:c0dec0dec0dec0dec0dec0dec0dec0dec0dec0dec0dec0dec0dec0dec0dec0de
     Held (dry_run): later
     Stopped by BILLING_CAP: link
     Stopped by STALE: moved

@@ -91,8 +91,17 @@ describe('a plan with one step of every kind', () => {
       expect(output).toContain(text);
   });
 
-  test('Markdown folds the details, but no danger, error or command', () => {
-    const { unfolded } = readMarkdown(renderMarkdown(shown, RUN));
+  test('Markdown lists the dangers as prose, and leaves a short diff open', () => {
+    const text = renderMarkdown(shown, RUN);
+    expect(text).toMatch(/Deletions \(1\)\n\n- <code>removed<\/code>: delete project/);
+    expect(readMarkdown(text).unfolded).toContain('labels.env');
+  });
+
+  test('Markdown folds a long diff, but no danger, error or command', () => {
+    const sections = shown.sections.map((one) =>
+      one.layout === 'steps' ? { ...one, entries: [one.entries, one.entries, one.entries].flat() } : one,
+    );
+    const { unfolded } = readMarkdown(renderMarkdown({ ...shown, sections }, RUN));
     expect(unfolded).toMatch(/Deletions.*acme-old.*PARENT_DELETED.*infra apply org.yaml --confirm/s);
     expect(unfolded).not.toContain('labels.env');
   });

@@ -1,7 +1,7 @@
 import { appendFile, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type JsonObject, objectOf, omit, textAt } from '../../../core/values/value.ts';
+import { type JsonObject, objectOf, omit, scalarText, textAt } from '../../../core/values/value.ts';
 import type { ShownPlan } from '../../../forge/plan-comment.ts';
 import { prepareSignIn } from '../../../forge/sign-in.ts';
 import type { ExitCode } from '../../../library/exit-codes.ts';
@@ -19,11 +19,20 @@ const JOB_TOKENS = ['GITHUB_TOKEN', 'ACTIONS_ID_TOKEN_REQUEST_TOKEN', 'GITLAB_TO
 export async function runVerb(job: JobRequest, verb: string, words: readonly string[]): Promise<VerbResult> {
   const { env } = job.host;
   const { annotations, ...result } = await runUnshown(job, verb, words);
+  const record = recordOf(result.json);
+  if (record !== null) job.runner.say(record);
   if (env['GITHUB_ACTIONS']) job.runner.annotate(annotations);
-  if (env['GITHUB_STEP_SUMMARY']) await appendFile(env['GITHUB_STEP_SUMMARY'], result.markdown);
+  if (env['GITHUB_STEP_SUMMARY'])
+    await appendFile(env['GITHUB_STEP_SUMMARY'], record === null ? result.markdown : `${result.markdown}\n${record}\n`);
   if (env['GITHUB_OUTPUT'] && result.digest !== null)
     await appendFile(env['GITHUB_OUTPUT'], `digest=${result.digest}\n`);
   return result;
+}
+
+/** A job's log is a witness outside the event log: `log verify --head` takes the row. */
+function recordOf({ execution_id: run, head }: JsonObject): string | null {
+  if (run == null) return null;
+  return `This was run ${scalarText(run)}.${typeof head === 'string' ? ` Last log row: ${head}` : ''}`;
 }
 
 /** Signs in unless the playbook is untrusted, and runs the command. Only the job's log gets its result. */

@@ -70,7 +70,7 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
   const named = knownAs(steps, report, options);
   const outputs = [outputsSection(report), ...outputChangeSections(report)];
   const whole = view({
-    title: escapeText(`${title}, run ${report.execution_id}`),
+    title: escapeText(options.verbose ? `${title}, run ${report.execution_id}` : title),
     dangers,
     sections: [
       { ...done, followsTitle: !options.verbose && done.entries.length === listed },
@@ -95,7 +95,7 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
       ),
       ...(options.verbose ? [] : unlistedWaits(report.steps)),
       ...preflightSummary(report.steps),
-      ...(report.head === null ? [] : [`Last log row: ${escapeText(report.head)}`]),
+      ...(report.head === null || !options.verbose ? [] : [`Last log row: ${escapeText(report.head)}`]),
       ...heldLines(named, listed, options),
       ...stoppedLines(named, listed, options),
       ...forbiddenLines(named, options),
@@ -258,7 +258,7 @@ function outcomeCounts(report: ApplyReport): string {
     'still running': summary.pending,
     uncertain: summary.uncertain,
     'not started': notStarted,
-    skipped: summary.skipped - notStarted,
+    skipped: summary.skipped - notStarted - steps.filter(({ isSkippedByModule }) => isSkippedByModule).length,
     'not there': absent,
     'no longer declared': unprunedIn({ steps, undeclared: stillUndeclared(report) }).length,
   });

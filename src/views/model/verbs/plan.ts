@@ -164,7 +164,7 @@ function changeCounts(plan: Plan): string {
     held,
     blocked,
     'not read': unknown,
-    skipped,
+    skipped: skipped - plan.steps.filter(({ isSkippedByModule }) => isSkippedByModule).length,
     'no longer declared': unprunedIn(plan).length,
   });
   return `${changes.join(', ')}${rest.length === 0 ? '' : `; ${rest.join(', ')}`}`;
@@ -211,15 +211,18 @@ function nextStepLines(plan: Plan, options: PlanOptions): readonly Line[] {
     return [{ warning: `Policies forbid ${count(forbidden, 'step')}, so this plan can't be applied.` }];
   if (!hasChanges(plan)) return [verdictLine(idleVerdict(plan), plan.gaps, options)];
   if (plan.digest === null) return noDigestLines(plan);
-  const digest = `Digest: ${plan.digest}`;
-  if (!hasWork(plan)) return [digest, ...idleLines(plan)];
+  const digest = options.isBeforePrompt ? [] : [`Digest: ${plan.digest}`];
+  if (!hasWork(plan)) return [...digest, ...idleLines(plan)];
   const blocked =
     plan.summary.blocked > 0 ? ['Blocked steps and their dependants are left out; the rest can be applied.'] : [];
   const deferred = hasDeferred(plan)
-    ? [`This digest does not cover ${deferredNames(plan)}. Plan again after the apply.`]
+    ? [
+        `This ${options.isBeforePrompt ? 'plan' : 'digest'} does not cover ${deferredNames(plan)}. Plan again after the apply.`,
+      ]
     : [];
   const command = `${options.applyCommand} --confirm ${plan.digest}`;
-  return [digest, ...blocked, ...deferred, '', `To ${confirmingVerb(plan)} exactly this:`, { command }];
+  const offer = options.isBeforePrompt ? [] : [`To ${confirmingVerb(plan)} exactly this:`, { command }];
+  return [...digest, ...blocked, ...deferred, '', ...offer];
 }
 
 /** The verdict on a plan without changes. */
