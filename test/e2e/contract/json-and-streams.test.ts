@@ -286,7 +286,8 @@ it.concurrent('--out writes several formats from one run', async () => {
   ]);
   expectExit(applied, 2);
   const report = applySchema.parse(JSON.parse(cloud.readText('apply.json')));
-  expect(applied.stdout).toContain(String(report.execution_id));
+  expect(applied.stdout).toContain('Result: ');
+  expect(applied.stdout).not.toContain(String(report.execution_id));
 });
 
 it.concurrent('the failure of a verb is one object with all keys', async () => {
