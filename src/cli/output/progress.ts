@@ -33,7 +33,8 @@ export async function openProgress(invocation: Invocation, command: string, isSt
     show: (event) => {
       activity.observe(event, host.now());
       const line = progressLine(event, flags, activity.nameOf);
-      if (line === null || (isShort && isRoutine(event))) return;
+      const isInTitle = event.type === 'plan_start' && flags.format === 'human';
+      if (line === null || (isShort && (isRoutine(event) || isInTitle))) return;
       log.progress(event, event.type === 'step_outcome' ? line + activity.tally : line);
       heartbeat.refresh();
     },

@@ -40,10 +40,9 @@ export function progressLine(
   }
 }
 
-/** A short log omits it: every run plans and locks, and the report names blocked steps under their cause. */
+/** A short log omits it: every apply locks its stack, and the report names blocked steps under their cause. */
 export function isRoutine(event: EngineEvent): boolean {
-  if (event.type === 'step_outcome') return event.step.outcome === 'blocked';
-  return event.type === 'plan_start' || event.type === 'lock_acquired';
+  return event.type === 'lock_acquired' || (event.type === 'step_outcome' && event.step.outcome === 'blocked');
 }
 
 function operationText({ operation, attempt }: Extract<EngineEvent, { type: 'operation' }>): string {

@@ -21,6 +21,7 @@ describe('apply on a terminal without a digest', () => {
     expect(host.questions).toHaveLength(1);
     expect(stdout).toContain('1 to create');
     expect(stdout).toContain('1 changed.');
+    expect(stdout).not.toMatch(/[0-9a-f]{64}|--confirm/);
   });
 
   it.each([['no'], ['y'], ['YES'], [' '], []])('treats %j as no', async (...answers) => {

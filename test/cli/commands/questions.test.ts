@@ -36,6 +36,7 @@ describe.each([
   it('asks once, and not when nothing is left to do', async () => {
     const { code, stdout, host } = await type(verb);
     expect([code, host.questions.length, stdout]).toEqual([0, 1, expect.stringContaining(result)]);
+    expect(stdout).not.toMatch(/[0-9a-f]{64}|Last log row|, run \d/);
     expect((await type(verb)).host.questions).toEqual([]);
   });
 
