@@ -9,7 +9,6 @@ import {
   type JsonObject,
   jsonEquals,
   objectOf,
-  omit,
   type ValueObject,
 } from '../values/value.ts';
 import type { Change, Diff, FieldDiff } from './change.ts';
@@ -53,7 +52,13 @@ function updated(live: Json | undefined, { actual, desired }: FieldDiff): Json {
     key,
     updated(live[key], { actual: managed[key] ?? null, desired: value }),
   ]);
-  const others = omit(live, Object.keys(managed));
+  // A block that the step has dropped keeps the members that others have set.
+  const left = Object.entries(live).flatMap(([key, value]) => {
+    if (!Object.hasOwn(managed, key)) return [[key, value] as const];
+    const rest = updated(value, { actual: managed[key] ?? null, desired: null });
+    return rest === null ? [] : [[key, rest] as const];
+  });
+  const others = Object.fromEntries(left);
   return desired === null && Object.keys(others).length === 0 ? null : { ...others, ...Object.fromEntries(members) };
 }
 

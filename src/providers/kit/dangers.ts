@@ -1,5 +1,6 @@
 import type { Sides } from '../../core/changes/dangers.ts';
 import type { FieldDanger, FieldDangerKind } from '../../core/changes/field-dangers.ts';
+import { valueAt } from '../../core/paths.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
 import { parseCidr } from '../../core/values/cidr.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf, omit } from '../../core/values/value.ts';
@@ -238,13 +239,34 @@ export const expiresAfter: DangerRule = {
   },
 };
 
-/** The cloud always keeps data or backups for some time, or up to some number. Only a lower limit is dangerous. */
+/**
+ * The cloud keeps data or backups for some time, or up to some number. A lower limit is dangerous, and so is a cleared
+ * one, unless `withDefault` says what takes its place.
+ */
 export const keepsFor: DangerRule = {
   kind: 'data-expiry',
   needsBothSides: true,
-  find: (path, before, ...rest) =>
-    before.some(({ value }) => isSet(value)) ? expiresAfter.find(path, before, ...rest) : [],
+  find: (path, before, after, sides) => {
+    if (!before.some(({ value }) => isSet(value))) return [];
+    return after.length === 0
+      ? [`${path} is cleared, which may delete data`]
+      : expiresAfter.find(path, before, after, sides);
+  },
 };
+
+/**
+ * The cloud gives a cleared field this `value`, so `rule` judges the update as if it wrote that value. With `block`, the
+ * field gets it only when that whole block is cleared. The path leads through no list.
+ */
+export function withDefault(value: Json, rule: DangerRule, block?: string): DangerRule {
+  return {
+    ...rule,
+    find: (path, before, after, sides) => {
+      const [had, has] = sides.map((fields) => valueAt(fields, block ?? path) != null);
+      return rule.find(path, before, had && !has ? [{ value, holders: [] }] : after, sides);
+    },
+  };
+}
 
 /** The field has rules. `deletingIn` gives those that delete data. Each is dangerous if it deletes more, or sooner. */
 export function deletesData(deletingIn: (value: Json) => readonly Json[]): DangerRule {

@@ -1,5 +1,5 @@
 import { displayObject, type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
-import { keepsFor, opensToInternet, opensWith, protects, stopsAt } from '../../../kit/dangers.ts';
+import { keepsFor, opensToInternet, opensWith, protects, stopsAt, withDefault } from '../../../kit/dangers.ts';
 import { allowsEach } from '../../../kit/widening.ts';
 import { withFields } from '../../generic/model/common-rules.ts';
 import { type Completion, type Derivation, refine } from '../../generic/model/refine.ts';
@@ -40,7 +40,7 @@ const cluster = refine('alloydb.clusters', {
   dangers: {
     'automatedBackupPolicy.enabled': protects(),
     'continuousBackupConfig.enabled': protects(),
-    'continuousBackupConfig.recoveryWindowDays': keepsFor,
+    'continuousBackupConfig.recoveryWindowDays': withDefault(14, keepsFor),
     'automatedBackupPolicy.quantityBasedRetention.count': keepsFor,
     'automatedBackupPolicy.timeBasedRetention.retentionPeriod': keepsFor,
     'automatedBackupPolicy.encryptionConfig.kmsKeyName': protects(),

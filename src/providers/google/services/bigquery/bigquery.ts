@@ -1,6 +1,6 @@
 import { valueAt } from '../../../../core/paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
-import { expiresAfter, keepsFor, protects } from '../../../kit/dangers.ts';
+import { expiresAfter, keepsFor, protects, withDefault } from '../../../kit/dangers.ts';
 import { admitsIf, allowsEach, guardsUntilDeleted } from '../../../kit/widening.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
 import { type Completion, ignoreCase, refine, type Same, type SharedLists } from '../../generic/model/refine.ts';
@@ -73,7 +73,7 @@ const dataset = refine('bigquery.datasets', {
     defaultTableExpirationMs: expiresAfter,
     defaultPartitionExpirationMs: expiresAfter,
     'defaultEncryptionConfiguration.kmsKeyName': protects(),
-    maxTimeTravelHours: keepsFor,
+    maxTimeTravelHours: withDefault('168', keepsFor),
   },
   grants: (fields) => [
     ...fieldGrants({ lists: ['access'], member: MEMBER_KEYS }, fields),

@@ -1,6 +1,6 @@
 import { inlineValue } from '../../../../core/text/inline-value.ts';
 import { objectOf } from '../../../../core/values/value.ts';
-import { type DangerRules, protects, restricts } from '../../../kit/dangers.ts';
+import { type DangerRules, protects, restricts, withDefault } from '../../../kit/dangers.ts';
 import {
   admitsIf,
   allowsEach,
@@ -76,7 +76,7 @@ export const refinement = [
   refine('iam.workforcePools', {
     dangers: {
       disabled: protects(),
-      sessionDuration: allowsFor,
+      sessionDuration: withDefault('3600s', allowsFor),
       'accessRestrictions.allowedServices.domain': allowsOnly(),
       'accessRestrictions.disableProgrammaticSignin': protects(),
     },

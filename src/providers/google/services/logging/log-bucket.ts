@@ -1,6 +1,6 @@
 import { valueAt } from '../../../../core/paths.ts';
 import type { Json } from '../../../../core/values/value.ts';
-import { keepsFor, protects } from '../../../kit/dangers.ts';
+import { keepsFor, protects, withDefault } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
 
 const onlyOn = (declared: Json) => declared === true;
@@ -29,5 +29,5 @@ export const refinement = refine('logging.buckets', {
       holdsFor: (_, { before }) => !valueAt(before, 'cmekSettings.kmsKeyName'),
     },
   ],
-  dangers: { retentionDays: keepsFor, 'cmekSettings.kmsKeyName': protects() },
+  dangers: { retentionDays: withDefault(30, keepsFor), 'cmekSettings.kmsKeyName': protects() },
 });

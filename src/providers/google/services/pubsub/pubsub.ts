@@ -1,5 +1,5 @@
 import { textAt } from '../../../../core/values/value.ts';
-import { expiresAfter, keepsFor, protects } from '../../../kit/dangers.ts';
+import { expiresAfter, keepsFor, protects, withDefault } from '../../../kit/dangers.ts';
 import { runsAs } from '../../../kit/widening.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService, type IdForm, PAGE_SIZE } from '../../generic/model/service-rules.ts';
@@ -55,9 +55,9 @@ const subscription = refine('pubsub.subscriptions', {
   deletion: { alsoDeletes: 'the messages that it has not delivered' },
   words: { hasNoData: false },
   dangers: {
-    'expirationPolicy.ttl': expiresAfter,
+    'expirationPolicy.ttl': withDefault('2678400s', expiresAfter, 'expirationPolicy'),
     'pushConfig.oidcToken.serviceAccountEmail': runsAs(),
-    messageRetentionDuration: keepsFor,
+    messageRetentionDuration: withDefault('604800s', keepsFor),
   },
 });
 

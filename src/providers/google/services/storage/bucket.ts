@@ -1,7 +1,15 @@
 import { advice, onRealCloud } from '../../../../core/advice.ts';
 import type { Occupant } from '../../../../core/steps/occupants.ts';
 import { type Json, type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
-import { deletesData, keepsFor, opensToInternet, opensWith, protects, restricts } from '../../../kit/dangers.ts';
+import {
+  deletesData,
+  keepsFor,
+  opensToInternet,
+  opensWith,
+  protects,
+  restricts,
+  withDefault,
+} from '../../../kit/dangers.ts';
 import { type Completion, ignoreCase, type Refusal, refine } from '../../generic/model/refine.ts';
 import { occupantNamed } from '../../generic/model/refused-delete.ts';
 import type { Live } from '../../generic/model/requests.ts';
@@ -60,8 +68,8 @@ export const refinement = refine('storage.buckets', {
     'iamConfiguration.publicAccessPrevention': restricts('enforced'),
     'iamConfiguration.uniformBucketLevelAccess.enabled': protects(),
     'versioning.enabled': protects(),
-    'softDeletePolicy.retentionDurationSeconds': [protects(), keepsFor],
-    'retentionPolicy.retentionPeriod': [protects(), keepsFor],
+    'softDeletePolicy.retentionDurationSeconds': [protects(), withDefault('604800', keepsFor)],
+    'retentionPolicy.retentionPeriod': [protects(), withDefault(0, keepsFor)],
     'encryption.defaultKmsKeyName': protects(),
     'logging.logBucket': protects(),
     'lifecycle.rule': deletesData((rule) => (objectOf(objectOf(rule)['action'])['type'] === 'Delete' ? [rule] : [])),
