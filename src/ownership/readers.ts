@@ -85,6 +85,14 @@ export function unknownKind(urn: string): Diagnostic {
  * The `Target` with which a provider reads an owned resource, to compare it with its last applied values.
  * `declaration`, `resourceId` and `memory` come from the resource's last fact in the log, and not from a step.
  */
-export function recordedTarget(declaration: Declaration, resourceId: string | null, memory?: FieldMemory): Target {
-  return { ...declaredTarget(declaration, resourceId), history: { memory, isOurs: true, prunes: false } };
+export function recordedTarget(
+  declaration: Declaration,
+  resourceId: string | null,
+  memory?: FieldMemory,
+  isClearedByApply = false,
+): Target {
+  return {
+    ...declaredTarget(declaration, resourceId),
+    history: { memory, isOurs: true, prunes: false, isClearedByApply },
+  };
 }

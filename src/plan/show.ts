@@ -69,7 +69,6 @@ export function showStep(run: PlannedStep): PlanStep {
     hasOtherId: hasOtherId(run.owned, live),
     namesNobody: namesNobody(item.declaration),
   };
-  if (change?.memory.empty_values) shown.emptyValues = change.memory.empty_values;
   if (step.file?.packedNames) shown.packedNames = step.file.packedNames;
   if (item.revert !== undefined) shown.reverted = Object.keys(item.revert.fields);
   shown.dangers = stepDangers(shown, dangerContextOf(run));
@@ -88,7 +87,8 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
     hasData: traits !== null && (holdsData || traits.losesData || traits.takesContents),
     followsReplacement: dependencies.some((other) => other.change === 'replace'),
     gainsNothing: observation?.kind === 'absent' && observation.gainsNothing === true,
-    changedUndeclared: () => changesToAccept(run, newestEntry(run)).map(({ path }) => path),
+    changedUndeclared: () => changesToAccept(run, newestEntry(run)),
+    isSettingOfParent: catalogue.traitsOf(spec.resourceType).isSettingOfParent === true,
     otherStacks: reachedStacks(run),
     group: groupOf(run),
     liftsProtection: liftsProtection(run),

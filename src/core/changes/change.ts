@@ -21,6 +21,22 @@ export interface Leaf extends FieldDiff {
    * not mean the same. A step matches the resource only if it leaves that path out.
    */
   readonly unsetPath?: string;
+  /**
+   * The path with each list element named as the last apply had it, if that differs from `path`. It stays the same when
+   * elements shift, so two comparisons of one live resource agree on it. An element that the last apply lacked has its
+   * key, or else `+` and its live position.
+   */
+  readonly appliedPath?: string;
+  /** For a list that differs as a whole: how its paired elements differ. */
+  readonly elements?: ElementChanges;
+}
+
+/** Elements have the names that they would have in `Leaf.appliedPath`. */
+export interface ElementChanges {
+  /** The live elements that go. */
+  readonly removed: readonly string[];
+  readonly added: readonly string[];
+  readonly isReordered: boolean;
 }
 
 /** A field that was applied earlier and then removed from the playbook, and that still has its value in the cloud. */
@@ -78,6 +94,14 @@ export interface Change {
   readonly normalized: JsonObject;
   /** The knowledge about single fields that the resource's next fact will record. */
   readonly memory: FieldMemory;
+  /** Compares the same live resource with its last `applied` values instead, by the same rules. */
+  since(applied: JsonObject): Differing;
+}
+
+/** Something that has a diff: a plan's step, or an entry of a drift report. */
+export interface Differing {
+  readonly diff: Diff;
+  readonly leaves?: readonly Leaf[] | undefined;
 }
 
 /** The log's knowledge about the fields of an owned resource. */
@@ -90,6 +114,8 @@ export interface FieldHistory {
   readonly converges?: boolean;
   /** The run clears the fields that were removed from the playbook, as under `--prune`. */
   readonly prunes: boolean;
+  /** The step has `dropped_fields: clear`, so its next apply clears them, even if this run does not. */
+  readonly isClearedByApply?: boolean;
 }
 
 /** The details about single fields that a plan's step or a drift report's entry prints. */
@@ -99,7 +125,6 @@ export interface FieldDetails {
   readonly spellings?: readonly Spelling[] | undefined;
   /** The paths of the undeclared fields that `--revert` puts back. */
   readonly reverted?: readonly string[] | undefined;
-  readonly emptyValues?: FieldMemory['empty_values'];
   /**
    * The undeclared fields that changed since the baseline. Only in a drift report, or an adoption that accepts them.
    */

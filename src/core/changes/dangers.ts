@@ -40,6 +40,8 @@ export interface DescribedDanger {
   readonly path: string | null;
   readonly text: string;
   readonly isRelative?: true;
+  /** The step's diff says all of it, so a report for people does not repeat it. */
+  readonly isInDiff?: true;
   /** For `other-stack`: the stacks that own the resource or its contents. */
   readonly stacks?: readonly string[];
 }

@@ -1,14 +1,8 @@
 import { SOURCES } from '../secrets/secret-sources.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, memberOf } from '../values/value.ts';
-import type { Diff, FieldDiff, Leaf } from './change.ts';
+import type { Differing, FieldDiff, Leaf } from './change.ts';
 
-/** Something that has a diff: a plan's step, or an entry of a drift report. */
-export interface Differing {
-  readonly diff: Diff;
-  readonly leaves?: readonly Leaf[] | undefined;
-}
-
-export type Difference = FieldDiff & Pick<Leaf, 'path'> & Partial<Pick<Leaf, 'changeable' | 'unsetPath'>>;
+export type Difference = FieldDiff & Pick<Leaf, 'path'> & Partial<Omit<Leaf, 'field'>>;
 
 /**
  * The single differing values to show for `diff`. For each of its fields, these are the field's entries in `leaves`,

@@ -439,6 +439,8 @@ export interface ResourceTraits {
   readonly isProjectWide?: boolean;
   /** The resource keeps its container working, so it stays if that is kept: a project's billing link or enabled API. */
   readonly isUpkeep?: boolean;
+  /** The resource is one setting of its container. So its first step edits that setting, and undoes nobody's change. */
+  readonly isSettingOfParent?: boolean;
   /** Only for a member's place in a group, which gives it the group's roles: the group's cloud id, and the address. */
   readonly membership?: (desired: ValueObject) => { readonly group: Value; readonly member: Value };
   /** Only for a group: the member by which grants name it, such as `group:admins@acme.example`. Null if unknown. */

@@ -13,24 +13,17 @@ import type { Code } from '../../core/diagnostics.ts';
 import { goesWithContainer, hasPendingWrite, type PlanStep } from '../../core/documents/plan.ts';
 import { stackList } from '../../core/steps/phrases.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
-import { outsideChanges } from './outside-changes.ts';
+import { type OutsideContext, outsideChanges } from './outside-changes.ts';
 
 type Step = Omit<PlanStep, 'dangers'>;
 
 /** The facts about a step that are needed to judge its dangers, and that the printed `PlanStep` does not have. */
-export interface DangerContext {
+export interface DangerContext extends OutsideContext {
   readonly catalogue: DangerCatalogue;
   /** The provider's comparison of the step with the live resource. Null if there is no live resource. */
-  readonly change: Pick<Change, 'dangers' | 'normalized'> | null;
+  readonly change: Pick<Change, 'dangers' | 'normalized' | 'since'> | null;
   /** The step deletes or replaces a resource that holds data, or whose deletion also deletes its contents. */
   readonly hasData: boolean;
-  /**
-   * The step depends on a resource that this plan replaces. So if the step creates its resource again, the cause is the
-   * replacement, and not a deletion outside infra.
-   */
-  readonly followsReplacement: boolean;
-  /** The paths of the fields that the last apply did not set, and that differ from its baseline. */
-  readonly changedUndeclared: () => readonly string[];
   /** The step adds a grant, but the live policy already gives the member that access. */
   readonly gainsNothing?: boolean;
   /** For a membership: its group, by its address if the playbook or the log has that. */
@@ -75,7 +68,7 @@ export function stepDangers(step: Step, context: DangerContext): readonly Danger
     ...valueDangers(step, context).map((danger) => inGroup(danger, context)),
     ...(step.change === 'move' ? [moveDanger(step)] : []),
     ...restorationDangers(step, context),
-    ...(isRemade || isUnfinished ? [] : outsideChanges(step, context.changedUndeclared, context.followsReplacement)),
+    ...(isRemade || isUnfinished ? [] : outsideChanges(step, context)),
     ...droppedFields(step),
   ]);
 }
@@ -93,7 +86,7 @@ export function droppedFields({ dropped = [], leaves = [] }: FieldDetails): read
   return dropped.map(({ path, actual }) => {
     const isCleared = leaves.some((leaf) => leaf.path === path && leaf.desired === null);
     const text = `${path} left the playbook and ${isCleared ? 'is cleared; it was' : 'stays'} ${inlineValue(actual)}`;
-    return { kind: 'dropped-field', path, text };
+    return { kind: 'dropped-field', path, text, ...(isCleared && { isInDiff: true }) };
   });
 }
 

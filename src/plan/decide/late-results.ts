@@ -106,12 +106,15 @@ export function noteLateWarnings(run: StepRun): void {
 
 /**
  * Marks for removal the labels that the stack applied last and that are not in `desired`. It acts only on a step that
- * does not adopt and whose whole `labels` input is another step's result, because there the dropped labels are known
- * only once that result is.
+ * does not adopt, and whose dropped labels were not known from the start: its whole `labels` input is another step's
+ * result, or it turns out that it `hasMoved` here from the stack that applied them.
  */
-export function dropLateLabels(run: StepRun, desired: ValueObject): void {
+export function dropLateLabels(run: StepRun, desired: ValueObject, hasMoved = false): void {
   const { item, ownership } = run;
-  if (!isUnknown(item.declaration.desired['labels']) || item.reconcile === 'adopt') return;
-  const { fields } = withDroppedLabels({ ownership, item: { ...item, declaration: { ...item.declaration, desired } } });
+  if (!(hasMoved || isUnknown(item.declaration.desired['labels'])) || item.reconcile === 'adopt') return;
+  const { fields } = withDroppedLabels(
+    { ownership, item: { ...item, declaration: { ...item.declaration, desired } } },
+    hasMoved,
+  );
   run.item = { ...item, declaration: { ...item.declaration, fields } };
 }

@@ -95,6 +95,7 @@ export async function observeStep(context: PlanContext, run: StepRun, opened: Op
   const session = context.sessionOf(opened.provider);
   const hasMoved =
     run.owned !== undefined && run.owned.stack !== run.stack && (await hasMovedHere(context, run, run.owned));
+  if (hasMoved && isConverging(context.prepared)) dropLateLabels(run, run.desired, hasMoved);
   const named = targetOf(context, run, hasMoved);
   run.history = named.history;
   run.entries = named.entries;
@@ -244,6 +245,7 @@ function declaredEntries({ prepared }: TargetContext, ownership: Ownership): rea
 function historyOf({ prepared }: TargetContext, run: DeclaredStep, owned: Owned): FieldHistory {
   const isOurs = owned.stack === run.stack && run.kind === 'ensure';
   const mayPrune = isConverging(prepared) && run.item.reconcile !== 'adopt';
-  const prunes = mayPrune && (run.item.step.droppedFields === 'clear' || isPruning(prepared, owned));
-  return { memory: owned.memory, isOurs, converges: mayPrune, prunes };
+  const isClearedByApply = run.item.step.droppedFields === 'clear';
+  const prunes = mayPrune && (isClearedByApply || isPruning(prepared, owned));
+  return { memory: owned.memory, isOurs, converges: mayPrune, prunes, isClearedByApply };
 }

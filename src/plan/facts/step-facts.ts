@@ -526,13 +526,13 @@ function renamedAway({ urn, lastDesired }: Owned, fact: ProviderFact): ProviderF
 
 /**
  * Returns the step's declaration, set to remove each label that its stack applied last time and that the step no longer
- * declares.
+ * declares. A step that `hasMoved` here, or whose resource is offered to its stack, goes by its former stack's apply.
  */
-export function withDroppedLabels({ ownership, item }: Author): Declaration {
+export function withDroppedLabels({ ownership, item }: Author, hasMoved = false): Declaration {
   const { declaration, catalogue, stack, formerUrn } = item;
   const entryOf = (urn?: string | null) => (urn == null ? null : ownership.entryOf(urn, stack));
   const owned = entryOf(declaration.urn) ?? entryOf(formerUrn);
-  if (owned?.stack !== stackName(stack)) return declaration;
+  if (owned === null || !(hasMoved || [owned.stack, owned.offeredTo].includes(stackName(stack)))) return declaration;
   // Remove nothing after an old adoption, which names no playbook: its fact also has other people's labels.
   if (owned.playbook === null && owned.origin === 'adopted') return declaration;
   // The labels with which a provider marks ownership are in the fact too, but they must never be removed.

@@ -54,6 +54,7 @@ export function changeOfFields({ declaration, desired }: Declared, actual: JsonO
     dangers: [],
     normalized,
     memory: {},
+    since: (applied) => ({ diff: diffFields(applied, normalized, fields) }),
   };
 }
 

@@ -78,6 +78,7 @@ export function compare(
       ...change,
       fixed: [...hiddenFields, ...change.fixed],
       refusals: refusal === undefined ? [] : [refusal],
+      since: (applied) => ({ diff: compare(live, { ...target, desired: withLiveDigest(applied, live) }).change.diff }),
     },
     warnings: [
       ...warnings.map((detail) => diagnostic('UNSUPPORTED', detail, { severity: 'warning' })),
@@ -92,6 +93,14 @@ export function compare(
     ...(restart === null ? {} : { restart }),
     ...(adopted && { asRecorded: adopted.recorded }),
   };
+}
+
+/** An adoption leaves the digest of the former inputs on the resource, so another digest is nobody's change. */
+function withLiveDigest(applied: JsonObject, { labels }: Live): JsonObject {
+  const digest = labels[SPEC_LABEL];
+  return digest === undefined
+    ? applied
+    : { ...applied, labels: { ...objectOf(applied['labels']), [SPEC_LABEL]: digest } };
 }
 
 function awaitsReplacement({ kind }: Live): Diagnostic {

@@ -1,8 +1,9 @@
+import type { Diff } from '../../core/changes/change.ts';
 import { causeOf, failure } from '../../core/diagnostics.ts';
 import { UNKNOWN_STATUS } from '../../core/documents/inventory.ts';
 import type { Declaration, Observation, PresentObservation, Unreadable } from '../../core/steps/resource.ts';
 import { type Assessment, NO_OBJECTION, type Write } from '../../core/steps/write.ts';
-import { type Json, lazily, objectOf, textAt, type ValueObject } from '../../core/values/value.ts';
+import { type Json, type JsonObject, lazily, objectOf, textAt, type ValueObject } from '../../core/values/value.ts';
 import { withDangers } from '../kit/change.ts';
 import { about } from '../kit/linking.ts';
 import { withReadiness } from '../kit/readiness.ts';
@@ -68,8 +69,14 @@ function withResets({ declaration, desired, recorded, history, purpose }: Target
 
 function withLeaves(seen: Observation, { declaration }: Target): Observation {
   if (seen.kind !== 'present') return seen;
-  const leaves = leavesOf(kindOf(declaration.action.resourceType), seen.change, declaration.fields);
-  return { ...seen, change: { ...seen.change, leaves } };
+  const { change } = seen;
+  const leavesIn = (diff: Diff) =>
+    leavesOf(kindOf(declaration.action.resourceType), { ...change, diff }, declaration.fields);
+  const since = (applied: JsonObject) => {
+    const { diff } = change.since(applied);
+    return { diff, leaves: leavesIn(diff) };
+  };
+  return { ...seen, change: { ...change, leaves: leavesIn(change.diff), since } };
 }
 
 /** Just before a write, a shared list may be older than this run's writes to a parent or its contents. */

@@ -1,8 +1,8 @@
 import { isAtOrBelow } from '../../core/changes/baseline.ts';
-import type { UnmanagedField } from '../../core/changes/change.ts';
+import type { Differing, UnmanagedField } from '../../core/changes/change.ts';
 import { dangersOfPastChange } from '../../core/changes/dangers.ts';
 import { comparableSides, driftFrom, driftVerdict } from '../../core/changes/diff.ts';
-import { type Differing, differencesOf } from '../../core/changes/differences.ts';
+import { differencesOf } from '../../core/changes/differences.ts';
 import type { Omission } from '../../core/changes/omissions.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { type UncomparedSecret, uncomparedSecretsOf } from '../../core/documents/gaps.ts';

@@ -97,7 +97,8 @@ function ownedSubject(
     if (declaration === null) return { kind: 'unreadable', why: unknownKind(urn) };
     const opened = await openReader(request, stack, declaration);
     const entries = (sort?: 'former') => (sort === 'former' ? formerEntries : ownedEntries)(ownership);
-    const target = { ...recordedTarget(declaration, resourceId, owned.memory), entries };
+    const clears = declaredBy?.droppedFields === 'clear';
+    const target = { ...recordedTarget(declaration, resourceId, owned.memory, clears), entries };
     const seen = await readTarget(opened, { ...target, peers, checksUndeclared: true }, sessions);
     const isReplaced = hasOtherId(owned, seen) || (isNameTaken(seen) && resourceId !== null);
     return isReplaced ? { kind: 'absent' } : seen;

@@ -1,4 +1,4 @@
-import type { FieldDetails, UnmanagedField } from '../../core/changes/change.ts';
+import type { FieldDetails, Leaf, UnmanagedField } from '../../core/changes/change.ts';
 import { dangerNames, otherStacksOf } from '../../core/changes/dangers.ts';
 import { OUTCOMES, SUMMARY_KEYS } from '../../core/documents/enums.ts';
 import { type Gap, isRoutineGap } from '../../core/documents/gaps.ts';
@@ -56,7 +56,11 @@ export function stepDocument(step: PlanStep): Printed<typeof plannedStep> {
 }
 
 export function fieldDetails({ dropped = [], leaves = [], spellings = [] }: FieldDetails) {
-  return { dropped, leaves: leaves.map(({ unsetPath: _unsetPath, ...leaf }) => leaf), spellings };
+  return { dropped, leaves: leaves.map(leafDocument), spellings };
+}
+
+function leafDocument({ field, path, desired, actual, changeable }: Leaf) {
+  return { field, path, desired, actual, changeable };
 }
 
 export function unmanagedFields(fields: readonly UnmanagedField[]) {

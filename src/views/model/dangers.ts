@@ -22,18 +22,20 @@ export function stepDangerLines<Step extends PlanStep>(
 ): readonly DangerLine[] {
   const lost = lostNames(steps);
   const lines = steps.flatMap((step) =>
-    step.dangers.map((danger) => {
-      const { text, ...wording } = dangerWording(step, danger);
-      const doubt = doubtOf(step);
-      const line = doubt === null ? text : `${text} (${doubt})`;
-      const quotes = step.diagnostics.filter((item) => isQuotedBy(danger, item));
-      const name = escapeText(step.address);
-      const sentence = withCodesAndHints(line, quotes);
-      const isSubtle = danger.kind === 'role-gained' && !('grant' in danger);
-      const [{ source }, { kind }] = [step, danger];
-      const brief = kind === 'data-loss' ? withCodesAndHints(withoutListed(line, step, lost), quotes) : undefined;
-      return { kind, name, text: hintText(sentence), sentence, brief, ...wording, source, quotes, isSubtle };
-    }),
+    step.dangers
+      .filter((danger) => !('isInDiff' in danger))
+      .map((danger) => {
+        const { text, ...wording } = dangerWording(step, danger);
+        const doubt = doubtOf(step);
+        const line = doubt === null ? text : `${text} (${doubt})`;
+        const quotes = step.diagnostics.filter((item) => isQuotedBy(danger, item));
+        const name = escapeText(step.address);
+        const sentence = withCodesAndHints(line, quotes);
+        const isSubtle = danger.kind === 'role-gained' && !('grant' in danger);
+        const [{ source }, { kind }] = [step, danger];
+        const brief = kind === 'data-loss' ? withCodesAndHints(withoutListed(line, step, lost), quotes) : undefined;
+        return { kind, name, text: hintText(sentence), sentence, brief, ...wording, source, quotes, isSubtle };
+      }),
   );
   return ranked(lines);
 }

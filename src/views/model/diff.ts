@@ -1,7 +1,7 @@
 import { diffArrays } from 'diff/lib/diff/array.js';
 import { isRelated } from '../../core/changes/baseline.ts';
-import type { FieldDetails } from '../../core/changes/change.ts';
-import { type Differing, differencesOf } from '../../core/changes/differences.ts';
+import type { Differing, FieldDetails } from '../../core/changes/change.ts';
+import { differencesOf } from '../../core/changes/differences.ts';
 import { type Diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { Spelling } from '../../core/log/facts.ts';
 import { SOURCES } from '../../core/secrets/secret-sources.ts';

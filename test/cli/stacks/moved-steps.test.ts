@@ -107,6 +107,25 @@ describe('a resource whose step has moved to another stack', () => {
     expect((await stacks.json('destroy --stack new')).summary.delete).toBe(1);
   });
 
+  test.each([
+    ['one run', 'exclusive: true', ['--all --prune']],
+    ['two runs', 'exclusive: true', ['--stack old --prune', '--stack new']],
+    ['two runs, the new stack first', '', ['--stack new', '--stack old --prune']],
+  ])('loses the label that left its step on the way, in %s', async (_, top, runs) => {
+    const stacks = await afterMoving([topicNamed('jobs', 'jobs', { labels: { tier: 'gold', team: 'shop' } })]);
+    list(stacks, undefined, top);
+    stacks.write([topicNamed('jobs', 'jobs', { labels: { team: 'shop' } })], {}, 'new.yaml');
+    let output = '';
+    for (const flags of runs) {
+      output += (await stacks.run(`plan ${flags}`)).output;
+      await stacks.confirm(`apply ${flags}`);
+    }
+    expect(output).toContain('labels.tier');
+    const live = await stacks.cloud.outOfBand('GET', '/v1/projects/acme-dev/topics/jobs', undefined, 'pubsub');
+    expect(live).toEqual(expect.objectContaining({ labels: { team: 'shop' } }));
+    await expectSettled(stacks);
+  });
+
   test('moves between two jobs: the new step is held until the old stack has offered the claim', async () => {
     const stacks = await afterMoving();
     const held = { held: 'stack "old" has not offered it yet', diagnostics: [{ code: 'STEP_MOVED' }] };

@@ -59,10 +59,12 @@ test.each(RANKED)('%s: %j', (kind, step) => {
   expect(kindsOf(step)).toEqual([kind]);
 });
 
-test('a pruned field undoes no outside change', () => {
-  const step = update({ m: { a: 1 } }, { m: { a: 1, b: 2 } }, { m: { a: 1 } });
-  const leaves = [{ field: 'm', path: 'm.b', desired: null, actual: 2, changeable: 'yes' } as const];
-  expect(kindsOf({ ...step, leaves, dropped: [{ path: 'm.b', actual: 2 }] })).toEqual(['dropped-field']);
+test('a cleared field is told by its diff alone, and keeps its danger for JSON', () => {
+  const step = update({ a: 1 }, { a: 1 }, { a: null });
+  const leaves = [{ field: 'a', path: 'a', desired: null, actual: 1, changeable: 'yes' } as const];
+  const cleared = { ...step, leaves, dropped: [{ path: 'a', actual: 1 }] };
+  expect(kindsOf(cleared)).toEqual([]);
+  expect(planStep(cleared).dangers).toMatchObject([{ kind: 'dropped-field' }]);
 });
 
 test('the gravest come first', () => {
@@ -80,13 +82,11 @@ test.each<[string, StepFields]>([
   ['a way out', { ...GROUP, desired: { rules: [{ direction: 'egress', cidr: '0.0.0.0/0' }] } }],
   ['a rule that was as open before', { ...FIREWALL, ...update(OPEN, OPEN, { description: 'new' }) }],
   ['an edit of the playbook', update({ a: 'x' }, { a: 'x' }, { a: 'z' })],
-  ['an edit of a list that the cloud spells out', update({ a: ['x'] }, { a: ['zones/b/x'] }, { a: ['z'] })],
   ['a value over the default that the resource was made with', update({}, { a: 'y' }, { a: 'x' })],
   [
     'a first write that only adds',
     { ...update({}, { a: ['x'], b: 0 }, { a: ['x', 'y'], b: 1, c: 1 }), recorded: null },
   ],
-  ['an edit of a value that the cloud spells out', update({ a: 'x' }, { a: 'zones/b/x' }, { a: 'z' })],
 ])('%s is no danger', (_, step) => {
   expect(kindsOf(step)).toEqual([]);
 });

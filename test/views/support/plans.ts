@@ -1,5 +1,5 @@
 import { dangersBetween } from '../../../src/core/changes/dangers.ts';
-import { withDiff } from '../../../src/core/changes/diff.ts';
+import { driftBetween, withDiff } from '../../../src/core/changes/diff.ts';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import {
   type AppliedStep,
@@ -10,6 +10,7 @@ import {
   summarize,
   summarizeOutcomes,
 } from '../../../src/core/documents/plan.ts';
+import type { JsonObject } from '../../../src/core/values/value.ts';
 import { stepDangers } from '../../../src/plan/dangers/step-dangers.ts';
 import { actionNamed } from '../../../src/providers/google/actions.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
@@ -73,7 +74,8 @@ export function planStep({ losesData = false, ...fields }: StepFields = {}): Pla
   const catalogue = step.provider === 'yandex' ? yandexCatalogue : googleCatalogue;
   const normalized = step.actual ?? {};
   const dangers = dangersBetween(catalogue, step.kind ?? '', [normalized, withDiff(normalized, step.diff)]);
-  const context = { catalogue, change: { normalized, dangers }, hasData: losesData, followsReplacement: false };
+  const since = (applied: JsonObject) => ({ diff: driftBetween(applied, normalized) });
+  const context = { catalogue, change: { normalized, dangers, since }, hasData: losesData, followsReplacement: false };
   return { ...step, dangers: stepDangers(step, { ...context, changedUndeclared: () => [] }) };
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Cloud, codesOf, expectExit, stepAt } from '../../../support/e2e/cloud.ts';
+import { type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../../support/e2e/cloud.ts';
 import { google } from '../../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../support/e2e/resources.ts';
 import { drift } from '../../../support/e2e/verbs.ts';
@@ -93,6 +93,31 @@ it.each([
   expect(step.danger_details).toContainEqual(
     expect.objectContaining({ name: 'outside-change', path: 'messageRetentionDuration' }),
   );
+});
+
+it('takes the first declaration of a billing account for no outside change, but an edit by hand since', async () => {
+  const [first, second] = ['0A1B2C-3D4E5F-6A7B8C', '1A1B2C-3D4E5F-6A7B8C'];
+  const billingAccounts = [first, second].map((id) => ({ id, parent: ORG }));
+  const projects = [{ projectId: 'acme-logs', parent: ORG, billingAccountName: `billingAccounts/${first}` }];
+  const cloud = await openCloudInside({ seed: { billingAccounts, projects } });
+  const link = google('it', 'cloudbilling.projects.link', { project_id: 'acme-logs', billing_account: second });
+  expect(stepAt((await applySteps(cloud, [link])).plan, 'it')).toMatchObject({ change: 'update', dangers: [] });
+  const byHand = { billingAccountName: `billingAccounts/${first}` };
+  await cloud.outOfBand('PUT', `/v1/${PROJECT}/billingInfo`, byHand, 'cloudbilling');
+  expect(stepAt((await cloud.plan()).plan, 'it').dangers).toEqual(['outside-change']);
+});
+
+it('tells a cleared field once, and names no --prune, under dropped_fields: clear', async () => {
+  const cloud = await openProject();
+  const [clear, storage] = [{ dropped_fields: 'clear' }, { allowedPersistenceRegions: ['europe-west1'] }];
+  await applySteps(cloud, topic({ kmsKeyName: 'key', messageStoragePolicy: storage }));
+  await applySteps(cloud, topic());
+  cloud.write({ steps: topic(), defaults: { stack: 'prod', ...clear } });
+  const [planned, drifted] = [(await plan(cloud)).stdout, (await drift(cloud)).stdout];
+  expect(planned.match(/messageStoragePolicy/g)).toHaveLength(1);
+  expect(planned).toMatch(/kmsKeyName left the\s+playbook/);
+  expect(drifted.replace(/\s+/g, ' ')).toContain('The next apply clears it.');
+  expect(planned + drifted).not.toContain('--prune');
 });
 
 it("learns Google's spelling of a text, and warns once", async () => {

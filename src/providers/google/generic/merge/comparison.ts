@@ -1,4 +1,4 @@
-import type { Change, Diff, FieldHistory, Leaf } from '../../../../core/changes/change.ts';
+import type { Change, Diff, Differing, FieldHistory, Leaf } from '../../../../core/changes/change.ts';
 import { withDiff } from '../../../../core/changes/diff.ts';
 import type { Copy, FieldMemory, Spelling } from '../../../../core/log/facts.ts';
 import { hideAt, undeclaredPayloads } from '../../../../core/secrets/named-values.ts';
@@ -156,6 +156,7 @@ export async function compareLive(
     dangers: [],
     normalized: liveSide('normalized'),
     memory: memoryOf(merged.findings, (isWritten && copies?.written) || copies?.remembered),
+    since: (applied) => sinceApplied(resource, input, applied),
     merge: () => decided,
   };
   const seen: PresentObservation = {
@@ -356,7 +357,30 @@ function leavesOf(resource: Resource, { findings }: Merged): readonly Leaf[] {
     actual: change.before,
     changeable: changeability(resource, change, all),
     ...(change.unsetPath !== undefined && { unsetPath: change.unsetPath }),
+    ...(change.node.appliedPath !== change.node.path && { appliedPath: change.node.appliedPath }),
+    ...(change.elements !== undefined && { elements: change.elements }),
   }));
+}
+
+/** Merges the last `applied` values as if the step still declared them. What that would change, others have changed. */
+function sinceApplied(resource: Resource, input: MergeInput, applied: JsonObject): Differing {
+  const isField = (key: string) => key in resource.fields || !(key in resource.desired || key.startsWith(MODIFIER));
+  const merged = merge({
+    ...input,
+    declared: Object.fromEntries(Object.entries(applied).filter(([key]) => isField(key))),
+    history: null,
+    droppedLabels: [],
+    droppedElements: [],
+    emptyValues: input.emptyValues && { ...input.emptyValues, mayBeUnsent: false },
+    sameSecret: () => undefined,
+  });
+  // The log may have an empty object that was never sent. Nobody has removed it, unless Google once returned it.
+  const returned = input.history?.memory?.empty_values?.flatMap(({ path, is_returned }) => (is_returned ? path : []));
+  const leaves = leavesOf(resource, merged).filter(
+    ({ path, actual, desired }) => actual !== null || !jsonEquals(desired, {}) || returned?.includes(path),
+  );
+  const sides = (field: string) => ({ desired: applied[field] ?? null, actual: objectOf(merged.seen)[field] ?? null });
+  return { diff: Object.fromEntries(leaves.map(({ field }) => [field, sides(field)])), leaves };
 }
 
 function memoryOf(findings: readonly Finding[], copies: readonly Copy[] = []): FieldMemory {

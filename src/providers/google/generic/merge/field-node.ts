@@ -1,4 +1,4 @@
-import type { FieldHistory } from '../../../../core/changes/change.ts';
+import type { ElementChanges, FieldHistory } from '../../../../core/changes/change.ts';
 import type { EmptyValue, Spelling } from '../../../../core/log/facts.ts';
 import { hideAt, undeclaredPayloads } from '../../../../core/secrets/named-values.ts';
 import { isJsonObject, type Json, type JsonObject, memberOf, setMember } from '../../../../core/values/value.ts';
@@ -70,6 +70,8 @@ export interface FieldNode {
   readonly field: Field;
   /** The path that reports and facts show: `template.containers[app].image`. */
   readonly path: string;
+  /** See `Leaf`. */
+  readonly appliedPath: string;
   /** The keys that lead to the field in the declaration, with list positions. */
   readonly keys: readonly string[];
   /** The keys of the outermost list around the field. A request writes that list whole. */
@@ -102,6 +104,7 @@ export interface Changed {
   readonly isEmpty?: boolean;
   /** See `Leaf`. */
   readonly unsetPath?: string;
+  readonly elements?: ElementChanges;
 }
 
 /** Why a dropped field stays live. */
@@ -169,6 +172,7 @@ export function childNode(object: FieldNode, key: string): Required<FieldNode> {
     field,
     list: object.list,
     path: object.path === '' ? key : `${object.path}.${key}`,
+    appliedPath: object.appliedPath === '' ? key : `${object.appliedPath}.${key}`,
     keys: [...object.keys, key],
     applied: object.applied === undefined ? undefined : (memberOf(object.applied, key) ?? null),
     live: memberOf(object.live, key) ?? undefined,

@@ -10,6 +10,7 @@ import {
   omit,
   scalarText,
 } from '../../../../core/values/value.ts';
+import { AppliedElements } from './applied-elements.ts';
 import {
   changed,
   type FieldNode,
@@ -83,8 +84,7 @@ export class ListMerge {
   readonly #key: string;
   readonly #sure: Pairs;
   readonly #pairs: Pairs;
-  /** The last applied element, by the position of its live one. */
-  readonly #applied = new Map<number, Json | undefined>();
+  readonly #applied: AppliedElements;
   #pairedTexts: ReadonlySet<string> | undefined;
 
   constructor(merger: Merger, node: FieldNode, declared: readonly Json[]) {
@@ -98,9 +98,7 @@ export class ListMerge {
     this.#key = keyOf(field, declared, live);
     this.#sure = pairSurely(field, declared, live, merger.fits);
     this.#pairs = pairRest(field, declared, live, this.#sure, merger.fits);
-    const applied = listOf(node.applied).filter(isJsonObject);
-    const known = pairRest(field, applied, live, pairSurely(field, applied, live, merger.fits), merger.fits);
-    for (const [then, their] of known) this.#applied.set(their, applied[then]);
+    this.#applied = new AppliedElements(node, { declared, live, sure: this.#sure }, merger.fits);
   }
 
   result(): Merged {
@@ -130,23 +128,25 @@ export class ListMerge {
   }
 
   #element(our: number, their: number | undefined): Merged {
-    const node = this.#placeOf(our, their, this.#declared[our]);
+    const node = this.#placeOf(our, their, our);
     // An element without a key is identified by its values, so changing them makes it a new element.
     const isRewritten = !this.#sure.has(our) && isAnonymous(this.#node.field);
     return this.#merger.value({ ...node, isRewritten }, this.#declared[our] ?? null);
   }
 
-  #placeOf(position: number, their: number | undefined, named = this.#live[position]): FieldNode {
+  #placeOf(position: number, their: number | undefined, our?: number): FieldNode {
     const list = this.#node;
+    const named = our === undefined ? this.#live[position] : this.#declared[our];
     return {
       ...list,
       field: list.field.item,
       path: `${list.path}[${idOf(named, this.#key) ?? position}]`,
+      appliedPath: isJsonObject(named) ? `${list.appliedPath}[${this.#applied.nameOf(our, their)}]` : list.appliedPath,
       keys: [...list.keys, String(position)],
       list: list.list ?? list.keys,
       isElement: true,
       isNew: their === undefined,
-      applied: their === undefined ? undefined : this.#applied.get(their),
+      applied: their === undefined ? undefined : this.#applied.objectAt(their),
       live: their === undefined ? undefined : this.#live[their],
     };
   }
@@ -160,17 +160,22 @@ export class ListMerge {
     if (added.length + theirs.length + goingRepeats.length === 0 && !isReordered) return [];
     const names = (list: readonly Json[]) => list.map((element) => idOf(element, this.#key) ?? element);
     const live = this.#node.field.isOrdered ? seen : inDeclaredOrder(seen, positions);
-    const whole = changed(
-      this.#node,
-      this.#node.live && names(live),
-      names(managed.filter((_, our) => !this.#isRepeated(our))),
-    );
-    if (![...seen, ...managed].some(isJsonObject)) return [whole];
+    const wanted = names(managed.filter((_, our) => !this.#isRepeated(our)));
+    const whole = changed(this.#node, this.#node.live && names(live), wanted);
+    if (![...seen, ...managed].some(isJsonObject)) {
+      const removed = theirs.map((their) => this.#applied.nameOf(undefined, their));
+      return [
+        {
+          ...whole,
+          elements: { removed, added: added.map((our) => this.#applied.nameOf(our, undefined)), isReordered },
+        },
+      ];
+    }
     return [
       ...theirs.map((their) => changed(this.#placeOf(their, their), seen[their], null)),
       ...goingRepeats.map((their, at) => changed(this.#placeOf(seen.length + at, their), seen[their], null)),
-      ...added.map((our) => changed(this.#placeOf(our, undefined, this.#declared[our]), null, managed[our])),
-      ...(isReordered ? [whole] : []),
+      ...added.map((our) => changed(this.#placeOf(our, undefined, our), null, managed[our])),
+      ...(isReordered ? [{ ...whole, elements: { removed: [], added: [], isReordered } }] : []),
     ];
   }
 
@@ -217,7 +222,7 @@ export class ListMerge {
   #swapped(): (readonly [number, number])[] {
     const guessed = [...this.#pairs].filter(([our]) => !this.#sure.has(our));
     const likeness = (our: number, their: number) => {
-      const former = this.#applied.get(their) ?? this.#live[their];
+      const former = this.#applied.objectAt(their) ?? this.#live[their];
       const members = Object.entries(objectOf(this.#declared[our]));
       return members.filter(([key, value]) => jsonEquals(value, memberOf(former, key))).length;
     };

@@ -73,7 +73,7 @@ function mergerOf(input: MergeInput): Merger {
 }
 
 function placeOf(field: Field, live: Json | undefined): FieldNode {
-  return { field, path: field.path, keys: [], list: null, applied: undefined, live };
+  return { field, path: field.path, appliedPath: field.path, keys: [], list: null, applied: undefined, live };
 }
 
 function mergeValue(merger: Merger, node: FieldNode, declared: Json): Merged {

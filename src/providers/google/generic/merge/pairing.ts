@@ -58,6 +58,11 @@ export function pairSurely(list: Field, declared: readonly Json[], live: readonl
   return new Map([...pairs, ...pairMost(ours, theirs, isSame)]);
 }
 
+/** The sure pairs, and those that identifying members give. No position counts. */
+export function pairUnguessed(list: Field, declared: readonly Json[], live: readonly Json[], fits: Fits): Pairs {
+  return pairInTurn(declared, live, pairSurely(list, declared, live, fits), byMembers(list, declared, live, fits));
+}
+
 export function unpaired(pairs: Pairs, declared: readonly Json[], live: readonly Json[]) {
   const taken = new Set(pairs.values());
   return {
@@ -93,14 +98,23 @@ export function isKnownByMembers({ rules, path }: Field): boolean {
 
 /** An element that no member identifies is paired only if it keeps its position. Otherwise it counts as new. */
 function pairByMembers(list: Field, declared: readonly Json[], live: readonly Json[], sure: Pairs, fits: Fits): Pairs {
-  const agreeIn = (path: string) => (our: number, their: number) => {
-    const [wanted, found] = [declared[our], live[their]].map((element) => valueAt(element, path));
-    const field = list.item.atPath(path);
-    return wanted != null && wanted !== '' && fits(wanted, found, field);
-  };
   const keepsPlace = (our: number, their: number) => our === their && declared.length === live.length;
+  return pairInTurn(declared, live, sure, [...byMembers(list, declared, live, fits), keepsPlace]);
+}
+
+type IsSame = (our: number, their: number) => boolean;
+
+/** One test for each member that identifies the list's elements. */
+function byMembers(list: Field, declared: readonly Json[], live: readonly Json[], fits: Fits): readonly IsSame[] {
+  return (list.rules.lists.knownBy?.[list.path] ?? []).map((path) => (our, their) => {
+    const [wanted, found] = [declared[our], live[their]].map((element) => valueAt(element, path));
+    return wanted != null && wanted !== '' && fits(wanted, found, list.item.atPath(path));
+  });
+}
+
+function pairInTurn(declared: readonly Json[], live: readonly Json[], sure: Pairs, tests: readonly IsSame[]): Pairs {
   const pairs = new Map(sure);
-  for (const isSame of [...(list.rules.lists.knownBy?.[list.path] ?? []).map(agreeIn), keepsPlace]) {
+  for (const isSame of tests) {
     const { ours, theirs } = unpaired(pairs, declared, live);
     for (const [our, their] of pairMost(ours, theirs, isSame)) pairs.set(our, their);
   }
@@ -112,7 +126,7 @@ export function mayBeOne(declared: Json | undefined, live: Json | undefined, key
 }
 
 /** Bipartite matching: an element that declares little fits several live ones, so the first fit may be the wrong one. */
-function pairMost(ours: number[], theirs: number[], isSame: (our: number, their: number) => boolean): Pairs {
+function pairMost(ours: number[], theirs: number[], isSame: IsSame): Pairs {
   const partners = new Map<number, number>();
   const pair = (our: number, tried: Set<number>): boolean =>
     theirs.some((their) => {

@@ -17,7 +17,7 @@ export function remarksOn(resource: Resource, decided: Decided, comparedSecrets:
   const { input } = decided;
   const { findings } = decided.merged;
   return [
-    ...ofKind(findings, 'dropped').flatMap(droppedWarning),
+    ...ofKind(findings, 'dropped').flatMap((finding) => droppedWarning(finding, decided)),
     ...ofKind(findings, 'yielded').flatMap((finding) => movedNote(finding, decided)),
     ...deployNote(decided),
     ...ofKind(findings, 'unsendable').map(unsendableWarning),
@@ -74,15 +74,19 @@ function doubtedResendWarnings(resource: Resource): Diagnostic[] {
 
 const WAYS_TO_CLEAR: Readonly<Record<Stay, string>> = {
   'not pruning': '--prune clears it.',
-  'old fact': '--prune keeps it, because infra 0.2.0 applied it. Declare it as null to clear it.',
-  safeguard: '--prune keeps it, because it protects data or access. Declare it as null to clear it.',
+  'old fact': 'It stays, because infra 0.2.0 applied it. Declare it as null to clear it.',
+  safeguard: 'It stays, because it protects data or access. Declare it as null to clear it.',
   fixed: 'No update can clear it.',
 };
 
-function droppedWarning({ path, actual, stays }: Extract<Finding, { kind: 'dropped' }>): Diagnostic[] {
+function droppedWarning(
+  { path, actual, stays }: Extract<Finding, { kind: 'dropped' }>,
+  { input }: Decided,
+): Diagnostic[] {
   if (stays === null) return [];
   const detail = `${path} is no longer declared, and is still ${JSON.stringify(actual)}.`;
-  const hint = `${WAYS_TO_CLEAR[stays]} To let go of it, write create_only: [${path.replace(/\[.*?\]/g, '')}].`;
+  const awaitsApply = stays === 'not pruning' && input.history?.isClearedByApply === true;
+  const hint = `${awaitsApply ? 'The next apply clears it.' : WAYS_TO_CLEAR[stays]} To let go of it, write create_only: [${path.replace(/\[.*?\]/g, '')}].`;
   return [diagnostic('FIELD_DROPPED', detail, { hint })];
 }
 

@@ -34,7 +34,7 @@ function refusalHint(
   const { leaves = [], dropped = [] } = change ?? {};
   const kept = dropped.map(({ path }) => path).filter((path) => !leaves.some((leaf) => leaf.path === path));
   if (kept.length > 0)
-    return `The update kept ${shortList(kept)}, which left the playbook. If Google objects to that, clear it with null or --prune.`;
+    return `The update kept ${shortList(kept)}, which left the playbook. If Google objects to that, declare it as null.`;
   if (leaves.every(({ changeable }) => changeable === 'yes')) return null;
   const replacing =
     observation?.insteadOfReplacement ?? '--replace deletes the resource and creates it with the new value.';

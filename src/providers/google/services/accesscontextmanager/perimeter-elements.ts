@@ -22,6 +22,7 @@ import {
   textAt,
   type ValueObject,
 } from '../../../../core/values/value.ts';
+import { changeOfFields } from '../../../kit/change.ts';
 import {
   choiceField,
   type InputField,
@@ -227,15 +228,19 @@ class Element {
     if (key.kind === 'failed') return pending.size > 0 ? ABSENT : invisible(key, target, projectOf(desired));
     const live = this.#elementsIn(perimeter.value, desired).find((one) => keyOf(one) === key.value);
     if (live === undefined) return ABSENT;
-    const declared = displayObject(desired);
-    const sides = this.#sides.map((side) => {
-      const [ours = null, theirs = {}] = [declared[side], objectOf(live)[side]];
-      return [side, side in declared && jsonEquals(plainRule(ours), plainRule(theirs)) ? ours : theirs];
-    });
-    const actual = { ...declared, ...Object.fromEntries(sides) };
+    const spelledAs = (declared: JsonObject): JsonObject => {
+      const sides = this.#sides.map((side) => {
+        const [ours = null, theirs = {}] = [declared[side], objectOf(live)[side]];
+        return [side, side in declared && jsonEquals(plainRule(ours), plainRule(theirs)) ? ours : theirs];
+      });
+      return { ...declared, ...Object.fromEntries(sides) };
+    };
+    const actual = spelledAs(displayObject(desired));
+    const since = (applied: JsonObject) => changeOfFields({ ...target, desired: applied }, spelledAs(applied));
     return found(target, this.#list === 'resources' ? { ...actual, resource: key.value } : actual, {
       id: idOf(perimeterOf(desired), textAt(desired, 'config'), this.#list, key.value),
       actual,
+      change: { ...changeOfFields(target, actual), since },
     });
   };
 

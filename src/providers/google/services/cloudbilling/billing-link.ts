@@ -54,7 +54,7 @@ export const kind: ResourceDefinition = {
   requests,
   fromForeign,
   containers: IN_PROJECT.containers,
-  traits: { isUpkeep: true },
+  traits: { isUpkeep: true, isSettingOfParent: true },
   permissions: {
     create: ['resourcemanager.projects.createBillingAssignment'],
     update: ['resourcemanager.projects.createBillingAssignment'],
