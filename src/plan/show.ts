@@ -1,5 +1,5 @@
 import { driftVerdict } from '../core/changes/diff.ts';
-import { diagnostic } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { hasPendingWrite, type PlanStep } from '../core/documents/plan.ts';
 import { redact } from '../core/secrets/redaction.ts';
 import { namesNobody } from '../core/steps/authority.ts';
@@ -60,7 +60,7 @@ export function showStep(run: PlannedStep): PlanStep {
     hold: run.held && shownHold(run.held),
     drift: isReport ? driftVerdict(recorded, observation, item.declaration.fields) : null,
     preflight: null,
-    diagnostics: run.diagnostics,
+    diagnostics: withRequestNotes(run),
     resource_id: live?.id ?? null,
     state: live?.state ?? null,
     kind: item.spec.resourceType,
@@ -161,4 +161,13 @@ export function showSkipped(step: Step, why: Skip, catalogues: Catalogues): Plan
     kind: catalogues.get(step.provider)?.findAction(step.action, null)?.resourceType ?? null,
     dangers: [],
   };
+}
+
+/** Several requests of a step may have the same option. */
+function withRequestNotes(run: PlannedStep): readonly Diagnostic[] {
+  const notes = [...(run.deletion?.requests ?? []), ...run.requests].flatMap(({ notes = [] }) => notes);
+  if (notes.length === 0) return run.diagnostics;
+  const { address, source } = run.item.step;
+  const located = notes.map((note) => [note.detail, { ...note, address, urn: run.urn, source }] as const);
+  return [...run.diagnostics, ...new Map(located).values()];
 }

@@ -1,4 +1,4 @@
-import { type CodeEntry, entry, warn } from './entry.ts';
+import { type CodeEntry, entry, note, warn } from './entry.ts';
 
 /** Codes that all providers share. */
 export const PROVIDERS = {
@@ -133,6 +133,10 @@ export const PROVIDERS = {
   NOT_IN_EFFECT: warn(
     'The change does not reach what is running',
     "The cloud stores the new value, but uses it only later. For example, a new startup script runs at the machine's next boot. `apply` does not wait for that. See docs/reference/readiness.md.",
+  ),
+  REQUEST_OPTION: note(
+    'The request does more than the fields show',
+    "The request has an option or a value that changes the resource, and that is not among the step's changed fields. Either infra adds it, because the cloud needs it, or it is one of the step's `options`, which each update repeats.",
   ),
   BUILT_IN_PARTS: warn(
     'The create makes further parts',

@@ -158,6 +158,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   IRREVERSIBLE: 'Try the change on a copy, and take a backup before you apply it.',
   NOT_IN_EFFECT: 'Restart or replace the resource when it suits you.',
   INTERRUPTS: 'Apply at a time when the interruption does no harm.',
+  REQUEST_OPTION: 'Nothing, if you want that effect. On Google, a declared field or option replaces the one that infra adds.',
   BUILT_IN_PARTS: 'You can leave the extra user and database. To remove them, delete first the database and then the user with `yc`.',
   NOT_READY: 'Run the same apply again to go on waiting, or give the step a longer `timeout`.',
   ACTION_NEEDED: 'Do what the hint says, or what the cloud documents for that state.',

@@ -329,6 +329,8 @@ export interface PlannedRequest {
   readonly call: WouldCall | { readonly argv: readonly string[] };
   /** The calls that send values of this request again if the cloud drops them. `logical` covers those values already. */
   readonly repeats?: readonly PlannedRequest['call'][];
+  /** The options that change the resource, and that neither the step's fields nor its diff show. */
+  readonly notes?: readonly Diagnostic[];
 }
 
 /** A request whose intent is in the log without an outcome. */

@@ -33,6 +33,7 @@ import {
   RULE_BOOK,
   SUCCESSORS,
 } from './actions.ts';
+import { additionNotes } from './definition/additions.ts';
 import type { LinkedStep, ResourceDefinition } from './definition/define-resource.ts';
 import { dataStateOf, withGuardOff } from './generic/deletion/data-state.ts';
 import { withShortReferences } from './generic/input/spelling.ts';
@@ -148,10 +149,14 @@ export const googleCatalogue: ProviderCatalogue = {
   includesGrant,
   restoresAccess: (resourceType) => resourceType.startsWith('iam.'),
   batchLimit: (declaration, change) => resourceOf(declaration)?.batchLimit?.(change) ?? Number.POSITIVE_INFINITY,
-  requests: (context, step) =>
-    (resourceOf(context.declaration)?.requests(context) ?? []).map((request) =>
-      plannedRequest(request, step.endpoint, context.desired),
-    ),
+  requests: (context, step) => {
+    const kind = resourceOf(context.declaration);
+    return (kind?.requests(context) ?? []).map((request) => {
+      const planned = plannedRequest(request, step.endpoint, context.desired);
+      const notes = additionNotes(request, context, kind?.additions);
+      return notes.length === 0 ? planned : { ...planned, notes };
+    });
+  },
   readRequests: (declaration, desired, step) => {
     const request = actionNamed(declaration.action.name)?.action.request?.(desired);
     if (request === undefined) throw new TypeError(`${declaration.action.name} is no read`);

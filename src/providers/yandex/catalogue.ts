@@ -43,6 +43,7 @@ import type { KindDefinition, Words } from './model.ts';
 import { NONCE_LABEL, ownerOf, ownerOfUrn, ownerOptions, ownershipLabels, SPEC_LABEL } from './ownership.ts';
 import { resultShape } from './results.ts';
 import { specLabel, withSpec } from './spec.ts';
+import { flagNotes } from './yc/added-flags.ts';
 import {
   asSent,
   completionWords,
@@ -303,7 +304,10 @@ function writeRequests(context: ChangeContext): readonly PlannedRequest[] {
   const { declaration, desired, change, observation } = context;
   const definition = findKind(declaration.action.resourceType);
   if (definition === null) return [];
-  const planned = (words: Words, logical = words) => plannedRequest(asSent(definition, words), declaration, logical);
+  const planned = (words: Words, logical = words) => ({
+    ...plannedRequest(asSent(definition, words), declaration, logical),
+    notes: flagNotes(words, desired),
+  });
   if (isChild(definition))
     return childCommands(definition, context, PLACEHOLDERS.nonce).map((command) => planned(argvOfCommand(command)));
   const id = observation?.id ?? PLACEHOLDERS.id;

@@ -30,6 +30,7 @@ import { projectUrn } from '../names.ts';
 import type { Answer, Reads } from '../reads/reads.ts';
 import type { ApiFailure, ApiRequest, GoogleClient } from '../transport/client.ts';
 import type { Timing } from '../transport/timing.ts';
+import type { Additions } from './additions.ts';
 import { projectIdIn } from './inputs.ts';
 import type { Listing } from './listing.ts';
 import type { InputCompletion, ShortName } from './place-keys.ts';
@@ -265,6 +266,8 @@ export interface ResourceDefinition extends ReadDefinition {
   readonly undeclaredIn?: (resource: JsonObject) => FindUndeclared;
   /** The writes of a change, the primary one last. */
   readonly requests: (context: ChangeContext) => readonly ApiRequest[];
+  /** The effects of what those requests have beyond the planned fields. */
+  readonly additions?: Additions | undefined;
   /** Steps with the same key are written together, and never at the same time as other steps with that key. */
   readonly batchKey?: (desired: ValueObject) => string | null;
   /** The maximum number of steps in one request. Default: no limit. */

@@ -159,6 +159,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       return assessDelete(resource, write.live, book.dataKindsIn(`${service}.${resource.collection.kind}`), reads);
     },
     requests: (context) => plannedRequests(of(context.desired), context),
+    additions: rules.requests.additions,
     batchKey: (desired) => lockOf(of(desired)),
     batchLimit: () => 1,
     write: async (operation, writing) => {

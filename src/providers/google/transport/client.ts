@@ -63,6 +63,11 @@ export interface ApiRequest extends Pick<ApiCall, 'ifMatch'> {
   readonly logical?: Json;
   /** Only in a plan: see `PlannedRequest.repeats`. */
   readonly repeats?: readonly Pick<ApiRequest, 'service' | 'method' | 'path' | 'query' | 'body'>[];
+  /**
+   * Only in a plan: the query parameters and body members, by dotted path, that are neither the resource's name nor its
+   * planned fields. Default: the whole query.
+   */
+  readonly added?: Readonly<Record<string, Json>>;
   /** The service that has the request's operation. Default: `service`. */
   readonly polledAt?: GoogleService;
 }

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { ALL_KINDS, kindName } from '../../../../src/providers/yandex/actions.ts';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import { FOLDER } from '../../../support/e2e/yandex.ts';
+import { unexplainedFlags } from './added-flags.ts';
 import {
   applied,
   census,
@@ -43,16 +44,20 @@ test.each([
 ] as const)('every kind is created, changed in place and destroyed, with %s', { timeout: 60_000 }, async (_, knobs) => {
   const cloud = await openCloud(knobs);
   declare(cloud, EVERYTHING);
+  expect(unexplainedFlags((await cloud.plan()).plan.steps)).toEqual([]);
   await settled(cloud);
 
   declare(cloud, edited(EVERYTHING, EDITS));
   expect(await changes(cloud)).toEqual(Object.fromEntries(Object.keys(EDITS).map((step) => [step, 'update'])));
+  expect(unexplainedFlags((await cloud.plan()).plan.steps)).toEqual([]);
   const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
   expect(stdout).toMatch(/target_groups\[\w+\]\.health_check_path \(of web\): \(not set\) → "?\/healthz/);
   expect(stdout).toContain('static_routes[10.8.0.0/16]');
   await settled(cloud);
   expect(census(cloud)).toMatchObject({ 'iam service-account: keys': 1, 'lockbox secret: versions': 6 });
 
+  const deletes = await cloud.run(['destroy', 'playbook.yaml', '--format', 'json']);
+  expect(unexplainedFlags(JSON.parse(deletes.stdout).steps)).toEqual([]);
   expectExit(await destroy(cloud), 0);
   expect(census(cloud)).toEqual({});
   expect(Object.values(cloud.fake.state().folders).find(({ name }) => name === 'staging')?.status).toBe(

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import type { YcCloud } from '../../../support/e2e/yandex.ts';
 import { copying } from '../../shared-set-up.ts';
+import { unexplainedFlags } from './added-flags.ts';
 import {
   census,
   changes,
@@ -29,7 +30,10 @@ test('a machine is resized under allow_restart, and its disks, routes and labels
   });
 
   declare(cloud, edited(MACHINE, MACHINE_EDITS));
-  expect((await cloud.plan()).stdout).toContain('It gets another public address.');
+  const { stdout, plan } = await cloud.plan();
+  expect(stdout).toContain('It gets another public address.');
+  expect(stdout).toContain('the subnet has no route table until the next command');
+  expect(unexplainedFlags(plan.steps)).toEqual([]);
   await settled(cloud);
   const verbs = writesOf(cloud).flatMap((words) => /^compute instance (.*)/.exec(words)?.[1] ?? []);
   expect(verbs).toEqual(['stop', 'update', 'detach-disk', 'attach-disk', 'start', 'add-labels']);

@@ -13,19 +13,30 @@ const BUILT_IN_FILTERS = {
 };
 const BUILT_IN = Object.keys(BUILT_IN_FILTERS);
 
-function sinkDefaults(_sink: JsonObject, { world, name, id = '' }: StoreRequest): JsonObject {
+function sinkDefaults(_sink: JsonObject, request: StoreRequest): JsonObject {
+  const { name, id = '' } = request;
   const filter = ownEntry(BUILT_IN_FILTERS, id);
   if (filter !== undefined)
     return { filter, destination: `logging.googleapis.com/${name.replace('/sinks/', '/locations/global/buckets/')}` };
+  const isShared = name.startsWith('projects/') && !asksForOwnWriter(request);
+  return { writerIdentity: isShared ? SHARED_WRITER : ownWriter(request) };
+}
+
+const SHARED_WRITER = 'serviceAccount:cloud-logs@system.gserviceaccount.com';
+
+const asksForOwnWriter = ({ query }: StoreRequest) => query['uniqueWriterIdentity'] === 'true';
+
+function ownWriter({ world, name }: StoreRequest): string {
   const level = ownEntry({ organizations: 'org-', folders: 'folder-' }, name.split('/')[0] ?? '') ?? '';
-  const account = `service-${level}${ownerNumber(world, name)}@gcp-sa-logging.iam.gserviceaccount.com`;
-  return { writerIdentity: `serviceAccount:${account}` };
+  return `serviceAccount:service-${level}${ownerNumber(world, name)}@gcp-sa-logging.iam.gserviceaccount.com`;
 }
 
 const SINKS: Habits = {
   names: 'short',
   builtIn: BUILT_IN,
   defaults: sinkDefaults,
+  rewrites: ({ writerIdentity }, request) =>
+    writerIdentity === SHARED_WRITER && asksForOwnWriter(request) ? { writerIdentity: ownWriter(request) } : {},
   check: (_sink, _live, { id }) => {
     if (id === '_Required') throw invalidArgument('The sink _Required cannot be modified.');
   },

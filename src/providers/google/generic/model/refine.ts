@@ -8,6 +8,7 @@ import type { Json, JsonObject, Value, ValueObject } from '../../../../core/valu
 import type { DangerRules } from '../../../kit/dangers.ts';
 import type { EditEffect } from '../../../kit/effects.ts';
 import type { LinkProblem } from '../../../kit/inputs.ts';
+import type { Additions } from '../../definition/additions.ts';
 import type { Assess, OrderRules, Permissions, ResourceDefinition, Writer } from '../../definition/define-resource.ts';
 import type { AccessRule } from '../../iam/access-effect.ts';
 import type { GrantFields } from '../../iam/field-grants.ts';
@@ -343,13 +344,19 @@ interface CopyRules {
 }
 
 /** Completes a request that was built from the declared fields. It also gets the step's desired value. */
-export type Completion = (request: ApiRequest, desired: JsonObject, changed?: ChangedFields) => ApiRequest;
+export type Completion = (request: ApiRequest, desired: JsonObject, update?: Updated) => ApiRequest;
 
-/** The top-level fields that an update changes, each with its live value or null. */
-export type ChangedFields = JsonObject;
+/** The resource that an update changes. */
+export interface Updated {
+  readonly live: JsonObject;
+  /** The top-level fields that change, each with its live value or null. */
+  readonly changed: JsonObject;
+}
 
 /** Additions to every request. */
 interface RequestRules {
+  /** The effect of each option and member that the other rules add. A plan shows one without a row by its name. */
+  readonly additions?: Additions;
   /** Fields that a create sends unless the step declares them. */
   readonly defaults?: JsonObject;
   /** Options that are sent unless the step gives them. */
@@ -357,7 +364,7 @@ interface RequestRules {
   /** Declared fields that a method also takes as the option of that name. */
   readonly fieldOptions?: readonly string[];
   /** Rewrites every finished request, reads included. */
-  readonly rewrite?: (request: ApiRequest, desired: JsonObject) => ApiRequest;
+  readonly rewrite?: ((request: ApiRequest, desired: JsonObject) => ApiRequest) | undefined;
   /** Puts declared values into the form that Google reads them in. Facts and digests keep them as declared. */
   readonly encode?: ((body: Json) => Json) | undefined;
   /**

@@ -17,7 +17,7 @@ import type { ApiRequest } from '../../transport/client.ts';
 import { isUnspecified } from '../merge/scalars.ts';
 import type { Slots } from './calls.ts';
 import type { Field } from './field.ts';
-import type { ChangedFields } from './refine.ts';
+import type { Updated } from './refine.ts';
 import { CREATE_LABELS, type Resource } from './resource.ts';
 
 /** A resource as it was last read. */
@@ -55,13 +55,13 @@ export function carriedName(resource: Resource, { carries = {} }: Method, name: 
 }
 
 const USUAL_VERBS = { get: 'GET', list: 'GET', create: 'POST', update: 'PATCH', delete: 'DELETE' } as const;
-type Content = Omit<Call, 'method' | 'verb' | 'always'> & { readonly changed?: ChangedFields };
+type Content = Omit<Call, 'method' | 'verb' | 'always'> & { readonly update?: Updated };
 
 export function standardRequest(resource: Resource, which: keyof typeof USUAL_VERBS, content: Content): ApiRequest {
   const method = resource.collection[which] ?? {};
   const { options, complete } = resource.rules.requests;
   const request = requestOf(resource, { method, verb: USUAL_VERBS[which], always: options?.[which], ...content });
-  return complete?.[which]?.(request, displayObject(resource.desired), content.changed) ?? request;
+  return complete?.[which]?.(request, displayObject(resource.desired), content.update) ?? request;
 }
 
 function requestOf(resource: Resource, call: Call): ApiRequest {

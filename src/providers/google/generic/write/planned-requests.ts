@@ -17,6 +17,7 @@ import {
   type Write,
 } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
+import { addedMembers, addedOptions, withoutAdditions } from './added.ts';
 import { editOfFields, editToShow, logicalEdit } from './edit.ts';
 import { restartWrites } from './restart.ts';
 import { updateWrites } from './update-requests.ts';
@@ -48,11 +49,18 @@ export function plannedRequests(resource: Resource, context: ChangeContext): Api
   // The digest covers the bindings, so that a plan does not clear one that was added after its review.
   const unbinds = context.change === 'delete' ? boundTo(resource, body) : [];
   const repeats = context.change === 'create' ? repeatWrites(resource).map((write) => write.build({ name, body })) : [];
-  return shown.map((write, index) => ({
-    ...write.build({ name, body }),
-    ...(index === 0 && repeats.length > 0 && { repeats }),
-    logical: { ...(logical[index] ?? write).build({ name, body: {} }), ...(unbinds.length > 0 && { unbinds }) },
-  }));
+  const bare = withoutAdditions(resource);
+  const unadded = bare === resource ? [] : plannedWrites(bare, context, editToShow);
+  return shown.map((write, index) => {
+    const request = write.build({ name, body });
+    const members = addedMembers(write.method, request, unadded[index]?.build({ name, body }), body);
+    return {
+      ...request,
+      ...(index === 0 && repeats.length > 0 && { repeats }),
+      added: { ...addedOptions(resource, write.method, request), ...members },
+      logical: { ...(logical[index] ?? write).build({ name, body: {} }), ...(unbinds.length > 0 && { unbinds }) },
+    };
+  });
 }
 
 /** The updates that follow a create if Google drops some of its fields. */

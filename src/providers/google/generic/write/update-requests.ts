@@ -108,7 +108,13 @@ function updateWrite(resource: Resource, edit: Edit, masked?: readonly string[])
     ];
     const body = wrapper === undefined ? fields : { [wrapper]: fields };
     const changed = Object.fromEntries(keys.map((key) => [key, live[key] ?? null]));
-    return standardRequest(resource, 'update', { path: pathOf(resource, name), name, body, slots, changed });
+    return standardRequest(resource, 'update', {
+      path: pathOf(resource, name),
+      name,
+      body,
+      slots,
+      update: { live, changed },
+    });
   };
   return { method, build, fields: keys };
 }

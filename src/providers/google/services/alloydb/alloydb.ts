@@ -97,7 +97,10 @@ export const refinement = [
   cluster,
   instance,
   refine('alloydb.backups', {
-    requests: { complete: { create: withFields(() => ({ type: 'ON_DEMAND' })) } },
+    requests: {
+      additions: { type: null },
+      complete: { create: withFields(() => ({ type: 'ON_DEMAND' })) },
+    },
     deletion: { holdsData: true },
   }),
   refine('alloydb.clusters.users', {

@@ -54,7 +54,10 @@ const dataset = refine('bigquery.datasets', {
     },
   },
   lists: { sets: ['access'], sharedWithEntries: grantedEntries },
-  requests: { rewrite: guardingAccess },
+  requests: {
+    additions: { accessPolicyVersion: null },
+    rewrite: guardingAccess,
+  },
   accessEffect,
   effects: [
     {
@@ -159,7 +162,10 @@ const table = refine('bigquery.datasets.tables', {
   },
   update: { refusal: whyColumnsAreRefused },
   lists: { derived: partitionColumns },
-  requests: { complete: { update: withColumnsInPlace } },
+  requests: {
+    additions: { schema: null },
+    complete: { update: withColumnsInPlace },
+  },
   changes: {
     knownInDepth: true,
     fixed: [
@@ -213,7 +219,10 @@ const inJobLocation: Completion = (request, { jobReference }) => {
 };
 
 const job = refine('bigquery.jobs', {
-  requests: { complete: { get: inJobLocation, delete: inJobLocation } },
+  requests: {
+    additions: { location: null },
+    complete: { get: inJobLocation, delete: inJobLocation },
+  },
   // The delete removes the record of the job, and leaves its results.
   deletion: { method: { path: 'projects/*/jobs/*/delete', options: { location: 's' } } },
   replacement: { reservesName: true },
@@ -226,7 +235,10 @@ export const refinement = [
   refine('bigquery.datasets.models', { deletion: { holdsData: true } }),
   refine('bigquery.datasets.tables.rowAccessPolicies', {
     // Without `force`, Google refuses to delete a table's last policy.
-    requests: { complete: { delete: (request) => ({ ...request, query: { force: 'true', ...request.query } }) } },
+    requests: {
+      additions: { force: "so it goes even if it is the table's last policy" },
+      complete: { delete: (request) => ({ ...request, query: { force: 'true', ...request.query } }) },
+    },
     dangers: {
       grantees: allowsEach(),
       filterPredicate: [

@@ -48,7 +48,10 @@ export const refinement = refine('cloudidentity.groups', {
     declared: { path: ADDRESS, inputs: ['groupKey'], read: (input) => addressOfGroup(input) || undefined },
   },
   input: { extraKeys: [AUTHORITATIVE] },
-  requests: { complete: { create: withoutOwner } },
+  requests: {
+    additions: { initialGroupConfig: 'so the caller does not become its owner' },
+    complete: { create: withoutOwner },
+  },
   changes: { knownInDepth: true, fixed: ['groupKey'] },
   compare: { same: { 'groupKey.id': ignoreCase } },
   // Google binds a grant to the group's id, so a new group with the same address has no access.

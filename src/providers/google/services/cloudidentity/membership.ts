@@ -115,7 +115,10 @@ export const refinement = refine(MEMBERSHIP, {
   naming: { uniqueBy: ['preferredMemberKey.id', 'preferredMemberKey.namespace'] },
   coversMethods: { modifyMembershipRoles: 'roles' },
   input: { extraKeys: [AUTHORITATIVE], normalize: withMemberRole },
-  requests: { complete: { create: withFields(() => ({ roles: [MEMBER] })) } },
+  requests: {
+    additions: { roles: null },
+    complete: { create: withFields(() => ({ roles: [MEMBER] })) },
+  },
   changes: { knownInDepth: true },
   compare: { same: { 'preferredMemberKey.id': ignoreCase } },
   update: { calls: { roles: roleCalls } },

@@ -31,7 +31,12 @@ const key = refine('cloudkms.keyRings.cryptoKeys', {
     changeable: ['nextRotationTime'],
     fixed: ['purpose', 'importOnly', 'destroyScheduledDuration', 'cryptoKeyBackend', 'versionTemplate.protectionLevel'],
   },
-  requests: { complete: { create: withFirstRotation, update: withNextRotation } },
+  requests: {
+    additions: {
+      nextRotationTime: (live, time) => (live && time !== null ? 'so the new period starts with the apply' : null),
+    },
+    complete: { create: withFirstRotation, update: withNextRotation },
+  },
   compare: { movedByGoogle: { nextRotationTime: rotated } },
   effects: [
     {

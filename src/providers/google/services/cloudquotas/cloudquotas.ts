@@ -33,5 +33,8 @@ export const refinement = refine('cloudquotas.quotaPreferences', {
   naming: { foundBy: ['service', 'quotaId', 'dimensions'] },
   compare: { notReturned: ['quotaConfig.annotations'] },
   health: { waiting: ungrantedQuota },
-  requests: { rewrite: asWholeRequest },
+  requests: {
+    additions: { ...Object.fromEntries(OF_THE_REQUEST.map((key) => [key, null])) },
+    rewrite: asWholeRequest,
+  },
 });

@@ -14,10 +14,10 @@ export const service = describeService('cloudtasks', {
 const BY_MEMBERS = ['rateLimits', 'retryConfig'];
 
 /** Google's own clients name the members of these objects in the mask. `maxBurstSize` is output only. */
-const withMembersInMask: Completion = (request, _desired, changed = {}) =>
+const withMembersInMask: Completion = (request, _desired, update) =>
   withMask(request, (paths) =>
     paths.flatMap((path) => {
-      const [before, after] = [objectOf(changed[path]), objectOf(objectOf(request.body)[path])];
+      const [before, after] = [objectOf(update?.changed[path]), objectOf(objectOf(request.body)[path])];
       const members = Object.keys({ ...before, ...after }).filter((key) => key !== 'maxBurstSize');
       return BY_MEMBERS.includes(path) && members.length > 0 ? members.map((key) => `${path}.${key}`) : path;
     }),

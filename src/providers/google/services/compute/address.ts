@@ -7,6 +7,7 @@ export const refinement = refine('compute.addresses', {
   example: { project: 'acme-net', region: 'europe-west1', name: 'egress', labels: { team: 'net' } },
   input: { normalize: withNetworkPath },
   requests: {
+    additions: { networkTier: null },
     complete: {
       // A project's default tier may be STANDARD, and a global address can't have that.
       create: withFields(

@@ -49,7 +49,10 @@ const PORTS = Object.entries(DEFAULT_PORTS).map(([protocol, port]): [string, Der
 ]);
 
 const healthCheck = refine('compute.healthChecks', {
-  requests: { complete: { create: withCheckType, update: withCheckType } },
+  requests: {
+    additions: { type: (live) => live && 'which the new block needs' },
+    complete: { create: withCheckType, update: withCheckType },
+  },
   create: { refusal: whyPortIsMissing },
   input: { check: warnOfOtherType },
   changes: { knownInDepth: true, changeable: ['type'] },
@@ -63,7 +66,10 @@ const limits = (...names: string[]) => names.map((name) => `backends.max${name}`
 
 const backendService = refine('compute.backendServices', {
   create: { refusal: (service, name) => whyTtlIsRefused(service) ?? whyLimitIsRefused(service, name) },
-  requests: { complete: { update: withoutUnusedTtls } },
+  requests: {
+    additions: { cdnPolicy: 'which the cache mode does not use' },
+    complete: { update: withoutUnusedTtls },
+  },
   changes: { knownInDepth: true, fixed: ['network'] },
   compare: {
     same: {
@@ -101,7 +107,10 @@ const backendService = refine('compute.backendServices', {
 
 const backendBucket = refine('compute.backendBuckets', {
   create: { refusal: whyTtlIsRefused },
-  requests: { complete: { update: withoutUnusedTtls } },
+  requests: {
+    additions: { cdnPolicy: 'which the cache mode does not use' },
+    complete: { update: withoutUnusedTtls },
+  },
   changes: { knownInDepth: true },
   lists: { sets: ['customResponseHeaders'] },
   dangers: { edgeSecurityPolicy: protects() },
@@ -177,7 +186,10 @@ function warnOfSelfManaged({ managed, type = null }: ValueObject): LinkProblem[]
 const certificate = refine('compute.sslCertificates', {
   input: { check: warnOfSelfManaged },
   // Google's default is SELF_MANAGED, also beside `managed`.
-  requests: { complete: { create: withFields((body) => 'managed' in body && { type: 'MANAGED' }) } },
+  requests: {
+    additions: { type: null },
+    complete: { create: withFields((body) => 'managed' in body && { type: 'MANAGED' }) },
+  },
   changes: { knownInDepth: true },
   compare: {
     movedByGoogle: { certificate: (_declared, _live, { type }) => (type === 'MANAGED' ? 'renewal' : null) },

@@ -282,7 +282,10 @@ const machine = refine('compute.instances', {
     ordered: ORDERED,
     sets: SETS,
   },
-  requests: { complete: { create: withMachineDisks, update: withoutInitializeParams } },
+  requests: {
+    additions: { disks: null },
+    complete: { create: withMachineDisks, update: withoutInitializeParams },
+  },
   update: {
     methods: { status: STATUS_METHODS },
     calls: { serviceAccounts: accountCalls, disks: diskCalls, networkInterfaces: interfaceCalls, status: statusCalls },
@@ -319,7 +322,10 @@ const template = refine('compute.instanceTemplates', {
     same: { 'properties.serviceAccounts.email': defaultAccount, 'properties.minCpuPlatform': anyCpuPlatform },
   },
   lists: { ordered: within('properties', ORDERED), sets: within('properties', SETS) },
-  requests: { complete: { create: withTemplateDisks } },
+  requests: {
+    additions: { 'properties.disks': null },
+    complete: { create: withTemplateDisks },
+  },
   dangers: { 'properties.networkInterfaces.accessConfigs': externalAddress },
   deletion: { refused: { users: usersAmong(['instanceGroupManagers']) } },
   import: { reported: ['networkInterfaces.name'] },

@@ -36,6 +36,7 @@ export const refinement = refine('compute.networks', {
   requests: {
     // Without this field Google creates a legacy network.
     defaults: { autoCreateSubnetworks: false },
+    additions: { autoCreateSubnetworks: 'so the network has only the subnets that you declare' },
   },
   update: { methods: { autoCreateSubnetworks: { false: 'switchToCustomMode' } }, oneFieldPerUpdate: true },
   effects: [

@@ -35,7 +35,11 @@ export const refinement = refine('compute.networks.peerings', {
   },
   input: { normalize: withNetworkPath },
   changes: { knownInDepth: true, fixed: ['network'] },
-  requests: { defaults: { exchangeSubnetRoutes: true }, complete: { create: withoutCustomRoutes } },
+  requests: {
+    additions: { exchangeSubnetRoutes: null, networkPeering: null },
+    defaults: { exchangeSubnetRoutes: true },
+    complete: { create: withoutCustomRoutes },
+  },
   // A peering locks both of its networks, and a route can't change meanwhile.
   lock: { per: 'run' },
   permissions: {

@@ -225,7 +225,13 @@ const cluster = refine('container.clusters', {
   order: { bringsPool: workloadPoolOf },
   coversMethods: { updateMaster: 'initialClusterVersion' },
   input: { check: blocksThatStayOff },
-  requests: { complete: { create: completeCluster } },
+  requests: {
+    additions: {
+      'addonsConfig.gcePersistentDiskCsiDriverConfig': 'until the update after the create',
+      initialNodeCount: 'for the pool that the next request deletes',
+    },
+    complete: { create: completeCluster },
+  },
   create: {
     refusal: (fields, name) => whyOwnZoneIsMissing(fields, name) ?? whyEndpointIsRefused(fields),
     setsLater: setAfterClusterCreate,

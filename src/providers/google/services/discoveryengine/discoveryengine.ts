@@ -17,7 +17,10 @@ function solutionOf(fields: JsonObject): JsonObject | false {
 }
 
 const engine = refine('discoveryengine.collections.engines', {
-  requests: { complete: { create: withFields(solutionOf) } },
+  requests: {
+    additions: { solutionType: null },
+    complete: { create: withFields(solutionOf) },
+  },
   create: {
     refusal: (fields) =>
       fields['solutionType'] || solutionOf(fields)

@@ -52,6 +52,7 @@ const zone = refine('dns.managedZones', {
   requests: {
     // Google refuses a zone without this field, but takes an empty one.
     defaults: { description: '' },
+    additions: { description: null },
   },
   import: {
     // Google sets these, though its document does not mark them as output only.

@@ -1,11 +1,23 @@
+import { valueAt } from '../../../../core/paths.ts';
 import { inlineValue } from '../../../../core/text/inline-value.ts';
-import { type Json, objectOf, textAt } from '../../../../core/values/value.ts';
+import { type Json, type JsonObject, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import { exemptsBeyond, protects, turnsOff } from '../../../kit/dangers.ts';
 import { widening } from '../../../kit/widening.ts';
-import { refine, trimmed } from '../../generic/model/refine.ts';
+import { type Completion, refine, trimmed } from '../../generic/model/refine.ts';
 
 /** Google refuses a sink of an organisation or folder that has no writer of its own. */
 const OWN_WRITER = { uniqueWriterIdentity: true };
+
+const NEW_WRITER = 'so the sink gets a new writerIdentity, which may need a grant on the destination';
+
+/** An older sink of a project writes as one account that all of Google's customers share. */
+const hasSharedWriter = (sink: JsonObject) => /(^|:)cloud-logs@/.test(textAt(sink, 'writerIdentity'));
+
+/** `uniqueWriterIdentity` would replace the shared writer, and only the step may ask for that. */
+const keepingSharedWriter: Completion = (request, desired, update) =>
+  hasSharedWriter(update?.live ?? {}) && valueAt(desired, '@options.uniqueWriterIdentity') == null
+    ? { ...request, query: omit(request.query ?? {}, ['uniqueWriterIdentity']) }
+    : request;
 
 const filterOf = (exclusion: Json) => textAt(objectOf(exclusion), 'filter').trim();
 
@@ -48,6 +60,14 @@ export const refinement = refine('logging.sinks', {
   changes: { knownInDepth: true },
   compare: { same: { filter: trimmed, 'exclusions.filter': trimmed } },
   update: { repeats: ['destination', 'filter'] },
-  requests: { options: { create: OWN_WRITER, update: OWN_WRITER } },
+  requests: {
+    options: { create: OWN_WRITER, update: OWN_WRITER },
+    complete: { update: keepingSharedWriter },
+    additions: {
+      uniqueWriterIdentity: (live, isOwn) =>
+        isOwn === 'true' && (live === null || hasSharedWriter(live)) ? NEW_WRITER : null,
+      customWriterIdentity: (live, writer) => (live?.['writerIdentity'] === writer ? null : NEW_WRITER),
+    },
+  },
   dangers: { disabled: turnsOff, exclusions: EXCLUDES, filter: FILTERS, includeChildren: protects() },
 });

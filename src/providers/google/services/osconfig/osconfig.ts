@@ -28,6 +28,9 @@ const cancelledRollout: WaitingRule = ({ rolloutState }, { changing }) => {
 export const refinement = [
   refine('osconfig.osPolicyAssignments', { input: { staysUntyped: true }, health: { waiting: cancelledRollout } }),
   refine('osconfig.patchDeployments', {
-    requests: { complete: { create: withFrequency, update: withFrequency } },
+    requests: {
+      additions: { 'recurringSchedule.frequency': null },
+      complete: { create: withFrequency, update: withFrequency },
+    },
   }),
 ];

@@ -35,7 +35,10 @@ export const refinement = refine('privilegedaccessmanager.entitlements', {
     ],
   },
   // Without force, even a grant that has ended stops the delete. The plan still refuses it while a grant is active.
-  requests: { options: { delete: { force: true } } },
+  requests: {
+    additions: { force: 'which deletes its ended grants too' },
+    options: { delete: { force: true } },
+  },
   lists: { sets: ['eligibleUsers.principals', `${STEPS}.approvers.principals`] },
   grants: eligibleGrants,
   dangers: {

@@ -97,7 +97,10 @@ export const refinement = [
     }),
     input: { staysUntyped: true },
     compare: EFFECTIVE_MAINTENANCE,
-    requests: { complete: { create: withBackupMode, update: withBackupMode } },
+    requests: {
+      additions: { [BACKUPS]: null },
+      complete: { create: withBackupMode, update: withBackupMode },
+    },
     deletion: { holdsData: true, guard: 'deletionProtectionEnabled' },
     import: { reported: ['maintenanceVersion'], keeps: ['crossClusterReplicationConfig'] },
   }),

@@ -30,5 +30,9 @@ export const refinement = refine('run.domainmappings', {
     // The namespace can only be the mapping's own project, and Google returns that by its number.
     same: { 'metadata.namespace': (_, live) => /^\d+$/.test(String(live)) },
   },
-  requests: { defaults: { apiVersion: 'domains.cloudrun.com/v1', kind: 'DomainMapping' }, rewrite: inRegion },
+  requests: {
+    additions: { apiVersion: null, kind: null },
+    defaults: { apiVersion: 'domains.cloudrun.com/v1', kind: 'DomainMapping' },
+    rewrite: inRegion,
+  },
 });

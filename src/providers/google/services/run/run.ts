@@ -72,6 +72,8 @@ function containerRules(template: string) {
 /** An unchanged template makes no new revision by itself. */
 const NEW_REVISION = { fields: ['template'], options: { forceNewRevision: true } };
 
+const FORCED_REVISION = { forceNewRevision: 'which deploys a revision even if the template is the same' };
+
 const SOURCE_CODE = 'containers.sourceCode.cloudStorageSource';
 
 const serviceRules = containerRules('template');
@@ -95,6 +97,7 @@ const runService = refine('run.services', {
     ],
   },
   health: { repair: NEW_REVISION, waiting: starvedRevision },
+  requests: { additions: FORCED_REVISION },
   effects: [{ sort: 'revision', fields: ['template'] }],
   update: {
     ...serviceRules.update,
@@ -135,6 +138,7 @@ const workerPool = refine('run.workerPools', {
   deploys: { code: [...serviceRules.deploys.code, 'template.containers.sourceCode'], routing: ['instanceSplits'] },
   copies: copiesObjects(`template.${SOURCE_CODE}`),
   health: { repair: NEW_REVISION, waiting: starvedRevision },
+  requests: { additions: FORCED_REVISION },
   dangers: { 'scaling.manualInstanceCount': stopsAt(0), 'template.serviceAccount': RUNS_AS },
   order: { revisions: PINNABLE_REVISIONS },
 });

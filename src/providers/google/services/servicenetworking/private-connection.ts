@@ -107,6 +107,7 @@ export const kind: ResourceDefinition = {
   listing: { name: TYPE, list },
   observe,
   requests: (context) => [request(context, String(display(context.desired['network'] ?? null)))],
+  additions: { force: 'which removes a range even if an instance has an address in it' },
   // Google changes one peering of a network at a time.
   batchKey: () => 'compute:peerings',
   batchLimit: () => 1,

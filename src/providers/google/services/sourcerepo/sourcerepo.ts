@@ -15,7 +15,10 @@ const withTopics: Completion = (request) => {
 
 export const refinement = refine('sourcerepo.repos', {
   create: { setsLater: () => ['pubsubConfigs'] },
-  requests: { complete: { update: withTopics } },
+  requests: {
+    additions: { pubsubConfigs: null },
+    complete: { update: withTopics },
+  },
   deletion: { holdsData: true },
   import: { reported: ['.url', '.size'] },
 });

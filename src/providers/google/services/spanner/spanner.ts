@@ -36,7 +36,10 @@ function withOneCapacity(fields: JsonObject): JsonObject {
 
 const instance = refine('spanner.instances', {
   create: { refusal: whyCapacityIsRefused },
-  requests: { complete: { create: withOneNode } },
+  requests: {
+    additions: { nodeCount: 'because the step declares no capacity' },
+    complete: { create: withOneNode },
+  },
   changes: {
     knownInDepth: true,
     fixed: ['config'],
@@ -97,7 +100,10 @@ const database = refine('spanner.instances.databases', {
     setsLater: (fields) => (isPostgres(fields) ? ['extraStatements'] : []),
     shownBy: { method: { verb: 'GET', path: UPDATE_DDL.path }, list: 'statements' },
   },
-  requests: { complete: { create: withDialectsQuotes } },
+  requests: {
+    additions: { createStatement: null },
+    complete: { create: withDialectsQuotes },
+  },
   changes: {
     knownInDepth: true,
     fixed: ['databaseDialect', 'encryptionConfig'],

@@ -21,7 +21,7 @@ import {
   refusePrimaryWithMaster,
   sameType,
 } from './promotion.ts';
-import { asUserUpdate } from './user-update.ts';
+import { asUserUpdate, OF_CHANGED_FIELDS } from './user-update.ts';
 
 export const service = describeService('sqladmin', {
   product: 'Cloud SQL',
@@ -99,7 +99,10 @@ const instance = refine('sqladmin.instances', {
     backLink: NAMED_DR_REPLICA,
     setsLater: (fields) => ['maintenanceVersion', ...setAfterReplicaCreate(fields)],
   },
-  requests: { complete: { create: withoutBinaryLog, update: withoutCollation } },
+  requests: {
+    additions: { 'settings.backupConfiguration.binaryLogEnabled': null },
+    complete: { create: withoutBinaryLog, update: withoutCollation },
+  },
   changes: {
     knownInDepth: true,
     fixed: [
@@ -254,7 +257,11 @@ function iamLogin(fields: JsonObject) {
 const user = refine('sqladmin.instances.users', {
   naming: { keptAs: asMysqlUser, qualifiedBy: 'host' },
   changes: { knownInDepth: true, fixed: ['host', 'type'], uncertain: ['databaseRoles'] },
-  requests: { fieldOptions: ['host'], complete: { create: byAddress, update: asUserUpdate } },
+  requests: {
+    additions: { ...OF_CHANGED_FIELDS, name: null },
+    fieldOptions: ['host'],
+    complete: { create: byAddress, update: asUserUpdate },
+  },
   traits: { accessIn: iamLogin, yieldsToContainer: true },
   lock: { per: 'instances', with: 'instances' },
   order: {

@@ -8,7 +8,13 @@ const CLEARED: JsonObject = { passwordPolicy: {}, sqlserverUserDetails: {}, dual
 /** For each list of roles, the option without which Google only adds to it. */
 const REVOKES = { databaseRoles: 'revokeExistingRoles', serverRoles: 'revokeExistingServerRoles' };
 
-export const asUserUpdate: Completion = (request, _desired, changed = {}) => {
+/** These only carry out the changes that the diff shows. */
+export const OF_CHANGED_FIELDS = Object.fromEntries(
+  [...Object.keys(CLEARED), ...Object.entries(REVOKES).flat()].map((key) => [key, null]),
+);
+
+export const asUserUpdate: Completion = (request, _desired, update) => {
+  const changed = update?.changed ?? {};
   const body = objectOf(request.body);
   const cleared = Object.entries(CLEARED).filter(([field]) => field in changed && !(field in body));
   const query: Record<string, string | readonly string[]> = { ...request.query };

@@ -55,6 +55,7 @@ export const refinement = refine('storage.buckets', {
   },
   lists: { keyed: { acl: 'entity', defaultObjectAcl: 'entity' } },
   requests: {
+    additions: { enableObjectRetention: null },
     complete: { create: withObjectRetention },
     // Google returns ACLs only in the full projection, which needs a further permission.
     rewrite: (request, bucket) =>

@@ -30,7 +30,7 @@ import type { Reads } from '../../reads/reads.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { failed, stale } from '../../writes/results.ts';
 import { takingContent } from './object-input.ts';
-import { checksumOf, isUploadOption, uploadRequest, withBytes } from './upload.ts';
+import { checksumOf, isUploadOption, uploadOptions, uploadRequest, withBytes } from './upload.ts';
 
 /** A difference in one of these keys of `desired` needs an upload. */
 const UPLOADED = ['content', SOURCES, REVISION];
@@ -166,6 +166,7 @@ function plannedUpload({ desired, declaration, observation }: ChangeContext): Ap
   const sha256 = declaration.file?.fingerprint ?? sha256Hex(textAt(declaration.options, 'base64'));
   return {
     ...uploadRequest(declared, observation && objectOf(observation.resource)),
+    added: uploadOptions(declared),
     logical: { upload: textAt(declared, 'name'), sha256 },
   };
 }

@@ -63,15 +63,20 @@ function only(values: JsonObject, keys: readonly string[]): JsonObject {
   return Object.fromEntries(Object.entries(values).filter(([key]) => keys.includes(key)));
 }
 
+/** The step's options that an upload takes. */
+export function uploadOptions(declared: JsonObject): JsonObject {
+  return only(objectOf(declared['@options']), UPLOAD_OPTIONS);
+}
+
 /** The upload of an object, with its fields as the body. It overwrites only the generation of `live`. */
 export function uploadRequest(declared: JsonObject, live: JsonObject | null): ApiRequest {
-  const { input, modifiers } = writtenAs(declared);
+  const { input } = writtenAs(declared);
   const [, bucket = '', name = ''] = /^(b\/[^/]+)\/o\/(.+)$/s.exec(textAt(input, 'name')) ?? [];
   const fields = Object.fromEntries(Object.entries(omit(input, ['name'])).filter(([, value]) => value !== null));
   const key = textAt(live ?? {}, 'kmsKeyName').replace(/\/cryptoKeyVersions\/.*/, '');
   const options = {
     ...(key === '' ? {} : { kmsKeyName: key }),
-    ...only(objectOf(modifiers['options']), UPLOAD_OPTIONS),
+    ...uploadOptions(declared),
   };
   const contentType = CONTENT_TYPES[extname(name).toLowerCase()] ?? BINARY;
   return {
