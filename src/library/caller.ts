@@ -1,8 +1,10 @@
 // The caller's side of a method: what the command line or a program supplies, and the errors that it gets back.
+
 import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
 import type { Difference, EngineEvent, StreamEvent } from '../core/documents/events.ts';
 import type { Plan } from '../core/documents/plan.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, type SignalName } from './exit-codes.ts';
+import type { StepNames } from './run/step-names.ts';
 import type { System } from './system/system.ts';
 
 export interface Caller {
@@ -21,6 +23,8 @@ export interface Caller {
 export interface Listener {
   /** Whether anybody reads whole events. */
   readonly isStreaming: boolean;
+  /** Collects the steps of the run's resources, if people will read the result. */
+  readonly names?: StepNames;
   /** An event that also shows as progress. */
   emit(event: EngineEvent): void;
   /** An event that only `--format ndjson` and `onEvent` show. */

@@ -85,6 +85,7 @@ export async function callMethod<Name extends MethodName>(
     throw await forCaller(call, error);
   } finally {
     await call.earlyLogs.close();
+    await caller.listener.names?.complete();
   }
 }
 

@@ -24,6 +24,8 @@ export interface HistoryRequest {
   /** Hides the secrets that only the caller knows. */
   hide(desired: Json): Json;
   readonly warn: Warn;
+  /** Hears of the facts and requests that are read, newest first. */
+  onFact?(fact: ProviderFact): void;
 }
 
 /** The runs that changed something, or may have, newest first. */
@@ -84,6 +86,8 @@ class RunReader implements NewestFirstReader {
 
   add(row: HistoryRow): void {
     const { item } = row.entry;
+    if (item.kind === 'fact') this.#request.onFact?.(item.fact);
+    if (item.kind === 'intent') this.#request.onFact?.(item.intent.provider_fact);
     if (item.kind === 'fact' && this.#isOfStack(item.fact)) this.#addFact(row, item.fact);
     if (item.kind === 'intent' && this.#isOfStack(item.intent)) this.#addIntent(row, item.intent);
     if (item.kind === 'outcome') {

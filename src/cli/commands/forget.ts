@@ -35,7 +35,7 @@ export const command: CommandSpec = {
 
 async function show(report: ResultOf<'forget'>, { output }: MethodRun): Promise<ExitCode> {
   await output.result(report, {
-    view: () => ('owned' in report ? forgetView(report) : forgetStackView(report)),
+    view: (detail) => ('owned' in report ? forgetView(report, detail) : forgetStackView(report, detail)),
     json: () =>
       'owned' in report ? forgetDocument(report, report.diagnostics) : forgetStackDocument(report, report.diagnostics),
   });

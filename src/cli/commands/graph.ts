@@ -45,7 +45,7 @@ export const command: CommandSpec = {
 async function show(report: ResultOf<'graph'>, { output }: MethodRun): Promise<ExitCode> {
   await output.result(
     { diagnostics: report.diagnostics },
-    { view: () => graphView(report), json: () => graphDocument(report) },
+    { view: ({ names }) => graphView(report, names?.showsUrns), json: () => graphDocument(report) },
   );
   return EXIT.done;
 }

@@ -66,7 +66,10 @@ async function showRows({ entries, diagnostics }: ResultOf<'log show'>, { output
   const title = entries.length === 0 ? 'There is no such row.' : null;
   await output.result(
     { diagnostics },
-    { view: () => historyView(title, entries, diagnostics), json: () => rowsDocument(entries, diagnostics) },
+    {
+      view: ({ names }) => historyView(title, entries, diagnostics, { names }),
+      json: () => rowsDocument(entries, diagnostics),
+    },
   );
   return EXIT.done;
 }
@@ -77,7 +80,7 @@ async function showVerdict(report: ResultOf<'log verify'>, { output }: MethodRun
 }
 
 async function showOwned(report: ResultOf<'log owned'>, { output }: MethodRun): Promise<ExitCode> {
-  await output.result(report, { view: () => ownedView(report), json: () => ownedDocument(report) });
+  await output.result(report, { view: (detail) => ownedView(report, detail), json: () => ownedDocument(report) });
   return exitOfDiagnostics(report.diagnostics);
 }
 

@@ -23,8 +23,8 @@ export const command: CommandSpec = {
 
 async function show({ report, removal, owned }: ResultOf<'orphans'>, { output, host }: MethodRun): Promise<ExitCode> {
   await output.result(report, {
-    view: ({ verbose }) =>
-      withOwned(orphansView(report, removal, { verbose, now: host.now() }), owned.model, owned.dependencies),
+    view: ({ verbose, names }) =>
+      withOwned(orphansView(report, removal, { verbose, names, now: host.now() }), owned.model, owned.dependencies),
     json: () => orphansDocument(report),
   });
   const hasFindings = [report.orphans, report.grants, report.unmanaged?.resources ?? []].some(

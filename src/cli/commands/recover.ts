@@ -34,7 +34,10 @@ export const command: CommandSpec = {
 
 async function show(report: ResultOf<'recover'>, run: MethodRun): Promise<ExitCode> {
   const { diagnostics, unresolved } = report;
-  await run.output.result(report, { view: () => recoveryView(report), json: () => recoverDocument(report) });
+  await run.output.result(report, {
+    view: (detail) => recoveryView(report, detail),
+    json: () => recoverDocument(report),
+  });
   const failed = hasErrors(diagnostics) ? exitOfDiagnostics(diagnostics, run.interruptedBy()) : EXIT.done;
   return strongest([failed, unresolved.length > 0 ? EXIT.uncertain : EXIT.done]);
 }

@@ -29,6 +29,6 @@ function splitOperands(operands: readonly string[]) {
 }
 
 async function show({ report }: ResultOf<'show'>, { output }: MethodRun): Promise<ExitCode> {
-  await output.result(report, { view: () => showView(report), json: () => showDocument(report) });
+  await output.result(report, { view: (detail) => showView(report, detail), json: () => showDocument(report) });
   return EXIT.done;
 }

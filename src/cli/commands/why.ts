@@ -4,6 +4,7 @@ import type { ResultOf } from '../../library/methods.ts';
 import { whyDocument } from '../../views/json/reports.ts';
 import { whyView } from '../../views/model/verbs/why.ts';
 import { accessView } from '../../views/model/verbs/why-member.ts';
+import type { Detail } from '../../views/model/view.ts';
 import type { CommandSpec } from '../command.ts';
 import { OUTPUT_FLAGS } from '../formats.ts';
 import { calling, type MethodRun } from '../run-method.ts';
@@ -26,7 +27,7 @@ export const command: CommandSpec = {
 };
 
 async function show({ report }: ResultOf<'why'>, { output }: MethodRun): Promise<ExitCode> {
-  const view = () => ('member' in report ? accessView(report) : whyView(report));
+  const view = (detail: Detail) => ('member' in report ? accessView(report) : whyView(report, detail));
   await output.result(report, { view, json: () => whyDocument(report) });
   return 'member' in report ? exitOfDiagnostics(report.diagnostics) : EXIT.done;
 }

@@ -4,6 +4,7 @@ import { type Diagnostic, diagnostic, messageOf } from '../../core/diagnostics.t
 import { FORMAT_VERSION } from '../../core/documents/enums.ts';
 import type { Difference, EngineEvent, StreamEvent } from '../../core/documents/events.ts';
 import type { Listener } from '../../library/caller.ts';
+import { StepNames } from '../../library/run/step-names.ts';
 import { checkWritable, refuseExisting, writeNew } from '../../library/system/new-files.ts';
 import { VERSION } from '../../library/version.ts';
 import { renderRefusal } from '../../views/human/diagnostics.ts';
@@ -14,6 +15,7 @@ import { failureEvents, ndjsonLine } from '../../views/json/events.ts';
 import { renderJson } from '../../views/json/render.ts';
 import { notQuotedBy } from '../../views/model/danger-kinds.ts';
 import { failureView } from '../../views/model/failure.ts';
+import { namedDiagnostics, withStepNames } from '../../views/model/names.ts';
 import { verbatimView } from '../../views/model/verbatim.ts';
 import { withoutWarningsOf } from '../../views/model/verbs/apply.ts';
 import type { Detail, View } from '../../views/model/view.ts';
@@ -35,6 +37,9 @@ type Result = Renderers & Pick<View, 'diagnostics'>;
 
 /** A test report also lists what passed, and a picture has the unchanged steps that others depend on. */
 const WITH_UNCHANGED: readonly Format[] = ['junit', ...PICTURE_FORMATS];
+
+/** Programs match their findings from run to run, so a resource keeps its URN there. */
+const WITH_URNS: readonly Format[] = ['junit', 'sarif'];
 
 const FILE: StreamTraits = { isTTY: false, columns: null };
 
@@ -71,6 +76,7 @@ export class Output implements Listener {
   readonly log: StderrLog;
   /** Whether stdout or a file takes NDJSON. */
   readonly isStreaming: boolean;
+  readonly names: StepNames;
   /** An `--out` file could not be written. The error is already printed. */
   hasUnwrittenFile = false;
   readonly #settings: OutputSettings;
@@ -85,6 +91,7 @@ export class Output implements Listener {
     this.progress = progress;
     this.log = progress.log;
     this.#settings = settings;
+    this.names = new StepNames(settings.flags.verbose);
     this.#earlyWarnings = [...settings.flagWarnings];
     this.#lines = settings.files.some(({ format }) => format === 'ndjson') ? [] : null;
     this.isStreaming = settings.format === 'ndjson' || this.#lines !== null;
@@ -127,7 +134,7 @@ export class Output implements Listener {
   }
 
   async result(report: Diagnosed, renderers: Renderers): Promise<void> {
-    const { host, format, files, isPlaybook } = this.#settings;
+    const { host, flags, format, files, isPlaybook } = this.#settings;
     const result = { ...renderers, diagnostics: report.diagnostics };
     this.progress.stop();
     for (const diagnostic of report.diagnostics) this.stream({ type: 'diagnostic', diagnostic });
@@ -138,7 +145,8 @@ export class Output implements Listener {
     if (format !== 'human' || isPlaybook || !(host.stdout.isTTY || host.areStreamsMerged)) {
       const repeated = format === 'human' ? ['warning'] : ['warning', 'error'];
       const all = [report, ...(report.steps ?? [])].flatMap(({ diagnostics }) => diagnostics);
-      this.log.diagnostics(all.filter(({ severity }) => repeated.includes(severity)));
+      const problems = all.filter(({ severity }) => repeated.includes(severity));
+      this.log.diagnostics(flags.logFormat === 'json' ? problems : namedDiagnostics(problems, this.names));
     }
     await this.writeFiles((wanted) => this.#render(result, wanted));
   }
@@ -150,7 +158,7 @@ export class Output implements Listener {
     for (const event of failureEvents(reasons, differences)) this.stream(event);
     const result: Result = {
       diagnostics: reasons,
-      human: (options) => renderRefusal(reasons, differences ?? [], options),
+      human: (options) => renderRefusal(namedDiagnostics(reasons, this.names), differences ?? [], options),
       json: () => failureDocument(command, reasons, differences),
       view: () => failureView(command, reasons, differences ?? []),
     };
@@ -185,12 +193,13 @@ export class Output implements Listener {
       if ('human' in result) return result.human(options);
       return renderText(stream.isTTY ? this.#unseen(result.view(options)) : result.view(options), options);
     }
-    const detail = { ...options, color: false, verbose: options.verbose || WITH_UNCHANGED.includes(format) };
+    const names = WITH_URNS.includes(format) ? undefined : this.names;
+    const detail = { ...options, names, color: false, verbose: options.verbose || WITH_UNCHANGED.includes(format) };
     const view = 'view' in result ? result.view(detail) : verbatimView(result.human(detail));
     // These formats are read without stderr, so they carry its warnings too.
     const diagnostics = [...notQuotedBy(result.diagnostics, view.dangers), ...this.#earlyWarnings];
     const { renderForPipeline } = await import('./pipeline-formats.ts');
-    return renderForPipeline(format, { ...view, diagnostics }, this.#settings);
+    return renderForPipeline(format, withStepNames({ ...view, diagnostics }, names), this.#settings);
   }
 
   /** The part of a report that the terminal does not show yet. */
@@ -203,6 +212,7 @@ export class Output implements Listener {
     const { host, flags } = this.#settings;
     // A file's lines do not depend on COLUMNS.
     const env = stream === FILE ? {} : host.env;
-    return { ...styleOf(stream, env, flags), verbose: flags.verbose, showReads: flags.showReads, brief: flags.brief };
+    const { verbose, showReads, brief } = flags;
+    return { ...styleOf(stream, env, flags), verbose, showReads, brief, names: this.names };
   }
 }

@@ -30,6 +30,8 @@ export interface DriftEntry extends Omit<Printed<typeof drifted>, 'unmanaged_fie
   readonly dangers?: readonly DescribedDanger[];
   /** The file position of the step that declares the resource, if a playbook was given. Not part of the JSON. */
   readonly source?: SourcePosition | undefined;
+  /** That step, and how it words its resource. Not part of the JSON. */
+  readonly step?: Pick<PlanStep, 'address' | 'action' | 'words'> | undefined;
   /** Whether a step of the run's playbook enforces the resource. Unset without a playbook. Not part of the JSON. */
   readonly isEnforced?: boolean | undefined;
   /** A field or an output was written with another step's result, which has changed since. Not part of the JSON. */

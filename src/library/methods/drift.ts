@@ -3,6 +3,7 @@ import { DiagnosticError } from '../../core/diagnostics.ts';
 import { type DriftEntry, type DriftReport, driftGaps, hasDrift } from '../../core/documents/reports.ts';
 import { stackName } from '../../core/log/fold.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
+import { objectOf } from '../../core/values/value.ts';
 import { overtakenClaims } from '../../ownership/claims.ts';
 import { placeNames } from '../../ownership/place-names.ts';
 import { readSessions, type Sessions } from '../../ownership/readers.ts';
@@ -30,6 +31,7 @@ import { authorityAt } from '../run/log-target.ts';
 import { type OwnedResources, ownedResources } from '../run/owned-resources.ts';
 import { listedStacksPort, otherPlaybooksPort } from '../run/playbook-run.ts';
 import { openPolicies } from '../run/policies.ts';
+import type { DeclaredStep } from '../run/step-names.ts';
 import { requireSomeLog, withLogs } from '../wiring/logs.ts';
 import { withReaders } from '../wiring/providers.ts';
 import { authorityOf } from '../workspace/authority.ts';
@@ -109,6 +111,7 @@ export async function drift(given: Call): Promise<DriftResult> {
     place_names: placeNames(state.model.owned.values(), providers),
     diagnostics: [...notices, ...completeHints({ ...call, loaded }, found.diagnostics)],
   };
+  listener.names?.addSteps(report.resources.flatMap(declaredStep));
   streamRest(call, report, flags.who ? report.resources : []);
   const commands = nextCommands(report, flags.targets);
   const typed = (command: Advice) => completeCommands({ ...call, loaded }, command);
@@ -119,6 +122,11 @@ export async function drift(given: Call): Promise<DriftResult> {
     next,
     hasFindings: hasDrift(report) || (flags.strict && unlisted.length > 0),
   };
+}
+
+function declaredStep({ step, urn, stack, desired, actual }: DriftEntry): readonly DeclaredStep[] {
+  const values = { input: {}, desired: objectOf(desired), actual: objectOf(actual), resource_id: null };
+  return step === undefined ? [] : [{ ...step, ...values, urn, stack }];
 }
 
 async function besideTerraform(call: Call): Promise<DriftResult> {

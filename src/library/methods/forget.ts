@@ -49,7 +49,9 @@ export async function forget(
       ? forgetStack(ports, { ...request, urns, stack: stack ?? '' })
       : forgetResource(ports, { ...request, ...sole }));
     const words = [
-      ...urns,
+      ...resources.map((word) =>
+        isUrn(word) ? (call.listener.names?.operandOf(word, 'forget', stack) ?? word) : word,
+      ),
       ...contextWords(call, 'forget'),
       ...flagWords({ ...flags, stack }, 'stack'),
       '--confirm',
@@ -60,8 +62,9 @@ export async function forget(
 }
 
 /** Turns a step's name into its URN. If stacks share the resource, the step also says whose claim ends. */
-async function claimToEnd(call: Call, { config }: Workspace, { model, openIntents }: LogState, word: string) {
-  const { stack } = call.flags;
+async function claimToEnd(call: Call, { config }: Workspace, state: LogState, word: string) {
+  const { model, openIntents } = state;
+  const { stack, confirm } = call.flags;
   const ownership = new Ownership(call.catalogues, model);
   if (isUrn(word) || ownership.spellingsOf(word).length > 0) return { urn: word, stack };
   const claims = await claimsNamed(call, config, ownership, word);
@@ -69,7 +72,10 @@ async function claimToEnd(call: Call, { config }: Workspace, { model, openIntent
     openIntents.map(({ intent }) => intent),
     word,
   );
-  const named = soleResource(claims, word) ?? soleResource(interrupted, word);
+  // A confirmed command may be run again, and its step then has no claim left.
+  const forgottenBefore = async () =>
+    (confirm === null ? [] : await state.factsOf(confirm)).find(({ forgotten }) => forgotten);
+  const named = soleResource(claims, word) ?? soleResource(interrupted, word) ?? (await forgottenBefore());
   if (named === undefined) throw unknownResource(call, ownership, word, 'NOT_OURS');
   const isShared = claimsOn(model.owned.get(named.urn)).length > 1;
   return { urn: named.urn, stack: stack ?? (isShared ? named.stack : null) };

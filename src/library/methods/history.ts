@@ -1,5 +1,6 @@
 import { type Diagnostic, failure } from '../../core/diagnostics.ts';
 import type { HistoryReport } from '../../core/documents/reports.ts';
+import type { ProviderFact } from '../../core/log/facts.ts';
 import { readTime } from '../../playbook/syntax/scalars.ts';
 import { findRuns } from '../../verbs/history.ts';
 import { stackNotice } from '../../verbs/watching/owned.ts';
@@ -19,7 +20,8 @@ export async function history(call: Call): Promise<{ readonly report: HistoryRep
   await requireSomeLog(workspace, 'there is no history');
   const diagnostics: Diagnostic[] = [...workspace.config.notices];
   const warn = (found: Diagnostic) => diagnostics.push(found);
-  const request = { stack, since, until, limit, warn, hide: hidingVariables(workspace.config.env) };
+  const onFact = (fact: ProviderFact) => listener.names?.addFact(fact);
+  const request = { stack, since, until, limit, warn, onFact, hide: hidingVariables(workspace.config.env) };
   const runs = await withLogs(call, workspace, async ({ log, parts }) => {
     const found = await findRuns(parts, request);
     // A mistyped stack would read as "nothing has changed".

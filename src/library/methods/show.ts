@@ -12,7 +12,7 @@ import { lendersOf, openForStepNames } from '../playbooks/for-reading.ts';
 import { openPlaybook } from '../playbooks/open.ts';
 import { type Call, streamCounts } from '../run/call.ts';
 import { authorityAt, readTargetState } from '../run/log-target.ts';
-import { claimsNamed, unknownResource } from '../run/named-resources.ts';
+import { claimsNamed, presentSteps, unknownResource } from '../run/named-resources.ts';
 import { hidingVariables } from '../run/secret-variables.ts';
 import { requireSomeLog, withLogs } from '../wiring/logs.ts';
 import { withReaders } from '../wiring/providers.ts';
@@ -38,7 +38,7 @@ export async function show(call: Call, { subject }: ShowOptions): Promise<{ read
   await call.catalogues.loadAll();
   const logged = await readLog(call, subject !== undefined);
   const { owned, diagnostics } =
-    subject === undefined ? everyResource(call, logged) : await oneResource(call, logged, subject);
+    subject === undefined ? await everyResource(call, logged) : await oneResource(call, logged, subject);
   const resources = owned.map(({ last_desired: _applied, ...resource }) => resource);
   for (const resource of resources) listener.stream({ type: 'show_result', resource });
   streamCounts(listener, { resources });
@@ -58,8 +58,11 @@ async function readLog(call: Call, readsCloud: boolean): Promise<Logged> {
   return { workspace, given, target, state: withEphemeralStacks(state, workspace.config) };
 }
 
-function everyResource({ catalogues, flags }: Call, { state, target }: Logged) {
-  return listOwned({ catalogues, state, target, stack: flags.stack, at: null });
+async function everyResource(call: Call, { workspace, given, state, target }: Logged) {
+  const { catalogues, flags } = call;
+  const listed = listOwned({ catalogues, state, target, stack: flags.stack, at: null });
+  const stepOf = await presentSteps(call, workspace, new Ownership(catalogues, state.model), given);
+  return { ...listed, owned: listed.owned.map((entry) => ({ ...entry, step: stepOf(entry) })) };
 }
 
 async function oneResource(call: Call, logged: Logged, subject: string) {
@@ -72,7 +75,8 @@ async function oneResource(call: Call, logged: Logged, subject: string) {
   const claim = known ?? (await claimIn(given));
   if (claim === undefined) throw unknownResource(call, ownership, subject, 'UNKNOWN_STEP');
   const live = await liveValues(call, { ...logged, given }, claim);
-  return { owned: [{ ...ownedEntry(ownership, state, claim), live }], diagnostics: state.diagnostics };
+  const step = (await presentSteps(call, workspace, ownership, given))(claim);
+  return { owned: [{ ...ownedEntry(ownership, state, claim), step, live }], diagnostics: state.diagnostics };
 }
 
 async function liveValues(call: Call, { workspace, given, target, state }: Logged, claim: Owned): Promise<JsonObject> {

@@ -44,6 +44,8 @@ async function whyResource(call: Call, subject: string): Promise<WhyReport> {
     const first = await log.read(likeliest);
     const others = await Promise.all(first.targets.filter((name) => name !== likeliest).map((name) => log.read(name)));
     const owners = [first, ...others].map(({ model }) => new Ownership(call.catalogues, model));
+    // The title has the step's present name.
+    if (isUrn) await declaredSteps(call, workspace.config, owners);
     const steps = isUrn ? [] : await findSteps(call, { workspace, logs: parts, owners }, subject);
     const urns = [subject, ...new Set(steps.map(({ urn }) => urn))];
     const aliases = owners.flatMap((ownership) =>
@@ -51,7 +53,7 @@ async function whyResource(call: Call, subject: string): Promise<WhyReport> {
     );
     const rows = await historyOf(parts, [...urns, ...aliases], stack);
     const names = placeNames(owners.flatMap(({ model }) => [...model.owned.values()]));
-    return { entries: historyEntries(rows, workspace.config.env), diagnostics: first.diagnostics, names };
+    return { entries: historyEntries(call, rows, workspace.config.env), diagnostics: first.diagnostics, names };
   });
   for (const { item } of entries)
     if (item.kind === 'fact') call.listener.stream({ type: 'fact', provider_fact: item.fact });

@@ -2,6 +2,7 @@
 
 import { DiagnosticError } from '../../core/diagnostics.ts';
 import { stackName } from '../../core/log/fold.ts';
+import { printAddress } from '../../core/steps/address.ts';
 import type { Ownership } from '../../ownership/identity.ts';
 import type { StepUrn } from '../../ownership/selection.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
@@ -11,13 +12,18 @@ import type { Configuration } from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { loadWhatLoads } from './stack-source.ts';
 
+export interface DeclaredUrn extends StepUrn {
+  /** The address as a fact has it: without the stack and the playbook. */
+  readonly step: string;
+}
+
 /** The stack's owned resources that the playbooks of infra.yaml declare. A playbook that does not load here has none. */
 export async function declaredUrns(
   call: Call,
   config: Configuration,
   stack: string,
   owners: readonly Ownership[],
-): Promise<readonly StepUrn[]> {
+): Promise<readonly DeclaredUrn[]> {
   return urnsDeclaredBy(call, await loadWhatLoads(call, config, stack), stack, owners);
 }
 
@@ -27,7 +33,7 @@ export function urnsDeclaredBy(
   loaded: readonly LoadedPlaybook[],
   stack: string,
   owners: readonly Ownership[],
-): readonly StepUrn[] {
+): readonly DeclaredUrn[] {
   const playbooks = loaded.flatMap((one) => preparedIfValid(call, one));
   return playbooks.flatMap((prepared) =>
     owners.flatMap((ownership) => {
@@ -36,7 +42,8 @@ export function urnsDeclaredBy(
       const resources = new StepResources(ownership, declared);
       return own.flatMap((item) => {
         const urn = resources.ownedOf(item)?.urn;
-        return urn === undefined ? [] : { address: item.step.address, urn, stack, playbook: item.playbook };
+        const { address, segments } = item.step;
+        return urn === undefined ? [] : { address, step: printAddress(segments), urn, stack, playbook: item.playbook };
       });
     }),
   );

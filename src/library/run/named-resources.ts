@@ -1,13 +1,15 @@
 // Finds the owned resources that an operand names, by a URN or by a step's name.
+
 import { advice, infra } from '../../core/advice.ts';
 import { type DiagnosticError, failure } from '../../core/diagnostics.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { isUrn } from '../../core/steps/address.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import type { Ownership } from '../../ownership/identity.ts';
-import { type StepUrn, stepsNamed } from '../../ownership/selection.ts';
+import { stepsNamed } from '../../ownership/selection.ts';
+import type { DeclaredUrn } from '../playbooks/declared-urns.ts';
 import type { Configuration } from '../workspace/configuration.ts';
-import type { LoadedPlaybook } from '../workspace/workspace.ts';
+import type { LoadedPlaybook, Workspace } from '../workspace/workspace.ts';
 import type { Call } from './call.ts';
 
 /**
@@ -38,14 +40,41 @@ export async function declaredSteps(
   config: Configuration,
   owners: readonly Ownership[],
   given: LoadedPlaybook | null = null,
-): Promise<readonly StepUrn[]> {
+): Promise<readonly DeclaredUrn[]> {
   if (config.file === null && given === null) return [];
   const { declaredUrns, urnsDeclaredBy } = await import('../playbooks/declared-urns.ts');
   const owning = new Set(owners.flatMap(allClaims).map(({ stack }) => stack));
-  const found: (readonly StepUrn[])[] = [];
+  const found: (readonly DeclaredUrn[])[] = [];
   for (const stack of call.flags.stack === null ? owning : [call.flags.stack])
     found.push(given ? urnsDeclaredBy(call, [given], stack, owners) : await declaredUrns(call, config, stack, owners));
+  call.listener.names?.addSteps(found.flat());
   return found.flat();
+}
+
+/**
+ * A renamed step writes no fact. So a claim's step is looked up in `given`, the playbooks of infra.yaml, or the last
+ * applied ones. If none declares the resource, the log's name stays.
+ */
+export async function presentSteps(
+  call: Call,
+  workspace: Workspace,
+  ownership: Ownership,
+  given: LoadedPlaybook | null = null,
+): Promise<(claim: Pick<Owned, 'urn' | 'stack' | 'step'>) => string | null> {
+  const listed = await declaredSteps(call, workspace.config, [ownership], given);
+  const isKnown = given !== null || listed.length > 0 || ownership.model.owned.size === 0;
+  const applied = isKnown
+    ? null
+    : await (await import('../playbooks/for-reading.ts')).openForStepNames(quietly(call), workspace);
+  const steps = applied === null ? listed : await declaredSteps(call, workspace.config, [ownership], applied);
+  const byClaim = new Map(steps.map(({ stack, urn, step }) => [`${stack} ${urn}`, step]));
+  return ({ stack, urn, step }) => byClaim.get(`${stack} ${urn}`) ?? step;
+}
+
+/** The playbooks only lend their steps' names, which is not worth a remark. */
+function quietly(call: Call): Call {
+  const ignore = () => {};
+  return { ...call, listener: { isStreaming: false, emit: ignore, stream: ignore, note: ignore, warnNow: ignore } };
 }
 
 /** The error for a word for which `claimsNamed` finds nothing. */

@@ -95,6 +95,7 @@ export async function withPlaybookRun<T>(
       const emit = (event: EngineEvent): void => {
         if (event.type === 'step_start') inFlight.add(event.address);
         else if (event.type === 'step_outcome') inFlight.delete(event.step.address);
+        if (event.type === 'step_outcome') listener.names?.addSteps([event.step]);
         // Progress lines show no hints.
         listener.emit(listener.isStreaming ? completeEvent(run, event) : event);
       };
@@ -165,8 +166,9 @@ function listingsOf({ config, playbook, options }: LoadedPlaybook): readonly Con
   return [config, ...named].filter(({ playbooks }) => playbooks.length > 0);
 }
 
-export async function makePlan({ ports, request, loaded }: PlaybookRun): Promise<PlanResult> {
+export async function makePlan({ ports, request, loaded, listener }: PlaybookRun): Promise<PlanResult> {
   const { plan, ...rest } = await planPlaybook(ports, request);
+  listener.names?.addSteps(plan.steps);
   return {
     ...rest,
     plan: { ...withEditedOutputs(loaded.folder, plan), diagnostics: [...loaded.notices, ...plan.diagnostics] },

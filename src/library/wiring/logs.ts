@@ -9,6 +9,7 @@ import { systemCode } from '../../eventlog/problems.ts';
 import type { SharedLog } from '../../eventlog/shared/shared-log.ts';
 import { skippedLog } from '../../eventlog/stand-in-logs.ts';
 import type { Call } from '../run/call.ts';
+import { hidingVariables } from '../run/secret-variables.ts';
 import type { System } from '../system/system.ts';
 import { AGENT, VERSION } from '../version.ts';
 import { infraFolder } from '../workspace/infra-folder.ts';
@@ -44,12 +45,34 @@ export async function withLogs<T>(
     const others: AnyLog[] = [];
     for (const source of workspace.readEventlogs) others.push(await open(source));
     const main = await open(workspace.eventlog);
-    const log =
+    const combined =
       others.length === 0 ? main : (await import('../../eventlog/fold/combine-logs.ts')).combineLogs(main, others);
+    const log = tellingNames(call, workspace, combined);
     return await body({ log, parts, chained: 'walk' in main ? main : null, shared: 'plans' in main ? main : null });
   } finally {
     for (const part of parts) if ('close' in part) await part.close();
   }
+}
+
+/** The log, which also tells the listener of each state that is read. */
+function tellingNames({ listener: { names }, catalogues }: Call, { config }: Workspace, log: InspectableLog) {
+  if (names === undefined) return log;
+  names.useVocabulary({ catalogues, hide: hidingVariables(config.env) });
+  const told = (target: string) => (state: LogState) => {
+    names.addState(target, state);
+    return state;
+  };
+  const reads: Pick<InspectableLog, 'read' | 'readAt'> = {
+    read: (target, follower) => log.read(target, follower).then(told(target)),
+    readAt: (target, at) => log.readAt(target, at).then(told(target)),
+  };
+  // Each sort of log has optional methods of its own, and private fields.
+  return new Proxy(log, {
+    get: (_, key) => {
+      const member: unknown = Reflect.get(key === 'read' || key === 'readAt' ? reads : log, key);
+      return typeof member === 'function' ? member.bind(log) : member;
+    },
+  });
 }
 
 /** Reads the logs before the command opens them. All playbooks of a call get the same state. A missing log is empty. */

@@ -68,6 +68,7 @@ export async function checkSubject(request: DriftRequest, subject: Subject, arou
   const isOwnedElsewhere = owned === null && around.ownership.withId(id).some((one) => isOfStack(request, one));
   const ownedLive = owned === null ? null : live;
   const stale = around.stale.get(urn) ?? [];
+  const words = subject.declaration?.action.words;
   const isEnforced =
     playbook === null ? undefined : declaredBy !== undefined && reconcileOf(declaredBy, request.options) === 'enforce';
   return {
@@ -77,6 +78,7 @@ export async function checkSubject(request: DriftRequest, subject: Subject, arou
       : {
           ...compare(request, subject, seen, { unmanaged, stale }),
           source: declaredBy?.source,
+          step: declaredBy && { address: declaredBy.address, action: declaredBy.action, words },
           isEnforced,
           irreversible: undeclared.irreversible,
         },

@@ -73,13 +73,13 @@ export function toneOf({ ink, status }: Entry, section: Section): Tone {
 /** One for each resource that has an entry. The first entry counts, except in a log. */
 export function membersOf(view: View): readonly Member[] {
   const byKey = new Map(view.resources().map((resource) => [resource.key, resource]));
-  const dangers = groupBy(view.dangers, ({ name }) => name);
+  const dangers = groupBy(view.dangers, ({ name, resource = name }) => resource);
   const members = new Map<Resource, Member>();
   for (const section of view.sections) {
     for (const entry of section.entries) {
       const resource = entry.resource === undefined ? undefined : byKey.get(entry.resource);
       if (resource === undefined || (members.has(resource) && section.layout !== 'history')) continue;
-      const kinds = new Set(dangers.get(entry.name)?.map(({ kind }) => kind));
+      const kinds = new Set((dangers.get(resource.key) ?? dangers.get(entry.name))?.map(({ kind }) => kind));
       members.set(resource, { entry, resource, tone: toneOf(entry, section), dangers: [...kinds] });
     }
   }

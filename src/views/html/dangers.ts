@@ -70,8 +70,9 @@ const BROAD_ROLE = /owner|editor|admin|tokenCreator/i;
 
 /** The one that differs must not drown among two hundred that don't: broad roles come first, then the rare. */
 function dangerItems(dangers: readonly DangerLine[], rows: Rows): readonly Markup[] {
-  const item = ({ name, text }: DangerLine) => {
-    const row = rows.named(name);
+  const item = (danger: DangerLine) => {
+    const { name, text } = danger;
+    const row = rows.named(danger);
     const link = row === undefined ? html`<code>${name}</code>` : html`<a href="#${row.id}">${name}</a>`;
     const place = row?.path.at(-1);
     const where = place !== undefined && !text.includes(place.name) && ` in ${place.kind} ${place.name}`;
@@ -80,7 +81,7 @@ function dangerItems(dangers: readonly DangerLine[], rows: Rows): readonly Marku
   if (dangers.length <= LISTED) return dangers.map(item);
   const kindName = kindNames(rows.members);
   const likenessOf = (danger: DangerLine) => {
-    const member = rows.named(danger.name)?.member;
+    const member = rows.named(danger)?.member;
     return roleOf(danger) ?? (member ? kindName(member) : undefined);
   };
   const alike = [...groupBy(dangers, likenessOf)];
@@ -100,7 +101,7 @@ function roleOf({ parts }: DangerLine): string | undefined {
 
 function foldWords(likeness: string, members: readonly DangerLine[], rows: Rows): Markup {
   if (members.every((danger) => roleOf(danger) === undefined)) {
-    const places = members.map(({ name }) => rows.named(name)?.path.at(-1)?.name ?? '');
+    const places = members.map((danger) => rows.named(danger)?.path.at(-1)?.name ?? '');
     const where = places.includes('') ? '' : ` in ${named(places, 'place')}`;
     return html`<b>${members.length} ${plural(likeness)}</b>${where}`;
   }

@@ -26,7 +26,7 @@ function placesOf(repeats: readonly Diagnostic[], rows: Rows): Markup | null {
   const positions = [...new Set(repeats.flatMap(({ source }) => (source === null ? [] : position(source))))];
   if (subjects.length + positions.length === 0) return null;
   const links = subjects.slice(0, STEPS_LINKED).map((name) => {
-    const row = rows.named(name);
+    const row = rows.named({ name: name });
     return row === undefined ? html`<code>${name}</code> ` : html`<a href="#${row.id}">${name}</a> `;
   });
   const more = subjects.length > STEPS_LINKED && `and ${subjects.length - STEPS_LINKED} more `;

@@ -1,7 +1,9 @@
 // Every entry of a view as a row of the page, with the links between rows.
+
 import type { HierarchyNode } from '../../core/documents/places.ts';
 import { append } from '../../core/graph.ts';
 import { type Member, membersOf, type Tone, toneOf } from '../graph/drawing.ts';
+import type { DangerLine } from '../model/danger-kinds.ts';
 import type { Entry, Section, StepEntry, View } from '../model/view.ts';
 
 export interface Row {
@@ -61,9 +63,8 @@ export class Rows {
     }
   }
 
-  /** By the escaped address or URN, as a danger has it. */
-  named(name: string): Row | undefined {
-    return this.#byName.get(name);
+  named({ name, resource }: Pick<DangerLine, 'name' | 'resource'>): Row | undefined {
+    return resource === undefined ? this.#byName.get(name) : this.#byKey.get(resource);
   }
 
   of({ resource }: Member): Row | undefined {

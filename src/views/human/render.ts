@@ -1,5 +1,6 @@
 import { joinHints } from '../../core/advice.ts';
 import { type DangerLine, dangerGroups } from '../model/danger-kinds.ts';
+import { withStepNames } from '../model/names.ts';
 import type { Line, View } from '../model/view.ts';
 import { block } from '../text.ts';
 import { briefPlan } from './brief-plan.ts';
@@ -12,7 +13,7 @@ import { type HumanOptions, paint } from './style.ts';
 
 /** A terminal shows the end of a long output, so the dangers stand next to the summary. */
 export function renderText(whole: View, options: HumanOptions): string {
-  const view = shortened(whole, options);
+  const view = withStepNames(shortened(whole, options), options.names);
   const leading = view.sections.filter((section) => section.layout !== 'steps' && section.followsTitle);
   const title = view.title === null ? [] : [view.title];
   const ending = [

@@ -95,13 +95,13 @@ const TIME_COLUMN = 24;
 /** In a narrower window, a row's details have no room to the right of its time. */
 const WIDE_HISTORY = 120;
 
-/** A row's sign is its sequence number, and its name is its time. */
+/** A row's sign is its sequence number, if that is shown, and its name is its time. */
 function historyLines(entries: readonly Entry[], options: HumanOptions): readonly string[] {
   const width = entries.reduce((widest, { sign }) => Math.max(widest, sign.length), 0);
   const isNarrow = options.hasWindow && options.width < WIDE_HISTORY;
-  const indent = ' '.repeat(isNarrow ? 4 : width + TIME_COLUMN + 4);
+  const indent = ' '.repeat(isNarrow ? 4 : (width && width + 2) + TIME_COLUMN + 2);
   return entries.flatMap((item) => [
-    `${item.sign.padStart(width)}  ${pad(item.name, TIME_COLUMN)}  ${item.text}`,
+    `${width === 0 ? '' : `${item.sign.padStart(width)}  `}${pad(item.name, TIME_COLUMN)}  ${item.text}`,
     ...bodyLines(item, indent, options),
   ]);
 }

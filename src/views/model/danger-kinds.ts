@@ -31,6 +31,8 @@ export interface DangerLine {
   readonly kind: DangerKind;
   /** The step's address, or the resource's URN. */
   readonly name: string;
+  /** As in its entry, where several resources may have one name: a step's present one and a former one. */
+  readonly resource?: string;
   readonly text: string;
   /** The text again, with the commands of its hints as data. */
   readonly sentence?: Hint;

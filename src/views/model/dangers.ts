@@ -1,4 +1,5 @@
 import { distinctHints, type Hint, hintOf, hintText, joinHints } from '../../core/advice.ts';
+import type { DescribedDanger } from '../../core/changes/dangers.ts';
 import { type Danger, otherStacksOf, ranked } from '../../core/changes/dangers.ts';
 import type { FieldGrant } from '../../core/changes/field-dangers.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
@@ -10,6 +11,7 @@ import { objectOf } from '../../core/values/value.ts';
 import { count, escapeHint, escapeText } from '../text.ts';
 import { lastAuthorText } from './authors.ts';
 import { type DangerLine, notQuotedBy } from './danger-kinds.ts';
+import type { ResourceNames } from './names.ts';
 import { valueText } from './values.ts';
 import { subjectOf, verbOf } from './words.ts';
 
@@ -97,20 +99,38 @@ export function withoutQuoted<Step extends PlanStep>(
   });
 }
 
-export function driftDangerLines({ resources, diagnostics }: DriftReport, now: number): readonly DangerLine[] {
-  const remarks = groupBy(diagnostics, ({ urn }) => urn);
-  const lines = resources.flatMap(({ urn, dangers = [], source = null, changed_by }) =>
-    dangers.map((danger) => {
-      const { kind, path, text } = danger;
-      const name = escapeText(urn);
-      const detail = kind === 'dropped-field' ? (path ?? '') : text;
-      const author = kind === 'dropped-field' ? '' : lastAuthorText({ changed_by }, now);
-      const quotes = remarks.get(urn)?.filter((item) => isQuotedBy(danger, item)) ?? [];
-      const sentence = withCodesAndHints(`${escapeText(text)}${author}`, quotes);
-      return { kind, name, text: hintText(sentence), sentence, parts: [name, escapeText(detail)], source, quotes };
-    }),
-  );
+/** A short report has the values and the authors in the resource's entry, and here one line for each kind of danger. */
+export function driftDangerLines(report: DriftReport, now: number, names?: ResourceNames): readonly DangerLine[] {
+  const remarks = groupBy(report.diagnostics, ({ urn }) => urn);
+  const isShort = names?.showsUrns === false;
+  const lines = report.resources.flatMap(({ urn, stack, dangers = [], source = null, changed_by }) => {
+    const named = dangers.length === 0 ? undefined : names?.of(urn, stack);
+    const name = escapeText(named?.step ?? urn);
+    const quotesOf = (danger: Danger) => remarks.get(urn)?.filter((item) => isQuotedBy(danger, item)) ?? [];
+    // No entry has a dropped field, or the words of a quoted warning.
+    const isInEntry = (danger: Danger) => isShort && danger.kind !== 'dropped-field' && quotesOf(danger).length === 0;
+    return [...groupBy(dangers, (danger) => (isInEntry(danger) ? danger.kind : danger)).values()].flatMap((alike) => {
+      const [danger] = alike;
+      if (danger === undefined) return [];
+      const { kind, path } = danger;
+      const what = escapeText(isInEntry(danger) ? [...new Set(alike.map(withoutValues))].join(', ') : danger.text);
+      const detail = kind === 'dropped-field' ? escapeText(path ?? '') : what;
+      const author = kind === 'dropped-field' || isShort ? '' : lastAuthorText({ changed_by }, now);
+      const quotes = quotesOf(danger);
+      // A field that many steps have dropped is told once, so its text is the same for all.
+      const subject = named === undefined || kind === 'dropped-field' ? '' : `${named.words}: `;
+      const sentence = withCodesAndHints(`${subject}${what}${author}`, quotes);
+      return { kind, name, resource: urn, text: hintText(sentence), sentence, parts: [name, detail], source, quotes };
+    });
+  });
   return ranked(lines);
+}
+
+/** A text that starts with its field goes on with values. Any other says what happened, as who gained a role. */
+function withoutValues({ path, text }: DescribedDanger): string {
+  const [field = ''] = text.split(' ', 1);
+  const outermost = (key: string) => key.split(/[.[]/, 1).join('');
+  return path !== null && outermost(field) === outermost(path) ? field : text;
 }
 
 export function dangerWording(step: PlanStep, danger: Danger): Wording {

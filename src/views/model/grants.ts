@@ -2,22 +2,29 @@ import type { UncoveredGrant } from '../../core/documents/reports.ts';
 import { escapeText } from '../text.ts';
 import { authorTexts, lastAuthorText } from './authors.ts';
 import type { DangerLine } from './danger-kinds.ts';
+import { namedEntry, type ResourceNames } from './names.ts';
 import { placeWords, terraformRemarks } from './terraform-drift.ts';
 import { valueText } from './values.ts';
-import { type EntrySection, entry, list } from './view.ts';
+import { type Entry, type EntrySection, entry, list } from './view.ts';
 
-export function grantsSection(grants: readonly UncoveredGrant[], now: number, isBesideTerraform = false): EntrySection {
+export function grantsSection(
+  grants: readonly UncoveredGrant[],
+  now: number,
+  isBesideTerraform = false,
+  names?: ResourceNames,
+): EntrySection {
   const entries = grants.map((grant) => {
     const { resource, role, member, condition, terraform } = grant;
     const since = grant.holder === null ? 'ever' : 'owned';
     const place = terraform === undefined ? [] : [`${grant.isExtraMember ? 'not in' : 'on'} ${placeWords(terraform)}`];
     const when = condition === null ? '' : `, when ${valueText(condition)}`;
     const text = `${escapeText(role)} to ${escapeText(member)}${when}`;
-    return entry(escapeText(grant.membership?.group ?? resource), {
+    const holder = holderEntry(grant, grant.membership?.group ?? resource, names);
+    return entry(holder.name, {
       status: 'deviates',
       rule: 'unrecorded-grant',
-      text,
-      details: [...place, ...authorTexts(grant, now, isBesideTerraform ? 'month' : since)],
+      text: holder.text === '' ? text : `${holder.text}: ${text}`,
+      details: [...holder.details, ...place, ...authorTexts(grant, now, isBesideTerraform ? 'month' : since)],
       remarks: terraformRemarks(terraform).map(escapeText),
     });
   });
@@ -25,12 +32,24 @@ export function grantsSection(grants: readonly UncoveredGrant[], now: number, is
   return { ...list(title, 'bold', entries), separator: ': ' };
 }
 
-export function publicGrantLines(grants: readonly UncoveredGrant[], now: number): readonly DangerLine[] {
+/** The resource that the grant is on: by its step, if a stack owns it. */
+function holderEntry({ holder, stack }: UncoveredGrant, resource: string, names: ResourceNames | undefined): Entry {
+  const plain = entry(escapeText(resource));
+  return holder === null ? plain : namedEntry(names, { urn: holder, stack }, plain);
+}
+
+export function publicGrantLines(
+  grants: readonly UncoveredGrant[],
+  now: number,
+  names?: ResourceNames,
+): readonly DangerLine[] {
   return grants
     .filter(({ isPublic }) => isPublic)
     .map((grant) => {
-      const [name, member, role] = [escapeText(grant.resource), escapeText(grant.member), escapeText(grant.role)];
-      const text = `${member} has ${role}${lastAuthorText(grant, now)}`;
-      return { kind: 'public-access', name, text, parts: [member, role, `on ${name}`], source: null };
+      const [member, role] = [escapeText(grant.member), escapeText(grant.role)];
+      const { name, text: words } = holderEntry(grant, grant.resource, names);
+      const author = names?.showsUrns === false ? '' : lastAuthorText(grant, now);
+      const text = `${member} has ${role}${words && ` on ${words}`}${author}`;
+      return { kind: 'public-access', name, text, parts: [member, role, `on ${words || name}`], source: null };
     });
 }

@@ -1,10 +1,12 @@
 // A command's result, apart from any format. Every text in a view has passed `escapeText`; diagnostics have not.
+
 import type { Hint } from '../../core/advice.ts';
 import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
 import type { HierarchyNode, Locatable } from '../../core/documents/places.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import type { Json } from '../../core/values/value.ts';
 import type { DangerLine } from './danger-kinds.ts';
+import type { ResourceNames } from './names.ts';
 
 /** Colour only emphasises: the output must say the same without it. */
 export type Ink = 'add' | 'change' | 'remove' | 'error' | 'warning' | 'info' | 'dim' | 'bold';
@@ -16,6 +18,8 @@ export interface Detail {
   readonly showReads: boolean;
   /** A question follows the plan, and its answer stands for the digest. */
   readonly isBeforePrompt?: boolean;
+  /** Unset for a format that programs read: it names resources by URN. */
+  readonly names?: ResourceNames | undefined;
 }
 
 /** An entry's meaning for a pipeline. `deviates`: the run worked, and found something that should not be. */

@@ -11,7 +11,7 @@ export interface Subject {
   readonly mentioned: ReadonlySet<string>;
 }
 
-type Described = Pick<PlanStep, 'action' | 'words' | 'input' | 'desired' | 'actual' | 'resource_id' | 'urn'>;
+export type Described = Pick<PlanStep, 'action' | 'words' | 'input' | 'desired' | 'actual' | 'resource_id' | 'urn'>;
 
 /** Names and ids longer than this (columns) are cut; real ones are far below. */
 const NAME_WIDTH = 1000;

@@ -25,7 +25,7 @@ export async function logShow(call: Call): Promise<History> {
     const isFiltered = flags.stack !== null || flags.targets.length > 0;
     return limit === null || isFiltered ? filtered(log, flags, warn) : newestRows(parts, limit, warn);
   });
-  const entries: readonly HistoryEntry[] = historyEntries(rows, workspace.config.env);
+  const entries: readonly HistoryEntry[] = historyEntries(call, rows, workspace.config.env);
   for (const [index, { item }] of entries.entries()) {
     const target = rows[index]?.entry.target;
     if (item.kind === 'fact') listener.stream({ type: 'fact', provider_fact: item.fact, ...(target && { target }) });
@@ -79,7 +79,15 @@ function isNamed({ urn, address }: { readonly urn: string; readonly address: str
   return urn === target || isWithin(address, target);
 }
 
-export function historyEntries(rows: readonly HistoryRow[], env: JsonObject): readonly HistoryEntry[] {
+export function historyEntries(
+  { listener }: Call,
+  rows: readonly HistoryRow[],
+  env: JsonObject,
+): readonly HistoryEntry[] {
+  for (const { item } of rows.map(({ entry }) => entry).reverse()) {
+    if (item.kind === 'fact') listener.names?.addFact(item.fact);
+    if (item.kind === 'intent') listener.names?.addFact({ ...item.intent.provider_fact, step: item.intent.address });
+  }
   const hide = hidingVariables(env);
   return rows.map(({ json, actor, entry: { item, sequence, recordedAt } }) => {
     const shown = item.kind === 'fact' ? { ...item, fact: { ...item.fact, desired: hide(item.fact.desired) } } : item;

@@ -19,6 +19,7 @@ import { notQuotedBy } from '../danger-kinds.ts';
 import { driftDangerLines } from '../dangers.ts';
 import { diffTexts, spellingCount, spellingTexts, unmanagedTexts } from '../diff.ts';
 import { grantsSection, publicGrantLines } from '../grants.ts';
+import { namedEntry } from '../names.ts';
 import { withPlaceNames } from '../place-names.ts';
 import { urnResource } from '../resources.ts';
 import { stackLine, stacksOf } from '../stacks.ts';
@@ -54,19 +55,22 @@ const BESIDE_TERRAFORM: Partial<Readonly<Record<Group, string>>> = {
 };
 
 export function driftView(report: DriftReport, detail: Detail, now = 0): View {
-  const { verbose } = detail;
+  const { verbose, names } = detail;
   const { states } = report;
   const groups = groupBy(report.resources, groupOf);
   const [dangerous, ...lists] = GROUPS.filter(([group]) => verbose || group !== 'in_sync').map(([group, title, ink]) =>
     list(
       (states && BESIDE_TERRAFORM[group]) ?? title,
       ink,
-      groups.get(group)?.map((item) => resourceEntry(item, report, { verbose, now })) ?? [],
+      groups.get(group)?.map((item) => namedEntry(names, item, resourceEntry(item, report, { verbose, now }))) ?? [],
     ),
   );
   const stacks = stacksOf(report);
   const verdict = verdictOf(report);
-  const dangers = ranked([...driftDangerLines(report, now), ...publicGrantLines(report.grants ?? [], now)]);
+  const dangers = ranked([
+    ...driftDangerLines(report, now, names),
+    ...publicGrantLines(report.grants ?? [], now, names),
+  ]);
   const ofStacks = stacks === null ? '' : ` of ${stacks.noun} ${stacks.names}`;
   const whole = view({
     title: `Drift${states ? ` from ${statesWords(states)}` : ofStacks} on ${targetWords(report.target)}`,
@@ -74,11 +78,11 @@ export function driftView(report: DriftReport, detail: Detail, now = 0): View {
     dangers,
     sections: [
       ...(dangerous ? [dangerous] : []),
-      violationsSection(report.violations ?? []),
-      grantsSection(report.grants ?? [], now, states !== undefined),
+      violationsSection(report.violations ?? [], names),
+      grantsSection(report.grants ?? [], now, states !== undefined, names),
       ...lists,
       undeclaredSection(report),
-      exemptSection(report.violations ?? []),
+      exemptSection(report.violations ?? [], names),
       ...leftOutSections(report.leftOut ?? [], verbose),
     ],
     resources: () => report.resources.map(({ urn, desired }) => urnResource(urn, desired)),

@@ -1,8 +1,10 @@
 import type { ProviderFact } from '../../../core/log/facts.ts';
 import type { Owned } from '../../../core/log/fold.ts';
 import { count, escapeText } from '../../text.ts';
-import { type View, view } from '../view.ts';
+import { nameOf, urnLines } from '../names.ts';
+import { type Detail, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
+import { lastRowLines } from './log.ts';
 
 export interface Forgotten {
   readonly target: string;
@@ -17,21 +19,25 @@ export interface Forgotten {
   readonly command: string;
 }
 
-export function forgetView({ target, digest, owned, fact, head, command, already }: Forgotten): View {
+export function forgetView(
+  { target, digest, owned, fact, head, command, already }: Forgotten,
+  { names }: Partial<Detail> = {},
+): View {
   const id = owned.resourceId === null ? '' : `, ${escapeText(owned.resourceId)}`;
   const owner = `${already ? 'was owned' : 'owned'} by stack ${escapeText(owned.stack)} on ${targetWords(target)}${id}`;
-  const summary = escapeText(owned.urn);
+  const summary = nameOf(names, owned);
+  const facts = [...urnLines(names, owned.urn), owner].map((line) => `  ${line}`);
   if (fact === null) {
     const effect = 'Its ownership would be given up; the resource itself would not be touched.';
     return view({
       summary,
-      closing: [`  ${owner}`, '', effect, `Digest: ${digest}`, '', 'To do exactly this:', { command }],
+      closing: [...facts, '', effect, `Digest: ${digest}`, '', 'To do exactly this:', { command }],
     });
   }
   const effect = already
     ? 'Its ownership was already given up under this digest; nothing was written.'
     : 'Its ownership was given up; the resource was not touched.';
-  return view({ summary, closing: [`  ${owner}`, '', effect, `Last log row: ${head ?? 'none'}`] });
+  return view({ summary, closing: [...facts, '', effect, ...lastRowLines(head, names)] });
 }
 
 export interface ForgottenWhole extends Pick<Forgotten, 'target' | 'digest' | 'head' | 'command'> {
@@ -41,12 +47,19 @@ export interface ForgottenWhole extends Pick<Forgotten, 'target' | 'digest' | 'h
   readonly facts: readonly ProviderFact[];
 }
 
-export function forgetStackView({ target, digest, stack, urns, facts, head, command }: ForgottenWhole): View {
+export function forgetStackView(
+  { target, digest, stack, urns, facts, head, command }: ForgottenWhole,
+  { names }: Partial<Detail> = {},
+): View {
   const isDone = facts.length > 0;
   const summary = `Stack ${escapeText(stack)} ${isDone ? 'has given up' : 'owns'} ${count(urns.length, 'resource')} on ${targetWords(target)}:`;
-  const resources = [...urns.map((urn) => `  ${escapeText(urn)}`), ''];
+  const linesOf = (urn: string) => [
+    `  ${nameOf(names, { urn, stack })}`,
+    ...urnLines(names, urn).map((line) => `      ${line}`),
+  ];
+  const resources = [...urns.flatMap(linesOf), ''];
   if (isDone)
-    return view({ summary, closing: [...resources, 'No resource was touched.', `Last log row: ${head ?? 'none'}`] });
+    return view({ summary, closing: [...resources, 'No resource was touched.', ...lastRowLines(head, names)] });
   const effect = 'The stack would give up all of them. No resource would be touched.';
   return view({
     summary,

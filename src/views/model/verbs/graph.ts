@@ -5,12 +5,18 @@ import { stepResource } from '../resources.ts';
 import { type Entry, entry, list, type Resource, type View, view } from '../view.ts';
 import { subjectOf } from '../words.ts';
 
-export function graphView({ playbooks, steps, stacks, diagnostics }: GraphReport): View {
+export function graphView({ playbooks, steps, stacks, diagnostics }: GraphReport, showsUrns = true): View {
   if (stacks !== undefined) return view({ ...stacksView(stacks, steps), diagnostics });
   const edges = steps.reduce((sum, { depends_on, after }) => sum + depends_on.length + after.length, 0);
   return view({
     title: escapeText(`Steps of ${shortList(playbooks)}`),
-    sections: [list('Steps', 'info', steps.map(graphEntry))],
+    sections: [
+      list(
+        'Steps',
+        'info',
+        steps.map((step) => graphEntry(step, showsUrns)),
+      ),
+    ],
     resources: () => steps.map(stepResource),
     diagnostics,
     summary: `${count(steps.length, 'step')}, ${count(edges, 'dependency', 'dependencies')}.`,
@@ -44,8 +50,8 @@ function stacksView(stacks: readonly GraphStack[], steps: readonly GraphStep[]):
   });
 }
 
-function graphEntry(step: GraphStep): Entry {
+function graphEntry(step: GraphStep, showsUrn: boolean): Entry {
   const { address, action, urn, source } = step;
-  const details = [`action: ${action}`, ...(urn === null ? [] : [`urn: ${urn}`])].map(escapeText);
+  const details = [`action: ${action}`, ...(urn === null || !showsUrn ? [] : [`urn: ${urn}`])].map(escapeText);
   return entry(escapeText(address), { text: subjectOf(step).text, details, source, resource: address });
 }

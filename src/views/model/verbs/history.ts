@@ -1,6 +1,7 @@
 import type { HistoryReport, PastChange, PastRun } from '../../../core/documents/reports.ts';
 import { escapeText } from '../../text.ts';
 import { changeTexts } from '../fact-changes.ts';
+import { urnLines } from '../names.ts';
 import { type Detail, type Entry, entry, type Ink, list, type Section, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 
@@ -20,10 +21,11 @@ const OUTCOMES: Readonly<Record<PastRun['outcome'], string>> = {
   uncertain: 'outcome unknown',
 };
 
-export function runsView({ runs, stack, since, until, diagnostics }: HistoryReport, { verbose }: Detail): View {
+export function runsView({ runs, stack, since, until, diagnostics }: HistoryReport, detail: Detail): View {
+  const { verbose } = detail;
   const namesTargets = new Set(runs.map(({ target }) => target)).size > 1;
   const sections = runs.map((run): Section => {
-    const entries = run.changes.map((change) => changeEntry(run, change, verbose));
+    const entries = run.changes.map((change) => changeEntry(run, change, detail));
     const section = list(headingOf(run, namesTargets), run.outcome === 'done' ? 'bold' : 'warning', entries);
     return {
       ...section,
@@ -57,15 +59,18 @@ function timeText(time: string): string {
   return time.replace(/\.\d+/, '');
 }
 
-function changeEntry(run: PastRun, past: PastChange, verbose: boolean): Entry {
+function changeEntry(run: PastRun, past: PastChange, { verbose, names }: Detail): Entry {
   const { urn, stack, step, change, outcome, code, fields } = past;
   const { sign, ink, done } = CHANGES[change];
   const deed = { done, failed: `failed to ${change}`, uncertain: `may have ${done}` }[outcome];
   const address = [...(run.stacks.length > 1 ? [stack] : []), ...(step === null ? [] : [step])].join(':');
   const lacksFields = change === 'update' && outcome === 'done' && fields.length === 0;
+  const changes = lacksFields
+    ? ['(no declared value changed, and the log names no field)']
+    : changeTexts(fields, verbose);
   return entry(escapeText(`${outcome === 'done' ? sign : '!'} ${address}`.trimEnd()), {
-    text: escapeText(`${deed} ${urn}${code === null ? '' : ` (${code})`}`),
-    details: lacksFields ? ['(no declared value changed, and the log names no field)'] : changeTexts(fields, verbose),
+    text: `${deed} ${names?.of(urn, stack)?.words ?? escapeText(urn)}${code === null ? '' : ` (${escapeText(code)})`}`,
+    details: [...urnLines(names, urn), ...changes],
     ink,
     rule: change,
   });

@@ -3,32 +3,86 @@ import type { HistoryEntry, OwnedEntry, OwnedReport } from '../../../core/docume
 import { compareText, groupBy } from '../../../core/graph.ts';
 import type { ProviderFact } from '../../../core/log/facts.ts';
 import { count, escapeText } from '../../text.ts';
+import { namedEntry, type ResourceNames, urnLines } from '../names.ts';
 import { urnResource } from '../resources.ts';
-import { type Entry, entry, type Ink, list, type View, view } from '../view.ts';
+import { type Detail, type Entry, entry, type Ink, list, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 
+interface RowOptions {
+  readonly names?: ResourceNames | undefined;
+  readonly changes?: ReadonlyMap<ProviderFact, readonly string[]>;
+  /** The URN of the resource that the title names, so that no row repeats it. */
+  readonly subject?: string | undefined;
+  /** Tells what happened to the resources: without the numbers of rows and runs, and each finished request once. */
+  readonly isStory?: boolean;
+}
+
+type Intent = Extract<HistoryEntry['item'], { kind: 'intent' }>;
+
+interface RowContext extends RowOptions {
+  /** For an outcome, or a fact of a story: its request. */
+  readonly intent: Intent | undefined;
+}
+
+/** The title is escaped here. */
 export function historyView(
   title: string | null,
   rows: readonly HistoryEntry[],
   diagnostics: readonly Diagnostic[],
-  changes: ReadonlyMap<ProviderFact, readonly string[]> = new Map(),
+  options: RowOptions = {},
 ): View {
-  const entries = rows.map((row) => rowEntry(row, (row.item.kind === 'fact' && changes.get(row.item.fact)) || []));
+  const requests = requestsOf(rows);
+  const told = new Set<Intent | undefined>(
+    options.isStory ? rows.flatMap((row) => (row.item.kind === 'fact' && requests.get(row)) || []) : [],
+  );
+  const entries = rows
+    .filter((row) => row.item.kind === 'fact' || !told.has(requests.get(row)))
+    .map((row) => rowEntry(row, { ...options, intent: requests.get(row) }));
   const sections = [{ layout: 'history', title: 'Rows', entries }] as const;
   const facts = () => rows.flatMap(({ item }) => (item.kind === 'fact' ? item.fact : []));
   const resources = () => facts().map(({ urn, desired, resource_id }) => urnResource(urn, desired, resource_id));
   return view({ title: title && escapeText(title), sections, resources, diagnostics });
 }
 
-function rowEntry(row: HistoryEntry, changes: readonly string[]): Entry {
-  const [what = '', ...details] = historyPhrases(row).map(escapeText);
+/** The request of each intent, of each outcome, and of each fact that records a request which went without a hitch. */
+function requestsOf(rows: readonly HistoryEntry[]): ReadonlyMap<HistoryEntry, Intent> {
+  const requests = new Map<HistoryEntry, Intent>();
+  const bySequence = new Map<number | null, Intent>();
+  const unrecorded = new Map<string, Intent>();
+  const troubled = new Set<Intent>();
+  const done = new Set<Intent>();
+  for (const row of rows) {
+    const { item } = row;
+    if (item.kind === 'intent') {
+      requests.set(row, item);
+      bySequence.set(row.sequence, item);
+      unrecorded.set(item.urn, item);
+    }
+    const intent = item.kind === 'outcome' ? bySequence.get(item.intentSequence) : undefined;
+    if (item.kind === 'outcome' && intent !== undefined) {
+      requests.set(row, intent);
+      if (item.status !== 'pending') (item.status === 'done' ? done : troubled).add(intent);
+    }
+    if (item.kind !== 'fact' || !['changed', 'deleted'].includes(item.fact.outcome)) continue;
+    const recorded = unrecorded.get(item.fact.urn);
+    if (recorded !== undefined) requests.set(row, recorded);
+    unrecorded.delete(item.fact.urn);
+  }
+  const isSmooth = (intent: Intent) => done.has(intent) && !troubled.has(intent);
+  return new Map([...requests].filter(([{ item }, intent]) => item.kind !== 'fact' || isSmooth(intent)));
+}
+
+function rowEntry(row: HistoryEntry, context: RowContext): Entry {
+  const [what = '', ...details] = historyPhrases(row, context).map(escapeText);
   const text = row.actor === null ? what : `${what}  by ${escapeText(row.actor)}`;
   const { item } = row;
   const rule = item.kind === 'fact' ? item.fact.outcome : item.kind;
+  const changes = (item.kind === 'fact' && context.changes?.get(item.fact)) || [];
+  const urn = item.kind === 'fact' ? item.fact.urn : item.kind === 'intent' ? item.urn : '';
   return entry(escapeText(row.recordedAt ?? '(no time)'), {
-    sign: String(row.sequence ?? '-'),
+    sign: context.isStory ? '' : String(row.sequence ?? '-'),
     text,
-    details: [...changes, ...details],
+    details: [...changes, ...details, ...urnLines(context.names, urn)],
     rule,
     ink: ROW_INKS[rule] ?? 'info',
     resource: item.kind === 'fact' ? item.fact.urn : undefined,
@@ -37,16 +91,38 @@ function rowEntry(row: HistoryEntry, changes: readonly string[]): Entry {
 
 const ROW_INKS: Readonly<Record<string, Ink>> = { changed: 'change', adopted: 'add', deleted: 'remove' };
 
-function historyPhrases({ item }: HistoryEntry): readonly string[] {
+const DEEDS: Readonly<Record<string, string>> = {
+  create: 'created',
+  update: 'changed',
+  move: 'moved',
+  undelete: 'restored',
+  delete: 'deleted',
+};
+
+const ENDINGS: Readonly<Record<string, string>> = {
+  failed: 'failed',
+  pending: 'is running',
+  abandoned: 'was abandoned',
+};
+
+function historyPhrases({ item }: HistoryEntry, context: RowContext): readonly string[] {
   switch (item.kind) {
     case 'fact':
-      return factWords(item.fact);
+      return factWords(item.fact, context);
     case 'intent':
-      return [`about to ${item.operation} ${item.urn}`, `step ${item.address}`];
+      return [
+        `about to ${item.operation}${objectWords(item.urn, context)}`,
+        ...stepWords(item.address, item.urn, context),
+      ];
     case 'outcome': {
+      const { intent, isStory } = context;
+      const request = intent === undefined ? 'request' : intent.operation;
+      const step =
+        intent && !context.subject ? stepWords(intent.address, intent.urn, context).map((one) => ` of ${one}`) : [];
+      const row = isStory ? '' : ` in row ${item.intentSequence}`;
       const code = item.code === null ? '' : ` (${item.code})`;
       const operation = item.operationName === null ? '' : `, operation ${item.operationName}`;
-      return [`row ${item.intentSequence} is ${item.status}${code}${operation}`];
+      return [`the ${request}${step.join('')}${row} ${ENDINGS[item.status] ?? `is ${item.status}`}${code}${operation}`];
     }
     case 'outputs': {
       const names = shortList(item.names) || 'no outputs';
@@ -58,19 +134,36 @@ function historyPhrases({ item }: HistoryEntry): readonly string[] {
   }
 }
 
-function factWords(fact: ProviderFact): readonly string[] {
+/** The resource after a verb, with a blank before it. */
+function objectWords(urn: string, { names, subject }: RowContext): string {
+  return urn === subject ? '' : ` ${names?.of(urn)?.words ?? urn}`;
+}
+
+/** The row of a prune or of `forget` has no step of its own. */
+function stepWords(address: string | undefined, urn: string, { names }: RowContext): readonly string[] {
+  const step = address === undefined || address === urn ? names?.of(urn)?.step : address;
+  return step === undefined ? [] : [`step ${step}`];
+}
+
+function factWords(fact: ProviderFact, context: RowContext): readonly string[] {
+  const { names, isStory, intent } = context;
   const details = [
     `stack ${fact.stack}`,
-    ...(fact.step === undefined ? [] : [`step ${fact.step}`]),
-    `run ${fact.execution_id}`,
+    ...stepWords(fact.step, fact.urn, context),
+    ...(isStory ? [] : [`run ${fact.execution_id}`]),
     ...(fact.resource_id === undefined ? [] : [`id ${fact.resource_id}`]),
     ...(fact.protect === undefined ? [] : [`protect: ${fact.protect}`]),
-    ...(fact.digest === undefined ? [] : [`digest ${fact.digest.slice(0, 12)}`]),
+    ...(fact.digest === undefined || isStory ? [] : [`digest ${fact.digest.slice(0, 12)}`]),
   ];
+  // Where the words stay, only the URN tells what was renamed.
+  const otherName = (urn: string) => {
+    const words = names?.showsUrns ? undefined : names?.of(urn)?.words;
+    return words === undefined || words === names?.of(fact.urn)?.words ? urn : words;
+  };
   return [
-    `${factVerb(fact)} ${fact.urn}`,
-    ...(fact.renamed_from === undefined ? [] : [`renamed from ${fact.renamed_from}`]),
-    ...(fact.renamed_to === undefined ? [] : [`renamed to ${fact.renamed_to}`]),
+    `${DEEDS[intent?.operation ?? ''] ?? factVerb(fact)}${objectWords(fact.urn, context)}`.replace(/:$/, ''),
+    ...(fact.renamed_from === undefined ? [] : [`renamed from ${otherName(fact.renamed_from)}`]),
+    ...(fact.renamed_to === undefined ? [] : [`renamed to ${otherName(fact.renamed_to)}`]),
     details.join(', '),
   ];
 }
@@ -85,9 +178,18 @@ function factVerb({ verb, outcome, forgotten, renamed_to, offered_to, origin }: 
   return outcome;
 }
 
-export function ownedView({ owned, target, at, tombstoned, diagnostics }: OwnedReport): View {
+export function ownedView(
+  { owned, target, at, tombstoned, diagnostics }: OwnedReport,
+  { names }: Partial<Detail> = {},
+): View {
   const stacks = [...groupBy(owned, ({ stack }) => stack)].sort(([a], [b]) => compareText(a, b));
-  const sections = stacks.map(([stack, items]) => list(`Stack ${escapeText(stack)}`, 'bold', items.map(ownedEntry)));
+  const sections = stacks.map(([stack, items]) =>
+    list(
+      `Stack ${escapeText(stack)}`,
+      'bold',
+      items.map((item) => namedEntry(names, item, ownedEntry(item))),
+    ),
+  );
   const title = `Owned on ${targetWords(target)}${at === null ? '' : ` at ${escapeText(at)}`}`;
   const summary = `${count(owned.length, 'resource')} owned, ${tombstoned} deleted or given up.`;
   const resources = () =>
@@ -104,6 +206,11 @@ function ownedEntry(item: OwnedEntry): Entry {
   ];
   const details = facts.length === 0 ? [] : [escapeText(facts.join(', '))];
   return entry(escapeText(item.urn), { details, resource: item.urn });
+}
+
+/** The end of the report of a command that writes to the log. Only `-v` has it. */
+export function lastRowLines(head: string | null, names: ResourceNames | undefined): readonly string[] {
+  return names?.showsUrns === false ? [] : [`Last log row: ${escapeText(head ?? 'none')}`];
 }
 
 export interface VerifyReport {

@@ -4,10 +4,11 @@ import { count, escapeText } from '../../text.ts';
 import { verdictLine } from '../all-clear.ts';
 import { authorTexts } from '../authors.ts';
 import { grantsSection, publicGrantLines } from '../grants.ts';
+import { namedEntry, nameOf, type ResourceNames } from '../names.ts';
 import { urnResource } from '../resources.ts';
 import { stackLine, stacksOf } from '../stacks.ts';
 import { leftOutLines, managedText, unmanagedSections } from '../unmanaged.ts';
-import { type Entry, entry, type Line, list, type View, view } from '../view.ts';
+import { type Detail, type Entry, entry, type Line, list, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 
 /** The playbook that `--plan-destroy` wrote. */
@@ -21,7 +22,7 @@ export interface WrittenRemoval {
 export function orphansView(
   report: OrphansReport,
   removal: WrittenRemoval | null,
-  { verbose = false, now = 0 } = {},
+  { verbose = false, now = 0, names: steps }: Partial<Detail> & { readonly now?: number } = {},
 ): View {
   const { orphans, conflicts, aliases, grants, unmanaged, diagnostics } = report;
   const { noun, names } = stacksOf(report) ?? { noun: 'stack', names: '' };
@@ -33,19 +34,28 @@ export function orphansView(
     headline: hasNoStack(report)
       ? [headlineOf(report), ` beside ${states}`]
       : [headlineOf(report), ` in ${noun} `, { code: names }],
-    dangers: publicGrantLines(grants, now),
+    dangers: publicGrantLines(grants, now, steps),
     sections: [
       list(
         'Owned, and declared by no playbook',
         'bold',
-        orphans.map((orphan) => ({
-          ...orphanEntry(orphan, now),
-          text: report.stacks ? `(stack ${escapeText(orphan.stack)})` : '',
-        })),
+        orphans.map((orphan) =>
+          namedEntry(steps, orphan, {
+            ...orphanEntry(orphan, now, steps?.showsUrns ?? true),
+            text: report.stacks ? `(stack ${escapeText(orphan.stack)})` : '',
+          }),
+        ),
       ),
-      { ...list('Owned by several stacks', 'bold', conflicts.map(conflictEntry)), separator: ': ' },
+      {
+        ...list(
+          'Owned by several stacks',
+          'bold',
+          conflicts.map((one) => conflictEntry(one, steps)),
+        ),
+        separator: ': ',
+      },
       list('One resource under several names', 'bold', aliases.map(aliasEntry)),
-      grantsSection(grants, now, hasNoStack(report)),
+      grantsSection(grants, now, hasNoStack(report), steps),
       ...(unmanaged === undefined ? [] : unmanagedSections(unmanaged, { verbose, now, hasStates: 'states' in report })),
     ],
     resources: () => orphans.map(({ urn, last_desired }) => urnResource(urn, last_desired)),
@@ -54,7 +64,7 @@ export function orphansView(
     closing: [
       ...(report.stacks ?? []).map((stack) => stackLine(stack, orphansOf(stack))),
       ...(unmanaged === undefined ? [] : leftOutLines(unmanaged.leftOut, verbose)),
-      ...(removal === null ? [] : removalLines(removal)),
+      ...(removal === null ? [] : removalLines(removal, steps)),
     ],
   });
 }
@@ -79,15 +89,17 @@ function shortGaps(report: OrphansReport): readonly Gap[] {
   });
 }
 
-function orphanEntry(orphan: OrphanEntry, now: number): Entry {
+function orphanEntry(orphan: OrphanEntry, now: number, hasRun: boolean): Entry {
   const since = orphan.since === null ? [] : [`since ${orphan.since}`];
-  const facts = [...since, `run ${orphan.last_execution_id}`, ...(orphan.protected ? ['protected'] : [])];
-  const details = [escapeText(facts.join(', ')), ...authorTexts(orphan, now, 'fact')];
+  const run = hasRun ? [`run ${orphan.last_execution_id}`] : [];
+  const facts = [...since, ...run, ...(orphan.protected ? ['protected'] : [])];
+  const details = [escapeText(facts.join(', ')), ...authorTexts(orphan, now, 'fact')].filter(Boolean);
   return entry(escapeText(orphan.urn), { status: 'deviates', rule: 'orphan', details, resource: orphan.urn });
 }
 
-function conflictEntry({ urn, stacks }: OrphansReport['conflicts'][number]): Entry {
-  return entry(escapeText(urn), { status: 'doubtful', rule: 'several-stacks', text: escapeText(stacks.join(', ')) });
+function conflictEntry({ urn, stacks }: OrphansReport['conflicts'][number], names: ResourceNames | undefined): Entry {
+  const named = namedEntry(names, { urn }, entry(escapeText(urn), { status: 'doubtful', rule: 'several-stacks' }));
+  return { ...named, text: [named.text, escapeText(stacks.join(', '))].filter(Boolean).join(': ') };
 }
 
 function aliasEntry({ resource_id, urns }: OrphansReport['aliases'][number]): Entry {
@@ -115,8 +127,11 @@ function summaryLine(report: OrphansReport): string {
   return `${counts.join(', ')}${kept}.${unmanaged === undefined ? '' : ` ${managedText(unmanaged)}.`}`;
 }
 
-function removalLines({ file, command, steps, kept }: WrittenRemoval): readonly Line[] {
-  const left = kept.map(({ urn, why }) => `  ${escapeText(urn)}: ${escapeText(why)}`);
+function removalLines(
+  { file, command, steps, kept }: WrittenRemoval,
+  names: ResourceNames | undefined,
+): readonly Line[] {
+  const left = kept.map(({ urn, why }) => `  ${nameOf(names, { urn })}: ${escapeText(why)}`);
   return [
     ...(left.length === 0 ? [] : ['', 'Not to be deleted:', ...left]),
     '',

@@ -1,8 +1,11 @@
 import { hintOf } from '../../../core/advice.ts';
 import type { RecoverEntry, RecoverReport, RecoverVerdict } from '../../../core/documents/reports.ts';
+import { isUrn } from '../../../core/steps/address.ts';
 import { count, escapeHint, escapeText, nonZero } from '../../text.ts';
-import { entry, list, type Section, type View, view } from '../view.ts';
+import { namedEntry, type ResourceNames } from '../names.ts';
+import { type Detail, entry, list, type Section, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
+import { lastRowLines } from './log.ts';
 
 function settledWords({ operation, happened }: RecoverEntry): string {
   if (operation === 'delete')
@@ -32,7 +35,7 @@ function isKept({ operation, happened }: RecoverEntry): boolean {
   return operation === 'delete' && happened === false;
 }
 
-export function recoveryView(report: RecoverReport): View {
+export function recoveryView(report: RecoverReport, { names }: Partial<Detail> = {}): View {
   const { resolved, unresolved, rolled_back, abandoned } = report;
   const kept = unresolved.filter(isKept);
   const open = unresolved.filter((item) => !isKept(item));
@@ -48,15 +51,15 @@ export function recoveryView(report: RecoverReport): View {
   return view({
     title: `Recovery on ${targetWords(report.target)}`,
     sections: [
-      requestList('settled', resolved, settledWords),
-      requestList('rolled_back', rolled_back, () => 'undone'),
-      requestList('abandoned', abandoned, ({ verdict }) => LAST_SEEN[verdict]),
-      requestList('kept', kept, () => 'not undone'),
-      requestList('open', open, ({ verdict }) => OPEN[verdict]),
+      requestList('settled', resolved, names, settledWords),
+      requestList('rolled_back', rolled_back, names, () => 'undone'),
+      requestList('abandoned', abandoned, names, ({ verdict }) => LAST_SEEN[verdict]),
+      requestList('kept', kept, names, () => 'not undone'),
+      requestList('open', open, names, ({ verdict }) => OPEN[verdict]),
     ],
     diagnostics: report.diagnostics,
     summary: `${counts.join(', ') || 'Nothing is open'}.`,
-    closing: [`Last log row: ${report.head ?? 'none'}`],
+    closing: lastRowLines(report.head, names),
   });
 }
 
@@ -71,6 +74,7 @@ const LISTS = {
 function requestList(
   rule: keyof typeof LISTS,
   requests: readonly RecoverEntry[],
+  names: ResourceNames | undefined,
   words: (request: RecoverEntry) => string,
 ): Section {
   const { title, ink, status } = LISTS[rule];
@@ -79,7 +83,11 @@ function requestList(
     const hint = hintOf(request);
     const id = resource_id === null ? '' : ` (${resource_id})`;
     const remarks = [`${words(request)}${id}`, ...(hint === null ? [] : [hint])].map(escapeHint);
-    return entry(escapeText(address), { text: escapeText(urn), status, rule, remarks });
+    const plain = entry(escapeText(address), { status, rule, remarks });
+    const named = namedEntry(names, request, plain);
+    if (named === plain) return { ...plain, text: escapeText(urn) };
+    // The address of a prune is the URN.
+    return isUrn(address) ? named : { ...named, name: plain.name };
   });
   return list(title, ink, entries);
 }

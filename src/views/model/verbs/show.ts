@@ -1,36 +1,44 @@
 import type { ShownResource, ShowReport } from '../../../core/documents/reports.ts';
 import { compareText } from '../../../core/graph.ts';
 import { alignColumns, count, escapeText } from '../../text.ts';
+import { nameOf, type ResourceNames, urnLines } from '../names.ts';
 import { fieldTexts } from '../values.ts';
-import { entry, type Section, type View, view } from '../view.ts';
+import { type Detail, entry, type Section, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 
 /** A longer address does not widen its column. */
 const WIDEST_CELL = 48;
 
-export function showView({ resources, target, diagnostics }: ShowReport): View {
+export function showView({ resources, target, diagnostics }: ShowReport, { names }: Partial<Detail> = {}): View {
   const [first] = resources;
   if (first?.live !== undefined)
     return view({
-      title: titleOf(first),
+      title: titleOf(first, names),
       sections: [lines('Live values', fieldTexts(first.live, new Set()))],
       diagnostics,
+      closing: urnLines(names, first.urn),
     });
   const rows = resources
-    .map(({ stacks, step, urn }) => [stacks.join(','), step ?? '-', urn].map(escapeText))
+    .map(({ stack, stacks, step, urn }) => [
+      ...[stacks.join(','), step ?? '-'].map(escapeText),
+      names?.of(urn, stack)?.words ?? escapeText(urn),
+      ...(names?.showsUrns ? [escapeText(urn)] : []),
+    ])
     .sort((a, b) => compareText(a.join(' '), b.join(' ')));
-  const table = alignColumns([['STACK', 'STEP', 'RESOURCE'], ...rows], WIDEST_CELL).map((cells) => cells.join('  '));
+  const columns = ['STACK', 'STEP', 'RESOURCE', ...(names?.showsUrns ? ['URN'] : [])];
+  const table = alignColumns([columns, ...rows], WIDEST_CELL).map((cells) => cells.join('  '));
   const summary = `${count(resources.length, 'resource')} owned on ${targetWords(target)}.`;
   return view({ sections: rows.length === 0 ? [] : [lines('Owned', table)], summary, diagnostics });
 }
 
-function titleOf({ urn, step, stacks, protected: isProtected }: ShownResource): string {
+function titleOf(resource: ShownResource, names: ResourceNames | undefined): string {
+  const { urn, step, stacks, protected: isProtected } = resource;
   const traits = [
-    ...(step === null ? [] : [`step ${step}`]),
+    ...(step === null || names?.of(urn) ? [] : [`step ${step}`]),
     `stack ${stacks.join(' and ')}`,
     ...(isProtected ? ['protected'] : []),
   ];
-  return escapeText(`${urn} (${traits.join(', ')})`);
+  return `${nameOf(names, resource)} (${escapeText(traits.join(', '))})`;
 }
 
 function lines(title: string, details: readonly string[]): Section {

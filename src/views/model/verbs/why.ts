@@ -1,8 +1,9 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { HistoryEntry } from '../../../core/documents/reports.ts';
 import { changesByFact } from '../fact-changes.ts';
+import { nameOf } from '../names.ts';
 import { withPlaceNames } from '../place-names.ts';
-import type { View } from '../view.ts';
+import type { Detail, View } from '../view.ts';
 import { historyView } from './log.ts';
 
 export interface WhyReport {
@@ -19,13 +20,24 @@ export interface WhyReport {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-export function whyView(report: WhyReport): View {
+export function whyView(report: WhyReport, { names }: Partial<Detail> = {}): View {
   const { subject, stack, entries, mayBeRenamed, ownedCommand, diagnostics } = report;
-  if (entries.length > 0)
-    return withPlaceNames(historyView(subject, entries, diagnostics, changesByFact(entries)), report.place_names);
+  if (entries.length > 0) {
+    const [urn, ...others] = new Set(entries.flatMap(({ item }) => urnsOf(item)));
+    const sole = urn !== undefined && others.length === 0 && names?.of(urn, stack) ? urn : undefined;
+    const title =
+      sole === undefined ? (names?.of(subject, stack)?.step ?? subject) : nameOf(names, { urn: sole, stack });
+    const options = { names, changes: changesByFact(entries), subject: sole, isStory: names?.showsUrns === false };
+    return withPlaceNames(historyView(title, entries, diagnostics, options), report.place_names);
+  }
   const unknown = `The log knows nothing about ${subject}${stack === null ? '' : ` in the stack ${stack}`}. \`${ownedCommand}\` lists the owned resources.`;
   const renames = mayBeRenamed
     ? ' To follow a renamed step, why needs its playbook: the last applied one, or one that infra.yaml lists.'
     : '';
   return historyView(unknown + renames, entries, diagnostics);
+}
+
+function urnsOf(item: HistoryEntry['item']): readonly string[] {
+  if (item.kind === 'fact') return [item.fact.urn];
+  return item.kind === 'intent' ? [item.urn] : [];
 }

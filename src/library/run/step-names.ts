@@ -1,0 +1,165 @@
+// What a run has learnt of its resources' steps: from its playbooks, the log's state and the log's rows.
+import type { PlanStep } from '../../core/documents/plan.ts';
+import { groupBy } from '../../core/graph.ts';
+import { type ProviderFact, UNSCOPED } from '../../core/log/facts.ts';
+import { claimsOn, type Owned } from '../../core/log/fold.ts';
+import { isUrn, stackPrefix } from '../../core/steps/address.ts';
+import { displayObject, type Json, objectOf, onceWeakly } from '../../core/values/value.ts';
+import type { LogState } from '../../eventlog/event-log.ts';
+import { type StepUrn, stepsNamed } from '../../ownership/selection.ts';
+import type { NamedResource, ResourceNames } from '../../views/model/names.ts';
+import { type Described, subjectOf } from '../../views/model/words.ts';
+import type { ProviderCatalogues } from '../wiring/catalogues.ts';
+
+/** A step of a playbook. Without an action, the log has the words for its resource. */
+export type DeclaredStep = Pick<PlanStep, 'address' | 'urn' | 'stack'> & (Described | { readonly action?: undefined });
+
+type Logged = Pick<Owned, 'urn' | 'stack' | 'step' | 'provider' | 'resourceType' | 'resourceId' | 'lastDesired'> & {
+  readonly isRequest?: boolean;
+};
+
+/** What turns the log's values into words. */
+interface Vocabulary {
+  readonly catalogues: ProviderCatalogues;
+  hide(desired: Json): Json;
+}
+
+export class StepNames implements ResourceNames {
+  readonly showsUrns: boolean;
+  #vocabulary: Vocabulary | null = null;
+  /** By target, the state before the run wrote anything. */
+  readonly #states = new Map<string, LogState>();
+  /** By URN. */
+  readonly #declared = new Map<string, DeclaredStep[]>();
+  readonly #facts = new Map<string, Logged>();
+  /** By the name of the outermost step. */
+  #namesakes: ReadonlyMap<string, readonly StepUrn[]> | null = null;
+
+  constructor(showsUrns: boolean) {
+    this.showsUrns = showsUrns;
+  }
+
+  useVocabulary(vocabulary: Vocabulary): void {
+    this.#vocabulary = vocabulary;
+  }
+
+  addState(target: string, state: LogState): void {
+    if (!this.#states.has(target)) this.#states.set(target, state);
+    this.#namesakes = null;
+  }
+
+  addSteps(steps: readonly DeclaredStep[]): void {
+    for (const step of steps) {
+      // The address of a prune is the URN.
+      if (step.urn === null || isUrn(step.address)) continue;
+      const known = this.#declared.get(step.urn);
+      if (known === undefined) this.#declared.set(step.urn, [step]);
+      else known.push(step);
+    }
+    this.#namesakes = null;
+  }
+
+  /** Newest first. The fact of a prune or of `forget` has no step, so an older one tells it. */
+  addFact(fact: ProviderFact): void {
+    if ((this.#facts.get(fact.urn)?.step ?? null) === null) this.#facts.set(fact.urn, loggedOf(fact));
+  }
+
+  /** Loads the providers that only the log has named. */
+  async complete(): Promise<void> {
+    const catalogues = this.#vocabulary?.catalogues;
+    const isUnloaded = ({ provider }: Pick<Logged, 'provider'>) => !catalogues?.has(provider);
+    if (catalogues === undefined || catalogues.has('yandex')) return;
+    const owned = [...this.#states.values()].flatMap(({ model }) => [...model.owned.values()]);
+    if (owned.some(isUnloaded) || [...this.#facts.values()].some(isUnloaded)) await catalogues.loadAll();
+  }
+
+  of(urn: string, stack: string | null = null): NamedResource | undefined {
+    const declared = ofStack(this.#declared.get(urn) ?? [], stack);
+    const logged = this.#logged(urn).filter(({ step }) => declared !== undefined || (step !== null && step !== urn));
+    const claim = logged.find((one) => one.stack === stack) ?? logged[0];
+    // Another stack's step does not name this stack's claim.
+    const isDeclared = declared !== undefined && (claim?.stack !== stack || (declared.stack ?? stack) === stack);
+    const step = (isDeclared ? declared.address : claim?.step) ?? declared?.address;
+    if (step === undefined) return undefined;
+    const described = declared?.action === undefined ? claim && this.#described(claim) : declared;
+    if (described === undefined) return undefined;
+    const words = subjectOf({ ...described, urn: urn.split(':').slice(3).join(':') || null }).text;
+    return { step, words, isFromLog: !isDeclared && this.#declared.size > 0 };
+  }
+
+  operandOf(urn: string, verb: string, stack: string | null): string {
+    const claims = this.#logged(urn);
+    const [claim] = claims;
+    const declared = this.#declared.get(urn) ?? [];
+    const isOpen = claims.some(({ isRequest }) => isRequest);
+    // A request is found by the address that it was sent under, which for a prune is the URN.
+    const step = (verb === 'recover' && !isOpen ? declared[0]?.address : claim?.step) ?? urn;
+    const owner = claim?.stack ?? declared[0]?.stack ?? UNSCOPED;
+    // A renamed step is only found where infra.yaml lists its playbook, and a step would choose among sharing stacks.
+    const isRenamed = declared.some(({ address }) => ![step, stackPrefix(owner) + step].includes(address));
+    const isShared = claims.some((other) => other.stack !== owner || other.step !== step);
+    if (isUrn(step) || step.startsWith('-') || isRenamed || isShared || (stack ?? owner) !== owner) return urn;
+    const others = this.#stepsLike(step).filter((one) => one.urn !== urn && one.stack === (stack ?? one.stack));
+    // `why` takes a word with a colon for a member.
+    const words = verb === 'why' || owner === UNSCOPED ? [step] : [step, stackPrefix(owner) + step];
+    return words.find((word) => stepsNamed(others, word).length === 0) ?? urn;
+  }
+
+  /** The claims and open requests, else what a row says of a resource that is gone. */
+  #logged(urn: string): readonly Logged[] {
+    for (const { model, openIntents } of this.#states.values()) {
+      const open = openIntents.filter(({ intent }) => intent.urn === urn);
+      const requests = open.map(({ intent }) => ({
+        ...loggedOf({ ...intent.provider_fact, step: intent.address }),
+        isRequest: true,
+      }));
+      const found = [...claimsOn(model.owned.get(urn)), ...requests];
+      if (found.length > 0) return found;
+    }
+    const fact = this.#facts.get(urn);
+    return fact === undefined ? [] : [fact];
+  }
+
+  #stepsLike(address: string): readonly StepUrn[] {
+    this.#namesakes ??= groupBy(this.#allSteps(), (one) => outermostName(one.address));
+    return this.#namesakes.get(outermostName(address)) ?? [];
+  }
+
+  #allSteps(): readonly StepUrn[] {
+    const logged = [...this.#states.values()].flatMap(({ model, openIntents }) => [
+      ...[...model.owned.values()]
+        .flatMap(claimsOn)
+        .map(({ step, urn, stack }) => ({ address: step ?? urn, urn, stack })),
+      ...openIntents.map(({ intent }) => intent),
+    ]);
+    const declared = [...this.#declared].flatMap(([urn, steps]) =>
+      steps.map(({ address, stack }) => ({ address: address.replace(/^[^:[/]+:/, ''), urn, stack: stack ?? UNSCOPED })),
+    );
+    return [...logged, ...declared];
+  }
+
+  /** Undefined for a kind that this version does not know. */
+  readonly #described = onceWeakly((logged: Logged): Described | undefined => {
+    const { provider, resourceType, urn, resourceId, lastDesired } = logged;
+    const catalogue = this.#vocabulary?.catalogues.get(provider);
+    const ours = catalogue?.fromForeign(resourceType, urn, lastDesired);
+    const declaration = ours && catalogue?.declarationOf(resourceType, ours.urn, ours.desired);
+    if (!declaration) return undefined;
+    const { name: action, words } = declaration.action;
+    const desired = objectOf(this.#vocabulary?.hide(displayObject(declaration.desired)));
+    return { action, words, input: {}, desired, actual: null, resource_id: resourceId, urn };
+  });
+}
+
+function ofStack(steps: readonly DeclaredStep[], stack: string | null): DeclaredStep | undefined {
+  return steps.findLast((step) => step.stack === stack) ?? steps.at(-1);
+}
+
+function outermostName(address: string): string {
+  return address.split(/[[/]/, 1).join('');
+}
+
+function loggedOf({ urn, stack, step = urn, provider, resource_type, resource_id, desired }: ProviderFact): Logged {
+  const own = { urn, stack, step: step === urn ? null : step, provider };
+  return { ...own, resourceType: resource_type, resourceId: resource_id ?? null, lastDesired: desired };
+}
