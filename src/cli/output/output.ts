@@ -113,7 +113,7 @@ export class Output implements Listener {
   warnNow(diagnostic: Diagnostic): void {
     this.#earlyWarnings.push(diagnostic);
     this.stream({ type: 'diagnostic', diagnostic });
-    this.log.diagnostics([diagnostic]);
+    this.#logDiagnostics([diagnostic]);
   }
 
   stream(event: StreamEvent): void {
@@ -134,7 +134,7 @@ export class Output implements Listener {
   }
 
   async result(report: Diagnosed, renderers: Renderers): Promise<void> {
-    const { host, flags, format, files, isPlaybook } = this.#settings;
+    const { host, format, files, isPlaybook } = this.#settings;
     const result = { ...renderers, diagnostics: report.diagnostics };
     this.progress.stop();
     for (const diagnostic of report.diagnostics) this.stream({ type: 'diagnostic', diagnostic });
@@ -146,7 +146,7 @@ export class Output implements Listener {
       const repeated = format === 'human' ? ['warning'] : ['warning', 'error'];
       const all = [report, ...(report.steps ?? [])].flatMap(({ diagnostics }) => diagnostics);
       const problems = all.filter(({ severity }) => repeated.includes(severity));
-      this.log.diagnostics(flags.logFormat === 'json' ? problems : namedDiagnostics(problems, this.names));
+      this.#logDiagnostics(problems);
     }
     await this.writeFiles((wanted) => this.#render(result, wanted));
   }
@@ -183,6 +183,10 @@ export class Output implements Listener {
         this.log.diagnostics([diagnostic('OUTPUT_WRITE', detail)]);
       }
     }
+  }
+
+  #logDiagnostics(items: readonly Diagnostic[]): void {
+    this.log.diagnostics(this.#settings.flags.logFormat === 'json' ? items : namedDiagnostics(items, this.names));
   }
 
   async #render(result: Result, format: Format, stream = FILE): Promise<string> {

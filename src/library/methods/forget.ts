@@ -1,6 +1,6 @@
 import { advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, failure } from '../../core/diagnostics.ts';
-import { claimsOn } from '../../core/log/fold.ts';
+import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { isUrn } from '../../core/steps/address.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { Ownership } from '../../ownership/identity.ts';
@@ -12,7 +12,7 @@ import { flagWords } from '../flags.ts';
 import { contextWords } from '../hints/next-command.ts';
 import { type Call, runSettings } from '../run/call.ts';
 import { readTargetState } from '../run/log-target.ts';
-import { claimsNamed, unknownResource } from '../run/named-resources.ts';
+import { claimsNamed, presentSteps, type StepOf, unknownResource } from '../run/named-resources.ts';
 import { withLogs } from '../wiring/logs.ts';
 import { logPorts } from '../wiring/providers.ts';
 import { localLogWarning, openWorkspace, type Workspace } from '../workspace/workspace.ts';
@@ -39,7 +39,8 @@ export async function forget(
   const interrupts = call.listenForInterrupts(mustWrite);
   return withLogs(call, workspace, async ({ log }) => {
     const { target, state } = await readTargetState(call, log);
-    const named = await Promise.all(resources.map((word) => claimToEnd(call, workspace, state, word)));
+    const stepOf = await presentSteps(call, workspace, new Ownership(call.catalogues, state.model));
+    const named = await Promise.all(resources.map((word) => claimToEnd(call, workspace, state, word, stepOf)));
     const urns = named.map(({ urn }) => urn);
     const sole = named.length === 1 ? named[0] : undefined;
     const stack = sole?.stack ?? flags.stack;
@@ -62,12 +63,14 @@ export async function forget(
 }
 
 /** Turns a step's name into its URN. If stacks share the resource, the step also says whose claim ends. */
-async function claimToEnd(call: Call, { config }: Workspace, state: LogState, word: string) {
+async function claimToEnd(call: Call, { config }: Workspace, state: LogState, word: string, stepOf: StepOf) {
   const { model, openIntents } = state;
   const { stack, confirm } = call.flags;
   const ownership = new Ownership(call.catalogues, model);
   if (isUrn(word) || ownership.spellingsOf(word).length > 0) return { urn: word, stack };
-  const claims = await claimsNamed(call, config, ownership, word);
+  const known = await claimsNamed(call, config, ownership, word);
+  const isRenamedTo = (claim: Owned) => stepOf(claim) === word && claim.stack === (stack ?? claim.stack);
+  const claims = known.length > 0 ? known : [...model.owned.values()].flatMap(claimsOn).filter(isRenamedTo);
   const interrupted = stepsNamed(
     openIntents.map(({ intent }) => intent),
     word,

@@ -51,6 +51,8 @@ export async function declaredSteps(
   return found.flat();
 }
 
+export type StepOf = (claim: Pick<Owned, 'urn' | 'stack' | 'step'>) => string | null;
+
 /**
  * A renamed step writes no fact. So a claim's step is looked up in `given`, the playbooks of infra.yaml, or the last
  * applied ones. If none declares the resource, the log's name stays.
@@ -60,7 +62,7 @@ export async function presentSteps(
   workspace: Workspace,
   ownership: Ownership,
   given: LoadedPlaybook | null = null,
-): Promise<(claim: Pick<Owned, 'urn' | 'stack' | 'step'>) => string | null> {
+): Promise<StepOf> {
   const listed = await declaredSteps(call, workspace.config, [ownership], given);
   const isKnown = given !== null || listed.length > 0 || ownership.model.owned.size === 0;
   const applied = isKnown

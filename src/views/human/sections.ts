@@ -37,7 +37,7 @@ export function entryLines(section: Section, options: HumanOptions): readonly st
     case 'list':
     case 'names':
       return section.entries.flatMap((item) => [
-        `  ${item.name}${item.text === '' ? '' : (section.separator ?? '  ')}${item.text}`,
+        `  ${item.name}${item.text === '' ? '' : (item.separator ?? section.separator ?? '  ')}${item.text}`,
         ...bodyLines(item, INDENT, options),
       ]);
     case 'outcomes':

@@ -35,13 +35,28 @@ export function namedEntry(names: ResourceNames | undefined, { urn, stack }: Loc
   const named = names?.of(urn, stack);
   if (named === undefined) return item;
   const text = [named.words, item.text].filter(Boolean).join(' ');
-  return { ...item, name: escapeText(named.step), text, details: [...urnLines(names, urn), ...item.details] };
+  return {
+    ...item,
+    name: escapeText(named.step),
+    separator: ': ',
+    text,
+    details: [...urnLines(names, urn), ...item.details],
+  };
 }
 
 /** `logs: Cloud Storage bucket "b/acme-logs"`, or the URN. Escaped. */
 export function nameOf(names: ResourceNames | undefined, { urn, stack }: Located): string {
   const named = names?.of(urn, stack);
   return named === undefined ? escapeText(urn) : `${escapeText(named.step)}: ${named.words}`;
+}
+
+/** The cloud's id of the resource, unless its words have it. Not escaped. */
+export function untoldId(
+  names: ResourceNames | undefined,
+  urn: string,
+  id: string | null | undefined,
+): readonly string[] {
+  return id == null || names?.of(urn)?.words.split(/[ "]/).includes(id) ? [] : [id];
 }
 
 /** The line with the URN that `-v` adds to a name. */

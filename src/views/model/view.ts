@@ -30,6 +30,8 @@ export interface Entry {
   /** An address, a URN or an id. */
   readonly name: string;
   readonly text: string;
+  /** In a list, it stands between the name and the text in place of the section's. */
+  readonly separator?: string | undefined;
   /** Ever shorter forms of the text, for a row that must fit a window. */
   readonly briefs?: readonly string[] | undefined;
   /** A mark before the name: `+`, `fail`. */

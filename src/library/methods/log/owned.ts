@@ -5,7 +5,7 @@ import { readTime } from '../../../playbook/syntax/scalars.ts';
 import { listOwned } from '../../../verbs/log.ts';
 import type { Call } from '../../run/call.ts';
 import { readTargetState } from '../../run/log-target.ts';
-import { declaredSteps } from '../../run/named-resources.ts';
+import { presentSteps } from '../../run/named-resources.ts';
 import { withLogs } from '../../wiring/logs.ts';
 import { withEphemeralStacks } from '../../workspace/configuration.ts';
 import { openWorkspace } from '../../workspace/workspace.ts';
@@ -22,8 +22,8 @@ export async function logOwned(call: Call): Promise<OwnedReport> {
     readTargetState(call, at === null ? log : { read: (name) => log.readAt(name, at) }),
   );
   const state = withEphemeralStacks(logged, workspace.config);
-  // A renamed step writes no fact.
-  if (at === null) await declaredSteps(call, workspace.config, [new Ownership(call.catalogues, state.model)]);
+  // The JSON has the steps as the log has them, and people get their present names.
+  if (at === null) await presentSteps(call, workspace, new Ownership(call.catalogues, state.model));
   const report = listOwned({ catalogues: call.catalogues, state, target, stack: flags.stack, at });
   for (const resource of report.owned) listener.stream({ type: 'owned_result', resource });
   listener.stream({ type: 'summary', summary: { owned: report.owned.length, tombstoned: report.tombstoned } });

@@ -1,7 +1,7 @@
 import type { ProviderFact } from '../../../core/log/facts.ts';
 import type { Owned } from '../../../core/log/fold.ts';
 import { count, escapeText } from '../../text.ts';
-import { nameOf, urnLines } from '../names.ts';
+import { nameOf, untoldId, urnLines } from '../names.ts';
 import { type Detail, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 import { lastRowLines } from './log.ts';
@@ -23,7 +23,9 @@ export function forgetView(
   { target, digest, owned, fact, head, command, already }: Forgotten,
   { names }: Partial<Detail> = {},
 ): View {
-  const id = owned.resourceId === null ? '' : `, ${escapeText(owned.resourceId)}`;
+  const id = untoldId(names, owned.urn, owned.resourceId)
+    .map((one) => `, ${escapeText(one)}`)
+    .join('');
   const owner = `${already ? 'was owned' : 'owned'} by stack ${escapeText(owned.stack)} on ${targetWords(target)}${id}`;
   const summary = nameOf(names, owned);
   const facts = [...urnLines(names, owned.urn), owner].map((line) => `  ${line}`);

@@ -3,7 +3,7 @@ import type { HistoryEntry, OwnedEntry, OwnedReport } from '../../../core/docume
 import { compareText, groupBy } from '../../../core/graph.ts';
 import type { ProviderFact } from '../../../core/log/facts.ts';
 import { count, escapeText } from '../../text.ts';
-import { namedEntry, type ResourceNames, urnLines } from '../names.ts';
+import { namedEntry, type ResourceNames, untoldId, urnLines } from '../names.ts';
 import { urnResource } from '../resources.ts';
 import { type Detail, type Entry, entry, type Ink, list, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
@@ -151,7 +151,7 @@ function factWords(fact: ProviderFact, context: RowContext): readonly string[] {
     `stack ${fact.stack}`,
     ...stepWords(fact.step, fact.urn, context),
     ...(isStory ? [] : [`run ${fact.execution_id}`]),
-    ...(fact.resource_id === undefined ? [] : [`id ${fact.resource_id}`]),
+    ...untoldId(names, fact.urn, fact.resource_id).map((id) => `id ${id}`),
     ...(fact.protect === undefined ? [] : [`protect: ${fact.protect}`]),
     ...(fact.digest === undefined || isStory ? [] : [`digest ${fact.digest.slice(0, 12)}`]),
   ];
@@ -187,7 +187,7 @@ export function ownedView(
     list(
       `Stack ${escapeText(stack)}`,
       'bold',
-      items.map((item) => namedEntry(names, item, ownedEntry(item))),
+      items.map((item) => namedEntry(names, item, ownedEntry(item, names))),
     ),
   );
   const title = `Owned on ${targetWords(target)}${at === null ? '' : ` at ${escapeText(at)}`}`;
@@ -197,9 +197,9 @@ export function ownedView(
   return view({ title, sections, resources, diagnostics, summary });
 }
 
-function ownedEntry(item: OwnedEntry): Entry {
+function ownedEntry(item: OwnedEntry, names: ResourceNames | undefined): Entry {
   const facts = [
-    ...(item.resource_id === null ? [] : [item.resource_id]),
+    ...untoldId(names, item.urn, item.resource_id),
     ...(item.since === null ? [] : [`since ${item.since}`]),
     ...(item.protected ? ['protected'] : []),
     ...item.stacks.filter((stack) => stack !== item.stack).map((stack) => `also owned by stack ${stack}`),

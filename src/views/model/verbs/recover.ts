@@ -2,7 +2,7 @@ import { hintOf } from '../../../core/advice.ts';
 import type { RecoverEntry, RecoverReport, RecoverVerdict } from '../../../core/documents/reports.ts';
 import { isUrn } from '../../../core/steps/address.ts';
 import { count, escapeHint, escapeText, nonZero } from '../../text.ts';
-import { namedEntry, type ResourceNames } from '../names.ts';
+import { namedEntry, type ResourceNames, untoldId } from '../names.ts';
 import { type Detail, entry, list, type Section, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 import { lastRowLines } from './log.ts';
@@ -81,7 +81,9 @@ function requestList(
   const entries = requests.map((request) => {
     const { urn, address, resource_id } = request;
     const hint = hintOf(request);
-    const id = resource_id === null ? '' : ` (${resource_id})`;
+    const id = untoldId(names, urn, resource_id)
+      .map((one) => ` (${one})`)
+      .join('');
     const remarks = [`${words(request)}${id}`, ...(hint === null ? [] : [hint])].map(escapeHint);
     const plain = entry(escapeText(address), { status, rule, remarks });
     const named = namedEntry(names, request, plain);
