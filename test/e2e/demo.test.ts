@@ -16,6 +16,13 @@ function rowsOf(text: string, columns: number): number {
   return text.split('\n').reduce((rows, line) => rows + Math.max(1, Math.ceil(line.length / columns)), 0);
 }
 
+/** Only Ann's machine has no step. */
+function expectNoUrnsOrHashes(stdout: string): void {
+  expect(stdout.match(/(google|yandex):[\w.-]+:[\w.-]+:\S+/g)).toEqual([expect.stringMatching(/\/quick-test$/)]);
+  const withoutDigests = stdout.replace(/(Digest:|--confirm) [0-9a-f]{64}/g, '');
+  expect(withoutDigests.match(/[0-9a-f]{16,}/g)).toBeNull();
+}
+
 it('the full demo plans, applies and finds nothing left to do, and leaves nothing behind', async () => {
   const place = temporaryFolder();
   const { code, stdout } = await infra(['demo', '--full'], {
@@ -37,6 +44,7 @@ it('the full demo plans, applies and finds nothing left to do, and leaves nothin
   expect(visit).toMatch(/\+.*labels: \{ team: platform \} # who pays/);
   expect(stdout.match(/^Nothing to do/gm)).toHaveLength(3);
   expect(stdout).toContain('1 waiting for somebody');
+  expectNoUrnsOrHashes(stdout);
   expect(readdirSync(place)).toEqual([]);
 });
 
@@ -47,6 +55,7 @@ it('the demo tells its story in order, and prints no progress', async () => {
   expect(verbs).toEqual(['plan', 'apply', 'drift', 'orphans', 'adopt', 'adopt', 'plan', 'apply']);
   expect(stdout).toMatch(/Result: 3 changed.*In the console.*0\.0\.0\.0\/0.*by ann@.*quick-test.*Edited ops\.yaml/s);
   expect(stdout).toMatch(/--revert.*sourceRanges: \["0\.0\.0\.0\/0"\] → \(removed\).*Result: 1 changed/s);
+  expectNoUrnsOrHashes(stdout);
   expect(rowsOf(stdout, 80) + LINES_OF_NPM).toBeLessThanOrEqual(150);
 });
 

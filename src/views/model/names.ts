@@ -122,7 +122,7 @@ function inDanger(danger: DangerLine, names: ResourceNames): DangerLine {
 export function namedDiagnostics(
   items: readonly Diagnostic[],
   names: ResourceNames | undefined,
-  owner?: string,
+  owner = '',
 ): readonly Diagnostic[] {
   if (names === undefined || names.showsUrns) return items;
   return items.map((item) => {
@@ -133,10 +133,15 @@ export function namedDiagnostics(
     // A detail may repeat the hint.
     const pieces = given ? item.detail.split(hintText(given)) : [item.detail];
     const detail = pieces.map((piece) => namedText(piece, names)).join(hintText(hint ?? ''));
-    const subject = item.address ?? item.urn;
-    const named = subject === null || subject === owner || !isUrn(subject) ? undefined : names.of(subject);
-    const address = named && (detail.includes(named.words) ? named.step : `${named.step}: ${named.words}`);
-    return { ...item, ...hinted(hint), detail, address: address ?? item.address };
+    const labelOf = (word: string | null) => {
+      const named = word !== null && isUrn(word) ? names.of(word) : undefined;
+      if (named === undefined) return word;
+      return detail.includes(named.words) ? named.step : `${named.step}: ${named.words}`;
+    };
+    // The address of a prune is the URN. Under its own step, a diagnostic prints neither.
+    const isOfPrune = item.address === owner && isUrn(owner);
+    const [address, urn] = isOfPrune ? [null, labelOf(owner)] : [labelOf(item.address), labelOf(item.urn)];
+    return { ...item, ...hinted(hint), detail, address, urn };
   });
 }
 

@@ -44,7 +44,7 @@ test('a dangerous change is drift, and leads every format with its author', asyn
     expect(stdout.replace(/\s+/g, ' '), format).toMatch(/sourceRanges.*0\.0\.0\.0\/0.*ann@.?acme/);
   }
   const { stdout } = await cloud.run(['drift', 'playbook.yaml', '--who', '--format', 'markdown']);
-  expect(stdout.split('<details')[0]).toMatch(/Public access[\s\S]*changed by ann/);
+  expect(stdout.split('<details')[0]).toMatch(/Public access[\s\S]*sourceRanges[\s\S]*by ann/);
 });
 
 test('a harmless change is shown, counts only with --strict, and makes no record', async () => {

@@ -148,8 +148,10 @@ test('a grant to everybody leads the report as a danger, and an edit of its buck
     const { stdout } = await cloud.run([verb, 'playbook.yaml', '--grants', '--who', '--format', 'markdown']);
     const [, lead] = stdout.split('\n#### ');
     expect(lead).toContain('Public access (1)');
-    expect(lead).toMatch(/acme-files: allUsers has roles\/storage.objectViewer;\s+changed by bob@acme.example/);
-    expect(lead).not.toContain('ann@');
+    expect(lead).toMatch(/files.* allUsers has roles\/storage.objectViewer on Cloud Storage bucket/);
+    const grant = stdout.split('\n').find((line) => line.includes('objectViewer to allUsers'));
+    expect(grant).toMatch(/by bob@.?acme.example/);
+    expect(grant).not.toContain('ann@');
   }
 });
 
