@@ -17,7 +17,7 @@ test('the list has a line for each resource, with its step and all its stacks, a
   folder.cloud.resetRequests();
   const { stdout } = await folder.cloud.run(['show']);
   expect(stdout).toMatch(
-    /^STACK +STEP +RESOURCE\nprod +mails +google:\S+\nprod,second +orders +google:\S+\n\n2 resources owned/,
+    /^STACK +STEP +RESOURCE\nprod +mails +Pub\/Sub topic "\S+"\nprod,second +orders +Pub\/Sub topic "\S+"\n\n2 resources owned/,
   );
   expect((await folder.json('show --stack second')).resources).toMatchObject([
     { step: 'orders', stacks: ['prod', 'second'] },

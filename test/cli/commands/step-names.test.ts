@@ -24,9 +24,9 @@ beforeEach(async () => {
   expect(await apply('dev')).toMatchObject({ code: 0 });
 });
 
-it("forgets a resource by its step's name, and offers the command with the URN", async () => {
+it("forgets a resource by its step's name, and offers the command with that name", async () => {
   const { stdout } = await infra('forget', 'orders');
-  expect(stdout).toContain(`infra forget ${TOPICS}/dev`);
+  expect(stdout).toContain('infra forget orders ');
   const [digest = ''] = /[0-9a-f]{64}/.exec(stdout) ?? [];
   expect((await infra('forget', 'orders', '--confirm', digest)).code).toBe(0);
   expect((await infra('log', 'owned')).stdout).not.toContain('topics/dev');
@@ -34,7 +34,7 @@ it("forgets a resource by its step's name, and offers the command with the URN",
 
 it('knows the name that a step has got since its apply', async () => {
   writeFileSync(join(cwd, 'p.yaml'), PLAYBOOK.replace('orders', 'sales'));
-  expect((await infra('forget', 'sales')).stdout).toContain(`${TOPICS}/dev`);
+  expect((await infra('forget', 'sales')).stdout).toContain('sales: Pub/Sub topic "projects/acme-shop/topics/dev"');
 });
 
 it('never chooses between the resources of one name', async () => {
@@ -43,7 +43,7 @@ it('never chooses between the resources of one name', async () => {
   expect(code).toBe(3);
   for (const part of [`${TOPICS}/dev`, `${TOPICS}/prod`, '--stack']) expect(stderr).toContain(part);
   for (const words of [['orders', '--stack', 'prod'], ['prod:orders'], ['prod:shop/orders']])
-    expect((await infra('forget', ...words)).stdout).toContain(`infra forget ${TOPICS}/prod`);
+    expect((await infra('forget', ...words, '-v')).stdout).toContain(`urn: ${TOPICS}/prod`);
 });
 
 it("gives up the named stack's claim on a shared resource", async () => {

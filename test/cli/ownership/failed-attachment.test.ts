@@ -8,7 +8,7 @@ test('the stack owns a Shared VPC host that a failed operation has enabled', asy
   const action = { kind: 'lroErrorAfter', error: { code: 9, message: 'It fails late.' } } as const;
   cloud.emulator.addFault({ path: 'enableXpnHost', action });
   expect(stepAt((await cloud.converge()).report, 'host').outcome).toBe('failed');
-  const owned = await cloud.run(['log', 'owned']);
+  const owned = await cloud.run(['log', 'owned', '-v']);
   expectExit(owned, 0);
   expect(owned.stdout).toContain('sharedVpcHosts');
 });

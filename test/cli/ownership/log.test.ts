@@ -98,7 +98,7 @@ it('show filters rows by stack, subject and count, and writes nothing', async ()
   ]);
   expect(await rows('--target', PROJECT)).toEqual(about);
   const human = await cloud.run(['log', 'show']);
-  expect(human.stdout).toContain(`about to create ${PROJECT}`);
+  expect(human.stdout).toContain('about to create project acme-web');
   expect(changesBetween(before, treeOf(cloud.folder))).toEqual([]);
   expectExit(await cloud.fail(['log', 'shwo']), 3);
 });
@@ -160,7 +160,7 @@ it('why tells the history of a resource under every name that it had', async () 
   expect(old.document.history).toEqual(document.history);
   expect(document.history.length).toBeGreaterThanOrEqual(6);
   const human = await cloud.run(['why', renamed]);
-  expect(human.stdout).toContain(`renamed from ${FOLDER}`);
+  expect(human.stdout).toContain('renamed from folder "one"');
   const unknown = await json(cloud, whySchema, 'why', 'google:nothing');
   expectExit(unknown, 0);
   expect(unknown.document.history).toEqual([]);
@@ -228,7 +228,7 @@ it('execution_id 9223372036854775807 comes out as it went in', async () => {
     expect(json.stdout).toMatch(exact);
     if (argv[1] === 'show') expect(lines.stdout).toMatch(exact);
   }
-  expect((await cloud.run(['why', PROJECT, ...log])).stdout).toContain('run 9223372036854775807');
+  expect((await cloud.run(['why', PROJECT, '-v', ...log])).stdout).toContain('run 9223372036854775807');
   cloud.write({ defaults: { stack: 'prod' }, steps: [folder('x', { parent: ORG, display_name: 'x' })] });
   for (const format of ['json', 'ndjson']) {
     expect((await cloud.run(['orphans', 'playbook.yaml', '--format', format, ...log])).stdout).toMatch(exact);

@@ -218,7 +218,7 @@ it('--plan-destroy writes nothing where there is nothing to delete', async () =>
   cloud.write({ defaults: { stack: 'prod' }, steps: [folder('stays', { parent: ORG, display_name: 'stays' })] });
   const found = await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'clean-up.yaml']);
   expectExit(found, 2);
-  expect(found.stdout).toContain('project:acme-web: protected');
+  expect(found.stdout).toContain('project acme-web: protected');
   expect(existsSync(join(cloud.folder, 'clean-up.yaml'))).toBe(false);
 });
 

@@ -7,7 +7,6 @@ import { openRealisticCloud } from '../../support/realistic-cloud.ts';
 
 const RING = `${PROJECT}/locations/europe/keyRings/main`;
 const KEY = `${RING}/cryptoKeys/tokens`;
-const KEY_URN = `google:cloudkms:keyRings.cryptoKeys:${KEY}`;
 const FIRST = `${KEY}/cryptoKeyVersions/1`;
 const ring = google('ring', 'cloudkms.keyRings.ensure', { name: RING });
 /** A signing key has no primary version, so its own JSON shows no destruction. */
@@ -115,7 +114,7 @@ it('a key with an imported version is refused before any version is destroyed', 
   declare(cloud, [ring]);
   const plan = await printed(cloud, 0, 'plan', '--prune');
   expect(plan).toContain('never deletes an imported version');
-  expect(plan).toContain(`infra forget ${KEY_URN}`);
+  expect(plan).toContain('infra forget key ');
   expectExit(await cloud.converge('--prune'), 5);
   expect(await read(cloud, FIRST)).toMatchObject({ state: 'ENABLED' });
 });

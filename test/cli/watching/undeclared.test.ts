@@ -41,7 +41,7 @@ test('a dangerous change is drift, and leads every format with its author', asyn
   expect(await driftWithFields(cloud)).toMatchObject({ code: 2, verdicts: ['modified', 'in_sync'], fields: [OPENED] });
   for (const format of ['human', 'markdown', 'html', 'sarif', 'junit', 'github']) {
     const { stdout } = await cloud.run(['drift', 'playbook.yaml', '--who', '--format', format]);
-    expect(stdout.replace(/\s+/g, ' '), format).toMatch(/sourceRanges.*0\.0\.0\.0\/0.*ann@.?acme/);
+    expect(stdout.replace(/\s+/g, ' '), format).toMatch(/sourceRanges.*0\.0\.0\.0\/0.*ann(@|&#64;).?acme/);
   }
   const { stdout } = await cloud.run(['drift', 'playbook.yaml', '--who', '--format', 'markdown']);
   expect(stdout.split('<details')[0]).toMatch(/Public access[\s\S]*sourceRanges[\s\S]*by ann/);

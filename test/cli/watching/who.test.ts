@@ -150,8 +150,8 @@ test('a grant to everybody leads the report as a danger, and an edit of its buck
     expect(lead).toContain('Public access (1)');
     expect(lead).toMatch(/files.* allUsers has roles\/storage.objectViewer on Cloud Storage bucket/);
     const grant = stdout.split('\n').find((line) => line.includes('objectViewer to allUsers'));
-    expect(grant).toMatch(/by bob@.?acme.example/);
-    expect(grant).not.toContain('ann@');
+    expect(grant).toMatch(/by bob/);
+    expect(grant).not.toContain('by ann');
   }
 });
 

@@ -20,6 +20,6 @@ test("a lost create that is settled after another stack's claim is given up, and
   expectExit(await cloud.recover('playbook.yaml'), 0);
 
   expectExit(await destroy(cloud, '--prune'), 0);
-  expect((await cloud.run(['log', 'owned', '--stack', 'shop'])).stdout).not.toContain('iam:grant');
+  expect((await cloud.run(['log', 'owned', '--stack', 'shop', '-v'])).stdout).not.toContain('iam:grant');
   expect(census(cloud)['grants']).toBe(1);
 });

@@ -229,8 +229,8 @@ describe("a folder below another playbook's folder", () => {
     const urn = `${URN}${cloud.folderNamed('dev').name}/shop`;
     expect(stepAt((await cloud.planOf('teams.yaml', '--target', alias)).plan, 'team').change).toBe('none');
     expect((await jsonOfSuccess(cloud, 'drift', 'teams.yaml', '--target', alias)).resources).toMatchObject([{ urn }]);
-    expect((await cloud.run(['why', alias])).stdout).toContain(urn);
-    expect((await cloud.run(['forget', alias])).stdout).toContain(urn);
+    expect((await cloud.run(['why', alias, '-v'])).stdout).toContain(urn);
+    expect((await cloud.run(['forget', alias, '-v'])).stdout).toContain(urn);
   });
 
   it("is found in a fact of NoETL, which has the path in place of its parent's id", async () => {

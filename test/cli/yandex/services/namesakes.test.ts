@@ -36,7 +36,7 @@ test.each([
   expect((await cloud.plan('--prune')).stdout).toContain('NAMESAKE');
   expectExit(await prune(), 0);
   expect(writesOf(cloud)).toEqual([]);
-  expect((await cloud.run(['log', 'owned'])).stdout).not.toContain('postgresql_database');
+  expect((await cloud.run(['log', 'owned', '-v'])).stdout).not.toContain('postgresql_database');
 });
 
 test.each([
