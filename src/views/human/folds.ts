@@ -117,7 +117,7 @@ function undeclaredFolds(entries: readonly Entry[], labels: View['labels']): rea
 /** Tells the reason once, and still names each resource that could not be read. */
 function uncheckedFolds(entries: readonly Entry[]): readonly Fold[] {
   return foldsBy(entries, causeOfUnchecked, FEWEST_FOLDED, ({ remarks }, members) => {
-    const details = members.map(({ name, text }) => `${name}  ${text}`.trimEnd());
+    const details = members.map(({ name, text, separator = '  ' }) => `${name}${separator}${text}`.trimEnd());
     return entry(`${members.length} resources, for one reason:`, { details, remarks });
   });
 }
