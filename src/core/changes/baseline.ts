@@ -64,6 +64,8 @@ export interface FoundFields {
    * baseline that says that it has recorded it.
    */
   readonly lateFields?: readonly string[];
+  /** The `lateFields` that no step can declare. An unrecorded one is worth naming only while it has a value. */
+  readonly withoutInput?: readonly string[];
   /** The top-level fields in which a switch that is not set may be on. So `false` is no empty value there. */
   readonly onUnlessSet?: readonly string[];
 }
@@ -121,14 +123,14 @@ function isInFields(path: string, fields: readonly string[]): boolean {
 
 /**
  * The live values of the undeclared fields that the baseline has never recorded. Nobody can tell whether they are
- * new. An empty field counts too, because somebody may have cleared it.
+ * new. An empty input counts too, because somebody may have cleared it.
  */
 function unrecordedSettings(baseline: Baseline, now: FoundFields): readonly Setting[] {
   const fields = unrecordedFields(baseline, now);
   const isUnrecorded = (path: string) => !now.skipped.has(path) && isInFields(path, fields);
   const set = now.settings.filter(({ path, mark }) => !isEmptyMark(mark) && isUnrecorded(path));
   const isEmpty = (field: string) => !set.some(({ path }) => isAtOrBelow(path, field));
-  const empty = fields.filter(isUnrecorded).filter(isEmpty);
+  const empty = fields.filter((field) => isUnrecorded(field) && isEmpty(field) && !now.withoutInput?.includes(field));
   return [...set, ...empty.map((path) => ({ path, keys: [path], value: now.live[path] ?? null, mark: null }))];
 }
 

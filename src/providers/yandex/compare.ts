@@ -147,10 +147,13 @@ function hasBaseline({ history }: Compared): boolean {
 
 /** For the baseline: the fields that a step can set, the other settings, other people's labels, and a machine's metadata. */
 export function undeclaredOf(
-  live: Pick<Live, 'kind' | 'fields' | 'labels' | 'otherSettings' | 'metadata' | 'isMetadataPresumed'>,
+  live: Pick<
+    Live,
+    'kind' | 'fields' | 'labels' | 'otherSettings' | 'watchedSettings' | 'metadata' | 'isMetadataPresumed'
+  >,
   watched?: (desired: JsonObject) => JsonObject,
 ): FindUndeclared {
-  const { kind, fields, labels, metadata } = live;
+  const { kind, fields, labels, metadata, watchedSettings = {} } = live;
   return (desired) => {
     const all = kindOf(kind).fields;
     // A list of ids shows the same as the field of one id, so only one of them is watched.
@@ -171,6 +174,7 @@ export function undeclaredOf(
     const keyed = settable.filter(({ comparesDeclaredKeys }) => comparesDeclaredKeys).map(fieldKey);
     const others = {
       ...live.otherSettings,
+      ...watchedSettings,
       labels: foreign,
       ...(metadata && { metadata }),
       ...watched?.(objectOf(desired)),
@@ -178,7 +182,8 @@ export function undeclaredOf(
     const watchedFields = { ...Object.fromEntries(values), ...others };
     return {
       ...undeclaredAmong(watchedFields, choices, keyed)(desired),
-      lateFields: settable.filter(({ isLate }) => isLate).map(fieldKey),
+      lateFields: [...settable.filter(({ isLate }) => isLate).map(fieldKey), ...Object.keys(watchedSettings)],
+      withoutInput: Object.keys(watchedSettings),
       onUnlessSet: settable.filter(({ isOnUnlessSet }) => isOnUnlessSet).map(fieldKey),
       undo: undoOf(all, watchedFields),
       omitted: unwatchedParts(live, objectOf(desired)),

@@ -18,6 +18,7 @@ import { setField } from './inputs/fields.ts';
 import { descriptionRule, idRule, zoneRule } from './inputs/formats.ts';
 import { labelsReader } from './inputs/labels.ts';
 import { plainName } from './inputs/names.ts';
+import { watchedSettingsOf } from './inputs/watched-settings.ts';
 import type { Live } from './live.ts';
 import type { Field, KindDefinition, KindSpec, KindTraits, LinkedStep } from './model.ts';
 import type { BaseRow } from './yc/answers.ts';
@@ -127,7 +128,8 @@ export function defineKind<Row extends BaseRow>({ row, live, ...traits }: KindSp
     ...completeKind(traits, [nameField(traits), ...traits.fields, labels]),
     parse: (value) => {
       const { data } = row.safeParse(value);
-      return data === undefined ? null : liveOf(traits.kind, data, live(data));
+      if (data === undefined) return null;
+      return liveOf(traits.kind, data, { ...live(data), watchedSettings: watchedSettingsOf(traits.kind, value) });
     },
   };
 }

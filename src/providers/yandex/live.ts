@@ -32,6 +32,8 @@ export interface Live {
   readonly running?: JsonObject;
   /** The settings that no input declares and that an update would reset, unless they have their defaults. */
   readonly otherSettings?: JsonObject | undefined;
+  /** The further settings without an input. They enter only the baseline. */
+  readonly watchedSettings?: JsonObject;
   /** The fields that the cloud raises by itself. */
   readonly autoscaled?: readonly string[];
   /** The key of its current child, such as a secret's version. */

@@ -54,3 +54,12 @@ test('a new baseline has them all, and keeps a change open', () => {
   const carried = withoutAccepting(['backup_window_start'], baseline, changed);
   expect(pathsOf(changesSince(carried, changed, judge))).toEqual(['backup_window_start']);
 });
+
+test('an unrecorded setting without an input is named only while it has a value', () => {
+  const bucket = (lock: JsonObject | null) =>
+    undeclaredOf({ kind: 'storage_bucket', fields: {}, labels: {}, watchedSettings: { object_lock: lock } })({});
+  const locked = bucket({ status: 'ENABLED' });
+  expect(omissionsOf({}, bucket(null))).toEqual([]);
+  expect([changesSince({}, locked, judge), pathsOf(omissionsOf({}, locked))]).toEqual([[], ['object_lock.status']]);
+  expect(pathsOf(changesSince(baselineOf(bucket(null)), locked, judge))).toEqual(['object_lock.status']);
+});

@@ -1,6 +1,6 @@
 import { type JsonObject, nonEmpty } from '../../json.ts';
 import { ClientFailure, invalidField, precondition } from '../cli/failures.ts';
-import { type FlagTypes, lacking } from '../cli/flags.ts';
+import { type FlagTypes, lacking, parseProperties } from '../cli/flags.ts';
 import { int64, message } from '../cli/output.ts';
 import { checkZone, newZonalId } from '../world/ids.ts';
 import { checkName } from '../world/kinds.ts';
@@ -17,12 +17,13 @@ const MAX_SECONDARY = 3;
 const SMALL_CORES: Readonly<Record<string, number>> = { 'standard-v2': 18, 'standard-v3': 32 };
 
 const LACKED: FlagTypes = {
-  ...lacking('create-disk', 'public-ip', 'public-address', 'ssh-key', 'metadata-options', 'maintenance-policy', 'gpus'),
+  ...lacking('create-disk', 'public-ip', 'public-address', 'ssh-key', 'maintenance-policy', 'gpus'),
   ...lacking('maintenance-grace-period', 'placement-group-id', 'placement-group-name', 'host-id', 'host-group-id'),
   ...lacking('network-settings', 'serial-port-settings', 'service-account-name', 'reserved-instance-pool-id'),
 };
 const SIZES: FlagTypes = { platform: 'string', cores: 'int', memory: 'string', 'core-fraction': 'int' };
-const METADATA: FlagTypes = { metadata: 'map', 'metadata-from-file': 'map' };
+const METADATA: FlagTypes = { metadata: 'map', 'metadata-from-file': 'map', 'metadata-options': 'string' };
+const METADATA_OPTIONS = ['gce-http-endpoint', 'gce-http-token', 'aws-v1-http-endpoint', 'aws-v1-http-token'];
 
 export const instanceCommands = commandsOf({
   kind: 'instance',
@@ -71,6 +72,7 @@ export const instanceCommands = commandsOf({
       aws_v1_http_endpoint: 'ENABLED',
       gce_http_token: 'ENABLED',
       aws_v1_http_token: 'DISABLED',
+      ...instance.metadataOptions,
     },
     boot_disk: diskJson(instance.bootDisk),
     secondary_disks: instance.secondaryDisks.map(diskJson),
@@ -85,6 +87,7 @@ export const instanceCommands = commandsOf({
   update(call, instance) {
     const metadata = metadataOf(call);
     if (metadata !== undefined) instance.metadata = metadata;
+    Object.assign(instance, withMetadataOptions(call, instance.metadataOptions));
     instance.serviceAccountId = call.flags.text('service-account-id') ?? instance.serviceAccountId;
     if (![...Object.keys(SIZES), 'preemptible'].some((flag) => call.flags.has(flag))) return;
     if (instance.status !== 'STOPPED') throw precondition(`Instance ${instance.id} must be stopped`);
@@ -120,6 +123,7 @@ function create(call: Call, base: Base): Instance {
     zoneId,
     status: 'RUNNING',
     metadata,
+    ...withMetadataOptions(call),
     hostname,
     bootDisk: boot,
     secondaryDisks: secondary,
@@ -127,6 +131,19 @@ function create(call: Call, base: Base): Instance {
     preemptible: flags.bool('preemptible'),
     serviceAccountId: flags.text('service-account-id') ?? '',
   };
+}
+
+function withMetadataOptions({ flags }: Call, before: Record<string, string> = {}): Pick<Instance, 'metadataOptions'> {
+  const text = flags.text('metadata-options');
+  if (text === undefined) return {};
+  const given = parseProperties('metadata-options', text, METADATA_OPTIONS);
+  const options = METADATA_OPTIONS.flatMap((key) => {
+    const value = given.text(key)?.toUpperCase();
+    if (value === undefined) return [];
+    if (value !== 'ENABLED' && value !== 'DISABLED') throw new ClientFailure(`${key} must be enabled or disabled`);
+    return [[key.replaceAll('-', '_'), value]];
+  });
+  return { metadataOptions: { ...before, ...Object.fromEntries(options) } };
 }
 
 function machineOf({ flags }: Call, before: MachineSize): MachineSize {

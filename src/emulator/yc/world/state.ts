@@ -104,6 +104,8 @@ export interface Instance extends Resource {
   coreFraction: number;
   status: 'RUNNING' | 'STOPPED';
   metadata: Record<string, string>;
+  /** Those that a command has set. */
+  metadataOptions?: Record<string, string>;
   readonly hostname: string;
   readonly bootDisk: AttachedDisk;
   secondaryDisks: readonly AttachedDisk[];

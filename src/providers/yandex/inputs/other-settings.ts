@@ -101,7 +101,7 @@ function olderMounts(row: JsonObject) {
 }
 
 /** Without the members that have their defaults. Null if nothing is left. */
-function chosenPart(value: unknown): Json {
+export function chosenPart(value: unknown): Json {
   if (Array.isArray(value)) return value.length === 0 ? null : value.map(chosenPart);
   if (typeof value !== 'object' || value === null) {
     const isScalar = typeof value === 'string' || typeof value === 'number' || value === true;

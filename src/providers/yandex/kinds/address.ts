@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { protects } from '../../kit/dangers.ts';
 import { DELETION_PROTECTION } from '../inputs/fields.ts';
 import { vpcName } from '../inputs/names.ts';
@@ -27,6 +28,7 @@ export const address = defineKind({
   stableResults: { public_addresses: [] },
   exampleResults: ({ ip }) => ({ public_addresses: [ip] }),
   replacesLabels: true,
+  obstacle: async (_, live) => (live?.watchedSettings?.['dynamic'] ? notReserved(live.id, 'error') : null),
   fields: [
     { ...ZONE, flag: (zone) => ['--external-ipv4', `zone=${zone}`] },
     { ...DELETION_PROTECTION, updateFlag: (isOn) => [`--deletion-protection=${isOn}`] },
@@ -39,11 +41,20 @@ export const address = defineKind({
       zoneId: zone ?? null,
       publicAddresses: ip === undefined ? [] : [ip],
       isBuiltIn: !found.reserved && found.name === '',
+      warnings: found.reserved ? [] : [notReserved(found.id, 'warning')],
       deletionObstacle: obstacle(found),
       fields: { description: found.description, zone_id: zone ?? '', deletion_protection: found.deletion_protection },
     };
   },
 });
+
+function notReserved(id: string, severity: 'error' | 'warning'): Diagnostic {
+  const detail = 'The address is dynamic, not reserved. It is lost when its machine stops.';
+  return diagnostic('UNSUPPORTED', detail, {
+    severity,
+    hint: `Reserve it: yc vpc address update --id ${id} --reserved=true`,
+  });
+}
 
 function obstacle({ used, deletion_protection }: z.infer<typeof row>): Live['deletionObstacle'] {
   if (deletion_protection) return protectionObstacle(true);

@@ -12,6 +12,7 @@ import {
   edited,
   MACHINE,
   MACHINE_EDITS,
+  only,
   settled,
   writesOf,
 } from './support.ts';
@@ -91,4 +92,38 @@ test('a machine that somebody stopped has lost its address, and a resize leaves 
   declare(cloud, RESIZED);
   await settled(cloud);
   expect(machineOf(cloud)).toMatchObject({ status: 'STOPPED', cores: 4 });
+});
+
+async function strictDrift(cloud: YcCloud) {
+  const { code, stdout } = await cloud.run(['drift', 'playbook.yaml', '--strict', '--format', 'json']);
+  return { code, stdout };
+}
+
+test("drift reports a change of a machine's metadata options, also after an update", async () => {
+  const cloud = await withMachine();
+  expect(await strictDrift(cloud)).toEqual({ code: 0, stdout: expect.not.stringContaining('unrecorded') });
+  const machine = ['compute', 'instance', 'update', '--id', machineOf(cloud)?.id ?? ''];
+  await cloud.yc(...machine, '--metadata-options', 'aws-v1-http-token=enabled');
+  declare(cloud, edited(MACHINE, { machine: { description: 'Web' } }));
+  await settled(cloud);
+  expect(await strictDrift(cloud)).toEqual({
+    code: 2,
+    stdout: expect.stringContaining('"metadata_options.aws_v1_http_token"'),
+  });
+  await cloud.yc(...machine, '--metadata-options', 'aws-v1-http-token=disabled');
+  expect((await strictDrift(cloud)).code).toBe(0);
+});
+
+test('a dynamic address is no reserved one: it is drift, and blocks an update until the hint is followed', async () => {
+  const steps = only(MACHINE, 'address');
+  const cloud = await cloudWith(steps);
+  const [id = ''] = Object.keys(cloud.fake.state().resources.address);
+  await cloud.yc('vpc', 'address', 'update', '--id', id, '--reserved=false');
+  expect(await strictDrift(cloud)).toEqual({ code: 2, stdout: expect.stringContaining('is dynamic') });
+  expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none', diagnostics: [{ severity: 'warning' }] }]);
+  declare(cloud, edited(steps, { address: { description: 'Web' } }));
+  const [step] = (await cloud.plan()).plan.steps;
+  expect(step).toMatchObject({ change: 'blocked', diagnostics: [{ severity: 'error' }] });
+  await cloud.yc(...(step?.diagnostics[0]?.hint?.split(': yc ')[1]?.split(' ') ?? []));
+  await settled(cloud);
 });
