@@ -50,7 +50,7 @@ export const address = defineKind({
 
 function notReserved(id: string, severity: 'error' | 'warning'): Diagnostic {
   const detail = 'The address is dynamic, not reserved. It is lost when its machine stops.';
-  return diagnostic('UNSUPPORTED', detail, {
+  return diagnostic('ACTION_NEEDED', detail, {
     severity,
     hint: `Reserve it: yc vpc address update --id ${id} --reserved=true`,
   });
