@@ -74,6 +74,8 @@ export const KNOBS = {
   readySeconds: 'number',
   /** With `realistic`: how long a new service account is unknown. Reads find it after half of that. */
   accountSeconds: 'number',
+  /** With `realistic`: how long Monitoring does not find a new log-based metric. */
+  metricSeconds: 'number',
   /** With `realistic`: how long an API is refused after the operation that enabled it. */
   apiSeconds: 'number',
   /** With `realistic`: how long an API's agent lacks its role after that operation. */
@@ -143,6 +145,7 @@ export const REALISTIC_KNOBS = {
   agentSeconds: 180,
   accountSeconds: 120,
   grantSeconds: 120,
+  metricSeconds: 120,
   assetSeconds: 120,
   firstConnectionFails: true,
   sessionSeconds: 30,

@@ -44,6 +44,7 @@ export const LAG = {
   accountRead: (email: string) => `accountRead ${email}`,
   accountDenied: (email: string) => `accountDenied ${email}`,
   grant: (resource: string, role: string, member: string) => `grant ${resource} ${role} ${member}`,
+  metric: (name: string) => `metric ${name}`,
   /** The operation that creates the stored resource still runs. */
   creating: (key: string) => `creating ${key}`,
   updating: (key: string) => `updating ${key}`,

@@ -135,6 +135,8 @@ export interface OrderRules {
   readonly deletedAfter?: string;
   /** A step that uses the resource also waits for the resource's contents and grants. */
   readonly usedWithContents?: boolean;
+  /** It passes others' calls on to the resources that it names, so it waits for each grant that lets a caller in. */
+  readonly passesCallsOn?: boolean;
   /** Google refuses writes to the resource while its parent is stopped. */
   readonly stoppedBy?: StoppedBy;
   readonly revisions?: Revisions;

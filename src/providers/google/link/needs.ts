@@ -36,8 +36,8 @@ export interface Known extends LinkedStep, LiveState {
 /** Live fields that name the resource itself, or its users. */
 const NOT_NEEDS = ['name', 'parent', 'selfLink', ...CONVENTIONS.flatMap(({ userFields = [] }) => userFields)];
 const ADDRESS_FIELDS = ['address', ...CONVENTIONS.flatMap(({ addressFields = [] }) => addressFields), 'host', 'uri'];
-const IDENTITY_FIELD = /service_?account|identity/i;
-const ACCOUNT = /[\w.-]+@[\w.-]+\.gserviceaccount\.com/g;
+export const IDENTITY_FIELD = /service_?account|identity/i;
+export const ACCOUNT = /[\w.-]+@[\w.-]+\.gserviceaccount\.com/g;
 const DEFAULT_ACCOUNT = /^\d+-compute@developer\.gserviceaccount\.com$/;
 const SERVICE_AGENT = /^service-|@(cloudservices|gcp-sa-[\w.-]+)\./;
 const LOCATION = /^(projects|folders|organizations)\/[^/]+(\/global|\/(locations|regions|zones)\/[^/]+)?$/;

@@ -1,7 +1,8 @@
 import { append, groupBy } from '../../../core/graph.ts';
 import type { Bearing } from '../../../core/steps/catalogue.ts';
-import { display, isMap, textAt } from '../../../core/values/value.ts';
+import { display, isMap, referencesIn, textAt } from '../../../core/values/value.ts';
 import type { Stage } from '../definition/define-resource.ts';
+import { awaitedGrants, bearingOnGrants } from './awaited-grants.ts';
 import { InferredEdges } from './edges.ts';
 import { withIds } from './identities.ts';
 import { alsoUsedBy, byName, parentOf, preparersOf, usedBy } from './name-index.ts';
@@ -126,6 +127,7 @@ export class Order {
     if (ensures.some(({ resource }) => resource?.order.prepares !== undefined)) this.#orderPreparers(ensures, index);
     this.#orderUses(ensures, index);
     this.#orderPoolMembers(ensures);
+    this.#awaitGrants(ensures, index);
   }
 
   /** A step may name a prepared resource through that resource's step, as in `steps.network.resource.selfLink`. */
@@ -144,6 +146,17 @@ export class Order {
       const inUsed = used.filter(isUsedWithContents).flatMap((holder) => contents.get(holder) ?? []);
       for (const { address } of [...used, ...inUsed]) append(this.#soft, draft, address);
     }
+  }
+
+  #awaitGrants(ensures: readonly Draft[], index: ReadonlyMap<string, readonly Draft[]>): void {
+    const byAddress = new Map(ensures.map((draft) => [draft.address, draft]));
+    const namedBy = (draft: Draft) => [
+      ...referencesIn(draft.desired).flatMap(({ address }) => byAddress.get(address) ?? []),
+      ...usedBy(draft, index),
+      ...alsoUsedBy(draft, index),
+    ];
+    for (const [user, grants] of awaitedGrants(ensures, { parentOf: (draft) => this.#parents.get(draft), namedBy }))
+      for (const { address } of grants) append(this.#soft, user, address);
   }
 
   /** Google refuses a grant to a member of a pool that does not exist yet. */
@@ -271,7 +284,11 @@ export function bearingOfDraft(draft: Draft): Bearing {
   const noting = { get: (name: string) => void looksFor.push(name) };
   for (const find of [parentOf, usedBy, alsoUsedBy]) find(draft, noting);
   const isFoundByName = (isResource || draft.project !== '') && draft.resource?.order.bringsPool === undefined;
-  return { knownAs: isFoundByName ? knownAs : null, looksFor: isDelete(draft) ? null : looksFor };
+  const grants = bearingOnGrants(draft);
+  return {
+    knownAs: isFoundByName ? [...knownAs, ...grants.knownAs] : null,
+    looksFor: isDelete(draft) ? null : [...looksFor, ...grants.looksFor],
+  };
 }
 
 function isGrantAboveProjects(draft: Draft): boolean {

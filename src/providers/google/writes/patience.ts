@@ -5,7 +5,7 @@ import type { RecentChange, WaitingStep } from '../../lifecycle-provider.ts';
 import type { Patience, Writing } from '../definition/define-resource.ts';
 import { Reads } from '../reads/reads.ts';
 import type { ApiFailure, ApiRequest, GoogleClient } from '../transport/client.ts';
-import { isAwaitedByExec, lateChange, passingCause } from './late-effects.ts';
+import { isAwaitedByExec, type LateChange, lateChange, passingCause } from './late-effects.ts';
 import { field, type Refused } from './refusals.ts';
 
 /** Google's bound for a grant to propagate ("Access change propagation"). APIs, accounts and agents are faster. */
@@ -42,12 +42,12 @@ export class StepPatience implements Patience {
     const { code } = failure.diagnostic;
     if (code === 'IN_USE' && first?.goesWithContainer === true) return false;
     const late = await this.#lateChange(failure, request);
-    if (late !== null) return await this.pause(`${late} to take effect (${code})`);
+    if (late !== null) return await this.#pause(`${late.words} to take effect (${code})`, late.takesMs);
     const cause = first?.reportsAtOnce === true ? null : passingCause(failure);
     return cause !== null && (await this.pause(`${cause} (${code})`, SHORT_PATIENCE_MS));
   }
 
-  async #lateChange(failure: ApiFailure, request: AskedRequest): Promise<string | null> {
+  async #lateChange(failure: ApiFailure, request: AskedRequest): Promise<LateChange | null> {
     const [first] = this.#steps;
     const recent = first?.recentChanges?.() ?? [];
     const changes = first?.reportsAtOnce === true ? recent.filter(isAwaitedByExec) : recent;
@@ -79,12 +79,16 @@ export class StepPatience implements Patience {
     return undefined;
   }
 
-  async pause(reason: string, limitMs = PATIENCE_MS): Promise<boolean> {
+  pause(reason: string, limitMs = PATIENCE_MS): Promise<boolean> {
+    return this.#pause(reason, Math.min(PATIENCE_MS, limitMs));
+  }
+
+  async #pause(reason: string, limitMs = PATIENCE_MS): Promise<boolean> {
     const { timing, hooks } = this.#surroundings;
     const { stop = hooks.signal } = hooks;
     this.#since ??= timing.now();
     const timeouts = this.#steps.flatMap(({ timeoutMs }) => timeoutMs ?? []);
-    const leftMs = this.#since + Math.min(PATIENCE_MS, limitMs, ...timeouts) - timing.now();
+    const leftMs = this.#since + Math.min(limitMs, ...timeouts) - timing.now();
     if (leftMs <= 0 || stop.aborted) return false;
     this.#tell(reason, leftMs);
     const ms = Math.min(leftMs, steadyBackoff(this.#pauses, PAUSES));

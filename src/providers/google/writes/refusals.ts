@@ -36,6 +36,8 @@ interface LateEffectsOfKind {
   readonly afterWrite?: readonly LateEffect[];
   /** The refusals that a delete explains, besides "still in use". */
   readonly afterDeletion?: readonly LateEffect[];
+  /** How long the change may take to spread, if that is longer than for a grant. */
+  readonly takesMs?: number;
   /** `exec` waits only for changes that have this flag. */
   readonly isAwaitedByExec?: true;
 }
@@ -114,4 +116,37 @@ export function isSameName(one: string, other: string): boolean {
 export function concerns({ project, quotaProject, consumer, declared }: Refused, other: string): boolean {
   const isCountedThere = quotaProject === other || consumer === other;
   return isSameProject(project, other) || isCountedThere || project === '' || declared.includes(other);
+}
+
+const POLICY_METHOD = /[:/]([gs]etIamPolicy|iam)$/;
+
+/** Other APIs may not know a new resource yet. IAM says so with a 403: of an account, or of any resource's policy. */
+export const isNotVisible: LateEffect = (change, refused) => {
+  const { failure, path, isRead } = refused;
+  const name = change.resourceId ?? field(change, 'name');
+  const isDenied = isCallerDenied(failure) || failure.diagnostic.code === 'AGENT_DENIED';
+  const email = emailOf(change);
+  const isHiddenByIam = isDenied && (email !== null || POLICY_METHOD.test(path));
+  if (name === '' || !(isMissing(failure) || isHiddenByIam)) return false;
+  const own = relativeName(name);
+  const asked = decodeURIComponent(path).replace(/(:\w+|\/iam|\/[gs]etIamPolicy)$/, '');
+  const isAsked = `/${asked}`.endsWith(`/${own}`);
+  // A read inside the new resource finds nothing because nothing is there.
+  if (isRead) return isAsked && `the new ${own}`;
+  const named = [...namesIn(failure), ...emailsIn(failure).filter(isAccount)];
+  const isNamed = named.some((other) => other === email || isSameName(other, own));
+  const isInside = isAsked || (isMissing(failure) && `/${asked}`.includes(`/${own}/`));
+  const isNamedShortly = named.length === 0 && isMissing(failure) && hasShortName(refused, change, own);
+  const namesOthers = named.some((other) => !isSameName(other.slice(0, own.length), own) && other !== email);
+  return (isNamed || isNamedShortly || (isInside && !namesOthers)) && `the new ${email ?? own}`;
+};
+
+export function isOfSameApi({ service }: Refused, { resourceType }: RecentChange): boolean {
+  return service.startsWith(resourceType.replace(/\..*/, '.'));
+}
+
+/** Some APIs name a missing resource by its id alone. */
+function hasShortName(refused: Refused, change: RecentChange, name: string): boolean {
+  const words = refused.failure.message.split(/[\s'"()=:,]+|\.$/);
+  return isOfSameApi(refused, change) && words.includes(name.replace(/.*\//, ''));
 }

@@ -67,7 +67,7 @@ const explains = (refused: ReturnType<typeof answer>, made: readonly CreatedReso
   lateChange(
     { ...refused, agentOf: (service) => RULE_BOOK.ofService(service).agent },
     justMade(...made).recentChanges(),
-  );
+  )?.words ?? null;
 
 describe('a refusal is waited out', () => {
   it.each([

@@ -1,4 +1,5 @@
 import { type JsonObject, ownEntry } from '../../../json.ts';
+import { startMetricLag } from '../../realistic/metrics.ts';
 import { invalidArgument } from '../../wire/errors.ts';
 import { type Habits, type Host, ownerNumber, type StoreRequest } from '../request.ts';
 
@@ -50,7 +51,7 @@ export const LOGGING: Host = {
   collections: {
     exclusions: { names: 'short' },
     links: { operations: 'cd' },
-    metrics: { names: 'short' },
+    metrics: { afterCreate: startMetricLag, names: 'short' },
     sinks: SINKS,
     buckets: {
       builtIn: BUILT_IN,

@@ -8,11 +8,13 @@ import {
   stringAt,
   stringsAt,
 } from '../../../json.ts';
+import { checkMetrics } from '../../realistic/metrics.ts';
 import { precondition } from '../../wire/errors.ts';
 import { type Habits, type Host, isStrict, type StoreRequest, storedBelow } from '../request.ts';
 import { read, remove, save } from '../resources.ts';
 
 const ALERT_POLICIES: Habits = {
+  check: checkMetrics,
   rewrites: (policy, { name, world }) => ({
     enabled: policy['enabled'] ?? true,
     conditions: objectsAt(policy, 'conditions').map((condition) => ({

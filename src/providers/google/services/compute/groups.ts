@@ -67,6 +67,7 @@ const endpointsClash: MemberClash = (going, coming, group) => {
 };
 
 const endpointGroup = refine('compute.networkEndpointGroups', {
+  order: { passesCallsOn: true },
   input: { normalize: withPorts, check: (group) => [...warnOfFullNames(group), ...refuseEndpoints(group)] },
   changes: { knownInDepth: true },
   // Google takes a machine's id or its link.

@@ -106,6 +106,7 @@ const backendService = refine('compute.backendServices', {
 });
 
 const backendBucket = refine('compute.backendBuckets', {
+  order: { passesCallsOn: true },
   create: { refusal: whyTtlIsRefused },
   requests: {
     additions: { cdnPolicy: 'which the cache mode does not use' },

@@ -1,5 +1,6 @@
 import { refine } from '../../generic/model/refine.ts';
 import { describeService, lettersAnd, PAGE_SIZE } from '../../generic/model/service-rules.ts';
+import { metricAliases } from '../monitoring/queries.ts';
 
 export const service = describeService('logging', {
   product: 'Cloud Logging',
@@ -16,6 +17,7 @@ export const refinement = [
       ],
       fixed: ['metricDescriptor.metricKind', 'metricDescriptor.valueType'],
     },
+    order: { aliases: metricAliases },
     import: { reported: ['metricDescriptor.name', 'metricDescriptor.type'] },
   }),
   refine('logging.exclusions', { lock: { per: 'parent' } }),

@@ -4,6 +4,7 @@ import type { CallsFor } from '../../generic/model/calls.ts';
 import { withFields, within } from '../../generic/model/common-rules.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
+import { metricAliases, namedInQueries } from './queries.ts';
 
 export const service = describeService('monitoring', {
   product: 'Cloud Monitoring',
@@ -19,6 +20,7 @@ const SWITCHED_OFF: DangerRule = {
 };
 
 const alertPolicy = refine('monitoring.alertPolicies', {
+  order: { uses: namedInQueries },
   naming: { renamedBy: 'displayName' },
   changes: { knownInDepth: true },
   compare: { onUnlessSet: ['enabled'] },
@@ -91,6 +93,7 @@ const createAgain: CallsFor = () => [
 ];
 
 const metricDescriptor = refine('monitoring.metricDescriptors', {
+  order: { aliases: metricAliases },
   naming: { createOverwrites: true },
   update: { calls: { unit: createAgain, description: createAgain, displayName: createAgain, metadata: createAgain } },
   permissions: {
@@ -117,5 +120,6 @@ export const refinement = [
   channel,
   uptimeCheck,
   refine('monitoring.groups', { lock: { per: 'projects', with: 'alertPolicies' } }),
+  refine('monitoring.services.serviceLevelObjectives', { order: { uses: namedInQueries } }),
   metricDescriptor,
 ];

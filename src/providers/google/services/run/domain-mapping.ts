@@ -24,7 +24,7 @@ export const refinement = refine('run.domainmappings', {
   // It is not ready until the domain's DNS records are set.
   health: { states: { RECONCILING: 'waiting' } },
   noun: 'domain mapping',
-  order: { uses: mappedService },
+  order: { uses: mappedService, passesCallsOn: true },
   compare: {
     notReturned: ['spec.forceOverride'],
     // The namespace can only be the mapping's own project, and Google returns that by its number.
