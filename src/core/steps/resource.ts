@@ -191,10 +191,11 @@ export interface Declaration {
   readonly batchKey: string | null;
 }
 
-/** The new resource of a replacement: its desired values, and the grants that the plan makes on it. */
+/** The new resource of a replacement: its desired values, the plan's grants on it, and the groups that may take it back. */
 export interface Replacement {
   readonly desired: ValueObject;
   readonly grants: readonly ValueObject[];
+  readonly groups: readonly ValueObject[];
 }
 
 /** The result of reading one resource. A write's obstacles are in its `Assessment`. */

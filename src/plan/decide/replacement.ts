@@ -135,8 +135,14 @@ function deleteStep(context: PlanContext, run: StepRun, owned: Owned): PreparedS
   const deleting = { ...step, action, input, dependsOn: [], reconcile: null, dryRun: null, knownDesired: null };
   const item = linkSteps(context.prepared, [deleting], playbook).items.get(step.address);
   if (item === undefined) return null;
-  const grants = [...context.prepared.steps.values()]
-    .filter((other) => isGrantOn(other, run) && other.reconcile === 'enforce' && other.held === null)
-    .map(({ declaration }) => declaration.desired);
-  return { ...item, declaration: { ...item.declaration, urn: run.urn, replacedBy: { desired: run.desired, grants } } };
+  const enforced = (isWanted: (other: PreparedStep) => boolean) =>
+    [...context.prepared.steps.values()]
+      .filter((other) => isWanted(other) && other.reconcile === 'enforce' && other.held === null)
+      .map(({ declaration }) => declaration.desired);
+  const replacedBy = {
+    desired: run.desired,
+    grants: enforced((other) => isGrantOn(other, run)),
+    groups: enforced((other) => run.ownership.isGroupOf(other.spec, owned) && other.dependsOn.includes(run.address)),
+  };
+  return { ...item, declaration: { ...item.declaration, urn: run.urn, replacedBy } };
 }

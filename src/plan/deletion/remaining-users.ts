@@ -3,10 +3,11 @@
 
 import { advice, type Hint, infra, PLAYBOOK } from '../../core/advice.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { closureOf, groupBy, reversed } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import { mentions, phrase, phraseText } from '../../core/steps/phrases.ts';
-import { once } from '../../core/values/value.ts';
+import { mentions, type Phrase, phrase, phraseText } from '../../core/steps/phrases.ts';
+import { once, referencesIn } from '../../core/values/value.ts';
 import { contentsAtAnyDepth } from '../../ownership/containment.ts';
 import type { Keeper } from '../../ownership/deletion.ts';
 import type { ResourceKey } from '../../ownership/identity.ts';
@@ -121,9 +122,15 @@ function wayPastKeeper(context: Planning, { standing, name, resource }: Keeper):
   const again = advice`Then plan again: \`${infra('plan', PLAYBOOK)}\`. To revoke the role now, use a delete step.`;
   if (standing === 'pinned')
     return advice`Send all traffic to the latest revision, drop the tags of earlier ones, and apply that. ${again}`;
-  if (mentions(name, 'update_not_rolled_out'))
-    return advice`Update the group's machines if its step warns of old ones. ${again}`;
+  const rollout = endOfRollout(name);
+  if (rollout !== null) return advice`${rollout} ${again}`;
   return advice`${endOfUse(context, resource)} In an emergency, revoke the role by hand.`;
+}
+
+/** Tells the user how to end a use that only a roll-out still has. The resource itself already names the successor. */
+export function endOfRollout(why: Phrase): string | null {
+  if (mentions(why, 'update_not_rolled_out')) return "Update the group's machines if its step warns of old ones.";
+  return mentions(why, 'update_unfinished') ? 'Wait until that roll-out has ended.' : null;
 }
 
 /** The cloud names the users that block a delete. If another stack owns one, the hint gets that stack's command. */
@@ -197,13 +204,28 @@ export async function warnOfUsers(context: Planning, order: StepGraph): Promise<
     const known = losers.get(run) ?? new Map<string, Loss>();
     losers.set(run, known.set(name, known.get(name) ?? loss));
   };
+  const byAddress = new Map(runs.map((run) => [run.address, run]));
+  const follows = (address: string | undefined, run: StepRun) => followsReplacement(byAddress.get(address ?? ''), run);
   for (const keeper of await remainingUsers(context, runs, removed))
     for (const { run, sort } of lostBy(context, removals, keeper))
-      add(run, keeper.resource, keeper.address, lossOf(run, sort));
-  for (const { run, user, address } of usedUntilLater(context, removals, order)) add(run, user, address, 'gap');
+      if (sort !== 'result' || !follows(keeper.address, run))
+        add(run, keeper.resource, keeper.address, lossOf(run, sort));
+  for (const { run, user, address } of usedUntilLater(context, removals, order))
+    if (!follows(address, run)) add(run, user, address, 'gap');
   for (const [run, users] of losers)
     for (const [loss, names] of groupBy(users.keys(), (name) => users.get(name) ?? 'use'))
       run.note(lossWarning(loss, names));
+}
+
+/**
+ * Whether the plan gives `user` the new resource of a replacement: it writes one of its results there, or adds it to
+ * that group again. The gap in between is the replacement's own, and no earlier apply could close it.
+ */
+function followsReplacement(user: StepRun | undefined, replaced: StepRun): boolean {
+  if (replaced.change !== 'replace' || user === undefined || !hasPendingWrite(user)) return false;
+  const isGroup = user.ownership.isGroupOf(user.item.spec, replaced.item.spec);
+  if (isGroup && user.item.dependsOn.includes(replaced.address)) return true;
+  return referencesIn(user.desired).some(({ address }) => address === replaced.address);
 }
 
 export function lossWarning(loss: Loss, users: readonly string[]): Diagnostic {

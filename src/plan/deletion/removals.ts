@@ -21,7 +21,7 @@ import { declaredByListedStacks, handOverHint } from '../listed-stacks.ts';
 import { linkRemovals, type Removal } from '../prepare/delete-steps.ts';
 import { type PreparedStep, reconcileOf } from '../prepare/link.ts';
 import { isConverging, type Prepared, targetsOfStep } from '../prepare/prepare.ts';
-import { endOfUse } from './remaining-users.ts';
+import { endOfRollout, endOfUse } from './remaining-users.ts';
 import { playbookOf, type Undeclared } from './undeclared.ts';
 
 /**
@@ -137,6 +137,7 @@ const RELEASE: Partial<Record<Reason['kind'], Hint>> = {
 };
 const UNPIN = advice`Send all traffic to the latest revision and drop the tags of earlier ones, apply that, then prune again: \`${infra('plan', PLAYBOOK, '--prune')}\`. Or use a delete step.`;
 const AFTER_DEFERRAL = advice`Apply this plan, and then the next one, which has that stack: ${infra('plan', PLAYBOOK, '--prune')}`;
+const AFTER_UPDATE = advice`Apply that update first, or in the same plan: ${infra('plan', PLAYBOOK, '--prune')}`;
 const CLEAR_FIELD = 'If you have only left the field out, declare it with an empty value, such as "".';
 const NAME_PLAYBOOKS = 'List every playbook of the stack in infra.yaml, such as';
 
@@ -159,8 +160,9 @@ function hintToDelete(reason: Reason, context: Planning, item: PreparedStep): Hi
   const { kind, why } = reason;
   const { step, catalogue, declaration } = item;
   if (mentions(why, 'user_deferred')) return AFTER_DEFERRAL;
-  if (mentions(why, 'update_not_rolled_out'))
-    return "Update the group's machines if its step warns of old ones. Then prune again.";
+  const rollout = endOfRollout(why);
+  if (rollout !== null) return `${rollout} Then prune again.`;
+  if (mentions(why, 'user_until_update')) return AFTER_UPDATE;
   if (kind === 'needed') return hintToEndNeed(reason, context, item);
   if (why.key === 'built_in_part' || (kind === 'found' && catalogue.lacksDelete?.(declaration) === true))
     return advice`The cloud has no way to delete it. To keep it unmanaged: ${infra('forget', step.address)}`;

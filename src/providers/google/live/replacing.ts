@@ -4,13 +4,16 @@ import { valueAt } from '../../../core/paths.ts';
 import { phrase } from '../../../core/steps/phrases.ts';
 import type { Declaration, PresentObservation, Replacement } from '../../../core/steps/resource.ts';
 import {
+  displayObject,
   isJsonObject,
   type Json,
   type JsonObject,
   listOf,
   mapAt,
   objectOf,
+  referencesIn,
   textAt,
+  type ValueObject,
 } from '../../../core/values/value.ts';
 import { grantsLost } from '../../kit/lost-grants.ts';
 import { discovery } from '../../kit/reading.ts';
@@ -49,7 +52,7 @@ interface Replacing {
 /** Errors that forbid the delete of a replacement, and warnings about the old resource's grants and groups. */
 export async function replacementBlockers(
   declaration: Declaration,
-  { desired, grants }: Replacement,
+  { desired, grants, groups }: Replacement,
   seen: PresentObservation,
   reads: Reads,
 ): Promise<readonly Diagnostic[]> {
@@ -68,7 +71,7 @@ export async function replacementBlockers(
   const read = await Promise.all([
     ...(isEmptiedFirst ? [] : contentCollections(replacing)).map((collection) => contentsIn(collection, replacing)),
     lostGrants(replacing, grants),
-    ...(kind.traits?.memberOf ?? []).map((groups) => leftGroups(groups, replacing)),
+    ...(kind.traits?.memberOf ?? []).map((type) => leftGroups(type, replacing, groups, declaration.address)),
   ]);
   return [...whyNotCreatable(replacing), ...kindsOwnRefusal(replacing), ...liveUsers(replacing), ...read.flat()];
 }
@@ -154,8 +157,13 @@ async function contentsIn(collection: Collection, replacing: Replacing): Promise
   return [];
 }
 
-/** Warns of the groups of one kind that lose the resource. They lie beside it, as in a machine's zone. */
-async function leftGroups(kind: string, { next, name, reads }: Replacing): Promise<readonly Diagnostic[]> {
+/** Warns of the groups of one kind that lose the resource for good. They lie beside it, as in a machine's zone. */
+async function leftGroups(
+  kind: string,
+  { next, name, reads }: Replacing,
+  declared: Replacement['groups'],
+  address: string,
+): Promise<readonly Diagnostic[]> {
   const api = GENERIC_KINDS.named(kind)?.api;
   const list = api && Resource.find(api, { parent: next.parent });
   if (list == null) return [];
@@ -172,7 +180,12 @@ async function leftGroups(kind: string, { next, name, reads }: Replacing): Promi
   const groups = await mapSome(listed.value, (body) => withMembers(list, { name: list.nameOf(body), body }, reads));
   const hasIt = (body: JsonObject) =>
     memberFields(list).some((field) => listOf(body[field]).some((member) => isMemberNamed(member, name)));
-  const names = groups.flatMap((group) => (group.kind === 'ok' && hasIt(group.value.body) ? group.value.name : []));
+  const refersToIt = (group: ValueObject) =>
+    memberFields(list).some((field) => referencesIn(group[field] ?? null).some((ref) => ref.address === address));
+  const takingBack = declared.filter((group) => hasIt(displayObject(group)) || refersToIt(group));
+  const names = groups
+    .flatMap((group) => (group.kind === 'ok' && hasIt(group.value.body) ? group.value.name : []))
+    .filter((group) => !takingBack.some((step) => step['name'] === group));
   const failure = groups.find((group) => group.kind === 'failed');
   return [
     ...(names.length === 0 ? [] : warning(`The delete takes it out of these groups: ${shortList(names)}.`)),

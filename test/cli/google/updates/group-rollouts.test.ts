@@ -190,5 +190,7 @@ describe('a roll-out that Google drives', () => {
     expect((await release(cloud, 1, PROACTIVE, brief)).code).toBe(0);
     expect(await release(cloud, 2, PROACTIVE, brief)).toEqual(UNFINISHED);
     expect((await release(cloud, 2, PROACTIVE, brief)).deleted).toBe(0);
+    const template = (await cloud.plan('--prune')).plan.steps.find(({ address }) => address.endsWith('/web-1'));
+    expect(template?.diagnostics).toMatchObject([{ hint: 'Wait until that roll-out has ended. Then prune again.' }]);
   });
 });

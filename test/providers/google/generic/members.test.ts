@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { expectExit } from '../../../support/e2e/cloud.ts';
+import { expectExit, stepAt } from '../../../support/e2e/cloud.ts';
 import { google } from '../../../support/e2e/playbooks.ts';
 import { applySteps, destroyAll, openProject, PROJECT } from '../../../support/e2e/resources.ts';
 import { openWorkload } from '../../../support/e2e/workloads.ts';
@@ -188,6 +188,23 @@ it('names the group that loses a replaced machine, if no step declares the membe
   await byHand(cloud, `${GROUP}/addInstances`, { instances: [{ instance: nameOf('a') }] });
   expect(JSON.stringify((await cloud.plan('--replace', 'a')).plan)).toContain(`out of these groups: ${GROUP}.`);
   expect(JSON.stringify((await cloud.plan('--replace', 'b')).plan)).not.toContain('these groups');
+});
+
+it('warns of no group or record that the same plan gives the new machine, but of one that it leaves', async () => {
+  const cloud = await openProject();
+  const record = (step: string, tool = {}) => {
+    const rrdatas = ['{{ steps.a.resource.networkInterfaces[0].networkIP }}'];
+    const name = `${PROJECT}/managedZones/z/rrsets/${step}.acme.example./A`;
+    return google(step, 'dns.managedZones.rrsets.ensure', { name, ttl: 60, rrdatas }, tool);
+  };
+  const zone = google('z', 'dns.managedZones.ensure', { name: `${PROJECT}/managedZones/z`, dnsName: 'acme.example.' });
+  const steps = [...MACHINES, group(['{{ steps.a.resource.selfLink }}']), endpoints([{ instance: 'a' }]), zone];
+  const warnings = async () =>
+    stepAt((await cloud.plan('--replace', 'a')).plan, 'a').diagnostics.filter(({ code }) => code === 'IN_USE');
+  await applySteps(cloud, [...steps, record('www')]);
+  expect(await warnings()).toEqual([]);
+  cloud.write({ steps: [...steps, record('www', { reconcile: 'report' })], defaults: { stack: 'prod' } });
+  expect(await warnings()).toMatchObject([{ detail: expect.stringContaining('still use it: www') }]);
 });
 
 it('imports the members from a project or a state, and no group of a manager', async () => {
