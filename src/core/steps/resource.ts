@@ -143,6 +143,11 @@ export interface Declaration {
   readonly dependsOn: readonly string[];
   /** Further inferred dependencies. The planner drops any of them that would form a cycle. */
   readonly softDependsOn?: readonly string[];
+  /**
+   * The grants without which the resource does not work. They are soft dependencies only in a plan that has both steps,
+   * so they select nothing: a destroy of a grant must not take the resource along.
+   */
+  readonly awaitedGrants?: readonly string[];
   /** The inferred dependencies that can't be derived from the resource's fields later, so its fact must record them. */
   readonly recordedOrder?: readonly string[];
   /**

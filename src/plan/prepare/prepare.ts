@@ -21,6 +21,7 @@ import { type Linked, type LinkRequest, linkSteps, nodeOf, type PreparedStep, wh
 import { outputAsStep } from './outputs.ts';
 import { inputDiagnostic } from './references.ts';
 import { selectSteps, unknownTargets } from './selection.ts';
+import { withSoftDependencies } from './soft-dependencies.ts';
 
 export interface Prepared extends LinkRequest {
   readonly playbook: Playbook;
@@ -55,7 +56,7 @@ export function prepare(
   const runnable = playbook.steps.filter((step) => step.skip === null);
   const linked = linkSteps(request, runnable, playbook.name);
   const items = isConverging(request) ? withoutLaterEnvironments(linked.items, earlierStacks) : linked.items;
-  const declared =
+  const all =
     playbook.selectedStacks === undefined
       ? withPlaybookStacks(items, playbook, options)
       : withoutStrangersGrants(items, playbook, request);
@@ -64,8 +65,10 @@ export function prepare(
     ...nodeOf(step, undefined, addresses()),
     playbook: step.playbook ?? playbook.name,
   });
-  const nodes = runnable.map((step) => declared.get(step.address) ?? unlinked(step));
-  const selection = selectSteps(request, nodes);
+  const nodesOf = (among: typeof all) => runnable.map((step) => among.get(step.address) ?? unlinked(step));
+  const selection = selectSteps(request, nodesOf(all));
+  const declared = isConverging(request) ? withAwaitedGrants(all, selection) : all;
+  const nodes = nodesOf(declared);
   const steps = new Map(declared);
   for (const address of declared.keys()) if (!selection.has(address)) steps.delete(address);
   const ordering = topologicalOrder(graphOf(nodes));
@@ -103,6 +106,12 @@ export function prepare(
       })),
     diagnostics,
   };
+}
+
+function withAwaitedGrants(all: Prepared['declared'], selection: ReadonlySet<string>): Prepared['declared'] {
+  const selected = [...all.values()].filter(({ step }) => selection.has(step.address));
+  const ordered = withSoftDependencies(selected, ({ declaration }) => declaration.awaitedGrants ?? []);
+  return ordered === selected ? all : new Map([...all, ...ordered.map((item) => [item.step.address, item] as const)]);
 }
 
 /**

@@ -2,7 +2,6 @@
 // refused grant leaves the resource as it was.
 
 import { append, groupBy } from '../../../core/graph.ts';
-import type { Bearing } from '../../../core/steps/catalogue.ts';
 import { display, isMap, referencesIn, textAt, type Value } from '../../../core/values/value.ts';
 import { PUBLIC_MEMBERS } from '../iam/members.ts';
 import { ACCOUNT, IDENTITY_FIELD } from './needs.ts';
@@ -55,12 +54,6 @@ export function awaitedGrants(ensures: readonly Draft[], { parentOf, namedBy }: 
     if (own.length > 0) awaited.set(user, own);
   }
   return awaited;
-}
-
-/** A grant counts only for the steps of its own stack. */
-export function bearingOnGrants(draft: Draft): { readonly [Key in keyof Bearing]: readonly string[] } {
-  const names = [`grants of ${draft.step.selectedStack}`];
-  return { knownAs: isGrant(draft) ? names : [], looksFor: mayNeedGrants(draft) ? names : [] };
 }
 
 function mayNeedGrants({ resource }: Draft): boolean {

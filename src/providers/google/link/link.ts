@@ -189,6 +189,7 @@ function declare(draft: Draft, identity: Identity | undefined, places: FolderRes
   const { address, resource, spec, fields } = draft;
   const { desired, options, lookups } = withIds(draft, places);
   const logicalId = draft.step.logicalId ?? undefined;
+  const awaitedGrants = order.grantsFor(draft);
   return {
     address,
     action: spec,
@@ -203,6 +204,7 @@ function declare(draft: Draft, identity: Identity | undefined, places: FolderRes
     file: draft.step.file,
     dependsOn: order.inferredFor(draft),
     softDependsOn: order.softFor(draft),
+    ...(awaitedGrants && { awaitedGrants }),
     needs: order.containersOf(draft),
     batchKey: spec.kind === 'read' ? null : (resource?.batchKey?.(desired) ?? null),
   };

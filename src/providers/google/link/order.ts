@@ -2,7 +2,7 @@ import { append, groupBy } from '../../../core/graph.ts';
 import type { Bearing } from '../../../core/steps/catalogue.ts';
 import { display, isMap, referencesIn, textAt } from '../../../core/values/value.ts';
 import type { Stage } from '../definition/define-resource.ts';
-import { awaitedGrants, bearingOnGrants } from './awaited-grants.ts';
+import { awaitedGrants } from './awaited-grants.ts';
 import { InferredEdges } from './edges.ts';
 import { withIds } from './identities.ts';
 import { alsoUsedBy, byName, parentOf, preparersOf, usedBy } from './name-index.ts';
@@ -30,6 +30,7 @@ export class Order {
   readonly #previous = new Map<Draft, Draft>();
   readonly #ancestors = new Map<Draft, readonly string[]>();
   readonly #soft = new Map<Draft, string[]>();
+  #grants: ReadonlyMap<Draft, readonly Draft[]> = new Map();
 
   constructor(drafts: readonly Draft[], places: FolderResolver) {
     this.#places = places;
@@ -60,6 +61,11 @@ export class Order {
   /** Further addresses that a step needs. The planner leaves out those that would make a cycle. */
   softFor(draft: Draft): readonly string[] {
     return this.#soft.get(draft) ?? [];
+  }
+
+  /** The addresses of the grants that a step's resource needs. They select no step, so they need no bearing. */
+  grantsFor(draft: Draft): readonly string[] | undefined {
+    return this.#grants.get(draft)?.map(({ address }) => address);
   }
 
   containersOf(draft: Draft): readonly string[] {
@@ -155,8 +161,7 @@ export class Order {
       ...usedBy(draft, index),
       ...alsoUsedBy(draft, index),
     ];
-    for (const [user, grants] of awaitedGrants(ensures, { parentOf: (draft) => this.#parents.get(draft), namedBy }))
-      for (const { address } of grants) append(this.#soft, user, address);
+    this.#grants = awaitedGrants(ensures, { parentOf: (draft) => this.#parents.get(draft), namedBy });
   }
 
   /** Google refuses a grant to a member of a pool that does not exist yet. */
@@ -284,11 +289,7 @@ export function bearingOfDraft(draft: Draft): Bearing {
   const noting = { get: (name: string) => void looksFor.push(name) };
   for (const find of [parentOf, usedBy, alsoUsedBy]) find(draft, noting);
   const isFoundByName = (isResource || draft.project !== '') && draft.resource?.order.bringsPool === undefined;
-  const grants = bearingOnGrants(draft);
-  return {
-    knownAs: isFoundByName ? [...knownAs, ...grants.knownAs] : null,
-    looksFor: isDelete(draft) ? null : [...looksFor, ...grants.looksFor],
-  };
+  return { knownAs: isFoundByName ? knownAs : null, looksFor: isDelete(draft) ? null : looksFor };
 }
 
 function isGrantAboveProjects(draft: Draft): boolean {

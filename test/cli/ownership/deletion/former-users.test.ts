@@ -97,7 +97,7 @@ it.each([
   expectExit(applied, 2);
   expectOnlyUnrelatedGone(cloud);
   expect(applied.stdout).toContain(`needed by app until its update, which ${why}`);
-  expect(applied.stdout).not.toContain('elsewhere');
+  expect(applied.stdout).toContain('Apply that update first');
 });
 
 it('holds what a service needs while its update is blocked', async () => {
