@@ -55,6 +55,7 @@ describe('grants that no field names', () => {
     const both = [service('old'), groupOf('old'), service('new'), groupOf('new')];
     await applySteps(cloud, [...both, backendOn('old')]);
     const plan = await planSteps(cloud, [...both, backendOn('new'), invoker('public', 'new', 'allUsers')]);
+    expect(stepAt((await cloud.plan('--target', 'backend')).plan, 'public').change).toBe('skipped');
     const body = { error: { code: 400, status: 'FAILED_PRECONDITION', message: 'not a permitted customer' } };
     cloud.emulator.addFault({ method: 'POST', action: { kind: 'respond', status: 400, body } });
     cloud.resetRequests();

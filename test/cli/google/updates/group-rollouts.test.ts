@@ -179,6 +179,9 @@ describe('a roll-out that Google drives', () => {
     const { plan } = await cloud.plan('--prune');
     const unfinished = await cloud.apply(plan.digest, '--prune');
     expect(unfinished).toMatchObject({ code: 7, report: { summary: { pending: 1, deleted: 0 } } });
+    const { stdout } = await cloud.plan('--prune');
+    expect(stdout).toContain('Wait until that roll-out has ended. Then prune again.');
+    expect(stdout).not.toContain('elsewhere');
     expect(await cloud.apply(plan.digest, '--prune')).toMatchObject({ code: 7, report: { summary: { deleted: 0 } } });
     expect(await cloud.apply(plan.digest, '--prune')).toMatchObject({ code: 0, report: { summary: { deleted: 3 } } });
   });
@@ -190,7 +193,5 @@ describe('a roll-out that Google drives', () => {
     expect((await release(cloud, 1, PROACTIVE, brief)).code).toBe(0);
     expect(await release(cloud, 2, PROACTIVE, brief)).toEqual(UNFINISHED);
     expect((await release(cloud, 2, PROACTIVE, brief)).deleted).toBe(0);
-    const template = (await cloud.plan('--prune')).plan.steps.find(({ address }) => address.endsWith('/web-1'));
-    expect(template?.diagnostics).toMatchObject([{ hint: 'Wait until that roll-out has ended. Then prune again.' }]);
   });
 });
