@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { chmod, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,6 +6,7 @@ import { inspect } from 'node:util';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { type ChildProcessOptions, childProcesses } from '../../../src/library/system/child-process.ts';
 import type { Program } from '../../../src/providers/command-runner.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { startLimitWhen } from '../../support/time-limits.ts';
 
 const ENVIRONMENT = { PATH: process.env['PATH'] ?? '' };
@@ -119,8 +120,16 @@ describe('a command', () => {
   it('that has answered is not late, although this process was paused beyond the deadline', async () => {
     const runner = childProcesses({ executable: '/bin/sh', environment: ENVIRONMENT });
     await runner.run(['-c', ''], 10);
-    const running = runner.run(['-c', 'sleep 0.1; echo {}'], 0.5);
-    setTimeout(() => setImmediate(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000)), 50);
+    const [paused, answered] = [join(temporaryFolder(), 'paused'), join(temporaryFolder(), 'answered')];
+    const script = 'until [ -e "$0" ]; do sleep 0.01; done; echo {}; : >"$1"';
+    const running = runner.run(['-c', script, paused, answered], 0.5);
+    const block = (ms: number) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
+    const pauseUntilAnswered = () => {
+      writeFileSync(paused, '');
+      for (let round = 0; round < 400 && !existsSync(answered); round += 1) block(100);
+      block(1000);
+    };
+    setTimeout(() => setImmediate(pauseUntilAnswered), 50);
     const result = await running;
     expect([result.end, result.stdout]).toEqual(['exited', '{}\n']);
   });

@@ -14,7 +14,7 @@ import { type ExecLine, execLineSchema } from './contract.ts';
 import { type PlaybookParts, playbookText, type Step } from './playbooks.ts';
 
 export { expectExit, linesOf, parsed } from '../cli-process.ts';
-export type { Applied, Planned } from './any-cloud.ts';
+export type { Planned } from './any-cloud.ts';
 
 export const ORG_ID = '123456789012';
 export const ORG = `organizations/${ORG_ID}`;

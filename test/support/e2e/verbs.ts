@@ -40,6 +40,5 @@ export async function expectGuarded(cloud: Cloud, step: Step): Promise<void> {
 
 export const json = (cloud: AnyCloud, line: string, ...words: readonly string[]) => cloud.json(line, ...words);
 export const report = (cloud: AnyCloud, line: string, ...words: readonly string[]) => cloud.report(line, ...words);
-export const confirm = (cloud: AnyCloud, line: string, ...words: readonly string[]) => cloud.confirm(line, ...words);
 export const drift = (cloud: AnyCloud, ...flags: readonly string[]) => cloud.drift(...flags);
 export const declare = (cloud: Cloud, ...parts: Parameters<Cloud['declare']>) => cloud.declare(...parts);
