@@ -16,6 +16,7 @@ import { renderJson } from '../../views/json/render.ts';
 import { notQuotedBy } from '../../views/model/danger-kinds.ts';
 import { failureView } from '../../views/model/failure.ts';
 import { namedDiagnostics, withStepNames } from '../../views/model/names.ts';
+import { saidOnce } from '../../views/model/said-once.ts';
 import { verbatimView } from '../../views/model/verbatim.ts';
 import { withoutWarningsOf } from '../../views/model/verbs/apply.ts';
 import type { Detail, View } from '../../views/model/view.ts';
@@ -203,7 +204,8 @@ export class Output implements Listener {
     // These formats are read without stderr, so they carry its warnings too.
     const diagnostics = [...notQuotedBy(result.diagnostics, view.dangers), ...this.#earlyWarnings];
     const { renderForPipeline } = await import('./pipeline-formats.ts');
-    return renderForPipeline(format, withStepNames({ ...view, diagnostics }, names), this.#settings);
+    const shown = names?.showsUrns === false ? saidOnce(view) : view;
+    return renderForPipeline(format, withStepNames({ ...shown, diagnostics }, names), this.#settings);
   }
 
   /** The part of a report that the terminal does not show yet. */

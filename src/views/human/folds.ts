@@ -106,7 +106,7 @@ function foldedList(section: Section, labels: View['labels']): Section {
 /** The resources of one module's use that are no longer declared. */
 function undeclaredFolds(entries: readonly Entry[], labels: View['labels']): readonly Fold[] {
   const useOf = ({ name, rule }: Entry) =>
-    (rule === 'undeclared' ? outermostUse(labels?.get(name) ?? '') : null) ?? undefined;
+    (rule === 'undeclared' ? outermostUse(labels?.get(name) ?? name) : null) ?? undefined;
   return foldsBy(entries, useOf, FEWEST_FOLDED, (first, members) => {
     const { length } = members.filter(({ isProtected }) => isProtected);
     const text = `${members.length} resources${length === 0 ? '' : `, ${length} of them protected`} (-v lists them)`;

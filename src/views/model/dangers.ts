@@ -1,4 +1,5 @@
 import { distinctHints, type Hint, hintOf, hintText, joinHints } from '../../core/advice.ts';
+import { isRelated } from '../../core/changes/baseline.ts';
 import type { DescribedDanger } from '../../core/changes/dangers.ts';
 import { type Danger, otherStacksOf, ranked } from '../../core/changes/dangers.ts';
 import type { FieldGrant } from '../../core/changes/field-dangers.ts';
@@ -13,6 +14,7 @@ import { lastAuthorText } from './authors.ts';
 import { type DangerLine, notQuotedBy } from './danger-kinds.ts';
 import type { ResourceNames } from './names.ts';
 import { valueText } from './values.ts';
+import type { Detail } from './view.ts';
 import { subjectOf, verbOf } from './words.ts';
 
 type Wording = Pick<DangerLine, 'text' | 'parts' | 'role' | 'reason'>;
@@ -36,10 +38,40 @@ export function stepDangerLines<Step extends PlanStep>(
         const isSubtle = danger.kind === 'role-gained' && !('grant' in danger);
         const [{ source }, { kind }] = [step, danger];
         const brief = kind === 'data-loss' ? withCodesAndHints(withoutListed(line, step, lost), quotes) : undefined;
-        return { kind, name, text: hintText(sentence), sentence, brief, ...wording, source, quotes, isSubtle };
+        const identity = { kind, name, resource: step.address, source };
+        return { ...identity, text: hintText(sentence), sentence, brief, ...wording, quotes, isSubtle };
       }),
   );
   return ranked(lines);
+}
+
+/** A step's entry has its values. So its dangers of one kind become one, which only names the fields. */
+export function withoutValuesIn<Step extends PlanStep>(
+  steps: readonly Step[],
+  { names, brief }: Detail,
+): readonly Step[] {
+  if (names?.showsUrns !== false || brief) return steps;
+  return steps.map((step) => {
+    const alike = groupBy(step.dangers, (danger) => (shortWords(step, danger) === null ? danger : danger.kind));
+    const dangers = [...alike.values()].flatMap(([first, ...others]): readonly Danger[] => {
+      if (first === undefined) return [];
+      const words = new Set([first, ...others].flatMap((danger) => shortWords(step, danger) ?? []));
+      return [words.size === 0 ? first : { kind: first.kind, path: null, text: [...words].join(', ') }];
+    });
+    return dangers.length === 0 ? step : { ...step, dangers };
+  });
+}
+
+/** Null if the danger's text repeats no values of the step's entry. */
+function shortWords({ change, diff, unmanaged_fields = [] }: PlanStep, danger: Danger): string | null {
+  if (!('text' in danger) || danger.path === null) return null;
+  const { kind, path, text } = danger;
+  if (kind === 'outside-change') return path + (/; no apply [^;]*$/.exec(text)?.[0].replace(/^; (.*)/, ' ($1)') ?? '');
+  const shown = [...Object.keys(diff), ...unmanaged_fields.map((field) => field.path)];
+  if (change !== 'create' && !shown.some((field) => isRelated(field, path))) return null;
+  if (kind === 'public-access' && text.startsWith(`${path} `)) return path;
+  // As in `it lets requests through the perimeter: { … }`.
+  return /^([^[{:]*): [[{].*[\]}]$/.exec(text)?.[1] ?? null;
 }
 
 /** The URNs and the full names of the resources that have a line under "Data lost". */

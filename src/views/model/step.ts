@@ -16,7 +16,7 @@ import { archiveRemark } from './archives.ts';
 import { diffTexts, spellingTexts, unmanagedTexts } from './diff.ts';
 import { preflightTexts } from './preflight.ts';
 import { fieldTexts } from './values.ts';
-import type { Detail, Entry, Status, StepEntry } from './view.ts';
+import { type Detail, type Entry, type Status, type StepEntry, wantsEverything } from './view.ts';
 import { MARKS, subjectOf, verbOf } from './words.ts';
 
 const RECORDS: Readonly<Record<RecordKind, string>> = {
@@ -48,7 +48,11 @@ export function stepEntry(step: PlanStep, options: Detail): StepEntry {
     ink: step.held === null ? ink : 'dim',
     status: statusOf(step),
     rule: step.held === null ? step.change : 'held',
-    details: [...withoutDigestLabel(step, fieldsOf(step, mentioned, options), options), ...remarksOf(step, options)],
+    details: [
+      ...urnOf(step, options.names),
+      ...withoutDigestLabel(step, fieldsOf(step, mentioned, options), options),
+      ...remarksOf(step, options),
+    ],
     remarks: [],
     diagnostics: step.diagnostics,
     source: step.source,
@@ -61,6 +65,11 @@ export function stepEntry(step: PlanStep, options: Detail): StepEntry {
     act,
     subject,
   };
+}
+
+/** The line that `-v` adds. The address of a prune is its URN already. */
+export function urnOf({ urn, address }: PlanStep, names: Detail['names']): readonly string[] {
+  return names?.showsUrns && urn !== null && urn !== address ? [`urn: ${escapeText(urn)}`] : [];
 }
 
 function tallyOf(step: PlanStep): string | undefined {
@@ -167,9 +176,9 @@ function fieldsOf(step: PlanStep, mentioned: ReadonlySet<string>, options: Detai
 }
 
 /** The label stays if it is the only difference, which is then in an input that no read returns. */
-function withoutDigestLabel({ words }: PlanStep, lines: readonly string[], { verbose }: Detail): readonly string[] {
+function withoutDigestLabel({ words }: PlanStep, lines: readonly string[], detail: Detail): readonly string[] {
   const label = words?.digestLabel;
-  if (verbose || label === undefined) return lines;
+  if (wantsEverything(detail) || label === undefined) return lines;
   const others = lines.filter((line) => !line.startsWith(`  ${label}: `) && !line.startsWith(`labels.${label}: `));
   return others.length === 0 ? lines : others;
 }

@@ -71,11 +71,16 @@ export function stoppedLines(steps: readonly Stopped[], listed: number, detail: 
 export function heldLines(steps: readonly PlanStep[], listed: number, detail: Detail): readonly Line[] {
   const held = steps.filter(isHeldChange);
   if (listed <= SHORT_REPORT || held.length === listed) return [];
-  const addresses = new Set(detail.verbose ? [] : held.map(({ address }) => address));
-  const causes = held.filter(({ hold }) => hold?.reason !== 'retained' || !addresses.has(hold.keeper ?? ''));
+  const causes = detail.verbose ? held : firstHolds(held);
   const kept = held.length - causes.length;
   const rest = kept === 0 ? [] : [{ warning: `Held because those stay: ${kept} more. -v names them.` }];
   return [...holdReasonLines(causes, detail), ...rest];
+}
+
+/** Without the steps that are held only because another of them stays. */
+export function firstHolds(held: readonly PlanStep[]): readonly PlanStep[] {
+  const addresses = new Set(held.map(({ address }) => address));
+  return held.filter(({ hold }) => hold?.reason !== 'retained' || !addresses.has(hold.keeper ?? ''));
 }
 
 function holdReasonLines(held: readonly PlanStep[], detail: Detail): readonly Line[] {

@@ -2,27 +2,33 @@ import { type Plan, type PlanStep, type UndeclaredEntry, unprunedIn } from '../.
 import { stackPrefix } from '../../core/steps/address.ts';
 import { isJsonObject } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
+import { urnLines } from './names.ts';
 import { urnResource } from './resources.ts';
 import { leadingStackLines } from './stacks.ts';
-import { type Detail, entry, type Resource, type Section, type View } from './view.ts';
+import { type Detail, entry, type Resource, type Section, type View, wantsEverything } from './view.ts';
 
 const UNDECLARED = 'No longer declared';
 
 /** The section of a plan, an apply, a destroy or a drift report that lists what the playbook no longer declares. */
-export function undeclaredSection({
-  undeclared,
-  steps = [],
-  command,
-}: Pick<Plan, 'undeclared'> & Partial<Pick<Plan, 'steps'>> & { readonly command?: string }): Section {
+export function undeclaredSection(
+  report: Pick<Plan, 'undeclared'> &
+    Partial<Pick<Plan, 'steps'>> & { readonly command?: string; readonly stacks?: readonly string[] | undefined },
+  { names }: Detail,
+): Section {
+  const { undeclared, steps = [], stacks = [], command } = report;
+  const labels = formerAddresses({ undeclared, stacks });
   // An authoritative step removes grants without `--prune`.
   const left = new Set(unprunedIn({ undeclared, steps }));
   const isPruning =
     steps.some(({ address, urn, words }) => address === urn && words?.noun !== 'grant') || left.size === 0;
   const entries = undeclared.map((item) => {
     const removal = isPruning || left.has(item) ? [] : ['its removal is a step above'];
-    const text = escapeText([...undeclaredDetails(item), ...removal].join(', '));
-    return entry(escapeText(item.urn), {
-      text,
+    const [urn, words] = [escapeText(item.urn), names?.of(item.urn, item.stack)?.words];
+    const step = words && labels.get(urn);
+    const identity = words && step ? words : identityOf(item).map(escapeText);
+    return entry(step || urn, {
+      text: [identity, stateOf(item).map(escapeText), removal].flat().join(', '),
+      details: step ? urnLines(names, item.urn) : [],
       status: 'doubtful',
       rule: 'undeclared',
       resource: item.urn,
@@ -33,7 +39,7 @@ export function undeclaredSection({
   const verb = command === 'destroy' ? 'Destroy' : 'Plan';
   const owned = left.size === undeclared.length ? 'these' : 'those without a step';
   const note = isPruning ? undefined : `The stack still owns ${owned}. ${wayOut([...left], verb)}`;
-  return { layout: 'names', title: UNDECLARED, ink: 'warning', separator: ', ', entries, note };
+  return { layout: 'names', title: UNDECLARED, ink: 'warning', separator: ': ', entries, note };
 }
 
 function wayOut(left: readonly UndeclaredEntry[], verb: string): string {
@@ -63,10 +69,10 @@ export function formerAddresses({
 export function knownAs<Step extends PlanStep>(
   steps: readonly Step[],
   plan: Pick<Plan, 'undeclared' | 'stacks'>,
-  { verbose }: Detail,
+  detail: Detail,
 ): readonly Step[] {
   const labels = formerAddresses(plan);
-  if (verbose || labels.size === 0) return steps;
+  if (wantsEverything(detail) || labels.size === 0) return steps;
   const labelOf = (address: string) => labels.get(address) ?? address;
   return steps.map((step) => {
     const { address, hold } = step;
@@ -91,14 +97,20 @@ export function withPruneOffer(report: View, command: string): View {
   return { ...report, sections, closing: [...stacks, ...offer, ...report.closing.slice(stacks.length)] };
 }
 
-/** The display name, the declaring step and the protection, none of which the URN shows. */
-function undeclaredDetails(item: UndeclaredEntry): readonly string[] {
-  const { display_name, name, condition } = isJsonObject(item.last_desired) ? item.last_desired : {};
+/** The display name and the declaring step, which the URN does not show. */
+function identityOf(item: UndeclaredEntry): readonly string[] {
+  const { display_name, name } = isJsonObject(item.last_desired) ? item.last_desired : {};
   const called = display_name ?? name;
   return [
     ...(typeof called === 'string' && !item.urn.endsWith(called) ? [JSON.stringify(called)] : []),
-    ...(isJsonObject(condition) ? [`condition ${JSON.stringify(condition['title'] ?? '')}`] : []),
     ...(item.step === null ? [] : [`from step ${item.step}`]),
+  ];
+}
+
+function stateOf(item: UndeclaredEntry): readonly string[] {
+  const { condition } = isJsonObject(item.last_desired) ? item.last_desired : {};
+  return [
+    ...(isJsonObject(condition) ? [`condition ${JSON.stringify(condition['title'] ?? '')}`] : []),
     ...(item.managed_by === undefined ? (item.adopted ? ['adopted'] : []) : [`managed by ${item.managed_by}`]),
     ...(item.protected ? ['protected'] : []),
   ];

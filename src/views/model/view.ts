@@ -18,8 +18,15 @@ export interface Detail {
   readonly showReads: boolean;
   /** A question follows the plan, and its answer stands for the digest. */
   readonly isBeforePrompt?: boolean;
+  /** `--brief`: the steps have no values. */
+  readonly brief?: boolean;
   /** Unset for a format that programs read: it names resources by URN. */
   readonly names?: ResourceNames | undefined;
+}
+
+/** `-v` is given, or programs read the format. A picture has the unchanged steps without that. */
+export function wantsEverything({ names, verbose }: Detail): boolean {
+  return names?.showsUrns ?? verbose;
 }
 
 /** An entry's meaning for a pipeline. `deviates`: the run worked, and found something that should not be. */

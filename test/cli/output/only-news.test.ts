@@ -40,7 +40,7 @@ test("the README's service has a short clean plan, clean drift and deploy, with 
     expect(linesOf(clean).length, clean.stdout).toBeLessThanOrEqual(3);
   }
   expect((await run('plan', '-v')).stdout).toContain('Outputs (2)');
-  expect((await run('plan', '--format', 'markdown')).stdout).toContain('Outputs (2)');
+  expect((await run('plan', '--format', 'markdown')).stdout).not.toContain('Outputs');
   expect((await run('drift', '-v')).stdout).toContain('SECRET_NOT_COMPARED');
 
   write(text.replace('container/hello', 'container/hello:2'));

@@ -11,7 +11,7 @@ import {
 import { pendingWords } from '../../../core/steps/readiness.ts';
 import { count, escapeText, nonZero } from '../../text.ts';
 import { verdictLine } from '../all-clear.ts';
-import { otherStacksSentence, stepDangerLines, withoutQuoted } from '../dangers.ts';
+import { otherStacksSentence, stepDangerLines, withoutQuoted, withoutValuesIn } from '../dangers.ts';
 import {
   awaitsDestruction,
   doneWords,
@@ -27,7 +27,7 @@ import { withPlaceNames } from '../place-names.ts';
 import { preflightSummary } from '../preflight.ts';
 import { stepResource } from '../resources.ts';
 import { deferredNames, deferredSection, deferredSentence, stackLines } from '../stacks.ts';
-import { countDoubts, doubtAbout, isRoutineNote, keeping, staysForOthers } from '../step.ts';
+import { countDoubts, doubtAbout, isRoutineNote, keeping, staysForOthers, urnOf } from '../step.ts';
 import { forbiddenLines, heldLines, holdRemedies, stoppedLines } from '../stopped-steps.ts';
 import { formerAddresses, knownAs, undeclaredResources, undeclaredSection } from '../undeclared.ts';
 import {
@@ -40,6 +40,7 @@ import {
   type Status,
   type View,
   view,
+  wantsEverything,
 } from '../view.ts';
 import { duration, kindOf, MARKS, subjectOf, targetWords } from '../words.ts';
 import { type PlanOptions, playbookPaths } from './plan.ts';
@@ -58,7 +59,7 @@ interface ApplyOptions extends PlanOptions {
 export function applyView(report: ApplyReport, options: ApplyOptions): View {
   const title = `${TITLES[report.command]} ${playbookPaths(report)} on ${targetWords(report.target)}`;
   const doubtOf = (step: AppliedStep) => (statusOf(step) === 'failed' ? doneWords(step) : null);
-  const dangers = stepDangerLines(report.steps.filter(mayHaveHappened), doubtOf);
+  const dangers = stepDangerLines(withoutValuesIn(report.steps.filter(mayHaveHappened), options), doubtOf);
   const steps = withoutQuoted(report.steps, dangers);
   const listed = steps.filter((step) => outcomeClass(step) !== 'idle').length;
   const section = (heading: string, wanted: OutcomeClass): EntrySection => ({
@@ -70,14 +71,14 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
   const named = knownAs(steps, report, options);
   const outputs = [outputsSection(report), ...outputChangeSections(report)];
   const whole = view({
-    title: escapeText(options.verbose ? `${title}, run ${report.execution_id}` : title),
+    title: escapeText(wantsEverything(options) ? `${title}, run ${report.execution_id}` : title),
     dangers,
     sections: [
       { ...done, followsTitle: !options.verbose && done.entries.length === listed },
       section('Not done', 'undone'),
       section('Uncertain or still running', 'open'),
       ...(options.verbose ? [section('Unchanged', 'idle')] : []),
-      undeclaredSection({ ...report, undeclared: stillUndeclared(report) }),
+      undeclaredSection({ ...report, undeclared: stillUndeclared(report) }, options),
       deferredSection(report),
       ...(report.deferred !== undefined && report.summary.failed > 0 ? countedOutputs(outputs, report) : outputs),
     ],
@@ -95,7 +96,7 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
       ),
       ...(options.verbose ? [] : unlistedWaits(report.steps)),
       ...preflightSummary(report.steps),
-      ...(report.head === null || !options.verbose ? [] : [`Last log row: ${escapeText(report.head)}`]),
+      ...(report.head === null || !wantsEverything(options) ? [] : [`Last log row: ${escapeText(report.head)}`]),
       ...heldLines(named, listed, options),
       ...stoppedLines(named, listed, options),
       ...forbiddenLines(named, options),
@@ -174,7 +175,7 @@ function mayHaveHappened(step: AppliedStep): boolean {
 
 const TITLES = { plan: 'Apply of', apply: 'Apply of', adopt: 'Adoption of', destroy: 'Destruction of' } as const;
 
-function outcomeEntry(step: AppliedStep, { verbose }: Detail): Entry {
+function outcomeEntry(step: AppliedStep, { verbose, names }: Detail): Entry {
   const kind = outcomeClass(step);
   const took = step.duration_ms > 0 ? `, ${duration(step.duration_ms)}` : '';
   return entry(escapeText(step.address), {
@@ -184,7 +185,7 @@ function outcomeEntry(step: AppliedStep, { verbose }: Detail): Entry {
     ink: INKS[kind],
     status: statusOf(step),
     rule: step.outcome,
-    details: reasonLines(step),
+    details: [...urnOf(step, names), ...reasonLines(step)],
     diagnostics: step.diagnostics.filter(
       (item) => verbose || item.severity !== 'note' || (kind !== 'done' && !isRoutineNote(step, item)),
     ),

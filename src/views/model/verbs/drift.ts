@@ -81,7 +81,7 @@ export function driftView(report: DriftReport, detail: Detail, now = 0): View {
       violationsSection(report.violations ?? [], names),
       grantsSection(report.grants ?? [], now, states !== undefined, names),
       ...lists,
-      undeclaredSection(report),
+      undeclaredSection(report, detail),
       exemptSection(report.violations ?? [], names),
       ...leftOutSections(report.leftOut ?? [], verbose),
     ],
@@ -140,9 +140,12 @@ function isStandingNote({ code, severity }: Diagnostic): boolean {
   return severity === 'note' && (code === 'OTHER_STACK' || code === 'SECRET_NOT_COMPARED');
 }
 
+/** These are the same in each run of a stack. */
+const ALWAYS_LEFT_OUT: readonly string[] = [LEFT_OUT.moved_fields, LEFT_OUT.create_only, LEFT_OUT.shared_elements];
+
 function leftOutSentence({ leftOut = [] }: DriftReport, verbose: boolean): string {
   const total = leftOut.reduce((sum, { what }) => sum + what.length, 0);
-  const isRoutine = leftOut.every(({ why }) => why === LEFT_OUT.moved_fields || why === LEFT_OUT.create_only);
+  const isRoutine = leftOut.every(({ why }) => ALWAYS_LEFT_OUT.includes(why));
   return isRoutine || verbose ? '' : ` Left out on purpose: ${total} (see -v).`;
 }
 

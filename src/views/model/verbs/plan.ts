@@ -18,7 +18,7 @@ import { reasonText } from '../../../core/steps/hold.ts';
 import { omit } from '../../../core/values/value.ts';
 import { count, escapeText, nonZero } from '../../text.ts';
 import { type Verdict, verdictLine } from '../all-clear.ts';
-import { otherStacksSentence, stepDangerLines, withoutQuoted } from '../dangers.ts';
+import { otherStacksSentence, stepDangerLines, withoutQuoted, withoutValuesIn } from '../dangers.ts';
 import { spellingCount } from '../diff.ts';
 import { keptLines, keptSections } from '../kept.ts';
 import { countedOutputs, outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
@@ -27,7 +27,7 @@ import { preflightSummary } from '../preflight.ts';
 import { stepResource } from '../resources.ts';
 import { deferredNames, deferredSection, deferredSentence, stackLines } from '../stacks.ts';
 import { countDoubts, doubtAbout, isRoutineNote, NO_MEMBER, staysForOthers, stepEntry } from '../step.ts';
-import { forbiddenLines, heldLines, holdRemedies, stoppedLines } from '../stopped-steps.ts';
+import { firstHolds, forbiddenLines, heldLines, holdRemedies, stoppedLines } from '../stopped-steps.ts';
 import { formerAddresses, knownAs, undeclaredResources, undeclaredSection } from '../undeclared.ts';
 import { type Detail, type Line, type StepEntry, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
@@ -65,7 +65,7 @@ const verbWording = (plan: Plan) => WORDS[confirmingVerb(plan)];
 const MODES = { live: 'read live', offline: 'offline, nothing was read', mixed: 'partly read live' } as const;
 
 export function planView(plan: Plan, options: PlanOptions): View {
-  const dangers = stepDangerLines(plan.steps, ({ change }) =>
+  const dangers = stepDangerLines(withoutValuesIn(plan.steps, options), ({ change }) =>
     change === 'unknown' ? 'unless it is so already' : null,
   );
   const shown = withoutQuoted(plan.steps, dangers).filter((step) => isShown(step, options));
@@ -79,7 +79,7 @@ export function planView(plan: Plan, options: PlanOptions): View {
     dangers,
     sections: [
       { layout: 'steps', title: 'Steps', entries },
-      undeclaredSection(plan),
+      undeclaredSection(plan, options),
       deferredSection(plan),
       ...keptSections(plan, options.verbose),
       ...(plan.deferred !== undefined && entries.length > 0 ? countedOutputs(outputs, {}) : outputs),
@@ -290,7 +290,10 @@ function heldDestroyLine({ command, steps }: Plan): string | null {
 
 function idleLines(plan: Plan): readonly string[] {
   const held = plan.steps.filter(isHeldChange);
-  const why = [...new Set(held.map((step) => escapeText(step.held ?? '')))].join('; ');
+  const first = firstHolds(held);
+  const causes = first.length === 0 ? held : first;
+  const kept = causes.length === held.length ? [] : [`${held.length - causes.length} of them because the others stay`];
+  const why = [...new Set(causes.map((step) => escapeText(step.held ?? ''))), ...kept].join('; ');
   const reasons = held.length === 0 ? [] : [`${count(held.length, 'step')} held (${why})`];
   if (plan.summary.blocked > 0) reasons.push(`${count(plan.summary.blocked, 'step')} blocked, see above`);
   if (hasDeferred(plan)) reasons.push(`${deferredNames(plan)} deferred, see above`);

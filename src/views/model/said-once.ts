@@ -1,0 +1,20 @@
+import type { Entry, Section, View } from './view.ts';
+
+/**
+ * For the formats that fold nothing, such as Markdown. It leaves out what another entry or an earlier run has told, and
+ * names a pruned resource by the step that once declared it.
+ */
+export function saidOnce(shown: View): View {
+  const labelOf = (name: string) => shown.labels?.get(name) ?? name;
+  const told = <Item extends Entry>(entries: readonly Item[]) =>
+    entries.filter(({ isRepeat }) => !isRepeat).map((item) => ({ ...item, name: labelOf(item.name) }));
+  const inSection = (section: Section): Section =>
+    section.layout === 'steps'
+      ? { ...section, entries: told(section.entries) }
+      : { ...section, entries: told(section.entries) };
+  return {
+    ...shown,
+    sections: shown.sections.map(inSection).filter(({ entries }) => entries.length > 0),
+    dangers: shown.dangers.map((danger) => ({ ...danger, name: labelOf(danger.name) })),
+  };
+}
