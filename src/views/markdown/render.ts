@@ -1,6 +1,7 @@
 import { hintText } from '../../core/advice.ts';
 import { type Diagnostic, detailWithUses, isError, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
+import { withSharedNotesOnce } from '../human/causes.ts';
 import { diagnosticKey, sortDiagnostics } from '../human/diagnostics.ts';
 import { entryLines } from '../human/sections.ts';
 import { type DangerLine, dangerGroups } from '../model/danger-kinds.ts';
@@ -33,7 +34,8 @@ const clipped: Clip = (text) => truncate(text, CLIPPED_WIDTH);
 const joined = (lines: readonly string[]) => lines.join('\n');
 
 /** The verdict and the dangers first. Long details are folded. */
-export function renderMarkdown(view: View, { command }: { readonly command: string }): string {
+export function renderMarkdown(report: View, { command }: { readonly command: string }): string {
+  const view = withSharedNotesOnce(report);
   const stepErrors = view.sections.flatMap(({ entries }) =>
     entries.flatMap((item) => item.diagnostics.filter(isError)),
   );

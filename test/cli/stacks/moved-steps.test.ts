@@ -82,6 +82,15 @@ describe('a resource whose step has moved to another stack', () => {
     await expectSettled(stacks);
   });
 
+  test('shares one note with the other steps that move', async () => {
+    const mail = { ...JOBS, step: 'mail', input: { name: 'projects/acme-logs/topics/mail' } };
+    const stacks = await afterMoving([JOBS, mail]);
+    for (const format of ['human', 'markdown']) {
+      const { output } = await stacks.run(`plan --all --prune --format ${format}`);
+      expect(output.match(/ownership moves here/g), format).toHaveLength(1);
+    }
+  });
+
   test('moves with its origin and protection in one plan that prunes both stacks, without a write', async () => {
     const stacks = await afterMoving([{ ...JOBS, protect: true }]);
     stacks.write([JOBS], {}, 'new.yaml');
