@@ -76,7 +76,9 @@ test("a module's use that is no longer declared is one line", async () => {
   write(cloud, project);
   const { plan } = await reports(cloud, 'plan');
   expect(plan).toContain('No longer declared (8):\n  red, 8 resources, 1 of them protected (-v lists them)\n');
-  expect((await cloud.run(['plan', 'playbook.yaml', '-v'])).stdout).toMatch(/red\/home: project acme-red.*\n +urn: \S+project:acme-red/);
+  expect((await cloud.run(['plan', 'playbook.yaml', '-v'])).stdout).toMatch(
+    /red\/home: project acme-red.*\n +urn: \S+project:acme-red/,
+  );
 });
 
 test('a held prune is the protected resource, with those that it keeps', async () => {

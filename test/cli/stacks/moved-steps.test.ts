@@ -83,7 +83,7 @@ describe('a resource whose step has moved to another stack', () => {
   });
 
   test('shares one note with the other steps that move', async () => {
-    const mail = { ...JOBS, step: 'mail', input: { name: 'projects/acme-logs/topics/mail' } };
+    const mail = topicNamed('mail', 'mail');
     const stacks = await afterMoving([JOBS, mail]);
     for (const format of ['human', 'markdown']) {
       const { output } = await stacks.run(`plan --all --prune --format ${format}`);

@@ -30,7 +30,9 @@ it('offers --prune only for the undeclared grants that no authoritative step rem
     action: 'google.iam.bindings.ensure',
     change: 'delete',
   });
-  expect(undeclaredSection({ undeclared: [removed, left], steps: [removal] }, { verbose: false, showReads: false })).toMatchObject({
+  expect(
+    undeclaredSection({ undeclared: [removed, left], steps: [removal] }, { verbose: false, showReads: false }),
+  ).toMatchObject({
     entries: [{ text: 'its removal is a step above' }, { text: '' }],
     note: 'The stack still owns those without a step. Plan with --prune to delete them.',
   });
