@@ -75,7 +75,7 @@ test("a module's use that is no longer declared is one line", async () => {
   const cloud = await openTeam(project, team('red'));
   write(cloud, project);
   const { plan } = await reports(cloud, 'plan');
-  expect(plan).toContain('No longer declared (8):\n  red, 8 resources, 1 of them protected (-v lists them)\n');
+  expect(plan).toContain('No longer declared (8):\n  red: 8 resources, 1 of them protected (-v lists them)\n');
   expect((await cloud.run(['plan', 'playbook.yaml', '-v'])).stdout).toMatch(
     /red\/home: project acme-red.*\n +urn: \S+project:acme-red/,
   );
