@@ -152,7 +152,7 @@ export function showSkipped(step: Step, why: Skip, catalogues: Catalogues): Plan
     plan_digest: null,
     held: null,
     hold: why.reason === 'held' ? shownHold(why.hold) : null,
-    isSkippedByModule: step.module !== undefined && why.reason !== 'held' && why.reason !== 'unselected',
+    isRoutineSkip: why.reason === 'unselected' || (step.module !== undefined && why.reason !== 'held'),
     drift: null,
     preflight: null,
     diagnostics: [diagnostic('STEP_SKIPPED', reasonText(why), { address, source })],

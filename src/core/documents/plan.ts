@@ -66,8 +66,8 @@ export interface PlanStep extends Omit<Printed<typeof plannedStep>, DerivedStepK
    * The step is authoritative and lists no member. The grants that it removes are separate steps. Not part of the JSON.
    */
   readonly namesNobody?: boolean;
-  /** A module leaves its own step out, as for an option that is not used. Not part of the JSON. */
-  readonly isSkippedByModule?: boolean;
+  /** A module leaves its own step out, or "Not checked" counts it already. Not part of the JSON. */
+  readonly isRoutineSkip?: boolean;
   /** The files of the step's archive. The JSON has them as the keys of `input.archive`. */
   readonly packedNames?: readonly string[];
   /** The reason as data for why the step is `held`, or for why `destroy` skips it. Not part of the JSON. */

@@ -45,7 +45,7 @@ test('the dangers name the fields of a resource, and its entry has the values', 
 
 test("a module's steps point at its use, and those that it skips are not counted", async () => {
   const { run, write } = emulatedFolder();
-  const off = '{ step: off, enabled: false, action: google.pubsub.topics.ensure, input: { name: off } }';
+  const off = '{ step: off, when: false, action: google.pubsub.topics.ensure, input: { name: off } }';
   write(`apiVersion: infra/v1\nmetadata: { name: part }\nworkflow:\n  - ${topic('inner')}\n  - ${off}\n`, 'part.yaml');
   write(playbook('shop', '{ step: net, use: infra/network }', '{ step: part, use: ./part.yaml }', off));
   const { stdout } = await run('plan');

@@ -259,7 +259,7 @@ function outcomeCounts(report: ApplyReport): string {
     'still running': summary.pending,
     uncertain: summary.uncertain,
     'not started': notStarted,
-    skipped: summary.skipped - notStarted - steps.filter(({ isSkippedByModule }) => isSkippedByModule).length,
+    skipped: summary.skipped - notStarted - steps.filter(({ isRoutineSkip }) => isRoutineSkip).length,
     'not there': absent,
     'no longer declared': unprunedIn({ steps, undeclared: stillUndeclared(report) }).length,
   });

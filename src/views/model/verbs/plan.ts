@@ -164,7 +164,7 @@ function changeCounts(plan: Plan): string {
     held,
     blocked,
     'not read': unknown,
-    skipped: skipped - plan.steps.filter(({ isSkippedByModule }) => isSkippedByModule).length,
+    skipped: skipped - plan.steps.filter(({ isRoutineSkip }) => isRoutineSkip).length,
     'no longer declared': unprunedIn(plan).length,
   });
   return `${changes.join(', ')}${rest.length === 0 ? '' : `; ${rest.join(', ')}`}`;
