@@ -51,6 +51,19 @@ const CORRECTIONS_OF_0_4: typeof CORRECTIONS = {
   ],
 };
 
+/** A topic's cleared retention now has the danger `data-expiry`, which ranks before the one that it had. */
+const CLEARED_RETENTION = [
+  'steps[0].dangers: 1 became 2',
+  'steps[0].dangers[0]: "dropped-field" became "data-expiry"',
+  'steps[0].danger_details: 1 became 2',
+  'steps[0].danger_details[0].name: "dropped-field" became "data-expiry"',
+  expect.stringContaining('messageRetentionDuration is cleared, which may delete data'),
+];
+const CORRECTIONS_OF_EDITED: typeof CORRECTIONS = {
+  'plan-cleared': CLEARED_RETENTION,
+  'plan-replaced': CLEARED_RETENTION,
+};
+
 async function built(cwd: string, argv: readonly string[]) {
   const { code, stdout } = await infra([...argv, '--format', 'json'], { cwd });
   return { code, document: JSON.parse(stdout) };
@@ -69,7 +82,8 @@ describe.each(PENDING)('$fixture', ({ fixture, plans }) => {
   )('$name gives the same exit code, digest and JSON keys', async ({ name, code, argv }) => {
     const [before, now] = [released(fixture, name), await json(leftFolder(fixture), ...argv)];
     const ofRelease = fixture === '0.4.0/stacks' ? CORRECTIONS_OF_0_4 : CORRECTIONS;
-    const corrections = STACKS.includes(fixture) ? ofRelease[name] : undefined;
+    const ofOthers = fixture === '0.8.0/edited' ? CORRECTIONS_OF_EDITED : {};
+    const corrections = (STACKS.includes(fixture) ? ofRelease : ofOthers)[name];
     expect(differences(before, now.document)).toEqual(corrections ?? []);
     expect([now.code, now.document.digest]).toEqual([code, before.digest]);
   });
