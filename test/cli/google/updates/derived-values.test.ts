@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Cloud } from '../../../support/e2e/cloud.ts';
 import { expectExit } from '../../../support/e2e/cloud.ts';
+import { google } from '../../../support/e2e/playbooks.ts';
+import { applySteps, PROJECT } from '../../../support/e2e/resources.ts';
 import { openWorkload } from '../../../support/e2e/workloads.ts';
 import { rewinding } from '../../shared-set-up.ts';
 
@@ -9,7 +11,9 @@ const serviceAccountEmail = 'caller@acme-logs.iam.gserviceaccount.com';
 const [OLD, NEW] = ['https://api.acme.example/run', 'https://reports.acme.example/run'];
 
 const said = ({ diagnostics }: { diagnostics: readonly { code: string; detail: string }[] }) =>
-  diagnostics.filter(({ code }) => /^FIELD_(FOLLOWS|LEFT_BEHIND)$/.test(code)).map(({ detail }) => detail);
+  diagnostics
+    .filter(({ code }) => code === 'FIELD_FOLLOWS' || code === 'FIELD_LEFT_BEHIND')
+    .map(({ detail }) => detail);
 const expectNoDrift = async (cloud: Cloud) => expectExit(await cloud.run(['drift', 'playbook.yaml', '--strict']), 0);
 
 describe("a job's audience", () => {
@@ -28,6 +32,20 @@ describe("a job's audience", () => {
     expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toContain('audience follows');
     expect((await apply(calling(NEW))).bodies).toMatchObject(sentWith(NEW));
     await expectNoDrift(cloud);
+  });
+
+  it('follows an address that is unknown until apply', async () => {
+    const { cloud } = await open();
+    const { plan, writes } = await applySteps(cloud, [
+      google('web', 'run.services.ensure', { name: `${PROJECT}/${IN_REGION}/services/web`, ...container({}) }),
+      google('it', 'cloudscheduler.jobs.ensure', {
+        name: `${PROJECT}/${IN_REGION}/jobs/nightly`,
+        ...calling('{{ steps.web.resource.uri }}'),
+      }),
+    ]);
+    expect(plan.steps.flatMap(said)).toEqual([expect.stringContaining('audience follows')]);
+    const audience = expect.stringMatching(/^https:.*run\.app$/);
+    expect(writes.at(-1)?.body).toMatchObject({ httpTarget: { uri: audience, oidcToken: { audience } } });
   });
 
   it('stays while the address does', async () => {
@@ -137,4 +155,12 @@ it.each([
   expect(said(await plan(edit))).toEqual([expect.stringContaining(' follows ')]);
   expect((await apply(edit)).bodies).toMatchObject([sent]);
   await expectNoDrift(cloud);
+});
+
+it("keeps a function's processors that somebody has chosen", async () => {
+  const name = `${IN_REGION}/functions/resize`;
+  const { cloud, apply } = await openWorkload('cloudfunctions.functions', name, sized({ availableMemory: '256M' }));
+  const chosen = { serviceConfig: { availableCpu: '1' } };
+  await cloud.outOfBand('PATCH', `/v2/${PROJECT}/${name}?updateMask=serviceConfig.availableCpu`, chosen);
+  expect((await apply(sized({ availableMemory: '512M' }))).bodies).toMatchObject([chosen]);
 });

@@ -169,7 +169,11 @@ it('has no hand-written rule that the facts make redundant', () => {
     const hasLock = holdsInAll(({ facts }) => facts.lock?.per === lock?.per && facts.lock?.with === lock?.with);
     return [
       ...repeated(changes.uncertain, (field) => !field.isKnownChangeable),
-      ...repeated(changes.changeable, (field, { facts }) => facts.updatable?.includes(field.path)),
+      // The provider's updates count only for a kind that is known in depth.
+      ...repeated(
+        changes.changeable,
+        (field, { facts }) => changes.knownInDepth && facts.updatable?.includes(field.path),
+      ),
       ...repeated(compare.notReturned, (field, { facts }) => facts.notReturned?.includes(field.path)),
       ...repeated(secrets.mayBeLiteral, (field) => field.isSecret),
       ...(lock !== undefined && hasLock && !isShared ? ['its lock'] : []),
