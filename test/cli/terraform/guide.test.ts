@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { infraInside } from '../../support/cli-host.ts';
 import { expectExit, openCloudInside } from '../../support/e2e/cloud.ts';
 
-const GUIDE = readFileSync(new URL('../../../docs/guides/from-terraform.md', import.meta.url), 'utf8');
+const GUIDE = readFileSync(new URL('../../../docs/reference/terraform-equivalents.md', import.meta.url), 'utf8');
 const PLAYBOOK = /## In place of commands and triggers.*?```yaml\n(.*?)```/s.exec(GUIDE)?.[1] ?? '';
 
 test("each trigger of the guide's playbook changes its own step, and no other", async () => {

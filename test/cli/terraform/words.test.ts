@@ -39,7 +39,7 @@ describe('explain', () => {
     'leads from %s, a type of another provider, to the guide',
     async (type) => {
       const { code, stderr } = await explain(type);
-      expect([code, stderr.replace(/\s+/g, '')]).toEqual([3, expect.stringContaining('guides/from-terraform.md')]);
+      expect([code, stderr.replace(/\s+/g, '')]).toEqual([3, expect.stringContaining('terraform-equivalents.md')]);
     },
   );
 

@@ -69,7 +69,7 @@ function isForeignType(subject: string): boolean {
 
 function foreignType(subject: string) {
   const detail = `${subject} is no code, and no type of Terraform's providers for Google or Yandex.`;
-  const guide = join(packageRoot(), 'docs/guides/from-terraform.md');
+  const guide = join(packageRoot(), 'docs/reference/terraform-equivalents.md');
   const hint = `for random_id, random_password, provisioners and data "external", see ${guide}; keep the resources of other services in Terraform`;
   return failure('USAGE', detail, hint);
 }
