@@ -1,4 +1,4 @@
-// Follows docs/ci.md, on a free plan: its commands, its playbooks and its edits are read from the page.
+// Follows docs/ci.md, on a free plan: the commands, playbooks and edits are read from the manual.
 import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -14,7 +14,8 @@ import { FakeClock } from '../support/fake-clock.ts';
 import { closeAfterwards } from '../support/opened.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-const PAGE = readFileSync(join(ROOT, 'docs/ci.md'), 'utf8');
+const PAGES = ['docs/ci.md', 'docs/guides/pipeline-roles.md', 'docs/reference/pipelines.md'];
+const MANUAL = PAGES.map((page) => readFileSync(join(ROOT, page), 'utf8')).join('\n');
 const SERVICE = readFileSync(join(ROOT, 'fixtures/playbooks/small-service/playbook.yaml'), 'utf8');
 const PLANNER = 'infra-plan-4711@acme-ci.iam.gserviceaccount.com';
 const APPLIER = 'infra-apply-shop-4711@acme-ci.iam.gserviceaccount.com';
@@ -28,8 +29,8 @@ const SHOP = {
 };
 
 function onPage(pattern: RegExp): string {
-  const found = pattern.exec(PAGE)?.[1];
-  if (found === undefined) throw new Error(`docs/ci.md has nothing like ${pattern}.`);
+  const found = pattern.exec(MANUAL)?.[1];
+  if (found === undefined) throw new Error(`${PAGES.join(', ')} have nothing like ${pattern}.`);
   return found;
 }
 

@@ -18,7 +18,7 @@ workload:
   apis: [apikeys, cloudasset, cloudresourcemanager, iam, iamcredentials, logging, pubsub, storage, sts]
 
   # project_roles hold only in this project, and cover the example playbook. Grant them in each other project of your stacks too.
-  # docs/ci.md of infra has the roles for a whole service.
+  # docs/guides/pipeline-roles.md of infra has the roles for a whole service.
   identities:
     # Everyone who can push a branch can act as this account. Give it no role that reads data or secrets.
     plan:
