@@ -6,7 +6,7 @@ import { expectExit, openCloudInside } from '../../support/e2e/cloud.ts';
 const GUIDE = readFileSync(new URL('../../../docs/reference/terraform-equivalents.md', import.meta.url), 'utf8');
 const PLAYBOOK = /## In place of commands and triggers.*?```yaml\n(.*?)```/s.exec(GUIDE)?.[1] ?? '';
 
-test("each trigger of the guide's playbook changes its own step, and no other", async () => {
+test("each trigger of the manual's playbook changes its own step, and no other", async () => {
   const cloud = await openCloudInside();
   const run = (...words: string[]) =>
     infraInside([...words, '--workload', 'found.json', '--emulator'], { cwd: cloud.folder, env: {} });

@@ -36,7 +36,7 @@ describe('explain', () => {
   });
 
   test.each(['random_id', 'random_id.suffix', 'null_resource', 'github_repository_webhook'])(
-    'leads from %s, a type of another provider, to the guide',
+    'leads from %s, a type of another provider, to the manual',
     async (type) => {
       const { code, stderr } = await explain(type);
       expect([code, stderr.replace(/\s+/g, '')]).toEqual([3, expect.stringContaining('terraform-equivalents.md')]);
