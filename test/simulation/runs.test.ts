@@ -24,6 +24,12 @@ test('the nine rules hold in 40 simulated runs, which reach every write loop', {
   expect(exitCode).toBe(0);
 });
 
+test('the oracle accepts an update by id that a colleague has made first', { timeout: 180_000 }, async () => {
+  const { output } = await simulate('--lives', '1', '--seed', '898657502', '--events', [...Array(29).keys()].join());
+  expect(output).toMatch(/while PATCH \S+notificationChannels.*channel7 changed, spoke8 deleted/s);
+  expect(output).toContain('1 of 1 lives passed');
+});
+
 test('a seed tells the same story each time', { timeout: 180_000 }, async () => {
   // The fake yc gives random ids, and they enter the digests.
   const story = async () => {
