@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { advice, onRealCloud } from '../../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { protects } from '../../kit/dangers.ts';
 import { DELETION_PROTECTION } from '../inputs/fields.ts';
@@ -52,7 +53,7 @@ function notReserved(id: string, severity: 'error' | 'warning'): Diagnostic {
   const detail = 'The address is dynamic, not reserved. It is lost when its machine stops.';
   return diagnostic('ACTION_NEEDED', detail, {
     severity,
-    hint: `Reserve it: yc vpc address update --id ${id} --reserved=true`,
+    hint: advice`Reserve it: ${onRealCloud(`yc vpc address update --id ${id} --reserved=true`)}`,
   });
 }
 
