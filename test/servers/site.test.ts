@@ -132,7 +132,7 @@ it.each([
   ['state list', 'commands/show'],
   ['auto-approve', 'command-line.html#applying-from-a-script'],
   ['default labels', 'guides/labels'],
-  ['--target', 'commands/flags'],
+  ['--target', 'commands/plan'],
   ['infra log', 'commands/log'],
 ])('finds %s among the first three results', async (words, path) => {
   expect(await firstResults(words)).toContain(path);
