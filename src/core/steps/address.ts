@@ -69,6 +69,11 @@ export function isUrn(word: string): boolean {
   return /^(?:google|yandex):[\w.-]+:[\w.-]+:./.test(word);
 }
 
+/** The part of a URN after its provider, service and type. */
+export function nameInUrn(urn: string): string {
+  return urn.split(':').slice(3).join(':');
+}
+
 /**
  * The word as its stack alone would write it, if `selectedStack` is set. Null if it is then a URN, or does not start
  * with `<stack>:`.

@@ -3,7 +3,7 @@ import type { PlanStep } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import { type ProviderFact, UNSCOPED } from '../../core/log/facts.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
-import { isUrn, stackPrefix } from '../../core/steps/address.ts';
+import { isUrn, nameInUrn, stackPrefix } from '../../core/steps/address.ts';
 import { displayObject, type Json, objectOf, onceWeakly } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { type StepUrn, stepsNamed } from '../../ownership/selection.ts';
@@ -83,7 +83,7 @@ export class StepNames implements ResourceNames {
     if (step === undefined) return undefined;
     const described = declared?.action === undefined ? claim && this.#described(claim) : declared;
     if (described === undefined) return undefined;
-    const words = subjectOf({ ...described, urn: urn.split(':').slice(3).join(':') || null }).text;
+    const words = subjectOf({ ...described, urn: nameInUrn(urn) || null }).text;
     return { step, words, isFromLog: !isDeclared && this.#declared.size > 0 };
   }
 

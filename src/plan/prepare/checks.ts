@@ -2,6 +2,7 @@ import { advice, type Hint, harmless } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, type SourcePosition } from '../../core/diagnostics.ts';
 import type { Ordering } from '../../core/graph.ts';
 import { pathKeys } from '../../core/paths.ts';
+import { nameInUrn } from '../../core/steps/address.ts';
 import { AUTHORITATIVE } from '../../core/steps/authority.ts';
 import type { ActionCatalogue, Catalogues, PlanCatalogue } from '../../core/steps/catalogue.ts';
 import type { Hold } from '../../core/steps/hold.ts';
@@ -50,7 +51,7 @@ export function duplicateUrns(steps: readonly Managed[]): readonly Diagnostic[] 
     const other = first.get(name);
     if (other === undefined) first.set(name, step);
     else {
-      const detail = `${other.address} at ${positionText(other.source)} and ${step.address} at ${positionText(step.source)} both manage ${name}. Keep one, or hold one with dry_run: true.`;
+      const detail = `${other.address} at ${positionText(other.source)} and ${step.address} at ${positionText(step.source)} both manage ${nameInUrn(name) || name}. Keep one, or hold one with dry_run: true.`;
       found.push(diagnostic('DUPLICATE_URN', detail, { address: step.address, urn, source: step.source }));
     }
   }

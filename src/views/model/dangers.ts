@@ -7,6 +7,7 @@ import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import type { DriftReport } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
+import { nameInUrn } from '../../core/steps/address.ts';
 import { stackList } from '../../core/steps/phrases.ts';
 import { objectOf } from '../../core/values/value.ts';
 import { count, escapeHint, escapeText } from '../text.ts';
@@ -81,7 +82,7 @@ function lostNames(steps: readonly PlanStep[]): ReadonlySet<string> {
 }
 
 function nameIn(urn: string): string {
-  return escapeText(urn.split(':').slice(3).join(':'));
+  return escapeText(nameInUrn(urn));
 }
 
 /** The list of names that ends a sentence. */

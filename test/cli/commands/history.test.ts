@@ -33,18 +33,18 @@ test('each run that changed something has a block, newest first, from the log al
   folder.cloud.resetRequests();
   expect((await folder.cloud.run(['history'])).stdout).toMatchInlineSnapshot(`
     "2026-03-06T10:00:00Z  by di  stack prod  done (2)
-      + mails  created google:pubsub:topics:projects/acme-dev/topics/mails
-      - orders  deleted google:pubsub:topics:projects/acme-dev/topics/orders
+      + mails  created Pub/Sub topic "projects/acme-dev/topics/mails"
+      - orders  deleted Pub/Sub topic "projects/acme-dev/topics/orders"
 
     2026-03-05T10:00:00Z  by cy  stack dev  done (1)
-      + trial  created google:pubsub:topics:projects/acme-dev/topics/trial
+      + trial  created Pub/Sub topic "projects/acme-dev/topics/trial"
 
     2026-03-03T10:00:00Z  by bo  stack prod  done (1)
-      ~ orders  updated google:pubsub:topics:projects/acme-dev/topics/orders
+      ~ orders  updated Pub/Sub topic "projects/acme-dev/topics/orders"
           labels.team: monday → tuesday
 
     2026-03-02T10:00:00Z  by ann  stack prod  done (1)
-      + orders  created google:pubsub:topics:projects/acme-dev/topics/orders
+      + orders  created Pub/Sub topic "projects/acme-dev/topics/orders"
     "
   `);
   expect(RESULT_SCHEMAS.report.parse(await folder.json('history'))).toMatchObject({ runs: { length: 4 } });

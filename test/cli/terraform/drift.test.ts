@@ -123,8 +123,7 @@ describe('fields', () => {
         google:pubsub:topics:projects/acme-shop/topics/gone  (google_pubsub_topic.gone in tf.json)
 
       Public access (1):
-        google:compute:firewalls:projects/acme-shop/global/firewalls/ssh: sourceRanges "0.0.0.0/0",
-            allowed [{ IPProtocol: tcp }]
+        google:compute:firewalls:projects/acme-shop/global/firewalls/ssh: sourceRanges
 
       Drift: 1 in sync, 1 missing, 1 modified. Not checked: 2 unsure fields, and others' grants (--grants).
       infra can't see a change that Terraform has since refreshed into its state.

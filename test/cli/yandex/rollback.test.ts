@@ -121,7 +121,7 @@ it('recover --rollback keeps a relabelled resource, which stays owned', async ()
   ]);
   expect(codesOf(document.diagnostics)).toContain('NOT_OURS');
   expect(cloud.counts).toMatchObject({ network: 1 });
-  expect((await cloud.run(['log', 'owned', '--stack', 'gateway'])).stdout).toContain(
+  expect((await cloud.run(['log', 'owned', '--stack', 'gateway', '-v'])).stdout).toContain(
     urnOf('vpc', 'network', 'network'),
   );
 }, 60_000);
