@@ -131,7 +131,7 @@ it('can be read without its script', async () => {
     'search',
     'acme-search-1',
   ]);
-  expect(await shownRows(page)).toContain('google:cloudresourcemanager:project:acme-media-1');
+  expect(await shownRows(page)).toContain('projects[acme-media-1]');
   expect(await page.locator('.edge').count()).toBeGreaterThan(0);
   expect(await page.locator('input:visible').count()).toBe(0);
 });

@@ -175,7 +175,7 @@ it('keeps the project of protected data, and lists released data under its delet
   await applySteps(cloud, [shop, secret(FREE, name)]);
   const { code, stdout } = await remove(cloud, 'destroy');
   expect(code).toBe(0);
-  expect(stdout).toContain('also deletes the data in Secret Manager secret');
+  expect(stdout).toContain(`also deletes the data in google:secretmanager:secrets:${name}`);
 });
 
 it('deletes a released store with its contents, in a project that other data keeps', async () => {
