@@ -70,7 +70,9 @@ function secretWords(number: number, supplied: readonly string[], unset: readonl
     named(supplied, 'a new value is sent only with a new revision'),
     named(unset, 'this run lacks the value to compare'),
   ].flat();
-  return parts.join(', and ') || `${count(number, 'secret')} from other steps, such as a generated password`;
+  return (
+    parts.join(', and ') || `${count(number, 'secret')} that can't be compared (a new revision sends a secret again)`
+  );
 }
 
 /** For the gaps that are the same in each run of a stack. `-v` and JSON have the whole words. */
