@@ -14,6 +14,8 @@ const SURFACE = [
   'flag-values.ts',
   'idle-flags.ts',
   'exit-codes.ts',
+  // What a listener learns of the resources' steps, for the reports.
+  'run/step-names.ts',
   // This machine and this installation.
   'system/system.ts',
   'system/new-files.ts',

@@ -15,11 +15,11 @@ import { failureEvents, ndjsonLine } from '../../views/json/events.ts';
 import { renderJson } from '../../views/json/render.ts';
 import { notQuotedBy } from '../../views/model/danger-kinds.ts';
 import { failureView } from '../../views/model/failure.ts';
-import { namedDiagnostics, withStepNames } from '../../views/model/names.ts';
+import { namedDiagnostics, resourceNames, withStepNames } from '../../views/model/names.ts';
 import { saidOnce } from '../../views/model/said-once.ts';
 import { verbatimView } from '../../views/model/verbatim.ts';
 import { withoutWarningsOf } from '../../views/model/verbs/apply.ts';
-import type { Detail, View } from '../../views/model/view.ts';
+import type { Detail, ResourceNames, View } from '../../views/model/view.ts';
 import type { Invocation } from '../command.ts';
 import { type Format, formatsOf, PICTURE_FORMATS, parseFormat } from '../formats.ts';
 import { type StreamTraits, styleOf } from '../host/host.ts';
@@ -77,7 +77,8 @@ export class Output implements Listener {
   readonly log: StderrLog;
   /** Whether stdout or a file takes NDJSON. */
   readonly isStreaming: boolean;
-  readonly names: StepNames;
+  readonly names = new StepNames();
+  readonly #shownNames: ResourceNames;
   /** An `--out` file could not be written. The error is already printed. */
   hasUnwrittenFile = false;
   readonly #settings: OutputSettings;
@@ -92,7 +93,7 @@ export class Output implements Listener {
     this.progress = progress;
     this.log = progress.log;
     this.#settings = settings;
-    this.names = new StepNames(settings.flags.verbose);
+    this.#shownNames = resourceNames(this.names, settings.flags.verbose);
     this.#earlyWarnings = [...settings.flagWarnings];
     this.#lines = settings.files.some(({ format }) => format === 'ndjson') ? [] : null;
     this.isStreaming = settings.format === 'ndjson' || this.#lines !== null;
@@ -159,7 +160,7 @@ export class Output implements Listener {
     for (const event of failureEvents(reasons, differences)) this.stream(event);
     const result: Result = {
       diagnostics: reasons,
-      human: (options) => renderRefusal(namedDiagnostics(reasons, this.names), differences ?? [], options),
+      human: (options) => renderRefusal(namedDiagnostics(reasons, this.#shownNames), differences ?? [], options),
       json: () => failureDocument(command, reasons, differences),
       view: () => failureView(command, reasons, differences ?? []),
     };
@@ -187,7 +188,7 @@ export class Output implements Listener {
   }
 
   #logDiagnostics(items: readonly Diagnostic[]): void {
-    this.log.diagnostics(this.#settings.flags.logFormat === 'json' ? items : namedDiagnostics(items, this.names));
+    this.log.diagnostics(this.#settings.flags.logFormat === 'json' ? items : namedDiagnostics(items, this.#shownNames));
   }
 
   async #render(result: Result, format: Format, stream = FILE): Promise<string> {
@@ -198,7 +199,7 @@ export class Output implements Listener {
       if ('human' in result) return result.human(options);
       return renderText(stream.isTTY ? this.#unseen(result.view(options)) : result.view(options), options);
     }
-    const names = WITH_URNS.includes(format) ? undefined : this.names;
+    const names = WITH_URNS.includes(format) ? undefined : this.#shownNames;
     const detail = { ...options, names, color: false, verbose: options.verbose || WITH_UNCHANGED.includes(format) };
     const view = 'view' in result ? result.view(detail) : verbatimView(result.human(detail));
     // These formats are read without stderr, so they carry its warnings too.
@@ -219,6 +220,6 @@ export class Output implements Listener {
     // A file's lines do not depend on COLUMNS.
     const env = stream === FILE ? {} : host.env;
     const { verbose, showReads, brief } = flags;
-    return { ...styleOf(stream, env, flags), verbose, showReads, brief, names: this.names };
+    return { ...styleOf(stream, env, flags), verbose, showReads, brief, names: this.#shownNames };
   }
 }

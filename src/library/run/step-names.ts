@@ -7,8 +7,8 @@ import { isUrn, nameInUrn, stackPrefix } from '../../core/steps/address.ts';
 import { displayObject, type Json, objectOf, onceWeakly } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { type StepUrn, stepsNamed } from '../../ownership/selection.ts';
-import type { NamedResource, ResourceNames } from '../../views/model/names.ts';
-import { type Described, subjectOf } from '../../views/model/words.ts';
+import type { KnownSteps } from '../../views/model/names.ts';
+import type { Described } from '../../views/model/words.ts';
 import type { ProviderCatalogues } from '../wiring/catalogues.ts';
 
 /** A step of a playbook. Without an action, the log has the words for its resource. */
@@ -24,8 +24,7 @@ interface Vocabulary {
   hide(desired: Json): Json;
 }
 
-export class StepNames implements ResourceNames {
-  readonly showsUrns: boolean;
+export class StepNames implements KnownSteps {
   #vocabulary: Vocabulary | null = null;
   /** By target, the state before the run wrote anything. */
   readonly #states = new Map<string, LogState>();
@@ -34,10 +33,6 @@ export class StepNames implements ResourceNames {
   readonly #facts = new Map<string, Logged>();
   /** By the name of the outermost step. */
   #namesakes: ReadonlyMap<string, readonly StepUrn[]> | null = null;
-
-  constructor(showsUrns: boolean) {
-    this.showsUrns = showsUrns;
-  }
 
   useVocabulary(vocabulary: Vocabulary): void {
     this.#vocabulary = vocabulary;
@@ -73,7 +68,7 @@ export class StepNames implements ResourceNames {
     if (owned.some(isUnloaded) || [...this.#facts.values()].some(isUnloaded)) await catalogues.loadAll();
   }
 
-  of(urn: string, stack: string | null = null): NamedResource | undefined {
+  of(urn: string, stack: string | null = null): ReturnType<KnownSteps['of']> {
     const declared = ofStack(this.#declared.get(urn) ?? [], stack);
     const logged = this.#logged(urn).filter(({ step }) => declared !== undefined || (step !== null && step !== urn));
     const claim = logged.find((one) => one.stack === stack) ?? logged[0];
@@ -83,8 +78,9 @@ export class StepNames implements ResourceNames {
     if (step === undefined) return undefined;
     const described = declared?.action === undefined ? claim && this.#described(claim) : declared;
     if (described === undefined) return undefined;
-    const words = subjectOf({ ...described, urn: nameInUrn(urn) || null }).text;
-    return { step, words, isFromLog: !isDeclared && this.#declared.size > 0 };
+    // The words of a resource without a name end with its URN.
+    const withoutUrn = { ...described, urn: nameInUrn(urn) || null };
+    return { step, described: withoutUrn, isFromLog: !isDeclared && this.#declared.size > 0 };
   }
 
   operandOf(urn: string, verb: string, stack: string | null): string {

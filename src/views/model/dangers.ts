@@ -13,9 +13,8 @@ import { objectOf } from '../../core/values/value.ts';
 import { count, escapeHint, escapeText } from '../text.ts';
 import { lastAuthorText } from './authors.ts';
 import { type DangerLine, notQuotedBy } from './danger-kinds.ts';
-import type { ResourceNames } from './names.ts';
 import { valueText } from './values.ts';
-import type { Detail } from './view.ts';
+import type { Detail, ResourceNames } from './view.ts';
 import { subjectOf, verbOf } from './words.ts';
 
 type Wording = Pick<DangerLine, 'text' | 'parts' | 'role' | 'reason'>;

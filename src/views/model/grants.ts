@@ -2,10 +2,10 @@ import type { UncoveredGrant } from '../../core/documents/reports.ts';
 import { escapeText } from '../text.ts';
 import { authorTexts, lastAuthorText } from './authors.ts';
 import type { DangerLine } from './danger-kinds.ts';
-import { namedEntry, type ResourceNames } from './names.ts';
+import { namedEntry } from './names.ts';
 import { placeWords, terraformRemarks } from './terraform-drift.ts';
 import { valueText } from './values.ts';
-import { type Entry, type EntrySection, entry, list } from './view.ts';
+import { type Entry, type EntrySection, entry, list, type ResourceNames } from './view.ts';
 
 export function grantsSection(
   grants: readonly UncoveredGrant[],

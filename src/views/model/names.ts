@@ -1,28 +1,31 @@
 // People know a resource by its step. The engine and the JSON know it by its URN, so a report is renamed last.
+
 import { commandText, finished, type Hint, hinted, hintOf, hintText } from '../../core/advice.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { isUrn } from '../../core/steps/address.ts';
 import { shellQuote } from '../shell.ts';
 import { escapeText } from '../text.ts';
 import type { DangerLine } from './danger-kinds.ts';
-import type { Entry, Line, Section, StepEntry, View } from './view.ts';
+import type { Entry, Line, NamedResource, ResourceNames, Section, StepEntry, View } from './view.ts';
+import { type Described, subjectOf } from './words.ts';
 
-/** Not escaped, apart from `words`. */
-export interface NamedResource {
-  readonly step: string;
-  /** As in a plan: `Cloud Storage bucket "b/acme-logs"`. */
-  readonly words: string;
-  /** The run knows the playbook's steps, and only the log has this one. */
-  readonly isFromLog: boolean;
+/** What a run knows of its resources' steps. */
+export interface KnownSteps extends Pick<ResourceNames, 'operandOf'> {
+  of(
+    urn: string,
+    stack?: string | null,
+  ): (Omit<NamedResource, 'words'> & { readonly described: Described }) | undefined;
 }
 
-export interface ResourceNames {
-  /** `-v` is given. */
-  readonly showsUrns: boolean;
-  /** Undefined for a resource that never had a step. `stack` chooses among the stacks that share it. */
-  of(urn: string, stack?: string | null): NamedResource | undefined;
-  /** The word that the command takes for this resource and no other: its step's name, else the URN. */
-  operandOf(urn: string, verb: string, stack: string | null): string;
+export function resourceNames(known: KnownSteps, showsUrns: boolean): ResourceNames {
+  return {
+    showsUrns,
+    operandOf: (...query) => known.operandOf(...query),
+    of: (urn, stack) => {
+      const found = known.of(urn, stack);
+      return found && { step: found.step, words: subjectOf(found.described).text, isFromLog: found.isFromLog };
+    },
+  };
 }
 
 interface Located {

@@ -6,10 +6,27 @@ import type { HierarchyNode, Locatable } from '../../core/documents/places.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import type { Json } from '../../core/values/value.ts';
 import type { DangerLine } from './danger-kinds.ts';
-import type { ResourceNames } from './names.ts';
 
 /** Colour only emphasises: the output must say the same without it. */
 export type Ink = 'add' | 'change' | 'remove' | 'error' | 'warning' | 'info' | 'dim' | 'bold';
+
+/** Not escaped, apart from `words`. */
+export interface NamedResource {
+  readonly step: string;
+  /** As in a plan: `Cloud Storage bucket "b/acme-logs"`. */
+  readonly words: string;
+  /** The run knows the playbook's steps, and only the log has this one. */
+  readonly isFromLog: boolean;
+}
+
+export interface ResourceNames {
+  /** `-v` is given. */
+  readonly showsUrns: boolean;
+  /** Undefined for a resource that never had a step. `stack` chooses among the stacks that share it. */
+  of(urn: string, stack?: string | null): NamedResource | undefined;
+  /** The word that the command takes for this resource and no other: its step's name, else the URN. */
+  operandOf(urn: string, verb: string, stack: string | null): string;
+}
 
 /** How much a view includes. */
 export interface Detail {

@@ -1,7 +1,7 @@
 import { forbids, type Violation } from '../../core/policies/findings.ts';
 import { escapeText } from '../text.ts';
-import { namedEntry, type ResourceNames } from './names.ts';
-import { type Entry, type EntrySection, entry, list } from './view.ts';
+import { namedEntry } from './names.ts';
+import { type Entry, type EntrySection, entry, list, type ResourceNames } from './view.ts';
 
 export function violationsSection(violations: readonly Violation[], names?: ResourceNames): EntrySection {
   const entries = violations.filter(({ exempted }) => exempted === null).map((one) => violationEntry(one, names));

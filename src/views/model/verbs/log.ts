@@ -3,9 +3,9 @@ import type { HistoryEntry, OwnedEntry, OwnedReport } from '../../../core/docume
 import { compareText, groupBy } from '../../../core/graph.ts';
 import type { ProviderFact } from '../../../core/log/facts.ts';
 import { count, escapeText } from '../../text.ts';
-import { namedEntry, type ResourceNames, untoldId, urnLines } from '../names.ts';
+import { namedEntry, untoldId, urnLines } from '../names.ts';
 import { urnResource } from '../resources.ts';
-import { type Detail, type Entry, entry, type Ink, list, type View, view } from '../view.ts';
+import { type Detail, type Entry, entry, type Ink, list, type ResourceNames, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 
 interface RowOptions {

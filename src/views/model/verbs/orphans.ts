@@ -4,11 +4,11 @@ import { count, escapeText } from '../../text.ts';
 import { verdictLine } from '../all-clear.ts';
 import { authorTexts } from '../authors.ts';
 import { grantsSection, publicGrantLines } from '../grants.ts';
-import { namedEntry, nameOf, type ResourceNames } from '../names.ts';
+import { namedEntry, nameOf } from '../names.ts';
 import { urnResource } from '../resources.ts';
 import { stackLine, stacksOf } from '../stacks.ts';
 import { leftOutLines, managedText, unmanagedSections } from '../unmanaged.ts';
-import { type Detail, type Entry, entry, type Line, list, type View, view } from '../view.ts';
+import { type Detail, type Entry, entry, type Line, list, type ResourceNames, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 
 /** The playbook that `--plan-destroy` wrote. */

@@ -1,9 +1,9 @@
 import type { ShownResource, ShowReport } from '../../../core/documents/reports.ts';
 import { compareText } from '../../../core/graph.ts';
 import { alignColumns, count, escapeText } from '../../text.ts';
-import { nameOf, type ResourceNames, urnLines } from '../names.ts';
+import { nameOf, urnLines } from '../names.ts';
 import { fieldTexts } from '../values.ts';
-import { type Detail, entry, type Section, type View, view } from '../view.ts';
+import { type Detail, entry, type ResourceNames, type Section, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 
 /** A longer address does not widen its column. */
