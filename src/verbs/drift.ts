@@ -1,10 +1,11 @@
 import { infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { FORMAT_VERSION, VERDICTS } from '../core/documents/enums.ts';
-import { gapsOf, secretsGap } from '../core/documents/gaps.ts';
+import { gapsOf } from '../core/documents/gaps.ts';
 import { countEach } from '../core/documents/plan.ts';
 import type { DriftReport } from '../core/documents/reports.ts';
 import { groupBy } from '../core/graph.ts';
+import { secretsGap } from '../core/secrets/uncompared.ts';
 import { contestedWarning } from '../ownership/claims.ts';
 import { readSessions } from '../ownership/readers.ts';
 import { unansweredClaims, withUnanswered } from '../plan/deletion/unanswered-claims.ts';

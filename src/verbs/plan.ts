@@ -1,8 +1,9 @@
 import { infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, shortList, throwErrors } from '../core/diagnostics.ts';
-import { type Gap, gapsOf, secretsGap, type UncomparedSecret, uncomparedSecretsOf } from '../core/documents/gaps.ts';
+import { type Gap, gapsOf } from '../core/documents/gaps.ts';
 import { hasChanges, type Plan, type PlanVerb } from '../core/documents/plan.ts';
 import { SOURCES } from '../core/secrets/secret-sources.ts';
+import { secretsGap, type UncomparedSecret, uncomparedSecretsOf } from '../core/secrets/uncompared.ts';
 import { isUrn, stackPrefix } from '../core/steps/address.ts';
 import { uncheckedIn } from '../core/steps/needs.ts';
 import { displayObject } from '../core/values/value.ts';

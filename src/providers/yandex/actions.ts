@@ -5,8 +5,8 @@ import { ReadFailed, unknownKind } from '../kit/reading.ts';
 import { AT_REST, isChild, isIssued } from './children/child.ts';
 import { idRule } from './inputs/formats.ts';
 import { fieldKey, inputsOf, secretPathsOf, shortName } from './kind.ts';
+import { SPEC_LABEL } from './live.ts';
 import type { Field, KindDefinition } from './model.ts';
-import { SPEC_LABEL } from './ownership.ts';
 
 const ACCOUNT_AS_MEMBER = { prefix: 'serviceAccount:', path: 'resource.id' };
 

@@ -26,9 +26,9 @@ import type { Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
 import { isReservedLabel, unsendableLabels } from './inputs/labels.ts';
 import { fieldKey, isUsual } from './kind.ts';
-import type { Live } from './live.ts';
+import { type Live, SPEC_LABEL } from './live.ts';
 import type { Field } from './model.ts';
-import { managedLabels, NONCE_LABEL, SPEC_LABEL } from './ownership.ts';
+import { managedLabels, NONCE_LABEL } from './ownership.ts';
 import { specDigest, specOf } from './spec.ts';
 import { undoOf } from './undo.ts';
 

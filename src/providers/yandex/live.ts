@@ -90,3 +90,6 @@ export interface Removal {
   readonly blockers: readonly Diagnostic[];
   readonly warnings: readonly Diagnostic[];
 }
+
+/** The label with a digest of the step's inputs. */
+export const SPEC_LABEL = 'infra-spec';

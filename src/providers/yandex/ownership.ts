@@ -3,7 +3,7 @@ import { localAddress, type Step } from '../../core/steps/step.ts';
 import { type JsonObject, listAt, mapAt, textAt, type ValueObject } from '../../core/values/value.ts';
 import type { Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
-import type { Labels, Live } from './live.ts';
+import { type Labels, type Live, SPEC_LABEL } from './live.ts';
 import type { KindDefinition } from './model.ts';
 
 /** The parts of a resource's URN and ownership labels. */
@@ -16,7 +16,6 @@ export interface Owner {
   readonly logicalId: string;
 }
 
-export const SPEC_LABEL = 'infra-spec';
 export const NONCE_LABEL = 'infra-operation';
 export const RESOURCE_LABEL = 'infra-resource';
 const MANAGER = 'managed-by';

@@ -7,7 +7,7 @@ import { kindOf } from './actions.ts';
 import { listInStack, readUsed } from './folders.ts';
 import { isId } from './inputs/formats.ts';
 import { livesThrough } from './kind.ts';
-import type { Live } from './live.ts';
+import { type Live, SPEC_LABEL } from './live.ts';
 import type { KindDefinition } from './model.ts';
 import {
   isStrangers,
@@ -17,7 +17,6 @@ import {
   type Owner,
   ownerOf,
   RESOURCE_LABEL,
-  SPEC_LABEL,
   type Standing,
   standingOf,
   urnOfLive,

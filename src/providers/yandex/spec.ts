@@ -13,9 +13,8 @@ import {
 } from '../../core/values/value.ts';
 import { PLACEHOLDERS } from '../kit/placeholders.ts';
 import { kindOf } from './actions.ts';
-import type { Labels } from './live.ts';
+import { type Labels, SPEC_LABEL } from './live.ts';
 import type { KindDefinition } from './model.ts';
-import { SPEC_LABEL } from './ownership.ts';
 
 const DIGITS = 40;
 

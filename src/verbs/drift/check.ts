@@ -5,9 +5,9 @@ import { comparableSides, driftFrom, driftVerdict } from '../../core/changes/dif
 import { differencesOf } from '../../core/changes/differences.ts';
 import type { Omission } from '../../core/changes/omissions.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import { type UncomparedSecret, uncomparedSecretsOf } from '../../core/documents/gaps.ts';
 import type { DriftEntry } from '../../core/documents/reports.ts';
 import type { Violation } from '../../core/policies/findings.ts';
+import { type UncomparedSecret, uncomparedSecretsOf } from '../../core/secrets/uncompared.ts';
 import type { Declaration, Observation, PresentObservation } from '../../core/steps/resource.ts';
 import { matchesPattern } from '../../core/text/pattern.ts';
 import type { Json } from '../../core/values/value.ts';

@@ -1,8 +1,8 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { uncomparedPlaces } from '../../core/documents/gaps.ts';
 import { placeText } from '../../core/paths.ts';
 import { hideLike, redactedPlaces } from '../../core/secrets/secret-places.ts';
 import { placedSecrets } from '../../core/secrets/secret-sources.ts';
+import { uncomparedPlaces } from '../../core/secrets/uncompared.ts';
 import type { Declaration, Observation } from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { display, type Json, objectOf } from '../../core/values/value.ts';

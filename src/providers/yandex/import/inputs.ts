@@ -2,9 +2,8 @@ import { isMap, type Json, type JsonObject, listAt, omit, textAt } from '../../.
 import { type InputField, type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { kindOf } from '../actions.ts';
 import { checkValues, fieldKey, isUsual } from '../kind.ts';
-import type { Live } from '../live.ts';
+import { type Live, SPEC_LABEL } from '../live.ts';
 import type { KindDefinition } from '../model.ts';
-import { SPEC_LABEL } from '../ownership.ts';
 import { specDigest } from '../spec.ts';
 
 /** The input that declares a live resource, without its dependencies. */

@@ -1,12 +1,14 @@
 // An input that holds another step's result is read again, by the same field, once that result is known.
+
 import type { Declaration, InputProblem } from '../../../core/steps/resource.ts';
 import { isKnown, isMap, isUnknown, listAt, mapAt, omit, type ValueObject } from '../../../core/values/value.ts';
 import { type InputField, type InputReading, problem, readInput } from '../../kit/inputs.ts';
 import { actionNamed } from '../actions.ts';
 import { isReservedLabel } from '../inputs/labels.ts';
 import { checkValues } from '../kind.ts';
+import { SPEC_LABEL } from '../live.ts';
 import type { KindDefinition } from '../model.ts';
-import { ownerOf, ownershipLabels, SPEC_LABEL } from '../ownership.ts';
+import { ownerOf, ownershipLabels } from '../ownership.ts';
 import { withSpec } from '../spec.ts';
 
 function lateFields({ action, desired }: Declaration): readonly InputField[] {
