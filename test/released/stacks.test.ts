@@ -26,6 +26,7 @@ const PENDING = [
 const CORRECTIONS: Readonly<Record<string, readonly unknown[]>> = {
   'plan-updates': newDangerOf(0),
   'plan-services': newDangerOf(18),
+  'log-owned': [41, 42, 43, 45, 46, 50].map((at) => `owned[${at}].protected: false became true`),
   'drift-yc': [
     'not_checked: 2 became 3',
     'not_checked[1].reason: "grants" became "unrecorded_fields"',

@@ -22,8 +22,11 @@ export async function logOwned(call: Call): Promise<OwnedReport> {
     readTargetState(call, at === null ? log : { read: (name) => log.readAt(name, at) }),
   );
   const state = withEphemeralStacks(logged, workspace.config);
+  // A kind's default protection is in its provider's catalogue.
+  if ([...state.model.owned.values()].some(({ provider }) => !call.catalogues.has(provider)))
+    await call.catalogues.loadAll();
   // The JSON has the steps as the log has them, and people get their present names.
-  if (at === null) await presentSteps(call, workspace, new Ownership(call.catalogues, state.model));
+  if (at === null && flags.format !== 'json') await presentSteps(call, workspace, new Ownership(call.catalogues, state.model));
   const report = listOwned({ catalogues: call.catalogues, state, target, stack: flags.stack, at });
   for (const resource of report.owned) listener.stream({ type: 'owned_result', resource });
   listener.stream({ type: 'summary', summary: { owned: report.owned.length, tombstoned: report.tombstoned } });
