@@ -37,7 +37,7 @@ it.concurrent("only the declared grant is compared: the policy's other members a
     },
   });
   cloud.write({ steps: [grant('a', { organization: ORG, role: 'roles/viewer', member: 'user:a@example.com' })] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const { plan } = await cloud.plan('--reconcile', 'report');
   expect(stepAt(plan, 'a')).toMatchObject({ change: 'none', diff: {}, drift: 'in_sync' });
 });
@@ -125,7 +125,7 @@ it.concurrent('a change of protection alone is shown, confirmed and recorded', a
   const cloud = await openCloudInside({ seed: SEED });
   const input = { project_id: 'acme-web', parent: 'folders/1' };
   cloud.write({ steps: [project('web', input)] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.write({ steps: [project('web', input, { protect: true })] });
   const { plan, code } = await cloud.plan('--detailed-exitcode');
   expect(code).toBe(2);
@@ -189,7 +189,7 @@ it.concurrent('warns about a local log in CI', async () => {
 it.concurrent('a plan ignores changes to anything unmanaged', async () => {
   const cloud = await openCloudInside({ seed: SEED });
   cloud.write({ steps: [project('web', { project_id: 'acme-web', parent: 'folders/1', labels: { team: 'web' } })] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   await cloud.outOfBand('PATCH', '/v3/projects/acme-web?updateMask=labels,displayName', {
     labels: { team: 'web', theirs: 'x' },
     displayName: 'Renamed by hand',

@@ -6,7 +6,7 @@ import { folder, google } from '../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../support/e2e/resources.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { CANARY, container, openWatched, service } from './secrets/support.ts';
-import { converged, declare, NET, SUB } from './yandex/support.ts';
+import { declareWorkflow, NET, openConverged, SUB } from './yandex/support.ts';
 
 const JSON_FORMAT = ['--format', 'json'];
 const topic = (id: string, labels = {}) =>
@@ -198,8 +198,8 @@ it('hides a field that only its API marks as secret', async () => {
 });
 
 it('replays a plan of Yandex Cloud without yc', async () => {
-  const cloud = await converged([NET]);
-  declare(cloud, [NET, SUB]);
+  const cloud = await openConverged([NET]);
+  declareWorkflow(cloud, [NET, SUB]);
   const live = await cloud.run(['plan', 'playbook.yaml', '--record', 'bug.json', ...JSON_FORMAT]);
   const replayed = await replayElsewhere(cloud, ...JSON_FORMAT);
   expectExit(replayed, 0);

@@ -43,7 +43,7 @@ test("prune reads the stack's other playbooks with the workload, even if it can'
   const cloud = await open(INLINE_TOKEN);
   cloud.write({ name: 'second', steps: [named('other')], workload }, 'second.yaml');
   cloud.writeText('infra.yaml', 'stack: prod\nplaybooks: [playbook.yaml, second.yaml]');
-  expectExit(await cloud.converge('second.yaml', ...FILES), 0);
+  await cloud.applied('second.yaml', ...FILES);
   expect((await cloud.plan(...FILES, '--prune')).plan.summary).toMatchObject({ none: 1, delete: 0, undeclared: 0 });
 });
 

@@ -170,7 +170,7 @@ it.concurrent('playbooks without a stack share one, so the resource of one is an
     writeBare(cloud, folder(`ensure_${name.slice(3)}`, { parent: ORG, display_name: name }, tool));
     expectExit(await cloud.exec(), 0);
   }
-  const { orphans } = JSON.parse((await cloud.run(['orphans', 'playbook.yaml', '--format', 'json'])).stdout);
+  const { orphans } = await cloud.json('orphans', 'playbook.yaml');
   expect(orphans).toMatchObject([{ urn: `google:cloudresourcemanager:folder:${ORG}/30-data` }]);
 });
 

@@ -10,15 +10,14 @@ import { OTHER_SERVICES } from '../../src/providers/yandex/yc/other-services.ts'
 import { EVENTS, EVENTS_EDITS, POLICIES, POLICIES_EDITS } from '../cli/yandex/services/events.ts';
 import { COMMON, COMMON_EDITS, SETTINGS, SETTINGS_EDITS } from '../cli/yandex/services/settings.ts';
 import {
-  applied,
-  declare,
+  declareServices,
   destroy,
   EDITS,
   EVERYTHING,
   edited,
   MACHINE,
   MACHINE_EDITS,
-  openCloud,
+  openYcWithKnobs,
 } from '../cli/yandex/services/support.ts';
 import { LOOKED_UP, LOOKED_UP_VERBS } from './support/yc-looked-up.ts';
 
@@ -122,10 +121,10 @@ test.each([
   ['common settings', COMMON, COMMON_EDITS],
   ['a machine', MACHINE, MACHINE_EDITS],
 ])('the command lines for %s have only flags and properties of the reference', async (_, steps, edits) => {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   for (const declared of [steps, edited(steps, edits)]) {
-    declare(cloud, declared);
-    await applied(cloud);
+    declareServices(cloud, declared);
+    await cloud.applied();
   }
   expect((await destroy(cloud)).code).toBe(0);
   expect([...new Set(cloud.fake.commands().flatMap(({ argv }) => problemsOf(argv)))]).toEqual([]);

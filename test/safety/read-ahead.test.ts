@@ -216,7 +216,7 @@ test('a step that is not selected is not read', async () => {
 test('an apply of several stacks reads ahead only under its locks, and uses no read from before them', async () => {
   const cloud = await open();
   writeChain(cloud, 3, 'labels');
-  const digest = async () => JSON.parse((await cloud.run(['plan', '--all', '--format', 'json'])).stdout).digest;
+  const digest = async () => (await cloud.json('plan', '--all')).digest;
   expectExit(await cloud.run(['apply', '--confirm', await digest()]), 0);
   cloud.writeText(
     's2.yaml',

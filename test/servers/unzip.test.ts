@@ -3,7 +3,7 @@ import { chmodSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
-import { expectExit, ORG, openCloud } from '../support/e2e/cloud.ts';
+import { ORG, openCloud } from '../support/e2e/cloud.ts';
 import { yamlText } from '../support/e2e/playbooks.ts';
 
 const FILES = { 'bin/start': '#!/bin/sh\n', empty: '', 'lib/grüße.js': 'export const a = 1;\n'.repeat(5000) };
@@ -19,7 +19,7 @@ it('unzip accepts an archive, and restores its contents and modes', async () => 
   ];
   const head = { apiVersion: 'infra/v1', metadata: { name: 'app' }, filesets: { code: { folder: 'code' } } };
   cloud.writeText('playbook.yaml', yamlText({ ...head, defaults: cloud.defaults, workflow }));
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const url = `${cloud.emulator.url}/storage/v1/b/acme-code/o/app.zip?alt=media`;
   const response = await fetch(url, { headers: { authorization: 'Bearer any' } });
   writeFileSync(join(cloud.folder, 'app.zip'), Buffer.from(await response.arrayBuffer()));

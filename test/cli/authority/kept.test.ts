@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type Cloud, codesOf, expectExit, stepAt } from '../../support/e2e/cloud.ts';
-import { drift } from '../../support/e2e/ownership.ts';
+import { driftDocument } from '../../support/e2e/ownership.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { openProject } from '../../support/e2e/resources.ts';
 import { rewinding } from '../shared-set-up.ts';
@@ -11,7 +11,6 @@ import {
   BO,
   BROWSER,
   byHand,
-  declare,
   EDITOR,
   EVE,
   LOOKALIKE,
@@ -35,7 +34,7 @@ const pam = (days: number) => ({
 });
 
 async function findings(cloud: Cloud, ...flags: readonly string[]) {
-  const { code, document } = await drift(cloud, 'playbook.yaml', ...flags);
+  const { code, document } = await driftDocument(cloud, 'playbook.yaml', ...flags);
   const grants = (document['grants'] ?? []) as readonly { role: string; member: string }[];
   return { code, leftOut: document['left_out'], grants: grants.map(({ role, member }) => `${role} ${member}`).sort() };
 }
@@ -50,7 +49,7 @@ async function withGooglesGrants() {
     [BROWSER, BO, pam(1)],
     [BROWSER, EVE, pam(30)],
   ]);
-  declare(cloud, [access({ [OWNER]: [ANN] }, 'policy')]);
+  cloud.declare([access({ [OWNER]: [ANN] }, 'policy')]);
   return cloud;
 }
 
@@ -71,15 +70,15 @@ describe("Google's own grants", () => {
 
   test('go by remove_binding, in the same write', async () => {
     const cloud = await withGooglesGrants();
-    declare(cloud, [access({ [OWNER]: [ANN] }, 'policy'), removal(EDITOR, AGENT)]);
-    expectExit(await cloud.converge(), 0);
+    cloud.declare([access({ [OWNER]: [ANN] }, 'policy'), removal(EDITOR, AGENT)]);
+    await cloud.applied();
     expect(cloud.writes).toHaveLength(1);
     expect(live(cloud)).toEqual([`${BROWSER} ${BO}`, `${OWNER} ${ANN}`]);
   });
 
   test('are left out by drift and import, which count them', async () => {
     const cloud = await withGooglesGrants();
-    declare(cloud, [one('ann', OWNER, ANN)]);
+    cloud.declare([one('ann', OWNER, ANN)]);
     await cloud.converge();
     expect(await findings(cloud, '--grants')).toMatchObject({
       code: 2,
@@ -115,7 +114,7 @@ describe("Google's own grants", () => {
       updateMask: 'auditConfigs',
     });
     await byHand(cloud, [[BROWSER, EVE]]);
-    declare(cloud, [access({}, 'policy')]);
+    cloud.declare([access({}, 'policy')]);
     expect((await cloud.converge()).report['kept']).toMatchObject([{ reason: 'audit configurations', count: 1 }]);
     expect(cloud.policyOf('projects/acme-logs')).toMatchObject({ auditConfigs });
   });
@@ -129,7 +128,7 @@ describe("Google's own grants", () => {
       updateMask: 'auditConfigs',
     });
     const audit = google('audit', 'iam.auditConfigs.ensure', { resource: 'projects/acme-logs', ...ours });
-    declare(cloud, [access({}, 'policy'), audit]);
+    cloud.declare([access({}, 'policy'), audit]);
     expect((await cloud.converge()).report['kept']).toMatchObject([
       { reason: 'audit configurations that exempt members', count: 1 },
     ]);
@@ -149,7 +148,7 @@ describe('an account that is only named like an agent', () => {
 
   test('blocks the step and its dependants, and is a finding', async () => {
     const cloud = await withLookalike();
-    declare(cloud, [access({ [EDITOR]: [ANN] }), { ...one('later', BROWSER, BO), depends_on: ['access'] }]);
+    cloud.declare([access({ [EDITOR]: [ANN] }), { ...one('later', BROWSER, BO), depends_on: ['access'] }]);
     const applied = await cloud.converge();
     expectExit(applied, 5);
     expect(applied.report.steps.map(({ diagnostics }) => codesOf(diagnostics))).toEqual([
@@ -165,15 +164,15 @@ describe('an account that is only named like an agent', () => {
     ['named in remove_binding', removal(EDITOR, LOOKALIKE), []],
   ])('blocks nothing once it is %s', async (_, step, left) => {
     const cloud = await withLookalike();
-    declare(cloud, [access({ [EDITOR]: [] }), step]);
-    expectExit(await cloud.converge(), 0);
+    cloud.declare([access({ [EDITOR]: [] }), step]);
+    await cloud.applied();
     expect(live(cloud)).toEqual(left);
   });
 
   test('blocks no step that does not cover its role', async () => {
     const cloud = await withLookalike();
-    declare(cloud, [access({ [BROWSER]: [ANN] })]);
-    expectExit(await cloud.converge(), 0);
+    cloud.declare([access({ [BROWSER]: [ANN] })]);
+    await cloud.applied();
     expect((await findings(cloud, '--grants')).grants).toContain(`${EDITOR} ${LOOKALIKE}`);
   });
 });
@@ -181,7 +180,7 @@ describe('an account that is only named like an agent', () => {
 describe('drift', () => {
   test('lists the grants to be removed without --grants, until they are declared', async () => {
     const cloud = await emptyProject();
-    declare(cloud, [access({ [BROWSER]: [ANN], [EDITOR]: [] })]);
+    cloud.declare([access({ [BROWSER]: [ANN], [EDITOR]: [] })]);
     await cloud.converge();
     await byHand(cloud, [
       [EDITOR, AGENT],
@@ -193,7 +192,7 @@ describe('drift', () => {
     expect((await findings(cloud, '--grants', '--leave-out', 'user:*@elsewhere.example')).grants).toContain(
       `${EDITOR} ${EVE}`,
     );
-    declare(cloud, [access({ [BROWSER]: [ANN], [EDITOR]: [EVE] })]);
+    cloud.declare([access({ [BROWSER]: [ANN], [EDITOR]: [EVE] })]);
     await cloud.converge();
     expect((await findings(cloud)).code).toBe(0);
   });
@@ -217,7 +216,7 @@ describe('a bucket', () => {
     ['a read tells', [onBucket]],
   ])('keeps only the default grants of its own project, which %s', async (_, steps) => {
     const cloud = await emptyProject();
-    declare(cloud, [bucket]);
+    cloud.declare([bucket]);
     await cloud.converge();
     const [owner, reader] = ['roles/storage.legacyBucketOwner', 'roles/storage.legacyBucketReader'];
     const [own, theirs] = ['acme-logs', 'their-project'].map((id) => cloud.projectOf(id).name.replace('projects/', ''));
@@ -228,13 +227,13 @@ describe('a bucket', () => {
       [owner, 'projectOwner:their-project'],
       [reader, `projectViewer:${theirs}`],
     ]);
-    declare(cloud, steps);
+    cloud.declare(steps);
     expect(removals(await cloud.plan())).toEqual([
       `${owner} projectOwner:their-project`,
       `${owner} projectViewer:acme-logs`,
       `${reader} projectViewer:${theirs}`,
     ]);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect(removals(await cloud.plan())).toEqual([]);
   });
 
@@ -243,7 +242,7 @@ describe('a bucket', () => {
     cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml]\nstacks:\n  pr-1: { ephemeral: true }\n');
     const own = google('bucket', 'storage.buckets.ensure', { name: 'acme-audit', project: 'acme-logs' });
     cloud.write({ steps: [own, onBucket] });
-    expectExit(await cloud.converge('--stack', 'pr-1'), 0);
+    await cloud.applied('--stack', 'pr-1');
     await setBucketPolicy(cloud, 'acme-audit', [['roles/storage.objectViewer', EVE]]);
     cloud.write({ steps: [own, onBucket, access({ [BROWSER]: [ANN] }, 'roles', {}, 'of_project')] });
     const planned = await cloud.plan('--stack', 'pr-1');
@@ -265,7 +264,7 @@ describe('a dataset', () => {
 
   async function withView() {
     const cloud = await emptyProject();
-    declare(cloud, [dataset()]);
+    cloud.declare([dataset()]);
     await cloud.converge();
     await cloud.outOfBand('PATCH', `/bigquery/v2/${DATASET}`, { access: [...DEFAULTS, READS, VIEW] }, 'bigquery');
     return cloud;
@@ -273,8 +272,8 @@ describe('a dataset', () => {
 
   test('keeps its default members and authorised views', async () => {
     const cloud = await withView();
-    declare(cloud, [dataset(), onDataset]);
-    expectExit(await cloud.converge(), 0);
+    cloud.declare([dataset(), onDataset]);
+    await cloud.applied();
     expect(await cloud.outOfBand('GET', `/bigquery/v2/${DATASET}`, undefined, 'bigquery')).toMatchObject({
       access: [...DEFAULTS, VIEW],
     });
@@ -286,7 +285,7 @@ describe('a dataset', () => {
       code: 2,
       grants: ['authorized view:partner-lab.copies.all', `roles/bigquery.dataViewer ${EVE}`],
     });
-    declare(cloud, [dataset({ access: [...DEFAULTS, READS, VIEW] })]);
+    cloud.declare([dataset({ access: [...DEFAULTS, READS, VIEW] })]);
     await cloud.converge();
     expect((await findings(cloud, '--grants')).grants).toEqual([]);
   });
@@ -294,9 +293,9 @@ describe('a dataset', () => {
   test('allows the entries of its own access, unless only the create sends them', async () => {
     const cloud = await withView();
     const fields = { access: [...DEFAULTS, READS, VIEW] };
-    declare(cloud, [dataset(fields), onDataset]);
+    cloud.declare([dataset(fields), onDataset]);
     expect(removals(await cloud.plan())).toEqual([]);
-    declare(cloud, [dataset(fields, { create_only: ['access'] }), onDataset]);
+    cloud.declare([dataset(fields, { create_only: ['access'] }), onDataset]);
     expect(removals(await cloud.plan())).toEqual([`roles/bigquery.dataViewer ${EVE}`]);
   });
 });

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { type Cloud, codesOf, expectExit, ORG, stepAt } from '../../support/e2e/cloud.ts';
-import { confirmed, drift, owned } from '../../support/e2e/ownership.ts';
+import { confirmed, driftDocument, owned } from '../../support/e2e/ownership.ts';
 import { google, grant, project } from '../../support/e2e/playbooks.ts';
 import { openProject, PROJECT } from '../../support/e2e/resources.ts';
 import { rewinding } from '../shared-set-up.ts';
-import { ANN, access, BO, BROWSER, byHand, declare, live, OWNER, one, removal } from './support.ts';
+import { ANN, access, BO, BROWSER, byHand, live, OWNER, one, removal } from './support.ts';
 
 const emptyProject = rewinding(() => openProject());
 
@@ -24,13 +24,13 @@ type Steps = Awaited<ReturnType<Cloud['plan']>>['plan']['steps'];
 const blocks = ({ steps }: { readonly steps: Steps }) =>
   steps.filter(({ change }) => change === 'blocked').flatMap(({ diagnostics }) => codesOf(diagnostics));
 
-async function applyAccess(cloud: Cloud, steps: Parameters<typeof declare>[1], ...flags: readonly string[]) {
-  declare(cloud, steps);
-  expectExit(await cloud.converge(...flags), 0);
+async function applyAccess(cloud: Cloud, steps: Parameters<Cloud['declare']>[0], ...flags: readonly string[]) {
+  cloud.declare(steps);
+  await cloud.applied(...flags);
 }
 
-async function blocksOf(cloud: Cloud, steps: Parameters<typeof declare>[1], ...flags: readonly string[]) {
-  declare(cloud, steps);
+async function blocksOf(cloud: Cloud, steps: Parameters<Cloud['declare']>[0], ...flags: readonly string[]) {
+  cloud.declare(steps);
   return blocks((await cloud.plan(...flags)).plan);
 }
 
@@ -47,11 +47,11 @@ describe('the last administrator', () => {
     const cloud = await emptyProject();
     await byHand(cloud, [[OWNER, BO]]);
     await cloud.outOfBand('POST', '/_emulator/knobs', { missingMembers: [ANN] });
-    declare(cloud, [removal(OWNER, BO), one('ann', OWNER, ANN)]);
+    cloud.declare([removal(OWNER, BO), one('ann', OWNER, ANN)]);
     expect((await cloud.converge()).code).not.toBe(0);
     expect(live(cloud)).toEqual([`${OWNER} ${BO}`]);
     await cloud.outOfBand('POST', '/_emulator/knobs', { missingMembers: [] });
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect(live(cloud)).toEqual([`${OWNER} ${ANN}`]);
   });
 
@@ -59,7 +59,7 @@ describe('the last administrator', () => {
     const cloud = await emptyProject();
     await byHand(cloud, [[OWNER, BO]]);
     const input = { project_id: 'acme-logs', role: OWNER, member: BO };
-    declare(cloud, [google('out', 'cloudresourcemanager.projects.iam.remove_binding', input, { dry_run: true })]);
+    cloud.declare([google('out', 'cloudresourcemanager.projects.iam.remove_binding', input, { dry_run: true })]);
     expect((await cloud.exec()).stdout).toContain('SELF_LOCKOUT');
   });
 
@@ -127,7 +127,7 @@ describe('a custom role', () => {
     const cloud = await emptyProject();
     await byHand(cloud, [[CUSTOM, ANN]]);
     cloud.deny(`/v1/${CUSTOM}`);
-    declare(cloud, [removal(CUSTOM, ANN)]);
+    cloud.declare([removal(CUSTOM, ANN)]);
     expect(stepAt((await cloud.plan()).plan, 'out')).toMatchObject({
       change: 'delete',
       diagnostics: [{ code: 'SELF_LOCKOUT', severity: 'warning' }],
@@ -215,12 +215,12 @@ describe('a dataset', () => {
 
 test('a role that does not exist is named in the plan and in drift', async () => {
   const cloud = await emptyProject();
-  declare(cloud, [access({ 'roles/Editor': [], 'roles/storage.admn': [], [CUSTOM]: [], 'roles/run.admin': [] })]);
+  cloud.declare([access({ 'roles/Editor': [], 'roles/storage.admn': [], [CUSTOM]: [], 'roles/run.admin': [] })]);
   const warnings = (await cloud.plan()).plan.steps.flatMap(({ diagnostics }) => diagnostics);
   expect(codesOf(warnings)).toEqual(['COVERS_NOTHING', 'COVERS_NOTHING', 'COVERS_NOTHING']);
   expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toContain('Write roles/editor');
-  expectExit(await cloud.converge(), 0);
-  expect(JSON.stringify((await drift(cloud, 'playbook.yaml')).document)).toContain('COVERS_NOTHING');
+  await cloud.applied();
+  expect(JSON.stringify((await driftDocument(cloud, 'playbook.yaml')).document)).toContain('COVERS_NOTHING');
 });
 
 test('a policy that would be too large gets a warning, and none of its new grants', async () => {
@@ -231,7 +231,7 @@ test('a policy that would be too large gets a warning, and none of its new grant
     [BROWSER, 'roles/viewer'].flatMap((role) => teams.map((team) => [role, team] as const)),
   );
   const more = (...names: string[]) => access({ [BROWSER]: names.map((id) => `group:${id}@acme.example`) }, null);
-  declare(cloud, [more('red', 'blue')]);
+  cloud.declare([more('red', 'blue')]);
   const { plan } = await cloud.plan();
   expect(codesOf(plan.steps.flatMap(({ diagnostics }) => diagnostics))).toEqual(['POLICY_TOO_LARGE']);
   const { report } = await cloud.apply(plan.digest);

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { type Cloud, codesOf, expectExit, stepAt } from '../../support/e2e/cloud.ts';
-import { confirmed, drift, owned } from '../../support/e2e/ownership.ts';
+import { confirmed, driftDocument, owned } from '../../support/e2e/ownership.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { openProject } from '../../support/e2e/resources.ts';
 import { rewinding } from '../shared-set-up.ts';
-import { ANN, access, BO, byHand, declare, EDITOR, live, OWNER, one, removal } from './support.ts';
+import { ANN, access, BO, byHand, EDITOR, live, OWNER, one, removal } from './support.ts';
 
 const JO = 'user:jo@acme.example';
 const JOANNA = 'user:joanna.lee@acme.example';
@@ -19,8 +19,8 @@ const withAliases = rewinding(async () => {
 
 const other = google('topic', 'pubsub.topics.ensure', { name: 'projects/acme-logs/topics/orders' });
 
-async function applyAccess(cloud: Cloud, steps: Parameters<typeof declare>[1], ...flags: readonly string[]) {
-  declare(cloud, steps);
+async function applyAccess(cloud: Cloud, steps: Parameters<Cloud['declare']>[0], ...flags: readonly string[]) {
+  cloud.declare(steps);
   const ended = await cloud.converge(...flags);
   expectExit(ended, 0);
   return ended.report;
@@ -44,7 +44,7 @@ describe('the deleted form of a member', () => {
     await applyAccess(cloud, [one('partner', OWNER, PARTNER)]);
     await byHand(cloud, [[EDITOR, PARTNER]]);
     await cloud.outOfBand('DELETE', `${ACCOUNT}/${EMAIL}`, undefined, 'iam');
-    if (steps !== null) declare(cloud, steps);
+    if (steps !== null) cloud.declare(steps);
     expect((await cloud.run([steps === null ? 'destroy' : 'plan', 'playbook.yaml', ...flags])).stdout).toContain(
       `deleted:${PARTNER}`,
     );
@@ -64,8 +64,8 @@ describe('an alias', () => {
     expect(diagnostics).toMatchObject([{ code: 'MEMBER_ALIAS', detail: expect.stringContaining(JOANNA) }]);
     expect(cloud.writes).toHaveLength(1);
     await expectClean(cloud);
-    expectExit(await drift(cloud, '--grants', 'playbook.yaml'), 0);
-    declare(cloud, [other]);
+    expectExit(await driftDocument(cloud, '--grants', 'playbook.yaml'), 0);
+    cloud.declare([other]);
     expect(codesOf((await cloud.plan('--prune')).plan.steps.flatMap((step) => step.diagnostics))).toEqual([
       'MEMBER_FORMS_GO',
     ]);
@@ -126,7 +126,7 @@ describe('an alias', () => {
   test('undoes the removal of its stored address, and says so', async () => {
     const cloud = await withAliases();
     await byHand(cloud, [[EDITOR, JOANNA]]);
-    declare(cloud, [access({ [EDITOR]: [JO] })]);
+    cloud.declare([access({ [EDITOR]: [JO] })]);
     const { report } = await cloud.converge();
     expect(report.steps.map(({ outcome, diagnostics }) => [outcome, ...codesOf(diagnostics)])).toEqual([
       ['noop', 'MEMBER_ALIAS'],

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type Cloud, expectExit } from '../../support/e2e/cloud.ts';
 import { google, grant } from '../../support/e2e/playbooks.ts';
 import { PROJECT } from '../../support/e2e/resources.ts';
-import { declare, given } from '../ownership/deletion/removing.ts';
+import { declareOrNothing, given } from '../ownership/deletion/removing.ts';
 
 const GROUP = `${PROJECT}/zones/europe-west1-b/instanceGroupManagers/web`;
 const VIEWER = { project_id: 'acme-logs', role: 'roles/viewer' };
@@ -45,32 +45,32 @@ describe.each([
   it.each([[[]], [['--prune']]])('keeps only the old account until the roll-out ends (%j)', async (flags) => {
     const cloud = await given([...viewers(OLD, 'user:ann@acme.example'), ...web('old', 1)]);
     for (const release of [2, 3, 3]) {
-      declare(cloud, [...viewers(NEW), ...web('new', release)]);
+      declareOrNothing(cloud, [...viewers(NEW), ...web('new', release)]);
       const applied = await cloud.converge(...flags);
       expect(viewersIn(cloud)).toEqual([NEW, OLD]);
       expectExit(applied, exit);
       expect(applied.stdout).toContain(hint);
     }
-    declare(cloud, [...viewers(NEW), ...web('new', 3, true)]);
+    declareOrNothing(cloud, [...viewers(NEW), ...web('new', 3, true)]);
     await cloud.converge(...flags);
-    expectExit(await cloud.converge(...flags), 0);
+    await cloud.applied(...flags);
     expect(viewersIn(cloud)).toEqual([NEW]);
   });
 
   it('leaves the held role to a delete step', async () => {
     const cloud = await given([...viewers(OLD), ...web('old', 1)]);
     const moved = [...viewers(NEW), ...web('new', 2)];
-    declare(cloud, moved);
+    declareOrNothing(cloud, moved);
     await cloud.converge();
     const revoke = google('revoke', 'cloudresourcemanager.projects.iam.remove_binding', { ...VIEWER, member: OLD });
-    declare(cloud, [...moved, revoke]);
-    expectExit(await cloud.converge(), 0);
+    declareOrNothing(cloud, [...moved, revoke]);
+    await cloud.applied();
     expect(viewersIn(cloud)).toEqual([NEW]);
   });
 
   it('takes a role from the account that the new release runs as too', async () => {
     const cloud = await given([...viewers(OLD), ...web('old', 1)]);
-    declare(cloud, [...viewers(), ...web('old', 2)]);
+    declareOrNothing(cloud, [...viewers(), ...web('old', 2)]);
     await cloud.converge('--prune');
     expect(viewersIn(cloud)).toEqual([]);
   });
@@ -80,7 +80,7 @@ describe.each([
     const { bindings = [] } = Object(await cloud.outOfBand('POST', `/v3/${PROJECT}:getIamPolicy`, {}));
     const policy = { bindings: [...bindings, { role: VIEWER.role, members: [OLD] }] };
     await cloud.outOfBand('POST', `/v3/${PROJECT}:setIamPolicy`, { policy });
-    declare(cloud, [...viewers(NEW), ...web('new', 2)]);
+    declareOrNothing(cloud, [...viewers(NEW), ...web('new', 2)]);
     await cloud.converge('--prune');
     expect(viewersIn(cloud)).toEqual([NEW]);
   });
@@ -88,7 +88,7 @@ describe.each([
 
 it('old machines change no exit code if their account has left the playbook too', async () => {
   const cloud = await given([...viewers(OLD), ...group('old', 1)]);
-  declare(cloud, [...viewers(NEW).filter(({ step }) => step !== 'old'), ...group('new', 2)]);
-  expectExit(await cloud.converge('--prune'), 0);
+  declareOrNothing(cloud, [...viewers(NEW).filter(({ step }) => step !== 'old'), ...group('new', 2)]);
+  await cloud.applied('--prune');
   expect(viewersIn(cloud)).toEqual([NEW, OLD]);
 });

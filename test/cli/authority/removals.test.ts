@@ -1,24 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { codesOf, expectExit, ORG, stepAt } from '../../support/e2e/cloud.ts';
-import { confirmed, drift, owned } from '../../support/e2e/ownership.ts';
+import { confirmed, driftDocument, owned } from '../../support/e2e/ownership.ts';
 import { folder, google, grant, project } from '../../support/e2e/playbooks.ts';
 import { openProject } from '../../support/e2e/resources.ts';
 import { rewinding } from '../shared-set-up.ts';
-import {
-  ANN,
-  access,
-  BO,
-  BROWSER,
-  byHand,
-  declare,
-  EDITOR,
-  EVE,
-  live,
-  OWNER,
-  one,
-  removals,
-  urnOf,
-} from './support.ts';
+import { ANN, access, BO, BROWSER, byHand, EDITOR, EVE, live, OWNER, one, removals, urnOf } from './support.ts';
 
 const emptyProject = rewinding(() => openProject());
 
@@ -40,7 +26,7 @@ describe('an authoritative step', () => {
       ['roles/viewer', EVE],
       [BROWSER, 'deleted:user:old@acme.example?uid=1'],
     ]);
-    declare(cloud, [access({ [BROWSER]: [ANN], [EDITOR]: [] })]);
+    cloud.declare([access({ [BROWSER]: [ANN], [EDITOR]: [] })]);
     const planned = await cloud.plan();
     expect(removals(planned)).toEqual([
       `${BROWSER} deleted:user:old@acme.example?uid=1`,
@@ -63,14 +49,14 @@ describe('an authoritative step', () => {
 
   test.each([[{}], [[]]])('covers every role under policy, even with the members %j', async (members) => {
     const cloud = await withStray();
-    declare(cloud, [grant('access', { project_id: 'acme-logs', authoritative: 'policy', members })]);
-    expectExit(await cloud.converge(), 0);
+    cloud.declare([grant('access', { project_id: 'acme-logs', authoritative: 'policy', members })]);
+    await cloud.applied();
     expect(live(cloud)).toEqual([]);
   });
 
   test('changes nothing without the input', async () => {
     const cloud = await withStray();
-    declare(cloud, [access({ [BROWSER]: [ANN], [EDITOR]: [] }, null)]);
+    cloud.declare([access({ [BROWSER]: [ANN], [EDITOR]: [] }, null)]);
     const { plan } = await cloud.plan();
     expect(plan.steps.map(({ address }) => address)).toEqual([`access[${BROWSER}][${ANN}]`]);
     expect(plan).not.toHaveProperty('kept');
@@ -84,7 +70,7 @@ describe('an authoritative step', () => {
     [{ authoritative: 'roles', members: { 'roles/a b': [] } }, 'is not a role'],
   ])('refuses the input %j', async (input, words) => {
     const cloud = await emptyProject();
-    declare(cloud, [grant('access', { project_id: 'acme-logs', ...input })]);
+    cloud.declare([grant('access', { project_id: 'acme-logs', ...input })]);
     const { failure } = await cloud.fail(['plan', 'playbook.yaml', '--emulator']);
     expect(failure.diagnostics[0]?.detail).toContain(words);
   });
@@ -92,30 +78,30 @@ describe('an authoritative step', () => {
   test('removes a grant that left it from a protected project without --prune, and ends its ownership', async () => {
     const cloud = await emptyProject();
     const guarded = project('logs', { project_id: 'acme-logs', parent: ORG }, { protect: true });
-    declare(cloud, [guarded, access({ [BROWSER]: [ANN, BO] })]);
+    cloud.declare([guarded, access({ [BROWSER]: [ANN, BO] })]);
     await cloud.converge();
-    declare(cloud, [guarded, access({ [BROWSER]: [ANN] })]);
+    cloud.declare([guarded, access({ [BROWSER]: [ANN] })]);
     expect(removals(await cloud.plan('--prune'))).toEqual([`${BROWSER} ${BO}`]);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect(live(cloud)).toEqual([`${BROWSER} ${ANN}`]);
     expect(JSON.stringify((await owned(cloud)).document.owned)).not.toContain(BO);
   });
 
   test('still offers --prune for the grants of a role that it no longer names', async () => {
     const cloud = await emptyProject();
-    declare(cloud, [access({ [BROWSER]: [ANN], [EDITOR]: [BO] })]);
+    cloud.declare([access({ [BROWSER]: [ANN], [EDITOR]: [BO] })]);
     await cloud.converge();
-    declare(cloud, [access({ [BROWSER]: [] })]);
+    cloud.declare([access({ [BROWSER]: [] })]);
     expect(removals(await cloud.plan())).toEqual([`${BROWSER} ${ANN}`]);
     expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toContain('Plan with --prune');
   });
 
   test('records that a grant which left it is gone already', async () => {
     const cloud = await emptyProject();
-    declare(cloud, [access({ [BROWSER]: [BO] })]);
+    cloud.declare([access({ [BROWSER]: [BO] })]);
     await cloud.converge();
     await cloud.outOfBand('POST', '/v3/projects/acme-logs:setIamPolicy', { policy: {} });
-    declare(cloud, [access({ [BROWSER]: [] })]);
+    cloud.declare([access({ [BROWSER]: [] })]);
     expect(stepAt((await cloud.converge()).report, urnOf(BROWSER, BO))).toMatchObject({
       record: 'tombstone',
       outcome: 'absent',
@@ -126,11 +112,11 @@ describe('an authoritative step', () => {
   test('removes a grant before a prune deletes its member', async () => {
     const cloud = await emptyProject();
     const account = google('account', 'iam.serviceAccounts.ensure', { project: 'acme-logs', account_id: 'worker' });
-    declare(cloud, [account, access({ [BROWSER]: ['serviceAccount:worker@acme-logs.iam.gserviceaccount.com'] })]);
+    cloud.declare([account, access({ [BROWSER]: ['serviceAccount:worker@acme-logs.iam.gserviceaccount.com'] })]);
     await cloud.converge();
-    declare(cloud, [access({ [BROWSER]: [] })]);
+    cloud.declare([access({ [BROWSER]: [] })]);
     cloud.resetRequests();
-    expectExit(await cloud.converge('--prune'), 0);
+    await cloud.applied('--prune');
     expect(cloud.writes).toEqual([SET, expect.stringMatching(/^DELETE .*worker/)]);
   });
 
@@ -143,7 +129,7 @@ describe('an authoritative step', () => {
       members: { [BROWSER]: [ANN] },
     });
     const onOrganization = grant('of_all', { organization: ORG, authoritative: 'roles', role: BROWSER, members: [] });
-    declare(cloud, [team, onFolder, onOrganization], { guard: { require_org: ORG } });
+    cloud.declare([team, onFolder, onOrganization], { guard: { require_org: ORG } });
     const first = await cloud.converge();
     expectExit(first, 0);
     expect(codesOf(stepAt(first.report, `of_team[${BROWSER}][${ANN}]`).diagnostics)).toContain('REMOVALS_UNKNOWN');
@@ -154,14 +140,14 @@ describe('an authoritative step', () => {
       [[BROWSER, 'principalSet://cloudresourcemanager.googleapis.com/organizations/999/type/ServiceAccount']],
       ORG,
     );
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect(live(cloud, name)).toEqual([`${BROWSER} ${ANN}`]);
     expect(cloud.membersOf(ORG, BROWSER)).toEqual([]);
   });
 
   test('is blocked by a policy that cannot be read, also without members', async () => {
     const cloud = await emptyProject();
-    declare(cloud, [access({ [EDITOR]: [] })]);
+    cloud.declare([access({ [EDITOR]: [] })]);
     const body = { error: { code: 403, status: 'PERMISSION_DENIED', message: 'no' } };
     cloud.emulator.addFault({ path: 'getIamPolicy', action: { kind: 'respond', status: 403, body } });
     expect((await cloud.plan()).plan.steps).toMatchObject([{ address: `access[${EDITOR}]`, change: 'blocked' }]);
@@ -170,7 +156,7 @@ describe('an authoritative step', () => {
 
   test.each([[[ANN]], [[]]])('says offline that its removals are not known, with the members %j', async (members) => {
     const cloud = await emptyProject();
-    declare(cloud, [access({ [BROWSER]: members })]);
+    cloud.declare([access({ [BROWSER]: members })]);
     const { plan } = await cloud.plan('--offline');
     expect(plan.digest).toBeNull();
     expect(codesOf(plan.steps[0]?.diagnostics ?? [])).toEqual(['UNDECIDED', 'REMOVALS_UNKNOWN']);
@@ -178,7 +164,7 @@ describe('an authoritative step', () => {
 
   test('is refused by exec before any request', async () => {
     const cloud = await withStray();
-    declare(cloud, [access({ [EDITOR]: [] }, 'policy', { dry_run: false })]);
+    cloud.declare([access({ [EDITOR]: [] }, 'policy', { dry_run: false })]);
     const ended = await cloud.run(['exec', 'playbook.yaml']);
     expectExit(ended, 3);
     expect(ended.stdout + ended.stderr).toContain('exec does not take');
@@ -197,27 +183,27 @@ describe('a live grant is allowed', () => {
     ['a second authoritative step', access({ [BROWSER]: [EVE] }, 'policy', {}, 'other'), []],
   ])('by %s', async (_, other, flags) => {
     const cloud = await withStray();
-    declare(cloud, [authority, other]);
+    cloud.declare([authority, other]);
     expect(removals(await cloud.plan(...flags))).toEqual([]);
   });
 
   test('by a step that names the project by its number', async () => {
     const cloud = await withStray();
     const number = cloud.projectOf('acme-logs').name.replace('projects/', '');
-    declare(cloud, [authority, grant('other', { project_id: number, role: BROWSER, member: EVE })]);
+    cloud.declare([authority, grant('other', { project_id: number, role: BROWSER, member: EVE })]);
     expect(removals(await cloud.plan())).toEqual([]);
   });
 
   test('by a skipped step, although another skipped step is not valid', async () => {
     const cloud = await withStray();
     const skipped = [one('other', BROWSER, EVE), grant('unset', { project_id: 'acme-logs', role: BROWSER })];
-    declare(cloud, [authority, ...skipped.map((step) => ({ ...step, when: false }))]);
+    cloud.declare([authority, ...skipped.map((step) => ({ ...step, when: false }))]);
     expect(removals(await cloud.plan())).toEqual([]);
   });
 
   test('not by a disabled step', async () => {
     const cloud = await withStray();
-    declare(cloud, [authority, { ...one('other', BROWSER, EVE), enabled: false }]);
+    cloud.declare([authority, { ...one('other', BROWSER, EVE), enabled: false }]);
     expect(removals(await cloud.plan())).toEqual([`${BROWSER} ${EVE}`]);
   });
 
@@ -225,11 +211,11 @@ describe('a live grant is allowed', () => {
     const cloud = await withStray();
     cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml, other.yaml]\n');
     cloud.write({ name: 'other', steps: [one('other', BROWSER, EVE)], defaults: { stack: 'prod' } }, 'other.yaml');
-    declare(cloud, [authority]);
+    cloud.declare([authority]);
     expect(removals(await cloud.plan())).toEqual([]);
     cloud.writeText('other.yaml', 'workflow: 1\n');
     expect(removals(await cloud.plan())).toEqual([`${BROWSER} ${EVE} (a playbook that may declare it does not load)`]);
-    const { document } = await drift(cloud, 'playbook.yaml');
+    const { document } = await driftDocument(cloud, 'playbook.yaml');
     expect(document['diagnostics']).toMatchObject([{ code: 'OTHER_PLAYBOOK_INVALID' }]);
   });
 
@@ -240,7 +226,7 @@ describe('a live grant is allowed', () => {
     const cloud = await emptyProject();
     cloud.write({ name, steps: [one('other', BROWSER, EVE)], defaults: { stack } });
     await cloud.converge();
-    declare(cloud, [authority]);
+    cloud.declare([authority]);
     expect(removals(await cloud.plan('--prune'))).toEqual([]);
   });
 });
@@ -264,7 +250,7 @@ describe('a grant whose project or role comes from a read', () => {
     ['a step whose read fails', [unseen, grant('other', byRole)]],
   ])('stays for %s', async (_, steps) => {
     const cloud = await withTwoStrays();
-    declare(cloud, [authority, ...steps]);
+    cloud.declare([authority, ...steps]);
     expect(removals(await cloud.plan())).toEqual(ONLY_BO_GOES);
   });
 
@@ -272,7 +258,7 @@ describe('a grant whose project or role comes from a read', () => {
     const cloud = await withTwoStrays();
     cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml, other.yaml]\n');
     cloud.write({ name: 'other', steps: [seen, grant('other', byProject)], defaults: { stack: 'prod' } }, 'other.yaml');
-    declare(cloud, [authority]);
+    cloud.declare([authority]);
     expect(removals(await cloud.plan())).toEqual(ONLY_BO_GOES);
   });
 
@@ -281,8 +267,8 @@ describe('a grant whose project or role comes from a read', () => {
     ["lets drift find its authority's strangers", [grant('other', { ...byProject, authoritative: 'roles' })]],
   ])('%s', async (_, steps) => {
     const cloud = await withTwoStrays();
-    declare(cloud, [seen, ...steps]);
-    const { code, document } = await drift(cloud, 'playbook.yaml');
+    cloud.declare([seen, ...steps]);
+    const { code, document } = await driftDocument(cloud, 'playbook.yaml');
     expect([code, document['grants']]).toMatchObject([2, [{ member: BO }]]);
   });
 });
@@ -294,7 +280,7 @@ describe('a removal', () => {
     [{ dry_run: true }, 'dry_run'],
   ])('is held under %j', async (tool, why) => {
     const cloud = await withStray();
-    declare(cloud, [access({ [BROWSER]: [] }, 'roles', tool)]);
+    cloud.declare([access({ [BROWSER]: [] }, 'roles', tool)]);
     const planned = await cloud.plan();
     expect(removals(planned)).toEqual([`${BROWSER} ${EVE} (${why})`]);
     expectExit(await cloud.apply(planned.plan.digest), 2);
@@ -303,30 +289,30 @@ describe('a removal', () => {
 
   test('is held for a grant that is protected itself', async () => {
     const cloud = await emptyProject();
-    declare(cloud, [one('bo', BROWSER, BO, { protect: true })]);
+    cloud.declare([one('bo', BROWSER, BO, { protect: true })]);
     await cloud.converge();
     await byHand(cloud, [[BROWSER, EVE]]);
-    declare(cloud, [access({ [BROWSER]: [] })]);
+    cloud.declare([access({ [BROWSER]: [] })]);
     expect(removals(await cloud.plan('--prune'))).toEqual([`${BROWSER} ${BO} (protected)`, `${BROWSER} ${EVE}`]);
   });
 
   test('is held while part of the log is unreadable', async () => {
     const cloud = await withStray();
     cloud.writeText('other.jsonl', '{"a": 1}\n{"broken\n{"b": 2}\n');
-    declare(cloud, [access({ [BROWSER]: [] })]);
+    cloud.declare([access({ [BROWSER]: [] })]);
     const planned = await cloud.plan('--read-eventlog', 'other.jsonl', '--skip-invalid');
     expect(removals(planned)).toEqual([`${BROWSER} ${EVE} (part of the event log is unreadable)`]);
   });
 
   test('is left out with its step by --target', async () => {
     const cloud = await withStray();
-    declare(cloud, [access({ [BROWSER]: [] }), one('other', EDITOR, BO)]);
+    cloud.declare([access({ [BROWSER]: [] }), one('other', EDITOR, BO)]);
     expect(removals(await cloud.plan('--target', 'other'))).toEqual([]);
   });
 
   test('never hits a grant that appears after the plan', async () => {
     const cloud = await withStray();
-    declare(cloud, [access({ [BROWSER]: [ANN] })]);
+    cloud.declare([access({ [BROWSER]: [ANN] })]);
     const { plan } = await cloud.plan();
     await byHand(cloud, [[BROWSER, BO]]);
     const refused = await cloud.fail(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']);
@@ -336,7 +322,7 @@ describe('a removal', () => {
 
   test('is judged by the policies, and asked about by the preflight', async () => {
     const cloud = await withStray();
-    declare(cloud, [access({ [BROWSER]: [] })]);
+    cloud.declare([access({ [BROWSER]: [] })]);
     expect(stepAt((await cloud.plan('--preflight')).plan, urnOf(BROWSER, EVE)).preflight).toMatchObject({
       answer: 'yes',
     });
@@ -349,7 +335,7 @@ describe('a removal', () => {
 
   test('resumes under its digest after its answer was lost', async () => {
     const cloud = await withStray();
-    declare(cloud, [access({ [BROWSER]: [ANN] })]);
+    cloud.declare([access({ [BROWSER]: [ANN] })]);
     const { plan } = await cloud.plan();
     cloud.emulator.addFault({ path: 'setIamPolicy', action: { kind: 'resetAfter' } });
     cloud.emulator.addFault({ path: 'getIamPolicy', nth: 3, times: 100, action: { kind: 'reset' } });
@@ -366,7 +352,7 @@ describe('a removal', () => {
     [ANN, []],
   ])('waits only for its own member, if the new grant of %s is refused', async (member, left) => {
     const cloud = await withStray();
-    declare(cloud, [access({ [BROWSER]: [], [EDITOR]: [member] })]);
+    cloud.declare([access({ [BROWSER]: [], [EDITOR]: [member] })]);
     const message = `User ${member.replace('user:', '')} does not exist.`;
     const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message } };
     cloud.emulator.addFault({ path: 'setIamPolicy', nth: 1, action: { kind: 'respond', status: 400, body } });
@@ -391,12 +377,12 @@ describe('a late member', () => {
     const accountOf = (number: string) => `serviceAccount:${number}-compute@developer.gserviceaccount.com`;
     // The emulator gives the same number again after it is rewound.
     const rehearsal = await emptyProject();
-    declare(rehearsal, [web]);
+    rehearsal.declare([web]);
     await rehearsal.converge();
     const account = accountOf(rehearsal.projectOf('acme-web').name.replace('projects/', ''));
     const cloud = await withStray();
     await byHand(cloud, [[BROWSER, account]]);
-    declare(cloud, [
+    cloud.declare([
       web,
       access({ [BROWSER]: [ANN] }),
       one('builder', BROWSER, accountOf('{{ steps.web.resource.projectNumber }}')),
@@ -415,14 +401,14 @@ describe('a late member', () => {
     const account = google('account', 'iam.serviceAccounts.ensure', { project: 'acme-logs', account_id: 'worker' });
     const member = 'serviceAccount:worker@acme-logs.iam.gserviceaccount.com';
     await byHand(cloud, [[BROWSER, member]]);
-    declare(cloud, [account, access({ [BROWSER]: ['serviceAccount:{{ steps.account.resource.email }}'] })]);
-    expectExit(await cloud.converge(), 0);
+    cloud.declare([account, access({ [BROWSER]: ['serviceAccount:{{ steps.account.resource.email }}'] })]);
+    await cloud.applied();
     expect(live(cloud)).toEqual([`${BROWSER} ${member}`]);
   });
 
   test('that never comes keeps every removal back', async () => {
     const cloud = await withStray();
-    declare(cloud, steps);
+    cloud.declare(steps);
     const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'no' } };
     cloud.emulator.addFault({ method: 'POST', path: '/sinks', action: { kind: 'respond', status: 400, body } });
     expect(stepAt((await cloud.converge()).report, urnOf(BROWSER, EVE)).outcome).toBe('blocked');
@@ -431,7 +417,7 @@ describe('a late member', () => {
 
   test('of an untargeted step is looked up, or else holds the grants that it may be', async () => {
     const cloud = await withStray();
-    declare(cloud, steps);
+    cloud.declare(steps);
     expect(removals(await cloud.plan('--target', 'access'))).toEqual([`${BROWSER} ${EVE} (writer may declare it)`]);
     await cloud.converge('--target', 'sink');
     expect(removals(await cloud.plan('--target', 'access'))).toEqual([`${BROWSER} ${EVE}`]);
@@ -445,7 +431,7 @@ describe('the lockout', () => {
       [OWNER, ANN],
       [OWNER, BO],
     ]);
-    declare(cloud, [access({ [OWNER]: [] })]);
+    cloud.declare([access({ [OWNER]: [] })]);
     const { plan } = await cloud.plan();
     expect(plan.steps.filter(({ change }) => change === 'blocked').map((step) => codesOf(step.diagnostics))).toEqual([
       ['SELF_LOCKOUT'],
@@ -453,14 +439,14 @@ describe('the lockout', () => {
     ]);
     expectExit(await cloud.apply(plan.digest), 5);
     expect(cloud.writes).toEqual([]);
-    expectExit(await cloud.converge('--allow-self-lockout'), 0);
+    await cloud.applied('--allow-self-lockout');
     expect(live(cloud)).toEqual([]);
   });
 
   test('counts the owner that the same write adds, and warns that the caller is not known', async () => {
     const cloud = await emptyProject();
     await byHand(cloud, [[OWNER, BO]]);
-    declare(cloud, [access({ [OWNER]: [ANN] })]);
+    cloud.declare([access({ [OWNER]: [ANN] })]);
     const { report } = await cloud.converge();
     expect(stepAt(report, urnOf(OWNER, BO))).toMatchObject({
       outcome: 'deleted',
@@ -472,7 +458,7 @@ describe('the lockout', () => {
 describe('the authority ends', () => {
   async function withEvesGrants() {
     const cloud = await emptyProject();
-    declare(cloud, [access({ [BROWSER]: [ANN], [EDITOR]: [] })]);
+    cloud.declare([access({ [BROWSER]: [ANN], [EDITOR]: [] })]);
     await cloud.converge();
     await byHand(cloud, [
       [BROWSER, EVE],
@@ -483,9 +469,9 @@ describe('the authority ends', () => {
 
   test('with the input or the step', async () => {
     const cloud = await withEvesGrants();
-    declare(cloud, [access({ [BROWSER]: [ANN] }, null)]);
+    cloud.declare([access({ [BROWSER]: [ANN] }, null)]);
     expectExit(await cloud.plan('--detailed-exitcode'), 0);
-    declare(cloud, [one('other', 'roles/viewer', BO)]);
+    cloud.declare([one('other', 'roles/viewer', BO)]);
     expect(removals(await cloud.plan('--prune'))).toEqual([`${BROWSER} ${ANN}`]);
   });
 

@@ -3,7 +3,7 @@ import { expectExit } from '../../support/e2e/cloud.ts';
 import { grant } from '../../support/e2e/playbooks.ts';
 import { openProject } from '../../support/e2e/resources.ts';
 import { rewinding } from '../shared-set-up.ts';
-import { ANN, access, type Binding, BO, BROWSER, byHand, declare, EDITOR, EVE, live, one, urnOf } from './support.ts';
+import { ANN, access, type Binding, BO, BROWSER, byHand, EDITOR, EVE, live, one, urnOf } from './support.ts';
 
 const emptyProject = rewinding(() => openProject());
 
@@ -20,7 +20,7 @@ describe('a new grant', () => {
   ])('%s', async (_, held, condition, dangers) => {
     const cloud = await emptyProject();
     await byHand(cloud, [held]);
-    declare(cloud, [grant('ann', { project_id: 'acme-logs', role: BROWSER, member: ANN, condition })]);
+    cloud.declare([grant('ann', { project_id: 'acme-logs', role: BROWSER, member: ANN, condition })]);
     expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'create', dangers }]);
   });
 });
@@ -31,7 +31,7 @@ async function withStrays() {
     [EDITOR, BO],
     [EDITOR, EVE],
   ]);
-  declare(cloud, [access({ [EDITOR]: [] })]);
+  cloud.declare([access({ [EDITOR]: [] })]);
   return cloud;
 }
 
@@ -39,7 +39,7 @@ describe("a removal's address", () => {
   test('spares that grant under --exclude, and the plan says what it left out', async () => {
     const cloud = await withStrays();
     const exclude = ['--exclude', urnOf(EDITOR, BO)];
-    expectExit(await cloud.converge(...exclude), 0);
+    await cloud.applied(...exclude);
     expect(live(cloud)).toEqual([`${EDITOR} ${BO}`]);
     const { stdout } = await cloud.run(['plan', 'playbook.yaml', ...exclude]);
     expect(stdout).toContain('1 step that --target or --exclude left out');
@@ -85,8 +85,8 @@ describe('a step that names nobody', () => {
 test('two stacks with one grant are told that it stays for the other', async () => {
   const cloud = await emptyProject();
   for (const stack of ['prod', 'dev']) {
-    declare(cloud, [one('ann', BROWSER, ANN)], { stack });
-    expectExit(await cloud.converge(), 0);
+    cloud.declare([one('ann', BROWSER, ANN)], { stack });
+    await cloud.applied();
   }
   for (const verb of ['plan', 'drift']) {
     const { stdout } = await cloud.run([verb, 'playbook.yaml', '--format', 'json']);
@@ -97,8 +97,8 @@ test('two stacks with one grant are told that it stays for the other', async () 
 
 test('why says what it needs to follow a renamed step', async () => {
   const cloud = await emptyProject();
-  declare(cloud, [one('ann', BROWSER, ANN)]);
-  expectExit(await cloud.converge(), 0);
+  cloud.declare([one('ann', BROWSER, ANN)]);
+  await cloud.applied();
   expect((await cloud.run(['why', 'renamed'])).stdout).toMatch(/renamed\s+step.*infra\.yaml/s);
   expect((await cloud.run(['why', urnOf(BROWSER, BO)])).stdout).not.toContain('infra.yaml');
 });
@@ -106,19 +106,19 @@ test('why says what it needs to follow a renamed step', async () => {
 test("the log follows a step's authoritative, and no plan shows that", async () => {
   const cloud = await emptyProject();
   const recorded = () => cloud.rows.findLast(({ type }) => type === 'provider.fact')?.['provider_fact'];
-  declare(cloud, [access({ [BROWSER]: [ANN] }, null)]);
-  expectExit(await cloud.converge(), 0);
+  cloud.declare([access({ [BROWSER]: [ANN] }, null)]);
+  await cloud.applied();
   expect(recorded()).not.toHaveProperty('authoritative');
 
-  declare(cloud, [access({ [BROWSER]: [ANN] }, 'roles')]);
+  cloud.declare([access({ [BROWSER]: [ANN] }, 'roles')]);
   expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none', record: null }]);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(recorded()).toMatchObject({ authoritative: 'roles', urn: urnOf(BROWSER, ANN) });
   const rows = cloud.rows.length;
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(cloud.rows).toHaveLength(rows);
 
-  declare(cloud, [access({ [BROWSER]: [ANN] }, null)]);
-  expectExit(await cloud.converge(), 0);
+  cloud.declare([access({ [BROWSER]: [ANN] }, null)]);
+  await cloud.applied();
   expect(recorded()).not.toHaveProperty('authoritative');
 });

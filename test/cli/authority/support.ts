@@ -70,5 +70,3 @@ export function removals({ plan }: { readonly plan: { readonly steps: readonly S
     })
     .sort();
 }
-
-export { declare } from '../../support/e2e/verbs.ts';

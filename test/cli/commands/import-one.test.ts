@@ -3,7 +3,7 @@ import { locateResource } from '../../../src/providers/google/inventory/locate.t
 import { ACCOUNT, expectExit, ORG, SEED } from '../../support/e2e/cloud.ts';
 import { FOLDER } from '../../support/e2e/yandex.ts';
 import { signIn } from '../../support/personal-login.ts';
-import { converged, NET } from '../yandex/support.ts';
+import { NET, openConverged } from '../yandex/support.ts';
 
 const SHOP = 'projects/acme-shop';
 const TOPIC = `${SHOP}/topics/orders`;
@@ -58,7 +58,7 @@ test("import takes one of Google's resources", async () => {
 });
 
 test("import takes one of Yandex's resources, with the steps that it needs", async () => {
-  const cloud = await converged([NET]);
+  const cloud = await openConverged([NET]);
   for (const n of [1, 2])
     await cloud.yc(
       ...`vpc subnet create --name sub${n} --network-name net --zone ru-central1-a --range 10.${n}.0.0/24`.split(' '),

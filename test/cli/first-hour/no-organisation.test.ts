@@ -23,7 +23,7 @@ async function open(seed: object) {
 test('infra/project takes an existing project as it is, and only enables its APIs', async () => {
   const { cloud, declareStep } = await open(PERSONAL);
   declareStep({ use: 'infra/project', with: { project: 'solo-shop', services: ['run'] } });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(cloud.writes).toEqual(['POST /v1/projects/solo-shop/services/run.googleapis.com:enable']);
   expectExit(await cloud.plan('--detailed-exitcode'), 0);
 });
@@ -32,7 +32,7 @@ test('infra/project creates a project without a parent', async () => {
   const { cloud, declareStep } = await open(PERSONAL);
   declareStep({ use: 'infra/project', with: { project: 'solo-blog', billing_account: ACCOUNT_ID, services: ['run'] } });
   expectExit(await cloud.plan('--preflight'), 0);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(cloud.projectOf('solo-blog').parent).toBeUndefined();
   expectExit(await cloud.plan('--detailed-exitcode'), 0);
 });
@@ -51,7 +51,7 @@ test('a step that loses its parent leaves the project and its billing where they
   await cloud.converge();
   cloud.resetRequests();
   declareStep({ use: 'infra/project', with: { project: 'acme-shop' } });
-  expectExit(await cloud.converge('--prune'), 0);
+  await cloud.applied('--prune');
   expect(cloud.writes).toEqual([]);
   expectExit(await cloud.run(['drift', 'playbook.yaml']), 0);
 });

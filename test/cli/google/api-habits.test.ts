@@ -173,7 +173,7 @@ it.each([
     }),
     google('bound', 'cloudresourcemanager.tagBindings.ensure', bound, { protect }),
   ]);
-  const { summary, digest } = JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+  const { summary, digest } = await cloud.json('destroy', 'playbook.yaml');
   expect(summary.delete).toBe(deletes);
   expectExit(await cloud.run(['destroy', 'playbook.yaml', '--confirm', digest]), protect ? 2 : 0);
   expectExit(await cloud.run(['destroy', 'playbook.yaml', '--confirm', digest]), protect ? 2 : 0);

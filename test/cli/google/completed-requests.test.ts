@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
-import { declare } from '../../support/e2e/keys.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps, destroyAll, openProject, PROJECT } from '../../support/e2e/resources.ts';
 
@@ -145,7 +144,7 @@ it.each([
   ['spanner.instances', `${PROJECT}/instances/main`, { instanceType: 'FREE_INSTANCE', nodeCount: 1 }, 'free instance'],
 ])('refuses to create %s with %3$j', async (kind, name, fields, words) => {
   const cloud = await openProject();
-  declare(cloud, ensure(kind, name, fields));
+  cloud.declare(ensure(kind, name, fields));
   const { change, diagnostics } = stepAt((await cloud.plan()).plan, 'it');
   expect([change, diagnostics.at(-1)?.detail]).toEqual(['blocked', expect.stringContaining(words)]);
 });
@@ -167,7 +166,7 @@ it("runs a PostgreSQL database's statements after its create, and again if they 
     databaseDialect: 'POSTGRESQL',
     extraStatements: statements,
   });
-  declare(cloud, steps);
+  cloud.declare(steps);
   cloud.emulator.addFault({ path: '/ddl', nth: 1, action: { kind: 'respond', status: 400 } });
   expect((await cloud.converge()).code).not.toBe(0);
   expect(cloud.emulator.requests.flatMap(({ body }) => body ?? [])).toEqual([
@@ -188,7 +187,7 @@ it('creates a secondary cluster of AlloyDB by its own method, and refuses to del
     'clusters:createsecondary',
     'instances:createsecondary',
   ]);
-  declare(cloud, [google('it', 'alloydb.clusters.instances.delete', { name: `${name}/instances/a` })]);
+  cloud.declare([google('it', 'alloydb.clusters.instances.delete', { name: `${name}/instances/a` })]);
   expect(stepAt((await cloud.plan()).plan, 'it').change).toBe('blocked');
 });
 
@@ -204,7 +203,7 @@ it("turns a replica's binary log on after its create", async () => {
 
 it('warns of a new MySQL instance without a password', async () => {
   const cloud = await openProject();
-  declare(cloud, ensure('sqladmin.instances', `${PROJECT}/instances/a`, { databaseVersion: 'MYSQL_8_0' }));
+  cloud.declare(ensure('sqladmin.instances', `${PROJECT}/instances/a`, { databaseVersion: 'MYSQL_8_0' }));
   const { change, diagnostics } = stepAt((await cloud.plan()).plan, 'it');
   expect([change, diagnostics.at(-1)?.detail]).toEqual(['create', expect.stringContaining('without a password')]);
 });
@@ -231,7 +230,7 @@ it("removes a new cluster's default pool if the step asks for that", async () =>
 
 it('owns a new cluster whose default pool it could not remove', async () => {
   const cloud = await openStrict();
-  declare(cloud, withoutDefaultPool);
+  cloud.declare(withoutDefaultPool);
   cloud.emulator.addFault({ method: 'DELETE', action: { kind: 'lroError', error: { code: 9, message: 'no' } } });
   expect(stepAt((await cloud.converge()).report, 'it').outcome).toBe('failed');
   expect(JSON.stringify(cloud.rows.slice(-2))).toContain('"origin":"created"');

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
+import { ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { google, type Step } from '../../support/e2e/playbooks.ts';
 
 const GLOBAL = 'projects/acme-shop/global';
@@ -75,6 +75,6 @@ outputs: { network: "${ID}" }
   });
   const warning = { code: 'ID_AS_LINK', hint: expect.stringContaining(`name: ${GLOBAL}/networks/main`) };
   expect((await cloud.plan()).plan.diagnostics).toMatchObject([warning]);
-  expectExit(await cloud.converge('--target', 'base'), 0);
+  await cloud.applied('--target', 'base');
   expect((await cloud.plan()).plan.diagnostics).toMatchObject([warning]);
 });

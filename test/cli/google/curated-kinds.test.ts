@@ -41,7 +41,7 @@ function openOrganization() {
 }
 
 async function destroy(cloud: Cloud) {
-  const { digest } = JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+  const { digest } = await cloud.json('destroy', 'playbook.yaml');
   return await cloud.run(['destroy', 'playbook.yaml', '-q', '--confirm', digest]);
 }
 

@@ -28,7 +28,7 @@ test("a view is authorised once it exists, the dataset's step leaves that alone,
   const step = authorize({ resource: '{{ steps.sales.resource }}', reader: '{{ steps.daily.resource }}' });
   cloud.write({ defaults: { stack: 'data' }, steps: [...OTHERS, step] });
   expect(JSON.stringify(stepAt((await cloud.plan()).plan, 'allowed'))).toContain('role-gained');
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(await accessOf(cloud)).toEqual([OWNER, VIEW]);
 
   // The same step by its names.
@@ -40,7 +40,7 @@ test("a view is authorised once it exists, the dataset's step leaves that alone,
   expectExit(await cloud.run(['drift', 'playbook.yaml', '--grants', '--strict']), 0);
 
   cloud.write({ defaults: { stack: 'data' }, steps: OTHERS });
-  expectExit(await cloud.converge('--prune'), 0);
+  await cloud.applied('--prune');
   expect(await accessOf(cloud)).toEqual([OWNER]);
 });
 

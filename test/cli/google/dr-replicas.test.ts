@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
-import { declare } from '../../support/e2e/keys.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps, destroyAll, PROJECT } from '../../support/e2e/resources.ts';
 
@@ -49,17 +48,17 @@ it('builds a primary with its DR replica in one run, and destroys both in one ru
 it('moves the designation to a new replica before it prunes the old one, and then prunes the designation', async () => {
   const cloud = await openStrict();
   await applySteps(cloud, [primary(), replica(), designation()]);
-  declare(cloud, [primary(), replica('other'), designation('acme-logs:other')]);
+  cloud.declare([primary(), replica('other'), designation('acme-logs:other')]);
   cloud.resetRequests();
-  expectExit(await cloud.converge('--prune'), 0);
+  await cloud.applied('--prune');
   expect(cloud.emulator.requests.map(({ method }) => method).filter((one) => one !== 'GET')).toEqual([
     'POST',
     'PATCH',
     'DELETE',
   ]);
   expect(designated(cloud)).toBe('acme-logs:other');
-  declare(cloud, [primary(), replica('other')]);
-  expectExit(await cloud.converge('--prune'), 0);
+  cloud.declare([primary(), replica('other')]);
+  await cloud.applied('--prune');
   expect(designated(cloud)).toBeUndefined();
   expectExit(await cloud.drift('--strict'), 0);
 });
@@ -94,7 +93,7 @@ it.each([
 ])('blocks a primary (%s) whose own step names a new replica', async (_, applied) => {
   const cloud = await openStrict();
   if (applied.length > 0) await applySteps(cloud, applied);
-  declare(cloud, [primary(INLINE), replica()]);
+  cloud.declare([primary(INLINE), replica()]);
   const { plan } = await cloud.plan();
   expect(plan.steps.map(({ change }) => change)).toEqual(['blocked', 'blocked']);
   expect(stepAt(plan, 'main').diagnostics[0]?.hint).toContain('google.sqladmin.instances.drReplicas.ensure');
@@ -106,9 +105,9 @@ it("names an existing replica in the primary's step, and hands that over to a st
   await applySteps(cloud, [primary(INLINE), replica()]);
   expect(designated(cloud)).toBe('acme-logs:spare');
   expectExit(await cloud.drift('--strict'), 0);
-  declare(cloud, [primary(), replica(), designation()]);
+  cloud.declare([primary(), replica(), designation()]);
   cloud.resetRequests();
-  for (const _ of [1, 2]) expectExit(await cloud.converge('--prune'), 0);
+  for (const _ of [1, 2]) await cloud.applied('--prune');
   expect(cloud.writes).toEqual([]);
   expectExit(await cloud.drift('--strict'), 0);
   expectExit(await destroyAll(cloud, '--include-found'), 0);
@@ -118,7 +117,7 @@ it("names an existing replica in the primary's step, and hands that over to a st
 it('reads and deletes a designation by steps', async () => {
   const cloud = await openStrict();
   await applySteps(cloud, [primary(), replica(), designation()]);
-  declare(cloud, [google('all', 'sqladmin.instances.drReplicas.list', { parent: MAIN })]);
+  cloud.declare([google('all', 'sqladmin.instances.drReplicas.list', { parent: MAIN })]);
   expect(
     (
       await cloud.run([
@@ -141,7 +140,7 @@ it.each([
   [{ name: `${MAIN}/drReplicas/spare`, failoverDrReplicaName: 'spare' }, 'must end in /drReplicas/failover'],
 ])('refuses the input %j', async (input, words) => {
   const cloud = await openStrict();
-  declare(cloud, [google('dr', 'sqladmin.instances.drReplicas.ensure', input)]);
+  cloud.declare([google('dr', 'sqladmin.instances.drReplicas.ensure', input)]);
   const ended = await cloud.run(['plan', 'playbook.yaml']);
   expect(ended.stdout + ended.stderr).toContain(words);
 });

@@ -58,7 +58,7 @@ describe('a site', () => {
   test('is uploaded, edited and pruned, whatever its files are called', async () => {
     const names = ['index.html', 'css/main.css', '[id] (1).js', 'grüße 100%.txt', '{{ x }}.txt', 'password', '404'];
     const cloud = await openSite([...names, '.env']);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     for (const name of names) expect(String(await download(cloud, name))).toBe(name);
     expect(cloud.writes).toHaveLength(names.length + 1);
     expect(await changes(cloud)).toEqual([]);
@@ -74,7 +74,7 @@ describe('a site', () => {
   test('takes no part of a name for the syntax of a URL, or for another bucket', async () => {
     const names = ['News #12.pdf', 'font.eot?v=1', '-/a', 'b/other/o/x', 'x'];
     const cloud = await openSite(names);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     for (const name of names) expect(String(await download(cloud, name))).toBe(name);
     expect(await changes(cloud)).toEqual([]);
     expect(await deviations(cloud)).toEqual([]);
@@ -90,7 +90,7 @@ describe('a site', () => {
   test('is compared by its own reads where a key hides the checksums from the list', async () => {
     const options = { kmsKeyName: `${PROJECT}/locations/us/keyRings/main/cryptoKeys/files` };
     const cloud = await openSite(numbered(6), [bucket, { ...pages(), options }]);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect(JSON.stringify(await cloud.outOfBand('GET', '/storage/v1/b/acme-site/o'))).not.toContain('md5Hash');
     expect(await deviations(cloud)).toEqual([]);
     cloud.writeText('public/p0001.html', 'new');
@@ -137,7 +137,7 @@ describe('a site', () => {
     const cloud = await openSite(['a', 'b']);
     const outputs = { link: '{{ steps.page.a.resource.id }}' };
     declareSite(cloud, [bucket, pages(), { ...zip(), depends_on: ['page[a]'] }, single], { outputs });
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     remove(cloud, 'public');
     expectExit(await cloud.run(['plan', 'playbook.yaml', '--prune']), 3);
     expectExit(await cloud.run(['orphans', 'playbook.yaml']), 3);
@@ -157,7 +157,7 @@ describe('a site', () => {
 
   test("is not pruned by another playbook's destroy while it is unbuilt", async () => {
     const cloud = await openSite(['a']);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     // The loop moves to another playbook of the stack, so the log still names this one.
     cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml, site.yaml]');
     declareSite(cloud, [pages()], {}, 'site.yaml');
@@ -168,7 +168,7 @@ describe('a site', () => {
 
   test('keeps the objects of a loop that has moved to an unbuilt stack', async () => {
     const cloud = await openSite(['a']);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     cloud.writeText('infra.yaml', 'stacks: { prod: { playbooks: [playbook.yaml] }, web: { playbooks: [web.yaml] } }');
     declareSite(cloud, [pages()], { defaults: cloud.defaults }, 'web.yaml');
     declareSite(cloud, [bucket], { filesets: undefined });
@@ -185,7 +185,7 @@ describe('a site', () => {
 
   test('is read object by object if its list is refused, or never ends', async () => {
     const cloud = await openSite(numbered(50));
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     const list = '/storage/v1/b/acme-site/o';
     const body = { items: [], nextPageToken: 'more' };
     for (const [action, pages] of [
@@ -212,7 +212,7 @@ describe('a site', () => {
   test('is read by its list, folds its updates, and names each deletion', async () => {
     const names = numbered(60);
     const cloud = await openSite(names, [bucket]);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     const reads = async (...argv: readonly string[]) => {
       cloud.resetRequests();
       expectExit(await cloud.run([...argv, 'playbook.yaml']), 0);
@@ -248,7 +248,7 @@ describe('an archive', () => {
   test('changes with contents and the executable bit alone, and deploys its function again', async () => {
     const names = ['api_key', 'auth/token', 'index.js', 'password'];
     const cloud = await openSite([...names, '.env'], [bucket, zip(), hook]);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     const unpacked = Object.entries(unzipSync(await download(cloud, 'app.zip')));
     expect(unpacked.map(([name, bytes]) => [name, Buffer.from(bytes).toString()])).toEqual(names.map((n) => [n, n]));
 
@@ -303,7 +303,7 @@ test('a module uploads its own fileset, a given one and its own file, each from 
     { step: 'plain', action: OBJECTS, input: { bucket: 'acme-site', name: 'plain', file: 'public/a' } },
   ];
   declareSite(cloud, workflow, { inputs: { given: { type: 'object' } }, defaults: undefined }, 'web/site.yaml');
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const contents = await Promise.all(['given', 'own', 'plain'].map((name) => download(cloud, name)));
   expect(contents.map(String)).toEqual(['a', "the module's", "the module's"]);
   remove(cloud, 'public');

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
-import { declare } from '../../support/e2e/keys.ts';
 import { google, type Step } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
 
@@ -18,7 +17,7 @@ function cutLog(cloud: Cloud, further: number): void {
 
 /** The create has arrived, and the request after it has not. Returns the digest of the killed run. */
 async function killBeforeFollowUp(cloud: Cloud, steps: readonly Step[], followUp: object, further: number) {
-  declare(cloud, steps);
+  cloud.declare(steps);
   cloud.emulator.addFault({ ...followUp, nth: 1, action: { kind: 'respond', status: 400 } });
   const { digest } = (await cloud.plan()).plan;
   expect((await cloud.apply(digest)).code).not.toBe(0);
@@ -101,13 +100,13 @@ it.each([0, 1])('names the default pool of a killed create until it is gone (fur
   expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toContain('Left alone: 1 unfinished create.');
 
   await applySteps(cloud, [...BARE_CLUSTER, google('pool', 'container.clusters.nodePools.delete', { name: POOL })]);
-  declare(cloud, BARE_CLUSTER);
+  cloud.declare(BARE_CLUSTER);
   expect(stepAt((await cloud.plan()).plan, 'it').diagnostics).not.toContainEqual(NAMES_POOL);
 });
 
 it('names the default pool after a create whose response was lost', async () => {
   const cloud = await openStrict();
-  declare(cloud, BARE_CLUSTER);
+  cloud.declare(BARE_CLUSTER);
   cloud.emulator.addFault({ method: 'POST', path: '/clusters', nth: 1, action: { kind: 'resetAfter' } });
   expect(stepAt((await cloud.converge()).report, 'it').diagnostics).toContainEqual(NAMES_POOL);
 });

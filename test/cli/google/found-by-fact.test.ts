@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
-import { confirmed, deviations, planSteps } from '../../support/e2e/verbs.ts';
+import { confirmedWrites, deviations, planSteps } from '../../support/e2e/verbs.ts';
 
 const folder = google('team', 'dataform.teamFolders.ensure', {
   parent: `${PROJECT}/locations/us-east1`,
@@ -16,7 +16,7 @@ it('a resource that Google names and does not list is read and deleted by the na
   expect(await deviations(cloud)).toEqual([]);
   // No read can try the API before the create, so the first plan asks whether it is enabled.
   expect(new Set(cloud.reads)).toEqual(new Set([`GET /v1/${PROJECT}/services`, `GET ${path}`]));
-  expect(await confirmed(cloud, 'destroy')).toEqual([`DELETE ${path}`]);
+  expect(await confirmedWrites(cloud, 'destroy')).toEqual([`DELETE ${path}`]);
 });
 
 it('its create is not repeated after a lost answer until somebody has looked', async () => {

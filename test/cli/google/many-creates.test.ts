@@ -84,7 +84,7 @@ describe('a list shows absence', () => {
 
   it('of no resource that the log owns', async () => {
     const cloud = await cloudFor([topic(5)]);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     cloud.write({ steps: topics(8), defaults: { stack: 'prod' } });
     answerLists(cloud, answer({}));
     expect(stepAt((await cloud.plan()).plan, 'topic_5').change).toBe('none');

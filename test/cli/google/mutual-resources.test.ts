@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { type Cloud, expectExit, stepAt } from '../../support/e2e/cloud.ts';
-import { declare } from '../../support/e2e/keys.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps, destroyAll, openProject, PROJECT } from '../../support/e2e/resources.ts';
 
@@ -23,7 +22,7 @@ describe.each([
 
   it('blocks a new primary that lists its secondary', async () => {
     const cloud = await openProject();
-    declare(cloud, [primary(listing), secondary]);
+    cloud.declare([primary(listing), secondary]);
     const { plan } = await cloud.plan();
     expect(plan.steps.map(({ change }) => change)).toEqual(['blocked', 'blocked']);
     expect(stepAt(plan, 'main').diagnostics[0]?.hint).toContain(`Leave ${field} out`);
@@ -77,7 +76,7 @@ describe('an AlloyDB secondary', () => {
     expect((await destroyAll(cloud)).stdout).toContain('only together with its cluster');
     expect(cloud.writes).toEqual([]);
 
-    declare(cloud, others);
+    cloud.declare(others);
     const forget = ['forget', String(stepAt(plan, 'reader').urn), '--stack', 'prod', '--format', 'json'];
     expectExit(await cloud.run([...forget, '--confirm', JSON.parse((await cloud.run(forget)).stdout).digest]), 0);
     expectExit(await destroyAll(cloud), 0);
@@ -87,7 +86,7 @@ describe('an AlloyDB secondary', () => {
 
 it("names the step for a network's peerings", async () => {
   const cloud = await openProject();
-  declare(cloud, [ensure('net', 'compute.networks', `${PROJECT}/global/networks/hub`, { peerings: [{ name: 'a' }] })]);
+  cloud.declare([ensure('net', 'compute.networks', `${PROJECT}/global/networks/hub`, { peerings: [{ name: 'a' }] })]);
   const { failure } = await cloud.fail(['plan', 'playbook.yaml']);
   expect(failure.diagnostics[0]?.hint).toContain('google.compute.networks.peerings.ensure');
 });

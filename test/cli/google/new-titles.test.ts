@@ -148,7 +148,7 @@ describe('a new title means another resource', () => {
     const theirs = { displayName: 'New', combiner: 'OR', userLabels: { a: '1' } };
     await cloud.outOfBand('POST', `/v3/${PROJECT}/alertPolicies`, theirs, 'monitoring');
     expect(await changesOf(cloud, [alert('New')])).toEqual(['delete']);
-    expectExit(await cloud.converge('--prune'), 0);
+    await cloud.applied('--prune');
     expect(await titlesIn(cloud)).toEqual(['New']);
   });
 

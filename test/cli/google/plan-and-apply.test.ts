@@ -142,7 +142,7 @@ it.concurrent('a report step shows the change that enforce would make, held; wit
 it.concurrent('report shows drift against the recorded values', async () => {
   const cloud = await openCloudInside({ seed: SEED });
   cloud.write({ steps: [project('web', RENAME)] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   await cloud.outOfBand('PATCH', '/v3/projects/acme-web?updateMask=displayName', { displayName: 'By hand' });
   const { plan } = await cloud.plan('--reconcile', 'report');
   expect(stepAt(plan, 'web')).toMatchObject({

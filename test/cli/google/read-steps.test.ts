@@ -30,7 +30,7 @@ it.each([
 ])('reads %s after the steps that create it, wherever they are written', async (_, read) => {
   const cloud = await openCloudInside();
   expect(await waits(cloud, [read, topic('orders'), API, shop()])).toBe(true);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
 });
 
 it('waits only for an update that can change the result', async () => {
@@ -59,7 +59,7 @@ it('knows the values of a read that the update of its resource leaves alone', as
   const member = 'serviceAccount:{{ steps.read.resource.projectNumber }}@cloudservices.gserviceaccount.com';
   const user = grant('agent', { project_id: ID, role: 'roles/viewer', member });
   cloud.write({ steps: [shop(), PROJECT, user] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.write({ steps: [shop(RED), PROJECT, user] });
   const { plan } = await cloud.plan();
   expect(stepAt(plan, 'agent').change).toBe('none');
@@ -74,7 +74,7 @@ it('grants a role on a folder from a list to a member from a read that waits', a
   const top = google('top', 'cloudresourcemanager.folders.list', { parent: ORG });
   const user = grant('agent', { folder: '{{ steps.top.resource.folders[0].name }}', role: 'roles/viewer', member });
   cloud.write({ steps: [top, PROJECT, user, shop()] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(cloud.membersOf(cloud.folderNamed('prod').name, 'roles/viewer')).toHaveLength(1);
 });
 
@@ -98,7 +98,7 @@ it('names a resource by a list to which the plan adds, and destroys that resourc
     }),
   ];
   cloud.write({ defaults: { stack: 'tags', protect: false }, steps });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const destroy = ['destroy', 'playbook.yaml', '--format', 'json'];
   const { digest, summary } = JSON.parse((await cloud.run(destroy)).stdout);
   expect(summary).toMatchObject({ delete: 4, blocked: 0, undeclared: 0 });

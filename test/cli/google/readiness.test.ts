@@ -71,7 +71,7 @@ describe('a resource in progress', () => {
     const cloud = await open({ readySeconds: 600 });
     const name = `${AT}/${kind.split('.')[1]}/main`;
     write(cloud, google('main', `${kind}.ensure`, { name }));
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     write(cloud, google('main', `${kind}.ensure`, { name, ...edit }));
     const applied = await timed(cloud, () => cloud.converge());
     expectExit(applied, 0);
@@ -105,7 +105,7 @@ describe('a resource in progress', () => {
   it('is awaited for a step with work that needs it through an unchanged step', async () => {
     const cloud = await open();
     write(cloud, web('1'), needing('web', topic('events')));
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     await cloud.outOfBand('POST', '/_emulator/knobs', SLOW);
     await cloud.outOfBand('PATCH', `/v2/${AT}/services/web?updateMask=description`, { description: 'x' }, 'run');
     write(cloud, web('1'), needing('web', topic('events')), needing('events', topic('audit')));
@@ -147,7 +147,7 @@ describe('a resource in progress', () => {
 it('reports a state that no rule knows, and does not wait for it', async () => {
   const cloud = await open();
   write(cloud, topic('events'));
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const body = { name: `${P}/topics/events`, state: 'PONDERING' };
   cloud.emulator.addFault({ method: 'GET', path: '/topics/events', action: { kind: 'respond', status: 200, body } });
   write(cloud, topic('events'), needing('events', topic('audit')));
@@ -209,7 +209,7 @@ describe('pinned traffic', () => {
   it('is named as soon as a newer revision is planned, unless the step declares it', async () => {
     const cloud = await open();
     write(cloud, web('1'));
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     await cloud.outOfBand('PATCH', `/v2/${AT}/services/web?updateMask=traffic`, { traffic }, 'run');
     cloud.clock.advance(MINUTE);
     expect(await codes(cloud)).toEqual([]);
@@ -235,7 +235,7 @@ describe('a job with runExecutionToken', () => {
   async function withFailedMigration() {
     const cloud = await open();
     write(cloud, ...release('1'), needing('migrate', topic('events')));
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     const action = { kind: 'lroErrorAfter', error: { code: 9, message: 'Exit code 1.' } } as const;
     cloud.emulator.addFault({ method: 'PATCH', path: '/jobs/migrate', nth: 1, action });
     write(cloud, ...release('2'), needing('migrate', topic('events')));
@@ -262,7 +262,7 @@ describe('a job with runExecutionToken', () => {
     expect(cloud.writes).toEqual([]);
 
     write(cloud, ...release('3'));
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect(await executions(cloud)).toBe(3);
   });
 
@@ -301,7 +301,7 @@ describe('a job with runExecutionToken', () => {
   it('goes back to a token that has run, and does not run it again', async () => {
     const cloud = await withFailedMigration();
     write(cloud, ...release('1'));
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect(await executions(cloud)).toBe(2);
     expectExit(await cloud.plan('--detailed-exitcode'), 0);
   });
@@ -324,7 +324,7 @@ describe('a job with runExecutionToken', () => {
   it('only names an execution that Google no longer has', async () => {
     const cloud = await open();
     write(cloud, ...release('1'));
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     await cloud.outOfBand('DELETE', `/v2/${AT}/jobs/migrate/executions/migrate-1`, undefined, 'run');
     const planned = await cloud.plan('--detailed-exitcode');
     expectExit(planned, 0);
@@ -365,13 +365,13 @@ describe('until', () => {
     expect((await timed(cloud, () => cloud.converge())).minutes).toBeCloseTo(2, 0);
     expect(codesOf(stepAt((await cloud.plan()).plan, 'gate').diagnostics)).toEqual(['NOT_READY']);
     expect(flat(await cloud.drift('--stack', 'shop'))).toContain('resource.labels.open is missing');
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
 
     write(cloud, gate({ timeout: '2m' }), topic('events', { gate: '{{ steps.gate.resource.labels.open }}' }));
     const { plan } = await cloud.plan();
     expectExit(await cloud.apply(plan.digest), 6);
     await openGate(cloud);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect(flat(await cloud.run(['plan', 'playbook.yaml']))).toContain('everything is as');
   });
 

@@ -195,7 +195,7 @@ it.concurrent('a folder that was deleted comes back by undelete, where the log k
   const cloud = await openCloudInside();
   const input = { parent: ORG, display_name: '00-shared' };
   cloud.write({ steps: [folder('shared', input)] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const { name } = cloud.folderNamed('00-shared');
   await cloud.outOfBand('DELETE', `/v3/${name}`);
   cloud.write({ steps: [folder('shared', { ...input, undelete: true })] });

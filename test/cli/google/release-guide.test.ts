@@ -38,7 +38,7 @@ it.each([
   const cloud = withPlaybook(await open());
   const states: string[] = [];
   for (const flags of STAGES) {
-    expectExit(await cloud.converge(...flags), 0);
+    await cloud.applied(...flags);
     const { plan } = await cloud.plan(...flags);
     expect(plan.steps).toMatchObject(Array(2).fill({ change: 'none', diagnostics: [] }));
     states.push(await stateOf(cloud));
@@ -55,12 +55,12 @@ it.each([
 it('a failed migration holds the release until its next attempt', async () => {
   const cloud = withPlaybook(await openRealisticCloud({ seed }));
   const [first = [], second = []] = STAGES;
-  expectExit(await cloud.converge(...first), 0);
+  await cloud.applied(...first);
   const action = { kind: 'lroErrorAfter', error: { code: 9, message: 'Exit code 1.' } } as const;
   cloud.emulator.addFault({ method: 'PATCH', path: '/jobs/migrate', nth: 1, action });
   expectExit(await cloud.converge(...second), 7);
   expectExit(await cloud.converge(...second), 5);
   expect(await stateOf(cloud)).toBe('2 run, web-v1 ready, web-v1 100');
-  expectExit(await cloud.converge(...second, '--set', 'attempt=2'), 0);
+  await cloud.applied(...second, '--set', 'attempt=2');
   expect(await stateOf(cloud)).toBe('3 run, web-v2 ready, web-v2 0, web-v1 100');
 });

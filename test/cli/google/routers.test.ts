@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
-import { declare } from '../../support/e2e/keys.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps, destroyAll, PROJECT } from '../../support/e2e/resources.ts';
 
@@ -49,7 +48,7 @@ it.each([
 ])('blocks a router (%s) whose own step links to a new tunnel', async (_, applied) => {
   const cloud = await openStrict();
   await applySteps(cloud, applied);
-  declare(cloud, [network, inline(), tunnel]);
+  cloud.declare([network, inline(), tunnel]);
   const { plan } = await cloud.plan();
   expect(plan.steps.map(({ change }) => change)).toEqual(['none', 'blocked', 'blocked']);
   expect(stepAt(plan, 'router').diagnostics).toMatchObject([
@@ -77,9 +76,9 @@ it.each([[{}], [{ interfaces: [], bgpPeers: [] }]])(
   'hands elements over to steps of their own, from %j',
   async (rest) => {
     const cloud = await openWithInlineLink();
-    declare(cloud, [network, router(rest), tunnel, link, peer()]);
+    cloud.declare([network, router(rest), tunnel, link, peer()]);
     cloud.resetRequests();
-    for (const _ of [1, 2]) expectExit(await cloud.converge('--prune'), 0);
+    for (const _ of [1, 2]) await cloud.applied('--prune');
     expect(cloud.writes).toEqual([]);
     expectExit(await destroyAll(cloud, '--include-found'), 0);
     expect(cloud.state.resources).toEqual({});
@@ -90,7 +89,7 @@ it('creates no peer with an MD5 key, and deletes one together with its key', asy
   const cloud = await openStrict();
   const md5AuthenticationKeyName = 'office-key';
   await applySteps(cloud, [network, router(), tunnel, link]);
-  declare(cloud, [peer({ md5AuthenticationKeyName })]);
+  cloud.declare([peer({ md5AuthenticationKeyName })]);
   expect(stepAt((await cloud.plan()).plan, 'peer').change).toBe('blocked');
   const lists = { bgpPeers: [{ ...PEER, md5AuthenticationKeyName }], md5AuthenticationKeys: [{ name: 'office-key' }] };
   await cloud.outOfBand('PATCH', `/compute/v1/${ROUTER}`, lists, 'compute');

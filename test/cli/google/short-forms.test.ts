@@ -161,7 +161,7 @@ it('defaults.input leaves the released steps of other kinds as they were', async
   const service = ensure('run.services', { name: `${LOCATION}/services/web` }, {}, 'web');
   const seen = google('seen', 'run.services.describe', { name: '{{ steps.web.resource.name }}' });
   const cloud = await cloudOf([list, service, seen], defaults);
-  const { steps } = JSON.parse((await cloud.run(['plan', 'playbook.yaml', '--offline', '--format', 'json'])).stdout);
+  const { steps } = await cloud.json('plan', 'playbook.yaml', '--offline');
   const urls = steps.map(({ would_call }: { would_call: { url: string }[] }) =>
     would_call[0]?.url.replace(/.*\/v\d\//, ''),
   );

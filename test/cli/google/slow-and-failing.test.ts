@@ -100,7 +100,7 @@ describe('patience', () => {
   ])('counts a grant that an earlier run made %i minutes ago (exit %i)', async (minutes, code) => {
     const cloud = await open({ grantSeconds: minutes === 0 ? 200 : 3600 });
     write(cloud, account, ...secret);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     cloud.clock.advance(minutes * MINUTE);
     write(cloud, account, ...secret, reading('key'));
     const applied = await applyAsText(cloud);
@@ -113,7 +113,7 @@ describe('patience', () => {
     const pubsub = enable('api', { project_id: 'acme-shop', service_name: 'pubsub.googleapis.com' });
     const topic = google('topic', 'pubsub.topics.ensure', { name: `${P}/topics/events` });
     write(cloud, pubsub);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     write(cloud, pubsub, topic);
     const before = cloud.clock.now();
     expect(codesOf(stepAt((await cloud.plan()).plan, 'topic').diagnostics)).toContain('API_DISABLED');
@@ -122,7 +122,7 @@ describe('patience', () => {
 
     const other = await open();
     write(other, pubsub, topic, google('topics', 'pubsub.topics.list', { parent: P }, {}, { depends_on: ['api'] }));
-    expectExit(await other.converge(), 0);
+    await other.applied();
   });
 
   it("writes one parent's policies one at a time", async () => {
@@ -134,7 +134,7 @@ describe('patience', () => {
         spec: { rules: [{ enforce: true }] },
       });
     write(cloud, ...['compute.requireOsLogin', 'sql.restrictPublicIp', 'compute.disableSerialPortAccess'].map(policy));
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect(cloud.emulator.requests.filter(({ status }) => status === 409)).toEqual([]);
   });
 });
@@ -156,7 +156,7 @@ describe('a failed operation', () => {
       would_call: [{ url: expect.stringContaining('forceNewRevision') }],
     });
     expect(codesOf(step.diagnostics)).toEqual(['FAILED_STATE']);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect((await cloud.report('drift --stack shop playbook.yaml')).code).toBe(0);
   });
 
@@ -164,12 +164,12 @@ describe('a failed operation', () => {
     const cloud = await open();
     const env = [{ name: 'MODE', value: 'live' }];
     write(cloud, service({ env }));
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     write(cloud, service({ env: [...env, { name: 'BREAKS', value: 'it' }] }));
     failNext(cloud, 'PATCH', '/services/app');
     expectExit(await cloud.converge(), 7);
     write(cloud, service({ env }));
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect(JSON.stringify(cloud.state)).toContain('MODE');
     expect(JSON.stringify(cloud.emulator.requests.findLast(({ method }) => method === 'PATCH')?.body)).not.toContain(
       'BREAKS',
@@ -199,7 +199,7 @@ describe('a failed operation', () => {
     const edited = await applyAsText(cloud);
     expect(edited.code).toBe(6);
     expect(edited.minutes).toBeLessThan(1);
-    expectExit(await cloud.converge('--replace', 'instance'), 0);
+    await cloud.applied('--replace', 'instance');
   });
 
   it('leaves the question of ownership open while the resource is unreadable', async () => {
@@ -212,7 +212,7 @@ describe('a failed operation', () => {
     const action = { kind: 'respond', status: 400, body } as const;
     cloud.emulator.addFault({ method: 'GET', path: '/services/app$', nth: 2, times: 2, action });
     expect(stepAt((await cloud.apply(plan.digest)).report, 'service').outcome).toBe('uncertain');
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     const destroy = await cloud.run(['destroy', 'playbook.yaml', '--format', 'json']);
     expect(JSON.parse(destroy.stdout).summary.delete).toBe(1);
   });
@@ -236,7 +236,7 @@ it('goes on past the databases of a stopped instance, and says that they were no
     google(name, 'sqladmin.instances.databases.ensure', { name: `${INSTANCE}/databases/${name}` });
   const using = (image: string) => service({ image, env: [{ name: 'DB', value: '{{ steps.app.resource.name }}' }] });
   write(cloud, instance(), database('app'), using('shop/app:1'));
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   await cloud.outOfBand('PATCH', `/v1/${INSTANCE}`, { settings: { activationPolicy: 'NEVER' } });
   cloud.clock.advance(30 * MINUTE);
   const idle = await cloud.run(['plan', 'playbook.yaml']);
@@ -264,7 +264,7 @@ it('blocks the users and databases that a plan would change after it has stopped
   const user = (name: string, parent = INSTANCE) =>
     google(name, 'sqladmin.instances.users.ensure', { name: `${parent}/users/${name}`, type: 'CLOUD_IAM_USER' });
   write(cloud, instance(), database('app'), user('old'));
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
 
   const byResult = user('new', `${P}/instances/{{ steps.instance.resource.name }}`);
   write(cloud, instance({ activationPolicy: 'NEVER' }), database('app'), database('reports'), byResult);
@@ -273,7 +273,7 @@ it('blocks the users and databases that a plan would change after it has stopped
   expect(changes.sort()).toEqual([...Array(3).fill('blocked INSTANCE_STOPPED'), 'none', 'update']);
 
   write(cloud, instance({ activationPolicy: 'ALWAYS' }), database('app'), database('reports'), byResult);
-  expectExit(await cloud.converge('--prune'), 0);
+  await cloud.applied('--prune');
   write(cloud, instance({ activationPolicy: 'NEVER' }), database('app'), database('reports'), byResult);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
 });

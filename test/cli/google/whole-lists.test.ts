@@ -169,7 +169,7 @@ describe('a resource is read alone', () => {
   it('before its update, which then goes ahead', async () => {
     const cloud = await withFiveTopics();
     declareIn(cloud, [topic(0, { labels: { team: 'ours' } }), ...topics(5).slice(1)]);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     const [list, own] = [`GET ${TOPICS}`, `${TOPICS}/topic-0`];
     expect(cloud.requests).toEqual([list, list, `GET ${own}`, `PATCH ${own}`, `GET ${own}`]);
   });

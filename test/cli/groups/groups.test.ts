@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
-import { confirmed, drift, owned } from '../../support/e2e/ownership.ts';
+import { confirmed, driftDocument, owned } from '../../support/e2e/ownership.ts';
 import { google } from '../../support/e2e/playbooks.ts';
-import { applied, at, browser, changes, declare, group, joinByHand, member, membersOf, nameOf } from './support.ts';
+import { at, browser, changes, group, joinByHand, member, membersOf, nameOf, openGroups } from './support.ts';
 
 const ANN = member('ann', 'admins');
 const OTHER = google('org', 'cloudresourcemanager.organizations.get', { organization: ORG });
@@ -16,62 +16,60 @@ async function expectConverged(cloud: Cloud, expected: readonly string[], ...fla
 
 describe('a new display name', () => {
   test.each(['Org admins', 'Dev/Ops', '2026'])('is an update under the first URN, from %s too', async (first) => {
-    const cloud = await applied([group('admins', { displayName: first }, { protect: false }), ANN]);
+    const cloud = await openGroups([group('admins', { displayName: first }, { protect: false }), ANN]);
     const { urn } = stepAt((await cloud.plan()).plan, 'admins');
-    declare(cloud, [group('admins', { displayName: 'New' }, { protect: false }), ANN]);
+    cloud.declare([group('admins', { displayName: 'New' }, { protect: false }), ANN]);
     await expectConverged(cloud, ['update admins'], '--prune');
     expect(stepAt((await cloud.plan()).plan, 'admins').urn).toBe(urn);
-    expectExit(await drift(cloud, '--stack', 'prod', 'playbook.yaml'), 0);
-    declare(cloud, [OTHER]);
-    expectExit(await cloud.converge('--prune'), 0);
+    expectExit(await driftDocument(cloud, '--stack', 'prod', 'playbook.yaml'), 0);
+    cloud.declare([OTHER]);
+    await cloud.applied('--prune');
     expect([nameOf(cloud, 'admins'), (await owned(cloud)).document.owned]).toEqual(['', []]);
   });
 
   test('may be swapped, or go to a new group', async () => {
     const named = (name: string, displayName: string) => group(name, { displayName });
-    const cloud = await applied([named('a', 'One'), named('b', 'Two')]);
-    declare(cloud, [named('a', 'Two'), named('b', 'One')]);
+    const cloud = await openGroups([named('a', 'One'), named('b', 'Two')]);
+    cloud.declare([named('a', 'Two'), named('b', 'One')]);
     await expectConverged(cloud, ['update a', 'update b']);
-    declare(cloud, [named('a', 'Old'), named('b', 'One'), named('c', 'One'), named('d', 'New'), named('e', 'New')]);
+    cloud.declare([named('a', 'Old'), named('b', 'One'), named('c', 'One'), named('d', 'New'), named('e', 'New')]);
     await expectConverged(cloud, ['update a', 'create c', 'create d', 'create e']);
   });
 
   test('is undone if somebody gave it by hand, also for a group that the log lacks', async () => {
-    const cloud = await applied([group('admins')]);
+    const cloud = await openGroups([group('admins')]);
     await cloud.outOfBand('PATCH', `/v1/${nameOf(cloud, 'admins')}`, { displayName: 'x' }, 'cloudidentity');
-    declare(cloud, [group('admins', { groupKey: { id: 'Admins@acme.example' } })]);
+    cloud.declare([group('admins', { groupKey: { id: 'Admins@acme.example' } })]);
     expect(changes(await cloud.plan('--eventlog', 'other.jsonl'))).toEqual(['update admins']);
     await expectConverged(cloud, ['update admins']);
   });
 
   test('leaves an unanswered create with its own group', async () => {
     const cloud = await openCloudInside();
-    declare(cloud, [group('admins', { displayName: 'Team' })]);
+    cloud.declare([group('admins', { displayName: 'Team' })]);
     const { plan } = await cloud.plan();
     cloud.emulator.addFault({ method: 'POST', path: '/groups', action: { kind: 'resetAfter' } });
     cloud.emulator.addFault({ method: 'GET', path: '/groups', nth: 2, times: 100, action: { kind: 'reset' } });
     expectExit(await cloud.apply(plan.digest), 7);
     cloud.emulator.clearFaults();
     const { urn } = stepAt(plan, 'admins');
-    declare(cloud, [group('staff', { displayName: 'Team' })], { stack: 'other' });
+    cloud.declare([group('staff', { displayName: 'Team' })], { stack: 'other' });
     expect(stepAt((await cloud.plan()).plan, 'staff').urn).not.toBe(urn);
-    declare(cloud, [group('admins', { displayName: 'Renamed' })]);
+    cloud.declare([group('admins', { displayName: 'Renamed' })]);
     expect(stepAt((await cloud.plan()).plan, 'admins').urn).toBe(urn);
   });
 
   test('never leads a destroy to another group with that name', async () => {
     const team = (name: string) => group(name, { displayName: 'Team' }, { protect: false });
-    const cloud = await applied([team('admins')]);
-    declare(cloud, [team('staff')]);
-    expect(
-      changes({ plan: JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout) }),
-    ).toEqual([]);
+    const cloud = await openGroups([team('admins')]);
+    cloud.declare([team('staff')]);
+    expect(changes({ plan: await cloud.json('destroy', 'playbook.yaml') })).toEqual([]);
   });
 
   test('does not keep a destroy from the group', async () => {
-    const cloud = await applied([group('admins', { displayName: 'Org admins' }, { protect: false }), ANN]);
-    declare(cloud, [group('admins', { displayName: 'New' }, { protect: false }), ANN]);
-    expectExit(await cloud.converge(), 0);
+    const cloud = await openGroups([group('admins', { displayName: 'Org admins' }, { protect: false }), ANN]);
+    cloud.declare([group('admins', { displayName: 'New' }, { protect: false }), ANN]);
+    await cloud.applied();
     expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml')).done, 0);
     expect((await owned(cloud)).document.owned).toEqual([]);
   });
@@ -85,8 +83,8 @@ describe('a new display name', () => {
       title: 'Office',
       basic: { conditions: [{ regions: ['DE'] }] },
     });
-    const cloud = await applied([policy('default'), level]);
-    declare(cloud, [policy('Main policy'), level]);
+    const cloud = await openGroups([policy('default'), level]);
+    cloud.declare([policy('Main policy'), level]);
     await expectConverged(cloud, ['update policy'], '--prune');
     expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml')).done, 0);
     expect((await owned(cloud)).document.owned).toEqual([]);
@@ -95,44 +93,44 @@ describe('a new display name', () => {
 
 describe("a group's address", () => {
   test("can't be changed in place", async () => {
-    const cloud = await applied([group('admins')]);
-    declare(cloud, [group('admins', { groupKey: { id: at('root') } })]);
+    const cloud = await openGroups([group('admins')]);
+    cloud.declare([group('admins', { groupKey: { id: at('root') } })]);
     expect(changes(await cloud.plan('--prune'))).toEqual(['blocked admins']);
   });
 
   test('names a new group if another stack shares the old one, which no replacement could delete', async () => {
-    const cloud = await applied([group('admins')]);
-    declare(cloud, [group('admins')], { stack: 'dev' });
-    expectExit(await cloud.converge(), 0);
-    declare(cloud, [group('admins', { groupKey: { id: at('root') } })], { stack: 'dev' });
+    const cloud = await openGroups([group('admins')]);
+    cloud.declare([group('admins')], { stack: 'dev' });
+    await cloud.applied();
+    cloud.declare([group('admins', { groupKey: { id: at('root') } })], { stack: 'dev' });
     expect(changes(await cloud.plan())).toEqual(['create admins']);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect(changes(await cloud.plan())).toEqual([]);
   });
 
   test('is declared by one step only', async () => {
     const cloud = await openCloudInside();
-    declare(cloud, [group('admins'), group('again', { groupKey: { id: at('admins') } })]);
+    cloud.declare([group('admins'), group('again', { groupKey: { id: at('admins') } })]);
     expect(codesOf((await cloud.fail(['plan', 'playbook.yaml'])).failure.diagnostics)).toEqual(['DUPLICATE_URN']);
   });
 });
 
 test('a prune and a destroy keep a group and its members', async () => {
-  const cloud = await applied([group('admins'), ANN]);
+  const cloud = await openGroups([group('admins'), ANN]);
   await confirmed(cloud, 'destroy', 'playbook.yaml');
-  declare(cloud, [OTHER]);
+  cloud.declare([OTHER]);
   expect(changes(await cloud.plan('--prune')).map((one) => one.split(' ')[0])).toEqual(['held', 'held']);
   expect([cloud.writes, membersOf(cloud, 'admins')]).toEqual([[], ['ann']]);
 });
 
 test("a member who was removed and added by hand is not pruned as the stack's own", async () => {
-  const cloud = await applied([group('admins'), ANN]);
+  const cloud = await openGroups([group('admins'), ANN]);
   const [membership] = Object.keys(cloud.state.resources).filter((key) => key.includes('/memberships/'));
   await cloud.outOfBand('DELETE', `/v1/${membership?.replace('//cloudidentity/', '')}`, undefined, 'cloudidentity');
   await joinByHand(cloud, 'ann', 'admins');
-  declare(cloud, [group('admins'), member('ann', 'admins', { roles: [{ name: 'MEMBER' }, { name: 'OWNER' }] })]);
-  expectExit(await cloud.converge(), 0);
-  declare(cloud, [group('admins')]);
+  cloud.declare([group('admins'), member('ann', 'admins', { roles: [{ name: 'MEMBER' }, { name: 'OWNER' }] })]);
+  await cloud.applied();
+  cloud.declare([group('admins')]);
   await cloud.converge('--prune');
   expect(membersOf(cloud, 'admins')).toEqual(['ann']);
 });
@@ -143,7 +141,7 @@ describe('a grant to a group', () => {
     async (defaults) => {
       const cloud = await openCloudInside();
       const grants = [browser('one', `group:${at('Admins')}`), browser('two', `group:${at('staff')}`)];
-      declare(cloud, [...grants, group('admins'), group('staff'), member('admins', 'staff')], defaults);
+      cloud.declare([...grants, group('admins'), group('staff'), member('admins', 'staff')], defaults);
       const { plan } = await cloud.plan();
       expect(['one', 'two'].map((address) => stepAt(plan, address).depends_on)).toEqual([['admins'], ['staff']]);
       expect(stepAt(plan, 'admins_in_staff').depends_on).toContain('admins');
@@ -153,14 +151,14 @@ describe('a grant to a group', () => {
 
   test('is sent again while IAM does not know the new group', async () => {
     const cloud = await openCloudInside();
-    declare(cloud, [group('admins'), browser('grant', `group:${at('admins')}`)]);
+    cloud.declare([group('admins'), browser('grant', `group:${at('admins')}`)]);
     const error = { code: 400, status: 'INVALID_ARGUMENT', message: `Group ${at('admins')} does not exist.` };
     cloud.emulator.addFault({
       path: 'setIamPolicy',
       times: 1,
       action: { kind: 'respond', status: 400, body: { error } },
     });
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect(cloud.membersOf(ORG, 'roles/browser')).toEqual([`group:${at('admins')}`]);
   });
 });
@@ -176,7 +174,7 @@ function importOrganisation(cloud: Cloud) {
 
 test('import writes the groups of an organisation, and their members', async () => {
   const sameName = { displayName: 'Team' };
-  const cloud = await applied([group('admins', sameName), group('staff', sameName), ANN]);
+  const cloud = await openGroups([group('admins', sameName), group('staff', sameName), ANN]);
   const { playbook } = JSON.parse((await importOrganisation(cloud)).stdout);
   expect(playbook).toContain(at('ann'));
   expect(playbook).not.toMatch(/groups\/\d/);
@@ -220,10 +218,10 @@ describe('import from a server whose response is not one of Google', () => {
 });
 
 test("a delete step that names another stack's group by its id is told the URN that this stack can forget", async () => {
-  const cloud = await applied([group('admins')]);
+  const cloud = await openGroups([group('admins')]);
   const urn = (await owned(cloud)).document.owned[0]?.urn;
   const deletion = google('out', 'cloudidentity.groups.delete', { name: nameOf(cloud, 'admins') });
-  declare(cloud, [deletion], { stack: 'other' });
+  cloud.declare([deletion], { stack: 'other' });
   expect((await cloud.plan()).plan.steps[0]?.diagnostics).toMatchObject([
     { code: 'NOT_OURS', hint: expect.stringContaining(`infra forget ${urn} `) },
   ]);

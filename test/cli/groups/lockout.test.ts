@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { expectExit, ORG, type Planned } from '../../support/e2e/cloud.ts';
+import { ORG, type Planned } from '../../support/e2e/cloud.ts';
 import { confirmed } from '../../support/e2e/ownership.ts';
 import { grant } from '../../support/e2e/playbooks.ts';
-import { applied, at, browser, changes, declare, group, joinByHand, member, membersOf } from './support.ts';
+import { at, browser, changes, group, joinByHand, member, membersOf, openGroups } from './support.ts';
 
 const admin = (step: string, principal: string) =>
   grant(step, { organization: ORG, role: 'roles/resourcemanager.organizationAdmin', member: principal });
@@ -13,13 +13,13 @@ const lockouts = ({ plan }: Planned) =>
   plan.steps.flatMap(({ diagnostics }) => diagnostics.filter(({ code }) => code === 'SELF_LOCKOUT'));
 
 test("the last administrators' group keeps its members when a prune or a destroy is refused", async () => {
-  const cloud = await applied([admins(), ANN, ADMIN]);
+  const cloud = await openGroups([admins(), ANN, ADMIN]);
   await confirmed(cloud, 'destroy', 'playbook.yaml');
-  declare(cloud, [browser('other', `user:${at('bo')}`)]);
+  cloud.declare([browser('other', `user:${at('bo')}`)]);
   await cloud.converge('--prune');
   expect(membersOf(cloud, 'admins')).toEqual(['ann']);
-  declare(cloud, [admin('heir', `user:${at('bo')}`)]);
-  expectExit(await cloud.converge('--prune'), 0);
+  cloud.declare([admin('heir', `user:${at('bo')}`)]);
+  await cloud.applied('--prune');
   expect(membersOf(cloud, 'admins')).toEqual([]);
 });
 
@@ -27,9 +27,9 @@ test.each([
   ['a prune', {}, ['--prune']],
   ['an authoritative step', { authoritative: true }, []],
 ])("%s that empties the last administrators' group gets a warning", async (_, input, flags) => {
-  const cloud = await applied([admins(), ANN, ADMIN]);
+  const cloud = await openGroups([admins(), ANN, ADMIN]);
   const planOf = (...more: readonly (typeof ANN)[]) => {
-    declare(cloud, [admins(input), ADMIN, ...more]);
+    cloud.declare([admins(input), ADMIN, ...more]);
     return cloud.plan(...flags);
   };
   const emptied = await planOf();

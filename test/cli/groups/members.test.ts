@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { type Cloud, codesOf, expectExit, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
-import { drift, owned } from '../../support/e2e/ownership.ts';
+import { driftDocument, owned } from '../../support/e2e/ownership.ts';
 import { google } from '../../support/e2e/playbooks.ts';
-import { applied, at, changes, dangerTexts, declare, group, joinByHand, member, membersOf, nameOf } from './support.ts';
+import { at, changes, dangerTexts, group, joinByHand, member, membersOf, nameOf, openGroups } from './support.ts';
 
 const ADMINS = `group:${at('admins')}`;
 const [ANN, BO] = [member('ann', 'admins'), member('bo', 'admins')];
 const ONLY = { authoritative: true };
 
 async function findings(cloud: Cloud, ...flags: readonly string[]) {
-  const { code, document } = await drift(cloud, 'playbook.yaml', ...flags);
+  const { code, document } = await driftDocument(cloud, 'playbook.yaml', ...flags);
   return { code, grants: document['grants'] ?? [] };
 }
 
@@ -19,18 +19,18 @@ function eveAsFound(cloud: Cloud, role = 'MEMBER') {
 
 test('a plan names who joins, rises and leaves, and in which group', async () => {
   const cloud = await openCloudInside();
-  declare(cloud, [group('admins'), ANN]);
+  cloud.declare([group('admins'), ANN]);
   expect(dangerTexts(await cloud.plan())).toEqual([`${at('ann')} gains MEMBER on ${ADMINS}`]);
   await cloud.converge();
-  declare(cloud, [group('admins'), member('ann', 'admins', { roles: [{ name: 'MEMBER' }, { name: 'OWNER' }] })]);
+  cloud.declare([group('admins'), member('ann', 'admins', { roles: [{ name: 'MEMBER' }, { name: 'OWNER' }] })]);
   expect(dangerTexts(await cloud.plan())).toEqual([`${at('ann')} gains OWNER on ${ADMINS}`]);
-  declare(cloud, [group('admins')]);
+  cloud.declare([group('admins')]);
   expect(dangerTexts(await cloud.plan('--prune'))).toEqual([`${at('ann')} loses MEMBER on ${ADMINS}`]);
 });
 
 describe('a member who joined by hand', () => {
   test('is found by --grants, and judged by the policies', async () => {
-    const cloud = await applied([group('admins'), ANN]);
+    const cloud = await openGroups([group('admins'), ANN]);
     await joinByHand(cloud, 'eve', 'admins', 'OWNER');
     expect(await findings(cloud)).toEqual({ code: 0, grants: [] });
     expect(await findings(cloud, '--grants')).toEqual({ code: 2, grants: [eveAsFound(cloud, 'OWNER')] });
@@ -38,17 +38,17 @@ describe('a member who joined by hand', () => {
     const types = 'resourceTypes: [cloudidentity.googleapis.com/Membership]\nmethodTypes: [CREATE]';
     cloud.writeText('owners.yaml', `name: owners\n${types}\ncondition: ${condition}\nactionType: DENY\n`);
     cloud.writeText('infra.yaml', 'policies: [owners.yaml]\n');
-    const { document } = await drift(cloud, 'playbook.yaml', '--grants');
+    const { document } = await driftDocument(cloud, 'playbook.yaml', '--grants');
     expect(document['violations']).toMatchObject([{ policy: 'owners', urn: expect.stringContaining(at('eve')) }]);
   });
 
   test('is not passed over if the members are unreadable', async () => {
-    const cloud = await applied([group('admins')]);
+    const cloud = await openGroups([group('admins')]);
     cloud.deny('/memberships');
-    expect(codesOf((await drift(cloud, 'playbook.yaml', '--grants')).document.diagnostics)).toEqual([
+    expect(codesOf((await driftDocument(cloud, 'playbook.yaml', '--grants')).document.diagnostics)).toEqual([
       'GRANTS_UNCHECKED',
     ]);
-    declare(cloud, [group('admins', ONLY)]);
+    cloud.declare([group('admins', ONLY)]);
     expect(changes(await cloud.plan())).toEqual(['blocked admins']);
   });
 });
@@ -58,9 +58,9 @@ describe('an authoritative step', () => {
     ['of the group', [group('admins', ONLY), ANN, member('cy', 'admins')]],
     ['of a membership', [group('admins'), member('ann', 'admins', { authoritative: 'roles' }), member('cy', 'admins')]],
   ])('%s removes strangers and leavers, after the new members have joined', async (_, steps) => {
-    const cloud = await applied([group('admins'), ANN, BO]);
+    const cloud = await openGroups([group('admins'), ANN, BO]);
     await joinByHand(cloud, 'eve', 'admins');
-    declare(cloud, steps);
+    cloud.declare(steps);
     expect((await findings(cloud)).grants).toContainEqual(eveAsFound(cloud));
     const planned = await cloud.plan();
     const lost = dangerTexts(planned).filter((text) => text.includes('loses'));
@@ -74,68 +74,68 @@ describe('an authoritative step', () => {
   });
 
   test('leaves the members of other stacks, and of held and skipped steps', async () => {
-    const cloud = await applied([group('admins')]);
+    const cloud = await openGroups([group('admins')]);
     const cy = google('cy', 'cloudidentity.groups.memberships.ensure', {
       parent: nameOf(cloud, 'admins'),
       preferredMemberKey: { id: at('cy') },
     });
-    declare(cloud, [cy], { stack: 'other' });
-    expectExit(await cloud.converge(), 0);
+    cloud.declare([cy], { stack: 'other' });
+    await cloud.applied();
     for (const who of ['Ann', 'bo']) await joinByHand(cloud, who, 'admins', 'MANAGER');
-    declare(cloud, [group('admins', ONLY), member('ann', 'admins', {}, { dry_run: true }), { ...BO, when: false }]);
+    cloud.declare([group('admins', ONLY), member('ann', 'admins', {}, { dry_run: true }), { ...BO, when: false }]);
     expect(changes(await cloud.plan()).filter((one) => one.startsWith('delete'))).toEqual([]);
   });
 
   test('leaves a declared member whom Google lists under another address, or whom the older field names', async () => {
-    const cloud = await applied([group('admins'), ANN]);
+    const cloud = await openGroups([group('admins'), ANN]);
     const [membership] = Object.keys(cloud.state.resources).filter((key) => key.includes('/memberships/'));
     const renamed = { preferredMemberKey: { id: at('ann.lee') } };
     await cloud.outOfBand('PATCH', `/v1/${membership?.replace('//cloudidentity/', '')}`, renamed, 'cloudidentity');
     await joinByHand(cloud, 'bo', 'admins');
     const input = { parent: nameOf(cloud, 'admins'), memberKey: { id: at('bo') } };
     const older = google('bo', 'cloudidentity.groups.memberships.ensure', input, { version: 'v1beta1' });
-    declare(cloud, [group('admins', ONLY), ANN, older]);
+    cloud.declare([group('admins', ONLY), ANN, older]);
     expect(changes(await cloud.plan()).filter((one) => one.startsWith('delete'))).toEqual([]);
   });
 
   test('removes nobody who joined after the plan, and nobody without enforce', async () => {
-    const cloud = await applied([group('admins', ONLY), ANN]);
+    const cloud = await openGroups([group('admins', ONLY), ANN]);
     await joinByHand(cloud, 'eve', 'admins');
     const { plan } = await cloud.plan();
     await joinByHand(cloud, 'fay', 'admins');
     expect((await cloud.run(['apply', 'playbook.yaml', '--confirm', plan.digest ?? ''])).code).not.toBe(0);
     expect(cloud.writes).toEqual([]);
-    declare(cloud, [group('admins', ONLY), ANN], { reconcile: 'report' });
+    cloud.declare([group('admins', ONLY), ANN], { reconcile: 'report' });
     expect(changes(await cloud.plan())).toEqual([`held ${at('eve')}`, `held ${at('fay')}`]);
   });
 
   test('records a leaver who is gone already', async () => {
-    const cloud = await applied([group('admins', ONLY), ANN]);
+    const cloud = await openGroups([group('admins', ONLY), ANN]);
     const [membership] = Object.keys(cloud.state.resources).filter((key) => key.includes('/memberships/'));
     await cloud.outOfBand('DELETE', `/v1/${membership?.replace('//cloudidentity/', '')}`, undefined, 'cloudidentity');
-    declare(cloud, [group('admins', ONLY)]);
-    expectExit(await cloud.converge(), 0);
+    cloud.declare([group('admins', ONLY)]);
+    await cloud.applied();
     expect((await owned(cloud)).document.owned).toHaveLength(1);
   });
 
   test('keeps the members of a dynamic group', async () => {
     const dynamicGroupMetadata = { queries: [{ resourceType: 'USER', query: 'true' }] };
-    const cloud = await applied([group('admins', { ...ONLY, dynamicGroupMetadata })]);
+    const cloud = await openGroups([group('admins', { ...ONLY, dynamicGroupMetadata })]);
     await joinByHand(cloud, 'eve', 'admins');
     expect(changes(await cloud.plan())).toEqual([]);
   });
 
   test("is never made by the playbook's defaults, and refuses other values", async () => {
-    const cloud = await applied([group('admins'), ANN]);
+    const cloud = await openGroups([group('admins'), ANN]);
     await joinByHand(cloud, 'eve', 'admins');
     const grant = google('grant', 'iam.bindings.ensure', {
       resource: 'organizations/123456789012',
       role: 'roles/browser',
       member: ADMINS,
     });
-    declare(cloud, [group('admins'), ANN, grant], { input: { authoritative: 'roles' } });
+    cloud.declare([group('admins'), ANN, grant], { input: { authoritative: 'roles' } });
     expect(changes(await cloud.plan())).toEqual(['create grant']);
-    declare(cloud, [group('admins', { authoritative: 'all' })]);
+    cloud.declare([group('admins', { authoritative: 'all' })]);
     expect(codesOf((await cloud.fail(['plan', 'playbook.yaml'])).failure.diagnostics)).toEqual(['INVALID_VALUE']);
   });
 });
@@ -143,12 +143,12 @@ describe('an authoritative step', () => {
 test("a preview is authoritative on its own group, although it could not poll the group's create", async () => {
   const cloud = await openCloudInside({ operationPolls: 1 });
   cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml]\nstacks:\n  pr-1: { ephemeral: true }\n');
-  declare(cloud, [group('admins', ONLY), ANN], { stack: 'pr-1' });
+  cloud.declare([group('admins', ONLY), ANN], { stack: 'pr-1' });
   cloud.deny('/operations/');
   for (const step of ['admins', 'ann_in_admins']) {
     const { code, report } = await cloud.converge();
     expect([code, stepAt(report, step).outcome]).toEqual([7, 'pending']);
   }
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(changes(await cloud.plan())).toEqual([]);
 });

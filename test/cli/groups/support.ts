@@ -1,4 +1,4 @@
-import { type Cloud, expectExit, ORG, openCloudInside, type Planned } from '../../support/e2e/cloud.ts';
+import { type Cloud, ORG, openCloudInside, type Planned } from '../../support/e2e/cloud.ts';
 import { google, grant, type Step } from '../../support/e2e/playbooks.ts';
 
 const CUSTOMER = 'customers/C01234567';
@@ -29,10 +29,10 @@ export const member = (who: string, groupStep: string, input = {}, keys = {}) =>
 export const browser = (step: string, principal: string) =>
   grant(step, { organization: ORG, role: 'roles/browser', member: principal });
 
-export async function applied(steps: readonly Step[], defaults = {}): Promise<Cloud> {
+export async function openGroups(steps: readonly Step[], defaults = {}): Promise<Cloud> {
   const cloud = await openCloudInside();
   cloud.declare(steps, defaults);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.resetRequests();
   return cloud;
 }
@@ -67,5 +67,3 @@ export async function joinByHand(cloud: Cloud, who: string, groupName: string, r
   const body = { preferredMemberKey: { id: at(who) }, roles };
   await cloud.outOfBand('POST', `/v1/${nameOf(cloud, groupName)}/memberships`, body, 'cloudidentity');
 }
-
-export { declare } from '../../support/e2e/verbs.ts';

@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { type Cloud, codesOf, expectExit, ORG } from '../../support/e2e/cloud.ts';
-import { applied, at, browser, declare, group, joinByHand, member, nameOf } from './support.ts';
+import { at, browser, group, joinByHand, member, nameOf, openGroups } from './support.ts';
 
 const ANN = `user:${at('ann')}`;
 const [ADMINS, STAFF] = [`group:${at('admins')}`, `group:${at('staff')}`];
@@ -22,7 +22,7 @@ async function why(cloud: Cloud, ...argv: readonly string[]) {
 }
 
 test("lists a member's roles from the log, directly and through nested groups, each with its step", async () => {
-  const cloud = await applied(STEPS);
+  const cloud = await openGroups(STEPS);
   for (const spelling of [ANN, at('ANN')])
     expect(await why(cloud, spelling)).toMatchObject({
       code: 0,
@@ -45,17 +45,14 @@ test("lists a member's roles from the log, directly and through nested groups, e
 });
 
 test('names a renamed step as its playbook does now, and ends in a circle of groups', async () => {
-  const cloud = await applied([...STEPS, member('staff', 'admins')]);
+  const cloud = await openGroups([...STEPS, member('staff', 'admins')]);
   cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml]\n');
-  declare(
-    cloud,
-    STEPS.map((step) => (step.step === 'own' ? { ...step, step: 'renamed' } : step)),
-  );
+  cloud.declare(STEPS.map((step) => (step.step === 'own' ? { ...step, step: 'renamed' } : step)));
   expect((await why(cloud, ANN)).roles).toMatchObject([{ step: 'renamed' }, { step: 'of_staff' }]);
 });
 
 test('--grants adds what no stack owns, and says where it has looked', async () => {
-  const cloud = await applied(STEPS);
+  const cloud = await openGroups(STEPS);
   await joinByHand(cloud, 'eve', 'staff');
   const bindings = [...(cloud.policyOf(ORG)?.bindings ?? []), { role: 'roles/viewer', members: [`user:${at('eve')}`] }];
   await cloud.outOfBand('POST', `/v3/${ORG}:setIamPolicy`, { policy: { bindings } });
@@ -76,7 +73,7 @@ test('--grants adds what no stack owns, and says where it has looked', async () 
 });
 
 test('--grants fails where it could not look, and still lists the rest', async () => {
-  const cloud = await applied(STEPS);
+  const cloud = await openGroups(STEPS);
   // Without its stored plan, the log leads to no playbook.
   rmSync(`${cloud.folder}/.infra/plans`, { recursive: true });
   const withoutAuth = await why(cloud, ANN, '--grants');
@@ -89,10 +86,10 @@ test('--grants fails where it could not look, and still lists the rest', async (
 });
 
 test('finds a member under the address that Google stores, and under its alias', async () => {
-  const cloud = await applied([group('admins')]);
+  const cloud = await openGroups([group('admins')]);
   await cloud.outOfBand('POST', '/_emulator/knobs', { addressAliases: [`${at('jo')}=${at('joanna')}`] });
-  declare(cloud, [group('admins'), member('jo', 'admins'), browser('own', `user:${at('jo')}`)]);
-  expectExit(await cloud.converge(), 0);
+  cloud.declare([group('admins'), member('jo', 'admins'), browser('own', `user:${at('jo')}`)]);
+  await cloud.applied();
   for (const name of ['jo', 'joanna'])
     expect(await why(cloud, `user:${at(name)}`)).toMatchObject({
       roles: [{ step: 'own' }],
@@ -101,7 +98,7 @@ test('finds a member under the address that Google stores, and under its alias',
 });
 
 test('--grants finds a declared membership under the new address of its member', async () => {
-  const cloud = await applied([group('admins'), member('ann', 'admins'), browser('of_admins', ADMINS)]);
+  const cloud = await openGroups([group('admins'), member('ann', 'admins'), browser('of_admins', ADMINS)]);
   const [membership] = Object.keys(cloud.state.resources).filter((key) => key.includes('/memberships/'));
   const renamed = { preferredMemberKey: { id: at('ann.lee') } };
   await cloud.outOfBand('PATCH', `/v1/${membership?.replace('//cloudidentity/', '')}`, renamed, 'cloudidentity');
@@ -112,7 +109,7 @@ test('--grants finds a declared membership under the new address of its member',
 });
 
 test('warns of a --stack that the log does not know', async () => {
-  const cloud = await applied([group('admins')]);
+  const cloud = await openGroups([group('admins')]);
   expect(codesOf((await why(cloud, ANN, '--stack', 'prd')).diagnostics)).toEqual(['UNKNOWN_STACK']);
   expect((await why(cloud, ANN, '--stack', 'prod')).diagnostics).toEqual([]);
 });

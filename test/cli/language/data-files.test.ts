@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { expectExit, ORG } from '../../support/e2e/cloud.ts';
 import { enable, grant, project } from '../../support/e2e/playbooks.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { addressesOf, cloudWith, errorsIn, errorsOf, evaluate, SHARED } from './support.ts';
+import { addressesOf, errorsIn, errorsOf, evaluate, openPlaybook, SHARED } from './support.ts';
 
 const loop = { in: '{{ data.p }}', iterator: 'p' };
 const project_id = '{{ iter.p.key }}';
@@ -33,7 +33,7 @@ const withFile = (text: string, name = 'acme-web') => ({
 test('a pattern or a list gives a map by file name, and a path gives the content', async () => {
   const files = { 'd/a.yaml': 'n: 0123', 'd/b.json': '[2]', 'd/e/c.yml': 'no' };
   const data = { all: 'd/**/*', list: ['d/a.yaml', 'd/?.yaml', 'd/e/*.yml'], one: 'd/b.json' };
-  const cloud = await cloudWith({ files, data, workload: { n: '{{ data.all.a.n }}' } });
+  const cloud = await openPlaybook({ files, data, workload: { n: '{{ data.all.a.n }}' } });
   const a = { n: '0123' };
   expect(await evaluate(cloud, '[data, workload.n]')).toEqual([
     { all: { a, b: [2], c: 'no' }, list: { a, c: 'no' }, one: [2] },
@@ -67,7 +67,11 @@ test('a large JSON file gives the values and the errors of a small one', async (
     files: { 'p.json': `\uFEFF{\r\n${text} }${padding}` },
   });
   const large = (text: string) => small(text, ' '.repeat(300_000));
-  expect(await evaluate(await cloudWith(large(web)), "data.p['acme-web'].ids")).toEqual(['9007199254740993', '1.0', 2]);
+  expect(await evaluate(await openPlaybook(large(web)), "data.p['acme-web'].ids")).toEqual([
+    '9007199254740993',
+    '1.0',
+    2,
+  ]);
   for (const text of [web, web.replace('parent', 'parents'), `${web}, ${web}`]) {
     const errors = await errorsOf({ ...large(text), steps });
     expect(errors).toMatch(/p\.json:[23]/);
@@ -76,7 +80,7 @@ test('a large JSON file gives the values and the errors of a small one', async (
 });
 
 test('a file over the size limit is refused', async () => {
-  const cloud = await cloudWith(withFile(PARENT));
+  const cloud = await openPlaybook(withFile(PARENT));
   truncateSync(join(cloud.folder, 'd/acme-web.yaml'), 65 * 1024 * 1024);
   expect(await errorsIn(cloud)).toContain('64 MiB');
 });
@@ -86,7 +90,7 @@ test.each(['OUT/a.yaml', 'OUT/*.yaml', 'folder/*.yaml', 'link.yaml', 'l*.yaml', 
   async (path) => {
     const outside = temporaryFolder();
     writeFileSync(join(outside, 'a.yaml'), 'n: 1');
-    const cloud = await cloudWith({ data: { p: path.replace('OUT', relative(temporaryFolder(), outside)) } });
+    const cloud = await openPlaybook({ data: { p: path.replace('OUT', relative(temporaryFolder(), outside)) } });
     symlinkSync(outside, join(cloud.folder, 'folder'));
     symlinkSync(join(outside, 'a.yaml'), join(cloud.folder, 'link.yaml'));
     expect(await errorsIn(cloud)).toContain("outside the playbook's folder");
@@ -119,7 +123,7 @@ test("a fault in a file's name is reported at that file", async () => {
 });
 
 test('a stored plan keeps the files as they were', async () => {
-  const cloud = await cloudWith(withFile(PARENT));
+  const cloud = await openPlaybook(withFile(PARENT));
   const { plan } = await cloud.plan();
   rmSync(join(cloud.folder, 'd/acme-web.yaml'));
   expectExit(await cloud.run(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']), 5);
@@ -128,7 +132,7 @@ test('a stored plan keeps the files as they were', async () => {
 });
 
 test('a stored plan omits a file that contains a secret', async () => {
-  const cloud = await cloudWith(withFile(`${PARENT}password: hunter2-hunter2`));
+  const cloud = await openPlaybook(withFile(`${PARENT}password: hunter2-hunter2`));
   await cloud.plan();
   const [stored] = readdirSync(join(cloud.folder, '.infra/plans'));
   expect(cloud.readText(`.infra/plans/${stored}`)).not.toContain('hunter2');

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { runInfra } from '../../support/cli-host.ts';
 import { ORG } from '../../support/e2e/cloud.ts';
 import { folder } from '../../support/e2e/playbooks.ts';
-import { addressesOf, cloudWith, errorsOf, evaluate } from './support.ts';
+import { addressesOf, errorsOf, evaluate, openPlaybook } from './support.ts';
 
 test.each<[string, unknown]>([
   ['[1] + workload.none | default([2])', [1, 2]],
@@ -20,14 +20,14 @@ test.each<[string, unknown]>([
   ["['b', 'a', 'b'] | union(['A', 'a'])", ['b', 'a', 'A']],
   ['{{ steps.shared.resource.name }}', '(known after apply: shared.resource.name)'],
 ])('%s', async (expression, expected) => {
-  const cloud = await cloudWith({});
+  const cloud = await openPlaybook({});
   expect(await evaluate(cloud, expression)).toEqual(expected);
   expect(cloud.requests).toEqual([]);
 });
 
 describe('the console', () => {
   test('answers each line of stdin, also after an error', async () => {
-    const { folder: cwd } = await cloudWith({ workload: { a: [1] } });
+    const { folder: cwd } = await openPlaybook({ workload: { a: [1] } });
     const input = "workload.a\r\n\nlipsum(3)\n[1] + 'a'\ndict([1])\n{{ workload.a | length }}";
     const ended = await runInfra(['console', 'playbook.yaml'], { cwd, input });
     expect(ended).toMatchObject({ code: 3, stdout: '[1]\n1\n' });
@@ -36,7 +36,7 @@ describe('the console', () => {
 
   test("hides a step's token", async () => {
     const defaults = { auth: { type: 'bearer', token: '{{ workload.t }}' } };
-    const cloud = await cloudWith({ workload: { t: 'a-long-token' }, defaults });
+    const cloud = await openPlaybook({ workload: { t: 'a-long-token' }, defaults });
     expect(JSON.stringify(await evaluate(cloud, 'workload'))).not.toContain('a-long-token');
   });
 });
@@ -50,7 +50,7 @@ describe('workload templates', () => {
       m: { list: ['x-{{ workload.m.org }}'], org: 1 },
       n: 2,
     };
-    const cloud = await cloudWith({ workload, files: { 'w.yaml': 'n: 3' } });
+    const cloud = await openPlaybook({ workload, files: { 'w.yaml': 'n: 3' } });
     expect(await evaluate(cloud, 'workload.all')).toEqual(['x-1', 2]);
     expect(await evaluate(cloud, 'workload.all', '--set', 'm.org=7', '--workload', 'w.yaml')).toEqual(['x-7', 3]);
   });

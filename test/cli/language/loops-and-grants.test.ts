@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { ACCOUNT, expectExit, ORG, stepAt } from '../../support/e2e/cloud.ts';
+import { ACCOUNT, ORG, stepAt } from '../../support/e2e/cloud.ts';
 import { enable, folder, google, grant, project } from '../../support/e2e/playbooks.ts';
-import { addressesOf, cloudWith, errorsOf } from './support.ts';
+import { addressesOf, errorsOf, openPlaybook } from './support.ts';
 
 const looped = (loop: unknown, name = 'name-{{ iter.index }}') =>
   folder('f', { parent: ORG, display_name: name }, {}, { loop });
@@ -25,7 +25,7 @@ describe('loops', () => {
       {},
       { depends_on: 'f[web]' },
     );
-    const { plan } = await (await cloudWith({ steps: [inside, nested] })).plan();
+    const { plan } = await (await openPlaybook({ steps: [inside, nested] })).plan();
     expect(plan.steps).toHaveLength(4);
     expect(stepAt(plan, 'p').depends_on).toEqual(['f[ops][dev]', 'f[web][dev]', 'f[web][prod]']);
     expect(stepAt(plan, 'f[web][prod]').desired).toMatchObject({ display_name: 'web-prod-1' });
@@ -74,7 +74,7 @@ describe('grants', () => {
   });
 
   test('have one digest, whichever way round the data is', async () => {
-    const cloud = await cloudWith(on({ roles: [R, S], members: [A, B] }));
+    const cloud = await openPlaybook(on({ roles: [R, S], members: [A, B] }));
     const { plan } = await cloud.plan();
     for (const input of [{ roles: { [B]: [S, R], [A]: [R, S] } }, { members: { [R]: [A, B], [S]: [A, B] } }]) {
       cloud.write(on(input));
@@ -108,8 +108,8 @@ describe('grants', () => {
   });
 
   test('of a skipped step are still declared, and defaults.prune removes the others', async () => {
-    const cloud = await cloudWith(on({ roles: [R, S], member: A }));
-    expectExit(await cloud.converge(), 0);
+    const cloud = await openPlaybook(on({ roles: [R, S], member: A }));
+    await cloud.applied();
     const skipped = { ...grant('renamed', { organization: ORG, roles: [R], member: A }), when: false };
     cloud.write({ steps: [skipped], defaults: { prune: true } });
     const deleted = (await cloud.plan()).plan.steps.filter(({ change }) => change === 'delete');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ORG, stepAt } from '../../support/e2e/cloud.ts';
 import { folder, google, project } from '../../support/e2e/playbooks.ts';
-import { cloudWith, evaluate, SHARED } from './support.ts';
+import { evaluate, openPlaybook, SHARED } from './support.ts';
 
 const MODULE = `apiVersion: infra/v1
 metadata: { name: inner }
@@ -19,7 +19,7 @@ workflow:
 `;
 
 test('a decimal stays a number through data files, inputs and outputs', async () => {
-  const cloud = await cloudWith({
+  const cloud = await openPlaybook({
     data: { a: 'a.json', b: 'b.yaml' },
     files: { 'a.json': '{"share": 0.50}', 'b.yaml': 'share: &anchor 0.50\n', 'module.yaml': MODULE },
     steps: [{ step: 'inner', use: './module.yaml', with: { shares: ['{{ data.a.share }}', '{{ data.b.share }}'] } }],
@@ -44,7 +44,7 @@ test.each([
   ["map(attribute='mail', default='')", null],
   ["selectattr('name', 'eq', 'cy') | selectattr('mail')", null],
 ])('the console on %s warns: %s', async (filters, warning) => {
-  const cloud = await cloudWith({ workload: { people } });
+  const cloud = await openPlaybook({ workload: { people } });
   const { code, stderr } = await cloud.run(['console', 'playbook.yaml', `workload.people | ${filters}`]);
   expect([code, stderr]).toEqual([0, warning === null ? '' : expect.stringContaining(warning)]);
 });
@@ -52,7 +52,7 @@ test.each([
 test('a plan warns once for each template whose attribute no pass of a loop finds', async () => {
   const named = (attribute: string) => `{{ [iter.one] | selectattr('${attribute}') | length }}-{{ iter.one.name }}`;
   const loop = { in: '{{ workload.people }}', iterator: 'one' };
-  const cloud = await cloudWith({
+  const cloud = await openPlaybook({
     workload: { people, inside: "{{ workload.people | rejectattr('inWorkload') }}" },
     steps: [
       { ...SHARED, when: "workload.inside | rejectattr('inCondition')" },
@@ -73,7 +73,7 @@ test('a plan warns once for each template whose attribute no pass of a loop find
 test("a template that waits for a step's result warns at its step", async () => {
   const read = google('read', 'cloudresourcemanager.organizations.describe', { name: ORG });
   const labels = { n: "{{ [steps.read.resource] | rejectattr('displayNmae') | length | string }}" };
-  const cloud = await cloudWith({ steps: [read, project('web', { project_id: 'acme-web', parent: ORG, labels })] });
+  const cloud = await openPlaybook({ steps: [read, project('web', { project_id: 'acme-web', parent: ORG, labels })] });
   expect(stepAt((await cloud.plan()).plan, 'web')).toMatchObject({
     desired: { labels: { n: '1' } },
     diagnostics: [{ code: 'NOT_VISIBLE' }, { code: 'ATTRIBUTE_UNKNOWN', hint: 'did you mean "displayName"?' }],

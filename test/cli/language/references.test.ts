@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { expectExit, ORG, stepAt } from '../../support/e2e/cloud.ts';
 import { confirmed } from '../../support/e2e/ownership.ts';
 import { enable, folder, grant, project, type Step } from '../../support/e2e/playbooks.ts';
-import { cloudWith, errorsOf, SHARED } from './support.ts';
+import { errorsOf, openPlaybook, SHARED } from './support.ts';
 
 const WEB = project('web', { project_id: 'acme-web', parent: ORG }, { protect: false });
 const ID = '{{ steps.web.resource.projectId }}';
@@ -17,7 +17,7 @@ test('a declared id or name works in identities, filters and loops, and gives or
     project('logs', { project_id: `${ID}-logs`, parent: ORG, labels: { of: ID } }),
     folder('f', { parent: ORG, display_name: '{{ iter.x }}-2' }, {}, { loop }),
   ];
-  const { plan } = await (await cloudWith({ steps: [...steps, WEB, SHARED] })).plan();
+  const { plan } = await (await openPlaybook({ steps: [...steps, WEB, SHARED] })).plan();
   expect(stepAt(plan, 'api').urn).toBe('google:serviceusage:service:acme-web-logs/dns.googleapis.com');
   expect(stepAt(plan, 'logs')).toMatchObject({
     depends_on: ['web'],
@@ -42,7 +42,7 @@ test("a member takes a project's number, from create to destroy", async () => {
     grant('own', { project_id: ID, role, member }),
     grant('org', { organization: ORG, role, members: [member] }),
   ];
-  const cloud = await cloudWith({ steps });
+  const cloud = await openPlaybook({ steps });
   const { plan } = await cloud.plan();
   const unknown = { member: agent('(known after apply: web.resource.projectNumber)') };
   expect(stepAt(plan, 'own')).toMatchObject({ change: 'create', urn: null, unknown: ['member'], desired: unknown });
@@ -62,7 +62,7 @@ test("a member takes a project's number, from create to destroy", async () => {
 });
 
 test.each([true, false])("exec takes a project's number with dry_run: %s", async (dry_run) => {
-  const cloud = await cloudWith({
+  const cloud = await openPlaybook({
     steps: [WEB, grant('own', { project_id: ID, role, member })],
     defaults: { dry_run },
   });
@@ -82,13 +82,13 @@ const NAMED = [
 ];
 
 test("references in a project's name and labels have the digest that 0.1.0 gave them", async () => {
-  const { plan } = await (await cloudWith({ steps: NAMED, defaults: { stack: 'a' } })).plan('--emulator');
+  const { plan } = await (await openPlaybook({ steps: NAMED, defaults: { stack: 'a' } })).plan('--emulator');
   expect(plan.digest).toBe('30e80c63379dc0b3b12fbdca5c67db2fe289a22299c38fa08edfd836353aa6de');
 });
 
 test('an apply that stopped halfway resumes under the same digest', async () => {
   const [web, logs] = NAMED as [Step, Step];
-  const cloud = await cloudWith({
+  const cloud = await openPlaybook({
     steps: [web, grant('own', { project_id: ID, role, member }), { ...logs, depends_on: 'own' }],
   });
   const body = { error: { code: 400, status: 'FAILED_PRECONDITION', message: 'no' } };
@@ -115,5 +115,5 @@ test("two steps can't grant one role to a member with the same future project nu
     to('number', { member: member.replace('web', 'logs') }),
     to('condition', { condition: { title: 'always', expression: 'true' } }),
   ];
-  expectExit(await (await cloudWith({ steps })).plan(), 0);
+  expectExit(await (await openPlaybook({ steps })).plan(), 0);
 });

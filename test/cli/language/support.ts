@@ -10,7 +10,7 @@ interface Parts extends Partial<PlaybookParts> {
 }
 
 /** A cloud whose folder has playbook.yaml and the given files. */
-export async function cloudWith({ data, files = {}, steps = [SHARED], ...parts }: Parts): Promise<Cloud> {
+export async function openPlaybook({ data, files = {}, steps = [SHARED], ...parts }: Parts): Promise<Cloud> {
   const cloud = await openCloudInside();
   cloud.write({ steps, ...parts });
   if (data !== undefined) cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml') + stringify({ data }));
@@ -19,7 +19,7 @@ export async function cloudWith({ data, files = {}, steps = [SHARED], ...parts }
 }
 
 export async function addressesOf(parts: Parts): Promise<readonly string[]> {
-  const { plan } = await (await cloudWith(parts)).plan('--offline');
+  const { plan } = await (await openPlaybook(parts)).plan('--offline');
   return plan.steps.map(({ address }) => address).sort();
 }
 
@@ -35,7 +35,7 @@ export async function errorsIn(cloud: Cloud, ...flags: readonly string[]): Promi
 }
 
 export async function errorsOf(parts: Parts, ...flags: readonly string[]): Promise<string> {
-  return errorsIn(await cloudWith(parts), ...flags);
+  return errorsIn(await openPlaybook(parts), ...flags);
 }
 
 export async function evaluate(cloud: Cloud, expression: string, ...flags: readonly string[]): Promise<unknown> {

@@ -3,7 +3,6 @@ import { codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../support
 import { folder, google, project, yamlText } from '../../support/e2e/playbooks.ts';
 import { everythingIn } from '../../support/e2e/yandex.ts';
 import {
-  applied,
   backend,
   changesOf,
   liveService,
@@ -48,7 +47,7 @@ it.concurrent('operators, an inline if and omit wait too, and two expressions on
     fallback: "{{ steps.backend.resource.description | default('none') }}",
   };
   const cloud = await shop(backend(), topic({ labels }));
-  const report = await applied(cloud);
+  const report = await cloud.applied();
   expect(stepAt(report, 'topic').desired?.['labels']).toEqual({ length: '7', secure: 'yes', fallback: 'none' });
   expect(changesOf((await cloud.plan()).plan)).toEqual({ backend: 'none', topic: 'none' });
 });
@@ -61,7 +60,7 @@ it.concurrent('an expression may be an option, or the parent of a project', asyn
     folder('shared', { parent: ORG, display_name: 'shared' }),
     project('p', { project_id: 'acme-late', parent: '{{ steps.shared.resource.name | lower }}' }),
   );
-  await applied(cloud);
+  await cloud.applied();
   expect(JSON.stringify(cloud.emulator.requests.map(({ query }) => query))).toMatch(/predefinedAcl.{1,5}private/);
   expect(cloud.projectOf('acme-late').parent).toBe(cloud.folderNamed('shared').name);
 });
@@ -134,7 +133,7 @@ it.concurrent("a module's input and output carry an expression", async () => {
     outputs: { scheme: '{{ steps.proxy.resource.template.containers[0].env[0].value[:5] }}' },
   };
   cloud.writeText('edge.yaml', yamlText(module));
-  const report = await applied(cloud);
+  const report = await cloud.applied();
   expect(await liveVariable(cloud)).toMatch(/^GRPCS:/);
   expect(stepAt(report, 'topic').desired?.['labels']).toEqual({ scheme: 'grpcs' });
 });
@@ -152,7 +151,7 @@ it.concurrent('a secret that goes through a filter with a result stays secret', 
     }),
     proxy(`{{ (steps.version.value ~ ${URI}) | upper }}`, 'GREETING'),
   );
-  const report = await applied(cloud);
+  const report = await cloud.applied();
   const sent = (await liveVariable(cloud)) ?? '';
   expect(sent).toMatch(/^.{24}HTTPS:/);
   expect(JSON.stringify(report) + everythingIn(cloud.folder)).not.toContain(sent.slice(0, 24));
@@ -187,7 +186,7 @@ it.concurrent('an expression in a name blocks its step with one error, until the
     3,
     [{ code: 'TEMPLATE_DECIDES', hint: expect.stringContaining('--target') }],
   ]);
-  await applied(cloud, '--target', 'backend');
+  await cloud.applied('--target', 'backend');
   expect(changesOf((await cloud.plan()).plan)).toEqual({ backend: 'none', topic: 'create' });
 });
 
@@ -210,7 +209,7 @@ it.concurrent("the plan of an update knows the results that the update can't cha
     { ...topic({ name: `${TOPIC}2`, labels: { at: 'g{{ steps.backend.resource.generation }}' } }), step: 'follows' },
   ];
   const cloud = await shop(...steps('acme/backend:1'));
-  await applied(cloud);
+  await cloud.applied();
   cloud.write({ steps: steps('acme/backend:2') });
   expect(changesOf((await cloud.plan()).plan)).toEqual({
     backend: 'update',
@@ -218,14 +217,14 @@ it.concurrent("the plan of an update knows the results that the update can't cha
     topic: 'none',
     follows: 'update',
   });
-  await applied(cloud);
+  await cloud.applied();
   cloud.write({ steps: [backend('acme/backend:2', { defaultUriDisabled: true }), proxy(GRPC)] });
   expect(changesOf((await cloud.plan()).plan)).toEqual({ backend: 'update', proxy: 'update' });
 });
 
 it.concurrent('what a describe step has read is known in the plan: through a filter, in a name and in a short name', async () => {
   const cloud = await shop(backend());
-  await applied(cloud);
+  await cloud.applied();
   const { uri, uid } = await liveService(cloud, 'backend');
   const id = 'a{{ steps.seen.resource.uid[:6] }}b';
   const account = google('account', 'iam.serviceAccounts.ensure', { project: PROJECT, account_id: id });
@@ -240,7 +239,7 @@ it.concurrent('what a describe step has read is known in the plan: through a fil
 
 it.concurrent('adopt --write leaves an expression as it is written', async () => {
   const cloud = await shop(backend(), topic({ labels: { scheme: `{{ ${URI}[:5] }}` } }));
-  await applied(cloud);
+  await cloud.applied();
   const written = cloud.readText('playbook.yaml');
   await cloud.outOfBand(
     'PATCH',
@@ -268,7 +267,7 @@ async function withVariables(vars: string, spec: object = {}) {
 it.concurrent("a module loops over a combined map with a late value, and the plan has the map's other values", async () => {
   const cloud = await withVariables(`{{ {'HOST': 'none', 'LOG': 'chatty'} | combine({'HOST': ${URI}[8:]}) }}`);
   expect(JSON.stringify(stepAt((await cloud.plan()).plan, 'app/proxy').desired)).toContain('"value":"chatty"');
-  await applied(cloud);
+  await cloud.applied();
   expect(await liveVariable(cloud)).toBe((await liveService(cloud, 'backend')).uri.slice(8));
   expect(changesOf((await cloud.plan()).plan)).toEqual({ backend: 'none', 'app/proxy': 'none' });
 });

@@ -3,7 +3,7 @@ import { codesOf, expectExit, ORG, stepAt } from '../../support/e2e/cloud.ts';
 import { payloads } from '../../support/e2e/keys.ts';
 import { google, grant, project } from '../../support/e2e/playbooks.ts';
 import { everythingIn } from '../../support/e2e/yandex.ts';
-import { applied, PROJECT, publisher, ROLE, RUNNER, shop } from './support.ts';
+import { PROJECT, publisher, ROLE, RUNNER, shop } from './support.ts';
 
 const source = (labels: object = { team: 'web' }) =>
   google('topic', 'pubsub.topics.ensure', { name: `projects/${PROJECT}/topics/news`, labels });
@@ -20,7 +20,7 @@ it.concurrent.each([
 ])('%s may come late', async (_, step) => {
   const cloud = await shop(source(), step);
   expectExit(await cloud.plan('--offline'), 0);
-  await applied(cloud);
+  await cloud.applied();
   expectExit(await cloud.plan('--detailed-exitcode'), 0);
   expectExit(await cloud.run(['drift', 'playbook.yaml', '--strict']), 0);
 });
@@ -43,9 +43,9 @@ it.concurrent.each([
 it.concurrent("a label that leaves a project's late labels is removed", async () => {
   const copy = lab({ labels: '{{ steps.topic.resource.labels }}' });
   const cloud = await shop(source({ team: 'web', tier: 'gold' }), copy);
-  await applied(cloud);
+  await cloud.applied();
   cloud.write({ steps: [source({ team: 'data' }), copy] });
-  await applied(cloud, '--prune');
+  await cloud.applied('--prune');
   expect(cloud.projectOf('acme-lab').labels).toEqual({ team: 'data' });
 });
 

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, ORG, stepAt } from '../../support/e2e/cloud.ts';
 import { enable, folder, google, grant, type Step } from '../../support/e2e/playbooks.ts';
 import { openYcCloudInside } from '../../support/e2e/yandex.ts';
-import { converged, declare, ensure, SUB } from '../yandex/support.ts';
-import { applied, changesOf, PROJECT, ROLE, shop } from './support.ts';
+import { declareWorkflow, ensure, openConverged, SUB } from '../yandex/support.ts';
+import { changesOf, PROJECT, ROLE, shop } from './support.ts';
 
 const NAME = `projects/${PROJECT}/topics/settings`;
 const MEMBER = 'group:web@acme.example';
@@ -60,7 +60,7 @@ it.concurrent.each([
 ])('a read may identify %s', async (_, step) => {
   const cloud = await withSettings(step);
   expectExit(await cloud.plan('--offline'), 0);
-  expect(JSON.stringify(await applied(cloud))).not.toContain('known after apply');
+  expect(JSON.stringify(await cloud.applied())).not.toContain('known after apply');
   expectExit(await cloud.plan('--detailed-exitcode'), 0);
 });
 
@@ -74,18 +74,18 @@ it.concurrent('an offline plan shows such a step as unknown, and sends nothing',
 it.concurrent('another answer makes the plan stale, and a prune then removes the former grant', async () => {
   const cloud = await withSettings(ACCESS);
   const { digest } = (await cloud.plan()).plan;
-  await applied(cloud);
+  await cloud.applied();
   await changeRole(cloud);
   expect((await cloud.run(['apply', '--confirm', digest ?? ''])).code).not.toBe(0);
   expect(cloud.writes).toEqual([]);
   expectExit(await cloud.run(['drift', 'playbook.yaml']), 2);
-  await applied(cloud, '--prune');
+  await cloud.applied('--prune');
   expect([holders(cloud), holders(cloud, 'roles/pubsub.viewer')]).toEqual([[], [MEMBER]]);
 });
 
 it.concurrent('once the read fails, a prune spares the grant, and a destroy takes it from the log', async () => {
   const cloud = await withSettings(grant('access', { ...READ, member: 'group:Web@acme.example' }));
-  await applied(cloud);
+  await cloud.applied();
   await cloud.outOfBand('DELETE', `/v1/${NAME}`, undefined, 'pubsub');
   expect(changesOf((await cloud.plan('--prune')).plan)).toEqual({ seen: 'blocked', access: 'blocked' });
   await destroy(cloud);
@@ -96,8 +96,8 @@ it.concurrent('once the read fails, a prune spares the grant, and a destroy take
 it.concurrent('the step is blocked while the subject of its read is still to be made', async () => {
   const cloud = await shop(topic(LABELS), SEEN, ACCESS);
   expect(codesOf(stepAt((await cloud.plan()).plan, 'access').diagnostics)).toEqual(['TEMPLATE_DECIDES']);
-  await applied(cloud, '--target', 'seen');
-  await applied(cloud);
+  await cloud.applied('--target', 'seen');
+  await cloud.applied();
   expect(holders(cloud)).toEqual([MEMBER]);
 
   cloud.write({
@@ -123,7 +123,7 @@ it.concurrent("a read can't choose a local file", async () => {
 });
 
 it.concurrent('a Yandex name may be read, from the plan to the destroy', async () => {
-  const cloud = await converged([ensure('first', 'iam.service_account', {})], await openYcCloudInside());
+  const cloud = await openConverged([ensure('first', 'iam.service_account', {})], await openYcCloudInside());
   const id = stepAt((await cloud.plan()).plan, 'first').resource_id;
   const steps = [
     ensure('first', 'iam.service_account', {}),
@@ -131,10 +131,10 @@ it.concurrent('a Yandex name may be read, from the plan to the destroy', async (
     ensure('net', 'vpc.network', { name: '{{ steps.seen.resource.name }}-net' }),
     SUB,
   ];
-  declare(cloud, steps);
+  declareWorkflow(cloud, steps);
   expectExit(await cloud.plan('--offline'), 0);
   expect(stepAt((await cloud.plan()).plan, 'net').desired).toMatchObject({ name: 'first-net' });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expectExit(await cloud.plan('--prune', '--detailed-exitcode'), 0);
   expectExit(await cloud.run(['drift', '--strict']), 0);
   await destroy(cloud);
@@ -150,7 +150,7 @@ it.concurrent('two Yandex children whose names are read are not taken for one', 
       cluster_id: 'c9qexample0000000001',
       name: `${step}{{ steps.seen.resource.resources | length }}`,
     });
-  declare(cloud, [seen, user('ann'), user('bo')]);
+  declareWorkflow(cloud, [seen, user('ann'), user('bo')]);
   expectExit(await cloud.plan('--offline'), 0);
 });
 
@@ -160,7 +160,7 @@ it.concurrent('an authoritative step spares a grant whose role is read, and may 
   const policy = { bindings: [{ role: ROLE, members: ['user:eve@elsewhere.example'] }] };
   await cloud.outOfBand('POST', `/v3/projects/${PROJECT}:setIamPolicy`, { policy });
   expectExit(await cloud.plan('--offline'), 0);
-  await applied(cloud);
+  await cloud.applied();
   expect(holders(cloud)).toEqual([MEMBER]);
   expectExit(await cloud.run(['drift', 'playbook.yaml']), 0);
 });

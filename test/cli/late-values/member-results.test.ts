@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { expectExit, ORG, stepAt } from '../../support/e2e/cloud.ts';
+import { ORG, stepAt } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { openYcCloudInside } from '../../support/e2e/yandex.ts';
 import { browser, group } from '../groups/support.ts';
 import { errorsIn } from '../language/support.ts';
-import { declare, ensure } from '../yandex/support.ts';
-import { applied, changesOf, PROJECT, publisher, ROLE, RUNNER, shop } from './support.ts';
+import { declareWorkflow, ensure } from '../yandex/support.ts';
+import { changesOf, PROJECT, publisher, ROLE, RUNNER, shop } from './support.ts';
 
 const account = (step: string, id: string) =>
   google(step, 'iam.serviceAccounts.ensure', { project: PROJECT, account_id: id });
@@ -36,7 +36,7 @@ it('a member comes from a loop, a read and an expression', async () => {
       },
     }),
   );
-  const { labels } = stepAt(await applied(cloud), 'topic').desired as { labels: object };
+  const { labels } = stepAt(await cloud.applied(), 'topic').desired as { labels: object };
   expect(labels).toEqual({ read: 'serviceaccount-runner', looped: 'serviceaccount-robot-b' });
   expect(cloud.membersOf(`projects/${PROJECT}`, ROLE).toSorted()).toEqual(
     ['robot-a', 'robot-b', 'runner'].map(memberOf),
@@ -50,7 +50,7 @@ it("a new group's member is known beforehand", async () => {
     desired: { member: 'group:admins@acme.example' },
     depends_on: ['admins'],
   });
-  await applied(cloud);
+  await cloud.applied();
   expect(cloud.membersOf(ORG, 'roles/browser')).toEqual(['group:admins@acme.example']);
 });
 
@@ -61,11 +61,11 @@ it("a Yandex account's member is a grant's subject", async () => {
     subject: '{{ steps.robot.resource.member }}',
     target_service_account_dependency: 'robot',
   };
-  declare(cloud, [
+  declareWorkflow(cloud, [
     ensure('robot', 'iam.service_account', {}),
     { step: 'views', tool: { kind: 'provider', action: 'yandex.iam.grant.ensure', input } },
   ]);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const { plan } = await cloud.plan();
   expect(changesOf(plan)).toEqual({ robot: 'none', views: 'none' });
   expect(stepAt(plan, 'views').desired).toMatchObject({ subject: expect.stringMatching(/^serviceAccount:\w+$/) });

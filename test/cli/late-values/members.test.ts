@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { google, grant, yamlText } from '../../support/e2e/playbooks.ts';
-import { applied, backend, changesOf, PROJECT, publisher, ROLE, RUNNER, refuse, serviceName, shop } from './support.ts';
+import { backend, changesOf, PROJECT, publisher, ROLE, RUNNER, refuse, serviceName, shop } from './support.ts';
 
 const ACCOUNT = 'steps.backend.resource.template.serviceAccount';
 const MEMBER = `serviceAccount:${RUNNER}`;
@@ -22,7 +22,7 @@ it.concurrent.each(LATE)('the member %s lives from one apply to the destroy', as
   );
   expectExit(await cloud.plan('--offline'), 0);
 
-  const step = stepAt(await applied(cloud), 'publishes');
+  const step = stepAt(await cloud.applied(), 'publishes');
   expect(step).toMatchObject({ outcome: 'changed', desired: { member: MEMBER }, urn: expect.stringContaining(MEMBER) });
   expect(JSON.stringify(step)).not.toContain('known after apply');
   expect(holders(cloud)).toEqual([MEMBER]);
@@ -63,7 +63,7 @@ it.concurrent("a late member's grant that somebody else has made counts as found
   const cloud = await shop(backend(), publisher(LATE[0] ?? ''));
   const policy = { bindings: [{ role: ROLE, members: [MEMBER] }] };
   await cloud.outOfBand('POST', `/v3/projects/${PROJECT}:setIamPolicy`, { policy });
-  expect(stepAt(await applied(cloud), 'publishes').outcome).toBe('noop');
+  expect(stepAt(await cloud.applied(), 'publishes').outcome).toBe('noop');
   const { stdout } = await cloud.run(['destroy', 'playbook.yaml', '--format', 'json']);
   await cloud.run(['destroy', 'playbook.yaml', '--confirm', JSON.parse(stdout).digest]);
   expect(holders(cloud)).toEqual([MEMBER]);
@@ -71,9 +71,9 @@ it.concurrent("a late member's grant that somebody else has made counts as found
 
 it.concurrent('a prune spares a grant that a late member turns out to declare', async () => {
   const cloud = await shop(publisher(MEMBER, 'former'));
-  await applied(cloud);
+  await cloud.applied();
   cloud.write({ steps: [backend(), publisher(LATE[0] ?? '')] });
-  await applied(cloud, '--prune');
+  await cloud.applied('--prune');
   expect(holders(cloud)).toEqual([MEMBER]);
   expect(changesOf((await cloud.plan('--prune')).plan)).toEqual({ backend: 'none', publishes: 'none' });
   await destroy(cloud);
@@ -83,28 +83,28 @@ it.concurrent('a prune spares a grant that a late member turns out to declare', 
 it.concurrent('a prune plans no removal of a grant whose member waits for an update', async () => {
   const member = `serviceAccount:{{ ${ACCOUNT} if steps.backend.resource.generation else '' }}`;
   const cloud = await shop(backend(), publisher(member));
-  await applied(cloud);
+  await cloud.applied();
   cloud.write({ steps: [backend('acme/backend:2'), publisher(member)] });
   expect((await cloud.plan('--prune')).plan.summary.delete).toBe(0);
-  await applied(cloud, '--prune');
+  await cloud.applied('--prune');
   await destroy(cloud);
   expect(holders(cloud)).toEqual([]);
 });
 
 it.concurrent('a member that a describe step has read is known in the plan: whole, and in a removal', async () => {
   const cloud = await shop(backend('acme/backend:1', { description: MEMBER }));
-  await applied(cloud);
+  await cloud.applied();
   const member = '{{ steps.seen.resource.description }}';
   cloud.write({ steps: [DESCRIBE, publisher(member)] });
   expect(stepAt((await cloud.plan()).plan, 'publishes').desired).toMatchObject({ member: MEMBER });
-  await applied(cloud);
+  await cloud.applied();
   const removal = google('revokes', 'cloudresourcemanager.projects.iam.remove_binding', {
     project_id: PROJECT,
     role: ROLE,
     member,
   });
   cloud.write({ steps: [DESCRIBE, removal] });
-  await applied(cloud);
+  await cloud.applied();
   expect(holders(cloud)).toEqual([]);
 });
 
@@ -147,7 +147,7 @@ it.concurrent('two uses of a module give two members, although their expressions
     outputs: { member: "serviceAccount:{{ steps.account.resource.name | split('/') | last }}" },
   };
   cloud.writeText('account.yaml', yamlText(module));
-  await applied(cloud);
+  await cloud.applied();
   expect(holders(cloud)).toHaveLength(2);
 });
 
@@ -159,7 +159,7 @@ it.concurrent('an audit configuration exempts a late member', async () => {
     auditLogConfigs,
   });
   const cloud = await shop(backend(), audit);
-  await applied(cloud);
+  await cloud.applied();
   expect(JSON.stringify(cloud.policyOf(`projects/${PROJECT}`))).toContain(MEMBER);
   expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none' }, { change: 'none', record: null }]);
 });
@@ -167,7 +167,7 @@ it.concurrent('an audit configuration exempts a late member', async () => {
 it.concurrent('a plan says that it knows a described member whose address has the reference', async () => {
   const members = ['serviceAccount:{{ steps.seen.resource.template.serviceAccount }}'];
   const cloud = await shop(backend());
-  await applied(cloud);
+  await cloud.applied();
   const shown = async (...steps: readonly ReturnType<typeof backend>[]) => {
     cloud.write({ steps: [...steps, grant('publishes', { project_id: PROJECT, role: ROLE, members })] });
     return (await cloud.run(['plan', 'playbook.yaml'], { COLUMNS: '300' })).stdout;

@@ -1,5 +1,5 @@
-import { type Cloud, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
-import type { ApplyDocument, PlanDocument } from '../../support/e2e/contract.ts';
+import { type Cloud, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
+import type { PlanDocument } from '../../support/e2e/contract.ts';
 import { google, grant, type Step } from '../../support/e2e/playbooks.ts';
 
 export const PROJECT = 'acme-shop';
@@ -29,12 +29,6 @@ export async function shop(...steps: readonly Step[]): Promise<Cloud> {
   await cloud.outOfBand('POST', `/v1/projects/${PROJECT}/serviceAccounts`, { accountId: 'runner' }, 'iam');
   cloud.write({ steps });
   return cloud;
-}
-
-export async function applied(cloud: Cloud, ...flags: readonly string[]): Promise<ApplyDocument> {
-  const ended = await cloud.converge(...flags);
-  expectExit(ended, 0);
-  return ended.report;
 }
 
 export function changesOf({ steps }: Pick<PlanDocument, 'steps'>): Readonly<Record<string, string>> {

@@ -3,12 +3,11 @@ import { codesOf, expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { EVENTS, POLICIES } from '../yandex/services/events.ts';
 import { SETTINGS } from '../yandex/services/settings.ts';
 import {
-  applied,
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   EVERYTHING,
-  openCloud,
+  openServices,
+  openYcWithKnobs,
   type Steps,
   settled,
   writesOf,
@@ -54,19 +53,19 @@ it.each([
   '%s may come late, and gives the resource that a literal gives',
   { timeout: 120_000 },
   async (_, literal, choice) => {
-    const cloud = await openCloud();
+    const cloud = await openYcWithKnobs();
     const { steps, top } = delayed(literal, choice);
-    declare(cloud, steps, top);
+    declareServices(cloud, steps, top);
     const offline = await cloud.run(['plan', 'playbook.yaml', '--offline', '--format', 'json']);
     expectExit(offline, 0);
     const calls = JSON.stringify(
       JSON.parse(offline.stdout).steps.map((step: { would_call: unknown }) => step.would_call),
     );
     expect(calls.match(/.{0,200}(undefined|null|NaN|\[object)/g)).toBeNull();
-    await applied(cloud);
+    await cloud.applied();
     expect(cloud.writes.join()).not.toMatch(/known after|<flags/);
     expect(await changes(cloud)).toEqual({});
-    declare(cloud, { ...seed(), ...literal });
+    declareServices(cloud, { ...seed(), ...literal });
     expect(await changes(cloud)).toEqual({});
   },
 );
@@ -84,9 +83,9 @@ it.each([
   ['other switch', OTHERS, switches],
   ['map', OTHERS, wholeMaps],
 ])("a plan's calls guess no flag of a late %s", async (_, literal, choice) => {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   const callsOf = async (steps: Steps, top = {}): Promise<string[][]> => {
-    declare(cloud, steps, top);
+    declareServices(cloud, steps, top);
     const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--offline', '--format', 'json']);
     const planned: { would_call: { argv: string[] }[] }[] = JSON.parse(stdout).steps;
     return planned.flatMap((step) => step.would_call.map(({ argv }) => argv.filter((word) => !/infra-/.test(word))));
@@ -108,9 +107,9 @@ const copying = (labels?: object): Steps => ({
 });
 
 it("labels that are another resource's keep their own marks, and follow their source", async () => {
-  const cloud = await cloudWith(copying({ team: 'web', tier: 'gold' }));
+  const cloud = await openServices(copying({ team: 'web', tier: 'gold' }));
   expect(await changes(cloud)).toEqual({});
-  declare(cloud, copying({ team: 'data' }));
+  declareServices(cloud, copying({ team: 'data' }));
   await settled(cloud);
   expect(writesOf(cloud).filter((words) => words.includes('remove-labels'))).toHaveLength(2);
   expect(stepAt((await cloud.plan()).plan, 'copy').actual).toMatchObject({
@@ -129,8 +128,8 @@ it.each([
   { log_options: { disabled: late('true') } },
   { memory_mib: late('256'), args: late("['-v']") },
 ])('an apply that stopped before %j resumes from the digest alone', async (input) => {
-  const cloud = await openCloud();
-  declare(cloud, container(input));
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, container(input));
   const { digest } = (await cloud.plan('--no-rollback')).plan;
   cloud.fake.addFaults({ match: 'serverless container create', action: { kind: 'fail', failure: 'unknown_flag' } });
   expect(stepAt((await cloud.apply(digest, '--no-rollback')).report, 'app').outcome).toBe('failed');
@@ -147,22 +146,22 @@ it.each([
   ['INPUT_CONFLICT', { log_options: { disabled: late('true'), min_level: 'warn' } }],
   ['MISSING_KEY', { image: late("''") }],
 ])('%s fails the step with %j before its write', async (code, input) => {
-  const cloud = await openCloud();
-  declare(cloud, container(input));
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, container(input));
   expect(codesOf(stepAt((await cloud.converge('--no-rollback')).report, 'app').diagnostics)).toEqual([code]);
   expect(cloud.writes).toHaveLength(1);
 });
 
 it.each(["''", 'none', 'omit'])('a late %s leaves an input out, so that it has its default', async (nothing) => {
   const value = late(nothing);
-  const cloud = await cloudWith(container({ memory_mib: value, labels: value, log_options: value }));
-  declare(cloud, container({}));
+  const cloud = await openServices(container({ memory_mib: value, labels: value, log_options: value }));
+  declareServices(cloud, container({}));
   expect(await changes(cloud)).toEqual({});
 });
 
 it("a late list can't name a step", async () => {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   const targets = late("[dict(subnet_dependency='sub', address='10.0.0.5')]");
-  declare(cloud, { ...seed(), web: ['loadbalancer.target_group', { name: 'web', targets }] });
+  declareServices(cloud, { ...seed(), web: ['loadbalancer.target_group', { name: 'web', targets }] });
   expect(codesOf(stepAt((await cloud.converge()).report, 'web').diagnostics)).toEqual(['STATIC_REQUIRED']);
 });

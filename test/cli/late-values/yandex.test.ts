@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { openYcCloudInside } from '../../support/e2e/yandex.ts';
-import { converged, declare, ensure, NET, SUBNET } from '../yandex/support.ts';
+import { declareWorkflow, ensure, NET, openConverged, SUBNET } from '../yandex/support.ts';
 import { changesOf } from './support.ts';
 
 const ID = 'steps.net.resource.id';
@@ -14,17 +14,17 @@ const LATE = [
 
 it.concurrent.each(LATE)('%j is shown offline, and converges in one apply', async (input) => {
   const cloud = await openYcCloudInside();
-  declare(cloud, [NET, subnet(input)]);
+  declareWorkflow(cloud, [NET, subnet(input)]);
   const offline = await cloud.plan('--offline');
   expectExit(offline, 0);
   expect(JSON.stringify(stepAt(offline.plan, 'sub').desired)).toContain('known after apply: net.resource.id');
-  await converged([NET, subnet(input)], cloud);
+  await openConverged([NET, subnet(input)], cloud);
   expect(cloud.writes.join()).not.toContain('known after');
 });
 
 it.concurrent.each(LATE)('an apply that stopped before %j resumes under its digest', async (input) => {
   const cloud = await openYcCloudInside();
-  declare(cloud, [NET, subnet(input)]);
+  declareWorkflow(cloud, [NET, subnet(input)]);
   const { digest } = (await cloud.plan('--no-rollback')).plan;
   cloud.fake.addFaults({ match: 'vpc subnet create', action: { kind: 'fail', failure: 'unknown_flag' } });
   expect(stepAt((await cloud.apply(digest, '--no-rollback')).report, 'sub').outcome).toBe('failed');
@@ -34,7 +34,7 @@ it.concurrent.each(LATE)('an apply that stopped before %j resumes under its dige
 
 it.concurrent('a late label is checked before it is sent', async () => {
   const cloud = await openYcCloudInside();
-  declare(cloud, [NET, subnet({ labels: { net: `{{ ${ID} | upper }}` } })]);
+  declareWorkflow(cloud, [NET, subnet({ labels: { net: `{{ ${ID} | upper }}` } })]);
   expect(stepAt((await cloud.converge()).report, 'sub').diagnostics).toMatchObject([{ code: 'INVALID_VALUE' }]);
 });
 
@@ -49,7 +49,7 @@ it.concurrent("a grant's subject may be an expression, which the report has as t
     ensure('robot', 'iam.service_account', {}),
     { step: 'views', tool: { kind: 'provider', action: 'yandex.iam.grant.ensure', input } },
   ];
-  declare(cloud, steps);
+  declareWorkflow(cloud, steps);
   const ended = await cloud.converge();
   expectExit(ended, 0);
   expect(JSON.stringify(ended.report)).not.toContain('known after apply');
@@ -61,7 +61,7 @@ it.concurrent("the plan of an address's update knows the address", async () => {
     ensure('ip', 'vpc.address', { zone_id: SUBNET.zone_id, description }),
     ensure('net', 'vpc.network', { description: "{{ steps.ip.resource.public_addresses[0] | replace('.', '-') }}" }),
   ];
-  const cloud = await converged(steps('one'));
-  declare(cloud, steps('two'));
+  const cloud = await openConverged(steps('one'));
+  declareWorkflow(cloud, steps('two'));
   expect(changesOf((await cloud.plan()).plan)).toEqual({ ip: 'update', net: 'none' });
 });

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { rewinding } from '../shared-set-up.ts';
-import { report } from '../watching/support.ts';
 import { CHANGES } from './couriers/changes.ts';
 import { couriers } from './couriers/company.ts';
 import { become, findings, firstRun, openOn } from './support/first-run.ts';
@@ -27,7 +26,7 @@ describe.each([
 
   test('drift names the managed resources that the import has left out', async () => {
     const { cloud } = await adopted();
-    const unchecked = JSON.stringify((await report(cloud, 'drift playbook.yaml')).not_checked);
+    const unchecked = JSON.stringify((await cloud.report('drift playbook.yaml')).not_checked);
     for (const group of ['Composer', 'Dataproc', 'Dataflow', 'Workbench', 'connectors', 'Firebase', 'backups'])
       expect(unchecked).toContain(group);
   });
@@ -57,7 +56,7 @@ describe('the import of one resource', () => {
   const opened = rewinding(() => openOn(couriers(0)));
   const importOne = async (operand: string) => {
     const cloud = await opened();
-    return report(cloud, `import ${operand} --stack shop --short --credential me --endpoint ${cloud.emulator.url}`);
+    return cloud.report(`import ${operand} --stack shop --short --credential me --endpoint ${cloud.emulator.url}`);
   };
 
   test.each([

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { omit } from '../../../src/core/values/value.ts';
-import { codesOf, expectExit } from '../../support/e2e/cloud.ts';
+import { codesOf } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
-import { adopt, report, rewriteMemory } from '../watching/support.ts';
+import { adopt, rewriteMemory } from '../watching/support.ts';
 import { become, discover, findings, firstRun, importWith, openOn } from './support/first-run.ts';
 import { addCluster } from './support/kubernetes.ts';
 import { ID, LOCATION, NETWORK, NUMBER, PROJECT, Project, REGION, ZONE } from './support/project.ts';
@@ -36,29 +36,29 @@ test('an adopted resource of a cluster is to be forgotten, and a prune names the
   const toForget = (name: string) =>
     expect.objectContaining({ code: 'MANAGED_ELSEWHERE', hint: expect.stringMatching(`infra forget .*${name}`) });
   for (const verb of ['drift', 'plan'])
-    expect((await report(cloud, `${verb} playbook.yaml`)).diagnostics).toContainEqual(toForget('disks/gke-apps'));
+    expect((await cloud.report(`${verb} playbook.yaml`)).diagnostics).toContainEqual(toForget('disks/gke-apps'));
 
   await importWith(cloud, '--short');
-  expect((await report(cloud, 'orphans playbook.yaml')).diagnostics).toContainEqual(toForget('f26e689e-all'));
+  expect((await cloud.report('orphans playbook.yaml')).diagnostics).toContainEqual(toForget('f26e689e-all'));
   const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
   expect(stdout).toContain('infra forget');
   expect(stdout).not.toContain('--prune');
-  const { steps } = await report(cloud, 'plan playbook.yaml --prune');
+  const { steps } = await cloud.report('plan playbook.yaml --prune');
   const rule = steps.find(({ address }: { address: string }) => address.endsWith('f26e689e-all'));
   expect(JSON.stringify(rule.dangers)).toContain('managed-elsewhere');
   expect(JSON.stringify(rule.diagnostics)).toContain('the GKE cluster apps');
 
-  const { hint } = (await report(cloud, 'plan playbook.yaml')).diagnostics.at(-1);
+  const { hint } = (await cloud.report('plan playbook.yaml')).diagnostics.at(-1);
   const forget = hint.replace(/.*infra (?=forget)/, '');
-  expect((await report(cloud, forget.replace(' --stack shop', ''))).code).toBe(3);
-  const confirm = `${forget} --confirm ${(await report(cloud, forget)).digest}`;
-  expect([(await report(cloud, confirm)).code, (await report(cloud, confirm)).code]).toEqual([0, 0]);
-  expect((await report(cloud, 'log owned')).owned).toMatchObject([{ urn: expect.stringContaining('allow-ssh') }]);
+  expect((await cloud.report(forget.replace(' --stack shop', ''))).code).toBe(3);
+  const confirm = `${forget} --confirm ${(await cloud.report(forget)).digest}`;
+  expect([(await cloud.report(confirm)).code, (await cloud.report(confirm)).code]).toEqual([0, 0]);
+  expect((await cloud.report('log owned')).owned).toMatchObject([{ urn: expect.stringContaining('allow-ssh') }]);
 });
 
 test('drift names the parts of an adopted cluster that it does not read', async () => {
   const { cloud } = await firstRun(await openOn(clusterOn(0)), '--kind container.clusters');
-  const unchecked = async () => JSON.stringify((await report(cloud, 'drift playbook.yaml')).not_checked);
+  const unchecked = async () => JSON.stringify((await cloud.report('drift playbook.yaml')).not_checked);
   expect(await unchecked()).toContain("GKE's nodes");
   expect(await unchecked()).not.toContain('default-pool');
   const name = `${PROJECT}/locations/us-central1-a/clusters/apps`;
@@ -73,13 +73,13 @@ test("a function's new source is drift until it is adopted, and infra's own depl
   const project = shopOn(0);
   project.set(`${LOCATION}/functions/export`, 'buildConfig.source.storageSource.generation', '2');
   await become(cloud, project);
-  const driftReport = () => report(cloud, 'drift playbook.yaml');
+  const driftReport = () => cloud.report('drift playbook.yaml');
   const [exported] = (await driftReport()).resources;
   expect(exported).toMatchObject({ drift: 'modified', unmanaged_fields: [{ danger: 'new-code' }] });
   await adopt(cloud, '--write');
   expect((await driftReport()).code).toBe(0);
   cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace('function-source.zip', 'next.zip'));
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect((await driftReport()).code).toBe(0);
 });
 
@@ -91,7 +91,7 @@ test('a step that has the text of a managed certificate survives its renewal', a
   await adopt(cloud);
   await become(cloud, shopOn(7));
   expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none' }]);
-  expect((await report(cloud, 'drift playbook.yaml')).code).toBe(0);
+  expect((await cloud.report('drift playbook.yaml')).code).toBe(0);
 });
 
 test("look-alikes are people's, and so is a new account that the search lacks", async () => {
@@ -119,7 +119,7 @@ test("a managed bucket whose policy can't be read is named", async () => {
   project.bucket('manager', `${ID}_cloudbuild`);
   await become(cloud, project);
   cloud.deny('_cloudbuild/iam');
-  const { diagnostics } = await report(cloud, 'orphans playbook.yaml --unmanaged');
+  const { diagnostics } = await cloud.report('orphans playbook.yaml --unmanaged');
   expect(codesOf(diagnostics)).toEqual(['PARTIAL_SEARCH']);
 });
 
@@ -134,7 +134,7 @@ test("drift names a function's code that no baseline has, until the function is 
     stdout: expect.stringMatching(/Not checked: .*code of 1 function/),
   });
   cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace('function-source.zip', 'next.zip'));
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(await cloud.drift()).toMatchObject({ code: 0, stdout: expect.not.stringContaining('code of') });
 });
 

@@ -2,8 +2,6 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import type { JsonObject } from '../../../src/emulator/json.ts';
-import { expectExit } from '../../support/e2e/cloud.ts';
-import { report } from '../watching/support.ts';
 import { firstRun, importWith, openOn } from './support/first-run.ts';
 import { LOCATION, NETWORK, PROJECT, Project, REGION, ZONE } from './support/project.ts';
 
@@ -94,7 +92,7 @@ test('the imported clusters are created again, each with its own pools', async (
   const cloud = await openOn(asReturned());
   const { playbook } = await importWith(cloud, '--kind container.clusters --short');
   cloud.writeText('playbook.yaml', playbook.replace(/(clusters\/|(name|cluster): )(standard|auto)\b/g, '$&-2'));
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const again = await importWith(cloud, '--kind container.clusters --short');
   expect(again.playbook.match(/machineType: e2-standard-4/g)).toHaveLength(2);
   expect(again.playbook.match(/nodePools\.ensure/g)).toHaveLength(2);
@@ -117,5 +115,5 @@ test('for the removed step of an adopted resource, forget is named before --prun
   cloud.writeText('playbook.yaml', clearing.replace(/ {2}- step: topic_refunds[\s\S]*/, ''));
   for (const verb of ['plan', 'drift', 'destroy'])
     expect((await cloud.run([verb, 'playbook.yaml'])).stdout).toMatch(/^(?:(?!--prune).)*infra\s+forget.*--prune/s);
-  expect((await report(cloud, 'forget topic_refunds --stack shop')).digest).toMatch(/^\w{64}$/);
+  expect((await cloud.report('forget topic_refunds --stack shop')).digest).toMatch(/^\w{64}$/);
 });

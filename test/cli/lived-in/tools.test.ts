@@ -1,7 +1,5 @@
 import { expect, test } from 'vitest';
 import { pipelineSince } from '../../../src/providers/google/inventory/deploys.ts';
-import { expectExit } from '../../support/e2e/cloud.ts';
-import { report } from '../watching/support.ts';
 import { become, findings, firstRun, importWith, openOn } from './support/first-run.ts';
 import { LOCATION, PROJECT, Project } from './support/project.ts';
 import { addDbt, addFirebase, addPipelines, addRecord, HERITAGE } from './support/tools.ts';
@@ -26,7 +24,7 @@ test('a short import leaves the deploys to their pipelines, and an edit rolls no
   expect(await findings(cloud)).toEqual([expect.stringMatching(/storefront modified/)]);
 
   cloud.writeText('playbook.yaml', imported.playbook.replace(/^( +)template:$/m, '$1labels: { team: db }\n$&'));
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   for (const edited of ['jobs/migrate', 'services/storefront']) {
     expect(cloud.writes).toContain(`PATCH /v2/${LOCATION}/${edited}`);
   }
@@ -50,7 +48,7 @@ test("Firebase's functions are left out, and naming their kind leaves their code
   );
   await firstRun(cloud, '--kind cloudfunctions.functions --short');
   await become(cloud, withPart(addFirebase, 1));
-  const { resources } = await report(cloud, 'drift playbook.yaml');
+  const { resources } = await cloud.report('drift playbook.yaml');
   expect(resources).toMatchObject([
     { urn: expect.stringContaining(`${LOCATION}/functions/welcome`), drift: 'in_sync' },
   ]);
@@ -100,7 +98,7 @@ test('an adopted record that external-dns has changed is to be forgotten', async
   const project = zone();
   project.set('/both.acme.example./A', 'rrdatas', ['203.0.113.10']);
   await become(cloud, project);
-  expect((await report(cloud, 'drift playbook.yaml')).diagnostics).toContainEqual(
+  expect((await cloud.report('drift playbook.yaml')).diagnostics).toContainEqual(
     expect.objectContaining({ code: 'MANAGED_ELSEWHERE', detail: expect.stringContaining('external-dns') }),
   );
 });
@@ -109,7 +107,7 @@ test("a dataset's tables are counted, until a stack has one of them", async () =
   const { cloud, imported } = await firstRun(await openOn(withPart(addDbt, 0)));
   expect(imported.playbook).toContain('Left out: tables of datasets (2)');
   await become(cloud, withPart(addDbt, 1));
-  const orphans = await report(cloud, 'orphans playbook.yaml --unmanaged');
+  const orphans = await cloud.report('orphans playbook.yaml --unmanaged');
   expect(orphans.unmanaged).toEqual([]);
   expect(JSON.stringify(orphans)).toContain('tables of datasets');
 
@@ -117,6 +115,6 @@ test("a dataset's tables are counted, until a stack has one of them", async () =
   const { claimed } = await firstRun(cloud, '--kind all');
   expect(claimed.filter((key) => key.includes('/tables/'))).toHaveLength(2);
   await become(cloud, withPart(addDbt, 1));
-  const { unmanaged } = await report(cloud, 'orphans playbook.yaml --unmanaged');
+  const { unmanaged } = await cloud.report('orphans playbook.yaml --unmanaged');
   expect(unmanaged).toMatchObject([{ name: expect.stringContaining('tables/refunds') }]);
 });

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { rewinding } from '../shared-set-up.ts';
-import { report } from '../watching/support.ts';
 import { CHANGES_BY_PEOPLE } from './support/changes.ts';
 import { become, findings, firstRun, importWith, openOn } from './support/first-run.ts';
 import { shopOn } from './support/shop.ts';
@@ -30,7 +29,7 @@ describe.each([
 
   test('drift names the managed resources that the import has left out', async () => {
     const { cloud } = await adopted();
-    const unchecked = JSON.stringify((await report(cloud, 'drift playbook.yaml')).not_checked);
+    const unchecked = JSON.stringify((await cloud.report('drift playbook.yaml')).not_checked);
     for (const group of ['GKE', 'functions', 'Eventarc', 'builds', 'App Engine', 'subnets', 'snapshots', 'sinks'])
       expect(unchecked).toContain(group);
   });
@@ -62,7 +61,7 @@ test("the first run only reads, and its requests grow no faster than the project
     await importWith(cloud, '--kind all --short');
     const sent = [...cloud.requests];
     expect(cloud.writes).toEqual([]);
-    await report(cloud, 'adopt playbook.yaml');
+    await cloud.report('adopt playbook.yaml');
     return { requests: sent.length + cloud.requests.length, resources: shopOn(0, teams).resources.size };
   };
   const [small, large] = [await requestsFor(1), await requestsFor(21)];

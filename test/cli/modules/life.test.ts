@@ -20,7 +20,7 @@ it('gives short and long steps one digest, and refuses a mix', async () => {
 it('plans no change for steps that move into a module, and prunes a use that is gone', async () => {
   const flat = ['dev', 'prod'].flatMap((id) => [topic(id, id), topic(`${id}_dead`, `${id}-dead`, { note: 'none' })]);
   const cloud = await openCaller(flat);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   writeCaller(cloud, [LOOPED]);
   expect(Object.values(await planned(cloud, 'change', '--prune'))).toEqual(Array(4).fill('none'));
   expectExit(await cloud.run(['drift', 'playbook.yaml']), 0);
@@ -28,9 +28,9 @@ it('plans no change for steps that move into a module, and prunes a use that is 
   expect(await planned(cloud, 'change', '--prune')).toEqual({ queue: 'skipped' });
   writeCaller(cloud, [use('prod')]);
   cloud.resetRequests();
-  expectExit(await cloud.converge('--prune'), 0);
+  await cloud.applied('--prune');
   expect(cloud.writes.toSorted()).toEqual(['dev', 'dev-dead'].map((id) => `DELETE /v1/${PROJECT}/topics/${id}`));
-  const { digest } = JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+  const { digest } = await cloud.json('destroy', 'playbook.yaml');
   expectExit(await cloud.run(['destroy', 'playbook.yaml', '--confirm', digest]), 0);
   expect(await planned(cloud, 'change')).toEqual({ 'prod/topic': 'create', 'prod/dead': 'create' });
 });
@@ -214,10 +214,10 @@ it('destroys a grant that was named by a result, after its step has moved', asyn
     }),
   ];
   const cloud = await openCaller(workflow, {}, { workflow, outputs: {} });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   writeCaller(cloud, [use('one')]);
   expect(await planned(cloud, 'change', '--prune')).toEqual({ 'one/sink': 'none', 'one/writer': 'none' });
-  const { digest } = JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+  const { digest } = await cloud.json('destroy', 'playbook.yaml');
   expectExit(await cloud.run(['destroy', 'playbook.yaml', '--confirm', digest]), 0);
   expect(cloud.membersOf(PROJECT, 'roles/browser')).toEqual([]);
 });

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { expectExit } from '../../support/e2e/cloud.ts';
 import { errorsIn, evaluate } from '../language/support.ts';
 import { openCaller, planned, topic, use, writeCaller } from './support.ts';
 
@@ -8,7 +7,7 @@ const WITH_SKIPPED_STEP = { workflow: [{ ...topic('topic', 'one'), when: false }
 
 it('keeps the resource of a skipped step that moved into a skipped module', async () => {
   const cloud = await openCaller([topic('old', 'one')], {}, WITH_SKIPPED_STEP);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   writeCaller(cloud, [OFF]);
   expect(await planned(cloud, 'change', '--prune')).toEqual({ one: 'skipped' });
 });
@@ -33,6 +32,6 @@ it("takes an output's own default for a skipped step", async () => {
 it('takes such a default in a template that waits for another result', async () => {
   const both = "{{ steps.one.outputs.topic | default('off') }}-{{ steps.two.outputs.topic | split('/') | last }}";
   const cloud = await openCaller([OFF, use('two')], { outputs: { both } });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect((await cloud.run(['output', 'playbook.yaml', 'both'])).stdout).toBe('off-two\n');
 });

@@ -3,7 +3,7 @@ import { IMAGE, KEY, ZONE } from '../../providers/yandex/support/steps.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import { yamlText } from '../../support/e2e/playbooks.ts';
 import { FOLDER } from '../../support/e2e/yandex.ts';
-import { openCloud } from '../yandex/services/support.ts';
+import { openYcWithKnobs } from '../yandex/services/support.ts';
 
 const step = (name: string, action: string, input: object) => ({ step: name, action: `yandex.${action}`, input });
 
@@ -55,7 +55,7 @@ const APP = [
 ];
 
 test('a stack builds on the network and the account of another, which then stay', async () => {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   const write = (name: string, folder_id: string, workflow: readonly object[], outputs = {}) => {
     const identity = { project: 'acme', owner: 'platform' };
     const defaults = {

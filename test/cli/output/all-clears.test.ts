@@ -109,7 +109,7 @@ test("the README's service has short all-clears, and only JSON counts its genera
   const text = readFileSync(join(ROOT, 'fixtures/playbooks/small-service/playbook.yaml'), 'utf8');
   const { endpoint, auth } = cloud.defaults;
   cloud.writeText('playbook.yaml', text.replace('{ type: gcp_adc }', `${JSON.stringify(auth)}, endpoint: ${endpoint}`));
-  const { digest } = JSON.parse((await cloud.run(['plan', 'playbook.yaml', '--format', 'json'])).stdout);
+  const { digest } = await cloud.json('plan', 'playbook.yaml');
   expectExit(await cloud.run(['apply', 'playbook.yaml', '--confirm', digest]), 0);
   const endings = {
     'plan playbook.yaml': /^Nothing to do: everything is as playbook.yaml declares. No apply is needed.$/,

@@ -23,7 +23,7 @@ describe('a failed step', () => {
       topic('last', ['idle'], labels),
     ];
     write(cloud, ...steps({}));
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     write(cloud, ...steps({ round: 'two' }));
     const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'No.' } };
     cloud.emulator.addFault({ method: 'PATCH', path: 'first-topic', action: { kind: 'respond', status: 400, body } });
@@ -80,7 +80,7 @@ workflow:
     const cloud = await openProject();
     cloud.writeText('queues.yaml', MODULE);
     write(cloud, teams(['red', 'blue']));
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     write(cloud, teams(['red']));
     const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--prune']);
     expect(stdout).toContain('- teams[blue]: delete 3 resources');
@@ -154,7 +154,7 @@ test('a move names each folder beside its number', async () => {
   write(cloud, folder('dev'), folder('prod'), project('prod'));
   const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
   expect(stdout.replace(/\s+/g, ' ')).toMatch(/moves from folders\/\d+ \(dev\) to folders\/\d+ \(prod\)/);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect((await cloud.run(['why', 'shop'])).stdout).toMatch(/folders\/\d+ \(dev\)\s+→ folders\/\d+ \(prod\)/);
   const dev = stepAt(report, 'dev').provider_fact?.resource_id;
   await cloud.outOfBand('POST', '/v3/projects/acme-shop:move', { destinationParent: dev });
@@ -246,7 +246,7 @@ describe('the prune of a project with many grants', () => {
         member,
       });
     write(cloud, project('kept'), project('old'), ...members.map(grant));
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     write(cloud, project('kept'), project('new'));
     return cloud;
   }

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
-import { declare } from '../../support/e2e/verbs.ts';
 
 const GRANT = [
   google('agent', 'serviceusage.serviceIdentities.ensure', {
@@ -30,7 +29,7 @@ const LATE_RANGE = '{{ steps.address.resource.address }}/32';
 
 it('names who gained a role in every format of the report', async () => {
   const cloud = await openProject();
-  declare(cloud, GRANT);
+  cloud.declare(GRANT);
   const { plan } = await cloud.plan();
   expect(JSON.stringify(stepAt(plan, 'it').danger_details)).toContain('known after apply');
   const files = ['json', 'markdown', 'html', 'sarif', 'junit'];
@@ -46,7 +45,7 @@ it('names who gained a role in every format of the report', async () => {
 it('gives the value that an update has sent', async () => {
   const cloud = await openProject();
   await applySteps(cloud, [rule('10.0.0.0/8')]);
-  declare(cloud, [address('a'), rule(LATE_RANGE)]);
+  cloud.declare([address('a'), rule(LATE_RANGE)]);
   const { report } = await cloud.converge();
   const range = `${Object(stepAt(report, 'address').resource).address}/32`;
   expect(stepAt(report, 'it')).toMatchObject({ outcome: 'changed', diff: { sourceRanges: { desired: [range] } } });
@@ -56,14 +55,14 @@ it('gives the value that an update has sent', async () => {
 it('leaves a field out of the diff whose value has turned out to be the live one', async () => {
   const cloud = await openProject();
   await applySteps(cloud, [address('a'), rule(LATE_RANGE)]);
-  declare(cloud, [address('b'), rule(LATE_RANGE, { description: 'The site' })]);
+  cloud.declare([address('b'), rule(LATE_RANGE, { description: 'The site' })]);
   const { diff, dangers } = stepAt((await cloud.converge()).report, 'it');
   expect([Object.keys(diff), dangers]).toEqual([['description'], []]);
 });
 
 it('keeps the placeholder of a result that a failure has left unknown', async () => {
   const cloud = await openProject();
-  declare(cloud, [address('a'), rule(LATE_RANGE)]);
+  cloud.declare([address('a'), rule(LATE_RANGE)]);
   const body = { error: { code: 400, message: 'No.' } };
   cloud.emulator.addFault({ method: 'POST', path: 'addresses', action: { kind: 'respond', status: 400, body } });
   expect(stepAt((await cloud.converge()).report, 'it')).toMatchObject({

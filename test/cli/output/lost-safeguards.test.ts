@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps } from '../../support/e2e/resources.ts';
-import { openShop, report, SHOP } from '../watching/support.ts';
+import { openShop, SHOP } from '../watching/support.ts';
 
 const kindsOf = (type: string, before: object, after: object) =>
   googleCatalogue.dangersOf(type, { name: 'x', ...before }, { name: 'x', ...after }).map(({ kind }) => kind);
@@ -48,7 +48,7 @@ test('lifting a stated or a default protection is a danger, once', async () => {
   ];
   const cloud = await openShop(steps(true, {}));
   const dangers = async () =>
-    (await report(cloud, 'plan playbook.yaml')).steps.map((step: { dangers: [] }) => step.dangers);
+    (await cloud.report('plan playbook.yaml')).steps.map((step: { dangers: [] }) => step.dangers);
   const lifted = steps(false, { protect: false });
   cloud.write({ steps: lifted, defaults: { stack: 'prod' } });
   expect(await dangers()).toEqual([['protection-off'], ['protection-off'], []]);

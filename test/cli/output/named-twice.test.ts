@@ -1,7 +1,7 @@
 // Outside its dangers, which have a line each, a report names a resource at most twice.
 import { expect, test } from 'vitest';
 import { DANGERS } from '../../../src/views/model/danger-kinds.ts';
-import { ACCOUNT_ID, type Cloud, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
+import { ACCOUNT_ID, type Cloud, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { google, link, type Step } from '../../support/e2e/playbooks.ts';
 
 const TEAM = `apiVersion: infra/v1
@@ -31,7 +31,7 @@ async function openTeam(...steps: Step[]) {
   const cloud = await openCloudInside();
   cloud.writeText('team.yaml', TEAM);
   write(cloud, ...steps);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   return cloud;
 }
 

@@ -94,7 +94,7 @@ test('a dropped field is told once, with its value and its remedy', async () => 
     ids.map((id) => topic(id, { messageRetentionDuration: '900s' })),
     ids.map((id) => topic(id, { labels: { team: 'web' } })),
   );
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   for (const verb of ['plan', 'drift']) {
     const { stdout } = await cloud.run([verb, 'playbook.yaml']);
     expect(stdout.match(/900s/g), stdout).toHaveLength(1);

@@ -58,9 +58,7 @@ test('restoring a deleted role is a danger', async () => {
 test('drift --grants judges the grants that it finds, and calls an exempt one no error', async () => {
   const cloud = await openProject();
   cloud.write({ steps: [grant('stranger', 'roles/editor')] }, 'other.yaml');
-  const { digest } = JSON.parse(
-    (await cloud.run(['plan', 'other.yaml', '--eventlog', 'o.jsonl', '--format', 'json'])).stdout,
-  );
+  const { digest } = await cloud.json('plan', 'other.yaml', '--eventlog', 'o.jsonl');
   await cloud.run(['apply', 'other.yaml', '--eventlog', 'o.jsonl', '--confirm', digest]);
   cloud.write({ steps: [grant('own', 'roles/browser')] });
   await cloud.converge();
@@ -106,7 +104,7 @@ test('Yandex steps without a stack are one error', async () => {
   const workflow = ['one', 'two'].map((step) => ({ step, action: 'yandex.vpc.network.ensure', input: { name: step } }));
   const defaults = { settings: { folder_id: 'b1gexamplefolder0000' } };
   cloud.writeText('nets.yaml', yamlText({ apiVersion: 'infra/v1', metadata: { name: 'nets' }, defaults, workflow }));
-  const { diagnostics } = JSON.parse((await cloud.run(['plan', 'nets.yaml', '--offline', '--format', 'json'])).stdout);
+  const { diagnostics } = await cloud.json('plan', 'nets.yaml', '--offline');
   expect(diagnostics.filter(({ hint }: { hint: string | null }) => hint?.includes('--stack'))).toHaveLength(1);
 });
 
@@ -127,7 +125,7 @@ test('a value that no stack has is not blamed on --stack', async () => {
 test('why follows a renamed step, and keeps to its --stack', async () => {
   const cloud = await openTwoStacks([ofStack('bridge')]);
   for (const stack of ['dev', 'prod']) {
-    const { digest } = JSON.parse((await cloud.run(['plan', '--stack', stack, '--format', 'json'])).stdout);
+    const { digest } = await cloud.json('plan', '--stack', stack);
     await cloud.run(['apply', '--stack', stack, '--confirm', digest]);
   }
   cloud.write({ steps: [ofStack('relay', 'bridge')], defaults: { stack: undefined } });

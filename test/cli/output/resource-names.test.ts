@@ -4,7 +4,7 @@ import type { Cloud } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps } from '../../support/e2e/resources.ts';
 import { rewinding } from '../shared-set-up.ts';
-import { byHand, FIREWALL, openShop, report, SHOP, STEPS } from '../watching/support.ts';
+import { byHand, FIREWALL, openShop, SHOP, STEPS } from '../watching/support.ts';
 
 const topic = (step: string, id = 'orders') => google(step, 'pubsub.topics.ensure', { name: `${SHOP}/topics/${id}` });
 const READER = google('reader', 'pubsub.subscriptions.ensure', {
@@ -75,7 +75,7 @@ test('why tells each change once, without rows and runs', async () => {
 test('a renamed step has its new name, which forget takes, also when it is confirmed twice', async () => {
   const cloud = await shop();
   await applySteps(cloud, [...STEPS, topic('queue'), READER]);
-  expect((await report(cloud, 'show')).resources.map(({ step }: { step: string }) => step)).toContain('queue');
+  expect((await cloud.report('show')).resources.map(({ step }: { step: string }) => step)).toContain('queue');
   expect(await printed(cloud, 'log owned')).toContain(`queue: ${ORDERS}`);
   const [, confirm = ''] = /infra (forget queue .*\w{64})/.exec(await printed(cloud, 'forget queue')) ?? [];
   const done = await printed(cloud, confirm);
@@ -92,7 +92,7 @@ test('a warning names other resources by their steps, and its command works as i
   expect(text).not.toMatch(URN);
   const [, command = ''] = /infra (forget orders(?: --\w+ \S+)*)/.exec(text) ?? [];
   expect(await printed(cloud, command)).toContain(`orders: ${ORDERS}`);
-  expect(JSON.stringify(await report(cloud, 'plan playbook.yaml --prune'))).toContain('infra forget google:pubsub');
+  expect(JSON.stringify(await cloud.report('plan playbook.yaml --prune'))).toContain('infra forget google:pubsub');
   expect(await printed(cloud, 'orphans playbook.yaml')).toMatch(/ orders: Pub\/Sub topic "\S+" since \S+Z 1 orphan/);
 });
 

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import { type Cloud, expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
-import { report } from '../../support/e2e/verbs.ts';
 import { openStacks, topic } from '../../support/stacks.ts';
 import { rewinding } from '../shared-set-up.ts';
 
@@ -76,7 +75,7 @@ describe('an inventory and an import', () => {
     return cloud;
   });
   const list = (cloud: Cloud, verb: string) =>
-    report(cloud, `${verb} --from ${PROJECT} --credential reader --endpoint ${cloud.emulator.url}`);
+    cloud.report(`${verb} --from ${PROJECT} --credential reader --endpoint ${cloud.emulator.url}`);
 
   it('have the private services connection of a network', async () => {
     const cloud = await open();
@@ -184,8 +183,8 @@ it('doctor fails if Google denies every read, and only warns if the scope answer
   const line = `doctor --provider google --credential reader --endpoint ${cloud.emulator.url}`;
   const identity = (status: string) =>
     expect.arrayContaining([expect.objectContaining({ name: 'google identity', status })]);
-  expect(await report(cloud, line)).toMatchObject({ code: 4, checks: identity('fail') });
-  expect(await report(cloud, `${line} --from ${PROJECT}`)).toMatchObject({ code: 0, checks: identity('warn') });
+  expect(await cloud.report(line)).toMatchObject({ code: 4, checks: identity('fail') });
+  expect(await cloud.report(`${line} --from ${PROJECT}`)).toMatchObject({ code: 0, checks: identity('warn') });
 });
 
 describe('drift', () => {
@@ -392,10 +391,10 @@ describe('drift', () => {
       'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }',
     );
     const line = `drift --stack prod --grants --credential reader --endpoint ${cloud.emulator.url}`;
-    expect((await report(cloud, line)).not_checked).toEqual([]);
+    expect((await cloud.report(line)).not_checked).toEqual([]);
     const live = (await cloud.outOfBand('GET', `/compute/v1/${address}`)) as object;
     respond(cloud, '/addresses/web', 200, { ...live, address: '203.0.113.99' });
-    expect((await report(cloud, line)).not_checked).toMatchObject([{ reason: 'unread_results', count: 1 }]);
+    expect((await cloud.report(line)).not_checked).toMatchObject([{ reason: 'unread_results', count: 1 }]);
   });
 
   it('says what its undo does not cover', async () => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
-import { confirmed, drift, json, orphans, owned, verbPlanSchema } from '../../support/e2e/ownership.ts';
+import { confirmed, documentOf, driftDocument, orphans, owned, verbPlanSchema } from '../../support/e2e/ownership.ts';
 import { folder, google, project } from '../../support/e2e/playbooks.ts';
 import { changesBetween, treeOf } from '../../support/safety/tree.ts';
 
@@ -22,7 +22,7 @@ function facts(cloud: Cloud) {
 it('sends GET and getIamPolicy only, writes one fact, and the next drift is in sync', async () => {
   const cloud = await withProject();
   const before = treeOf(cloud.folder);
-  const planned = await json(cloud, verbPlanSchema, 'adopt', 'playbook.yaml');
+  const planned = await documentOf(cloud, verbPlanSchema, 'adopt', 'playbook.yaml');
   expectExit(planned, 0);
   expect(planned.document).toMatchObject({ command: 'adopt', summary: { adopt: 1 } });
   expect(stepAt(planned.document, 'web')).toMatchObject({
@@ -46,7 +46,7 @@ it('sends GET and getIamPolicy only, writes one fact, and the next drift is in s
       desired: expect.objectContaining({ display_name: 'Live' }),
     }),
   ]);
-  const next = await drift(cloud, 'playbook.yaml');
+  const next = await driftDocument(cloud, 'playbook.yaml');
   expectExit(next, 0);
   expect(next.document.summary.in_sync).toBe(1);
   expectExit(await orphans(cloud, 'playbook.yaml'), 0);
@@ -78,7 +78,7 @@ it('lists the playbook lines that differ from the adopted values', async () => {
 
 it("yesterday's digest is refused after another change, and nothing is written", async () => {
   const cloud = await withProject();
-  const { document } = await json(cloud, verbPlanSchema, 'adopt', 'playbook.yaml');
+  const { document } = await documentOf(cloud, verbPlanSchema, 'adopt', 'playbook.yaml');
   await cloud.outOfBand('PATCH', '/v3/projects/acme-web?updateMask=displayName', { displayName: 'Moved on' });
   const failed = await cloud.fail(['adopt', 'playbook.yaml', '--confirm', document.digest ?? '']);
   expectExit(failed, 5);
@@ -91,7 +91,7 @@ it("yesterday's digest is refused after another change, and nothing is written",
 
 it('a digest is bound to its verb', async () => {
   const cloud = await withProject();
-  const { document } = await json(cloud, verbPlanSchema, 'adopt', 'playbook.yaml');
+  const { document } = await documentOf(cloud, verbPlanSchema, 'adopt', 'playbook.yaml');
   for (const verb of ['apply', 'destroy'])
     expectExit(await cloud.fail([verb, 'playbook.yaml', '--confirm', document.digest ?? '']), 5);
   expectExit(await cloud.fail(['apply', '--confirm', document.digest ?? '']), 5);
@@ -116,7 +116,7 @@ it('an absent resource is listed and not adopted (exit 2); adopting only that on
   expectExit(done, 2);
   expect(done.document.summary).toMatchObject({ adopted: 1, absent: 1, noop: 0 });
   expectExit(await cloud.run(['adopt', 'playbook.yaml', '--target', 'new']), 5);
-  const { document } = await json(cloud, verbPlanSchema, 'adopt', 'playbook.yaml', '--target', 'new');
+  const { document } = await documentOf(cloud, verbPlanSchema, 'adopt', 'playbook.yaml', '--target', 'new');
   expectExit(await cloud.run(['adopt', 'playbook.yaml', '--target', 'new', '--confirm', document.digest ?? '']), 5);
 });
 
@@ -175,7 +175,7 @@ it('leaves reads and explicit deletes out', async () => {
     google('gone', 'cloudresourcemanager.folders.delete', { parent: ORG, display_name: 'x' }),
     google('list', 'cloudresourcemanager.folders.list', { parent: ORG }),
   ]);
-  const { document } = await json(cloud, verbPlanSchema, 'adopt', 'playbook.yaml');
+  const { document } = await documentOf(cloud, verbPlanSchema, 'adopt', 'playbook.yaml');
   expect(document.summary).toMatchObject({ adopt: 1, skipped: 2 });
 });
 
@@ -183,7 +183,7 @@ it('marks an import in JSON, and reports an absent resource as not there', async
   const cloud = await openCloudInside();
   await cloud.outOfBand('POST', '/v3/folders', { parent: ORG, displayName: 'live' });
   cloud.write({ steps: ['live', 'absent'].map((name) => folder(name, { parent: ORG, display_name: name })) });
-  const { document } = await json(cloud, verbPlanSchema, 'adopt', 'playbook.yaml');
+  const { document } = await documentOf(cloud, verbPlanSchema, 'adopt', 'playbook.yaml');
   expect(document.steps).toMatchObject([
     { address: 'absent', import: false },
     { address: 'live', import: true },

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
-import { confirmed, drift, json, orphans, owned, verbPlanSchema } from '../../support/e2e/ownership.ts';
+import { confirmed, documentOf, driftDocument, orphans, owned, verbPlanSchema } from '../../support/e2e/ownership.ts';
 import { google, grant, project, type Step } from '../../support/e2e/playbooks.ts';
 import { rewinding } from '../shared-set-up.ts';
 
@@ -51,12 +51,12 @@ const USERS: Readonly<Record<string, readonly Step[]>> = {
 
 const write = (cloud: Cloud, steps: readonly Step[]) => cloud.write({ defaults: { stack: 'app' }, steps });
 const ownedUrns = async (cloud: Cloud) => (await owned(cloud)).document.owned.map(({ urn }) => urn);
-const planOf = (cloud: Cloud, verb: string) => json(cloud, verbPlanSchema, verb, 'playbook.yaml');
+const planOf = (cloud: Cloud, verb: string) => documentOf(cloud, verbPlanSchema, verb, 'playbook.yaml');
 
 async function openApp(steps: readonly Step[]): Promise<Cloud> {
   const cloud = await openCloudInside({ seed });
   write(cloud, steps);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.resetRequests();
   return cloud;
 }
@@ -87,12 +87,12 @@ describe.each(Object.entries(USERS))('a read that gives %s', (_, users) => {
     const cloud = await openApp([...steps, topic('old', 'projects/acme-shop/topics/old')]);
     write(cloud, steps);
     const old = ['google:pubsub:topics:projects/acme-shop/topics/old'];
-    const drifted = (await drift(cloud, 'playbook.yaml')).document;
+    const drifted = (await driftDocument(cloud, 'playbook.yaml')).document;
     expect(new Set(drifted.resources.map((one) => one.drift))).toEqual(new Set(['in_sync']));
     expect(drifted).toMatchObject({ undeclared: old.map((urn) => ({ urn })) });
     const found = await orphans(cloud, 'playbook.yaml', '--plan-destroy', 'gone.yaml');
     expect(found.document.orphans.map(({ urn }) => urn)).toEqual(old);
-    expectExit(await cloud.converge('--prune'), 0);
+    await cloud.applied('--prune');
     expect(cloud.writes).toEqual(['DELETE /v1/projects/acme-shop/topics/old']);
   });
 
@@ -126,7 +126,7 @@ describe.each([agent, named])('a read that waits for an update of its project: $
     const urns = await ownedUrns(cloud);
     write(cloud, stepsWith('shop'));
     expect((await cloud.plan('--prune')).plan.undeclared).toEqual([]);
-    expectExit(await cloud.converge('--prune'), 0);
+    await cloud.applied('--prune');
     expect(cloud.writes).toEqual([expect.stringMatching(/^PATCH \/v3\/projects\//)]);
     expect(await ownedUrns(cloud)).toEqual(urns);
   });
@@ -137,7 +137,7 @@ const withNamedTopic = rewinding(() => openApp([described(), named]));
 it('prune deletes the former resource when a read gives another name', async () => {
   const cloud = await withNamedTopic();
   write(cloud, [described('acme-test'), named]);
-  expectExit(await cloud.converge('--prune'), 0);
+  await cloud.applied('--prune');
   expect(await ownedUrns(cloud)).toEqual(['google:pubsub:topics:projects/acme-test/topics/events']);
 });
 
@@ -161,7 +161,7 @@ it('destroy names the former resource, and the command that deletes it', async (
   const [, command = ''] = /`infra (.*)`/.exec(diagnostics[0]?.hint ?? '') ?? [];
   expectExit(await cloud.run(command.split(' ')), 2);
   cloud.writeText('playbook.yaml', cloud.readText('clean-up.yaml'));
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(cloud.writes).toEqual(['DELETE /v1/projects/acme-shop/topics/events']);
 });
 
@@ -175,7 +175,7 @@ it('destroy goes by the log when the described resource is gone', async () => {
   const cloud = await openCloudInside({ seed });
   await cloud.outOfBand('PUT', '/v1/projects/acme-shop/topics/source', {});
   write(cloud, [source, subscription]);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   await cloud.outOfBand('DELETE', '/v1/projects/acme-shop/topics/source');
   expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml')).done, 0);
   expect(cloud.writes).toEqual(['DELETE /v1/projects/acme-shop/subscriptions/source']);

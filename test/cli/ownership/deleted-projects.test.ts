@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { ACCOUNT, type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
-import { confirmed, drift, json, verbPlanSchema, verdicts } from '../../support/e2e/ownership.ts';
+import { confirmed, documentOf, driftDocument, verbPlanSchema, verdicts } from '../../support/e2e/ownership.ts';
 import { enable, folder, grant, link, project } from '../../support/e2e/playbooks.ts';
 
 const STEPS = [
@@ -18,11 +18,11 @@ async function openOwnedProject(): Promise<Cloud> {
 
 it('services and grants of a project that is being deleted are missing with it, at no further request', async () => {
   const cloud = await openOwnedProject();
-  const before = await drift(cloud, 'playbook.yaml');
+  const before = await driftDocument(cloud, 'playbook.yaml');
   expect(new Set(Object.values(verdicts(before)))).toEqual(new Set(['in_sync']));
   const reads = cloud.requests.filter((request) => !request.endsWith('/billingInfo')).sort();
   await cloud.outOfBand('DELETE', `/v3/${cloud.projectOf('acme-web').name}`);
-  const seen = await drift(cloud, 'playbook.yaml');
+  const seen = await driftDocument(cloud, 'playbook.yaml');
   expectExit(seen, 2);
   const { [`google:cloudresourcemanager:folder:${ORG}/outer`]: outer, ...rest } = verdicts(seen);
   expect(outer).toBe('in_sync');
@@ -35,7 +35,7 @@ it('one read of an unlisted project covers all its contents', async () => {
   const cloud = await openOwnedProject();
   await cloud.outOfBand('DELETE', `/v3/${cloud.projectOf('acme-web').name}`);
   const urns = ['dns', 'iam'].map((name) => `google:serviceusage:service:acme-web/${name}.googleapis.com`);
-  const seen = await drift(cloud, 'playbook.yaml', ...urns.flatMap((urn) => ['--target', urn]));
+  const seen = await driftDocument(cloud, 'playbook.yaml', ...urns.flatMap((urn) => ['--target', urn]));
   expect(Object.values(verdicts(seen))).toEqual(['missing', 'missing']);
   expect(cloud.requests).toEqual(['GET /v1/projects/acme-web/services', 'GET /v3/projects/acme-web']);
 });
@@ -44,14 +44,14 @@ it('nothing is reported as untracked after a destroy', async () => {
   const cloud = await openOwnedProject();
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(done, 0);
-  const seen = await drift(cloud, 'playbook.yaml');
+  const seen = await driftDocument(cloud, 'playbook.yaml');
   expect(new Set(Object.values(verdicts(seen)))).toEqual(new Set(['not_managed']));
 });
 
 it('adopting a project pending deletion says how and until when it can be restored', async () => {
   const cloud = await openOwnedProject();
   await cloud.outOfBand('DELETE', `/v3/${cloud.projectOf('acme-web').name}`);
-  const { document } = await json(cloud, verbPlanSchema, 'adopt', 'playbook.yaml', '--target', 'web');
+  const { document } = await documentOf(cloud, verbPlanSchema, 'adopt', 'playbook.yaml', '--target', 'web');
   expect(stepAt(document, 'web').diagnostics).toMatchObject([
     {
       code: 'ADOPT_ABSENT',

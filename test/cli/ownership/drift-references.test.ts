@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { type Cloud, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
-import { drift } from '../../support/e2e/ownership.ts';
+import { type Cloud, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
+import { driftDocument } from '../../support/e2e/ownership.ts';
 import { folder, google, grant, project, type Step } from '../../support/e2e/playbooks.ts';
 
 const FORBIDDEN = {
@@ -30,7 +30,7 @@ async function made(steps = STEPS): Promise<Cloud> {
 }
 
 async function verdicts(cloud: Cloud): Promise<Readonly<Record<string, string>>> {
-  const { document } = await drift(cloud, 'playbook.yaml');
+  const { document } = await driftDocument(cloud, 'playbook.yaml');
   return Object.fromEntries(document.resources.map(({ urn, drift: verdict }) => [urn, verdict]));
 }
 
@@ -40,7 +40,7 @@ const APP_URN = 'google:cloudresourcemanager:project:acme-app';
 
 it('a live, unowned resource is untracked, whatever it refers to', async () => {
   const cloud = await made();
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.writeText('.infra/eventlog.jsonl', '');
   const { [OUTER_URN]: outer, [INNER_URN]: inner, [APP_URN]: app, ...team } = await verdicts(cloud);
   expect([outer, inner, app, ...Object.values(team)]).toEqual(Array(4).fill('untracked'));
@@ -49,7 +49,7 @@ it('a live, unowned resource is untracked, whatever it refers to', async () => {
 
 it('an unowned resource in an owned folder is untracked', async () => {
   const cloud = await made();
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const rows = cloud.readText('.infra/eventlog.jsonl').split('\n');
   cloud.writeText('.infra/eventlog.jsonl', rows.filter((row) => !row.includes('acme-app')).join('\n'));
   expect(await verdicts(cloud)).toMatchObject({ [INNER_URN]: 'in_sync', [APP_URN]: 'untracked' });
@@ -69,7 +69,7 @@ it('a resource whose parent is absent is still listed, as not managed', async ()
 it('a resource with an unresolvable reference is unchecked, with the reason', async () => {
   const cloud = await made();
   cloud.emulator.addFault({ path: '/v3/folders', action: FORBIDDEN });
-  const { document } = await drift(cloud, 'playbook.yaml');
+  const { document } = await driftDocument(cloud, 'playbook.yaml');
   expect(document.summary).toMatchObject({ unchecked: 4, not_managed: 0 });
   for (const { why } of document.resources) expect(why).toContain('does not have permission');
 });
@@ -83,7 +83,7 @@ it('a resource whose name does not resolve is unchecked, not omitted', async () 
       member: 'group:team@example.com',
     }),
   ]);
-  const { document } = await drift(cloud, 'playbook.yaml');
+  const { document } = await driftDocument(cloud, 'playbook.yaml');
   expect(document.resources).toEqual([
     expect.objectContaining({ drift: 'unchecked', why: expect.stringContaining('none') }),
   ]);

@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { ACCOUNT, codesOf, expectExit, linesOf, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { eventSchema } from '../../support/e2e/contract.ts';
-import { drift, founded, verdicts } from '../../support/e2e/ownership.ts';
+import { driftDocument, founded, verdicts } from '../../support/e2e/ownership.ts';
 import { folder } from '../../support/e2e/playbooks.ts';
 import { rewinding } from '../shared-set-up.ts';
 
@@ -22,7 +22,7 @@ it('tells missing, modified and in sync apart, with the fields', async () => {
   const cloud = await converged();
   await cloud.outOfBand('PATCH', '/v3/projects/acme-dns?updateMask=labels', { labels: { team: 'other' } });
   await cloud.outOfBand('POST', `/v3/${ORG}:setIamPolicy`, { policy: { bindings: [], version: 3 } });
-  const found = await drift(cloud, 'playbook.yaml');
+  const found = await driftDocument(cloud, 'playbook.yaml');
   expectExit(found, 2);
   expect(verdicts(found)).toMatchObject({ [FOLDER]: 'in_sync', [PROJECT]: 'modified', [TEAM]: 'missing' });
   const modified = found.document.resources.find(({ urn }) => urn === PROJECT);
@@ -40,7 +40,7 @@ it('tells missing, modified and in sync apart, with the fields', async () => {
 it('a deleted resource is missing, with its restore deadline', async () => {
   const cloud = await converged();
   await cloud.outOfBand('DELETE', '/v3/projects/acme-dns');
-  const found = await drift(cloud, 'playbook.yaml', '--target', PROJECT);
+  const found = await driftDocument(cloud, 'playbook.yaml', '--target', PROJECT);
   expectExit(found, 2);
   expect(found.document.resources).toEqual([
     expect.objectContaining({ urn: PROJECT, drift: 'missing', purge_time: expect.stringMatching(/^\d{4}-/) }),
@@ -51,7 +51,7 @@ it('a resource that answers 403 is reported as unchecked, and the others are sti
   const cloud = await converged();
   for (const path of ['/v1/projects/acme-dns/billingInfo', `/v1/${ACCOUNT}/projects`])
     cloud.emulator.addFault({ path, action: FORBIDDEN });
-  const found = await drift(cloud, 'playbook.yaml');
+  const found = await driftDocument(cloud, 'playbook.yaml');
   expectExit(found, 2);
   expect(found.document.summary).toMatchObject({ in_sync: 4, unchecked: 1, missing: 0 });
   expect(found.document.resources.find(({ drift: verdict }) => verdict === 'unchecked')?.why).toMatch(/./);
@@ -64,7 +64,7 @@ it('without any auth everything is unchecked, and nothing is missing', async () 
   const cloud = await converged();
   // Without its stored plan, the log leads to no playbook.
   rmSync(`${cloud.folder}/.infra/plans`, { recursive: true });
-  const found = await drift(cloud, '--endpoint', cloud.emulator.url);
+  const found = await driftDocument(cloud, '--endpoint', cloud.emulator.url);
   expectExit(found, 2);
   expect(found.document.summary).toMatchObject({ unchecked: 5, missing: 0, in_sync: 0 });
   for (const { why } of found.document.resources) expect(why).toContain('has no playbook to take an auth from');
@@ -81,7 +81,7 @@ it("without a playbook the caller's own credential is used, by name or by stack"
     ['--credential', 'reader'],
     ['--stack', 'prod'],
   ]) {
-    const found = await drift(cloud, '--endpoint', cloud.emulator.url, ...flags);
+    const found = await driftDocument(cloud, '--endpoint', cloud.emulator.url, ...flags);
     expectExit(found, 0);
     expect(found.document.summary.in_sync).toBe(5);
   }
@@ -96,7 +96,7 @@ it("a caller's token does not go to an endpoint that only the playbook names", a
     '.config/infra/config.yaml',
     'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }\n',
   );
-  const found = await drift(cloud, 'playbook.yaml', '--credential', 'reader');
+  const found = await driftDocument(cloud, 'playbook.yaml', '--credential', 'reader');
   expectExit(found, 2);
   expect(found.document.summary.unchecked).toBe(5);
   expect(cloud.requests).toEqual([]);
@@ -107,7 +107,7 @@ it('folds further logs beside its own', async () => {
   const log = cloud.readText('.infra/eventlog.jsonl');
   cloud.writeText('elsewhere/old.jsonl', log);
   cloud.writeText('none.jsonl', '');
-  const found = await drift(
+  const found = await driftDocument(
     cloud,
     'playbook.yaml',
     '--eventlog',
@@ -128,7 +128,7 @@ it('a declared, unowned resource is untracked if live, and not managed if absent
       folder('new', { parent: ORG, display_name: 'new' }),
     ],
   });
-  const found = await drift(cloud, 'playbook.yaml');
+  const found = await driftDocument(cloud, 'playbook.yaml');
   expectExit(found, 2);
   expect(Object.values(verdicts(found)).sort()).toEqual(['not_managed', 'untracked']);
 });
@@ -142,7 +142,7 @@ it('applies the ignores of infra.yaml until they expire', async () => {
       `ignore: [{ urn: "*:project:acme-*", field: labels, reason: cost centre, until: ${until} }]\n`,
     );
   ignore('2999-01-01');
-  const ignored = await drift(cloud, 'playbook.yaml');
+  const ignored = await driftDocument(cloud, 'playbook.yaml');
   expectExit(ignored, 0);
   expect(ignored.document.summary).toMatchObject({ ignored: 1, modified: 0, in_sync: 4 });
   expect(ignored.document.resources.find(({ urn }) => urn === PROJECT)).toMatchObject({
@@ -150,7 +150,7 @@ it('applies the ignores of infra.yaml until they expire', async () => {
     ignored: 'cost centre',
   });
   await cloud.outOfBand('POST', '/v3/projects/acme-dns:move', { destinationParent: ORG });
-  const partly = await drift(cloud, 'playbook.yaml');
+  const partly = await driftDocument(cloud, 'playbook.yaml');
   expectExit(partly, 2);
   expect(partly.document.resources.find(({ urn }) => urn === PROJECT)).toMatchObject({
     fields: ['parent', 'labels'],
@@ -160,16 +160,16 @@ it('applies the ignores of infra.yaml until they expire', async () => {
   const people = await cloud.run(['drift', 'playbook.yaml']);
   expect(people.stdout).toContain('labels is ignored: cost centre');
   ignore('2020-01-01');
-  expectExit(await drift(cloud, 'playbook.yaml'), 2);
+  expectExit(await driftDocument(cloud, 'playbook.yaml'), 2);
 });
 
 it('is narrowed by target and stack; an unknown target is an error', async () => {
   const cloud = await converged();
-  expect((await drift(cloud, 'playbook.yaml', '--target', 'dns')).document.resources).toHaveLength(1);
+  expect((await driftDocument(cloud, 'playbook.yaml', '--target', 'dns')).document.resources).toHaveLength(1);
   expect(
-    (await drift(cloud, 'playbook.yaml', '--target', PROJECT, '--target', FOLDER)).document.resources,
+    (await driftDocument(cloud, 'playbook.yaml', '--target', PROJECT, '--target', FOLDER)).document.resources,
   ).toHaveLength(2);
-  expect((await drift(cloud, 'playbook.yaml', '--stack', 'other')).document.resources).toEqual([]);
+  expect((await driftDocument(cloud, 'playbook.yaml', '--stack', 'other')).document.resources).toEqual([]);
   const unknown = await cloud.fail(['drift', 'playbook.yaml', '--target', 'dsn']);
   expectExit(unknown, 3);
   expect(codesOf(unknown.failure.diagnostics)).toEqual(['UNKNOWN_STEP']);
@@ -197,6 +197,6 @@ it('a partly unreadable log is not treated as empty', async () => {
   expectExit(failed, 6);
   expect(codesOf(failed.failure.diagnostics)).toEqual(['LOG_INVALID']);
   expect(
-    (await drift(cloud, 'playbook.yaml', '--eventlog', 'broken.jsonl', '--skip-invalid')).document.diagnostics,
+    (await driftDocument(cloud, 'playbook.yaml', '--eventlog', 'broken.jsonl', '--skip-invalid')).document.diagnostics,
   ).toEqual([expect.objectContaining({ severity: 'warning', code: 'LOG_INVALID' })]);
 });

@@ -21,7 +21,7 @@ it.each([
       ],
     });
   write(['10-web', '20-media']);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const { name } = cloud.folderNamed('20-media');
   write(names);
   const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
@@ -49,10 +49,10 @@ it.each([['applied'], ['adopted']])(
     expectExit(how === 'applied' ? await cloud.converge() : (await confirmed(cloud, 'adopt', 'playbook.yaml')).done, 0);
     write({ labels: { a: 'x' } });
     expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toContain('labels.b: y → (removed)');
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect(cloud.projectOf('acme-web').labels).toEqual({ a: 'x', theirs: 'z' });
     write({});
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect(cloud.projectOf('acme-web').labels).toEqual({ theirs: 'z' });
     expectExit(await cloud.plan('--detailed-exitcode'), 0);
   },
@@ -73,14 +73,14 @@ it.each([
   };
   const idsOf = (env: string) => ['web', 'ops'].map((name) => cloud.folderNamed(`${name}-${env}`).name);
   write(['prod', 'dev']);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const ids = idsOf('dev');
   const envs = ['prod', 'prod', 'new', 'devel'];
   write(envs, { was: { display_name: 'web-dev' } });
   expect((await cloud.run(['plan', 'playbook.yaml'])).stderr).toContain('DUPLICATE_URN');
   write(envs);
   write(envs, parse(/^ +(was: .*)$/m.exec((await cloud.run(['plan', 'playbook.yaml'])).stdout)?.[1] ?? ''));
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(idsOf('devel')).toEqual(ids);
   expectExit(await cloud.plan('--detailed-exitcode'), 0);
 });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { ACCOUNT, type Cloud, codesOf, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
-import { confirmed, drift, orphans } from '../../support/e2e/ownership.ts';
+import { confirmed, driftDocument, orphans } from '../../support/e2e/ownership.ts';
 import { changesBetween, treeOf } from '../../support/safety/tree.ts';
 
 const CREDENTIALS = 'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }\n';
@@ -59,7 +59,7 @@ it('an imported playbook has nothing to do; adopting it owns it all', async () =
   expect(plan.summary).toMatchObject({ create: 0, update: 0, move: 0, delete: 0, blocked: 0, unknown: 0 });
   const { done } = await confirmed(cloud, 'adopt', 'org.yaml');
   expectExit(done, 0);
-  const found = await drift(cloud, 'org.yaml');
+  const found = await driftDocument(cloud, 'org.yaml');
   expectExit(found, 0);
   expect(found.document.summary.in_sync).toBe(plan.steps.length);
   expectExit(await orphans(cloud, 'org.yaml', '--grants', '--leave-out', 'nobody'), 0);
@@ -71,9 +71,7 @@ it('--out writes the playbook only to a file, --format json wraps it', async () 
   const human = await cloud.run(['import', '--folder', '10', ...reading(cloud), '--out', 'shared.yaml']);
   expectExit(human, 0);
   expect(human.stdout).toBe('');
-  const json = JSON.parse(
-    (await cloud.run(['import', '--from', 'folders/10', ...reading(cloud), '--format', 'json'])).stdout,
-  );
+  const json = await cloud.json('import', '--from', 'folders/10', ...reading(cloud));
   expect(json).toMatchObject({
     command: 'import',
     scope: 'folders/10',

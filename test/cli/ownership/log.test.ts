@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, linesOf, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
-import { drift, json, owned, verifySchema, whySchema } from '../../support/e2e/ownership.ts';
+import { documentOf, driftDocument, owned, verifySchema, whySchema } from '../../support/e2e/ownership.ts';
 import { folder, grant, project } from '../../support/e2e/playbooks.ts';
 import { changesBetween, treeOf } from '../../support/safety/tree.ts';
 
@@ -21,7 +21,7 @@ async function openFolderAndProject(): Promise<Cloud> {
   });
 }
 
-const verify = (cloud: Cloud, ...argv: readonly string[]) => json(cloud, verifySchema, 'log', 'verify', ...argv);
+const verify = (cloud: Cloud, ...argv: readonly string[]) => documentOf(cloud, verifySchema, 'log', 'verify', ...argv);
 
 it('verify confirms the chain and the head that apply printed', async () => {
   const cloud = await openCloudInside();
@@ -106,13 +106,13 @@ it('show filters rows by stack, subject and count, and writes nothing', async ()
 it('owned lists the resources owned now or at a given time', async () => {
   const cloud = await openCloudInside();
   cloud.write({ defaults: { stack: 'prod' }, steps: [folder('one', { parent: ORG, display_name: 'one' })] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const between = String(cloud.rows.at(-1)?.['recorded_at']);
   cloud.write({
     defaults: { stack: 'dev' },
     steps: [grant('team', { organization: ORG, role: 'roles/browser', member: 'group:team@example.com' })],
   });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const now = await owned(cloud);
   expectExit(now, 0);
   expect(now.document.owned).toEqual([
@@ -152,16 +152,16 @@ it('why tells the history of a resource under every name that it had', async () 
       project('web', { project_id: 'acme-web', parent: '{{ steps.one.resource.name }}' }),
     ],
   });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const renamed = `google:cloudresourcemanager:folder:${ORG}/two`;
-  const { document, ...ended } = await json(cloud, whySchema, 'why', renamed);
+  const { document, ...ended } = await documentOf(cloud, whySchema, 'why', renamed);
   expectExit(ended, 0);
-  const old = await json(cloud, whySchema, 'why', FOLDER);
+  const old = await documentOf(cloud, whySchema, 'why', FOLDER);
   expect(old.document.history).toEqual(document.history);
   expect(document.history.length).toBeGreaterThanOrEqual(6);
   const human = await cloud.run(['why', renamed]);
   expect(human.stdout).toContain('renamed from folder "one"');
-  const unknown = await json(cloud, whySchema, 'why', 'google:nothing');
+  const unknown = await documentOf(cloud, whySchema, 'why', 'google:nothing');
   expectExit(unknown, 0);
   expect(unknown.document.history).toEqual([]);
 });
@@ -233,5 +233,5 @@ it('execution_id 9223372036854775807 comes out as it went in', async () => {
   for (const format of ['json', 'ndjson']) {
     expect((await cloud.run(['orphans', 'playbook.yaml', '--format', format, ...log])).stdout).toMatch(exact);
   }
-  expect((await drift(cloud, 'playbook.yaml', ...log)).document.summary).toMatchObject({ in_sync: 1 });
+  expect((await driftDocument(cloud, 'playbook.yaml', ...log)).document.summary).toMatchObject({ in_sync: 1 });
 });

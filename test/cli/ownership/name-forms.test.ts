@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { type Cloud, expectExit, stepAt } from '../../support/e2e/cloud.ts';
-import { declare } from '../../support/e2e/keys.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps, destroyAll, openProject, PROJECT } from '../../support/e2e/resources.ts';
 
@@ -44,9 +43,9 @@ describe.each([
   it('is not pruned, and keeps its protection', async () => {
     const cloud = await openProject();
     await applySteps(cloud, [cluster(logged, { protect: false }), pool(logged, { protect: true })]);
-    declare(cloud, [cluster(other), pool(other)]);
+    cloud.declare([cluster(other), pool(other)]);
     expect((await cloud.plan()).plan.undeclared).toEqual([]);
-    expectExit(await cloud.converge('--prune'), 0);
+    await cloud.applied('--prune');
     expectExit(await cloud.run(['drift', 'playbook.yaml', '--strict']), 0);
     await destroyAll(cloud);
     expect(deletes(cloud)).toEqual([]);
@@ -64,7 +63,7 @@ describe.each([
     const cloud = await openProject();
     await applySteps(cloud, [cluster(logged, { protect: false })]);
     await applySteps(cloud, [pool(other, { protect: true })], { stack: 'team' });
-    declare(cloud, [cluster(logged, { protect: false })]);
+    cloud.declare([cluster(logged, { protect: false })]);
     await destroyAll(cloud);
     expect(deletes(cloud)).toEqual([]);
   });
@@ -74,7 +73,7 @@ describe.each([
     const user = backups(`//container.googleapis.com/${clusterIn(other)}`);
     const { plan } = await applySteps(cloud, [user, pool(other), cluster(logged, { protect: false })]);
     for (const address of ['backups', `in_${other}`]) expect(stepAt(plan, address).depends_on).toEqual(['cluster']);
-    declare(cloud, [user]);
+    cloud.declare([user]);
     await cloud.converge('--prune');
     expect(await read(cloud, clusterIn(logged))).toMatchObject({ name: 'apps' });
   });
@@ -88,7 +87,7 @@ describe.each([
 
 it('refuses a step for each form', async () => {
   const cloud = await openProject();
-  declare(cloud, [cluster('zones'), pool('zones'), pool('locations')]);
+  cloud.declare([cluster('zones'), pool('zones'), pool('locations')]);
   expect((await cloud.run(['plan', 'playbook.yaml'])).stderr).toContain('DUPLICATE_URN');
 });
 
@@ -116,8 +115,8 @@ it.each([
 ])('does not prune %s when the step changes its form', async (kind, ...collections) => {
   const cloud = await openProject();
   for (const collection of [...collections, collections[0]]) {
-    declare(cloud, [google('one', `${kind}.ensure`, { name: `${PROJECT}/${collection}/nightly` })]);
-    expectExit(await cloud.converge('--prune'), 0);
+    cloud.declare([google('one', `${kind}.ensure`, { name: `${PROJECT}/${collection}/nightly` })]);
+    await cloud.applied('--prune');
     expect(Object.keys(cloud.state.resources)).toHaveLength(1);
   }
   expect(deletes(cloud)).toEqual([]);

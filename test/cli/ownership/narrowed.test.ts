@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
-import { drift, orphans, owned, verdicts } from '../../support/e2e/ownership.ts';
+import { driftDocument, orphans, owned, verdicts } from '../../support/e2e/ownership.ts';
 import { folder } from '../../support/e2e/playbooks.ts';
 
 const urn = (name: string) => `google:cloudresourcemanager:folder:${ORG}/${name}`;
@@ -10,7 +10,7 @@ async function withOrphan(): Promise<Cloud> {
   const cloud = await openCloudInside();
   const [one, two] = ['one', 'two'].map((name) => folder(name, { parent: ORG, display_name: name }));
   cloud.write({ defaults: { stack: 'prod' }, steps: [one, two].flatMap((step) => step ?? []) });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.write({ defaults: { stack: 'prod' }, steps: [one].flatMap((step) => step ?? []) });
   cloud.resetRequests();
   return cloud;
@@ -18,8 +18,12 @@ async function withOrphan(): Promise<Cloud> {
 
 it('drift can target any owned resource, declared or not, and omits excluded ones', async () => {
   const cloud = await withOrphan();
-  expect(verdicts(await drift(cloud, 'playbook.yaml', '--target', urn('two')))).toEqual({ [urn('two')]: 'in_sync' });
-  expect(verdicts(await drift(cloud, 'playbook.yaml', '--exclude', 'one'))).toEqual({ [urn('two')]: 'in_sync' });
+  expect(verdicts(await driftDocument(cloud, 'playbook.yaml', '--target', urn('two')))).toEqual({
+    [urn('two')]: 'in_sync',
+  });
+  expect(verdicts(await driftDocument(cloud, 'playbook.yaml', '--exclude', 'one'))).toEqual({
+    [urn('two')]: 'in_sync',
+  });
   const unknown = await cloud.fail(['drift', 'playbook.yaml', '--target', urn('three')]);
   expectExit(unknown, 3);
   expect(codesOf(unknown.failure.diagnostics)).toEqual(['UNKNOWN_STEP']);
@@ -27,7 +31,7 @@ it('drift can target any owned resource, declared or not, and omits excluded one
 
 it('offline nothing is sent: drift checks nothing and says why, orphans goes by the log', async () => {
   const cloud = await withOrphan();
-  const seen = await drift(cloud, 'playbook.yaml', '--offline');
+  const seen = await driftDocument(cloud, 'playbook.yaml', '--offline');
   expectExit(seen, 2);
   expect(Object.values(verdicts(seen))).toEqual(['unchecked', 'unchecked']);
   expect(seen.document.resources[0]?.why).toContain('offline');
@@ -47,7 +51,7 @@ it('orphans omits excluded resources', async () => {
 it('warns when the stack owns nothing, and lists the stacks that do', async () => {
   const cloud = await withOrphan();
   for (const { document } of [
-    await drift(cloud, '--stack', 'pord', '--endpoint', cloud.emulator.url),
+    await driftDocument(cloud, '--stack', 'pord', '--endpoint', cloud.emulator.url),
     await owned(cloud, '--stack', 'pord'),
     await orphans(cloud, 'playbook.yaml', '--stack', 'pord'),
   ]) {

@@ -122,12 +122,12 @@ it('renaming a parent folder with was: leaves no orphan among its children', asy
     grant('team', { folder: '{{ steps.outer.resource.name }}', role: 'roles/browser', member: 'group:t@example.com' }),
   ];
   cloud.write({ defaults: { stack: 'prod' }, steps: steps({ display_name: 'before' }) });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.write({
     defaults: { stack: 'prod' },
     steps: steps({ display_name: 'after', was: { display_name: 'before' } }),
   });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const found = await orphans(cloud, 'playbook.yaml');
   expect(found.document).toMatchObject({ orphans: [], aliases: [], conflicts: [] });
   expectExit(found, 0);
@@ -171,7 +171,7 @@ it('--plan-destroy writes a playbook that deletes them, dependants first, and pl
     defaults: { stack: 'prod' },
     steps: [...OLD, folder('stays', { parent: ORG, display_name: 'stays' })],
   });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.write({ defaults: { stack: 'prod' }, steps: [folder('stays', { parent: ORG, display_name: 'stays' })] });
   const found = await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'clean-up.yaml']);
   expectExit(found, 2);
@@ -195,7 +195,7 @@ it('--plan-destroy omits protected resources with their contents and dependencie
     defaults: { stack: 'prod' },
     steps: [...OLD, ...KEPT, folder('stays', { parent: ORG, display_name: 'stays' })],
   });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.write({ defaults: { stack: 'prod' }, steps: [folder('stays', { parent: ORG, display_name: 'stays' })] });
   expectExit(await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'clean-up.yaml']), 2);
   const comment = linesOf(cloud.readText('clean-up.yaml'))
@@ -214,7 +214,7 @@ it('--plan-destroy omits protected resources with their contents and dependencie
 it('--plan-destroy writes nothing where there is nothing to delete', async () => {
   const cloud = await openCloudInside();
   cloud.write({ defaults: { stack: 'prod' }, steps: [project('web', { project_id: 'acme-web', parent: ORG })] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.write({ defaults: { stack: 'prod' }, steps: [folder('stays', { parent: ORG, display_name: 'stays' })] });
   const found = await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'clean-up.yaml']);
   expectExit(found, 2);
@@ -232,7 +232,7 @@ it("--grants lists grants without a fact, except those of Google's service agent
       grant('org', { organization: ORG, role: 'roles/browser', member: 'group:team@example.com' }),
     ],
   });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const number = cloud.projectOf('acme-web').name.replace('projects/', '');
   await cloud.outOfBand('POST', '/v3/projects/acme-web:setIamPolicy', {
     policy: {
@@ -273,7 +273,7 @@ it("--grants lists grants without a fact, except those of Google's service agent
 it('reports an unreadable policy', async () => {
   const cloud = await openCloudInside();
   cloud.write({ defaults: { stack: 'prod' }, steps: [project('web', { project_id: 'acme-web', parent: ORG })] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const body = { error: { code: 403, status: 'PERMISSION_DENIED', message: 'denied' } };
   cloud.emulator.addFault({ path: 'acme-web:getIamPolicy', action: { kind: 'respond', status: 403, body } });
   const found = await orphans(cloud, 'playbook.yaml', '--grants');

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, linesOf, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
-import { driftSchema, json, ownedSchema } from '../../support/e2e/ownership.ts';
+import { documentOf, driftSchema, ownedSchema } from '../../support/e2e/ownership.ts';
 import { folder } from '../../support/e2e/playbooks.ts';
 
 const LOG = '.infra/eventlog.jsonl';
@@ -28,7 +28,7 @@ function mix(cloud: Cloud): void {
   cloud.writeText('mixed.jsonl', `${[...rows, ...other].join('\n')}\n`);
 }
 
-const owned = (cloud: Cloud, ...argv: readonly string[]) => json(cloud, ownedSchema, 'log', 'owned', ...argv);
+const owned = (cloud: Cloud, ...argv: readonly string[]) => documentOf(cloud, ownedSchema, 'log', 'owned', ...argv);
 
 it('log owned and forget need no target where all rows of the log name the same one', async () => {
   const cloud = await openOneFolder();
@@ -72,10 +72,10 @@ it("drift and recover contact the log's endpoint only if the caller allows it", 
 it("log owned shows the emulator's rows without a flag, but drift needs --emulator", async () => {
   const cloud = await openCloudInside();
   cloud.write({ defaults: { stack: 'prod' }, steps: [folder('one', { parent: ORG, display_name: 'one' })] });
-  expectExit(await cloud.converge('--emulator'), 0);
+  await cloud.applied('--emulator');
   const log = ['--eventlog', '.infra/emulator/eventlog.jsonl'];
   expect((await owned(cloud, ...log)).document).toMatchObject({ target: 'emulator', owned: [{ urn: FOLDER }] });
-  const drift = await json(cloud, driftSchema, 'drift', ...log);
+  const drift = await documentOf(cloud, driftSchema, 'drift', ...log);
   expect(drift.document.resources).toEqual([]);
   expect(drift.stderr).toContain('--emulator');
   expect(codesOf(drift.document.diagnostics)).toEqual([]);

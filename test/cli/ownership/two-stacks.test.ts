@@ -4,14 +4,13 @@ import { NUMBER, openedWith } from '../../support/e2e/numbered.ts';
 import { confirmed } from '../../support/e2e/ownership.ts';
 import { enable, google, type Step } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
-import { json } from '../../support/e2e/verbs.ts';
 import { machine, startCloud } from '../../support/team.ts';
 import { BUCKET, topic as teamTopic } from '../../support/team-project.ts';
 
 const topic = (env: string) => [
   google('topic', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/orders`, labels: { env } }),
 ];
-const driftOfStack = (cloud: Cloud, stack: string) => json(cloud, 'drift', 'playbook.yaml', '--stack', stack);
+const driftOfStack = (cloud: Cloud, stack: string) => cloud.json('drift', 'playbook.yaml', '--stack', stack);
 
 async function contested(): Promise<Cloud> {
   const cloud = await openProject();
@@ -31,7 +30,7 @@ test.each([
 test('the overtaken stack gives up its claim, and the other keeps the resource', async () => {
   const cloud = await contested();
   const forget = [(await driftOfStack(cloud, 'prod')).resources[0].urn, '--stack', 'prod'];
-  expectExit(await cloud.run(['forget', ...forget, '--confirm', (await json(cloud, 'forget', ...forget)).digest]), 0);
+  expectExit(await cloud.run(['forget', ...forget, '--confirm', (await cloud.json('forget', ...forget)).digest]), 0);
   expect((await driftOfStack(cloud, 'prod')).resources).toEqual([]);
   expect(await driftOfStack(cloud, 'dev')).toMatchObject({ resources: [{ drift: 'in_sync' }], diagnostics: [] });
 });
@@ -52,12 +51,12 @@ async function destroyed(cloud: Cloud, stack: string, steps: Step[]) {
 
 test("the maker's destroy leaves the resource to the other stack, which then deletes it", async () => {
   const cloud = await contested();
-  expect((await json(cloud, 'log', 'owned', '--stack', 'prod')).owned).toMatchObject([{ stack: 'prod' }]);
+  expect((await cloud.json('log', 'owned', '--stack', 'prod')).owned).toMatchObject([{ stack: 'prod' }]);
   cloud.write({ steps: topic('prod'), defaults: { stack: 'prod' } });
   const { stdout } = await cloud.run(['destroy', 'playbook.yaml']);
   expect(stdout).toContain("stays for another stack, give up this stack's ownership");
   expectExit(await destroyed(cloud, 'prod', topic('prod')), 0);
-  expect((await json(cloud, 'log', 'owned')).owned).toMatchObject([{ stack: 'dev' }]);
+  expect((await cloud.json('log', 'owned')).owned).toMatchObject([{ stack: 'dev' }]);
   expectExit(await destroyed(cloud, 'dev', topic('dev')), 0);
   expect(cloud.state.resources).toEqual({});
 });
@@ -78,8 +77,8 @@ test('--take-over renames a stack in one run', async () => {
   const applied = await cloud.converge('--take-over', 'old');
   expectExit(applied, 0);
   expect(applied.stderr).not.toContain('warning');
-  expect((await json(cloud, 'log', 'owned', '--stack', 'old')).owned).toEqual([]);
-  expect(await json(cloud, 'orphans', 'playbook.yaml')).toMatchObject({ orphans: [], conflicts: [] });
+  expect((await cloud.json('log', 'owned', '--stack', 'old')).owned).toEqual([]);
+  expect(await cloud.json('orphans', 'playbook.yaml')).toMatchObject({ orphans: [], conflicts: [] });
   expectExit(await destroyed(cloud, 'new', topic('prod')), 0);
   expect(cloud.state.resources).toEqual({});
 });
@@ -101,7 +100,7 @@ test("the making passes to a stack that has the resource under the project's num
   await applySteps(cloud, api('acme-web', 'redis'), { stack: 'prod' });
   await applySteps(cloud, api(NUMBER, 'redis'), { stack: 'dev' });
   cloud.write({ steps: api('acme-web', 'run'), defaults: { stack: 'prod' } });
-  expectExit(await cloud.converge('--prune'), 0);
+  await cloud.applied('--prune');
   expect(cloud.enabledServices('acme-web')).toContain('redis.googleapis.com');
   expectExit(await destroyed(cloud, 'dev', api(NUMBER, 'redis')), 0);
   expect(cloud.enabledServices('acme-web')).not.toContain('redis.googleapis.com');

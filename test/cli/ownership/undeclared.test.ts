@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
-import { drift } from '../../support/e2e/ownership.ts';
+import { driftDocument } from '../../support/e2e/ownership.ts';
 import { folder, grant, type Step } from '../../support/e2e/playbooks.ts';
 
 const ANN = 'user:ann@acme.example';
@@ -14,7 +14,7 @@ const defaults = { stack: 'prod' };
 async function editedTo(...steps: readonly Step[]): Promise<Cloud> {
   const cloud = await openCloudInside();
   cloud.write({ defaults, steps: [MEDIA, admins('roles/owner')] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.write({ defaults, steps });
   return cloud;
 }
@@ -26,7 +26,7 @@ async function undeclared(cloud: Cloud, ...flags: readonly string[]) {
 it('plan, apply and drift list undeclared resources, grants first, and keep their exit codes', async () => {
   const cloud = await editedTo(admins('roles/viewer'));
   const { report } = await cloud.converge();
-  for (const document of [report, (await cloud.plan()).plan, (await drift(cloud, 'playbook.yaml')).document])
+  for (const document of [report, (await cloud.plan()).plan, (await driftDocument(cloud, 'playbook.yaml')).document])
     expect(document).toMatchObject({
       summary: { undeclared: 2 },
       undeclared: [
@@ -52,7 +52,7 @@ it('--target and --exclude narrow the list, also by a step that is gone', async 
   expect(await undeclared(cloud, '--target', 'media')).toEqual([MEDIA_URN]);
   expect(await undeclared(cloud, '--target', OWNER_URN)).toEqual([OWNER_URN]);
   expect(await undeclared(cloud, '--exclude', 'admins')).toEqual([MEDIA_URN]);
-  expect((await drift(cloud, 'playbook.yaml', '--target', 'media')).document.undeclared).toMatchObject([
+  expect((await driftDocument(cloud, 'playbook.yaml', '--target', 'media')).document.undeclared).toMatchObject([
     { urn: MEDIA_URN },
   ]);
   expectExit(await cloud.fail(['plan', 'playbook.yaml', '--target', 'medai']), 3);

@@ -14,7 +14,7 @@ it('names an unreadable policy and lists the other policies\' grants, instead of
       project('dns', { project_id: 'acme-dns', parent: ORG }),
     ],
   });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   await cloud.outOfBand('POST', '/v3/projects/acme-dns:setIamPolicy', {
     policy: { version: 3, bindings: [{ role: 'roles/browser', members: ['user:eve@example.com'] }] },
   });

@@ -13,7 +13,7 @@ const CALLER = 'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOK
 async function withOrphan(): Promise<Cloud> {
   const cloud = await openCloudInside();
   cloud.write({ defaults: { stack: 'prod' }, steps: [...KEPT, OLD] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.write({ defaults: { stack: 'prod' }, steps: KEPT });
   cloud.writeText('.config/infra/config.yaml', CALLER);
   cloud.resetRequests();

@@ -47,7 +47,7 @@ it('refuses a prune and a destroy', async () => {
   const cloud = await openProject();
   setPolicies(cloud, [KEEP]);
   cloud.write({ steps: [topic('news'), bucket('logs')] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const destroy = await cloud.run(['destroy', 'playbook.yaml', '--format', 'json']);
   expectExit(destroy, 5);
   await expectRefused(cloud, ['destroy', 'playbook.yaml', '--confirm', JSON.parse(destroy.stdout).digest]);
@@ -107,7 +107,7 @@ it('sends a write whose late value passes', async () => {
   const cloud = await openProject();
   setPolicies(cloud, [policy('owned', 'google.storage.buckets', "resource.labels.owner == ''")]);
   cloud.write({ steps: [ACCOUNT, bucket('logs', LATE_LABEL)] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
 });
 
 it('judges an update with the live values that stay, and leaves unchanged steps alone', async () => {
@@ -129,7 +129,7 @@ it('judges an update with the live values that stay, and leaves unchanged steps 
 it.each(['CREATE', 'UPDATE'])('refuses an undelete that a policy of %s forbids', async (method) => {
   const cloud = await openProject();
   cloud.write({ steps: [project('web', { project_id: 'acme-web', parent: ORG, undelete: true })] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   await cloud.outOfBand('DELETE', `/v3/${cloud.projectOf('acme-web').name}`);
   const condition = "step.change == 'undelete'";
   setPolicies(cloud, [

@@ -6,11 +6,11 @@ import { copyFixture, selectionOf } from '../../support/e2e/fixtures.ts';
 import { folder } from '../../support/e2e/playbooks.ts';
 import { openYcCloudInside } from '../../support/e2e/yandex.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { declare, openAs, topic } from './support.ts';
+import { openAs, topic } from './support.ts';
 
 async function lacking() {
   const cloud = await openAs({ lacks: ['pubsub.topics.create'] });
-  declare(cloud, [topic('audit'), folder('team', { parent: ORG, display_name: 'team' })]);
+  cloud.declare([topic('audit'), folder('team', { parent: ORG, display_name: 'team' })]);
   return cloud;
 }
 
@@ -57,10 +57,8 @@ describe('the answers', () => {
 
   it('let adopt go on, because it writes to no cloud', async () => {
     const cloud = await lacking();
-    declare(cloud, [folder('media', { parent: ORG, display_name: 'media' })]);
-    const { digest } = JSON.parse(
-      (await cloud.run(['adopt', 'playbook.yaml', '--preflight', '--format', 'json'])).stdout,
-    );
+    cloud.declare([folder('media', { parent: ORG, display_name: 'media' })]);
+    const { digest } = await cloud.json('adopt', 'playbook.yaml', '--preflight');
     expectExit(await cloud.run(['adopt', 'playbook.yaml', '--preflight', '--confirm', digest]), 0);
   });
 });

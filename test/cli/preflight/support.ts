@@ -62,5 +62,3 @@ export function refuse(cloud: Cloud, path: string, status: number, message: stri
 export function questionsOf(cloud: Cloud): readonly string[] {
   return cloud.requests.filter((request) => /test(Iam)?Permissions$/.test(request)).sort();
 }
-
-export { declare } from '../../support/e2e/verbs.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Cloud, expectExit, isWrite, ORG } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
-import { declare, given, openAs, PROJECT, preflight, refuse, topic } from './support.ts';
+import { given, openAs, PROJECT, preflight, refuse, topic } from './support.ts';
 
 const NAME = `${PROJECT}/locations/europe-west1/services/web`;
 const service = (container = {}, tool = {}) =>
@@ -139,7 +139,7 @@ describe('validateOnly', () => {
 
   it('is not sent by an apply with a wrong digest', async () => {
     const cloud = await openAs();
-    declare(cloud, [service()]);
+    cloud.declare([service()]);
     expectExit(await cloud.run(['apply', 'playbook.yaml', '--confirm', 'a'.repeat(64), '--preflight']), 5);
     expect(cloud.writes).toEqual([]);
   });

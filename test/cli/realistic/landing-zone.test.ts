@@ -153,7 +153,7 @@ it('is built, extended and taken down on the realistic emulator', SLOW, async ()
   expectExit(await cloud.run(['drift', '--all', '--strict']), 0);
 
   await section('Take it all down');
-  expect(JSON.parse((await cloud.run(['log', 'owned', '--format', 'json'])).stdout).owned).toEqual([]);
+  expect((await cloud.json('log', 'owned')).owned).toEqual([]);
   const { folders, projects, resources } = cloud.state;
   const states = [...Object.values(folders), ...Object.values(projects)].map(({ state }) => state);
   expect(states).toEqual(Array(3 + 7).fill('DELETE_REQUESTED'));

@@ -51,7 +51,7 @@ async function destroy(cloud: Cloud, ...flags: readonly string[]) {
 }
 
 const servicesLeft = (cloud: Cloud) => [...new Set(Object.keys(cloud.state.resources).map((key) => key.split('/')[2]))];
-const owned = async (cloud: Cloud) => JSON.parse((await cloud.run(['log', 'owned', '--format', 'json'])).stdout).owned;
+const owned = async (cloud: Cloud) => (await cloud.json('log', 'owned')).owned;
 
 it('removes all that costs money at once, and the rest as Google lets go of it', SLOW, async () => {
   const cloud = await openShop([NETWORK, DB, APP]);
@@ -160,7 +160,7 @@ it("finds neither the stack's connection, nor automatic backups, nor Cloud Run's
 
   await cloud.outOfBand('POST', '/v1/projects/acme-shop/backups', { name: 'mine', type: 'ON_DEMAND' }, 'sqladmin');
   const { urn } = stepAt((await cloud.plan()).plan, CONNECTION);
-  const { digest } = JSON.parse((await cloud.run(['forget', urn ?? '', '--format', 'json'])).stdout);
+  const { digest } = await cloud.json('forget', urn ?? '');
   expectExit(await cloud.run(['forget', urn ?? '', '--confirm', digest]), 0);
   expect((await search()).kinds).toEqual(['project', 'servicenetworking.services.connections', 'sqladmin.backups']);
 });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { type Cloud, stepAt } from '../../support/e2e/cloud.ts';
-import { declare, payloads, secret, version } from '../../support/e2e/keys.ts';
+import { payloads, secret, version } from '../../support/e2e/keys.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
 
@@ -24,7 +24,7 @@ async function refusal(cloud: Cloud) {
 
 it('stores the private key, and shows only the certificates', async () => {
   const cloud = await openProject();
-  declare(cloud, stored('app'));
+  cloud.declare(stored('app'));
   const { stdout } = await cloud.converge();
   const [privateKey = ''] = payloads(cloud);
   expect(privateKey).toContain('BEGIN RSA PRIVATE KEY');
@@ -37,7 +37,7 @@ it('stores the private key, and shows only the certificates', async () => {
 
 it('makes no certificate whose key no step stores', async () => {
   const cloud = await openProject();
-  declare(cloud, [instance, certificate('app')]);
+  cloud.declare([instance, certificate('app')]);
   expect(await refusal(cloud)).toMatchObject({
     code: 'KEY_NOT_STORED',
     hint: expect.stringContaining('certPrivateKey'),
@@ -47,7 +47,7 @@ it('makes no certificate whose key no step stores', async () => {
 it('rotates under another common name, and deletes the old certificate last', async () => {
   const cloud = await openProject(1);
   await applySteps(cloud, stored('app'));
-  declare(cloud, stored('app', 2));
+  cloud.declare(stored('app', 2));
   expect(await refusal(cloud)).toMatchObject({ code: 'ALREADY_EXISTS', hint: expect.stringContaining('commonName') });
   const { writes } = await applySteps(cloud, stored('app-2', 2));
   expect(writes.map(({ method }) => method)).toEqual(['POST', 'POST', 'DELETE']);
@@ -58,13 +58,13 @@ it("refuses the common name of somebody else's certificate", async () => {
   const cloud = await openProject();
   await applySteps(cloud, [instance]);
   await cloud.outOfBand('POST', `/v1/${INSTANCE}/sslCerts`, { commonName: 'app' }, 'sqladmin');
-  declare(cloud, stored('app'));
+  cloud.declare(stored('app'));
   expect(await refusal(cloud)).toMatchObject({ code: 'ALREADY_EXISTS' });
 });
 
 it('deletes the certificate of a create whose response was lost, with the next rotation', async () => {
   const cloud = await openProject();
-  declare(cloud, stored('app'));
+  cloud.declare(stored('app'));
   cloud.emulator.addFault({ method: 'POST', path: 'sslCerts', nth: 1, action: { kind: 'resetAfter' } });
   await cloud.converge();
   expect(await refusal(cloud)).toMatchObject({ code: 'ALREADY_EXISTS' });
@@ -74,7 +74,7 @@ it('deletes the certificate of a create whose response was lost, with the next r
 
 it('stores nothing if the operation of the create fails', async () => {
   const cloud = await openProject(1);
-  declare(cloud, stored('app'));
+  cloud.declare(stored('app'));
   cloud.emulator.addFault({
     path: 'sslCerts',
     method: 'POST',

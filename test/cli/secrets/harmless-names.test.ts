@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { type Cloud, openCloudInside } from '../../support/e2e/cloud.ts';
-import { applied, BUCKET, bucket, playbook } from '../ownership/adopt-write/support.ts';
+import { BUCKET, bucket, openAppliedFiles, playbook } from '../ownership/adopt-write/support.ts';
 
 const PLACE = 'projects/acme-shop/locations/global';
 
@@ -77,7 +77,7 @@ it.concurrent('a dry run of exec shows a harmless field', async () => {
 /** What `adopt --write` prints after a bucket was changed by hand. The workload is on line 5. */
 async function editOf(workload: string, more = ''): Promise<string> {
   const steps = bucket('assets', 'storageClass: STANDARD');
-  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, steps, workload) }));
+  const cloud = await openAppliedFiles((own) => ({ 'playbook.yaml': playbook(own, steps, workload) }));
   cloud.writeText('playbook.yaml', playbook(cloud, steps + more, workload));
   await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'NEARLINE' });
   return (await cloud.run(['adopt', 'playbook.yaml', '--write'], { COLUMNS: '300' })).stdout;

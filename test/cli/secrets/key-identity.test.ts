@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, stepAt } from '../../support/e2e/cloud.ts';
-import { account, declare, EMAIL, expectSettled, liveKeys, strangersKey } from '../../support/e2e/keys.ts';
+import { account, EMAIL, expectSettled, liveKeys, strangersKey } from '../../support/e2e/keys.ts';
 import { google, type Step } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
 
@@ -35,17 +35,17 @@ async function openAccountWith(...steps: readonly Step[]): Promise<Cloud> {
 
 /** An apply of the steps writes nothing, also under `--prune`, and no verb misses a resource. */
 async function expectSameKeys(cloud: Cloud, ...steps: readonly Step[]): Promise<void> {
-  declare(cloud, [...BASE, ...steps]);
+  cloud.declare([...BASE, ...steps]);
   cloud.resetRequests();
-  expectExit(await cloud.converge('--prune'), 0);
+  await cloud.applied('--prune');
   expect(cloud.writes).toEqual([]);
   expectExit(await cloud.run(['drift', 'playbook.yaml', '--strict']), 0);
   expectExit(await cloud.run(['orphans', 'playbook.yaml', '--stack', 'prod']), 0);
 }
 
 async function prune(cloud: Cloud, ...steps: readonly Step[]): Promise<void> {
-  declare(cloud, [...BASE, ...steps]);
-  expectExit(await cloud.converge('--prune'), 0);
+  cloud.declare([...BASE, ...steps]);
+  await cloud.applied('--prune');
 }
 
 describe('an edit of a key', () => {
@@ -60,7 +60,7 @@ describe('an edit of a key', () => {
     async (fields) => {
       const cloud = await openAccountWith(...pair('key', 'one'));
       const before = liveKeys(cloud);
-      declare(cloud, [...BASE, ...pair('key', 'one', fields)]);
+      cloud.declare([...BASE, ...pair('key', 'one', fields)]);
       const { change, diagnostics } = stepAt((await cloud.plan('--prune')).plan, 'key');
       expect(change).toBe('blocked');
       expect(diagnostics[0]?.hint).toBe('Keep the live value. To make a new key, change the step\'s "revision".');
@@ -96,7 +96,7 @@ describe("a key's renamed step", () => {
     await expectSameKeys(cloud, ...steps('partner', 1));
     await applySteps(cloud, [...BASE, ...steps('vendor', 2)]);
     expect(liveKeys(cloud).map((id) => id === old)).toEqual([false]);
-    declare(cloud, [...BASE, ...steps('supplier', 2)]);
+    cloud.declare([...BASE, ...steps('supplier', 2)]);
     const flags = ['destroy', 'playbook.yaml', '--target', 'supplier', '--format', 'json'];
     await cloud.run([...flags, '--confirm', JSON.parse((await cloud.run(flags)).stdout).digest]);
     expect(liveKeys(cloud)).toEqual([]);
@@ -142,7 +142,7 @@ describe('two keys of one account', () => {
   it('may belong to two stacks whose steps have one name', async () => {
     const cloud = await openAccountWith(...pair('key', 'one'));
     cloud.write({ steps: pair('key', 'two'), defaults: { stack: 'staging' } });
-    expectExit(await cloud.converge('--prune'), 0);
+    await cloud.applied('--prune');
     expect(liveKeys(cloud)).toHaveLength(2);
     await expectSameKeys(cloud, ...pair('key', 'one'));
   });
@@ -151,10 +151,10 @@ describe('two keys of one account', () => {
     const cloud = await openAccountWith(...pair('a', 'one'));
     const before = liveKeys(cloud);
     await prune(cloud, ...pair('a', 'one'), ...pair('b', 'two'));
-    declare(cloud, [...BASE, ...pair('a', 'one')]);
+    cloud.declare([...BASE, ...pair('a', 'one')]);
     await cloud.run(['orphans', 'playbook.yaml', '--stack', 'prod', '--plan-destroy', 'clean-up.yaml']);
     expect(readFileSync(join(cloud.folder, 'clean-up.yaml'), 'utf8')).toContain('logical_id: prod.b');
-    const { digest } = JSON.parse((await cloud.run(['plan', 'clean-up.yaml', '--format', 'json'])).stdout);
+    const { digest } = await cloud.json('plan', 'clean-up.yaml');
     expectExit(await cloud.run(['apply', 'clean-up.yaml', '--confirm', digest]), 0);
     expect(liveKeys(cloud)).toEqual(before);
   });
@@ -162,7 +162,7 @@ describe('two keys of one account', () => {
   it('are refused with one logical id', async () => {
     const cloud = await openProject();
     const tool = { logical_id: 'partner' };
-    declare(cloud, [...BASE, ...pair('a', 'one', {}, tool), ...pair('b', 'two', {}, tool)]);
+    cloud.declare([...BASE, ...pair('a', 'one', {}, tool), ...pair('b', 'two', {}, tool)]);
     expect(codesOf((await cloud.fail(['plan', 'playbook.yaml'])).failure.diagnostics)).toEqual(['DUPLICATE_URN']);
   });
 });
@@ -186,7 +186,7 @@ describe('an HMAC key', () => {
   ])("of another stack does not block the destroy of a key's step %s a version step", async (_, steps) => {
     const cloud = await openAccountWith(...stored('one'));
     cloud.write({ steps, defaults: { stack: 'staging' } });
-    const plan = JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+    const plan = await cloud.json('destroy', 'playbook.yaml');
     expect(stepAt(plan, 'key')).toMatchObject({ change: 'none', diagnostics: [] });
   });
 
@@ -225,6 +225,6 @@ describe('a key that was recorded by its fields', () => {
 
 it('refuses a logical id on a resource that has a name', async () => {
   const cloud = await openProject();
-  declare(cloud, [google('topic', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/news` }, { logical_id: 'a' })]);
+  cloud.declare([google('topic', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/news` }, { logical_id: 'a' })]);
   expect(codesOf((await cloud.fail(['plan', 'playbook.yaml'])).failure.diagnostics)).toEqual(['UNKNOWN_KEY']);
 });

@@ -2,7 +2,6 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ACCOUNT, type Cloud, codesOf, expectExit, ORG, stepAt } from '../../support/e2e/cloud.ts';
 import {
   account,
-  declare,
   expectSettled,
   key,
   keyInSecret,
@@ -15,14 +14,7 @@ import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
 import { openRealisticCloud } from '../../support/realistic-cloud.ts';
 import { Stacks } from '../../support/stacks.ts';
-import {
-  cloudWith,
-  declare as declareYandex,
-  type Steps,
-  settled,
-  theOne,
-  writesOf,
-} from '../yandex/services/support.ts';
+import { declareServices, openServices, type Steps, settled, theOne, writesOf } from '../yandex/services/support.ts';
 
 describe("Google's old key", () => {
   const user = google('user', 'pubsub.topics.ensure', {
@@ -33,7 +25,7 @@ describe("Google's old key", () => {
   async function beforeRotation(next = storedKey(2)) {
     const cloud = await openProject();
     await applySteps(cloud, [...storedKey(1), user]);
-    declare(cloud, [...next, user]);
+    cloud.declare([...next, user]);
     cloud.resetRequests();
     return { cloud, old: keyInSecret(cloud) };
   }
@@ -116,12 +108,12 @@ describe("Google's old key", () => {
 
   it("stays for a user whose step is gone, until the hint's prune has deleted that", async () => {
     const { cloud, old } = await beforeRotation();
-    declare(cloud, storedKey(2));
+    cloud.declare(storedKey(2));
     const { report } = await cloud.converge();
     expect(stepAt(report, 'key').diagnostics.find(({ code }) => code === 'KEY_STAYS')?.hint).toContain('--prune');
     expect(liveKeys(cloud)).toContain(old);
-    expectExit(await cloud.converge('--prune'), 0);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied('--prune');
+    await cloud.applied();
     await expectSettled(cloud);
   });
 
@@ -133,21 +125,21 @@ describe("Google's old key", () => {
       expectExit(await cloud.apply(plan.digest, '--exclude', 'user'), 0);
       expect(liveKeys(cloud)).toContain(old);
     }
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     await expectSettled(cloud);
   });
 
   it('stays for a user that a condition skips', async () => {
     const { cloud, old } = await beforeRotation();
-    declare(cloud, [...storedKey(2), { ...user, when: false }]);
+    cloud.declare([...storedKey(2), { ...user, when: false }]);
     for (const _ of [1, 2]) {
       const { plan } = await cloud.plan();
       expect(codesOf(stepAt(plan, 'key').diagnostics)).toContain('KEY_STAYS');
       expectExit(await cloud.apply(plan.digest), 0);
       expect(liveKeys(cloud)).toContain(old);
     }
-    declare(cloud, [...storedKey(2), user]);
-    expectExit(await cloud.converge(), 0);
+    cloud.declare([...storedKey(2), user]);
+    await cloud.applied();
     await expectSettled(cloud);
   });
 
@@ -183,7 +175,7 @@ describe("Google's old key", () => {
     await cloud.converge('--prune', '--exclude', 'user');
     expect(liveKeys(cloud)).toContain(old);
     cloud.emulator.clearFaults();
-    expectExit(await cloud.converge('--prune'), 0);
+    await cloud.applied('--prune');
     await expectSettled(cloud);
   });
 });
@@ -209,12 +201,12 @@ describe("Yandex's old key", () => {
   const ORDER = /revision deploy|access-key (create|delete)/g;
 
   it('goes after the deployment of its user, also in a later run, and is not replaced', async () => {
-    const cloud = await cloudWith(steps(1));
-    declareYandex(cloud, steps(2));
+    const cloud = await openServices(steps(1));
+    declareServices(cloud, steps(2));
     await settled(cloud);
     expect(String(writesOf(cloud)).match(ORDER)).toEqual(['access-key create', 'revision deploy', 'access-key delete']);
 
-    declareYandex(cloud, steps(3));
+    declareServices(cloud, steps(3));
     const partial = await cloud.plan('--exclude', 'user');
     expectExit(await cloud.apply(partial.plan.digest, '--exclude', 'user'), 0);
     expect(theOne(cloud, 'iam service-account').parts['keys']).toHaveLength(2);

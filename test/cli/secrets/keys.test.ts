@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import {
   account,
-  declare,
   EMAIL,
   expectSettled,
   KEYS,
@@ -28,7 +27,7 @@ async function withStoredKey(): Promise<Cloud> {
 
 async function beforeRotation(): Promise<{ cloud: Cloud; old: string }> {
   const cloud = await withStoredKey();
-  declare(cloud, storedKey(2));
+  cloud.declare(storedKey(2));
   cloud.resetRequests();
   return { cloud, old: keyInSecret(cloud) };
 }
@@ -56,7 +55,7 @@ async function refusalOf(cloud: Cloud, address: string, ...flags: string[]) {
 describe('a new key', () => {
   it('goes into its secret version, and into no output, file or recording', async () => {
     const cloud = await openProject();
-    declare(cloud, storedKey(1));
+    cloud.declare(storedKey(1));
     const { plan } = await cloud.plan();
     const runs = [
       await cloud.apply(plan.digest, '-vv'),
@@ -104,7 +103,7 @@ describe('a new key', () => {
   it("is refused without a version step, and Google's own key is not taken for it", async () => {
     const cloud = await openProject();
     await applySteps(cloud, [account]);
-    declare(cloud, [account, key(1)]);
+    cloud.declare([account, key(1)]);
     expect(await refusalOf(cloud, 'key')).toMatchObject({
       code: 'KEY_NOT_STORED',
       hint: expect.stringContaining('data: "{{ steps.key.resource.privateKeyData }}"'),
@@ -118,7 +117,7 @@ describe('a new key', () => {
     ['runs dry', version(undefined, { dry_run: true }), []],
   ])('is refused if its version step %s', async (_, step, flags) => {
     const cloud = await openProject();
-    declare(cloud, [account, secret, key(1), step]);
+    cloud.declare([account, secret, key(1), step]);
     expect(await refusalOf(cloud, 'key', ...flags)).toMatchObject({ code: 'KEY_NOT_STORED' });
   });
 
@@ -131,7 +130,7 @@ describe('a new key', () => {
 
   it('is not made if its secret could not be created', async () => {
     const cloud = await openProject();
-    declare(cloud, storedKey(1));
+    cloud.declare(storedKey(1));
     refuse(cloud, 'POST', '/secrets', 403);
     expect(stepAt((await cloud.converge()).report, 'key').outcome).toBe('blocked');
     expect(cloud.writes).not.toContain(`POST /v1/${KEYS}`);
@@ -145,7 +144,7 @@ describe('a new key', () => {
       name: `${PROJECT}/instances/db/users/app`,
       password,
     });
-    declare(cloud, [...storedKey(1), user]);
+    cloud.declare([...storedKey(1), user]);
     expect(codesOf((await cloud.fail(['plan', 'playbook.yaml'])).failure.diagnostics)).toContain('SECRET_MISPLACED');
   });
 });
@@ -153,16 +152,16 @@ describe('a new key', () => {
 describe('a key that exists', () => {
   it('stays as it is without a version step, and then takes no new revision', async () => {
     const cloud = await withStoredKey();
-    declare(cloud, [account, key(1)]);
+    cloud.declare([account, key(1)]);
     expect(stepAt((await cloud.plan()).plan, 'key').change).toBe('none');
-    declare(cloud, [account, key(2)]);
+    cloud.declare([account, key(2)]);
     expect(await refusalOf(cloud, 'key')).toMatchObject({ code: 'KEY_NOT_STORED' });
   });
 
   it("can't be stored again, and is not replaced", async () => {
     const cloud = await withStoredKey();
     expect((await refusalOf(cloud, 'key', '--replace', 'key'))?.hint).toContain('"revision"');
-    declare(cloud, [account, secret, key(1), version(undefined, { revision: 2 })]);
+    cloud.declare([account, secret, key(1), version(undefined, { revision: 2 })]);
     expect((await refusalOf(cloud, 'version'))?.hint).toBe('Change the "revision" of key to make a new key.');
   });
 
@@ -171,7 +170,7 @@ describe('a key that exists', () => {
     await applySteps(cloud, [account]);
     await strangersKey(cloud);
     await applySteps(cloud, [account, key(1)]);
-    declare(cloud, storedKey(2));
+    cloud.declare(storedKey(2));
     const refusal = await refusalOf(cloud, 'key');
     expect(refusal).toMatchObject({ code: 'NOT_OURS' });
 
@@ -179,27 +178,27 @@ describe('a key that exists', () => {
       const argv = [...line.split(' '), '--format', 'json'];
       await cloud.run([...argv, '--confirm', JSON.parse((await cloud.run(argv)).stdout).digest]);
     }
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
   });
 
   it('of another stack is rotated after the command that the hint names', async () => {
     const cloud = await openProject();
     cloud.write({ steps: storedKey(1), defaults: { stack: 'prod' } });
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     const old = keyInSecret(cloud);
     cloud.write({ steps: storedKey(2), defaults: { stack: 'dev' } });
     const [, line = ''] = /infra (.*)/.exec((await refusalOf(cloud, 'key'))?.hint ?? '') ?? [];
     expect(line).toMatch(/^adopt .*--take-over prod/);
     const argv = [...line.split(' '), '--format', 'json'];
     await cloud.run([...argv, '--confirm', JSON.parse((await cloud.run(argv)).stdout).digest]);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect(keyInSecret(cloud)).not.toBe(old);
   });
 
   it('is made and stored again after somebody has deleted it', async () => {
     const cloud = await withStoredKey();
     await cloud.outOfBand('DELETE', `/v1/${KEYS}/${keyInSecret(cloud)}`, undefined, 'iam');
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     await expectSettled(cloud);
   });
 
@@ -207,12 +206,12 @@ describe('a key that exists', () => {
     const cloud = await withStoredKey();
     const old = keyInSecret(cloud);
     const other = google('other', 'iam.serviceAccounts.ensure', { project: 'acme-logs', account_id: 'vendor' });
-    declare(cloud, [account, other, secret, key(1, { parent: '{{ steps.other.resource.name }}' }), version()]);
+    cloud.declare([account, other, secret, key(1, { parent: '{{ steps.other.resource.name }}' }), version()]);
     refuse(cloud, 'POST', ':addVersion', 403);
     await cloud.converge('--prune');
     expect(liveKeys(cloud)).toEqual([old]);
     cloud.emulator.clearFaults();
-    expectExit(await cloud.converge('--prune'), 0);
+    await cloud.applied('--prune');
     await expectSettled(cloud);
   });
 });
@@ -253,7 +252,7 @@ describe('a new revision', () => {
   it('sends the version again after a passing fault', async () => {
     const { cloud } = await beforeRotation();
     cloud.emulator.addFault({ path: ':addVersion', nth: 1, action: { kind: 'reset' } });
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     await expectSettled(cloud);
   });
 
@@ -287,7 +286,7 @@ describe('a create without an answer', () => {
     const cloud = await openProject();
     await applySteps(cloud, revision === 1 ? [account, secret] : storedKey(1));
     const theirs = await strangersKey(cloud);
-    declare(cloud, storedKey(revision));
+    cloud.declare(storedKey(revision));
     cloud.emulator.addFault({ method: 'POST', path: '/keys', nth: 1, action: { kind } });
     expect(stepAt((await cloud.converge()).report, 'key').outcome).toBe('uncertain');
     return { cloud, theirs };
@@ -300,14 +299,14 @@ describe('a create without an answer', () => {
     [2, 'reset'],
   ] as const)('leaves no key behind the next apply (revision %i, %s)', async (revision, kind) => {
     const { cloud, theirs } = await afterLostAnswer(revision, kind);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     await expectSettled(cloud, [theirs]);
   });
 
   it.each([1, 2])('is not forgotten by recover (revision %i)', async (revision) => {
     const { cloud, theirs } = await afterLostAnswer(revision);
     expectExit(await cloud.run(['recover', 'playbook.yaml']), 0);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     await expectSettled(cloud, [theirs]);
   });
 
@@ -341,7 +340,7 @@ describe('an HMAC key', () => {
     const cloud = await openProject();
     await applySteps(cloud, hmac(1));
     const moved = (revision: number) => hmac(revision, 'vendor@acme-logs.iam.gserviceaccount.com');
-    declare(cloud, moved(1));
+    cloud.declare(moved(1));
     expect((await refusalOf(cloud, 'key'))?.hint).toContain('"revision"');
     await applySteps(cloud, moved(2));
     expect(active(cloud)).toHaveLength(1);
@@ -383,7 +382,7 @@ describe('a credential that has a name', () => {
   ])('takes no new revision, and goes once a successor of another name is stored: %s', async (_, steps) => {
     const cloud = await openProject();
     await applySteps(cloud, steps('first', 1));
-    declare(cloud, steps('first', 2));
+    cloud.declare(steps('first', 2));
     expect((await refusalOf(cloud, 'key'))?.hint).toContain('another "name"');
     const { writes } = await applySteps(cloud, steps('second', 2), { prune: true });
     expect(writes.map(({ method }) => method)).toEqual(['POST', 'POST', 'DELETE']);
@@ -393,8 +392,8 @@ describe('a credential that has a name', () => {
   it('is stored again by a replacement', async () => {
     const cloud = await openProject();
     await applySteps(cloud, firestore('app', 1));
-    declare(cloud, firestore('app', 2));
-    expectExit(await cloud.converge('--replace', 'key'), 0);
+    cloud.declare(firestore('app', 2));
+    await cloud.applied('--replace', 'key');
     expect(new Set(payloads(cloud)).size).toBe(2);
     expectExit(await cloud.plan('--detailed-exitcode'), 0);
   });
@@ -402,7 +401,7 @@ describe('a credential that has a name', () => {
   it('is not replaced if Google keeps its name after the delete', async () => {
     const cloud = await openProject();
     await applySteps(cloud, scim('sync', 1));
-    declare(cloud, scim('sync', 2));
+    cloud.declare(scim('sync', 2));
     expect((await refusalOf(cloud, 'key'))?.hint).not.toContain('--replace');
     expect(await refusalOf(cloud, 'key', '--replace', 'key')).toMatchObject({ code: 'NOT_REPLACEABLE' });
   });

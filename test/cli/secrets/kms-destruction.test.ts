@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { type Cloud, expectExit, ORG, stepAt } from '../../support/e2e/cloud.ts';
-import { declare } from '../../support/e2e/keys.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
 import { openRealisticCloud } from '../../support/realistic-cloud.ts';
@@ -33,7 +32,7 @@ async function withUndeclaredKey() {
   const project = { projectId: 'acme-logs', parent: ORG, billingAccountName, services: ['cloudkms.googleapis.com'] };
   const cloud = await openRealisticCloud({ seed: { projects: [project] } });
   await applySteps(cloud, [ring, key]);
-  declare(cloud, [ring]);
+  cloud.declare([ring]);
   return cloud;
 }
 
@@ -68,11 +67,11 @@ describe('a scheduled destruction', () => {
     ['stays away', [ring]],
   ])('is named with its date until it ends, if the step %s', async (_, steps) => {
     const cloud = await withUndeclaredKey();
-    declare(cloud, steps);
+    cloud.declare(steps);
     const ofDrift = (await cloud.run(['drift', 'playbook.yaml'])).code ?? -1;
-    declare(cloud, [ring]);
+    cloud.declare([ring]);
     expectExit(await cloud.converge('--prune'), 7);
-    declare(cloud, steps);
+    cloud.declare(steps);
     const reports = async () => [
       await printed(cloud, 0, 'plan'),
       await printed(cloud, 0, 'plan', '--prune'),
@@ -111,7 +110,7 @@ it('a key with an imported version is refused before any version is destroyed', 
   const cloud = await openProject();
   await applySteps(cloud, [ring, key]);
   await post(cloud, `${KEY}/cryptoKeyVersions:import`, { importJob: `${RING}/importJobs/once` });
-  declare(cloud, [ring]);
+  cloud.declare([ring]);
   const plan = await printed(cloud, 0, 'plan', '--prune');
   expect(plan).toContain('never deletes an imported version');
   expect(plan).toContain('infra forget key ');

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { type Cloud, expectExit, ORG, stepAt } from '../../support/e2e/cloud.ts';
-import { declare } from '../../support/e2e/keys.ts';
 import { google, type Step } from '../../support/e2e/playbooks.ts';
 import { applySteps, destroyAll, openProject, PROJECT } from '../../support/e2e/resources.ts';
 import { openRealisticCloud } from '../../support/realistic-cloud.ts';
@@ -31,7 +30,7 @@ describe("a key's schedule", () => {
     await calls(cloud, [key({}, { rotationPeriod: '172800s' })]);
     expect(await daysLeft()).toBe(2);
     expectExit(await cloud.run(['drift', 'playbook.yaml', '--strict']), 0);
-    declare(cloud, [ring, key({}, { rotationPeriod: null })]);
+    cloud.declare([ring, key({}, { rotationPeriod: null })]);
     await cloud.converge();
     expect(await read(cloud, KEY)).not.toHaveProperty('nextRotationTime');
   });
@@ -76,7 +75,7 @@ describe("the revision of a key's step", () => {
   ] as const)('makes one version although %s meets %j', async (path, action) => {
     const cloud = await openProject();
     await calls(cloud, [key({ revision: 1 })]);
-    declare(cloud, [ring, key({ revision: 2 })]);
+    cloud.declare([ring, key({ revision: 2 })]);
     cloud.emulator.addFault({ method: 'POST', path, action });
     expect((await cloud.converge()).code).not.toBe(0);
     cloud.emulator.clearFaults();
@@ -88,7 +87,7 @@ describe("the revision of a key's step", () => {
   it('is refused for a key whose material is imported', async () => {
     const cloud = await openProject();
     await calls(cloud, [key({}, { importOnly: true })]);
-    declare(cloud, [ring, key({ revision: 1 }, { importOnly: true })]);
+    cloud.declare([ring, key({ revision: 1 }, { importOnly: true })]);
     expect(stepAt((await cloud.plan()).plan, 'key').change).toBe('blocked');
   });
 });
@@ -108,7 +107,7 @@ describe("a version's step", () => {
 
   it('makes no second version after a lost response', async () => {
     const cloud = await openProject();
-    declare(cloud, [ring, key(), version({ revision: 1 })]);
+    cloud.declare([ring, key(), version({ revision: 1 })]);
     cloud.emulator.addFault({ method: 'POST', path: 'cryptoKeyVersions', nth: 1, action: { kind: 'resetAfter' } });
     await cloud.converge();
     expect(stepAt((await cloud.plan()).plan, 'version').change).toBe('blocked');
@@ -120,7 +119,7 @@ describe("a version's step", () => {
     const named = (number: number) => version({}, { name: `${KEY}/cryptoKeyVersions/${number}` }, `v${number}`);
     await calls(cloud, [key(), named(3), named(2), named(1)]);
     expect(await states(cloud)).toHaveLength(3);
-    declare(cloud, [ring, key(), named(5)]);
+    cloud.declare([ring, key(), named(5)]);
     expect(stepAt((await cloud.plan()).plan, 'v5').change).toBe('blocked');
   });
 
@@ -135,7 +134,7 @@ describe("a version's step", () => {
 
   it('asks for a revision', async () => {
     const cloud = await openProject();
-    declare(cloud, [version({})]);
+    cloud.declare([version({})]);
     expect((await cloud.run(['plan', 'playbook.yaml', '--offline'])).stderr).toContain('write revision: 1');
   });
 });

@@ -31,7 +31,7 @@ it('gives a remedy that works for a failed create of a protected database', asyn
   expect(hint).toContain('Give the resource another name');
 
   declareDatabase(cloud, fixture, { name: 'main-2' });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const forget = [...(/`infra (forget [^`]+)`/.exec(hint)?.[1]?.split(' ') ?? []), '--format', 'json'];
   expectExit(await cloud.run([...forget, '--confirm', JSON.parse((await cloud.run(forget)).stdout).digest]), 0);
   const clean = await cloud.plan('--detailed-exitcode');

@@ -2,12 +2,11 @@ import { expect, test } from 'vitest';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import type { YcCloud } from '../../support/e2e/yandex.ts';
 import {
-  applied,
   census,
   changes,
-  declare,
+  declareServices,
   intercepted,
-  openCloud,
+  openYcWithKnobs,
   SERVICE,
   stored,
   theOne,
@@ -18,7 +17,7 @@ const configOf = (ephemeral: boolean) =>
   `stack: shop\nplaybooks: [playbook.yaml]\nstacks: { shop: { ephemeral: ${ephemeral} } }`;
 
 async function openPreview(ephemeral = true): Promise<YcCloud> {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   cloud.writeText('.config/infra/config.yaml', CREDENTIAL);
   cloud.writeText('infra.yaml', configOf(ephemeral));
   return cloud;
@@ -40,8 +39,8 @@ function changeBuckets(cloud: YcCloud, fields: object): void {
 
 async function withFilledBucket(keys: object = {}, ephemeral = true): Promise<YcCloud> {
   const cloud = await openPreview(ephemeral);
-  declare(cloud, { files: ['storage.bucket', { name: 'acme-files' }, keys] });
-  await applied(cloud);
+  declareServices(cloud, { files: ['storage.bucket', { name: 'acme-files' }, keys] });
+  await cloud.applied();
   fillBuckets(cloud);
   cloud.fake.clearCommands();
   return cloud;
@@ -57,7 +56,7 @@ test('a whole service goes from the log, with its database and its filled bucket
   const cloud = await openPreview();
   const before = census(cloud);
   cloud.writeText('playbook.yaml', SERVICE.replace('versioning: enabled', ''));
-  await applied(cloud);
+  await cloud.applied();
   expect(await changes(cloud)).toEqual({});
   fillBuckets(cloud);
 
@@ -86,8 +85,8 @@ test('a bucket from before the stack was ephemeral is never emptied', async () =
 
 test('an empty bucket goes also where yc fails to empty it', async () => {
   const cloud = await openPreview();
-  declare(cloud, { files: ['storage.bucket', { name: 'acme-files' }] });
-  await applied(cloud);
+  declareServices(cloud, { files: ['storage.bucket', { name: 'acme-files' }] });
+  await cloud.applied();
   cloud.fake.addFaults({ match: 'storage s3 rm', action: { kind: 'fail', failure: 'unknown_flag' } });
   expectExit(await destroy(cloud), 0);
   expect(stored(cloud, 'storage bucket')).toEqual([]);
@@ -96,7 +95,7 @@ test('an empty bucket goes also where yc fails to empty it', async () => {
 test('a bucket that somebody made again is not emptied, even after an apply has labelled it', async () => {
   const cloud = await withFilledBucket();
   changeBuckets(cloud, { created_at: LATER, tags: [] });
-  await applied(cloud);
+  await cloud.applied();
   cloud.fake.clearCommands();
   const destroyed = await destroy(cloud);
   expect(destroyed.planned).toContain('NAMESAKE');

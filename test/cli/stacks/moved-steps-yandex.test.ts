@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import { yamlText } from '../../support/e2e/playbooks.ts';
 import { FOLDER } from '../../support/e2e/yandex.ts';
-import { openCloud } from '../yandex/services/support.ts';
+import { openYcWithKnobs } from '../yandex/services/support.ts';
 
 const step = (name: string, kind: string, input: object) => ({ step: name, action: `yandex.${kind}.ensure`, input });
 
@@ -16,7 +16,7 @@ const named = (name: string) => [
 
 /** The stack `old` has applied the steps, and only `new` has them now. */
 async function afterMoving(steps: readonly object[]) {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   const defaults = {
     reconcile: 'enforce',
     protect: false,

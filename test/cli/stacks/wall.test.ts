@@ -33,7 +33,7 @@ it.each(['small', 'large'])('blocks a step with the tier %s under exclusive, unt
   const step = stepAt((await cloud.plan()).plan, 'topic');
   expect([step.change, codesOf(step.diagnostics)]).toEqual(['blocked', ['NOT_OURS']]);
   expect(step.diagnostics[0]?.hint).toContain('--take-over alpha');
-  expectExit(await cloud.converge('--take-over', 'alpha'), 0);
+  await cloud.applied('--take-over', 'alpha');
   cloud.write({ steps: [topic('medium')], defaults: { stack: 'beta' } });
   expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'update', dangers: [] }]);
 });
@@ -97,7 +97,7 @@ it('holds on Yandex Cloud', async () => {
     );
   };
   write('alpha', '203.0.113.1');
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   write('beta', '203.0.113.2');
   expect((await cloud.plan()).plan).toMatchObject({ other_stacks: ['alpha'], steps: [{ change: 'update' }] });
   cloud.writeText('infra.yaml', EXCLUSIVE);
@@ -170,7 +170,7 @@ it("does not claim another stack's resource by a name that only the apply knows"
   const applied = await cloud.converge();
   expectExit(applied, 5);
   expect(applied.stdout).toContain('NOT_OURS');
-  expectExit(await cloud.converge('--take-over', 'alpha'), 0);
+  await cloud.applied('--take-over', 'alpha');
 });
 
 it('prints a whole command to give up the resource that a delete step meets', async () => {

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { AnyCloud } from '../../support/e2e/any-cloud.ts';
 import { type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
-import { confirmed, drift, owned } from '../../support/e2e/ownership.ts';
+import { confirmed, driftDocument, owned } from '../../support/e2e/ownership.ts';
 import { folder, grant, type Step } from '../../support/e2e/playbooks.ts';
 import { FOLDER, type YcCloud } from '../../support/e2e/yandex.ts';
-import { openCloud, theOne } from '../yandex/services/support.ts';
+import { openYcWithKnobs, theOne } from '../yandex/services/support.ts';
 
 type Found = { readonly code: string; readonly severity: string; readonly detail: string; readonly hint: string };
 
@@ -247,7 +247,7 @@ it("an everyday plan and drift load none of the stack's other playbooks", async 
   cloud.writeText('blog.yaml', `${cloud.readText('blog.yaml')}\ndata: [`);
   write(cloud, 'shop', viewer('ops'), viewer('new'));
   expect((await review(cloud, 'plan', 'shop.yaml')).diagnostics).toEqual([]);
-  expect(JSON.stringify((await drift(cloud, 'shop.yaml')).document)).not.toMatch(/_PLAYBOOK/);
+  expect(JSON.stringify((await driftDocument(cloud, 'shop.yaml')).document)).not.toMatch(/_PLAYBOOK/);
   write(cloud, 'shop', viewer('new'));
   expect(codesOf((await review(cloud, 'plan', 'shop.yaml')).diagnostics)).toEqual(['OTHER_PLAYBOOK_INVALID']);
 });
@@ -281,7 +281,7 @@ describe("two playbooks' steps of one name on Yandex", () => {
   }
 
   async function withShopsDisk(config: string | null = BOTH): Promise<YcCloud> {
-    const cloud = await openCloud();
+    const cloud = await openYcWithKnobs();
     if (config !== null) cloud.writeText('infra.yaml', config);
     writePlaybook(cloud, 'shop', disk('shop-data'));
     writePlaybook(cloud, 'blog', disk('blog-data'));
@@ -312,7 +312,7 @@ describe("two playbooks' steps of one name on Yandex", () => {
   });
 
   it('are not suspected in an unapplied step of another name, when a lost grant is made again', async () => {
-    const cloud = await openCloud();
+    const cloud = await openYcWithKnobs();
     cloud.writeText('infra.yaml', BOTH);
     const ours = access('editor');
     const theirs = { ...ours, step: 'theirs', input: { ...ours.input, service_account_dependency: 'writer' } };
@@ -370,7 +370,7 @@ describe("two playbooks' steps of one name on Yandex", () => {
 });
 
 it("a delete that another stack's undeclared subnet blocks says that this stack must prune", async () => {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   const defaults = {
     reconcile: 'enforce',
     auth: { type: 'yc_profile' },

@@ -28,7 +28,7 @@ async function openDataset(grant: object, verb = 'ensure') {
 
 test.each([FULL_NAME, '{{ steps.sales.resource }}'])('on %s, both spellings are one grant', async (name) => {
   const { cloud, write } = await openDataset({ resource: name, members: MEMBERS.map(([theirs]) => theirs) });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const dataset = await cloud.outOfBand('GET', `/bigquery/v2/${DATASET}`, undefined, 'bigquery');
   const entries = MEMBERS.map(([specialGroup]) => ({ role, specialGroup }));
   expect(dataset).toMatchObject({ access: expect.arrayContaining(entries) });

@@ -145,7 +145,7 @@ async function openUnderOtherLog(inputs: Record<string, object>): Promise<Cloud>
     'playbook.yaml',
     JSON.stringify({ apiVersion: 'infra/v1', metadata: { name: 'before' }, defaults: cloud.defaults, workflow }),
   );
-  expectExit(await cloud.converge('--eventlog', 'before.jsonl'), 0);
+  await cloud.applied('--eventlog', 'before.jsonl');
   return cloud;
 }
 

@@ -63,12 +63,12 @@ describe('shared_lists', () => {
   test("applies the step's own edits, and keeps other people's elements", async () => {
     const cloud = await open();
     declareDataset(cloud, ['jo', 'kim']);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     await call(cloud, 'PATCH', { access: entries('jo', 'kim', 'stranger') });
     expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none' }]);
 
     declareDataset(cloud, ['jo', 'lee']);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect(Object(await call(cloud, 'GET')).access).toEqual(entries('jo', 'lee', 'stranger'));
     expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none' }]);
   });
@@ -82,7 +82,7 @@ describe('shared_lists', () => {
       const input = { name, rules: priorities.map(rule) };
       const step = google('edge', 'compute.securityPolicies.ensure', input, { shared_lists: ['rules'] });
       cloud.write({ defaults: { stack: 'edge' }, steps: [step] });
-      expectExit(await cloud.converge(), 0);
+      await cloud.applied();
     };
     await apply(10, 20);
     await cloud.outOfBand('POST', `/compute/v1/${name}/addRule`, rule(15), 'compute');

@@ -5,9 +5,9 @@ import { FOLDER, type YcCloud } from '../../support/e2e/yandex.ts';
 import {
   CLOUD_ID,
   changes,
-  cloudWith,
   EVERYTHING,
-  openCloud,
+  openServices,
+  openYcWithKnobs,
   specFor,
   theOne,
   writesOf,
@@ -223,7 +223,7 @@ test("a bucket's nested settings come over in the API's spelling", async () => {
       { id: 'versions', enabled: false, noncurrent_version_transition: [{ days: 3, storage_class: 'STANDARD_IA' }] },
     ],
   };
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   const resources = [{ mode: 'managed', type: 'yandex_storage_bucket', name: 'files', instances: [{ attributes }] }];
   cloud.writeText('terraform.tfstate', JSON.stringify({ version: 4, resources }));
   const { stdout } = await cloud.run(['import', '--from-terraform', 'terraform.tfstate', '--stack', 'shop']);
@@ -295,7 +295,7 @@ test.each<[string, object, object]>([
     },
   ],
 ])('the nested blocks of a %s become inputs', async (type, values, input) => {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   const instances = [{ attributes: { id: 'abc1', name: 'one', folder_id: FOLDER, ...values } }];
   const resources = [{ mode: 'managed', type: `yandex_${type}`, name: 'one', instances }];
   cloud.writeText('terraform.tfstate', JSON.stringify({ version: 4, resources }));
@@ -306,7 +306,7 @@ test.each<[string, object, object]>([
 test('the services come over from Terraform without a change, with and without --live', {
   timeout: 60_000,
 }, async () => {
-  const cloud = await cloudWith(EVERYTHING);
+  const cloud = await openServices(EVERYTHING);
   cloud.writeText('terraform.tfstate', stateOf(cloud));
   // As Terraform would have left them: without infra's labels and log.
   cloud.writeText('.infra/eventlog.jsonl', '');

@@ -4,7 +4,7 @@ import { listOf, objectOf } from '../../../src/core/values/value.ts';
 import { type Cloud, codesOf, ORG } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps } from '../../support/e2e/resources.ts';
-import { adopt, byHand, openShop, report, revert, SHOP, STEPS, unmanagedPaths } from './support.ts';
+import { adopt, byHand, openShop, revert, SHOP, STEPS, unmanagedPaths } from './support.ts';
 
 const rule = (priority: number, action: string, range = '0.0.0.0/0') => ({
   priority,
@@ -34,12 +34,12 @@ test.each([
   ['network', {}],
 ] as const)('a rule that somebody adds to a %s policy with %j is drift and unmanaged', async (sort, inline) => {
   const cloud = await openShop([POLICIES[sort](inline), ruleStep]);
-  expect(await report(cloud, 'drift playbook.yaml --strict')).toMatchObject({ code: 0 });
-  const policy = (await report(cloud, 'plan playbook.yaml')).steps[0].resource_id;
+  expect(await cloud.report('drift playbook.yaml --strict')).toMatchObject({ code: 0 });
+  const policy = (await cloud.report('plan playbook.yaml')).steps[0].resource_id;
   for (const added of [rule(100, 'allow'), rule(200, 'allow', '10.0.0.0/8'), rule(3000, 'allow', '10.0.0.0/8')])
     await byHand(cloud, 'ann', `POST compute compute/v1/${policy}/addRule`, added);
 
-  const { code, resources } = await report(cloud, 'drift playbook.yaml');
+  const { code, resources } = await cloud.report('drift playbook.yaml');
   expect([code, resources.flatMap((one: { unmanaged_fields: object[] }) => one.unmanaged_fields)]).toMatchObject([
     2,
     [
@@ -49,7 +49,7 @@ test.each([
     ],
   ]);
   for (const flags of ['--who', `--from ${ORG}`]) {
-    const { unmanaged } = await report(cloud, `orphans playbook.yaml --unmanaged ${flags}`);
+    const { unmanaged } = await cloud.report(`orphans playbook.yaml --unmanaged ${flags}`);
     const names = unmanaged
       .map(({ name }: { name: string }) => name)
       .filter((name: string) => name.includes('/rules/'));
@@ -59,15 +59,14 @@ test.each([
     '.config/infra/config.yaml',
     'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }',
   );
-  const imported = await report(
-    cloud,
+  const imported = await cloud.report(
     `import --from ${ORG} --unmanaged --credential reader --endpoint ${cloud.emulator.url}`,
   );
   expect(imported.playbook.match(/firewallPolicies.rules.ensure/g)).toHaveLength(3);
 
   await revert(cloud);
-  expect(await report(cloud, 'drift playbook.yaml --strict')).toMatchObject({ code: 0 });
-  expect(await report(cloud, 'plan playbook.yaml --detailed-exitcode')).toMatchObject({ code: 0 });
+  expect(await cloud.report('drift playbook.yaml --strict')).toMatchObject({ code: 0 });
+  expect(await cloud.report('plan playbook.yaml --detailed-exitcode')).toMatchObject({ code: 0 });
 });
 
 const audit = (service: string, log: object = {}) =>
@@ -95,14 +94,14 @@ test.each([
   const cloud = await openShop([audit(declared)]);
   await exempt(cloud, other, EVE);
   const path = `exemptedMembers.${other}.DATA_READ[${EVE}]`;
-  expect(await report(cloud, 'drift playbook.yaml --grants')).toMatchObject({
+  expect(await cloud.report('drift playbook.yaml --grants')).toMatchObject({
     code: 2,
     resources: [{ drift: 'modified', unmanaged_fields: [{ path, danger: 'protection-off' }] }],
   });
-  expect(codesOf((await report(cloud, 'plan playbook.yaml')).steps[0].diagnostics)).toEqual(['DANGEROUS_DRIFT']);
+  expect(codesOf((await cloud.report('plan playbook.yaml')).steps[0].diagnostics)).toEqual(['DANGEROUS_DRIFT']);
   await revert(cloud);
   expect(JSON.stringify(objectOf(cloud.emulator.snapshot())['policies'])).not.toContain(EVE);
-  expect(await report(cloud, 'plan playbook.yaml --detailed-exitcode')).toMatchObject({ code: 0 });
+  expect(await cloud.report('plan playbook.yaml --detailed-exitcode')).toMatchObject({ code: 0 });
   await exempt(cloud, other, BOB);
   await adopt(cloud);
   expect(await unmanagedPaths(cloud)).toEqual([]);
@@ -120,34 +119,34 @@ test('--grants reports an exemption on a resource without an audit step', async 
   const cloud = await openShop(STEPS.slice(0, 1));
   await exempt(cloud, 'storage.googleapis.com', EVE);
   const urn = `google:iam:auditConfigs:${SHOP}/auditConfigs/storage.googleapis.com`;
-  const { code, resources } = await report(cloud, 'drift playbook.yaml --grants --who');
+  const { code, resources } = await cloud.report('drift playbook.yaml --grants --who');
   expect([code, resources.at(-1)]).toMatchObject([2, { urn, drift: 'untracked', why: expect.stringContaining(EVE) }]);
   cloud.writeText('infra.yaml', `ignore: [{ urn: "${urn}", reason: backups }]`);
-  expect((await report(cloud, 'drift playbook.yaml --grants')).summary).toMatchObject({ untracked: 0, ignored: 1 });
+  expect((await cloud.report('drift playbook.yaml --grants')).summary).toMatchObject({ untracked: 0, ignored: 1 });
 });
 
 test.each(['network', 'hierarchical'] as const)(
   "the removal of a %s policy's undeclared rule is drift, unless a step has deleted it",
   async (sort) => {
     const cloud = await openShop([POLICIES[sort]({})]);
-    const policy = (await report(cloud, 'plan playbook.yaml')).steps[0].resource_id;
+    const policy = (await cloud.report('plan playbook.yaml')).steps[0].resource_id;
     for (const added of [rule(100, 'deny'), rule(200, 'deny')])
       await byHand(cloud, 'ann', `POST compute compute/v1/${policy}/addRule`, added);
     await adopt(cloud);
     const removal = google('old', 'compute.firewallPolicies.rules.delete', { policy, priority: 200 });
     await applySteps(cloud, [POLICIES[sort]({}), removal]);
-    expect(await report(cloud, 'drift playbook.yaml --strict')).toMatchObject({ code: 0 });
-    expect((await report(cloud, 'plan playbook.yaml')).steps[0].diagnostics).toEqual([]);
+    expect(await cloud.report('drift playbook.yaml --strict')).toMatchObject({ code: 0 });
+    expect((await cloud.report('plan playbook.yaml')).steps[0].diagnostics).toEqual([]);
 
     await byHand(cloud, 'ann', `POST compute compute/v1/${policy}/removeRule?priority=100`);
     // An update of another field does not accept the removal.
     await applySteps(cloud, [POLICIES[sort]({ description: 'for all' })]);
-    expect(await report(cloud, 'drift playbook.yaml')).toMatchObject({
+    expect(await cloud.report('drift playbook.yaml')).toMatchObject({
       code: 2,
       resources: [{ unmanaged_fields: [{ path: 'rules[100]', actual: null, danger: 'protection-off' }] }],
     });
     await adopt(cloud);
-    expect(await report(cloud, 'drift playbook.yaml --strict')).toMatchObject({ code: 0 });
+    expect(await cloud.report('drift playbook.yaml --strict')).toMatchObject({ code: 0 });
   },
 );
 
@@ -159,7 +158,7 @@ test("others' rules in a policy that no stack owns are named as not checked", as
     google(`deny_${priority}`, 'compute.firewallPolicies.rules.ensure', { policy, ...rule(priority, 'deny') }),
   );
   await applySteps(cloud, steps);
-  const gaps = async () => (await report(cloud, 'drift playbook.yaml --grants')).not_checked;
+  const gaps = async () => (await cloud.report('drift playbook.yaml --grants')).not_checked;
   expect(await gaps()).toEqual([]);
   await byHand(cloud, 'ann', `POST compute compute/v1/${policy}/addRule`, rule(100, 'allow'));
   expect(await gaps()).toMatchObject([{ reason: 'added_rules', count: 1 }]);

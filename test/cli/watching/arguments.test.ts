@@ -4,7 +4,7 @@ import { undeclaredValues } from '../../../src/core/secrets/named-values.ts';
 import type { Json } from '../../../src/core/values/value.ts';
 import { merging } from '../../providers/google/support/merging.ts';
 import { google } from '../../support/e2e/playbooks.ts';
-import { byHand, openShop, report, SHOP } from './support.ts';
+import { byHand, openShop, SHOP } from './support.ts';
 
 const SERVICE = `${SHOP}/locations/us-east1/services/app`;
 const CANARY = 'canary';
@@ -29,7 +29,7 @@ test.each([
       .filter((name) => /\.jsonl?$|^out-/.test(name))
       .map((name) => cloud.readText(`.infra/${name}`));
   const run = async (line: string) => {
-    const result = await report(cloud, `${line} -v ${outs}`);
+    const result = await cloud.report(`${line} -v ${outs}`);
     expect(JSON.stringify([result, stored()]), line).not.toContain(CANARY);
     return result;
   };

@@ -3,13 +3,13 @@ import type { JsonObject } from '../../../src/core/values/value.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import type { Cloud } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
-import { byHand, FIREWALL, machine, openShop, report, setMetadata } from './support.ts';
+import { byHand, FIREWALL, machine, openShop, setMetadata } from './support.ts';
 
 const DENY = { sourceRanges: ['0.0.0.0/0'], denied: [{ IPProtocol: 'all' }] };
 const SSH = { IPProtocol: 'tcp', ports: ['22'] };
 
 async function dangersIn(cloud: Cloud) {
-  const { resources } = await report(cloud, 'drift playbook.yaml');
+  const { resources } = await cloud.report('drift playbook.yaml');
   const fields: { path: string; danger: string | null }[] = resources[0].unmanaged_fields;
   return Object.fromEntries(fields.map(({ path, danger }) => [path, danger]));
 }
@@ -48,7 +48,7 @@ test("a machine's opened serial console and its lost OS Login are dangerous", as
   const both = { [serial]: 'public-access', [login]: 'protection-off' };
   expect(await set({ ...opened, note: 'a' })).toEqual({ ...both, 'metadata.items[note]': null });
   expect(await set({ 'serial-port-enable': '0', 'enable-oslogin': 'TRUE' })).toEqual({ [serial]: null, [login]: null });
-  await report(cloud, `adopt playbook.yaml --confirm ${(await report(cloud, 'adopt playbook.yaml')).digest}`);
+  await cloud.report(`adopt playbook.yaml --confirm ${(await cloud.report('adopt playbook.yaml')).digest}`);
   expect(await set(opened)).toEqual(both);
   expect(await set({})).toEqual({ [serial]: null, [login]: 'protection-off' });
 });
@@ -58,7 +58,7 @@ test('adopt --write marks the value that causes a danger, whichever field the da
   const cloud = await openShop([google('web', 'compute.firewalls.ensure', rule)]);
   const widened = { description: 'b', allowed: [{ ...SSH, ports: ['22', '80'] }] };
   await byHand(cloud, 'ann', `PATCH compute compute/v1/${FIREWALL}`, widened);
-  expect((await report(cloud, 'adopt playbook.yaml --write')).write.values).toMatchObject([
+  expect((await cloud.report('adopt playbook.yaml --write')).write.values).toMatchObject([
     { path: 'description', dangers: [] },
     { path: 'allowed[0].ports', dangers: ['public-access'] },
   ]);

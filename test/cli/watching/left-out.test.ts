@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import type { Cloud } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps } from '../../support/e2e/resources.ts';
-import { adopt, byHand, FIREWALL, machine, openShop, report, SHOP, STEPS, setMetadata } from './support.ts';
+import { adopt, byHand, FIREWALL, machine, openShop, SHOP, STEPS, setMetadata } from './support.ts';
 
 const DATASET = `${SHOP}/datasets/sales`;
 const dataset = google('sales', 'bigquery.datasets.ensure', { name: DATASET });
 
 async function driftWithCounts(cloud: Cloud, flags = '') {
-  const found = await report(cloud, `drift playbook.yaml --strict --grants ${flags}`.trim());
+  const found = await cloud.report(`drift playbook.yaml --strict --grants ${flags}`.trim());
   const counts = found.left_out.map(({ reason, count }: { reason: string; count: number }) => [reason, count]);
   return { ...found, left: Object.fromEntries(counts) };
 }

@@ -11,7 +11,6 @@ import {
   MACHINE,
   machine,
   openShop,
-  report,
   revert,
   rewriteMemory,
   SHOP,
@@ -34,7 +33,7 @@ const patchFirewall = (cloud: Cloud, body: object) =>
   byHand(cloud, 'ann', `PATCH compute compute/v1/${FIREWALL}`, body);
 const patchBucket = (cloud: Cloud, body: object) => byHand(cloud, 'ann', 'PATCH storage storage/v1/b/acme-files', body);
 const OPEN = { sourceRanges: ['0.0.0.0/0'] };
-const planOf = (cloud: Cloud, flags = '--revert') => report(cloud, `plan playbook.yaml ${flags}`.trim());
+const planOf = (cloud: Cloud, flags = '--revert') => cloud.report(`plan playbook.yaml ${flags}`.trim());
 
 test('a plan warns of a dangerous change, drift names both ways out, and a revert closes the firewall', async () => {
   const cloud = await shop();
@@ -68,11 +67,11 @@ test('the digest covers the reverted values, and a stored plan keeps the flag', 
   const cloud = await shop();
   await patchFirewall(cloud, { priority: 900 });
   const first = await planOf(cloud);
-  const without = await report(cloud, `apply playbook.yaml --confirm ${first.digest}`);
+  const without = await cloud.report(`apply playbook.yaml --confirm ${first.digest}`);
   expect([without.code, JSON.stringify(without)]).toEqual([5, expect.stringContaining('planned with --revert')]);
   await patchFirewall(cloud, { priority: 800 });
-  expect((await report(cloud, `apply --confirm ${first.digest}`)).code).toBe(5);
-  expect((await report(cloud, `apply --confirm ${(await planOf(cloud)).digest}`)).code).toBe(0);
+  expect((await cloud.report(`apply --confirm ${first.digest}`)).code).toBe(5);
+  expect((await cloud.report(`apply --confirm ${(await planOf(cloud)).digest}`)).code).toBe(0);
   expect(await unmanagedPaths(cloud)).toEqual([]);
 });
 
@@ -179,8 +178,8 @@ test('--all reverts each stack', async () => {
   cloud.writeText('infra.yaml', 'stacks: { prod: { playbooks: [playbook.yaml] } }');
   await patchFirewall(cloud, OPEN);
   expect((await cloud.run(['drift', '--all'])).stdout).toContain('infra plan --all --revert');
-  const { digest } = await report(cloud, 'plan --all --revert');
-  expect((await report(cloud, `apply --confirm ${digest}`)).code).toBe(0);
+  const { digest } = await cloud.report('plan --all --revert');
+  expect((await cloud.report(`apply --confirm ${digest}`)).code).toBe(0);
   expect(await unmanagedPaths(cloud)).toEqual([]);
 });
 
@@ -223,10 +222,10 @@ test('an apply that is refused keeps the baseline, and its digest resumes', asyn
   await patchBucket(cloud, { labels: { mine: 'yes' } });
   const { digest } = await planOf(cloud);
   cloud.emulator.addFault({ method: 'PATCH', path: 'firewalls', action: { kind: 'respond', status: 400, body: {} } });
-  expect((await report(cloud, `apply --confirm ${digest}`)).code).toBe(7);
+  expect((await cloud.report(`apply --confirm ${digest}`)).code).toBe(7);
   expect(await unmanagedPaths(cloud)).toEqual(['sourceRanges']);
   cloud.emulator.clearFaults();
-  expect((await report(cloud, `apply --confirm ${digest}`)).code).toBe(0);
+  expect((await cloud.report(`apply --confirm ${digest}`)).code).toBe(0);
   expect(await unmanagedPaths(cloud)).toEqual([]);
 });
 
@@ -248,7 +247,7 @@ test("a revert that does not take effect leaves others' labels and variables to 
     times: 9,
     action: { kind: 'respond', status: 200, body },
   });
-  expect((await report(cloud, `apply --confirm ${digest}`)).code).toBe(7);
+  expect((await cloud.report(`apply --confirm ${digest}`)).code).toBe(7);
   expect((await planOf(cloud, '--prune --detailed-exitcode')).code).toBe(0);
   expect(await unmanagedPaths(cloud)).toEqual(added);
 });

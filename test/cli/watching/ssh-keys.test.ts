@@ -4,7 +4,7 @@ import type { Cloud } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps } from '../../support/e2e/resources.ts';
 import { rewinding } from '../shared-set-up.ts';
-import { adopt, byHand, machine, openShop, report, rewriteMemory, SHOP, setMetadata } from './support.ts';
+import { adopt, byHand, machine, openShop, rewriteMemory, SHOP, setMetadata } from './support.ts';
 
 const [KEYS, OLD_KEYS] = ['metadata.items[ssh-keys]', 'metadata.items[sshKeys]'];
 const [ADA, EVE] = ['ada:ssh-ed25519 AAAAcanary1 ada@canary', 'canary:ssh-ed25519 AAAAcanary2'];
@@ -18,8 +18,7 @@ function login(lastsMs: number): string {
 }
 
 async function strictDrift(cloud: Cloud) {
-  const { code, resources, not_checked, left_out, diagnostics } = await report(
-    cloud,
+  const { code, resources, not_checked, left_out, diagnostics } = await cloud.report(
     'drift playbook.yaml --strict --grants',
   );
   return { code, fields: resources[0].unmanaged_fields, not_checked, left_out, diagnostics };
@@ -108,7 +107,7 @@ test("a key beside the declared ones of a machine or a project is drift, and isn
   await byHand(cloud, 'ann', `POST compute compute/v1/${SHOP}/setCommonInstanceMetadata`, {
     items: [{ ...ours, value }],
   });
-  const found = await report(cloud, 'drift playbook.yaml');
+  const found = await cloud.report('drift playbook.yaml');
   expect(found.resources).toMatchObject(Array(2).fill({ drift: 'modified', unmanaged_fields: [] }));
   expect(JSON.stringify(found)).not.toContain('canary');
 });
@@ -127,7 +126,7 @@ test("a new key of the project is reported once, with its author, and an edit of
   });
   const cloud = await openShop([machine(), second()]);
   await setProjectItems(cloud, { 'ssh-keys': `${login(MINUTE)}\n${EVE}` });
-  const found = await report(cloud, 'drift playbook.yaml --who');
+  const found = await cloud.report('drift playbook.yaml --who');
   const keys = { path: 'project.metadata[ssh-keys]', before: 0, actual: 1, danger: 'public-access' };
   expect(found.resources).toMatchObject([{ drift: 'modified', unmanaged_fields: [keys] }, { drift: 'in_sync' }]);
   expect(JSON.stringify(found.resources[0])).toContain('ann@');

@@ -4,17 +4,16 @@ import { google } from '../../support/e2e/playbooks.ts';
 import type { YcCloud } from '../../support/e2e/yandex.ts';
 import { copying, rewinding } from '../shared-set-up.ts';
 import {
-  applied,
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   EVERYTHING,
   edited,
   only,
+  openServices,
   settled,
   theOne,
 } from '../yandex/services/support.ts';
-import { byHand, MACHINE, machine, openShop, report, SHOP } from './support.ts';
+import { byHand, MACHINE, machine, openShop, SHOP } from './support.ts';
 
 describe('on Google', () => {
   const standing = rewinding(() => openShop([machine()]));
@@ -27,7 +26,7 @@ describe('on Google', () => {
     const cloud = await standing();
     const body = { ...((await cloud.outOfBand('GET', `/compute/v1/${MACHINE}`)) as object), status };
     cloud.emulator.addFault({ method: 'GET', path: 'instances/vm$', action: { kind: 'respond', status: 200, body } });
-    expect(await report(cloud, 'drift playbook.yaml')).toMatchObject({
+    expect(await cloud.report('drift playbook.yaml')).toMatchObject({
       code,
       diagnostics: [{ code: warning, detail: expect.stringContaining(status) }],
     });
@@ -54,7 +53,7 @@ describe('on Google', () => {
       google('value', 'secretmanager.secrets.versions.ensure', { secret, generate: {} }),
     ]);
     await byHand(cloud, 'ann', `POST secretmanager v1/${secret}:addVersion`, { payload: { data: 'eA==' } });
-    expect(codesOf((await report(cloud, 'drift playbook.yaml')).diagnostics)).toEqual(['NEWER_VERSION']);
+    expect(codesOf((await cloud.report('drift playbook.yaml')).diagnostics)).toEqual(['NEWER_VERSION']);
   });
 });
 
@@ -74,7 +73,7 @@ describe('on Yandex', () => {
   const CERTIFICATE = 'certificate-manager certificate';
   const CLUSTER = 'managed-postgresql cluster';
   const standing = copying(() =>
-    cloudWith(
+    openServices(
       {
         ...only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg', 'kms'),
         tls: ['certificatemanager.certificate', { name: 'shop', domains: ['shop.example.com'] }],
@@ -91,7 +90,7 @@ describe('on Yandex', () => {
       findings: [{ why: expect.stringContaining('INVALID') }],
     });
     expect(await changes(cloud)).toEqual({ tls: 'blocked' });
-    await applied(cloud, '--replace', 'tls');
+    await cloud.applied('--replace', 'tls');
     expect(await changes(cloud)).toEqual({});
     expectExit(await cloud.run(['drift', 'playbook.yaml']), 0);
   });
@@ -113,7 +112,7 @@ describe('on Yandex', () => {
 
 describe("a Lockbox secret's entries", () => {
   const steps = only(EVERYTHING, 'account', 'kms', 'secret', 'password', 'key');
-  const standing = copying(() => cloudWith(steps));
+  const standing = copying(() => openServices(steps));
   const addVersion = (cloud: YcCloud, entries: object[]) =>
     cloud.yc(
       'lockbox',
@@ -139,7 +138,7 @@ describe("a Lockbox secret's entries", () => {
       diagnostics: expect.arrayContaining([expect.objectContaining({ code: 'ENTRY_LOST' })]),
     });
     expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).not.toContain('everything is as');
-    declare(cloud, edited(steps, { [step]: { revision: 2 } }));
+    declareServices(cloud, edited(steps, { [step]: { revision: 2 } }));
     await settled(cloud);
   });
 

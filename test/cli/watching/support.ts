@@ -114,5 +114,3 @@ export async function unmanagedPaths(cloud: Cloud): Promise<readonly string[]> {
   const fields = resources.flatMap((one: { unmanaged_fields: object[] }) => one.unmanaged_fields);
   return fields.map(({ path }: { path: string }) => path).toSorted();
 }
-
-export { report } from '../../support/e2e/verbs.ts';

@@ -2,12 +2,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { fingerprint } from '../../../src/core/changes/baseline.ts';
-import { type Cloud, codesOf, expectExit, ORG } from '../../support/e2e/cloud.ts';
+import { type Cloud, codesOf, ORG } from '../../support/e2e/cloud.ts';
 import { google, type Step } from '../../support/e2e/playbooks.ts';
 import { applySteps } from '../../support/e2e/resources.ts';
 import { rewinding } from '../shared-set-up.ts';
-import { converged, ensure, NET } from '../yandex/support.ts';
-import { adopt, byHand, FIREWALL, openShop, report, rewriteMemory, SHOP } from './support.ts';
+import { ensure, NET, openConverged } from '../yandex/support.ts';
+import { adopt, byHand, FIREWALL, openShop, rewriteMemory, SHOP } from './support.ts';
 
 const SERVICE = `${SHOP}/locations/us-east1/services/app`;
 const CANARY = 'canary-7f3a9b';
@@ -29,7 +29,7 @@ const open = (cloud: Cloud) => patchFirewall(cloud, { sourceRanges: ['0.0.0.0/0'
 const OPENED = { path: 'sourceRanges', before: null, actual: ['0.0.0.0/0'], danger: 'public-access' };
 
 async function driftWithFields(cloud: Cloud, flags = '') {
-  const { code, resources, ...rest } = await report(cloud, `drift playbook.yaml ${flags}`.trim());
+  const { code, resources, ...rest } = await cloud.report(`drift playbook.yaml ${flags}`.trim());
   const fields = resources.flatMap((one: { unmanaged_fields: object[] }) => one.unmanaged_fields);
   return { code, verdicts: resources.map((one: { drift: string }) => one.drift), fields, ...rest };
 }
@@ -71,7 +71,7 @@ test('no apply of another field, record or take-over accepts a change, and decla
   await applySteps(cloud, [ssh({ description: 'edited', priority: 1000 })]);
   await stillOpen();
   cloud.write({ steps: [ssh({ description: 'edited', priority: 1000 })], defaults: { stack: 'next' } });
-  expectExit(await cloud.converge('--take-over', 'prod'), 0);
+  await cloud.applied('--take-over', 'prod');
   await stillOpen();
   await applySteps(cloud, [ssh({ description: 'edited', priority: 1000, sourceRanges: null })], { stack: 'next' });
   expect(await driftWithFields(cloud, '--strict')).toMatchObject({ code: 0, fields: [] });
@@ -80,9 +80,9 @@ test('no apply of another field, record or take-over accepts a change, and decla
 test("adopt's digest covers the changes that it accepts", async () => {
   const cloud = await withFirewall();
   await patchFirewall(cloud, { priority: 900 });
-  const { digest } = await report(cloud, 'adopt playbook.yaml');
+  const { digest } = await cloud.report('adopt playbook.yaml');
   await open(cloud);
-  expect((await report(cloud, `adopt playbook.yaml --confirm ${digest}`)).code).toBe(5);
+  expect((await cloud.report(`adopt playbook.yaml --confirm ${digest}`)).code).toBe(5);
   expect((await cloud.run(['adopt', 'playbook.yaml'])).stdout).toContain('dangerous: public-access');
   const [step] = (await adopt(cloud)).steps;
   expect(step).toMatchObject({
@@ -91,7 +91,7 @@ test("adopt's digest covers the changes that it accepts", async () => {
     unmanaged_fields: expect.arrayContaining([OPENED]),
   });
   expect(await driftWithFields(cloud, '--strict')).toMatchObject({ code: 0, fields: [] });
-  expect((await report(cloud, 'adopt playbook.yaml')).steps).toMatchObject([{ change: 'none' }]);
+  expect((await cloud.report('adopt playbook.yaml')).steps).toMatchObject([{ change: 'none' }]);
   // The range is known by its fingerprint, so another one beside it opens nothing new.
   await patchFirewall(cloud, { sourceRanges: ['10.0.0.0/8', '0.0.0.0/0'] });
   expect(await driftWithFields(cloud)).toMatchObject({
@@ -169,10 +169,10 @@ test('without a baseline a dangerous value is a warning, until adopt --baseline 
   await patchFirewall(cloud, { description: 'theirs' });
   const { steps } = await adopt(cloud, '--baseline');
   expect(steps.flatMap((step: { unmanaged_fields: object[] }) => step.unmanaged_fields)).toEqual([OPENED]);
-  const after = await report(cloud, 'drift playbook.yaml --strict');
+  const after = await cloud.report('drift playbook.yaml --strict');
   expect(after).toMatchObject({ summary: { no_baseline: 0, modified: 1 }, diagnostics: [] });
   expect(after.resources[0]).toMatchObject({ fields: ['description'], unmanaged_fields: [] });
-  expect((await report(cloud, 'adopt playbook.yaml --baseline')).summary).toMatchObject({ adopt: 0 });
+  expect((await cloud.report('adopt playbook.yaml --baseline')).summary).toMatchObject({ adopt: 0 });
 });
 
 test('accepting a change leaves a resource that was only found undeletable', async () => {
@@ -228,7 +228,7 @@ test("a project's undeclared name and labels are watched", async () => {
 });
 
 test("Yandex's undeclared fields are watched too", async () => {
-  const cloud = await converged([NET, ensure('ip', 'vpc.address', { zone_id: 'ru-central1-a' })]);
+  const cloud = await openConverged([NET, ensure('ip', 'vpc.address', { zone_id: 'ru-central1-a' })]);
   const changes = async () => {
     const { code, resources } = await cloud.report('drift playbook.yaml');
     return [code, ...resources.flatMap((one: { unmanaged_fields: object[] }) => one.unmanaged_fields)];

@@ -7,7 +7,7 @@ import { codesOf, expectExit, ORG } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { rewinding } from '../shared-set-up.ts';
-import { byHand, openShop, report, SHOP, STEPS, sent } from './support.ts';
+import { byHand, openShop, SHOP, STEPS, sent } from './support.ts';
 
 const ZONE = `${SHOP}/zones/us-east1-b`;
 const names = ({ unmanaged }: { unmanaged: { name: string }[] }) =>
@@ -57,7 +57,7 @@ const refusal = (status: number) =>
 
 test('one search finds what nobody owns, and a live read drops what is gone', async () => {
   const cloud = await withStrangers();
-  const found = await report(cloud, 'orphans playbook.yaml --unmanaged --who');
+  const found = await cloud.report('orphans playbook.yaml --unmanaged --who');
   expect(found).toMatchObject({
     code: 2,
     managed: 7,
@@ -83,13 +83,13 @@ test('one search finds what nobody owns, and a live read drops what is gone', as
   expect(stdout).toContain('global/networks/default');
 
   cloud.writeText('infra.yaml', 'ignore: [{ urn: "google:sqladmin:*", reason: a trial }]');
-  expect(names(await report(cloud, `orphans playbook.yaml --unmanaged --from ${ORG}`))).toEqual(['gpu-1']);
+  expect(names(await cloud.report(`orphans playbook.yaml --unmanaged --from ${ORG}`))).toEqual(['gpu-1']);
 });
 
 test('without the asset API, the kinds known in depth are listed, and the report says so', async () => {
   const cloud = await withStrangers();
   cloud.emulator.addFault({ path: 'searchAllResources', action: refusal(403) });
-  const found = await report(cloud, 'orphans playbook.yaml --unmanaged');
+  const found = await cloud.report('orphans playbook.yaml --unmanaged');
   expect([found.code, names(found), codesOf(found.diagnostics)]).toEqual([2, ['gpu-1', 'scratch'], ['PARTIAL_SEARCH']]);
   expect(found.not_searched).toEqual(
     expect.arrayContaining(['servicenetworking.services.connections', 'the kinds that infra does not know in depth']),
@@ -113,12 +113,12 @@ test("a resource that was made again under its step's key is not unmanaged, but 
     ...STEPS.slice(0, 1),
     google('mail', 'monitoring.notificationChannels.ensure', { parent: SHOP, displayName: 'Mail', type: 'email' }),
   ]);
-  const [owned] = (await report(cloud, 'log owned')).owned.filter(({ urn }: { urn: string }) => urn.endsWith('Mail'));
+  const [owned] = (await cloud.report('log owned')).owned.filter(({ urn }: { urn: string }) => urn.endsWith('Mail'));
   await byHand(cloud, 'bob', `POST monitoring v3/${SHOP}/notificationChannels`, { displayName: 'Mail', type: 'email' });
-  const [second] = (await report(cloud, 'orphans playbook.yaml --unmanaged')).unmanaged;
+  const [second] = (await cloud.report('orphans playbook.yaml --unmanaged')).unmanaged;
   expect(second.urn).toMatch(/notificationChannels\/\d+$/);
   await byHand(cloud, 'bob', `DELETE monitoring v3/${owned.resource_id}`);
-  expect(await report(cloud, 'orphans playbook.yaml --unmanaged')).toMatchObject({ code: 0, unmanaged: [] });
+  expect(await cloud.report('orphans playbook.yaml --unmanaged')).toMatchObject({ code: 0, unmanaged: [] });
 });
 
 test('look-alikes of noise are findings, and so are assets without a kind or a permission', async () => {
@@ -150,7 +150,7 @@ test('look-alikes of noise are findings, and so are assets without a kind or a p
     action: { kind: 'respond', status: 200, body: { managedInstances } },
   });
   cloud.emulator.addFault({ path: 'instanceGroupManagers/web$', action: refusal(403) });
-  const found = await report(cloud, 'orphans playbook.yaml --unmanaged');
+  const found = await cloud.report('orphans playbook.yaml --unmanaged');
   expect(names(found)).toEqual(['auto', 'own', 'own', 'web', 'web-test', 'new']);
   expect(found.unmanaged.at(-1)).toEqual({ urn: null, kind: null, name: `//future.googleapis.com/${SHOP}/things/new` });
   expect(found.diagnostics).toMatchObject([
@@ -165,20 +165,20 @@ test('import --unmanaged writes exactly those resources, and after adopt none is
     'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }',
   );
   const reach = `--from ${SHOP} --credential reader --endpoint ${cloud.emulator.url}`;
-  const { playbook, steps } = await report(cloud, `import ${reach} --unmanaged --stack found`);
+  const { playbook, steps } = await cloud.report(`import ${reach} --unmanaged --stack found`);
   expect(steps).toBe(2);
   expect(playbook).toMatch(/- step: \S*gpu.1\n +action: google.compute.instances.ensure/);
   cloud.writeText('found.yaml', playbook);
-  const { digest } = await report(cloud, 'adopt found.yaml');
+  const { digest } = await cloud.report('adopt found.yaml');
   expectExit(await cloud.run(['adopt', 'found.yaml', '--confirm', digest]), 0);
-  expect(await report(cloud, 'orphans playbook.yaml --unmanaged')).toMatchObject({
+  expect(await cloud.report('orphans playbook.yaml --unmanaged')).toMatchObject({
     code: 0,
     unmanaged: [],
     managed: 9,
   });
 
   const ids = async (more: string) =>
-    (await report(cloud, `inventory ${reach}${more}`)).resources.map(({ id }: { id: string }) => id);
+    (await cloud.report(`inventory ${reach}${more}`)).resources.map(({ id }: { id: string }) => id);
   const [usual, all] = [await ids(''), await ids(' --kind all')];
   expect(usual).not.toContain(`${ZONE}/instances/gpu-1`);
   expect(all).toEqual(expect.arrayContaining([...usual, `${ZONE}/instances/gpu-1`, `${SHOP}/instances/scratch`]));
@@ -186,7 +186,7 @@ test('import --unmanaged writes exactly those resources, and after adopt none is
   for (const verb of ['inventory', 'import'])
     expect((await cloud.run([verb, ...reach.split(' ')])).stdout).toContain('covers only some kinds');
   await byHand(cloud, 'ann', `POST serviceusage v1/${SHOP}/services/iam.googleapis.com:enable`);
-  const whole = (await report(cloud, `import ${reach} --kind all`)).playbook;
+  const whole = (await cloud.report(`import ${reach} --kind all`)).playbook;
   expect(whole).toMatch(/iam\.googleapis\.com[\s\S]*gpu-1/);
   expect(whole).not.toContain('enabled APIs');
 });
@@ -208,8 +208,8 @@ test('a stack that owns nothing in a project says that nothing was searched', as
   const cloud = await openShop([
     google('team', 'cloudresourcemanager.folders.ensure', { parent: ORG, display_name: 'team' }),
   ]);
-  expect((await report(cloud, 'orphans playbook.yaml --unmanaged')).not_searched).toEqual([
+  expect((await cloud.report('orphans playbook.yaml --unmanaged')).not_searched).toEqual([
     expect.stringContaining('--from'),
   ]);
-  expect(names(await report(cloud, `orphans playbook.yaml --unmanaged --from ${ORG}`))).toEqual(['acme-shop']);
+  expect(names(await cloud.report(`orphans playbook.yaml --unmanaged --from ${ORG}`))).toEqual(['acme-shop']);
 });

@@ -5,8 +5,8 @@ import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps } from '../../support/e2e/resources.ts';
 import type { YcCloud } from '../../support/e2e/yandex.ts';
 import { rewinding } from '../shared-set-up.ts';
-import { applied, cloudWith, declare, edited, MACHINE, only } from '../yandex/services/support.ts';
-import { adopt, byHand, openShop, report, rewriteMemory } from './support.ts';
+import { declareServices, edited, MACHINE, only, openServices } from '../yandex/services/support.ts';
+import { adopt, byHand, openShop, rewriteMemory } from './support.ts';
 
 type Finding = { changed_by?: { who: string; method: string }[] };
 
@@ -22,7 +22,7 @@ const patch = (cloud: Cloud, person: string, body: object) =>
 const expiry = (age: number) => ({ lifecycle: { rule: [{ action: { type: 'Delete' }, condition: { age } }] } });
 
 async function authors(cloud: Cloud): Promise<readonly string[]> {
-  const { resources, grants } = await report(cloud, 'drift playbook.yaml --who --grants');
+  const { resources, grants } = await cloud.report('drift playbook.yaml --who --grants');
   return [...resources, ...grants].flatMap(({ changed_by = [] }: Finding) =>
     changed_by.map(({ who }) => who.slice(0, 3)),
   );
@@ -82,14 +82,14 @@ test.each([
   ['the metadata, which no apply reads', 'compute instance update --name machine --description Theirs', { token: 'x' }],
 ])('on Yandex the author of %s outlasts later applies', async (_, line, metadata) => {
   const steps = only(MACHINE, 'net', 'gateway', 'routes', 'sub', 'account', 'boot', 'data', 'machine');
-  const cloud = await cloudWith(steps);
+  const cloud = await openServices(steps);
   await asAnn(cloud, line);
   cloud.fake.change(({ resources }) => {
     for (const machine of Object.values(resources.instance)) Object.assign(machine.metadata, metadata);
   });
   for (const description of ['One', 'Two']) {
-    declare(cloud, edited(steps, { machine: { description } }));
-    await applied(cloud);
+    declareServices(cloud, edited(steps, { machine: { description } }));
+    await cloud.applied();
   }
   const { resources } = JSON.parse((await cloud.run('drift playbook.yaml --who --format json'.split(' '))).stdout);
   expect(resources.flatMap(({ changed_by = [] }: Finding) => changed_by)).toMatchObject([{ who: 'ann' }]);

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { codesOf } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { rewinding } from '../shared-set-up.ts';
-import { BROWSER, byHand, FIREWALL, openShop, report, SHOP, STEPS, sent } from './support.ts';
+import { BROWSER, byHand, FIREWALL, openShop, SHOP, STEPS, sent } from './support.ts';
 
 const shop = rewinding(() => openShop());
 
@@ -44,7 +44,7 @@ test('drift names the five newest authors since the last fact, with one query fo
   });
   await byHand(cloud, 'ann', `POST serviceusage v1/${SHOP}/services/pubsub.googleapis.com:disable`);
   await byHand(cloud, 'bob', 'PUT storage storage/v1/b/acme-files/iam', PUBLIC);
-  const found = await report(cloud, 'drift playbook.yaml --who');
+  const found = await cloud.report('drift playbook.yaml --who');
   expect(authors(found.resources)).toEqual({
     ssh: ['ann', 'bob', 'ann', 'ann', 'ann'],
     key: ['bob'],
@@ -61,7 +61,7 @@ test('drift names the five newest authors since the last fact, with one query fo
     tool: 'console',
   });
   expect([found.code, sent(cloud, 'entries:list')]).toEqual([2, 1]);
-  expect(authors((await report(cloud, 'drift playbook.yaml')).resources)).toEqual({});
+  expect(authors((await cloud.report('drift playbook.yaml')).resources)).toEqual({});
   expect(sent(cloud, 'entries:list')).toBe(0);
 });
 
@@ -102,14 +102,14 @@ test("a log that can't be read gives null and one warning with the role, and no 
     nth: 1,
     action: { kind: 'respond', status: 403, body: { error: { code: 403, message: 'No.' } } },
   });
-  const refused = await report(cloud, 'drift playbook.yaml --who');
+  const refused = await cloud.report('drift playbook.yaml --who');
   expect([refused.code, authors(refused.resources)]).toEqual([2, { ssh: null, 'acme-files': null }]);
   expect(refused.diagnostics).toMatchObject([
     { code: 'AUTHORS_UNREAD', severity: 'warning', detail: expect.stringContaining('roles/logging.viewer') },
   ]);
   cloud.emulator.addFault({ path, nth: 1, action: { kind: 'respond', status: 200, body: { nextPageToken: 'more' } } });
   cloud.emulator.addFault({ path, nth: 2, action: { kind: 'respond', status: 200, body: {} } });
-  expect(authors((await report(cloud, 'drift playbook.yaml --who')).resources)).toEqual({ ssh: [], 'acme-files': [] });
+  expect(authors((await cloud.report('drift playbook.yaml --who')).resources)).toEqual({ ssh: [], 'acme-files': [] });
   expect(sent(cloud, path)).toBe(2);
 });
 
@@ -120,7 +120,7 @@ test("--grants reads an owned bucket's policy, and --who names who gave that gra
   ]);
   const defaults = { role: 'roles/storage.legacyBucketOwner', members: ['projectOwner:acme-shop'] };
   await byHand(cloud, 'ann', 'PUT storage storage/v1/b/acme-files/iam', { bindings: [defaults] });
-  expect(await report(cloud, 'orphans playbook.yaml --grants')).toMatchObject({ code: 0, grants: [] });
+  expect(await cloud.report('orphans playbook.yaml --grants')).toMatchObject({ code: 0, grants: [] });
   await byHand(cloud, 'bob', 'PUT storage storage/v1/b/acme-files/iam', { bindings: [defaults, ...PUBLIC.bindings] });
   const grants = [
     {
@@ -130,13 +130,13 @@ test("--grants reads an owned bucket's policy, and --who names who gave that gra
     },
   ];
   for (const verb of ['orphans', 'drift'])
-    expect(await report(cloud, `${verb} playbook.yaml --grants --who`)).toMatchObject({ code: 2, grants });
+    expect(await cloud.report(`${verb} playbook.yaml --grants --who`)).toMatchObject({ code: 2, grants });
   await byHand(cloud, 'ann', ...OPEN);
-  await report(cloud, 'drift playbook.yaml --grants --who');
+  await cloud.report('drift playbook.yaml --grants --who');
   expect(sent(cloud, 'entries:list')).toBe(1);
   await byHand(cloud, 'ann', OPEN[0], { sourceRanges: ['10.0.0.0/8'] });
   cloud.writeText('infra.yaml', 'ignore: [{ urn: "google:iam:binding:*/allUsers", reason: a website }]');
-  expect(await report(cloud, 'drift playbook.yaml --grants')).toMatchObject({ code: 0, grants: [] });
+  expect(await cloud.report('drift playbook.yaml --grants')).toMatchObject({ code: 0, grants: [] });
 });
 
 test('a grant to everybody leads the report as a danger, and an edit of its bucket is not its author', async () => {
@@ -162,6 +162,6 @@ test("a resource's policy that can't be read is a warning, and a resource that i
     path: 'acme-files/iam',
     action: { kind: 'respond', status: 403, body: { error: { code: 403, message: 'No.' } } },
   });
-  const found = await report(cloud, 'orphans playbook.yaml --grants');
+  const found = await cloud.report('orphans playbook.yaml --grants');
   expect([found.code, codesOf(found.diagnostics)]).toEqual([0, ['GRANTS_UNCHECKED']]);
 });

@@ -2,14 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { FOLDER, type YcCloud } from '../../support/e2e/yandex.ts';
 import { copying } from '../shared-set-up.ts';
 import {
-  applied,
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   EVERYTHING,
   edited,
   MACHINE,
   only,
+  openServices,
   type Steps,
   settled,
   theOne,
@@ -37,7 +36,7 @@ async function adopt(cloud: YcCloud): Promise<void> {
 
 describe("a machine's metadata", () => {
   const steps = only(MACHINE, 'net', 'gateway', 'routes', 'sub', 'account', 'boot', 'data', 'machine');
-  const standing = copying(() => cloudWith(steps));
+  const standing = copying(() => openServices(steps));
   const tamper = (cloud: YcCloud) =>
     cloud.fake.change(({ resources }) => {
       for (const { metadata } of Object.values(resources.instance))
@@ -53,8 +52,8 @@ describe("a machine's metadata", () => {
     await changes(cloud);
     expect(cloud.commands).not.toContain('compute instance get');
     tamper(cloud);
-    declare(cloud, edited(steps, { machine: { description: 'Web' } }));
-    await applied(cloud);
+    declareServices(cloud, edited(steps, { machine: { description: 'Web' } }));
+    await cloud.applied();
     const drift = await reportWithText(cloud, 'drift');
     expect(drift.code).toBe(2);
     expect(await undeclared(cloud)).toMatchObject([
@@ -63,7 +62,7 @@ describe("a machine's metadata", () => {
       { path: 'metadata.token', danger: null },
     ]);
     await adopt(cloud);
-    declare(cloud, edited(steps, { machine: { description: 'Shop' } }));
+    declareServices(cloud, edited(steps, { machine: { description: 'Shop' } }));
     await settled(cloud);
     expect(await undeclared(cloud)).toEqual([]);
     expect(drift.stdout + cloud.readText('.infra/eventlog.jsonl')).not.toContain(CANARY);
@@ -73,7 +72,7 @@ describe("a machine's metadata", () => {
     const cloud = await standing();
     tamper(cloud);
     cloud.writeText('.infra/eventlog.jsonl', '');
-    await applied(cloud);
+    await cloud.applied();
     expect(await reportWithText(cloud, 'drift --strict')).toMatchObject({
       code: 0,
       not_checked: [
@@ -104,7 +103,7 @@ describe("a database user's permissions", () => {
     db: database('shop'),
     other: database('salaries'),
   };
-  const standing = copying(() => cloudWith(steps, { operationPolls: 0 }));
+  const standing = copying(() => openServices(steps, { operationPolls: 0 }));
 
   test('drift shows one that the step does not declare, until the step does', async () => {
     const cloud = await standing();
@@ -116,7 +115,7 @@ describe("a database user's permissions", () => {
     expect(await undeclared(cloud)).toMatchObject([{ path: 'undeclared_permissions', actual: ['salaries'] }]);
     await adopt(cloud);
     expect(await undeclared(cloud)).toEqual([]);
-    declare(cloud, edited(steps, { analyst: { permissions: ['shop', 'salaries'] } }));
+    declareServices(cloud, edited(steps, { analyst: { permissions: ['shop', 'salaries'] } }));
     await settled(cloud);
     expect(await undeclared(cloud)).toEqual([]);
   });
@@ -134,7 +133,7 @@ describe('--grants', () => {
     ...only(EVERYTHING, 'account', 'editor', 'reader'),
     secret: ['lockbox.secret', { name: 'app' }],
   };
-  const standing = copying(() => cloudWith(steps));
+  const standing = copying(() => openServices(steps));
 
   test('drift judges a binding that no stack owns by the policies', async () => {
     const cloud = await standing();
@@ -168,7 +167,7 @@ describe('--grants', () => {
   });
 
   test.each(['drift', 'orphans'])('%s names the grants that it has not read', async (verb) => {
-    const cloud = await cloudWith({ ...only(steps, 'secret'), files: ['storage.bucket', { name: 'acme-files' }] });
+    const cloud = await openServices({ ...only(steps, 'secret'), files: ['storage.bucket', { name: 'acme-files' }] });
     cloud.fake.addFaults({ match: 'lockbox secret list-access-bindings', action: DENIED });
     const { code, not_checked } = await reportWithText(cloud, `${verb} --grants`);
     expect([code, not_checked.map(({ reason }: { reason: string }) => reason).sort()]).toEqual([

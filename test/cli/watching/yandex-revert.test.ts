@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { codesOf } from '../../support/e2e/cloud.ts';
-import { applied, changes, cloudWith, MACHINE, settled } from '../yandex/services/support.ts';
+import { changes, MACHINE, openServices, settled } from '../yandex/services/support.ts';
 
 test('a revert closes a bucket, and removes an added label and description', async () => {
-  const cloud = await cloudWith({
+  const cloud = await openServices({
     files: ['storage.bucket', { name: 'acme-files' }],
     net: ['vpc.network', { name: 'net' }],
   });
@@ -21,14 +21,14 @@ test('a revert closes a bucket, and removes an added label and description', asy
 });
 
 test('a machine with inputs that yc never returns is reverted in place', async () => {
-  const cloud = await cloudWith(MACHINE);
+  const cloud = await openServices(MACHINE);
   cloud.fake.change(({ resources }) => {
     for (const machine of Object.values(resources.instance))
       Object.assign(machine, { description: 'theirs', labels: { ...machine.labels, mine: 'yes' } });
   });
   const step = (await cloud.plan('--revert')).plan.steps.find(({ address }) => address === 'machine');
   expect(step).toMatchObject({ change: 'update', reverted: ['labels.mine', 'description'] });
-  await applied(cloud, '--revert');
+  await cloud.applied('--revert');
   expect((await cloud.run(['drift', 'playbook.yaml', '--strict'])).code).toBe(0);
   expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
 });

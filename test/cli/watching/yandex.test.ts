@@ -2,19 +2,19 @@ import { expect, test } from 'vitest';
 import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { FOLDER } from '../../support/e2e/yandex.ts';
 import {
-  cloudWith,
-  declare,
+  declareServices,
   EVERYTHING,
   edited,
   MACHINE,
   only,
+  openServices,
   settled,
   writesOf,
 } from '../yandex/services/support.ts';
-import { converged, ensure, NET, SUBNET } from '../yandex/support.ts';
+import { ensure, NET, openConverged, SUBNET } from '../yandex/support.ts';
 
 test("Yandex's operations name the author, and its lists find what no stack owns", async () => {
-  const cloud = await converged([NET, ensure('sub', 'vpc.subnet', { ...SUBNET, description: 'ours' })]);
+  const cloud = await openConverged([NET, ensure('sub', 'vpc.subnet', { ...SUBNET, description: 'ours' })]);
   expect(await cloud.json('orphans playbook.yaml --unmanaged')).toMatchObject({
     unmanaged: [],
     managed: 2,
@@ -43,7 +43,7 @@ test("Yandex's operations name the author, and its lists find what no stack owns
 });
 
 test('an imported step names its owned dependency by its step, and an untracked resource has authors', async () => {
-  const cloud = await converged([ensure('main_net', 'vpc.network', { name: 'net' })]);
+  const cloud = await openConverged([ensure('main_net', 'vpc.network', { name: 'net' })]);
   await cloud.yc(
     ...'vpc subnet create --name stray --network-name net --zone ru-central1-a --range 10.9.0.0/24'.split(' '),
   );
@@ -63,7 +63,7 @@ test('an imported step names its owned dependency by its step, and an untracked 
 });
 
 test('--who names each kind whose operations yc does not list, and asks for no role', async () => {
-  const cloud = await cloudWith({
+  const cloud = await openServices({
     ...only(EVERYTHING, 'account', 'key'),
     secret: ['lockbox.secret', { name: 'app' }],
     files: ['storage.bucket', { name: 'acme-files' }],
@@ -86,7 +86,7 @@ test('--who names each kind whose operations yc does not list, and asks for no r
 
 test('adopt --write edits a label, and lists the rules that it leaves alone with their live values', async () => {
   const rules = [{ direction: 'ingress', protocol: 'tcp', cidr: '192.0.2.0/24', port: 22 }];
-  const cloud = await converged([
+  const cloud = await openConverged([
     ensure('net', 'vpc.network', { labels: { team: 'web' } }),
     ensure('ssh', 'vpc.security_group', { network_dependency: 'net', rules }),
   ]);
@@ -109,7 +109,7 @@ test('adopt --write edits a label, and lists the rules that it leaves alone with
 
 test('after adopt --write the plan is clean, and the next update renews the digest of the inputs', async () => {
   const family = { image_id: undefined, image_family: 'ubuntu-2404-lts' };
-  const cloud = await cloudWith(edited(only(MACHINE, 'logs', 'boot'), { boot: family }));
+  const cloud = await openServices(edited(only(MACHINE, 'logs', 'boot'), { boot: family }));
   for (const name of ['logs', 'boot']) await cloud.yc('compute', 'disk', 'update', '--name', name, '--size', '30');
   const adopt = (...flags: string[]) => cloud.run(['adopt', 'playbook.yaml', '--write', ...flags]);
   const done = await adopt('--confirm', JSON.parse((await adopt('--format', 'json')).stdout).digest);
@@ -130,7 +130,7 @@ test('drift watches the settings of a cluster beside the declared ones', async (
   const steps = edited(only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg'), {
     pg: { postgresql_config: { work_mem: 1024 } },
   });
-  const cloud = await cloudWith(steps, { operationPolls: 0 });
+  const cloud = await openServices(steps, { operationPolls: 0 });
   await cloud.yc(...'managed-postgresql cluster update-config --name pg --set max_connections=9'.split(' '));
   const { resources } = JSON.parse((await cloud.run('drift playbook.yaml --format json'.split(' '))).stdout);
   expect(resources.flatMap((one: { unmanaged_fields: object[] }) => one.unmanaged_fields)).toMatchObject([
@@ -138,13 +138,13 @@ test('drift watches the settings of a cluster beside the declared ones', async (
   ]);
 });
 
-async function adopted(cloud: Awaited<ReturnType<typeof cloudWith>>, ...flags: string[]) {
+async function adopted(cloud: Awaited<ReturnType<typeof openServices>>, ...flags: string[]) {
   const adopt = (...more: string[]) => cloud.run(['adopt', 'playbook.yaml', '--format', 'json', ...flags, ...more]);
   return JSON.parse((await adopt('--confirm', JSON.parse((await adopt()).stdout).digest)).stdout);
 }
 
 test('the plan is clean after adopt --write has accepted a cleared description', async () => {
-  const cloud = await converged([ensure('net', 'vpc.network', { name: 'net', description: 'Main' })]);
+  const cloud = await openConverged([ensure('net', 'vpc.network', { name: 'net', description: 'Main' })]);
   await cloud.yc('vpc', 'network', 'update', '--name', 'net', '--description', '');
   await adopted(cloud, '--write');
   expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none' }]);
@@ -152,7 +152,7 @@ test('the plan is clean after adopt --write has accepted a cleared description',
 
 test('drift says that it has not checked a variable that an adoption has hidden', async () => {
   const image = 'cr.yandex/x/app:1';
-  const cloud = await cloudWith({
+  const cloud = await openServices({
     web: ['serverless.container', { name: 'web', image, environment: { LEVEL: 'info' } }],
   });
   const [{ id }] = Object(await cloud.yc('serverless', 'container', 'list'));
@@ -165,13 +165,13 @@ test('drift says that it has not checked a variable that an adoption has hidden'
   await deploy('debug');
   await adopted(cloud);
   await deploy('trace');
-  const report = JSON.parse((await cloud.run(['drift', 'playbook.yaml', '--format', 'json'])).stdout);
+  const report = await cloud.json('drift', 'playbook.yaml');
   expect(report.not_checked).toContainEqual(expect.objectContaining({ reason: 'secrets', count: 1 }));
   expect(report.diagnostics).toMatchObject([{ code: 'SECRET_NOT_COMPARED' }]);
 });
 
 test('an adoption does not warn of the restart that an update would cause', async () => {
-  const cloud = await cloudWith(only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg'));
+  const cloud = await openServices(only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg'));
   const [{ id }] = Object(await cloud.yc('managed-postgresql', 'cluster', 'list'));
   await cloud.yc('managed-postgresql', 'cluster', 'update', '--id', id, '--resource-preset', 's3-c4-m16');
   expect(JSON.stringify((await cloud.plan()).plan.steps)).toContain('INTERRUPTS');
@@ -181,22 +181,22 @@ test('an adoption does not warn of the restart that an update would cause', asyn
 test('a setting that leaves a cluster, and stays live, is named', async () => {
   const cluster = (postgresql_config: object) =>
     edited(only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg'), { pg: { postgresql_config } });
-  const cloud = await cloudWith(cluster({ work_mem: 1024, max_connections: 200 }));
-  declare(cloud, cluster({ work_mem: 1024 }));
+  const cloud = await openServices(cluster({ work_mem: 1024, max_connections: 200 }));
+  declareServices(cloud, cluster({ work_mem: 1024 }));
   const { diagnostics } = stepAt((await cloud.plan()).plan, 'pg');
   expect(diagnostics).toMatchObject([{ code: 'EDIT_NOT_SENT', detail: expect.stringContaining('max_connections') }]);
 });
 
 test("a preview shares a lasting stack's grant", async () => {
   const grant = { role: 'viewer', subject: 'userAccount:ajeanna0000000000000', folder_id: FOLDER };
-  const cloud = await cloudWith({ grant: ['iam.grant', grant] });
+  const cloud = await openServices({ grant: ['iam.grant', grant] });
   cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace(/"stack": "[^"]*",/, ''));
   cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml]\nstacks: { "pr-*": { ephemeral: true } }\n');
   expect((await cloud.plan('--stack', 'pr-1')).plan.steps).toMatchObject([{ change: 'none', stack: 'pr-1' }]);
 });
 
 test('adopt --write takes no value from the playbook that only an earlier resource of that name got', async () => {
-  const cloud = await cloudWith({
+  const cloud = await openServices({
     web: ['serverless.container', { name: 'web', image: 'cr.yandex/x/app:1', memory_mib: 256 }],
   });
   const [{ id }] = Object(await cloud.yc('serverless', 'container', 'list'));

@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { codesOf, expectExit, stepAt } from '../../support/e2e/cloud.ts';
-import { driftSchema, json, verbPlanSchema, verbReportSchema } from '../../support/e2e/ownership.ts';
+import { documentOf, driftSchema, verbPlanSchema, verbReportSchema } from '../../support/e2e/ownership.ts';
 import { ADDRESSES, EMPTY, FOLDER, openYcCloudInside, type YcCloud } from '../../support/e2e/yandex.ts';
 import { changesBetween, treeOf } from '../../support/safety/tree.ts';
 import { copying } from '../shared-set-up.ts';
@@ -12,7 +12,7 @@ const IMPORT = ['import', '--provider', 'yandex', '--from', FOLDER, '--credentia
 /** The gateway as somebody made it by hand: without labels, and no log knows it. */
 const byHand = copying(async () => {
   const cloud = await openYcCloudInside();
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   rmSync(join(cloud.folder, '.infra'), { recursive: true });
   cloud.fake.change(({ resources }) => {
     for (const kind of Object.values(resources)) for (const each of Object.values(kind)) each.labels = {};
@@ -23,14 +23,14 @@ const byHand = copying(async () => {
 
 /** Plans an adoption and confirms it; returns both results. */
 async function adopt(cloud: YcCloud, file = 'playbook.yaml', ...flags: readonly string[]) {
-  const planned = await json(cloud, verbPlanSchema, 'adopt', file, ...flags);
+  const planned = await documentOf(cloud, verbPlanSchema, 'adopt', file, ...flags);
   const digest = planned.document.digest ?? '';
-  const done = await json(cloud, verbReportSchema, 'adopt', file, ...flags, '--confirm', digest);
+  const done = await documentOf(cloud, verbReportSchema, 'adopt', file, ...flags, '--confirm', digest);
   return { planned, done };
 }
 
 async function inSync(cloud: YcCloud, ...argv: readonly string[]): Promise<number> {
-  const drift = await json(cloud, driftSchema, 'drift', ...argv);
+  const drift = await documentOf(cloud, driftSchema, 'drift', ...argv);
   expectExit(drift, 0);
   return drift.document.summary.in_sync;
 }
@@ -77,13 +77,13 @@ describe('an import', () => {
     expectExit(await cloud.run(['orphans', 'imported.yaml']), 0);
 
     const destroy = ['destroy', 'imported.yaml'];
-    const early = await json(cloud, verbPlanSchema, ...destroy);
+    const early = await documentOf(cloud, verbPlanSchema, ...destroy);
     expect(early.document.summary).toMatchObject({ delete: 0, blocked: 6 });
     expect(codesOf(stepAt(early.document, 'gateway_instance').diagnostics)).toContain('NOT_OURS');
     expectExit(await cloud.run([...destroy, '--confirm', early.document.digest ?? '']), 5);
     expect(cloud.writes).toEqual([]);
 
-    const { digest } = JSON.parse((await cloud.run(['plan', 'imported.yaml', '--format', 'json'])).stdout);
+    const { digest } = await cloud.json('plan', 'imported.yaml');
     expectExit(await cloud.run(['apply', 'imported.yaml', '--confirm', digest]), 0);
     expect(cloud.writes).toHaveLength(6);
     for (const labels of allLabels(cloud)) {
@@ -92,14 +92,14 @@ describe('an import', () => {
     }
     expect(await inSync(cloud, 'imported.yaml')).toBe(6);
     expectExit(await cloud.run(['plan', 'imported.yaml', '--detailed-exitcode']), 0);
-    const late = await json(cloud, verbPlanSchema, ...destroy);
+    const late = await documentOf(cloud, verbPlanSchema, ...destroy);
     expectExit(await cloud.run([...destroy, '--confirm', late.document.digest ?? '']), 0);
     expect(cloud.counts).toEqual(EMPTY);
   }, 180_000);
 
   it("of the stack's own resources plans no change, with or without the log", async () => {
     const cloud = await openYcCloudInside();
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     const imported = await cloud.run([...IMPORT, '--stack', 'gateway']);
     expectExit(imported, 0);
     for (const address of ADDRESSES) expect(imported.stdout).toContain(`  - step: ${address}\n`);
@@ -173,7 +173,7 @@ describe('an adoption in place', () => {
     expect(done.document.summary).toMatchObject({ adopted: 6 });
     expect(cloud.writes).toEqual([]);
     expect(await inSync(cloud, 'playbook.yaml')).toBe(6);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect(cloud.writes).toHaveLength(6);
     for (const labels of allLabels(cloud)) expect(labels).not.toHaveProperty('infra-operation');
     expect(await inSync(cloud, 'playbook.yaml')).toBe(6);
@@ -201,11 +201,11 @@ describe('an adoption in place', () => {
   it("does not match a disk that has the network's name", async () => {
     const cloud = await byHand();
     cloud.gateway((text) => ONE_NETWORK(text).replace('gateway-network', 'gateway-disk'));
-    const refused = await json(cloud, verbPlanSchema, 'adopt', 'playbook.yaml');
+    const refused = await documentOf(cloud, verbPlanSchema, 'adopt', 'playbook.yaml');
     expect(codesOf(stepAt(refused.document, 'network').diagnostics)).toEqual(['ADOPT_ABSENT']);
     const id = idOf(cloud, 'disk');
     cloud.gateway((text) => withId(ONE_NETWORK(text), id));
-    const missing = await json(cloud, verbPlanSchema, 'adopt', 'playbook.yaml');
+    const missing = await documentOf(cloud, verbPlanSchema, 'adopt', 'playbook.yaml');
     expect(stepAt(missing.document, 'network')).toMatchObject({ change: 'blocked' });
     expect(cloud.writes).toEqual([]);
   }, 60_000);
@@ -214,7 +214,7 @@ describe('an adoption in place', () => {
 describe("another stack's resource", () => {
   it('is refused if its labels name the owner, whichever stack is given', async () => {
     const cloud = await openYcCloudInside();
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     rmSync(join(cloud.folder, '.infra'), { recursive: true });
     cloud.gateway((text) => text.replace('stack: gateway', 'stack: other'));
     const before = allLabels(cloud);
@@ -238,7 +238,7 @@ describe("another stack's resource", () => {
     const taken = await adopt(cloud, 'playbook.yaml', '--take-over', 'gateway');
     expectExit(taken.done, 0);
     expect(await inSync(cloud, 'playbook.yaml', '--stack', 'other')).toBe(6);
-    const owned = JSON.parse((await cloud.run(['log', 'owned', '--format', 'json'])).stdout);
+    const owned = await cloud.json('log', 'owned');
     expect(owned.owned.map(({ stack }: { stack: string }) => stack)).toEqual(ADDRESSES.map(() => 'other'));
     expect(cloud.writes).toEqual([]);
   }, 120_000);

@@ -8,11 +8,10 @@ import type { YcCloud } from '../../support/e2e/yandex.ts';
 import { NETWORK, planned } from './documented/support.ts';
 import { EVENTS } from './services/events.ts';
 import {
-  applied,
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   only,
+  openServices,
   type Steps,
   settled,
   specFor,
@@ -81,21 +80,20 @@ async function expectNoWrite(cloud: YcCloud, ...flags: readonly string[]): Promi
 
 describe.each(Object.entries(KINDS))('a %s', (noun, { base, step }) => {
   const holding = (name: string, thing: string, keys: object = {}): Steps => ({ [name]: [...step(name, thing), keys] });
-  const open = () => cloudWith({ ...base, ...holding('one', 'a'), ...holding('two', 'b') }, QUICK);
+  const open = () => openServices({ ...base, ...holding('one', 'a'), ...holding('two', 'b') }, QUICK);
   const blocked = (why: string) => new RegExp(`^blocked\nCONFLICT: The .* two \\(.*\\) has the ${noun} .*${why}`);
 
   test('is handed over in one run, also by a replacement and by a prune', async () => {
     const cloud = await open();
-    declare(cloud, { ...base, ...holding('one', 'b'), ...holding('two', 'c') });
+    declareServices(cloud, { ...base, ...holding('one', 'b'), ...holding('two', 'c') });
     await settled(cloud);
-    declare(cloud, { ...base, ...holding('one', 'c'), ...holding('two', 'a') });
+    declareServices(cloud, { ...base, ...holding('one', 'c'), ...holding('two', 'a') });
     await settled(cloud, '--replace', 'two');
-    declare(cloud, { ...base, ...holding('one', 'a') });
+    declareServices(cloud, { ...base, ...holding('one', 'a') });
     expect(await planned(cloud, 'one')).toMatch(blocked('--prune'));
     // A machine counts as data, which no plan deletes early by itself.
     if (noun === 'disk')
-      await applied(
-        cloud,
+      await cloud.applied(
         '--prune',
         '--target',
         /--target ([^\s`]+)/.exec(await planned(cloud, 'one', '--prune'))?.[1] ?? '',
@@ -106,7 +104,7 @@ describe.each(Object.entries(KINDS))('a %s', (noun, { base, step }) => {
 
   test("is not swapped, and the steps' dependants are blocked too", async () => {
     const cloud = await open();
-    declare(cloud, { ...base, ...holding('one', 'b'), ...holding('two', 'a'), ...LATER });
+    declareServices(cloud, { ...base, ...holding('one', 'b'), ...holding('two', 'a'), ...LATER });
     expect(await changes(cloud)).toEqual({ one: 'blocked', two: 'blocked', later: 'blocked' });
     expect(await planned(cloud, 'one')).toMatch(blocked('waits for this step'));
     await expectNoWrite(cloud);
@@ -119,31 +117,31 @@ describe.each(Object.entries(KINDS))('a %s', (noun, { base, step }) => {
       [{ dry_run: true }, 'is held'],
       [{ depends_on: ['one'] }, 'waits for this step'],
     ] as const) {
-      declare(cloud, { ...base, ...holding('one', 'b'), ...holding('two', 'c', keys) });
+      declareServices(cloud, { ...base, ...holding('one', 'b'), ...holding('two', 'c', keys) });
       expect(await planned(cloud, 'one')).toMatch(blocked(why));
       await expectNoWrite(cloud);
     }
-    declare(cloud, { ...base, ...holding('one', 'b'), ...holding('two', 'c') });
+    declareServices(cloud, { ...base, ...holding('one', 'b'), ...holding('two', 'c') });
     expect(await planned(cloud, 'one', '--target', 'one')).toMatch(blocked('has no step for it'));
   });
 
   test('stays with a holder whose update fails', async () => {
     const cloud = await open();
-    declare(cloud, { ...base, ...holding('one', 'b'), ...holding('two', 'c') });
+    declareServices(cloud, { ...base, ...holding('one', 'b'), ...holding('two', 'c') });
     cloud.fake.addFaults({ argv: 'remove-domain|trigger update|detach-disk', action: { kind: 'exit' } });
     expectExit(await cloud.converge(), 7);
     expect(writesOf(cloud)).toHaveLength(1);
   });
 
   test('is not taken from a protected resource that no step declares', async () => {
-    const cloud = await cloudWith({ ...base, ...holding('two', 'b', { protect: true }) }, QUICK);
-    declare(cloud, { ...base, ...holding('one', 'b') });
+    const cloud = await openServices({ ...base, ...holding('two', 'b', { protect: true }) }, QUICK);
+    declareServices(cloud, { ...base, ...holding('one', 'b') });
     expect(await planned(cloud, 'one', '--prune')).toMatch(blocked('is protected'));
   });
 
   test('gives a held taker a warning', async () => {
     const cloud = await open();
-    declare(cloud, { ...base, ...holding('one', 'b', { dry_run: true }) });
+    declareServices(cloud, { ...base, ...holding('one', 'b', { dry_run: true }) });
     expect(await planned(cloud, 'one')).toMatch(/^update\n.*CONFLICT: The .* two /s);
   });
 });
@@ -151,17 +149,17 @@ describe.each(Object.entries(KINDS))('a %s', (noun, { base, step }) => {
 describe.each(['domain', 'queue'])('a %s whose holder --prune keeps', (noun) => {
   const { base, step } = KINDS[noun] ?? MACHINES;
   const taker = (keys: object = {}): Steps => ({ one: [...step('one', 'b'), keys] });
-  const open = () => cloudWith({ ...base, two: step('two', 'b') }, QUICK);
+  const open = () => openServices({ ...base, two: step('two', 'b') }, QUICK);
 
   test('is not taken if the holder is not selected', async () => {
     const cloud = await open();
-    declare(cloud, { ...base, ...taker() });
+    declareServices(cloud, { ...base, ...taker() });
     expect(await planned(cloud, 'one', '--prune', '--target', 'one')).toMatch(/^blocked.*this plan does not prune it/s);
   });
 
   test('is not taken if the prune is held', async () => {
     const cloud = await open();
-    declare(cloud, { ...base, ...taker({ reconcile: 'enforce' }), ...LATER });
+    declareServices(cloud, { ...base, ...taker({ reconcile: 'enforce' }), ...LATER });
     cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace('"enforce"', '"report"'));
     expect(await planned(cloud, 'one', '--prune')).toMatch(/^blocked.*is not pruned: .*report/s);
     expect(await planned(cloud, 'later', '--prune')).toMatch(/^blocked/);
@@ -170,8 +168,8 @@ describe.each(['domain', 'queue'])('a %s whose holder --prune keeps', (noun) => 
   test('is not taken if the stack only found the holder', async () => {
     const cloud = await open();
     rmSync(join(cloud.folder, '.infra'), { recursive: true });
-    await applied(cloud);
-    declare(cloud, { ...base, ...taker() });
+    await cloud.applied();
+    declareServices(cloud, { ...base, ...taker() });
     expect(await planned(cloud, 'one', '--prune')).toMatch(/^blocked.*is not pruned: .*--include-found/s);
     await expectNoWrite(cloud, '--prune');
     await settled(cloud, '--prune', '--include-found');
@@ -182,8 +180,8 @@ test('a prune is blocked too if a blocked taker still needs its resource', async
   const { base, step } = KINDS['queue'] ?? MACHINES;
   const old: Steps = { old: ['iam.service_account', { name: 'old' }] };
   const one = [...step('one', 'a'), { depends_on: ['old'] }] as const;
-  const cloud = await cloudWith({ ...base, ...old, one, two: step('two', 'b') }, QUICK);
-  declare(cloud, { ...base, one: step('one', 'b') });
+  const cloud = await openServices({ ...base, ...old, one, two: step('two', 'b') }, QUICK);
+  declareServices(cloud, { ...base, one: step('one', 'b') });
   const flags = ['--prune', '--exclude', 'two'];
   expect(Object.values(await changes(cloud, ...flags))).toEqual(['blocked', 'blocked']);
   await expectNoWrite(cloud, ...flags);
@@ -194,9 +192,12 @@ test.each([
   ['is to get it too', [], 'two', /^blocked\nCONFLICT: one and two both use the disk/],
 ])('a disk that is named by its id is refused if a machine that names its step %s', async (_, live, refused, says) => {
   const steps: Steps = { ...MACHINES.base, two: MACHINES.step('two', 'a') };
-  const cloud = await cloudWith(only(steps, ...Object.keys(MACHINES.base), ...live));
+  const cloud = await openServices(only(steps, ...Object.keys(MACHINES.base), ...live));
   const diskId = Object.values(cloud.fake.state().resources.disk).find(({ name }) => name === 'a')?.id;
   const [kind, input] = MACHINES.step('one', 'a');
-  declare(cloud, { ...steps, one: [kind, { ...input, secondary_disks: [{ disk_id: diskId, device_name: 'data' }] }] });
+  declareServices(cloud, {
+    ...steps,
+    one: [kind, { ...input, secondary_disks: [{ disk_id: diskId, device_name: 'data' }] }],
+  });
   expect(await planned(cloud, refused)).toMatch(says);
 });

@@ -4,14 +4,13 @@ import { describe, expect, test } from 'vitest';
 import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { OTHER_FOLDER, type YcCloud } from '../../support/e2e/yandex.ts';
 import {
-  applied,
   census,
-  cloudWith,
-  declare,
+  declareServices,
   destroy,
   EVERYTHING,
   intercepted,
   only,
+  openServices,
   type Steps,
   SUBNET,
   theOne,
@@ -27,7 +26,7 @@ interface Entry {
 }
 
 async function destruction(cloud: YcCloud) {
-  return JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+  return await cloud.json('destroy', 'playbook.yaml');
 }
 
 function refusing(cloud: YcCloud, command: RegExp): YcCloud {
@@ -43,7 +42,7 @@ describe("a log group's deletion", () => {
   /** A trigger is of a kind that can use a log group, but this one does not. */
   function withOneThere(there: string): Promise<YcCloud> {
     const place = (name: string) => (name === there ? THERE : {});
-    return cloudWith({
+    return openServices({
       ...ACCOUNT,
       logs: ['logging.group', { name: 'logs' }, { ...place('logs'), protect: false }],
       app: ['serverless.container', { name: 'app', image: IMAGE, log_options }, place('app')],
@@ -121,11 +120,15 @@ describe('a user that only its details show', () => {
 
   /** The resource of the step `user` becomes somebody else's. The playbook gets a twin, so its kind is searched. */
   async function withStranger(words: string, steps: Steps): Promise<YcCloud> {
-    const cloud = await cloudWith({ ...BASE, ...steps });
+    const cloud = await openServices({ ...BASE, ...steps });
     const urn = stepAt((await cloud.plan()).plan, 'user').urn ?? '';
     const [kind = '', input = {}] = steps['user'] ?? [];
-    declare(cloud, { ...BASE, ...only(steps, 'app'), twin: [kind, { ...input, name: 'twin' }, { protect: false }] });
-    const { digest } = JSON.parse((await cloud.run(['forget', urn, '--format', 'json'])).stdout);
+    declareServices(cloud, {
+      ...BASE,
+      ...only(steps, 'app'),
+      twin: [kind, { ...input, name: 'twin' }, { protect: false }],
+    });
+    const { digest } = await cloud.json('forget', urn);
     expectExit(await cloud.run(['forget', urn, '--confirm', digest]), 0);
     const { id } = theOne(cloud, words);
     cloud.fake.change(({ services }) => Object.assign(services[words]?.[id]?.row ?? {}, { labels: {}, tags: [] }));
@@ -146,7 +149,7 @@ describe('a user that only its details show', () => {
     ['storage bucket', { user: ['storage.bucket', { name: 'user', kms_key_dependency: 'kms' }] }, ['kms']],
   ])("blocks the deletion if it is somebody else's %s", async (words, steps, used) => {
     const cloud = await withStranger(words, steps);
-    await applied(cloud);
+    await cloud.applied();
     expect(await usedIn(cloud)).toEqual(used);
   });
 
@@ -154,7 +157,7 @@ describe('a user that only its details show', () => {
     'is only a warning if "%s" fails',
     async (command) => {
       const cloud = await withStranger('serverless container', CONTAINER);
-      declare(cloud, BASE);
+      declareServices(cloud, BASE);
       const plan = await destruction(refusing(cloud, new RegExp(`^${command}`)));
       expect(stepAt(plan, 'secret')).toMatchObject({ change: 'delete' });
       expect(JSON.stringify(stepAt(plan, 'secret')).match(/can't tell what uses/g)).not.toBeNull();
@@ -162,7 +165,7 @@ describe('a user that only its details show', () => {
   );
 
   test("does not block a destroy if it is the stack's own", async () => {
-    const cloud = await cloudWith({ ...BASE, ...CONTAINER });
+    const cloud = await openServices({ ...BASE, ...CONTAINER });
     expectExit(await destroy(cloud), 0);
     expect(census(cloud)).toEqual({});
   });

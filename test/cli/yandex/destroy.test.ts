@@ -33,7 +33,7 @@ function playbook(cloud: YcCloud, steps: string): void {
 const made = copying(async () => {
   const cloud = await openYcCloudInside();
   playbook(cloud, STEPS);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.fake.clearCommands();
   return cloud;
 });
@@ -93,7 +93,7 @@ it.each(ADDRESSES)(
         (start) => `${start}      protect: true\n`,
       ),
     );
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     const plan = await planned(cloud);
     const held = plan.steps.filter(({ held: why }) => why !== null).map((step) => step.address);
     expect(held.sort()).toEqual([...(NEEDED[address] ?? [])].sort());
@@ -219,7 +219,7 @@ it("a kept resource keeps its service account's grants", async () => {
     tool: { kind: provider, action: yandex.serverless.container.ensure, protect: true, input: { name: app, image: "cr.yandex/crp0000000000000000a/app:1", service_account_dependency: account } }
 `,
   );
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const ended = await destroyed(cloud, (await planned(cloud)).digest);
   expect(ends(ended)).toEqual({ account: 'held', secret: 'held', reads: 'held', app: 'held' });
 });

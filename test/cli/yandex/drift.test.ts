@@ -6,7 +6,7 @@ import { copying } from '../shared-set-up.ts';
 
 const converged = copying(async () => {
   const cloud = await openYcCloudInside();
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   return cloud;
 });
 

@@ -4,7 +4,7 @@ import { sha256Hex } from '../../../src/core/values/value.ts';
 import { KEY, ZONE } from '../../providers/yandex/support/steps.ts';
 import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { EMPTY, FOLDER, openYcCloudInside, type YcCloud } from '../../support/e2e/yandex.ts';
-import { converged, DISK, declare, ensure, MACHINE, NET, SUB, SUBNET } from './support.ts';
+import { DISK, declareWorkflow, ensure, MACHINE, NET, openConverged, SUB, SUBNET } from './support.ts';
 
 const KEYS = [KEY, KEY.replace(/eHh4$/, 'eXl5')];
 const FAMILY = { image_id: null, image_family: 'ubuntu-2404-lts' };
@@ -21,7 +21,7 @@ const group = (name: string, ...ends: object[]) =>
 const machineOf = (cloud: YcCloud) => Object.values(cloud.fake.state().resources.instance)[0];
 
 async function destroyAll(cloud: YcCloud): Promise<void> {
-  const { digest } = JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+  const { digest } = await cloud.json('destroy', 'playbook.yaml');
   expectExit(await cloud.run(['destroy', 'playbook.yaml', '--confirm', digest]), 0);
   expect(cloud.counts).toEqual(EMPTY);
 }
@@ -36,9 +36,9 @@ async function reimport(cloud: YcCloud, steps: number): Promise<string> {
 
 describe('a machine', () => {
   it('has no public address and no security group by default', async () => {
-    const cloud = await converged(machine());
+    const cloud = await openConverged(machine());
     expect(machineOf(cloud)?.networkInterfaces).toMatchObject([{ natAddress: '', securityGroupIds: [] }]);
-    declare(cloud, machine({ nat: true }));
+    declareWorkflow(cloud, machine({ nat: true }));
     expect(stepAt((await cloud.plan()).plan, 'vm')).toMatchObject({
       change: 'blocked',
       diff: { nat: { actual: false } },
@@ -47,9 +47,9 @@ describe('a machine', () => {
   });
 
   it('takes an unreserved address, a hostname and an image family', async () => {
-    const cloud = await converged(machine({ nat: true, hostname: 'web-1' }, FAMILY));
+    const cloud = await openConverged(machine({ nat: true, hostname: 'web-1' }, FAMILY));
     expect(machineOf(cloud)).toMatchObject({ hostname: 'web-1', networkInterfaces: [{ natAddress: '203.0.113.1' }] });
-    declare(cloud, machine({ nat: true, hostname: 'web-1' }, { ...FAMILY, image_family: 'debian-12' }));
+    declareWorkflow(cloud, machine({ nat: true, hostname: 'web-1' }, { ...FAMILY, image_family: 'debian-12' }));
     expect(stepAt((await cloud.plan()).plan, 'boot').diagnostics[0]?.detail).toContain('another image family');
     expect(await reimport(cloud, 4)).toMatch(/hostname: web-1.*nat: true/s);
     await destroyAll(cloud);
@@ -66,7 +66,7 @@ describe('a machine', () => {
     [[NET, group('web', { security_group_dependency: 'wbe' })], 'UNKNOWN_STEP'],
   ])('bad input %# is refused', async (steps, code) => {
     const cloud = await openYcCloudInside();
-    declare(cloud, steps);
+    declareWorkflow(cloud, steps);
     expect((await cloud.fail(['plan', 'playbook.yaml'])).failure.diagnostics).toMatchObject([{ code }]);
   });
 });
@@ -75,7 +75,7 @@ describe('user data', () => {
   async function created(text: string, input: object = {}) {
     const cloud = await openYcCloudInside();
     cloud.writeText('init', text);
-    declare(cloud, machine({ user_data_file: 'init', user_data_sha256: sha256Hex(text), ...input }));
+    declareWorkflow(cloud, machine({ user_data_file: 'init', user_data_sha256: sha256Hex(text), ...input }));
     const { plan, stdout } = await cloud.plan();
     expectExit(await cloud.apply(plan.digest), 0);
     return { stdout, sent: machineOf(cloud)?.metadata['user-data'] ?? '' };
@@ -105,7 +105,7 @@ describe('user data', () => {
   });
 
   it('is written for ssh_public_keys alone', async () => {
-    const cloud = await converged(machine(withKeys));
+    const cloud = await openConverged(machine(withKeys));
     expect(parse(machineOf(cloud)?.metadata['user-data'] ?? '')).toEqual({
       users: ['default'],
       ssh_authorized_keys: KEYS,
@@ -116,8 +116,8 @@ describe('user data', () => {
 it('rules take several ranges, other groups and their own', async () => {
   const web = group('web', { cidrs: ['192.0.2.0/24', '10.0.0.0/8'] }, { cidrs: ['172.16.0.0/12'] });
   const peers = (...names: string[]) => group('db', ...names.map((name) => ({ security_group_dependency: name })));
-  const cloud = await converged([NET, peers('web', 'db'), web]);
-  await converged(
+  const cloud = await openConverged([NET, peers('web', 'db'), web]);
+  await openConverged(
     [NET, peers('web', 'db', 'lb'), web, group('lb', { predefined: 'loadbalancer_healthchecks' })],
     cloud,
   );
@@ -126,7 +126,7 @@ it('rules take several ranges, other groups and their own', async () => {
 });
 
 it('inputs that hold results of other steps are converged after one apply', async () => {
-  const cloud = await converged([
+  const cloud = await openConverged([
     NET,
     ensure('sub', 'vpc.subnet', { ...SUBNET, description: 'in {{ steps.net.resource.id }}' }),
     ensure('ip', 'vpc.address', { zone_id: ZONE }),
@@ -152,7 +152,7 @@ it("looks resources up by name when a folder's lists are truncated", async () =>
   expectExit(await cloud.converge(), 7);
   declareLimit(cloud);
   expect((await cloud.recover()).document.resolved).toMatchObject([{ verdict: 'found' }]);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expectExit(await cloud.plan('--detailed-exitcode'), 0);
   expect(cloud.counts).toMatchObject({ network: 2, address: 2, instance: 1 });
 });

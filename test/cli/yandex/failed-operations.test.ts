@@ -4,16 +4,15 @@ import { expectExit } from '../../support/e2e/cloud.ts';
 import { FOLDER } from '../../support/e2e/yandex.ts';
 import { planned } from './documented/support.ts';
 import {
-  applied,
   census,
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   destroy,
   EVERYTHING,
   edited,
   only,
-  openCloud,
+  openServices,
+  openYcWithKnobs,
   type Steps,
   settled,
   writesOf,
@@ -23,8 +22,8 @@ const KEY = only(EVERYTHING, 'account', 'kms', 'secret', 'key');
 const FAILS = { kind: 'fail', failure: 'operation_failed' } as const;
 
 async function failedAt(command: string, action: FakeYcFaultAction = FAILS) {
-  const cloud = await openCloud();
-  declare(cloud, KEY);
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, KEY);
   cloud.fake.addFaults({ match: command, action });
   expectExit(await cloud.converge(), 7);
   expect(writesOf(cloud).filter((words) => words === command)).toHaveLength(1);
@@ -92,9 +91,9 @@ test.each<[string, Steps]>([
   // Another key would be overwritten by the version that is still on its way.
   ['lockbox secret add-version', { ...BASE, ...KEY }],
 ])('nothing is sent again until the operation of "%s" has ended', async (command, steps) => {
-  const cloud = await cloudWith(BASE);
+  const cloud = await openServices(BASE);
   const apply = async () => await cloud.apply((await cloud.plan('--prune')).plan.digest, '--prune');
-  declare(cloud, steps);
+  declareServices(cloud, steps);
   cloud.fake.addFaults({ match: command, action: FAILS });
   expectExit(await apply(), 7);
   cloud.fake.clearFaults();
@@ -112,9 +111,9 @@ test.each(['before', 'after'] as const)(
   async (when) => {
     const cloud = await failedAt('lockbox secret add-version', { kind: 'exit', when });
     expectExit(await cloud.recover('playbook.yaml', '--abandon', `yandex:iam:access_key:${FOLDER}/acme/shop/key`), 0);
-    await applied(cloud);
-    declare(cloud, only(KEY, 'account', 'kms', 'secret'));
-    await applied(cloud, '--prune');
+    await cloud.applied();
+    declareServices(cloud, only(KEY, 'account', 'kms', 'secret'));
+    await cloud.applied('--prune');
     expect(census(cloud)).not.toHaveProperty(['iam service-account: keys']);
   },
 );

@@ -8,18 +8,17 @@ import { expectExit } from '../../support/e2e/cloud.ts';
 import { FOLDER, FOUR_FOLDERS, OTHER_FOLDER, openYcCloudInside, type YcCloud } from '../../support/e2e/yandex.ts';
 import { planned } from './documented/support.ts';
 import {
-  applied,
   CLOUD_ID,
   census,
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   destroy,
   EVERYTHING,
   edited,
   intercepted,
   only,
-  openCloud,
+  openServices,
+  openYcWithKnobs,
   type Steps,
   settled,
   stored,
@@ -54,8 +53,8 @@ function foldersOf(cloud: YcCloud, command: string): readonly unknown[] {
 
 /** A secret in the other folder, which no step declares any more. */
 async function withStrangeSecret(cloud: YcCloud) {
-  declare(cloud, SECRET);
-  await applied(cloud);
+  declareServices(cloud, SECRET);
+  await cloud.applied();
   cloud.fake.clearCommands();
   return { lockbox_id: theOne(cloud, 'lockbox secret').id };
 }
@@ -90,17 +89,17 @@ describe('a key whose secret lies in another folder', () => {
     ['its step', { lockbox_dependency: 'secret' }],
     ['a result', BY_RESULT],
   ])('is stored if %s names the secret, which is read only there', async (_, secret) => {
-    const cloud = await openCloud();
-    declare(cloud, { ...SECRET, ...keyIn(secret) });
-    await applied(cloud);
+    const cloud = await openYcWithKnobs();
+    declareServices(cloud, { ...SECRET, ...keyIn(secret) });
+    await cloud.applied();
     expect(await changes(cloud)).toEqual({});
     expect(foldersOf(cloud, 'lockbox secret list')).toEqual([OTHER_FOLDER]);
     expect(foldersOf(cloud, 'lockbox secret get')).toEqual([OTHER_FOLDER]);
   });
 
   test("is stored by a bare id, even if the profile may not list the secrets of the key's folder", async () => {
-    const cloud = await openCloud();
-    declare(cloud, keyIn(await withStrangeSecret(cloud)));
+    const cloud = await openYcWithKnobs();
+    declareServices(cloud, keyIn(await withStrangeSecret(cloud)));
     const failure = { code: 'PermissionDenied', message: 'Permission denied' };
     cloud.fake.addFaults({ argv: `^lockbox secret list .*${FOLDER}`, action: { kind: 'fail', failure } });
     await settled(cloud);
@@ -108,7 +107,7 @@ describe('a key whose secret lies in another folder', () => {
   });
 
   test("is blocked if the secret's answer names another folder than the secret's step", async () => {
-    const cloud = await cloudWith({ ...SECRET, ...keyIn(BY_RESULT) });
+    const cloud = await openServices({ ...SECRET, ...keyIn(BY_RESULT) });
     cloud.fake.addFaults({ match: 'lockbox secret get', action: { kind: 'patch', set: { folder_id: FOLDER } } });
     const key = (await cloud.plan()).plan.steps.find(({ address }) => address === 'key');
     expect(key).toMatchObject({ change: 'blocked', diagnostics: [{ code: 'SCOPE_MISMATCH' }] });
@@ -122,9 +121,9 @@ describe('a key whose secret lies in another folder', () => {
       const cloud = await openYcCloudInside({
         folders: [{ id: FOLDER }, { id: OTHER_FOLDER, cloudId: 'b1gothercloud0000001' }],
       });
-      if (way === 'id') declare(cloud, keyIn(await withStrangeSecret(cloud), { guard }));
+      if (way === 'id') declareServices(cloud, keyIn(await withStrangeSecret(cloud), { guard }));
       else
-        declare(cloud, {
+        declareServices(cloud, {
           ...SECRET,
           ...keyIn(way === 'step' ? { lockbox_dependency: 'secret' } : BY_RESULT, { guard }),
         });
@@ -157,7 +156,7 @@ describe('a secret whose id comes from a result', () => {
   async function declared(cloud: YcCloud, way: string, guard: object) {
     const isBare = /bare id|from a key/.test(way);
     const [lockbox_id, steps] = WAYS[way]?.(isBare ? await withStrangeSecret(cloud) : {}) ?? [];
-    declare(cloud, { ...steps, user: entry('user', { lockbox_id }, { guard }) });
+    declareServices(cloud, { ...steps, user: entry('user', { lockbox_id }, { guard }) });
     return cloud;
   }
 
@@ -170,8 +169,8 @@ describe('a secret whose id comes from a result', () => {
   });
 
   test.each(Object.keys(WAYS))('of %s is written inside the guard', async (way) => {
-    const cloud = await declared(await openCloud(), way, { require_cloud_id: CLOUD_ID });
-    await applied(cloud);
+    const cloud = await declared(await openYcWithKnobs(), way, { require_cloud_id: CLOUD_ID });
+    await cloud.applied();
     expect(await changes(cloud)).not.toHaveProperty('user');
   });
 });
@@ -179,12 +178,12 @@ describe('a secret whose id comes from a result', () => {
 test.each([0, 1])(
   'every kind works with every second step in another folder (%i)',
   async (parity) => {
-    const cloud = await openCloud();
+    const cloud = await openYcWithKnobs();
     const clusterKinds = ['kubernetes.cluster', 'kubernetes.node_group'];
     const steps = moved(edited(EVERYTHING, { kms: { deletion_protection: false } }), (name, index) => {
       return index % 2 === parity && !clusterKinds.includes(EVERYTHING[name]?.[0] ?? '');
     });
-    declare(cloud, steps);
+    declareServices(cloud, steps);
     await settled(cloud);
     expectExit(await destroy(cloud), 0);
     expect(census(cloud)).toEqual({});
@@ -202,28 +201,28 @@ test("a machine takes another folder's subnet, disk and address", async () => {
     ip: ['vpc.address', { name: 'ip', zone_id: ZONE }],
     vm: ['compute.instance', { ...machine, ...parts }, THERE],
   };
-  const cloud = await openCloud();
-  declare(cloud, steps);
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, steps);
   await settled(cloud);
   expectExit(await destroy(cloud), 0);
   expect(census(cloud)).toEqual({});
 });
 
 test("a node group outside its cluster's folder is refused", async () => {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   const isNodeGroup = (name: string) => EVERYTHING[name]?.[0] === 'kubernetes.node_group';
-  declare(cloud, moved(EVERYTHING, isNodeGroup));
+  declareServices(cloud, moved(EVERYTHING, isNodeGroup));
   const { code, stderr } = await cloud.run(['plan', 'playbook.yaml']);
   expect([code, stderr]).toEqual([3, expect.stringContaining(`settings: { folder_id: ${FOLDER} }`)]);
 });
 
 describe('a deletion', () => {
   async function withSubnetThere() {
-    const cloud = await cloudWith(NETWORK);
+    const cloud = await openServices(NETWORK);
     const [id] = Object.keys(cloud.fake.state().resources.network);
     const sub: Steps = { sub: ['vpc.subnet', { ...SUBNET, network_id: id }, THERE] };
-    declare(cloud, { ...NETWORK, ...sub });
-    await applied(cloud);
+    declareServices(cloud, { ...NETWORK, ...sub });
+    await cloud.applied();
     cloud.fake.clearCommands();
     return cloud;
   }
@@ -248,14 +247,14 @@ describe('a deletion', () => {
 
   test('by --prune follows that of a user in another folder', async () => {
     const cloud = await withSubnetThere();
-    declare(cloud, ACCOUNT);
-    await applied(cloud, '--prune');
+    declareServices(cloud, ACCOUNT);
+    await cloud.applied('--prune');
     expect(writesOf(cloud).slice(1)).toEqual(['vpc subnet delete', 'vpc network delete']);
   });
 
   test('by --target leaves an unrelated resource of another folder alone', async () => {
     const sub: Steps = { sub: ['vpc.subnet', { ...SUBNET, network_dependency: 'net' }, THERE] };
-    const cloud = await cloudWith({ ...NETWORK, ...sub, spare: ['vpc.network', { name: 'spare' }] });
+    const cloud = await openServices({ ...NETWORK, ...sub, spare: ['vpc.network', { name: 'spare' }] });
     expectExit(await destroy(cloud, '--target', 'spare'), 0);
     expect(writesOf(cloud)).toEqual(['vpc network delete']);
   });
@@ -265,22 +264,22 @@ describe('a deletion', () => {
     const app = (options: object): Steps => ({
       app: ['serverless.container', { name: 'app', image: 'cr.yandex/x/app:1', ...options }, THERE],
     });
-    const cloud = await cloudWith({ ...only(EVERYTHING, 'logs'), ...app({ log_options }) });
-    declare(cloud, app({}));
+    const cloud = await openServices({ ...only(EVERYTHING, 'logs'), ...app({ log_options }) });
+    declareServices(cloud, app({}));
     expect((await cloud.plan('--prune')).stdout).toContain(`in the folder ${OTHER_FOLDER} sends its logs`);
   });
 });
 
 test('a grant stays on its secret when the step of the secret moves to another folder', async () => {
   const reader: Steps = { reader: ['iam.grant', { role: 'viewer', subject: 'group:a', lockbox_dependency: 'secret' }] };
-  const cloud = await cloudWith({ ...SECRET, ...reader });
-  declare(cloud, { secret: ['lockbox.secret', { name: 'app' }], ...reader });
+  const cloud = await openServices({ ...SECRET, ...reader });
+  declareServices(cloud, { secret: ['lockbox.secret', { name: 'app' }], ...reader });
   expect(await changes(cloud)).toEqual({ secret: 'create', reader: 'blocked' });
 });
 
 test("--grants lists a stranger's grant once, although steps of two folders lead to its secret", async () => {
   const reader: Steps = { reader: ['iam.grant', { role: 'viewer', subject: 'group:a', lockbox_dependency: 'secret' }] };
-  const cloud = await cloudWith({ ...SECRET, ...reader });
+  const cloud = await openServices({ ...SECRET, ...reader });
   const { id } = theOne(cloud, 'lockbox secret');
   cloud.fake.change(({ grants }) => {
     grants[id] = [...(grants[id] ?? []), { role: 'admin', subject: 'group:stranger' }];
@@ -292,7 +291,7 @@ test("--grants lists a stranger's grant once, although steps of two folders lead
 test('the fake counts a role on the cloud for a secret in any of its folders', async () => {
   const variable = { environment_variable: 'KEY', id: BY_RESULT.lockbox_id, key: 'password' };
   const lockbox_variables = [{ ...variable, version_id: '{{ steps.password.resource.version_id }}' }];
-  const cloud = await cloudWith({
+  const cloud = await openServices({
     ...ACCOUNT,
     ...SECRET,
     ...only(EVERYTHING, 'password'),
@@ -307,15 +306,15 @@ test('the fake counts a role on the cloud for a secret in any of its folders', a
 
 test('steps of two folders write into one secret in turn', async () => {
   const events: string[] = [];
-  const cloud = intercepted(await cloudWith({ ...ACCOUNT, ...SECRET }), (run) => async (argv, ...rest) => {
+  const cloud = intercepted(await openServices({ ...ACCOUNT, ...SECRET }), (run) => async (argv, ...rest) => {
     if (!argv.includes('add-version')) return await run(argv, ...rest);
     events.push('start');
     await setTimeout(300);
     return await run(argv, ...rest).finally(() => events.push('end'));
   });
   const password = moved(only(EVERYTHING, 'password'), () => true);
-  declare(cloud, { ...SECRET, ...keyIn({ lockbox_dependency: 'secret' }), ...password });
-  await applied(cloud);
+  declareServices(cloud, { ...SECRET, ...keyIn({ lockbox_dependency: 'secret' }), ...password });
+  await cloud.applied();
   expect(events).toEqual(['start', 'end', 'start', 'end']);
 });
 
@@ -327,8 +326,8 @@ describe('a name that is unique beyond its folder', () => {
     ['iam.service_account', PINNED, 3],
     ['iam.service_account', {}, 0],
   ])('is reported if two steps of %s declare it under %j', async (kind, keys, exitCode) => {
-    const cloud = await openCloud();
-    declare(cloud, { one: [kind, { name: 'app' }, keys], two: [kind, { name: 'app' }, { ...keys, ...THERE }] });
+    const cloud = await openYcWithKnobs();
+    declareServices(cloud, { one: [kind, { name: 'app' }, keys], two: [kind, { name: 'app' }, { ...keys, ...THERE }] });
     const { code, stderr } = await cloud.run(['plan', 'playbook.yaml']);
     expect([code, stderr]).toEqual([exitCode, expect.stringContaining('both name their')]);
   });
@@ -336,13 +335,13 @@ describe('a name that is unique beyond its folder', () => {
   test.each(['storage.bucket', 'iam.service_account'])(
     'blocks a step of %s that moves to another folder',
     async (kind) => {
-      const cloud = await cloudWith({ app: [kind, { name: 'app' }, { protect: false }] });
-      declare(cloud, { app: [kind, { name: 'app' }, THERE] });
+      const cloud = await openServices({ app: [kind, { name: 'app' }, { protect: false }] });
+      declareServices(cloud, { app: [kind, { name: 'app' }, THERE] });
       expect(await planned(cloud, 'app')).toMatch(new RegExp(`^blocked\nCONFLICT: .* in the folder ${FOLDER}`));
       await cloud.apply((await cloud.plan('--prune')).plan.digest, '--prune');
       expect(writesOf(cloud)).toEqual([]);
       const urn = /--target ([^\s`]+)/.exec(await planned(cloud, 'app'))?.[1] ?? '';
-      await applied(cloud, '--prune', '--target', urn);
+      await cloud.applied('--prune', '--target', urn);
       await settled(cloud);
     },
   );
@@ -350,9 +349,9 @@ describe('a name that is unique beyond its folder', () => {
   test("is free for an account in another cloud's folder", async () => {
     const folders = [{ id: FOLDER }, { id: OTHER_FOLDER, cloudId: 'b1gothercloud0000001' }];
     const cloud = await openYcCloudInside({ folders });
-    declare(cloud, ACCOUNT);
-    await applied(cloud);
-    declare(cloud, { ...ACCOUNT, twin: ['iam.service_account', { name: 'app' }, THERE] });
+    declareServices(cloud, ACCOUNT);
+    await cloud.applied();
+    declareServices(cloud, { ...ACCOUNT, twin: ['iam.service_account', { name: 'app' }, THERE] });
     await settled(cloud);
   });
 });

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { foldFacts } from '../../../src/core/log/fold.ts';
-import { applied, cloudWith, declare, type Steps } from './services/support.ts';
+import { declareServices, openServices, type Steps } from './services/support.ts';
 
 const under = (key: string): Steps => ({
   first: ['kms.key', { name: 'first' }],
@@ -11,9 +11,9 @@ const under = (key: string): Steps => ({
 });
 
 test("the log has the id of a bucket's former key", async () => {
-  const cloud = await cloudWith(under('first'));
-  declare(cloud, under('second'));
-  await applied(cloud);
+  const cloud = await openServices(under('first'));
+  declareServices(cloud, under('second'));
+  await cloud.applied();
   const rows = readFileSync(join(cloud.folder, '.infra/eventlog.jsonl'), 'utf8').trimEnd().split('\n');
   const owned = [...foldFacts(rows.flatMap((row) => JSON.parse(row).provider_fact ?? [])).owned.values()];
   const ofStep = (name: string) => owned.find(({ step }) => step === name);

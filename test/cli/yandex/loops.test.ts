@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { FOLDER } from '../../support/e2e/yandex.ts';
-import { converged, DISK, declare, ensure, MACHINE, NET, SUB } from './support.ts';
+import { DISK, declareWorkflow, ensure, MACHINE, NET, openConverged, SUB } from './support.ts';
 
 const disks = (elements: unknown, name = '{{ iter.it.disk }}') =>
   ensure('disk', 'compute.disk', { ...DISK, name }, elements);
@@ -9,17 +9,17 @@ const unkeyed = (...names: string[]) => names.map((disk) => ({ disk }));
 const keyed = (...names: string[]) => names.map((disk) => ({ key: disk, disk }));
 
 it('refuses to rename a resource whose loop index shifted, and says which key to add', async () => {
-  const cloud = await converged([disks(unkeyed('postgres', 'logs'))]);
-  declare(cloud, [disks(unkeyed('cache', 'postgres', 'logs'))]);
+  const cloud = await openConverged([disks(unkeyed('postgres', 'logs'))]);
+  declareWorkflow(cloud, [disks(unkeyed('cache', 'postgres', 'logs'))]);
   const { plan } = await cloud.plan();
   expect(plan.steps.map(({ change }) => change)).toEqual(['blocked', 'blocked', 'blocked']);
   expect(stepAt(plan, 'disk[0]').diagnostics[0]?.hint).toContain('key: postgres');
 });
 
 it('appends to a list without keys, and undoes a rename made by hand', async () => {
-  const cloud = await converged([disks(unkeyed('postgres'))]);
+  const cloud = await openConverged([disks(unkeyed('postgres'))]);
   await cloud.yc('compute', 'disk', 'update', '--name', 'postgres', '--new-name', 'other');
-  await converged([disks(unkeyed('postgres', 'logs'))], cloud);
+  await openConverged([disks(unkeyed('postgres', 'logs'))], cloud);
   expect(cloud.counts['disk']).toBe(2);
 });
 
@@ -27,32 +27,32 @@ it.each([
   ['keys', disks(keyed('cache', 'postgres', 'logs'))],
   ['a map', disks({ cache: 1, postgres: 1, logs: 1 }, '{{ iter.it.key }}')],
 ])('finds resources owned by loop index once the loop has %s', async (_how, step) => {
-  const cloud = await converged([disks(unkeyed('postgres', 'logs'))]);
+  const cloud = await openConverged([disks(unkeyed('postgres', 'logs'))]);
   const before = Object.values(cloud.fake.state().resources.disk);
-  declare(cloud, [step]);
+  declareWorkflow(cloud, [step]);
   expect((await cloud.plan()).plan.undeclared).toEqual([]);
-  await converged([step], cloud);
+  await openConverged([step], cloud);
   for (const { id, name } of before)
     expect(cloud.fake.state().resources.disk[id]).toMatchObject({ name, labels: { 'infra-resource': `disk-${name}` } });
   expectExit(await cloud.run(['orphans', 'playbook.yaml']), 0);
 });
 
 it('renames an element whose own key is a number', async () => {
-  const cloud = await converged([disks([{ key: 0, disk: 'old' }])]);
-  await converged([disks([{ key: 0, disk: 'new' }])], cloud);
+  const cloud = await openConverged([disks([{ key: 0, disk: 'old' }])]);
+  await openConverged([disks([{ key: 0, disk: 'new' }])], cloud);
   expect(cloud.counts['disk']).toBe(1);
 });
 
 it('does not take a new key of its disk for a change of a machine', async () => {
   const machine = (disk: string) => ensure('vm', 'compute.instance', { ...MACHINE, boot_disk_dependency: disk });
-  const cloud = await converged([NET, SUB, disks(unkeyed('web')), machine('disk[0]')]);
-  await converged([NET, SUB, disks(keyed('web')), machine('disk[web]')], cloud);
+  const cloud = await openConverged([NET, SUB, disks(unkeyed('web')), machine('disk[0]')]);
+  await openConverged([NET, SUB, disks(keyed('web')), machine('disk[web]')], cloud);
   expect(cloud.counts).toMatchObject({ disk: 1, instance: 1 });
 });
 
 it('offers no deletion for a shifted loop index', async () => {
-  const cloud = await converged([disks(unkeyed('postgres', 'logs'))]);
-  declare(cloud, [disks(unkeyed('logs'))]);
+  const cloud = await openConverged([disks(unkeyed('postgres', 'logs'))]);
+  declareWorkflow(cloud, [disks(unkeyed('logs'))]);
   const destroy = await cloud.run(['destroy', 'playbook.yaml', '--format', 'json']);
   expect(JSON.parse(destroy.stdout).steps).toMatchObject([{ change: 'blocked' }]);
   const orphans = await cloud.run(['orphans', 'playbook.yaml']);
@@ -61,8 +61,8 @@ it('offers no deletion for a shifted loop index', async () => {
 });
 
 it('takes only the removed element for an orphan once the loop has keys', async () => {
-  const cloud = await converged([disks(unkeyed('postgres', 'logs'))]);
-  declare(cloud, [disks(keyed('logs'))]);
+  const cloud = await openConverged([disks(unkeyed('postgres', 'logs'))]);
+  declareWorkflow(cloud, [disks(keyed('logs'))]);
   const { stdout } = await cloud.run(['orphans', 'playbook.yaml', '--format', 'json']);
   expect(JSON.parse(stdout).orphans).toMatchObject([{ last_desired: { name: 'postgres' } }]);
 });
@@ -80,8 +80,8 @@ it.each([
   ['an element is put in front', users('anna', 'bert', 'carl'), ['grant[0]', 'grant[1]']],
   ['the first element is removed', users('carl'), ['grant[0]']],
 ])('replaces no grant that only moved when %s', async (_, elements, addresses) => {
-  const cloud = await converged([grants(users('bert', 'carl'))]);
-  declare(cloud, [grants(elements)]);
+  const cloud = await openConverged([grants(users('bert', 'carl'))]);
+  declareWorkflow(cloud, [grants(elements)]);
   const { plan } = await cloud.plan('--prune', ...addresses.flatMap((address) => ['--replace', address]));
   for (const address of addresses)
     expect(stepAt(plan, address)).toMatchObject({
@@ -92,17 +92,20 @@ it.each([
 });
 
 it('replaces a grant whose element was edited in place, and names the role that is lost', async () => {
-  const cloud = await converged([grants(users('bert', 'carl'))]);
-  declare(cloud, [grants(users('anna', 'carl'))]);
+  const cloud = await openConverged([grants(users('bert', 'carl'))]);
+  declareWorkflow(cloud, [grants(users('anna', 'carl'))]);
   const { plan } = await cloud.plan('--replace', 'grant[0]');
   expect(stepAt(plan, 'grant[0]')).toMatchObject({ change: 'replace', dangers: ['role-gained', 'role-lost'] });
 });
 
 it('keeps the resource of an element with a new key, by the template that the hint asks for', async () => {
-  const cloud = await converged([disks(keyed('postgres', 'logs'))]);
+  const cloud = await openConverged([disks(keyed('postgres', 'logs'))]);
   const rekeyed = disks([{ key: 'db', disk: 'postgres' }, ...keyed('logs')]);
-  declare(cloud, [rekeyed]);
+  declareWorkflow(cloud, [rekeyed]);
   expect(stepAt((await cloud.plan()).plan, 'disk[db]').diagnostics[0]?.hint).toContain('write a template');
-  await converged([{ ...rekeyed, tool: { ...Object(rekeyed['tool']), logical_id: 'disk-{{ iter.it.disk }}' } }], cloud);
+  await openConverged(
+    [{ ...rekeyed, tool: { ...Object(rekeyed['tool']), logical_id: 'disk-{{ iter.it.disk }}' } }],
+    cloud,
+  );
   expect(cloud.counts['disk']).toBe(2);
 });

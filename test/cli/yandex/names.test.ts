@@ -23,7 +23,7 @@ function declareLines(cloud: YcCloud, ...steps: readonly string[]): void {
 async function made(...steps: readonly string[]): Promise<YcCloud> {
   const cloud = await openYcCloudInside();
   declareLines(cloud, ...steps);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.fake.clearCommands();
   return cloud;
 }
@@ -145,9 +145,9 @@ it("a namesake is left alone although it has a copy of all the owned network's l
     }
   });
   await cloud.yc('vpc', 'network', 'create', '--name', 'net-a', '--labels', labels);
-  const destroy = async () => JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+  const destroy = async () => await cloud.json('destroy', 'playbook.yaml');
   expect((await destroy()).steps).toMatchObject([{ change: 'none', record: 'tombstone' }]);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect((await destroy()).steps).toMatchObject([{ held: 'found as declared, not made by this stack' }]);
 });
 
@@ -157,12 +157,12 @@ it('the namesake of a deleted owned network is recorded as found, so destroy kee
     for (const id of Object.keys(resources.network)) delete resources.network[id];
   });
   await cloud.yc('vpc', 'network', 'create', '--name', 'net-a');
-  const seen = JSON.parse((await cloud.run(['drift', 'playbook.yaml', '--format', 'json'])).stdout);
+  const seen = await cloud.json('drift', 'playbook.yaml');
   expect(seen.resources).toMatchObject([{ drift: 'missing' }]);
-  const early = JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+  const early = await cloud.json('destroy', 'playbook.yaml');
   expect(early.steps).toMatchObject([{ change: 'none', present: false, record: 'tombstone' }]);
-  expectExit(await cloud.converge(), 0);
-  const late = JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+  await cloud.applied();
+  const late = await cloud.json('destroy', 'playbook.yaml');
   expect(late.steps).toMatchObject([{ change: 'delete', held: 'found as declared, not made by this stack' }]);
 }, 60_000);
 
@@ -172,6 +172,6 @@ it('a deleted owned network is missing even if another has its name', async () =
     for (const id of Object.keys(resources.network)) delete resources.network[id];
   });
   await foreign(cloud, 'net-a');
-  const seen = JSON.parse((await cloud.run(['drift', 'playbook.yaml', '--format', 'json'])).stdout);
+  const seen = await cloud.json('drift', 'playbook.yaml');
   expect(seen.resources).toMatchObject([{ drift: 'missing' }]);
 }, 60_000);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { FOLDER, outcomes } from '../../support/e2e/yandex.ts';
-import { converged, declare, ensure, NET, SUB } from './support.ts';
+import { declareWorkflow, ensure, NET, openConverged, SUB } from './support.ts';
 
 const grant = (role: string, subject = 'userAccount:ajeanna0000000000000') =>
   ensure(role, 'iam.grant', {
@@ -11,8 +11,8 @@ const grant = (role: string, subject = 'userAccount:ajeanna0000000000000') =>
   });
 
 it('a rollback keeps the new role of a member who has lost the old one', async () => {
-  const cloud = await converged([grant('editor'), NET, SUB]);
-  declare(cloud, [grant('viewer')]);
+  const cloud = await openConverged([grant('editor'), NET, SUB]);
+  declareWorkflow(cloud, [grant('viewer')]);
   cloud.fake.addFaults({ match: 'vpc subnet delete', action: { kind: 'fail', failure: 'unknown_flag' } });
   const { plan } = await cloud.plan('--prune');
   const ends = outcomes(await cloud.apply(plan.digest, '--prune'));
@@ -23,8 +23,8 @@ it('a rollback keeps the new role of a member who has lost the old one', async (
 it.each(['before', 'after'] as const)(
   'recover --rollback keeps the new role if yc dies %s the revocation',
   async (when) => {
-    const cloud = await converged([grant('editor')]);
-    declare(cloud, [grant('viewer'), grant('auditor', 'userAccount:ajeboris000000000000')]);
+    const cloud = await openConverged([grant('editor')]);
+    declareWorkflow(cloud, [grant('viewer'), grant('auditor', 'userAccount:ajeboris000000000000')]);
     const match = 'resource-manager folder remove-access-binding';
     cloud.fake.addFaults({ match, action: { kind: 'exit', when } });
     const { plan } = await cloud.plan('--prune');
@@ -37,11 +37,11 @@ it.each(['before', 'after'] as const)(
 );
 
 it("the hint for a step's edited role leads to a plan that grants before it revokes", async () => {
-  const cloud = await converged([grant('editor')]);
+  const cloud = await openConverged([grant('editor')]);
   const edited = grant('viewer');
-  declare(cloud, [{ ...edited, step: 'editor' }]);
+  declareWorkflow(cloud, [{ ...edited, step: 'editor' }]);
   expect((await cloud.plan()).plan.steps[0]?.diagnostics[0]?.hint).toContain('another logical_id');
-  declare(cloud, [{ step: 'editor', tool: { ...Object(edited['tool']), logical_id: 'viewer' } }]);
+  declareWorkflow(cloud, [{ step: 'editor', tool: { ...Object(edited['tool']), logical_id: 'viewer' } }]);
   const match = 'resource-manager folder add-access-binding';
   cloud.fake.addFaults({ match, action: { kind: 'fail', failure: 'unknown_flag' } });
   const { plan } = await cloud.plan('--prune');

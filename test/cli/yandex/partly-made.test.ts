@@ -38,7 +38,7 @@ async function cut(match: string, action: FakeYcFaultAction): Promise<YcCloud> {
 
 it('destroys a partly created gateway; resources never created block nothing', async () => {
   const cloud = await openYcCloudInside();
-  expectExit(await cloud.converge('--exclude', 'instance'), 0);
+  await cloud.applied('--exclude', 'instance');
   const { code, plan, changes } = await planned(cloud);
   expect(code).toBe(0);
   expect(changes).toEqual(MADE);
@@ -69,7 +69,7 @@ it('nothing is to be done where nothing was made, or all was rolled back', async
 
 it('a live, unowned resource is blocked, and so are its dependencies', async () => {
   const cloud = await openYcCloudInside();
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expectExit(await cloud.run(['forget', INSTANCE, '--confirm', (await forgetting(cloud)) ?? '']), 0);
   const done = await destroyed(cloud);
   expectExit(done, 5);
@@ -80,7 +80,7 @@ it('a live, unowned resource is blocked, and so are its dependencies', async () 
 
 it("someone else's namesake of a resource never created is kept and blocks nothing", async () => {
   const cloud = await openYcCloudInside();
-  expectExit(await cloud.converge('--exclude', 'address'), 0);
+  await cloud.applied('--exclude', 'address');
   const theirs = ['--name', 'gateway-address', '--labels', 'managed-by=terraform'];
   await cloud.yc('vpc', 'address', 'create', '--external-ipv4', 'zone=ru-central1-a', ...theirs);
   expect((await planned(cloud)).changes).toEqual({ ...MADE, address: 'none' });
@@ -97,7 +97,7 @@ async function forgetting(cloud: YcCloud): Promise<string | null> {
 
 it('an unreadable resource is blocked with the reason, and nothing is sent', async () => {
   const cloud = await openYcCloudInside();
-  expectExit(await cloud.converge('--exclude', 'instance'), 0);
+  await cloud.applied('--exclude', 'instance');
   cloud.fake.addFaults({ match: 'compute instance list', action: { kind: 'fail', failure: 'permission_denied' } });
   const done = await destroyed(cloud);
   expect(outcomes(done)).toEqual(everywhere('blocked'));

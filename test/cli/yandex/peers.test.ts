@@ -28,7 +28,7 @@ it("a security group's peer is the step of its own playbook, unless it names ano
   };
   write('blue', 'app');
   write('green', 'app');
-  const { digest } = JSON.parse((await cloud.run(['plan', ...BOTH, '--format', 'json'])).stdout);
+  const { digest } = await cloud.json('plan', ...BOTH);
   expectExit(await cloud.run(['apply', ...BOTH, '--confirm', digest]), 0);
   expect(cloud.counts).toMatchObject({ network: 2, security_group: 4 });
   // Alone, a playbook can only mean its own groups.

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { infraInside } from '../../support/cli-host.ts';
 import { newSignal } from '../../support/in-memory/signal.ts';
 import { runnerInside } from '../../support/yc-inside.ts';
-import { converged, NET, SUB } from './support.ts';
+import { NET, openConverged, SUB } from './support.ts';
 
 test('a subnet is read before its network has answered, and no command runs twice', async () => {
-  const cloud = await converged([NET, SUB]);
+  const cloud = await openConverged([NET, SUB]);
   const subnetAsked = newSignal();
   const commands: string[] = [];
   const { code } = await infraInside(['plan', 'playbook.yaml', '--detailed-exitcode'], {

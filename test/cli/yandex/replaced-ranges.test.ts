@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import type { YcCloud } from '../../support/e2e/yandex.ts';
-import { cloudWith, declare, type Steps, SUBNET } from './services/support.ts';
+import { declareServices, openServices, type Steps, SUBNET } from './services/support.ts';
 
 const [FIRST, SECOND, THIRD] = ['10.1.0.0/24', '10.2.0.0/24', '10.3.0.0/24'];
 
@@ -14,8 +14,8 @@ function subnets(ranges: Readonly<Record<string, string>>): Steps {
 }
 
 async function editedTo(ranges: Readonly<Record<string, string>>): Promise<YcCloud> {
-  const cloud = await cloudWith(subnets({ app: FIRST, db: SECOND }));
-  declare(cloud, subnets(ranges));
+  const cloud = await openServices(subnets({ app: FIRST, db: SECOND }));
+  declareServices(cloud, subnets(ranges));
   return cloud;
 }
 
@@ -40,5 +40,5 @@ test("two replacements can't swap their ranges", async () => {
 test('a replacement waits for the step that frees its range', async () => {
   const cloud = await editedTo({ app: SECOND, db: THIRD });
   expect(stepAt((await cloud.plan()).plan, 'app').depends_on).toContain('db');
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
 });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { codesOf, expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { EMPTY, FOLDER, openYcCloudInside, outcomes, urnOf } from '../../support/e2e/yandex.ts';
-import { converged, declare, ensure, NET } from './support.ts';
+import { declareWorkflow, ensure, NET, openConverged } from './support.ts';
 
 const PROTECTED = (kind: string) => (text: string) =>
   text.replace(`action: yandex.vpc.${kind}.ensure`, (action) => `${action}\n      protect: true`);
@@ -126,7 +126,7 @@ it('a failed removal rolls nothing back once an old resource is gone', async () 
     cloud.gateway((text) => `${text.slice(0, text.indexOf('\nworkflow:'))}\nworkflow:\n${lines.join('')}`);
   };
   write('blue', 'grey');
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   write('green');
   cloud.fake.addFaults({ match: 'vpc network delete', nth: 2, action: { kind: 'fail', failure: 'unknown_flag' } });
   const applied = await cloud.apply((await cloud.plan('--prune')).plan.digest, '--prune');
@@ -148,12 +148,12 @@ it.each([
 ])('recover --rollback %s', async (_, isLater) => {
   const older = isLater ? [robot] : [robot, app];
   const interrupted = [ensure('role', 'iam.grant', role), { ...NET, depends_on: ['role'] }];
-  const cloud = await converged(older);
-  declare(cloud, [...older, ...interrupted]);
+  const cloud = await openConverged(older);
+  declareWorkflow(cloud, [...older, ...interrupted]);
   cloud.fake.addFaults({ match: 'vpc network create', action: { kind: 'exit', when: 'before' } });
   expect(outcomes(await cloud.converge())).toMatchObject({ role: 'changed', net: 'uncertain' });
   cloud.fake.clearFaults();
-  declare(cloud, [robot, app, ...interrupted]);
+  declareWorkflow(cloud, [robot, app, ...interrupted]);
   if (isLater) expect(outcomes(await cloud.converge())).toMatchObject({ app: 'changed' });
 
   const { document } = await cloud.recover('--rollback', '--abandon', 'net');
@@ -164,9 +164,9 @@ it.each([
   ['whose delete fails', 'vpc network create'],
   ['that may still appear', 'serverless container create'],
 ])("recover --rollback keeps an older account's new role for a workload %s", async (_, match) => {
-  const cloud = await converged([robot]);
+  const cloud = await openConverged([robot]);
   const steps = [ensure('role', 'iam.grant', role), { ...app, depends_on: ['role'] }, { ...NET, depends_on: ['app'] }];
-  declare(cloud, [robot, ...steps]);
+  declareWorkflow(cloud, [robot, ...steps]);
   cloud.fake.addFaults({ match, action: { kind: 'exit', when: 'before' } });
   expectExit(await cloud.converge(), 7);
   cloud.fake.addFaults({ match: 'serverless container delete', action: { kind: 'fail', failure: 'unknown_flag' } });

@@ -55,7 +55,7 @@ it('--no-rollback keeps what the run made', async () => {
   expect(outcomes(applied)).toMatchObject({ firewall: 'failed', network: 'changed' });
   expect(cloud.counts['network']).toBe(1);
   cloud.fake.clearFaults();
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(cloud.counts).toEqual(ONE_EACH);
 }, 60_000);
 
@@ -213,7 +213,7 @@ it.each([
   async (when, verdict) => {
     const cloud = await openYcCloudInside();
     cloud.gateway((text) => text.slice(0, text.indexOf('  - step: subnet')));
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     const [id] = Object.keys(cloud.fake.state().resources.network);
     cloud.fake.addFaults({ match: 'vpc network delete', action: { kind: 'exit', when } });
     const planned = await cloud.run(['destroy', 'playbook.yaml', '--format', 'json']);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { converged, declare, ensure, NET } from './support.ts';
+import { declareWorkflow, ensure, NET, openConverged } from './support.ts';
 
 const group = (rule: object) =>
   ensure('group', 'vpc.security_group', {
@@ -14,13 +14,13 @@ it.each([
     { protocol: 'tcp', from_port: 443, to_port: 443 },
   ],
 ])('%j is the same rule as %j', async (written, same) => {
-  const cloud = await converged([NET, group(written)]);
-  declare(cloud, [NET, group(same)]);
+  const cloud = await openConverged([NET, group(written)]);
+  declareWorkflow(cloud, [NET, group(same)]);
   expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none' }, { change: 'none' }]);
 });
 
 it('refuses a port beside a range', async () => {
-  const cloud = await converged([NET]);
-  declare(cloud, [NET, group({ protocol: 'tcp', port: 443, to_port: 444 })]);
+  const cloud = await openConverged([NET]);
+  declareWorkflow(cloud, [NET, group({ protocol: 'tcp', port: 443, to_port: 444 })]);
   expect((await cloud.run(['plan', 'playbook.yaml'])).stderr).toContain('INPUT_CONFLICT');
 });

@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import { FOLDER } from '../../support/e2e/yandex.ts';
-import { applied, census, declare, destroy, openCloud, type Steps } from './services/support.ts';
+import { census, declareServices, destroy, openYcWithKnobs, type Steps } from './services/support.ts';
 
 const grantIn = (stack: string): Steps => ({
   viewer: ['iam.grant', { role: 'viewer', subject: 'userAccount:ajecolleague00000001', folder_id: FOLDER }, { stack }],
 });
 
 test("a lost create that is settled after another stack's claim is given up, and its grant stays", async () => {
-  const cloud = await openCloud();
-  declare(cloud, grantIn('shop'));
-  await applied(cloud);
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, grantIn('shop'));
+  await cloud.applied();
   const [intent] = cloud.readText('.infra/eventlog.jsonl').split('\n');
   cloud.writeText('.infra/eventlog.jsonl', `${intent}\n`);
-  declare(cloud, grantIn('prod'));
+  declareServices(cloud, grantIn('prod'));
   cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace('"stack": "shop"', '"stack": "prod"'));
-  await applied(cloud);
-  declare(cloud, { net: ['vpc.network', { name: 'net' }] });
+  await cloud.applied();
+  declareServices(cloud, { net: ['vpc.network', { name: 'net' }] });
   expectExit(await cloud.recover('playbook.yaml'), 0);
 
   expectExit(await destroy(cloud, '--prune'), 0);

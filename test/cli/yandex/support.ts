@@ -27,15 +27,15 @@ export const NET = ensure('net', 'vpc.network', {});
 export const SUB = ensure('sub', 'vpc.subnet', SUBNET);
 
 /** Replaces the steps of the cloud's playbook. */
-export function declare(cloud: YcCloud, steps: readonly object[]): void {
+export function declareWorkflow(cloud: YcCloud, steps: readonly object[]): void {
   cloud.gateway((text) => `${text.slice(0, text.indexOf('workflow:'))}workflow: ${JSON.stringify(steps)}\n`);
 }
 
 /** Applies the steps, and checks that neither a plan nor drift finds anything afterwards. */
-export async function converged(steps: readonly object[], given?: YcCloud): Promise<YcCloud> {
+export async function openConverged(steps: readonly object[], given?: YcCloud): Promise<YcCloud> {
   const cloud = given ?? (await openYcCloudInside());
-  declare(cloud, steps);
-  expectExit(await cloud.converge(), 0);
+  declareWorkflow(cloud, steps);
+  await cloud.applied();
   const { plan } = await cloud.plan();
   for (const step of plan.steps) expect(step).toMatchObject({ change: 'none', record: null, diagnostics: [] });
   expectExit(await cloud.run(['drift', '--strict']), 0);

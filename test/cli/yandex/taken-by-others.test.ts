@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { IMAGE, KEY, ZONE } from '../../providers/yandex/support/steps.ts';
 import { stepAt } from '../../support/e2e/cloud.ts';
-import { cloudWith, declare, only, type Steps, SUBNET } from './services/support.ts';
+import { declareServices, only, openServices, type Steps, SUBNET } from './services/support.ts';
 
 const PARTS: Steps = {
   net: ['vpc.network', { name: 'net' }],
@@ -11,12 +11,12 @@ const PARTS: Steps = {
 const MACHINE = { name: 'web', zone_id: ZONE, cores: 2, memory_gib: 2, ssh_public_key: KEY };
 
 test("a machine's create is blocked while somebody else's machine has its disk", async () => {
-  const cloud = await cloudWith(PARTS);
+  const cloud = await openServices(PARTS);
   const { disk: disks, subnet: subnets } = cloud.fake.state().resources;
   const [disk, subnet] = [Object.keys(disks)[0], Object.keys(subnets)[0]];
   const parts = ['--use-boot-disk', `disk-id=${disk}`, '--network-interface', `subnet-id=${subnet}`];
   await cloud.yc('compute', 'instance', 'create', '--name', 'theirs', '--zone', ZONE, ...parts);
-  declare(cloud, {
+  declareServices(cloud, {
     ...PARTS,
     web: ['compute.instance', { ...MACHINE, boot_disk_dependency: 'boot', subnet_dependency: 'sub' }],
   });
@@ -33,11 +33,11 @@ test("a machine's create is blocked while somebody else's machine has its disk",
 });
 
 test("a subnet's create is blocked while somebody else's subnet has its range", async () => {
-  const cloud = await cloudWith(only(PARTS, 'net'));
+  const cloud = await openServices(only(PARTS, 'net'));
   const [network = ''] = Object.keys(cloud.fake.state().resources.network);
   const place = ['--zone', ZONE, '--network-id', network, '--range', SUBNET.ipv4_cidr];
   await cloud.yc('vpc', 'subnet', 'create', '--name', 'theirs', ...place);
-  declare(cloud, only(PARTS, 'net', 'sub'));
+  declareServices(cloud, only(PARTS, 'net', 'sub'));
   expect(stepAt((await cloud.plan()).plan, 'sub')).toMatchObject({
     change: 'blocked',
     diagnostics: [{ code: 'CONFLICT', detail: expect.stringMatching(/subnet theirs .* can't overlap/) }],

@@ -231,12 +231,12 @@ it('still removes a label whose removal never arrived, after the step is edited 
     cloud.writeText('playbook.yaml', JSON.stringify({ ...head, workflow: [step] }));
   };
   declareNetwork({ labels: { team: 'a', tier: 'b' } });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   declareNetwork({ labels: { team: 'a' } });
   cloud.fake.addFaults({ match: 'vpc network remove-labels', action: { kind: 'exit', when: 'before', code: 1 } });
   expectExit(await cloud.converge(), 7);
   cloud.fake.clearFaults();
   declareNetwork({ labels: { team: 'a' }, description: 'edited' });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(await cloud.yc('vpc', 'network', 'get', '--name', 'main')).not.toHaveProperty('labels.tier');
 });

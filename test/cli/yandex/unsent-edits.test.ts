@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
 import { KEY, ZONE } from '../../providers/yandex/support/steps.ts';
-import { expectExit } from '../../support/e2e/cloud.ts';
 import type { YcCloud } from '../../support/e2e/yandex.ts';
-import { converged, DISK, declare, ensure, MACHINE, NET, SUB } from './support.ts';
+import { DISK, declareWorkflow, ensure, MACHINE, NET, openConverged, SUB } from './support.ts';
 
 const machine = (input: object = {}) => [
   NET,
@@ -35,10 +34,10 @@ it.each([
   ['hostname', machine({ hostname: 'web' }), machine()],
   ['description', [ensure('key', 'kms.key', { description: 'orders' })], [ensure('key', 'kms.key', {})]],
 ])('names an edit of %s that no command sends, until an apply records it', async (path, before, after) => {
-  const cloud = await converged(before);
-  declare(cloud, after);
+  const cloud = await openConverged(before);
+  declareWorkflow(cloud, after);
   expect(await namedPaths(cloud)).toEqual([path]);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(await namedPaths(cloud)).toEqual([]);
 });
 
@@ -47,14 +46,14 @@ it('does not name a field whose alternative takes its place', async () => {
     NET,
     ensure('zone', 'dns.zone', { zone: 'acme.example.', visibility: 'private', ...input }),
   ];
-  const cloud = await converged(zone({ network_dependency: 'net' }));
-  declare(cloud, zone({ network_ids: [Object.keys(cloud.fake.state().resources.network)[0]] }));
+  const cloud = await openConverged(zone({ network_dependency: 'net' }));
+  declareWorkflow(cloud, zone({ network_ids: [Object.keys(cloud.fake.state().resources.network)[0]] }));
   expect(await namedPaths(cloud)).toEqual([]);
 });
 
 it('names the removed inputs that neither dropped_fields: clear nor --prune clears', async () => {
-  const cloud = await converged(user(1, { conn_limit: 20, login: false, grants: ['mdb_admin'] }));
-  declare(
+  const cloud = await openConverged(user(1, { conn_limit: 20, login: false, grants: ['mdb_admin'] }));
+  declareWorkflow(
     cloud,
     user(1).map((step) => ({ ...step, tool: { ...Object(step.tool), dropped_fields: 'clear' } })),
   );

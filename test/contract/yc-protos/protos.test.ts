@@ -13,8 +13,7 @@ import { folderRow } from '../../../src/providers/yandex/yc/reads.ts';
 import { EVENTS, EVENTS_EDITS, POLICIES, POLICIES_EDITS } from '../../cli/yandex/services/events.ts';
 import { COMMON, COMMON_EDITS, SETTINGS, SETTINGS_EDITS } from '../../cli/yandex/services/settings.ts';
 import {
-  applied,
-  declare,
+  declareServices,
   destroy,
   EDITS,
   EVERYTHING,
@@ -22,7 +21,7 @@ import {
   intercepted,
   MACHINE,
   MACHINE_EDITS,
-  openCloud,
+  openYcWithKnobs,
 } from '../../cli/yandex/services/support.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import { FOLDER } from '../../support/e2e/yandex.ts';
@@ -65,15 +64,15 @@ test.each([
   ['a machine', MACHINE, MACHINE_EDITS],
 ])('the fake answers the life of %s with fields of the protos', { timeout: 120_000 }, async (_, steps, edits) => {
   const [found, seen] = [new Set<string>(), new Set<string>()];
-  const cloud = intercepted(await openCloud({ operationPolls: 0 }), (run) => async (argv, ...rest) => {
+  const cloud = intercepted(await openYcWithKnobs({ operationPolls: 0 }), (run) => async (argv, ...rest) => {
     const result = await run(argv, ...rest);
     const answer: unknown = /^[[{]\s*["{]/.test(result.stdout) ? JSON.parse(result.stdout) : [];
     if (JSON.stringify(answer) !== '[]') for (const misfit of misfitsOfAnswer(argv, answer, seen)) found.add(misfit);
     return result;
   });
   for (const declared of [steps, edited(steps, edits)]) {
-    declare(cloud, declared);
-    await applied(cloud);
+    declareServices(cloud, declared);
+    await cloud.applied();
   }
   expectExit(await destroy(cloud), 0);
   const excused = [...NEWER_THAN_SDK, UNTYPED].map((name) => `${name} does not exist`);

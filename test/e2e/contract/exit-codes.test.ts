@@ -38,7 +38,7 @@ it.concurrent('exit 0 and 2: with --detailed-exitcode a plan with changes is 2, 
   cloud.write({ steps: [SHARED] });
   expect((await cloud.inside.plan()).code).toBe(0);
   expect((await cloud.plan('--detailed-exitcode')).code).toBe(2);
-  expectExit(await cloud.inside.converge(), 0);
+  await cloud.inside.applied();
   expect((await cloud.inside.plan('--detailed-exitcode')).code).toBe(0);
 });
 
@@ -61,7 +61,7 @@ it.concurrent('exit 2: an apply that left a held delete behind, and not one that
   cloud.write({
     steps: [google('list', 'cloudresourcemanager.folders.list', { parent: ORG }, { dry_run: true }), SHARED],
   });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
 });
 
 it.concurrent('exit 3: usage, playbook, config', async () => {
@@ -168,7 +168,7 @@ it.concurrent('exit 5: an ambiguous folder name', async () => {
 it.concurrent('exit 5: a broken chain of the log; nothing is sent', async () => {
   const cloud = await openCloudInside();
   cloud.write({ steps: [SHARED] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.writeText('.infra/eventlog.jsonl', cloud.readText('.infra/eventlog.jsonl').replace('"changed"', '"noop"'));
   cloud.write({ steps: [SHARED, folder('more', { parent: ORG, display_name: '01-more' })] });
   const { plan } = await cloud.plan();

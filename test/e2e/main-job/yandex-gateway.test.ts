@@ -77,14 +77,14 @@ it('is planned, applied in order, left alone, converged after drift, and destroy
     ]),
   });
   expect(cloud.writes).toEqual([]);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expectExit(await cloud.run(['drift']), 0);
   expect(cloud.counts).toEqual(ONE_EACH);
 
   const orphans = await cloud.run(['orphans', 'playbook.yaml']);
   expectExit(orphans, 0);
   cloud.fake.clearCommands();
-  const preview = JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+  const preview = await cloud.json('destroy', 'playbook.yaml');
   expect(preview.summary).toMatchObject({ delete: 6 });
   expect(cloud.writes).toEqual([]);
   expectExit(await cloud.run(['destroy', 'playbook.yaml', '--confirm', preview.digest]), 0);
@@ -117,7 +117,7 @@ it('runs only the fake yc on the emulator, and a plan writes only its plan file'
 
 it('lists a whole folder by kind, including unowned resources', async () => {
   const cloud = await openYcCloudInside();
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const argv = ['inventory', '--provider', 'yandex', '--folder', FOLDER, '--credential', 'sandbox', '--format', 'json'];
   const found = await cloud.run(argv);
   expectExit(found, 0);
@@ -169,7 +169,7 @@ it('doctor checks yc, the folder and read access', async () => {
 
 it('an undeclared resource is an orphan, which a generated playbook removes', async () => {
   const cloud = await openYcCloudInside();
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.gateway((text) => text.slice(0, text.indexOf('  - step: address')));
   const orphans = await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'remove.yaml', '--format', 'json']);
   expectExit(orphans, 2);

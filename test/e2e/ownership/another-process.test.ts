@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { ensureBuilt } from '../../support/cli-process.ts';
 import { expectExit, openCloudInside } from '../../support/e2e/cloud.ts';
-import { drift, founded } from '../../support/e2e/ownership.ts';
+import { driftDocument, founded } from '../../support/e2e/ownership.ts';
 import { changesBetween, treeOf } from '../../support/safety/tree.ts';
 
 beforeAll(ensureBuilt);
@@ -11,7 +11,7 @@ const openFounded = async () => founded(await openCloudInside());
 it("another process reads an apply's log, finds everything in sync, and writes nothing", async () => {
   const cloud = await openFounded();
   const before = treeOf(cloud.folder);
-  const found = await drift(cloud, 'playbook.yaml');
+  const found = await driftDocument(cloud, 'playbook.yaml');
   expectExit(found, 0);
   expect(found.document.summary).toMatchObject({ in_sync: 5, modified: 0, unchecked: 0 });
   expect(cloud.writes).toEqual([]);

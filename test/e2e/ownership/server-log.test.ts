@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { codesOf, expectExit, ORG, openCloudInside, TOKEN } from '../../support/e2e/cloud.ts';
-import { drift, orphans, owned } from '../../support/e2e/ownership.ts';
+import { driftDocument, orphans, owned } from '../../support/e2e/ownership.ts';
 import { folder } from '../../support/e2e/playbooks.ts';
 import { sendJson, startEhdbServer, tierRow } from '../../support/ehdb/server.ts';
 import { startLimitWhen } from '../../support/time-limits.ts';
@@ -28,7 +28,10 @@ it("reads who owns what from a NoETL server, with the caller's token for it", as
   const cloud = await cloudWithFolder();
   const server = await startEhdbServer({ rows: [ROW] });
   const log = ['--eventlog', server.origin];
-  expect((await drift(cloud, 'playbook.yaml', ...log)).document.summary).toMatchObject({ in_sync: 1, untracked: 0 });
+  expect((await driftDocument(cloud, 'playbook.yaml', ...log)).document.summary).toMatchObject({
+    in_sync: 1,
+    untracked: 0,
+  });
   expectExit(await orphans(cloud, 'playbook.yaml', ...log), 0);
   const ended = await cloud.run(['log', 'owned', '--endpoint', cloud.emulator.url, ...log], {
     INFRA_EVENTLOG_TOKEN: TOKEN,

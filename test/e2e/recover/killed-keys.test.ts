@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { expectExit, ORG, openCloud } from '../../support/e2e/cloud.ts';
-import { declare, expectSettled, keyInSecret, liveKeys, storedKey } from '../../support/e2e/keys.ts';
+import { expectSettled, keyInSecret, liveKeys, storedKey } from '../../support/e2e/keys.ts';
 import { applySteps } from '../../support/e2e/resources.ts';
 
 it.each([
@@ -15,7 +15,7 @@ it.each([
     const cloud = await openCloud({ seed: { projects: [{ projectId: 'acme-logs', parent: ORG }] } });
     const { inside } = cloud;
     await applySteps(inside, storedKey(1));
-    declare(cloud, storedKey(2));
+    cloud.declare(storedKey(2));
     const { plan } = await inside.plan();
     cloud.resetRequests();
     cloud.emulator.addFault({ method, path, nth: 1, action: { kind } });

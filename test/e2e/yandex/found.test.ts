@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
+import { stepAt } from '../../support/e2e/cloud.ts';
 import { openYcCloudInside, type YcCloud } from '../../support/e2e/yandex.ts';
 
 async function destroyed(cloud: YcCloud) {
@@ -18,7 +18,7 @@ describe('a pre-existing resource', () => {
         `$1resource_id: ${id}\n$&`,
       ),
     );
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     const facts = cloud.rows.flatMap((row) => (row['type'] === 'provider.fact' ? [row['provider_fact']] : []));
     expect(facts).toMatchObject([{ resource_id: id, origin: 'adopted' }]);
     const { plan } = await destroyed(cloud);
@@ -27,7 +27,7 @@ describe('a pre-existing resource', () => {
 
   it('with deletion protection blocks its deletion in the plan, whatever uses it', async () => {
     const cloud = await openYcCloudInside();
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     const address = Object.values(cloud.fake.state().resources.address)[0];
     await cloud.yc('vpc', 'address', 'update', '--id', address?.id ?? '', '--deletion-protection');
     const { code, plan } = await destroyed(cloud);

@@ -75,7 +75,7 @@ describe('user data', () => {
     const cloud = await openYcCloudInside();
     named(cloud, 'data.json', GOOD);
     cloud.writeText('data.json', GOOD);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     rmSync(join(cloud.folder, 'data.json'));
     const planned = await cloud.run(['destroy', 'playbook.yaml', '--format', 'json']);
     expectExit(planned, 0);

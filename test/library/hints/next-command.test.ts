@@ -4,7 +4,7 @@ import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { flagsFrom } from '../../../src/library/flags.ts';
 import { completeAdvice, completeHints } from '../../../src/library/hints/next-command.ts';
 import { wrap } from '../../../src/views/text.ts';
-import { expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
+import { ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { google, grant } from '../../support/e2e/playbooks.ts';
 
 const run = { host: { cwd: '/' }, flags: { ...flagsFrom(() => undefined), emulator: true, eventlog: 'my log' } };
@@ -42,7 +42,7 @@ it('the commands of a clean-up playbook and of a hint stay on the emulator and i
   const write = (role: string) =>
     cloud.write({ steps: [grant('g', { organization: ORG, role, member: 'user:ann@acme.example' })] });
   write('roles/owner');
-  expectExit(await cloud.converge(...flags), 0);
+  await cloud.applied(...flags);
   write('roles/viewer');
   const { stdout } = await cloud.run(['orphans', 'playbook.yaml', ...flags, '--plan-destroy', 'to go.yaml']);
   expect(stdout).toContain(`infra plan 'to go.yaml' ${FLAGS}\n`);
@@ -54,7 +54,7 @@ it('quotes the URN of a protected resource that may be the one to delete', async
   const cloud = await openCloudInside({ seed: { projects: [{ projectId: 'acme-web', number: '4711', parent: ORG }] } });
   const member = 'principalSet://iam.googleapis.com/projects/4711/locations/global/workloadIdentityPools/pool/*';
   cloud.write({ steps: [grant('ci', { project_id: '4711', role: 'roles/viewer', member }, { protect: true })] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.write({ steps: [google('gone', 'cloudresourcemanager.projects.delete', { project_id: 'acme-web' })] });
   cloud.deny('/projects/');
   expect((await cloud.plan()).plan.steps[0]?.diagnostics[0]?.hint).toMatch(/infra forget 'google:[^']+\*[^']*'/);

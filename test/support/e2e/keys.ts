@@ -56,5 +56,3 @@ export async function strangersKey(cloud: Cloud): Promise<string> {
   const made = await cloud.outOfBand('POST', `/v1/${KEYS}`, {}, 'iam');
   return String(Object(made).name).replace(/.*\//, '');
 }
-
-export { declare } from './verbs.ts';

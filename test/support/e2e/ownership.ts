@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import type { AnyCloud } from './any-cloud.ts';
-import { ACCOUNT, type Cloud, expectExit, ORG, parsed } from './cloud.ts';
+import { ACCOUNT, type Cloud, ORG, parsed } from './cloud.ts';
 import { applySchema, diagnosticSchema, planSchema, undeclaredSchema } from './contract.ts';
 import { enable, folder, grant, link, project } from './playbooks.ts';
 
@@ -105,20 +105,22 @@ export const verbPlanSchema = planSchema.extend({ command: verbs });
 export const verbReportSchema = applySchema.extend({ command: verbs });
 
 /** Runs a verb that answers with one JSON object. */
-export async function json<T>(cloud: AnyCloud, schema: { parse(value: unknown): T }, ...argv: readonly string[]) {
+export async function documentOf<T>(cloud: AnyCloud, schema: { parse(value: unknown): T }, ...argv: readonly string[]) {
   const ended = await cloud.run([...argv, '--format', 'json']);
   return { ...ended, document: parsed(ended, schema) };
 }
 
-export const drift = (cloud: Cloud, ...argv: readonly string[]) => json(cloud, driftSchema, 'drift', ...argv);
-export const orphans = (cloud: Cloud, ...argv: readonly string[]) => json(cloud, orphansSchema, 'orphans', ...argv);
+export const driftDocument = (cloud: Cloud, ...argv: readonly string[]) =>
+  documentOf(cloud, driftSchema, 'drift', ...argv);
+export const orphans = (cloud: Cloud, ...argv: readonly string[]) =>
+  documentOf(cloud, orphansSchema, 'orphans', ...argv);
 export const owned = (cloud: Cloud, ...argv: readonly string[]) =>
-  json(cloud, ownedSchema, 'log', 'owned', '--endpoint', cloud.emulator.url, ...argv);
+  documentOf(cloud, ownedSchema, 'log', 'owned', '--endpoint', cloud.emulator.url, ...argv);
 
 /** Plans a verb and confirms its digest; returns both results. */
 export async function confirmed(cloud: Cloud, verb: 'adopt' | 'destroy', ...argv: readonly string[]) {
-  const planned = await json(cloud, verbPlanSchema, verb, ...argv);
-  const done = await json(cloud, verbReportSchema, verb, ...argv, '--confirm', planned.document.digest ?? '');
+  const planned = await documentOf(cloud, verbPlanSchema, verb, ...argv);
+  const done = await documentOf(cloud, verbReportSchema, verb, ...argv, '--confirm', planned.document.digest ?? '');
   return { planned, done };
 }
 
@@ -139,7 +141,7 @@ const STEPS = [
 /** Applies STEPS to the cloud as the stack prod. */
 export async function founded(cloud: Cloud): Promise<Cloud> {
   cloud.write({ defaults: { stack: 'prod' }, steps: STEPS });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.resetRequests();
   return cloud;
 }

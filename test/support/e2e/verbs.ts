@@ -1,5 +1,4 @@
 import { expect } from 'vitest';
-import type { AnyCloud } from './any-cloud.ts';
 import { type Cloud, expectExit, ORG } from './cloud.ts';
 import type { Step } from './playbooks.ts';
 
@@ -16,7 +15,7 @@ export async function refusalOf(cloud: Cloud, steps: readonly Step[], ...flags: 
 }
 
 /** Runs `destroy` or `adopt` with its own digest, and returns the writes. */
-export async function confirmed(cloud: Cloud, verb: 'destroy' | 'adopt', code = 0): Promise<readonly string[]> {
+export async function confirmedWrites(cloud: Cloud, verb: 'destroy' | 'adopt', code = 0): Promise<readonly string[]> {
   const { digest } = JSON.parse((await cloud.run([verb, 'playbook.yaml', '--format', 'json'])).stdout);
   cloud.resetRequests();
   expectExit(await cloud.run([verb, 'playbook.yaml', '--confirm', digest]), code);
@@ -37,8 +36,3 @@ export async function expectGuarded(cloud: Cloud, step: Step): Promise<void> {
   expect(failure.diagnostics).toMatchObject([{ code: 'GUARD', detail: expect.stringContaining('belongs to') }]);
   expect(cloud.writes).toEqual([]);
 }
-
-export const json = (cloud: AnyCloud, line: string, ...words: readonly string[]) => cloud.json(line, ...words);
-export const report = (cloud: AnyCloud, line: string, ...words: readonly string[]) => cloud.report(line, ...words);
-export const drift = (cloud: AnyCloud, ...flags: readonly string[]) => cloud.drift(...flags);
-export const declare = (cloud: Cloud, ...parts: Parameters<Cloud['declare']>) => cloud.declare(...parts);

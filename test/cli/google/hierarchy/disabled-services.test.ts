@@ -24,7 +24,7 @@ const withServices = rewinding(async () => {
       enable('apis', { project_id: 'acme-web', services: SERVICES }),
     ],
   });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.resetRequests();
   return cloud;
 });
@@ -70,7 +70,7 @@ it('a service in use is disabled only with --allow-used-services, and the plan s
 it('plan, destroy and exec warn of steps that stop workloads', async () => {
   const cloud = await openCloudInside({ seed: { projects: [{ projectId: 'acme-web', parent: ORG }] } });
   cloud.write({ steps: [link('billing', { project_id: 'acme-web', billing_account: ACCOUNT })] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout).toContain('STOPS_WORKLOADS');
   cloud.write({ steps: [google('unlink', 'cloudbilling.projects.unlink', { project_id: 'acme-web' })] });
   expect(stepAt((await cloud.plan()).plan, 'unlink').diagnostics).toMatchObject([{ code: 'STOPS_WORKLOADS' }]);

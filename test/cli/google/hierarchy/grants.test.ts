@@ -30,7 +30,7 @@ it.concurrent('conditional bindings are read and written with version 3, and kep
   const cloud = await openCloudInside({ seed: SEED });
   const before = cloud.policyOf(ORG);
   cloud.write({ steps: [grant('team', { organization: ORG, role: 'roles/viewer', member: TEAM })] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   for (const read of cloud.emulator.requests.filter(({ path }) => path.endsWith(':getIamPolicy')))
     expect(read.body).toEqual({ options: { requestedPolicyVersion: 3 } });
   const { policy, updateMask } = sentPolicy(cloud.emulator.requests);

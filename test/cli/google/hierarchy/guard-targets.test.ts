@@ -57,7 +57,7 @@ const member = (name: string) =>
 async function openWorld(...steps: readonly Step[]): Promise<Cloud> {
   const cloud = await openCloudInside({ seed: WORLD });
   cloud.write({ steps });
-  if (steps.length > 0) expectExit(await cloud.converge(), 0);
+  if (steps.length > 0) await cloud.applied();
   cloud.resetRequests();
   return cloud;
 }
@@ -110,7 +110,7 @@ it.concurrent('a bucket is judged by the project that has it, whatever project i
 it.concurrent('a grant on a bucket that the run creates relies on the check of that create', async () => {
   const cloud = await openWorld();
   cloud.write({ steps: [bucket('acme-shop'), admin()], defaults: { guard: GUARD } });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
 });
 
 it.concurrent('a grant is refused on a bucket that an unguarded step creates elsewhere', async () => {
@@ -118,7 +118,7 @@ it.concurrent('a grant is refused on a bucket that an unguarded step creates els
   cloud.write({ steps: [bucket('their-web'), admin({}, { guard: GUARD })] });
   expect(await refused(cloud)).toEqual(['admin']);
   cloud.write({ steps: [bucket('acme-shop'), admin({}, { guard: GUARD })] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
 });
 
 describe('beside an unguarded step that moves something out of the organisation', () => {
@@ -136,7 +136,7 @@ describe('beside an unguarded step that moves something out of the organisation'
   it('a write elsewhere goes on', async () => {
     const cloud = await openWorld();
     cloud.write({ steps: [movedFolder, folder('team', { display_name: 'team', parent: ORG }, { guard: GUARD })] });
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
   });
 });
 
@@ -158,9 +158,9 @@ describe.concurrent.each([GUARD, { require_org_display_name: 'acme.example' }])(
       [group('C0acme', 'Second'), member('ada'), member('bob')],
     ]) {
       cloud.write({ steps, defaults: { guard } });
-      expectExit(await cloud.converge(), 0);
+      await cloud.applied();
     }
-    const { digest } = JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+    const { digest } = await cloud.json('destroy', 'playbook.yaml');
     expectExit(await cloud.run(['destroy', 'playbook.yaml', '--confirm', digest]), 0);
   });
 
@@ -187,7 +187,7 @@ it.concurrent('a deny policy is judged by the container in its name', async () =
   cloud.write(denying('their-web'));
   expect(await refused(cloud)).toEqual(['deny']);
   cloud.write(denying('acme-shop'));
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
 });
 
 it.concurrent('a workforce pool is made and edited under the guard of its organisation', async () => {
@@ -195,7 +195,7 @@ it.concurrent('a workforce pool is made and edited under the guard of its organi
   for (const description of ['First', 'Second']) {
     const input = { name: 'locations/global/workforcePools/acme-staff', parent: ORG, description };
     cloud.write({ steps: [google('pool', 'iam.workforcePools.ensure', input)], defaults: { guard: GUARD } });
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
   }
 });
 

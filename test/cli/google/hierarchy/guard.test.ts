@@ -184,7 +184,7 @@ it.concurrent('a project that lives in another organisation is not changed under
 it.concurrent('resources inside the guard pass, under exec too; an unverifiable guard refuses', async () => {
   const guard = { ...GUARD, require_org_display_name: 'acme.example' };
   const cloud = await guarded([folder('s', { parent: ORG, display_name: '00-shared' }, { dry_run: false })], guard);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.write({
     steps: [folder('t', { parent: ORG, display_name: '01-more' }, { dry_run: false })],
     defaults: { guard: { ...guard, require_org_display_name: 'wrong.example' } },

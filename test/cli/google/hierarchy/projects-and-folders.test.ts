@@ -59,7 +59,7 @@ it.concurrent('a folder whose rename succeeds and whose move is refused exits 7,
   cloud.write({
     steps: [folder('a', { parent: ORG, display_name: 'a' }), folder('f', { parent: ORG, display_name: 'one' })],
   });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const was = { parent: ORG, display_name: 'one' };
   cloud.write({
     steps: [
@@ -197,7 +197,7 @@ it.concurrent('a resource whose parent was renamed is recorded under its new URN
   const cloud = await openCloudInside();
   const inner = folder('inner', { parent: '{{ steps.outer.resource.name }}', display_name: 'inner' });
   cloud.write({ steps: [folder('outer', { parent: ORG, display_name: 'outer' }), inner] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const { name } = cloud.folderNamed('inner');
   cloud.write({
     steps: [folder('outer', { parent: ORG, display_name: 'shell', was: { display_name: 'outer' } }), inner],
@@ -217,7 +217,7 @@ it.concurrent("labels merge: others' labels stay; labels_authoritative replaces"
   });
   const input = { project_id: 'acme-web', parent: 'folders/1', labels: { team: 'web' } };
   cloud.write({ steps: [project('web', input)] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(cloud.projectOf('acme-web').labels).toEqual({ theirs: 'x', team: 'web' });
   expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
   cloud.write({ steps: [project('web', { ...input, labels_authoritative: true })] });

@@ -122,7 +122,7 @@ it.concurrent('a service with dependants is not disabled, and the plan names the
   cloud.resetRequests();
   const both = await cloud.plan();
   expect(stepAt(both.plan, 'compute').diagnostics.map(({ severity }) => severity)).toEqual(['warning', 'note']);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(cloud.writes).toEqual([
     'POST /v1/projects/acme-web/services/container.googleapis.com:disable',
     'POST /v1/projects/acme-web/services/compute.googleapis.com:disable',
@@ -166,7 +166,7 @@ it.concurrent('an unlink step leaves a link to an unrecorded account alone, unle
     },
   });
   cloud.write({ steps: [link('money', { project_id: 'acme-web', billing_account: ACCOUNT })] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   await cloud.outOfBand('PUT', '/v1/projects/acme-web/billingInfo', { billingAccountName: other });
   cloud.write({ steps: [google('cut', 'cloudbilling.projects.unlink', { project_id: 'acme-web' })] });
   const { plan } = await cloud.plan();
@@ -179,7 +179,7 @@ it.concurrent('an unlink step leaves a link to an unrecorded account alone, unle
   cloud.write({
     steps: [google('cut', 'cloudbilling.projects.unlink', { project_id: 'acme-web', billing_account: other })],
   });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(cloud.projectOf('acme-web').billingAccountName).toBe('');
 });
 
@@ -320,6 +320,6 @@ it.concurrent('an operation that is done at once, or without a name, is not poll
       enable('api', { project_id: 'acme-web', service: 'iap.googleapis.com' }),
     ],
   });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(cloud.requests.filter((request) => request.includes('operations'))).toEqual([]);
 });

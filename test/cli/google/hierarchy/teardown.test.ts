@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type Cloud, codesOf, expectExit, ORG } from '../../../support/e2e/cloud.ts';
-import { confirmed, json, owned, verbPlanSchema } from '../../../support/e2e/ownership.ts';
+import { confirmed, documentOf, owned, verbPlanSchema } from '../../../support/e2e/ownership.ts';
 import { folder, google, grant, project } from '../../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../support/e2e/resources.ts';
 import { rewinding } from '../../shared-set-up.ts';
@@ -10,7 +10,8 @@ const emptyProject = rewinding(() => openProject());
 const FREE = { protect: false };
 const RESTRICTED = { origin: 'platform', reason: 'production', restrictions: ['resourcemanager.projects.delete'] };
 const lien = (parent: string) => google('lien', 'cloudresourcemanager.liens.ensure', { parent, ...RESTRICTED });
-const destroyPlan = async (cloud: Cloud) => (await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml')).document;
+const destroyPlan = async (cloud: Cloud) =>
+  (await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml')).document;
 
 async function expectDestroyed(cloud: Cloud) {
   expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml')).done, 0);
@@ -32,7 +33,7 @@ describe('a lien', () => {
     const other = folder('other', { parent: ORG, display_name: 'other' });
     await applySteps(cloud, [other, shop, lien(parent)]);
     cloud.write({ steps: [other], defaults: { stack: 'prod', reconcile: 'enforce', poll: { interval_ms: 1 } } });
-    expectExit(await cloud.converge('--prune'), 0);
+    await cloud.applied('--prune');
     expect((await owned(cloud)).stdout).not.toContain('acme-shop');
   });
 
@@ -80,6 +81,6 @@ describe("a folder's last administrators", () => {
     expect(lockouts(await destroyPlan(cloud))).toHaveLength(2);
     cloud.write({ steps: [team], defaults: { stack: 'prod', reconcile: 'enforce', poll: { interval_ms: 1 } } });
     expect(lockouts((await cloud.plan('--prune')).plan)).toHaveLength(2);
-    expectExit(await cloud.converge('--prune', '--allow-self-lockout'), 0);
+    await cloud.applied('--prune', '--allow-self-lockout');
   });
 });

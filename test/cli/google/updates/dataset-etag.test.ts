@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { expectExit, ORG, openCloudInside } from '../../../support/e2e/cloud.ts';
+import { ORG, openCloudInside } from '../../../support/e2e/cloud.ts';
 import { google } from '../../../support/e2e/playbooks.ts';
 import { heldClock } from '../../../support/time-limits.ts';
 
@@ -11,7 +11,7 @@ test("an update does not overwrite a dataset's edit that lands just before it", 
   const clock = heldClock();
   const cloud = await openCloudInside({ clock, seed: { projects: [{ projectId: 'acme-data', parent: ORG }] } });
   cloud.write({ steps: [dataset('first')] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.write({ steps: [dataset('second')] });
   const { plan } = await cloud.plan();
   cloud.emulator.addFault({ method: 'PATCH', nth: 1, action: { kind: 'delay', delayMs: 1 } });

@@ -81,7 +81,7 @@ it("names a group's security label as permanent", async () => {
     cloud.write({ steps: [google('group', 'cloudidentity.groups.ensure', input)] });
   };
   declareGroup('discussion_forum');
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   declareGroup('discussion_forum', 'security');
   expect(stepAt((await cloud.plan()).plan, 'group').dangers).toEqual(['irreversible']);
 });

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../../support/e2e/cloud.ts';
 import { google } from '../../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../support/e2e/resources.ts';
-import { drift } from '../../../support/e2e/verbs.ts';
 import { rewinding } from '../../shared-set-up.ts';
 
 const TOPIC = `${PROJECT}/topics/audit`;
@@ -26,8 +25,8 @@ it('names a dropped field in every plan and drift, until a prune clears it', asy
   await applySteps(cloud, topic({ labels: { a: 'b' } }));
   const dropped = [{ path: 'messageRetentionDuration', actual: '900s' }];
   expect(JSON.parse((await plan(cloud, '--format', 'json')).stdout).steps[0].dropped).toEqual(dropped);
-  expect(JSON.parse((await drift(cloud, '--format', 'json')).stdout).resources[0].dropped).toEqual(dropped);
-  for (const ended of [await plan(cloud, '--detailed-exitcode'), await drift(cloud)]) {
+  expect(JSON.parse((await cloud.drift('--format', 'json')).stdout).resources[0].dropped).toEqual(dropped);
+  for (const ended of [await plan(cloud, '--detailed-exitcode'), await cloud.drift()]) {
     expectExit(ended, 0);
     expect(ended.stdout).toMatch(/messageRetentionDuration left the\s+playbook[\s\S]*900s/);
   }
@@ -113,7 +112,7 @@ it('tells a cleared field once, and names no --prune, under dropped_fields: clea
   await applySteps(cloud, topic({ kmsKeyName: 'key', messageStoragePolicy: storage }));
   await applySteps(cloud, topic());
   cloud.write({ steps: topic(), defaults: { stack: 'prod', ...clear } });
-  const [planned, drifted] = [(await plan(cloud)).stdout, (await drift(cloud)).stdout];
+  const [planned, drifted] = [(await plan(cloud)).stdout, (await cloud.drift()).stdout];
   expect(planned.match(/messageStoragePolicy/g)).toHaveLength(1);
   expect(planned).toMatch(/kmsKeyName left the\s+playbook/);
   expect(drifted.replace(/\s+/g, ' ')).toContain('The next apply clears it.');
@@ -125,7 +124,7 @@ it("learns Google's spelling of a text, and warns once", async () => {
   declareWithTwoPolls(cloud, topic({ kmsKeyName: 'Key' }));
   const { report } = await applyAnswered(cloud, { kmsKeyName: 'key' });
   expect(stepAt(report, 'it')).toMatchObject({ outcome: 'changed', diagnostics: [{ code: 'SPELLING_LEARNED' }] });
-  for (const ended of [await plan(cloud, '--detailed-exitcode', '-v'), await drift(cloud, '-v')]) {
+  for (const ended of [await plan(cloud, '--detailed-exitcode', '-v'), await cloud.drift('-v')]) {
     expectExit(ended, 0);
     expect(ended.stdout).toMatch(/Google normalises Key to key[\s\S]*1 normalised value/);
   }
@@ -168,7 +167,7 @@ it('prints one line for a changed image, and the changed lines of a long text', 
     headers: { authorization: 'Bearer pipeline', 'x-forwarded-host': 'run.googleapis.com' },
     body: JSON.stringify(fields('b')),
   });
-  for (const { stdout } of [planned, await drift(cloud)]) {
+  for (const { stdout } of [planned, await cloud.drift()]) {
     expect(stdout).toMatch(/description:\n +- 2 \| a\n +\+ 2 \| b\n +template.containers\[app\].image: a → b\n/);
     expect(stdout).not.toMatch(/serve|three/);
   }

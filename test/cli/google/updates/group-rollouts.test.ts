@@ -54,7 +54,7 @@ describe('a roll-out that waits for a person', () => {
     const { cloud } = await open();
     declareRelease(cloud, 2);
     expect(stepAt((await cloud.plan()).plan, 'group').diagnostics).toMatchObject([{ code: 'ACTION_NEEDED' }]);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     const drift = await cloud.run(['drift', 'playbook.yaml']);
     expectExit(drift, 0);
     expect(drift.stdout + drift.stderr).toContain('ACTION_NEEDED');
@@ -89,7 +89,7 @@ describe('a roll-out that waits for a person', () => {
     expect(drift.stdout + drift.stderr).toContain('per-instance');
     declareRelease(cloud, 1, PROACTIVE);
     expect(stepAt((await cloud.plan()).plan, 'group').dangers).toEqual(['stopped-workload']);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect((await release(cloud, 1, PROACTIVE)).told).toEqual([]);
   });
 

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../../../support/e2e/cloud.ts';
-import { declare } from '../../../support/e2e/keys.ts';
 import { google } from '../../../support/e2e/playbooks.ts';
 import { applySteps, PROJECT } from '../../../support/e2e/resources.ts';
 import { openWorkload } from '../../../support/e2e/workloads.ts';
@@ -236,13 +235,13 @@ it('detaches a disk before it prunes it, and deletes none that stays attached', 
   const machine = (...disks: object[]) =>
     google('it', 'compute.instances.ensure', { name: `${PROJECT}/${ZONE}/instances/app`, ...MACHINE, disks });
   await applySteps(cloud, [NETWORK, data, machine(boot(), disk('a'))]);
-  declare(cloud, [NETWORK, machine(boot(), disk('a'))]);
+  cloud.declare([NETWORK, machine(boot(), disk('a'))]);
   cloud.resetRequests();
   await cloud.converge('--prune');
   expect(cloud.writes.filter((write) => write.endsWith('/disks/a'))).toEqual([]);
-  declare(cloud, [NETWORK, machine(boot())]);
+  cloud.declare([NETWORK, machine(boot())]);
   cloud.resetRequests();
-  expectExit(await cloud.converge('--prune'), 0);
+  await cloud.applied('--prune');
   expect(cloud.writes.map((write) => write.replace(/ .*\//, ' '))).toEqual(['POST detachDisk', 'DELETE a']);
 });
 

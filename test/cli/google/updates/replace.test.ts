@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { type Cloud, expectExit, ORG, stepAt } from '../../../support/e2e/cloud.ts';
 import { google, project, type Step } from '../../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../support/e2e/resources.ts';
-import { declare } from '../../../support/e2e/verbs.ts';
 import { rewinding } from '../../shared-set-up.ts';
 
 const TOPIC = `${PROJECT}/topics/audit`;
@@ -50,7 +49,7 @@ async function expectBlocked(cloud: Cloud, code: string, words: string): Promise
 describe('--replace', () => {
   it('deletes and then creates, with an intent and a fact each', async () => {
     const cloud = await withZone();
-    declare(cloud, [zone('b.example.')]);
+    cloud.declare([zone('b.example.')]);
     const { plan } = await cloud.plan(...REPLACE);
     expect(plan.summary).toMatchObject({ replace: 1, create: 0, delete: 0 });
     expect(plan.steps).toMatchObject([{ change: 'replace', would_call: [{ method: 'DELETE' }, { method: 'POST' }] }]);
@@ -151,7 +150,7 @@ describe('--replace', () => {
   it('resumes operations that were left running', async () => {
     const cloud = await openProject(3);
     await applySteps(cloud, [network]);
-    declare(cloud, [network], { poll: { interval_ms: 1, max_attempts: 1 } });
+    cloud.declare([network], { poll: { interval_ms: 1, max_attempts: 1 } });
     cloud.resetRequests();
     let applied = await cloud.converge(...REPLACE);
     expect(applied.report.steps).toMatchObject([{ outcome: 'pending' }]);
@@ -165,7 +164,7 @@ describe('--replace', () => {
 describe('a changed fixed field', () => {
   it('blocks the step, and the hint offers the flag', async () => {
     const cloud = await withZone();
-    declare(cloud, [zone('b.example.')]);
+    cloud.declare([zone('b.example.')]);
     expect(stepAt((await cloud.plan()).plan, 'it').diagnostics[0]?.hint).toContain('--replace it');
   });
 
@@ -215,7 +214,7 @@ describe('grants', () => {
 
   it('are pruned after the replacement', async () => {
     const cloud = await withGrant();
-    declare(cloud, [topic()]);
+    cloud.declare([topic()]);
     const { report } = await cloud.converge(...REPLACE, '--prune');
     expect(report.steps.map(({ outcome }) => outcome)).toEqual(['changed', 'absent']);
   });
@@ -269,7 +268,7 @@ describe('a replacement is blocked', () => {
 
   it('by a declared user only once that exists', async () => {
     const cloud = await withTopic();
-    declare(cloud, [topic(), subscription]);
+    cloud.declare([topic(), subscription]);
     expect((await cloud.plan(...REPLACE)).plan.summary).toMatchObject({ replace: 1, create: 1 });
     await cloud.outOfBand('PUT', `/v1/${PROJECT}/subscriptions/all`, { topic: TOPIC });
     await expectBlocked(cloud, 'NOT_REPLACEABLE', 'subscriptions/all');
@@ -278,12 +277,12 @@ describe('a replacement is blocked', () => {
   it('unless the stack made it', async () => {
     const cloud = await openProject();
     await cloud.outOfBand('PUT', `/v1/${TOPIC}`, {});
-    declare(cloud, [topic()]);
+    cloud.declare([topic()]);
     await expectBlocked(cloud, 'NOT_OURS', 'does not show');
     await cloud.converge();
     await expectBlocked(cloud, 'NOT_OURS', 'found as declared');
     expect((await cloud.plan(...REPLACE, '--include-found')).plan.summary).toMatchObject({ replace: 1 });
-    declare(cloud, [topic()], { stack: 'other' });
+    cloud.declare([topic()], { stack: 'other' });
     await expectBlocked(cloud, 'NOT_OURS', '"prod" owns it');
   });
 
@@ -312,7 +311,7 @@ describe('a replacement is blocked', () => {
 
   it('when the create lacks an input', async () => {
     const cloud = await withZone();
-    declare(cloud, [zone()]);
+    cloud.declare([zone()]);
     await expectBlocked(cloud, 'NOT_REPLACEABLE', 'needs dnsName');
   });
 
@@ -321,7 +320,7 @@ describe('a replacement is blocked', () => {
     const object = (input = {}) =>
       google('it', 'storage.buckets.objects.ensure', { bucket: 'acme-files', name: 'a', ...input }, { protect: false });
     const cloud = await given(bucket, object({ content: 'text' }));
-    declare(cloud, [bucket, object()]);
+    cloud.declare([bucket, object()]);
     await expectBlocked(cloud, 'NOT_REPLACEABLE', 'needs content');
   });
 });
@@ -339,7 +338,7 @@ describe('records that cannot exist together', () => {
 
   async function editedTo(...steps: readonly Step[]): Promise<Cloud> {
     const cloud = await withRecord();
-    declare(cloud, [zone('a.example.'), ...steps]);
+    cloud.declare([zone('a.example.'), ...steps]);
     return cloud;
   }
 

@@ -132,7 +132,7 @@ it("leaves the revert of a pool's upgrade open, and says how to send it", async 
   );
   const hint = expect.stringContaining('autoUpgrade: false');
   expect((await plan({ version: older })).diagnostics).toMatchObject([{ code: 'ACTION_NEEDED', hint }]);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const detail = expect.not.stringContaining('Google sets it');
   expect((await plan({ version: older })).diagnostics).toMatchObject([{ detail, hint }]);
   expect(await plan({ version: older, management: { autoUpgrade: false } })).toHaveProperty('diff.version');
@@ -233,7 +233,7 @@ describe('a field that leaves a notification', () => {
     [{ custom_attributes: { team: 'shop' } }, { custom_attributes: null }],
   ])('makes a new one from %j to %j', async (first, second) => {
     const cloud = await edited(first, second);
-    expectExit(await cloud.converge('--prune'), 0);
+    await cloud.applied('--prune');
     const live = await cloud.outOfBand('GET', '/storage/v1/b/acme-up/notificationConfigs');
     expect(live).toMatchObject({ items: [expect.not.objectContaining(first)] });
   });

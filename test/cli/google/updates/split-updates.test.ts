@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { stepAt } from '../../../support/e2e/cloud.ts';
-import { declare } from '../../../support/e2e/keys.ts';
 import { google } from '../../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../support/e2e/resources.ts';
 import { openWorkload } from '../../../support/e2e/workloads.ts';
@@ -57,7 +56,7 @@ describe('a Cloud SQL instance', () => {
       );
     const cloud = await openProject();
     const planned = async (...steps: ReturnType<typeof version>) => {
-      declare(cloud, steps);
+      cloud.declare(steps);
       return stepAt((await cloud.plan()).plan, 'it');
     };
     await applySteps(cloud, [...version(1), instance()]);
@@ -129,7 +128,7 @@ it("sends a view's columns after its create, and with each new query", async () 
   expect(writes.map(({ body }) => Object(body).schema)).toEqual([undefined, schema()]);
   expect(stepAt(plan, 'it').would_call).toHaveLength(2);
   expect((await applySteps(cloud, steps('SELECT 2'))).writes).toMatchObject([{ body: { schema: schema() } }]);
-  declare(cloud, steps('SELECT 2', 'REQUIRED'));
+  cloud.declare(steps('SELECT 2', 'REQUIRED'));
   expect(stepAt((await cloud.plan()).plan, 'it')).toMatchObject(blockedBy('NULLABLE'));
 });
 
@@ -143,7 +142,7 @@ it("locks no bucket's retention policy, and accepts one that is locked", async (
     }),
   ];
   const planLock = async () => {
-    declare(cloud, bucket({ isLocked: true }));
+    cloud.declare(bucket({ isLocked: true }));
     return stepAt((await cloud.plan()).plan, 'it');
   };
   expect(await planLock()).toMatchObject(blockedBy('without isLocked'));

@@ -197,7 +197,7 @@ describe('replace_on', () => {
       .soft(stepAt((await cloud.plan()).plan, 'other').diagnostics[0]?.hint)
       .toContain('replace_on: [disks.source]');
     cloud.write({ steps: steps('two', { replace_on: ['disks.source'] }), defaults: { stack: 'prod' } });
-    expectExit(await cloud.converge('--prune'), 0);
+    await cloud.applied('--prune');
     const disks = await cloud.outOfBand('GET', `/compute/v1/${PROJECT}/${ZONE}/disks`);
     expect(disks).toMatchObject({ items: [{ name: 'two' }] });
   });

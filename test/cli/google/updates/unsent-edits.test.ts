@@ -155,7 +155,7 @@ describe('protection', () => {
     const cloud = await edited([topic({}, { protect: true })], [topic()]);
     cloud.write({ steps: [topic()], defaults: { stack: 'dev' } });
     expect(await named(cloud)).toEqual([]);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     expect(await named(cloud)).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { type Cloud, expectExit, openCloudInside } from '../../../support/e2e/cloud.ts';
-import { adopt, report } from '../../watching/support.ts';
+import { adopt } from '../../watching/support.ts';
 import { PROJECT, type Project } from './project.ts';
 
 const DENIED = { kind: 'respond', status: 403, body: { error: { code: 403, message: 'No.' } } } as const;
@@ -20,7 +20,7 @@ export async function become(cloud: Cloud, project: Project, hasSearch = true): 
 }
 
 export function discover(cloud: Cloud, line: string) {
-  return report(cloud, `${line} --from ${PROJECT} --credential me --endpoint ${cloud.emulator.url}`);
+  return cloud.report(`${line} --from ${PROJECT} --credential me --endpoint ${cloud.emulator.url}`);
 }
 
 /** Writes playbook.yaml. */
@@ -43,8 +43,8 @@ export async function firstRun(cloud: Cloud, flags = '--kind all --short') {
 
 /** One line for each finding of `drift --grants` and of `orphans` with these flags. */
 export async function findings(cloud: Cloud, flags = '--unmanaged'): Promise<readonly string[]> {
-  const { resources, grants } = await report(cloud, 'drift playbook.yaml --grants');
-  const orphans = await report(cloud, `orphans playbook.yaml ${flags}`);
+  const { resources, grants } = await cloud.report('drift playbook.yaml --grants');
+  const orphans = await cloud.report(`orphans playbook.yaml ${flags}`);
   type Entry = Record<string, string>;
   return [
     ...resources.flatMap(({ urn, drift, fields }: Entry) => (drift === 'in_sync' ? [] : `${urn} ${drift} ${fields}`)),

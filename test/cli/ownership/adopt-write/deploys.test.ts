@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ACCOUNT_ID, expectExit } from '../../../support/e2e/cloud.ts';
-import { applied, playbook, reviewAndWrite } from './support.ts';
+import { openAppliedFiles, playbook, reviewAndWrite } from './support.ts';
 
 const NAME = 'projects/acme-shop/locations/europe-west1/services/api';
 const STEPS = `  - { step: billing, action: google.cloudbilling.projects.link, input: { project_id: acme-shop, billing_account: ${ACCOUNT_ID} } }
@@ -15,7 +15,7 @@ const STEPS = `  - { step: billing, action: google.cloudbilling.projects.link, i
 `;
 
 async function service() {
-  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, STEPS, '{ project: acme-shop }') }));
+  const cloud = await openAppliedFiles((own) => ({ 'playbook.yaml': playbook(own, STEPS, '{ project: acme-shop }') }));
   const deploy = (tag: number) =>
     cloud.outOfBand(
       'PATCH',
@@ -41,7 +41,7 @@ test('the reports of a deploy say how to leave the image alone, and that ends th
   for (const verb of ['drift', 'plan', 'adopt'])
     expect((await cloud.run([verb, 'playbook.yaml'])).stdout.replace(/\s+/g, ' ')).toContain(line);
   cloud.writeText('playbook.yaml', `${text}    ${line}\n`);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   await deploy(3);
   expectExit(await cloud.run(['drift', 'playbook.yaml']), 0);
   expectExit(await cloud.run(['plan', 'playbook.yaml', '--detailed-exitcode']), 0);

@@ -5,19 +5,19 @@ import { ACCOUNT, expectExit, openCloudInside } from '../../../support/e2e/cloud
 import { startCloud } from '../../../support/team.ts';
 import { BUCKET as LOG_BUCKET } from '../../../support/team-project.ts';
 import { rewinding } from '../../shared-set-up.ts';
-import { adopt, applied, BUCKET, bucket, OTHER_BUCKET, playbook, reviewAndWrite } from './support.ts';
+import { adopt, BUCKET, bucket, OTHER_BUCKET, openAppliedFiles, playbook, reviewAndWrite } from './support.ts';
 
 const CANARY = 'canary-7f3a9c1d';
 
 const withAssets = rewinding(() =>
-  applied((own) => ({
+  openAppliedFiles((own) => ({
     'playbook.yaml': playbook(own, bucket('assets', 'storageClass: STANDARD')),
   })),
 );
 
 it('shows the edit as a diff, makes it when confirmed, and the next plan is clean', async () => {
   const steps = bucket('assets', 'storageClass: "STANDARD", labels: { team: web, tier: gold }');
-  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, steps).replaceAll('\n', '\r\n') }));
+  const cloud = await openAppliedFiles((own) => ({ 'playbook.yaml': playbook(own, steps).replaceAll('\n', '\r\n') }));
   const before = cloud.readText('playbook.yaml');
   await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'NEARLINE', labels: { team: 'data', tier: null } });
   await cloud.outOfBand('PATCH', '/v3/projects/acme-shop?updateMask=displayName', { displayName: "Ann's shop" });
@@ -42,7 +42,7 @@ inputs: { class: { type: string } }
 workflow:
 ${bucket('backups', 'storageClass: "{{ workload.class }}"')}`;
   const steps = `${bucket('assets', 'labels: "{{ workload.labels }}"')}  - { step: store, use: ./store.yaml, with: { class: "{{ workload.cold }}" } }\n`;
-  const cloud = await applied(
+  const cloud = await openAppliedFiles(
     (own) => ({
       'playbook.yaml': playbook(own, steps, '{ labels: { team: web }, cold: STANDARD }'),
       'store.yaml': module,
@@ -74,7 +74,10 @@ it.each([
   ['a filtered variable', bucket('assets', 'storageClass: "{{ workload.class | upper }}"'), 'template', []],
   ['a value of --set', bucket('assets', VARIABLE), 'not_in_your_files', ['--set=class=STANDARD']],
 ])('leaves %s alone, and lists it with the live value', async (_, steps, reason, flags) => {
-  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, steps, '{ class: STANDARD }') }), ...flags);
+  const cloud = await openAppliedFiles(
+    (own) => ({ 'playbook.yaml': playbook(own, steps, '{ class: STANDARD }') }),
+    ...flags,
+  );
   const before = cloud.readText('playbook.yaml');
   await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'NEARLINE' });
   await cloud.outOfBand('PATCH', '/v3/projects/acme-shop?updateMask=displayName', { displayName: 'Renamed' });
@@ -87,7 +90,7 @@ it.each([
 });
 
 it("edits a loop's literal when all its resources have the same new value", async () => {
-  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, LOOP) }));
+  const cloud = await openAppliedFiles((own) => ({ 'playbook.yaml': playbook(own, LOOP) }));
   for (const path of [BUCKET, OTHER_BUCKET]) await cloud.outOfBand('PATCH', path, { storageClass: 'NEARLINE' });
   await reviewAndWrite(cloud);
   expect(cloud.readText('playbook.yaml')).toBe(playbook(cloud, LOOP.replace('STANDARD', 'NEARLINE')));
@@ -104,7 +107,7 @@ it('writes and shows no credential, and no template that a live value brings', a
       topic: projects/acme-shop/topics/events
       pushConfig: { pushEndpoint: "https://shop.example/push", attributes: { note: plain } }
 `;
-  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, steps) }));
+  const cloud = await openAppliedFiles((own) => ({ 'playbook.yaml': playbook(own, steps) }));
   const pushConfig = {
     pushEndpoint: `https://ann:${CANARY}@shop.example/push`,
     attributes: { note: '{{ env.HOME }}' },
@@ -119,7 +122,7 @@ it('writes and shows no credential, and no template that a live value brings', a
 
 it('marks a dangerous value in the review', async () => {
   const steps = bucket('assets', 'iamConfiguration: { publicAccessPrevention: enforced }');
-  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, steps) }));
+  const cloud = await openAppliedFiles((own) => ({ 'playbook.yaml': playbook(own, steps) }));
   await cloud.outOfBand('PATCH', BUCKET, { iamConfiguration: { publicAccessPrevention: 'inherited' } });
   expect((await adopt(cloud)).document.write.values[0].dangers).not.toEqual([]);
   expect((await cloud.run(['adopt', 'playbook.yaml', '--write'])).stdout).toMatch(
@@ -154,7 +157,7 @@ it('edits the playbook after an adoption that left it as it was', async () => {
 it('keeps an edit that waits for its apply', async () => {
   const steps = (coldClass: string) =>
     bucket('assets', 'storageClass: STANDARD') + bucket('backups', `storageClass: ${coldClass}`);
-  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, steps('NEARLINE')) }));
+  const cloud = await openAppliedFiles((own) => ({ 'playbook.yaml': playbook(own, steps('NEARLINE')) }));
   cloud.writeText('playbook.yaml', playbook(cloud, steps('ARCHIVE')));
   await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'COLDLINE' });
   await reviewAndWrite(cloud);
@@ -181,7 +184,7 @@ it("writes a new image into a shipped module's `with`, and a new range into a li
     action: google.serviceusage.services.enable
     input: { project_id: acme-shop, services: [run.googleapis.com, iam.googleapis.com, compute.googleapis.com] }
 `;
-  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, steps) }));
+  const cloud = await openAppliedFiles((own) => ({ 'playbook.yaml': playbook(own, steps) }));
   const url = `${cloud.emulator.url}/v2/projects/acme-shop/locations/europe-west1/services/app`;
   const headers = { authorization: 'Bearer someone-else', 'x-forwarded-host': 'run.googleapis.com' };
   const service = await (await fetch(url, { headers })).text();
@@ -205,7 +208,7 @@ it('moves no line of a set that the cloud answers in another order', async () =>
         - 192.0.2.0/24 # the office
         - 10.9.0.0/16 # the VPN
 `;
-  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, steps) }));
+  const cloud = await openAppliedFiles((own) => ({ 'playbook.yaml': playbook(own, steps) }));
   const sourceRanges = ['10.9.0.0/16', '192.0.2.0/24', '198.51.100.0/24'];
   await cloud.outOfBand('PATCH', '/compute/v1/projects/acme-shop/global/firewalls/ssh', { sourceRanges });
   await reviewAndWrite(cloud);
@@ -255,7 +258,10 @@ it('keeps a workload file JSON, with its mark, line ends and tabs', async () => 
   const files = {
     'w.json': asWindowsSaves({ cors: cors('a.example'), labels: { team: 'web', size: 1, tier: 'gold' } }),
   };
-  const cloud = await applied((own) => ({ ...files, 'playbook.yaml': playbook(own, steps) }), '--workload=w.json');
+  const cloud = await openAppliedFiles(
+    (own) => ({ ...files, 'playbook.yaml': playbook(own, steps) }),
+    '--workload=w.json',
+  );
   await cloud.outOfBand('PATCH', BUCKET, { cors: cors('a.example', 'b.example'), labels: { size: 'big', tier: null } });
   await reviewAndWrite(cloud, '--workload=w.json');
   expect(readFileSync(join(cloud.folder, 'w.json'), 'utf8')).toBe(
@@ -273,7 +279,7 @@ it('finds each of many values that anchors share, and edits the others', async (
           bucket(`${name}-copy`, `labels: *${name}`),
       )
       .join('');
-  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, steps('STANDARD')) }));
+  const cloud = await openAppliedFiles((own) => ({ 'playbook.yaml': playbook(own, steps('STANDARD')) }));
   const drifted = { storageClass: 'NEARLINE', labels: { a: 'y', b: 'y', c: 'y', d: 'y', e: null } };
   for (const name of names) await cloud.outOfBand('PATCH', `/storage/v1/b/acme-${name}`, drifted);
   await reviewAndWrite(cloud);
@@ -293,7 +299,7 @@ it('numbers the lines of its diff as a unified diff does', async () => {
         tier: gold
       location: EU
 `;
-  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, steps).replaceAll('\n', '\r\n') }));
+  const cloud = await openAppliedFiles((own) => ({ 'playbook.yaml': playbook(own, steps).replaceAll('\n', '\r\n') }));
   await cloud.outOfBand('PATCH', BUCKET, { labels: { gone: null, team: 'data', tier: 'iron' } });
   expect((await adopt(cloud)).document.write.diff.replace(/^([-+]) +/gm, '$1').split('\n')).toEqual([
     ...['--- playbook.yaml', '+++ playbook.yaml', '@@ -19,1 +18,0 @@', '-gone: x'],
@@ -320,7 +326,7 @@ it.each([
   ],
   ['messageRetentionDuration', '      messageRetentionDuration: 600s\n'],
 ])('removes all of %s if the live resource has none', async (field, text) => {
-  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, withSubscription(text)) }));
+  const cloud = await openAppliedFiles((own) => ({ 'playbook.yaml': playbook(own, withSubscription(text)) }));
   await cloud.outOfBand('PATCH', `/v1/${SUBSCRIPTION}`, { subscription: {}, updateMask: field });
   await reviewAndWrite(cloud);
   expect(cloud.readText('playbook.yaml')).toBe(playbook(cloud, withSubscription('')));
@@ -330,7 +336,7 @@ it.each([
 
 it('leaves a block that the live resource lacks, if it has a value that was never applied', async () => {
   const text = (most: string) => `      retryPolicy: { minimumBackoff: 20s, maximumBackoff: ${most} }\n`;
-  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, withSubscription(text('30s'))) }));
+  const cloud = await openAppliedFiles((own) => ({ 'playbook.yaml': playbook(own, withSubscription(text('30s'))) }));
   await cloud.outOfBand('PATCH', `/v1/${SUBSCRIPTION}`, { subscription: {}, updateMask: 'retryPolicy' });
   cloud.writeText('playbook.yaml', playbook(cloud, withSubscription(text('40s'))));
   expect((await adopt(cloud)).document.write.values).toMatchObject([{ path: 'retryPolicy', left_alone: 'pending' }]);

@@ -2,12 +2,12 @@
 import { expect, it } from 'vitest';
 import { type Cloud, expectExit } from '../../../support/e2e/cloud.ts';
 import { rewinding } from '../../shared-set-up.ts';
-import { adopt, applied, BUCKET, bucket, playbook, reviewAndWrite } from './support.ts';
+import { adopt, BUCKET, bucket, openAppliedFiles, playbook, reviewAndWrite } from './support.ts';
 
 const assets = (cloud: Cloud, storageClass: string, labels: string) =>
   playbook(cloud, bucket('assets', `storageClass: ${storageClass}, labels: { ${labels} }`));
 const withAssets = rewinding(() =>
-  applied((own) => ({ 'playbook.yaml': assets(own, 'STANDARD', 'team: web, tier: gold') })),
+  openAppliedFiles((own) => ({ 'playbook.yaml': assets(own, 'STANDARD', 'team: web, tier: gold') })),
 );
 
 async function adoptWithoutEdit(cloud: Cloud): Promise<void> {
@@ -31,7 +31,7 @@ it.each([
   expect(values.map(({ left_alone }: { left_alone: string | null }) => left_alone).sort()).toEqual([null, 'pending']);
   expect((await adopt(cloud)).document.write).toMatchObject({ files: [], values: [{ left_alone: 'pending' }] });
   expect(cloud.readText('playbook.yaml')).toBe(assets(cloud, 'NEARLINE', labels));
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(await cloud.outOfBand('GET', BUCKET)).toMatchObject({ storageClass: 'NEARLINE', labels: expected });
 });
 
@@ -42,7 +42,7 @@ it('keeps the removal of a key', async () => {
   await reviewAndWrite(cloud);
   expect(cloud.readText('playbook.yaml')).toBe(assets(cloud, 'NEARLINE', 'team: web'));
   expectExit(await adopt(cloud, '--detailed-exitcode'), 0);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(await cloud.outOfBand('GET', BUCKET)).not.toHaveProperty('labels.tier');
 });
 
@@ -69,7 +69,7 @@ it('accepts a second drift of a value that it wrote itself', async () => {
 it('keeps a return to a value that a later apply has replaced', async () => {
   const cloud = await withAssets();
   cloud.writeText('playbook.yaml', assets(cloud, 'STANDARD', 'team: data, tier: gold'));
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.writeText('playbook.yaml', assets(cloud, 'STANDARD', 'team: web, tier: gold'));
   await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'NEARLINE' });
   await reviewAndWrite(cloud);

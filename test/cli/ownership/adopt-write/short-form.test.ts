@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ACCOUNT_ID } from '../../../support/e2e/cloud.ts';
 import { rewinding } from '../../shared-set-up.ts';
-import { applied, playbook, reviewAndWrite } from './support.ts';
+import { openAppliedFiles, playbook, reviewAndWrite } from './support.ts';
 
 const P = 'projects/acme-shop';
 const KEYS = '"project":"acme-shop","region":"{{ workload.region }}","labels":{"team":"web","env":"prod"}';
@@ -38,7 +38,7 @@ const STEPS = `  - { step: billing, action: google.cloudbilling.projects.link, i
 `;
 
 const standing = rewinding(() =>
-  applied((own) => ({
+  openAppliedFiles((own) => ({
     'playbook.yaml': playbook(own, STEPS, '{ region: europe-west1 }').replace('"stack":', `${KEYS},"stack":`),
   })),
 );

@@ -27,10 +27,13 @@ export function bucket(name: string, fields: string): string {
 `;
 }
 
-export async function applied(files: (cloud: Cloud) => Record<string, string>, ...flags: string[]): Promise<Cloud> {
+export async function openAppliedFiles(
+  files: (cloud: Cloud) => Record<string, string>,
+  ...flags: string[]
+): Promise<Cloud> {
   const cloud = await openCloudInside();
   for (const [path, text] of Object.entries(files(cloud))) cloud.writeText(path, text);
-  expectExit(await cloud.converge(...flags), 0);
+  await cloud.applied(...flags);
   return cloud;
 }
 

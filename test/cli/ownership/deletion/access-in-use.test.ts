@@ -4,7 +4,7 @@ import { type Cloud, codesOf, stepAt } from '../../../support/e2e/cloud.ts';
 import * as keys from '../../../support/e2e/keys.ts';
 import { google, grant, type Step } from '../../../support/e2e/playbooks.ts';
 import { applySteps, destroyAll, PROJECT } from '../../../support/e2e/resources.ts';
-import { declare, given } from './removing.ts';
+import { declareOrNothing, given } from './removing.ts';
 
 const UNREADY = { until: '{{ resource.labels.ready }}', timeout: '1s' };
 const ANN = 'user:ann@acme.example';
@@ -34,7 +34,7 @@ const policyOf = async (cloud: Cloud, id: string) =>
 async function pruneWhileWebFails(cloud: Cloud, steps: readonly Step[]): Promise<void> {
   const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'no' } };
   cloud.emulator.addFault({ method: 'PATCH', path: '/services/web', action: { kind: 'respond', status: 400, body } });
-  declare(cloud, steps);
+  declareOrNothing(cloud, steps);
   expect(stepAt((await cloud.converge('--prune')).report, 'web').outcome).toBe('failed');
 }
 
@@ -67,7 +67,7 @@ it("a service that is kept for another stack's caller stays public, as the plan 
   const base = [service('api'), invoker('all', 'api', 'allUsers')];
   const cloud = await given(base);
   await applySteps(cloud, [service('web', [nameOf('api')], {}, { protect: true })], { stack: 'app' });
-  declare(cloud, base);
+  declareOrNothing(cloud, base);
   const { stdout } = await destroyAll(cloud);
   expect(await policyOf(cloud, 'api')).toContain('allUsers');
   expect(stdout).toContain('STAYS_PUBLIC');
@@ -82,9 +82,9 @@ it('in a retry, an unready service delays only the roles of the account that it 
     role('editor', memberOf('ci')),
     runningAs('old'),
   ]);
-  declare(cloud, [...accounts, runningAs('new', UNREADY)]);
+  declareOrNothing(cloud, [...accounts, runningAs('new', UNREADY)]);
   await cloud.converge();
-  declare(cloud, [...accounts, service('web', ['v2'], { serviceAccount: emailOf('new') }, UNREADY)]);
+  declareOrNothing(cloud, [...accounts, service('web', ['v2'], { serviceAccount: emailOf('new') }, UNREADY)]);
   await cloud.converge();
   await cloud.converge('--prune');
   expect(cloud.membersOf(PROJECT, 'roles/editor')).toEqual([]);
@@ -128,7 +128,7 @@ it('advises no delete step for a role that a held service needs, since that woul
     runningAs(id, tool),
   ];
   const cloud = await given(steps('old'));
-  declare(cloud, steps('new', { reconcile: 'report' }));
+  declareOrNothing(cloud, steps('new', { reconcile: 'report' }));
   const { stdout } = await cloud.plan();
   expect(stdout).toContain('needed by web until its update');
   expect(stdout).not.toContain('delete step');
@@ -137,10 +137,10 @@ it('advises no delete step for a role that a held service needs, since that woul
 it('warns when it prunes the predecessor of an unready resource that only reports', async () => {
   const cloud = await given([service('one')]);
   const renamed = (tool: object) => [{ ...service('two', [], {}, tool), step: 'one' }];
-  declare(cloud, renamed({}));
+  declareOrNothing(cloud, renamed({}));
   await cloud.converge();
   const codes = async (tool: object) => {
-    declare(cloud, renamed(tool));
+    declareOrNothing(cloud, renamed(tool));
     const { plan } = await cloud.plan('--prune');
     return codesOf(stepAt(plan, `google:run:services:${nameOf('one')}`).diagnostics);
   };
@@ -151,8 +151,7 @@ it('warns when it prunes the predecessor of an unready resource that only report
 it('destroy leaves its roles to an account that stays for an excluded service', async () => {
   const web = service('web', [], { serviceAccount: '{{ steps.blue.resource.email }}' });
   const cloud = await given([account('blue'), role('viewer', memberOf('blue')), web]);
-  const destroy = async (...flags: readonly string[]) =>
-    JSON.parse((await cloud.run(['destroy', 'playbook.yaml', ...flags, '--format', 'json'])).stdout);
+  const destroy = async (...flags: readonly string[]) => await cloud.json('destroy', 'playbook.yaml', ...flags);
   expect(stepAt(await destroy('--exclude', 'web'), 'viewer')).toMatchObject({
     held: expect.stringContaining('needed by'),
   });

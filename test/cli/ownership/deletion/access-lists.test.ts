@@ -5,7 +5,7 @@ import { google } from '../../../support/e2e/playbooks.ts';
 import { applySteps, PROJECT } from '../../../support/e2e/resources.ts';
 import { ANN, BROWSER, one } from '../../authority/support.ts';
 import { at } from '../../groups/support.ts';
-import { confirm, declare, given, remove } from './removing.ts';
+import { confirmRemoval, declareOrNothing, given, remove } from './removing.ts';
 
 const VIEWER = 'roles/bigquery.dataViewer';
 const SALES = `${PROJECT}/datasets/sales`;
@@ -55,7 +55,7 @@ it.each(MOVES)('a move from %s takes one apply', async (_, list, gain) => {
 
 it.each(MOVES)('a refused move from %s keeps only the mover, until a later apply', async (_, list, gain) => {
   const cloud = await given([list(['ann', 'bo'])]);
-  declare(cloud, [list(['cy']), ...gain]);
+  declareOrNothing(cloud, [list(['cy']), ...gain]);
   refuse(cloud, 'POST', ':setIamPolicy');
   refuse(cloud, 'PUT', '/iam');
   const { stdout, report } = await cloud.converge();
@@ -72,7 +72,7 @@ it('a plan names the entry that a held gain keeps, and the printed plan revokes 
   const { said, sent } = await remove(cloud, 'prune', [shared([]), one('ann', BROWSER, ANN, { reconcile: 'report' })]);
   expect(sent).toEqual([]);
   expect(said).toContain('waits for ann, which is held');
-  await confirm(cloud, 'apply', ...(/`infra plan ([^`]+)`/.exec(said)?.[1]?.split(' ') ?? []));
+  await confirmRemoval(cloud, 'apply', ...(/`infra plan ([^`]+)`/.exec(said)?.[1]?.split(' ') ?? []));
   expect(listed(cloud)).toEqual([]);
 });
 

@@ -5,7 +5,7 @@ import { google, grant } from '../../../support/e2e/playbooks.ts';
 import { applySteps, PROJECT } from '../../../support/e2e/resources.ts';
 import { AGENT, ANN, access, BO, BROWSER, byHand, EDITOR, live, one, removal } from '../../authority/support.ts';
 import { at, group, member, membersOf } from '../../groups/support.ts';
-import { confirm, declare, given, remove } from './removing.ts';
+import { confirmRemoval, declareOrNothing, given, remove } from './removing.ts';
 
 const VENDOR = 'serviceAccount:vendor@partner-prod.iam.gserviceaccount.com';
 const ROBOT = 'robot-one@acme-logs.iam.gserviceaccount.com';
@@ -38,17 +38,17 @@ describe('a revocation', () => {
     const { sent, said } = await remove(cloud, 'prune', [one('narrow', BROWSER, ANN, REPORT)]);
     expect(sent).toEqual([]);
     expect(said).toContain(`${EDITOR} for ann@acme.example on ${PROJECT} waits for narrow, which is held`);
-    await confirm(cloud, 'apply', ...(/`infra plan ([^`]+)`/.exec(said)?.[1]?.split(' ') ?? []));
+    await confirmRemoval(cloud, 'apply', ...(/`infra plan ([^`]+)`/.exec(said)?.[1]?.split(' ') ?? []));
     expect(granted(cloud)).not.toContain(ANN);
   });
 
   it('waits for a move to a new group, and the printed plan sends it', async () => {
     const cloud = await given([group('ops'), member('ann', 'ops')]);
-    declare(cloud, [group('ops'), group('dev'), member('ann', 'dev')]);
+    declareOrNothing(cloud, [group('ops'), group('dev'), member('ann', 'dev')]);
     refuse(cloud, 'POST', '/groups');
     const { stdout } = await cloud.converge('--prune');
     expect(membersOf(cloud, 'ops')).toEqual(['ann']);
-    await confirm(cloud, 'apply', ...(/`infra plan ([^`]+)`/.exec(stdout)?.[1]?.split(' ') ?? []));
+    await confirmRemoval(cloud, 'apply', ...(/`infra plan ([^`]+)`/.exec(stdout)?.[1]?.split(' ') ?? []));
     expect(membersOf(cloud, 'ops')).toEqual([]);
   });
 
@@ -64,11 +64,11 @@ describe('a revocation', () => {
   ])('by %s waits for a gain elsewhere, and the printed plan sends it', async (_, step) => {
     const cloud = await given([files()]);
     await byHand(cloud, [[EDITOR, ANN]]);
-    declare(cloud, [files(), onFiles([ANN]), step]);
+    declareOrNothing(cloud, [files(), onFiles([ANN]), step]);
     refuse(cloud, 'PUT', '/iam');
     const { stdout } = await cloud.converge();
     expect(live(cloud)).toContain(`${EDITOR} ${ANN}`);
-    await confirm(cloud, 'apply', ...(/`infra plan ([^`]+)`/.exec(stdout)?.[1]?.split(' ') ?? []));
+    await confirmRemoval(cloud, 'apply', ...(/`infra plan ([^`]+)`/.exec(stdout)?.[1]?.split(' ') ?? []));
     expect(granted(cloud)).not.toContain(ANN);
   });
 

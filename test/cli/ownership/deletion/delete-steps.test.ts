@@ -65,9 +65,9 @@ describe('on Yandex', () => {
   const entry = { lockbox_dependency: 'secret', key: 'password', generate: {} };
 
   async function plannedDelete(steps: yandex.Steps, name: string): Promise<string> {
-    const cloud = await yandex.cloudWith(steps);
+    const cloud = await yandex.openServices(steps);
     const [kind = ''] = steps[name] ?? [];
-    yandex.declare(cloud, { [name]: [kind, {}, { action: `yandex.${kind}.delete` }] });
+    yandex.declareServices(cloud, { [name]: [kind, {}, { action: `yandex.${kind}.delete` }] });
     return await planned(cloud, name);
   }
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { ACCOUNT, type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../../support/e2e/cloud.ts';
-import { confirmed, json, orphans, owned, verbPlanSchema } from '../../../support/e2e/ownership.ts';
+import { confirmed, documentOf, orphans, owned, verbPlanSchema } from '../../../support/e2e/ownership.ts';
 import { enable, folder, grant, link, project } from '../../../support/e2e/playbooks.ts';
 import { rewinding } from '../../shared-set-up.ts';
 
@@ -80,7 +80,7 @@ it('a protected resource keeps only its dependencies', async () => {
       project('goes', { project_id: 'acme-goes', parent: '{{ steps.outer.resource.name }}' }, { protect: false }),
     ],
   });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(done, 2);
   expect(cloud.projectOf('acme-goes').state).toBe('DELETE_REQUESTED');
@@ -113,7 +113,7 @@ it('keeps found resources unless the caller includes them, and blocks unowned on
   });
   const found = folder('found', { parent: ORG, display_name: 'found' }, { protect: false });
   cloud.write({ defaults: { stack: 'prod' }, steps: [found] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(done, 2);
   expect(stepAt(done.document, 'found')).toMatchObject({ outcome: 'held' });
@@ -135,10 +135,10 @@ it('blocks a folder with other contents, and names them', async () => {
     defaults: { stack: 'prod' },
     steps: [folder('outer', { parent: ORG, display_name: 'outer' }, { protect: false })],
   });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const outer = cloud.folderNamed('outer').name;
   await cloud.outOfBand('POST', '/v3/folders', { parent: outer, displayName: 'theirs' });
-  const { document } = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
+  const { document } = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
   expect(codesOf(stepAt(document, 'outer').diagnostics)).toEqual(['FOLDER_NOT_EMPTY']);
   expectExit(await cloud.run(['destroy', 'playbook.yaml', '--confirm', document.digest ?? '']), 5);
 });
@@ -151,7 +151,7 @@ it('without auth nothing is planned: exit 4', async () => {
 
 it('a stale digest deletes nothing', async () => {
   const cloud = await unprotected();
-  const { document } = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
+  const { document } = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
   await cloud.outOfBand('PATCH', '/v3/projects/acme-web?updateMask=labels', { labels: { x: 'y' } });
   const failed = await cloud.fail(['destroy', 'playbook.yaml', '--confirm', document.digest ?? '']);
   expectExit(failed, 5);
@@ -176,10 +176,10 @@ it('a partial destroy respects protected resources wherever they are declared', 
       : step,
   );
   cloud.write({ defaults: { stack: 'prod' }, steps: all });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   // The protected service is in no playbook any more, and still keeps its project and the folders around it.
   cloud.write({ defaults: { stack: 'prod' }, steps: all.filter(({ step }) => step !== 'apis') });
-  const planned = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
+  const planned = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
   for (const address of ['web', 'inner', 'outer'])
     expect(stepAt(planned.document, address).held).toContain(
       'needed by google:serviceusage:service:acme-web/dns.googleapis.com, which is protected',
@@ -192,7 +192,7 @@ it("keeps a protected project's contents when the project is in another playbook
   const inside = ['billing', 'apis', 'team'];
   const project = 'google:cloudresourcemanager:project:acme-web';
   cloud.write({ defaults: { stack: 'prod' }, steps: steps(undefined).filter(({ step }) => inside.includes(step)) });
-  const planned = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
+  const planned = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
   expect(planned.document.summary).toMatchObject({ held: 4, delete: 0 });
   expect(stepAt(planned.document, 'team').held).toBe(`kept with ${project}, which is protected`);
   // Another stack may destroy its own resources in the project: default protection covers only the owner's.
@@ -200,8 +200,8 @@ it("keeps a protected project's contents when the project is in another playbook
     defaults: { stack: 'team' },
     steps: [enable('own', { project_id: 'acme-web', service: 'run.googleapis.com' })],
   });
-  expectExit(await cloud.converge(), 0);
-  const theirs = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
+  await cloud.applied();
+  const theirs = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
   expect(theirs.document.summary).toMatchObject({ held: 0, delete: 1 });
 });
 
@@ -216,10 +216,10 @@ it('a grant on a referenced folder can be destroyed alone, and counts as gone on
     }),
   ];
   cloud.write({ defaults: { stack: 'prod' }, steps: playbook });
-  const before = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
+  const before = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
   expect(stepAt(before.document, 'team')).toMatchObject({ change: 'none', present: false });
-  expectExit(await cloud.converge(), 0);
-  const alone = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml', '--target', 'team');
+  await cloud.applied();
+  const alone = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml', '--target', 'team');
   expect(stepAt(alone.document, 'team')).toMatchObject({ change: 'delete', held: null });
 });
 
@@ -230,13 +230,13 @@ it('a folder owned by number, as NoETL records it, is found and released under b
     folder('inner', { parent: '{{ steps.outer.resource.name }}', display_name: 'inner' }, { protect: false }),
   ];
   cloud.write({ defaults: { stack: 'prod' }, steps: playbook.slice(0, 1) });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const outer = String((await owned(cloud)).document.owned[0]?.resource_id);
   cloud.write({
     defaults: { stack: 'prod' },
     steps: [folder('inner', { parent: outer, display_name: 'inner' }, { protect: false })],
   });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.write({ defaults: { stack: 'prod' }, steps: playbook });
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(done, 0);
@@ -254,7 +254,7 @@ it('a clean-up that keeps a project for its protected contents also keeps its li
   const iam = enable('iam', { project_id: 'acme-web', service: 'iam.googleapis.com' });
   const stays = folder('stays', { parent: ORG, display_name: 'stays' });
   cloud.write({ defaults: { stack: 'prod' }, steps: [...all, iam, stays] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.write({ defaults: { stack: 'prod' }, steps: [stays] });
   expectExit(await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'removal.yaml']), 2);
   const { plan } = await cloud.planOf('removal.yaml');
@@ -270,7 +270,7 @@ it('a clean-up leaves a project whose protected service is still declared', asyn
   const kept = folder('free', { parent: ORG, display_name: 'free' }, { protect: false });
   const web = project('web', { project_id: 'acme-web', parent: ORG }, { protect: false });
   cloud.write({ defaults: { stack: 'prod' }, steps: [web, api, kept] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.write({ defaults: { stack: 'prod' }, steps: [api] });
   expectExit(await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'removal.yaml']), 2);
   const removal = cloud.readText('removal.yaml');
@@ -281,7 +281,7 @@ it('a clean-up leaves a project whose protected service is still declared', asyn
 
 it('a stale digest shows the differences from the reviewed plan, in JSON and in text, and deletes nothing', async () => {
   const cloud = await unprotected();
-  const { document } = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
+  const { document } = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
   await cloud.outOfBand('POST', '/v3/projects/acme-web:move', { destinationParent: ORG });
   const argv = ['destroy', 'playbook.yaml', '--confirm', document.digest ?? ''];
   const failed = await cloud.fail(argv);

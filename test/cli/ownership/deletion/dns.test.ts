@@ -41,7 +41,7 @@ function destroyPruned(cloud: Cloud) {
 }
 
 const writesOf = ({ writes }: Cloud) => writes.map((write) => write.replace(/ .*\//, ' '));
-const owned = async (cloud: Cloud) => JSON.parse((await cloud.run(['log', 'owned', '--format', 'json'])).stdout).owned;
+const owned = async (cloud: Cloud) => (await cloud.json('log', 'owned')).owned;
 
 describe.each(['policies', 'responsePolicies'])('a network with one of the DNS %s', (kind) => {
   const [NETWORK, POLICY] = [`${PROJECT}/global/networks/hub`, `${PROJECT}/${kind}/dns`];
@@ -102,7 +102,7 @@ describe.each(['policies', 'responsePolicies'])('a network with one of the DNS %
 
   it('lets the policy be replaced, and pruned for one of another name', async () => {
     const cloud = await openInStages([network, bound('network')]);
-    expectExit(await cloud.converge('--replace', 'policy'), 0);
+    await cloud.applied('--replace', 'policy');
     const networks = [{ networkUrl: '{{ steps.network.resource.selfLink }}' }];
     const renamed = google('policy', `dns.${kind}.ensure`, { name: `${POLICY}2`, networks });
     expectExit(await prune(cloud, [network, renamed]), 0);

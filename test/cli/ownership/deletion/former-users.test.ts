@@ -111,7 +111,7 @@ it('holds what a service needs while its update is blocked', async () => {
 it.each([[[]], [['--exclude', 'app']]])('revokes a grant of a service that is as declared (%s)', async (flags) => {
   const cloud = await viewing();
   declareAfresh(cloud, ...STAYING, service('new'));
-  expectExit(await cloud.converge('--prune', ...flags), 0);
+  await cloud.applied('--prune', ...flags);
   expect(cloud.membersOf(PROJECT, 'roles/viewer')).toEqual([]);
 });
 
@@ -155,7 +155,7 @@ it('holds what a pinned revision may use, until all traffic goes to the latest o
   declareAfresh(cloud, ...STAYING, serving('new', pin('app-new')));
   await cloud.converge('--prune');
   expect(liveNames(cloud)).toContain('secrets/old');
-  expectExit(await cloud.converge('--prune'), 0);
+  await cloud.applied('--prune');
   expect(liveNames(cloud)).not.toContain('secrets/old');
 });
 
@@ -170,7 +170,7 @@ function deletedBy({ plan }: Awaited<ReturnType<Cloud['plan']>>): string[] {
 async function pinnedToOld(tool = {}): Promise<Cloud> {
   const cloud = await given(...STAYING, ...NEEDED, role('browser', 'user:ann@acme.example'), service('old'));
   declareAfresh(cloud, ...STAYING, service('new', tool, {}, PINS_OLD));
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   return cloud;
 }
 

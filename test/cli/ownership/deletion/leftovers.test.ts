@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { ACCOUNT, type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../../../support/e2e/cloud.ts';
-import { confirmed, json, owned, verbPlanSchema } from '../../../support/e2e/ownership.ts';
+import { confirmed, documentOf, owned, verbPlanSchema } from '../../../support/e2e/ownership.ts';
 import { enable, google, project, type Step } from '../../../support/e2e/playbooks.ts';
 import { applySteps, PROJECT } from '../../../support/e2e/resources.ts';
 import { rewinding } from '../../shared-set-up.ts';
@@ -37,7 +37,7 @@ async function openEdited(steps: readonly Step[], then: readonly Step[]): Promis
 
 const destroy = (cloud: Cloud, ...flags: readonly string[]) => confirmed(cloud, 'destroy', 'playbook.yaml', ...flags);
 const planned = async (cloud: Cloud, ...flags: readonly string[]) =>
-  (await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml', ...flags)).document;
+  (await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml', ...flags)).document;
 const ownedUrns = async (cloud: Cloud) => (await owned(cloud)).document.owned.map(({ urn }) => urn);
 const deleted = (cloud: Cloud) => cloud.writes.map((one) => one.split('/').at(-1)?.split('?')[0]);
 

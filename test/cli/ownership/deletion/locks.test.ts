@@ -6,7 +6,7 @@ import { applySteps, PROJECT } from '../../../support/e2e/resources.ts';
 import type { YcCloud } from '../../../support/e2e/yandex.ts';
 import { Stacks } from '../../../support/stacks.ts';
 import * as yandex from '../../yandex/services/support.ts';
-import { applyOnly, declare, given, remove, WAYS } from './removing.ts';
+import { applyOnly, declareOrNothing, given, remove, WAYS } from './removing.ts';
 
 const FREE = { protect: false };
 
@@ -149,7 +149,7 @@ describe("a KMS key's protection", () => {
   it("holds the delete step of the key's project", async () => {
     const cloud = await given([ring, key()]);
     const held = async () => {
-      declare(cloud, [google('all', 'cloudresourcemanager.projects.delete', { project_id: 'acme-logs' })]);
+      declareOrNothing(cloud, [google('all', 'cloudresourcemanager.projects.delete', { project_id: 'acme-logs' })]);
       return stepAt((await cloud.plan()).plan, 'all').held;
     };
     expect(await held()).toBe('protected');
@@ -164,10 +164,10 @@ describe('on Yandex Cloud', () => {
   const RECORD = RECORDS['web']?.[1] ?? {};
 
   async function releasedByDefaults(steps: yandex.Steps): Promise<YcCloud> {
-    const cloud = await yandex.openCloud();
-    yandex.declare(cloud, steps);
+    const cloud = await yandex.openYcWithKnobs();
+    yandex.declareServices(cloud, steps);
     cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace('"defaults": {', '$& "protect": false,'));
-    await yandex.applied(cloud);
+    await cloud.applied();
     cloud.fake.clearCommands();
     return cloud;
   }
@@ -176,15 +176,15 @@ describe('on Yandex Cloud', () => {
     const cloud = await releasedByDefaults(GUARDED);
     expectExit(await yandex.destroy(cloud), 2);
     expect(yandex.writesOf(cloud)).toEqual([]);
-    yandex.declare(cloud, { ...GUARDED, web: ['dns.record_set', RECORD, FREE] });
-    await yandex.applied(cloud);
-    yandex.declare(cloud, yandex.only(GUARDED, 'net', 'zone'));
-    await yandex.applied(cloud, '--prune');
+    yandex.declareServices(cloud, { ...GUARDED, web: ['dns.record_set', RECORD, FREE] });
+    await cloud.applied();
+    yandex.declareServices(cloud, yandex.only(GUARDED, 'net', 'zone'));
+    await cloud.applied('--prune');
     expect(yandex.writesOf(cloud)).toEqual([expect.stringContaining('records')]);
   });
 
   it('so does a zone whose protection was turned on by hand', async () => {
-    const cloud = await yandex.cloudWith(RECORDS);
+    const cloud = await yandex.openServices(RECORDS);
     cloud.fake.change(({ services }) => {
       for (const zone of Object.values(services['dns zone'] ?? {}))
         Object.assign(zone.row, { deletion_protection: true });
@@ -194,8 +194,8 @@ describe('on Yandex Cloud', () => {
   });
 
   it('a rollback keeps the record of a guarded zone', async () => {
-    const cloud = await yandex.cloudWith(yandex.only(GUARDED, 'net', 'zone'));
-    yandex.declare(cloud, { ...GUARDED, last: ['lockbox.secret', { name: 'last' }, { depends_on: ['web'] }] });
+    const cloud = await yandex.openServices(yandex.only(GUARDED, 'net', 'zone'));
+    yandex.declareServices(cloud, { ...GUARDED, last: ['lockbox.secret', { name: 'last' }, { depends_on: ['web'] }] });
     cloud.fake.addFaults({ match: 'lockbox secret create', action: { kind: 'fail', failure: 'unknown_flag' } });
     await cloud.converge();
     expect(await yandex.changes(cloud)).toEqual({ last: 'create' });
@@ -209,8 +209,8 @@ describe('on Yandex Cloud', () => {
     const cloud = await releasedByDefaults(steps);
     await yandex.destroy(cloud);
     expect(yandex.census(cloud)).toHaveProperty('grants', 1);
-    yandex.declare(cloud, yandex.only(steps, 'secret'));
-    await yandex.applied(cloud, '--prune');
+    yandex.declareServices(cloud, yandex.only(steps, 'secret'));
+    await cloud.applied('--prune');
     expect(yandex.census(cloud)).not.toHaveProperty('grants');
   });
 
@@ -218,10 +218,10 @@ describe('on Yandex Cloud', () => {
     ['kms.key', { it: ['kms.key', { name: 'main' }] }, 'it'],
     ['dns.record_set', GUARDED, 'web'],
   ] as const)('the delete step of a %s needs its own protect: false', async (kind, steps, name) => {
-    const cloud = await yandex.cloudWith(steps);
+    const cloud = await yandex.openServices(steps);
     const writesWith = async (keys: object) => {
       const removal = [kind, {}, { action: `yandex.${kind}.delete`, ...keys }] as const;
-      yandex.declare(cloud, { ...yandex.only(steps, 'net', 'zone'), [name]: removal });
+      yandex.declareServices(cloud, { ...yandex.only(steps, 'net', 'zone'), [name]: removal });
       await cloud.converge();
       return yandex.writesOf(cloud);
     };

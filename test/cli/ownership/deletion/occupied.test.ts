@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { type Cloud, expectExit, ORG, stepAt } from '../../../support/e2e/cloud.ts';
-import { confirmed, json, verbPlanSchema } from '../../../support/e2e/ownership.ts';
+import { confirmed, documentOf, verbPlanSchema } from '../../../support/e2e/ownership.ts';
 import { google, type Step } from '../../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../support/e2e/resources.ts';
 
@@ -117,7 +117,7 @@ async function given(...steps: Step[]): Promise<Cloud> {
 }
 
 async function destroyOf(cloud: Cloud) {
-  const { document, code } = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
+  const { document, code } = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
   return { code, digest: document.digest, outer: stepAt(document, 'outer') };
 }
 
@@ -135,7 +135,7 @@ it.each(CASES)('names what is in the way of %s, unless the same plan deletes it'
   expect(outer.diagnostics).toMatchObject([{ detail: expect.stringContaining(words), hint: expect.any(String) }]);
 
   cloud.declare([other]);
-  expectExit(await cloud.converge('--prune'), 0);
+  await cloud.applied('--prune');
   expect(Object.keys(cloud.state.resources)).toEqual([expect.stringContaining('topics/other')]);
 });
 
@@ -169,7 +169,7 @@ it('blocks a delete step, and waits for a user that the plan updates', async () 
   cloud.declare([drop, backend('new'), map('old')]);
   expect(stepAt((await cloud.plan()).plan, 'drop').diagnostics).toMatchObject([{ code: 'IN_USE' }]);
   cloud.declare([drop, backend('new'), map('new')]);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
 });
 
 it("warns if the contents can't be listed, and explains Google's refusal", async () => {

@@ -57,7 +57,7 @@ it('removes the role of a pipeline last if an authoritative step takes it away',
     '--yes',
   ]);
   cloud.write({ steps: [grant('admins', input)], defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
-  expectExit(await cloud.converge('--prune'), 0);
+  await cloud.applied('--prune');
   expect(written(cloud).slice(-2)).toEqual(['networks', 'projects']);
   expect(cloud.membersOf(PROJECT, 'roles/compute.admin')).toEqual([LEAVER]);
 });
@@ -87,7 +87,9 @@ it('leaves the old role to a pipeline whose new role is refused', async () => {
 });
 
 it('removes the grants of a Yandex folder last', async () => {
-  const cloud = await yandex.cloudWith(yandex.only(yandex.EVERYTHING, 'account', 'editor', 'net', 'gateway', 'routes'));
+  const cloud = await yandex.openServices(
+    yandex.only(yandex.EVERYTHING, 'account', 'editor', 'net', 'gateway', 'routes'),
+  );
   await yandex.destroy(cloud);
   const removals = yandex.writesOf(cloud).filter((words) => /delete|remove/.test(words));
   expect(removals.slice(-2)).toEqual([expect.stringContaining('remove-access-binding'), 'iam service-account delete']);

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { ACCOUNT, type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../../support/e2e/cloud.ts';
-import { confirmed, json, owned, verbPlanSchema } from '../../../support/e2e/ownership.ts';
+import { confirmed, documentOf, owned, verbPlanSchema } from '../../../support/e2e/ownership.ts';
 import { enable, folder, grant, link, project, type Step } from '../../../support/e2e/playbooks.ts';
 
 const FREE = { protect: false };
@@ -35,10 +35,10 @@ it.each([
     folder('a', { parent: ORG, display_name: 'faa' }, { ...FREE, guard }),
     folder('b', { parent, display_name: 'fbb' }, { ...FREE, guard }),
   );
-  const nothing = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml', '--detailed-exitcode');
+  const nothing = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml', '--detailed-exitcode');
   expectExit(nothing, 0);
   expect(nothing.document.summary).toMatchObject({ none: 2, blocked: 0 });
-  expectExit(await cloud.converge('--target', 'a'), 0);
+  await cloud.applied('--target', 'a');
   const { planned, done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(planned, 0);
   expect(stepAt(planned.document, 'b')).toMatchObject({ change: 'none', present: false, record: null });
@@ -81,7 +81,7 @@ it('the guard ignores resources that were never created', async () => {
     project('web', { project_id: 'acme-web', parent: '{{ steps.a.resource.name }}' }, { ...FREE, guard }),
     enable('api', { project_id: 'acme-web', service: 'dns.googleapis.com' }, { guard }),
   );
-  expectExit(await cloud.converge('--target', 'a'), 0);
+  await cloud.applied('--target', 'a');
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(done, 0);
   expect(outcomesOf(done)).toEqual({ a: 'deleted', web: 'absent', api: 'absent' });
@@ -93,7 +93,7 @@ it('an unowned resource is not deleted, and keeps its folder', async () => {
     folder('b', { parent: '{{ steps.a.resource.name }}', display_name: 'fbb' }, FREE),
     folder('free', { parent: ORG, display_name: 'free' }, FREE),
   );
-  expectExit(await cloud.converge('--exclude', 'b'), 0);
+  await cloud.applied('--exclude', 'b');
   await cloud.outOfBand('POST', '/v3/folders', { parent: cloud.folderNamed('faa').name, displayName: 'fbb' });
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(done, 5);
@@ -106,7 +106,7 @@ it("deletes the resource of an interrupted create, and logs that create's outcom
     OUTER,
     project('web', { project_id: 'acme-web', parent: '{{ steps.a.resource.name }}' }, FREE),
   );
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   dieAfterSending(cloud, 'web');
   const { planned, done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expect(stepAt(planned.document, 'web')).toMatchObject({ change: 'delete', present: true });
@@ -123,7 +123,7 @@ it('closes an old interrupted create that left no folder, and deletes the parent
     OUTER,
     folder('b', { parent: '{{ steps.a.resource.name }}', display_name: 'fbb' }, FREE),
   );
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   dieAfterSending(cloud, 'b');
   await cloud.outOfBand('DELETE', `/v3/${cloud.folderNamed('fbb').name}`);
   vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 6 * 60_000, shouldAdvanceTime: true });
@@ -140,7 +140,7 @@ it('an interrupted create that cannot be read is uncertain, and blocks its paren
     folder('b', { parent: '{{ steps.a.resource.name }}', display_name: 'fbb' }, FREE),
     folder('free', { parent: ORG, display_name: 'free' }, FREE),
   );
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   dieAfterSending(cloud, 'b');
   const within = cloud.folderNamed('faa').name;
   const body = { error: { code: 403, status: 'PERMISSION_DENIED', message: 'no' } };

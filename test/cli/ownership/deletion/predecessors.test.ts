@@ -43,7 +43,7 @@ it.each([[['--prune']], [[]]])('after a refused create under %j, the hint delete
   await follow(cloud, report.diagnostics[0]?.hint);
   expect(Object.keys(cloud.state.resources)).toEqual([]);
   cloud.emulator.clearFaults();
-  expectExit(await cloud.converge(...flags), 0);
+  await cloud.applied(...flags);
   expect((await cloud.plan()).plan.undeclared).toEqual([]);
 });
 
@@ -74,7 +74,7 @@ it('deletes a subnet first whose secondary range its successor takes', async () 
     [network('main'), subnet('new', '10.1.0.0/24')],
   );
   cloud.resetRequests();
-  expectExit(await cloud.converge('--prune'), 0);
+  await cloud.applied('--prune');
   expect(cloud.writes.map((write) => write.split(' ')[0])).toEqual(['DELETE', 'POST']);
 });
 
@@ -94,5 +94,5 @@ it('warns of a user whose fixed field would have to follow the successor', async
     change: 'update',
     diagnostics: [{ code: 'FIXED_FIELD_UNKNOWN', severity: 'warning', detail: expect.stringContaining('network') }],
   });
-  expectExit(await cloud.converge('--replace', 'router'), 0);
+  await cloud.applied('--replace', 'router');
 });

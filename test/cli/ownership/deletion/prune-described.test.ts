@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { expectExit, ORG, openCloudInside } from '../../../support/e2e/cloud.ts';
+import { ORG, openCloudInside } from '../../../support/e2e/cloud.ts';
 import { google } from '../../../support/e2e/playbooks.ts';
 
 it.each([
@@ -10,7 +10,7 @@ it.each([
   const cloud = await openCloudInside({ seed: { projects: [{ projectId: 'acme-shop', parent: ORG }] } });
   const defaults = { stack: 'app' };
   cloud.write({ defaults, steps: [google('made', `${kind}.ensure`, { ...identity, ...fields }, { protect: false })] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.write({ defaults, steps: [google('look', `${kind}.describe`, identity)] });
   cloud.resetRequests();
   expect((await cloud.converge('--prune')).stdout).toContain('look reads it');

@@ -17,7 +17,7 @@ const APIS = enable('apis', { project_id: 'acme-old', services: ['iam.googleapis
 async function edited(before: readonly Step[], after: readonly Step[], defaults = {}): Promise<Cloud> {
   const cloud = await openCloudInside();
   cloud.write({ defaults: { stack: 'prod' }, steps: before });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.write({ defaults: { stack: 'prod', ...defaults }, steps: after });
   cloud.resetRequests();
   return cloud;
@@ -72,7 +72,7 @@ it('replaces the last owner of a referenced folder in one policy write', async (
     grant('admins', { folder: IN_MEDIA, role: 'roles/resourcemanager.folderAdmin', member }),
   ];
   const cloud = await edited(steps(ANN), steps('user:bob@acme.example'));
-  expectExit(await cloud.converge('--prune'), 0);
+  await cloud.applied('--prune');
   expect(cloud.writes).toHaveLength(1);
   expect(cloud.membersOf(cloud.folderNamed('media').name, 'roles/resourcemanager.folderAdmin')).not.toContain(ANN);
 });
@@ -158,7 +158,7 @@ it('prunes by the defaults when no step is left, and records resources that are 
   const { report } = await cloud.converge('--prune', '--target', 'old');
   expect(report.steps).toMatchObject([{ address: OLD_PROJECT, change: 'none', outcome: 'absent' }]);
   expectExit(await cloud.apply(report.digest, '--prune', '--target', 'old'), 0);
-  expectExit(await cloud.converge('--prune'), 0);
+  await cloud.applied('--prune');
   expect(cloud.membersOf(ORG, 'roles/editor')).toEqual([]);
 });
 
@@ -175,7 +175,7 @@ it('prunes resources of any kind, dependants first, and removes their labels', a
     [...base, topic('kept', { labels: { a: 'b' } }), topic('events'), reader],
     [...base, topic('kept')],
   );
-  expectExit(await cloud.converge('--prune'), 0);
+  await cloud.applied('--prune');
   expect(cloud.writes).toEqual([
     `PATCH /v1/${parent}/topics/kept`,
     `DELETE /v1/${parent}/subscriptions/reader`,
@@ -225,7 +225,7 @@ it('prunes a topic in the plan that points its user elsewhere', async () => {
     ];
   };
   const cloud = await edited(steps('first'), steps('second'));
-  expectExit(await cloud.converge('--prune'), 0);
+  await cloud.applied('--prune');
   expect(cloud.writes.at(-1)).toBe('DELETE /v1/projects/acme-old/topics/first');
 });
 

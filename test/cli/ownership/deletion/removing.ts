@@ -13,7 +13,7 @@ export async function given(steps: readonly Step[], defaults = {}): Promise<Clou
   return cloud;
 }
 
-export function declare(cloud: Cloud, steps: readonly Step[], defaults = {}): void {
+export function declareOrNothing(cloud: Cloud, steps: readonly Step[], defaults = {}): void {
   cloud.write({
     steps: [...steps, { step: 'end' }],
     defaults: { stack: 'prod', poll: { interval_ms: 1 }, ...defaults },
@@ -21,7 +21,7 @@ export function declare(cloud: Cloud, steps: readonly Step[], defaults = {}): vo
 }
 
 /** Plans and confirms. `said` is the plan as JSON, and `sent` has the last word of each write's path. */
-export async function confirm(cloud: Cloud, verb: 'apply' | 'destroy', ...argv: readonly string[]) {
+export async function confirmRemoval(cloud: Cloud, verb: 'apply' | 'destroy', ...argv: readonly string[]) {
   const planned = await cloud.run([verb === 'apply' ? 'plan' : verb, ...argv, '--format', 'json']);
   expectExit(planned, 0);
   cloud.resetRequests();
@@ -31,17 +31,17 @@ export async function confirm(cloud: Cloud, verb: 'apply' | 'destroy', ...argv: 
 
 /** Every way but `destroy` first leaves only the `staying` steps in the playbook. */
 export async function remove(cloud: Cloud, way: (typeof WAYS)[number], staying: readonly Step[] = []) {
-  if (way === 'destroy') return await confirm(cloud, 'destroy', 'playbook.yaml');
-  declare(cloud, staying);
+  if (way === 'destroy') return await confirmRemoval(cloud, 'destroy', 'playbook.yaml');
+  declareOrNothing(cloud, staying);
   if (way !== 'clean-up')
-    return await confirm(cloud, way === 'prune' ? 'apply' : 'destroy', 'playbook.yaml', '--prune');
+    return await confirmRemoval(cloud, way === 'prune' ? 'apply' : 'destroy', 'playbook.yaml', '--prune');
   const orphans = ['orphans', 'playbook.yaml', '--stack', 'prod', '--plan-destroy', 'clean.yaml', '--format', 'json'];
   const { stdout: said } = await cloud.run(orphans);
   const isWritten = existsSync(join(cloud.folder, 'clean.yaml'));
-  return { said, sent: isWritten ? (await confirm(cloud, 'apply', 'clean.yaml')).sent : [] };
+  return { said, sent: isWritten ? (await confirmRemoval(cloud, 'apply', 'clean.yaml')).sent : [] };
 }
 
 export async function applyOnly(cloud: Cloud, step: Step, defaults = {}) {
-  declare(cloud, [step], defaults);
-  return await confirm(cloud, 'apply', 'playbook.yaml');
+  declareOrNothing(cloud, [step], defaults);
+  return await confirmRemoval(cloud, 'apply', 'playbook.yaml');
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { expectExit, stepAt } from '../../../support/e2e/cloud.ts';
+import { stepAt } from '../../../support/e2e/cloud.ts';
 import { google } from '../../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../support/e2e/resources.ts';
 
@@ -33,7 +33,7 @@ it.each([
     hint: expect.stringMatching(/take the new entries out.*--target sales/),
   });
   cloud.write({ steps: [account, dataset()], defaults: { stack: 'prod' } });
-  expectExit(await cloud.converge('--target', 'sales'), 0);
+  await cloud.applied('--target', 'sales');
   expect(JSON.stringify(await cloud.outOfBand('GET', `/bigquery/v2/${PROJECT}/datasets/sales`))).not.toContain(
     'leaver',
   );

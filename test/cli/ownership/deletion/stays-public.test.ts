@@ -71,21 +71,21 @@ it("names a public entry of a dataset's access list", async () => {
 
 it('names the field that keeps a Yandex bucket public', async () => {
   const bucket = (public_read: boolean): yandex.Steps => ({ site: ['storage.bucket', { name: 'site', public_read }] });
-  const cloud = await yandex.cloudWith(bucket(true));
+  const cloud = await yandex.openServices(bucket(true));
   const warnings = async () => warningsIn((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
   expect(await warnings()).toMatchObject([{ hint: expect.stringContaining('public_read') }]);
-  yandex.declare(cloud, bucket(false));
+  yandex.declareServices(cloud, bucket(false));
   await yandex.settled(cloud);
   expect(await warnings()).toEqual([]);
 });
 
 it("the hint's step removes a public Yandex grant", async () => {
-  const cloud = await yandex.cloudWith({
+  const cloud = await yandex.openServices({
     secret: ['lockbox.secret', { name: 'app' }],
     all: ['iam.grant', { role: 'lockbox.viewer', subject: 'system:allUsers', lockbox_dependency: 'secret' }],
   });
   const [warning] = warningsIn((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
-  yandex.declare(cloud, {}, { workflow: [stepIn(warning)] });
-  await yandex.applied(cloud);
+  yandex.declareServices(cloud, {}, { workflow: [stepIn(warning)] });
+  await cloud.applied();
   expect(yandex.census(cloud)).not.toHaveProperty('grants');
 });

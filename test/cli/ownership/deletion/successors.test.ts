@@ -51,7 +51,7 @@ it('does not replace a subnet by one with the range of another step', async () =
     diagnostics: [{ code: 'CONFLICT', detail: expect.stringContaining("can't overlap") }],
   });
   declareAfresh(cloud, withApp('10.3.0.0/24'));
-  expectExit(await cloud.converge('--replace', 'app'), 0);
+  await cloud.applied('--replace', 'app');
 });
 
 describe('a tag binding', () => {
@@ -79,19 +79,19 @@ describe('a tag binding', () => {
     expect(methodsOf(cloud)).toEqual(['POST']);
     cloud.resetRequests();
     expect(found((await cloud.plan('--prune')).plan, 'DELETES_FIRST')).toMatchObject([{ address: 'tag' }]);
-    expectExit(await cloud.converge('--prune'), 0);
+    await cloud.applied('--prune');
     expect(methodsOf(cloud)).toEqual(['DELETE', 'POST']);
   });
 
   it('makes way once the new value is created', async () => {
     const cloud = await edited([...TAGS, to('trial')], [...TAGS, value('new'), to('new')]);
-    expectExit(await cloud.converge('--prune'), 0);
+    await cloud.applied('--prune');
     expect(methodsOf(cloud)).toEqual(['POST', 'DELETE', 'POST']);
   });
 
   it('stays until a value of another key is bound', async () => {
     const cloud = await edited([...TAGS, to('trial')], [...TAGS, to('web')]);
-    expectExit(await cloud.converge('--prune'), 0);
+    await cloud.applied('--prune');
     expect(methodsOf(cloud)).toEqual(['POST', 'DELETE']);
   });
 
@@ -142,7 +142,7 @@ describe('a part of another resource', () => {
     const cloud = await edited([network, ...steps('old')], [network, ...steps('new')]);
     expect(found((await cloud.plan('--prune')).plan, 'DELETES_FIRST')).toHaveLength(1);
     expect((await cloud.converge()).report.diagnostics).toMatchObject([{ code: 'PREDECESSOR_STAYS' }]);
-    expectExit(await cloud.converge('--prune'), 0);
+    await cloud.applied('--prune');
     expect((await cloud.plan()).plan.undeclared).toEqual([]);
   });
 });
@@ -198,7 +198,7 @@ describe('data', () => {
     expect(methodsOf(cloud)).toEqual(['POST']);
     const alone = await cloud.run((/infra (plan .*)/.exec(warning?.hint ?? '')?.[1] ?? '').split(' '));
     expectExit(await cloud.run((/infra (apply .*)/.exec(alone.stdout)?.[1] ?? '').split(' ')), 0);
-    expectExit(await cloud.converge('--prune'), 0);
+    await cloud.applied('--prune');
   });
 });
 
@@ -235,7 +235,7 @@ describe('a managed certificate', () => {
     const next = certificate('new', 'next');
     declareAfresh(cloud, [certificate('old'), next, proxy('certificate', 'next')]);
     expect(await warnings(cloud, '--prune')).toEqual([]);
-    expectExit(await cloud.converge('--prune'), 0);
+    await cloud.applied('--prune');
     declareAfresh(cloud, [next, proxy('next')]);
     expect(await warnings(cloud, '--prune')).toHaveLength(1);
     elapsed = HOUR;
@@ -293,6 +293,6 @@ describe('a resource whose successor the strict emulator refuses', () => {
     await applySteps(cloud, [...others, step('old')]);
     const { report } = await declareAfresh(cloud, [...others, step('new')]).converge();
     expect(stepAt(report, 'it').diagnostics).toMatchObject([{ code: 'CONFLICT' }, { code: 'REQUEST_REFUSED' }]);
-    expectExit(await cloud.converge('--prune'), 0);
+    await cloud.applied('--prune');
   });
 });

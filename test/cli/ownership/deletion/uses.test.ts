@@ -31,7 +31,7 @@ it('builds the graph only for a plan that removes something, and then once', asy
   const named = vi.spyOn(googleCatalogue, 'namesOf');
   onTestFinished(() => void vi.restoreAllMocks());
   declareAfresh(cloud, [topic('old'), topic('stays'), topic('new')]);
-  expectExit(await cloud.converge('--prune'), 0);
+  await cloud.applied('--prune');
   declareAfresh(cloud, [topic('stays')]);
   await cloud.plan();
   expect([indexed.mock.calls, named.mock.calls]).toEqual([[], []]);
@@ -69,7 +69,7 @@ it('sends a delete first only if the step that depends on it writes', async () =
     { ...topic('new'), depends_on: ['first'] },
     { ...topic('same'), depends_on: ['last'] },
   ]);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(cloud.writes.map((one) => one.split('/').at(-1))).toEqual(['first', 'new', 'last']);
 });
 
@@ -78,7 +78,7 @@ it('deletes resources that mention each other, and then what they use', async ()
   const pair = [service('ping', `${serviceName('pong')},${PROJECT}/topics/bus`), service('pong', serviceName('ping'))];
   await applySteps(cloud, [...pair, topic('bus'), topic('stays')]);
   declareAfresh(cloud, [topic('stays')]);
-  expectExit(await cloud.converge('--prune'), 0);
+  await cloud.applied('--prune');
   expect(deletes(cloud).toSorted()).toEqual(['bus', 'ping', 'pong']);
   expect(deletes(cloud).indexOf('ping')).toBeLessThan(deletes(cloud).indexOf('bus'));
 });
@@ -129,7 +129,7 @@ it('only warns of a preview that merely mentions a pruned resource', async () =>
     steps: [service('web', `${PROJECT}/topics/old`, {}, { serviceAccount: emailOf('web-old') })],
     defaults: { stack: 'pr-1' },
   });
-  expectExit(await cloud.converge('--stack', 'pr-1'), 0);
+  await cloud.applied('--stack', 'pr-1');
   declareAfresh(cloud, [topic('stays')]);
   const { plan } = await cloud.plan('--prune');
   expect(stepAt(plan, topicUrn('old'))).toMatchObject({
@@ -167,7 +167,7 @@ it('names the bucket whose key is changed and pruned in one plan, or in two', as
   await applySteps(cloud, withKey('old'));
   declareAfresh(cloud, withKey('new'));
   expect((await cloud.plan('--prune')).stdout).toContain('their older data may still be: files (');
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect((await cloud.plan('--prune')).stdout).toContain('their older data may still be: files (');
 });
 

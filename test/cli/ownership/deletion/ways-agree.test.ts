@@ -186,7 +186,7 @@ it('destroy, --prune and a clean-up leave the same resources', { timeout: 600_00
 it('a delete step and a replacement keep what nobody waives', { timeout: 600_000 }, async () => {
   const agree = async (stack: readonly Resource[]) => {
     const cloud = await built(stack);
-    const destroyed = JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout).steps;
+    const destroyed = (await cloud.json('destroy', 'playbook.yaml')).steps;
     for (const { name } of stack) {
       const removal = KINDS[name]?.removal;
       if (removal === undefined) continue;
@@ -221,15 +221,15 @@ it('a rollback, destroy and --prune leave the same Yandex resources', { timeout:
       [type, input, { protect: protects[at] }],
     ]);
     const steps: yandex.Steps = { ...yandex.only(yandex.EVERYTHING, 'net'), ...Object.fromEntries(parts) };
-    const rolledBack = await yandex.openCloud();
+    const rolledBack = await yandex.openYcWithKnobs();
     const last = ['lockbox.secret', { name: 'last' }, { depends_on: Object.keys(steps) }] as const;
-    yandex.declare(rolledBack, { ...steps, last });
+    yandex.declareServices(rolledBack, { ...steps, last });
     rolledBack.fake.addFaults({ match: 'lockbox secret create', action: { kind: 'fail', failure: 'unknown_flag' } });
     expect(stepAt((await rolledBack.converge()).report, 'last').outcome).toBe('failed');
-    const destroyed = await yandex.cloudWith(steps);
+    const destroyed = await yandex.openServices(steps);
     await yandex.destroy(destroyed);
-    const pruned = await yandex.cloudWith(steps);
-    yandex.declare(pruned, { last: ['lockbox.secret', { name: 'last' }, { enabled: false }] });
+    const pruned = await yandex.openServices(steps);
+    yandex.declareServices(pruned, { last: ['lockbox.secret', { name: 'last' }, { enabled: false }] });
     await pruned.apply((await pruned.plan('--prune')).plan.digest, '--prune');
     const left = yandex.census(destroyed);
     expect({ rollback: yandex.census(rolledBack), prune: yandex.census(pruned) }).toEqual({

@@ -12,7 +12,15 @@ import {
   WEB,
   webRow,
 } from '../../../support/e2e/numbered.ts';
-import { confirmed, drift, json, orphans, owned, verbPlanSchema, verdicts } from '../../../support/e2e/ownership.ts';
+import {
+  confirmed,
+  documentOf,
+  driftDocument,
+  orphans,
+  owned,
+  verbPlanSchema,
+  verdicts,
+} from '../../../support/e2e/ownership.ts';
 import { enable, google, project, type Step } from '../../../support/e2e/playbooks.ts';
 
 const BY_NUMBER_PROJECT = `google:cloudresourcemanager:project:${NUMBER}`;
@@ -39,7 +47,7 @@ describe('a project that is owned by its number and declared by its id', () => {
     expectExit(left, 0);
     expect(left.document.orphans).toEqual([]);
     expect(() => cloud.readText('removal.yaml')).toThrow();
-    const seen = await drift(cloud, 'playbook.yaml');
+    const seen = await driftDocument(cloud, 'playbook.yaml');
     expectExit(seen, 0);
     expect(Object.keys(verdicts(seen))).toEqual([BY_NUMBER[0], BY_NUMBER_PROJECT, ...BY_NUMBER.slice(1)]);
   });
@@ -121,7 +129,7 @@ describe('protection where no fact pairs number and id', () => {
     ] as const) {
       const cloud = await openedWith(both(first, second));
       declareIn(cloud, INSIDE.slice(1, 2));
-      const { document } = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
+      const { document } = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
       expect(stepAt(document, 'dns').held).toBe(held);
     }
   });
@@ -132,7 +140,7 @@ describe('one resource that two stacks own under two names', () => {
     const [, , urn = ''] = inProject(name);
     const theirs = { urn, desired: { project_id: name, service: 'dns.googleapis.com' }, stack: 'net' };
     const cloud = await openedWith([webRow, theirs]);
-    expectExit(await cloud.converge(), 0);
+    await cloud.applied();
     declareIn(cloud, [OTHER], 'net');
     const left = await orphans(cloud, 'playbook.yaml', '--plan-destroy', 'removal.yaml');
     expectExit(left, 0);
@@ -149,7 +157,7 @@ describe('both names owned by one stack', () => {
 
   it('become one with the next apply, and are shown once', async () => {
     const cloud = await openedWith(rows);
-    const seen = await drift(cloud, 'playbook.yaml');
+    const seen = await driftDocument(cloud, 'playbook.yaml');
     expect(Object.keys(verdicts(seen)).filter((urn) => urn.includes('dns'))).toEqual([DNS]);
     const { plan } = await cloud.plan();
     expect(stepAt(plan, 'dns')).toMatchObject({ change: 'none', record: 'rename' });
@@ -193,8 +201,10 @@ describe('either name', () => {
   it('works as a target of drift, orphans and forget', async () => {
     const cloud = await openedWith([webRow, ...rowsInside()]);
     for (const urn of [DNS, NUMBERED_DNS]) {
-      expect(Object.keys(verdicts(await drift(cloud, 'playbook.yaml', '--target', urn)))).toEqual([NUMBERED_DNS]);
-      expect(verdicts(await drift(cloud, 'playbook.yaml', '--exclude', urn))).not.toHaveProperty(NUMBERED_DNS);
+      expect(Object.keys(verdicts(await driftDocument(cloud, 'playbook.yaml', '--target', urn)))).toEqual([
+        NUMBERED_DNS,
+      ]);
+      expect(verdicts(await driftDocument(cloud, 'playbook.yaml', '--exclude', urn))).not.toHaveProperty(NUMBERED_DNS);
     }
     declareIn(cloud, [OTHER]);
     for (const urn of [DNS, NUMBERED_DNS]) {
@@ -212,6 +222,6 @@ describe('either name', () => {
 it('a project is deleted by its number', async () => {
   const cloud = await openedWith([webRow]);
   declareIn(cloud, [remove(NUMBER)]);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect((await owned(cloud)).document.owned).toEqual([]);
 });

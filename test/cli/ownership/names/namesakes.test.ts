@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../../support/e2e/cloud.ts';
-import { confirmed, drift, json, verbPlanSchema, verdicts } from '../../../support/e2e/ownership.ts';
+import { confirmed, documentOf, driftDocument, verbPlanSchema, verdicts } from '../../../support/e2e/ownership.ts';
 import { folder, google } from '../../../support/e2e/playbooks.ts';
 
 const URN = `google:cloudresourcemanager:folder:${ORG}/shared`;
@@ -10,7 +10,7 @@ const STEP = folder('shared', { parent: ORG, display_name: 'shared' }, { protect
 async function withNamesake(): Promise<Cloud> {
   const cloud = await openCloudInside();
   cloud.write({ defaults: { stack: 'prod' }, steps: [STEP] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   await cloud.outOfBand('DELETE', `/v3/${cloud.folderNamed('shared').name}`);
   await cloud.outOfBand('POST', '/v3/folders', { parent: ORG, displayName: 'shared' });
   return cloud;
@@ -22,18 +22,18 @@ function foldersOf(cloud: Cloud) {
 
 it('drift reports the owned folder as missing although another has its name', async () => {
   const cloud = await withNamesake();
-  expect(verdicts(await drift(cloud, 'playbook.yaml'))).toEqual({ [URN]: 'missing' });
+  expect(verdicts(await driftDocument(cloud, 'playbook.yaml'))).toEqual({ [URN]: 'missing' });
 });
 
 it('destroy leaves the namesake alone, and records that the owned folder is gone', async () => {
   const cloud = await withNamesake();
-  const planned = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
+  const planned = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
   expect(stepAt(planned.document, 'shared')).toMatchObject({ change: 'none', present: false, record: 'tombstone' });
   expect(codesOf(stepAt(planned.document, 'shared').diagnostics)).toEqual(['NAMESAKE']);
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(done, 0);
   expect(foldersOf(cloud)).toHaveLength(1);
-  const again = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
+  const again = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
   expect(stepAt(again.document, 'shared').change).toBe('blocked');
 });
 
@@ -54,7 +54,7 @@ it('apply says that it uses the namesake and records it as found, so destroy kee
   expect(stepAt(plan, 'shared')).toMatchObject({ change: 'none', record: 'own' });
   expect(codesOf(stepAt(plan, 'shared').diagnostics)).toEqual(['NAMESAKE']);
   expectExit(await cloud.apply(plan.digest), 0);
-  expect(verdicts(await drift(cloud, 'playbook.yaml'))).toEqual({ [URN]: 'in_sync' });
+  expect(verdicts(await driftDocument(cloud, 'playbook.yaml'))).toEqual({ [URN]: 'in_sync' });
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(done, 2);
   expect(foldersOf(cloud)).toHaveLength(1);
@@ -63,11 +63,11 @@ it('apply says that it uses the namesake and records it as found, so destroy kee
 it('a folder renamed by hand stays the owned one, even if another takes its old name', async () => {
   const cloud = await openCloudInside();
   cloud.write({ defaults: { stack: 'prod' }, steps: [STEP] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const { name } = cloud.folderNamed('shared');
   await cloud.outOfBand('PATCH', `/v3/${name}?updateMask=displayName`, { displayName: 'by-hand' });
   await cloud.outOfBand('POST', '/v3/folders', { parent: ORG, displayName: 'shared' });
-  const seen = await drift(cloud, 'playbook.yaml');
+  const seen = await driftDocument(cloud, 'playbook.yaml');
   expect(seen.document.resources).toMatchObject([{ drift: 'modified', fields: ['display_name'] }]);
   const { plan } = await cloud.plan();
   expect(stepAt(plan, 'shared')).toMatchObject({ change: 'blocked', diagnostics: [{ code: 'FOLDER_NAME_TAKEN' }] });

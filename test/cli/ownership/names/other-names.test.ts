@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../../../support/e2e/cloud.ts';
-import { confirmed, drift, orphans, owned, verdicts } from '../../../support/e2e/ownership.ts';
+import { confirmed, driftDocument, orphans, owned, verdicts } from '../../../support/e2e/ownership.ts';
 import { folder } from '../../../support/e2e/playbooks.ts';
 
 const FOLDER = 'google:cloudresourcemanager:folder:';
@@ -55,7 +55,7 @@ it.each([
   const left = await orphans(cloud, 'playbook.yaml');
   expectExit(left, 0);
   expect(left.document.orphans).toEqual([]);
-  const seen = await drift(cloud, 'playbook.yaml');
+  const seen = await driftDocument(cloud, 'playbook.yaml');
   expect(verdicts(seen)).toEqual({ [`${FOLDER}${ORG}/top`]: 'in_sync', [BY_ID]: 'in_sync' });
   const { plan } = await cloud.plan();
   expect(stepAt(plan, 'sub')).toMatchObject({ change: 'none', record: 'rename' });

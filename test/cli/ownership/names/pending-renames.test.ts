@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, ORG, openCloudInside } from '../../../support/e2e/cloud.ts';
-import { drift, orphans, verdicts } from '../../../support/e2e/ownership.ts';
+import { driftDocument, orphans, verdicts } from '../../../support/e2e/ownership.ts';
 import { folder, grant, project } from '../../../support/e2e/playbooks.ts';
 
 const steps = (top: object, inner: object = {}) => ({
@@ -36,7 +36,7 @@ it('a parent that the log knows by another name is the same folder by its id', a
   const top = cloud.folderNamed('xtop').name;
   cloud.write(steps({ display_name: 'xtop' }, { parent: top }));
   await expectNoOrphan(cloud, 'playbook.yaml');
-  const seen = await drift(cloud, 'playbook.yaml');
+  const seen = await driftDocument(cloud, 'playbook.yaml');
   expectExit(seen, 0);
   expect(Object.values(verdicts(seen))).toEqual(['in_sync', 'in_sync', 'in_sync', 'in_sync']);
 });
@@ -48,7 +48,7 @@ it('a name that only the cloud resolves is looked up there', async () => {
   const path = { parent: 'folders/by-display-name/xtop', organization: ORG };
   cloud.write({ defaults, steps: [folder('inner', { ...path, display_name: 'inner' }), ...all.slice(2)] });
   await expectNoOrphan(cloud, 'top.yaml', 'playbook.yaml');
-  const seen = await drift(cloud, 'playbook.yaml');
+  const seen = await driftDocument(cloud, 'playbook.yaml');
   expect(Object.values(verdicts(seen))).toEqual(['in_sync', 'in_sync', 'in_sync', 'in_sync']);
 });
 
@@ -75,9 +75,9 @@ it('a new name without was: is a new folder, and the old one an orphan', async (
 it('drift shows a resource with a pending rename once', async () => {
   const cloud = await openBeforeRename();
   cloud.write(steps({ display_name: 'xnew', was: { display_name: 'xtop' } }));
-  const seen = await drift(cloud, 'playbook.yaml');
+  const seen = await driftDocument(cloud, 'playbook.yaml');
   expect(Object.values(verdicts(seen))).toEqual(['in_sync', 'in_sync', 'in_sync', 'in_sync']);
   expectExit(seen, 0);
-  const one = await drift(cloud, 'playbook.yaml', '--target', 'outer');
+  const one = await driftDocument(cloud, 'playbook.yaml', '--target', 'outer');
   expect(verdicts(one)).toEqual({ [`google:cloudresourcemanager:folder:${ORG}/xtop`]: 'in_sync' });
 });

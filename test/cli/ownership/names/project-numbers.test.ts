@@ -13,7 +13,15 @@ import {
   WEB,
   webRow,
 } from '../../../support/e2e/numbered.ts';
-import { confirmed, drift, json, orphans, owned, verbPlanSchema, verdicts } from '../../../support/e2e/ownership.ts';
+import {
+  confirmed,
+  documentOf,
+  driftDocument,
+  orphans,
+  owned,
+  verbPlanSchema,
+  verdicts,
+} from '../../../support/e2e/ownership.ts';
 import { enable } from '../../../support/e2e/playbooks.ts';
 
 it("a resource owned under the project's number matches one declared under its id", async () => {
@@ -22,7 +30,7 @@ it("a resource owned under the project's number matches one declared under its i
   expectExit(left, 0);
   expect(left.document).toMatchObject({ orphans: [], aliases: [], grants: [] });
   expect(() => cloud.readText('removal.yaml')).toThrow();
-  const seen = await drift(cloud, 'playbook.yaml');
+  const seen = await driftDocument(cloud, 'playbook.yaml');
   expectExit(seen, 0);
   expect(verdicts(seen)).toEqual(all('in_sync', [PROJECT, ...BY_NUMBER]));
   const { plan } = await cloud.plan();
@@ -37,7 +45,7 @@ it("a resource owned under the project's number matches one declared under its i
 
 it("a resource owned under the project's id matches one declared under its number", async () => {
   const cloud = await openedWith([webRow]);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.write({
     defaults: { stack: 'prod' },
     steps: [enable('dns', { project_id: NUMBER, service: 'dns.googleapis.com' })],
@@ -49,7 +57,7 @@ it("a resource owned under the project's id matches one declared under its numbe
 it('a change under the id releases the URN with the number', async () => {
   const cloud = await openedWith([webRow, ...rowsInside()]);
   await cloud.outOfBand('POST', `/v1/projects/${NUMBER}/services/dns.googleapis.com:disable`, {});
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(cloud.enabledServices('acme-web')).toContain('dns.googleapis.com');
   expect((await owned(cloud)).document.owned.map(({ urn }) => urn)).toEqual([...BY_ID, PROJECT].sort());
 });
@@ -96,7 +104,7 @@ it('deleting a project releases the contents owned under its number', async () =
 it('keeps a resource protected under the number, and its project', async () => {
   const rows = rowsInside().map((row) => (row.urn === BY_NUMBER[2] ? { ...row, protect: true } : row));
   const cloud = await openedWith([webRow, ...rows]);
-  const { document } = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
+  const { document } = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
   expect(stepAt(document, 'dns').held).toBe('protected');
   expect(stepAt(document, 'web').held).toContain('needed by dns');
   expect(stepAt(document, 'billing').held).toBe('kept with web');
@@ -121,11 +129,11 @@ it("respects another stack's ownership under the number", async () => {
   const cloud = await openedWith([webRow, ...rowsInside('net')]);
   const { plan } = await cloud.plan();
   expect(codesOf(stepAt(plan, 'dns').diagnostics)).toEqual(['OTHER_STACK']);
-  const adopting = await json(cloud, verbPlanSchema, 'adopt', 'playbook.yaml');
+  const adopting = await documentOf(cloud, verbPlanSchema, 'adopt', 'playbook.yaml');
   expect(stepAt(adopting.document, 'billing').diagnostics).toMatchObject([
     { code: 'NOT_OURS', detail: expect.stringContaining('"net"') },
   ]);
-  const going = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml', '--target', 'dns');
+  const going = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml', '--target', 'dns');
   expect(codesOf(stepAt(going.document, 'dns').diagnostics)).toEqual(['NOT_OURS']);
   const { done } = await confirmed(cloud, 'adopt', 'playbook.yaml', '--take-over', 'net');
   expectExit(done, 0);
@@ -136,7 +144,7 @@ it("respects another stack's ownership under the number", async () => {
 
 it('a resource that two stacks own under different aliases is reported to both', async () => {
   const cloud = await openedWith([webRow, ...rowsInside('net')]);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const { plan } = await cloud.plan();
   expect(codesOf(stepAt(plan, 'billing').diagnostics)).toEqual(['OTHER_STACK']);
   cloud.write({ defaults: { stack: 'net' }, steps: INSIDE });
@@ -158,9 +166,9 @@ it('resolves a number in the cloud when no fact does, and fails if it cannot', a
   expectExit(left, 0);
   expect(left.document.orphans).toEqual([]);
   expect(() => cloud.readText('removal.yaml')).toThrow();
-  const seen = await drift(cloud, 'playbook.yaml');
+  const seen = await driftDocument(cloud, 'playbook.yaml');
   expect(verdicts(seen)).toEqual({ ...all('in_sync', BY_NUMBER), [PROJECT]: 'untracked' });
-  const narrowed = await drift(cloud, 'playbook.yaml', '--target', 'dns', '--target', BY_ID[0] ?? '');
+  const narrowed = await driftDocument(cloud, 'playbook.yaml', '--target', 'dns', '--target', BY_ID[0] ?? '');
   expect(Object.keys(verdicts(narrowed))).toEqual([BY_NUMBER[0], BY_NUMBER[2]]);
   cloud.deny(`/v3/projects/${NUMBER}`);
   // Reading the project by number or by id gives the other.
@@ -177,7 +185,7 @@ it('resolves a number in the cloud when no fact does, and fails if it cannot', a
 
 it('why tells the history under both names', async () => {
   const cloud = await openedWith([webRow, ...rowsInside()]);
-  const history = async (urn = '') => JSON.parse((await cloud.run(['why', urn, '--format', 'json'])).stdout).history;
+  const history = async (urn = '') => (await cloud.json('why', urn)).history;
   expect(await history(BY_ID[2])).toHaveLength(1);
   expect(await history(BY_NUMBER[2])).toHaveLength(1);
 });

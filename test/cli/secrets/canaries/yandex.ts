@@ -3,7 +3,14 @@ import { objectsAt } from '../../../../src/emulator/json.ts';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import { FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
 import { copying } from '../../shared-set-up.ts';
-import { declare, EVERYTHING, only, openCloud, type Steps, theOne } from '../../yandex/services/support.ts';
+import {
+  declareServices,
+  EVERYTHING,
+  only,
+  openYcWithKnobs,
+  type Steps,
+  theOne,
+} from '../../yandex/services/support.ts';
 import { type CanaryProject, digestOf } from './project.ts';
 
 const SOURCES = {
@@ -42,10 +49,10 @@ const OUTPUTS = {
 };
 
 async function openWithCanaries(): Promise<YcCloud> {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   const config = '.config/infra/config.yaml';
   cloud.writeText(config, `${cloud.readText(config)}expose_env: [${Object.keys(ENV)}]\n`);
-  declare(cloud, STEPS, { outputs: OUTPUTS });
+  declareServices(cloud, STEPS, { outputs: OUTPUTS });
   expectExit(await cloud.run(['apply', ...BOOK, '--confirm', await digestOf(cloud, 'apply', BOOK, ENV)], ENV), 0);
   cloud.fake.change(({ services }) => {
     for (const { parts } of Object.values(services['serverless container'] ?? {}))

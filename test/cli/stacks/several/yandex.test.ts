@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import { FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
-import { openCloud } from '../../yandex/services/support.ts';
+import { openYcWithKnobs } from '../../yandex/services/support.ts';
 import { changes } from './support.ts';
 
 const DEFAULTS = {
@@ -22,7 +22,7 @@ const subnet = (name: string, range: string, network: object) =>
   step(name, 'subnet', { name: `${name}-{{ infra.stack }}`, zone_id: 'ru-central1-a', ipv4_cidr: range, ...network });
 
 async function openNetwork(more: readonly object[] = []): Promise<YcCloud> {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   const write = (name: string, workflow: readonly object[], top: object = {}) =>
     cloud.writeText(
       `${name}.yaml`,

@@ -1,6 +1,6 @@
 // Values that Yandex's documents rule out are refused before any command runs.
 import { expect, test } from 'vitest';
-import { declare, EVERYTHING, edited, MACHINE, openCloud } from '../services/support.ts';
+import { declareServices, EVERYTHING, edited, MACHINE, openYcWithKnobs } from '../services/support.ts';
 
 const hop = (destination_prefix: string, next_hop_address = '10.0.0.9') => ({ destination_prefix, next_hop_address });
 const disks = (length: number) =>
@@ -53,16 +53,16 @@ test.each<[step: string, input: object, says: string]>([
   ['nodes', { cores: 3 }, 'cores, not 3'],
   ['nodes', { disk_type_id: 'network-ssd-nonreplicated', disk_size_gib: 64 }, 'a multiple of 93 GiB'],
 ])('the step %s is refused with %j', async (step, input, says) => {
-  const cloud = await openCloud();
-  declare(cloud, edited(step === 'machine' ? MACHINE : EVERYTHING, { [step]: input }));
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, edited(step === 'machine' ? MACHINE : EVERYTHING, { [step]: input }));
   const { code, stderr } = await cloud.run(['plan', 'playbook.yaml']);
   expect(stderr.replace(/\s+/g, ' ')).toContain(says);
   expect([code, cloud.commands]).toEqual([3, []]);
 });
 
 test('a variable that the cloud sets itself is warned of', async () => {
-  const cloud = await openCloud();
-  declare(cloud, {
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, {
     app: ['serverless.container', { name: 'app', image: 'cr.yandex/x/app:1', environment: { PORT: 80 } }],
   });
   const { code, stdout, stderr } = await cloud.run(['plan', 'playbook.yaml']);
@@ -85,8 +85,8 @@ test('the forms of the documents are accepted', async () => {
   };
   const [kind = '', timer] = EVERYTHING['nightly'] ?? [];
   const set = { dns_zone_dependency: 'zone', name: 'mail.shop.internal' };
-  const cloud = await openCloud();
-  declare(cloud, {
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, {
     ...EVERYTHING,
     ...Object.fromEntries([
       ...crons.map((cron_expression, at) => [`cron${at}`, [kind, { ...timer, name: `cron${at}`, cron_expression }]]),

@@ -1,19 +1,18 @@
 import { expect, test } from 'vitest';
 import { copying } from '../../shared-set-up.ts';
 import {
-  applied,
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   EVERYTHING,
   edited,
   only,
-  openCloud,
+  openServices,
+  openYcWithKnobs,
   type Steps,
   settled,
   theOne,
 } from '../services/support.ts';
-import { drift, inConsole, NETWORK, planned } from './support.ts';
+import { driftOfLog, inConsole, NETWORK, planned } from './support.ts';
 
 const CLUSTER = 'managed-postgresql cluster';
 const BARE: Steps = {
@@ -30,7 +29,7 @@ const POSTGRES: Steps = {
     { protect: false },
   ],
 };
-const withPostgres = copying(() => cloudWith(POSTGRES, { services: { clusterNeedsUser: true } }));
+const withPostgres = copying(() => openServices(POSTGRES, { services: { clusterNeedsUser: true } }));
 const namesOf = (part: readonly Record<string, unknown>[] = []) => part.map(({ name }) => name);
 
 /** All that the plan says about its deletes. */
@@ -42,36 +41,36 @@ test('a cluster is created with a user and a database, which nothing reports aft
   const cloud = await withPostgres();
   expect(namesOf(theOne(cloud, CLUSTER).parts['database'])).toEqual(['infra_initial', 'shop']);
   expect(await changes(cloud)).toEqual({});
-  expect((await drift(cloud, '--strict')).code).toBe(0);
+  expect((await driftOfLog(cloud, '--strict')).code).toBe(0);
   const { stdout } = await cloud.run(['destroy', 'playbook.yaml']);
   expect(stdout).toContain('shop');
   expect(stdout).not.toContain('infra_initial');
 });
 
 test('the plan of a new cluster names the parts that come with it', async () => {
-  const cloud = await openCloud();
-  declare(cloud, BARE);
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, BARE);
   expect(await planned(cloud, 'pg')).toMatch(/^create\s+BUILT_IN_PARTS: .*infra_initial/);
 });
 
 test('PostgreSQL rises by one major version, and the plan says that its hosts restart', async () => {
   const cloud = await withPostgres();
-  declare(cloud, edited(POSTGRES, { pg: { version: 18 } }));
+  declareServices(cloud, edited(POSTGRES, { pg: { version: 18 } }));
   expect(await planned(cloud, 'pg')).toMatch(/^blocked.*apply 17 first/s);
-  declare(cloud, edited(POSTGRES, { pg: { version: 17 } }));
+  declareServices(cloud, edited(POSTGRES, { pg: { version: 17 } }));
   expect(await planned(cloud, 'pg')).toMatch(/^update\s+INTERRUPTS/);
 });
 
 test("users and databases inherit the cluster's deletion protection", async () => {
   const cloud = await withPostgres();
-  declare(cloud, edited(POSTGRES, { pg: { deletion_protection: true } }));
-  await applied(cloud);
-  declare(cloud, edited({ ...BARE, ...only(EVERYTHING, 'db') }, { pg: { deletion_protection: true } }));
+  declareServices(cloud, edited(POSTGRES, { pg: { deletion_protection: true } }));
+  await cloud.applied();
+  declareServices(cloud, edited({ ...BARE, ...only(EVERYTHING, 'db') }, { pg: { deletion_protection: true } }));
   expect(await pruned(cloud)).toMatch(/user analyst inherits the deletion protection/);
   const withoutDatabase = { ...BARE, ...only(POSTGRES, 'analyst') };
-  declare(cloud, edited(withoutDatabase, { pg: { deletion_protection: true }, analyst: { permissions: [] } }));
+  declareServices(cloud, edited(withoutDatabase, { pg: { deletion_protection: true }, analyst: { permissions: [] } }));
   expect(await pruned(cloud)).toMatch(/database shop inherits the deletion protection/);
-  declare(cloud, edited(BARE, { pg: { deletion_protection: false } }));
+  declareServices(cloud, edited(BARE, { pg: { deletion_protection: false } }));
   await settled(cloud, '--prune');
   expect(namesOf(theOne(cloud, CLUSTER).parts['user'])).toEqual(['infra_initial', 'app']);
 });
@@ -85,18 +84,18 @@ test.each([
     row['deletion_protection'] = ofCluster;
     for (const user of parts['user'] ?? []) user['deletion_protection'] = own;
   });
-  declare(cloud, { ...BARE, ...only(EVERYTHING, 'db') });
+  declareServices(cloud, { ...BARE, ...only(EVERYTHING, 'db') });
   expect(Object.values(await changes(cloud, '--prune'))).toEqual([change]);
 });
 
 test('a database is not pruned while a step lists it', async () => {
   const cloud = await withPostgres();
   const steps = { ...BARE, ...only(EVERYTHING, 'analyst') };
-  declare(cloud, steps);
+  declareServices(cloud, steps);
   expect(await pruned(cloud)).toMatch(/"blocked".*database shop in their permissions: analyst/);
-  declare(cloud, edited(steps, { analyst: { permissions: [] } }));
+  declareServices(cloud, edited(steps, { analyst: { permissions: [] } }));
   await settled(cloud, '--prune');
-  declare(cloud, {
+  declareServices(cloud, {
     ...steps,
     guest: ['postgresql.user', { cluster_dependency: 'pg', name: 'guest', permissions: ['shop'] }],
   });
@@ -105,7 +104,7 @@ test('a database is not pruned while a step lists it', async () => {
 });
 
 const KUBERNETES: Steps = { ...NETWORK, ...only(EVERYTHING, 'account', 'editor', 'k8s', 'nodes') };
-const withKubernetes = copying(() => cloudWith(KUBERNETES));
+const withKubernetes = copying(() => openServices(KUBERNETES));
 
 test.each<[string, object, RegExp]>([
   ['k8s', { version: '1.33' }, /^blocked.*apply "1.32" first/s],
@@ -113,18 +112,18 @@ test.each<[string, object, RegExp]>([
   ['nodes', { fixed_size: 150, description: 'More' }, /^update$/],
 ])('the plan of %s with %j says what the cloud would do', async (step, input, says) => {
   const cloud = await withKubernetes();
-  declare(cloud, edited(KUBERNETES, { [step]: input }));
+  declareServices(cloud, edited(KUBERNETES, { [step]: input }));
   expect(await planned(cloud, step)).toMatch(says);
 });
 
 test('a node group gets another type of scaling only by a replacement', async () => {
   const cloud = await withKubernetes();
   const scaled = (max: number) => ({ nodes: { fixed_size: undefined, auto_scale: { min: 0, max, initial: 1 } } });
-  declare(cloud, edited(KUBERNETES, scaled(3)));
+  declareServices(cloud, edited(KUBERNETES, scaled(3)));
   expect(await planned(cloud, 'nodes')).toMatch(/^blocked.*type of scaling is immutable/s);
-  await applied(cloud, '--replace', 'nodes');
-  declare(cloud, edited(KUBERNETES, scaled(5)));
+  await cloud.applied('--replace', 'nodes');
+  declareServices(cloud, edited(KUBERNETES, scaled(5)));
   await settled(cloud);
-  declare(cloud, KUBERNETES);
+  declareServices(cloud, KUBERNETES);
   expect(await planned(cloud, 'nodes')).toMatch(/^blocked/);
 });

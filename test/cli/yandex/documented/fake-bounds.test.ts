@@ -1,7 +1,7 @@
 // The fake refuses what Yandex's documents rule out, so that a client which sends it fails its tests.
 import { expect, test } from 'vitest';
 import { copying } from '../../shared-set-up.ts';
-import { cloudWith, EVERYTHING, edited, only, stored } from '../services/support.ts';
+import { EVERYTHING, edited, only, openServices, stored } from '../services/support.ts';
 import { NETWORK } from './support.ts';
 
 const STEPS = edited(
@@ -13,7 +13,7 @@ const STEPS = edited(
   },
   { function: { package_bucket_name: 'code' } },
 );
-const withServices = copying(() => cloudWith(STEPS, { operationPolls: 0 }));
+const withServices = copying(() => openServices(STEPS, { operationPolls: 0 }));
 
 const entries = (length: number, text_value: string) =>
   JSON.stringify(Array.from({ length }, (_, at) => ({ key: `k${at}`, text_value })));

@@ -1,11 +1,10 @@
 // The plan refuses what the declared values, or the form of a result, already rule out.
 import { expect, test } from 'vitest';
 import {
-  applied,
-  cloudWith,
-  declare,
+  declareServices,
   only,
-  openCloud,
+  openServices,
+  openYcWithKnobs,
   type Steps,
   SUBNET,
   settled,
@@ -90,8 +89,8 @@ const container = (input: object): Steps => ({
 });
 
 async function planOffline(steps: Steps) {
-  const cloud = await openCloud();
-  declare(cloud, { ...BASE, ...steps });
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, { ...BASE, ...steps });
   const { code, stdout, stderr } = await cloud.run(['plan', 'playbook.yaml', '--offline']);
   return { code, said: (stdout + stderr).replace(/\s+/g, ' ') };
 }
@@ -157,9 +156,9 @@ test.each<[says: string, steps: Steps]>([
 });
 
 test('results of the right form are planned and applied', async () => {
-  const cloud = await openCloud({ operationPolls: 0 });
+  const cloud = await openYcWithKnobs({ operationPolls: 0 });
   const as = (name: string, { it }: Steps): Steps => (it ? { [name]: it } : {});
-  declare(cloud, {
+  declareServices(cloud, {
     ...BASE,
     ...as(
       'alias',
@@ -203,17 +202,17 @@ test.each<[string, Steps[string]]>([
   ['no such database.', ['postgresql.user', { cluster_dependency: 'it', name: 'app', permissions: ['shop'] }]],
   ['no such database user.', ['postgresql.database', { cluster_dependency: 'it', name: 'shop', owner: 'app' }]],
 ])('a cluster that is yet to be created has %s', async (says, part) => {
-  const cloud = await openCloud();
-  declare(cloud, { ...only(BASE, 'net', 'sub'), ...cluster({}), part });
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, { ...only(BASE, 'net', 'sub'), ...cluster({}), part });
   expect(await planned(cloud, 'part')).toContain(says);
 });
 
 test('a record is not deleted for a successor that its live zone would refuse', async () => {
-  const cloud = await cloudWith(only(BASE, 'zone'));
+  const cloud = await openServices(only(BASE, 'zone'));
   const inZone = { dns_zone_dependency: undefined, dns_zone_id: theOne(cloud, 'dns zone').id };
-  declare(cloud, { ...only(BASE, 'zone'), ...record(inZone) });
-  await applied(cloud);
-  declare(cloud, { ...only(BASE, 'zone'), ...record({ ...inZone, name: 'www' }) });
+  declareServices(cloud, { ...only(BASE, 'zone'), ...record(inZone) });
+  await cloud.applied();
+  declareServices(cloud, { ...only(BASE, 'zone'), ...record({ ...inZone, name: 'www' }) });
   expect(await planned(cloud, 'it', '--replace', 'it')).toMatch(/^blocked.*is not in the zone/s);
 });
 

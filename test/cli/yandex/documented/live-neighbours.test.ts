@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { IMAGE, KEY } from '../../../providers/yandex/support/steps.ts';
 import { OTHER_FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
-import { cloudWith, declare, type Steps, SUBNET, settled } from '../services/support.ts';
+import { declareServices, openServices, type Steps, SUBNET, settled } from '../services/support.ts';
 import { NETWORK, planned } from './support.ts';
 
 const [ZONE, FAR_ZONE] = [SUBNET.zone_id, 'ru-central1-d'];
@@ -34,7 +34,7 @@ const cluster = (input: object): Steps => ({
 });
 
 test('a create is blocked if a neighbour lies in another zone, network or range', async () => {
-  const cloud = await cloudWith(BASE, { operationPolls: 0 });
+  const cloud = await openServices(BASE, { operationPolls: 0 });
   const [net, sub, moved, far, data] = ['net', 'sub', 'moved', 'far', 'data'].map((name) => idOf(cloud, name));
   for (const [steps, says] of [
     [machine({ subnet_id: moved }), `the subnet ${moved} is in ${FAR_ZONE}`],
@@ -45,28 +45,28 @@ test('a create is blocked if a neighbour lies in another zone, network or range'
     [cluster({ network_dependency: 'other', hosts: [{ zone_id: ZONE, subnet_id: sub }] }), `${sub} is in ${net}`],
     [cluster({ network_id: net, hosts: [{ zone_id: ZONE, subnet_id: sub }], security_group_ids: [far] }), `${far} is`],
   ] as const) {
-    declare(cloud, { ...BASE, ...steps });
+    declareServices(cloud, { ...BASE, ...steps });
     expect(await planned(cloud, 'it')).toMatch(new RegExp(`^blocked\nCONFLICT: .*${says}`));
   }
 });
 
 test('neighbours that fit are used, and a later misfit blocks the update and the replacement', async () => {
-  const cloud = await cloudWith(BASE, { operationPolls: 0 });
+  const cloud = await openServices(BASE, { operationPolls: 0 });
   const fitting = { subnet_id: idOf(cloud, 'sub'), ipv4_address: '10.0.0.5' };
-  declare(cloud, { ...BASE, ...machine(fitting) });
+  declareServices(cloud, { ...BASE, ...machine(fitting) });
   await settled(cloud);
-  declare(cloud, { ...BASE, ...machine({ subnet_id: idOf(cloud, 'moved') }) });
+  declareServices(cloud, { ...BASE, ...machine({ subnet_id: idOf(cloud, 'moved') }) });
   expect(await planned(cloud, 'it')).toMatch(/^blocked.*is in ru-central1-d/s);
   expect(await planned(cloud, 'it', '--replace', 'it')).toMatch(/^blocked.*is in ru-central1-d/s);
 });
 
 test("an id outside the stack's folders is passed on unread", async () => {
-  const cloud = await cloudWith(BASE, { operationPolls: 0 });
+  const cloud = await openServices(BASE, { operationPolls: 0 });
   const steps: Steps = {
     boot: ['compute.disk', { ...BASE['boot']?.[1], name: 'own' }],
     ...machine({ subnet_id: idOf(cloud, 'moved') }),
   };
-  declare(cloud, steps);
+  declareServices(cloud, steps);
   cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replaceAll('"shop"', '"blog"'));
   cloud.fake.clearCommands();
   expect(await planned(cloud, 'it')).toBe('create');
@@ -74,9 +74,9 @@ test("an id outside the stack's folders is passed on unread", async () => {
 });
 
 test("a range that overlaps another stack's subnet blocks a subnet, and warns a cluster", async () => {
-  const cloud = await cloudWith(NETWORK, { operationPolls: 0 });
+  const cloud = await openServices(NETWORK, { operationPolls: 0 });
   const plannedAs = (kind: string, input: object) => {
-    declare(cloud, { it: [kind, { name: 'it', network_id: idOf(cloud, 'net'), ...input }, { stack: 'blog' }] });
+    declareServices(cloud, { it: [kind, { name: 'it', network_id: idOf(cloud, 'net'), ...input }, { stack: 'blog' }] });
     return planned(cloud, 'it');
   };
   const ofCluster = (range: string) =>

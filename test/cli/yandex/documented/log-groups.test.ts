@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { applied, census, cloudWith, declare, EVERYTHING, edited, only, type Steps } from '../services/support.ts';
+import { census, declareServices, EVERYTHING, edited, only, openServices, type Steps } from '../services/support.ts';
 
 const LOGS = only(EVERYTHING, 'logs');
 const log_options = { log_group_id: '{{ steps.logs.resource.id }}' };
@@ -13,8 +13,8 @@ test.each([
   ['container', APP],
   ['API gateway', API],
 ])('the prune of a log group names the %s that keeps sending its logs there', async (noun, steps) => {
-  const cloud = await cloudWith(edited({ ...LOGS, ...steps }, { app: { log_options } }));
-  declare(cloud, steps);
+  const cloud = await openServices(edited({ ...LOGS, ...steps }, { app: { log_options } }));
+  declareServices(cloud, steps);
   expect((await cloud.run(PRUNE)).stdout).toMatch(
     new RegExp(`The ${noun} app \\(\\w+\\) sends its logs to this group`),
   );
@@ -22,16 +22,16 @@ test.each([
 
 test('a writer that is pruned with its log group is not named', async () => {
   const kept = only(EVERYTHING, 'net');
-  const cloud = await cloudWith(edited({ ...kept, ...LOGS, ...APP }, { app: { log_options } }));
-  declare(cloud, kept);
+  const cloud = await openServices(edited({ ...kept, ...LOGS, ...APP }, { app: { log_options } }));
+  declareServices(cloud, kept);
   expect((await cloud.run(PRUNE)).stdout).not.toContain('sends its logs');
-  await applied(cloud, '--prune');
+  await cloud.applied('--prune');
   expect(census(cloud)).toEqual({ network: 1 });
 });
 
 test('one apply moves the logs elsewhere and prunes their former group', async () => {
-  const cloud = await cloudWith(edited({ ...LOGS, ...APP }, { app: { log_options } }));
-  declare(cloud, edited(APP, { app: { log_options: {} } }));
-  await applied(cloud, '--prune');
+  const cloud = await openServices(edited({ ...LOGS, ...APP }, { app: { log_options } }));
+  declareServices(cloud, edited(APP, { app: { log_options: {} } }));
+  await cloud.applied('--prune');
   expect(census(cloud)).not.toHaveProperty('logging group');
 });

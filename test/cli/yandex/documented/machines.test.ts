@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { ZONE } from '../../../providers/yandex/support/steps.ts';
 import {
-  cloudWith,
-  declare,
+  declareServices,
   edited,
   MACHINE,
   only,
-  openCloud,
+  openServices,
+  openYcWithKnobs,
   type Steps,
   SUBNET,
   settled,
@@ -21,8 +21,8 @@ test.each([
   const disks = names.map((name) => [name, ['compute.disk', { name, zone_id: ZONE, blank: true, size_gib: 10 }]]);
   const secondary_disks = names.map((name) => ({ disk_dependency: name, device_name: name }));
   const steps = { ...NETWORK, ...Object.fromEntries(disks), ...only(MACHINE, 'account', 'boot', 'machine') };
-  const cloud = await openCloud();
-  declare(cloud, edited(steps, { machine: { secondary_disks, ...login } }));
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, edited(steps, { machine: { secondary_disks, ...login } }));
   await settled(cloud);
   expect(Object.values(cloud.fake.state().resources.instance)[0]?.secondaryDisks).toHaveLength(4);
 });
@@ -44,22 +44,22 @@ function targetsIn(...subnets: readonly string[]): Steps {
 }
 
 test("a group's targets have one network, and one subnet in each zone", async () => {
-  for (const cloud of [await openCloud(), await cloudWith(targetsIn('sub'))]) {
-    declare(cloud, targetsIn('sub', 'beside'));
+  for (const cloud of [await openYcWithKnobs(), await openServices(targetsIn('sub'))]) {
+    declareServices(cloud, targetsIn('sub', 'beside'));
     expect(await planned(cloud, 'group')).toMatch(/^blocked.*several subnets of ru-central1-a/s);
-    declare(cloud, targetsIn('sub', 'foreign'));
+    declareServices(cloud, targetsIn('sub', 'foreign'));
     expect(await planned(cloud, 'group')).toMatch(/^blocked.*several networks/s);
-    declare(cloud, targetsIn('sub', 'sub', 'far'));
+    declareServices(cloud, targetsIn('sub', 'sub', 'far'));
     await settled(cloud);
   }
 });
 
 test('targets move to another subnet of their zone in two applies', async () => {
-  const cloud = await cloudWith(targetsIn('sub', 'far'));
-  declare(cloud, targetsIn('beside', 'far'));
+  const cloud = await openServices(targetsIn('sub', 'far'));
+  declareServices(cloud, targetsIn('beside', 'far'));
   expect(await planned(cloud, 'group')).toMatch(/^blocked.*Take the old targets out/s);
   for (const subnets of [['far'], ['far', 'beside']]) {
-    declare(cloud, targetsIn(...subnets));
+    declareServices(cloud, targetsIn(...subnets));
     await settled(cloud);
   }
 });

@@ -1,14 +1,14 @@
 // The plan checks the results that stand inside an object of an input.
 import { expect, test } from 'vitest';
-import { declare, EVERYTHING, only, openCloud } from '../services/support.ts';
+import { declareServices, EVERYTHING, only, openYcWithKnobs } from '../services/support.ts';
 
 const result = (step: string, key = 'id') => `{{ steps.${step}.resource.${key} }}`;
 const VARIABLE = { environment_variable: 'KEY', id: result('secret'), version_id: result('key', 'version_id') };
 const reading = (change: object) => ({ lockbox_variables: [{ ...VARIABLE, key: 'secret_access_key', ...change }] });
 
 async function planOf(input: object) {
-  const cloud = await openCloud();
-  declare(cloud, {
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, {
     ...only(EVERYTHING, 'account', 'kms', 'secret', 'key', 'password'),
     spare: ['lockbox.secret', { name: 'spare' }],
     app: [

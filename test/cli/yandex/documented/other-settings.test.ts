@@ -4,17 +4,17 @@ import { type JsonObject, objectAt, objectsAt } from '../../../../src/emulator/j
 import type { YcCloud } from '../../../support/e2e/yandex.ts';
 import {
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   EDITS,
   EVERYTHING,
   edited,
   only,
+  openServices,
   type Steps,
   settled,
   theOne,
 } from '../services/support.ts';
-import { drift, inConsole, NETWORK, planned } from './support.ts';
+import { driftOfLog, inConsole, NETWORK, planned } from './support.ts';
 
 const [CONTAINER, FUNCTION] = ['serverless container', 'serverless function'];
 const APP: Steps = { app: ['serverless.container', { name: 'app', image: 'cr.yandex/x/app:1' }] };
@@ -57,11 +57,11 @@ test.each([
   [CONTAINER, APP, NEW_IMAGE, OF_REVISION],
   [FUNCTION, JOB, EDITS.function, OF_VERSION],
 ])('drift names the other settings of a %s, and a deployment keeps them', async (words, steps, edit, settings) => {
-  const cloud = await cloudWith(steps);
+  const cloud = await openServices(steps);
   setByHand(cloud, words, settings);
   expect(await changes(cloud)).toEqual({});
-  expect(await drift(cloud, '--strict')).toMatchObject({ code: 2, stdout: expect.stringContaining('mounts') });
-  declare(cloud, edited(steps, { app: edit }));
+  expect(await driftOfLog(cloud, '--strict')).toMatchObject({ code: 2, stdout: expect.stringContaining('mounts') });
+  declareServices(cloud, edited(steps, { app: edit }));
   expect((await cloud.plan()).stdout).toContain('type=object-storage');
   await settled(cloud);
   expect(theOne(cloud, words).parts['deployments']).toHaveLength(2);
@@ -69,37 +69,37 @@ test.each([
 });
 
 test("the cloud's own defaults are no settings", async () => {
-  const cloud = await cloudWith(APP);
+  const cloud = await openServices(APP);
   const log_options = { folder_id: theOne(cloud, CONTAINER).folderId };
   setByHand(cloud, CONTAINER, { runtime: { http: {} }, log_options, metadata_options: {}, scaling_policy: {} });
-  expect((await drift(cloud, '--strict')).code).toBe(0);
+  expect((await driftOfLog(cloud, '--strict')).code).toBe(0);
 });
 
 test('the plan names the settings that yc cannot send again', async () => {
-  const cloud = await cloudWith(APP);
+  const cloud = await openServices(APP);
   const image = { ...objectAt(deployed(cloud, CONTAINER) ?? {}, 'image'), working_dir: '/srv' };
   setByHand(cloud, CONTAINER, {
     image,
     storage_mounts: [{ bucket_id: 'files', prefix: 'a,b', mount_point_path: '/f' }],
   });
-  declare(cloud, edited(APP, { app: { description: 'Shop' } }));
+  declareServices(cloud, edited(APP, { app: { description: 'Shop' } }));
   expect(await planned(cloud, 'app')).toBe('update');
-  declare(cloud, edited(APP, { app: NEW_IMAGE }));
+  declareServices(cloud, edited(APP, { app: NEW_IMAGE }));
   expect(await planned(cloud, 'app')).toMatch(/^update\s+SETTINGS_LOST: .* mounts, working_dir,/);
 });
 
 test("the plan says that a new version loses somebody else's description", async () => {
-  const cloud = await cloudWith(JOB);
-  declare(cloud, edited(JOB, { app: EDITS.function }));
+  const cloud = await openServices(JOB);
+  declareServices(cloud, edited(JOB, { app: EDITS.function }));
   expect(await planned(cloud, 'app')).toBe('update');
   setByHand(cloud, FUNCTION, { description: 'Hotfix' });
   expect(await planned(cloud, 'app')).toMatch(/^update\s+SETTINGS_LOST: .*description/);
 });
 
 test('a container in the task mode takes no higher concurrency', async () => {
-  const cloud = await cloudWith(APP);
+  const cloud = await openServices(APP);
   setByHand(cloud, CONTAINER, { runtime: { task: {} } });
-  declare(cloud, edited(APP, { app: { concurrency: 4 } }));
+  declareServices(cloud, edited(APP, { app: { concurrency: 4 } }));
   expect(await planned(cloud, 'app')).toMatch(/^blocked.*task mode/s);
 });
 
@@ -110,29 +110,29 @@ test("a balancer's update keeps the timing of its health checks", async () => {
   ];
   const tuning = { name: 'http', interval: '10s', timeout: '5s', unhealthy_threshold: '5', healthy_threshold: '3' };
   const checksOf = (row: JsonObject) => objectsAt(objectsAt(row, 'attached_target_groups')[0] ?? {}, 'health_checks');
-  const cloud = await cloudWith(steps);
+  const cloud = await openServices(steps);
   inConsole(cloud, words, ({ row }) => Object.assign(checksOf(row)[0] ?? {}, tuning));
-  declare(cloud, edited(steps, EDITS));
+  declareServices(cloud, edited(steps, EDITS));
   await settled(cloud);
   expect(checksOf(theOne(cloud, words).row)).toEqual([{ ...tuning, http_options: { port: '80', path: '/healthz' } }]);
 });
 
 test('the plan says that new routes lose the labels of the old ones', async () => {
   const steps = only(EVERYTHING, 'net', 'gateway', 'routes');
-  const cloud = await cloudWith(steps);
+  const cloud = await openServices(steps);
   inConsole(cloud, 'vpc route-table', ({ row }) =>
     Object.assign(objectsAt(row, 'static_routes')[0] ?? {}, { labels: { why: 'egress' } }),
   );
-  declare(cloud, edited(steps, { routes: EDITS.routes }));
+  declareServices(cloud, edited(steps, { routes: EDITS.routes }));
   expect(await planned(cloud, 'routes')).toMatch(/^update\s+SETTINGS_LOST: .*labels_of_routes/);
 });
 
 test("public access to a bucket's settings is drift, and a step can close it", async () => {
   const steps: Steps = { files: ['storage.bucket', { name: 'files' }] };
-  const cloud = await cloudWith(steps);
+  const cloud = await openServices(steps);
   await cloud.yc('storage', 'bucket', 'update', '--name', 'files', '--public-config-read');
-  expect(await drift(cloud)).toMatchObject({ code: 2, stdout: expect.stringContaining('public_config_read') });
-  declare(cloud, edited(steps, { files: { public_config_read: false } }));
+  expect(await driftOfLog(cloud)).toMatchObject({ code: 2, stdout: expect.stringContaining('public_config_read') });
+  declareServices(cloud, edited(steps, { files: { public_config_read: false } }));
   await settled(cloud);
   expect(theOne(cloud, 'storage bucket').row['anonymous_access_flags']).toEqual({});
 });

@@ -2,26 +2,25 @@ import { expect, test } from 'vitest';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import type { YcCloud } from '../../../support/e2e/yandex.ts';
 import {
-  applied,
   census,
-  cloudWith,
-  declare,
+  declareServices,
   destroy,
   EVERYTHING,
   edited,
   only,
-  openCloud,
+  openServices,
+  openYcWithKnobs,
   SERVICE,
   type Steps,
   settled,
   theOne,
 } from '../services/support.ts';
-import { drift, inConsole, planned } from './support.ts';
+import { driftOfLog, inConsole, planned } from './support.ts';
 
 test('the service may pull its image, reaches its database, and has a subnet in every zone', async () => {
-  const cloud = await openCloud({ services: { privateImages: true, clusterNeedsUser: true } });
+  const cloud = await openYcWithKnobs({ services: { privateImages: true, clusterNeedsUser: true } });
   cloud.writeText('playbook.yaml', SERVICE);
-  await applied(cloud);
+  await cloud.applied();
   const { subnet, security_group: groups } = cloud.fake.state().resources;
   expect(
     Object.values(subnet)
@@ -35,7 +34,7 @@ test('the service may pull its image, reaches its database, and has a subnet in 
 test('destroy explains a network that the cloud still holds, and a later one deletes it', async () => {
   const app = { name: 'app', image: 'cr.yandex/x/app:1', network_dependency: 'net' };
   const steps: Steps = { ...only(EVERYTHING, 'net'), app: ['serverless.container', app] };
-  const cloud = await cloudWith(steps, { services: { holdsNetworks: true } });
+  const cloud = await openServices(steps, { services: { holdsNetworks: true } });
   const shown = await cloud.run(['destroy', 'playbook.yaml', '--format', 'json']);
   expect(shown.stdout).toMatch(/"STILL_HELD".*used by the container app\. .* 15 minutes to 24 hours/s);
   const refused = await destroy(cloud);
@@ -48,16 +47,16 @@ test('destroy explains a network that the cloud still holds, and a later one del
 
 test('the network is still said to be held after an earlier run has deleted its container', async () => {
   const app = { name: 'app', image: 'cr.yandex/x/app:1', network_dependency: 'net' };
-  const cloud = await cloudWith({ ...only(EVERYTHING, 'net'), app: ['serverless.container', app] });
+  const cloud = await openServices({ ...only(EVERYTHING, 'net'), app: ['serverless.container', app] });
   const shown = async () => (await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout;
-  declare(cloud, only(EVERYTHING, 'net'));
-  await applied(cloud, '--prune');
+  declareServices(cloud, only(EVERYTHING, 'net'));
+  await cloud.applied('--prune');
   expect(await shown()).toMatch(/"STILL_HELD".*Deleted within the last day, and may have used it: the container app/s);
 });
 
 test('a grant on a registry of another folder is planned from either folder', async () => {
   const other = 'b1gexamplefolder0002';
-  const cloud = await cloudWith(only(EVERYTHING, 'registry'));
+  const cloud = await openServices(only(EVERYTHING, 'registry'));
   const { id } = theOne(cloud, 'cloud-registry v0 registry');
   cloud.fake.change(({ folders, services }) => {
     const [first] = Object.values(folders);
@@ -66,9 +65,9 @@ test('a grant on a registry of another folder is planned from either folder', as
     Object.assign(registry ?? {}, { folderId: other, row: { ...registry?.row, folder_id: other } });
   });
   const input = { role: 'viewer', subject: 'system:allUsers', registry_id: id };
-  declare(cloud, { pull: ['iam.grant', input] });
+  declareServices(cloud, { pull: ['iam.grant', input] });
   expect(await planned(cloud, 'pull')).toBe('create');
-  declare(cloud, { pull: ['iam.grant', input, { settings: { folder_id: other } }] });
+  declareServices(cloud, { pull: ['iam.grant', input, { settings: { folder_id: other } }] });
   expect(await planned(cloud, 'pull')).toBe('create');
 });
 
@@ -85,22 +84,22 @@ function rollBack(cloud: YcCloud, position: number): void {
 
 test('a secret that is rolled back to an older value is drift, until a new revision', async () => {
   const steps = { ...SECRET, ...entry('token') };
-  const cloud = await cloudWith(steps);
-  declare(cloud, edited(steps, { token: { revision: 2 } }));
-  await applied(cloud);
+  const cloud = await openServices(steps);
+  declareServices(cloud, edited(steps, { token: { revision: 2 } }));
+  await cloud.applied();
   rollBack(cloud, 0);
   expect(await planned(cloud, 'token')).toMatch(/ENTRY_LOST: .* is older than this step's value of token/);
-  expectExit(await drift(cloud), 2);
-  declare(cloud, edited(steps, { token: { revision: 3 } }));
+  expectExit(await driftOfLog(cloud), 2);
+  declareServices(cloud, edited(steps, { token: { revision: 3 } }));
   await settled(cloud);
 });
 
 test('after a rollback, a delete takes the entry out of the current version and keeps the others', async () => {
-  const cloud = await cloudWith({ ...SECRET, ...entry('salt'), ...entry('token', 'salt') });
+  const cloud = await openServices({ ...SECRET, ...entry('salt'), ...entry('token', 'salt') });
   const { id } = theOne(cloud, 'lockbox secret');
   await cloud.yc('lockbox', 'secret', 'add-version', '--id', id, '--payload', '[{"key":"token"}]');
   rollBack(cloud, 1);
-  declare(cloud, { ...SECRET, ...entry('salt') });
+  declareServices(cloud, { ...SECRET, ...entry('salt') });
   await settled(cloud, '--prune');
   expect(await cloud.yc('lockbox', 'payload', 'get', '--id', id)).toMatchObject({ entries: [{ key: 'salt' }] });
 });

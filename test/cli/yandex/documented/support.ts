@@ -18,6 +18,6 @@ export function inConsole(cloud: YcCloud, words: string, change: (stored: Stored
   });
 }
 
-export function drift(cloud: YcCloud, ...flags: readonly string[]) {
+export function driftOfLog(cloud: YcCloud, ...flags: readonly string[]) {
   return cloud.run(['drift', '--credential', 'sandbox', ...flags]);
 }

@@ -5,12 +5,11 @@ import { expectExit } from '../../../support/e2e/cloud.ts';
 import { everythingIn, type YcCloud } from '../../../support/e2e/yandex.ts';
 import { copying } from '../../shared-set-up.ts';
 import {
-  applied,
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   only,
-  openCloud,
+  openServices,
+  openYcWithKnobs,
   type Steps,
   settled,
   theOne,
@@ -37,15 +36,15 @@ function versions(cloud: YcCloud): readonly (string | null)[] {
 }
 
 async function prune(cloud: YcCloud, steps: Steps) {
-  declare(cloud, steps);
+  declareServices(cloud, steps);
   return await cloud.apply((await cloud.plan('--prune')).plan.digest, '--prune');
 }
 
-const withFirst = copying(() => cloudWith(FIRST));
+const withFirst = copying(() => openServices(FIRST));
 
 test('a pruned entry leaves the current version, and the copies that stay are named', async () => {
-  const cloud = await cloudWith(TWO);
-  declare(cloud, { ...only(STEPS, 'secret'), v2: entry('two') });
+  const cloud = await openServices(TWO);
+  declareServices(cloud, { ...only(STEPS, 'secret'), v2: entry('two') });
   const planned = await cloud.plan('--prune');
   const ended = await cloud.apply(planned.plan.digest, '--prune');
   expect(versions(cloud)).toEqual([null, 'one,two', 'two']);
@@ -61,20 +60,20 @@ test('a copy that the same run makes is named too', async () => {
 });
 
 test('pruning the newest entries keeps the others readable, and no later version brings them back', async () => {
-  const cloud = await cloudWith(STEPS);
+  const cloud = await openServices(STEPS);
   expectExit(await prune(cloud, FIRST), 0);
   expect(versions(cloud)).toEqual(['one', null, null, null, 'one']);
-  declare(cloud, only(STEPS, 'secret'));
-  await applied(cloud, '--prune');
+  declareServices(cloud, only(STEPS, 'secret'));
+  await cloud.applied('--prune');
   expect(versions(cloud)).toEqual(Array(5).fill(null));
-  declare(cloud, { ...only(STEPS, 'secret'), v4: entry('four') });
+  declareServices(cloud, { ...only(STEPS, 'secret'), v4: entry('four') });
   await settled(cloud);
   expect(versions(cloud).at(-1)).toBe('four');
 });
 
 test('a rollback keeps the other entries readable', async () => {
   const cloud = await withFirst();
-  declare(cloud, { ...TWO, net: ['vpc.network', { name: 'net' }, { depends_on: ['v2'] }] });
+  declareServices(cloud, { ...TWO, net: ['vpc.network', { name: 'net' }, { depends_on: ['v2'] }] });
   cloud.fake.addFaults({ match: 'vpc network create', action: { kind: 'fail', failure: 'unknown_flag' } });
   await cloud.converge();
   expect(versions(cloud)).toEqual(['one', null, 'one']);
@@ -83,9 +82,9 @@ test('a rollback keeps the other entries readable', async () => {
 test('an entry that two steps have written stays in the current version', async () => {
   const renamed = { ...only(STEPS, 'secret'), renamed: entry('one') };
   const cloud = await withFirst();
-  declare(cloud, renamed);
-  await applied(cloud);
-  declare(cloud, FIRST);
+  declareServices(cloud, renamed);
+  await cloud.applied();
+  declareServices(cloud, FIRST);
   expect(Object.values(await changes(cloud, '--prune'))).toEqual(['blocked']);
   expectExit(await prune(cloud, renamed), 0);
   expect(versions(cloud)).toEqual([null, 'one']);
@@ -95,12 +94,12 @@ test.each([
   ['after', 'delete'],
   ['before', 'blocked'],
 ] as const)('a removal whose answer is lost %s it arrived is not sent again', async (when, change) => {
-  const cloud = await cloudWith(TWO);
+  const cloud = await openServices(TWO);
   cloud.fake.addFaults({ match: ADD, nth: 1, action: { kind: 'exit', when, stderr: 'ERROR: lost' } });
   expectExit(await prune(cloud, FIRST), 7);
   cloud.fake.clearCommands();
   expect(Object.values(await changes(cloud, '--prune'))).toEqual([change]);
-  if (change === 'delete') await applied(cloud, '--prune');
+  if (change === 'delete') await cloud.applied('--prune');
   expect(writesOf(cloud)).not.toContain(ADD);
   expect(versions(cloud)).toEqual(change === 'delete' ? ['one', null, 'one'] : ['one', 'one,two']);
 });
@@ -118,7 +117,7 @@ function values(cloud: YcCloud): Readonly<Record<string, string>> {
 }
 
 test('several entries make one version, and only a new revision rotates the generated ones', async () => {
-  const cloud = await cloudWith(several([generated('one'), GIVEN, generated('two')]));
+  const cloud = await openServices(several([generated('one'), GIVEN, generated('two')]));
   const first = values(cloud);
   expect(versions(cloud)).toEqual(['one,api,two']);
   expect(first['api']).toBe(GIVEN.data);
@@ -127,18 +126,18 @@ test('several entries make one version, and only a new revision rotates the gene
   );
 
   const edited = [generated('three'), { ...GIVEN, key: 'password' }, generated('one')];
-  declare(cloud, several(edited));
+  declareServices(cloud, several(edited));
   await settled(cloud);
   expect(values(cloud)).toEqual({ one: first['one'], password: GIVEN.data, three: expect.stringMatching(/^\w{32}$/) });
   expect(cloud.readText('.infra/eventlog.jsonl')).not.toContain(GIVEN.data);
 
-  declare(cloud, several(edited, { revision: 2 }));
+  declareServices(cloud, several(edited, { revision: 2 }));
   await settled(cloud);
   expect(values(cloud)['one']).not.toBe(first['one']);
 });
 
 test('a step of several entries takes over from a pruned one, and its own prune leaves the others', async () => {
-  const cloud = await cloudWith(TWO);
+  const cloud = await openServices(TWO);
   const kept = { ...only(STEPS, 'secret'), v2: entry('two') };
   expectExit(await prune(cloud, { ...kept, ...several([generated('one'), GIVEN]) }), 0);
   expect(Object.keys(values(cloud)).sort()).toEqual(['api', 'one', 'two']);
@@ -158,8 +157,8 @@ test.each<[string, Steps, string]>([
     'a step of its own',
   ],
 ])('a plan refuses %s', async (_, steps, detail) => {
-  const cloud = await openCloud();
-  declare(cloud, steps);
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, steps);
   const { failure } = await cloud.fail(['plan', 'playbook.yaml']);
   expect(failure.diagnostics.map((one) => one.detail)).toContainEqual(expect.stringContaining(detail));
 });

@@ -5,14 +5,13 @@ import { expectExit } from '../../../support/e2e/cloud.ts';
 import { everythingIn, FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
 import { copying } from '../../shared-set-up.ts';
 import {
-  applied,
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   EVERYTHING,
   edited,
   only,
-  openCloud,
+  openServices,
+  openYcWithKnobs,
   type Steps,
   SUBNET,
   writesOf,
@@ -55,8 +54,8 @@ test.each([
   ['Canceled', 'CANCELLED (the request or its operation was cancelled)'],
   ['Internal', 'INTERNAL (Yandex Cloud had a fault of its own)'],
 ])('the report, the next plan and recover name the error %s and its usual cause', async (code, told) => {
-  const cloud = await openCloud();
-  declare(cloud, NETWORK);
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, NETWORK);
   const report = await failing(cloud, 'vpc subnet create', refusal(code));
   const later = [await cloud.run(['plan', 'playbook.yaml']), await cloud.run(['recover', 'playbook.yaml'])];
   expect(report).toContain('uncertain: returned an error');
@@ -70,16 +69,16 @@ test.each([
 });
 
 test('a code that gRPC does not have is not shown', async () => {
-  const cloud = await openCloud();
-  declare(cloud, NETWORK);
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, NETWORK);
   const report = await failing(cloud, 'vpc subnet create', refusal('Hunter'));
   expect(report).toContain('uncertain: sent, but not confirmed');
   expect(report).not.toMatch(/hunter/i);
 });
 
 test('a failed operation is told by the name of its code', async () => {
-  const cloud = await openCloud({ services: { failingOperation: 'managed-postgresql cluster create' } });
-  declare(cloud, { ...NETWORK, ...only(EVERYTHING, 'pg') });
+  const cloud = await openYcWithKnobs({ services: { failingOperation: 'managed-postgresql cluster create' } });
+  declareServices(cloud, { ...NETWORK, ...only(EVERYTHING, 'pg') });
   const report = await failing(cloud, 'no command', refusal('Internal'));
   expect(oneLine(report)).toMatch(/yc returned [A-Z_]+ \(.+?\) for the create of the/);
   expectExit(await cloud.run(printedRecover(report)), 0);
@@ -92,7 +91,7 @@ describe('after the printed command, one apply finishes', () => {
     ...only(EVERYTHING, 'account', 'pg', 'password', 'owner', 'zone', 'web'),
     secret: ['lockbox.secret', { name: 'app' }],
   };
-  const copy = copying(() => cloudWith(STEPS, { operationPolls: 0 }));
+  const copy = copying(() => openServices(STEPS, { operationPolls: 0 }));
   const { web, owner, ...fewer } = STEPS;
   const APP: Steps = { app: ['serverless.container', { name: 'app', image: 'cr.yandex/x/app:1' }] };
 
@@ -108,11 +107,11 @@ describe('after the printed command, one apply finishes', () => {
     ['managed-postgresql user delete', { ...fewer, ...only(STEPS, 'web') }],
   ])('a refused %s', async (match, steps) => {
     const cloud = await copy();
-    declare(cloud, steps);
+    declareServices(cloud, steps);
     const report = await failing(cloud, match, refusal('FailedPrecondition'), ['apply', 'playbook.yaml', '--prune']);
     expectExit(await cloud.run(printedRecover(report)), 0);
     expect(writesOf(cloud)).toEqual([]);
-    await applied(cloud, '--prune');
+    await cloud.applied('--prune');
     expect(await changes(cloud, '--prune')).toEqual({});
   });
 });
@@ -129,16 +128,16 @@ describe('the printed recover works as it is', () => {
   };
 
   async function withStacks(): Promise<YcCloud> {
-    const cloud = await openCloud();
+    const cloud = await openYcWithKnobs();
     cloud.writeText('infra.yaml', STACKS);
     for (const name of ['prod', 'dev']) cloud.writeText(`${name}.yaml`, `folder: ${FOLDER}\nname: ${name}\n`);
-    declare(cloud, { net: ['vpc.network', { name: 'net-{{ workload.name }}' }] }, { defaults });
+    declareServices(cloud, { net: ['vpc.network', { name: 'net-{{ workload.name }}' }] }, { defaults });
     return cloud;
   }
 
   test('with the stack, log, yc and values of the run', async () => {
-    const cloud = await openCloud();
-    declare(cloud, NETWORK, { defaults });
+    const cloud = await openYcWithKnobs();
+    declareServices(cloud, NETWORK, { defaults });
     const flags = ['--stack', 'shop', '--set', `folder=${FOLDER}`, '--eventlog', 'own.jsonl', '--yc', cloud.executable];
     const report = await failing(cloud, 'vpc subnet create', refusal('NotFound'), ['apply', 'playbook.yaml', ...flags]);
     const abandoned = await cloud.run(printedRecover(report), { INFRA_YC: '' });
@@ -166,15 +165,15 @@ describe('the printed recover works as it is', () => {
 
   test('after a destroy from the log', async () => {
     const cloud = await withStacks();
-    await applied(cloud, '--stack', 'pr-1');
+    await cloud.applied('--stack', 'pr-1');
     const report = await failing(cloud, 'vpc network delete', refusal('Aborted'), ['destroy', '--stack', 'pr-1']);
     expect((await cloud.run(printedRecover(report))).stdout).toContain('1 settled.');
   });
 });
 
 test("a new container stays in its open intent if yc's parser refuses its first revision", async () => {
-  const cloud = await openCloud();
-  declare(cloud, { app: ['serverless.container', { name: 'app', image: 'cr.yandex/x/app:1' }] });
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, { app: ['serverless.container', { name: 'app', image: 'cr.yandex/x/app:1' }] });
   await failing(cloud, 'serverless container revision deploy', { kind: 'fail', failure: 'unknown_flag' });
   const { stdout } = await cloud.run(['recover', 'playbook.yaml', '--format', 'json']);
   expect(JSON.parse(stdout).resolved).toMatchObject([{ address: 'app', verdict: 'found' }]);

@@ -2,20 +2,18 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { expectExit } from '../../../support/e2e/cloud.ts';
-import { json } from '../../../support/e2e/verbs.ts';
 import { everythingIn, FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
 import { copying } from '../../shared-set-up.ts';
 import { EVENTS, EVENTS_EDITS, POLICIES, POLICIES_EDITS } from './events.ts';
 import {
-  applied,
   census,
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   destroy,
   edited,
   only,
-  openCloud,
+  openServices,
+  openYcWithKnobs,
   type Steps,
   settled,
   specFor,
@@ -26,7 +24,7 @@ import {
 
 const IN_FOLDER = `--provider yandex --folder ${FOLDER} --credential sandbox`;
 const BY_HAND = 'by-hand-77ac01';
-const withEvents = copying(() => cloudWith(EVENTS, { operationPolls: 0 }));
+const withEvents = copying(() => openServices(EVENTS, { operationPolls: 0 }));
 
 const run = (cloud: YcCloud, line: string) => cloud.run(line.split(' '));
 const byHand = (cloud: YcCloud, line: string) => cloud.yc(...line.split(' '));
@@ -34,7 +32,7 @@ const ruleOf = (cloud: YcCloud, name: string) =>
   stored(cloud, 'serverless trigger').find(({ row }) => row['name'] === name)?.row['rule'];
 
 async function blockedBy(cloud: YcCloud, steps: Steps): Promise<string> {
-  declare(cloud, steps);
+  declareServices(cloud, steps);
   const blocked = (await cloud.plan()).plan.steps.filter(({ change }) => change === 'blocked');
   return JSON.stringify(blocked.flatMap(({ diagnostics }) => diagnostics));
 }
@@ -43,14 +41,14 @@ test.each([
   ['triggers, gateways and log options', EVENTS, EVENTS_EDITS],
   ['the policies of Kubernetes', POLICIES, POLICIES_EDITS],
 ])('%s are created, imported, changed in place and destroyed', { timeout: 60_000 }, async (_, steps, edits) => {
-  const cloud = await openCloud();
-  declare(cloud, steps);
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, steps);
   await settled(cloud);
   cloud.writeText('playbook.yaml', (await run(cloud, `import ${IN_FOLDER} --kind all`)).stdout);
   const declared = (await cloud.plan()).plan.steps.map(({ change }) => change);
   expect(declared).toEqual(Object.keys(steps).map(() => 'none'));
 
-  declare(cloud, edited(steps, edits));
+  declareServices(cloud, edited(steps, edits));
   expect(await changes(cloud)).toEqual(Object.fromEntries(Object.keys(edits).map((step) => [step, 'update'])));
   await settled(cloud);
   expectExit(await run(cloud, 'drift playbook.yaml --strict'), 0);
@@ -73,10 +71,10 @@ test("the cloud gets a trigger's source, target and retries", async () => {
 });
 
 test('a trigger is created after the grant that lets it invoke its function', async () => {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   const { invoker, ...before } = only(EVENTS, 'account', 'logs', 'function', 'nightly', 'invoker');
-  declare(cloud, { ...before, ...(invoker && { invoker }) });
-  await applied(cloud, '--parallelism', '1');
+  declareServices(cloud, { ...before, ...(invoker && { invoker }) });
+  await cloud.applied('--parallelism', '1');
   expect(writesOf(cloud).slice(-2)).toEqual([
     'serverless function add-access-binding',
     'serverless trigger create timer',
@@ -100,11 +98,14 @@ test("a plan refuses to remove a gateway's last variable, for which yc has no fl
 });
 
 test('logs that are turned off and on again, or lose their level, are as declared', { timeout: 60_000 }, async () => {
-  const cloud = await openCloud({ operationPolls: 0 });
+  const cloud = await openYcWithKnobs({ operationPolls: 0 });
   const steps = only(EVENTS, 'net', 'logs', 'function', 'container', 'api');
   const chosen = { log_group_id: '{{ steps.logs.resource.id }}', min_level: 'WARN' };
   for (const log_options of [chosen, { disabled: true }, {}, chosen, {}]) {
-    declare(cloud, edited(steps, { function: { log_options }, container: { log_options }, api: { log_options } }));
+    declareServices(
+      cloud,
+      edited(steps, { function: { log_options }, container: { log_options }, api: { log_options } }),
+    );
     await settled(cloud);
   }
 });
@@ -140,9 +141,9 @@ test('a specification that somebody has edited is drift, and its secrets are sho
 });
 
 test('a route that is named like a secret is no drift, and its change is sent', async () => {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   for (const functionId of ['d4e1', 'd4e2']) {
-    declare(cloud, { api: ['serverless.api_gateway', { name: 'api', spec: specFor('/token', functionId) }] });
+    declareServices(cloud, { api: ['serverless.api_gateway', { name: 'api', spec: specFor('/token', functionId) }] });
     await settled(cloud);
     expect(theOne(cloud, 'serverless api-gateway').parts['spec']).toEqual([specFor('/token', functionId)]);
   }
@@ -166,13 +167,13 @@ test('unmanaged triggers, gateways and log groups are found, but not the default
     const row = { id: 'a1smail', folder_id: FOLDER, name: 'mail', rule: { mail: { email: 'a@example.com' } } };
     Object.assign(services['serverless trigger'] ?? {}, { a1smail: { id: row.id, folderId: FOLDER, row, parts: {} } });
   });
-  const { unmanaged } = await json(cloud, 'orphans playbook.yaml --unmanaged');
+  const { unmanaged } = await cloud.json('orphans playbook.yaml --unmanaged');
   expect(unmanaged.map(({ kind, name }: { kind: string; name: string }) => `${kind} ${name}`).sort()).toEqual([
     'logging_group stray',
     'serverless_api_gateway stray',
     'serverless_trigger mail',
   ]);
-  const { playbook, left_out } = await json(cloud, `import ${IN_FOLDER} --unmanaged`);
+  const { playbook, left_out } = await cloud.json(`import ${IN_FOLDER} --unmanaged`);
   expect(parse(playbook).workflow.map(({ input }: { input: object }) => input)).toEqual([
     { name: 'stray', retention_period_hours: 72 },
     { name: 'stray', spec: specFor('/', 'd4e1') },
@@ -181,9 +182,9 @@ test('unmanaged triggers, gateways and log groups are found, but not the default
 });
 
 test('a step takes over the default log group that the cloud has made', async () => {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   await byHand(cloud, 'logging group create --name default');
-  declare(cloud, { logs: ['logging.group', { name: 'default', retention_period_hours: 24 }] });
+  declareServices(cloud, { logs: ['logging.group', { name: 'default', retention_period_hours: 24 }] });
   expect((await run(cloud, 'plan playbook.yaml')).stdout).toContain('deletes data');
   await settled(cloud);
   expect(theOne(cloud, 'logging group').row['retention_period']).toBe('86400s');
@@ -192,7 +193,7 @@ test('a step takes over the default log group that the cloud has made', async ()
 test('windows that the cloud shows as one are the declared ones', async () => {
   const window = (day: string) => ({ day, start_time: '22:00', duration: '3h' });
   const nodes = { maintenance_policy: { maintenance_window: [window('sunday'), window('saturday')] } };
-  const cloud = await cloudWith(edited(POLICIES, { nodes }), { operationPolls: 0 });
+  const cloud = await openServices(edited(POLICIES, { nodes }), { operationPolls: 0 });
   await byHand(
     cloud,
     'managed-kubernetes node-group update --name nodes --weekly-maintenance-window days=[sunday,saturday],start=22:00,duration=3h',
@@ -229,8 +230,8 @@ test.each<[string, Readonly<Record<string, object>>, string]>([
     'no effect',
   ],
 ])('a plan refuses %s before any command', async (_, edits, detail) => {
-  const cloud = await openCloud();
-  declare(cloud, edited({ ...POLICIES, ...EVENTS }, edits));
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, edited({ ...POLICIES, ...EVENTS }, edits));
   const { code, failure } = await cloud.fail(['plan', 'playbook.yaml']);
   expect([code, cloud.commands]).toEqual([3, []]);
   expect(failure.diagnostics.map((one) => one.detail)).toEqual([expect.stringContaining(detail)]);

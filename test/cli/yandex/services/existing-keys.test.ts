@@ -3,18 +3,17 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { expectExit } from '../../../support/e2e/cloud.ts';
-import { json } from '../../../support/e2e/verbs.ts';
 import { FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
 import { copying } from '../../shared-set-up.ts';
-import { drift, inConsole, planned } from '../documented/support.ts';
-import { applied, changes, cloudWith, declare, EVERYTHING, only, type Steps, settled, theOne } from './support.ts';
+import { driftOfLog, inConsole, planned } from '../documented/support.ts';
+import { changes, declareServices, EVERYTHING, only, openServices, type Steps, settled, theOne } from './support.ts';
 
 const BASE: Steps = { ...only(EVERYTHING, 'account', 'signer'), secret: ['lockbox.secret', { name: 'app' }] };
 const idsOf = (cloud: YcCloud, part = 'authorized_keys') =>
   (theOne(cloud, 'iam service-account').parts[part] ?? []).map(({ id }) => String(id));
 
 const withStrays = copying(async () => {
-  const cloud = await cloudWith(BASE);
+  const cloud = await openServices(BASE);
   const output = ['--algorithm', 'rsa-4096', '--output', join(cloud.folder, 'key.json')];
   await cloud.yc('iam', 'key', 'create', '--service-account-name', 'app', ...output);
   await cloud.yc('iam', 'access-key', 'create', '--service-account-name', 'app');
@@ -28,14 +27,14 @@ function stray(resource_id: string, input: object = {}): Steps {
 
 test('keys that no stack owns are unmanaged, and their import changes nothing', async () => {
   const cloud = await withStrays();
-  const { unmanaged, managed } = await json(cloud, 'orphans playbook.yaml --unmanaged');
+  const { unmanaged, managed } = await cloud.json('orphans playbook.yaml --unmanaged');
   expect([unmanaged.map(({ kind }: { kind: string }) => kind).sort(), managed]).toEqual([
     ['access_key', 'authorized_key'],
     3,
   ]);
-  const found = await json(cloud, `import --provider yandex --folder ${FOLDER} --credential sandbox --unmanaged`);
+  const found = await cloud.json(`import --provider yandex --folder ${FOLDER} --credential sandbox --unmanaged`);
   cloud.writeText('found.yaml', found.playbook);
-  const { steps } = await json(cloud, 'plan playbook.yaml found.yaml');
+  const { steps } = await cloud.json('plan playbook.yaml found.yaml');
   expect(steps.map(({ change }: { change: string }) => change)).toEqual(Array(5).fill('none'));
 });
 
@@ -56,7 +55,7 @@ test("Terraform's keys become steps without their private parts", async () => {
   const inFolder = { mode: 'managed', type: 'yandex_logging_group', name: 'logs', instances: [group] };
   cloud.writeText('terraform.tfstate', JSON.stringify({ version: 4, resources: [inFolder, ...resources] }));
   for (const flags of ['', ' --live --credential sandbox']) {
-    const imported = await json(cloud, `import --from-terraform terraform.tfstate --stack shop${flags}`);
+    const imported = await cloud.json(`import --from-terraform terraform.tfstate --stack shop${flags}`);
     expect(JSON.stringify(imported)).not.toContain('canary');
     expect(parse(imported.playbook).workflow.slice(-2)).toMatchObject([
       { action: 'yandex.iam.authorized_key.ensure', resource_id: rsa, input: { key_algorithm: 'RSA_4096' } },
@@ -68,12 +67,12 @@ test("Terraform's keys become steps without their private parts", async () => {
 test('an adopted key stays until its step names a secret, which gets a new key', async () => {
   const cloud = await withStrays();
   const [own, id = ''] = idsOf(cloud);
-  declare(cloud, stray(id));
+  declareServices(cloud, stray(id));
   await settled(cloud);
   expect(idsOf(cloud)).toEqual([own, id]);
-  declare(cloud, stray(id, { revision: 2 }));
+  declareServices(cloud, stray(id, { revision: 2 }));
   expect(await planned(cloud, 'stray')).toMatch(/^blocked.*lockbox_dependency/s);
-  declare(cloud, stray(id, { lockbox_dependency: 'secret', json_entry: 'stray' }));
+  declareServices(cloud, stray(id, { lockbox_dependency: 'secret', json_entry: 'stray' }));
   expect(await planned(cloud, 'stray')).toMatch(new RegExp(`^update\nKEY_GOES: .*${id}`));
   await settled(cloud);
   expect(idsOf(cloud)).toEqual([own, expect.not.stringContaining(id)]);
@@ -83,20 +82,20 @@ test('drift misses an adopted key that is gone, and a prune deletes one that is 
   const [cloud, other] = [await withStrays(), await withStrays()];
   const [own, id = ''] = idsOf(cloud);
   for (const one of [cloud, other]) {
-    declare(one, stray(id));
-    const { digest } = await json(one, 'adopt playbook.yaml');
+    declareServices(one, stray(id));
+    const { digest } = await one.json('adopt playbook.yaml');
     expectExit(await one.run(['adopt', 'playbook.yaml', '--confirm', digest]), 0);
   }
   inConsole(other, 'iam service-account', ({ parts }) => parts['authorized_keys']?.pop());
-  expectExit(await drift(other), 2);
+  expectExit(await driftOfLog(other), 2);
   expect(await planned(other, 'stray')).toMatch(/^blocked\nNOT_FOUND/);
-  declare(cloud, BASE);
-  await applied(cloud, '--prune');
+  declareServices(cloud, BASE);
+  await cloud.applied('--prune');
   expect(idsOf(cloud)).toEqual([own]);
 });
 
 test("resource_id does not take another step's key", async () => {
   const cloud = await withStrays();
-  declare(cloud, stray(idsOf(cloud)[0] ?? ''));
+  declareServices(cloud, stray(idsOf(cloud)[0] ?? ''));
   expect(await changes(cloud)).toEqual({ stray: 'blocked' });
 });

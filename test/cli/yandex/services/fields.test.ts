@@ -1,18 +1,16 @@
 import { expect, test } from 'vitest';
 import { expectExit } from '../../../support/e2e/cloud.ts';
-import { json } from '../../../support/e2e/verbs.ts';
 import { FOLDER } from '../../../support/e2e/yandex.ts';
 import { SETTINGS, SETTINGS_EDITS } from './settings.ts';
 import {
-  applied,
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   EVERYTHING,
   edited,
   MACHINE,
   only,
-  openCloud,
+  openServices,
+  openYcWithKnobs,
   type Steps,
   settled,
   theOne,
@@ -23,14 +21,14 @@ const RECORDS = only(EVERYTHING, 'net', 'zone', 'web');
 const BUCKET: Steps = { files: ['storage.bucket', { name: 'files' }] };
 
 test('nested settings and lists of ids are created, imported, changed and removed', async () => {
-  const cloud = await cloudWith(SETTINGS, { operationPolls: 0 });
-  const { playbook } = await json(cloud, `import --provider yandex --folder ${FOLDER} --credential sandbox --kind all`);
+  const cloud = await openServices(SETTINGS, { operationPolls: 0 });
+  const { playbook } = await cloud.json(`import --provider yandex --folder ${FOLDER} --credential sandbox --kind all`);
   for (const key of ['cors', 'lifecycle_rules', 'policy', 'postgresql_config', 'network_ids', 'expires_at'])
     expect(playbook).toContain(` ${key}:`);
   cloud.writeText('playbook.yaml', playbook);
   expect(await changes(cloud)).toEqual({});
 
-  declare(cloud, edited(SETTINGS, SETTINGS_EDITS));
+  declareServices(cloud, edited(SETTINGS, SETTINGS_EDITS));
   await settled(cloud);
   expect(theOne(cloud, 'storage bucket').row).not.toHaveProperty('cors');
   expect(theOne(cloud, 'dns zone').row['private_visibility']).toEqual({});
@@ -42,17 +40,17 @@ test.each([
   ['--acl', 'public-read'],
   ['--policy', '{"Statement":[{"Effect":"Allow","Principal":"*","Action":"s3:GetObject"}]}'],
 ])('a bucket that somebody opens by %s is dangerous drift', async (...flag) => {
-  const cloud = await cloudWith(BUCKET);
+  const cloud = await openServices(BUCKET);
   await cloud.yc('storage', 'bucket', 'update', '--name', 'files', ...flag);
   const drift = await cloud.run(['drift', '--credential', 'sandbox']);
   expect([drift.code, drift.stdout]).toEqual([2, expect.stringContaining('public-access')]);
 });
 
 test('a new rule that deletes objects is a danger, and versioning cannot be disabled again', async () => {
-  const cloud = await cloudWith(edited(BUCKET, { files: { versioning: 'enabled' } }));
-  declare(cloud, edited(BUCKET, { files: { lifecycle_rules: [{ id: 'old', expiration: { days: 7 } }] } }));
+  const cloud = await openServices(edited(BUCKET, { files: { versioning: 'enabled' } }));
+  declareServices(cloud, edited(BUCKET, { files: { lifecycle_rules: [{ id: 'old', expiration: { days: 7 } }] } }));
   expect((await cloud.plan()).plan.steps).toMatchObject([{ dangers: ['data-expiry'] }]);
-  declare(cloud, edited(BUCKET, { files: { versioning: 'disabled' } }));
+  declareServices(cloud, edited(BUCKET, { files: { versioning: 'disabled' } }));
   expect((await cloud.plan()).plan.steps).toMatchObject([
     { change: 'blocked', diagnostics: [{ detail: expect.stringContaining('write suspended') }] },
   ]);
@@ -60,27 +58,27 @@ test('a new rule that deletes objects is a danger, and versioning cannot be disa
 
 test('a Kubernetes version that the cloud has left behind is refused in the plan', async () => {
   const steps = { ...only(SETTINGS, 'net', 'sub'), ...only(EVERYTHING, 'account', 'editor', 'k8s') };
-  const cloud = await cloudWith(steps, { operationPolls: 0 });
+  const cloud = await openServices(steps, { operationPolls: 0 });
   await cloud.yc('managed-kubernetes', 'cluster', 'update', '--name', 'k8s', '--version', '1.32');
   expect((await cloud.plan()).stdout).toContain("version can't go back from 1.32");
   expect(await changes(cloud)).toEqual({ k8s: 'blocked' });
 });
 
 test('a new TTL asks for a replacement, because yc keeps the TTL of a set', async () => {
-  const cloud = await cloudWith(RECORDS);
-  declare(cloud, edited(RECORDS, { web: { ttl: 60 } }));
+  const cloud = await openServices(RECORDS);
+  declareServices(cloud, edited(RECORDS, { web: { ttl: 60 } }));
   expect(await changes(cloud)).toEqual({ web: 'blocked' });
   expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toContain('--replace web');
-  await applied(cloud, '--replace', 'web');
+  await cloud.applied('--replace', 'web');
   expect(writesOf(cloud)).toEqual(['dns zone delete-records', 'dns zone add-records']);
   expect(await changes(cloud)).toEqual({});
 });
 
 test('the basic kinds and labels have leaves, in plans and in drift', async () => {
   const steps = only(MACHINE, 'net', 'group', 'logs');
-  const cloud = await cloudWith(steps);
+  const cloud = await openServices(steps);
   const rules = [{ direction: 'ingress', protocol: 'any', port: 53, cidr: '10.1.0.0/16' }];
-  declare(
+  declareServices(
     cloud,
     edited(steps, {
       net: { labels: { team: 'web' } },
@@ -88,7 +86,7 @@ test('the basic kinds and labels have leaves, in plans and in drift', async () =
       logs: { type: 'network-ssd-io-m3', size_gib: 93 },
     }),
   );
-  const { steps: planned } = await json(cloud, 'plan playbook.yaml');
+  const { steps: planned } = await cloud.json('plan playbook.yaml');
   const [net, group, logs] = Object.keys(steps).map((name) =>
     planned.find(({ address }: { address: string }) => address === name),
   );
@@ -101,7 +99,7 @@ test('the basic kinds and labels have leaves, in plans and in drift', async () =
     { path: 'size_gib', changeable: 'yes' },
   ]);
   await cloud.yc('vpc', 'network', 'add-labels', '--name', 'net', '--labels', 'team=theirs');
-  const { resources } = await json(cloud, 'drift --credential sandbox');
+  const { resources } = await cloud.json('drift --credential sandbox');
   expect(resources.flatMap(({ leaves }: { leaves: unknown[] }) => leaves)).toMatchObject([{ path: 'labels.team' }]);
 });
 
@@ -113,8 +111,8 @@ test.each<[string, string, object]>([
   ['has no key', 'nodes', { zone_ids: ['ru-central1-a', 'ru-central1-b'] }],
   ['is not a time', 'account', { expires_at: 'tomorrow' }],
 ])('a refusal says "%s"', async (text, step, input) => {
-  const cloud = await openCloud();
-  declare(cloud, edited(EVERYTHING, { [step]: input }));
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, edited(EVERYTHING, { [step]: input }));
   const ended = await cloud.run(['plan', 'playbook.yaml', '--format', 'json']);
   expectExit(ended, 3);
   expect(ended.stdout).toContain(text);

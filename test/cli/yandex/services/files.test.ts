@@ -7,7 +7,17 @@ import { sha256Hex } from '../../../../src/core/values/value.ts';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import { everythingIn, type YcCloud } from '../../../support/e2e/yandex.ts';
 import { issue } from './certificates.ts';
-import { changes, declare, destroy, intercepted, openCloud, settled, stored, theOne, writesOf } from './support.ts';
+import {
+  changes,
+  declareServices,
+  destroy,
+  intercepted,
+  openYcWithKnobs,
+  settled,
+  stored,
+  theOne,
+  writesOf,
+} from './support.ts';
 
 async function refusal(cloud: YcCloud): Promise<string> {
   const ended = await cloud.run(['plan', 'playbook.yaml']);
@@ -20,11 +30,13 @@ describe("a function's local archive", () => {
   const declareJob = (cloud: YcCloud, code: string, more: object = {}) => {
     cloud.writeText('job.zip', code, 0o644);
     const source = { source_path: 'job.zip', package_sha256: sha256Hex(code), ...more };
-    declare(cloud, { job: ['serverless.function', { name: 'job', runtime: 'bash', entrypoint: 'a.sh', ...source }] });
+    declareServices(cloud, {
+      job: ['serverless.function', { name: 'job', runtime: 'bash', entrypoint: 'a.sh', ...source }],
+    });
   };
 
   test('is sent when its digest is new, and can give way to a bucket', async () => {
-    const cloud = await openCloud({ operationPolls: 0 });
+    const cloud = await openYcWithKnobs({ operationPolls: 0 });
     const bucket = { source_path: undefined, package_bucket_name: 'files', package_object_name: 'job.zip' };
     for (const [code, more] of [['one'], ['three'], ['three', bucket], ['three']] as const) {
       declareJob(cloud, code, more);
@@ -42,13 +54,13 @@ describe("a function's local archive", () => {
     ['needs either', { package_bucket_name: 'files' }],
     ['needs either', { source_path: undefined }],
   ])('is refused: %s', async (text, more) => {
-    const cloud = await openCloud();
+    const cloud = await openYcWithKnobs();
     declareJob(cloud, 'one', more);
     expect(await refusal(cloud)).toContain(text);
   });
 
   test('is not sent if it changes during the apply', async () => {
-    const cloud = await openCloud({ operationPolls: 0 });
+    const cloud = await openYcWithKnobs({ operationPolls: 0 });
     declareJob(cloud, 'one');
     const rebuilding = intercepted(cloud, (run) => (command, ...rest) => {
       if (command.includes('create')) cloud.writeText('job.zip', 'unreviewed');
@@ -62,11 +74,11 @@ describe("a function's local archive", () => {
 describe("a function's fileset", () => {
   const declareJob = (cloud: YcCloud, more: object = {}) => {
     const input = { name: 'job', runtime: 'bash', entrypoint: 'a.sh', archive: '{{ filesets.code }}', ...more };
-    declare(cloud, { job: ['serverless.function', input] }, { filesets: { code: { folder: 'job' } } });
+    declareServices(cloud, { job: ['serverless.function', input] }, { filesets: { code: { folder: 'job' } } });
   };
 
   test('is deployed without a checksum, again when a file changes, and is not needed to drift or destroy', async () => {
-    const cloud = await openCloud({ operationPolls: 0 });
+    const cloud = await openYcWithKnobs({ operationPolls: 0 });
     const sent: { path: string; names: string[]; sha256: string }[] = [];
     const watched = intercepted(cloud, (run) => (command, ...rest) => {
       const path = command[command.indexOf('--source-path') + 1] ?? '';
@@ -101,7 +113,7 @@ describe("a function's fileset", () => {
     ['"package_sha256" is missing', { archive: undefined, source_path: 'job.zip' }, 1],
     ['at most 3.5 MiB', {}, 3_700_000],
   ])('is refused: %s', async (text, more, size) => {
-    const cloud = await openCloud();
+    const cloud = await openYcWithKnobs();
     declareJob(cloud, more);
     mkdirSync(join(cloud.folder, 'job'));
     writeFileSync(join(cloud.folder, 'job/a.sh'), randomBytes(size));
@@ -114,11 +126,11 @@ describe('an imported certificate', () => {
     cloud.writeText('chain.pem', chain, 0o644);
     cloud.writeText('key.pem', key, mode);
     const input = { name: 'tls', serial, chain_file: 'chain.pem', key_file: 'key.pem' };
-    declare(cloud, { tls: ['certificatemanager.certificate', input] });
+    declareServices(cloud, { tls: ['certificatemanager.certificate', input] });
   };
 
   test('is renewed by a new serial, and its key is kept nowhere', async () => {
-    const cloud = await openCloud();
+    const cloud = await openYcWithKnobs();
     const renewed = issue('1b02');
     declareTls(cloud, '0A:01', issue('0a01'));
     await settled(cloud);
@@ -135,8 +147,8 @@ describe('an imported certificate', () => {
   });
 
   test('does not take the place of a managed one', async () => {
-    const cloud = await openCloud();
-    declare(cloud, { tls: ['certificatemanager.certificate', { name: 'tls', domains: ['example.com'] }] });
+    const cloud = await openYcWithKnobs();
+    declareServices(cloud, { tls: ['certificatemanager.certificate', { name: 'tls', domains: ['example.com'] }] });
     await settled(cloud);
     declareTls(cloud, 'a01', issue('0a01'));
     expect(await changes(cloud)).toEqual({ tls: 'blocked' });
@@ -149,7 +161,7 @@ describe('an imported certificate', () => {
     ['does not start with a certificate', { ...issue('0a01'), chain: 'none' }, 0o600],
     ['may be read or written by others', issue('0a01'), 0o644],
   ])('is refused: %s', async (text, pair, mode) => {
-    const cloud = await openCloud();
+    const cloud = await openYcWithKnobs();
     declareTls(cloud, 'a01', pair, mode);
     expect(await refusal(cloud)).toContain(text);
   });

@@ -10,7 +10,7 @@ import type { YcCloud } from '../../../support/e2e/yandex.ts';
 import { type Owned, edited as withEdit } from '../../watching/any-field/edits.ts';
 import { type Change, editOf } from '../../watching/any-field/yandex.ts';
 import { inConsole, NETWORK } from '../documented/support.ts';
-import { cloudWith, EVERYTHING, edited, MACHINE, only, type Steps } from './support.ts';
+import { EVERYTHING, edited, MACHINE, only, openServices, type Steps } from './support.ts';
 
 const FAST = { operationPolls: 0 };
 const ID = 'enpbyhand00000000001';
@@ -149,7 +149,7 @@ interface Report {
 }
 
 async function driftOf(cloud: YcCloud): Promise<Report> {
-  return JSON.parse((await cloud.run(['drift', 'playbook.yaml', '--strict', '--format', 'json'])).stdout);
+  return await cloud.json('drift', 'playbook.yaml', '--strict');
 }
 
 function isFound({ resources }: Report, urn: string, key: string): boolean {
@@ -162,8 +162,8 @@ function isFound({ resources }: Report, urn: string, key: string): boolean {
 
 /** Each round changes one input of every resource. */
 async function unfoundInputs(steps: Steps): Promise<readonly string[]> {
-  const cloud = await cloudWith(steps, FAST);
-  const owned: readonly Owned[] = JSON.parse((await cloud.run(['log', 'owned', '--format', 'json'])).stdout).owned;
+  const cloud = await openServices(steps, FAST);
+  const owned: readonly Owned[] = (await cloud.json('log', 'owned')).owned;
   expect(owned.map((one) => one.resource_type)).toEqual(expect.arrayContaining(Object.keys(BY_HAND)));
   expect((await driftOf(cloud)).resources.filter(({ drift }) => drift !== 'in_sync')).toEqual([]);
   const state = structuredClone(cloud.fake.state());
@@ -206,7 +206,7 @@ test("drift finds a change of each one that is not declared, except a machine's 
 
 test('"Not checked" has the values in the metadata, and the addresses and passwords that the cloud chose', async () => {
   const steps = { ...NETWORK, ...only(BARE, 'account', 'boot', 'machine', 'pg', 'owner', 'targets', 'balancer') };
-  const cloud = await cloudWith(steps, FAST);
+  const cloud = await openServices(steps, FAST);
   cloud.fake.change(({ resources }) => {
     for (const machine of Object.values(resources.instance))
       machine.metadata = { 'ssh-keys': 'ann:ssh-ed25519 AAAA', 'user-data': 'by hand' };
@@ -216,7 +216,7 @@ test('"Not checked" has the values in the metadata, and the addresses and passwo
 
 test('"Not checked" has a declared password, and each entry of a key or version that somebody overwrites', async () => {
   const names = ['account', 'kms', 'secret', 'password', 'key', 'signer', 'pg', 'owner'];
-  const cloud = await cloudWith({ ...NETWORK, ...only(EVERYTHING, ...names) }, FAST);
+  const cloud = await openServices({ ...NETWORK, ...only(EVERYTHING, ...names) }, FAST);
   inConsole(cloud, 'lockbox secret', ({ parts: { versions = [] } }) =>
     versions.push({ ...versions.at(-1), id: ID, description: '', created_at: '2099-01-01T00:00:00Z' }),
   );

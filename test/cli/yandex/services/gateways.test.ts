@@ -3,19 +3,18 @@ import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import { FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
-import { drift, inConsole, planned } from '../documented/support.ts';
+import { driftOfLog, inConsole, planned } from '../documented/support.ts';
 import { EVENTS } from './events.ts';
 import {
-  applied,
   census,
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   destroy,
   edited,
   intercepted,
   only,
-  openCloud,
+  openServices,
+  openYcWithKnobs,
   type Steps,
   settled,
   specFor,
@@ -47,9 +46,9 @@ async function attachByHand(cloud: YcCloud, domain: string): Promise<void> {
 }
 
 test('domains are attached, exchanged, given another certificate and detached', async () => {
-  const cloud = await openCloud(QUICK);
+  const cloud = await openYcWithKnobs(QUICK);
   for (const domains of [[on('a'), on('b')], [on('b', 'next'), on('c'), on('d')], [], [on('a')]]) {
-    declare(cloud, withGateway({ domains }));
+    declareServices(cloud, withGateway({ domains }));
     await settled(cloud);
     expect(attached(cloud)).toEqual(domains.map(({ domain }) => domain));
   }
@@ -58,12 +57,12 @@ test('domains are attached, exchanged, given another certificate and detached', 
 });
 
 test('the plan warns of a certificate until it is issued', async () => {
-  const cloud = await openCloud(QUICK);
-  declare(cloud, withGateway({ domains: [on('a')] }));
+  const cloud = await openYcWithKnobs(QUICK);
+  declareServices(cloud, withGateway({ domains: [on('a')] }));
   expect(await planned(cloud, 'api')).toMatch(/^create\n.*not issued yet: tls/);
-  declare(cloud, withGateway({}));
+  declareServices(cloud, withGateway({}));
   await settled(cloud);
-  declare(cloud, withGateway({ domains: [on('a')] }));
+  declareServices(cloud, withGateway({ domains: [on('a')] }));
   expect(await planned(cloud, 'api')).toMatch(/^update\n.*not issued yet: tls/);
   inConsole(cloud, 'certificate-manager certificate', ({ row }) => Object.assign(row, { status: 'ISSUED' }));
   expect(await planned(cloud, 'api')).toBe('update');
@@ -80,25 +79,25 @@ test.each([
     } as const,
   ],
 ])('the plan says "%s"', async (says, steps) => {
-  const cloud = await openCloud();
-  declare(cloud, steps);
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, steps);
   expect(await cloud.run(['plan', 'playbook.yaml'])).toMatchObject({ code: 3, stderr: expect.stringContaining(says) });
 });
 
 test('drift shows a domain that somebody has attached or detached', async () => {
-  const cloud = await cloudWith(withGateway({}), QUICK);
+  const cloud = await openServices(withGateway({}), QUICK);
   await attachByHand(cloud, 'hand.shop.example');
-  expect(await drift(cloud)).toMatchObject({ code: 2, stdout: expect.stringContaining('hand.shop.example') });
+  expect(await driftOfLog(cloud)).toMatchObject({ code: 2, stdout: expect.stringContaining('hand.shop.example') });
   expect(await changes(cloud)).toEqual({});
-  declare(cloud, withGateway({ domains: [on('a')] }));
+  declareServices(cloud, withGateway({ domains: [on('a')] }));
   await settled(cloud);
   inConsole(cloud, GATEWAY, ({ row }) => delete row['attached_domains']);
-  expect(await drift(cloud)).toMatchObject({ code: 2, stdout: expect.stringContaining('a.shop.example') });
+  expect(await driftOfLog(cloud)).toMatchObject({ code: 2, stdout: expect.stringContaining('a.shop.example') });
 });
 
 test('a domain that a create failed to attach is no outside change', async () => {
-  const cloud = await openCloud(QUICK);
-  declare(cloud, withGateway({ domains: [on('a'), on('b')] }));
+  const cloud = await openYcWithKnobs(QUICK);
+  declareServices(cloud, withGateway({ domains: [on('a'), on('b')] }));
   cloud.fake.addFaults({
     match: `${GATEWAY} add-domain`,
     nth: 2,
@@ -111,7 +110,7 @@ test('a domain that a create failed to attach is no outside change', async () =>
 });
 
 test('a replacement names the domains that it loses, and attaches the declared ones again', async () => {
-  const cloud = await cloudWith(withGateway({ domains: [on('a')] }), QUICK);
+  const cloud = await openServices(withGateway({ domains: [on('a')] }), QUICK);
   await attachByHand(cloud, 'hand.shop.example');
   const said = await planned(cloud, 'api', '--replace', 'api');
   expect(said).toContain('DOMAINS_LOST: These domains stop being served: hand.shop.example.');
@@ -126,9 +125,9 @@ describe.each([
   ['a prune', ['--prune'], only(withGateway({}), 'tls', 'next')],
 ])('%s that would lose a domain which the plan did not name', (_, flags, steps) => {
   async function withPlan() {
-    const cloud = await cloudWith(withGateway({}), QUICK);
+    const cloud = await openServices(withGateway({}), QUICK);
     await attachByHand(cloud, 'old.shop.example');
-    declare(cloud, steps);
+    declareServices(cloud, steps);
     return { cloud, digest: (await cloud.plan(...flags)).plan.digest };
   }
 
@@ -156,7 +155,7 @@ describe.each([
 });
 
 test('an import declares the domains', async () => {
-  const cloud = await cloudWith(withGateway({ domains: [on('a')] }), QUICK);
+  const cloud = await openServices(withGateway({ domains: [on('a')] }), QUICK);
   const { stdout } = await cloud.run(
     `import --provider yandex --folder ${FOLDER} --credential sandbox --kind all`.split(' '),
   );
@@ -169,23 +168,23 @@ test.each<[string, (text: string) => string]>([
   ['a member in camel case', (text) => JSON.stringify({ openapiSpec: text })],
   ['a member of YAML', (text) => stringify({ openapi_spec: text })],
 ])('get-spec may print the specification as %s', async (_, print) => {
-  const cloud = intercepted(await openCloud(QUICK), (run) => async (argv, ...rest) => {
+  const cloud = intercepted(await openYcWithKnobs(QUICK), (run) => async (argv, ...rest) => {
     const result = await run(argv, ...rest);
     if (!argv.includes('get-spec')) return result;
     return Object.create(result, { stdout: { value: print(JSON.parse(result.stdout).openapi_spec) } });
   });
-  declare(cloud, only(withGateway({}), 'api'));
+  declareServices(cloud, only(withGateway({}), 'api'));
   await settled(cloud);
 });
 
 test('an update keeps the settings of a gateway, even if yc resets those without a flag', async () => {
   const settings = { variables: { STAGE: 'prod' }, network_dependency: 'net', log_options: { min_level: 'WARN' } };
   const steps: Steps = { net: ['vpc.network', { name: 'net' }], ...only(withGateway(settings), 'api') };
-  const cloud = await cloudWith(edited(steps, { api: { execution_timeout_seconds: 60 } }), {
+  const cloud = await openServices(edited(steps, { api: { execution_timeout_seconds: 60 } }), {
     ...QUICK,
     services: { gatewayUpdateResets: true },
   });
-  declare(cloud, edited(steps, { api: { spec: specFor('/new', 'd4eexample'), labels: { team: 'web' } } }));
+  declareServices(cloud, edited(steps, { api: { spec: specFor('/new', 'd4eexample'), labels: { team: 'web' } } }));
   await settled(cloud);
   expect(theOne(cloud, GATEWAY).row).toMatchObject({ execution_timeout: '60s' });
 });
@@ -198,7 +197,7 @@ test.each([
   { rule: undefined, source: { timer: {} }, action: [{}] },
 ])('a trigger of "trigger v2" that is listed as %j is in nobody\'s way', async (shown) => {
   const steps = only(EVENTS, 'net', 'logs', 'account', 'function', 'nightly');
-  const cloud = await cloudWith(steps, QUICK);
+  const cloud = await openServices(steps, QUICK);
   cloud.fake.change(({ services }) => {
     const row = { id: 'a1sother', folder_id: FOLDER, name: 'other', ...shown };
     Object.assign(services['serverless trigger'] ?? {}, { a1sother: { id: row.id, folderId: FOLDER, row, parts: {} } });
@@ -214,17 +213,17 @@ test('drift reports a trigger that somebody has pointed at another tag', async (
   const steps = edited(only(EVENTS, 'net', 'logs', 'account', 'function', 'nightly'), {
     nightly: { function_tag: undefined },
   });
-  const cloud = await cloudWith(steps, QUICK);
+  const cloud = await openServices(steps, QUICK);
   await cloud.yc(...'serverless trigger update timer --name nightly --new-invoke-function-tag debug'.split(' '));
-  expect(await drift(cloud)).toMatchObject({ code: 2, stdout: expect.stringContaining('debug') });
+  expect(await driftOfLog(cloud)).toMatchObject({ code: 2, stdout: expect.stringContaining('debug') });
 });
 
 test('log options that leave a step go back to their default', async () => {
   const steps = only(EVENTS, 'net', 'logs', 'account', 'function', 'container', 'api');
   const all = (log_options?: object) =>
     edited(steps, { function: { log_options }, container: { log_options }, api: { log_options } });
-  const cloud = await cloudWith(all({ disabled: true }), QUICK);
-  declare(cloud, all());
+  const cloud = await openServices(all({ disabled: true }), QUICK);
+  declareServices(cloud, all());
   expect(await changes(cloud)).toMatchObject({ function: 'update', container: 'update', api: 'update' });
   await settled(cloud);
   expect(await planned(cloud, 'function')).toBe('none');
@@ -234,12 +233,12 @@ test('log options that leave a step go back to their default', async () => {
 
 test('a step that never had log options keeps the live ones when it deploys', async () => {
   const steps = edited(only(EVENTS, 'net', 'logs', 'account', 'function'), { function: { log_options: undefined } });
-  const cloud = await cloudWith(steps, QUICK);
+  const cloud = await openServices(steps, QUICK);
   inConsole(cloud, 'serverless function', ({ parts }) =>
     Object.assign(parts['deployments']?.[0] ?? {}, { log_options: { min_level: 'ERROR' } }),
   );
-  declare(cloud, edited(steps, { function: { memory_mib: 512 } }));
-  await applied(cloud);
+  declareServices(cloud, edited(steps, { function: { memory_mib: 512 } }));
+  await cloud.applied();
   expect(theOne(cloud, 'serverless function').parts['deployments']).toMatchObject([
     {},
     { log_options: { min_level: 'ERROR' } },
@@ -252,8 +251,8 @@ const withTwin = (ofApi: object, ofTwin: object): Steps => ({
 });
 
 test('a domain that moves to another gateway is detached first', async () => {
-  const cloud = await cloudWith(withTwin({}, { domains: [on('a'), on('b')] }), QUICK);
-  declare(cloud, withTwin({ domains: [on('a')] }, { description: 'Old', domains: [on('b')] }));
+  const cloud = await openServices(withTwin({}, { domains: [on('a'), on('b')] }), QUICK);
+  declareServices(cloud, withTwin({ domains: [on('a')] }, { description: 'Old', domains: [on('b')] }));
   await settled(cloud);
   expect(writesOf(cloud).filter((words) => words.endsWith('-domain'))).toEqual([
     `${GATEWAY} remove-domain`,
@@ -262,14 +261,14 @@ test('a domain that moves to another gateway is detached first', async () => {
 });
 
 test('a domain that another gateway keeps blocks the step', async () => {
-  const cloud = await cloudWith(withTwin({}, { domains: [on('a')] }), QUICK);
-  declare(cloud, withTwin({ domains: [on('a')] }, {}));
+  const cloud = await openServices(withTwin({}, { domains: [on('a')] }), QUICK);
+  declareServices(cloud, withTwin({ domains: [on('a')] }, {}));
   const blocked = /^blocked\n.*API gateway twin .* has the domain a.shop.example/;
   expect(await planned(cloud, 'api')).toMatch(blocked);
   const urn = `yandex:serverless:serverless_api_gateway:${FOLDER}/acme/shop/twin`;
-  declare(cloud, withGateway({ domains: [on('a')] }));
+  declareServices(cloud, withGateway({ domains: [on('a')] }));
   expect(await planned(cloud, 'api', '--prune')).toContain('DELETES_FIRST');
-  const { digest } = JSON.parse((await cloud.run(['forget', urn, '--format', 'json'])).stdout);
+  const { digest } = await cloud.json('forget', urn);
   expectExit(await cloud.run(['forget', urn, '--confirm', digest]), 0);
   expect(await planned(cloud, 'api')).toMatch(blocked);
 });

@@ -3,15 +3,14 @@ import type { ServiceKnobs } from '../../../../src/emulator/yc/options.ts';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import { FOLDER, OTHER_FOLDER, outcomes, type YcCloud } from '../../../support/e2e/yandex.ts';
 import {
-  applied,
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   destroy,
   EVERYTHING,
   edited,
   only,
-  openCloud,
+  openServices,
+  openYcWithKnobs,
   type Steps,
   settled,
   theOne,
@@ -39,13 +38,13 @@ describe('an answer that no document confirms fails closed', () => {
     ['registry', { upperCaseRegistry: true }, APP, { ...APP, ...only(EVERYTHING, 'registry') }],
     ['k8s', { grantsAreLate: true }, NETWORK, { ...NETWORK, ...only(EVERYTHING, 'account', 'editor', 'k8s') }],
   ])('%s with %j', async (step, services, before, after) => {
-    const cloud = await cloudWith(before, { services });
-    declare(cloud, after);
+    const cloud = await openServices(before, { services });
+    declareServices(cloud, after);
     expect(outcomes(await cloud.converge())[step]).toBe('uncertain');
   });
 
   test('a refused read does not prove a deletion', async () => {
-    const cloud = await cloudWith(only(EVERYTHING, 'account'), { services: { missing: 'denied' } });
+    const cloud = await openServices(only(EVERYTHING, 'account'), { services: { missing: 'denied' } });
     expectExit(await destroy(cloud), 7);
   });
 });
@@ -53,22 +52,22 @@ describe('an answer that no document confirms fails closed', () => {
 describe('replacement', () => {
   test("a database's owner is refused in the plan", async () => {
     const owner = ['postgresql.user', { cluster_dependency: 'pg', name: 'app' }] as const;
-    const cloud = await cloudWith({ ...NETWORK, ...only(EVERYTHING, 'pg', 'db'), owner }, { operationPolls: 0 });
+    const cloud = await openServices({ ...NETWORK, ...only(EVERYTHING, 'pg', 'db'), owner }, { operationPolls: 0 });
     expect((await cloud.plan('--replace', 'owner')).stdout).toContain('It owns the database shop.');
     expect(await changes(cloud, '--replace', 'owner')).toMatchObject({ owner: 'blocked' });
   });
 
   test('a grant with another role is not left behind', async () => {
     const steps = only(EVERYTHING, 'account', 'editor');
-    const cloud = await cloudWith(steps);
-    declare(cloud, edited(steps, { editor: { role: 'viewer' } }));
+    const cloud = await openServices(steps);
+    declareServices(cloud, edited(steps, { editor: { role: 'viewer' } }));
     expect(await changes(cloud)).toEqual({ editor: 'blocked' });
     await settled(cloud, '--replace', 'editor');
     expect(cloud.fake.state().grants[FOLDER]?.map(({ role }) => role)).toEqual(['viewer']);
   });
 
   test('a replaced container gets its grants again', async () => {
-    const cloud = await cloudWith({
+    const cloud = await openServices({
       ...APP,
       public: ['iam.grant', { role: 'viewer', subject: 'system:allUsers', container_dependency: 'app' }],
     });
@@ -81,27 +80,29 @@ describe('deletion', () => {
   test('kinds that hold data are protected by default', async () => {
     const names = ['secret', 'kms', 'bucket', 'registry', 'folder'];
     const unreleased = Object.entries(edited(only(EVERYTHING, ...names), { kms: { deletion_protection: false } }));
-    const cloud = await cloudWith(Object.fromEntries(unreleased.map(([name, [kind, input]]) => [name, [kind, input]])));
+    const cloud = await openServices(
+      Object.fromEntries(unreleased.map(([name, [kind, input]]) => [name, [kind, input]])),
+    );
     await destroy(cloud);
     expect(writesOf(cloud)).toEqual([]);
   });
 
   test("other people's grants stay, and so does one that was there before", async () => {
-    const cloud = await openCloud();
+    const cloud = await openYcWithKnobs();
     const theirs = [
       { role: 'admin', subject: 'userAccount:aje1' },
       { role: 'viewer', subject: 'group:aje2' },
     ];
     cloud.fake.change(({ grants }) => Object.assign(grants, { [FOLDER]: theirs }));
     const grant = (role: string) => ['iam.grant', { role, subject: 'group:aje2', folder_id: FOLDER }] as const;
-    declare(cloud, { found: grant('viewer'), made: grant('editor') });
-    await applied(cloud);
+    declareServices(cloud, { found: grant('viewer'), made: grant('editor') });
+    await cloud.applied();
     await destroy(cloud);
     expect(cloud.fake.state().grants[FOLDER]).toEqual(theirs);
   });
 
   test("a zone with somebody else's record stays", async () => {
-    const cloud = await cloudWith(RECORDS);
+    const cloud = await openServices(RECORDS);
     await cloud.yc(
       'dns',
       'zone',
@@ -115,7 +116,7 @@ describe('deletion', () => {
   });
 
   test('a folder goes only when it is empty', async () => {
-    const cloud = await cloudWith(only(EVERYTHING, 'folder'));
+    const cloud = await openServices(only(EVERYTHING, 'folder'));
     const folderId = Object.values(cloud.fake.state().folders).find(({ name }) => name === 'staging')?.id ?? '';
     const row = { name: 'theirs', folder_id: folderId };
     cloud.fake.change(({ services }) =>
@@ -130,7 +131,7 @@ describe('deletion', () => {
   });
 
   test('a folder stays while one of its services cannot be listed', async () => {
-    const cloud = await cloudWith(only(EVERYTHING, 'folder'));
+    const cloud = await openServices(only(EVERYTHING, 'folder'));
     cloud.fake.addFaults({ match: 'compute snapshot list', action: { kind: 'exit' } });
     expect((await destroy(cloud)).code).not.toBe(0);
     expect(writesOf(cloud)).toEqual([]);
@@ -156,15 +157,15 @@ test.each<[string, Steps, string]>([
     'GUARD',
   ],
 ])('%s is refused', async (_, steps, code) => {
-  const cloud = await openCloud();
-  declare(cloud, steps);
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, steps);
   const ended = await cloud.run(['plan', 'playbook.yaml', '--format', 'json']);
   expect([ended.code === 0, ended.stdout]).toEqual([false, expect.stringContaining(`"${code}"`)]);
   expect(cloud.commands).toEqual([]);
 });
 
 test('explain lists the kinds, and says how each input changes', async () => {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   expect((await cloud.run(['explain', 'yandex.postgresql'])).stdout).toContain('yandex.postgresql.user');
   expect((await cloud.run(['explain', 'yandex.postgresql.cluster'])).stdout).toMatch(
     /disk_size_gib +integer +required, can grow/,
@@ -180,8 +181,8 @@ test.each([
   ['ERROR: unknown command "lockbox" for "yc"', 'yc lockbox'],
   ["ERROR: Unknown command 'lockbox secret list'", 'yc lockbox secret list'],
 ])('a yc that says %s is called too old', async (stderr, command) => {
-  const cloud = await openCloud();
-  declare(cloud, { it: ['lockbox.secret', { name: 'app' }] });
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, { it: ['lockbox.secret', { name: 'app' }] });
   cloud.fake.addFaults({ match: 'lockbox', action: { kind: 'exit', stderr } });
   const detail = expect.stringContaining(`has no command "${command}"`);
   expect((await cloud.plan()).plan.steps[0]).toMatchObject({
@@ -191,8 +192,8 @@ test.each([
 });
 
 test('a plan names the role that a grant gives, and a grant to everybody', async () => {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   const grant = (subject: string) => ['iam.grant', { role: 'viewer', subject, folder_id: FOLDER }] as const;
-  declare(cloud, { group: grant('group:aje2'), world: grant('system:allUsers') });
+  declareServices(cloud, { group: grant('group:aje2'), world: grant('system:allUsers') });
   expect((await cloud.plan()).plan.steps).toMatchObject([{ dangers: ['role-gained'] }, { dangers: ['public-access'] }]);
 });

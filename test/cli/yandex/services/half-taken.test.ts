@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import { FOLDER } from '../../../support/e2e/yandex.ts';
-import { applied, cloudWith, destroy, stored, theOne } from './support.ts';
+import { destroy, openServices, stored, theOne } from './support.ts';
 
 test('a namesake stays found if the update that labels it is finished by a later apply', async () => {
-  const cloud = await cloudWith({ gateway: ['vpc.gateway', { name: 'nat', description: 'Ours' }] });
+  const cloud = await openServices({ gateway: ['vpc.gateway', { name: 'nat', description: 'Ours' }] });
   await cloud.yc('vpc', 'gateway', 'delete', '--id', theOne(cloud, 'vpc gateway').id, '--async');
   await cloud.yc('vpc', 'gateway', 'create', '--name', 'nat', '--description', 'Made by hand', '--folder-id', FOLDER);
   cloud.fake.addFaults({
@@ -14,7 +14,7 @@ test('a namesake stays found if the update that labels it is finished by a later
   });
   expectExit(await cloud.apply((await cloud.plan()).plan.digest), 7);
   cloud.fake.clearFaults();
-  await applied(cloud);
+  await cloud.applied();
   expectExit(await destroy(cloud), 2);
   expect(stored(cloud, 'vpc gateway')).toHaveLength(1);
 });

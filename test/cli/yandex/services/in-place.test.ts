@@ -11,7 +11,7 @@ import { FOLDER, YcCloud } from '../../../support/e2e/yandex.ts';
 import { LOG, unnoticed, unwatchedIfUndeclared } from './by-hand.ts';
 import { issue } from './certificates.ts';
 import { EVENTS, QUEUE } from './events.ts';
-import { changes, declare, EVERYTHING, edited, MACHINE, only, openCloud, type Steps } from './support.ts';
+import { changes, declareServices, EVERYTHING, edited, MACHINE, only, openYcWithKnobs, type Steps } from './support.ts';
 
 const idOf = (step: string) => `{{ steps.${step}.resource.id }}`;
 const rules = (port: number) => [{ direction: 'ingress', protocol: 'tcp', port, cidr: '10.0.0.0/8' }];
@@ -197,7 +197,7 @@ function expectKept(ended: Awaited<ReturnType<YcCloud['apply']>>): void {
 }
 
 test('each field that is planned in place converges, and is watched by drift', { timeout: 600_000 }, async () => {
-  const { folder, tools, executable, fake, runs } = await openCloud({ operationPolls: 0 });
+  const { folder, tools, executable, fake, runs } = await openYcWithKnobs({ operationPolls: 0 });
   const cloud = new YcCloud(folder, tools, executable, fake, (argv, options) =>
     runs(argv, { ...options, env: { ...options?.env, FIRST: 'first-example', SECOND: 'second-example' } }),
   );
@@ -207,14 +207,14 @@ test('each field that is planned in place converges, and is watched by drift', {
     cloud.writeText(`${serial}.key`, key);
   }
   let steps = STEPS;
-  declare(cloud, steps);
+  declareServices(cloud, steps);
   expectKept(await cloud.converge());
 
   const converged = new Set<string>();
   for (let round = 0; Object.keys(STEPS).some((name) => round < editsOf(name).length); round += 1) {
     const edits = Object.fromEntries(Object.keys(STEPS).map((name) => [name, editsOf(name)[round] ?? {}]));
     steps = edited(steps, edits);
-    declare(cloud, steps);
+    declareServices(cloud, steps);
     const { plan } = await cloud.plan();
     for (const { address, change, kind, diff } of plan.steps) {
       const keys = Object.keys(edits[address] ?? {}).map((key) => key.replace(/_dependency$/, '_id'));

@@ -5,18 +5,17 @@ import { expectExit } from '../../../support/e2e/cloud.ts';
 import { outcomes, type YcCloud } from '../../../support/e2e/yandex.ts';
 import { copying } from '../../shared-set-up.ts';
 import {
-  applied,
   CLOUD_ID,
   census,
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   destroy,
   EVERYTHING,
   edited,
   intercepted,
   only,
-  openCloud,
+  openServices,
+  openYcWithKnobs,
   SUBNET,
   settled,
   theOne,
@@ -32,20 +31,20 @@ const DATABASE = {
 
 describe('a long operation', () => {
   test('is in the log before the first poll, and the next run waits for it', async () => {
-    const cloud = await openCloud({ operationPolls: 12 });
+    const cloud = await openYcWithKnobs({ operationPolls: 12 });
     const [kind = '', input = {}] = EVERYTHING['pg'] ?? [];
-    declare(cloud, { ...DATABASE, pg: [kind, input, { poll: { max_attempts: 2 } }] });
+    declareServices(cloud, { ...DATABASE, pg: [kind, input, { poll: { max_attempts: 2 } }] });
     const first = await cloud.converge();
     expect([first.code, outcomes(first)]).toMatchObject([7, { pg: 'pending', owner: 'blocked' }]);
     expect((await cloud.recover('--credential', 'sandbox')).document.unresolved[0]?.hint).toContain('still running');
-    declare(cloud, DATABASE);
+    declareServices(cloud, DATABASE);
     await settled(cloud);
     expect(writesOf(cloud).filter((words) => words.endsWith('cluster create'))).toHaveLength(1);
   });
 
   test('that has failed is settled by the next plan', async () => {
-    const cloud = await openCloud({ services: { failingOperation: 'managed-postgresql database create' } });
-    declare(cloud, DATABASE);
+    const cloud = await openYcWithKnobs({ services: { failingOperation: 'managed-postgresql database create' } });
+    declareServices(cloud, DATABASE);
     expect(outcomes(await cloud.converge())).toMatchObject({ db: 'uncertain' });
     cloud.fake.setKnobs({ services: {} });
     await settled(cloud);
@@ -53,9 +52,9 @@ describe('a long operation', () => {
 
   test('never overlaps another one of its cluster', async () => {
     const user = (name: string) => ['postgresql.user', { cluster_dependency: 'pg', name }] as const;
-    const cloud = await cloudWith({ ...DATABASE, one: user('one'), two: user('two') }, { operationPolls: 4 });
-    declare(cloud, { ...edited(DATABASE, { pg: { disk_size_gib: 20 } }), three: user('three') });
-    await applied(cloud, '--prune');
+    const cloud = await openServices({ ...DATABASE, one: user('one'), two: user('two') }, { operationPolls: 4 });
+    declareServices(cloud, { ...edited(DATABASE, { pg: { disk_size_gib: 20 } }), three: user('three') });
+    await cloud.applied('--prune');
     expect(cloud.fake.commands().filter(({ exitCode }) => exitCode !== 0)).toEqual([]);
   });
 });
@@ -63,11 +62,11 @@ describe('a long operation', () => {
 describe('a user whose create lost its answer', () => {
   const BEFORE = { ...CLUSTER, ...only(EVERYTHING, 'kms', 'secret', 'password') };
   const CREATE = 'managed-postgresql user create';
-  const prepared = copying(() => cloudWith(BEFORE));
+  const prepared = copying(() => openServices(BEFORE));
 
   async function lost(when: 'before' | 'after', services: ServiceKnobs = {}, operationPolls = 0): Promise<YcCloud> {
     const cloud = await prepared();
-    declare(cloud, { ...BEFORE, ...only(EVERYTHING, 'owner') });
+    declareServices(cloud, { ...BEFORE, ...only(EVERYTHING, 'owner') });
     cloud.fake.setKnobs({ services, operationPolls });
     cloud.fake.addFaults({ match: CREATE, action: { kind: 'exit', when } });
     expectExit(await cloud.converge(), 7);
@@ -113,7 +112,7 @@ describe('a user whose create lost its answer', () => {
     });
     expect((await rollBack(cloud)).document.rolled_back).toEqual([]);
     expect(cloud.rows.at(-1)).toMatchObject({ provider_fact: { resource_type: 'postgresql_user', origin: 'found' } });
-    await applied(cloud);
+    await cloud.applied();
     expect(writesOf(cloud)).toEqual(['managed-postgresql user update app']);
   });
 
@@ -129,8 +128,8 @@ describe('a user whose create lost its answer', () => {
 });
 
 test('a static key whose secret was lost is deleted, and another takes its place', async () => {
-  const cloud = await openCloud();
-  declare(cloud, only(EVERYTHING, 'account', 'kms', 'secret', 'key'));
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, only(EVERYTHING, 'account', 'kms', 'secret', 'key'));
   cloud.fake.addFaults({ match: 'iam access-key create', nth: 1, action: { kind: 'exit', when: 'after' } });
   expectExit(await cloud.converge(), 7);
   await settled(cloud);
@@ -142,8 +141,8 @@ test('a static key whose secret was lost is deleted, and another takes its place
 test.each(['before', 'after'] as const)(
   'a grant and a record set that fail %s they take effect need no person',
   async (when) => {
-    const cloud = await openCloud();
-    declare(cloud, only(EVERYTHING, 'net', 'account', 'editor', 'zone', 'web'));
+    const cloud = await openYcWithKnobs();
+    declareServices(cloud, only(EVERYTHING, 'net', 'account', 'editor', 'zone', 'web'));
     for (const match of ['resource-manager folder add-access-binding', 'dns zone add-records'])
       cloud.fake.addFaults({ match, nth: 1, action: { kind: 'exit', when } });
     expect(outcomes(await cloud.converge())).toMatchObject({ editor: 'uncertain' });
@@ -155,9 +154,9 @@ test.each(['before', 'after'] as const)(
 );
 
 test('a grant that appears after the destroy that followed its lost create is deleted by the next one', async () => {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   const grant = { role: 'viewer', subject: 'userAccount:ajesomebodyelse00001' };
-  declare(cloud, { viewer: ['iam.grant', { ...grant, cloud_id: CLOUD_ID }] });
+  declareServices(cloud, { viewer: ['iam.grant', { ...grant, cloud_id: CLOUD_ID }] });
   cloud.fake.addFaults({
     match: 'resource-manager cloud add-access-binding',
     nth: 1,
@@ -172,7 +171,7 @@ test('a grant that appears after the destroy that followed its lost create is de
 });
 
 test('a cluster that outlives the successful operation of its delete stays owned, and the next destroy deletes it', async () => {
-  const cloud = await cloudWith(CLUSTER);
+  const cloud = await openServices(CLUSTER);
   const hollow = intercepted(cloud, (run) => async (command, ...rest) => {
     const { services } = cloud.fake.state();
     const result = await run(command, ...rest);
@@ -186,7 +185,7 @@ test('a cluster that outlives the successful operation of its delete stays owned
 });
 
 test('a destroy whose steps are blocked at run time does not exit with 0', async () => {
-  const cloud = await cloudWith(only(EVERYTHING, 'net', 'zone', 'web'));
+  const cloud = await openServices(only(EVERYTHING, 'net', 'zone', 'web'));
   cloud.fake.addFaults({ match: 'dns zone delete-records', action: { kind: 'fail', failure: 'unknown_flag' } });
   const { code, stdout } = await destroy(cloud);
   expect(outcomes({ report: JSON.parse(stdout) })).toMatchObject({ zone: 'blocked', net: 'blocked' });

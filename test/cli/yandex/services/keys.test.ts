@@ -5,16 +5,15 @@ import { objectsAt } from '../../../../src/emulator/json.ts';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import { everythingIn, FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
 import {
-  applied,
   CLOUD_ID,
   census,
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   EVERYTHING,
   edited,
   only,
-  openCloud,
+  openServices,
+  openYcWithKnobs,
   type Steps,
   settled,
   theOne,
@@ -39,8 +38,8 @@ function outputFolders(cloud: YcCloud): readonly string[] {
 }
 
 test("an authorized key's private part is in Lockbox, and nowhere else", async () => {
-  const cloud = await openCloud();
-  declare(cloud, SIGNER);
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, SIGNER);
   const ended = await cloud.converge('--verbose');
   expectExit(ended, 0);
   const { authorized_key: file = '', pem = '' } = entries(cloud);
@@ -54,8 +53,8 @@ test.each([
   ['its answer is lost', 'iam key create', 'after'],
   ['Lockbox is not reached', 'lockbox secret add-version', 'before'],
 ] as const)('an authorized key is made again if %s, and no file stays', async (_, match, when) => {
-  const cloud = await cloudWith(BASE);
-  declare(cloud, SIGNER);
+  const cloud = await openServices(BASE);
+  declareServices(cloud, SIGNER);
   cloud.fake.addFaults({ match, nth: 1, action: { kind: 'exit', when, stderr: 'ERROR: lost' } });
   expectExit(await cloud.converge(), 7);
   await settled(cloud);
@@ -67,22 +66,22 @@ test.each([
 
 test('a static key goes into entries of its own names, and other names make another key', async () => {
   const names = { id_entry: 'AWS_ACCESS_KEY_ID', value_entry: 'AWS_SECRET_ACCESS_KEY' };
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   const liveIds = () => keysOf(cloud, 'keys').map(({ key_id }) => key_id);
-  declare(cloud, edited(STATIC, { key: names }));
+  declareServices(cloud, edited(STATIC, { key: names }));
   await settled(cloud);
   expect(Object.keys(entries(cloud))).toEqual(Object.values(names));
   expect(liveIds()).toEqual([entries(cloud)['AWS_ACCESS_KEY_ID']]);
 
-  declare(cloud, STATIC);
+  declareServices(cloud, STATIC);
   expect(await changes(cloud)).toEqual({ key: 'update' });
   await settled(cloud);
   expect(liveIds()).toEqual([entries(cloud)['access_key_id']]);
 });
 
 test('both halves of a static key are refused in one entry', async () => {
-  const cloud = await openCloud();
-  declare(cloud, edited(STATIC, { key: { value_entry: 'access_key_id' } }));
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, edited(STATIC, { key: { value_entry: 'access_key_id' } }));
   expect((await cloud.fail(['plan', 'playbook.yaml'])).stdout).toContain('the same name');
 });
 
@@ -90,7 +89,7 @@ const ON_CLOUD = only(EVERYTHING, 'account', 'auditor');
 const bindingsOf = (cloud: YcCloud) => cloud.fake.state().grants[CLOUD_ID]?.map(({ role }) => role);
 
 test("a grant on the cloud comes and goes beside other people's, and drift names who removed it", async () => {
-  const cloud = await cloudWith(ON_CLOUD);
+  const cloud = await openServices(ON_CLOUD);
   const binding = (verb: string, role: string, subject: string) =>
     cloud.yc(
       'resource-manager',
@@ -111,21 +110,21 @@ test("a grant on the cloud comes and goes beside other people's, and drift names
   for (const text of ['cloud remove-access-binding', 'userAccount:aje1']) expect(stdout).toContain(text);
   await settled(cloud);
   expect(bindingsOf(cloud)).toEqual(['admin', 'auditor']);
-  declare(cloud, only(EVERYTHING, 'account'));
-  await applied(cloud, '--prune');
+  declareServices(cloud, only(EVERYTHING, 'account'));
+  await cloud.applied('--prune');
   expect(census(cloud)).toMatchObject({ grants: 1 });
 });
 
 test("a grant on another cloud than the folder's is blocked", async () => {
-  const cloud = await cloudWith(only(EVERYTHING, 'account'));
-  declare(cloud, edited(ON_CLOUD, { auditor: { cloud_id: 'b1gothercloud0000001' } }));
+  const cloud = await openServices(only(EVERYTHING, 'account'));
+  declareServices(cloud, edited(ON_CLOUD, { auditor: { cloud_id: 'b1gothercloud0000001' } }));
   expect((await cloud.plan()).stdout).toContain('SCOPE_MISMATCH');
   expect(writesOf(cloud)).toEqual([]);
 });
 
 test('a guard that pins a folder refuses a grant on its cloud', async () => {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   const [kind = '', input = {}] = ON_CLOUD['auditor'] ?? [];
-  declare(cloud, { ...ON_CLOUD, auditor: [kind, input, { guard: { require_folder: FOLDER } }] });
+  declareServices(cloud, { ...ON_CLOUD, auditor: [kind, input, { guard: { require_folder: FOLDER } }] });
   expect((await cloud.run(['plan', 'playbook.yaml'])).stderr).toContain('grants on a whole cloud');
 });

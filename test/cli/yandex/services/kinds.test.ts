@@ -4,17 +4,16 @@ import { expectExit } from '../../../support/e2e/cloud.ts';
 import { FOLDER } from '../../../support/e2e/yandex.ts';
 import { unexplainedFlags } from './added-flags.ts';
 import {
-  applied,
   census,
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   destroy,
   EDITS,
   EVERYTHING,
   edited,
   only,
-  openCloud,
+  openServices,
+  openYcWithKnobs,
   settled,
   writesOf,
 } from './support.ts';
@@ -42,12 +41,12 @@ test.each([
     },
   ],
 ] as const)('every kind is created, changed in place and destroyed, with %s', { timeout: 60_000 }, async (_, knobs) => {
-  const cloud = await openCloud(knobs);
-  declare(cloud, EVERYTHING);
+  const cloud = await openYcWithKnobs(knobs);
+  declareServices(cloud, EVERYTHING);
   expect(unexplainedFlags((await cloud.plan()).plan.steps)).toEqual([]);
   await settled(cloud);
 
-  declare(cloud, edited(EVERYTHING, EDITS));
+  declareServices(cloud, edited(EVERYTHING, EDITS));
   expect(await changes(cloud)).toEqual(Object.fromEntries(Object.keys(EDITS).map((step) => [step, 'update'])));
   expect(unexplainedFlags((await cloud.plan()).plan.steps)).toEqual([]);
   const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
@@ -67,7 +66,7 @@ test.each([
 });
 
 test('the step of a folder that waits for its deletion says how to restore it', async () => {
-  const cloud = await cloudWith(only(EVERYTHING, 'folder'), { operationPolls: 0 });
+  const cloud = await openServices(only(EVERYTHING, 'folder'), { operationPolls: 0 });
   expectExit(await destroy(cloud), 0);
   const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
   expect(stdout).toContain('Cancel the deletion in the console');
@@ -75,7 +74,7 @@ test('the step of a folder that waits for its deletion says how to restore it', 
 });
 
 test('a bucket whose name another stack has taken since gets the command that gives it up', async () => {
-  const cloud = await cloudWith({ bucket: ['storage.bucket', { name: 'assets' }] }, { operationPolls: 0 });
+  const cloud = await openServices({ bucket: ['storage.bucket', { name: 'assets' }] }, { operationPolls: 0 });
   const services = JSON.parse(JSON.stringify(cloud.fake.state().services).replaceAll('"shop"', '"other"'));
   cloud.fake.change((state) => Object.assign(state, { services }));
   const hint = (await cloud.plan()).plan.steps[0]?.diagnostics[0]?.hint;
@@ -85,7 +84,7 @@ test('a bucket whose name another stack has taken since gets the command that gi
 test('a plan reads each kind and each parent once, and the whole folder is imported without a change', {
   timeout: 60_000,
 }, async () => {
-  const cloud = await cloudWith(EVERYTHING, { operationPolls: 0 });
+  const cloud = await openServices(EVERYTHING, { operationPolls: 0 });
   await cloud.plan();
   const lines = cloud.fake.commands().map(({ argv }) => argv.join(' '));
   expect(lines.filter((line, index) => lines.indexOf(line) < index)).toEqual([]);
@@ -115,8 +114,8 @@ test('a plan reads each kind and each parent once, and the whole folder is impor
 test('--prune deletes contents before their parents, and a grant after the cluster that acts through it', {
   timeout: 60_000,
 }, async () => {
-  const cloud = await cloudWith(edited(EVERYTHING, { kms: { deletion_protection: false } }));
-  declare(cloud, { net: ['vpc.network', { name: 'net', labels: { team: 'shop' } }] });
-  await applied(cloud, '--prune');
+  const cloud = await openServices(edited(EVERYTHING, { kms: { deletion_protection: false } }));
+  declareServices(cloud, { net: ['vpc.network', { name: 'net', labels: { team: 'shop' } }] });
+  await cloud.applied('--prune');
   expect(census(cloud)).toEqual({ network: 1 });
 });

@@ -3,15 +3,15 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { expectExit, stepAt } from '../../../support/e2e/cloud.ts';
 import { outcomes, type YcCloud } from '../../../support/e2e/yandex.ts';
 import { copying } from '../../shared-set-up.ts';
-import { applied, census, cloudWith, declare, destroy, EVERYTHING, intercepted, only, theOne } from './support.ts';
+import { census, declareServices, destroy, EVERYTHING, intercepted, only, openServices, theOne } from './support.ts';
 
 const ZONE = only(EVERYTHING, 'net', 'zone');
-const withZone = copying(() => cloudWith(ZONE));
+const withZone = copying(() => openServices(ZONE));
 
 /** Declares a record set, whose create gets no response. It takes effect when `land` is called. */
 async function withLostCreate() {
   const cloud = await withZone();
-  declare(cloud, only(EVERYTHING, 'net', 'zone', 'web'));
+  declareServices(cloud, only(EVERYTHING, 'net', 'zone', 'web'));
   const before = structuredClone(cloud.fake.state().services);
   cloud.fake.addFaults({ match: 'dns zone add-records', action: { kind: 'exit', when: 'after' } });
   expectExit(await cloud.converge(), 7);
@@ -43,7 +43,7 @@ test('recover leaves a recent create open, so the stack owns a record set that a
     { verdict: 'not_found', hint: expect.stringContaining('stays open') },
   ]);
   land();
-  await applied(cloud);
+  await cloud.applied();
   await expectDestroyed(cloud);
 });
 
@@ -64,7 +64,7 @@ test('a record set that lands just before its repeat counts as created', async (
   expect(outcomes(await before(cloud, 'list-records', reads + 1, land).apply(digest))).toMatchObject({
     web: 'refused',
   });
-  await applied(cloud);
+  await cloud.applied();
   await expectDestroyed(cloud);
 });
 
@@ -85,26 +85,24 @@ test("a zone that gets a stranger's record during the destroy is not deleted", a
 });
 
 test('resource_id names the successor of a resource that is gone, but not of one that exists', async () => {
-  const cloud = await cloudWith({ logs: ['logging.group', { name: 'logs' }] });
+  const cloud = await openServices({ logs: ['logging.group', { name: 'logs' }] });
   const [old, id] = [theOne(cloud, 'logging group'), 'e23successor00000001'];
   const successor = JSON.parse(JSON.stringify(old).replaceAll(old.id, id).replace('"name":"logs"', '"name":"other"'));
   const store = (groups: object) =>
     cloud.fake.change(({ services }) => Object.assign(services, { 'logging group': groups }));
-  declare(cloud, { logs: ['logging.group', { name: 'logs' }, { resource_id: id }] });
+  declareServices(cloud, { logs: ['logging.group', { name: 'logs' }, { resource_id: id }] });
   store({ [old.id]: old, [id]: successor });
   expect(stepAt((await cloud.plan()).plan, 'logs').diagnostics).toMatchObject([
     { code: 'CONFLICT', hint: expect.stringContaining('infra forget') },
   ]);
   store({ [id]: successor });
-  await applied(cloud);
-  expect(JSON.parse((await cloud.run(['log', 'owned', '--format', 'json'])).stdout).owned).toMatchObject([
-    { resource_id: id },
-  ]);
+  await cloud.applied();
+  expect((await cloud.json('log', 'owned')).owned).toMatchObject([{ resource_id: id }]);
 });
 
 test("a resource_id that names another stack's resource is to be corrected", async () => {
-  const cloud = await cloudWith({ logs: ['logging.group', { name: 'logs' }] });
+  const cloud = await openServices({ logs: ['logging.group', { name: 'logs' }] });
   const keys = { stack: 'blog', resource_id: theOne(cloud, 'logging group').id };
-  declare(cloud, { logs: ['logging.group', { name: 'logs' }, keys] });
+  declareServices(cloud, { logs: ['logging.group', { name: 'logs' }, keys] });
   expect(stepAt((await cloud.plan()).plan, 'logs').diagnostics[0]?.hint).toContain('Correct resource_id, or remove it');
 });

@@ -8,7 +8,7 @@ import type { YcCloud } from '../../../support/e2e/yandex.ts';
 import { FakeClock } from '../../../support/fake-clock.ts';
 import { closeAfterwards } from '../../../support/opened.ts';
 import { isWrite, type Mishap, TroubledRun } from './mishaps.ts';
-import { census, changes, destroy, intercepted, openCloud, SERVICE, theOne } from './support.ts';
+import { census, changes, destroy, intercepted, openYcWithKnobs, SERVICE, theOne } from './support.ts';
 
 const CLUSTER = 'managed-postgresql cluster';
 const DB_NAME = '      name: shop-db\n';
@@ -87,7 +87,7 @@ test.each<[string, readonly Mishap[], readonly string[]]>([
   ['killed as yc starts, and while it runs', ['killed as yc starts', 'killed while its operation runs'], UNPROVABLE],
   ['left without its answer', ['left without its answer'], []],
 ])('a service lives its whole life, with each write %s, and sent once', async (_, mishaps, needPerson) => {
-  const cloud = await openCloud({ operationPolls: 3 });
+  const cloud = await openYcWithKnobs({ operationPolls: 3 });
   const clock = new FakeClock();
   closeAfterwards(clock);
   let playbook = RELEASED;
@@ -134,7 +134,7 @@ test.each<[string, readonly Mishap[], readonly string[]]>([
 });
 
 test('a kill before yc starts would find no intent, and a destroy keeps the data with all that it needs', async () => {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   cloud.writeText('playbook.yaml', SERVICE);
   const log = '.infra/eventlog.jsonl';
   const afterIntents: (readonly string[])[] = [];
@@ -143,7 +143,7 @@ test('a kill before yc starts would find no intent, and a destroy keeps the data
     if (intents > afterIntents.length) afterIntents.push(command);
     return run(command, ...rest);
   });
-  expectExit(await watched.converge('--parallelism', '1'), 0);
+  await watched.applied('--parallelism', '1');
   expect(afterIntents.map(isWrite)).toEqual(Array(22).fill(true));
 
   await destroy(cloud);

@@ -6,20 +6,20 @@ import { unexplainedFlags } from './added-flags.ts';
 import {
   census,
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   destroy,
   edited,
   MACHINE,
   MACHINE_EDITS,
   only,
+  openServices,
   settled,
   writesOf,
 } from './support.ts';
 
 const machineOf = (cloud: YcCloud) => Object.values(cloud.fake.state().resources.instance)[0];
 const RESIZED = edited(MACHINE, { machine: { cores: 4, memory_gib: 8 } });
-const withMachine = copying(() => cloudWith(MACHINE));
+const withMachine = copying(() => openServices(MACHINE));
 
 test('a machine is resized under allow_restart, and its disks, routes and labels change in place', async () => {
   const cloud = await withMachine();
@@ -30,7 +30,7 @@ test('a machine is resized under allow_restart, and its disks, routes and labels
     serviceAccountId: expect.stringMatching(/^aje/),
   });
 
-  declare(cloud, edited(MACHINE, MACHINE_EDITS));
+  declareServices(cloud, edited(MACHINE, MACHINE_EDITS));
   const { stdout, plan } = await cloud.plan();
   expect(stdout).toContain('It gets another public address.');
   expect(stdout).toContain('the subnet has no route table until the next command');
@@ -47,7 +47,10 @@ test('a machine is resized under allow_restart, and its disks, routes and labels
   expect((await cloud.plan()).plan.steps.flatMap(({ diagnostics }) => diagnostics)).toEqual([]);
   expect(Object.values(cloud.fake.state().resources.address).flatMap(({ labels }) => labels['team'] ?? [])).toEqual([]);
 
-  declare(cloud, edited(MACHINE, { ...MACHINE_EDITS, sub: { route_table_dependency: undefined, route_table_id: '' } }));
+  declareServices(
+    cloud,
+    edited(MACHINE, { ...MACHINE_EDITS, sub: { route_table_dependency: undefined, route_table_id: '' } }),
+  );
   await settled(cloud);
   expect(Object.values(cloud.fake.state().resources.subnet)[0]).not.toHaveProperty('routeTableId');
   expectExit(await destroy(cloud), 0);
@@ -56,14 +59,14 @@ test('a machine is resized under allow_restart, and its disks, routes and labels
 
 test('without allow_restart a resize is refused', async () => {
   const cloud = await withMachine();
-  declare(cloud, { ...RESIZED, machine: ['compute.instance', RESIZED['machine']?.[1] ?? {}] });
+  declareServices(cloud, { ...RESIZED, machine: ['compute.instance', RESIZED['machine']?.[1] ?? {}] });
   expect((await cloud.plan()).stdout).toContain('set allow_restart: true');
   expect(await changes(cloud)).toEqual({ machine: 'blocked' });
 });
 
 test.each(['stop', 'update', 'start'])('a machine runs again after its %s lost the answer', async (verb) => {
   const cloud = await withMachine();
-  declare(cloud, RESIZED);
+  declareServices(cloud, RESIZED);
   cloud.fake.addFaults({ match: `compute instance ${verb}`, nth: 1, action: { kind: 'exit', when: 'after' } });
   expectExit(await cloud.converge(), 7);
   await settled(cloud);
@@ -73,7 +76,7 @@ test.each(['stop', 'update', 'start'])('a machine runs again after its %s lost t
 
 test('a machine that an interrupted resize left stopped can be destroyed', async () => {
   const cloud = await withMachine();
-  declare(cloud, RESIZED);
+  declareServices(cloud, RESIZED);
   cloud.fake.addFaults({ match: 'compute instance update', nth: 1, action: { kind: 'exit', when: 'after' } });
   expectExit(await cloud.converge(), 7);
   expectExit(await destroy(cloud), 0);
@@ -89,7 +92,7 @@ test('a machine that somebody stopped has lost its address, and a resize leaves 
   ])
     expect((await cloud.run([...argv, '--format', 'json'])).stdout).toContain('"ADDRESS_LOST"');
   expect((await cloud.plan()).stdout).toContain('that somebody has stopped');
-  declare(cloud, RESIZED);
+  declareServices(cloud, RESIZED);
   await settled(cloud);
   expect(machineOf(cloud)).toMatchObject({ status: 'STOPPED', cores: 4 });
 });
@@ -104,7 +107,7 @@ test("drift reports a change of a machine's metadata options, also after an upda
   expect(await strictDrift(cloud)).toEqual({ code: 0, stdout: expect.not.stringContaining('unrecorded') });
   const machine = ['compute', 'instance', 'update', '--id', machineOf(cloud)?.id ?? ''];
   await cloud.yc(...machine, '--metadata-options', 'aws-v1-http-token=enabled');
-  declare(cloud, edited(MACHINE, { machine: { description: 'Web' } }));
+  declareServices(cloud, edited(MACHINE, { machine: { description: 'Web' } }));
   await settled(cloud);
   expect(await strictDrift(cloud)).toEqual({
     code: 2,
@@ -116,12 +119,12 @@ test("drift reports a change of a machine's metadata options, also after an upda
 
 test('a dynamic address is no reserved one: it is drift, and blocks an update until the hint is followed', async () => {
   const steps = only(MACHINE, 'address');
-  const cloud = await cloudWith(steps);
+  const cloud = await openServices(steps);
   const [id = ''] = Object.keys(cloud.fake.state().resources.address);
   await cloud.yc('vpc', 'address', 'update', '--id', id, '--reserved=false');
   expect(await strictDrift(cloud)).toEqual({ code: 2, stdout: expect.stringContaining('is dynamic') });
   expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none', diagnostics: [{ severity: 'warning' }] }]);
-  declare(cloud, edited(steps, { address: { description: 'Web' } }));
+  declareServices(cloud, edited(steps, { address: { description: 'Web' } }));
   const [step] = (await cloud.plan()).plan.steps;
   expect(step).toMatchObject({ change: 'blocked', diagnostics: [{ severity: 'error' }] });
   await cloud.yc(...(step?.diagnostics[0]?.hint?.split(': yc ')[1]?.split(' ') ?? []));

@@ -1,16 +1,14 @@
 // A network's service zones, a cluster's reserved subnets and a node group's machines.
 import { expect, test } from 'vitest';
 import { expectExit, stepAt } from '../../../support/e2e/cloud.ts';
-import { json } from '../../../support/e2e/verbs.ts';
 import { FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
 import {
-  applied,
-  cloudWith,
-  declare,
+  declareServices,
   destroy,
   EVERYTHING,
   edited,
   only,
+  openServices,
   type Steps,
   SUBNET,
   theOne,
@@ -20,7 +18,7 @@ const NETWORK: Steps = { ...only(EVERYTHING, 'net'), sub: ['vpc.subnet', SUBNET]
 const CLUSTER: Steps = { ...NETWORK, ...only(EVERYTHING, 'account', 'editor', 'k8s', 'nodes') };
 const IN_FOLDER = `--provider yandex --folder ${FOLDER} --credential sandbox`;
 
-const open = (steps: Steps) => cloudWith(steps, { operationPolls: 0 });
+const open = (steps: Steps) => openServices(steps, { operationPolls: 0 });
 
 /** How many of each kind the fake has made by itself. */
 function madeByCloud({ fake }: YcCloud) {
@@ -35,16 +33,16 @@ function madeByCloud({ fake }: YcCloud) {
 
 test('they follow their makers, are no orphans, get no steps, and do not block a destroy', async () => {
   const cloud = await open(CLUSTER);
-  declare(cloud, edited(CLUSTER, { nodes: { fixed_size: 2 } }));
-  await applied(cloud);
+  declareServices(cloud, edited(CLUSTER, { nodes: { fixed_size: 2 } }));
+  await cloud.applied();
   expect(madeByCloud(cloud)).toEqual({ 'dns zone': 2, subnet: 2, instance: 2, disk: 2 });
 
-  const { unmanaged, left_out } = await json(cloud, 'orphans playbook.yaml --unmanaged');
+  const { unmanaged, left_out } = await cloud.json('orphans playbook.yaml --unmanaged');
   expect(unmanaged).toEqual([]);
   // A security group, 2 zones with 6 records, 2 subnets, and 2 machines with their disks.
   expect(left_out).toMatchObject([{ count: 15 }]);
   for (const flags of ['', ' --kind all']) {
-    const { playbook } = await json(cloud, `import ${IN_FOLDER}${flags}`);
+    const { playbook } = await cloud.json(`import ${IN_FOLDER}${flags}`);
     expect(playbook).toContain('yandex.vpc.subnet.ensure');
     expect(playbook).not.toMatch(/name: k8s-cluster|yandex\.(compute|dns)\./);
   }
@@ -55,8 +53,8 @@ test('they follow their makers, are no orphans, get no steps, and do not block a
 
 test('a prune deletes a cluster together with its network, although no step names their kinds', async () => {
   const cloud = await open(CLUSTER);
-  declare(cloud, only(EVERYTHING, 'gateway'));
-  await applied(cloud, '--prune');
+  declareServices(cloud, only(EVERYTHING, 'gateway'));
+  await cloud.applied('--prune');
   expect(madeByCloud(cloud)).toEqual({});
 });
 
@@ -79,7 +77,7 @@ test.each([
   await create(
     `node-group create --name nodes --cluster-id ${clusterId} --location ${location} --network-interface subnets=${subnetId} --cores 2 --memory 4 --fixed-size 2`,
   );
-  const plan: Awaited<ReturnType<YcCloud['plan']>>['plan'] = await json(cloud, 'destroy playbook.yaml');
+  const plan: Awaited<ReturnType<YcCloud['plan']>>['plan'] = await cloud.json('destroy playbook.yaml');
   const named = stepAt(plan, address).diagnostics.map(({ detail }) => /^The (.*) \(\w+\) uses it/.exec(detail)?.[1]);
   expect(named.sort()).toEqual(users);
 });
@@ -94,6 +92,6 @@ test("a person's record in a service zone, and a zone with a like name, are unma
       ' ',
     ),
   );
-  const { unmanaged } = await json(cloud, 'orphans playbook.yaml --unmanaged');
+  const { unmanaged } = await cloud.json('orphans playbook.yaml --unmanaged');
   expect(unmanaged.map(({ kind }: { kind: string }) => kind).sort()).toEqual(['dns_record_set', 'dns_zone']);
 });

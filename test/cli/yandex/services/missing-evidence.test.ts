@@ -5,15 +5,14 @@ import { expectExit } from '../../../support/e2e/cloud.ts';
 import type { YcCloud } from '../../../support/e2e/yandex.ts';
 import { copying } from '../../shared-set-up.ts';
 import {
-  applied,
   census,
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   destroy,
   EVERYTHING,
   edited,
   only,
+  openServices,
   type Steps,
   SUBNET,
   settled,
@@ -29,7 +28,7 @@ const NO_PARTS: ServiceKnobs = { omitsPartOperations: true };
 
 /** Applied steps, of which each test takes a copy. */
 function world(steps: Steps) {
-  return { steps, copy: copying(() => cloudWith(steps, { operationPolls: 0 })) };
+  return { steps, copy: copying(() => openServices(steps, { operationPolls: 0 })) };
 }
 type World = ReturnType<typeof world>;
 
@@ -50,7 +49,7 @@ const APP = world({ app: ['serverless.container', { name: 'app', image: 'cr.yand
 async function lose(from: World, match: string, when: FakeYcFaultTime, steps: Steps, services: ServiceKnobs = {}) {
   const cloud = await from.copy();
   cloud.fake.setKnobs({ services });
-  declare(cloud, steps);
+  declareServices(cloud, steps);
   const { digest } = (await cloud.plan('--prune')).plan;
   cloud.fake.addFaults({ match, action: { kind: 'exit', when } });
   expectExit(await cloud.apply(digest, '--prune'), 7);
@@ -122,7 +121,7 @@ describe('an update', () => {
       const [abandon = []] = await remedies(cloud);
       expect(writesOf(cloud)).toEqual([]);
       expectExit(await cloud.run(abandon), 0);
-      await applied(cloud);
+      await cloud.applied();
       expect(writesOf(cloud).filter((words) => words.startsWith(match))).toHaveLength(1);
     },
   );
@@ -154,7 +153,7 @@ describe('an update', () => {
     [
       '--prune',
       (cloud) => {
-        declare(cloud, without(rotated, 'owner', 'db'));
+        declareServices(cloud, without(rotated, 'owner', 'db'));
         return confirmed(cloud, 'apply', 'playbook.yaml', '--prune');
       },
     ],

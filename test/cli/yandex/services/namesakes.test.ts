@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import { copyOf, type YcCloud } from '../../../support/e2e/yandex.ts';
-import { applied, census, cloudWith, declare, EVERYTHING, only, theOne, writesOf } from './support.ts';
+import { census, declareServices, EVERYTHING, only, openServices, theOne, writesOf } from './support.ts';
 
 const CLUSTER = {
   ...only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg'),
@@ -23,9 +23,9 @@ test.each([
   ['its answer', 'managed-postgresql database delete'],
   ['the end of its operation', 'operation get'],
 ])("a delete that missed %s is not sent again for a colleague's new database", async (_, match) => {
-  withDatabase ??= cloudWith({ ...CLUSTER, ...only(EVERYTHING, 'db') }, { operationPolls: 0 });
+  withDatabase ??= openServices({ ...CLUSTER, ...only(EVERYTHING, 'db') }, { operationPolls: 0 });
   const cloud = copyOf(await withDatabase);
-  declare(cloud, CLUSTER);
+  declareServices(cloud, CLUSTER);
   const { digest } = (await cloud.plan('--prune')).plan;
   const prune = () => cloud.run(['apply', 'playbook.yaml', '--prune', '--confirm', digest ?? '']);
   cloud.fake.addFaults({ match, action: { kind: 'exit', when: 'after' } });
@@ -47,9 +47,9 @@ test.each([
   'a grant whose write failed %s it arrived, and that %s adds, leaves %d after a rollback',
   async (when, who, left) => {
     const secret = only(EVERYTHING, 'kms', 'secret');
-    const cloud = await cloudWith(secret);
+    const cloud = await openServices(secret);
     const [role, subject] = ['viewer', 'userAccount:ajeann00000000000001'];
-    declare(cloud, { ...secret, viewer: ['iam.grant', { role, subject, lockbox_dependency: 'secret' }] });
+    declareServices(cloud, { ...secret, viewer: ['iam.grant', { role, subject, lockbox_dependency: 'secret' }] });
     cloud.fake.addFaults({ match: 'lockbox secret add-access-binding', action: { kind: 'exit', when } });
     expectExit(await cloud.converge(), 7);
     const { id } = theOne(cloud, 'lockbox secret');
@@ -63,14 +63,14 @@ test.each([
 
 test("a database in a colleague's new cluster of the same name counts as found", async () => {
   const steps = { ...CLUSTER, ...only(EVERYTHING, 'db') };
-  withDatabase ??= cloudWith(steps, { operationPolls: 0 });
+  withDatabase ??= openServices(steps, { operationPolls: 0 });
   const cloud = copyOf(await withDatabase);
   cloud.fake.change(({ services }) => {
     const [old] = Object.values(services['managed-postgresql cluster'] ?? {});
     const id = 'c9qsomebodyelses0001';
     if (old) services['managed-postgresql cluster'] = { [id]: { ...old, id, row: { ...old.row, id, labels: {} } } };
   });
-  await applied(cloud);
-  const { steps: planned } = JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+  await cloud.applied();
+  const { steps: planned } = await cloud.json('destroy', 'playbook.yaml');
   expect(planned).toContainEqual(expect.objectContaining({ address: 'db', held: expect.stringMatching(/^found/) }));
 });

@@ -4,13 +4,13 @@ import { expectExit } from '../../../support/e2e/cloud.ts';
 import { everythingIn, FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
 import { copying } from '../../shared-set-up.ts';
 import {
-  cloudWith,
-  declare,
+  declareServices,
   EVERYTHING,
   edited,
   intercepted,
   MACHINE,
   only,
+  openServices,
   type Steps,
   SUBNET,
   specFor,
@@ -18,7 +18,7 @@ import {
 
 const CANARY = 'canary-7f3a';
 const BASE: Steps = { ...only(MACHINE, 'net', 'account', 'boot'), sub: ['vpc.subnet', SUBNET] };
-const copy = copying(() => cloudWith(BASE, { operationPolls: 0 }));
+const copy = copying(() => openServices(BASE, { operationPolls: 0 }));
 
 /** For each command, the steps that send it. */
 const SENDING: Readonly<Record<string, Steps>> = {
@@ -44,7 +44,7 @@ const SENDING: Readonly<Record<string, Steps>> = {
 };
 
 async function reportOf(cloud: YcCloud, match: string): Promise<string> {
-  declare(cloud, { ...BASE, ...SENDING[match] });
+  declareServices(cloud, { ...BASE, ...SENDING[match] });
   const ended = await cloud.converge();
   expectExit(ended, 7);
   expect(ended.stdout + everythingIn(cloud.folder)).not.toContain(CANARY);
@@ -141,6 +141,6 @@ test('a read that is denied after a create says so, and names the remedy', async
 test('a refusal by yc itself, which has no code, names its input too', async () => {
   const cloud = await copy();
   const input = { name: 'new', zone_id: SUBNET.zone_id, size_gib: 20, image_family: 'no-such-family' };
-  declare(cloud, { disk: ['compute.disk', input] });
+  declareServices(cloud, { disk: ['compute.disk', input] });
   expect((await cloud.converge()).stdout).toContain('the image does not exist; see \\"image_family\\"');
 });

@@ -5,7 +5,17 @@ import { infraInside } from '../../../support/cli-host.ts';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import { everythingIn, FOLDER, YcCloud } from '../../../support/e2e/yandex.ts';
 import { runnerInside } from '../../../support/yc-inside.ts';
-import { cloudWith, declare, EVERYTHING, edited, only, openCloud, stored, theOne, writesOf } from './support.ts';
+import {
+  declareServices,
+  EVERYTHING,
+  edited,
+  only,
+  openServices,
+  openYcWithKnobs,
+  stored,
+  theOne,
+  writesOf,
+} from './support.ts';
 
 const CANARY = 'canary-9f41c07d2b';
 const BY_HAND = 'by-hand-77ac01';
@@ -37,7 +47,7 @@ const STEPS = {
 
 test('no secret is in an argument, the environment, an output or a stored file', { timeout: 60_000 }, async () => {
   // Without whoami, a user whose create lost its answer gets its password by an update.
-  const plain = await openCloud({ services: { unknownCommand: 'iam whoami' } });
+  const plain = await openYcWithKnobs({ services: { unknownCommand: 'iam whoami' } });
   const seen: unknown[] = [];
   const withStdin: string[] = [];
   const cloud = new YcCloud(plain.folder, plain.tools, plain.executable, plain.fake, async (argv, options) => {
@@ -56,7 +66,7 @@ test('no secret is in an argument, the environment, an output or a stored file',
     return ended;
   });
   cloud.writeText('.config/infra/config.yaml', `${cloud.readText('.config/infra/config.yaml')}expose_env: [CANARY]\n`);
-  declare(cloud, STEPS);
+  declareServices(cloud, STEPS);
   // An error of yc may quote its input.
   cloud.fake.addFaults({
     match: 'managed-postgresql user create',
@@ -66,7 +76,7 @@ test('no secret is in an argument, the environment, an output or a stored file',
   });
   expectExit(await cloud.run(['plan', 'playbook.yaml', '--verbose']), 0);
   expectExit(await cloud.converge('--verbose'), 7);
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.fake.change(({ services }) => {
     for (const { parts } of Object.values(services['serverless container'] ?? {}))
       Object.assign(parts['deployments']?.[0]?.['image'] ?? {}, { environment: { DB_HOST: BY_HAND, EXTRA: BY_HAND } });
@@ -96,15 +106,15 @@ test.each([
   ['a payload in a variable', { container: { environment: { X: '{{ steps.password.value }}' } } }],
   ['a payload in a description', { account: { description: '{{ steps.password.value }}' } }],
 ])('%s is refused before any command', async (_, edits) => {
-  const cloud = await openCloud();
-  declare(cloud, edited(EVERYTHING, edits));
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, edited(EVERYTHING, edits));
   const { code, failure, stdout } = await cloud.fail(['plan', 'playbook.yaml']);
   expect([code, failure.diagnostics.map((one) => one.code)]).toEqual([3, ['SECRET_MISPLACED']]);
   expect([stdout.includes(CANARY), cloud.commands]).toEqual([false, []]);
 });
 
 test('an import leaves out a container with a secret in its variables', async () => {
-  const cloud = await cloudWith({
+  const cloud = await openServices({
     other: ['serverless.container', { name: 'other', image: 'cr.yandex/x/app:1' }],
     app: ['serverless.container', { name: 'app', image: 'cr.yandex/x/app:1' }],
   });
@@ -137,8 +147,11 @@ test('an import leaves out a container with a secret in its variables', async ()
 });
 
 test('a yc without --password-from-stdin stops the plan', async () => {
-  const cloud = await openCloud({ version: '1.34.0' });
-  declare(cloud, only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'kms', 'secret', 'password', 'pg', 'owner'));
+  const cloud = await openYcWithKnobs({ version: '1.34.0' });
+  declareServices(
+    cloud,
+    only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'kms', 'secret', 'password', 'pg', 'owner'),
+  );
   const { plan } = await cloud.plan();
   expect(plan.steps.find(({ address }) => address === 'owner')).toMatchObject({
     change: 'blocked',

@@ -4,8 +4,17 @@ import { objectsAt } from '../../../../src/emulator/json.ts';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import type { YcCloud } from '../../../support/e2e/yandex.ts';
 import { copying } from '../../shared-set-up.ts';
-import { drift, planned } from '../documented/support.ts';
-import { applied, cloudWith, declare, EVERYTHING, only, openCloud, type Steps, settled, theOne } from './support.ts';
+import { driftOfLog, planned } from '../documented/support.ts';
+import {
+  declareServices,
+  EVERYTHING,
+  only,
+  openServices,
+  openYcWithKnobs,
+  type Steps,
+  settled,
+  theOne,
+} from './support.ts';
 
 type Step = Steps[string];
 
@@ -21,7 +30,7 @@ const several = (...names: readonly string[]): Step => [
   { ...IN_SECRET, entries: names.map((name) => ({ key: name, generate: {} })) },
 ];
 const SIGNER = key('authorized_key');
-const withSigner = copying(() => cloudWith({ ...BASE, first: SIGNER }));
+const withSigner = copying(() => openServices({ ...BASE, first: SIGNER }));
 
 function entries(cloud: YcCloud): Readonly<Record<string, string>> {
   const current = theOne(cloud, 'lockbox secret').parts['versions']?.at(-1) ?? {};
@@ -40,8 +49,8 @@ test.each<[string, Step, Step]>([
   ['pem', key('authorized_key', { pem_entry: 'pem' }), several('salt', 'pem')],
   ['token', version('token'), version('token')],
 ])('two steps that declare the entry %s are blocked', async (names, first, second) => {
-  const cloud = await openCloud();
-  declare(cloud, { ...BASE, first, second });
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, { ...BASE, first, second });
   expect(await planned(cloud, 'first')).toContain(`blocked\nCONFLICT: The step second also writes ${names} `);
   expect(await planned(cloud, 'second')).toMatch(/^blocked/);
 });
@@ -49,10 +58,14 @@ test.each<[string, Step, Step]>([
 test('the step that holds an entry goes on, and another name lets the second one in', async () => {
   const cloud = await withSigner();
   const byId = { lockbox_dependency: undefined, lockbox_id: theOne(cloud, 'lockbox secret').id };
-  declare(cloud, { ...BASE, first: key('authorized_key', { revision: 2 }), second: key('authorized_key', byId) });
+  declareServices(cloud, {
+    ...BASE,
+    first: key('authorized_key', { revision: 2 }),
+    second: key('authorized_key', byId),
+  });
   expect(await planned(cloud, 'first')).toMatch(/^update/);
   expect(await planned(cloud, 'second')).toMatch(/^blocked.*The step first also writes/s);
-  declare(cloud, { ...BASE, first: SIGNER, second: key('authorized_key', { json_entry: 'second' }) });
+  declareServices(cloud, { ...BASE, first: SIGNER, second: key('authorized_key', { json_entry: 'second' }) });
   await settled(cloud);
   const live = theOne(cloud, 'iam service-account').parts['authorized_keys']?.map(({ id }) => id);
   expect(Object.values(entries(cloud)).map((file) => JSON.parse(file).id)).toEqual(live);
@@ -61,7 +74,7 @@ test('the step that holds an entry goes on, and another name lets the second one
 test("another stack's entry is not overwritten, whether the log knows that stack or not", async () => {
   const cloud = await withSigner();
   const [lockbox_id, service_account_id] = ['lockbox secret', 'iam service-account'].map((w) => theOne(cloud, w).id);
-  declare(cloud, { theirs: ['iam.authorized_key', { lockbox_id, service_account_id }, { stack: 'other' }] });
+  declareServices(cloud, { theirs: ['iam.authorized_key', { lockbox_id, service_account_id }, { stack: 'other' }] });
   expect(await planned(cloud, 'theirs')).toMatch(/^blocked.*from the step first of stack shop/s);
   cloud.writeText('.infra/eventlog.jsonl', '');
   expect(await planned(cloud, 'theirs')).toMatch(/^blocked.*from a step that this log does not have/s);
@@ -71,42 +84,42 @@ test("another stack's entry is not overwritten, whether the log knows that stack
 
 test('a renamed step says that it takes the entry, and the former step reports the loss', async () => {
   const cloud = await withSigner();
-  declare(cloud, { ...BASE, renamed: SIGNER });
+  declareServices(cloud, { ...BASE, renamed: SIGNER });
   expect(await planned(cloud, 'renamed')).toMatch(/^create\s+ENTRY_TAKEN: .*from the step first/);
-  await applied(cloud);
-  expectExit(await drift(cloud), 2);
-  declare(cloud, { ...BASE, first: SIGNER });
+  await cloud.applied();
+  expectExit(await driftOfLog(cloud), 2);
+  declareServices(cloud, { ...BASE, first: SIGNER });
   expect(await planned(cloud, 'first')).toMatch(/ENTRY_LOST: .* has another step's value in authorized_key/);
 });
 
 test('a plan names the keys that go and the entries that stay, and a later step may use those', async () => {
   const cloud = await withSigner();
   const [{ id } = {}] = theOne(cloud, 'iam service-account').parts['authorized_keys'] ?? [];
-  declare(cloud, { ...BASE, first: key('authorized_key', { json_entry: 'moved' }) });
+  declareServices(cloud, { ...BASE, first: key('authorized_key', { json_entry: 'moved' }) });
   expect(await planned(cloud, 'first')).toMatch(new RegExp(`KEY_GOES: .*${id}.*ENTRY_STAYS: .* authorized_key`, 's'));
-  declare(cloud, BASE);
+  declareServices(cloud, BASE);
   const pruning = await shown(cloud, '--prune');
   expect(pruning).toMatch(/ENTRY_STAYS.*keeps authorized_key/s);
   expect(pruning).not.toMatch(/is_stored|older:/);
-  await applied(cloud, '--prune');
-  declare(cloud, { ...BASE, later: version('authorized_key') });
+  await cloud.applied('--prune');
+  declareServices(cloud, { ...BASE, later: version('authorized_key') });
   expect(await planned(cloud, 'later')).toBe('create');
   await settled(cloud);
-  declare(cloud, BASE);
-  await applied(cloud, '--prune');
+  declareServices(cloud, BASE);
+  await cloud.applied('--prune');
 });
 
 test('the plan of a new key has no fields of its own bookkeeping', async () => {
-  const cloud = await openCloud();
-  declare(cloud, { ...BASE, first: SIGNER });
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, { ...BASE, first: SIGNER });
   expect(await shown(cloud)).not.toMatch(/is_stored|older:/);
 });
 
 test('an edit of the entries shows the lost one that it generates anew, and keeps the others', async () => {
-  const cloud = await cloudWith({ ...BASE, all: several('lost', 'leaves', 'kept') });
+  const cloud = await openServices({ ...BASE, all: several('lost', 'leaves', 'kept') });
   const before = entries(cloud);
   await dropByHand(cloud, 'lost');
-  declare(cloud, { ...BASE, all: several('lost', 'kept') });
+  declareServices(cloud, { ...BASE, all: several('lost', 'kept') });
   const stdout = await shown(cloud);
   expect(stdout).toMatch(/entries\[lost\]:\s+\+ key: lost/);
   expect(stdout).not.toMatch(/entries\[kept\]|Raise the step's revision/);
@@ -115,8 +128,8 @@ test('an edit of the entries shows the lost one that it generates anew, and keep
 });
 
 test('an entry that is lost after the plan makes that plan stale', async () => {
-  const cloud = await cloudWith({ ...BASE, all: several('lost', 'leaves') });
-  declare(cloud, { ...BASE, all: several('lost') });
+  const cloud = await openServices({ ...BASE, all: several('lost', 'leaves') });
+  declareServices(cloud, { ...BASE, all: several('lost') });
   const { plan } = await cloud.plan();
   await dropByHand(cloud, 'lost');
   expectExit(await cloud.run(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']), 5);
@@ -132,7 +145,7 @@ test.each([
   const cloud = await withSigner();
   const live = () => theOne(cloud, 'iam service-account').parts['authorized_keys']?.map(({ id }) => id);
   const storedId = () => JSON.parse(entries(cloud)['authorized_key'] ?? '').id;
-  declare(cloud, { ...BASE, first: key('authorized_key', { revision: 2 }) });
+  declareServices(cloud, { ...BASE, first: key('authorized_key', { revision: 2 }) });
   cloud.fake.clearCommands();
   cloud.fake.addFaults({ match, nth: 1, action: { kind: 'exit', when } });
   expectExit(await cloud.converge(), 7);
@@ -143,7 +156,7 @@ test.each([
 
 test('an adoption does not accept a key that never reached Lockbox', async () => {
   const cloud = await withSigner();
-  declare(cloud, { ...BASE, first: key('authorized_key', { revision: 2 }) });
+  declareServices(cloud, { ...BASE, first: key('authorized_key', { revision: 2 }) });
   cloud.fake.clearCommands();
   cloud.fake.addFaults({ match: 'lockbox secret add-version', nth: 1, action: { kind: 'exit', when: 'before' } });
   expectExit(await cloud.converge(), 7);
@@ -155,8 +168,8 @@ test('an adoption does not accept a key that never reached Lockbox', async () =>
 });
 
 test('a first key that never reached Lockbox is not called an outside change', async () => {
-  const cloud = await cloudWith(BASE);
-  declare(cloud, { ...BASE, first: SIGNER });
+  const cloud = await openServices(BASE);
+  declareServices(cloud, { ...BASE, first: SIGNER });
   cloud.fake.addFaults({ match: 'lockbox secret add-version', nth: 1, action: { kind: 'exit', when: 'before' } });
   expectExit(await cloud.converge(), 7);
   const stdout = await shown(cloud);

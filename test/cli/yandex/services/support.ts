@@ -14,7 +14,7 @@ import { runnerInside } from '../../../support/yc-inside.ts';
 
 export const SERVICE = readFileSync(join(ROOT, 'fixtures/playbooks/yandex-service/playbook.yaml'), 'utf8');
 
-export function openCloud(knobs: FakeYcKnobs = {}): Promise<YcCloud> {
+export function openYcWithKnobs(knobs: FakeYcKnobs = {}): Promise<YcCloud> {
   return openYcCloudInside({ knobs });
 }
 
@@ -35,7 +35,7 @@ export function intercepted(
 /** Steps by name: the kind, the input, and further keys of the step. */
 export type Steps = Readonly<Record<string, readonly [kind: string, input: object, keys?: object]>>;
 
-export function declare(cloud: YcCloud, steps: Steps, top: object = {}): void {
+export function declareServices(cloud: YcCloud, steps: Steps, top: object = {}): void {
   const defaults = {
     provider: 'yandex',
     stack: 'shop',
@@ -78,23 +78,17 @@ export async function changes(cloud: YcCloud, ...flags: readonly string[]): Prom
   );
 }
 
-export async function applied(cloud: YcCloud, ...flags: readonly string[]): Promise<void> {
-  const planned = await cloud.plan(...flags);
-  expectExit(planned, 0);
-  expectExit(await cloud.apply(planned.plan.digest, ...flags), 0);
-}
-
 /** Applies, and checks that neither a plan nor drift finds anything afterwards. */
 export async function settled(cloud: YcCloud, ...flags: readonly string[]): Promise<void> {
-  await applied(cloud, ...flags);
+  await cloud.applied(...flags);
   expect(await changes(cloud)).toEqual({});
   expectExit(await cloud.run(['drift', '--credential', 'sandbox']), 0);
 }
 
-export async function cloudWith(steps: Steps, knobs: FakeYcKnobs = {}): Promise<YcCloud> {
-  const cloud = await openCloud(knobs);
-  declare(cloud, steps);
-  await applied(cloud);
+export async function openServices(steps: Steps, knobs: FakeYcKnobs = {}): Promise<YcCloud> {
+  const cloud = await openYcWithKnobs(knobs);
+  declareServices(cloud, steps);
+  await cloud.applied();
   cloud.fake.clearCommands();
   return cloud;
 }

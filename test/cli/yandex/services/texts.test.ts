@@ -6,15 +6,14 @@ import { objectsAt } from '../../../../src/providers/yandex/inputs/fields.ts';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import { FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
 import {
-  applied,
   changes,
-  cloudWith,
-  declare,
+  declareServices,
   EVERYTHING,
   edited,
   intercepted,
   only,
-  openCloud,
+  openServices,
+  openYcWithKnobs,
   type Steps,
   SUBNET,
   settled,
@@ -49,9 +48,9 @@ const GENERATED = fc.sample(fc.string({ unit: fc.constantFrom(...PIECES), minLen
 const TEXTS = ['{"hosts":["a","b"]}', '--labels', '--async', '(known after apply: a,B=2)', ...GENERATED];
 
 test('each text comes back whole from a create or an update, through each type of flag', async () => {
-  const cloud = await openCloud({ operationPolls: 0 });
+  const cloud = await openYcWithKnobs({ operationPolls: 0 });
   for (const text of TEXTS) {
-    declare(cloud, {
+    declareServices(cloud, {
       ...group(rule(22, text), rule(80, 'plain')),
       ...app({ description: text, environment: { A: `${text}\n` }, args: [text, ''] }),
       ...edited(
@@ -59,7 +58,7 @@ test('each text comes back whole from a create or an update, through each type o
         { pg: { postgresql_config: { search_path: text } } },
       ),
     });
-    await applied(cloud);
+    await cloud.applied();
     const { row, parts } = theOne(cloud, 'serverless container');
     expect([row['description'], parts['deployments']?.at(-1)?.['image'], rulesIn(cloud)]).toEqual([
       text,
@@ -74,12 +73,12 @@ test('each text comes back whole from a create or an update, through each type o
 });
 
 test('an entry point, a package and a health check have the characters that their flags take', async () => {
-  const cloud = await openCloud({ operationPolls: 0 });
+  const cloud = await openYcWithKnobs({ operationPolls: 0 });
   cloud.writeText('job,1.zip', 'code', 0o644);
   const code = { runtime: 'nodejs22', package_sha256: sha256Hex('code') };
   const packaged = { package_bucket_name: 'code', package_object_name: 'builds/@shop/job 10:30 sha256=1.zip' };
   const check = { target_group_dependency: 'targets', health_check_port: 80, health_check_path: '/ready?deep=1&a=b:c' };
-  declare(cloud, {
+  declareServices(cloud, {
     local: [
       'serverless.function',
       { ...code, name: 'local', entrypoint: 'dist/index.handler', source_path: 'job,1.zip' },
@@ -105,17 +104,17 @@ describe('a bucket with a tag that yc has no quoting for', () => {
   };
 
   test('is read, imported and updated; only a change of its labels is blocked', async () => {
-    const cloud = await cloudWith(files());
+    const cloud = await openServices(files());
     addTag(cloud);
     expect(await changes(cloud)).toEqual({});
     const folder = ['--provider', 'yandex', '--folder', FOLDER, '--credential', 'sandbox', '--kind', 'storage.bucket'];
     expect((await cloud.run(['import', ...folder])).stdout).toContain('name: files');
 
-    declare(cloud, files({ max_size_gib: 5 }));
-    await applied(cloud);
+    declareServices(cloud, files({ max_size_gib: 5 }));
+    await cloud.applied();
     expect(tagsOf(cloud)).toContainEqual(TAG);
 
-    declare(cloud, files({ max_size_gib: 5, labels: { team: 'shop' } }));
+    declareServices(cloud, files({ max_size_gib: 5, labels: { team: 'shop' } }));
     expect(await changes(cloud)).toEqual({ files: 'blocked' });
     expect((await cloud.plan()).stdout).toContain('Owners');
   });
@@ -123,8 +122,8 @@ describe('a bucket with a tag that yc has no quoting for', () => {
   test.each(['storage bucket get', 'storage bucket update'])(
     'keeps a tag that appears at the apply\'s "%s"',
     async (command) => {
-      const cloud = await cloudWith(files());
-      declare(cloud, files({ max_size_gib: 5, labels: { team: 'shop' } }));
+      const cloud = await openServices(files());
+      declareServices(cloud, files({ max_size_gib: 5, labels: { team: 'shop' } }));
       const { plan } = await cloud.plan();
       let isTagged = false;
       const tagging = intercepted(cloud, (run) => async (argv, ...rest) => {
@@ -143,9 +142,9 @@ describe('a bucket with a tag that yc has no quoting for', () => {
 });
 
 test('rules that an update adds get their descriptions afterwards', async () => {
-  const cloud = await cloudWith(group(rule(22, 'ssh')));
-  declare(cloud, group(rule(80, "the balancer's checks"), rule(80, 'web, public'), rule(443, 'plain')));
-  await applied(cloud);
+  const cloud = await openServices(group(rule(22, 'ssh')));
+  declareServices(cloud, group(rule(80, "the balancer's checks"), rule(80, 'web, public'), rule(443, 'plain')));
+  await cloud.applied();
   expect(writesOf(cloud).map((words) => words.split(' ').at(-1))).toEqual([
     'update-rules',
     'update-rule-meta',
@@ -156,13 +155,13 @@ test('rules that an update adds get their descriptions afterwards', async () => 
 });
 
 test("a result's placeholder is not quoted, and the result is", async () => {
-  const cloud = await openCloud({ operationPolls: 0 });
+  const cloud = await openYcWithKnobs({ operationPolls: 0 });
   const late = "{{ steps.net.resource.id | replace('enp', 'a,b') }}";
-  declare(cloud, { ...group(rule(22, late)), ...app({ environment: { A: late, B: '1' } }) });
+  declareServices(cloud, { ...group(rule(22, late)), ...app({ environment: { A: late, B: '1' } }) });
   const { stdout } = await cloud.plan();
   expect(stdout).toMatch(/"A=\(known after apply: net\.resource\.id, expression \w+\),B=1"/);
   expect(stdout).toMatch(/"description=\(known after apply: net\.resource\.id, expression \w+\),direction=/);
-  await applied(cloud);
+  await cloud.applied();
   expect([rulesIn(cloud), await changes(cloud)]).toEqual([[expect.stringMatching(/^22 a,b/)], {}]);
 });
 
@@ -174,8 +173,8 @@ const cutting = (cloud: YcCloud, flag: string) =>
   });
 
 test('a new variable that yc understands otherwise leaves the step uncertain', async () => {
-  const cloud = await openCloud({ operationPolls: 0 });
-  declare(cloud, app({ environment: { A: 'x y' } }));
+  const cloud = await openYcWithKnobs({ operationPolls: 0 });
+  declareServices(cloud, app({ environment: { A: 'x y' } }));
   expectExit(await cutting(cloud, '--environment').converge(), 7);
 });
 
@@ -194,8 +193,8 @@ test.each<[string, string, Steps, Steps]>([
     app({ environment: { A: 'x y' }, image: 'cr.yandex/x/app:2' }),
   ],
 ])('%s warns if yc understands %s otherwise', async (_, field, before, after) => {
-  const cloud = await cloudWith({ other: ['vpc.gateway', { name: 'other' }], ...before }, { operationPolls: 0 });
-  declare(cloud, after);
+  const cloud = await openServices({ other: ['vpc.gateway', { name: 'other' }], ...before }, { operationPolls: 0 });
+  declareServices(cloud, after);
   const { stdout } = await cutting(cloud, `--${field}`).converge();
   expect(stdout).toContain(`a read shows another value for ${field}.`);
 });

@@ -1,8 +1,16 @@
 import { expect, test } from 'vitest';
 import { expectExit } from '../../../support/e2e/cloud.ts';
-import { json } from '../../../support/e2e/verbs.ts';
 import { FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
-import { census, changes, cloudWith, declare, EVERYTHING, only, openCloud, theOne } from './support.ts';
+import {
+  census,
+  changes,
+  declareServices,
+  EVERYTHING,
+  only,
+  openServices,
+  openYcWithKnobs,
+  theOne,
+} from './support.ts';
 
 const STEPS = {
   ...only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'account', 'editor', 'zone', 'web', 'pg', 'db'),
@@ -13,7 +21,7 @@ const IN_FOLDER = `--provider yandex --folder ${FOLDER} --credential sandbox`;
 const byHand = (cloud: YcCloud, line: string) => cloud.yc(...line.split(' '), '--async');
 
 test("--who names the author of a service's resource, and of a part by its parent's operations", async () => {
-  const cloud = await cloudWith(STEPS, { operationPolls: 0 });
+  const cloud = await openServices(STEPS, { operationPolls: 0 });
   const [account, pg] = ['iam service-account', 'managed-postgresql cluster'].map((words) => theOne(cloud, words).id);
   await byHand(cloud, `iam service-account update --id ${account} --description theirs`);
   await byHand(cloud, `managed-postgresql user update app --cluster-id ${pg} --conn-limit 15`);
@@ -23,7 +31,7 @@ test("--who names the author of a service's resource, and of a part by its paren
     cloud,
     `resource-manager folder remove-access-binding --id ${FOLDER} --role editor --subject serviceAccount:${account}`,
   );
-  const { resources } = await json(cloud, 'drift playbook.yaml --who');
+  const { resources } = await cloud.json('drift playbook.yaml --who');
   const methods = resources.flatMap(({ changed_by }: { changed_by?: { method: string }[] }) => changed_by ?? []);
   expect(methods.map(({ method }: { method: string }) => method).sort()).toEqual([
     'dns zone add-records',
@@ -34,7 +42,7 @@ test("--who names the author of a service's resource, and of a part by its paren
 });
 
 test('unmanaged resources of every kind are found and imported, and a service without rights is named', async () => {
-  const cloud = await cloudWith(STEPS, { operationPolls: 0 });
+  const cloud = await openServices(STEPS, { operationPolls: 0 });
   await byHand(cloud, 'lockbox secret create --name stray');
   await byHand(
     cloud,
@@ -44,7 +52,7 @@ test('unmanaged resources of every kind are found and imported, and a service wi
     match: 'kms',
     action: { kind: 'fail', failure: { code: 'PermissionDenied', message: 'No' } },
   });
-  expect(await json(cloud, 'orphans playbook.yaml --unmanaged --who')).toMatchObject({
+  expect(await cloud.json('orphans playbook.yaml --unmanaged --who')).toMatchObject({
     unmanaged: [
       { kind: 'lockbox_secret', changed_by: [{ method: 'lockbox secret create' }] },
       { kind: 'postgresql_database', changed_by: [{ method: 'managed-postgresql database create' }] },
@@ -52,33 +60,34 @@ test('unmanaged resources of every kind are found and imported, and a service wi
     managed: 10,
     not_searched: expect.arrayContaining(['grants', 'KMS keys (PERMISSION_DENIED)']),
   });
-  const { playbook, steps } = await json(cloud, `import ${IN_FOLDER} --unmanaged`);
+  const { playbook, steps } = await cloud.json(`import ${IN_FOLDER} --unmanaged`);
   cloud.writeText('found.yaml', playbook);
   expect(steps).toBe(2);
-  expect((await json(cloud, 'plan playbook.yaml found.yaml')).summary).toMatchObject({ create: 0, blocked: 0 });
+  expect((await cloud.json('plan playbook.yaml found.yaml')).summary).toMatchObject({ create: 0, blocked: 0 });
 });
 
 test('inventory and import say that they are partial, and --kind all has the parts of resources too', async () => {
-  const cloud = await cloudWith(STEPS);
+  const cloud = await openServices(STEPS);
   for (const verb of ['inventory', 'import'])
-    expect((await json(cloud, `${verb} ${IN_FOLDER}`)).not_searched).toEqual([
-      expect.stringContaining('all kinds but'),
-    ]);
-  const { resources } = await json(cloud, `inventory ${IN_FOLDER} --kind all`);
+    expect((await cloud.json(`${verb} ${IN_FOLDER}`)).not_searched).toEqual([expect.stringContaining('all kinds but')]);
+  const { resources } = await cloud.json(`inventory ${IN_FOLDER} --kind all`);
   expect(resources.map(({ kind }: { kind: string }) => kind)).toEqual(
     expect.arrayContaining(['dns_zone', 'dns_record_set', 'grant', 'postgresql_user', 'postgresql_database']),
   );
 });
 
 test('exec makes the services, and orphans deletes those that left the playbook', async () => {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   const steps = Object.entries(only(STEPS, 'net', 'account', 'editor', 'zone', 'web'));
-  declare(cloud, Object.fromEntries(steps.map(([name, [kind, input]]) => [name, [kind, input, { dry_run: false }]])));
+  declareServices(
+    cloud,
+    Object.fromEntries(steps.map(([name, [kind, input]]) => [name, [kind, input, { dry_run: false }]])),
+  );
   expectExit(await cloud.run(['exec', 'playbook.yaml']), 0);
   expect(await changes(cloud)).toEqual({});
-  declare(cloud, only(STEPS, 'net'));
+  declareServices(cloud, only(STEPS, 'net'));
   await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'clean-up.yaml']);
-  const { digest } = await json(cloud, 'plan clean-up.yaml');
+  const { digest } = await cloud.json('plan clean-up.yaml');
   expectExit(await cloud.run(['apply', 'clean-up.yaml', '--confirm', digest]), 0);
   expect(census(cloud)).toEqual({ network: 1 });
 });

@@ -1,13 +1,22 @@
 import { expect, test } from 'vitest';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import { FOLDER } from '../../../support/e2e/yandex.ts';
-import { changes, cloudWith, declare, EVERYTHING, edited, only, openCloud, type Steps } from './support.ts';
+import {
+  changes,
+  declareServices,
+  EVERYTHING,
+  edited,
+  only,
+  openServices,
+  openYcWithKnobs,
+  type Steps,
+} from './support.ts';
 
 const KEY: Steps = { secret: ['lockbox.secret', { name: 'app' }], ...only(EVERYTHING, 'account', 'key') };
 
 test('an interrupted rotation of a static key is described as such', async () => {
-  const cloud = await cloudWith(KEY);
-  declare(cloud, edited(KEY, { key: { revision: 2 } }));
+  const cloud = await openServices(KEY);
+  declareServices(cloud, edited(KEY, { key: { revision: 2 } }));
   cloud.fake.addFaults({ match: 'lockbox secret add-version', action: { kind: 'exit', when: 'after' } });
   expectExit(await cloud.converge(), 7);
   const { stdout } = await cloud.plan();
@@ -19,20 +28,20 @@ test('an interrupted rotation of a static key is described as such', async () =>
 });
 
 test('the note on rollback speaks of failed writes only', async () => {
-  const cloud = await openCloud();
-  declare(cloud, only(EVERYTHING, 'net'));
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, only(EVERYTHING, 'net'));
   expect((await cloud.plan()).stdout).toContain('If a write of stack shop fails');
 });
 
 test("a user's password refuses a literal, and a version's data takes one, as on Google", async () => {
-  const cloud = await openCloud();
+  const cloud = await openYcWithKnobs();
   const password = 'hunter2hunter2';
-  declare(cloud, { it: ['postgresql.user', { cluster_id: 'c9q1selbstdapcu2l9s7', name: 'app', password }] });
+  declareServices(cloud, { it: ['postgresql.user', { cluster_id: 'c9q1selbstdapcu2l9s7', name: 'app', password }] });
   const { code, stdout, stderr } = await cloud.run(['plan', 'playbook.yaml']);
   expect([code, cloud.commands]).toEqual([3, []]);
   expect(stderr).toContain('must come from the environment or from a secret version');
   expect(stdout + stderr).not.toContain(password);
-  declare(cloud, {
+  declareServices(cloud, {
     ...only(KEY, 'secret'),
     it: ['lockbox.version', { lockbox_dependency: 'secret', key: 'a', data: password }],
   });
@@ -40,7 +49,7 @@ test("a user's password refuses a literal, and a version's data takes one, as on
 });
 
 test("a zone's own records are left out as parts of it", async () => {
-  const cloud = await cloudWith(only(EVERYTHING, 'net', 'zone'));
+  const cloud = await openServices(only(EVERYTHING, 'net', 'zone'));
   const { stdout, stderr } = await cloud.run([
     'import',
     '--provider',
@@ -64,8 +73,8 @@ test('"Outside changes undone" has the edits of others that a write overwrites, 
     ],
     account: ['iam.service_account', { name: 'app', description: '1st' }],
   };
-  const cloud = await cloudWith(steps);
-  declare(cloud, edited(steps, { web: { data: ['10.0.0.2'] }, account: { description: '2nd' } }));
+  const cloud = await openServices(steps);
+  declareServices(cloud, edited(steps, { web: { data: ['10.0.0.2'] }, account: { description: '2nd' } }));
   const undone = async () => {
     const { steps } = (await cloud.plan()).plan;
     return steps.filter(({ dangers }) => dangers.includes('outside-change')).map(({ address }) => address);

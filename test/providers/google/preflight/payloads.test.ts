@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ACCOUNT, expectExit, ORG, openCloudInside, stepAt, TOKEN } from '../../../support/e2e/cloud.ts';
+import { ACCOUNT, ORG, openCloudInside, stepAt, TOKEN } from '../../../support/e2e/cloud.ts';
 import { google, type Step } from '../../../support/e2e/playbooks.ts';
 
 const ACCESS = 'secretmanager.versions.access';
@@ -41,7 +41,7 @@ it.each<[string, readonly Step[], readonly Step[], object]>([
     tokens: { [TOKEN]: { name: EDITOR, permissions: '*', lacks: [ACCESS] } },
   });
   cloud.write({ steps: [instance, ...existing] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   cloud.write({ steps: [instance, secret, version, user, ...more] });
   const { plan } = await cloud.plan('--preflight');
   expect(stepAt(plan, 'user').preflight).toMatchObject(expected);

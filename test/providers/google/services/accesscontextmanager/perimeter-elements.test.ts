@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, ORG, stepAt } from '../../../../support/e2e/cloud.ts';
 import { google, project, type Step } from '../../../../support/e2e/playbooks.ts';
 import { applySteps, FOREIGN_PROJECT, openProject, PROJECT } from '../../../../support/e2e/resources.ts';
-import { confirmed, deviations, expectGuarded, planSteps, refusalOf } from '../../../../support/e2e/verbs.ts';
+import { confirmedWrites, deviations, expectGuarded, planSteps, refusalOf } from '../../../../support/e2e/verbs.ts';
 
 const KIND = 'accesscontextmanager.accessPolicies.servicePerimeters';
 const NET = { stack: 'net' };
@@ -65,7 +65,7 @@ it("adds, changes, prunes and destroys its own elements, and leaves the owner's 
   expect(pruned.steps.flatMap(dangersOf)).toContain('protection-off');
   expectExit(await cloud.apply(pruned.digest, '--prune'), 0);
   expect(await live()).toMatchObject({ status: { resources: [OWN], ingressPolicies: [OWN_RULE, narrow] } });
-  await confirmed(cloud, 'destroy');
+  await confirmedWrites(cloud, 'destroy');
   expect(await live()).toMatchObject({ status: { resources: [OWN], ingressPolicies: [OWN_RULE] } });
 });
 
@@ -165,7 +165,7 @@ it.each(['{{ steps.team.resource.name }}', 'acme-team'])(
     const resources = [cloud.projectOf('acme-team').name];
     expect(writes.map(({ body }) => body)).toContainEqual({ status: { resources }, etag: expect.any(String) });
     expect(await deviations(cloud)).toEqual([]);
-    await confirmed(cloud, 'destroy');
+    await confirmedWrites(cloud, 'destroy');
     expect(cloud.projectOf('acme-team').state).toBe('DELETE_REQUESTED');
   },
 );
@@ -174,7 +174,7 @@ it('keeps a protected project in its perimeter, until its own step goes', async 
   const { cloud, member, live } = await openPerimeter();
   const team = project('team', { project_id: 'acme-team', parent: ORG });
   await applySteps(cloud, [team, member({ resource: 'acme-team' })]);
-  expect(await confirmed(cloud, 'destroy', 2)).toEqual([]);
+  expect(await confirmedWrites(cloud, 'destroy', 2)).toEqual([]);
   expectExit(await cloud.apply((await planSteps(cloud, [team], '--prune')).digest, '--prune'), 0);
   expect(await live()).toMatchObject({ status: { resources: [OWN] } });
 });
@@ -185,7 +185,7 @@ it.each(['member', 'rule'] as const)("keeps a perimeter that has another stack's
   const plan = await planOwner(cloud, [{ step: 'end' }], '--prune');
   expect(plan.steps.filter(({ change, held }) => change === 'delete' && held === null)).toEqual([]);
   await planOwner(cloud, owner({}));
-  const destroy = async () => JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+  const destroy = async () => await cloud.json('destroy', 'playbook.yaml');
   expect(await destroy()).toMatchObject({ other_stacks: ['prod'] });
   cloud.writeText('infra.yaml', 'exclusive: true');
   expect(await destroy()).toMatchObject({ summary: { delete: 0, blocked: 2 } });

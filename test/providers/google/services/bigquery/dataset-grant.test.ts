@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { type Cloud, expectExit } from '../../../../support/e2e/cloud.ts';
 import { google } from '../../../../support/e2e/playbooks.ts';
 import { applySteps, FOREIGN_PROJECT, openProject, PROJECT } from '../../../../support/e2e/resources.ts';
-import { confirmed, deviations, expectGuarded, planSteps } from '../../../../support/e2e/verbs.ts';
+import { confirmedWrites, deviations, expectGuarded, planSteps } from '../../../../support/e2e/verbs.ts';
 
 const NAME = `${PROJECT}/datasets/sales`;
 const PATH = `/bigquery/v2/${NAME}`;
@@ -49,7 +49,7 @@ it.each([
   await applySteps(cloud, [grant(input)]);
   expect(await accessOf(cloud)).toEqual([OWNERS, VIEW, { role: 'READER', ...entry }]);
   expect(await deviations(cloud)).toEqual([]);
-  expect(await confirmed(cloud, 'destroy')).toEqual([`PATCH ${PATH}`]);
+  expect(await confirmedWrites(cloud, 'destroy')).toEqual([`PATCH ${PATH}`]);
   expect(await accessOf(cloud)).toEqual([OWNERS, VIEW]);
 });
 

@@ -18,20 +18,20 @@ it('shares one write with grants, ignores order, and leaves other entries alone'
       audit(ORG, 'DATA_READ', 'ADMIN_READ'),
     ],
   });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(cloud.writes).toEqual([`POST /v3/${ORG}:setIamPolicy`]);
 
   cloud.write({ steps: [audit(ORG, 'ADMIN_READ', 'DATA_READ')] });
   expect(stepAt((await cloud.plan()).plan, 'audit').change).toBe('none');
   cloud.write({ steps: [audit(ORG, 'DATA_WRITE')] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(cloud.policyOf(ORG)?.auditConfigs).toEqual([
     THEIRS,
     { service: 'allServices', auditLogConfigs: [{ logType: 'DATA_WRITE' }] },
   ]);
 
   cloud.write({ steps: [google('off', 'iam.auditConfigs.delete', { resource: ORG, service: 'allServices' })] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(cloud.policyOf(ORG)).toMatchObject({ auditConfigs: [THEIRS], bindings: [{ role: 'roles/browser' }] });
 });
 
@@ -40,7 +40,7 @@ it('is set on a folder of the same run', async () => {
   cloud.write({
     steps: [folder('f', { parent: ORG, display_name: 'prod' }), audit('{{ steps.f.resource.name }}', 'DATA_READ')],
   });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(cloud.policyOf(cloud.folderNamed('prod').name)?.auditConfigs).toHaveLength(1);
   expectExit(await cloud.run(['drift', 'playbook.yaml']), 0);
 });

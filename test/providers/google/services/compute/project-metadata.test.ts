@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, stepAt } from '../../../../support/e2e/cloud.ts';
 import { google } from '../../../../support/e2e/playbooks.ts';
 import { applySteps, FOREIGN_PROJECT, openProject, PROJECT } from '../../../../support/e2e/resources.ts';
-import { confirmed, deviations, expectGuarded, planSteps, refusalOf } from '../../../../support/e2e/verbs.ts';
+import { confirmedWrites, deviations, expectGuarded, planSteps, refusalOf } from '../../../../support/e2e/verbs.ts';
 
 const PATH = `/compute/v1/${PROJECT}`;
 const item = (key: string, value: unknown, project = PROJECT) =>
@@ -25,7 +25,7 @@ it("adds, changes, prunes and destroys its own items, and neither touches nor sh
   expect(JSON.stringify([plan, cloud.rows])).not.toContain(THEIRS.value);
   expectExit(await cloud.apply((await planSteps(cloud, [item('a', 5)], '--prune')).digest, '--prune'), 0);
   await expectItems(cloud, THEIRS, { key: 'a', value: '5' });
-  await confirmed(cloud, 'destroy');
+  await confirmedWrites(cloud, 'destroy');
   await expectItems(cloud, THEIRS);
 });
 
@@ -33,7 +33,7 @@ it('is adopted, and shows in drift', async () => {
   const cloud = await openProject();
   await setByHand(cloud, { key: 'a', value: '1' }, { key: 'b', value: '1' });
   await planSteps(cloud, [item('a', 1), item('b', 1)]);
-  expect(await confirmed(cloud, 'adopt')).toEqual([]);
+  expect(await confirmedWrites(cloud, 'adopt')).toEqual([]);
   await setByHand(cloud, { key: 'a', value: '2' });
   expect(await deviations(cloud)).toEqual(['modified value', 'missing']);
 });

@@ -26,13 +26,13 @@ it.each([
 ])('grants on %s of the same run, and destroys both', async (kind, input, resource) => {
   const cloud = await openCloudInside({ seed });
   cloud.write({ defaults, steps: [grantOn(resource), google('it', `${kind}.ensure`, input, { protect: false })] });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   expect(cloud.writes.at(-1)).toMatch(/setIamPolicy$/);
   expectExit(await cloud.plan('--detailed-exitcode'), 0);
   expectExit(await cloud.run(['drift', 'playbook.yaml']), 0);
-  const { digest } = JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+  const { digest } = await cloud.json('destroy', 'playbook.yaml');
   expectExit(await cloud.run(['destroy', 'playbook.yaml', '--confirm', digest]), 0);
-  expect(JSON.parse((await cloud.run(['log', 'owned', '--format', 'json'])).stdout).owned).toEqual([]);
+  expect((await cloud.json('log', 'owned')).owned).toEqual([]);
 });
 
 it("writes a bucket's policy, if the guard covers the bucket's project", async () => {
@@ -81,7 +81,7 @@ it('takes its role and its pool from other steps', async () => {
       }),
     ],
   });
-  expectExit(await cloud.converge(), 0);
+  await cloud.applied();
   const pool = `${cloud.projectOf('acme-logs').name}/locations/global/workloadIdentityPools/github`;
   expect(cloud.policyOf('projects/acme-logs')?.bindings).toMatchObject([
     { role: `${ORG}/roles/lister`, members: [`principalSet://iam.googleapis.com/${pool}/*`] },

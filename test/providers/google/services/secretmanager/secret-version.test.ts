@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, stepAt } from '../../../../support/e2e/cloud.ts';
 import { google } from '../../../../support/e2e/playbooks.ts';
 import { applySteps, FOREIGN_PROJECT, openProject, PROJECT } from '../../../../support/e2e/resources.ts';
-import { confirmed, deviations, expectGuarded, planSteps, refusalOf } from '../../../../support/e2e/verbs.ts';
+import { confirmedWrites, deviations, expectGuarded, planSteps, refusalOf } from '../../../../support/e2e/verbs.ts';
 
 const ENSURE = 'secretmanager.secrets.versions.ensure';
 const SECRET = `${PROJECT}/secrets/db`;
@@ -62,7 +62,7 @@ it('takes over the newest enabled version, and is blocked if all are disabled', 
   expect(stepAt(await planSteps(cloud, [secret, version({ revision: 7 })]), 'v').change).toBe('blocked');
   for (let count = 0; count < 10; count += 1) await addByHand(cloud);
   await disable(cloud, 11);
-  expect(await confirmed(cloud, 'adopt')).toEqual([]);
+  expect(await confirmedWrites(cloud, 'adopt')).toEqual([]);
   expect(await idInUse(cloud)).toBe(`${SECRET}/versions/10`);
 });
 
@@ -113,8 +113,8 @@ it('is disabled by destroy, and then starts afresh instead of taking an older ve
   const cloud = await openWith(version());
   await applySteps(cloud, [version({ revision: 2 })]);
   // The secret has left the playbook, and stays.
-  expect(await confirmed(cloud, 'destroy', 2)).toEqual([`POST /v1/${SECRET}/versions/2:disable`]);
-  expect(await confirmed(cloud, 'destroy', 2)).toEqual([]);
+  expect(await confirmedWrites(cloud, 'destroy', 2)).toEqual([`POST /v1/${SECRET}/versions/2:disable`]);
+  expect(await confirmedWrites(cloud, 'destroy', 2)).toEqual([]);
   await applySteps(cloud, [version()]);
   expect(await idInUse(cloud)).toBe(`${SECRET}/versions/3`);
 });

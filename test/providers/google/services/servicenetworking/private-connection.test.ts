@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { codesOf, expectExit, stepAt } from '../../../../support/e2e/cloud.ts';
 import { google } from '../../../../support/e2e/playbooks.ts';
 import { applySteps, FOREIGN_PROJECT, openProject, PROJECT } from '../../../../support/e2e/resources.ts';
-import { confirmed, deviations, expectGuarded, planSteps, refusalOf } from '../../../../support/e2e/verbs.ts';
+import { confirmedWrites, deviations, expectGuarded, planSteps, refusalOf } from '../../../../support/e2e/verbs.ts';
 
 const NETWORK = `${PROJECT}/global/networks/main`;
 const PEERING = '/v1/services/servicenetworking.googleapis.com/connections/servicenetworking-googleapis-com';
@@ -42,8 +42,8 @@ it.each([
   const { plan } = await applySteps(cloud, [database(name), connection([address], name), range('a'), network]);
   expect(plan.steps.map((step) => step.address)).toEqual(['network', 'a', 'connection', 'db']);
   expect(await deviations(cloud)).toEqual([]);
-  expect(await confirmed(cloud, 'destroy')).toEqual(DELETES);
-  expect(await confirmed(cloud, 'destroy')).toEqual([]);
+  expect(await confirmedWrites(cloud, 'destroy')).toEqual(DELETES);
+  expect(await confirmedWrites(cloud, 'destroy')).toEqual([]);
 });
 
 it('is pruned after the database, and stays while the database does', async () => {
@@ -163,6 +163,6 @@ it('is deleted although Google holds a subnet of its network', async () => {
   await applySteps(cloud, [network, subnet, range('a'), connection(['a'])]);
   const reserved = { name: 'serverless-ipv4-1700000000000000000', purpose: 'SERVERLESS', subnetwork: name };
   await cloud.outOfBand('POST', `/compute/v1/${PROJECT}/regions/us-east1/addresses`, reserved);
-  const writes = await confirmed(cloud, 'destroy', 7);
+  const writes = await confirmedWrites(cloud, 'destroy', 7);
   expect(writes.map((write) => write.replace(/.*\//, ''))).toEqual(['apps', 'servicenetworking-googleapis-com', 'a']);
 });

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, stepAt, TOKEN } from '../../../../support/e2e/cloud.ts';
 import { google } from '../../../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../../support/e2e/resources.ts';
-import { confirmed, deviations, expectGuarded, planSteps, refusalOf } from '../../../../support/e2e/verbs.ts';
+import { confirmedWrites, deviations, expectGuarded, planSteps, refusalOf } from '../../../../support/e2e/verbs.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 
 const PATH = '/storage/v1/b/acme-site/o/app%2Findex.html';
@@ -66,7 +66,7 @@ it('uploads the file that was planned, and needs none for drift and destroy', as
   rmSync(file);
   await overwrite(cloud);
   expect(await deviations(cloud)).toEqual(['modified content']);
-  expect(await confirmed(cloud, 'destroy')).toEqual([`DELETE ${PATH}`, 'DELETE /storage/v1/b/acme-site']);
+  expect(await confirmedWrites(cloud, 'destroy')).toEqual([`DELETE ${PATH}`, 'DELETE /storage/v1/b/acme-site']);
 });
 
 it("takes another step's result, survives a lost answer, and is pruned", async () => {
@@ -87,7 +87,7 @@ it('overwrites no object that the plan did not see, and adopts one', async () =>
   const body = { error: { code: 404, message: 'No such object' } };
   cloud.emulator.addFault({ path: PATH, nth: 1, action: { kind: 'respond', status: 404, body } });
   expect(stepAt((await cloud.apply(digest)).report, 'object').outcome).toBe('refused');
-  expect(await confirmed(cloud, 'adopt')).toEqual([]);
+  expect(await confirmedWrites(cloud, 'adopt')).toEqual([]);
   expect(await deviations(cloud)).toEqual([]);
 });
 
@@ -153,7 +153,7 @@ it('is replaced only if the step has its content', async () => {
   await applySteps(cloud, [bucket, object({ content: 'a' })]);
   expect(stepAt(await planSteps(cloud, [bucket, object({})], '--replace', 'object'), 'object').change).toBe('blocked');
   await planSteps(cloud, [bucket, object({ content: 'b' })]);
-  expectExit(await cloud.converge('--replace', 'object'), 0);
+  await cloud.applied('--replace', 'object');
   expect(cloud.writes.slice(-2)).toEqual([`DELETE ${PATH}`, UPLOAD]);
 });
 
