@@ -1,19 +1,27 @@
 import { defineConfig } from 'vitest/config';
-import { constantExports } from './test/support/constant-exports.ts';
-import { WORKER_FLAGS } from './test/support/node-flags.ts';
-import { QUICK_FOLDERS } from './test/support/parts.ts';
-import { SlowFirst } from './test/support/slow-first.ts';
+import { constantExports } from './test/support/runner/constant-exports.ts';
+import { changedFiles, testsOf } from './test/support/runner/mirror.ts';
+import { WORKER_FLAGS } from './test/support/runner/node-flags.ts';
+import { partOf, TEST_FILES } from './test/support/runner/parts.ts';
+import { SlowFirst } from './test/support/runner/slow-first.ts';
 
-const QUICK_PART = QUICK_FOLDERS.map((folder) => `${folder}/**/*.test.ts`);
+/** `--mode` selects a part of the suite, or the tests of what changed. Without it, any file can be run. */
+function filesOf(mode: string): string[] {
+  const files = TEST_FILES.filter((file) => partOf(file) !== 'servers');
+  if (mode === 'quick' || mode === 'full') return files.filter((file) => partOf(file) === mode);
+  if (mode !== 'changed' && mode !== 'check') return files;
+  const ofChanges = new Set(changedFiles().flatMap(testsOf));
+  const isAlwaysChecked = (file: string) => partOf(file) === 'quick' || file.startsWith('test/architecture/');
+  return files.filter((file) => ofChanges.has(file) || (mode === 'check' && isAlwaysChecked(file)));
+}
 
-// `--mode quick` and `--mode full` select a part of the suite. Without them, any file can be run.
 export default defineConfig(({ mode }) => ({
   plugins: [constantExports],
   test: {
-    include: mode === 'quick' ? QUICK_PART : ['test/**/*.test.ts'],
-    exclude: ['test/servers/**', ...(mode === 'full' ? QUICK_PART : [])],
-    globalSetup: ['test/support/run-folder.ts'],
-    setupFiles: ['test/support/each-file.ts'],
+    include: filesOf(mode),
+    passWithNoTests: mode === 'changed',
+    globalSetup: ['test/support/runner/run-folder.ts'],
+    setupFiles: ['test/support/runner/each-file.ts'],
     // Node 20 reads the NODE_EXTRA_CA_CERTS file at every start, and the tests start it often.
     env: { AWS_EC2_METADATA_DISABLED: 'true', METADATA_SERVER_DETECTION: 'none', NODE_EXTRA_CA_CERTS: '' },
     sequence: { shuffle: true, sequencer: SlowFirst },

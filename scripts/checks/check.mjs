@@ -13,8 +13,8 @@ run('code that only tests call', 'npx', ['knip', '--production', '--include', 'f
 run('generated docs', process.execPath, ['scripts/docs/reference.mjs', '--check']);
 run('pages of the commands', process.execPath, ['scripts/docs/command-pages.mjs', '--check']);
 run('pictures of the demo', process.execPath, ['scripts/docs/demo-pictures.mjs', '--check']);
-run('architecture', 'npx', ['vitest', 'run', 'test/architecture', '--reporter', 'dot']);
-run('tests', 'npm', ['test', '--', '--reporter', 'dot']);
+run('build', 'npm', ['run', '--silent', 'build', '--', '--if-stale']);
+run('architecture, quick tests, tests of what changed', 'npx', ['vitest', 'run', '--mode=check', '--reporter=dot']);
 run('the installed package', 'npm', ['run', '--silent', 'check:package']);
 console.log('\nAll checks passed.');
 

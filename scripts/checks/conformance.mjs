@@ -39,11 +39,11 @@ process.env.INFRA_TEST_PERCENT ??= '100';
 
 await startVitest('test', [], {
   root: fileURLToPath(new URL('../..', import.meta.url)),
-  config: 'test/conformance/vitest.config.ts',
+  config: 'test/whole-product/conformance/vitest.config.ts',
   watch: false,
   include: Object.keys(isChecked)
     .filter((name) => isChecked[name])
-    .map((name) => `test/conformance/${name}.replay.ts`),
+    .map((name) => `test/whole-product/conformance/${name}.replay.ts`),
   provide: { facts: { recordings, services }, services, recordings: chosen, policies, ycReference },
   reporters: values.report === undefined ? ['dot'] : ['dot', ['json', { outputFile: values.report }]],
 });

@@ -1,4 +1,4 @@
-// Gives seeded inputs to the readers of test/fuzz: npm run fuzz -- [--inputs N] [--from SEED] [--minutes M] [reader...]
+// Gives seeded inputs to the readers of test/whole-product/fuzz: npm run fuzz -- [--inputs N] [--from SEED] [--minutes M] [reader...]
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,10 +8,10 @@ import { loadSource, root } from '../build/load-source.mjs';
 /** Each reader's share of the inputs. A log is read five times, so it gets fewer. */
 const SHARES = { yaml: 4, json: 3, templates: 2, logs: 1 };
 const ENTRY = `
-export { tryYaml as yaml } from './test/fuzz/yaml.ts';
-export { tryJson as json } from './test/fuzz/json.ts';
-export { tryTemplate as templates } from './test/fuzz/templates.ts';
-export { tryLog as logs } from './test/fuzz/logs.ts';
+export { tryYaml as yaml } from './test/whole-product/fuzz/yaml.ts';
+export { tryJson as json } from './test/whole-product/fuzz/json.ts';
+export { tryTemplate as templates } from './test/whole-product/fuzz/templates.ts';
+export { tryLog as logs } from './test/whole-product/fuzz/logs.ts';
 export { OpenFile } from './src/eventlog/open-file.ts';
 `;
 const MOST_FAILURES = 10;

@@ -5,8 +5,8 @@ import { parseArgs } from 'node:util';
 import { loadSource, root } from '../build/load-source.mjs';
 
 const simulated = {
-  'undici/lib/dispatcher/agent.js': join(root, 'test/simulation/world/network.ts'),
-  'node:fs/promises': join(root, 'test/simulation/world/disk.ts'),
+  'undici/lib/dispatcher/agent.js': join(root, 'test/whole-product/simulation/world/network.ts'),
+  'node:fs/promises': join(root, 'test/whole-product/simulation/world/disk.ts'),
 };
 
 /** Takes a guard out of the bundle. The file on disk stays as it is. */
@@ -23,7 +23,15 @@ function removalOf({ file, text, without }) {
 
 // `main` checks the flags.
 const { values } = parseArgs({ options: { without: { type: 'string' } }, strict: false });
-const guards = Object.entries(JSON.parse(readFileSync(join(root, 'test/simulation/guards.json'), 'utf8')));
+const guards = Object.entries(
+  JSON.parse(readFileSync(join(root, 'test/whole-product/simulation/guards.json'), 'utf8')),
+);
 const removals = guards.filter(([name]) => name === values.without).map(([, guard]) => removalOf(guard));
-const { main } = await loadSource(`export { main } from './test/simulation/main.ts';`, root, {}, simulated, removals);
+const { main } = await loadSource(
+  `export { main } from './test/whole-product/simulation/main.ts';`,
+  root,
+  {},
+  simulated,
+  removals,
+);
 process.exitCode = await main(process.argv.slice(2));

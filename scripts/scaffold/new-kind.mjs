@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { stringify } from 'yaml';
 import { loadSource, root } from '../build/load-source.mjs';
 
-// One of the projects in which test/cli/google/curated-kinds.test.ts applies every kind's example.
+// One of the projects in which test/providers/google/curated-kinds.cli.test.ts applies every kind's example.
 const PROJECT = 'acme-data';
 const ORGANIZATION = '123456789012';
 const IDS = {

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseProto } from './api-tables/proto-syntax.mjs';
 
-const RULES = new URL('../../test/contract/yc-protos/rules.json', import.meta.url);
+const RULES = new URL('../../test/providers/yandex/yc/support/rules.json', import.meta.url);
 const SETTINGS = new URL('../../src/providers/yandex/inputs/postgresql-settings.json', import.meta.url);
 
 /** The table has these messages, and all that they contain. */

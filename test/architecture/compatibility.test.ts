@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { read } from './source-files.ts';
 
 /** Each statement's text, and the items under it. */
-const STATEMENTS = read('test/compatibility/README.md')
+const STATEMENTS = read('test/whole-product/compatibility/README.md')
   .split(/^- /m)
   .slice(1)
   .map((block) => ({ text: block.split('\n')[0], items: captures(block, /^ {2}- (.*)/gm) }));
@@ -32,7 +32,7 @@ test('each statement of NoETL and F-Layer names a test or a difference, and noth
   expect(STATEMENTS.filter(({ items }) => items.length === 0 || !items.every(isNamed))).toEqual([]);
 });
 
-test('each test that test/compatibility/README.md names exists', () => {
+test('each test that test/whole-product/compatibility/README.md names exists', () => {
   const gone = ITEMS.filter((item) => {
     const [, file, title = ''] = TEST.exec(item) ?? [];
     return file !== undefined && !titlesIn(file).includes(title);
@@ -40,7 +40,7 @@ test('each test that test/compatibility/README.md names exists', () => {
   expect(gone).toEqual([]);
 });
 
-test('test/compatibility/README.md and the manual name the same differences', () => {
+test('test/whole-product/compatibility/README.md and the manual name the same differences', () => {
   const listed = [
     ...rowsUnder('docs/reference/noetl.md', 'What differs'),
     ...rowsUnder('docs/reference/yandex.md', 'Coming from F-Layer'),

@@ -1,15 +1,12 @@
 // `npm test`, `npm run test:full` and `npm run test:servers`, as Vitest itself selects their files.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { ROOT } from '../support/cli-process.ts';
-import { QUICK_FOLDERS } from '../support/parts.ts';
+import { ROOT } from '../support/program/cli-process.ts';
+import { TEST_FILES } from '../support/runner/parts.ts';
 
 const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
-const FILES = readdirSync(join(ROOT, 'test'), { recursive: true, encoding: 'utf8' })
-  .map((name) => ['test', ...name.split(sep)].join('/'))
-  .filter((path) => path.endsWith('.test.ts'));
 
 async function filesOf(script: string, ...filters: readonly string[]): Promise<readonly string[]> {
   const flags = scripts[script].split('vitest run ')[1].split(' ');
@@ -20,15 +17,11 @@ async function filesOf(script: string, ...filters: readonly string[]): Promise<r
 
 test('each test file is in exactly one part', async () => {
   const parts = await Promise.all(['test', 'test:full', 'test:servers'].map((script) => filesOf(script)));
-  expect(parts.flat().sort()).toEqual(FILES.toSorted());
+  expect(parts.flat().sort()).toEqual(TEST_FILES);
 });
 
 test("the gate's two stages of the full part have each of its files once", async () => {
   const lines = readFileSync(join(ROOT, '.ci/run'), 'utf8').matchAll(/ test:full (.+)/g);
   const stages = Array.from(lines, ([, words = '']) => filesOf('test:full', ...words.replaceAll("'", '').split(' ')));
   expect((await Promise.all(stages)).flat().sort()).toEqual((await filesOf('test:full')).toSorted());
-});
-
-test('each folder of the quick part has tests', () => {
-  expect(QUICK_FOLDERS.filter((folder) => !FILES.some((path) => path.startsWith(`${folder}/`)))).toEqual([]);
 });

@@ -7,15 +7,17 @@ const DEFINITION = new RegExp(
   `\\bfunction (${VERBS})[(<]|\\bconst (${VERBS}) = (?:async )?\\([^()]*\\)(?::[^=]*)? =>`,
   'g',
 );
-const SET_UP = /\b(Yc|Any|Realistic)?Cloud\b|\bopen\w*Cloud/;
+const USES_A_CLOUD = /from '[./]*(support\/)?(cloud\/)?(google|yandex|realistic|any-cloud)\.ts'/;
 
 const FILES = readdirSync(new URL('..', import.meta.url), { recursive: true, encoding: 'utf8' })
-  .filter((name) => name.endsWith('.test.ts'))
+  .filter((name) => name.endsWith('.ts'))
   .map((name) => `test/${name}`);
 
-test("no test has its own copy of a verb: use the cloud's method, or choose a name that says what differs", () => {
-  const copies = FILES.filter((path) => SET_UP.test(read(path))).flatMap((path) =>
+test("no test or helper has its own copy of a verb: use the cloud's method, or a name that says what differs", () => {
+  const users = FILES.filter((path) => USES_A_CLOUD.test(read(path)));
+  const copies = users.flatMap((path) =>
     Array.from(read(path).matchAll(DEFINITION), ([, declared, assigned]) => `${path}: ${declared ?? assigned}`),
   );
+  expect(users.length).toBeGreaterThan(100);
   expect(copies).toEqual([]);
 });

@@ -6,7 +6,7 @@ import { flagsFrom } from '../../src/library/flags.ts';
 import { applyCommandFor } from '../../src/library/hints/next-command.ts';
 import { eventlogSource } from '../../src/library/workspace/workspace.ts';
 import type { PlanSource } from '../../src/playbook/files/playbook-files.ts';
-import { fakeHost } from '../support/cli-host.ts';
+import { fakeHost } from '../support/program/cli-host.ts';
 
 describe('durations', () => {
   it.each([

@@ -2,7 +2,7 @@ import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sha256Hex } from '../../src/core/values/value.ts';
-import { generateLog, MILLION_ROWS } from '../bench/support/generate-log.ts';
+import { generateLog, MILLION_ROWS } from '../whole-product/bench/support/generate-log.ts';
 import { plain } from './support/histories.ts';
 import { openLog, temporaryFolder } from './support/log.ts';
 

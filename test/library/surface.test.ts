@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import * as entry from '../../src/library/entry.ts';
 import { METHOD_FLAGS } from '../../src/library/flags.ts';
 import { INSTANCE_FLAGS, optionsOfFlags } from '../../src/library/instance/options.ts';
-import { builtCli } from '../support/safety/built-cli.ts';
+import { builtCli } from '../support/program/built-cli.ts';
 
 const TYPES = readFileSync(join(dirname(await builtCli()), 'library.d.ts'), 'utf8');
 const words = (text: string) => text.trim().split(/\s+/);

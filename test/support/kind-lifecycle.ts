@@ -1,8 +1,8 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { infraInside } from './cli-host.ts';
-import { expectExit } from './e2e/cloud.ts';
+import { expectExit } from './cloud/google.ts';
+import { infraInside } from './program/cli-host.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 /** Applies fixtures/kinds/<name>.yaml on the emulator, expects a quiet plan and no drift, and destroys it. */

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
 import type { Clock } from '../../src/emulator/google/world/clock.ts';
-import type { Running } from './cli-process.ts';
+import type { Running } from './program/cli-process.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 const require = createRequire(import.meta.url);

@@ -121,8 +121,8 @@ let conformance;
 
 /** The cloud responds as Google did in the first sample of a kind. */
 async function liveRecording(infra, folder, path) {
-  conformance ??= await loadSource(`export { readKind } from './test/conformance/support/recorded.ts';
-    export { Recording, pathOf, queryOf } from './test/conformance/support/recording.ts';
+  conformance ??= await loadSource(`export { readKind } from './test/whole-product/conformance/support/recorded.ts';
+    export { Recording, pathOf, queryOf } from './test/whole-product/conformance/support/recording.ts';
     export { REDACTED } from './src/core/values/hidden.ts';`);
   const recording = firstRecording(conformance.readKind(path));
   if (recording === null) return {};

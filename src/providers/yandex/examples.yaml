@@ -1,5 +1,5 @@
 # The inputs that `infra explain` shows. An example names the step of another kind's example as `<service>_<kind>`,
-# and is then shown after that step. test/cli/commands/explain-examples.test.ts applies them all.
+# and is then shown after that step. test/cli/commands/explain/examples.cli.test.ts applies them all.
 # `$grant` is the input of a further step, with a role without which the resource does not work.
 
 yandex.certificatemanager.certificate: { name: shop, domains: [shop.acme.example] }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { reportFailure } from '../../../src/cli/output/failure.ts';
 import { DiagnosticError, diagnostic } from '../../../src/core/diagnostics.ts';
-import { fakeHost } from '../../support/cli-host.ts';
+import { fakeHost } from '../../support/program/cli-host.ts';
 
 async function report(argv: readonly string[], error: unknown) {
   const host = fakeHost();

@@ -7,7 +7,7 @@ import { afterEach } from 'vitest';
 import { installFakeYc } from '../../../src/emulator/yc/install.ts';
 import type { FakeYcSeed } from '../../../src/emulator/yc/options.ts';
 import { runFakeYc } from '../../../src/emulator/yc/run.ts';
-import { builtFakeYc } from '../../support/cli-process.ts';
+import { builtFakeYc } from '../../support/program/cli-process.ts';
 import { controlFakeYc, type FakeYcControl } from '../../support/yc-control.ts';
 
 export const FOLDER = 'b1gexamplefolder0001';

@@ -12,7 +12,7 @@ import { context, DIGEST, factRow, intentRow } from '../support/facts.ts';
 const TTL_MS = 600_000;
 
 /** A store in memory. Its clock and the machines' wall clock move only when a test moves them. */
-function world() {
+function memoryBucket() {
   const objects = new Map<string, { bytes: Buffer; at: number }>();
   const clocks = { store: 0, wall: Date.UTC(2026, 0, 1) };
   const gets: string[] = [];
@@ -46,7 +46,7 @@ function world() {
 }
 
 test('racing writers make one chain, and each learns where its rows are', async () => {
-  const { open } = world();
+  const { open } = memoryBucket();
   const write = async (name: string) => {
     const log = open();
     const rows = [];
@@ -59,7 +59,7 @@ test('racing writers make one chain, and each learns where its rows are', async 
 });
 
 test('waiting appends share a segment, and leave an earlier read as it was', async () => {
-  const { open, objects } = world();
+  const { open, objects } = memoryBucket();
   const log = open();
   await log.append(context(), [factRow('first')]);
   const before = await log.read('cloud');
@@ -69,21 +69,21 @@ test('waiting appends share a segment, and leave an earlier read as it was', asy
 });
 
 test('a create that is carried out and never answered counts once', async () => {
-  const { open, store } = world();
+  const { open, store } = memoryBucket();
   const create: ObjectStore['create'] = (...request) => store.create(...request).then(() => new Promise(() => {}));
   await open({ create, mayIgnoreConditions: false }, 3000).append(context(), [factRow('a')]);
   expect((await open().walk(null)).rows).toBe(1);
 });
 
 test('a store that ignores the condition gets no row', async () => {
-  const { open, put, objects } = world();
+  const { open, put, objects } = memoryBucket();
   const log = open({ create: async (name, bytes) => put(name, bytes).has(name) });
   await expect(log.lock(['prod'], 0)).rejects.toThrow('ignores conditional writes');
   expect([...objects.keys()]).toEqual(['probe']);
 });
 
 test('of racing takers one gets a stack, and a waiting one gets it after the release', async () => {
-  const { open } = world();
+  const { open } = memoryBucket();
   const results = await Promise.allSettled([...'abcd'].map((own) => open().lock([own, 'prod'], 0)));
   const held = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
   expect(held).toHaveLength(1);
@@ -92,7 +92,7 @@ test('of racing takers one gets a stack, and a waiting one gets it after the rel
 });
 
 test("only the store's clock ends a lease, and the break fences its holder", async () => {
-  const { open, clocks, actionsIn } = world();
+  const { open, clocks, actionsIn } = memoryBucket();
   const [sleeper, next] = [open(), open()];
   await sleeper.lock(['prod'], 0);
   clocks.wall += 2 * TTL_MS;
@@ -107,7 +107,7 @@ test("only the store's clock ends a lease, and the break fences its holder", asy
 });
 
 test('the fence stops a holder who has seen its lease broken, though the lease is still fresh', async () => {
-  const { open } = world();
+  const { open } = memoryBucket();
   const [holder, other] = [open(), open()];
   await holder.lock(['prod'], 0);
   await holder.fence();
@@ -118,7 +118,7 @@ test('the fence stops a holder who has seen its lease broken, though the lease i
 });
 
 test('the fence renews after two thirds of the TTL, and a renewal beats a taker who saw the lease expired', async () => {
-  const { open, clocks, actionsIn, store } = world();
+  const { open, clocks, actionsIn, store } = memoryBucket();
   const holder = open();
   await holder.lock(['prod'], 0);
   clocks.wall += 0.6 * TTL_MS;
@@ -132,7 +132,7 @@ test('the fence renews after two thirds of the TTL, and a renewal beats a taker 
 });
 
 test('the winner waits for the other holders', async () => {
-  const { open } = world();
+  const { open } = memoryBucket();
   for (const stack of 'abc') await open().lock([stack], 0);
   const log = open();
   const start = performance.now();
@@ -141,7 +141,7 @@ test('the winner waits for the other holders', async () => {
 });
 
 async function withCheckpoint() {
-  const it = world();
+  const it = memoryBucket();
   const log = it.open();
   const held = await log.lock(['prod'], 0);
   await log.plans.save({ digest: DIGEST, savedAt: '2026', by: 'apply', document: {} });
@@ -165,7 +165,7 @@ test("a checkpoint has every target's fold, the open intents and the leases", as
 });
 
 test('a row that causes a warning prevents no checkpoint, and later readers are still warned', async () => {
-  const { open, put, gets } = world();
+  const { open, put, gets } = memoryBucket();
   put(segmentName(1), `${JSON.stringify({ provider_fact: { urn: 'incomplete' } })}\n`);
   const log = open();
   const held = await log.lock(['prod'], 0);
@@ -200,7 +200,7 @@ test('only log verify sees an edit before the checkpoint; every reader sees a lo
 });
 
 test.each(['', 'garbage\n', '{"global_sequence":2,'])('no lease is taken after the segment %j', async (text) => {
-  const { open, put } = world();
+  const { open, put } = memoryBucket();
   await open().append(context(), [factRow('a')]);
   put(segmentName(2), text);
   await expect(open().lock(['prod'], 0)).rejects.toThrow('CHAIN_BROKEN');

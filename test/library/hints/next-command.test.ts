@@ -4,8 +4,8 @@ import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { flagsFrom } from '../../../src/library/flags.ts';
 import { completeAdvice, completeHints } from '../../../src/library/hints/next-command.ts';
 import { wrap } from '../../../src/views/text.ts';
-import { ORG, openCloudInside } from '../../support/e2e/cloud.ts';
-import { google, grant } from '../../support/e2e/playbooks.ts';
+import { ORG, openCloudInside } from '../../support/cloud/google.ts';
+import { google, grant } from '../../support/cloud/playbooks.ts';
 
 const run = { host: { cwd: '/' }, flags: { ...flagsFrom(() => undefined), emulator: true, eventlog: 'my log' } };
 const FLAGS = "--emulator --eventlog 'my log'";

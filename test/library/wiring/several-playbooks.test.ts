@@ -12,8 +12,8 @@ import { ProviderCatalogues } from '../../../src/library/wiring/catalogues.ts';
 import { EarlyLogs } from '../../../src/library/wiring/early-logs.ts';
 import { withReaders } from '../../../src/library/wiring/providers.ts';
 import type { LoadedPlaybook } from '../../../src/library/workspace/workspace.ts';
-import { fakeHost } from '../../support/cli-host.ts';
-import { ROOT } from '../../support/cli-process.ts';
+import { fakeHost } from '../../support/program/cli-host.ts';
+import { ROOT } from '../../support/program/cli-process.ts';
 
 const folders: string[] = [];
 afterEach(() => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { renderTemplate } from '../../fuzz/templates.ts';
+import { renderTemplate } from '../../whole-product/fuzz/templates.ts';
 import { REFUSALS, VALUES } from './support/jinja.ts';
 
 const render = (expression: string) => renderTemplate(`{{ ${expression} }}`);

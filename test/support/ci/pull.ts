@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { infraInside } from '../cli-host.ts';
+import { infraInside } from '../program/cli-host.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { type CiEvent, FakeForge, FORGE_TOKEN, type ForgeKind } from './forge.ts';
 import { edit } from './repository.ts';

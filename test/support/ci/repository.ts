@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { infraInside } from '../cli-host.ts';
-import type { SpawnOptions } from '../cli-process.ts';
+import { infraInside } from '../program/cli-host.ts';
+import type { SpawnOptions } from '../program/cli-process.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import type { ForgeKind } from './forge.ts';
 

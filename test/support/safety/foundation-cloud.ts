@@ -1,6 +1,6 @@
 import type { GoogleEmulatorOptions } from '../../../src/emulator/google/server.ts';
-import { ensureBuilt, expectExit } from '../cli-process.ts';
-import { type Cloud, openCloudInside } from '../e2e/cloud.ts';
+import { type Cloud, openCloudInside } from '../cloud/google.ts';
+import { ensureBuilt, expectExit } from '../program/cli-process.ts';
 import { FOUNDATION_SEED, foundationPlaybook } from './foundation.ts';
 
 export interface FoundationOptions extends GoogleEmulatorOptions {

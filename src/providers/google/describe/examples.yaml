@@ -1,7 +1,7 @@
 # The inputs that `infra explain` shows for the kinds whose rules have no `example`. An example in the rules would also
 # put its kind into the default import, and would load with the program.
 # `explain` derives the short form from these full names.
-# test/cli/commands/explain-examples.test.ts applies all examples together, so one may name another's resource.
+# test/cli/commands/explain/examples.cli.test.ts applies all examples together, so one may name another's resource.
 
 google.alloydb.clusters:
   name: projects/acme-net/locations/europe-west1/clusters/orders

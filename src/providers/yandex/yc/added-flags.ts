@@ -4,7 +4,7 @@ import type { Words } from '../model.ts';
 
 /**
  * The flags that infra adds by itself, each with its effect if nothing else in the plan shows that.
- * test/cli/yandex/services/added-flags.ts has a reason for each other flag that no input names.
+ * test/support/yandex-services/added-flags.ts has a reason for each other flag that no input names.
  */
 const EFFECTS = new Map<string, (desired: ValueObject) => string | null>([
   ['--generate-password', () => 'so the cloud makes a password, which Connection Manager keeps'],

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { parseSeed, parseYcSeed } from '../../../../src/cli/commands/emulator/seed-file.ts';
-import { ROOT } from '../../../support/cli-process.ts';
+import { ROOT } from '../../../support/program/cli-process.ts';
 
 const GOOGLE = {
   organizations: [{ id: '123456789012', displayName: 'acme.example' }],

@@ -2,7 +2,7 @@
 
 const HIDDEN = '***redacted***';
 
-/** Their workload is that of test/fuzz/expressions.ts. */
+/** Their workload is that of test/whole-product/fuzz/expressions.ts. */
 export const VALUES: readonly [string, unknown][] = [
   ["'a' + 1 ~ 'b'", 'a1b'],
   ["(1 + 2) ~ 'b'", '3b'],

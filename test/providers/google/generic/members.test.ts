@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { expectExit, stepAt } from '../../../support/e2e/cloud.ts';
-import { google } from '../../../support/e2e/playbooks.ts';
-import { applySteps, destroyAll, openProject, PROJECT } from '../../../support/e2e/resources.ts';
-import { openWorkload } from '../../../support/e2e/workloads.ts';
-import { resource } from '../../../support/terraform.ts';
+import { expectExit, stepAt } from '../../../support/cloud/google.ts';
+import { google } from '../../../support/cloud/playbooks.ts';
+import { applySteps, destroyAll, openProject, PROJECT } from '../../../support/cloud/resources.ts';
+import { openWorkload } from '../../../support/cloud/workloads.ts';
+import { resource } from '../../../support/scenes/terraform.ts';
 
 type Cloud = Awaited<ReturnType<typeof openProject>>;
 

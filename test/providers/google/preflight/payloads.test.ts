@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { ACCOUNT, ORG, openCloudInside, stepAt, TOKEN } from '../../../support/e2e/cloud.ts';
-import { google, type Step } from '../../../support/e2e/playbooks.ts';
+import { ACCOUNT, ORG, openCloudInside, stepAt, TOKEN } from '../../../support/cloud/google.ts';
+import { google, type Step } from '../../../support/cloud/playbooks.ts';
 
 const ACCESS = 'secretmanager.versions.access';
 const ACCESSOR = 'roles/secretmanager.secretAccessor';

@@ -1,9 +1,9 @@
 // Requests and states as Google's documents and its own clients have them.
 import { describe, expect, it } from 'vitest';
 import type { JsonObject } from '../../../../src/core/values/value.ts';
-import { type Cloud, expectExit } from '../../../support/e2e/cloud.ts';
-import { google, type Step } from '../../../support/e2e/playbooks.ts';
-import { applySteps, destroyAll, openProject, PROJECT } from '../../../support/e2e/resources.ts';
+import { type Cloud, expectExit } from '../../../support/cloud/google.ts';
+import { google, type Step } from '../../../support/cloud/playbooks.ts';
+import { applySteps, destroyAll, openProject, PROJECT } from '../../../support/cloud/resources.ts';
 
 const LOCATION = `${PROJECT}/locations/europe-west1`;
 const UNPROTECTED = { protect: false };

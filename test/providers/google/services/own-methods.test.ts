@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { JsonObject } from '../../../../src/core/values/value.ts';
-import { google } from '../../../support/e2e/playbooks.ts';
-import { applySteps, openProject, PROJECT } from '../../../support/e2e/resources.ts';
+import { google } from '../../../support/cloud/playbooks.ts';
+import { applySteps, openProject, PROJECT } from '../../../support/cloud/resources.ts';
 import { applied, merging } from '../support/merging.ts';
 
 /** Applies a step and then its edit, each to a clean plan, and gives the edit's writes. */

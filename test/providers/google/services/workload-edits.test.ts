@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { google } from '../../../support/e2e/playbooks.ts';
-import { applySteps, openProject, PROJECT } from '../../../support/e2e/resources.ts';
+import { google } from '../../../support/cloud/playbooks.ts';
+import { applySteps, openProject, PROJECT } from '../../../support/cloud/resources.ts';
 
 const REGION = `${PROJECT}/locations/europe-west1`;
 

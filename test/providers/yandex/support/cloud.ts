@@ -23,7 +23,7 @@ import type {
 } from '../../../../src/providers/lifecycle-provider.ts';
 import { createYandexProvider, type YandexOptions } from '../../../../src/providers/yandex/provider.ts';
 import { reducedEnvironment } from '../../../../src/providers/yandex/yc/executable.ts';
-import { builtFakeYc } from '../../../support/cli-process.ts';
+import { builtFakeYc } from '../../../support/program/cli-process.ts';
 import { controlFakeYc, type FakeYcControl } from '../../../support/yc-control.ts';
 import { createYcInside } from '../../../support/yc-inside.ts';
 import { FOLDER, IMAGE, linked } from './steps.ts';

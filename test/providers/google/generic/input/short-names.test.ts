@@ -11,7 +11,8 @@ import { linked, stepOf } from '../../support/steps.ts';
 const KEYS = { project: 'acme-shop', region: 'europe-west1', zone: 'europe-west1-b' };
 
 const NO_WORD = 'its path has an id of its own without a word before it, so no input can be named after that id';
-const OWN_INPUTS = 'its inputs are not named after its path; test/cli/google/short-forms.test.ts has them';
+const OWN_INPUTS =
+  'its inputs are not named after its path; test/providers/google/generic/input/short-forms.cli.test.ts has them';
 const TOP_LEVEL = 'a step without `parent` has always meant the collection at the top of its API';
 /** The kinds that the paths and the keys alone don't complete, and why. */
 const EXCEPTIONS: Readonly<Record<string, string>> = {

@@ -1,8 +1,14 @@
 import { expect, it } from 'vitest';
-import { type Cloud, codesOf, expectExit, ORG, stepAt } from '../../../../support/e2e/cloud.ts';
-import { google, project, type Step } from '../../../../support/e2e/playbooks.ts';
-import { applySteps, FOREIGN_PROJECT, openProject, PROJECT } from '../../../../support/e2e/resources.ts';
-import { confirmedWrites, deviations, expectGuarded, planSteps, refusalOf } from '../../../../support/e2e/verbs.ts';
+import { type Cloud, codesOf, expectExit, ORG, stepAt } from '../../../../support/cloud/google.ts';
+import {
+  confirmedWrites,
+  deviations,
+  expectGuarded,
+  planSteps,
+  refusalOf,
+} from '../../../../support/cloud/outcomes.ts';
+import { google, project, type Step } from '../../../../support/cloud/playbooks.ts';
+import { applySteps, FOREIGN_PROJECT, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
 
 const KIND = 'accesscontextmanager.accessPolicies.servicePerimeters';
 const NET = { stack: 'net' };

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { type Cloud, expectExit } from '../../../../support/e2e/cloud.ts';
-import { google } from '../../../../support/e2e/playbooks.ts';
-import { applySteps, FOREIGN_PROJECT, openProject, PROJECT } from '../../../../support/e2e/resources.ts';
-import { confirmedWrites, deviations, expectGuarded, planSteps } from '../../../../support/e2e/verbs.ts';
+import { type Cloud, expectExit } from '../../../../support/cloud/google.ts';
+import { confirmedWrites, deviations, expectGuarded, planSteps } from '../../../../support/cloud/outcomes.ts';
+import { google } from '../../../../support/cloud/playbooks.ts';
+import { applySteps, FOREIGN_PROJECT, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
 
 const NAME = `${PROJECT}/datasets/sales`;
 const PATH = `/bigquery/v2/${NAME}`;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { expectExit } from '../../../../support/e2e/cloud.ts';
-import { google } from '../../../../support/e2e/playbooks.ts';
-import { applySteps, openProject } from '../../../../support/e2e/resources.ts';
+import { expectExit } from '../../../../support/cloud/google.ts';
+import { google } from '../../../../support/cloud/playbooks.ts';
+import { applySteps, openProject } from '../../../../support/cloud/resources.ts';
 
 const GROUP = google(
   'staff',

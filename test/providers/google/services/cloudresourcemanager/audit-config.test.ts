@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { expectExit, ORG, openCloudInside, stepAt } from '../../../../support/e2e/cloud.ts';
-import { folder, google, grant } from '../../../../support/e2e/playbooks.ts';
+import { expectExit, ORG, openCloudInside, stepAt } from '../../../../support/cloud/google.ts';
+import { folder, google, grant } from '../../../../support/cloud/playbooks.ts';
 
 const THEIRS = { service: 'dns.googleapis.com', auditLogConfigs: [{ logType: 'DATA_READ' }] };
 const audit = (resource: string, ...types: string[]) =>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { expectExit, ORG, openCloudInside, stepAt } from '../../../../support/e2e/cloud.ts';
-import { google } from '../../../../support/e2e/playbooks.ts';
+import { expectExit, ORG, openCloudInside, stepAt } from '../../../../support/cloud/google.ts';
+import { google } from '../../../../support/cloud/playbooks.ts';
 import { declared, linked, stepOf } from '../../support/steps.ts';
 
 const GRANT = { role: 'roles/viewer', member: 'group:ops@acme.example' };

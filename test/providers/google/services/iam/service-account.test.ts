@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { google, grant } from '../../../../support/e2e/playbooks.ts';
-import { applySteps, openProject } from '../../../../support/e2e/resources.ts';
+import { google, grant } from '../../../../support/cloud/playbooks.ts';
+import { applySteps, openProject } from '../../../../support/cloud/resources.ts';
 import { expectLifecycle } from '../../../../support/kind-lifecycle.ts';
 import { declared, linked, stepOf } from '../../support/steps.ts';
 

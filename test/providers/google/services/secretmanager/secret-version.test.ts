@@ -1,8 +1,14 @@
 import { expect, it } from 'vitest';
-import { type Cloud, codesOf, expectExit, stepAt } from '../../../../support/e2e/cloud.ts';
-import { google } from '../../../../support/e2e/playbooks.ts';
-import { applySteps, FOREIGN_PROJECT, openProject, PROJECT } from '../../../../support/e2e/resources.ts';
-import { confirmedWrites, deviations, expectGuarded, planSteps, refusalOf } from '../../../../support/e2e/verbs.ts';
+import { type Cloud, codesOf, expectExit, stepAt } from '../../../../support/cloud/google.ts';
+import {
+  confirmedWrites,
+  deviations,
+  expectGuarded,
+  planSteps,
+  refusalOf,
+} from '../../../../support/cloud/outcomes.ts';
+import { google } from '../../../../support/cloud/playbooks.ts';
+import { applySteps, FOREIGN_PROJECT, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
 
 const ENSURE = 'secretmanager.secrets.versions.ensure';
 const SECRET = `${PROJECT}/secrets/db`;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { expectExit, ORG, openCloudInside, stepAt } from '../../../../support/e2e/cloud.ts';
-import { enable, google, grant, project } from '../../../../support/e2e/playbooks.ts';
+import { expectExit, ORG, openCloudInside, stepAt } from '../../../../support/cloud/google.ts';
+import { enable, google, grant, project } from '../../../../support/cloud/playbooks.ts';
 
 it('is generated once, after its API and before the grants of its project', async () => {
   const cloud = await openCloudInside();

@@ -3,10 +3,16 @@ import { rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { type Cloud, codesOf, expectExit, stepAt, TOKEN } from '../../../../support/e2e/cloud.ts';
-import { google } from '../../../../support/e2e/playbooks.ts';
-import { applySteps, openProject, PROJECT } from '../../../../support/e2e/resources.ts';
-import { confirmedWrites, deviations, expectGuarded, planSteps, refusalOf } from '../../../../support/e2e/verbs.ts';
+import { type Cloud, codesOf, expectExit, stepAt, TOKEN } from '../../../../support/cloud/google.ts';
+import {
+  confirmedWrites,
+  deviations,
+  expectGuarded,
+  planSteps,
+  refusalOf,
+} from '../../../../support/cloud/outcomes.ts';
+import { google } from '../../../../support/cloud/playbooks.ts';
+import { applySteps, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 
 const PATH = '/storage/v1/b/acme-site/o/app%2Findex.html';

@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest';
+import { checkConfirmation } from '../../src/apply/confirmation.ts';
+import { digestOf } from '../../src/core/values/value.ts';
+import type { PlanRun } from '../../src/plan/plan-run.ts';
+import { type ApplyRequest, DEFAULT_OPTIONS } from '../../src/plan/ports.ts';
+
+const RENAME = { method: 'PATCH', path: 'boxes/a', body: { title: 'new' } };
+const RESIZE = { method: 'POST', path: 'boxes/a:resize', body: { size: 2 } };
+const UPDATE = {
+  address: 'a',
+  change: 'update',
+  actual: { title: 'old', size: 1 },
+  desired: { title: 'new', size: 2 },
+  requests: [RENAME, RESIZE],
+};
+const HALF_DONE = { ...UPDATE, actual: { title: 'new', size: 1 }, requests: [RESIZE] };
+const OTHER = { address: 'b', change: 'delete' };
+const REVIEWED = { verb: 'apply', target: 'cloud', stacks: ['prod'], steps: [UPDATE, OTHER] };
+
+/** Confirms the reviewed digest for a plan that has these changes by now. */
+function verdict(changes: Partial<typeof REVIEWED>, begun = ['a']): string {
+  const digestInput = { ...REVIEWED, ...changes };
+  const request: unknown = {
+    confirm: digestOf(REVIEWED),
+    reviewed: { digestInput: REVIEWED },
+    options: DEFAULT_OPTIONS,
+  };
+  const now: unknown = { plan: { digest: digestOf(digestInput), undeclared: [] }, digestInput, steps: new Map() };
+  return checkConfirmation(request as ApplyRequest, now as PlanRun, new Set(begun))?.diagnostics[0]?.code ?? 'resumes';
+}
+
+test('a half-done update resumes with the rest of its reviewed requests', () => {
+  expect(verdict({ steps: [HALF_DONE, OTHER] })).toBe('resumes');
+});
+
+test('a half-done update does not resume with a request that nobody reviewed', () => {
+  const requests = [RESIZE, { ...RESIZE, path: 'boxes/a:recreate' }];
+  const extended = { ...HALF_DONE, requests };
+  expect(verdict({ steps: [extended, OTHER] })).toBe('DIGEST_STALE');
+});
+
+test.each([{ verb: 'destroy' }, { target: 'emulator' }, { stacks: ['dev'] }])(
+  'a begun digest does not resume with %j',
+  (frame) => {
+    expect(verdict({ ...frame, steps: [HALF_DONE, OTHER] })).toBe('DIGEST_STALE');
+  },
+);
+
+test('a digest that was never begun covers no other plan, even one with the same steps', () => {
+  expect(verdict({ steps: [OTHER, UPDATE] }, [])).toBe('DIGEST_STALE');
+});

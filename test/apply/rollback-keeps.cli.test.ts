@@ -1,0 +1,176 @@
+import { expect, it } from 'vitest';
+import { codesOf, expectExit, stepAt } from '../support/cloud/google.ts';
+import { EMPTY, FOLDER, openYcCloudInside, outcomes, urnOf } from '../support/cloud/yandex.ts';
+import { declareWorkflow, ensure, NET, openConverged } from '../support/scenes/yandex.ts';
+
+const PROTECTED = (kind: string) => (text: string) =>
+  text.replace(`action: yandex.vpc.${kind}.ensure`, (action) => `${action}\n      protect: true`);
+
+it('an automatic rollback keeps protected resources, with the reason', async () => {
+  const cloud = await openYcCloudInside();
+  cloud.gateway(PROTECTED('network'));
+  cloud.fake.addFaults({ match: 'compute instance create', action: { kind: 'fail', failure: 'unknown_flag' } });
+  const applied = await cloud.converge();
+  expectExit(applied, 7);
+  expect(outcomes(applied)).toMatchObject({ network: 'changed', subnet: 'rolled_back', instance: 'failed' });
+  expect(codesOf(stepAt(applied.report, 'network').diagnostics)).toContain('PROTECTED');
+  expect(codesOf(applied.report.diagnostics)).toContain('ROLLBACK_INCOMPLETE');
+  expect(cloud.counts).toEqual({ ...EMPTY, network: 1 });
+}, 60_000);
+
+it("an automatic rollback keeps a protected resource's dependencies", async () => {
+  const cloud = await openYcCloudInside();
+  cloud.gateway(PROTECTED('subnet'));
+  cloud.fake.addFaults({ match: 'compute instance create', action: { kind: 'fail', failure: 'unknown_flag' } });
+  const applied = await cloud.converge();
+  expectExit(applied, 7);
+  expect(outcomes(applied)).toMatchObject({ network: 'changed', subnet: 'changed', firewall: 'rolled_back' });
+  expect(cloud.counts).toEqual({ ...EMPTY, network: 1, subnet: 1 });
+}, 60_000);
+
+it('recover --rollback keeps protected resources and their dependencies', async () => {
+  const cloud = await openYcCloudInside();
+  cloud.gateway(PROTECTED('subnet'));
+  cloud.fake.addFaults({ match: 'compute instance create', action: { kind: 'exit', when: 'after' } });
+  expectExit(await cloud.converge(), 7);
+  cloud.fake.clearFaults();
+  const { code, document } = await cloud.recover('--rollback');
+  expect(code).toBe(7);
+  expect(document.unresolved).toMatchObject([
+    { address: 'subnet', verdict: 'conflict', hint: expect.stringContaining('protect: false') },
+    { address: 'network', verdict: 'conflict', hint: expect.stringContaining('infra destroy') },
+  ]);
+  expect(codesOf(document.diagnostics)).toEqual(expect.arrayContaining(['PROTECTED', 'CONFLICT']));
+  expect(cloud.counts).toEqual({ ...EMPTY, network: 1, subnet: 1 });
+}, 60_000);
+
+it('an automatic rollback keeps the dependencies of an uncertain create', async () => {
+  const cloud = await openYcCloudInside();
+  cloud.fake.addFaults({ match: 'vpc subnet create', action: { kind: 'exit', when: 'before' } });
+  cloud.fake.addFaults({ match: 'vpc security-group create', action: { kind: 'fail', failure: 'unknown_flag' } });
+  const applied = await cloud.converge();
+  expectExit(applied, 7);
+  expect(outcomes(applied)).toMatchObject({ network: 'changed', subnet: 'uncertain', firewall: 'failed' });
+  const [why] = stepAt(applied.report, 'network').diagnostics;
+  expect(why?.detail).toContain('needed by subnet, whose outcome is uncertain');
+  expect(cloud.counts).toEqual({ ...EMPTY, network: 1 });
+  const [incomplete] = applied.report.diagnostics.filter(({ code }) => code === 'ROLLBACK_INCOMPLETE');
+  expect(incomplete?.hint).toMatch(
+    /^infra recover --rollback playbook.yaml --stack gateway continues the rollback\. To keep the resources instead, run infra recover/,
+  );
+}, 60_000);
+
+it('a create abandoned in the same command no longer keeps its dependencies', async () => {
+  const cloud = await openYcCloudInside();
+  cloud.fake.addFaults({ match: 'compute instance create', action: { kind: 'exit', when: 'before' } });
+  expectExit(await cloud.converge(), 7);
+  cloud.fake.clearFaults();
+  const first = await cloud.recover('--rollback');
+  expect(first.code).toBe(7);
+  expect(first.document.rolled_back).toEqual([]);
+  expect(first.document.unresolved).toHaveLength(6);
+  const last = await cloud.recover('--rollback', '--abandon', urnOf('compute', 'instance', 'instance'));
+  expect(last.code).toBe(0);
+  expect(last.document.abandoned).toHaveLength(1);
+  expect(last.document.rolled_back).toHaveLength(5);
+  expect(cloud.counts).toEqual(EMPTY);
+}, 60_000);
+
+it('keeping and rolling back are alternatives, and both say so', async () => {
+  const cloud = await openYcCloudInside();
+  cloud.fake.addFaults({ match: 'compute instance create', action: { kind: 'exit', when: 'after' } });
+  const applied = await cloud.converge();
+  expectExit(applied, 7);
+  const [uncertain] = stepAt(applied.report, 'instance').diagnostics;
+  expect(uncertain?.hint).toMatch(/infra recover [^,]*, which keeps what was made, or infra recover --rollback/);
+  cloud.fake.clearFaults();
+  const kept = await cloud.recover();
+  expect(kept.document.resolved).toMatchObject([
+    {
+      verdict: 'found',
+      hint: 'It is kept, and the stack owns it. The next apply uses it, and infra destroy removes it unless it is protected.',
+    },
+  ]);
+  const late = await cloud.recover('--rollback');
+  expect(late.code).toBe(0);
+  expect(late.document.diagnostics).toMatchObject([
+    { code: 'NOTHING_TO_ROLL_BACK', severity: 'note', hint: expect.stringContaining('infra destroy') },
+  ]);
+  expect((await cloud.run(['recover', '--rollback'])).stdout).toContain('There is no interrupted run to roll back');
+}, 60_000);
+
+it('a conflict names what was found', async () => {
+  const cloud = await openYcCloudInside();
+  cloud.gateway((text) => text.slice(0, text.indexOf('  - step: subnet')));
+  cloud.fake.addFaults({ match: 'vpc network create', action: { kind: 'exit', when: 'after' } });
+  expectExit(await cloud.converge(), 7);
+  cloud.fake.clearFaults();
+  cloud.fake.change((state) => {
+    for (const item of Object.values(state.resources.network))
+      item.labels = { ...item.labels, 'infra-resource': 'other' };
+  });
+  const [id] = Object.keys(cloud.fake.state().resources.network);
+  const doctor = await cloud.run(['doctor', '--provider', 'yandex', '--stack', 'gateway']);
+  expect(doctor.stdout).toContain('1 request of interrupted runs is open.');
+  const { document } = await cloud.recover();
+  expect(document.unresolved).toMatchObject([{ verdict: 'conflict', hint: expect.stringContaining(id ?? '?') }]);
+}, 60_000);
+
+it('a failed removal rolls nothing back once an old resource is gone', async () => {
+  const cloud = await openYcCloudInside();
+  const write = (...names: readonly string[]) => {
+    const lines = names.map(
+      (name) =>
+        `  - { step: ${name}, tool: { kind: provider, action: yandex.vpc.network.ensure, input: { name: ${name} } } }\n`,
+    );
+    cloud.gateway((text) => `${text.slice(0, text.indexOf('\nworkflow:'))}\nworkflow:\n${lines.join('')}`);
+  };
+  write('blue', 'grey');
+  await cloud.applied();
+  write('green');
+  cloud.fake.addFaults({ match: 'vpc network delete', nth: 2, action: { kind: 'fail', failure: 'unknown_flag' } });
+  const applied = await cloud.apply((await cloud.plan('--prune')).plan.digest, '--prune');
+  expectExit(applied, 7);
+  expect(Object.values(outcomes(applied)).toSorted()).toEqual(['changed', 'deleted', 'failed']);
+  expect(cloud.counts).toEqual({ ...EMPTY, network: 2 });
+}, 60_000);
+
+const robot = ensure('robot', 'iam.service_account', {});
+const role = { name: undefined, role: 'editor', folder_id: FOLDER, service_account_dependency: 'robot' };
+const app = ensure('app', 'serverless.container', {
+  image: 'cr.yandex/crp00000000000000000/app:1',
+  service_account_dependency: 'robot',
+});
+
+it.each([
+  ['keeps a role for a workload that a later run has made', true],
+  ['revokes a role that an older workload did without', false],
+])('recover --rollback %s', async (_, isLater) => {
+  const older = isLater ? [robot] : [robot, app];
+  const interrupted = [ensure('role', 'iam.grant', role), { ...NET, depends_on: ['role'] }];
+  const cloud = await openConverged(older);
+  declareWorkflow(cloud, [...older, ...interrupted]);
+  cloud.fake.addFaults({ match: 'vpc network create', action: { kind: 'exit', when: 'before' } });
+  expect(outcomes(await cloud.converge())).toMatchObject({ role: 'changed', net: 'uncertain' });
+  cloud.fake.clearFaults();
+  declareWorkflow(cloud, [robot, app, ...interrupted]);
+  if (isLater) expect(outcomes(await cloud.converge())).toMatchObject({ app: 'changed' });
+
+  const { document } = await cloud.recover('--rollback', '--abandon', 'net');
+  expect(document.rolled_back.map(({ address }) => address)).toEqual(isLater ? [] : ['role']);
+});
+
+it.each([
+  ['whose delete fails', 'vpc network create'],
+  ['that may still appear', 'serverless container create'],
+])("recover --rollback keeps an older account's new role for a workload %s", async (_, match) => {
+  const cloud = await openConverged([robot]);
+  const steps = [ensure('role', 'iam.grant', role), { ...app, depends_on: ['role'] }, { ...NET, depends_on: ['app'] }];
+  declareWorkflow(cloud, [robot, ...steps]);
+  cloud.fake.addFaults({ match, action: { kind: 'exit', when: 'before' } });
+  expectExit(await cloud.converge(), 7);
+  cloud.fake.addFaults({ match: 'serverless container delete', action: { kind: 'fail', failure: 'unknown_flag' } });
+  const { document } = await cloud.recover('--rollback');
+  expect(document.rolled_back).toEqual([]);
+  expect(document.unresolved.map(({ address }) => address)).toContain('role');
+});

@@ -1,0 +1,69 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { dirname, join, sep } from 'node:path';
+import { expect, test } from 'vitest';
+import { environment, ROOT } from '../support/program/cli-process.ts';
+import { changedFiles, testsOf } from '../support/runner/mirror.ts';
+import { TEST_FILES } from '../support/runner/parts.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { SOURCE_PATHS } from './source-files.ts';
+
+const BESIDE_THE_MIRROR = /^test\/(architecture|whole-product|support)(\/|$)/;
+
+const foldersOf = (files: readonly string[]) => [...new Set(files.map(dirname))];
+const hasNoSource = (folder: string) =>
+  !BESIDE_THE_MIRROR.test(folder) && !existsSync(join(ROOT, folder.replace('test', 'src')));
+
+test('each test lies in a folder that src has too', () => {
+  expect(foldersOf(TEST_FILES).filter(hasNoSource)).toEqual([]);
+});
+
+test('so does each helper, or else in a folder named support', () => {
+  const files = readdirSync(join(ROOT, 'test'), { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.ts'))
+    .map((name) => ['test', ...name.split(sep)].join('/'));
+  expect(foldersOf(files).filter((folder) => !/\/support\b/.test(folder) && hasNoSource(folder))).toEqual([]);
+});
+
+test('the path of each source file leads to tests', () => {
+  expect(SOURCE_PATHS.filter((path) => testsOf(path).length === 0)).toEqual([]);
+});
+
+test("a test's suffix names a known method", () => {
+  expect(TEST_FILES.filter((file) => !/\/[\w-]+(\.(cli|e2e|slow|server))?\.test\.ts$/.test(file))).toEqual([]);
+});
+
+test.each([
+  ['src/plan/deletion/prune.ts', ['test/plan/deletion']],
+  ['src/providers/google/services/tpu/rules.ts', ['test/providers/google/services']],
+  ['src/cli/commands/drift.ts', ['test/verbs/drift', 'test/verbs/drift/terraform']],
+  ['src/cli/commands/doctor.ts', ['test/library/methods/doctor']],
+  ['test/verbs/drift/support/edits.ts', ['test/verbs/drift', 'test/verbs/drift/terraform']],
+  ['docs/tutorial.md', ['test/whole-product/manual']],
+  ['LICENSE', []],
+])('the tests of %s are in %j', (path, folders) => {
+  expect(foldersOf(testsOf(path)).sort()).toEqual(folders);
+});
+
+test('what changed counts from HEAD, or from the upstream once the branch has one', () => {
+  const cwd = temporaryFolder();
+  const git = (line: string) =>
+    execFileSync('git', `-c user.name=a -c user.email=a@acme.example ${line}`.split(' '), {
+      cwd,
+      env: environment(cwd, {}),
+      stdio: 'pipe',
+    });
+  const commit = (file: string) => {
+    writeFileSync(join(cwd, file), '');
+    git(`add ${file}`);
+    git(`commit -m ${file}`);
+  };
+  git('init');
+  commit('edited');
+  git('branch base');
+  commit('committed');
+  for (const file of ['edited', 'new']) writeFileSync(join(cwd, file), 'text');
+  expect(changedFiles(cwd)).toEqual(['edited', 'new']);
+  git('branch --set-upstream-to base');
+  expect(changedFiles(cwd)).toEqual(['committed', 'edited', 'new']);
+});

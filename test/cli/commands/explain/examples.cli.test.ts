@@ -1,0 +1,90 @@
+import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import type { ExampleStep } from '../../../../src/core/documents/reports.ts';
+import { explain } from '../../../../src/providers/google/describe/explain.ts';
+import { explainYandex } from '../../../../src/providers/yandex/explain.ts';
+import { complaintsOf, emulatedFolder } from '../../../support/cloud/emulated-life.ts';
+import { yamlText } from '../../../support/cloud/playbooks.ts';
+import { infraInside } from '../../../support/program/cli-host.ts';
+import { SLOW } from '../../../support/scenes/realistic.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
+
+const ENV = { VPN_SECRET: 'a-secret-of-this-test' };
+const GOOGLE = { auth: { type: 'gcp_adc' } };
+const YANDEX = {
+  provider: 'yandex',
+  auth: { type: 'yc_profile' },
+  settings: { folder_id: 'b1gexamplefolder0001' },
+  identity: { project: 'acme', owner: 'platform' },
+};
+const CLOUDS = [
+  {
+    cloud: 'google',
+    kinds: [...(explain('google').facts['known_in_depth'] ?? []), 'google.storage.buckets.objects'],
+    defaults: GOOGLE,
+  },
+  { cloud: 'yandex', kinds: explainYandex('yandex').facts['kinds'] ?? [], defaults: YANDEX },
+];
+
+function headOf(defaults: object): string {
+  const all = { stack: 'examples', reconcile: 'enforce', protect: false, ...defaults };
+  return yamlText({ apiVersion: 'infra/v1', metadata: { name: 'examples' }, defaults: all });
+}
+
+describe.each(CLOUDS)('$cloud', ({ kinds, defaults }) => {
+  test.each(kinds)('the example of %s is pasted into a playbook, and planned', async (kind) => {
+    const cwd = temporaryFolder();
+    const { stdout } = await infraInside(['explain', kind], { cwd });
+    const [, pasted = ''] = stdout.split('Example, to paste under `workflow`:\n');
+    const json = JSON.parse((await infraInside(['explain', kind, '--format', 'json'], { cwd })).stdout);
+    expect(parse(pasted)).toEqual(json.example_steps);
+    const { action, input } = json.example_steps.at(-1);
+    expect(action).toContain(kind);
+    // `example` has the project and place too, which the step has as keys.
+    expect(Object.keys(json.example)).toEqual(expect.arrayContaining(Object.keys(input)));
+    expect(JSON.stringify([input.name, input.project, input.parent])).not.toContain('projects/');
+
+    const folder = emulatedFolder(ENV);
+    folder.write(`${headOf(defaults)}workflow:\n${pasted}`);
+    // An example of Google may name a resource that the reader has already.
+    expect(complaintsOf(await folder.plan()).filter((text) => !text.startsWith('NOT_FOUND'))).toEqual([]);
+  });
+});
+
+/** Each step once, though several examples may need it. */
+function distinct(steps: readonly ExampleStep[]): ExampleStep[] {
+  return [...new Map(steps.map((step) => [step.step, step])).values()];
+}
+
+async function applyTogether(defaults: object, workflow: readonly object[]) {
+  const folder = emulatedFolder(ENV);
+  folder.write(`${headOf(defaults)}${yamlText({ workflow })}`);
+  await folder.apply();
+  await folder.destroy();
+}
+
+test("Yandex's examples apply together, plan clean and are destroyed", SLOW, async () => {
+  const steps = distinct(CLOUDS[1]?.kinds.flatMap((kind) => explainYandex(kind).example_steps) ?? []);
+  await applyTogether(YANDEX, steps);
+});
+
+test("Google's examples apply together, plan clean and are destroyed", SLOW, async () => {
+  const steps = distinct(CLOUDS[0]?.kinds.flatMap((kind) => explain(kind).example_steps) ?? []);
+  // The examples name these resources by ids that Google gives.
+  const madeBy = (kind: string) => `{{ steps.${kind}.resource.name }}`;
+  const text = JSON.stringify(steps)
+    .replace(/(tagKeys|tagValues)\/\d+/g, (_, word) => madeBy(`cloudresourcemanager_${word}`))
+    .replace(/groups\/01\w+/g, madeBy('cloudidentity_groups'))
+    .replace(/accessPolicies\/\d+/g, madeBy('accesscontextmanager_accessPolicies'));
+  const range = {
+    name: 'projects/acme-net/global/addresses/google-services',
+    network: 'projects/acme-net/global/networks/shared',
+    addressType: 'INTERNAL',
+    purpose: 'VPC_PEERING',
+    prefixLength: 16,
+  };
+  await applyTogether(GOOGLE, [
+    ...JSON.parse(text),
+    { step: 'range', action: 'google.compute.addresses.ensure', input: range },
+  ]);
+});

@@ -1,0 +1,81 @@
+import { expect, it } from 'vitest';
+import { openCloudInside } from '../../../support/cloud/google.ts';
+
+it.each([
+  ['google', 0, /^ {2}pubsub$/m],
+  ['google.cloudkms', 0, /google\.cloudkms\.keyRings\.cryptoKeys$/m],
+  ['google.storage.buckets', 0, /Names: b\/\{bucket\}.*location +string +immutable.*labels +map of string/s],
+  ['google.sqladmin.instances.ensure', 0, /rootPassword +string +write-only, secret/],
+  ['storage.buckets.lifecycle.rule.condition', 0, /condition\.age +integer/],
+  ['google.compute.routes --api-version beta --format json', 0, /"version": \[\s+"beta"/],
+  ['google.cloudresourcemanager.projects', 0, /project_id +string +required, immutable.*labels +map/s],
+  ['google.iam.bindings', 0, /condition +object.*members +list of string/s],
+  ['google.iam.bindings.ensure.condition', 0, /expression +string +required/],
+  ['google.iam.bindings.condition.titel', 3, /did you mean "title"/],
+  ['google.run.services', 0, /This kind is known in depth.*No kind was run against the live cloud/s],
+  ['google.cloudresourcemanager.folders', 0, /This kind is known in depth.*live cloud/s],
+  ['google.tpu.nodes', 0, /This kind is generic: it rests on general rules.*live cloud/s],
+  ['google.redis', 0, /Known in depth: google.redis.instances\n.*The other kinds rest on general rules.*live cloud/s],
+  ['google.tpu', 0, /All its kinds rest on general rules/],
+  ['google.bigquery.datasets.tables.clustering', 0, /fields +list of string +ordered/],
+  ['google.container.clusters', 0, /releaseChannel +object$/m],
+  ['google.storage.buckets', 0, /Limits \(methods that no step can ask for\):\s+lockRetentionPolicy/],
+  ['google.storage.buckets', 0, /^Results, set by Google:\n[^:]*selfLink/m],
+  [
+    'google.sqladmin.instances',
+    0,
+    /^Inputs:\n {2}project .*\n {2}region .*the key region\n {2}databaseVersion .*\(\d+ values\)\n {2}settings /m,
+  ],
+  ['google.sqladmin.instances.databases', 0, /^Short inputs: project \+ instance \+ name$/m],
+  ['google.run.services', 0, /^Keys.*: project, region as location, labels$/m],
+  ['google.run.services', 0, /^ {4}project: acme-web\n {4}region: europe-west1\n {4}input:\n {6}name: site$/m],
+  ['google.serviceusage.services', 0, /project_id .*default: the key project/],
+  ['google.compute.subnetworks', 0, /^Fields that take a short name: network$/m],
+  ['google.compute.instances.networkInterfaces', 0, /\.subnetwork .*takes a short name of subnetworks/],
+  ['google.sqladmin.instances.settings', 0, /settings\.edition .*\n {2}settings\.tier /],
+  ['google.sqladmin.instances.databaseVersion', 0, /^Values:\n[^:]*POSTGRES_16/m],
+  ['google.sqladmin.instances', 0, /^Documentation: https:\/\/cloud\.google\.com\/sql\/docs$/m],
+  ['google.cloudresourcemanager.projects', 0, /^Documentation: https:/m],
+  ['google.sqladmin.instances', 0, /^Inputs:.*^Options:.*^Immutable fields:.*^Limits .*^Example/ms],
+  ['google.run.services', 0, /^Options: allowMissing, etag, forceNewRevision, showDeleted$/m],
+  ['google.run.services --api-version v1', 0, /^Options:[^:]*dryRun/m],
+  ['yandex.postgresql.cluster', 0, /^Inputs:\n(.* required.*\n){6} {2}description /m],
+  ['google.storage.buckets.objects', 0, /bucket +string\n {2}content .*file +string +the path.*Example, to paste/s],
+  ['google.storage.bukets', 3, /did you mean "google.storage.buckets"/],
+  ['google.storage.buckets.lifecyle', 3, /did you mean "lifecycle"/],
+])('explains %s', async (subject, exit, expected) => {
+  const { code, stdout, stderr } = await (await openCloudInside()).run(['explain', ...subject.split(' ')]);
+  expect(stdout + stderr).toMatch(expected);
+  expect(code).toBe(exit);
+});
+
+it.each([
+  ['google.sqladmin.instances', ['region', 'settings.collation'], ['settings', 'settings.tier']],
+  ['google.bigquery.datasets.tables', ['schema.fields.type'], ['schema.fields.fields.type']],
+  ['google.compute.instanceTemplates', ['properties'], ['name', 'id', 'properties.machineType']],
+  ['google.cloudresourcemanager.projects', ['project_id'], ['parent', 'labels', 'undelete']],
+  ['yandex.compute.instance', ['zone_id', 'subnet_dependency', 'subnet_id'], ['cores', 'name', 'allow_restart']],
+])('lists the immutable fields of %s', async (kind, immutable, others) => {
+  const { stdout } = await (await openCloudInside()).run(['explain', kind, '--format', 'json']);
+  const listed: string[] = JSON.parse(stdout).immutable_fields;
+  expect([...immutable, ...others].filter((path) => listed.includes(path))).toEqual(immutable);
+});
+
+it('keeps results and whole enums among the fields of the JSON', async () => {
+  const { stdout } = await (await openCloudInside()).run(['explain', 'google.sqladmin.instances', '--format', 'json']);
+  expect(JSON.parse(stdout).fields).toEqual(
+    expect.arrayContaining([
+      { name: 'selfLink', type: 'text', traits: ['set by Google'] },
+      {
+        name: 'databaseVersion',
+        type: 'enum',
+        traits: [
+          'some changes are fixed',
+          "a change can't be undone",
+          'a change restarts it in some cases',
+          expect.stringContaining('POSTGRES_16'),
+        ],
+      },
+    ]),
+  );
+});

@@ -1,0 +1,85 @@
+import { spawnSync } from 'node:child_process';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { type CiEvent, FakeForge, FORGES } from '../../../support/ci/forge.ts';
+import { openPull } from '../../../support/ci/pull.ts';
+import { initialised, succeed } from '../../../support/ci/repository.ts';
+import { argumentsOf, jobFor } from '../../../support/ci/runner.ts';
+import { infraInside } from '../../../support/program/cli-host.ts';
+import { environment, ROOT } from '../../../support/program/cli-process.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
+
+const WORKFLOW = '.github/workflows/infra.yml';
+const DRIFT_WORKFLOW = '.github/workflows/infra-drift.yml';
+
+test("the required check has its stack's name, and reports in a merge queue too", async () => {
+  const { cwd } = await initialised('github');
+  const forge = new FakeForge('github');
+  for (const name of ['pull_request', 'merge_group'] as const)
+    expect(jobFor(cwd, forge, { name, pull: forge.open() }).name).toBe('plan (prod)');
+  expect(readFileSync(join(cwd, 'bootstrap.yaml'), 'utf8')).toContain("'merge_group'");
+});
+
+test('GitHub can disable the schedule of a quiet repository without stopping plan and apply', async () => {
+  const { cwd } = await initialised('github');
+  const eventsOf = (path: string) => Object.keys(parse(readFileSync(join(cwd, path), 'utf8')).on);
+  expect(eventsOf(WORKFLOW)).not.toContain('schedule');
+  expect(eventsOf(DRIFT_WORKFLOW)).toEqual(['schedule']);
+});
+
+test('the workflow and the Action have no YAML anchors, which Enterprise Server lacks', async () => {
+  const { cwd } = await initialised('github');
+  for (const path of [WORKFLOW, DRIFT_WORKFLOW, '.github/actions/infra/action.yml'])
+    expect(() => parse(readFileSync(join(cwd, path), 'utf8'), { maxAliasCount: 0 })).not.toThrow();
+});
+
+test("a GitLab project's own jobs get into the merge request pipeline, and keep their other pipelines", async () => {
+  const cwd = temporaryFolder();
+  writeFileSync(join(cwd, '.gitlab-ci.yml'), 'unit-tests: { script: make test }\n');
+  expect(await succeed('init --ci gitlab', { cwd })).toContain('the top of .gitlab/infra.yml');
+  const pipeline = readFileSync(join(cwd, '.gitlab/infra.yml'), 'utf8');
+  expect(pipeline).toContain('must admit merge_request_event');
+  expect(parse(pipeline).workflow.rules).toEqual([
+    { if: '$CI_PIPELINE_SOURCE == "merge_request_event"' },
+    { when: 'always' },
+  ]);
+});
+
+test.each(FORGES)('%s: a tarball that git ignored is named, with the remedy', async (kind) => {
+  const { cwd, printed } = await initialised(kind);
+  const remedy = 'git add --force ./vendor/infra.tgz';
+  expect(printed).toContain(remedy);
+  rmSync(join(cwd, 'vendor/infra.tgz'));
+  const { install, env } = jobFor(cwd, new FakeForge(kind), { name: 'schedule' });
+  const ended = spawnSync('bash', ['--norc', '-ec', install], { cwd, env: environment(cwd, env), encoding: 'utf8' });
+  expect(ended).toMatchObject({ status: 1, stderr: expect.stringContaining(remedy) });
+});
+
+test.each(FORGES)('%s: npm 12 is told that it may install from a URL', async (kind) => {
+  const [cwd, url] = [temporaryFolder(), 'https://releases.example/infra.tgz'];
+  await succeed(`init --ci ${kind} --source ${url}`, { cwd });
+  const { install, env } = jobFor(cwd, new FakeForge(kind), { name: 'schedule' });
+  const given = { ...env, RUNNER_TEMP: cwd, GITHUB_PATH: join(cwd, 'path') };
+  const npm = 'npm() { echo "$npm_config_allow_remote $*"; exit; }';
+  const options = { cwd, env: environment(cwd, given), encoding: 'utf8' } as const;
+  const { stdout } = spawnSync('bash', ['--norc', '-ec', `${npm}\n${install}`], options);
+  expect(stdout.trim().split(' ')).toEqual(expect.arrayContaining(['all', 'install', url]));
+});
+
+test.each(FORGES)('%s: the pipeline that 0.3.0 wrote still plans, applies and looks for drift', async (kind) => {
+  const { forge, cwd, pull } = await openPull(kind);
+  cpSync(join(ROOT, 'fixtures/pipelines-0.3.0'), cwd, { recursive: true });
+  cpSync(join(cwd, 'p.yaml'), join(cwd, 'playbook.yaml'));
+  const run = async (event: CiEvent) => {
+    const job = jobFor(cwd, forge, event);
+    const env = { ...job.env, INFRA_EVENTLOG: '' };
+    const { code, stdout, stderr } = await infraInside([...argumentsOf(job), '--emulator'], { cwd, env });
+    expect(code, stdout + stderr).toBe(0);
+    return stdout + stderr;
+  };
+  await run({ name: 'pull_request', pull });
+  expect(await run(forge.merge(pull))).toContain('2 changed');
+  expect(await run({ name: 'schedule' })).toContain('No drift issue is open');
+});

@@ -1,0 +1,73 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { FakeForge, FORGES } from '../../../support/ci/forge.ts';
+import { initialised, succeed } from '../../../support/ci/repository.ts';
+import { jobFor } from '../../../support/ci/runner.ts';
+import { environment, ROOT } from '../../../support/program/cli-process.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
+
+const JOINED_STACKS = `playbooks: [app.yaml]
+environments:
+  test: { stacks: [test] }
+stacks:
+  sandbox: {}
+  test: { needs: [org] }
+  org: {}
+  prod: { needs: [org] }
+  "pr-*": { needs: [sandbox], ephemeral: true }
+`;
+
+function expectNoFindings(linter: string, args: readonly string[], cwd: string, input = ''): void {
+  const { error, status, stdout, stderr } = spawnSync(linter, args, { cwd, input, encoding: 'utf8' });
+  expect(error, `${linter} must be in PATH; .ci/run installs it`).toBeUndefined();
+  expect({ status, stdout, stderr }).toEqual({ status: 0, stdout: '', stderr: '' });
+}
+
+test('the workflow passes actionlint, and the scripts of the Action pass shellcheck', async () => {
+  const cwd = temporaryFolder();
+  await succeed('init --ci github --previews', { cwd });
+  // actionlint checks the inputs of a local Action only inside a repository.
+  execFileSync('git', ['init', '--quiet'], { cwd });
+  expectNoFindings('actionlint', [], cwd);
+  const { install, script } = jobFor(cwd, new FakeForge('github'), { name: 'schedule' });
+  expectNoFindings('shellcheck', ['--shell=bash', '--exclude=SC2153', '-'], cwd, `${install}\n${script}`);
+});
+
+test('the workflow for stacks that need each other passes actionlint', async () => {
+  const cwd = temporaryFolder();
+  writeFileSync(join(cwd, 'app.yaml'), 'apiVersion: infra/v1\nmetadata: { name: app }\nworkflow: [{ step: end }]\n');
+  writeFileSync(join(cwd, 'infra.yaml'), JOINED_STACKS);
+  await succeed('init --ci github --previews', { cwd });
+  expect(readFileSync(join(cwd, '.github/workflows/infra.yml'), 'utf8')).toContain('--stacks org,prod');
+  execFileSync('git', ['init', '--quiet'], { cwd });
+  expectNoFindings('actionlint', [], cwd);
+});
+
+test('both pipelines install the packed infra without a registry, and it has the templates', {
+  timeout: 300_000,
+}, async () => {
+  const packed = temporaryFolder();
+  const printed = execFileSync('npm', ['pack', '--silent', '--pack-destination', packed], {
+    cwd: ROOT,
+    encoding: 'utf8',
+  });
+  const tarball = join(packed, printed.trim().split('\n').at(-1) ?? '');
+  for (const kind of FORGES) {
+    const { cwd } = await initialised(kind);
+    // One forge installs what `init` has packed, and the other what npm has.
+    if (kind === 'gitlab') cpSync(tarball, join(cwd, 'vendor/infra.tgz'));
+    const home = temporaryFolder();
+    const job = jobFor(cwd, new FakeForge(kind), { name: 'schedule' });
+    const npm = {
+      npm_config_prefix: join(home, 'infra'),
+      npm_config_offline: 'true',
+      npm_config_update_notifier: 'false',
+    };
+    const env = environment(home, { ...job.env, ...npm, RUNNER_TEMP: home, GITHUB_PATH: join(home, 'path') });
+    execFileSync('bash', ['--norc', '-ec', job.install], { cwd, env });
+    const written = execFileSync(join(home, 'infra/bin/infra'), ['init', '--ci', kind], { cwd: home, env });
+    expect(String(written)).toMatch(/Wrote bootstrap.yaml.*Wrote vendor\/infra.tgz/s);
+  }
+});

@@ -1,9 +1,0 @@
-import { spawnSync } from 'node:child_process';
-import { expect, test } from 'vitest';
-import { ROOT } from '../support/cli-process.ts';
-
-test('Node 18 is told which version infra needs', () => {
-  const script = "Object.defineProperty(process.versions, 'node', { value: '18.20.0' }); require('./bin/infra.js')";
-  const { status, stderr } = spawnSync(process.execPath, ['-e', script], { cwd: ROOT, encoding: 'utf8' });
-  expect({ status, stderr }).toEqual({ status: 3, stderr: 'infra needs Node 20 or later; this is Node 18.20.0.\n' });
-});

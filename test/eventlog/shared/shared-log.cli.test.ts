@@ -1,0 +1,249 @@
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test, vi } from 'vitest';
+import type { FaultAction } from '../../../src/emulator/google/options.ts';
+import { openJsonlLog } from '../../../src/eventlog/file/jsonl-file.ts';
+import { machine, startCloud, topicWrites, type Variables } from '../../support/scenes/team.ts';
+import { BUCKET, PROJECT, topic } from '../../support/scenes/team-project.ts';
+import { ACTOR, context, factRow } from '../support/facts.ts';
+
+const LOG = `gs://${BUCKET}/team`;
+const LOCAL = '.infra/eventlog.jsonl';
+const STEPS = [topic('one'), { ...topic('two'), depends_on: ['one'] }];
+const PATIENT = { timeout: 30_000 };
+const SHORT = { INFRA_LEASE_TTL: '3s' };
+const ended = (code: number, text: string) => ({ code, text: expect.stringContaining(text) });
+
+async function team() {
+  const [cloud, store] = [await startCloud(), await startCloud()];
+  const fresh = (variables: Variables = {}, steps: readonly object[] = STEPS) =>
+    machine(cloud, { INFRA_EVENTLOG: LOG, STORAGE_EMULATOR_HOST: store.url, ...variables }, steps);
+  const created = () => store.requests.flatMap(({ query }) => query['name'] ?? []);
+  const object = (name = '', method = 'GET') =>
+    fetch(`${store.url}/storage/v1/b/${BUCKET}/o/${encodeURIComponent(name)}?alt=media`, { method });
+  return { cloud, store, fresh, created, object };
+}
+
+test('one machine plans, a second applies by digest, a third repeats the job, a fourth reads', async () => {
+  const { cloud, store, fresh, created, object } = await team();
+  const planner = fresh();
+  const { digest } = (await planner.run('plan', join(planner.cwd, 'p.yaml'), '--share')).json;
+  expect(created()).toEqual([expect.stringContaining(`team/plans/${digest}/`)]);
+  expect(await (await object(created()[0])).text()).not.toContain(planner.cwd);
+  expect(await fresh().run('apply', '--confirm', digest, '--max-age', '1ms')).toMatchObject(ended(5, 'PLAN_TOO_OLD'));
+  const applied = await fresh().run('apply', '--confirm', digest, '--max-age', '1h');
+  expect(applied.code, applied.text).toBe(0);
+  expect((await fresh().run('log', 'verify')).json).toMatchObject({ ok: true, head: applied.json.head });
+  expect((await fresh().run('apply', 'p.yaml', '--confirm', digest)).code).toBe(0);
+  expect(topicWrites(cloud)).toEqual(['one', 'two']);
+
+  store.resetRequests();
+  expect((await fresh().run('drift', 'p.yaml')).json.resources).toHaveLength(2);
+  expect((await fresh().run('plan', 'p.yaml', '--detailed-exitcode')).code).toBe(0);
+  expect((await fresh().run('log', 'owned', '--at', '2999-01-01')).json.owned).toHaveLength(2);
+  expect((await fresh().run('log', 'show', '--limit', '2')).json.rows).toMatchObject([
+    { type: 'log.lease', action: 'take', stacks: ['prod'], ttl_ms: 60_000, digest },
+    { type: 'log.lease', action: 'release' },
+  ]);
+  expect(created()).toEqual([]);
+});
+
+test.each<FaultAction>([
+  ...[409, 412, 429, 503].map((status) => ({ kind: 'respond', status }) as const),
+  { kind: 'reset' },
+  { kind: 'resetAfter' },
+])('an append that meets %o is stored exactly once', async (action) => {
+  const { store, fresh } = await team();
+  store.addFault({ method: 'POST', path: 'jsonl', nth: 1, times: 3, action });
+  store.addFault({ path: 'alt=media', nth: 1, action: { kind: 'reset' } });
+  expect((await fresh().apply()).code).toBe(0);
+  expect((await fresh().run('log', 'verify')).json).toMatchObject({ ok: true, rows: 8 });
+});
+
+test('a 403 for a name that exists is a lost race: the writer may create, but not replace', async () => {
+  const { store, fresh } = await team();
+  const [late, early] = [fresh({}, [topic('late')]), fresh({}, [topic('early')])];
+  await early.apply();
+  // The late writer's listing misses all segments, as if they were created just after it.
+  const digest = await late.plan();
+  rmSync(join(late.cwd, '.cache'), { recursive: true });
+  store.addFault({ path: 'startOffset', times: 1, action: { kind: 'respond', status: 200, body: {} } });
+  store.addFault({ method: 'POST', path: '000000000001.jsonl', action: { kind: 'respond', status: 403 } });
+  expect(await late.run('apply', '--confirm', digest)).toMatchObject({ code: 0 });
+  expect(store.requests.filter(({ status }) => status === 403)).toHaveLength(1);
+});
+
+test.each([
+  { status: 403, nth: 1, code: 4, writes: [] },
+  { status: 503, nth: 1, code: 6, writes: [] },
+  { status: 403, nth: 2, code: 4, writes: [] },
+  { status: 403, nth: 3, code: 7, writes: ['one'] },
+])('HTTP $status from segment $nth on exits with $code', async ({ status, nth, code, writes }) => {
+  const { cloud, store, fresh } = await team();
+  store.addFault({ method: 'POST', path: 'jsonl', nth, times: 1000, action: { kind: 'respond', status } });
+  expect((await fresh(status === 503 ? SHORT : {}).apply()).code).toBe(code);
+  expect(topicWrites(cloud)).toEqual(writes);
+});
+
+test('a live lease refuses others; once it is forced, its holder stops retrying a write', async () => {
+  const { cloud, fresh } = await team();
+  cloud.addFault({ method: 'PUT', action: { kind: 'respond', status: 429 } });
+  const holder = fresh({ INFRA_LEASE_TTL: '6s' }).apply('--actor', 'ada');
+  await vi.waitFor(() => expect(topicWrites(cloud)).not.toEqual([]), PATIENT);
+  const refused = await fresh().run('apply', 'p.yaml', '--confirm', 'a'.repeat(64));
+  expect(refused).toMatchObject({ code: 5, text: expect.stringMatching(/ada .* at 2.* digest [0-9a-f]{64}/) });
+  const id = /infra unlock --force ([0-9a-f]{12})/.exec(refused.text)?.[1] ?? 'none';
+  expect((await fresh().run('doctor', '--provider', 'google')).text).toContain(id);
+  expect(await fresh().run('unlock', id)).toMatchObject(ended(5, 'LOCK_HELD'));
+  expect(await fresh().run('unlock', '0'.repeat(12))).toMatchObject(ended(3, id));
+  expect((await fresh().run('unlock', '--force', id)).json.unlocked).toMatchObject({ id, user: 'ada' });
+  expect(await holder).toMatchObject(ended(5, 'LEASE_LOST'));
+});
+
+test('a gap breaks the chain; a lost end does on a machine that saw it', async () => {
+  const { fresh, created, object } = await team();
+  const witness = fresh();
+  const { head } = (await witness.apply()).json;
+  await object(created().at(-1), 'DELETE');
+  expect((await fresh().run('log', 'verify', '--head', head)).code).toBe(5);
+  const refused = await witness.run('plan', 'p.yaml');
+  expect(refused).toMatchObject(ended(5, 'CHAIN_BROKEN'));
+  rmSync(refused.json.diagnostics[0].hint.split(' ').at(-1));
+  expect((await witness.run('plan', 'p.yaml')).code).toBe(0);
+  await object('team/log/000000000002.jsonl', 'DELETE');
+  expect(await fresh().run('plan', 'p.yaml')).toMatchObject(ended(5, '000000000002.jsonl is missing'));
+  expect(await fresh().run('log', 'verify')).toMatchObject({ code: 5, json: { ok: false } });
+});
+
+test('log copy moves a log to a bucket and back, byte for byte, and only onto its beginning', async () => {
+  const { fresh } = await team();
+  const laptop = fresh({ INFRA_EVENTLOG: '' });
+  const read = (name: string) => readFileSync(join(laptop.cwd, name), 'utf8');
+  expect((await laptop.run('log', 'copy', LOCAL, LOG)).code).toBe(3);
+  await laptop.apply();
+  writeFileSync(join(laptop.cwd, 'edited'), read(LOCAL).replace('prod', 'test'));
+  expect(await laptop.run('log', 'copy', 'edited', LOG)).toMatchObject(ended(5, 'CHAIN_BROKEN'));
+  writeFileSync(join(laptop.cwd, 'start'), read(LOCAL).split('\n', 2).join('\n'));
+  expect((await laptop.run('log', 'copy', 'start', LOG)).json).toMatchObject({ copied: 2, diagnostics: [] });
+  expect((await laptop.run('log', 'copy', LOCAL, LOG)).json).toMatchObject({ rows: 6, copied: 4 });
+  expect((await laptop.run('log', 'copy', LOG, 'backup')).code).toBe(0);
+  expect(read('backup')).toBe(read(LOCAL));
+  writeFileSync(join(laptop.cwd, 'infra.yaml'), `eventlog: ${LOG}`);
+  expect((await laptop.apply()).code).toBe(0);
+  expect(await laptop.run('log', 'copy', LOCAL, LOG)).toMatchObject(ended(5, 'LOG_DIVERGED'));
+});
+
+test('log copy warns of older rows that hold secrets, and shows none', async () => {
+  const laptop = (await team()).fresh();
+  const old = openJsonlLog({ path: join(laptop.cwd, 'old'), infraFolder: null, actor: ACTOR });
+  const desired = { env: [{ name: 'DB_PASSWORD', value: 'hunter2-hunter2' }] };
+  await old.append(context(), [factRow('a'), factRow('b', { resource_type: 'run.services', desired })]);
+  const { json, text } = await laptop.run('log', 'copy', 'old', LOG);
+  expect(json.diagnostics).toMatchObject([{ code: 'LOG_HAS_SECRETS', detail: expect.stringContaining('line 2.') }]);
+  expect(text).not.toContain('hunter2');
+});
+
+test("a step that would delete the log's bucket is blocked", async () => {
+  const { fresh } = await team();
+  const tool = { kind: 'provider', action: 'google.storage.buckets.delete', input: { name: BUCKET, project: PROJECT } };
+  const plan = (variables: Variables) => fresh(variables, [{ step: 'bucket', tool }]).run('plan', 'p.yaml');
+  expect(await plan({ INFRA_EVENTLOG: '' })).toMatchObject({ json: { steps: [{ change: 'delete' }] } });
+  expect(await plan({})).toMatchObject({
+    json: { steps: [{ change: 'blocked' }] },
+    ...ended(0, 'delete the event log'),
+  });
+});
+
+test("so is one that would delete the bucket's project, though the log does not own the bucket", async () => {
+  const cloud = await startCloud();
+  const tool = {
+    kind: 'provider',
+    action: 'google.cloudresourcemanager.projects.delete',
+    input: { project_id: PROJECT },
+  };
+  const laptop = machine(cloud, { INFRA_EVENTLOG: LOG, STORAGE_EMULATOR_HOST: cloud.url }, [{ step: 'project', tool }]);
+  expect(await laptop.run('plan', 'p.yaml')).toMatchObject(ended(0, 'delete the event log'));
+  cloud.addFault({ path: 'fields=projectNumber', action: { kind: 'respond', status: 403 } });
+  expect((await laptop.run('plan', 'p.yaml')).json.steps).toMatchObject([{ change: 'delete' }]);
+});
+
+test.each(['--offline', '--untrusted'])('%s skips a shared log', async (flag) => {
+  const { store, fresh } = await team();
+  expect(await fresh().run('plan', 'p.yaml', flag)).toMatchObject(ended(0, 'LOG_SKIPPED'));
+  expect(store.requests).toEqual([]);
+});
+
+test.each<[Variables, number, string]>([
+  [{}, 3, 'There is no event log'],
+  [{ INFRA_EVENTLOG: 'gs://missing/team' }, 6, 'log copy'],
+  [{ INFRA_EVENTLOG: 'gs://missing' }, 6, 'LOG_UNAVAILABLE'],
+  [{ INFRA_EVENTLOG: 's3://key:hunter2@bucket/team' }, 3, 'without user'],
+  [{ INFRA_EVENTLOG: `${LOG}?token=hunter2` }, 3, 'query'],
+  [{ INFRA_EVENTLOG: 'postgres://me:1/hunter2@127.0.0.1/db' }, 3, 'percent-encode'],
+  [{ INFRA_LEASE_TTL: '2s' }, 3, 'at least 3s'],
+])('reading with %o exits with %i', async (variables, code, words) => {
+  const result = await (await team()).fresh(variables).run('log', 'owned');
+  expect(result).toMatchObject(ended(code, words));
+  expect(result.text).not.toContain('hunter2');
+});
+
+test("an S3 error's body is not shown", async () => {
+  const { store, fresh } = await team();
+  const body = '<Error><Code>ExpiredToken</Code><Message>hunter2</Message></Error>';
+  store.addFault({ action: { kind: 'respond', status: 400, body } });
+  const keys = { AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'key', AWS_SESSION_TOKEN: 'hunter2' };
+  const result = await fresh({ ...keys, AWS_ENDPOINT_URL: store.url, INFRA_EVENTLOG: 's3://log' }).run('log', 'owned');
+  expect(result).toMatchObject(ended(4, 'ExpiredToken'));
+  expect(result.json.diagnostics).toMatchObject([{ code: 'LOG_DENIED' }]);
+  expect(result.text).not.toContain('hunter2');
+});
+
+test.each([
+  [301, 'PermanentRedirect', 6, 'set AWS_REGION=eu-west-1'],
+  [403, 'RequestTimeTooSkewed', 4, "this machine's clock"],
+])("S3's %i %s gets its remedy", async (status, name, code, remedy) => {
+  const { store, fresh } = await team();
+  const headers = { 'x-amz-bucket-region': status === 301 ? 'eu-west-1' : 'us-east-1' };
+  store.addFault({ action: { kind: 'respond', status, headers, body: `<Error><Code>${name}</Code></Error>` } });
+  const s3 = { AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'key', AWS_ENDPOINT_URL: store.url };
+  expect(await fresh({ ...s3, INFRA_EVENTLOG: 's3://log' }).run('log', 'owned')).toMatchObject(ended(code, remedy));
+});
+
+const DATABASE = 'postgres://me:hunter2@127.0.0.1:1/db';
+
+test.each([`"${LOG}"`, ` ${LOG}`, `${LOG} `, `jdbc:${DATABASE}`])(
+  'the mistyped URL <%s> starts no new log',
+  async (url) => {
+    const result = await (await team()).fresh({ INFRA_EVENTLOG: url }).run('plan', 'p.yaml');
+    expect(result).toMatchObject(ended(3, 'USAGE'));
+    expect(result.text).not.toContain('hunter2');
+  },
+);
+
+test.each([
+  [`plan p.yaml --event-log=${DATABASE}`, '--event-log'],
+  [`plan p.yaml ${DATABASE}`, 'postgres://me@127.0.0.1'],
+  [`log ${DATABASE}`, 'postgres://me@127.0.0.1'],
+])('the error of %s shows no password', async (line, named) => {
+  const result = await (await team()).fresh().run(...line.split(' '));
+  expect(result).toMatchObject(ended(3, named));
+  expect(result.text).not.toContain('hunter2');
+});
+
+test('a shared plan names its modules by relative paths', async () => {
+  const { fresh, created, object } = await team();
+  const planner = fresh({}, [{ step: 'topics', use: './topics.yaml' }]);
+  const topics = { apiVersion: 'infra/v1', metadata: { name: 'topics' }, workflow: STEPS };
+  writeFileSync(join(planner.cwd, 'topics.yaml'), JSON.stringify(topics));
+  const { digest } = (await planner.run('plan', join(planner.cwd, 'p.yaml'), '--share')).json;
+  expect(await (await object(created()[0])).text()).not.toContain(planner.cwd);
+  expect((await fresh().run('apply', '--confirm', digest)).code).toBe(0);
+});
+
+test('a report does not blame the cloud for an outcome that the store refused', async () => {
+  const { store, fresh } = await team();
+  store.addFault({ method: 'POST', path: 'jsonl', nth: 3, times: 1000, action: { kind: 'respond', status: 403 } });
+  const runner = fresh();
+  await runner.apply('--out', 'human=report');
+  expect(readFileSync(join(runner.cwd, 'report'), 'utf8')).toContain('uncertain: sent, but not recorded');
+});

@@ -1,0 +1,301 @@
+import { describe, expect, test } from 'vitest';
+import { type Cloud, codesOf, expectExit, stepAt } from '../../support/cloud/google.ts';
+import { driftDocument } from '../../support/cloud/ownership.ts';
+import { google } from '../../support/cloud/playbooks.ts';
+import { openProject } from '../../support/cloud/resources.ts';
+import { rewinding } from '../../support/cloud/shared-set-up.ts';
+import {
+  AGENT,
+  ANN,
+  access,
+  BO,
+  BROWSER,
+  byHand,
+  EDITOR,
+  EVE,
+  LOOKALIKE,
+  live,
+  OWNER,
+  one,
+  removal,
+  removals,
+  setBucketPolicy,
+} from '../../support/scenes/authority.ts';
+
+const emptyProject = rewinding(() => openProject());
+
+const COMPUTE = 'serviceAccount:1001-compute@developer.gserviceaccount.com';
+const DATASET = 'projects/acme-logs/datasets/sales';
+const VIEW = { view: { projectId: 'partner-lab', datasetId: 'copies', tableId: 'all' } };
+
+const pam = (days: number) => ({
+  title: 'Created by: PAM',
+  expression: `request.time < timestamp("${new Date(Date.now() + days * 86_400_000).toISOString()}")`,
+});
+
+async function findings(cloud: Cloud, ...flags: readonly string[]) {
+  const { code, document } = await driftDocument(cloud, 'playbook.yaml', ...flags);
+  const grants = (document['grants'] ?? []) as readonly { role: string; member: string }[];
+  return { code, leftOut: document['left_out'], grants: grants.map(({ role, member }) => `${role} ${member}`).sort() };
+}
+
+async function withGooglesGrants() {
+  const cloud = await emptyProject();
+  await byHand(cloud, [
+    [OWNER, ANN],
+    [EDITOR, AGENT],
+    [OWNER, AGENT],
+    [EDITOR, COMPUTE],
+    [BROWSER, BO, pam(1)],
+    [BROWSER, EVE, pam(30)],
+  ]);
+  cloud.declare([access({ [OWNER]: [ANN] }, 'policy')]);
+  return cloud;
+}
+
+const NOT_KEPT = [`${BROWSER} ${EVE}`, `${EDITOR} ${COMPUTE}`, `${OWNER} ${AGENT}`];
+
+describe("Google's own grants", () => {
+  test('are kept, counted, and listed under -v', async () => {
+    const cloud = await withGooglesGrants();
+    expect(removals(await cloud.plan())).toEqual(NOT_KEPT);
+    const [short, long] = [
+      await cloud.run(['plan', 'playbook.yaml']),
+      await cloud.run(['plan', 'playbook.yaml', '-v']),
+    ];
+    expect(short.stdout).toContain('2 kept by authoritative steps');
+    expect(short.stdout).not.toContain(BO);
+    expect(long.stdout).toContain(`${EDITOR} for ${AGENT} on projects/acme-logs`);
+  });
+
+  test('go by remove_binding, in the same write', async () => {
+    const cloud = await withGooglesGrants();
+    cloud.declare([access({ [OWNER]: [ANN] }, 'policy'), removal(EDITOR, AGENT)]);
+    await cloud.applied();
+    expect(cloud.writes).toHaveLength(1);
+    expect(live(cloud)).toEqual([`${BROWSER} ${BO}`, `${OWNER} ${ANN}`]);
+  });
+
+  test('are left out by drift and import, which count them', async () => {
+    const cloud = await withGooglesGrants();
+    cloud.declare([one('ann', OWNER, ANN)]);
+    await cloud.converge();
+    expect(await findings(cloud, '--grants')).toMatchObject({
+      code: 2,
+      grants: NOT_KEPT,
+      leftOut: [{ count: 1 }, { count: 1 }],
+    });
+    const { url } = cloud.emulator;
+    cloud.writeText(
+      '.config/infra/config.yaml',
+      'credentials:\n  reader: { type: bearer, token_env: INFRA_TEST_TOKEN }\n',
+    );
+    const imported = await cloud.run([
+      'import',
+      '--from',
+      'projects/acme-logs',
+      '--kind',
+      'binding',
+      '--credential',
+      'reader',
+      '--endpoint',
+      url,
+    ]);
+    expectExit(imported, 0);
+    expect(imported.stdout).toMatch(/Left out.*service agents[\s\S]*roles\/editor for serviceAccount:service-1001/);
+    expect(imported.stdout).toMatch(/Left out.*Privileged Access Manager/);
+  });
+
+  test("include a policy's audit configurations", async () => {
+    const cloud = await emptyProject();
+    const auditConfigs = [{ service: 'allServices', auditLogConfigs: [{ logType: 'DATA_READ' }] }];
+    await cloud.outOfBand('POST', '/v3/projects/acme-logs:setIamPolicy', {
+      policy: { auditConfigs },
+      updateMask: 'auditConfigs',
+    });
+    await byHand(cloud, [[BROWSER, EVE]]);
+    cloud.declare([access({}, 'policy')]);
+    expect((await cloud.converge()).report['kept']).toMatchObject([{ reason: 'audit configurations', count: 1 }]);
+    expect(cloud.policyOf('projects/acme-logs')).toMatchObject({ auditConfigs });
+  });
+
+  test('leave out a declared audit configuration, and count apart those that exempt somebody', async () => {
+    const cloud = await emptyProject();
+    const exempting = { service: 'allServices', auditLogConfigs: [{ logType: 'DATA_READ', exemptedMembers: [EVE] }] };
+    const ours = { service: 'cloudkms.googleapis.com', auditLogConfigs: [{ logType: 'DATA_READ' }] };
+    await cloud.outOfBand('POST', '/v3/projects/acme-logs:setIamPolicy', {
+      policy: { auditConfigs: [exempting, ours] },
+      updateMask: 'auditConfigs',
+    });
+    const audit = google('audit', 'iam.auditConfigs.ensure', { resource: 'projects/acme-logs', ...ours });
+    cloud.declare([access({}, 'policy'), audit]);
+    expect((await cloud.converge()).report['kept']).toMatchObject([
+      { reason: 'audit configurations that exempt members', count: 1 },
+    ]);
+    expect((await cloud.run(['drift', 'playbook.yaml', '-v'])).stdout).toContain(`exempts ${EVE}`);
+  });
+});
+
+describe('an account that is only named like an agent', () => {
+  async function withLookalike() {
+    const cloud = await emptyProject();
+    await byHand(cloud, [
+      [EDITOR, LOOKALIKE],
+      [EDITOR, EVE],
+    ]);
+    return cloud;
+  }
+
+  test('blocks the step and its dependants, and is a finding', async () => {
+    const cloud = await withLookalike();
+    cloud.declare([access({ [EDITOR]: [ANN] }), { ...one('later', BROWSER, BO), depends_on: ['access'] }]);
+    const applied = await cloud.converge();
+    expectExit(applied, 5);
+    expect(applied.report.steps.map(({ diagnostics }) => codesOf(diagnostics))).toEqual([
+      ['UNKNOWN_AGENT'],
+      ['BLOCKED'],
+    ]);
+    expect(cloud.writes).toEqual([]);
+    expect((await findings(cloud)).grants).toContain(`${EDITOR} ${LOOKALIKE}`);
+  });
+
+  test.each([
+    ['declared', one('it', EDITOR, LOOKALIKE), [`${EDITOR} ${LOOKALIKE}`]],
+    ['named in remove_binding', removal(EDITOR, LOOKALIKE), []],
+  ])('blocks nothing once it is %s', async (_, step, left) => {
+    const cloud = await withLookalike();
+    cloud.declare([access({ [EDITOR]: [] }), step]);
+    await cloud.applied();
+    expect(live(cloud)).toEqual(left);
+  });
+
+  test('blocks no step that does not cover its role', async () => {
+    const cloud = await withLookalike();
+    cloud.declare([access({ [BROWSER]: [ANN] })]);
+    await cloud.applied();
+    expect((await findings(cloud, '--grants')).grants).toContain(`${EDITOR} ${LOOKALIKE}`);
+  });
+});
+
+describe('drift', () => {
+  test('lists the grants to be removed without --grants, until they are declared', async () => {
+    const cloud = await emptyProject();
+    cloud.declare([access({ [BROWSER]: [ANN], [EDITOR]: [] })]);
+    await cloud.converge();
+    await byHand(cloud, [
+      [EDITOR, AGENT],
+      ['roles/viewer', BO],
+    ]);
+    expect(await findings(cloud, '--strict')).toMatchObject({ code: 0, grants: [] });
+    await byHand(cloud, [[EDITOR, EVE]]);
+    expect(await findings(cloud)).toMatchObject({ code: 2, grants: [`${EDITOR} ${EVE}`] });
+    expect((await findings(cloud, '--grants', '--leave-out', 'user:*@elsewhere.example')).grants).toContain(
+      `${EDITOR} ${EVE}`,
+    );
+    cloud.declare([access({ [BROWSER]: [ANN], [EDITOR]: [EVE] })]);
+    await cloud.converge();
+    expect((await findings(cloud)).code).toBe(0);
+  });
+});
+
+describe('a bucket', () => {
+  const bucket = google(
+    'bucket',
+    'storage.buckets.ensure',
+    { name: 'acme-audit', project: 'acme-logs' },
+    { protect: true },
+  );
+  const onBucket = google('access', 'iam.bindings.ensure', {
+    resource: 'gs://acme-audit',
+    authoritative: 'policy',
+    members: {},
+  });
+
+  test.each([
+    ['its step names', [bucket, onBucket]],
+    ['a read tells', [onBucket]],
+  ])('keeps only the default grants of its own project, which %s', async (_, steps) => {
+    const cloud = await emptyProject();
+    cloud.declare([bucket]);
+    await cloud.converge();
+    const [owner, reader] = ['roles/storage.legacyBucketOwner', 'roles/storage.legacyBucketReader'];
+    const [own, theirs] = ['acme-logs', 'their-project'].map((id) => cloud.projectOf(id).name.replace('projects/', ''));
+    await setBucketPolicy(cloud, 'acme-audit', [
+      [owner, 'projectOwner:acme-logs'],
+      [reader, `projectViewer:${own}`],
+      [owner, 'projectViewer:acme-logs'],
+      [owner, 'projectOwner:their-project'],
+      [reader, `projectViewer:${theirs}`],
+    ]);
+    cloud.declare(steps);
+    expect(removals(await cloud.plan())).toEqual([
+      `${owner} projectOwner:their-project`,
+      `${owner} projectViewer:acme-logs`,
+      `${reader} projectViewer:${theirs}`,
+    ]);
+    await cloud.applied();
+    expect(removals(await cloud.plan())).toEqual([]);
+  });
+
+  test('is for an ephemeral stack only if that stack created it', async () => {
+    const cloud = await emptyProject();
+    cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml]\nstacks:\n  pr-1: { ephemeral: true }\n');
+    const own = google('bucket', 'storage.buckets.ensure', { name: 'acme-audit', project: 'acme-logs' });
+    cloud.write({ steps: [own, onBucket] });
+    await cloud.applied('--stack', 'pr-1');
+    await setBucketPolicy(cloud, 'acme-audit', [['roles/storage.objectViewer', EVE]]);
+    cloud.write({ steps: [own, onBucket, access({ [BROWSER]: [ANN] }, 'roles', {}, 'of_project')] });
+    const planned = await cloud.plan('--stack', 'pr-1');
+    expect(removals(planned)).toEqual([`roles/storage.objectViewer ${EVE}`]);
+    expect(codesOf(stepAt(planned.plan, `of_project[${BROWSER}][${ANN}]`).diagnostics)).toEqual(['NOT_OURS']);
+  });
+});
+
+describe('a dataset', () => {
+  const dataset = (fields: object = {}, tool = {}) =>
+    google('sales', 'bigquery.datasets.ensure', { name: DATASET, location: 'EU', ...fields }, tool);
+  const onDataset = google('access', 'iam.bindings.ensure', {
+    resource: `//bigquery.googleapis.com/${DATASET}`,
+    authoritative: 'policy',
+    members: {},
+  });
+  const DEFAULTS = [{ role: 'OWNER', specialGroup: 'projectOwners' }];
+  const READS = { role: 'READER', userByEmail: 'eve@elsewhere.example' };
+
+  async function withView() {
+    const cloud = await emptyProject();
+    cloud.declare([dataset()]);
+    await cloud.converge();
+    await cloud.outOfBand('PATCH', `/bigquery/v2/${DATASET}`, { access: [...DEFAULTS, READS, VIEW] }, 'bigquery');
+    return cloud;
+  }
+
+  test('keeps its default members and authorised views', async () => {
+    const cloud = await withView();
+    cloud.declare([dataset(), onDataset]);
+    await cloud.applied();
+    expect(await cloud.outOfBand('GET', `/bigquery/v2/${DATASET}`, undefined, 'bigquery')).toMatchObject({
+      access: [...DEFAULTS, VIEW],
+    });
+  });
+
+  test('has a finding for each authorised view that nobody declared', async () => {
+    const cloud = await withView();
+    expect(await findings(cloud, '--grants')).toMatchObject({
+      code: 2,
+      grants: ['authorized view:partner-lab.copies.all', `roles/bigquery.dataViewer ${EVE}`],
+    });
+    cloud.declare([dataset({ access: [...DEFAULTS, READS, VIEW] })]);
+    await cloud.converge();
+    expect((await findings(cloud, '--grants')).grants).toEqual([]);
+  });
+
+  test('allows the entries of its own access, unless only the create sends them', async () => {
+    const cloud = await withView();
+    const fields = { access: [...DEFAULTS, READS, VIEW] };
+    cloud.declare([dataset(fields), onDataset]);
+    expect(removals(await cloud.plan())).toEqual([]);
+    cloud.declare([dataset(fields, { create_only: ['access'] }), onDataset]);
+    expect(removals(await cloud.plan())).toEqual([`roles/bigquery.dataViewer ${EVE}`]);
+  });
+});

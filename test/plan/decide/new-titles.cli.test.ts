@@ -1,0 +1,162 @@
+import { describe, expect, it } from 'vitest';
+import { type Cloud, expectExit, stepAt } from '../../support/cloud/google.ts';
+import { deviations, planSteps } from '../../support/cloud/outcomes.ts';
+import { google, type Step } from '../../support/cloud/playbooks.ts';
+import { applySteps, destroyAll, FOREIGN_PROJECT, openProject, PROJECT } from '../../support/cloud/resources.ts';
+
+const alert = (displayName: string, more = {}, step = 'alert', tool = {}, beside = {}) =>
+  google(
+    step,
+    'monitoring.alertPolicies.ensure',
+    { parent: PROJECT, displayName, combiner: 'OR', ...more },
+    tool,
+    beside,
+  );
+
+const check = (displayName: string, host = 'acme.example') =>
+  google('check', 'monitoring.uptimeCheckConfigs.ensure', {
+    parent: PROJECT,
+    displayName,
+    monitoredResource: { type: 'uptime_url', labels: { host } },
+  });
+
+const dashboard = (displayName: string, labels = {}) =>
+  google('board', 'monitoring.dashboards.ensure', { parent: PROJECT, displayName, labels });
+
+const budget = (displayName: string) =>
+  google('budget', 'billingbudgets.budgets.ensure', {
+    parent: 'billingAccounts/0A1B2C-3D4E5F-6A7B8C',
+    displayName,
+    amount: { specifiedAmount: { currencyCode: 'EUR', units: '1000' } },
+  });
+
+async function having(...steps: readonly Step[]): Promise<Cloud> {
+  const cloud = await openProject();
+  await applySteps(cloud, steps);
+  return cloud;
+}
+
+/** The changes of a plan with `--prune`, in a fixed order. */
+async function changesOf(cloud: Cloud, steps: readonly Step[]) {
+  const plan = await planSteps(cloud, steps, '--prune');
+  return plan.steps.flatMap(({ change }) => (['none', 'skipped'].includes(change) ? [] : change)).sort();
+}
+
+async function titlesIn(cloud: Cloud) {
+  const listed = await cloud.outOfBand('GET', `/v3/${PROJECT}/alertPolicies`, undefined, 'monitoring');
+  return ((listed as { alertPolicies?: { displayName: string }[] }).alertPolicies ?? []).map((one) => one.displayName);
+}
+
+describe('a new title', () => {
+  it('renames each of the four kinds in place, and the log follows', async () => {
+    const titled = (title: string) => [alert(title), check(title), dashboard(title), budget(title)];
+    const cloud = await having(...titled('Old'));
+    const ids = async () => (await cloud.plan()).plan.steps.map((step) => step.resource_id);
+    const before = await ids();
+    const plan = await planSteps(cloud, titled('New'), '--prune');
+    expect(plan.steps.map(({ change, diff }) => [change, Object.keys(diff)])).toEqual(
+      Array(4).fill(['update', ['displayName']]),
+    );
+    expect(plan.steps.flatMap(({ diagnostics, dangers }) => [...diagnostics, ...dangers])).toEqual([]);
+    expect(await deviations(cloud)).toEqual([]);
+    expectExit(await cloud.run(['orphans', 'playbook.yaml']), 0);
+    cloud.resetRequests();
+    expectExit(await cloud.apply(plan.digest, '--prune'), 0);
+    expect(cloud.writes.map((write) => write.split(' ')[0])).toEqual(Array(4).fill('PATCH'));
+    expect(await ids()).toEqual(before);
+    expect(await deviations(cloud)).toEqual([]);
+    expect((await cloud.plan('--prune')).plan.steps.map(({ change, record }) => [change, record])).toEqual(
+      Array(4).fill(['none', null]),
+    );
+    // The old title is free again.
+    await applySteps(cloud, [...titled('New'), alert('Old', {}, 'second')]);
+    expect(await titlesIn(cloud)).toHaveLength(2);
+    expectExit(await destroyAll(cloud), 0);
+    expect(await titlesIn(cloud)).toEqual([]);
+  });
+
+  it('keeps what the log knows: dropped labels go, and the protection stays', async () => {
+    const labels = { userLabels: { a: '1', b: '2' } };
+    const cloud = await having(dashboard('Old', { a: '1', b: '2' }), alert('Old', labels, 'alert', { protect: true }));
+    const edited = [dashboard('New', { a: '1' }), alert('New', { userLabels: { a: '1' } })];
+    const unrenamed = await planSteps(cloud, [dashboard('Old', { a: '1' }), alert('Old', { userLabels: { a: '1' } })]);
+    const { plan } = await applySteps(cloud, edited);
+    for (const { address, diff } of unrenamed.steps)
+      expect(stepAt(plan, address).diff).toEqual({ ...diff, displayName: expect.anything() });
+    expect(Object.keys(stepAt(plan, 'board').diff)).toContain('labels');
+    await destroyAll(cloud);
+    expect(await titlesIn(cloud)).toEqual(['New']);
+  });
+
+  it('leaves the resource to destroy before the rename is applied', async () => {
+    const cloud = await having(alert('Old'));
+    await planSteps(cloud, [alert('New')]);
+    expectExit(await destroyAll(cloud), 0);
+    expect(await titlesIn(cloud)).toEqual([]);
+    expectExit(await cloud.run(['orphans', 'playbook.yaml']), 0);
+  });
+
+  it.each([
+    ['lost', 'New'],
+    ['late', 'New'],
+    ['lost', 'Old'],
+    ['late', 'Old'],
+    ['lost', 'Third'],
+    ['late', 'Third'],
+  ] as const)('never makes a second resource after a %s request, with the title %s', async (fate, title) => {
+    const cloud = await having(alert('Old'));
+    const plan = await planSteps(cloud, [alert('New')]);
+    cloud.emulator.addFault({ method: 'PATCH', action: { kind: 'reset' } });
+    expect((await cloud.apply(plan.digest)).code).not.toBe(0);
+    cloud.emulator.clearFaults();
+    const path = `/v3/${stepAt(plan, 'alert').resource_id}?updateMask=displayName`;
+    if (fate === 'late') await cloud.outOfBand('PATCH', path, { displayName: 'New' }, 'monitoring');
+    await applySteps(cloud, [alert(title)]);
+    expectExit(await cloud.run(['recover', 'playbook.yaml']), 0);
+    expect(await titlesIn(cloud)).toEqual([title]);
+    expect(await changesOf(cloud, [alert(title)])).toEqual([]);
+    expect(await deviations(cloud)).toEqual([]);
+    expectExit(await destroyAll(cloud), 0);
+    expect(await titlesIn(cloud)).toEqual([]);
+  });
+});
+
+describe('a new title means another resource', () => {
+  it('under another parent, or if another step declares the old title', async () => {
+    const cloud = await having(alert('Old'));
+    expect(await changesOf(cloud, [alert('New', { parent: FOREIGN_PROJECT })])).toEqual(['create', 'delete']);
+    expect(await changesOf(cloud, [alert('New'), alert('Old', {}, 'heir')])).toEqual(['create']);
+    expect(await changesOf(cloud, [alert('New'), alert('Old', {}, 'heir', {}, { when: false })])).toEqual(['create']);
+    expect(await changesOf(cloud, [alert('New', {}, 'alert', { replace_on: ['displayName'] })])).toEqual([
+      'create',
+      'delete',
+    ]);
+  });
+
+  it.each([
+    ['playbook', 'playbooks: [playbook.yaml, other.yaml]', 'prod'],
+    ['stack', 'stacks: { prod: { playbooks: [playbook.yaml] }, ops: { playbooks: [other.yaml] } }', 'ops'],
+  ])('if another %s declares the old title', async (_, config, stack) => {
+    const cloud = await having(alert('Old'));
+    cloud.write({ name: 'other', steps: [alert('Old')], defaults: { stack } }, 'other.yaml');
+    cloud.writeText('infra.yaml', config);
+    expect(stepAt(await planSteps(cloud, [alert('New')]), 'alert').change).toBe('create');
+  });
+
+  it('if a live resource has it', async () => {
+    const cloud = await having(alert('Old', { userLabels: { a: '1' } }));
+    const theirs = { displayName: 'New', combiner: 'OR', userLabels: { a: '1' } };
+    await cloud.outOfBand('POST', `/v3/${PROJECT}/alertPolicies`, theirs, 'monitoring');
+    expect(await changesOf(cloud, [alert('New')])).toEqual(['delete']);
+    await cloud.applied('--prune');
+    expect(await titlesIn(cloud)).toEqual(['New']);
+  });
+
+  it('if an immutable field changes with it, and for a kind that is not renamed', async () => {
+    const channel = (displayName: string) =>
+      google('channel', 'monitoring.notificationChannels.ensure', { parent: PROJECT, displayName, type: 'email' });
+    const cloud = await having(check('Old'), channel('Old'));
+    expect(await changesOf(cloud, [check('New', 'shop.example'), channel('Old')])).toEqual(['create', 'delete']);
+    expect(await changesOf(cloud, [check('Old'), channel('New')])).toEqual(['create', 'delete']);
+  });
+});

@@ -1,0 +1,270 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { ended } from '../support/ci/pull.ts';
+import { rewinding } from '../support/cloud/shared-set-up.ts';
+import { bucket, openStacks, STACKS, type Stacks, topic } from '../support/cloud/stacks.ts';
+
+const LASTING = STACKS.replace(', ephemeral: true', '');
+const place = { project: 'acme-dev', region: 'europe-west1' };
+const NETWORK = { step: 'network', use: 'infra/network', with: { ...place, private_services: true } };
+const DATABASE = { step: 'db', use: 'infra/postgres', with: place };
+
+async function withFilledBucket(keys: object = {}, config = STACKS): Promise<Stacks> {
+  const stacks = await openStacks();
+  stacks.cloud.writeText('infra.yaml', config);
+  stacks.write([bucket(undefined, keys)]);
+  await stacks.confirm('apply --stack pr-1');
+  await stacks.upload('acme-pr-1', 'data.csv');
+  return stacks;
+}
+
+const filled = rewinding(() => withFilledBucket());
+
+async function expectNoWrite(stacks: Stacks, line: string, code: number): Promise<string> {
+  stacks.cloud.resetRequests();
+  const output = await stacks.confirm(line, code);
+  expect(stacks.cloud.writes).toEqual([]);
+  return output;
+}
+
+describe('a filled bucket stays', () => {
+  test('under protect: true', async () => {
+    await expectNoWrite(await withFilledBucket({ protect: true }), 'destroy --stack pr-1', 2);
+  });
+
+  test('if the stack made it before it was ephemeral, even after an update', async () => {
+    const stacks = await withFilledBucket({}, LASTING);
+    stacks.cloud.writeText('infra.yaml', STACKS);
+    stacks.cloud.writeText('app.yaml', stacks.cloud.readText('app.yaml').replace('enabled: true', 'enabled: false'));
+    await stacks.confirm('apply --stack pr-1');
+    await expectNoWrite(stacks, 'destroy --stack pr-1', 2);
+  });
+
+  test.each([
+    ['pr-1', 'the stack adopted it'],
+    ['prod', 'stack prod has owned it'],
+  ])('once %s has claimed it anew, and the plan says why and what to do', async (stack, why) => {
+    const stacks = await filled();
+    stacks.write([bucket('acme-pr-1')]);
+    if (stack === 'pr-1') rmSync(join(stacks.cloud.folder, '.infra'), { recursive: true });
+    await stacks.confirm(stack === 'pr-1' ? 'adopt --stack pr-1' : 'apply --stack prod --set project=acme-dev');
+    if (stack === 'prod') await stacks.confirm('forget google:storage:buckets:b/acme-pr-1 --stack prod');
+    const [{ detail, hint }] = (await stacks.json('destroy --stack pr-1')).steps[0].diagnostics;
+    expect(detail).toContain('It is not deleted as ephemeral, because ');
+    expect(detail).toContain(why);
+    expect(hint).toContain('give its step protect: false, apply that in stack pr-1');
+  });
+
+  test('once the stack is no longer ephemeral', async () => {
+    const stacks = await filled();
+    stacks.cloud.writeText('infra.yaml', LASTING);
+    await expectNoWrite(stacks, 'destroy --stack pr-1', 2);
+  });
+
+  test.each([
+    ['apply', 0],
+    ['adopt', 2],
+  ])('if %s met it', async (verb, code) => {
+    const stacks = await filled();
+    rmSync(join(stacks.cloud.folder, '.infra'), { recursive: true });
+    await stacks.confirm(`${verb} --stack pr-1`);
+    await expectNoWrite(stacks, 'destroy --stack pr-1', code);
+  });
+
+  test('under the digest of a delete that would not have emptied it', async () => {
+    const stacks = await openStacks();
+    stacks.write([bucket(undefined, { protect: false })]);
+    await stacks.confirm('apply --stack pr-1');
+    stacks.cloud.writeText('infra.yaml', LASTING);
+    const { digest } = await stacks.json('destroy app.yaml --stack pr-1');
+    stacks.cloud.writeText('infra.yaml', STACKS);
+    expect(await stacks.run(`destroy app.yaml --stack pr-1 --confirm ${digest}`)).toMatchObject(
+      ended(5, 'DIGEST_STALE'),
+    );
+  });
+});
+
+test('a prune and a replacement empty a bucket too, also after an update', async () => {
+  const stacks = await filled();
+  stacks.cloud.writeText('app.yaml', stacks.cloud.readText('app.yaml').replace('location: EU', 'location: US'));
+  await stacks.confirm('apply --stack pr-1 --replace bucket');
+  stacks.cloud.writeText('app.yaml', stacks.cloud.readText('app.yaml').replace('enabled: true', 'enabled: false'));
+  await stacks.confirm('apply --stack pr-1');
+  await stacks.upload('acme-pr-1', 'data.csv');
+  stacks.write([bucket(undefined, { enabled: false })]);
+  expect(await stacks.confirm('apply --stack pr-1 --prune')).toContain('1 deleted');
+});
+
+test("a module leaves an existing database's protection on, and turns it on when the stack comes to last", async () => {
+  const stacks = await openStacks();
+  stacks.write([NETWORK]);
+  await stacks.confirm('apply --stack dev');
+  stacks.write([DATABASE]);
+  await stacks.confirm('apply --stack pr-1');
+  expect(await stacks.run('plan --stack pr-1 --detailed-exitcode')).toMatchObject({ code: 0 });
+  stacks.cloud.writeText('infra.yaml', LASTING);
+  expect((await stacks.run('plan --stack pr-1')).output).toMatch(/deletionProtectionEnabled\W+false\W+true/);
+  await stacks.confirm('apply --stack pr-1');
+  rmSync(join(stacks.cloud.folder, '.infra'), { recursive: true });
+  stacks.cloud.writeText('infra.yaml', STACKS);
+  const { steps } = await stacks.json('plan --stack pr-2');
+  expect(steps.find((step: { address: string }) => step.address === 'db/instance').change).toBe('none');
+});
+
+describe("a preview leaves another stack's resource alone", () => {
+  const deleting = {
+    step: 'gone',
+    action: 'google.pubsub.topics.delete',
+    input: { name: 'projects/acme-dev/topics/shared' },
+  };
+  const withTopicOfProd = rewinding(async () => {
+    const stacks = await openStacks();
+    stacks.write([topic('shared')]);
+    await stacks.confirm('apply --stack prod');
+    return stacks;
+  });
+
+  test.each([
+    ['an update', topic('shared'), 'apply --stack pr-1'],
+    ['a take-over', topic('shared'), 'apply --stack pr-1 --take-over prod'],
+    ['an adoption', topic('shared'), 'adopt --stack pr-1 --take-over prod'],
+    ['a replacement', topic('shared'), 'apply --stack pr-1 --replace topic'],
+    ['a delete step', deleting, 'apply --stack pr-1 --take-over prod'],
+    ['a destroy', topic('shared'), 'destroy app.yaml --stack pr-1 --take-over prod'],
+  ])('in %s', async (_case, step, line) => {
+    const stacks = await withTopicOfProd();
+    stacks.write([step]);
+    expect(await expectNoWrite(stacks, line, 5)).toContain('NOT_OURS');
+    expect((await stacks.json('log owned --stack prod')).owned).toHaveLength(1);
+  });
+
+  test('and the plan of its delete step offers no take-over', async () => {
+    const stacks = await withTopicOfProd();
+    stacks.write([deleting]);
+    const [{ code, hint }] = (await stacks.json('plan --stack pr-1')).steps[0].diagnostics;
+    expect([code, hint]).toEqual(['NOT_OURS', expect.not.stringContaining('--take-over')]);
+  });
+
+  test.each([
+    ['prod', 'pr-1', 5],
+    ['pr-1', 'prod', 0],
+  ])('when %s and then %s declare it alike', async (first, second, code) => {
+    const stacks = await openStacks();
+    stacks.write([bucket('acme-shared')]);
+    await stacks.confirm(`apply --stack ${first} --set project=acme-dev`);
+    await stacks.confirm(`apply --stack ${second} --set project=acme-dev`, code);
+    await expectNoWrite(stacks, 'destroy --stack pr-1 --include-found', 0);
+    expect((await stacks.json('log owned --stack pr-1')).owned).toEqual([]);
+    await expectNoWrite(stacks, 'destroy --stack prod --set project=acme-dev', 2);
+  });
+
+  test.each(['destroy --stack pr-1', 'destroy app.yaml --stack pr-1'])(
+    "inside the preview's bucket: %s",
+    async (line) => {
+      const stacks = await filled();
+      const input = { bucket: 'acme-pr-1', name: 'of-prod.txt', content: 'x' };
+      stacks.write([{ step: 'object', action: 'google.storage.buckets.objects.ensure', input }], {}, 'prod.yaml');
+      await stacks.confirm('apply prod.yaml --stack prod');
+      stacks.cloud.resetRequests();
+      const { digest } = await stacks.json(line);
+      expect((await stacks.run(`${line} --confirm ${digest}`)).output).toContain('of-prod.txt');
+      expect(stacks.cloud.writes).toEqual([]);
+    },
+  );
+});
+
+describe('two previews that declare the same', () => {
+  test('bucket: the second is refused, so the first still deletes it', async () => {
+    const stacks = await openStacks();
+    stacks.write([bucket('acme-shared')]);
+    await stacks.confirm('apply --stack pr-1');
+    expect(await expectNoWrite(stacks, 'apply --stack pr-2', 5)).toContain('NOT_OURS');
+    expect(await stacks.confirm('destroy --stack pr-1')).toContain('1 deleted');
+    expect((await stacks.json('log owned')).owned).toEqual([]);
+  });
+
+  test('bucket, which no stack made, both find it', async () => {
+    const stacks = await filled();
+    rmSync(join(stacks.cloud.folder, '.infra'), { recursive: true });
+    stacks.write([bucket('acme-pr-1')]);
+    for (const stack of ['pr-1', 'pr-2']) await expectNoWrite(stacks, `apply --stack ${stack}`, 0);
+  });
+
+  test('API and grant share them, and the last one removes them', async () => {
+    const stacks = await openStacks();
+    const step = (name: string, action: string, input: object) => ({
+      step: name,
+      action: `google.${action}`,
+      input: { project_id: 'acme-dev', ...input },
+    });
+    const grant = { role: 'roles/logging.viewer', member: 'group:team@acme.example' };
+    stacks.write([
+      step('api', 'serviceusage.services.enable', { service_name: 'run.googleapis.com' }),
+      step('grant', 'cloudresourcemanager.projects.iam.ensure_binding', grant),
+    ]);
+    for (const stack of ['pr-1', 'pr-2']) await stacks.confirm(`apply --stack ${stack}`);
+    await expectNoWrite(stacks, 'destroy --stack pr-1', 0);
+    expect(await stacks.confirm('destroy --stack pr-2')).toContain('2 deleted');
+  });
+});
+
+describe('a destroy from the log', () => {
+  test('needs none of the inputs that the branch had', async () => {
+    const stacks = await openStacks();
+    stacks.write([topic('{{ workload.branch }}')], {
+      inputs: { project: { type: 'string' }, branch: { type: 'string' } },
+    });
+    await stacks.confirm('apply --stack pr-1 --set branch=login');
+    expect(await stacks.confirm('destroy --stack pr-1')).toContain('1 deleted');
+    await expectNoWrite(stacks, 'destroy --stack pr-1', 0);
+  });
+
+  test('deletes a resource whose create was never recorded', async () => {
+    const stacks = await openStacks();
+    stacks.write([topic('events')]);
+    await stacks.confirm('apply --stack pr-1');
+    stacks.cutAfterCreateIntent();
+    expect(await stacks.confirm('destroy --stack pr-1')).toContain('1 deleted');
+  });
+
+  test('goes on under its digest after a failure', async () => {
+    const stacks = await openStacks();
+    stacks.write([topic('events'), bucket()]);
+    await stacks.confirm('apply --stack pr-1');
+    await stacks.upload('acme-pr-1', 'held.csv');
+    const body = { error: { code: 403, message: 'The object is under a hold.' } };
+    stacks.cloud.emulator.addFault({
+      method: 'DELETE',
+      path: '/storage/v1/b/acme-pr-1/o/held.csv',
+      times: 1,
+      action: { kind: 'respond', status: 403, body },
+    });
+    const line = `destroy --stack pr-1 --confirm ${(await stacks.json('destroy --stack pr-1')).digest}`;
+    expect((await stacks.run(line)).output).toContain('under a hold');
+    expect(await stacks.run(line)).toMatchObject(ended(0, '1 deleted'));
+  });
+});
+
+describe('a bucket that has left the playbook', () => {
+  test.each([
+    ['is disposable in every report', {}, STACKS, false],
+    ['stays protected under protect: true', { protect: true }, STACKS, true],
+    ['is protected once the stack lasts', {}, LASTING, true],
+  ])('%s', async (_case, keys, config, isProtected) => {
+    const stacks = await withFilledBucket(keys);
+    stacks.cloud.writeText('infra.yaml', config);
+    stacks.write([topic('events')]);
+    const listed = [{ protected: isProtected }];
+    expect((await stacks.json('orphans --stack pr-1')).orphans).toMatchObject(listed);
+    expect((await stacks.json('log owned')).owned).toMatchObject(listed);
+    expect((await stacks.json('drift --stack pr-1')).undeclared).toMatchObject(listed);
+  });
+
+  test('is emptied and deleted by the clean-up that orphans writes', async () => {
+    const stacks = await filled();
+    stacks.write([topic('events')]);
+    await stacks.run('orphans --stack pr-1 --plan-destroy clean-up.yaml');
+    expect(await stacks.confirm('apply clean-up.yaml')).toContain('1 deleted');
+  });
+});

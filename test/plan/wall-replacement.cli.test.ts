@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import { google } from '../support/cloud/playbooks.ts';
+import { openStacks } from '../support/cloud/stacks.ts';
+
+function bucketIn(location: string) {
+  const { step, tool } = google('files', 'storage.buckets.ensure', {
+    name: 'acme-files',
+    project: 'acme-dev',
+    location,
+  });
+  return { step, tool: { ...(tool as object), protect: false } };
+}
+
+it("the hint for replacing another stack's resource leads past the edit that blocks the take-over", async () => {
+  const stacks = await openStacks();
+  stacks.write([bucketIn('EU')]);
+  for (const stack of ['prod', 'dev']) await stacks.confirm(`apply --stack ${stack}`);
+  stacks.write([bucketIn('US')]);
+  const { output } = await stacks.run('plan --stack prod --replace files');
+  expect(output).toContain("--take-over for each such stack first, with the step's fields as they are live");
+
+  stacks.write([bucketIn('EU')]);
+  await stacks.confirm('apply --stack prod --take-over dev');
+  stacks.write([bucketIn('US')]);
+  expect(await stacks.confirm('apply --stack prod --replace files')).toContain('files replaced');
+});

@@ -1,0 +1,58 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+import { planSchema } from '../support/cloud/contract.ts';
+import { runInfra } from '../support/program/cli-host.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+
+const pageOf = (name: string) => readFileSync(new URL(`../../docs/reference/${name}`, import.meta.url), 'utf8');
+const PAGE = pageOf('playbook.md');
+
+/** A block that starts with a file name is that file. Steps continue org.yaml's workflow; other keys go to its root. */
+function filesOfPage(): ReadonlyMap<string, string> {
+  const files = new Map<string, string>();
+  for (const [, block = ''] of PAGE.matchAll(/```yaml\n(.*?)```/gs)) {
+    const [name, playbook] = [/^# (\S+)\n/.exec(block)?.[1], files.get('org.yaml')];
+    if (name !== undefined) files.set(name, block);
+    else files.set('org.yaml', block.startsWith('- ') ? playbook + block.replace(/^(?=.)/gm, '  ') : block + playbook);
+  }
+  return files;
+}
+
+test('the examples of docs/reference/playbook.md plan with the addresses that they name, and apply', async () => {
+  const cwd = temporaryFolder();
+  for (const [name, text] of filesOfPage()) {
+    mkdirSync(dirname(join(cwd, name)), { recursive: true });
+    writeFileSync(join(cwd, name), text, { mode: 0o600 });
+  }
+  const run = async (...argv: string[]) => {
+    const { code, stdout, stderr } = await runInfra(argv, {
+      cwd,
+      home: cwd,
+      env: { CI_COMMIT_SHA: 'abc', OTHER: 'x' },
+    });
+    expect(code, stdout + stderr).toBe(0);
+    return stdout;
+  };
+  const plan = planSchema.parse(JSON.parse(await run('plan', 'org.yaml', '--emulator', '--format', 'json')));
+  const named = [...PAGE.matchAll(/- step: \w+ # (.*)/g)].flatMap(([, list = '']) => list.split(', '));
+  expect(plan.steps.map(({ address }) => address)).toEqual(expect.arrayContaining(named));
+  expect(plan.summary.create).toBe(35);
+  expect(await run('console', 'org.yaml', 'env')).toBe('{"CI_COMMIT_SHA":"abc"}\n');
+  await run('fmt', 'org.yaml');
+  await run('apply', 'org.yaml', '--emulator', '--confirm', plan.digest ?? '');
+  await run('plan', 'org.yaml', '--emulator', '--detailed-exitcode');
+});
+
+test('the examples of docs/reference/short-form.md plan the full names in their comments', async () => {
+  const page = pageOf('short-form.md');
+  const [playbook, ...steps] = [...page.matchAll(/```yaml\n(.*?)```/gs)].map(([, block = '']) => block);
+  const cwd = temporaryFolder();
+  writeFileSync(join(cwd, 'shop.yaml'), playbook + steps.join('').replace(/^(?=.)/gm, '  '));
+  const { code, stdout } = await runInfra(['plan', 'shop.yaml', '--emulator', '--format', 'json'], { cwd, home: cwd });
+  expect(code, stdout).toBe(0);
+  const planned = planSchema.parse(JSON.parse(stdout)).steps.map(({ address, urn }) => [address, urn?.split(':')[3]]);
+  const named = [...page.matchAll(/- step: (\w+) # (.*)/g)].map(([, address, name]) => [address, name]);
+  expect(named).not.toEqual([]);
+  expect(planned).toEqual(expect.arrayContaining(named));
+});

@@ -1,0 +1,135 @@
+import { readdirSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { expectExit, ORG, stepAt } from '../../../../support/cloud/google.ts';
+import { folder, google } from '../../../../support/cloud/playbooks.ts';
+import { applySteps, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
+
+const topic = (fields = {}, tool = {}) =>
+  google('it', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/audit`, ...fields }, tool);
+const database = (rootPassword: string, tool = {}) =>
+  google('it', 'sqladmin.instances.ensure', { name: `${PROJECT}/instances/db`, rootPassword }, tool);
+
+it.each([
+  ['lables:', 'did you mean "labels"', topic({ lables: { a: 'b' } })],
+  ['encodng:', 'did you mean "encoding"', topic({ schemaSettings: { encodng: 'JSON' } })],
+  ['encoding:', 'did you mean "JSON"', topic({ schemaSettings: { encoding: 'JSN' } })],
+  ['state:', 'output only', topic({ state: 'ACTIVE' })],
+  ['labels:', 'must be a map', topic({ labels: 'a' })],
+  ['messageRetentionDuration:', 'such as 86400s', topic({ messageRetentionDuration: '1d' })],
+  ['name:', 'projects/{project}/topics/{topic}', topic({ name: `${PROJECT}/topic/audit` })],
+  ['name:', 'is not a name', topic({ name: `${PROJECT}/topics/..` })],
+  ['name:', 'wildcard', topic({ name: 'projects/-/topics/audit' })],
+  ['version:', 'beside "input"', topic({ version: 'v1' })],
+  ['version:', 'must be one of v1', topic({}, { version: 'v9' })],
+  ['force:', 'option "force"', topic({}, { options: { force: true } })],
+  ['- lables', 'did you mean "labels"', topic({}, { create_only: ['lables'] })],
+  [
+    '- messageTransforms',
+    'write messageTransforms.disabled',
+    topic({}, { create_only: ['messageTransforms[0].disabled'] }),
+  ],
+  ['name:', 'needs "project"', google('it', 'storage.buckets.ensure', { name: 'b/logs' })],
+  ['rootPassword:', 'must come from the environment', database('in-plain-text')],
+  ['action:', 'did you mean "google.pubsub.topics.ensure"', google('it', 'pubsub.topic.ensure', {})],
+  ['version:', 'takes no "version"', folder('it', { parent: ORG, display_name: 'team' }, { version: 'v1' })],
+])('refuses a mistake offline, at the line of `%s`: %s', async (line, message, step) => {
+  const cloud = await openProject();
+  cloud.write({ steps: [step] });
+  const { failure } = await cloud.fail(['plan', 'playbook.yaml', '--offline']);
+  expect(failure.diagnostics.map(({ detail, hint }) => `${detail} ${hint}`)).toEqual([
+    expect.stringContaining(message),
+  ]);
+  expect(cloud.readText('playbook.yaml').split('\n')[(failure.diagnostics[0]?.source?.line ?? 0) - 1]).toContain(line);
+});
+
+it.each([
+  ['dns.managedZones', 'projects/p1/managedZones/z', {}, 'dns.googleapis.com/dns/v1/projects/p1/managedZones'],
+  [
+    'compute.sslPolicies',
+    'projects/p1/regions/r/sslPolicies/s',
+    { version: 'beta' },
+    'compute.googleapis.com/compute/beta/projects/p1/regions/r/sslPolicies',
+  ],
+  [
+    'osconfig.guestPolicies',
+    'projects/p1/guestPolicies/g',
+    {},
+    'osconfig.googleapis.com/v1beta/projects/p1/guestPolicies?guestPolicyId=g',
+  ],
+  [
+    'aiplatform.featurestores',
+    'projects/p1/locations/us-east1/featurestores/f',
+    { options: { force: true } },
+    'us-east1-aiplatform.googleapis.com/v1/projects/p1/locations/us-east1/featurestores?featurestoreId=f',
+  ],
+  ['storage.buckets', 'b/logs', { options: { project: 'p1' } }, 'storage.googleapis.com/storage/v1/b?project=p1'],
+])('chooses the host, version and options of %s', async (kind, name, tool, url) => {
+  const cloud = await openProject();
+  cloud.write({ steps: [google('it', `${kind}.ensure`, { name }, tool)], defaults: { endpoint: undefined } });
+  expect(stepAt((await cloud.plan('--offline')).plan, 'it').would_call).toMatchObject([{ url: `https://${url}` }]);
+});
+
+it('sends a create_only field once and never compares it', async () => {
+  const cloud = await openProject();
+  const step = (messageRetentionDuration: string) =>
+    topic({ messageRetentionDuration }, { create_only: ['messageRetentionDuration'] });
+  expect((await applySteps(cloud, [step('600s')])).writes).toMatchObject([
+    { body: { messageRetentionDuration: '600s' } },
+  ]);
+  expect((await applySteps(cloud, [step('900s')])).writes).toEqual([]);
+});
+
+it.each([
+  ['rootPassword', (tool: object) => database('{{ env.DB }}', tool), ['hunter-1', 'hunter-3']],
+  [
+    'httpTarget.headers.Authorization',
+    (tool: object) =>
+      google(
+        'it',
+        'cloudscheduler.jobs.ensure',
+        { name: `${PROJECT}/locations/eu/jobs/j`, httpTarget: { headers: { Authorization: 'Bearer {{ env.DB }}' } } },
+        { ...tool },
+      ),
+    // Google answers a header, so a new value is seen without a new revision.
+    ['hunter-1', 'hunter-2', 'hunter-3'],
+  ],
+])('sends %s on create and for a new revision, but never shows, stores or digests it', async (path, step, sent) => {
+  const cloud = await openProject();
+  cloud.writeText('infra/config.yaml', 'expose_env: [DB]\n');
+  const outputs: string[] = [];
+  const run = async (secret: string, verb: string, ...flags: string[]) => {
+    const ended = await cloud.run([verb, 'playbook.yaml', '--format', 'json', ...flags], {
+      DB: secret,
+      XDG_CONFIG_HOME: cloud.folder,
+    });
+    expectExit(ended, 0);
+    outputs.push(ended.stdout, ended.stderr);
+    return JSON.parse(ended.stdout);
+  };
+  const applyWithSecret = async (secret: string, revision: number) => {
+    cloud.write({ steps: [step({ revision })], defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
+    await run(secret, 'apply', '--confirm', (await run('hunter-at-plan', 'plan')).digest);
+  };
+  await applyWithSecret('hunter-1', 1);
+  await applyWithSecret('hunter-2', 1);
+  await applyWithSecret('hunter-3', 2);
+  await run('hunter-3', 'drift');
+  expect(JSON.stringify(cloud.emulator.requests).match(/hunter-\w+/g)).toEqual(sent);
+  expect(outputs[0]).toContain(`${path}: write-only, not compared`);
+  const files = readdirSync(cloud.folder, { recursive: true, encoding: 'utf8' }).filter((file) =>
+    /\.jsonl?$/.test(file),
+  );
+  expect([...outputs, ...files.map((file) => cloud.readText(file))].join()).not.toContain('hunter');
+});
+
+it('compares and records a field that only sounds like a secret', async () => {
+  const cloud = await openProject();
+  const step = (allowCredentials: boolean) =>
+    google('it', 'compute.urlMaps.ensure', {
+      name: `${PROJECT}/global/urlMaps/site`,
+      defaultRouteAction: { corsPolicy: { allowCredentials } },
+    });
+  await applySteps(cloud, [step(true)]);
+  expect(stepAt((await cloud.plan()).plan, 'it').record).toBeNull();
+  expect((await applySteps(cloud, [step(false)])).writes).toHaveLength(1);
+});

@@ -1,0 +1,96 @@
+import { expect, test } from 'vitest';
+import type { JsonObject } from '../../../../src/core/values/value.ts';
+import { GENERIC_KINDS } from '../../../../src/providers/google/actions.ts';
+import { WHY } from '../../../../src/providers/google/definition/terraform-attributes.ts';
+import { Resource } from '../../../../src/providers/google/generic/model/resource.ts';
+import { importedFields } from '../../../../src/providers/google/inventory/generic-steps.ts';
+import { meansFalse } from '../../../../src/providers/google/terraform/unasked.ts';
+import { FOLDER, IMAGE } from '../../../support/cloud/yandex.ts';
+import { project, resource, run, state, translate } from '../../../support/scenes/terraform.ts';
+
+const location = 'europe-west1';
+const one = (type: string, values: object) =>
+  translate(state(resource(`${type}.it`, { project, name: 'x', ...values })));
+
+function imported(kind: string, live: JsonObject, type = '') {
+  const collection = GENERIC_KINDS.named(kind)?.api.collections()[0];
+  if (collection === undefined) throw new Error(`no kind ${kind}`);
+  const list = new Resource(collection, { name: collection.pattern.replaceAll('*', 'p') });
+  return importedFields(kind, live, list, meansFalse(type));
+}
+
+test.each<[string, JsonObject, JsonObject]>([
+  [
+    'sqladmin.instances',
+    { state: 'RUNNABLE', settings: { tier: 't', settingsVersion: '3' } },
+    { settings: { tier: 't' } },
+  ],
+  ['tpu.nodes', { health: 'HEALTHY', metadata: { health: 'mine' } }, { metadata: { health: 'mine' } }],
+  ['dataproc.batches', { labels: { team: 'a', 'goog-dataproc-batch-uuid': 'u' } }, { labels: { team: 'a' } }],
+  ['container.clusters', { maintenancePolicy: { resourceVersion: 'e3b0' }, conditions: [{ message: 'm' }] }, {}],
+  ['monitoring.notificationChannels', { type: 'sms', mutationRecords: [{ mutatedBy: 'a' }] }, { type: 'sms' }],
+  ['composer.environments', { state: 'RUNNING' }, {}],
+  ['cloudscheduler.jobs', { state: 'PAUSED' }, { state: 'PAUSED' }],
+])('an import of %s leaves out what Google alone sets', (kind, live, fields) => {
+  expect(imported(kind, live)).toEqual(fields);
+});
+
+test('a live false stays where a new resource would get true', () => {
+  const cdnPolicy = { cacheKeyPolicy: { includeHost: false } };
+  const live = { enableCDN: false, cdnPolicy };
+  expect(imported('compute.backendServices', live, 'compute_backend_service')).toEqual({ cdnPolicy });
+});
+
+test("a state's health and generated labels are not declared, and hold no step", async () => {
+  const labels = { team: 'data', 'goog-dataproc-cluster-uuid': 'u' };
+  const { inputs, held } = await one('tpu_v2_vm', {
+    id: `projects/${project}/locations/${location}-b/nodes/x`,
+    zone: `${location}-b`,
+    health: 'TIMEOUT',
+    labels,
+  });
+  expect([inputs['it'], held]).toEqual([{ name: expect.any(String), labels: { team: 'data' } }, []]);
+});
+
+test("a zero that Google tells from no value holds its step, as a state can't say whether it was set", async () => {
+  const pool = {
+    network_config: [{ enable_private_nodes: false, pod_range: 'pods' }],
+    node_config: [{ flex_start: false }],
+  };
+  const { held, leftOut } = await one('container_node_pool', { location, cluster: 'main', ...pool });
+  expect(held).toEqual(['it']);
+  expect(leftOut[WHY.zero]).toEqual(['google_container_node_pool.it: network_config.enable_private_nodes']);
+});
+
+test.each([
+  [
+    'cloud_run_v2_service',
+    { scaling: [{ scaling_mode: 'MANUAL', manual_instance_count: 0 }] },
+    '"manualInstanceCount":0',
+  ],
+  [
+    'alloydb_cluster',
+    { name: null, cluster_id: 'x', automated_backup_policy: [{ enabled: false, location }] },
+    '"enabled":false',
+  ],
+])('a state of %s keeps the zero of %j', async (type, values, written) => {
+  const { inputs, held } = await one(type, { location, ...values });
+  expect([JSON.stringify(inputs['it']), held]).toEqual([expect.stringContaining(written), []]);
+});
+
+test('a webhook in a state becomes a variable', async () => {
+  const { text, held } = await one('cloud_scheduler_job', {
+    region: location,
+    http_target: [{ uri: 'https://hooks.example/in/canary' }],
+  });
+  expect([text, held]).toEqual([expect.stringContaining('{{ env.IT_URI'), ['it']]);
+});
+
+test("a Yandex disk's description is declared, and holds nothing", async () => {
+  const values = { id: 'fhm00000000000000001', folder_id: FOLDER, name: 'boot', zone: 'ru-central1-a', size: 20 };
+  const attributes = { ...values, type: 'network-hdd', image_id: IMAGE, description: 'Do not resize' };
+  const disk = { mode: 'managed', type: 'yandex_compute_disk', name: 'it', instances: [{ attributes }] };
+  const { stdout } = await run(JSON.stringify({ version: 4, resources: [disk] }), '--stack', 'prod');
+  expect(stdout).toContain('description: Do not resize');
+  expect(stdout).not.toContain('dry_run');
+});

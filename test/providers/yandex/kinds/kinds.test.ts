@@ -1,0 +1,34 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { ALL_KINDS } from '../../../../src/providers/yandex/actions.ts';
+
+const SOURCE = new URL('../../../../src/providers/yandex/', import.meta.url);
+
+test('each file in kinds/ exports the kind of its name, and nothing else', () => {
+  const files = ALL_KINDS.map(({ kind }) => `${kind.replaceAll('_', '-')}.ts`);
+  expect(files.sort()).toEqual(readdirSync(new URL('kinds', SOURCE)).sort());
+});
+
+test("no file outside kinds/ imports or names a kind, except the tables of Terraform's types", () => {
+  const mention = new RegExp(`kinds/[a-z]|'(${ALL_KINDS.map(({ kind }) => kind).join('|')})'`);
+  const others = readdirSync(SOURCE, { recursive: true, encoding: 'utf8' }).filter(
+    (file) =>
+      file.endsWith('.ts') &&
+      !file.startsWith('kinds/') &&
+      !/^import\/terraform-(rows|services|children)\.ts$/.test(file),
+  );
+  // These name an input, a sort of finding, and the commands of services that have no kind.
+  const codeOf = (file: string) =>
+    readFileSync(new URL(file, SOURCE), 'utf8').replace(
+      /(reference\(|itemNaming\('\w+', )'\w+'|about === '\w+'|command: \[.*?\]/g,
+      '',
+    );
+  expect(others.filter((file) => mention.test(codeOf(file)))).toEqual([]);
+});
+
+test.each(ALL_KINDS)('$kind is imported after its dependencies, and deleted before them', ({ order, dependencies }) => {
+  for (const { kind } of dependencies) {
+    expect(order.import).toBeGreaterThan(kind.order.import);
+    expect(order.delete).toBeLessThan(kind.order.delete);
+  }
+});

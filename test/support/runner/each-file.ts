@@ -1,0 +1,10 @@
+// Runs anew for every test file, also where files share a process and their modules.
+import fc from 'fast-check';
+import { afterAll, vi } from 'vitest';
+import { closeOpened } from '../opened.ts';
+
+// A run tries the same cases each time, so that a change alone decides whether it passes.
+fc.configureGlobal({ seed: Number(process.env['INFRA_TEST_SEED'] ?? 1) });
+
+afterAll(closeOpened);
+afterAll(() => void vi.useRealTimers());

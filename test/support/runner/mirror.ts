@@ -1,0 +1,42 @@
+// `test` mirrors `src`; see docs/maintainers/tests.md.
+import { execFileSync } from 'node:child_process';
+import { posix } from 'node:path';
+import { TEST_FILES } from './parts.ts';
+
+/** A command has one name in all of these layers. */
+const COMMAND = /^(?:src|test)\/(?:cli\/commands|library\/methods|verbs|views\/model\/verbs)\/([a-z]+)[./-]/;
+
+/** The test files of a source file, a test's helper or a page of the manual. */
+export function testsOf(path: string): readonly string[] {
+  if (path.endsWith('.test.ts')) return TEST_FILES.filter((file) => file === path);
+  if (/^(docs\/|README\.md$)/.test(path)) return testsIn('test/whole-product/manual');
+  if (!/^(src|test)\//.test(path)) return [];
+  const command = COMMAND.exec(path)?.[1];
+  const ofCommand = TEST_FILES.filter((file) => command !== undefined && COMMAND.exec(file)?.[1] === command);
+  return ofCommand.length > 0 ? ofCommand : testsAtOrAbove(posix.dirname(path).replace(/^src/, 'test'));
+}
+
+function testsAtOrAbove(folder: string): readonly string[] {
+  const found = testsIn(folder);
+  if (found.length > 0 || folder === 'test') return found;
+  const parent = posix.dirname(folder);
+  return parent === 'test' ? TEST_FILES.filter((file) => file.startsWith(`${folder}/`)) : testsAtOrAbove(parent);
+}
+
+function testsIn(folder: string): readonly string[] {
+  return TEST_FILES.filter((file) => posix.dirname(file) === folder);
+}
+
+/** The files that differ from the branch's upstream, or from HEAD if it has none. Untracked files count. */
+export function changedFiles(cwd = process.cwd()): readonly string[] {
+  const git = (...words: string[]) => execFileSync('git', words, { cwd, encoding: 'utf8', stdio: 'pipe' });
+  let base = 'HEAD';
+  try {
+    base = git('merge-base', 'HEAD', '@{upstream}').trim();
+  } catch {
+    // The branch has no upstream.
+  }
+  const names =
+    git('diff', '--name-only', '--no-renames', '-z', base) + git('ls-files', '--others', '--exclude-standard', '-z');
+  return names.split('\0').filter((name) => name !== '');
+}

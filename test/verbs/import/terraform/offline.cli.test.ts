@@ -1,0 +1,226 @@
+import { describe, expect, test } from 'vitest';
+import { WHY } from '../../../../src/providers/google/definition/terraform-attributes.ts';
+import { expectExit, ORG, openCloudInside } from '../../../support/cloud/google.ts';
+import { FOLDER, fixture, plan, project, resource, run, state, translate } from '../../../support/scenes/terraform.ts';
+
+describe('the fixture', () => {
+  test('applies in an empty organisation and then plans without a change', async () => {
+    const { playbook } = await translate(fixture('state.json'));
+    const cloud = await openCloudInside();
+    cloud.writeText(
+      'playbook.yaml',
+      JSON.stringify({ ...playbook, defaults: { ...cloud.defaults, poll: { interval_ms: 1 } } }),
+    );
+    const { report } = await cloud.converge();
+    expect(new Set(report.steps.map(({ outcome }) => outcome))).toEqual(new Set(['changed', 'held']));
+    const { steps, undeclared } = (await cloud.plan()).plan;
+    expect(undeclared).toEqual([]);
+    expect(steps).toHaveLength(79);
+    expect(steps.filter(({ change }) => change !== 'none').map(({ held }) => held)).toEqual(['dry_run', 'dry_run']);
+  });
+
+  test('keeps names and references, and lists the rest', async () => {
+    const { playbook, inputs, leftOut } = await translate(fixture('state.json'));
+    expect(JSON.stringify(playbook)).not.toMatch(/8800\d\d|731000/);
+    expect(inputs).toMatchObject({
+      app: {
+        parent: '{{ steps.folder_env[iter.each].resource.name }}',
+        labels: { env: '{{ iter.each }}', owner: 'platform' },
+      },
+      sink: { member: '{{ steps.logging_organization_sink_audit.resource.writerIdentity }}' },
+      net_ssh: { priority: 0, allowed: [{ IPProtocol: 'tcp', ports: ['22'] }] },
+      keys: { spec: { rules: [{ enforce: false }] } },
+      locations: { spec: { rules: [{ values: { allowedValues: ['in:eu-locations'] } }] } },
+    });
+    expect(inputs['storage_bucket_audit']?.['lifecycle']).toEqual({
+      rule: [{ action: { type: 'Delete' }, condition: { age: 400, isLive: false } }],
+    });
+    expect(playbook.workflow.flatMap((step) => step.depends_on ?? [])).toEqual(['storage_bucket_audit', 'agent']);
+    expect(leftOut).toEqual({
+      [WHY.foreign]: ['random_password.db'],
+      [WHY.data]: ['data.google_organization.this'],
+      [WHY.secret]: [expect.stringContaining('account_key.deployer')],
+      [WHY.sensitive]: [expect.stringContaining('secret_version.db'), expect.stringContaining('siem: pushConfig')],
+    });
+  });
+
+  test('gives the same steps from its first plan, except for names that the plan lacks', async () => {
+    const {
+      office: _,
+      access_context_manager_service_perimeter_core: __,
+      ...expected
+    } = (await translate(fixture('state.json'))).inputs;
+    const { inputs, leftOut } = await translate(fixture('plan.json'));
+    expect(inputs).toEqual(expected);
+    expect(leftOut[WHY.incomplete]).toHaveLength(2);
+  });
+});
+
+describe('the file', () => {
+  test.each(['utf8', 'utf16le'] as const)('may be %s with a BOM', async (encoding) => {
+    const { inputs } = await translate(Buffer.from(`\ufeff${JSON.stringify(state())}`, encoding));
+    expect(inputs).toEqual({ top: { parent: ORG, display_name: 'top' } });
+  });
+
+  test.each([
+    ['not of version 4', '{"version":3,"modules":[]}'],
+    ['encrypted', '{"lineage":"x","encrypted_data":"canary"}'],
+    ['tf.json', Buffer.from('504b0304140008000800ffc3', 'hex')],
+    ['not valid JSON', '{"password": canary}'],
+    ['log of a Terraform run', '{"@level":"info"}\n{"@level":"info"}'],
+    ['neither', '[]'],
+    ['format_version', '{"format_version":"2.0"}'],
+    ['plan that failed', '{"format_version":"1.2","errored":true}'],
+    ['has no resource', '{"format_version":"1.0"}'],
+    ['without an address', JSON.stringify(state({}))],
+  ])('is refused: %s', async (reason, content) => {
+    const ended = await run(content);
+    expectExit(ended, 3);
+    expect(ended.stderr).toContain(reason);
+    expect(ended.stderr).toContain('terraform show -json');
+    expect(ended.stdout + ended.stderr).not.toContain('canary');
+  });
+
+  test('excludes a scope', async () => {
+    expectExit(await run(JSON.stringify(state()), '--from', ORG), 3);
+  });
+});
+
+const GRANT = { project, role: 'roles/browser', member: 'user:ann@acme.example' };
+
+test.each([
+  ['a name', 'pubsub_topic', { name: 'canary', id: `projects/${project}/topics/canary` }, { name: true }],
+  ['a member', 'project_iam_member', { ...GRANT, member: 'user:canary@acme.example' }, { member: true }],
+  [
+    'a condition',
+    'project_iam_member',
+    { ...GRANT, condition: [{ title: 't', expression: 'canary' }] },
+    { condition: [{ expression: true }] },
+  ],
+  ['a source range', 'compute_firewall', { name: 'ssh', source_ranges: ['canary'] }, { source_ranges: [true] }],
+])('a resource is left out if %s is sensitive', async (_, type, values, mask) => {
+  const { inputs, leftOut } = await translate(
+    state(resource(`${type}.x`, { project, ...values }, { sensitive_values: mask })),
+  );
+  expect(Object.keys(inputs)).toEqual(['top']);
+  expect(leftOut[WHY.incomplete]).toEqual([expect.stringContaining('sensitive')]);
+});
+
+test('an unmarked value under a key that is named like a secret is not written', async () => {
+  const labels = { db_password: 'canary', team: 'web' };
+  const { inputs, leftOut } = await translate(state(resource('pubsub_topic.b', { project, name: 'b', labels })));
+  expect(inputs['b']?.['labels']).toEqual({ db_password: '{{ env.B_DB_PASSWORD }}', team: 'web' });
+  expect(leftOut[WHY.sensitive]).toEqual([expect.stringContaining('google_pubsub_topic.b: labels.db_password')]);
+});
+
+test.each([[[{ value: true }]], [true]])('a container stays if its variables are sensitive as %j', async (mask) => {
+  const env = [{ name: 'DSN', value: '{{ env.WEB_DSN_SECRET_VALUE }}' }];
+  const templateOf = (container: object) => [{ containers: [container] }];
+  const template = templateOf({ image: 'app', env: [{ name: 'DSN', value: 'canary-value' }] });
+  const sensitive_values = { template: templateOf({ env: mask }) };
+  const values = { project, name: 'web', location: 'europe-west1', template };
+  const { inputs } = await translate(state(resource('cloud_run_v2_service.web', values, { sensitive_values })));
+  expect(inputs['web']?.['template']).toEqual({ containers: [{ image: 'app', env }] });
+});
+
+test('an unmarked copy of a sensitive value is not written', async () => {
+  const { inputs } = await translate(
+    state(
+      resource('sql_user.a', { password: 'canary-password' }, { sensitive_values: { password: true } }),
+      resource('pubsub_topic.b', { project, name: 'b', labels: { copy: 'x-canary-password', team: 'web' } }),
+    ),
+  );
+  expect(inputs['b']?.['labels']).toEqual({ copy: '{{ env.B_COPY_SECRET_VALUE }}', team: 'web' });
+});
+
+test('steps that a plan would refuse are listed, and ids replace references to them', async () => {
+  const { inputs, leftOut } = await translate(
+    state(
+      resource('folder.bad', { parent: ORG, display_name: '!', name: 'folders/7' }),
+      resource('folder.steps', { parent: 'folders/7', display_name: 'inner' }),
+      resource('folder.twice', FOLDER.values),
+      resource('project_iam_member.one', GRANT),
+      resource('project_iam_binding.all', {
+        project,
+        role: GRANT.role,
+        members: [GRANT.member, 'user:bo@acme.example', 'deleted:user:x@acme.example?uid=1'],
+      }),
+    ),
+  );
+  expect(inputs).toMatchObject({ folder_steps: { parent: 'folders/7' }, all: { members: ['user:bo@acme.example'] } });
+  expect([WHY.refused, WHY.repeated, WHY.invalid].map((why) => leftOut[why]?.length)).toEqual([2, 1, 1]);
+});
+
+test('other types are translated only where the API tables have them', async () => {
+  const name = `projects/${project}/locations/europe-west1/queues/mail`;
+  const { inputs, leftOut } = await translate(
+    state(
+      resource('cloud_tasks_queue.mail', { id: name, location: 'europe-west1', retry_config: [{ max_attempts: 5 }] }),
+      resource('cloud_run_service.web', { project, location: 'europe-west1', name: 'web' }),
+      resource('compute_network_peering_routes_config.x', { id: `projects/${project}/global/networks/n` }),
+    ),
+  );
+  expect(inputs['mail']).toEqual({ name, retryConfig: { maxAttempts: 5 } });
+  expect(leftOut[WHY.noKind]).toHaveLength(1);
+  expect(leftOut[WHY.needsLive]).toEqual(['google_cloud_run_service.web']);
+});
+
+test('a lifecycle rule keeps an age of 0 that is its only condition', async () => {
+  const rule = { action: [{ type: 'Delete' }], condition: [{ age: 0, num_newer_versions: 0, with_state: 'ANY' }] };
+  const { inputs } = await translate(
+    state(resource('storage_bucket.b', { project, name: 'acme-b', lifecycle_rule: [rule] })),
+  );
+  expect(inputs['b']?.['lifecycle']).toEqual({ rule: [{ action: { type: 'Delete' }, condition: { age: 0 } }] });
+});
+
+describe('a plan', () => {
+  const account = resource('service_account.ci', { project, account_id: 'deployer' });
+
+  test.each([
+    ['a local', 'folder', { display_name: 'inner' }, { parent: ['local.parent'] }],
+    ['itself', 'folder', { display_name: 'inner' }, { parent: ['google_folder.x.name'] }],
+    ['text around an id', 'folder', { parent: ORG }, { display_name: ['google_folder.top.id'] }],
+    ['an id in a member', 'project_iam_member', { project, role: GRANT.role }, { member: ['google_folder.top.id'] }],
+    ['an id in its own', 'service_account', { project }, { account_id: ['google_service_account.ci.id'] }],
+  ])('guesses nothing from %s', async (_, type, values, unknown) => {
+    const { leftOut } = await translate(plan(account, resource(`${type}.x`, values, { unknown })));
+    expect(leftOut[WHY.incomplete]).toEqual([expect.stringMatching(/\.x: \w+ is known only after/)]);
+  });
+
+  test('follows for_each over a resource', async () => {
+    const each = {
+      unknown: { parent: ['each.value.name', 'each.value'] },
+      for_each_expression: { references: ['google_folder.team'] },
+    };
+    const teams = ['web', 'ops'].map((index) =>
+      resource(`folder.team["${index}"]`, { parent: ORG, display_name: index }, { index }),
+    );
+    const { inputs } = await translate(
+      plan(...teams, resource('folder.dev["ops"]', { display_name: 'dev' }, { index: 'ops', ...each })),
+    );
+    expect(inputs['dev_ops']?.['parent']).toBe("{{ steps.team['ops'].resource.name }}");
+  });
+
+  test('lists a set of members that it knows only by references, and objects to destroy', async () => {
+    const document = plan(
+      account,
+      resource(
+        'project_iam_binding.x',
+        { project, role: GRANT.role },
+        { unknown: { members: ['google_service_account.ci.email'] } },
+      ),
+    );
+    document.resource_changes.push({ address: 'google_folder.old', change: { after_unknown: {} } });
+    const { inputs, leftOut } = await translate(document);
+    expect(inputs['x']?.['members']).toEqual(['serviceAccount:{{ steps.ci.resource.email }}']);
+    expect(leftOut).toMatchObject({
+      [WHY.inferred]: ['google_project_iam_binding.x: members'],
+      [WHY.leaving]: ['google_folder.old'],
+    });
+  });
+});
+
+test("does not list a subnet's computed id as left out", async () => {
+  const subnet = { project, region: 'europe-west1', name: 'a', network: 'main', subnetwork_id: 123 };
+  expect((await translate(state(resource('compute_subnetwork.a', subnet)))).leftOut).toEqual({});
+});

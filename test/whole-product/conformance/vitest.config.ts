@@ -1,0 +1,18 @@
+import { defineConfig } from 'vitest/config';
+import { constantExports } from '../../support/runner/constant-exports.ts';
+import { WORKER_FLAGS } from '../../support/runner/node-flags.ts';
+
+export default defineConfig({
+  plugins: [constantExports],
+  test: {
+    setupFiles: ['test/support/runner/each-file.ts'],
+    // Generous, because the gate runs these beside other tests.
+    testTimeout: 900_000,
+    hookTimeout: 120_000,
+    execArgv: WORKER_FLAGS,
+    // A new worker would load and optimise the source anew, which takes longer than most of these files.
+    isolate: false,
+    maxWorkers: 1,
+    experimental: { fsModuleCache: true },
+  },
+});

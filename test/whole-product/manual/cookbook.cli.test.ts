@@ -1,0 +1,119 @@
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { complaintsOf, emulatedFolder } from '../../support/cloud/emulated-life.ts';
+import { ACCOUNT, expectExit, ORG } from '../../support/cloud/google.ts';
+import { yamlText } from '../../support/cloud/playbooks.ts';
+import { openRealisticCloud } from '../../support/cloud/realistic.ts';
+import { infraInside } from '../../support/program/cli-host.ts';
+import { ROOT } from '../../support/program/cli-process.ts';
+import { applyInOneRun, SLOW } from '../../support/scenes/realistic.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const FOLDER = join(ROOT, 'docs/cookbook');
+const VARIABLES = { STRIPE_KEY: 'the-first-key' };
+const RECIPES = readdirSync(FOLDER).flatMap((page) =>
+  readFileSync(join(FOLDER, page), 'utf8')
+    .split(/^## /m)
+    .slice(1)
+    .map((section) => ({
+      page,
+      task: section.split('\n')[0],
+      text: /^```yaml\n(.*?)^```/ms.exec(section)?.[1] ?? '',
+      // A further file of a recipe follows its name and a colon.
+      files: [...section.matchAll(/`([\w/]*\.\w+)`:\n\n```\w+\n(.*?)^```/gms)].map(([, name = '', text = '']) => ({
+        name,
+        text,
+      })),
+    })),
+);
+
+test('the cookbook has plain steps for the kinds that people build most', () => {
+  const actions = RECIPES.flatMap(({ text }) => parse(text).workflow.map(({ action }: { action: string }) => action));
+  const kinds = ['sqladmin.instances', 'container.clusters', 'compute.instances', 'cloudfunctions.functions'];
+  expect(actions).toEqual(
+    expect.arrayContaining([...kinds, 'bigquery.datasets'].map((kind) => `google.${kind}.ensure`)),
+  );
+});
+
+test("Google's recipes state their project and place once", () => {
+  const workflows = RECIPES.filter(({ page }) => page === 'google.md').map(({ text }) => text.split('\nworkflow:')[1]);
+  const templates = workflows.join('').match(/\b(workload|infra)\.(project|region|zone|location)\b/g) ?? [];
+  expect(templates.length).toBeLessThanOrEqual(25);
+  expect(workflows.join('')).not.toMatch(/acme-shop|europe-west1/);
+});
+
+test('each fileset of a recipe names an ignore file', () => {
+  const filesets = RECIPES.flatMap(({ text }) => Object.values<object>(parse(text).filesets ?? {}));
+  expect(filesets).not.toEqual([]);
+  expect(filesets.filter((fileset) => !('ignore_file' in fileset))).toEqual([]);
+});
+
+test.each(RECIPES)('$page: $task: applies, plans clean and is destroyed', SLOW, async ({ text, files }) => {
+  const folder = emulatedFolder(VARIABLES);
+  folder.write(text);
+  folder.write('playbooks: [playbook.yaml]\npolicies: [infra/baseline]\n', 'infra.yaml');
+  for (const file of files) folder.write(file.text, file.name);
+  const first = await folder.apply();
+  expect(complaintsOf(first).filter((one) => !one.startsWith('POLICY_EXEMPTED'))).toEqual([]);
+  expectExit(await folder.run('drift'), 0);
+  if ('outputs' in parse(text)) {
+    const printed = await folder.run('output');
+    expectExit(printed, 0);
+    expect(printed.stdout).not.toMatch(/null|unknown/);
+  }
+
+  folder.write(yamlText(withDefaults(text, { protect: false })));
+  await folder.apply();
+  await folder.destroy();
+  const { summary } = JSON.parse((await folder.run('plan', '--format', 'json')).stdout);
+  expect(summary.create + summary.blocked).toBe(first.steps.length);
+});
+
+// `--emulator` assumes the APIs that a step needs, and takes any order. The realistic mode does neither.
+test.each(RECIPES.filter(({ page }) => page === 'google.md'))(
+  '$task: one apply is enough in a project without APIs',
+  SLOW,
+  async ({ text, files }) => {
+    const createsProject = text.includes('cloudresourcemanager.projects.ensure');
+    const projects = createsProject ? [] : [{ projectId: 'acme-shop', parent: ORG, billingAccountName: ACCOUNT }];
+    const cloud = await openRealisticCloud({ seed: { projects } });
+    const withoutVariables = text.replace(/data: "{{ env\.\w+ }}"/, 'generate: {}');
+    cloud.writeText('playbook.yaml', yamlText(withDefaults(withoutVariables, cloud.defaults)));
+    for (const file of files) cloud.writeText(file.name, file.text);
+    await applyInOneRun(cloud);
+  },
+);
+
+test("a third party's key is rotated by its variable and its revision", async () => {
+  const text = RECIPES.find(({ task }) => task?.startsWith('Rotate'))?.text ?? '';
+  const variables = { ...VARIABLES };
+  const folder = emulatedFolder(variables);
+  folder.write(text);
+  await folder.apply();
+  variables.STRIPE_KEY = 'the-second-key';
+  expectExit(await folder.run('plan', '--detailed-exitcode'), 0);
+  folder.write(text.replace('revision: 1', 'revision: 2'));
+  const changed = (await folder.apply()).steps.filter(({ change }) => change !== 'none');
+  expect(changed.map(({ address }) => address)).toEqual(['key', 'service']);
+});
+
+test('the playbook beside the code plans its archive', async () => {
+  const guide = readFileSync(join(ROOT, 'docs/guides/code-and-files.md'), 'utf8');
+  const cwd = temporaryFolder();
+  for (const folder of ['.git', 'infra', 'functions/hello']) mkdirSync(join(cwd, folder), { recursive: true });
+  for (const [, name = '', text = ''] of guide.matchAll(/^```yaml\n# (\S+)\n(.*?)^```/gms))
+    writeFileSync(join(cwd, name), text);
+  for (const name of ['index.js', 'key.json']) writeFileSync(join(cwd, 'functions/hello', name), '');
+  writeFileSync(join(cwd, 'functions/hello/.gitignore'), 'key.json\n');
+  const planned = await infraInside(['plan', '--stack', 'app', '--emulator'], { cwd: join(cwd, 'functions/hello') });
+  expectExit(planned, 0);
+  expect(planned.stdout).toContain('hello.zip');
+  expect(planned.stdout).not.toContain('key.json');
+});
+
+function withDefaults(text: string, defaults: object) {
+  const playbook = parse(text);
+  return { ...playbook, defaults: { ...playbook.defaults, ...defaults } };
+}

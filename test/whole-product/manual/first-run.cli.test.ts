@@ -1,0 +1,122 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { ACCOUNT, ACCOUNT_ID } from '../../support/cloud/google.ts';
+import { digestIn } from '../../support/program/quoted-output.ts';
+import { PERSON, signIn } from '../../support/scenes/personal-login.ts';
+import { stateOf, stored } from '../../support/scenes/terraform-states.ts';
+
+const README = readFileSync(new URL('../../../README.md', import.meta.url), 'utf8');
+const [SIGN_IN = '', WITH_TERRAFORM = '', BY_HAND = ''] =
+  /## A first run(.*?)\n## /s.exec(README)?.[1]?.split('\n### ') ?? [];
+const commandsIn = (text: string) => [...text.matchAll(/^infra (.*?) *(?:#.*)?$/gm)].map(([, command = '']) => command);
+const bindingsIn = (text: string) => text.match(/roles\/[\w.]+/g)?.map((role) => ({ role, members: [PERSON] })) ?? [];
+const COMMANDS = commandsIn(BY_HAND);
+const TOPIC = '/v1/projects/acme-shop/topics/orders';
+const SERVICES = '/v2/projects/acme-shop/locations/europe-west1/services';
+
+const bindings = bindingsIn(SIGN_IN);
+const services = ['pubsub.googleapis.com', 'run.googleapis.com'];
+const seed = {
+  organizations: [],
+  billingAccounts: [{ id: ACCOUNT_ID }],
+  projects: [{ projectId: 'acme-shop', billingAccountName: ACCOUNT, defaultApis: true, services }],
+  policies: [{ resource: 'projects/acme-shop', policy: { bindings } }],
+};
+
+test.each([
+  { who: 'only the roles that it names', permissions: [] },
+  { who: 'every permission', permissions: '*' as const },
+])("with $who, the README's first run names a change's author, and sends no write", async ({ permissions }) => {
+  const quotaProject = /set-quota-project (\S+)/.exec(SIGN_IN)?.[1];
+  const { cloud, run, calls, writes } = await signIn({ seed, quotaProject, permissions });
+  await cloud.outOfBand('PUT', TOPIC, { labels: { team: 'shop' } }, 'pubsub');
+  await cloud.outOfBand('POST', `${SERVICES}?serviceId=web`, { template: { containers: [{ image: 'web' }] } }, 'run');
+  const policy = { bindings: [{ role: 'roles/run.invoker', members: ['user:ann@example.com'] }] };
+  await cloud.outOfBand('POST', `${SERVICES}/web:setIamPolicy`, { policy }, 'run');
+  cloud.clock.advance(600_000);
+  let digest = '';
+  for (const command of COMMANDS.slice(0, -1)) {
+    const { code, stdout, stderr } = await run(command.replace('DIGEST', digest));
+    expect(code, `${command}\n${stdout}${stderr}`).toBe(0);
+    expect(stderr.match(/^warning|gcloud /gm)?.length ?? 0, stderr).toBeLessThanOrEqual(3);
+    digest = digestIn(stdout);
+  }
+  expect(cloud.readText('shop.yaml')).toContain('google.run.services.ensure');
+  expect(await run(COMMANDS.at(-1) ?? '')).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/No drift: \d+ in sync.\n$/),
+  });
+
+  cloud.clock.advance(60_000);
+  await cloud.outOfBand('PATCH', TOPIC, { topic: { labels: { team: 'data' } }, updateMask: 'labels' }, 'pubsub');
+  const { code, stdout } = await run(COMMANDS.at(-1) ?? '');
+  expect([code, stdout]).toEqual([2, expect.stringMatching(/team: shop → data\s+by colleague@example.com/)]);
+  expect(calls.length).toBeGreaterThan(20);
+  expect(writes()).toEqual([]);
+});
+
+test("with only the roles that it names, the README's two lines beside Terraform name the authors", async () => {
+  const { cloud, run, writes } = await signIn({ seed, quotaProject: 'acme-shop', permissions: [] });
+  const attributes = { id: TOPIC.slice('/v1/'.length), name: 'orders', labels: { team: 'shop' } };
+  const state = JSON.parse(stateOf([stored('pubsub_topic.orders', attributes)]));
+  const storage = (method: string, path: string, body: object) => cloud.outOfBand(method, path, body, 'storage');
+  await storage('POST', '/storage/v1/b?project=acme-shop', { name: 'acme-tfstate' });
+  await storage('PUT', '/storage/v1/b/acme-tfstate/iam', { bindings: bindingsIn(WITH_TERRAFORM) });
+  await storage('POST', '/upload/storage/v1/b/acme-tfstate/o?uploadType=media&name=default.tfstate', state);
+  await cloud.outOfBand('PUT', TOPIC, { labels: { team: 'data' } }, 'pubsub');
+  await cloud.outOfBand('PUT', `${TOPIC}-copy`, {}, 'pubsub');
+  cloud.clock.advance(600_000);
+  const [drift = '', orphans = ''] = commandsIn(WITH_TERRAFORM);
+  const found = (finding: RegExp) => ({ code: 2, stdout: expect.stringMatching(finding) });
+  expect(await run(drift)).toMatchObject(found(/team: shop → data\s+by colleague@example.com/));
+  expect(await run(orphans)).toMatchObject(found(/orders-copy\s+by colleague@example.com/));
+  expect(writes()).toEqual([]);
+});
+
+test("on a terminal, the README's import prints the command for the APIs whose lists were refused", async () => {
+  const { run } = await signIn({ seed, quotaProject: 'acme-shop' });
+  const { stderr } = await run(COMMANDS[0] ?? '', { tty: true });
+  expect(stderr).toMatch(/gcloud services enable cloudasset\.googleapis\.com/);
+});
+
+test('doctor claims no response of an API if the login has expired', async () => {
+  const { cloud, run, calls } = await signIn({ seed });
+  const file = '.config/gcloud/application_default_credentials.json';
+  cloud.writeText(file, JSON.stringify({ ...JSON.parse(cloud.readText(file)), refresh_token: 'expired' }));
+  const { code, stdout } = await run('doctor --provider google --credential gcp_adc');
+  expect([code, calls]).toEqual([4, []]);
+  expect(stdout).toMatch(/skipped +google availability.*fail +google identity/s);
+});
+
+test.each([
+  { off: ['cloudbilling'], lost: ['cloudbilling.projects.link'] },
+  { off: ['serviceusage'], lost: ['services.enable'] },
+  { off: ['cloudbilling', 'cloudresourcemanager'], lost: ['projects.link', 'projects.ensure', 'ensure_binding'] },
+  { off: ['serviceusage', 'cloudresourcemanager'], lost: ['services.enable', 'projects.ensure', 'ensure_binding'] },
+])('with $off off, the first run loses only their kinds, and says so once', async ({ off, lost }) => {
+  const { cloud, run, writes } = await signIn({ seed, quotaProject: 'acme-shop' });
+  await cloud.outOfBand('PUT', TOPIC, {}, 'pubsub');
+  cloud.clock.advance(600_000);
+  const paths: Record<string, string> = {
+    cloudbilling: 'billingInfo',
+    serviceusage: '^/v1/projects/[^/]+/services',
+    cloudresourcemanager: '^/v[13]/projects/[^/]+$',
+  };
+  for (const api of off) {
+    const metadata = { service: `${api}.googleapis.com`, consumer: 'projects/acme-shop' };
+    const details = [{ '@type': 'type.googleapis.com/google.rpc.ErrorInfo', reason: 'SERVICE_DISABLED', metadata }];
+    const body = { error: { code: 403, status: 'PERMISSION_DENIED', message: 'It is disabled.', details } };
+    cloud.emulator.addFault({ path: paths[api] ?? '', action: { kind: 'respond', status: 403, body } });
+  }
+  const outputs: string[] = [];
+  for (const command of COMMANDS) {
+    const { code, stdout, stderr } = await run(command.replace('DIGEST', digestIn(outputs.at(-1) ?? '')));
+    expect(code, `${command}\n${stdout}${stderr}`).toBe(0);
+    outputs.push(stdout + stderr);
+  }
+  expect(outputs[0]?.match(/warning\[API_DISABLED/g)).toHaveLength(1);
+  for (const api of off) expect(outputs[0]).toContain(`${api}.googleapis.com`);
+  expect(cloud.readText('shop.yaml')).toMatch(/pubsub\.topics\.ensure\s+input:\W+name: orders/);
+  for (const action of lost) expect(cloud.readText('shop.yaml')).not.toContain(action);
+  expect(writes()).toEqual([]);
+});

@@ -1,0 +1,85 @@
+// Follows docs/tutorial.md block by block: it saves the playbook, makes the edits, runs the commands and reads their output.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { ACCOUNT, ACCOUNT_ID, ORG, SEED } from '../../support/cloud/google.ts';
+import { runInfra } from '../../support/program/cli-host.ts';
+import { digestIn, expectQuoted, sideOf } from '../../support/program/quoted-output.ts';
+import { signIn } from '../../support/scenes/personal-login.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const PAGE = readFileSync(new URL('../../../docs/tutorial.md', import.meta.url), 'utf8');
+const TERMINAL = { tty: true, answers: ['yes'] };
+const TYPING_MS = 20_000;
+
+type Typed = Pick<Awaited<ReturnType<typeof runInfra>>, 'code' | 'stdout' | 'stderr'>;
+
+async function follow(folder: string, run: (line: string) => Promise<Typed>): Promise<void> {
+  const playbook = join(folder, 'shop.yaml');
+  let [printed, digest] = ['', ''];
+
+  async function type(line: string) {
+    const [command = '', exit = '0'] = line.split(/ +# exit /);
+    const { code, stdout, stderr } = await run(command.replace('DIGEST', digest).replace('infra ', ''));
+    expect(code, `${line}\n${stdout}${stderr}`).toBe(Number(exit));
+    digest = digestIn(stdout);
+    printed += stdout + stderr;
+  }
+
+  for (const [, language, block = ''] of PAGE.matchAll(/```(\w+)\n(.*?)```/gs)) {
+    if (language === 'yaml') writeFileSync(playbook, block);
+    if (language === 'text') expectQuoted(printed, block);
+    if (language === 'diff') {
+      const text = readFileSync(playbook, 'utf8');
+      expect(text).toContain(sideOf(block, '+'));
+      writeFileSync(playbook, text.replace(sideOf(block, '+'), sideOf(block, '-')));
+    }
+    if (language === 'sh') {
+      printed = '';
+      for (const line of block.trim().split('\n')) await type(line);
+    }
+  }
+
+  expect(readFileSync(playbook, 'utf8')).toContain('instances: 10');
+  expect((await run('log owned --emulator')).stdout).toContain('2 resources owned, 1 deleted or given up');
+}
+
+test('the tutorial leads from an empty folder to a service, an edit, drift and destroy', async () => {
+  const cwd = temporaryFolder();
+  await follow(cwd, (line) => runInfra(line.split(' '), { ...TERMINAL, cwd, home: cwd, env: { NO_COLOR: '1' } }));
+});
+
+test.each([
+  { parent: ORG, quotaProject: undefined, errors: 0 },
+  { parent: ORG, quotaProject: 'my-sandbox', errors: 1 },
+  { parent: undefined, quotaProject: undefined, errors: 0 },
+  { parent: undefined, quotaProject: 'my-sandbox', errors: 1 },
+  { parent: undefined, quotaProject: 'acme-shop', errors: 0 },
+])(
+  'a person with the organisation $parent and the quota project $quotaProject meets $errors errors without --emulator',
+  async ({ parent, quotaProject, errors }) => {
+    const projects = ['acme-shop', 'my-sandbox'].map((projectId) => ({
+      projectId,
+      billingAccountName: ACCOUNT,
+      defaultApis: true,
+      ...(parent && { parent }),
+    }));
+    const roots = parent === undefined ? { organizations: [], billingAccounts: [{ id: ACCOUNT_ID }] } : SEED;
+    const { cloud, run, writes, enableAsTold } = await signIn({ seed: { ...roots, projects }, quotaProject });
+    const met: string[] = [];
+    await follow(cloud.folder, async (line) => {
+      cloud.clock.advance(TYPING_MS);
+      const type = () => run(line.replace(' --emulator', ''), TERMINAL);
+      const typed = await type();
+      const output = typed.stdout + typed.stderr;
+      const found = output.match(/error\[\w+\]/g) ?? [];
+      if (found.length === 0) return typed;
+      met.push(...found);
+      expect(writes(), output).toEqual([]);
+      await enableAsTold(output);
+      return type();
+    });
+    expect(met).toEqual(Array(errors).fill('error[API_DISABLED]'));
+    expect(cloud.projectOf('acme-shop').state).toBe('ACTIVE');
+  },
+);

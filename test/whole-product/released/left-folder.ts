@@ -1,0 +1,45 @@
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { infraInside } from '../../support/program/cli-host.ts';
+import { ROOT, type SpawnOptions } from '../../support/program/cli-process.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+export const RELEASED = join(ROOT, 'fixtures/released');
+
+/** A folder of `fixtures/released` as its user left it. */
+export function leftFolder(fixture: string): string {
+  const cwd = temporaryFolder();
+  cpSync(join(RELEASED, fixture), cwd, { recursive: true });
+  cpSync(join(RELEASED, fixture, 'stored'), join(cwd, '.infra'), { recursive: true });
+  if (/\/(staged|edited)$/.test(fixture)) pointPlansAt(cwd);
+  return cwd;
+}
+
+/** A stored plan reads its filesets from the folder in which it was made, and knows its own playbooks by that path. */
+function pointPlansAt(cwd: string): void {
+  const plans = join(cwd, '.infra/emulator/plans');
+  for (const path of readdirSync(plans).map((name) => join(plans, name)))
+    writeFileSync(path, readFileSync(path, 'utf8').replace(/(?<="full_path":")[^"]*\/(staged|edited)/g, cwd));
+}
+
+/** Runs a command line in a folder. */
+export async function json(place: string | SpawnOptions, ...argv: readonly string[]) {
+  const ended = await infraInside([...argv, '--format', 'json'], typeof place === 'string' ? { cwd: place } : place);
+  return { code: ended.code, document: JSON.parse(ended.stdout) };
+}
+
+/** The document that the release printed. */
+export function released(fixture: string, name: string) {
+  return JSON.parse(readFileSync(join(RELEASED, fixture, `json/${name}.json`), 'utf8'));
+}
+
+/** The commands that the release ran, in order. */
+export function commandsOf(fixture: string) {
+  const lines = readFileSync(join(RELEASED, fixture, 'json/commands.tsv'), 'utf8')
+    .trim()
+    .split('\n');
+  return lines.map((line) => {
+    const [name = '', code, argv = ''] = line.split('\t');
+    return { name, code: Number(code), argv: argv.split(' ') };
+  });
+}

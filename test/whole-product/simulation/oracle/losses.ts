@@ -1,0 +1,28 @@
+// Rule 2 by the judge of `test/whole-product/judge`: what stays loses nothing that it uses, unless the confirmed plan named it.
+import { describeLoss, Judge, type Loss } from '../../judge/judge.ts';
+import type { Snapshot } from '../../judge/resource.ts';
+import type { Things } from '../world/things.ts';
+import type { Ledger } from './ledger.ts';
+import { Breach, type Command, type Confirmed } from './seen.ts';
+
+export function judgeLosses(
+  ledger: Ledger,
+  command: Command | Confirmed,
+  snapshotOf: (things: Things) => Snapshot,
+): void {
+  const changes = command.exchanges.filter(({ by, before, after }) => by === 'infra' && before !== after);
+  const things = command.exchanges.at(-1)?.after;
+  if (changes.length === 0 || things === undefined) return;
+  ledger.tally.count('requests before the judge', changes.length);
+  const judge = new Judge();
+  for (const { before, after } of changes) judge.see(snapshotOf(before), snapshotOf(after));
+  // `infra` can respect only the users that its log has.
+  const isOfStack = ({ user: { key, words, containers } }: Loss) => {
+    // The judge and the oracle have different keys for a part, such as a NAT.
+    const parts = [...things.values()].filter(({ parent }) => parent === containers[0]);
+    const thing = things.get(key) ?? parts.find(({ name }) => key.includes(' ') && words[0]?.startsWith(name));
+    return thing !== undefined && ledger.isKnown(thing) && ledger.biographyOf(thing).isInLog;
+  };
+  const loss = judge.unannounced('shown' in command ? command.shown.document : null).find(isOfStack);
+  if (loss !== undefined) throw new Breach(2, 'a resource lost what it uses, and no plan said so', describeLoss(loss));
+}
