@@ -26,7 +26,8 @@ export async function logOwned(call: Call): Promise<OwnedReport> {
   if ([...state.model.owned.values()].some(({ provider }) => !call.catalogues.has(provider)))
     await call.catalogues.loadAll();
   // The JSON has the steps as the log has them, and people get their present names.
-  if (at === null && flags.format !== 'json') await presentSteps(call, workspace, new Ownership(call.catalogues, state.model));
+  if (at === null && flags.format !== 'json')
+    await presentSteps(call, workspace, new Ownership(call.catalogues, state.model));
   const report = listOwned({ catalogues: call.catalogues, state, target, stack: flags.stack, at });
   for (const resource of report.owned) listener.stream({ type: 'owned_result', resource });
   listener.stream({ type: 'summary', summary: { owned: report.owned.length, tombstoned: report.tombstoned } });
