@@ -126,6 +126,19 @@ test('a rate limit on a read that proves needed is waited out', async () => {
   expect(cloud.clock.now() - startedAt).toBeGreaterThanOrEqual(10_000);
 });
 
+test('a read made ahead keeps its retries until it is needed, so an outage that has passed fails no plan', async () => {
+  const cloud = await openChain(topic('first', null), topic('second', 'first'));
+  delay(cloud, 'first', 25_000);
+  const outage = { kind: 'respond', status: 503, body: { error: { code: 503, status: 'UNAVAILABLE' } } } as const;
+  cloud.emulator.addFault({ path: 'topics/second$', times: 3, action: outage });
+  const startedAt = cloud.clock.now();
+  const { plan } = await cloud.plan();
+  expect(plan.steps.map(({ change }) => change)).toEqual(['none', 'none']);
+  expect(sent(cloud).filter((request) => request === 'GET second')).toHaveLength(4);
+  // The pauses between the retries came after the first step's read.
+  expect(cloud.clock.now() - startedAt).toBeGreaterThan(25_100);
+});
+
 test('no answer outlives the first write', async () => {
   const look = google('look', 'pubsub.topics.describe', { name: `${TOPICS}/second` }, {}, { depends_on: ['second'] });
   const cloud = await openChain(topic('first', null), topic('second', 'first'));

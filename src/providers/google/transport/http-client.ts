@@ -125,20 +125,20 @@ export function createGoogleClient(given: GoogleClientOptions): GoogleClient {
       // Only a budget that the caller has set also bounds the wait for a rate limit.
       const isCharged = quota === null || call.budgetMs !== undefined;
       if (isCharged) budgetMs -= timing.now() - sentAt;
-      // A rate limit slows all calls to the API down. So it counts only once the planner needs this response.
-      const needless = quota !== null && call.early?.isTaken() === false ? call.early : null;
-      if (needless !== null) {
-        throttle.leave();
-        await needless.decided;
-        if (needless.dropped.aborted) break;
-      }
       if (isProgress(call, attempt)) stall.progressed();
       const delayMs = retries.delayAfter(attempt);
+      // A read made ahead waits until it is needed. So it neither uses up its retries early, nor slows its API down.
+      const parked = delayMs !== null && delayMs > 0 && call.early?.isTaken() === false ? call.early : null;
+      if (parked !== null) {
+        throttle.leave();
+        await parked.decided;
+        if (parked.dropped.aborted) break;
+      }
       const isStalled = quota !== null && !stall.allows(timing.now(), delayMs ?? 0);
       const isFinal = delayMs === null || isStalled || (isCharged && delayMs > budgetMs);
       if (isStalled && stall.isGivenUp) throttle.release();
       tellThrottle(throttle, attempt, { sentAt, retryInMs: isFinal ? null : delayMs });
-      if (needless === null) throttle.leave();
+      if (parked === null) throttle.leave();
       if (isFinal) return retries.result(attempt);
       const signedOut = await refreshIfRejected(credential, attempt, token);
       if (signedOut !== null) return retries.result(signedOut);
