@@ -120,7 +120,10 @@ function compare(
   const { urn, stack, desired, owned } = subject;
   const fields = subject.declaration?.fields ?? {};
   const ofDeclared = driftVerdict(owned && desired, seen, fields);
-  const counted = unmanaged.filter(({ danger }) => danger !== null || request.strict === true);
+  const stored = owned && request.storedOf?.(owned);
+  const counted = unmanaged.filter(
+    ({ danger, path, actual }) => danger !== null || request.strict === true || stored?.isAccessList(path, actual),
+  );
   const fault = faultOf(seen);
   const reasons = [...(fault === null ? [] : [fault]), ...stale.map(({ why }) => why)];
   const drift = ofDeclared === 'in_sync' && (counted.length > 0 || reasons.length > 0) ? 'modified' : ofDeclared;
@@ -153,7 +156,6 @@ function compare(
   // A member that has displaced a declared one is both a declared and an undeclared difference.
   const ofOthers = unmanagedDangers(unexcused).filter(({ text }) => !ofDrift.some((known) => known.text === text));
   const dangers = [...(ignored === null ? [...ofDrift, ...ofOthers] : []), ...droppedFields(entry)];
-  const stored = owned && request.storedOf?.(owned);
   const judged =
     stored && live && reasons.length === 0
       ? asDeploy({ ...entry, dangers }, stored, live.resource, request.strict === true)

@@ -36,6 +36,10 @@ export interface TypeRule {
   readonly mirrors?: (values: JsonObject) => Readonly<Record<string, string>>;
   /** For `drift`: matches the paths of elements that may be such copies. One that is gone is counted, and no finding. */
   readonly mayMirror?: RegExp;
+  /** For `drift`: by the path of a field, the older fields in which Google repeats it. */
+  readonly olderForms?: Readonly<Record<string, readonly string[]>>;
+  /** For `drift`: the paths of lists that decide who gets access, and that are neither dangerous nor restricting. */
+  readonly accessLists?: readonly string[];
   /** For `drift`: the part of another resource that this one decides, from this one's input. */
   readonly governs?: (input: JsonObject) => Governed;
   /** For `drift`: the fields that the state is sure of, and that a playbook does not need. */

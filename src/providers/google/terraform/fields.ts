@@ -44,6 +44,11 @@ export function isRestricting(attribute: string): boolean {
   return attribute === 'filter' || RESTRICTING.some((pattern) => pattern.test(attribute));
 }
 
+/** The API's fields for the restricting ones of these attributes. */
+export function restrictingFields(type: string, root: Field, attributes: readonly string[]): readonly string[] {
+  return attributes.filter(isRestricting).flatMap((key) => fieldOf(type, root, [key])?.join('.') ?? []);
+}
+
 /** Like a service's `meantWhenZero`, for the fields that several APIs have. */
 const MEANT_WHEN_ZERO = /^enabled?$|(^|\.)(priority|ttl|flowSampling|maxRetries|retryCount)$/;
 

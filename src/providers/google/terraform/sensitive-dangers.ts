@@ -5,7 +5,7 @@ import { isJsonObject, type Json, jsonEquals, keysOfBoth } from '../../../core/v
 import type { Instance, TerraformDocument } from '../../kit/terraform/document.ts';
 import { WHY } from '../definition/terraform-attributes.ts';
 import { Field } from '../generic/model/field.ts';
-import { fieldOf, isRestricting } from './fields.ts';
+import { restrictingFields } from './fields.ts';
 import type { Compared, Translated } from './references.ts';
 import { isGeneric } from './steps.ts';
 import { collectionOf } from './stored-fields.ts';
@@ -72,9 +72,7 @@ function withDangersOf(clear: Translated | undefined, hidden: Translated): Compa
 
 function dangerousPaths(instance: Instance, root: Field): readonly string[] {
   const { dangers = {}, deletion } = root.rules;
-  const restricting = Object.keys(instance.values)
-    .filter(isRestricting)
-    .flatMap((key) => fieldOf(typeOf(instance), root, [key])?.join('.') ?? []);
+  const restricting = restrictingFields(typeOf(instance), root, Object.keys(instance.values));
   return [...Object.keys(dangers), ...(deletion.guard ? [deletion.guard] : []), ...restricting];
 }
 

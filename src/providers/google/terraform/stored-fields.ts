@@ -2,7 +2,7 @@
 import { type FoundFields, isAtOrBelow, isRelated, type Setting } from '../../../core/changes/baseline.ts';
 import type { Stored, StoredFields } from '../../../core/documents/terraform-records.ts';
 import { eachLeaf, memberAt, valueAt, withoutPositions, withValue } from '../../../core/paths.ts';
-import { type Json, type JsonObject, listOf, objectOf, once, textAt } from '../../../core/values/value.ts';
+import { type Json, type JsonObject, jsonEquals, listOf, objectOf, once, textAt } from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { isGeneratedLabel } from '../definition/generated-labels.ts';
 import type { StoredAs, TranslatedStep } from '../definition/terraform-attributes.ts';
@@ -13,6 +13,8 @@ import { Resource } from '../generic/model/resource.ts';
 import { isPipelineLabel, pipelineSince } from '../inventory/deploys.ts';
 import { without } from '../inventory/reported.ts';
 import { hasProjectKeys, projectKeysIn } from '../services/compute/terraform-projects.ts';
+import { argumentsOf } from './definitions.ts';
+import { restrictingFields } from './fields.ts';
 import type { Compared } from './references.ts';
 import { typeOf } from './translate.ts';
 import { TYPES } from './types.ts';
@@ -24,6 +26,7 @@ const NOTHING = {};
 const LABELS = /(^|\.)(labels|userLabels|resourceLabels|annotations)$/;
 
 interface Knowledge extends Pick<StoredFields, 'sensitive' | 'unreturned'> {
+  readonly type: string;
   readonly mayMirror: RegExp | undefined;
   /** Null for a kind with inputs of its own. */
   readonly root: Field | null;
@@ -60,6 +63,7 @@ export function storedFieldsOf(
   const settled = root && without(draft.input, root, (_, field) => isRolledOut(field));
   const { input, keyRings } = withoutLogins(objectOf(settled ?? draft.input), root, values);
   const stored = new StateFields({
+    type,
     root,
     mayMirror,
     sensitive,
@@ -151,7 +155,7 @@ class StateFields implements StoredFields {
       const isNew = hasNewCode?.(now.live) ?? null;
       return isNew === null ? 'unsure' : { mark: isNew ? 'earlier code' : setting.mark };
     }
-    if (this.#isSeenLabel(setting) || this.#isInName(setting)) return 'usual';
+    if (this.#isSeenLabel(setting) || this.#isInName(setting) || this.#isRepeat(setting, now)) return 'usual';
     const storedAs = this.#storedAs(setting);
     if (storedAs === 'unsure') return this.#amongLost(setting);
     // A state also has `false` and `0` for attributes that Terraform never reads.
@@ -159,6 +163,19 @@ class StateFields implements StoredFields {
     if (storedAs !== undefined) return { mark: null };
     const isNamedAlike = wordsInPath(withoutPositions(setting.path)).some((word) => lostWords.includes(word));
     return isNamedAlike ? this.#amongLost(setting) : 'unknown';
+  }
+
+  isAccessList(path: string, live: Json): boolean {
+    const { type, root } = this.#known;
+    if (root === null || !Array.isArray(live)) return false;
+    // Only some items of a list with switches, such as a machine's metadata, are about access.
+    const opening = Object.entries(root.rules.dangers ?? {}).flatMap(([field, own]) => {
+      const rules = [own].flat();
+      return rules.some(({ kind }) => kind === 'public-access') && !rules.some(({ switches }) => switches) ? field : [];
+    });
+    const attributes = argumentsOf(type).map(({ name }) => name);
+    const lists = [...opening, ...restrictingFields(type, root, attributes), ...(TYPES.get(type)?.accessLists ?? [])];
+    return lists.some((field) => isRelated(field, withoutPositions(path)));
   }
 
   mayBeLeftOut(path: string, value: Json): boolean {
@@ -182,6 +199,17 @@ class StateFields implements StoredFields {
   /** Compares a field that may be an unconverted attribute by its values alone. */
   #amongLost({ value }: Setting): Stored {
     return scalarsIn(value).every((scalar) => this.#known.lostScalars.includes(scalar)) ? 'unsure' : 'unknown';
+  }
+
+  /** An older field has the live value of its newer form, which is judged in its place. */
+  #isRepeat({ keys, value }: Setting, { live }: FoundFields): boolean {
+    const path = keys.join('.');
+    return Object.entries(TYPES.get(this.#known.type)?.olderForms ?? {}).some(([newer, forms]) =>
+      forms.some(
+        (older) =>
+          isAtOrBelow(path, older) && jsonEquals(valueAt(live, newer + path.slice(older.length)) ?? null, value),
+      ),
+    );
   }
 
   #isSeenLabel({ keys, value }: Setting): boolean {

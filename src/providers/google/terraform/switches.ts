@@ -54,10 +54,26 @@ const FORCES = ['force_destroy=true', 'force_delete=true', 'deletion_policy=FORC
 const ONLY_BOLDER = /^(force_(destroy|delete|update)|disable_dependent_services|delete_\w+_on_destroy)=true$/;
 
 /** Many APIs have the option `force` on their delete. */
-function forcing(setting: string, { action = '' }: Partial<TranslatedStep> = {}): Carry | undefined {
+function forcing(setting: string, step?: Partial<TranslatedStep>): Carry | undefined {
   if (!FORCES.includes(setting)) return undefined;
-  const collections = GENERIC_KINDS.named(action.replace(/\.ensure$/, ''))?.api.collections() ?? [];
-  return collections.some((one) => one.delete?.options?.['force'] !== undefined) ? withOption('force') : undefined;
+  const hasForce = collectionsOf(step).some((one) => one.delete?.options?.['force'] !== undefined);
+  return hasForce ? withOption('force') : undefined;
+}
+
+function collectionsOf({ action = '' }: Partial<TranslatedStep> = {}) {
+  return GENERIC_KINDS.named(action.replace(/\.ensure$/, ''))?.api.collections() ?? [];
+}
+
+const GUARD = 'deletionProtection';
+
+/** Where the API has a field of this name, `deletion_protection` is that field too, and a comparison needs it. */
+function comparedGuard(attributes: Attributes, step?: TranslatedStep): Carry {
+  const value = attributes.values['deletion_protection'];
+  if (!attributes.isForComparison || typeof value === 'object' || value === undefined) return AS_IT_IS;
+  if (!collectionsOf(step).some(({ rules }) => rules.deletion.guard === GUARD)) return AS_IT_IS;
+  if (value === true || value === 'PROTECTED') return (main) => ({ ...main, input: { ...main.input, [GUARD]: true } });
+  attributes.note(GUARD, 'zero');
+  return AS_IT_IS;
 }
 
 /** The step's keys that the values of a switch become. */
@@ -100,7 +116,7 @@ export function withSwitches(
   attributes: Attributes,
   isLive: boolean,
 ): readonly TranslatedStep[] {
-  const carries: Carry[] = [];
+  const carries = [comparedGuard(attributes, steps[0])];
   for (const [key, value] of Object.entries(attributes.values)) {
     if (switchRole(key) !== 'effect' || isUsual(type, key, value)) continue;
     const setting = typeof value === 'object' ? key : `${key}=${value}`;

@@ -41,7 +41,8 @@ const ALSO_REGIONAL: Readonly<Record<string, TypeRule>> = {
     }),
   },
   backend_service: {
-    reshape: { cdn_policy: withoutUnusedTtls },
+    // Before provider 6, the block has no switch, and is stored only while IAP is on.
+    reshape: { cdn_policy: withoutUnusedTtls, iap: (iap) => ({ enabled: true, ...iap }) },
   },
   disk: { rename: { ...KEY, size: 'sizeGb', image: 'sourceImage', snapshot: 'sourceSnapshot' } },
   health_check: { reshape: { '': withCheckType } },

@@ -9,7 +9,7 @@ const IP_ENDPOINTS = 'controlPlaneEndpointsConfig.ipEndpointsConfig';
 const RANGE_OF_GKE = /^gke-.+-(pods|services)-\w{8}$/;
 
 /** Each newer form, with the older ones that repeat it. */
-const NEWER_FORMS: Readonly<Record<string, readonly string[]>> = {
+export const NEWER_FORMS: Readonly<Record<string, readonly string[]>> = {
   'ipAllocationPolicy.clusterIpv4CidrBlock': ['clusterIpv4Cidr'],
   'binaryAuthorization.evaluationMode': ['binaryAuthorization.enabled'],
   'networkConfig.defaultEnablePrivateNodes': ['privateClusterConfig.enablePrivateNodes'],

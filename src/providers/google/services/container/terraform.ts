@@ -13,6 +13,7 @@ import {
 } from '../../definition/terraform-attributes.ts';
 import { keyedBy, type LiveRead, named, type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
 import { CONTAINER_DEFAULTS } from './defaults.ts';
+import { NEWER_FORMS } from './imported.ts';
 import { isManagedPool } from './managed-pools.ts';
 
 const CLUSTERS = 'projects/{project}/locations/{location}/clusters';
@@ -75,6 +76,8 @@ export const terraform: TerraformRules = {
   types: {
     container_cluster: named('container.clusters', `${CLUSTERS}/{name}`, {
       rename: CLUSTER_NAMES,
+      prepare: withAuthorizationBlock,
+      olderForms: NEWER_FORMS,
       reshape: {
         ...NODE_SHAPES,
         '': (cluster, stored) => withEndpoints(withNetworking(withNodes(withoutFillers(cluster, stored), stored))),
@@ -152,6 +155,12 @@ export const terraform: TerraformRules = {
 
 function ownNodeConfig({ effective_taints: _taints, ...config }: Block): Block {
   return withoutUsual('logging_variant', 'DEFAULT')(config);
+}
+
+/** Provider 4 has a switch for what later ones have in a block. */
+function withAuthorizationBlock({ enable_binary_authorization: enabled, ...cluster }: Block): Block {
+  const mode = blockOf(cluster['binary_authorization'])?.['evaluation_mode'];
+  return enabled && isEmpty(mode) ? { ...cluster, binary_authorization: [{ enabled }] } : cluster;
 }
 
 function withCount({ node_count: count, name_prefix: _prefix, ...pool }: Block): Block {

@@ -12,6 +12,8 @@ export const terraform: TerraformRules = {
     storage_bucket: named('storage.buckets', 'b/{name}', {
       options: { project: '{project}' },
       explained: { notes: ['There is no force_destroy: a delete empties only a bucket of an ephemeral stack.'] },
+      prepare: withUniformAccess,
+      olderForms: { 'iamConfiguration.uniformBucketLevelAccess': ['iamConfiguration.bucketPolicyOnly'] },
       computed: ['url', 'time_created', 'updated'],
       implied: ['lifecycle_rule.condition.send_age_if_zero'],
       rename: {
@@ -74,6 +76,11 @@ export const terraform: TerraformRules = {
   namePrefix: { prefix: 'b/', leftOutIn: /bucket(Name)?$/i },
   nouns: { 'storage.buckets.objects': 'object' },
 };
+
+/** Older providers call it `bucket_policy_only`. */
+function withUniformAccess({ bucket_policy_only: older, ...bucket }: Block): Block {
+  return older ? { ...bucket, uniform_bucket_level_access: bucket['uniform_bucket_level_access'] ?? older } : bucket;
+}
 
 function lifecycleCondition({ with_state: state = null, no_age: _, ...rest }: Block): Block {
   let isLive = state === 'ANY' || state === '' ? null : state;
