@@ -9,10 +9,11 @@ import { emptyingWarnings } from './emptying.ts';
 import { readsOfStack } from './folders.ts';
 import { canUse } from './kind.ts';
 import type { Live } from './live.ts';
+import { withCheckedMarks } from './made-by-cloud.ts';
 import type { KindDefinition } from './model.ts';
 import { isStrangers, ownerOf, ownerOfUrn, standingOf, urnOfLive } from './ownership.ts';
 import { OTHER_SERVICES, otherContents } from './yc/other-services.ts';
-import { inFolder, listAll, openReads, type Reads, type Yc } from './yc/reads.ts';
+import { inFolder, listAll, listOrCause, openReads, type Reads, type Yc } from './yc/reads.ts';
 
 /** The id of the first of `addresses` that a machine uses, or the empty string. */
 export function addressIdOf({ publicAddresses }: Live, addresses: readonly Live[]): string {
@@ -61,10 +62,6 @@ async function responsibleFor(user: Live, used: Live, folders: readonly Reads[])
   return (
     lists.flatMap(({ found }) => found).find(({ id, uses }) => id === madeFor.id && uses.includes(used.id)) ?? user
   );
-}
-
-function listOrCause({ list }: Reads, kind: KindDefinition): ReturnType<Reads['list']> {
-  return list(kind).catch((error: unknown) => ({ found: [], cutOff: causeOf(error) }));
 }
 
 function usersUnknown(live: Live, { yc }: Reads, why: Diagnostic): Diagnostic {
@@ -206,7 +203,8 @@ export async function folderContents(yc: Yc, folderId: string): Promise<readonly
     ];
   const kinds = LISTED_KINDS.filter(({ scope }) => scope !== 'cloud');
   const inside = inFolder(yc, folderId);
-  const known = (await listAll(openReads(inside), kinds)).filter(({ isBuiltIn }) => !isBuiltIn);
+  const reads = openReads(inside);
+  const known = (await withCheckedMarks(reads, await listAll(reads, kinds))).filter(({ isBuiltIn }) => !isBuiltIn);
   const names = known.length > 0 ? known.map(({ kind, id }) => `${kind} ${id}`) : await otherContents(inside);
   if (names.length > 0)
     return [

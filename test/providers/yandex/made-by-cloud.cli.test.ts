@@ -95,3 +95,21 @@ test("a person's record in a service zone, and a zone with a like name, are unma
   const { unmanaged } = await cloud.json('orphans playbook.yaml --unmanaged');
   expect(unmanaged.map(({ kind }: { kind: string }) => kind).sort()).toEqual(['dns_record_set', 'dns_zone']);
 });
+
+test('a mark counts only if its node group or cluster exists', async () => {
+  const cloud = await open(NETWORK);
+  const gone = 'catgone0000000000000';
+  const inZone = (line: string) => cloud.yc(...`${line} --zone ${SUBNET.zone_id}`.split(' '));
+  const [subnetId] = Object.keys(cloud.fake.state().resources.subnet);
+  await inZone(
+    `vpc subnet create --name k8s-cluster-${gone}-pod-cidr-reservation --network-name net --range 10.77.0.0/24`,
+  );
+  await inZone('compute disk create --name boot --size 20');
+  await inZone(
+    `compute instance create --name miner --cores 2 --memory 2 --use-boot-disk disk-name=boot --network-interface subnet-id=${subnetId} --labels managed-kubernetes-node-group-id=${gone}`,
+  );
+  const { unmanaged } = await cloud.json('orphans playbook.yaml --unmanaged');
+  expect(unmanaged.map(({ kind }: { kind: string }) => kind).sort()).toEqual(['disk', 'instance', 'subnet']);
+  const { playbook } = await cloud.json(`import ${IN_FOLDER}`);
+  for (const name of ['miner', `k8s-cluster-${gone}`]) expect(playbook).toContain(`name: ${name}`);
+});

@@ -7,6 +7,7 @@ import { CLOUD_KIND } from '../cloud.ts';
 import { LABEL_LENGTH } from '../inputs/formats.ts';
 import { liveOf } from '../kind.ts';
 import type { Item, Live } from '../live.ts';
+import { withCheckedMarks } from '../made-by-cloud.ts';
 import type { KindDefinition, Parent } from '../model.ts';
 import { listAll, type Reads } from '../yc/reads.ts';
 
@@ -31,7 +32,7 @@ export async function surveyNamed(reads: Reads, names: readonly string[] | undef
   for (const kind of kinds.filter(isListable)) lives.push(...(await livesOf(reads, kind)));
   const unlisted = kinds.filter((kind) => !isListable(kind)).map(({ plural }) => plural);
   const rest = names === undefined ? OTHER_KINDS : names.includes('all') ? UNKNOWN_KINDS : 'all other kinds';
-  return { lives: withBuiltInParts(lives), notSearched: [...unlisted, rest] };
+  return { lives: withBuiltInParts(await withCheckedMarks(reads, lives)), notSearched: [...unlisted, rest] };
 }
 
 /** Every kind but grants. A profile may have no rights in a service, so only a basic kind's failure throws ReadFailed. */
@@ -47,7 +48,10 @@ export async function surveyReadable(reads: Reads): Promise<Survey> {
       else lives.push(...listed.found);
     }
   }
-  return { lives: withBuiltInParts(lives), notSearched: [...notSearched, UNKNOWN_KINDS] };
+  return {
+    lives: withBuiltInParts(await withCheckedMarks(reads, lives)),
+    notSearched: [...notSearched, UNKNOWN_KINDS],
+  };
 }
 
 /** A node's boot disk has no mark of its own. */
@@ -68,7 +72,9 @@ async function livesOf(reads: Reads, definition: KindDefinition): Promise<readon
   // The grants on the cloud are not in the folder, and take more rights to list.
   for (const place of parentsOf(definition).filter(({ kind }) => kind !== CLOUD_KIND)) {
     const owners: readonly Pick<Live, 'id' | 'name' | 'madeFor'>[] =
-      place.kind.scope === 'cloud' ? [{ id: folderId, name: 'here' }] : await listAll(reads, [place.kind]);
+      place.kind.scope === 'cloud'
+        ? [{ id: folderId, name: 'here' }]
+        : await withCheckedMarks(reads, await listAll(reads, [place.kind]));
     for (const { id, name, madeFor } of owners) {
       const parent = { ...place, id };
       for (const item of await reads.items(definition, parent)) {

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { type Code, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { type Code, causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { byId } from '../../../core/documents/inventory.ts';
 import { isJsonObject, once, textAt, type ValueObject } from '../../../core/values/value.ts';
 import type { CommandResult, CommandRunner } from '../../command-runner.ts';
@@ -324,6 +324,11 @@ export async function listWithName(reads: Reads, definition: KindDefinition, nam
     return listed;
   const named = await reads.getByName(definition, name).catch(nullIfGone);
   return named === null ? listed : { ...listed, found: [...listed.found, named] };
+}
+
+/** A list that can't be read is empty, and cut off by its cause. */
+export function listOrCause({ list }: Reads, kind: KindDefinition): ReturnType<Reads['list']> {
+  return list(kind).catch((error: unknown) => ({ found: [], cutOff: causeOf(error) }));
 }
 
 /** Every resource of these kinds. A list that is cut off is an error. */
