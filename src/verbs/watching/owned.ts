@@ -52,13 +52,21 @@ export function logGaps({ model, targets, diagnostics }: LogState): readonly Gap
   return gapsOf({ no_log: Number(isEmpty), unread_log: Number(diagnostics.some(({ hidesFacts }) => hidesFacts)) });
 }
 
-/** For `--all`: the lasting stacks that own something in the log, less those that the run has `checked`. */
+/** The identity pool through which a pipeline of `init --ci` signs in. */
+const PIPELINE_POOL = /\/workloadIdentityPools\/infra-\d+$/;
+
+/**
+ * For `--all`: the lasting stacks that own something in the log, less those that the run has `checked`. A pipeline's
+ * bootstrap is left out of infra.yaml on purpose.
+ */
 export function unlistedStacks(
   model: OwnershipModel,
   checked: readonly string[],
   isEphemeral = model.isEphemeral,
 ): readonly Gap[] {
-  const unlisted = stacksOf(model).filter((stack) => !checked.includes(stack) && isEphemeral?.(stack) !== true);
+  const bootstraps = [...model.owned.values()].filter(({ urn }) => PIPELINE_POOL.test(urn)).map(({ stack }) => stack);
+  const known = [...checked, ...bootstraps];
+  const unlisted = stacksOf(model).filter((stack) => !known.includes(stack) && isEphemeral?.(stack) !== true);
   return namedGap('unlisted_stacks', unlisted);
 }
 

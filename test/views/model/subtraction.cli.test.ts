@@ -37,6 +37,25 @@ it('names a lasting stack that owns something and has left infra.yaml', async ()
   expect((await stacks.json('drift --stacks prod --grants --strict')).not_checked).toEqual([]);
 });
 
+it("does not take the pipeline's bootstrap for a stack that has left infra.yaml", async () => {
+  const stacks = await openStacks();
+  stacks.write([topic('of-{{ infra.stack }}')]);
+  await stacks.confirm('apply --all');
+  const gapsWith = async (pool: string) => {
+    const name = `projects/acme-dev/locations/global/workloadIdentityPools/${pool}`;
+    const defaults = { ...stacks.cloud.defaults, stack: 'bootstrap' };
+    stacks.write(
+      [google(pool.replace('-', '_'), 'iam.workloadIdentityPools.ensure', { name })],
+      { defaults },
+      'own.yaml',
+    );
+    await stacks.confirm('apply own.yaml');
+    return (await stacks.json('orphans --all')).not_checked;
+  };
+  expect(await gapsWith('ours-42')).toMatchObject([{ reason: 'unlisted_stacks' }]);
+  expect(await gapsWith('infra-42')).toEqual([]);
+});
+
 it("warns of an unread key in a module's loop", async () => {
   const stacks = await openStacks();
   const loop = { in: [{ name: 'one', labels: { team: 'shop' } }], iterator: 'x' };
