@@ -4,7 +4,13 @@ import type { Code, Diagnostic } from '../../core/diagnostics.ts';
 import { VERDICTS } from '../../core/documents/enums.ts';
 import { type Gap, type GapReason, gapsOf } from '../../core/documents/gaps.ts';
 import { countEach } from '../../core/documents/plan.ts';
-import type { DriftEntry, DriftReport, InTerraform, UncoveredGrant } from '../../core/documents/reports.ts';
+import type {
+  DriftEntry,
+  DriftReport,
+  InTerraform,
+  TerraformPlace,
+  UncoveredGrant,
+} from '../../core/documents/reports.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
@@ -134,7 +140,7 @@ export async function findTerraformDrift(request: DriftRequest, claims: Terrafor
       ...(found.gaps ?? []).map(
         (gap): Gap => (gap.reason === 'secrets' ? { ...gap, reason: 'sensitive_values' } : gap),
       ),
-      ...gapsOfStates(claims.states),
+      ...gapsOfStates(claims.states, isTargeted(request) ? isPlaceOf(resources) : () => true),
     ],
     diagnostics: found.diagnostics.filter(({ code }) => !ABOUT_PLAYBOOKS.includes(code)).map(withoutOwnAdvice),
   };
@@ -151,14 +157,23 @@ function isUncountedDeploy({ deployedBy, drift }: DriftEntry): boolean {
   return deployedBy !== undefined && drift === 'in_sync';
 }
 
-function gapsOfStates(states: readonly StateClaims[]): readonly Gap[] {
+function isPlaceOf(resources: readonly DriftEntry[]): (place: TerraformPlace) => boolean {
+  const keyOf = ({ state, address }: TerraformPlace) => `${state} ${address}`;
+  const places = resources.flatMap(({ terraform }) => (terraform ? [terraform, ...(terraform.also_in ?? [])] : []));
+  const keys = new Set(places.map(keyOf));
+  return (place) => keys.has(keyOf(place));
+}
+
+function gapsOfStates(states: readonly StateClaims[], isChecked: (place: TerraformPlace) => boolean): readonly Gap[] {
   const gap = (reason: GapReason, of: (state: StateClaims) => readonly string[]) => {
     const all = states.flatMap(of);
     return all.length === 0 ? [] : { reason, count: all.length, names: [...new Set(all)].sort(compareText) };
   };
   return [
     gap('unconverted_resources', ({ unconverted }) => unconverted),
-    gap('unconverted_fields', ({ unconvertedFields }) => unconvertedFields),
+    gap('unconverted_fields', ({ unconvertedFields }) =>
+      unconvertedFields.flatMap(({ place, name }) => (isChecked(place) ? name : [])),
+    ),
     gap('other_providers', ({ foreign }) => foreign),
     gap('leaving_instances', ({ leaving }) => leaving),
   ].flat();

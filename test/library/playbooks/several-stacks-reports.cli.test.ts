@@ -33,6 +33,15 @@ test('orphans lists those of each stack', async () => {
   expect(await stacks.run('orphans --all --plan-destroy x.yaml')).toMatchObject(ended(3, 'one stack at a time'));
 });
 
+test('a report of unmanaged resources does not end in a count of no orphans', async () => {
+  const stacks = await openOrganisation();
+  await stacks.confirm('apply --all');
+  await stacks.cloud.outOfBand('PUT', '/v1/projects/acme-prod/topics/by-hand', {});
+  const { output } = await stacks.run('orphans --all --unmanaged');
+  expect(output).toContain('by-hand');
+  expect(output).not.toContain('0 orphans');
+});
+
 test('orphans needs no published output for a stack that owns nothing', async () => {
   const looped = topic(
     'each',

@@ -26,13 +26,18 @@ export interface Exclusive {
   readonly desired: JsonObject;
 }
 
+interface UnconvertedField {
+  readonly place: TerraformPlace;
+  readonly name: string;
+}
+
 export interface StateClaims extends Omit<StateRecords, 'steps'> {
   readonly name: string;
   readonly isLocked: boolean;
   readonly claims: readonly Claim[];
   readonly exclusives: readonly Exclusive[];
   /** The attributes of compared resources that the conversion could not carry. */
-  readonly unconvertedFields: readonly string[];
+  readonly unconvertedFields: readonly UnconvertedField[];
 }
 
 export function claimsOf(
@@ -40,13 +45,15 @@ export function claimsOf(
   { steps, ...records }: StateRecords,
   catalogue: ProviderCatalogue,
 ): StateClaims {
-  const [claims, exclusives, refused, unconvertedFields]: [Claim[], Exclusive[], string[], string[]] = [[], [], [], []];
+  const [claims, exclusives, refused]: [Claim[], Exclusive[], string[]] = [[], [], []];
+  const unconvertedFields: UnconvertedField[] = [];
   for (const step of steps) {
     const { address, isCompared, stored } = step;
     const place = { state: name, address };
     const { declarations, withheld, isWhole } = declare(step, catalogue);
     if (isCompared && !isWhole) refused.push(step.type);
-    if (isCompared && declarations.length > 0) unconvertedFields.push(...step.unconverted, ...withheld);
+    if (isCompared && declarations.length > 0)
+      unconvertedFields.push(...[...step.unconverted, ...withheld].map((field) => ({ place, name: field })));
     for (const declaration of declarations) {
       const { urn, authority, desired } = declaration;
       if (authority && isCompared)

@@ -27,6 +27,8 @@ export function orphansView(
   const { orphans, conflicts, aliases, grants, unmanaged, diagnostics } = report;
   const { noun, names } = stacksOf(report) ?? { noun: 'stack', names: '' };
   const orphansOf = (name: string) => count(orphans.filter(({ stack }) => stack === name).length, 'orphan');
+  // Unmanaged resources belong to no stack, and each stack's "0 orphans" would read as an all-clear.
+  const isOnlyUnmanaged = orphans.length === 0 && Boolean(unmanaged?.resources.length);
   const states = count(report.states?.length ?? 0, 'Terraform state');
   const subject = hasNoStack(report) ? `Unmanaged resources beside ${states}` : `Orphans of ${noun} ${names}`;
   return view({
@@ -62,7 +64,7 @@ export function orphansView(
     diagnostics,
     summary: verdictLine(summaryLine(report), verbose ? orphansGaps(report) : shortGaps(report), { verbose }),
     closing: [
-      ...(report.stacks ?? []).map((stack) => stackLine(stack, orphansOf(stack))),
+      ...(isOnlyUnmanaged ? [] : (report.stacks ?? [])).map((stack) => stackLine(stack, orphansOf(stack))),
       ...(unmanaged === undefined ? [] : leftOutLines(unmanaged.leftOut, verbose)),
       ...(removal === null ? [] : removalLines(removal, steps)),
     ],

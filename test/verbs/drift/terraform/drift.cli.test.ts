@@ -212,6 +212,14 @@ describe('fields', () => {
     expect([code, codesOf(diagnostics)]).toEqual([0, []]);
   });
 
+  test('the unconverted attributes of a resource that --target leaves out are not counted', async () => {
+    const cloud = await withState(firewall({ of_the_future: 'x' }), bucket());
+    const countWith = async (target: string) =>
+      gapsOf(await reportBeside(cloud, `${DRIFT} --target ${target}`))['unconverted_fields'];
+    expect(await countWith('google_storage_bucket.files')).toBeUndefined();
+    expect(await countWith('google_compute_firewall.ssh')).toBe(1);
+  });
+
   test('ranges are compared although the import would leave their firewall out', async () => {
     const cloud = await withState(firewall({ allow: [{ protocol: 'tcp', of_the_future: 'x' }] }));
     await editFirewall(cloud, { sourceRanges: ['0.0.0.0/0'] });
