@@ -22,6 +22,8 @@ export interface SourcePosition {
   readonly column: number;
   /** For a position inside a module: the position of the `use` that included the module. */
   readonly usedAt?: SourcePosition;
+  /** It has no place in the file, as a removed step. Only formats that need a line and a column show them. */
+  readonly isWholeFile?: boolean;
 }
 
 /**

@@ -93,11 +93,19 @@ export function failedSearch(scope: string, why: Diagnostic): UnmanagedSearch {
   return { resources: [], managed: 0, leftOut: [], notSearched: [scope], diagnostics };
 }
 
-/** An error where the stack manages access. Elsewhere the caller may well lack the permission. */
-export function uncheckedGrants(resource: string, why: Diagnostic, isRequired: boolean): FoundGrants {
+/** An error where the stack manages access. Elsewhere the caller may well lack the permission. `urn` is null unless the resource is owned. */
+export function uncheckedGrants(
+  resource: string,
+  urn: string | null,
+  why: Diagnostic,
+  isRequired: boolean,
+): FoundGrants {
   const detail = `The grants on ${resource} are unchecked: ${why.detail}`;
-  const warning = diagnostic('GRANTS_UNCHECKED', detail, { hint: hintOf(why) });
-  return { grants: [], diagnostics: [isRequired ? { ...why, severity: 'error', detail } : warning] };
+  const warning = diagnostic('GRANTS_UNCHECKED', detail, { urn, hint: hintOf(why) });
+  return {
+    grants: [],
+    diagnostics: [isRequired ? { ...why, severity: 'error', detail, urn: urn ?? why.urn } : warning],
+  };
 }
 
 export function joinSearches(searches: readonly UnmanagedSearch[]): UnmanagedSearch {

@@ -8,8 +8,9 @@ import { groupBy } from '../core/graph.ts';
 import { secretsGap } from '../core/secrets/uncompared.ts';
 import { contestedWarning } from '../ownership/claims.ts';
 import { readSessions } from '../ownership/readers.ts';
+import { stacksOfPlaybooks } from '../plan/declarations.ts';
 import { unansweredClaims, withUnanswered } from '../plan/deletion/unanswered-claims.ts';
-import { findUndeclared } from '../plan/deletion/undeclared.ts';
+import { findUndeclared, withNewStacks } from '../plan/deletion/undeclared.ts';
 import { earlierRequest } from '../plan/intents/messages.ts';
 import { type Check, checkSubject } from './drift/check.ts';
 import { reviewManaged } from './drift/managed.ts';
@@ -44,7 +45,10 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
   }
   const checks = await Promise.all(running);
   const resolved = new Map([...located, ...checks.flatMap((check) => (check.resolved ? [check.resolved] : []))]);
-  const undeclared = await findUndeclared(request, ownership, { playbooks, resolved, options });
+  const left = await findUndeclared(request, ownership, { playbooks, resolved, options });
+  const stacks = stacksOfPlaybooks(playbooks, options);
+  const run = { ports: request, ownership, stackRows: state.stackRows, target: request.target, stacks };
+  const undeclared = await withNewStacks(run, left, left.selected);
   const unanswered = await unansweredClaims(request, ownership, { playbooks, resolved, options });
   const managed = await reviewManaged(ownership, checks, undeclared.selected);
 

@@ -143,7 +143,6 @@ export function emitSummary(ports: EnginePorts, plan: Plan): void {
 
 function gapsOfPlan({ prepared, logGap, ownership, ports }: Planning, { steps, excluded }: PlanRun): readonly Gap[] {
   const runs = [...steps.values()];
-  const isUnread = ({ change, observation }: StepRun) => change === 'unknown' || observation?.kind === 'unreadable';
   const { all, stacks = [] } = prepared.options;
   const unlisted = all ? unlistedStacks(ownership.model, stacks, ports.isEphemeral) : [];
   const unselected = prepared.skipped.filter(({ why }) => why.reason === 'unselected').length + excluded.length;
@@ -156,6 +155,13 @@ function gapsOfPlan({ prepared, logGap, ownership, ports }: Planning, { steps, e
       unread_log: Number(logGap !== null),
     }),
   ];
+}
+
+function isUnread({ change, observation: seen, owned }: StepRun): boolean {
+  if (change === 'unknown') return true;
+  if (seen?.kind === 'not_visible') return change === 'create' && owned !== undefined;
+  // A conflict with the step is what a read has shown.
+  return seen?.kind === 'unreadable' && seen.why.code !== 'CONFLICT';
 }
 
 /** An update sends a secret only with a new revision or source, or as a part of a changed field. */

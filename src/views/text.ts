@@ -130,8 +130,8 @@ export function hanging(text: Hint, indent: string, width: number): readonly str
 }
 
 export function position(source: SourcePosition): string {
-  const { file, line, column } = inOwnFile(source);
-  return escapeText(`${file}:${line}:${column}`);
+  const { file, line, column, isWholeFile } = inOwnFile(source);
+  return escapeText(isWholeFile ? file : `${file}:${line}:${column}`);
 }
 
 export function count(number: number, singular: string, plural = `${singular}s`): string {

@@ -528,6 +528,8 @@ export interface Words {
    * The words after the noun, in which `{field}` stands for a desired value: `of {role}`. Default: the id and the name.
    */
   readonly subject?: string;
+  /** The same for a delete, which has those fields only in the log. It stands if no read has given an id. */
+  readonly loggedSubject?: string;
   /**
    * Internal fields that no input sets, with the values that they have when no run was interrupted. A plan hides such a
    * field while it has that value.

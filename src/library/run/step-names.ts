@@ -16,6 +16,7 @@ export type DeclaredStep = Pick<PlanStep, 'address' | 'urn' | 'stack'> & (Descri
 
 type Logged = Pick<Owned, 'urn' | 'stack' | 'step' | 'provider' | 'resourceType' | 'resourceId' | 'lastDesired'> & {
   readonly isRequest?: boolean;
+  readonly playbook?: string | null;
 };
 
 /** What turns the log's values into words. */
@@ -80,7 +81,12 @@ export class StepNames implements KnownSteps {
     if (described === undefined) return undefined;
     // The words of a resource without a name end with its URN.
     const withoutUrn = { ...described, urn: nameInUrn(urn) || null };
-    return { step, described: withoutUrn, isFromLog: !isDeclared && this.#declared.size > 0 };
+    return {
+      step,
+      described: withoutUrn,
+      isFromLog: !isDeclared && this.#declared.size > 0,
+      playbook: claim?.playbook,
+    };
   }
 
   operandOf(urn: string, verb: string, stack: string | null): string {

@@ -300,8 +300,7 @@ export function compareWithLive(run: Deciding, seen: Observation): void {
   if (seen.kind === 'unreadable') block(run, seen.why);
   else if (run.kind === 'delete') compareForDelete(run, seen);
   else if (seen.kind === 'present') decideUpdate(run, seen);
-  else if (seen.kind === 'not_visible')
-    decide(run, 'create', notVisible(seen.why, 'That is normal before a first apply. The create shows which it is.'));
+  else if (seen.kind === 'not_visible') decide(run, 'create', unseenCreate(run, seen.why));
   else if (seen.remnant !== undefined) block(run, seen.remnant);
   else decide(run, 'create', ...(seen.warnings ?? []));
 }
@@ -545,6 +544,14 @@ const NOTHING_TO_ADOPT = diagnostic(
 function notVisible({ retryable }: Diagnostic, consequence: string): Diagnostic {
   const detail = `It does not exist, or this identity may not see it: the cloud returns the same error for both. ${consequence}`;
   return diagnostic('NOT_VISIBLE', detail, { severity: 'note', retryable });
+}
+
+function unseenCreate({ owned }: Deciding, why: Diagnostic): Diagnostic {
+  if (owned === undefined) return notVisible(why, 'That is normal before a first apply. The create shows which it is.');
+  const detail =
+    'The log has it as owned, but its read was refused. Either somebody has deleted it, or this identity may not see it: the cloud returns the same error for both. If it exists, the create will fail.';
+  const hint = 'Unless you know that it is gone, plan with an identity that may read it.';
+  return diagnostic('NOT_VISIBLE', detail, { severity: 'warning', hint, retryable: why.retryable });
 }
 
 function softDeleted(code: Code, { live, item }: StepRun, consequence: string): Diagnostic {

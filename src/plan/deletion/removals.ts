@@ -96,7 +96,7 @@ function accessIn(prepared: Prepared): (owned: Owned) => Partial<Step> {
       alike.find(({ step }) => localAddress(step) === owned.step) ?? alike.find(({ step }) => step.name === name);
     const lender =
       (own ?? alike.find(({ step }) => jsonEquals(step.auth, defaults?.auth ?? null)) ?? alike[0])?.step ?? defaults;
-    const source = own?.step.source ?? { file: playbook.path, line: 1, column: 1 };
+    const source = own?.step.source ?? { file: playbook.path, line: 1, column: 1, isWholeFile: true };
     if (lender === undefined) return { source };
     const { auth, endpoint, guard, poll, timeoutMs, settings } = lender;
     const { dryRun } = defaults ?? lender;
@@ -131,10 +131,6 @@ async function findAliases(context: Planning, pruned: readonly Removal[], declar
   return { ownership, doubtful: pruned.filter(isDoubtful) };
 }
 
-const RELEASE: Partial<Record<Reason['kind'], Hint>> = {
-  part: 'It is deleted with its container, once no other resource needs that.',
-  found: 'Pass --include-found to delete it.',
-};
 const UNPIN = advice`Send all traffic to the latest revision and drop the tags of earlier ones, apply that, then prune again: \`${infra('plan', PLAYBOOK, '--prune')}\`. Or use a delete step.`;
 const AFTER_DEFERRAL = advice`Apply this plan, and then the next one, which has that stack: ${infra('plan', PLAYBOOK, '--prune')}`;
 const AFTER_UPDATE = advice`Apply that update first, or in the same plan: ${infra('plan', PLAYBOOK, '--prune')}`;
@@ -167,7 +163,9 @@ function hintToDelete(reason: Reason, context: Planning, item: PreparedStep): Hi
   if (why.key === 'built_in_part' || (kind === 'found' && catalogue.lacksDelete?.(declaration) === true))
     return advice`The cloud has no way to delete it. To keep it unmanaged: ${infra('forget', step.address)}`;
   if (kind === 'protected' || kind === 'contained') return hintToUnprotect(reason, context, item);
-  return RELEASE[kind];
+  if (kind === 'found')
+    return advice`To leave it in the cloud, give it up: \`${infra('forget', step.address)}\`. Pass --include-found to delete it.`;
+  return kind === 'part' ? 'It is deleted with its container, once no other resource needs that.' : undefined;
 }
 
 function hintToEndNeed({ why, user }: Reason, context: Planning, { step }: PreparedStep): Hint {

@@ -9,6 +9,7 @@ import { managersOf } from '../../ownership/managed-claims.ts';
 import { byUrn } from '../../ownership/orphans.ts';
 import { isNameOf, isSelected, stepNameOf } from '../../ownership/selection.ts';
 import { mayBeOf, stacksOfPlaybooks } from '../declarations.ts';
+import { declaredByListedStacks, type PruningRun } from '../listed-stacks.ts';
 import type { VerbOptions } from '../ports.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import { type GivenPlaybooks, invalidPlaybook, StackDeclarations, type StackPorts } from '../stack-declarations.ts';
@@ -85,6 +86,20 @@ export async function findUndeclared(
     });
   const diagnostics = errors.slice(0, 1).map(invalidPlaybook);
   return { all, selected, entries, unlisted, declared, declaredUrns, errors, diagnostics };
+}
+
+/** Adds to the entries of the `unpruned` resources the stack that their step has moved to. */
+export async function withNewStacks(
+  run: PruningRun,
+  undeclared: Undeclared,
+  unpruned: readonly Owned[],
+): Promise<Undeclared> {
+  const { kept } = await declaredByListedStacks(run, unpruned);
+  const entries = undeclared.entries.map((entry) => {
+    const why = kept.get(entry.urn);
+    return why?.key === 'declared_by_stack' ? { ...entry, declared_by: String(why.parts[0]) } : entry;
+  });
+  return { ...undeclared, entries };
 }
 
 function isUnlistedUpload(playbooks: readonly Playbook[], ownership: Ownership): (owned: Owned) => boolean {

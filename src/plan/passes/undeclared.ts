@@ -3,9 +3,10 @@
 import type { Owned } from '../../core/log/fold.ts';
 import { referencesIn } from '../../core/values/value.ts';
 import { revise } from '../decide/decision.ts';
+import { stacksOfPlaybooks } from '../declarations.ts';
 import { neededDeletes } from '../deletion/remaining-users.ts';
 import { askAboutRenames } from '../deletion/renames.ts';
-import { findUndeclared, isPruning } from '../deletion/undeclared.ts';
+import { findUndeclared, isPruning, withNewStacks } from '../deletion/undeclared.ts';
 import type { PlanDraft } from '../draft.ts';
 import { movedWithPlaybook } from '../moved-steps.ts';
 import { isConverging } from '../prepare/prepare.ts';
@@ -61,8 +62,19 @@ export async function planRevocations(draft: PlanDraft): Promise<void> {
   draft.diagnostics.push(...diagnostics);
 }
 
-/** If pruning is on, adds a delete step for each undeclared resource that has none yet. */
+/** Gives each undeclared resource a delete step if pruning is on. If not, finds whether another stack declares it. */
 export async function planPrunes(draft: PlanDraft): Promise<void> {
+  await addPruneSteps(draft);
+  const { context, undeclared } = draft;
+  if (undeclared === null) return;
+  const { playbook, options, target, declared } = context.prepared;
+  const unpruned = undeclared.selected.filter((owned) => !isPruning(context.prepared, owned));
+  if (unpruned.length === 0) return;
+  const run = { ...context, target, declared, stacks: stacksOfPlaybooks([playbook], options) };
+  draft.undeclared = await withNewStacks(run, undeclared, unpruned);
+}
+
+async function addPruneSteps(draft: PlanDraft): Promise<void> {
   const { context, undeclared, own, runs } = draft;
   const lacksStepIn = (steps: readonly StepRun[]) => {
     const keys = new Set(steps.map(({ address }) => context.ownership.keyOf(address)));

@@ -114,7 +114,7 @@ function planWordsFor(definition: KindDefinition, hasFields: boolean): Words {
     placeKeys: [{ key: 'folder_id', words: 'of' }],
     digestLabel: SPEC_LABEL,
     ...(isIssued(definition) && { atRest: AT_REST }),
-    ...(subject === undefined || !hasFields ? {} : { subject }),
+    ...(subject !== undefined && (hasFields ? { subject } : { loggedSubject: subject })),
   };
 }
 

@@ -77,7 +77,7 @@ async function liveGrants(policy: Policy, reads: Reads, covered: ReadonlySet<str
   const read = await discovery(async () =>
     (await readParent(parent, reads)) === null ? [] : await reads.items(grantKind(), parent),
   );
-  if (read.kind === 'failed') return uncheckedGrants(resource, read.why, isRequired);
+  if (read.kind === 'failed') return uncheckedGrants(resource, holder, read.why, isRequired);
   const grants = read.found
     .filter(({ key }) => !covered.has(childId(parent, key)))
     .sort((a, b) => compareText(a.key, b.key))

@@ -66,6 +66,7 @@ async function findUnallowedGrants(
     );
     return uncheckedGrants(
       resource,
+      null,
       why,
       own.every(({ declaration, spec }) => namesNobody(declaration) || spec.isGrant !== true),
     ).diagnostics;

@@ -3,7 +3,9 @@
 import { hintText } from '../../core/advice.ts';
 import { type Diagnostic, detailWithUses, isError } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
+import { withoutKeys } from '../../core/steps/address.ts';
 import { memberOf } from '../../core/values/value.ts';
+import { staysForOthers } from '../model/step.ts';
 import type { Entry, StepEntry, View } from '../model/view.ts';
 import { diagnosticKey } from './diagnostics.ts';
 
@@ -45,15 +47,30 @@ export function withSharedNotesOnce(view: View): View {
   const moves = steps.flatMap(({ step }) => step.diagnostics.filter(({ code }) => code === 'STEP_MOVED'));
   const sharedMoves = [...groupBy(moves, diagnosticKey).values()].filter(({ length }) => length > 1);
   const shared = new Set([...withOneCause(steps.flatMap(unreadNotes), diagnosticKey), ...sharedMoves].flat());
-  if (shared.size === 0) return view;
+  const offers = sharedOffers(steps, view.labels);
+  if (shared.size + offers.size === 0) return view;
   const withoutShared = (item: StepEntry): StepEntry => ({
     ...item,
-    step: { ...item.step, diagnostics: item.step.diagnostics.filter((one) => !shared.has(one)) },
+    step: { ...item.step, diagnostics: item.step.diagnostics.filter((one) => !shared.has(one) && !offers.has(one)) },
   });
   const sections = view.sections.map((section) =>
     section.layout === 'steps' ? { ...section, entries: section.entries.map(withoutShared) } : section,
   );
-  return { ...view, sections, diagnostics: [...view.diagnostics, ...shared] };
+  return { ...view, sections, diagnostics: [...view.diagnostics, ...shared, ...offers.values()] };
+}
+
+/** The notes of several steps that have left for one stack under their own names, each with its form for them all. */
+function sharedOffers(steps: readonly StepEntry[], labels: View['labels']): ReadonlyMap<Diagnostic, Diagnostic> {
+  const notes = steps.flatMap(({ step, name }) =>
+    (staysForOthers(step) ? step.diagnostics.filter(({ code }) => code === 'OTHER_STACK') : []).map((own) => {
+      const address = labels?.get(name) ?? name;
+      const detail = own.detail.replace(` (step ${withoutKeys(address)})`, '');
+      return [own, { ...own, detail, address, urn: null }] as const;
+    }),
+  );
+  const groups = [...groupBy(notes, ([, common]) => diagnosticKey(common)).values()];
+  // The elements of one loop have one note already.
+  return new Map(groups.filter((group) => new Set(group.map(([own]) => own.detail)).size > 1).flat());
 }
 
 /** The groups of items that have one cause, and are large enough to be told once. */

@@ -16,7 +16,10 @@ export function excerptLines(found: Diagnostic, indent: string, style: Style): r
   const { severity } = found;
   const source = found.source && inOwnFile(found.source);
   // The text of a `--set` is a bare value: no key tells whether it is secret.
-  const text = severity === 'error' && source !== null && source.file !== '--set' ? textOf(source) : undefined;
+  const text =
+    severity === 'error' && source !== null && !source.isWholeFile && source.file !== '--set'
+      ? textOf(source)
+      : undefined;
   const line = source === null || text === undefined ? null : sourceLine(text, source, found);
   if (source === null || line === null) return [];
   const number = String(source.line);

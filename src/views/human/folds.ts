@@ -4,10 +4,11 @@ import type { Diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { isUrn, outermostUse, withoutKeys } from '../../core/steps/address.ts';
 import type { DangerLine } from '../model/danger-kinds.ts';
+import { unrepeatedDetails } from '../model/said-once.ts';
 import { addressList } from '../model/stopped-steps.ts';
 import { type Entry, entry, type Section, type View } from '../model/view.ts';
 import { count, escapeText } from '../text.ts';
-import { causeOfStop, causeOfUnchecked, FEWEST_WITH_ONE_CAUSE, problemsOf } from './causes.ts';
+import { causeOfStop, causeOfUnchecked, FEWEST_WITH_ONE_CAUSE, problemsOf, withOneCause } from './causes.ts';
 import { joinedDangers } from './danger-folds.ts';
 import { diagnosticKey } from './diagnostics.ts';
 
@@ -64,7 +65,6 @@ export function folded(view: View): View {
     ];
   });
   const listed = new Set(steps.filter((item) => !hidden.has(item)).map(({ name }) => name));
-  const uses = new Set(ofModules.map((fold) => fold.entry.name));
   const owners = new Map<DangerLine, string>();
   const dangers = view.dangers.map((whole): DangerLine => {
     const label = labelOf(whole);
@@ -76,7 +76,7 @@ export function folded(view: View): View {
     const use = outermostUse(label);
     // No line above says as much, so even a long list of its kind names it.
     const isSubtle = danger.isSubtle === true || steps.length > 0;
-    const line = { ...danger, name: use !== null && uses.has(use) ? use : label, isSubtle };
+    const line = { ...danger, isSubtle };
     if (steps.length > 0) owners.set(line, use ?? (isUrn(label) ? label : withoutKeys(label)));
     return line;
   });
@@ -157,12 +157,6 @@ function isOnlyHeld(item: Entry): boolean {
   return item.keptBy !== undefined && problemsOf(item).every(({ code }) => code === 'NOT_PRUNED');
 }
 
-/** The warning `NOT_PRUNED` has the reason of the hold. */
-function unrepeatedDetails({ details, diagnostics }: Entry): readonly string[] {
-  const isExplained = diagnostics.some(({ code }) => code === 'NOT_PRUNED');
-  return isExplained ? details.filter((line) => !line.startsWith('held: ')) : details;
-}
-
 /** The entries that follow from another, by the entry at which their chain of causes ends. */
 function followersByRoot(
   entries: readonly Entry[],
@@ -224,14 +218,30 @@ function doneFolds(entries: readonly Entry[]): readonly Fold[] {
 
 /** The steps that are held for the same reason, such as a declared resource that needs them. */
 function holdFolds(entries: readonly Entry[], labelOf: Label): readonly Fold[] {
-  const keyOf = (item: Entry) =>
-    isOnlyHeld(item) ? [item.keptBy, ...sharedProblems(item).map(diagnosticKey)].join('\n') : undefined;
+  // Many are folded even if their hints differ, because a hint's command names its step.
+  const many = withOneCause(entries, (item) => (isOnlyHeld(item) ? item.keptBy : undefined));
+  const ofMany = new Set(many.flat());
+  const keyOf = (item: Entry) => {
+    const problems = sharedProblems(item).map((one) => (ofMany.has(item) ? withoutOwnUrn(one, item) : one));
+    return isOnlyHeld(item) ? [item.keptBy, ...problems.map(diagnosticKey)].join('\n') : undefined;
+  };
   return foldsBy(entries, keyOf, FEWEST_WITH_ONE_HOLD, (first, members) => {
     const { sign, ink, keptBy } = first;
     const [remarks, diagnostics] = [[addressList(members.map(labelOf))], sharedProblems(first)];
     const text = diagnostics.length === 0 ? `held: ${keptBy}` : 'held';
-    return entry(count(members.length, 'step'), { text, sign, ink, remarks, diagnostics });
+    const sequel = whoseMessage(first, members, labelOf);
+    return entry(count(members.length, 'step'), { text, sign, ink, remarks, diagnostics, sequel });
   });
+}
+
+function withoutOwnUrn(problem: Diagnostic, { about }: Entry): Diagnostic {
+  return { ...problem, hint: problem.hint?.replace(about?.urn ?? '', '') ?? null };
+}
+
+/** Undefined if all the members of the fold have the same message. */
+function whoseMessage(first: Entry, members: readonly Entry[], labelOf: Label): string | undefined {
+  const variants = new Set(members.map((item) => problemsOf(item).map(diagnosticKey).join()));
+  return variants.size > 1 ? `That message is for ${labelOf(first)}. -v has the others.` : undefined;
 }
 
 /** The entry's problems without its place, for a fold whose members all have them. */
@@ -243,8 +253,7 @@ function errorFolds(entries: readonly Entry[], labelOf: Label): readonly Fold[] 
   return foldsBy(entries, causeOfStop, FEWEST_WITH_ONE_CAUSE, (first, members) => {
     const diagnostics = sharedProblems(first);
     const remarks = [addressList(members.map(labelOf))];
-    const variants = new Set(members.map((item) => problemsOf(item).map(diagnosticKey).join()));
-    const sequel = variants.size > 1 ? `That message is for ${labelOf(first)}. -v has the others.` : undefined;
+    const sequel = whoseMessage(first, members, labelOf);
     const text = first.rule === 'skipped' ? 'not started' : first.rule;
     return entry(count(members.length, 'step'), { text, sign: '!', ink: 'error', remarks, diagnostics, sequel });
   });

@@ -69,7 +69,8 @@ function shortWords({ change, diff, unmanaged_fields = [] }: PlanStep, danger: D
   if (kind === 'outside-change') return path + (/; no apply [^;]*$/.exec(text)?.[0].replace(/^; (.*)/, ' ($1)') ?? '');
   const shown = [...Object.keys(diff), ...unmanaged_fields.map((field) => field.path)];
   if (change !== 'create' && !shown.some((field) => isRelated(field, path))) return null;
-  if (kind === 'public-access' && text.startsWith(`${path} `)) return path;
+  if ((kind === 'public-access' || kind === 'data-expiry') && text.startsWith(`${path} `))
+    return text.startsWith(`${path} no longer `) ? text : path;
   // As in `it lets requests through the perimeter: { … }`.
   return /^([^[{:]*): [[{].*[\]}]$/.exec(text)?.[1] ?? null;
 }

@@ -23,7 +23,9 @@ export function resourceNames(known: KnownSteps, showsUrns: boolean): ResourceNa
     operandOf: (...query) => known.operandOf(...query),
     of: (urn, stack) => {
       const found = known.of(urn, stack);
-      return found && { step: found.step, words: subjectOf(found.described).text, isFromLog: found.isFromLog };
+      if (found === undefined) return undefined;
+      const { step, described, isFromLog, playbook } = found;
+      return { step, words: subjectOf(described).text, isFromLog, playbook };
     },
   };
 }

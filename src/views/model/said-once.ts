@@ -7,7 +7,9 @@ import type { Entry, Section, View } from './view.ts';
 export function saidOnce(shown: View): View {
   const labelOf = (name: string) => shown.labels?.get(name) ?? name;
   const told = <Item extends Entry>(entries: readonly Item[]) =>
-    entries.filter(({ isRepeat }) => !isRepeat).map((item) => ({ ...item, name: labelOf(item.name) }));
+    entries
+      .filter(({ isRepeat }) => !isRepeat)
+      .map((item) => ({ ...item, name: labelOf(item.name), details: unrepeatedDetails(item) }));
   const inSection = (section: Section): Section =>
     section.layout === 'steps'
       ? { ...section, entries: told(section.entries) }
@@ -17,4 +19,10 @@ export function saidOnce(shown: View): View {
     sections: shown.sections.map(inSection).filter(({ entries }) => entries.length > 0),
     dangers: shown.dangers.map((danger) => ({ ...danger, name: labelOf(danger.name) })),
   };
+}
+
+/** The warning `NOT_PRUNED` has the reason of the hold. */
+export function unrepeatedDetails({ details, diagnostics }: Entry): readonly string[] {
+  const isExplained = diagnostics.some(({ code }) => code === 'NOT_PRUNED');
+  return isExplained ? details.filter((line) => !line.startsWith('held: ')) : details;
 }

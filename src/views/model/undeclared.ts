@@ -1,6 +1,7 @@
 import { type Plan, type PlanStep, type UndeclaredEntry, unprunedIn } from '../../core/documents/plan.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { isJsonObject } from '../../core/values/value.ts';
+import { shellCommand } from '../shell.ts';
 import { escapeText } from '../text.ts';
 import { urnLines } from './names.ts';
 import { urnResource } from './resources.ts';
@@ -21,14 +22,19 @@ export function undeclaredSection(
   const left = new Set(unprunedIn({ undeclared, steps }));
   const isPruning =
     steps.some(({ address, urn, words }) => address === urn && words?.noun !== 'grant') || left.size === 0;
+  const operands = new Map(isPruning ? [] : [...left].flatMap((item) => otherOperand(item, labels, names)));
   const entries = undeclared.map((item) => {
+    const operand = operands.get(item);
     const removal = isPruning || left.has(item) ? [] : ['its removal is a step above'];
     const [urn, words] = [escapeText(item.urn), names?.of(item.urn, item.stack)?.words];
     const step = words && labels.get(urn);
     const identity = words && step ? words : identityOf(item).map(escapeText);
     return entry(step || urn, {
       text: [identity, stateOf(item).map(escapeText), removal].flat().join(', '),
-      details: step ? urnLines(names, item.urn) : [],
+      details: [
+        ...(step ? urnLines(names, item.urn) : []),
+        ...(operand === undefined ? [] : [`to give it up: ${shellCommand(['infra', 'forget', operand])}`]),
+      ],
       status: 'doubtful',
       rule: 'undeclared',
       resource: item.urn,
@@ -38,19 +44,37 @@ export function undeclaredSection(
   });
   const verb = command === 'destroy' ? 'Destroy' : 'Plan';
   const owned = left.size === undeclared.length ? 'these' : 'those without a step';
-  const note = isPruning ? undefined : `The stack still owns ${owned}. ${wayOut([...left], verb)}`;
+  const forget = operands.size === 0 ? 'infra forget <step>' : 'infra forget';
+  const note = isPruning ? undefined : `The stack still owns ${owned}. ${wayOut([...left], verb, forget)}`;
   return { layout: 'names', title: UNDECLARED, ink: 'warning', separator: ': ', entries, note };
 }
 
-function wayOut(left: readonly UndeclaredEntry[], verb: string): string {
+/** The operand of `forget`, if the note advises that, and the step would not do: it may have a new resource too. */
+function otherOperand(item: UndeclaredEntry, labels: ReadonlyMap<string, string>, names: Detail['names']) {
+  if (names === undefined || item.adopted !== true || item.declared_by !== undefined) return [];
+  const operand = names.operandOf(item.urn, 'forget', null);
+  return [item.step, labels.get(escapeText(item.urn))].includes(operand) ? [] : [[item, operand] as const];
+}
+
+function wayOut(left: readonly UndeclaredEntry[], verb: string, forget: string): string {
+  const rest = left.filter(({ declared_by }) => declared_by === undefined);
+  if (rest.length === left.length) return wayToEnd(left, verb, forget);
+  if (rest.length === 0) return `${verb} with --prune to hand them over.`;
+  const adopted = rest.some((item) => item.adopted)
+    ? `To leave an adopted one in the cloud, give it up with ${forget}. `
+    : '';
+  return `${adopted}${verb} with --prune to hand over those that another stack declares, and to delete the rest.`;
+}
+
+function wayToEnd(left: readonly UndeclaredEntry[], verb: string, forget: string): string {
   const managed = left.filter(({ managed_by }) => managed_by !== undefined);
   const adopted = left.filter((item) => item.adopted);
   if (adopted.length === 0) return `${verb} with --prune to delete them.`;
   if (managed.length === left.length) return 'Other resources manage them, so give them up with infra forget.';
   if (adopted.length === left.length && managed.length === 0)
-    return `It adopted them: infra forget <step> gives one up, and leaves it in the cloud. ${verb} with --prune to delete them.`;
+    return `It adopted them: ${forget} gives one up, and leaves it in the cloud. ${verb} with --prune to delete them.`;
   if (adopted.length > managed.length)
-    return `To leave an adopted one in the cloud, give it up with infra forget <step>. ${verb} with --prune to delete the rest.`;
+    return `To leave an adopted one in the cloud, give it up with ${forget}. ${verb} with --prune to delete the rest.`;
   return `Give the managed ones up with infra forget first. ${verb} with --prune to delete the rest.`;
 }
 
@@ -113,5 +137,6 @@ function stateOf(item: UndeclaredEntry): readonly string[] {
     ...(isJsonObject(condition) ? [`condition ${JSON.stringify(condition['title'] ?? '')}`] : []),
     ...(item.managed_by === undefined ? (item.adopted ? ['adopted'] : []) : [`managed by ${item.managed_by}`]),
     ...(item.protected ? ['protected'] : []),
+    ...(item.declared_by === undefined ? [] : [`declared by stack ${JSON.stringify(item.declared_by)}`]),
   ];
 }

@@ -17,6 +17,8 @@ export interface NamedResource {
   readonly words: string;
   /** The run knows the playbook's steps, and only the log has this one. */
   readonly isFromLog: boolean;
+  /** The playbook that recorded it, if the log says. */
+  readonly playbook?: string | null | undefined;
 }
 
 export interface ResourceNames {

@@ -1,7 +1,7 @@
 import type { ChangeKind, PlanStep } from '../../core/documents/plan.ts';
 import { type Keys, memberAt } from '../../core/paths.ts';
 import type { Words } from '../../core/steps/resource.ts';
-import { once } from '../../core/values/value.ts';
+import { objectOf, once } from '../../core/values/value.ts';
 import { escapeText, truncate } from '../text.ts';
 import type { Ink } from './view.ts';
 
@@ -11,7 +11,8 @@ export interface Subject {
   readonly mentioned: ReadonlySet<string>;
 }
 
-export type Described = Pick<PlanStep, 'action' | 'words' | 'input' | 'desired' | 'actual' | 'resource_id' | 'urn'>;
+export type Described = Pick<PlanStep, 'action' | 'words' | 'input' | 'desired' | 'actual' | 'resource_id' | 'urn'> &
+  Partial<Pick<PlanStep, 'recorded'>>;
 
 /** Names and ids longer than this (columns) are cut; real ones are far below. */
 const NAME_WIDTH = 1000;
@@ -65,7 +66,11 @@ export function subjectOf(step: Described): Subject {
   const kind = kindOf(step);
   const values = texts(step);
   if (step.words?.subject !== undefined) return filledSubject(`${kind} ${step.words.subject}`, values);
-  const name = ownName(step, values);
+  // A held delete is not read, and its input may have no more than a logical id.
+  const logged = () => texts({ ...step, desired: objectOf(step.recorded) });
+  if (step.words?.loggedSubject !== undefined && step.resource_id === null && step.recorded != null)
+    return filledSubject(`${kind} ${step.words.loggedSubject}`, logged());
+  const name = ownName(step, values) ?? ownName(step, logged());
   const place = placeOf(step, values, name);
   const text = [kind, name?.text, place?.text].filter((part) => part !== undefined).join(' ');
   return { text, mentioned: new Set([...(name?.keys ?? []), ...(place?.keys ?? [])]) };

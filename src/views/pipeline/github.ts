@@ -21,8 +21,8 @@ export function renderGithub(view: View, context: RunContext): string {
 }
 
 function commandLine({ severity, title, lines, source }: Annotation, { pathOf }: RunContext): string {
-  const place =
-    source === null ? '' : `file=${property(pathOf(source.file))},line=${source.line},col=${source.column},`;
+  const inFile = source === null || source.isWholeFile ? '' : `line=${source.line},col=${source.column},`;
+  const place = source === null ? '' : `file=${property(pathOf(source.file))},${inFile}`;
   const message = lines.map((line) => escapeText(line).replaceAll('%', '%25')).join('%0A');
   return `::${COMMANDS[severity]} ${place}title=${property(title)}::${message}\n`;
 }

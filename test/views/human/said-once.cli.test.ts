@@ -55,3 +55,18 @@ test("a module's steps point at its use, and those that it skips are not counted
   expect(stdout).toContain('; 1 skipped.');
   expect(JSON.parse((await run('plan', '--format', 'json')).stdout).summary.skipped).toBe(2);
 });
+
+test('a danger keeps its words, and loses only the values', async () => {
+  const { run, write, apply } = emulatedFolder();
+  const steps = (retention: string, ingress: string) => [
+    `{ step: top, action: google.pubsub.topics.ensure, input: { name: top, messageRetentionDuration: ${retention} } }`,
+    `{ step: web, action: google.run.services.ensure, input: { name: web, ingress: ${ingress}, template: { containers: [{ image: gcr.io/x/web }] } } }`,
+  ];
+  write(playbook('shop', ...steps('864000s', 'INGRESS_TRAFFIC_INTERNAL_ONLY')));
+  await apply();
+  write(playbook('shop', ...steps('7200s', 'null')));
+  const { stdout } = await run('plan');
+  expect(stdout).toMatch(/Rules that delete data \(1\):\n.*:\s+messageRetentionDuration\n/);
+  expect(times(stdout, '7200s')).toBe(1);
+  expect(stdout).toMatch(/ingress\s+no\s+longer\s+limits\s+access/);
+});

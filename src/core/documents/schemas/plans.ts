@@ -178,6 +178,8 @@ export const undeclaredEntry = z.object({
   managed_by: z.optional(z.string()),
   /** The resource existed before the stack owned it. */
   adopted: z.optional(z.literal(true)),
+  /** Another stack of infra.yaml that declares it now. `--prune` hands it over. Unset in a run that prunes it. */
+  declared_by: z.optional(z.string()),
 });
 export const undeclared = z.array(undeclaredEntry);
 const playbook = z.object({ path: text, name: text, sha256: text });

@@ -134,7 +134,11 @@ async function membersOf(policy: Policy, query: PolicyQuery, reads: Reads): Prom
   const { resource: name } = policy;
   const read = await liveMembers(name, query, reads);
   if (read.kind === 'failed')
-    return { policy, grants: [], diagnostics: uncheckedGrants(name, read.why, true).diagnostics };
+    return {
+      policy,
+      grants: [],
+      diagnostics: uncheckedGrants(name, policy.holder?.urn ?? null, read.why, true).diagnostics,
+    };
   const { group, members: grants } = read.value;
   const members = new Map(grants.map(({ urn, desired }) => [urn, textAt(desired, 'member')]));
   return { policy, grants, searched: [{ name, group, members }], diagnostics: [] };
@@ -149,5 +153,9 @@ async function liveGrants(policy: Policy, query: PolicyQuery, reads: Reads): Pro
     answer.kind === 'failed' ? answer : await discovery(() => liveGrantsIn(resource, answer.value, query, reads));
   if (read.kind !== 'failed')
     return { policy, live: valueOr(answer, {}), grants: read.found, searched: [{ name: resource }], diagnostics: [] };
-  return { policy, grants: [], diagnostics: uncheckedGrants(resource, read.why, isRequired).diagnostics };
+  return {
+    policy,
+    grants: [],
+    diagnostics: uncheckedGrants(resource, policy.holder?.urn ?? null, read.why, isRequired).diagnostics,
+  };
 }

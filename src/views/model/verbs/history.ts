@@ -66,7 +66,7 @@ function changeEntry(run: PastRun, past: PastChange, { verbose, names }: Detail)
   const address = [...(run.stacks.length > 1 ? [stack] : []), ...(step === null ? [] : [step])].join(':');
   const lacksFields = change === 'update' && outcome === 'done' && fields.length === 0;
   const changes = lacksFields
-    ? ['(no declared value changed, and the log names no field)']
+    ? ['(the log shows no changed value; it keeps no secrets)']
     : changeTexts(fields, verbose);
   return entry(escapeText(`${outcome === 'done' ? sign : '!'} ${address}`.trimEnd()), {
     text: `${deed} ${names?.of(urn, stack)?.words ?? escapeText(urn)}${code === null ? '' : ` (${escapeText(code)})`}`,

@@ -18,10 +18,11 @@ export function showView({ resources, target, diagnostics }: ShowReport, { names
       diagnostics,
       closing: urnLines(names, first.urn),
     });
+  const former = formerResources(resources, names);
   const rows = resources
     .map(({ stack, stacks, step, urn }) => [
       ...[stacks.join(','), step ?? '-'].map(escapeText),
-      names?.of(urn, stack)?.words ?? escapeText(urn),
+      (names?.of(urn, stack)?.words ?? escapeText(urn)) + (former.has(urn) ? ' (no longer declared)' : ''),
       ...(names?.showsUrns ? [escapeText(urn)] : []),
     ])
     .sort((a, b) => compareText(a.join(' '), b.join(' ')));
@@ -29,6 +30,14 @@ export function showView({ resources, target, diagnostics }: ShowReport, { names
   const table = alignColumns([columns, ...rows], WIDEST_CELL).map((cells) => cells.join('  '));
   const summary = `${count(resources.length, 'resource')} owned on ${targetWords(target)}.`;
   return view({ sections: rows.length === 0 ? [] : [lines('Owned', table)], summary, diagnostics });
+}
+
+/** The URNs of those whose step declares another resource now. Any other may be of a playbook that was not read. */
+function formerResources(resources: readonly ShownResource[], names: ResourceNames | undefined): ReadonlySet<string> {
+  const isFromLog = ({ urn, stack }: ShownResource) => names?.of(urn, stack)?.isFromLog;
+  const stepOf = ({ urn, stack, step }: ShownResource) => `${stack} ${names?.of(urn, stack)?.playbook} ${step}`;
+  const declaring = new Set(resources.filter((one) => isFromLog(one) === false).map(stepOf));
+  return new Set(resources.filter((one) => isFromLog(one) && declaring.has(stepOf(one))).map(({ urn }) => urn));
 }
 
 function titleOf(resource: ShownResource, names: ResourceNames | undefined): string {
