@@ -70,6 +70,7 @@ export function showStep(run: PlannedStep): PlanStep {
     namesNobody: namesNobody(item.declaration),
   };
   if (step.file?.packedNames) shown.packedNames = step.file.packedNames;
+  if (change?.followed && run.change === 'update') shown.followed = change.followed.map(({ path }) => path);
   if (item.revert !== undefined) shown.reverted = Object.keys(item.revert.fields);
   shown.dangers = stepDangers(shown, dangerContextOf(run));
   return shown;

@@ -45,6 +45,8 @@ export function departureFrom(
   const fields =
     change === 'delete' ? editedFields(planned.change, now.change) : unplannedFields(planned.change, now.change, own);
   if (fields.length > 0) return { words: `${fields.join(', ')} changed`, fields };
+  const unshown = now.change.followed?.find(({ path }) => !planned.change.followed?.some((one) => one.path === path));
+  if (change !== 'delete' && unshown !== undefined) return ofWhole(`${unshown.path} would change too`);
   const needsStop = change !== 'delete' && now.restart === 'needed' && planned.restart !== 'needed';
   return needsStop ? ofWhole('it would have to be stopped') : null;
 }

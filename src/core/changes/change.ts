@@ -81,6 +81,8 @@ export interface Change {
   /** The single values that differ, at any depth. Empty for a kind that compares only whole top-level fields. */
   readonly leaves: readonly Leaf[];
   readonly dropped: readonly DroppedField[];
+  /** The undeclared values that the cloud derived from a differing field, and that the update moves along. */
+  readonly followed?: readonly Pick<Leaf, 'path' | 'desired'>[];
   /** The paths of the differing fields that no update can change, so that the resource would have to be replaced. */
   readonly fixed: readonly string[];
   /** The errors that say why no update can make this change. */
@@ -123,6 +125,8 @@ export interface FieldDetails {
   readonly leaves?: readonly Leaf[] | undefined;
   readonly dropped?: readonly DroppedField[] | undefined;
   readonly spellings?: readonly Spelling[] | undefined;
+  /** The paths of the derived fields that the update moves along. */
+  readonly followed?: readonly string[] | undefined;
   /** The paths of the undeclared fields that `--revert` puts back. */
   readonly reverted?: readonly string[] | undefined;
   /**

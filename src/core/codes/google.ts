@@ -177,7 +177,7 @@ export const GOOGLE = {
   ),
   FIELD_LEFT_BEHIND: warn(
     "A value still matches a changed field's old value",
-    "Somebody has set this field to the value of another field that you now change, such as a push subscription's audience to its endpoint. infra keeps a person's value, although it may no longer fit.",
+    "Somebody has set this field, and its value matches another field that you now change, as a push subscription's audience may match its endpoint. infra keeps a person's value, although it may no longer fit.",
   ),
   FIELD_UNLISTED: warn(
     'Google does not list a changed field as changeable',

@@ -128,6 +128,10 @@ export type FieldMemory = {
   readonly former_accounts?: readonly string[];
   /** The playbook's values of the fields that were adopted with other values. Releases up to 0.7.0 lack it. */
   readonly before_adoption?: Json;
+  /** The undeclared fields that the cloud would derive, and that a person has set. Releases up to 0.8.0 lack it. */
+  readonly chosen?: readonly string[];
+  /** The derived fields whose live value may come from a secret. Releases up to 0.8.0 lack it. */
+  readonly hidden?: readonly string[];
 };
 
 /** A declared empty value that the cloud has, and whether its responses show it. */

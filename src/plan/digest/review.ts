@@ -273,14 +273,21 @@ function isBetween(live: Json | undefined, reviewed: Json | undefined, desired: 
 
 /**
  * One difference for each field in which two flattened digest entries differ. `requests` is never listed, because it
- * follows from the other fields. `etag` is listed only if nothing else differs.
+ * follows from the other fields, but for the derived fields that it moves along.
+ * `etag` is listed only if nothing else differs.
  */
-function fieldDifferences(address: string, then: JsonObject, now: JsonObject): readonly Difference[] {
+function fieldDifferences(address: string, reviewed: JsonObject, today: JsonObject): readonly Difference[] {
+  const [then, now] = [withFollowers(reviewed), withFollowers(today)];
   const fields = Object.keys({ ...then, ...now }).filter(
     (field) => field !== 'requests' && field !== 'etag' && !jsonEquals(then[field], now[field]),
   );
   const named = fields.length > 0 ? fields : ['etag'];
   return named.map((field) => ({ address, field, then: shortText(then[field]), now: shortText(now[field]) }));
+}
+
+function withFollowers(entry: JsonObject): JsonObject {
+  const follows = new Set(listAt(entry, 'requests').flatMap((request) => listAt(objectOf(request), 'follows')));
+  return follows.size === 0 ? entry : { ...entry, follows: [...follows].join(', ') };
 }
 
 const NESTED: ReadonlySet<string> = new Set(['actual', 'desired', 'fields', 'guard', 'flags', 'replaces', 'reverts']);

@@ -5,6 +5,7 @@ import {
   type FindUndeclared,
   isAtOrBelow,
   type Judge,
+  PRESENT,
   type UndeclaredFields,
   unrecordedKeys,
   unrecordedValues,
@@ -15,7 +16,7 @@ import { driftFrom } from '../../core/changes/diff.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
 import type { Baseline, ProviderFact } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import { jsonEquals } from '../../core/values/value.ts';
+import { jsonEquals, omit } from '../../core/values/value.ts';
 import type { DecidedStep, ObservedStep } from '../step-run.ts';
 import { undeclaredDifferences, withOpenChanges } from './open-changes.ts';
 
@@ -91,6 +92,18 @@ export function withoutClearedFields(run: DecidedStep, fact: ProviderFact, earli
   const isRenewed = (path: string) => path === code?.path && jsonEquals(baseline[path], code.mark);
   const kept = Object.entries(baseline).filter(([path]) => !isCleared(path) && !isRenewed(path));
   return withBaseline(fact, Object.fromEntries(kept));
+}
+
+/**
+ * Returns the fact with the derived values that the step's write will move, for a fact that is built before the write.
+ * A string may yet be unknown or secret, so the baseline takes any.
+ */
+export function withFollowedValues({ live, change }: DecidedStep, fact: ProviderFact): ProviderFact {
+  const [followed, baseline] = [live?.change.followed, fact.memory?.baseline];
+  if (change !== 'update' || followed === undefined || baseline === undefined) return fact;
+  const marks = followed.map(({ path, desired }) => [path, typeof desired === 'number' ? desired : PRESENT]);
+  const cleared = followed.flatMap(({ path, desired }) => (desired === null ? path : []));
+  return withBaseline(fact, omit({ ...baseline, ...Object.fromEntries(marks) }, cleared));
 }
 
 /**

@@ -33,7 +33,13 @@ import type { WriteResult } from '../../providers/lifecycle-provider.ts';
 import { comesFromList } from '../access/step-access.ts';
 import { awaitsManualRollout } from '../decide/outdated.ts';
 import type { DecidedStep, ObservedStep, PlannedStep } from '../step-run.ts';
-import { withCarriedBaseline, withFreshBaseline, withoutClearedFields, withRemainingDrift } from './baselines.ts';
+import {
+  withCarriedBaseline,
+  withFollowedValues,
+  withFreshBaseline,
+  withoutClearedFields,
+  withRemainingDrift,
+} from './baselines.ts';
 import { withValuesBeforeAdoption } from './before-adoption.ts';
 import {
   asCreated,
@@ -146,7 +152,8 @@ function takenOrigin({ takenClaims, observation }: DecidedStep): Origin | null {
  * it if this run is interrupted.
  */
 export function intendedFact(run: DecidedStep): ProviderFact {
-  const fact = withoutClearedFields(run, withKeptBaseline(run, writtenFact(run, run.liveId)), newestEntry(run));
+  const asRead = withKeptBaseline(run, writtenFact(run, run.liveId));
+  const fact = withFollowedValues(run, withoutClearedFields(run, asRead, newestEntry(run)));
   if (!run.issuesKey) return fact;
   const seen = run.observation;
   const keys = seen !== null && 'issuing' in seen ? seen.issuing : undefined;

@@ -26,7 +26,8 @@ export function briefPlan(plan: View): View {
 }
 
 function rowOf({ step, act, text, sign, ink }: StepEntry, name: string): Entry {
-  const paths = step.present === true ? differencesOf(step).map(({ path }) => fieldName(path)) : [];
+  const differing = step.present === true ? differencesOf(step).map(({ path }) => path) : [];
+  const paths = [...differing, ...(step.followed ?? [])].map((path) => fieldName(path));
   const fields = paths.length === 0 ? '' : `: ${shortList(paths)}`;
   const hold = step.held === null ? '' : ` (${escapeText(step.held)})`;
   const withoutName = `${act} ${kindOf(step)}`;

@@ -40,6 +40,13 @@ test.each([
   expect(after('update', read(edit))).toBe(`${Object.keys(edit)} changed`);
 });
 
+test('an update stops if a derived value would follow, and the plan did not say so', () => {
+  const following = read();
+  const now = { ...following, change: { ...following.change, followed: [{ path: 'slots', desired: 80 }] } };
+  expect(after('update', now)).toBe('slots would change too');
+  expect(departureFrom({ change: 'update', observation: now }, now)).toBeNull();
+});
+
 test('an update stops if the resource is gone, is another one, or would need a restart that was not shown', () => {
   const reads = [
     null,

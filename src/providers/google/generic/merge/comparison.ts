@@ -46,7 +46,7 @@ import { keysOfProject } from '../read/project-keys.ts';
 import { readinessOf, repairFields } from '../read/readiness.ts';
 import { remarksOn } from '../read/remarks.ts';
 import type { DeclaredSecrets } from '../secrets/declared-secrets.ts';
-import { concealer } from '../secrets/live-secrets.ts';
+import { concealer, derivedSecrets, type KnownSecrets } from '../secrets/live-secrets.ts';
 import type { Decided } from '../write/edit.ts';
 import { type Finding, isChanged, type Merged, type MergeInput, ofKind } from './field-node.ts';
 import { merge } from './merge.ts';
@@ -71,6 +71,8 @@ export interface MergeHistory {
   /** The paths of cleared fields to which Google has given its default. */
   readonly defaulted?: readonly string[];
   readonly isWritten?: boolean;
+  /** During a write: the `chosen` of the read before it. A later read would take the write's effects for a person's. */
+  readonly chosen?: readonly string[];
   readonly checksUndeclared?: Target['checksUndeclared'];
   /** The sort of an earlier write whose response was never read. */
   readonly unanswered?: 'create' | 'update' | undefined;
@@ -144,6 +146,7 @@ export async function compareLive(
   const before = objectOf(hideAt(concealed, payloads));
   const ofFields = diffOf(resource, merged, actual);
   const diff = { ...ofFields, ...unsent?.diff };
+  const followed = ofKind(merged.findings, 'derived').map(({ path, after }) => ({ path, desired: after }));
   const change: MergedChange = {
     kind: Object.keys(diff).length === 0 ? 'none' : 'update',
     before,
@@ -155,7 +158,11 @@ export async function compareLive(
     refusals: [...refusals, ...clashes],
     dangers: [],
     normalized: liveSide('normalized'),
-    memory: memoryOf(merged.findings, (isWritten && copies?.written) || copies?.remembered),
+    ...(followed.length > 0 && { followed }),
+    memory: {
+      ...memoryOf(merged.findings, (isWritten && copies?.written) || copies?.remembered),
+      ...memoryOfDerived(resource, decided, mergeHistory),
+    },
     since: (applied) => sinceApplied(resource, input, applied),
     merge: () => decided,
   };
@@ -247,7 +254,6 @@ function inputOf(resource: Resource, live: JsonObject, mergeHistory: MergeHistor
   } = mergeHistory;
   const applied = isJsonObject(recorded) ? recorded : undefined;
   const identity = Object.keys(desired).filter((key) => !(key in fields));
-  const dropped = history?.memory?.dropped?.flatMap(({ path, secret }) => (secret ? path : [])) ?? [];
   return {
     schema,
     applied,
@@ -255,6 +261,7 @@ function inputOf(resource: Resource, live: JsonObject, mergeHistory: MergeHistor
     live,
     createOnly,
     history: history?.isOurs ? history : null,
+    memory: history?.memory,
     droppedLabels,
     sparedElements: mergeHistory.spared?.entries,
     droppedElements: mergeHistory.droppedElements ?? [],
@@ -267,14 +274,21 @@ function inputOf(resource: Resource, live: JsonObject, mergeHistory: MergeHistor
     rememberedEntries: mergeHistory.rememberedEntries ?? (() => []),
     canClear: (node, withObject) => canClear(resource, node, withObject),
     conceal: concealer(live, schema, {
-      models: [fields, hideLike(recorded ?? null, [fields])],
+      ...knownSecrets(resource, mergeHistory),
       declared: fields,
       applied: applied ?? null,
-      dropped,
-      texts: mergeHistory.secrets?.texts ?? [],
     }),
     sameSecret: (keys, value) => mergeHistory.secrets?.matches(keys, value),
     ...lookups,
+  };
+}
+
+function knownSecrets({ fields }: Resource, { recorded, history, secrets }: MergeHistory): KnownSecrets {
+  return {
+    models: [fields, hideLike(recorded ?? null, [fields])],
+    dropped: history?.memory?.dropped?.flatMap(({ path, secret }) => (secret ? path : [])) ?? [],
+    texts: secrets?.texts ?? [],
+    hidden: history?.memory?.hidden,
   };
 }
 
@@ -381,6 +395,13 @@ function sinceApplied(resource: Resource, input: MergeInput, applied: JsonObject
   );
   const sides = (field: string) => ({ desired: applied[field] ?? null, actual: objectOf(merged.seen)[field] ?? null });
   return { diff: Object.fromEntries(leaves.map(({ field }) => [field, sides(field)])), leaves };
+}
+
+function memoryOfDerived(resource: Resource, { input, merged }: Decided, mergeHistory: MergeHistory): FieldMemory {
+  if (resource.rules.update.derived === undefined) return {};
+  const hidden = derivedSecrets(input.live, input.schema, knownSecrets(resource, mergeHistory));
+  const chosen = mergeHistory.chosen ?? ofKind(merged.findings, 'chosen').map(({ path }) => path);
+  return { ...(hidden.length > 0 && { hidden }), ...(chosen.length > 0 && { chosen }) };
 }
 
 function memoryOf(findings: readonly Finding[], copies: readonly Copy[] = []): FieldMemory {

@@ -1,11 +1,20 @@
 // Values that Google derives from another field. Sent back beside a new source, they would belong to the old one.
 
-import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
+import { fingerprint, isAtOrBelow, PRESENT } from '../../../../core/changes/baseline.ts';
 import { groupBy } from '../../../../core/graph.ts';
 import { type Keys, memberAt, withValue } from '../../../../core/paths.ts';
-import { type Json, memberOf, objectOf, omit, onceWeakly } from '../../../../core/values/value.ts';
+import { type Json, jsonEquals, memberOf, objectOf, omit, onceWeakly } from '../../../../core/values/value.ts';
 import type { Derivation, Rules } from '../model/refine.ts';
-import { childNode, type FieldNode, type Merged, type MergeInput, ofKind, shownLive } from './field-node.ts';
+import {
+  type Changed,
+  childNode,
+  type FieldNode,
+  type Finding,
+  type Merged,
+  type MergeInput,
+  ofKind,
+  shownLive,
+} from './field-node.ts';
 import { isLetGo, wasApplied } from './undeclared.ts';
 
 /** A rule, seen from the innermost object that has both its field and its source. */
@@ -44,22 +53,49 @@ function withRule(
   const derivedIn = (side: Json | undefined) => rule.value(sourceIn(side, rule.sourceKeys), objectOf(side));
   const isLive = (value: Json | undefined) =>
     live !== undefined && value !== undefined && (value === live || rule.same?.(value, live) === true);
-  if (!isLive(derivedIn(object.live))) return merged;
+  const fitsSource = isLive(derivedIn(object.live));
   const next = derivedIn(merged.next);
-  const follows = changesSource(merged, rule) && !isLive(next);
-  if (declared === null) return follows || rule.isNeverStored ? merged : asCleared(merged, node, rule);
-  // A value that a step has applied or left to others is a person's, whatever it equals.
-  const isPersons = declared !== undefined || node.applied != null || wasApplied(input, node) || isLetGo(input, node);
-  if (!follows || isPersons || memberAt(merged.next, rule.keys) === undefined) return merged;
+  const edits = changesOfSource(merged, rule);
+  const isOutdated = fitsSource && edits.length > 0 && !isLive(next);
+  if (declared === null)
+    return !fitsSource || isOutdated || rule.isNeverStored ? merged : asCleared(merged, node, rule);
+  if (declared !== undefined || live === undefined) return merged;
+  // A value that a step has applied or left to others has its own rules, whatever it equals.
+  const isOfStep = node.applied != null || wasApplied(input, node) || isLetGo(input, node);
+  if (isOfStep || memberAt(merged.next, rule.keys) === undefined) return merged;
   const about = { path: node.path, source: rule.from };
-  if (rule.isNeverStored) return { ...merged, findings: [...merged.findings, { kind: 'left behind', ...about }] };
+  const leftBehind: Finding[] = isOutdated ? [{ kind: 'left behind', ...about }] : [];
+  if (rule.isNeverStored) return withFindings(merged, leftBehind);
+  // Somebody has changed the source, and the value with it. The update puts both back.
+  const isUndone = isOutdated && edits.every(isUndo) && fitsBaseline(input, node, next);
+  const isChosen = input.memory?.chosen?.includes(node.appliedPath) || !(fitsBaseline(input, node, live) || isUndone);
+  if (isChosen || !fitsSource) return withFindings(merged, [{ kind: 'chosen', path: node.path }, ...leftBehind]);
+  if (!isOutdated) return merged;
   const before = shownLive(input, node) ?? null;
   return {
     ...merged,
     next: withMember(merged.next, rule.keys, next),
     managed: withMember(merged.managed, rule.keys, next ?? null),
-    findings: [...merged.findings, { kind: 'derived', node, ...about, before, after: next ?? null }],
+    findings: [
+      ...merged.findings,
+      { kind: 'derived', node, ...about, before, after: next ?? null, isDigested: !rule.isOutsideDigest },
+    ],
   };
+}
+
+function withFindings(merged: Merged, findings: readonly Finding[]): Merged {
+  return { ...merged, findings: [...merged.findings, ...findings] };
+}
+
+/** Whether the field had this value after the last apply, as far as the log can tell. */
+function fitsBaseline({ memory }: MergeInput, { appliedPath }: FieldNode, value: Json | undefined): boolean {
+  if (memory?.baseline === undefined) return true;
+  const mark = memory.baseline[appliedPath];
+  return mark === PRESENT || mark === value || (typeof value === 'string' && mark === fingerprint(value));
+}
+
+function isUndo({ node, after }: Changed): boolean {
+  return jsonEquals(node.applied, after);
 }
 
 /** `null` asks for Google's own value, which the field has already. */
@@ -72,8 +108,8 @@ function asCleared(merged: Merged, { path, live }: FieldNode, { keys }: PlacedRu
   };
 }
 
-function changesSource({ findings }: Merged, { from }: PlacedRule): boolean {
-  return ofKind(findings, 'changed').some(({ node }) => isAtOrBelow(from, node.field.path));
+function changesOfSource({ findings }: Merged, { from }: PlacedRule): readonly Changed[] {
+  return ofKind(findings, 'changed').filter(({ node }) => isAtOrBelow(from, node.field.path));
 }
 
 /** A list on the way has to have one element. With several, the source is that list, which no rule takes. */

@@ -1,5 +1,5 @@
 import type { ElementChanges, FieldHistory } from '../../../../core/changes/change.ts';
-import type { EmptyValue, Spelling } from '../../../../core/log/facts.ts';
+import type { EmptyValue, FieldMemory, Spelling } from '../../../../core/log/facts.ts';
 import { hideAt, undeclaredPayloads } from '../../../../core/secrets/named-values.ts';
 import { isJsonObject, type Json, type JsonObject, memberOf, setMember } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
@@ -17,6 +17,8 @@ export interface MergeInput {
   readonly createOnly: readonly string[];
   /** Null if the fact is another stack's, so that nothing counts as dropped. */
   readonly history: FieldHistory | null;
+  /** The newest fact's memory, whichever stack wrote it. */
+  readonly memory?: FieldMemory | undefined;
   /** The paths that the step has stopped managing. They count as never applied. */
   readonly letGo: readonly string[];
   /** The top-level fields that have steps of their own. This step neither prunes nor watches them. */
@@ -115,11 +117,14 @@ interface Derived extends Pick<Changed, 'node' | 'before' | 'after'> {
   readonly kind: 'derived';
   readonly path: string;
   readonly source: string;
+  readonly isDigested: boolean;
 }
 
 export type Finding =
   | Changed
   | Derived
+  /** A person's value in a field that Google would derive. */
+  | { readonly kind: 'chosen'; readonly path: string }
   /** A person's value that matches the old value of the changed field `source`. It stays. */
   | { readonly kind: 'left behind'; readonly path: string; readonly source: string }
   /** A field that left the playbook. `stays` is null if the update clears it. */

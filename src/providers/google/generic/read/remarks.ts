@@ -16,13 +16,14 @@ import { type Decided, revisedFields, writeOnlyFields } from '../write/edit.ts';
 export function remarksOn(resource: Resource, decided: Decided, comparedSecrets: Iterable<string>): Diagnostic[] {
   const { input } = decided;
   const { findings } = decided.merged;
+  const unlisted = unlistedWarning(findings);
   return [
     ...ofKind(findings, 'dropped').flatMap((finding) => droppedWarning(finding, decided)),
     ...ofKind(findings, 'yielded').flatMap((finding) => movedNote(finding, decided)),
     ...deployNote(decided),
     ...ofKind(findings, 'unsendable').map(unsendableWarning),
-    ...unlistedWarning(findings),
-    ...mayBeFixedWarning(sentDespiteProvider(resource, decided)),
+    ...unlisted,
+    ...mayBeFixedWarning(sentDespiteProvider(resource, decided), unlisted.length > 0),
     ...unknownValueWarning(resource, decided),
     ...(decided.isRevised ? doubtedResendWarnings(resource) : []),
     ...writeOnlyNotes(resource, input.live, input.applied !== undefined, [...comparedSecrets]),
@@ -51,7 +52,6 @@ export function writeOnlyNotes(
 /** What an update does to the values that go with a changed field. */
 export function derivedRemarks(findings: readonly Finding[]): Diagnostic[] {
   const moved = ofKind(findings, 'derived').map(({ path, source, before, after }) => {
-    // The live value may be a copy of a secret.
     const values = holdsHidden(after)
       ? ''
       : `: ${inlineValue(before)} → ${after === null ? '(left to Google)' : inlineValue(after)}`;
@@ -59,9 +59,13 @@ export function derivedRemarks(findings: readonly Finding[]): Diagnostic[] {
     return diagnostic('FIELD_FOLLOWS', `${path} follows ${source}${values}`, { hint });
   });
   const left = ofKind(findings, 'left behind').map(({ path, source }) =>
-    diagnostic('FIELD_LEFT_BEHIND', `Somebody has set ${path} to the old ${source}, and the update keeps it.`, {
-      hint: `Declare the value that you want, or null to let it follow ${source}.`,
-    }),
+    diagnostic(
+      'FIELD_LEFT_BEHIND',
+      `Somebody has set ${path}. It matches the old ${source}, and the update keeps it.`,
+      {
+        hint: `Declare the value that you want, or null to let it follow ${source}.`,
+      },
+    ),
   );
   return [...moved, ...left];
 }
@@ -151,10 +155,10 @@ function unlistedWarning(findings: readonly Finding[]): Diagnostic[] {
   return paths.length === 0 ? [] : [diagnostic('FIELD_UNLISTED', detail)];
 }
 
-function mayBeFixedWarning(fields: readonly Field[]): Diagnostic[] {
+function mayBeFixedWarning(fields: readonly Field[], isRefusalTold: boolean): Diagnostic[] {
   // An unlisted field has its warning already.
   const paths = [...new Set(fields.filter((field) => !field.isUnlisted).map(({ path }) => path))];
-  const detail = `Terraform's provider changes ${paths.join(', ')} only by replacing the resource. Google may refuse the update.`;
+  const detail = `Terraform's provider changes ${paths.join(', ')} only by replacing the resource.${isRefusalTold ? '' : ' Google may refuse the update.'}`;
   return paths.length === 0 ? [] : [diagnostic('FIELD_MAY_BE_FIXED', detail)];
 }
 

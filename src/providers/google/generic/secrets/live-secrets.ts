@@ -1,37 +1,75 @@
+import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import { eachLeaf, type Keys, memberAt } from '../../../../core/paths.ts';
 import { isCredentialText } from '../../../../core/secrets/credential-texts.ts';
 import { namedValuesIn, undeclaredPayloads, undeclaredValues } from '../../../../core/secrets/named-values.ts';
 import { hideCopies, hideLike, hideSecretPlaces, redactedPlaces } from '../../../../core/secrets/secret-places.ts';
 import { secretWords } from '../../../../core/secrets/secret-words.ts';
-import { REDACTED } from '../../../../core/values/hidden.ts';
-import { isJsonObject, type Json, type JsonObject, mapMembers, onceWeakly } from '../../../../core/values/value.ts';
+import { holdsHidden, isHidden, REDACTED } from '../../../../core/values/hidden.ts';
+import {
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  mapMembers,
+  memberOf,
+  onceWeakly,
+} from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
 
 /** Output-only fields that hold a credential. */
 const ISSUED_SECRET = new RegExp(String.raw`(^|\.)(${secretWords('issued')}|\w+${secretWords('issued ending')})$`, 'i');
 
 /** A resource's secrets, as its step and its facts know them. */
-interface KnownSecrets {
+export interface KnownSecrets {
   /** Declared and recorded fields, with `***redacted***` for each secret. */
   readonly models?: readonly Json[];
   /** The paths of dropped fields that held a secret. */
   readonly dropped?: readonly string[];
   readonly texts?: readonly string[];
+  /** The paths of derived fields whose source was secret before the last fact. */
+  readonly hidden?: readonly string[] | undefined;
 }
 
 /** Some APIs return a secret as it was sent, and some issue their own. */
-export function withoutSecrets(
-  live: Json,
-  schema: Field,
-  { models = [], dropped = [], texts = [] }: KnownSecrets = {},
-): Json {
+export function withoutSecrets(live: Json, schema: Field, known: KnownSecrets = {}): Json {
+  const { models = [], dropped = [], texts = [] } = known;
+  const derived = derivedSecrets(live, schema, known);
   const droppedPaths = dropped.map((path) => path.replace(/\[.*?\]/g, ''));
   const hidden = hideCopies(hideLike(hideSecretPlaces(live), models), texts);
   return hideWhere(
     hidden,
     schema,
-    (value, field) => isMarked(value, field) || (typeof value !== 'object' && isInside(field, droppedPaths)),
+    (value, field) =>
+      isMarked(value, field) ||
+      (typeof value !== 'object' && isInside(field, droppedPaths)) ||
+      derived.includes(field.path),
   );
+}
+
+/**
+ * The paths of the derived fields whose live value may come from a secret, because their source is one or was one. A
+ * value is public again once the step has it, or its source, in plain text.
+ */
+export function derivedSecrets(live: Json, schema: Field, { models = [], dropped = [], hidden = [] }: KnownSecrets) {
+  return Object.entries(schema.rules.update.derived ?? {}).flatMap(([path, rule]) => {
+    const sources = valuesAlong(models, rule.from.split('.'));
+    const wasSecret =
+      hidden.includes(path) || dropped.some((outer) => isAtOrBelow(rule.from, outer.replace(/\[.*?\]/g, '')));
+    if (!wasSecret && !holdsHidden(sources)) return [];
+    const plain = [
+      ...valuesAlong(models, path.split('.')),
+      ...sources.flatMap((one) => (holdsHidden(one) ? [] : (rule.value(one, {}) ?? []))),
+    ];
+    const isPublic = (value: Json) => plain.some((one) => one === value || rule.same?.(one, value));
+    return valuesAlong(live, path.split('.')).every(isPublic) ? [] : [path];
+  });
+}
+
+/** The values at these keys, in each element of the lists on the way. A hidden object stands for its members. */
+function valuesAlong(value: Json | undefined, keys: Keys): readonly Json[] {
+  if (value == null) return [];
+  if (Array.isArray(value)) return value.flatMap((item) => valuesAlong(item, keys));
+  const [key, ...rest] = keys;
+  return key === undefined || isHidden(value) ? [value] : valuesAlong(memberOf(value, key), rest);
 }
 
 /** The live variables, payloads and credentials that the step does not manage. An update sends them back. */
@@ -79,11 +117,11 @@ const secrecyOf = onceWeakly((field: Field) => {
   return field.isOutputOnly && ISSUED_SECRET.test(field.path) ? 'issued' : 'public';
 });
 
-function hideWhere(value: Json, field: Field, isHidden: (value: Json, field: Field) => boolean): Json {
-  if (isHidden(value, field)) return REDACTED;
-  if (Array.isArray(value)) return value.map((item) => hideWhere(item, field.item, isHidden));
+function hideWhere(value: Json, field: Field, hides: (value: Json, field: Field) => boolean): Json {
+  if (hides(value, field)) return REDACTED;
+  if (Array.isArray(value)) return value.map((item) => hideWhere(item, field.item, hides));
   if (!isJsonObject(value)) return value;
-  return mapMembers(value, (item, key) => hideWhere(item, field.at(key), isHidden));
+  return mapMembers(value, (item, key) => hideWhere(item, field.at(key), hides));
 }
 
 /** The secrets in a live resource, by the path of their field. */
@@ -114,9 +152,9 @@ export function concealer(live: JsonObject, schema: Field, known: KnownSecrets &
   // Redaction matches by path and value, so an undeclared `1` would also hide the step's own `1` beside it.
   const undeclared = places.filter((keys) => !declared.has(String(memberAt(live, keys))));
   const hidden = valuesAt(live, schema, [...secrets, ...undeclared]);
-  const isHidden = (value: Json, field: Field) =>
+  const hides = (value: Json, field: Field) =>
     isMarked(value, field) || hidden.get(field.path)?.includes(value) === true;
-  return (part: Json, field: Field) => hideWhere(part, field, isHidden);
+  return (part: Json, field: Field) => hideWhere(part, field, hides);
 }
 
 /** The fields along a path of keys. `value` reveals lists that the API table does not describe. */

@@ -50,7 +50,10 @@ export class LiveReader {
     this.spellings = new SpellingLearner(
       operation.observation === null
         ? { secrets: new DeclaredSecrets(resource, operation), emptyValues: emptyValuesOfCreate(operation) }
-        : mergeBehind(operation.observation).mergeHistory,
+        : {
+            ...mergeBehind(operation.observation).mergeHistory,
+            chosen: operation.observation.change.memory.chosen ?? [],
+          },
     );
     this.name = operation.observation?.id ?? resource.name;
     this.lastSeen = operation.observation;

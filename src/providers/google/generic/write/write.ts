@@ -128,7 +128,7 @@ class Writer {
     if (this.#reader.lastSeen === null) return this.#secrets.scrub(why);
     const { schema } = this.#resource;
     const { input, merged } = mergeBehind(this.#reader.lastSeen);
-    const secrets = liveSecrets(input.live, schema, { models: [input.applied ?? {}] });
+    const secrets = liveSecrets(input.live, schema, { models: [input.applied ?? {}], hidden: input.memory?.hidden });
     const scrubbed = this.#secrets.scrub(why, [...secrets.values()]);
     return { ...scrubbed, detail: scrub(scrubbed.detail, carriedTexts(input.live, schema, merged.seen ?? null)) };
   }

@@ -10,6 +10,9 @@ const IN_REGION = 'locations/europe-west1';
 const serviceAccountEmail = 'caller@acme-logs.iam.gserviceaccount.com';
 const [OLD, NEW] = ['https://api.acme.example/run', 'https://reports.acme.example/run'];
 
+const JOB = `/v1/${PROJECT}/${IN_REGION}/jobs/nightly`;
+const secret = (key: string) => `{{ '${OLD}?k=${key}' | secret }}`;
+
 const said = ({ diagnostics }: { diagnostics: readonly { code: string; detail: string }[] }) =>
   diagnostics
     .filter(({ code }) => code === 'FIELD_FOLLOWS' || code === 'FIELD_LEFT_BEHIND')
@@ -72,6 +75,36 @@ describe("a job's audience", () => {
     expect((await apply(calling(NEW))).bodies).toMatchObject(sentWith('reports'));
   });
 
+  it('follows back if somebody has changed it together with the address', async () => {
+    const { cloud, apply } = await open();
+    await cloud.outOfBand('PATCH', `${JOB}?updateMask=httpTarget`, calling(NEW), 'cloudscheduler');
+    expect((await apply(calling(OLD))).bodies).toMatchObject([{ httpTarget: { oidcToken: { audience: OLD } } }]);
+    await expectNoDrift(cloud);
+  });
+
+  it('follows in a job that the stack has found', async () => {
+    const { cloud, apply } = await open();
+    await cloud.outOfBand(
+      'POST',
+      `/v1/${PROJECT}/${IN_REGION}/jobs`,
+      { name: `${JOB.slice(4)}-2`, ...calling(OLD) },
+      'cloudscheduler',
+    );
+    const name = `${JOB.slice(4)}-2`;
+    await applySteps(cloud, [google('it', 'cloudscheduler.jobs.ensure', { name, ...calling(OLD) })]);
+    expect((await apply({ name, ...calling(NEW) })).bodies).toMatchObject(sentWith(NEW));
+  });
+
+  it('is hidden if the old address was secret', async () => {
+    const { cloud, plan, apply } = await open();
+    await apply(calling(secret('first')));
+    const step = await plan(calling(NEW));
+    expect(said(step)).toEqual([expect.stringContaining(`"***redacted***" → ${NEW}`)]);
+    expect(JSON.stringify(step)).not.toContain('?k=');
+    await apply(calling(NEW));
+    expect((await cloud.run(['show', 'it', '--stack', 'prod'])).stdout).toContain(`audience: ${NEW}`);
+  });
+
   it("is Google's own under null", async () => {
     const { plan, apply } = await open();
     expect(await plan(calling(OLD, { audience: null }))).toMatchObject({ change: 'none' });
@@ -79,11 +112,25 @@ describe("a job's audience", () => {
   });
 });
 
+const pushing = (pushEndpoint: string, token = {}) => ({
+  topic: 'projects/acme-logs/topics/orders',
+  pushConfig: { pushEndpoint, oidcToken: { serviceAccountEmail, ...token } },
+});
+
+it('never shows an audience that a secret endpoint has left behind', async () => {
+  const { cloud, apply } = await openWorkload('pubsub.subscriptions', 'subscriptions/push', pushing(secret('first')));
+  const audience = `${OLD}?k=first`;
+  const edit = { subscription: pushing(audience, { audience }), updateMask: 'pushConfig' };
+  await cloud.outOfBand('PATCH', `/v1/${PROJECT}/subscriptions/push`, edit, 'pubsub');
+  for (const endpoint of [secret('second'), NEW, OLD]) {
+    await apply(pushing(endpoint));
+    const { stdout } = await cloud.run(['drift', 'playbook.yaml', '--strict', '--format', 'json']);
+    expect(stdout).toContain('oidcToken.audience');
+    expect(stdout).not.toContain('?k=');
+  }
+});
+
 it("keeps a subscription's audience, which only a person sets, and warns", async () => {
-  const pushing = (pushEndpoint: string, token = {}) => ({
-    topic: 'projects/acme-logs/topics/orders',
-    pushConfig: { pushEndpoint, oidcToken: { serviceAccountEmail, ...token } },
-  });
   const { plan, apply } = await openWorkload(
     'pubsub.subscriptions',
     'subscriptions/push',
@@ -99,6 +146,54 @@ it("keeps a subscription's audience, which only a person sets, and warns", async
 
 const sized = (serviceConfig: object) => ({ buildConfig: { runtime: 'nodejs22' }, serviceConfig });
 const container = (more: object) => ({ template: { containers: [{ image: 'web:1', ...more }] } });
+
+describe("a service's concurrency", () => {
+  const name = `${IN_REGION}/services/web`;
+  const withCpu = (cpu: string) => container({ resources: { limits: { cpu } } });
+  const open = rewinding(() => openWorkload('run.services', name, withCpu('1')));
+  async function setByHand(cloud: Cloud, maxInstanceRequestConcurrency: number) {
+    const path = `/v2/${PROJECT}/${name}`;
+    const live = (await cloud.outOfBand('GET', path, undefined, 'run')) as { template: object };
+    await cloud.outOfBand(
+      'PATCH',
+      path,
+      { ...live, template: { ...live.template, maxInstanceRequestConcurrency } },
+      'run',
+    );
+  }
+
+  it('follows there and back, and --brief names it', async () => {
+    const { cloud, plan, apply } = await open();
+    await apply(withCpu('0.5'));
+    await plan(withCpu('1'));
+    expect((await cloud.run(['plan', 'playbook.yaml', '--brief'])).stdout).toContain('maxInstanceRequestConcurrency');
+    expect((await apply(withCpu('1'))).bodies).toMatchObject([{ template: { maxInstanceRequestConcurrency: 80 } }]);
+    await expectNoDrift(cloud);
+  });
+
+  it('makes a plan stale once it would no longer follow as shown', async () => {
+    const { cloud, plan } = await open();
+    const following = await plan(withCpu('0.5'));
+    await setByHand(cloud, 1);
+    const refused = await cloud.run(['apply', 'playbook.yaml', '--confirm', following.digest ?? '']);
+    expectExit(refused, 5);
+    expect(refused.stdout + refused.stderr).toMatch(/follows +template.maxInstanceRequestConcurrency/);
+  });
+
+  it.each([false, true])('stays as somebody has set it, there and back (accepted: %s)', async (isAccepted) => {
+    const { cloud, plan, apply } = await open();
+    await setByHand(cloud, 1);
+    if (isAccepted) {
+      const adopt = ['adopt', 'playbook.yaml', '--format', 'json'];
+      const { digest } = JSON.parse((await cloud.run(adopt)).stdout);
+      expectExit(await cloud.run([...adopt, '--confirm', digest]), 0);
+      await expectNoDrift(cloud);
+    }
+    await apply(withCpu('0.5'));
+    expect(said(await plan(withCpu('1')))).toEqual([expect.stringContaining('the update keeps it')]);
+    expect((await apply(withCpu('1'))).bodies).toMatchObject([{ template: { maxInstanceRequestConcurrency: 1 } }]);
+  });
+});
 
 it.each([
   {
@@ -128,6 +223,13 @@ it.each([
     first: container({}),
     edit: container({ resources: { limits: { cpu: '500m' } } }),
     sent: { template: { maxInstanceRequestConcurrency: 1 } },
+  },
+  {
+    kind: 'run.services',
+    name: `${IN_REGION}/services/web`,
+    first: container({ name: 'app' }),
+    edit: container({ name: 'app', ports: [{ containerPort: 4000 }] }),
+    sent: container({ startupProbe: { tcpSocket: { port: 4000 } } }),
   },
   {
     kind: 'alloydb.clusters.instances',

@@ -40,6 +40,13 @@ describe('a field that the provider calls immutable', () => {
     expect([seen.change.refusals, seen.change.fixed, sent.length]).toEqual([[], [], 1]);
   });
 
+  it('shares one "may refuse" with an unlisted field', async () => {
+    const live = { runtimeVersion: 'a', networkConfig: { network: 'a' } };
+    const { seen, codes } = await edit('tpu.nodes', live, { runtimeVersion: 'b', networkConfig: null });
+    expect(codes).toEqual(['FIELD_UNLISTED', 'FIELD_MAY_BE_FIXED']);
+    expect(seen.warnings.filter(({ detail }) => detail.includes('may refuse'))).toHaveLength(1);
+  });
+
   it('is named although a method writes the object around it', async () => {
     const [live, declared] = ['a', 'b'].map((subnetwork) => ({ networkConfig: { subnetwork } }));
     const { codes, leaves } = await edit(collectionOf(POOLS, 'locations'), live ?? {}, declared ?? {});
