@@ -54,5 +54,5 @@ test("the guide's nightly job opens an issue for each", async () => {
       0,
     );
   const about = (text: string) => ({ isOpen: true, body: expect.stringContaining(text) });
-  expect(forge.issues).toMatchObject([about('ann@acme.example'), about('gpu-1')]);
+  expect(forge.issues).toMatchObject([about('ann&#64;acme.example'), about('gpu-1')]);
 });
