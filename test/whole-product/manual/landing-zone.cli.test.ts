@@ -108,7 +108,9 @@ it('retires a team, and reports a failed step, in 50 lines each', SLOW, async ()
   expect(report.match(/error\[/g)).toHaveLength(1);
   expect(report.split('\n').length).toBeLessThanOrEqual(50);
 
-  const { report: added } = await planAndApplyText('--all');
+  // Only `-v` has the values of a danger.
+  const { digest } = await cloud.json('plan --all');
+  const { stdout: added } = await cloud.run(['apply', '--confirm', digest, '-v']);
   expect(added).toMatch(/\[projects\/\d+\s+\(acme-search-prod\)\]/);
   cloud.writeText(DATA, teams);
   const { stdout: ofAll } = await cloud.run(['plan', '--all', '--prune']);
