@@ -39,11 +39,11 @@ test('a held deletion on Yandex has the name that the log knows', async () => {
 
 test("the hints give up an adopted resource whose step has another one now, and show's list marks it", async () => {
   const cloud = await openProject();
-  const declare = (name: string) => cloud.declare([topicNamed('jobs', name)]);
-  declare('first');
+  const nameTopic = (name: string) => cloud.declare([topicNamed('jobs', name)]);
+  nameTopic('first');
   await cloud.applied('--eventlog', 'other.jsonl');
   await cloud.applied();
-  declare('second');
+  nameTopic('second');
   await cloud.applied();
 
   const rows = (await cloud.run(['show'])).stdout.split('\n');
