@@ -148,7 +148,18 @@ function digestedResource(run: PlannedStep): JsonObject {
     requests: redactForDigest(logical),
     ...(kind === 'delete' || change === 'adopt' ? { etag: live?.etag ?? null } : {}),
     ...digestedParts(run.assessment),
+    ...digestedFollowers(run),
   };
+}
+
+/** A probe's port already followed its container's in release 0.8.0, whose digests did not say so. */
+const FOLLOWED_WITHOUT_DIGEST = /Probe\.\w+\.port$/;
+
+/** The derived fields that an update moves along. Their sources, which the entry has, decide their values. */
+function digestedFollowers({ change, live }: PlannedStep): JsonObject {
+  const paths = change === 'update' ? (live?.change.followed ?? []).map(({ path }) => path) : [];
+  const follows = paths.filter((path) => !FOLLOWED_WITHOUT_DIGEST.test(path));
+  return follows.length === 0 ? {} : { follows };
 }
 
 function digestedParts({ lostParts }: PlannedStep['assessment']): JsonObject {

@@ -218,11 +218,13 @@ function isHalfDone(then: JsonObject, now: JsonObject): boolean {
     'actual',
     'requests',
     'reverts',
+    'follows',
     ...(then['change'] === 'undelete' ? ['state'] : []),
   ];
   return (
     Object.entries(now['actual']).every(isExpected) &&
     Object.entries(objectOf(now['reverts'])).every(isReviewed) &&
+    listAt(now, 'follows').every((path) => listAt(then, 'follows').includes(path)) &&
     listAt(now, 'requests').every((request) => listAt(then, 'requests').some((known) => jsonEquals(known, request))) &&
     jsonEquals(omit(then, progress), omit(now, progress))
   );
@@ -234,7 +236,7 @@ function isHalfDone(then: JsonObject, now: JsonObject): boolean {
  */
 function isRepairOf(then: JsonObject, now: JsonObject, run: StepRun | undefined): boolean {
   if (run?.change !== 'update' || failureOf(run.live) === undefined || Object.keys(run.diff).length > 0) return false;
-  const progress = ['change', 'record', 'id', 'present', 'state', 'actual', 'requests', 'replaces'];
+  const progress = ['change', 'record', 'id', 'present', 'state', 'actual', 'requests', 'replaces', 'follows'];
   return jsonEquals(omit(then, progress), omit(now, progress));
 }
 
@@ -273,21 +275,14 @@ function isBetween(live: Json | undefined, reviewed: Json | undefined, desired: 
 
 /**
  * One difference for each field in which two flattened digest entries differ. `requests` is never listed, because it
- * follows from the other fields, but for the derived fields that it moves along.
- * `etag` is listed only if nothing else differs.
+ * follows from the other fields. `etag` is listed only if nothing else differs.
  */
-function fieldDifferences(address: string, reviewed: JsonObject, today: JsonObject): readonly Difference[] {
-  const [then, now] = [withFollowers(reviewed), withFollowers(today)];
+function fieldDifferences(address: string, then: JsonObject, now: JsonObject): readonly Difference[] {
   const fields = Object.keys({ ...then, ...now }).filter(
     (field) => field !== 'requests' && field !== 'etag' && !jsonEquals(then[field], now[field]),
   );
   const named = fields.length > 0 ? fields : ['etag'];
   return named.map((field) => ({ address, field, then: shortText(then[field]), now: shortText(now[field]) }));
-}
-
-function withFollowers(entry: JsonObject): JsonObject {
-  const follows = new Set(listAt(entry, 'requests').flatMap((request) => listAt(objectOf(request), 'follows')));
-  return follows.size === 0 ? entry : { ...entry, follows: [...follows].join(', ') };
 }
 
 const NESTED: ReadonlySet<string> = new Set(['actual', 'desired', 'fields', 'guard', 'flags', 'replaces', 'reverts']);

@@ -76,10 +76,7 @@ function withRule(
     ...merged,
     next: withMember(merged.next, rule.keys, next),
     managed: withMember(merged.managed, rule.keys, next ?? null),
-    findings: [
-      ...merged.findings,
-      { kind: 'derived', node, ...about, before, after: next ?? null, isDigested: !rule.isOutsideDigest },
-    ],
+    findings: [...merged.findings, { kind: 'derived', node, ...about, before, after: next ?? null }],
   };
 }
 

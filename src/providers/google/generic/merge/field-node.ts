@@ -117,7 +117,6 @@ interface Derived extends Pick<Changed, 'node' | 'before' | 'after'> {
   readonly kind: 'derived';
   readonly path: string;
   readonly source: string;
-  readonly isDigested: boolean;
 }
 
 export type Finding =

@@ -427,8 +427,6 @@ export interface Derivation {
   same?(derived: Json, live: Json): boolean;
   /** Google uses the value without storing it. So a live one is a person's: it stays, and the plan warns. */
   readonly isNeverStored?: true;
-  /** The value has followed in a release whose digests did not say so, and those plans stay valid. */
-  readonly isOutsideDigest?: true;
 }
 
 /** How changed fields become update requests. */

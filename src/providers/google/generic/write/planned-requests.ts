@@ -7,7 +7,6 @@ import { CHOSEN } from '../../names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { boundTo, unbindWrite } from '../deletion/unbinding.ts';
 import { mergeBehind } from '../merge/comparison.ts';
-import { ofKind } from '../merge/field-node.ts';
 import type { Collection } from '../model/collections.ts';
 import {
   createWrite,
@@ -49,7 +48,6 @@ export function plannedRequests(resource: Resource, context: ChangeContext): Api
   const logical = isAsShown ? shown : plannedWrites(unencoded, context, logicalEdit);
   // The digest covers the bindings, so that a plan does not clear one that was added after its review.
   const unbinds = context.change === 'delete' ? boundTo(resource, body) : [];
-  const follows = digestedFollowers(context);
   const repeats = context.change === 'create' ? repeatWrites(resource).map((write) => write.build({ name, body })) : [];
   const bare = withoutAdditions(resource);
   const unadded = bare === resource ? [] : plannedWrites(bare, context, editToShow);
@@ -60,20 +58,9 @@ export function plannedRequests(resource: Resource, context: ChangeContext): Api
       ...request,
       ...(index === 0 && repeats.length > 0 && { repeats }),
       added: { ...addedOptions(resource, write.method, request), ...members },
-      logical: {
-        ...(logical[index] ?? write).build({ name, body: {} }),
-        ...(unbinds.length > 0 && { unbinds }),
-        ...(follows.length > 0 && { follows }),
-      },
+      logical: { ...(logical[index] ?? write).build({ name, body: {} }), ...(unbinds.length > 0 && { unbinds }) },
     };
   });
-}
-
-/** The derived fields that an update moves. Their sources, which the digest has, decide their values. */
-function digestedFollowers({ change, observation }: ChangeContext): readonly string[] {
-  if (change === 'delete' || observation === null) return [];
-  const derived = ofKind(mergeBehind(observation).merged.findings, 'derived');
-  return derived.flatMap(({ path, isDigested }) => (isDigested ? path : []));
 }
 
 /** The updates that follow a create if Google drops some of its fields. */

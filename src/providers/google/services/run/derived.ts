@@ -6,11 +6,7 @@ const PROBE_PORTS = ['startupProbe', 'livenessProbe', 'readinessProbe'].flatMap(
   ['tcpSocket', 'httpGet', 'grpc'].map((action) => `template.containers.${probe}.${action}.port`),
 );
 
-const SERVING_PORT: Derivation = {
-  from: 'template.containers.ports.containerPort',
-  value: (port = 8080) => port,
-  isOutsideDigest: true,
-};
+const SERVING_PORT: Derivation = { from: 'template.containers.ports.containerPort', value: (port = 8080) => port };
 
 /** An instance with less than one processor takes one request at a time. */
 const CONCURRENCY: Derivation = {

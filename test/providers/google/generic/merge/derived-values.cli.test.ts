@@ -177,7 +177,7 @@ describe("a service's concurrency", () => {
     await setByHand(cloud, 1);
     const refused = await cloud.run(['apply', 'playbook.yaml', '--confirm', following.digest ?? '']);
     expectExit(refused, 5);
-    expect(refused.stdout + refused.stderr).toMatch(/follows +template.maxInstanceRequestConcurrency/);
+    expect(refused.stdout + refused.stderr).toMatch(/follows +\S*template.maxInstanceRequestConcurrency/);
   });
 
   it.each([false, true])('stays as somebody has set it, there and back (accepted: %s)', async (isAccepted) => {
