@@ -1,6 +1,6 @@
 import { defineConfig } from 'vitest/config';
 import { constantExports } from './test/support/runner/constant-exports.ts';
-import { changedFiles, testsOf } from './test/support/runner/mirror.ts';
+import { changedFiles, testsOfChanges, withoutTests } from './test/support/runner/mirror.ts';
 import { WORKER_FLAGS } from './test/support/runner/node-flags.ts';
 import { partOf, TEST_FILES } from './test/support/runner/parts.ts';
 import { SlowFirst } from './test/support/runner/slow-first.ts';
@@ -10,7 +10,10 @@ function filesOf(mode: string): string[] {
   const files = TEST_FILES.filter((file) => partOf(file) !== 'servers');
   if (mode === 'quick' || mode === 'full') return files.filter((file) => partOf(file) === mode);
   if (mode !== 'changed' && mode !== 'check') return files;
-  const ofChanges = new Set(changedFiles().flatMap(testsOf));
+  const changed = changedFiles();
+  const untested = withoutTests(changed);
+  if (untested.length > 0) console.log(`No tests are selected for: ${untested.join(', ')}`);
+  const ofChanges = testsOfChanges(changed);
   const isAlwaysChecked = (file: string) => partOf(file) === 'quick' || file.startsWith('test/architecture/');
   return files.filter((file) => ofChanges.has(file) || (mode === 'check' && isAlwaysChecked(file)));
 }

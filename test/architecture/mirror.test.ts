@@ -3,7 +3,7 @@ import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { expect, test } from 'vitest';
 import { environment, ROOT } from '../support/program/cli-process.ts';
-import { changedFiles, testsOf } from '../support/runner/mirror.ts';
+import { changedFiles, testsOf, testsOfChanges, withoutTests } from '../support/runner/mirror.ts';
 import { TEST_FILES } from '../support/runner/parts.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { SOURCE_PATHS } from './source-files.ts';
@@ -43,6 +43,22 @@ test.each([
   ['LICENSE', []],
 ])('the tests of %s are in %j', (path, folders) => {
   expect(foldersOf(testsOf(path)).sort()).toEqual(folders);
+});
+
+test.each([
+  ['src/views/markdown/render.ts', 'test/views/markdown/escape.test.ts'],
+  ['src/views/markdown/render.ts', 'test/views/pipeline/pipeline.test.ts'],
+  ['test/support/runner/mirror.ts', 'test/architecture/mirror.test.ts'],
+  ['src/verbs/plan.ts', 'test/plan/checks/table.test.ts'],
+  ['src/verbs/apply.ts', 'test/apply/signals.e2e.test.ts'],
+  ['src/verbs/apply.ts', 'test/verbs/apply.cli.test.ts'],
+])('a change to %s selects %s', (path, file) => {
+  expect([...testsOfChanges([path])]).toContain(file);
+});
+
+test('a changed file that selects nothing is named', () => {
+  expect([...testsOfChanges(['LICENSE'])]).toEqual([]);
+  expect(withoutTests(['LICENSE', 'README.md', 'src/verbs/plan.ts'])).toEqual(['LICENSE']);
 });
 
 test('what changed counts from HEAD, or from the upstream once the branch has one', () => {

@@ -3,47 +3,9 @@ import { expect, test } from 'vitest';
 import { sha256Hex } from '../../../src/core/values/value.ts';
 import { checkpointName } from '../../../src/eventlog/shared/checkpoints.ts';
 import { segmentName } from '../../../src/eventlog/shared/segments.ts';
-import { SharedLog } from '../../../src/eventlog/shared/shared-log.ts';
 import type { ObjectStore } from '../../../src/eventlog/stores/object-store.ts';
-import { closeAfterwards } from '../../support/opened.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { context, DIGEST, factRow, intentRow } from '../support/facts.ts';
-
-const TTL_MS = 600_000;
-
-/** A store in memory. Its clock and the machines' wall clock move only when a test moves them. */
-function memoryBucket() {
-  const objects = new Map<string, { bytes: Buffer; at: number }>();
-  const clocks = { store: 0, wall: Date.UTC(2026, 0, 1) };
-  const gets: string[] = [];
-  const put = (name: string, bytes: Buffer | string) =>
-    objects.set(name, { bytes: Buffer.from(bytes), at: clocks.store });
-  const store: ObjectStore = {
-    url: 'memory://log',
-    endpoint: '',
-    mayIgnoreConditions: true,
-    create: async (name, bytes) => !objects.has(name) && put(name, bytes).has(name),
-    async get(name) {
-      gets.push(name);
-      return objects.get(name)?.bytes ?? null;
-    },
-    async list({ prefix, after, token }) {
-      const names = [...objects.keys()]
-        .sort()
-        .filter((name) => name.startsWith(prefix) && name > (token ?? after ?? ''));
-      const items = names.slice(0, 7).map((name) => ({ name, ageMs: clocks.store - Number(objects.get(name)?.at) }));
-      return { items, next: names[6] ?? null };
-    },
-    close: async () => undefined,
-  };
-  const open = (changes: Partial<ObjectStore> = {}, ttlMs = TTL_MS) => {
-    const options = { ttlMs, cacheFolder: temporaryFolder(), context: context(), now: () => clocks.wall };
-    return closeAfterwards(new SharedLog({ ...options, store: { ...store, ...changes } }));
-  };
-  const bytesOf = (name: string) => objects.get(name)?.bytes ?? Buffer.alloc(0);
-  const actionsIn = (segment: number) => String(bytesOf(segmentName(segment))).match(/(?<="action":")\w+/g);
-  return { objects, clocks, gets, store, put, open, bytesOf, actionsIn };
-}
+import { memoryBucket } from '../support/memory-bucket.ts';
 
 test('racing writers make one chain, and each learns where its rows are', async () => {
   const { open } = memoryBucket();
@@ -80,55 +42,6 @@ test('a store that ignores the condition gets no row', async () => {
   const log = open({ create: async (name, bytes) => put(name, bytes).has(name) });
   await expect(log.lock(['prod'], 0)).rejects.toThrow('ignores conditional writes');
   expect([...objects.keys()]).toEqual(['probe']);
-});
-
-test('of racing takers one gets a stack, and a waiting one gets it after the release', async () => {
-  const { open } = memoryBucket();
-  const results = await Promise.allSettled([...'abcd'].map((own) => open().lock([own, 'prod'], 0)));
-  const held = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
-  expect(held).toHaveLength(1);
-  await Promise.all([open().lock(['prod'], 30_000), held[0]?.release()]);
-  expect(await open().leases()).toMatchObject([{ stacks: ['prod'] }]);
-});
-
-test("only the store's clock ends a lease, and the break fences its holder", async () => {
-  const { open, clocks, actionsIn } = memoryBucket();
-  const [sleeper, next] = [open(), open()];
-  await sleeper.lock(['prod'], 0);
-  clocks.wall += 2 * TTL_MS;
-  await expect(next.lock(['prod'], 0)).rejects.toThrow('LOCK_HELD');
-  clocks.store += TTL_MS + 1;
-  await next.lock(['prod'], 0);
-  expect(actionsIn(2)).toEqual(['break', 'take']);
-  expect((await next.read('cloud')).diagnostics).toMatchObject([{ code: 'LEASE_EXPIRED' }]);
-  await expect(sleeper.fence()).rejects.toThrow('LEASE_LOST');
-  await expect(sleeper.append(context(), [factRow('late')])).rejects.toThrow('LEASE_LOST');
-  expect((await open().walk(null)).rows).toBe(3);
-});
-
-test('the fence stops a holder who has seen its lease broken, though the lease is still fresh', async () => {
-  const { open } = memoryBucket();
-  const [holder, other] = [open(), open()];
-  await holder.lock(['prod'], 0);
-  await holder.fence();
-  const [lease] = await other.leases();
-  await other.breakLease(lease?.id ?? '', true);
-  await expect(holder.append(context(), [factRow('late')])).rejects.toThrow('LEASE_LOST');
-  await expect(holder.fence()).rejects.toThrow('LEASE_LOST');
-});
-
-test('the fence renews after two thirds of the TTL, and a renewal beats a taker who saw the lease expired', async () => {
-  const { open, clocks, actionsIn, store } = memoryBucket();
-  const holder = open();
-  await holder.lock(['prod'], 0);
-  clocks.wall += 0.6 * TTL_MS;
-  await holder.fence();
-  expect(actionsIn(2)).toBeNull();
-  clocks.wall += 0.1 * TTL_MS;
-  clocks.store += 2 * TTL_MS;
-  const taker = open({ create: (...request) => holder.fence().then(() => store.create(...request)) });
-  await expect(taker.lock(['prod'], 0)).rejects.toThrow('LOCK_HELD');
-  expect(actionsIn(2)).toEqual(['renew']);
 });
 
 test('the winner waits for the other holders', async () => {

@@ -1,10 +1,34 @@
 // `test` mirrors `src`; see docs/maintainers/tests.md.
 import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { TEST_FILES } from './parts.ts';
 
 /** A command has one name in all of these layers. */
 const COMMAND = /^(?:src|test)\/(?:cli\/commands|library\/methods|verbs|views\/model\/verbs)\/([a-z]+)[./-]/;
+
+/** Most of the work of these verbs is in `src/plan` and `src/apply`, and so are their tests. */
+const ENGINE_VERB = /^src\/verbs\/(plan|apply)\.ts$/;
+
+/** The test files that the changes select: those in their mirror, and those that import one of them directly. */
+export function testsOfChanges(paths: readonly string[]): ReadonlySet<string> {
+  const importers = TEST_FILES.filter((file) => importsOf(file).some((target) => paths.includes(target)));
+  return new Set([...paths.flatMap(testsOf), ...importers]);
+}
+
+/** The changed files outside src, test and docs that select no test. */
+export function withoutTests(paths: readonly string[]): readonly string[] {
+  const outside = paths.filter((path) => !/^(src|test|docs)\//.test(path) && testsOf(path).length === 0);
+  if (outside.length === 0) return [];
+  const imported = new Set(TEST_FILES.flatMap(importsOf));
+  return outside.filter((path) => !imported.has(path));
+}
+
+function importsOf(file: string): readonly string[] {
+  const text = readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8');
+  const specifiers = text.match(/(?<=\b(?:from |import |import\()')\.[^'\n]+/g) ?? [];
+  return specifiers.map((specifier) => posix.join(posix.dirname(file), specifier));
+}
 
 /** The test files of a source file, a test's helper or a page of the manual. */
 export function testsOf(path: string): readonly string[] {
@@ -13,6 +37,8 @@ export function testsOf(path: string): readonly string[] {
   if (!/^(src|test)\//.test(path)) return [];
   const command = COMMAND.exec(path)?.[1];
   const ofCommand = TEST_FILES.filter((file) => command !== undefined && COMMAND.exec(file)?.[1] === command);
+  if (ENGINE_VERB.test(path))
+    return [...ofCommand, ...TEST_FILES.filter((file) => file.startsWith(`test/${command}/`))];
   return ofCommand.length > 0 ? ofCommand : testsAtOrAbove(posix.dirname(path).replace(/^src/, 'test'));
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Verdict } from '../../../src/core/documents/plan.ts';
-import { ignoredOf } from '../../../src/plan/ignores.ts';
-import type { DriftIgnore } from '../../../src/playbook/config/project.ts';
+import type { Verdict } from '../../src/core/documents/plan.ts';
+import { ignoredOf } from '../../src/plan/ignores.ts';
+import type { DriftIgnore } from '../../src/playbook/config/project.ts';
 
 const URN = 'google:cloudresourcemanager:project:acme-web';
 const NOW = Date.parse('2026-06-15T12:00:00Z');

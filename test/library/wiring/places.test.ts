@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { locate } from '../../../../src/library/wiring/places.ts';
-import { urnResource } from '../../../../src/views/model/resources.ts';
+import { locate } from '../../../src/library/wiring/places.ts';
+import { urnResource } from '../../../src/views/model/resources.ts';
 
 const FOLDER = 'google:cloudresourcemanager:folder:';
 const PROJECT = 'google:cloudresourcemanager:project:';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readOnlyClient } from '../../../../src/providers/google/live/reader.ts';
 import type { ApiCall } from '../../../../src/providers/google/transport/client.ts';
-import { survey } from './support.ts';
+import { survey } from '../inventory/support.ts';
 
 const call = (method: ApiCall['method'], path: string): ApiCall => ({
   service: 'crm',

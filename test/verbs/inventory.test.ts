@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { DiagnosticError } from '../../../src/core/diagnostics.ts';
-import { runInventory } from '../../../src/verbs/inventory.ts';
-import { ImportHouse, ORG } from './support.ts';
+import { DiagnosticError } from '../../src/core/diagnostics.ts';
+import { runInventory } from '../../src/verbs/inventory.ts';
+import { ImportHouse, ORG } from './import/support.ts';
 
 it('lists a scope whole, or throws why it can not', async () => {
   const house = await ImportHouse.open({

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { proxyFor, readProxy } from '../../../../src/http/proxy.ts';
+import { proxyFor, readProxy } from '../../src/http/proxy.ts';
 
 function routeOf(url: string, NO_PROXY: string): string {
   const proxy = readProxy({ https_proxy: 'proxy.test:3128', NO_PROXY });

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { foldFacts } from '../../../src/core/log/fold.ts';
-import { Ownership } from '../../../src/ownership/identity.ts';
-import { detectAliases, detectOrphans, detectOrphansScoped } from '../../../src/ownership/orphans.ts';
-import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
-import { conflictsAfter } from '../support/conflicts.ts';
-import { fact } from '../support/facts.ts';
+import { foldFacts } from '../../src/core/log/fold.ts';
+import { Ownership } from '../../src/ownership/identity.ts';
+import { detectAliases, detectOrphans, detectOrphansScoped } from '../../src/ownership/orphans.ts';
+import { googleCatalogue } from '../../src/providers/google/catalogue.ts';
+import { conflictsAfter } from '../core/support/conflicts.ts';
+import { fact } from '../core/support/facts.ts';
 
 /** Here `1` is another spelling of `one`. */
 const catalogue = { ...googleCatalogue, canonicalUrn: (urn: string) => urn.replace(/:1(?=\/|$)/, ':one') };
