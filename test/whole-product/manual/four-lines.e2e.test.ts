@@ -52,5 +52,5 @@ test.each([
   expect((await type('infra doctor')).stdout).toMatch(/ok +(google|yandex) identity/);
 
   declareSteps('media');
-  expect((await type('infra orphans', 2)).stdout).toMatch(/(google|yandex):\S+web/);
+  expect((await type('infra orphans', 2)).stdout).toMatch(/^ {2}web: .* "web"$/m);
 });
