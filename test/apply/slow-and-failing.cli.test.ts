@@ -155,7 +155,7 @@ describe('a failed operation', () => {
       change: 'update',
       would_call: [{ url: expect.stringContaining('forceNewRevision') }],
     });
-    expect(codesOf(step.diagnostics)).toEqual(['FAILED_STATE']);
+    expect(codesOf(step.diagnostics)).toEqual(['FAILED_STATE', 'REQUEST_OPTION']);
     await cloud.applied();
     expect((await cloud.report('drift --stack shop playbook.yaml')).code).toBe(0);
   });

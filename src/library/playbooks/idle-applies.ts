@@ -1,6 +1,6 @@
 // An apply that records no fact leaves no digest in the log, although its variables may declare other resources than
 // those of the apply before. So `.infra` keeps that digest, in one file for each playbook of a stack.
-import { rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plan } from '../../core/documents/plan.ts';
 import { playbooksIn } from '../../core/steps/step.ts';
@@ -29,6 +29,8 @@ export function noteApply(
 ): void {
   // Such a run has the playbooks of infra.yaml, which no command takes from an earlier apply.
   if (options.stacks !== undefined) return;
+  // A job that shares its log may have a fresh checkout, in which no later command runs.
+  if (!existsSync(folder.path)) return;
   for (const part of playbooksIn(playbook))
     for (const stack of stacksOfPlaybooks([part], options)) {
       const path = pathOf(folder, [target, stack, part.name]);

@@ -165,7 +165,9 @@ describe("Google's old key", () => {
     for (const stack of ['base', 'app']) await stacks.confirm(`apply --stack ${stack}`);
     stacks.write(storedKey(2), { outputs }, 'base.yaml');
     for (const _ of [1, 2]) {
-      expect((await stacks.run('plan --stack base')).output).toMatch(/KEY_STAYS.*topics\/user \(stack app\)/);
+      expect((await stacks.run('plan --stack base')).output).toMatch(
+        /KEY_STAYS.*topics\/user" \(from step user, stack app\)/,
+      );
       await stacks.confirm('apply --stack base');
       expect(liveKeys(cloud)).toHaveLength(2);
     }

@@ -67,7 +67,7 @@ async function destroy(cloud: Cloud) {
 async function dangersOf(cloud: Cloud, steps: readonly Step[]) {
   cloud.write({ steps, defaults: { stack: 'prod' } });
   const { plan } = await cloud.plan('--out', 'markdown=plan.md');
-  return `[${stepAt(plan, 'it').dangers}] ${cloud.readText('plan.md').replace(/\s+/g, ' ')}`;
+  return `[${stepAt(plan, 'it').dangers}] ${cloud.readText('plan.md').replaceAll('&#64;', '@').replace(/\s+/g, ' ')}`;
 }
 
 const boundary = (resource: string) => ({ details: { rules: [{ effect: 'ALLOW', resources: [resource] }] } });

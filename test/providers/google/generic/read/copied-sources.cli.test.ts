@@ -41,12 +41,12 @@ async function planned(cloud: Cloud, steps: readonly Step[]) {
 
 describe('new content from a step', () => {
   it.each([
-    ['function', hook(), /functions\/hook/],
-    ['service', service, /services\/web/],
-  ])('deploys a %s again, once', async (_, app, path) => {
+    ['function', hook(), /functions\/hook/, []],
+    ['service', service, /services\/web/, ['REQUEST_OPTION']],
+  ])('deploys a %s again, once', async (_, app, path, notes) => {
     const cloud = await deployed(app);
     const steps = [bucket, zip('two'), app];
-    expect(await planned(cloud, steps)).toEqual(['update', 'SOURCE_CHANGED']);
+    expect(await planned(cloud, steps)).toEqual(['update', 'SOURCE_CHANGED', ...notes]);
     cloud.resetRequests();
     await applySteps(cloud, steps);
     expect(cloud.writes).toEqual([expect.stringMatching(/upload/), expect.stringMatching(path)]);
