@@ -109,6 +109,7 @@ export const undeclaredSchema = z.array(
     last_desired: z.unknown(),
     protected: z.boolean(),
     adopted: z.literal(true).optional(),
+    declared_by: z.string().optional(),
   }),
 );
 

@@ -105,7 +105,7 @@ it('works by keyboard alone: search, diff, filter, links and drawing', async () 
   await press('Escape', '/');
   await tabTo(/^delete 2$/);
   await press('Space');
-  expect((await shownRows(page)).join()).toMatch(/^[^,]*topics\/orders,[^,]*acme-invoices$/);
+  expect(await shownRows(page)).toEqual(['old_topics[orders]', 'buckets[invoices]']);
   expect(await page.getByRole('status').textContent()).toMatch(/^2 of \d+ shown$/);
 });
 
