@@ -223,6 +223,8 @@ export async function warnOfUsers(context: Planning, order: StepGraph): Promise<
  */
 function followsReplacement(user: StepRun | undefined, replaced: StepRun): boolean {
   if (replaced.change !== 'replace' || user === undefined || !hasPendingWrite(user)) return false;
+  // A revision that is running keeps the old value, and may fail with it.
+  if (user.item.catalogue.traitsOf(user.item.spec.resourceType).hasRevisions) return false;
   const isGroup = user.ownership.isGroupOf(user.item.spec, replaced.item.spec);
   if (isGroup && user.item.dependsOn.includes(replaced.address)) return true;
   return referencesIn(user.desired).some(({ address }) => address === replaced.address);
