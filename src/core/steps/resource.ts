@@ -420,6 +420,8 @@ export interface ResourceTraits {
   readonly endsWithContainer: boolean;
   /** Some resources of the type come and go with their container, as the catalogue's `isBuiltInPart` tells by name. */
   readonly mayBeBuiltInPart?: boolean;
+  /** The resource only points at another one, as a DNS record does. It runs nothing that an old value could break. */
+  readonly onlyPoints?: boolean;
   /** An earlier revision of the resource may still have traffic, as with a Cloud Run service. */
   readonly hasRevisions?: boolean;
   /** The top-level fields whose former values stay in use until a roll-out has ended, such as a group's template. */

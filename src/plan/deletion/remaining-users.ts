@@ -218,15 +218,14 @@ export async function warnOfUsers(context: Planning, order: StepGraph): Promise<
 }
 
 /**
- * Whether the plan gives `user` the new resource of a replacement: it writes one of its results there, or adds it to
+ * Whether the plan gives `user` the new resource of a replacement: it points that record at it, or adds it to
  * that group again. The gap in between is the replacement's own, and no earlier apply could close it.
  */
 function followsReplacement(user: StepRun | undefined, replaced: StepRun): boolean {
   if (replaced.change !== 'replace' || user === undefined || !hasPendingWrite(user)) return false;
-  // A revision that is running keeps the old value, and may fail with it.
-  if (user.item.catalogue.traitsOf(user.item.spec.resourceType).hasRevisions) return false;
   const isGroup = user.ownership.isGroupOf(user.item.spec, replaced.item.spec);
   if (isGroup && user.item.dependsOn.includes(replaced.address)) return true;
+  if (!user.ownership.hasTrait(user.item.spec, 'onlyPoints')) return false;
   return referencesIn(user.desired).some(({ address }) => address === replaced.address);
 }
 

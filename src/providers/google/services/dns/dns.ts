@@ -74,6 +74,7 @@ const zone = refine('dns.managedZones', {
 });
 
 const record = refine('dns.managedZones.rrsets', {
+  traits: { onlyPoints: true },
   noun: 'DNS record',
   example: {
     project: 'acme-net',
