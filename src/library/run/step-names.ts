@@ -1,4 +1,4 @@
-// What a run has learnt of its resources' steps: from its playbooks, the log's state and the log's rows.
+// The steps of a run's resources, from its playbooks, the log's state and the log's rows.
 import type { PlanStep } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import { type ProviderFact, UNSCOPED } from '../../core/log/facts.ts';
@@ -19,7 +19,7 @@ type Logged = Pick<Owned, 'urn' | 'stack' | 'step' | 'provider' | 'resourceType'
   readonly playbook?: string | null;
 };
 
-/** What turns the log's values into words. */
+/** The catalogues and the redaction with which a logged resource is worded. */
 interface Vocabulary {
   readonly catalogues: ProviderCatalogues;
   hide(desired: Json): Json;

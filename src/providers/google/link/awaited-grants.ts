@@ -11,7 +11,7 @@ import type { Draft } from './places.ts';
 const SELECTOR_FIELD = /^(source|target)ServiceAccounts$/;
 const CALLER_ROLE = /(invoker|objectViewer|legacyObjectReader)$/i;
 
-/** What `Order` has found out about the steps. */
+/** The steps' parents and the steps that they name, from `Order`. */
 interface Relations {
   /** The step that ensures the resource that this one is part of, or that this grant is on. */
   parentOf(draft: Draft): Draft | undefined;

@@ -127,8 +127,7 @@ export function createGoogleClient(given: GoogleClientOptions): GoogleClient {
       if (isCharged) budgetMs -= timing.now() - sentAt;
       if (isProgress(call, attempt)) stall.progressed();
       const delayMs = retries.delayAfter(attempt);
-      // A read made ahead waits until it is needed. So it neither uses up its retries early, nor slows its API down.
-      const parked = delayMs !== null && delayMs > 0 && call.early?.isTaken() === false ? call.early : null;
+      const parked = parkedRead(call, delayMs);
       if (parked !== null) {
         throttle.leave();
         await parked.decided;
@@ -220,6 +219,15 @@ function waitReporter(onWait: GoogleClientOptions['onWait'], timing: Timing) {
     reportedUntil.set(key, now + ms);
     onWait?.(service, ms, quota);
   };
+}
+
+/**
+ * A read made ahead waits with its retry until it is needed. So it neither uses up its retries early, nor slows its API
+ * down. Null for any other call.
+ */
+function parkedRead({ early }: ApiCall, delayMs: number | null) {
+  const wouldPause = delayMs !== null && delayMs > 0;
+  return wouldPause && early?.isTaken() === false ? early : null;
 }
 
 /** Tells the throttle how the attempt went. `retryInMs` is null after a call's last attempt. */

@@ -49,7 +49,7 @@ export function writeOnlyNotes(
   return [...new Set(details)].map((detail) => diagnostic('WRITE_ONLY', detail));
 }
 
-/** What an update does to the values that go with a changed field. */
+/** The remarks on derived values that follow a changed field, or stay behind. */
 export function derivedRemarks(findings: readonly Finding[]): Diagnostic[] {
   const moved = ofKind(findings, 'derived').map(({ path, source, before, after }) => {
     const values = holdsHidden(after)
