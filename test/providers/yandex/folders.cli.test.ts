@@ -1,10 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { KeyedMutex } from '../../../src/providers/kit/keyed-mutex.ts';
 import { expectExit } from '../../support/cloud/google.ts';
 import { FOLDER, FOUR_FOLDERS, OTHER_FOLDER, openYcCloudInside, type YcCloud } from '../../support/cloud/yandex.ts';
 import { ROOT } from '../../support/program/cli-process.ts';
+import { until } from '../../support/time-limits.ts';
 import { planned } from '../../support/yandex-services/documented.ts';
 import {
   CLOUD_ID,
@@ -14,7 +15,6 @@ import {
   destroy,
   EVERYTHING,
   edited,
-  intercepted,
   only,
   openServices,
   openYcWithKnobs,
@@ -304,18 +304,30 @@ test('the fake counts a role on the cloud for a secret in any of its folders', a
   expect(await changes(cloud)).toEqual({});
 });
 
-test('steps of two folders write into one secret in turn', async () => {
+/** Records the start and end of each write, and holds it at its start until `count` writes have asked for their turn. */
+function recordTurns(count: number): readonly string[] {
   const events: string[] = [];
-  const cloud = intercepted(await openServices({ ...ACCOUNT, ...SECRET }), (run) => async (argv, ...rest) => {
-    if (!argv.includes('add-version')) return await run(argv, ...rest);
-    events.push('start');
-    await setTimeout(300);
-    return await run(argv, ...rest).finally(() => events.push('end'));
+  const { runExclusive } = KeyedMutex.prototype;
+  const asked = vi.spyOn(KeyedMutex.prototype, 'runExclusive');
+  onTestFinished(() => asked.mockRestore());
+  asked.mockImplementation(function (this: KeyedMutex, id, hooks, work) {
+    return runExclusive.call(this, id, hooks, async () => {
+      events.push('start');
+      await until(() => asked.mock.calls.length >= count, 'each write asks for its turn');
+      return await work().finally(() => events.push('end'));
+    });
   });
+  return events;
+}
+
+test('steps of two folders write into one secret in turn', async () => {
+  const cloud = await openServices({ ...ACCOUNT, ...SECRET });
   const password = moved(only(EVERYTHING, 'password'), () => true);
   declareServices(cloud, { ...SECRET, ...keyIn({ lockbox_dependency: 'secret' }), ...password });
+  const events = recordTurns(2);
   await cloud.applied();
   expect(events).toEqual(['start', 'end', 'start', 'end']);
+  expect(writesOf(cloud).filter((words) => words === 'lockbox secret add-version')).toHaveLength(2);
 });
 
 describe('a name that is unique beyond its folder', () => {
