@@ -126,3 +126,14 @@ async function arrival(client: Client, method: string): Promise<void> {
     await new Promise((resolve) => setImmediate(resolve));
   }
 }
+
+it.each([
+  { path: '(', action: { kind: 'reset' } },
+  { method: 1, action: { kind: 'reset' } },
+  { action: { kind: 'respond' } },
+])('a list with the malformed fault %j arms no fault', async (fault) => {
+  const client = await startEmulator();
+  const valid = { action: { kind: 'respond', status: 503 } };
+  expect((await client.post('/_emulator/faults', [valid, fault])).status).toBe(400);
+  expect((await client.get(`/v3/${ORG}`)).status).toBe(200);
+});

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { NUMBER, PROJECT, startRealistic } from '../realistic-support.ts';
 import { ACCOUNT, ORG } from '../support.ts';
+import { NUMBER, PROJECT, startRealistic } from './support.ts';
 
 const EMAIL = 'app@acme-web.iam.gserviceaccount.com';
 const RUN = `v2/${PROJECT}/locations/europe-west1/services`;

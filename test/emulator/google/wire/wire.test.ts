@@ -160,3 +160,14 @@ describe('the quota project', () => {
     expect(detailOf(answer, 'ErrorInfo')).toMatchObject({ reason: 'CONSUMER_INVALID' });
   });
 });
+
+describe.each(['constructor', '__proto__'])('the name %s', (name) => {
+  it.each([
+    ['query parameter', `/v3/${ORG}?${name}=1`, 400],
+    ['label', `/v3/projects:search?query=labels.${name}:x`, 200],
+    ['service', `/v1/projects/acme-web/services/${name}`, 403],
+  ])('is an unknown %s', async (_role, path, status) => {
+    const client = await startEmulator({ seed: PEOPLED });
+    expect((await client.get(path)).status).toBe(status);
+  });
+});

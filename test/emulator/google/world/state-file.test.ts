@@ -1,4 +1,4 @@
-import { appendFile, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { appendFile, mkdtemp, readdir, readFile, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -121,5 +121,21 @@ describe('the state file', () => {
     await writeFile(stateFile, '{"mine":true}');
     await expect(startEmulator({ stateFile, seed: SEED })).rejects.toThrow('is not a state file');
     expect(await readFile(stateFile, 'utf8')).toBe('{"mine":true}');
+  });
+});
+
+describe('a damaged state file', () => {
+  it.each([`/v3/${ORG}`, '/_emulator/state'])('is named in the answer to %s', async (path) => {
+    const client = await startEmulator({ stateFile });
+    await writeFile(stateFile, '{');
+    const text = expect.stringContaining(`${stateFile} is not a state file`);
+    expect(await client.get(path)).toMatchObject({ status: 500, text });
+  });
+
+  it("that can't be read is not blamed on the lock", async () => {
+    await writeFile(stateFile, '');
+    // A sparse file, larger than Node reads at once.
+    await truncate(stateFile, 2 ** 31);
+    await expect(startEmulator({ stateFile })).rejects.toMatchObject({ trouble: 'unreadable', path: stateFile });
   });
 });

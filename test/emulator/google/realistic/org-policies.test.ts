@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { PROJECT, startRealistic } from './realistic-support.ts';
-import { ORG } from './support.ts';
+import { ORG } from '../support.ts';
+import { PROJECT, startRealistic } from './support.ts';
 
 const ENFORCE = { enforce: true };
 const DENY = { denyAll: true };

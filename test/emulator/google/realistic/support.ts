@@ -1,7 +1,7 @@
-import type { GoogleEmulatorOptions } from '../../../src/emulator/google/server.ts';
-import { FakeClock } from '../../support/fake-clock.ts';
-import { closeAfterwards } from '../../support/opened.ts';
-import { ACCOUNT, ORG, SEED, startEmulator } from './support.ts';
+import type { GoogleEmulatorOptions } from '../../../../src/emulator/google/server.ts';
+import { FakeClock } from '../../../support/fake-clock.ts';
+import { closeAfterwards } from '../../../support/opened.ts';
+import { ACCOUNT, ORG, SEED, startEmulator } from '../support.ts';
 
 export const PROJECT = 'projects/acme-web';
 export const NUMBER = '555000111222';

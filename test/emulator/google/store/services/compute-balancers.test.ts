@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { LINK, open, refused, STRICT } from '../support.ts';
+
+test('a forwarding rule answers its address as a number and its port as a range', async () => {
+  const { compute } = await open();
+  for (const name of ['a', 'b']) await compute('POST global/addresses', { name });
+  await compute('POST global/forwardingRules', { name: 'r', IPAddress: 'global/addresses/b', portRange: '443' });
+  expect(await compute('PATCH global/forwardingRules/r', { portRange: '80' })).toEqual(refused('portRange'));
+  expect(await compute('GET global/forwardingRules/r')).toMatchObject({
+    IPAddress: '203.0.113.11',
+    portRange: '443-443',
+  });
+});
+
+test('the setters of a global proxy have no `global` in their path', async () => {
+  const { compute } = await open();
+  await compute('POST global/targetHttpsProxies', { name: 'p' });
+  await compute('POST targetHttpsProxies/p/setUrlMap', { urlMap: 'global/urlMaps/m' });
+  expect(await compute('GET global/targetHttpsProxies/p')).toMatchObject({ urlMap: `${LINK}/global/urlMaps/m` });
+});
+
+test.each([
+  ['vpc-sc', undefined],
+  ['regions/us-west1/serviceAttachments/db', undefined],
+  ['regions/us-west1/targetPools/web', 'EXTERNAL'],
+])('a forwarding rule to %s has the scheme %s', async (target, scheme) => {
+  const { compute } = await open(STRICT);
+  await compute('POST global/forwardingRules', { name: 'it', target, loadBalancingScheme: '', IPProtocol: 'tcp' });
+  const { loadBalancingScheme, IPProtocol } = await compute('GET global/forwardingRules/it');
+  expect([loadBalancingScheme, IPProtocol]).toEqual([scheme, 'TCP']);
+});
