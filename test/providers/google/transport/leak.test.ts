@@ -56,7 +56,7 @@ describe('start-up', () => {
   it('loads undici and google-auth-library at the first use only', () => {
     const folder = path.resolve(import.meta.dirname, '../../../../src/providers/google');
     const eager = /^import (?!type\b)[^;]*from '(undici|google-auth-library)'/m;
-    const files = readdirSync(folder).filter((name) => name.endsWith('.ts'));
+    const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.ts'));
     expect(files.filter((name) => eager.test(readFileSync(path.join(folder, name), 'utf8')))).toEqual([]);
   });
 });
