@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, it, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   hasMemberWildcard,
   memberProblem,
@@ -28,7 +28,7 @@ describe('normalizeMember', () => {
     .tuple(fc.constantFrom('user', 'group', 'serviceAccount', 'domain', 'principal', 'deleted:user'), fc.string())
     .map(([prefix, value]) => `${prefix}:${value}`);
 
-  it('is idempotent, and its result is the same member', () => {
+  test('is idempotent, and its result is the same member', () => {
     fc.assert(
       fc.property(member, (text) => {
         const normal = normalizeMember(text);
@@ -38,7 +38,7 @@ describe('normalizeMember', () => {
     );
   });
 
-  it('never merges two principals that differ in case', () => {
+  test('never merges two principals that differ in case', () => {
     fc.assert(
       fc.property(fc.string(), (value) => {
         expect(normalizeMember(`principal:${value}`)).toBe(`principal:${value}`);
@@ -46,7 +46,7 @@ describe('normalizeMember', () => {
     );
   });
 
-  it('keeps the type prefix apart', () => {
+  test('keeps the type prefix apart', () => {
     fc.assert(
       fc.property(fc.emailAddress(), (address) => {
         expect(sameMember(`user:${address}`, `group:${address}`)).toBe(false);
@@ -118,11 +118,11 @@ describe('members that can be granted a role', () => {
     expect(memberProblem(member, limitsOf('organizations/1'))).toMatchObject({ certain: false });
   });
 
-  it('allUsers may stand on other resources than projects', () => {
+  test('allUsers may stand on other resources than projects', () => {
     expect(memberProblem('allUsers', limitsOf('organizations/1'))).toBeNull();
   });
 
-  it('names the prefix that was meant', () => {
+  test('names the prefix that was meant', () => {
     expect(memberProblem('serviceaccount:x@p.iam.gserviceaccount.com', limitsOf('projects/p'))?.hint).toBe(
       'Write serviceAccount:x@p.iam.gserviceaccount.com.',
     );
@@ -169,4 +169,17 @@ describe('members that can lose a role', () => {
   ])('%s is not one', (member) => {
     expect(removableMemberProblem(member)).not.toBeNull();
   });
+});
+
+test.each([
+  ['principalSet://iam.googleapis.com/my-pool/attribute.repository/acme/web', true],
+  ['principal://iam.googleapis.com/projects/1/my-pool/subject/ci', true],
+  ['principalSet://iam.googleapis.com/workforcePools/staff/*', true],
+  ['principalSet://iam.googleapis.com/locations/global/workforcePools/staff/*', false],
+  ['principal://iam.googleapis.com/projects/-/serviceAccounts/ci@acme-web.iam.gserviceaccount.com', false],
+  ['principalSet://cloudresourcemanager.googleapis.com/projects/1/type/ServiceAccount', false],
+])('%s is too short: %s', (member, isShort) => {
+  expect(memberProblem(member, {})).toEqual(
+    isShort ? expect.objectContaining({ detail: expect.stringContaining('full form') }) : null,
+  );
 });

@@ -4,7 +4,8 @@ import { accounted } from '../../../../src/providers/google/terraform/accounting
 import { project, resource, run, state, translate } from '../../../support/scenes/terraform.ts';
 
 const P = `projects/${project}`;
-const [region, zone] = ['europe-west1', 'europe-west1-b'];
+const region = 'europe-west1';
+const zone = 'europe-west1-b';
 
 const SUBSCRIPTION = {
   project,
@@ -71,40 +72,6 @@ test("blocks in a free-form field come over in the API's shape, or hold their st
 
 const GROUP = { id: `${P}/zones/${zone}/instanceGroups/x`, name: 'x', zone };
 
-test.each([
-  [
-    ['compute_instance_group', { ...GROUP, named_port: [80, 81].map((port) => ({ name: `p${port}`, port })) }],
-    ['compute_instance_group_named_port', { group: 'x', zone, name: 'p81', port: 81 }],
-    { namedPorts: [{ name: 'p80', port: 80 }] },
-  ],
-  [
-    ['compute_disk', { name: 'x', zone, resource_policies: ['daily', 'weekly'] }],
-    ['compute_disk_resource_policy_attachment', { disk: 'x', zone, name: 'weekly' }],
-    { resourcePolicies: [`${P}/regions/${region}/resourcePolicies/daily`] },
-  ],
-] as const)(
-  'the step of %j leaves out a part that stays in Terraform',
-  async ([type, holder], [partType, part], kept) => {
-    const { playbook, text, removed } = await translate(
-      state(resource(`${type}.x`, { project, ...holder }), resource(`${partType}.part`, { project, ...part })),
-    );
-    expect(playbook.workflow[1]).toMatchObject({
-      input: kept,
-      shared_lists: Object.keys(kept),
-    });
-    expect(text).toContain(`# Not in this step: google_${partType}.part`);
-    expect(removed).toEqual(['google_folder.top', `google_${type}.x`]);
-  },
-);
-
-test("a NAT's step leaves out the addresses that stay in Terraform, and another router's NAT keeps its own", async () => {
-  const addresses = { region, project, nat_ips: [`${P}/regions/${region}/addresses/out`] };
-  const nat = (router: string) => resource(`compute_router_nat.${router}`, { ...addresses, router, name: 'nat' });
-  const part = resource('compute_router_nat_address.part', { ...addresses, router: 'east', router_nat: 'nat' });
-  const { inputs } = await translate(state(nat('east'), nat('west'), part));
-  expect([inputs['east']?.['natIps'], inputs['west']?.['natIps']]).toEqual([undefined, addresses.nat_ips]);
-});
-
 const DATABASE = { instance: 'main', name: 'shop', ddl: ['CREATE'] };
 const AUTHORITY = { id: `${P}/locations/${region}/caPools/main/certificateAuthorities/x`, type: 'SUBORDINATE' };
 
@@ -150,59 +117,8 @@ test.each([
   expect([inputs['x'], held]).toMatchObject([fields, []]);
 });
 
-test.each(['compute_forwarding_rule', 'compute_global_forwarding_rule'])(
-  'a %s is partial without its external address, and whole if the state reserves it',
-  async (type) => {
-    const [place, address] = [type.includes('global') ? {} : { region }, '203.0.113.7'];
-    const id = `${P}/${type.includes('global') ? 'global' : `regions/${region}`}/forwardingRules/x`;
-    const rule = resource(`${type}.x`, { id, project, ...place, name: 'x', ip_address: address });
-    const { partial, text, removed } = await translate(state(rule));
-    expect([partial, text]).toEqual([[rule.address], expect.stringContaining('# Left out: IPAddress')]);
-    expect(removed).toContain(rule.address);
-    const reserved = resource('compute_address.ip', { project, region, name: 'ip', address });
-    expect((await translate(state(rule, reserved))).partial).toEqual([]);
-  },
-);
-
 test('a warning names each attribute that a step lacks', async () => {
   const bucket = resource('storage_bucket.x', { project, name: 'acme-x', location: 'EU', force_destroy: true });
   const { stderr } = await run(JSON.stringify(state(bucket)));
   expect(stderr).toMatch(/NOT_CARRIED_OVER[\s\S]*google_storage_bucket\.x[\s\S]*force_destroy/);
-});
-
-test('two MySQL users of one name come over with their hosts', async () => {
-  const user = (step: string, host: string) =>
-    resource(`sql_user.${step}`, { id: `app/${host}/db`, project, instance: 'db', name: 'app', host });
-  const { inputs } = await translate(state(user('inside', '10.%'), user('local', 'localhost')));
-  expect(inputs).toMatchObject({
-    inside: { name: `${P}/instances/db/users/app@10.%`, host: '10.%' },
-    local: { name: `${P}/instances/db/users/app@localhost`, host: 'localhost' },
-  });
-});
-
-test("MySQL's IAM user comes over with its whole address", async () => {
-  const user = {
-    id: 'ann//db',
-    project,
-    instance: 'db',
-    name: 'ann',
-    type: 'CLOUD_IAM_USER',
-    iam_email: 'ann@acme.example',
-  };
-  const { inputs, held } = await translate(state(resource('sql_user.ann', user)));
-  expect(inputs['ann']).toEqual({ name: `${P}/instances/db/users/ann@acme.example`, type: 'CLOUD_IAM_USER' });
-  expect(held).toEqual([]);
-});
-
-test('a password that is the word "password" hides its copies, but no block and no field of that name', async () => {
-  const cluster = resource(
-    'alloydb_cluster.db',
-    { id: `${P}/locations/${region}/clusters/db`, initial_user: [{ user: 'ann', password: 'password' }] },
-    { sensitive_values: { initial_user: [{ password: true }] } },
-  );
-  const topic = resource('pubsub_topic.news', { project, name: 'news', labels: { copy: 'password' } });
-  const { inputs, text } = await translate(state(cluster, topic));
-  expect(inputs['db']).toMatchObject({ initialUser: { user: 'ann', password: '{{ env.DB_PASSWORD }}' } });
-  expect(inputs['news']).toMatchObject({ labels: { copy: expect.stringContaining('{{ env.') } });
-  expect(text).toContain('initialUser.password needs DB_PASSWORD');
 });

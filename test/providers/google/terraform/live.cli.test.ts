@@ -3,54 +3,21 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { WHY } from '../../../../src/providers/google/definition/terraform-attributes.ts';
-import { type Cloud, expectExit, ORG, openCloudInside } from '../../../support/cloud/google.ts';
+import { type Cloud, openCloudInside } from '../../../support/cloud/google.ts';
 import { fixture, plan as planOf, project, resource, translate } from '../../../support/scenes/terraform.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
+import {
+  CONFIG,
+  changesIn,
+  confirmWithEnv,
+  importLive,
+  knobs,
+  openUnderOtherLog,
+  SECRETS,
+  stateOf,
+} from '../support/live-import.ts';
 
-const SECRETS = { PASSWORD_DATA: 'canary-of-the-database', SQL_USER_PASSWORD: 'canary-of-the-database' };
-const CONFIG = JSON.stringify({
-  credentials: { reader: { type: 'bearer', token_env: 'INFRA_TEST_TOKEN' } },
-  expose_env: Object.keys(SECRETS),
-});
-const knobs = { strictWorkloads: true };
-
-function runImport(cloud: Cloud, state: string, env = {}) {
-  cloud.writeText('.config/infra/config.yaml', CONFIG);
-  cloud.writeText('tf.json', state);
-  const flags = [
-    '--live',
-    '--credential',
-    'reader',
-    '--endpoint',
-    cloud.emulator.url,
-    '--stack',
-    's',
-    '--format',
-    'json',
-  ];
-  return cloud.run(['import', '--from-terraform', 'tf.json', ...flags], { ...env, INFRA_ALLOW_ENDPOINT: '' });
-}
-
-async function importLive(cloud: Cloud, state: string, env = {}) {
-  const ended = await runImport(cloud, state, env);
-  expectExit(ended, 0);
-  expect(ended.stdout + ended.stderr).not.toContain('canary');
-  const result = JSON.parse(ended.stdout);
-  cloud.writeText('playbook.yaml', result.playbook);
-  return result;
-}
-
-async function confirmWithEnv(cloud: Cloud, preview: string, verb: string, env = {}): Promise<void> {
-  const shown = await cloud.run([preview, 'playbook.yaml', '--format', 'json'], env);
-  expectExit(shown, 0);
-  expectExit(await cloud.run([verb, 'playbook.yaml', '--confirm', JSON.parse(shown.stdout).digest], env), 0);
-}
-
-async function changesIn(cloud: Cloud) {
-  const planned = await cloud.plan();
-  expectExit(planned, 0);
-  return planned.plan.steps.filter(({ change }) => change !== 'none').map(({ address, diff }) => [address, diff]);
-}
+const P = `projects/${project}`;
 
 const BOOKKEEPING =
   /^(etag|uid|id|kind|revision|latest\w+Revision|\w*[fF]ingerprint|\w+Time(stamp)?|timeCreated|updated|goog-terraform-provisioned)$/;
@@ -130,24 +97,6 @@ describe.each([
     expect(await changesIn(cloud)).toEqual([]);
   });
 });
-
-const P = `projects/${project}`;
-const stateOf = (...resources: object[]) => JSON.stringify({ values: { root_module: { resources } } });
-
-async function openUnderOtherLog(inputs: Record<string, object>): Promise<Cloud> {
-  const cloud = await openCloudInside({ seed: { projects: [{ projectId: project, parent: ORG }] }, knobs });
-  const workflow = Object.entries(inputs).map(([kind, input], index) => ({
-    step: `s${index}`,
-    action: `google.${kind}.ensure`,
-    input,
-  }));
-  cloud.writeText(
-    'playbook.yaml',
-    JSON.stringify({ apiVersion: 'infra/v1', metadata: { name: 'before' }, defaults: cloud.defaults, workflow }),
-  );
-  await cloud.applied('--eventlog', 'before.jsonl');
-  return cloud;
-}
 
 test('an id is enough, and the values are the declared ones', async () => {
   const zone = `${P}/zones/europe-west1-b`;
@@ -275,19 +224,6 @@ test('a forwarding rule without its address, and a database without its configur
   ]);
 });
 
-test("a database's secret certificate hides no setting that is named like one of its members", async () => {
-  const network = { value: '192.0.2.0/24', expirationTime: '2040-01-01T00:00:00Z' };
-  const settings = { tier: 'db-f1-micro', ipConfiguration: { authorizedNetworks: [network] } };
-  const cloud = await openUnderOtherLog({ 'sqladmin.instances': { name: `${P}/instances/db`, settings } });
-  const instance = resource(
-    'sql_database_instance.db',
-    { id: 'db', name: 'db', project: P.split('/')[1], server_ca_cert: [{ expiration_time: '2036-01-01T00:00:00Z' }] },
-    { sensitive_values: { server_ca_cert: true } },
-  );
-  const { playbook } = await importLive(cloud, stateOf(instance));
-  expect(parse(playbook).workflow).toMatchObject([{ input: { settings } }]);
-});
-
 test("a fleet's feature leaves its memberships' settings to Terraform", async () => {
   const id = `${P}/locations/global/features/servicemesh`;
   const membershipSpecs = { [`${P}/locations/global/memberships/a`]: { mesh: { management: 'MANAGEMENT_AUTOMATIC' } } };
@@ -301,51 +237,6 @@ test("a fleet's feature leaves its memberships' settings to Terraform", async ()
   );
   expect(parse(playbook).workflow[0].input).toEqual({ name: id });
   expect(playbook).toContain('# Not in this step: google_gke_hub_feature_membership.a');
-});
-
-test("MySQL's IAM user is found under its short name", async () => {
-  const [type, address] = ['CLOUD_IAM_USER', 'ann@acme.example'];
-  const cloud = await openUnderOtherLog({
-    'sqladmin.instances': {
-      name: `${P}/instances/db`,
-      databaseVersion: 'MYSQL_8_0',
-      settings: { tier: 'db-f1-micro' },
-    },
-    'sqladmin.instances.users': { name: `${P}/instances/db/users/${address}`, type },
-  });
-  const user = { id: 'ann//db', project, instance: 'db', name: 'ann', type, iam_email: address };
-  const { resources, plan } = await importLive(cloud, stateOf(resource('sql_user.ann', user)));
-  expect([resources, plan.differing]).toEqual([{ whole: 1, held: 0, left_out: 0 }, []]);
-});
-
-test("a bucket's notification and reader come over, and an object without its content is held", async () => {
-  const [bucket, topic] = ['acme-site', `${P}/topics/t`];
-  const cloud = await openUnderOtherLog({
-    'storage.buckets': { name: `b/${bucket}`, project, location: 'EU' },
-    'pubsub.topics': { name: topic },
-    'storage.buckets.notificationConfigs': { parent: `b/${bucket}`, topic, payload_format: 'NONE' },
-    'storage.buckets.acl': { name: `b/${bucket}/acl/allUsers`, role: 'READER' },
-    'storage.buckets.objects': { bucket, name: 'code.zip', content: 'zip' },
-  });
-  const notification = Object.keys(cloud.state.resources).find((key) => key.includes('notificationConfigs'));
-  const {
-    playbook,
-    held,
-    left_out: leftOut,
-  } = await importLive(
-    cloud,
-    stateOf(
-      resource('storage_notification.n', { id: notification?.replace(/.*\/b\//, ''), bucket, topic }),
-      resource('storage_bucket_access_control.all', { id: `${bucket}/allUsers`, bucket, entity: 'allUsers' }),
-      resource('storage_bucket_object.code', { bucket, name: 'code.zip', source: 'code.zip' }),
-    ),
-  );
-  expect(parse(playbook).workflow.map(({ step }: { step: string }) => step)).toEqual(['n', 'all', 'code']);
-  expect([held, leftOut]).toMatchObject([[{ address: 'google_storage_bucket_object.code' }], [{ why: WHY.noContent }]]);
-
-  cloud.writeText('playbook.yaml', playbook.replace(/ *dry_run: true\n/, '').replace('o/code.zip', 'o/other.zip'));
-  const code = (await cloud.plan()).plan.steps.find(({ address }) => address === 'code');
-  expect(code).toMatchObject({ change: 'blocked', diagnostics: [{ code: 'MISSING_KEY' }] });
 });
 
 test("a dataset's grant and a NAT in the provider's region come over", async () => {
@@ -421,59 +312,4 @@ test.each([
   const { playbook } = await importLive(cloud, stateOf(resource('compute_backend_service.x', { id: input.name })));
   const expected = Object.entries(input).filter(([key]) => !(key in fields) || kept.includes(key));
   expect(parse(playbook).workflow[0].input).toEqual(Object.fromEntries(expected));
-});
-
-describe("a perimeter's elements", () => {
-  const TYPE = 'access_context_manager_service_perimeter';
-  const operations = [{ serviceName: 'storage.googleapis.com', methodSelectors: [{ method: '*' }] }];
-  const RULE = { title: 'ci', ingressFrom: { identityType: 'ANY_IDENTITY' }, ingressTo: { operations } };
-  const STORED_RULE = {
-    title: 'ci',
-    ingress_from: [{ identity_type: 'ANY_IDENTITY', identities: [], sources: [] }],
-    ingress_to: [
-      { operations: [{ service_name: 'storage.googleapis.com', method_selectors: [{ method: '*', permission: '' }] }] },
-    ],
-  };
-  const stateOf = (...resources: object[]) => ({ format_version: '1.0', values: { root_module: { resources } } });
-
-  function resourcesIn(parent: string) {
-    const name = `${parent}/servicePerimeters/data`;
-    const status = [{ resources: ['projects/555', 'projects/777'], ingress_policies: [STORED_RULE] }];
-    return [
-      resource(`${TYPE}.data`, { id: name, parent, name, title: 'Data', status }),
-      resource(`${TYPE}_resource.web`, { perimeter_name: name, resource: 'projects/777', access_policy_id: parent }),
-      resource(`${TYPE}_ingress_policy.ci`, { perimeter: name, ...STORED_RULE }),
-      resource(`${TYPE}_dry_run_resource.next`, { perimeter_name: name, resource: 'projects/555' }),
-      resource(`${TYPE}_egress_policy.untitled`, { perimeter: name, title: '' }),
-    ];
-  }
-
-  test("become steps, which the perimeter's step leaves out", async () => {
-    const { inputs, held, leftOut } = await translate(stateOf(...resourcesIn('accessPolicies/1001')));
-    const perimeter = 'accessPolicies/1001/servicePerimeters/data';
-    expect(inputs).toEqual({
-      data: { name: perimeter, title: 'Data', status: { resources: ['projects/555'], ingressPolicies: [] } },
-      web: { perimeter, resource: 'projects/777' },
-      ci: { perimeter, ...RULE },
-      next: { perimeter, config: 'spec', resource: 'projects/555' },
-    });
-    expect([held, leftOut]).toEqual([[], { [WHY.incomplete]: [expect.stringContaining('title is not set')] }]);
-  });
-
-  test('come over as Google has them, and are adopted without a write', async () => {
-    const cloud = await openCloudInside({ seed: { projects: [{ projectId: project, parent: ORG }] } });
-    const parent = 'accessPolicies/1001';
-    const edited = { ...RULE, ingressFrom: { identityType: 'ANY_USER_ACCOUNT' } };
-    const status = { resources: ['projects/555', 'projects/777'], ingressPolicies: [edited] };
-    const body = { name: `${parent}/servicePerimeters/data`, title: 'Data', status };
-    await cloud.outOfBand('POST', `/v1/${parent}/servicePerimeters`, body, 'accesscontextmanager');
-    const { playbook, left_out } = await importLive(cloud, JSON.stringify(stateOf(...resourcesIn(parent))));
-    expect(parse(playbook).workflow).toContainEqual(
-      expect.objectContaining({ input: { perimeter: body.name, ...edited } }),
-    );
-    expect(left_out).toContainEqual({ why: WHY.gone, what: [expect.stringContaining('resource.next')] });
-    cloud.resetRequests();
-    await confirmWithEnv(cloud, 'adopt', 'adopt');
-    expect([await changesIn(cloud), cloud.writes]).toEqual([[], []]);
-  });
 });

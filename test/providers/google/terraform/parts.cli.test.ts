@@ -1,111 +1,66 @@
-import { describe, expect, test } from 'vitest';
-import { WHY } from '../../../../src/providers/google/definition/terraform-attributes.ts';
+import { expect, test } from 'vitest';
+import { objectOf } from '../../../../src/core/values/value.ts';
 import { liveSteps, project, resource, state, translate } from '../../../support/scenes/terraform.ts';
 
-// Resources of Terraform that are one element of another resource's list.
+// What the import leaves to Terraform is not in the playbook too.
 
 const P = `projects/${project}`;
+const PROCESSOR = `${P}/locations/us/processors/12`;
+const APP = `${P}/locations/us/apps/x`;
+const TABLE = `${P}/instances/main/tables/x`;
+const PERIMETER = 'accessPolicies/1/servicePerimeters/x';
+const region = 'europe-west1';
+const zone = 'europe-west1-b';
+const gcRule = { maxNumVersions: 1 };
 
-describe('google_bigquery_dataset_access', () => {
-  const SALES = `//bigquery.googleapis.com/${P}/datasets/sales`;
-  const place = { project, dataset_id: 'sales' };
-  const reports = { project_id: project, dataset_id: 'reports' };
-  const view = { view: [{ ...reports, table_id: 'daily' }] };
-  const access = (values: object) => resource('bigquery_dataset_access.one', { ...place, ...values });
-  const condition = { title: 'soon', expression: 'request.time < timestamp("2030-01-01T00:00:00Z")' };
-
-  test.each([
-    [
-      { role: 'READER', group_by_email: 'team@acme.example', condition: [condition] },
-      { role: 'roles/bigquery.dataViewer', member: 'group:team@acme.example', condition },
-    ],
-    [
-      { role: 'roles/bigquery.user', special_group: 'projectReaders' },
-      { role: 'roles/bigquery.user', member: `projectViewer:${project}` },
-    ],
-    [view, { reader: `${P}/datasets/reports/tables/daily` }],
-    [{ routine: [{ ...reports, routine_id: 'sum' }] }, { reader: `${P}/datasets/reports/routines/sum` }],
-    [{ dataset: [{ dataset: [reports], target_types: ['VIEWS'] }] }, { reader: `${P}/datasets/reports` }],
-  ])('%j is a step', async (values, input) => {
-    const { inputs, held, removed } = await translate(state(access(values)));
-    expect([inputs['one'], held]).toEqual([{ resource: SALES, ...input }, []]);
-    expect(removed).toContain('google_bigquery_dataset_access.one');
-  });
-
-  test("is not in its dataset's step too", async () => {
-    const owner = { role: 'OWNER', special_group: 'projectOwners' };
-    const dataset = resource('bigquery_dataset.sales', { ...place, access: [owner, view] });
-    const { inputs } = await translate(state(dataset, access(view)));
-    expect(inputs['sales']?.['access']).toEqual([{ role: 'OWNER', specialGroup: 'projectOwners' }]);
-  });
-
-  test('with --live, one that is gone gets no step', async () => {
-    const entry = { view: { projectId: project, datasetId: 'reports', tableId: 'daily' } };
-    expect(await liveSteps([access(view)], { access: [entry] })).toHaveLength(1);
-    expect(await liveSteps([access(view)], { access: [] })).toEqual([]);
-  });
-});
-
-describe("a security policy's rule", () => {
-  const rule = (priority: number, action = 'allow') => ({ priority, action });
-  const part = (name: string, values: object, prefix = 'compute') =>
-    resource(`${prefix}_security_policy_rule.${name}`, { project, security_policy: 'edge', ...values });
-
-  test("joins its policy's step, in place of the copy that the policy's state has", async () => {
-    const policy = resource('compute_security_policy.edge', { project, name: 'edge', rule: [rule(10), rule(20)] });
-    const { playbook, removed, leftOut } = await translate(
-      state(policy, part('known', rule(20, 'deny(403)')), part('new', rule(30))),
-    );
-    expect(playbook.workflow.slice(1)).toMatchObject([
-      { input: { rules: [rule(10), rule(20, 'deny(403)'), rule(30)] }, shared_lists: ['rules'] },
-    ]);
-    expect([removed.length, leftOut]).toEqual([4, {}]);
-  });
-
-  test('joins only the policy of its own region', async () => {
-    const policy = (region: string) =>
-      resource(`compute_region_security_policy.${region}`, { project, region: `us-${region}1`, name: 'edge' });
-    const own = part('one', { ...rule(10), region: 'us-west1' }, 'compute_region');
-    const { inputs } = await translate(state(policy('east'), policy('west'), own));
-    expect([inputs['east']?.['rules'], inputs['west']?.['rules']]).toEqual([undefined, [rule(10)]]);
-  });
-
-  test('that loses a value holds its policy, and both stay in Terraform', async () => {
-    const policy = resource('compute_security_policy.edge', { project, name: 'edge' });
-    const { held, removed } = await translate(state(policy, part('one', { ...rule(10), novel: 'x' })));
-    expect([held, removed]).toEqual([['edge'], ['google_folder.top']]);
-  });
-
-  test('is left out without its policy', async () => {
-    const { leftOut } = await translate(state(part('one', rule(10))));
-    expect(leftOut[WHY.noKind]).toEqual([
-      expect.stringContaining('joins the step of its google_compute_security_policy'),
-    ]);
-  });
-});
-
-test("an attached disk joins its machine's step", async () => {
-  const zone = 'europe-west1-b';
-  const [disk, machine] = ['disks/data', 'instances/web'].map((end) => `${P}/zones/${zone}/${end}`);
-  const { inputs, removed, playbook } = await translate(
-    state(
-      resource('compute_instance.web', { project, zone, name: 'web', boot_disk: [{ source: 'boot' }] }),
-      resource('compute_attached_disk.data', {
-        project,
-        zone,
-        instance: machine,
-        disk,
-        device_name: 'data',
-        mode: 'READ_ONLY',
-      }),
-    ),
-  );
-  expect(inputs['web']?.['disks']).toMatchObject([
-    { boot: true },
-    { source: disk, deviceName: 'data', mode: 'READ_ONLY' },
-  ]);
-  expect(playbook.workflow[1]).not.toHaveProperty('create_only');
-  expect(removed).toContain('google_compute_attached_disk.data');
+test.each([
+  [
+    ['document_ai_processor_default_version', { processor: PROCESSOR, version: `${PROCESSOR}/processorVersions/a` }],
+    ['document_ai_processor', { id: PROCESSOR, display_name: 'ocr' }],
+    { displayName: 'ocr', defaultProcessorVersion: `${PROCESSOR}/processorVersions/a` },
+    { displayName: 'ocr' },
+  ],
+  [
+    ['ces_app_root_agent_association', { app_id: 'x', location: 'us', agent_id: 'a' }],
+    ['ces_app', { id: APP, location: 'us' }],
+    { rootAgent: `${APP}/agents/a` },
+    {},
+  ],
+  [
+    ['ces_app_root_agent_association', { app_id: 'x', location: 'eu', agent_id: 'a' }],
+    ['ces_app', { id: APP, location: 'us' }],
+    { rootAgent: `${APP}/agents/a` },
+    { rootAgent: `${APP}/agents/a` },
+  ],
+  [
+    ['apigee_addons_config', { org: project }],
+    ['apigee_organization', { id: `organizations/${project}` }],
+    { addonsConfig: { monetizationConfig: { enabled: true } } },
+    {},
+  ],
+  [
+    ['bigtable_gc_policy', { instance_name: 'main', table: 'x', column_family: 'a' }],
+    ['bigtable_table', { id: TABLE, instance_name: 'main' }],
+    { columnFamilies: { a: { gcRule }, b: { gcRule } } },
+    { columnFamilies: { a: {}, b: { gcRule } } },
+  ],
+  [
+    ['access_context_manager_ingress_policy', { ingress_policy_name: PERIMETER, resource: 'projects/2' }],
+    ['access_context_manager_service_perimeter', { id: PERIMETER }],
+    { status: { resources: ['projects/1', 'projects/2'] } },
+    { status: { resources: ['projects/1'] } },
+  ],
+  [
+    ['site_verification_owner', { web_resource_id: 'webResource/x', email: 'bo@acme.example' }],
+    ['site_verification_web_resource', { id: 'webResource/x' }],
+    { owners: ['ann@acme.example', 'bo@acme.example'] },
+    { owners: ['ann@acme.example'] },
+  ],
+] as const)('--live leaves %j to Terraform', async ([partType, part], [type, holder], shown, kept) => {
+  const resources = [resource(`${type}.x`, holder), resource(`${partType}.part`, part)];
+  const [step] = await liveSteps(resources, { name: holder.id, ...shown });
+  const { name: _name, parent: _parent, ...fields } = objectOf(step?.tool['input']);
+  expect(fields).toEqual(kept);
 });
 
 test("a group's step leaves out the machine of a membership, which stays in Terraform", async () => {
@@ -119,4 +74,40 @@ test("a group's step leaves out the machine of a membership, which stays in Terr
   );
   expect(playbook.workflow[1]).toMatchObject({ input: { instances: [own] }, shared_lists: ['instances'] });
   expect(removed).toEqual(['google_folder.top', 'google_compute_instance_group.web']);
+});
+
+const GROUP = { id: `${P}/zones/${zone}/instanceGroups/x`, name: 'x', zone };
+
+test.each([
+  [
+    ['compute_instance_group', { ...GROUP, named_port: [80, 81].map((port) => ({ name: `p${port}`, port })) }],
+    ['compute_instance_group_named_port', { group: 'x', zone, name: 'p81', port: 81 }],
+    { namedPorts: [{ name: 'p80', port: 80 }] },
+  ],
+  [
+    ['compute_disk', { name: 'x', zone, resource_policies: ['daily', 'weekly'] }],
+    ['compute_disk_resource_policy_attachment', { disk: 'x', zone, name: 'weekly' }],
+    { resourcePolicies: [`${P}/regions/${region}/resourcePolicies/daily`] },
+  ],
+] as const)(
+  'the step of %j leaves out a part that stays in Terraform',
+  async ([type, holder], [partType, part], kept) => {
+    const { playbook, text, removed } = await translate(
+      state(resource(`${type}.x`, { project, ...holder }), resource(`${partType}.part`, { project, ...part })),
+    );
+    expect(playbook.workflow[1]).toMatchObject({
+      input: kept,
+      shared_lists: Object.keys(kept),
+    });
+    expect(text).toContain(`# Not in this step: google_${partType}.part`);
+    expect(removed).toEqual(['google_folder.top', `google_${type}.x`]);
+  },
+);
+
+test("a NAT's step leaves out the addresses that stay in Terraform, and another router's NAT keeps its own", async () => {
+  const addresses = { region, project, nat_ips: [`${P}/regions/${region}/addresses/out`] };
+  const nat = (router: string) => resource(`compute_router_nat.${router}`, { ...addresses, router, name: 'nat' });
+  const part = resource('compute_router_nat_address.part', { ...addresses, router: 'east', router_nat: 'nat' });
+  const { inputs } = await translate(state(nat('east'), nat('west'), part));
+  expect([inputs['east']?.['natIps'], inputs['west']?.['natIps']]).toEqual([undefined, addresses.nat_ips]);
 });

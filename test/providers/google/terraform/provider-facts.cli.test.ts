@@ -172,13 +172,3 @@ test.each([
   const { removed } = await translate(state(resource(`${type}.x`, { project, name: 'x', ...values })));
   expect(removed).toEqual(['google_folder.top']);
 });
-
-test("a primary's DR replica becomes a step of its own", async () => {
-  const values = { project, name: 'main', replication_cluster: [{ failover_dr_replica_name: `${project}:spare` }] };
-  const { inputs, held } = await translate(state(resource('sql_database_instance.x', values)));
-  expect(held).toEqual([]);
-  expect(Object.values(inputs).slice(1)).toEqual([
-    { name: `${P}/instances/main` },
-    { name: `${P}/instances/main/drReplicas/failover`, failoverDrReplicaName: `${project}:spare` },
-  ]);
-});

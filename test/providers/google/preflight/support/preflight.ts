@@ -10,6 +10,11 @@ export const ADMIN = { INFRA_TEST_TOKEN: 'someone-else' };
 
 const SERVICES = ['pubsub', 'run', 'compute', 'secretmanager', 'bigquery', 'monitoring'];
 
+const UNPAID_APIS = ['compute', 'dns', 'run'].map((name) => `${name}.googleapis.com`);
+
+/** For `openAs`: a project without a billing account, directly in the organisation. */
+export const UNPAID = { projects: [{ projectId: 'acme-web', parent: ORG, services: UNPAID_APIS }] };
+
 export const topic = (step: string, input = {}, tool = {}) =>
   google(step, 'pubsub.topics.ensure', { name: `${PROJECT}/topics/${step}`, ...input }, tool);
 

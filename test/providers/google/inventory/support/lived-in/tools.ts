@@ -1,8 +1,15 @@
 // The work of a team's own tools: deploy pipelines, Firebase's command line, external-dns, an ACME client and dbt.
-import { ID, LOCATION, type Maker, NUMBER, PROJECT, type Project } from './project.ts';
+import { ID, LOCATION, type Maker, NUMBER, PROJECT, Project } from './project.ts';
 
 export function addTools(project: Project, day: number): void {
   for (const addPart of [addPipelines, addFirebase, addPreviews, addDbt]) addPart(project, day);
+}
+
+/** A project with one tool's work alone. */
+export function withPart(addPart: (project: Project, day: number) => void, day: number): Project {
+  const project = new Project();
+  addPart(project, day);
+  return project;
 }
 
 function codeOf(name: string, day: number) {
