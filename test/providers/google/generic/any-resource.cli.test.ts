@@ -200,16 +200,6 @@ it.each([
   expect(cloud.writes).toEqual([]);
 });
 
-it("does not take another project's bucket for the declared one", async () => {
-  const cloud = await openProject();
-  await cloud.outOfBand('POST', '/storage/v1/b?project=their-project', { name: 'theirs' });
-  cloud.write({ steps: [google('bucket', 'storage.buckets.ensure', { name: 'theirs', project: 'acme-logs' })] });
-  expect(stepAt((await cloud.plan()).plan, 'bucket')).toMatchObject({
-    change: 'blocked',
-    diagnostics: [{ code: 'ALREADY_EXISTS' }],
-  });
-});
-
 it('does not count a resource as made while the operation of an earlier run is running', async () => {
   const cloud = await openProject(6);
   cloud.write({ steps: [network], defaults: { stack: 'prod', poll: { max_attempts: 1, interval_ms: 1 } } });

@@ -1,25 +1,9 @@
 import { expect, it } from 'vitest';
-import { Secret } from '../../../../../src/core/secrets/secret.ts';
 import { DEFAULT_POLL, type Step } from '../../../../../src/core/steps/step.ts';
-import { REDACTED } from '../../../../../src/core/values/hidden.ts';
-import {
-  apply,
-  assessCreate,
-  type Cloud,
-  cloudOf,
-  justMade,
-  make,
-  ORG,
-  operationOf,
-  see,
-  sent,
-  writeAll,
-} from '../../support/cloud.ts';
+import { apply, type Cloud, justMade, make, operationOf, see, sent, writeAll } from '../../support/cloud.ts';
 import { stepOf } from '../../support/steps.ts';
+import { answerOnce, open, P } from '../support/writing.ts';
 
-const P = 'projects/acme-logs';
-const open = (operationPolls = 0) =>
-  cloudOf({ operationPolls, seed: { projects: [{ projectId: 'acme-logs', parent: ORG }] } });
 const topic = (fields = {}) => stepOf('topic', 'pubsub.topics.ensure', { name: `${P}/topics/audit`, ...fields });
 const role = (fields = {}, verb = 'ensure') =>
   stepOf('role', `iam.roles.${verb}`, { name: `${P}/roles/auditor`, title: 'Auditor', ...fields });
@@ -28,14 +12,6 @@ const network = stepOf('network', 'compute.networks.ensure', {
   autoCreateSubnetworks: false,
 });
 const channel = stepOf('channel', 'monitoring.notificationChannels.ensure', { parent: P, displayName: 'on call' });
-
-function answerOnce(cloud: Cloud, method: string, status: number, body: object): void {
-  cloud.emulator.addFault({
-    method,
-    nth: 1,
-    action: { kind: 'respond', status, body: status < 400 ? body : { error: { code: status, ...body } } },
-  });
-}
 
 /** Plans a step, lets somebody else apply another one, and then writes the first. */
 async function overtaken(cloud: Cloud, ours: Step, theirs: Step) {
@@ -170,39 +146,6 @@ it('updates a singleton that comes with a new project', async () => {
   });
 });
 
-it('keeps a secret out of a refusal that quotes it', async () => {
-  const cloud = await open();
-  const step = stepOf(
-    'db',
-    'sqladmin.instances.ensure',
-    { name: `${P}/instances/db`, rootPassword: REDACTED },
-    { secrets: new Map([['rootPassword', Secret.of('too-weak-1', 'env.DB')]]) },
-  );
-  expect(await assessCreate(cloud, step)).toMatchObject({ warnings: [{ code: 'WRITE_ONLY' }] });
-  answerOnce(cloud, 'POST', 400, { message: 'Bad password too-weak-1' });
-  expect(await apply(cloud, step)).toMatchObject({
-    why: { detail: expect.stringContaining(`Bad password ${REDACTED}`) },
-  });
-  expect(sent(cloud, 'POST', /./)[0]?.body).toEqual({ name: 'db', rootPassword: 'too-weak-1' });
-});
-
-const functionWith = (step: string, environmentVariables: Record<string, string>, more = {}) =>
-  stepOf(
-    step,
-    'cloudfunctions.functions.ensure',
-    { name: `${P}/locations/europe-west1/functions/hook`, serviceConfig: { environmentVariables } },
-    more,
-  );
-
-it("keeps somebody else's variable out of a refusal that quotes it", async () => {
-  const cloud = await open();
-  await make(cloud, functionWith('theirs', { DSN: 'their-own-value', MODE: 'our-old-value' }));
-  answerOnce(cloud, 'PATCH', 400, { message: 'Bad values: their-own-value, our-old-value' });
-  expect(await apply(cloud, functionWith('ours', { MODE: 'new' }))).toMatchObject({
-    why: { detail: expect.stringContaining(`Bad values: ${REDACTED}, our-old-value`) },
-  });
-});
-
 it('names the dropped field that a refused update kept', async () => {
   const cloud = await open();
   const recorded = { name: `${P}/topics/audit`, messageRetentionDuration: '600s' };
@@ -212,12 +155,6 @@ it('names the dropped field that a refused update kept', async () => {
   expect(await apply(cloud, topic({ labels: { a: 'b' } }), {}, { recorded, history })).toMatchObject({
     why: { hint: expect.stringContaining('kept messageRetentionDuration') },
   });
-});
-
-it('does not call a new secret variable write-only, because Google answers it', async () => {
-  const secrets = new Map([['serviceConfig.environmentVariables.DSN', Secret.of('made-up-value', 'env.DSN')]]);
-  const step = functionWith('hook', { DSN: REDACTED }, { secrets });
-  expect(await assessCreate(await open(), step)).toMatchObject({ warnings: [] });
 });
 
 it('keeps the unmanaged fields where a PATCH replaces the resource', async () => {

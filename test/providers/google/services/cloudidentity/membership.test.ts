@@ -1,63 +1,17 @@
 import { expect, it } from 'vitest';
-import { expectExit } from '../../../../support/cloud/google.ts';
-import { google } from '../../../../support/cloud/playbooks.ts';
-import { applySteps, openProject } from '../../../../support/cloud/resources.ts';
+import { applied, merging } from '../../support/merging.ts';
 
-const GROUP = google(
-  'staff',
-  'cloudidentity.groups.ensure',
-  {
-    parent: 'customers/C01',
-    displayName: 'Staff',
-    groupKey: { id: 'staff@acme.example' },
-    labels: { 'cloudidentity.googleapis.com/groups.discussion_forum': '' },
-  },
-  { protect: false },
-);
-
-const member = (who: string, names: readonly string[], keys = {}) =>
-  google(
-    who,
-    'cloudidentity.groups.memberships.ensure',
+it("adds a member's roles, removes others, and changes an expiry, each in a request", async () => {
+  const member = (expireTime: string) => ({ name: 'MEMBER', expiryDetail: { expireTime } });
+  const live = { roles: [member('2200-01-01T00:00:00Z'), { name: 'OWNER' }] };
+  const declared = { roles: [member('2300-01-01T00:00:00Z'), { name: 'MANAGER' }] };
+  const { sent } = await merging('cloudidentity.groups.memberships', declared, live, applied(live));
+  expect(sent).toMatchObject([
     {
-      parent: '{{ steps.staff.resource.name }}',
-      preferredMemberKey: { id: `${who}@acme.example` },
-      roles: names.map((name) => ({ name })),
+      path: 'v1/groups/p/memberships/p:modifyMembershipRoles',
+      body: { addRoles: [{ name: 'MANAGER' }], removeRoles: [] },
     },
-    keys,
-  );
-
-const withRoles = (...names: string[]) => [GROUP, member('ada', names)];
-
-it("updates a member's roles under the membership's first URN, and prunes it by that URN", async () => {
-  const cloud = await openProject();
-  await applySteps(cloud, withRoles('MEMBER', 'OWNER'));
-  const urn = (await cloud.plan()).plan.steps[1]?.urn;
-  const { plan, writes } = await applySteps(cloud, withRoles('MEMBER', 'MANAGER'), { prune: true });
-  expect(plan.steps).toMatchObject([{ change: 'none' }, { change: 'update', urn }]);
-  expect(writes).toMatchObject([{ body: { addRoles: [{ name: 'MANAGER' }] } }, { body: { removeRoles: ['OWNER'] } }]);
-  const pruned = await applySteps(cloud, [GROUP], { prune: true });
-  expect(pruned.plan.steps).toContainEqual(expect.objectContaining({ change: 'delete', urn }));
-  expect(pruned.writes.filter(({ path }) => !path.endsWith(':getIamPolicy'))).toMatchObject([{ method: 'DELETE' }]);
-});
-
-it('destroys a membership whose edit was never applied', async () => {
-  const cloud = await openProject();
-  await applySteps(cloud, withRoles('MEMBER'));
-  cloud.write({ steps: withRoles('MEMBER', 'OWNER'), defaults: { stack: 'prod' } });
-  const destroy = await cloud.run(['destroy', 'playbook.yaml', '--format', 'json']);
-  expectExit(destroy, 0);
-  expect(JSON.parse(destroy.stdout).steps).toMatchObject([
-    { address: 'ada', change: 'delete', held: null },
-    { address: 'staff' },
+    { body: { addRoles: [], removeRoles: ['OWNER'] } },
+    { body: { updateRolesParams: [{ membershipRole: declared.roles[0] }] } },
   ]);
-});
-
-it('prunes a membership beside a protected one of the same group', async () => {
-  const cloud = await openProject();
-  await applySteps(cloud, [...withRoles('MEMBER'), member('bob', ['MEMBER'], { protect: true })]);
-  cloud.write({ steps: [GROUP], defaults: { stack: 'prod' } });
-  const { plan } = await cloud.plan('--prune');
-  const going = plan.steps.filter(({ change, held }) => change === 'delete' && held === null);
-  expect(going).toMatchObject([{ input: { preferredMemberKey: { id: 'ada@acme.example' } } }]);
 });

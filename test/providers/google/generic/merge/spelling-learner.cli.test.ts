@@ -1,0 +1,88 @@
+import { expect, it } from 'vitest';
+import { type Cloud, codesOf, expectExit, stepAt } from '../../../../support/cloud/google.ts';
+import { google } from '../../../../support/cloud/playbooks.ts';
+import { applySteps, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
+import { rewinding } from '../../../../support/cloud/shared-set-up.ts';
+import { declareWithTwoPolls, runPlan, TOPIC, topic } from '../../support/topic.ts';
+
+/** Applies the playbook. Every read after the one of the apply's own plan gets this answer. */
+async function applyAnswered(cloud: Cloud, fields: object, ...flags: string[]) {
+  const { digest } = (await cloud.plan(...flags)).plan;
+  const action = { kind: 'respond', status: 200, body: { name: TOPIC, ...fields } } as const;
+  cloud.emulator.addFault({ method: 'GET', path: TOPIC, nth: 2, times: 100, action });
+  return await cloud.apply(digest, ...flags);
+}
+
+it('accepts the default that Google gives a pruned field', async () => {
+  const cloud = await openProject();
+  await applySteps(cloud, topic({ messageRetentionDuration: '900s' }));
+  declareWithTwoPolls(cloud, topic());
+  expectExit(await applyAnswered(cloud, { messageRetentionDuration: '600s' }, '--prune'), 0);
+  expectExit(await runPlan(cloud, '--prune', '--detailed-exitcode'), 0);
+});
+
+it('accepts a pruned string that was the default, and warns', async () => {
+  const cloud = await openProject();
+  await cloud.outOfBand('POST', '/_emulator/knobs', { strictWorkloads: true });
+  const service = (limits: object) => [
+    google('it', 'run.services.ensure', {
+      name: `${PROJECT}/locations/europe-west1/services/web`,
+      template: { containers: [{ name: 'app', image: 'gcr.io/acme/web:1', resources: { limits } }] },
+    }),
+  ];
+  await applySteps(cloud, service({ cpu: '2', memory: '512Mi' }));
+  declareWithTwoPolls(cloud, service({ cpu: '2' }));
+  cloud.resetRequests();
+  const pruned = await cloud.converge('--prune');
+  expectExit(pruned, 0);
+  expect(cloud.writes).toHaveLength(1);
+  expect(stepAt(pruned.report, 'it').diagnostics).toContainEqual(
+    expect.objectContaining({ code: 'VALUE_NOT_KEPT', detail: expect.stringContaining('limits.memory was cleared') }),
+  );
+  expectExit(await runPlan(cloud, '--prune', '--detailed-exitcode'), 0);
+});
+
+it('takes no removed label for a default, and names the value that differs', async () => {
+  const cloud = await openProject();
+  await applySteps(cloud, topic({ labels: { a: 'b', c: 'd' } }));
+  declareWithTwoPolls(cloud, topic({ labels: { a: 'b' } }));
+  const { report } = await applyAnswered(cloud, { labels: { a: 'b', c: 'd' } });
+  expect(stepAt(report, 'it')).toMatchObject({
+    outcome: 'failed',
+    diagnostics: [
+      { code: 'VALUE_NOT_KEPT', detail: expect.stringContaining('labels.c (d in place of none)') },
+      { code: 'PARTLY_DONE' },
+    ],
+  });
+});
+
+it("learns Google's spelling of a text, and warns once", async () => {
+  const cloud = await openProject();
+  declareWithTwoPolls(cloud, topic({ kmsKeyName: 'Key' }));
+  const { report } = await applyAnswered(cloud, { kmsKeyName: 'key' });
+  expect(stepAt(report, 'it')).toMatchObject({ outcome: 'changed', diagnostics: [{ code: 'SPELLING_LEARNED' }] });
+  for (const ended of [await runPlan(cloud, '--detailed-exitcode', '-v'), await cloud.drift('-v')]) {
+    expectExit(ended, 0);
+    expect(ended.stdout).toMatch(/Google normalises Key to key[\s\S]*1 normalised value/);
+  }
+  declareWithTwoPolls(cloud, topic({ kmsKeyName: 'other' }));
+  expect(stepAt((await cloud.plan()).plan, 'it').change).toBe('update');
+});
+
+const withOldKey = rewinding(async () => {
+  const cloud = await openProject();
+  await applySteps(cloud, topic({ kmsKeyName: 'old' }));
+  return cloud;
+});
+
+it.each([
+  ['the old value', { kmsKeyName: 'new' }, { kmsKeyName: 'old' }],
+  ['a longer name', { kmsKeyName: 'new' }, { kmsKeyName: 'new-2' }],
+  ['an absent answer', { kmsKeyName: 'new' }, {}],
+  ['a duration', { messageRetentionDuration: '900s' }, { messageRetentionDuration: '600s' }],
+])('does not learn %s', async (_, declared, answered) => {
+  const cloud = await withOldKey();
+  declareWithTwoPolls(cloud, topic(declared));
+  const { report } = await applyAnswered(cloud, answered);
+  expect(codesOf(stepAt(report, 'it').diagnostics)).toContain('VALUE_NOT_KEPT');
+});

@@ -1,0 +1,3 @@
+import { describeEdits, fixed } from '../support/verdicts.ts';
+
+describeEdits('alloydb.clusters', fixed('encryptionConfig.kmsKeyName'));

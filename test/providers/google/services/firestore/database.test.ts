@@ -1,0 +1,3 @@
+import { describeEdits, fixed } from '../support/verdicts.ts';
+
+describeEdits('firestore.databases', fixed('locationId', 'cmekConfig.kmsKeyName', 'databaseEdition'));

@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import { expectExit } from '../../../../support/cloud/google.ts';
+import { google } from '../../../../support/cloud/playbooks.ts';
+import { openProject, PROJECT } from '../../../../support/cloud/resources.ts';
+import { openWorkload } from '../../../../support/cloud/workloads.ts';
+import { statusOf } from '../../support/edits.ts';
+
+const REGION = `${PROJECT}/locations/europe-west1`;
+
+it.each([
+  [36, 0],
+  [37, 3],
+])('a job with a name of 26 characters and a token of %i gets exit code %i', async (length, code) => {
+  const job = { name: `${REGION}/jobs/${'j'.repeat(26)}`, runExecutionToken: 'a'.repeat(length) };
+  const cloud = await openProject();
+  cloud.write({ steps: [google('it', 'run.jobs.ensure', job)] });
+  expectExit(await cloud.run(['plan', 'playbook.yaml']), code);
+});
+
+it("sends a job's token once, also after a scheduled run", async () => {
+  const name = 'locations/europe-west1/jobs/migrate';
+  const running = (image: string) => ({ template: { template: { containers: [{ image }] } } });
+  const job = await openWorkload('run.jobs', name, { startExecutionToken: 'first', ...running('app:1') });
+  expect(await statusOf(job.cloud, 'POST', 'run', `v2/${PROJECT}/${name}:run`)).toBe(200);
+  expect((await job.plan({})).change).toBe('none');
+  expect(JSON.stringify((await job.apply(running('app:2'))).bodies)).not.toContain('first');
+  const second = { startExecutionToken: 'second' };
+  expect((await job.apply({ ...running('app:2'), ...second })).bodies).toMatchObject([second]);
+  const again = { startExecutionToken: 'first' };
+  expect(await statusOf(job.cloud, 'PATCH', 'run', `v2/${PROJECT}/${name}`, again)).toBe(409);
+});

@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { google } from '../../../support/cloud/playbooks.ts';
+import { applySteps, openProject, PROJECT } from '../../../support/cloud/resources.ts';
+
+const REGION = `${PROJECT}/locations/europe-west1`;
+
+it('takes a secret in bytes for the same when Google pads it', async () => {
+  const cloud = await openProject();
+  const name = `${PROJECT}/locations/global/parameters/mode/versions/one`;
+  const steps = [google('one', 'parametermanager.parameters.versions.ensure', { name, payload: { data: 'b24' } })];
+  await applySteps(cloud, steps);
+  await cloud.outOfBand('PATCH', `/v1/${name}`, { payload: { data: 'b24=' } }, 'parametermanager');
+  expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none' }]);
+});
+
+it('reads the full view where the usual one lacks declared fields', async () => {
+  const cloud = await openProject();
+  await applySteps(cloud, [google('scan', 'dataplex.dataScans.ensure', { name: `${REGION}/dataScans/orders` })]);
+  const read = cloud.emulator.requests.find(({ path }) => path.endsWith('/orders'));
+  expect(read?.query).toMatchObject({ view: ['FULL'] });
+});

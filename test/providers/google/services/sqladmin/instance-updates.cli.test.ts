@@ -1,0 +1,81 @@
+import { describe, expect, it } from 'vitest';
+import { stepAt } from '../../../../support/cloud/google.ts';
+import { google } from '../../../../support/cloud/playbooks.ts';
+import { applySteps, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
+import { openWorkload } from '../../../../support/cloud/workloads.ts';
+import { blockedBy } from '../../support/edits.ts';
+
+it("gives Cloud SQL's version and edition a PATCH each", async () => {
+  const sql = await openWorkload('sqladmin.instances', 'instances/main', {
+    databaseVersion: 'POSTGRES_15',
+    settings: { tier: 'a' },
+  });
+  const edition = { edition: 'ENTERPRISE_PLUS', tier: 'b' };
+  const settings = { ...edition, availabilityType: 'REGIONAL' };
+  const { bodies } = await sql.apply({ databaseVersion: 'POSTGRES_16', settings });
+  expect(bodies.map((body) => ({ ...Object(body), etag: undefined }))).toEqual([
+    { databaseVersion: 'POSTGRES_16' },
+    { settings: edition },
+    { settings },
+  ]);
+});
+
+describe('a Cloud SQL instance', () => {
+  const settings = (tier: string, activationPolicy?: string) => ({ settings: { tier, activationPolicy } });
+  const open = (fields: object) => openWorkload('sqladmin.instances', 'instances/main', { ...fields });
+
+  it('is stopped after its other changes, and started before them', async () => {
+    const { apply, plan } = await open(settings('small'));
+    expect((await apply(settings('large', 'NEVER'))).bodies).toEqual([
+      { settings: { tier: 'large' } },
+      { settings: { activationPolicy: 'NEVER' } },
+    ]);
+    expect(await plan(settings('large', 'NEVER'))).toMatchObject({ change: 'none' });
+    expect(await plan(settings('small', 'NEVER'))).toMatchObject(blockedBy('activationPolicy: ALWAYS'));
+    expect(await plan(settings('small'))).toMatchObject(blockedBy('activationPolicy: ALWAYS'));
+    expect((await apply(settings('small', 'ALWAYS'))).bodies).toEqual([
+      { settings: { activationPolicy: 'ALWAYS' } },
+      settings('small', 'ALWAYS'),
+    ]);
+  });
+
+  it('gets its time zone alone, and its collation only once', async () => {
+    const { apply } = await open({ settings: { tier: 'small', collation: 'a' } });
+    const { bodies } = await apply({ settings: { tier: 'large', collation: 'a', timeZone: 'UTC' } });
+    expect(bodies).toEqual([{ settings: { timeZone: 'UTC' } }, { settings: { tier: 'large', timeZone: 'UTC' } }]);
+  });
+
+  it('warns that Google may ignore a new root password', async () => {
+    const version = (revision: number) => [
+      google('secret', 'secretmanager.secrets.ensure', {
+        name: `${PROJECT}/secrets/a`,
+        replication: { automatic: {} },
+      }),
+      google(
+        'root',
+        'secretmanager.secrets.versions.ensure',
+        { secret: `${PROJECT}/secrets/a`, generate: { length: 16 } },
+        { revision },
+      ),
+    ];
+    const instance = (tool = {}) =>
+      google(
+        'it',
+        'sqladmin.instances.ensure',
+        { name: `${PROJECT}/instances/main`, rootPassword: '{{ steps.root.value }}' },
+        tool,
+      );
+    const cloud = await openProject();
+    const planned = async (...steps: ReturnType<typeof version>) => {
+      cloud.declare(steps);
+      return stepAt((await cloud.plan()).plan, 'it');
+    };
+    await applySteps(cloud, [...version(1), instance()]);
+    const doubted = expect.stringContaining('the old password may stay');
+    expect(JSON.stringify(await planned(...version(1), instance()))).not.toEqual(doubted);
+    expect(JSON.stringify(await planned(...version(1), instance({ revision: 2 })))).toEqual(doubted);
+    expect(JSON.stringify(await planned(...version(2), instance()))).toEqual(doubted);
+    await applySteps(cloud, [...version(2), instance({ create_only: ['rootPassword'] })]);
+    expect(cloud.writes.filter((write) => write.startsWith('PATCH'))).toEqual([]);
+  });
+});
