@@ -7,6 +7,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { prepareSignIn } from '../../src/forge/sign-in.ts';
 import { readDefaultCredentials } from '../../src/providers/google/transport/credential-files.ts';
 import { FakeForge, FORGES } from '../support/ci/forge.ts';
+import { ended, openPull } from '../support/ci/pull.ts';
 import { initialised } from '../support/ci/repository.ts';
 import { jobFor } from '../support/ci/runner.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -43,4 +44,9 @@ test.each(FORGES)("%s: the apply job trades its ID token for the applier's token
   expect(await new IdentityPoolClient(JSON.parse(onLoopback)).getAccessToken()).toMatchObject({
     token: 'of-the-applier',
   });
+});
+
+test('on GitLab, a project number that did not arrive is put down to its protection', async () => {
+  const env = { INFRA_IDENTITY_PROVIDER: 'projects//locations', INFRA_SERVICE_ACCOUNT: 'a@b' };
+  expect(await (await openPull('gitlab')).ci('plan', undefined, env)).toMatchObject(ended(3, '"Protect variable" off'));
 });
