@@ -96,3 +96,11 @@ test.each(['human', 'json'])(
     expect(stdout).not.toContain('CANARY');
   },
 );
+
+test.each([
+  [['apply', 'p.yaml', '--dry-run'], '`infra plan <playbook>` is the dry run'],
+  [['lint', 'p.yaml'], '`infra validate` checks playbooks'],
+])('%j gets a pointer', async (argv, pointer) => {
+  expect(await runInfra(argv)).toMatchObject({ code: 3, stderr: expect.stringContaining(pointer) });
+  expect((await runInfra([...argv, '--format', 'json'])).stdout).not.toContain(pointer);
+});

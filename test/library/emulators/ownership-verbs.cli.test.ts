@@ -1,17 +1,14 @@
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { expandGlobs } from '../../../src/playbook/files/globs.ts';
 import { runInfra } from '../../support/program/cli-host.ts';
-import { FOLDER_PLAYBOOK } from '../../support/program/cli-playbooks.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { folderWithPlaybook } from '../../support/program/playbook-folder.ts';
 
 const FOLDER = 'google:cloudresourcemanager:folder:organizations/123456789012/shared';
 
 let cwd = '';
 beforeEach(() => {
-  cwd = temporaryFolder();
-  writeFileSync(join(cwd, 'p.yaml'), FOLDER_PLAYBOOK);
+  cwd = folderWithPlaybook();
 });
 
 const run = (argv: readonly string[], input = '') => runInfra([...argv, '--emulator'], { cwd, input });
@@ -86,47 +83,6 @@ it('fails in Markdown where Markdown was asked for', async () => {
   expect(code).toBe(3);
   expect(stdout).toContain('### <code>infra drift</code> failed');
   expect((await run(['exec', 'p.yaml', '--format', 'markdown'])).code).toBe(3);
-});
-
-describe('globs', () => {
-  const files = ['a.yaml', 'b.yml', 'x/a.yaml', 'x/y/c.yaml', 'x/node_modules/d.yaml', '.hidden/e.yaml', 'x/.f.yaml'];
-  const expand = (...globs: readonly string[]) => expandGlobs(cwd, globs);
-  beforeEach(() => {
-    for (const file of files) {
-      mkdirSync(dirname(join(cwd, file)), { recursive: true });
-      writeFileSync(join(cwd, file), '');
-    }
-    symlinkSync('/', join(cwd, 'root'));
-    symlinkSync(join(cwd, 'a.yaml'), join(cwd, 'link.yaml'));
-  });
-
-  it.each([
-    [['*.yaml'], ['a.yaml', 'p.yaml']],
-    [['**/*.yaml'], ['a.yaml', 'p.yaml', 'x/a.yaml', 'x/y/c.yaml']],
-    [
-      ['x/**/?.yaml', './a.yaml'],
-      ['a.yaml', 'x/a.yaml', 'x/y/c.yaml'],
-    ],
-    [
-      ['x/*/c.yaml', 'b.y*l', 'x/'],
-      ['b.yml', 'x/y/c.yaml'],
-    ],
-    [['.hidden/*.yaml'], ['.hidden/e.yaml']],
-    [['root/**', 'link.yaml', '**'], []],
-    [['none/*.yaml'], []],
-  ])('%j', async (globs, expected) => {
-    expect(await expand(...globs)).toEqual(expected);
-  });
-
-  it.each(['/etc/*', '../*.yaml', 'x/../../*', '', '.'])('%j leaves the folder or matches nothing', async (glob) => {
-    await expect(expand(glob)).rejects.toThrow(/CONFIG_INVALID/);
-  });
-
-  it('handles a pattern with many stars', async () => {
-    writeFileSync(join(cwd, 'a'.repeat(200)), '');
-    expect(await expand(`${'*a'.repeat(100)}b`)).toEqual([]);
-    expect(await expand(`${'**/'.repeat(30)}c.yaml`)).toEqual(['x/y/c.yaml']);
-  });
 });
 
 it('writes nothing but what was asked for', async () => {

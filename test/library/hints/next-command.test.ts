@@ -1,8 +1,9 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { advice, infra } from '../../../src/core/advice.ts';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { flagsFrom } from '../../../src/library/flags.ts';
-import { completeAdvice, completeHints } from '../../../src/library/hints/next-command.ts';
+import { applyCommandFor, completeAdvice, completeHints } from '../../../src/library/hints/next-command.ts';
+import type { PlanSource } from '../../../src/playbook/files/playbook-files.ts';
 import { wrap } from '../../../src/views/text.ts';
 import { ORG, openCloudInside } from '../../support/cloud/google.ts';
 import { google, grant } from '../../support/cloud/playbooks.ts';
@@ -64,4 +65,52 @@ it('adds --impersonate only once to a hint that is completed twice', () => {
   const impersonating = { ...run, flags: { ...flagsFrom(() => undefined), impersonate: 'ci@acme.example' } };
   const completed = completeHints(impersonating, [diagnostic('BLOCKED', 'It is blocked.', { hint: infra('recover') })]);
   expect(completeHints(impersonating, completed)[0]?.hint).toBe('infra recover --impersonate ci@acme.example');
+});
+
+describe('the command that applies a plan', () => {
+  const flags = { ...flagsFrom(() => undefined), stack: 'prod', targets: ['x[1]'], emulator: true };
+  const source = { files: [{ path: '-p.yaml', fullPath: '/x/-p.yaml', text: 'text' }], sets: ['a=b c'], workloads: [] };
+
+  const context = (change: Partial<PlanSource> = {}, file: string | null = null) => ({
+    flags,
+    host: { cwd: '/repo/deep' },
+    loaded: { source: { ...source, ...change }, config: { file } },
+  });
+
+  it('is short when the stored plan can be found', () => {
+    expect(applyCommandFor('apply', context(), true)).toBe('infra apply --emulator');
+    expect(applyCommandFor('apply', context({}, '/repo/infra.yaml'), true)).toBe('infra apply --emulator');
+  });
+
+  it('is complete when it cannot', () => {
+    const whole = "infra apply ./-p.yaml --set 'a=b c' --stack prod --target 'x[1]' --emulator";
+    expect(applyCommandFor('apply', context(), false)).toBe(whole);
+    expect(applyCommandFor('apply', context({}, '/repo/deeper/infra.yaml'), true)).toBe(whole);
+  });
+
+  it.each([
+    ['plan', 'cloud', 'org.yaml', 'infra apply org.yaml'],
+    ['adopt', 'cloud', 'org.yaml', 'infra adopt org.yaml'],
+    ['destroy', 'cloud', 'my org.yaml', "infra destroy 'my org.yaml'"],
+    ['plan', 'emulator', '-x.yaml', 'infra apply ./-x.yaml --emulator'],
+  ] as const)('%s on %s of %s is confirmed by %s', (command, target, path, line) => {
+    const run = context({ sets: [], files: [{ path, fullPath: `/x/${path}`, text: 'text' }] });
+    const given = { ...flagsFrom(() => undefined), emulator: target === 'emulator' };
+    expect(applyCommandFor(command, { ...run, flags: given }, false)).toBe(line);
+  });
+
+  it('repeats the flags that turn something off', () => {
+    const run = { ...context(), flags: { ...flags, prune: false, rollback: false } };
+    expect(applyCommandFor('apply', run, false)).toContain(' --no-prune --no-rollback ');
+  });
+
+  it('leaves values out where a token is among them', () => {
+    expect(
+      applyCommandFor(
+        'apply',
+        context({ sets: ['a=...'], files: [{ path: '-p.yaml', fullPath: '/x/-p.yaml', text: null }] }),
+        true,
+      ),
+    ).toContain('--set a=...');
+  });
 });

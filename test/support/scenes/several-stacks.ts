@@ -65,3 +65,5 @@ export function refuse({ cloud }: Stacks, method: string, path: string): void {
   const body = { error: { code: 400, message: 'The test refuses this.' } };
   cloud.emulator.addFault({ method, path, action: { kind: 'respond', status: 400, body } });
 }
+
+export const stackAndName = ({ stack, urn }: { stack: string; urn: string }) => `${stack} ${urn.replace(/.*[/:]/, '')}`;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { codesOf, expectExit, ORG, openCloudInside } from '../support/cloud/google.ts';
-import { folder } from '../support/cloud/playbooks.ts';
+import { codesOf, expectExit, ORG, openCloudInside } from '../../support/cloud/google.ts';
+import { folder } from '../../support/cloud/playbooks.ts';
 
 const STEPS = [folder('one', { parent: ORG, display_name: 'one' })];
 

@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { runCli } from '../../../src/cli/program.ts';
-import { type FakeHostOptions, fakeHost, runInfra } from '../../support/program/cli-host.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { runCli } from '../../src/cli/program.ts';
+import { type FakeHostOptions, fakeHost, runInfra } from '../support/program/cli-host.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const PLAYBOOK = `apiVersion: infra/v1
 metadata: { name: shop }

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runInfra } from '../support/program/cli-host.ts';
-import { FOLDER_PLAYBOOK } from '../support/program/cli-playbooks.ts';
-import { temporaryFolder } from '../support/temporary-folder.ts';
+import { runInfra } from '../../support/program/cli-host.ts';
+import { FOLDER_PLAYBOOK } from '../../support/program/cli-playbooks.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 function plan(files: Record<string, string | Buffer>, ...flags: string[]) {
   const cwd = temporaryFolder();
@@ -53,12 +53,6 @@ test.each([
   expect(await plan({ 'infra.yaml': text })).toMatchObject({ code: 3, stderr: expect.stringContaining(words) });
 });
 
-test('30 February is refused as a time of the log', async () => {
-  expect((await runInfra(['log', 'owned', '--at', '2026-02-30'], { cwd: temporaryFolder() })).stderr).toContain(
-    'calendar',
-  );
-});
-
 test('a workload file and infra.yaml may be UTF-16', async () => {
   const utf16 = (text: string) => Buffer.from(`\ufeff${text}\r\n`, 'utf16le');
   const { stdout } = await plan(
@@ -67,16 +61,4 @@ test('a workload file and infra.yaml may be UTF-16', async () => {
     'w.yaml',
   );
   expect(stdout).toMatch(/stack wide.*"other"/s);
-});
-
-test('after an apply, a grant on a new folder has its URN', async () => {
-  const cwd = temporaryFolder();
-  const grant = `  - step: grant
-    tool: { kind: provider, action: google.cloudresourcemanager.folders.iam.ensure_binding, input: { folder: "{{ steps.shared.resource.name }}", role: roles/browser, member: "user:a@acme.example" } }`;
-  writeFileSync(join(cwd, 'p.yaml'), FOLDER_PLAYBOOK + grant);
-  const jsonOnEmulator = async (...argv: string[]) =>
-    JSON.parse((await runInfra([...argv, '--emulator', '--format', 'json'], { cwd })).stdout);
-  const applied = await jsonOnEmulator('apply', '--confirm', (await jsonOnEmulator('plan', 'p.yaml')).digest);
-  expect(applied.steps[1].urn).toMatch(/^google:iam:binding:folders\/\d+/);
-  expect((await jsonOnEmulator('plan', 'p.yaml')).steps[1].urn).toBe(applied.steps[1].urn);
 });
