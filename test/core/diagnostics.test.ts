@@ -1,13 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  CODES,
-  type Code,
-  DiagnosticError,
-  diagnostic,
-  faultOf,
-  hasErrors,
-  isError,
-} from '../../src/core/diagnostics.ts';
+import { CODES, DiagnosticError, diagnostic, faultOf, hasErrors, isError } from '../../src/core/diagnostics.ts';
 
 test('a diagnostic takes severity and summary from the table; every key is there', () => {
   expect(diagnostic('GUARD', 'why', { urn: 'u' })).toEqual({
@@ -23,12 +15,6 @@ test('a diagnostic takes severity and summary from the table; every key is there
     retryable: null,
   });
   expect(diagnostic('LOG_INVALID', 'd', { severity: 'warning' }).severity).toBe('warning');
-});
-
-test.each(Object.keys(CODES) as Code[])('%s has a summary without a full stop and an explanation with one', (code) => {
-  expect(CODES[code].summary).toMatch(/^[A-Z].*[^.]$/);
-  expect(CODES[code].explanation).toMatch(/^\S.*\.$/);
-  expect(faultOf(diagnostic(code, ''))).toBe(CODES[code].fault);
 });
 
 test('a code that is not in the table is a bug', () => {

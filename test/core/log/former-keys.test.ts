@@ -5,8 +5,8 @@ import type { ProviderFact } from '../../../src/core/log/facts.ts';
 import { foldFacts } from '../../../src/core/log/fold.ts';
 import { combineModels } from '../../../src/eventlog/fold/combine-logs.ts';
 import { startMarkedFold } from '../../../src/eventlog/fold/fold-log.ts';
-import { context, factOf, factRow } from '../support/facts.ts';
-import { openLog, temporaryFolder } from '../support/log.ts';
+import { context, factOf, factRow } from '../../eventlog/support/facts.ts';
+import { openLog, temporaryFolder } from '../../eventlog/support/log.ts';
 
 type Fields = Partial<ProviderFact>;
 

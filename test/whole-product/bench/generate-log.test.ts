@@ -1,10 +1,10 @@
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { sha256Hex } from '../../src/core/values/value.ts';
-import { generateLog, MILLION_ROWS } from '../whole-product/bench/support/generate-log.ts';
-import { plain } from './support/histories.ts';
-import { openLog, temporaryFolder } from './support/log.ts';
+import { sha256Hex } from '../../../src/core/values/value.ts';
+import { plain } from '../../eventlog/support/histories.ts';
+import { openLog, temporaryFolder } from '../../eventlog/support/log.ts';
+import { generateLog, MILLION_ROWS } from './support/generate-log.ts';
 
 const shape = { ...MILLION_ROWS, rows: 12_000, owned: 500 };
 
