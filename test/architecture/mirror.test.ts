@@ -36,9 +36,9 @@ test("a test's suffix names a known method", () => {
 test.each([
   ['src/plan/deletion/prune.ts', ['test/plan/deletion']],
   ['src/providers/google/services/tpu/rules.ts', ['test/providers/google/services']],
-  ['src/cli/commands/drift.ts', ['test/verbs/drift', 'test/verbs/drift/terraform']],
-  ['src/cli/commands/doctor.ts', ['test/library/methods/doctor']],
-  ['test/verbs/drift/support/edits.ts', ['test/verbs/drift', 'test/verbs/drift/terraform']],
+  ['src/cli/commands/drift.ts', ['test/verbs/drift', 'test/verbs/drift/terraform', 'test/views/model/verbs']],
+  ['src/cli/commands/doctor.ts', ['test/library/methods/doctor', 'test/views/model/verbs']],
+  ['test/verbs/drift/support/edits.ts', ['test/verbs/drift', 'test/verbs/drift/terraform', 'test/views/model/verbs']],
   ['docs/tutorial.md', ['test/whole-product/manual']],
   ['LICENSE', []],
 ])('the tests of %s are in %j', (path, folders) => {

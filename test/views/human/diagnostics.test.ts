@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
-import { renderDiagnostics, sortDiagnostics } from '../../../src/views/human/diagnostics.ts';
+import { renderDiagnostics, renderRefusal, sortDiagnostics } from '../../../src/views/human/diagnostics.ts';
 import { PLAIN } from '../support/plans.ts';
 
 const at = (line: number, column = 1, file = 'org.yaml') => ({ source: { file, line, column } });
@@ -97,4 +97,62 @@ test('order is by file, line, column; without a position last; stable', () => {
     diagnostic('BUG', '6'),
   ];
   expect(sortDiagnostics(items).map((item) => item.detail)).toEqual(['5', '4', '3', '2', '1', '6']);
+});
+
+describe('a refusal', () => {
+  const why = [diagnostic('DIGEST_STALE', 'The plan has another digest now.', { hint: 'review the plan again' })];
+
+  test('shows what differs from the reviewed plan', () => {
+    const differences = [
+      { address: 'projects[acme-web]', field: 'actual.display_name', then: 'Acme Web', now: 'Someone else' },
+      { address: 'folders[a]', field: 'change', then: 'create', now: 'none' },
+    ];
+    expect(renderRefusal(why, differences, PLAIN)).toMatchInlineSnapshot(`
+      "error[DIGEST_STALE]: The confirmed plan no longer holds
+        The plan has another digest now.
+        hint: review the plan again
+
+      1 error
+
+      What differs from the reviewed plan:
+        address             field                then      now
+        projects[acme-web]  actual.display_name  Acme Web  Someone else
+        folders[a]          change               create    none
+
+      Review the new plan, then confirm its digest.
+      "
+    `);
+  });
+
+  test('lists the differences by step in a narrow window, and cuts long values to where they differ', () => {
+    const template = (image: string) => `{"env":"${'x'.repeat(80)}","image":"${image}"}`;
+    const differences = [
+      { address: 'app/service', field: 'change', then: 'create', now: 'update' },
+      { address: 'app/service', field: 'desired.template', then: template('web:1'), now: template('web:2') },
+    ];
+    const text = renderRefusal(why, differences, { ...PLAIN, hasWindow: true, width: 60 });
+    expect(text).toContain(`  app/service
+    change: create → update
+    desired.template: …"image":"web:1"} → …"image":"web:2"}
+`);
+  });
+
+  test('shows only the reason without the reviewed plan', () => {
+    expect(renderRefusal(why, [], PLAIN)).toMatchInlineSnapshot(`
+      "error[DIGEST_STALE]: The confirmed plan no longer holds
+        The plan has another digest now.
+        hint: review the plan again
+
+      1 error
+      "
+    `);
+  });
+});
+
+test('the list of differences is capped', () => {
+  const differences = Array.from({ length: 35 }, (_, at) => ({ address: `a${at}`, field: 'x', then: '1', now: '2' }));
+  const text = renderRefusal([diagnostic('DIGEST_STALE', 'Moved.')], differences, PLAIN);
+  expect(text).toContain('… and 5 more (--format json lists them all)');
+  expect(text).toContain('a29');
+  expect(text).not.toContain('a30');
 });

@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../../src/core/diagnostics.ts';
+import type { PlanStep } from '../../../src/core/documents/plan.ts';
 import type { DriftReport, HistoryEntry, OrphansReport } from '../../../src/core/documents/reports.ts';
 import { renderText } from '../../../src/views/human/render.ts';
 import type { HumanOptions } from '../../../src/views/human/style.ts';
@@ -16,7 +17,7 @@ import { planView } from '../../../src/views/model/verbs/plan.ts';
 import { recoveryView } from '../../../src/views/model/verbs/recover.ts';
 import type { View } from '../../../src/views/model/view.ts';
 import { block } from '../../../src/views/text.ts';
-import { PLAIN } from './plans.ts';
+import { PLAIN, planOf } from './plans.ts';
 
 function asText<Report>(viewOf: (report: Report, options: typeof PLAIN) => View) {
   return (report: Report, given: Partial<typeof PLAIN>) => {
@@ -42,3 +43,10 @@ export const driftMarkdown = (report: DriftReport) => renderMarkdown(driftView(r
 export const orphansMarkdown = (report: OrphansReport) => renderMarkdown(orphansView(report, null), report);
 export const failureMarkdown = (command: string, diagnostics: readonly Diagnostic[]) =>
   renderMarkdown(failureView(command, diagnostics), { command });
+
+export const VERBOSE = { ...PLAIN, verbose: true, showReads: true };
+
+/** The lines of a plan that follow the title and the blank line after it. */
+export function planBody(steps: readonly PlanStep[], options = PLAIN): string {
+  return renderPlan(planOf(steps), options).split('\n').slice(2).join('\n');
+}

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { diagnostic } from '../../../../src/core/diagnostics.ts';
-import type { DoctorReport, RecoverEntry, RecoverReport } from '../../../../src/core/documents/reports.ts';
+import type { RecoverEntry, RecoverReport } from '../../../../src/core/documents/reports.ts';
 import { renderJson } from '../../../../src/views/json/render.ts';
-import { doctorDocument, recoverDocument } from '../../../../src/views/json/reports.ts';
+import { recoverDocument } from '../../../../src/views/json/reports.ts';
 import { HOSTILE_CASES, whyUnprintable } from '../../support/hostile.ts';
 import { PLAIN } from '../../support/plans.ts';
-import { renderDoctor, renderRecovery } from '../../support/render.ts';
+import { renderRecovery } from '../../support/render.ts';
 
 function entry(change: Partial<RecoverEntry> = {}): RecoverEntry {
   return {
@@ -107,32 +107,5 @@ Last log row: 7:${'b'.repeat(64)}
     const shown = report({ resolved: [hostile], unresolved: [hostile], rolled_back: [hostile], diagnostics });
     expect(whyUnprintable(renderRecovery(shown, PLAIN))).toBeNull();
     expect(whyUnprintable(renderJson(recoverDocument(shown)))).toBeNull();
-  });
-});
-
-describe('doctor', () => {
-  const doctor = (checks: DoctorReport['checks']): DoctorReport => ({
-    format_version: '1.0',
-    command: 'doctor',
-    checks,
-    diagnostics: [],
-  });
-
-  it('shows the passed and failed checks', () => {
-    const shown = renderDoctor(
-      doctor([
-        { name: 'node', status: 'ok', detail: '20.0.0' },
-        { name: 'locks', status: 'fail', detail: 'LOCK_STALE: gone.' },
-      ]),
-      PLAIN,
-    );
-    expect(shown).toBe('ok      node\n        20.0.0\nfail    locks\n        LOCK_STALE: gone.\n\n1 check failed.\n');
-    expect(renderDoctor(doctor([]), PLAIN)).toContain('All is well.');
-  });
-
-  it.each(HOSTILE_CASES)('prints no terminal control sequence: %j', (_start, name) => {
-    const shown = doctor([{ name, status: 'warn', detail: name }]);
-    expect(whyUnprintable(renderDoctor(shown, PLAIN))).toBeNull();
-    expect(whyUnprintable(renderJson(doctorDocument(shown)))).toBeNull();
   });
 });

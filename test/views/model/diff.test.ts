@@ -1,6 +1,20 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Json } from '../../../src/core/values/value.ts';
 import { type DiffStyle, diffTexts } from '../../../src/views/model/diff.ts';
+import { planStep } from '../support/plans.ts';
+import { planBody } from '../support/render.ts';
+
+describe('fields', () => {
+  test('a map is diffed key by key, including removals', () => {
+    const diff = {
+      labels: { desired: { a: '1', b: '2' }, actual: { a: '1', c: '3' } },
+      gone: { desired: null, actual: 'x' },
+    };
+    expect(planBody([planStep({ change: 'update', present: true, diff })])).toContain(
+      '    labels.c: "3" → (removed)\n    labels.b: (not set) → "2"\n    gone: x → (removed)\n',
+    );
+  });
+});
 
 const script = (version: number) => `#!/bin/sh\ninstall ${version}\nstart\n`;
 const diffOf = (actual: Json, desired: Json, style: DiffStyle = 'change') =>

@@ -1,16 +1,8 @@
-import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { diagnostic } from '../../../src/core/diagnostics.ts';
-import type { PlanStep } from '../../../src/core/documents/plan.ts';
-import { DIGEST, foundationPlan, mixedPlan, PLAIN, planOf, planStep } from '../support/plans.ts';
-import { renderPlan } from '../support/render.ts';
-
-const VERBOSE = { ...PLAIN, verbose: true, showReads: true };
-
-/** The lines of a plan that follow the title and the blank line after it. */
-function body(steps: readonly PlanStep[], options = PLAIN): string {
-  return renderPlan(planOf(steps), options).split('\n').slice(2).join('\n');
-}
+import { diagnostic } from '../../../../src/core/diagnostics.ts';
+import type { PlanStep } from '../../../../src/core/documents/plan.ts';
+import { DIGEST, foundationPlan, mixedPlan, PLAIN, planOf, planStep } from '../../support/plans.ts';
+import { planBody, renderPlan, VERBOSE } from '../../support/render.ts';
 
 test('a whole foundation to be created', () => {
   expect(renderPlan(foundationPlan(), PLAIN)).toMatchInlineSnapshot(`
@@ -80,7 +72,7 @@ test('a deletion without a request says why it needs none', () => {
       record,
       reconcile: null,
     });
-  const text = body(
+  const text = planBody(
     [gone('within', 'unknown', 'tombstone'), gone('absent', false, 'tombstone'), gone('before', 'unknown', null)],
     VERBOSE,
   ).replaceAll(/\s+/g, ' ');
@@ -186,7 +178,7 @@ test('verbose also lists unchanged steps and the requests', () => {
     }),
     planStep({ address: 'd', change: 'skipped', diagnostics: [diagnostic('STEP_SKIPPED', 'It was not selected.')] }),
   ];
-  expect(body(steps, VERBOSE)).toMatchInlineSnapshot(`
+  expect(planBody(steps, VERBOSE)).toMatchInlineSnapshot(`
     "+ a: create project acme-dns-prod "Acme DNS Prod"
         org.yaml:12:5
         parent: folders/1
@@ -278,13 +270,13 @@ describe("the plan's closing advice", () => {
 
   test('a delete shows only an unusual state, and an empty map prints as {}', () => {
     const gone = { change: 'delete', present: true, resource_id: null } as const;
-    expect(body([planStep({ ...gone, state: 'bound' })])).not.toContain('live:');
-    expect(body([planStep({ ...gone, state: 'DELETE_REQUESTED' })])).toContain('live: state DELETE_REQUESTED');
-    expect(body([planStep({ desired: { labels: {} } })])).toContain('labels: {}');
+    expect(planBody([planStep({ ...gone, state: 'bound' })])).not.toContain('live:');
+    expect(planBody([planStep({ ...gone, state: 'DELETE_REQUESTED' })])).toContain('live: state DELETE_REQUESTED');
+    expect(planBody([planStep({ desired: { labels: {} } })])).toContain('labels: {}');
   });
 
   test('everything held', () => {
-    const text = body([
+    const text = planBody([
       planStep({ held: 'dry_run' }),
       planStep({ address: 'b', step: 'b', held: 'reconcile is report' }),
     ]);
@@ -293,7 +285,7 @@ describe("the plan's closing advice", () => {
   });
 
   test('everything blocked', () => {
-    const text = body([planStep({ change: 'blocked' })]);
+    const text = planBody([planStep({ change: 'blocked' })]);
     expect(text).toContain('An apply would change nothing: 1 step blocked, see above.');
     expect(text).not.toContain('infra apply');
   });
@@ -302,197 +294,4 @@ describe("the plan's closing advice", () => {
     const text = renderPlan(planOf([planStep()]), { ...PLAIN, applyCommand: "infra apply org.yaml --set 'a=b c'" });
     expect(text).toContain(`\n  infra apply org.yaml --set 'a=b c' --confirm ${DIGEST}\n`);
   });
-});
-
-describe('loops', () => {
-  const instances = (change: PlanStep['change'], number: number) =>
-    Array.from({ length: number }, (_, index) =>
-      planStep({
-        present: change !== 'create',
-        address: `p[${index}]`,
-        step: 'p',
-        change,
-        desired: { project_id: `p-${index}` },
-        actual: { project_id: `p-${index}` },
-      }),
-    );
-
-  test('creates beyond 25 are counted', () => {
-    const text = body(instances('create', 1000));
-    expect(text).toContain('+ p: create 1000 projects\n');
-    expect(text).toContain('    … and 975 more like these (-v lists them all)\n');
-    expect(text.match(/project p-/g)).toHaveLength(25);
-    expect(body(instances('create', 1000), VERBOSE).match(/project p-/g)).toHaveLength(1000);
-  });
-
-  test.each(['delete', 'update', 'move', 'undelete', 'replace', 'adopt'] as const)(
-    'a %s is never left out',
-    (change) => {
-      expect(body(instances(change, 60)).match(/project p-/g)).toHaveLength(60);
-    },
-  );
-
-  test('an instance with a warning is listed wherever it stands', () => {
-    const steps = instances('create', 40).map((step, index) =>
-      index === 39 ? { ...step, diagnostics: [diagnostic('OTHER_STACK', 'Stack blue owns it.')] } : step,
-    );
-    expect(body(steps)).toContain('+ p[39]  project p-39\n        warning[OTHER_STACK]');
-    expect(body(steps)).toContain('… and 14 more');
-  });
-
-  test('a diagnostic common to all instances is printed once, and hides none of them', () => {
-    const note = diagnostic('NOT_VISIBLE', 'It does not exist, or may not be seen.', { severity: 'note' });
-    const steps = instances('create', 40).map((step) => ({
-      ...step,
-      present: 'unknown' as const,
-      diagnostics: [note, diagnostic('RECORD_MISMATCH', 'By the log.')].map((one) => ({
-        ...one,
-        address: step.address,
-      })),
-    }));
-    const text = body(steps);
-    expect(text.match(/By the log/g)).toHaveLength(1);
-    expect(text).not.toContain('It does not exist');
-    expect(text).toContain('… and 15 more');
-    expect(text).not.toContain('the create will fail');
-  });
-
-  test('instances with different changes are listed separately', () => {
-    const text = body([...instances('create', 2), ...instances('delete', 2)]);
-    expect(text).toContain('+ p: create 2 projects');
-    expect(text).toContain('- p: delete 2 projects');
-  });
-
-  test('handles 100,000 instances', () => {
-    const step = planStep({ step: 'p' });
-    const steps = Array.from({ length: 100_000 }, (_, index) => {
-      const fields = { project_id: `p-${index}` };
-      return { ...step, address: `p[${index}]`, desired: fields, actual: fields };
-    });
-    expect(body(steps, VERBOSE)).toContain('p[99999]');
-  });
-});
-
-describe("a step's description", () => {
-  test.each([
-    [
-      'google.cloudresourcemanager.folders.ensure',
-      { display_name: '00-shared', parent: 'organizations/1' },
-      'create folder "00-shared"',
-    ],
-    [
-      'google.cloudresourcemanager.projects.ensure',
-      { project_id: 'acme', display_name: 'acme' },
-      'create project acme',
-    ],
-    [
-      'google.cloudbilling.projects.link',
-      { project_id: 'acme', billing_account: 'b' },
-      'set billing link of project acme',
-    ],
-    [
-      'google.serviceusage.services.enable',
-      { project_id: 'acme', service: 'dns.googleapis.com' },
-      'enable API dns.googleapis.com of project acme',
-    ],
-    [
-      'google.cloudresourcemanager.projects.iam.ensure_binding',
-      { resource: 'projects/acme', role: 'roles/viewer', member: 'user:a@b.c' },
-      'add grant of roles/viewer to user:a@b.c on projects/acme',
-    ],
-    [
-      'google.cloudbilling.billing_accounts.iam.ensure_binding',
-      { resource: 'billingAccounts/X', role: 'r', member: 'm' },
-      'add grant of r to m on billingAccounts/X',
-    ],
-    ['yandex.vpc.security_group.ensure', { name: 'web' }, 'create security group "web"'],
-    ['yandex.vpc.address.ensure', { name: 'front' }, 'create address "front"'],
-    ['yandex.compute.instance.ensure', {}, 'create instance urn:x'],
-  ])('%s', (action, desired, words) => {
-    expect(body([planStep({ action, desired, urn: 'urn:x' })])).toContain(`+ project: ${words}\n`);
-  });
-
-  test.each([
-    ['google.cloudresourcemanager.projects.delete', 'delete project acme'],
-    ['google.serviceusage.services.disable', 'disable API s of project acme'],
-    ['google.serviceusage.services.enable', 'disable API s of project acme'],
-    ['google.cloudbilling.projects.unlink', 'remove billing link of project acme'],
-    ['google.cloudresourcemanager.projects.iam.remove_binding', 'remove grant of r to m on projects/acme'],
-  ])('a delete by %s', (action, words) => {
-    const grant = action.endsWith('binding') ? { role: 'r', member: 'm' } : {};
-    expect(
-      body([
-        planStep({
-          action,
-          change: 'delete',
-          present: true,
-          desired: { service: 's', resource: 'projects/acme', project_id: 'acme', ...grant },
-        }),
-      ]),
-    ).toContain(`- project: ${words}\n`);
-  });
-
-  test.each([
-    ['google.cloudresourcemanager.folders.list', { parent: 'folders/1' }, 'read folders in folders/1'],
-    [
-      'google.cloudresourcemanager.organizations.get',
-      { organization: 'organizations/1' },
-      'read organization organizations/1',
-    ],
-    [
-      'google.cloudresourcemanager.projects.iam.get_policy',
-      { project_id: 'acme' },
-      'read access policy of project acme',
-    ],
-  ])('a read by %s', (action, input, words) => {
-    expect(body([planStep({ action, change: 'read', input, desired: null })], VERBOSE)).toContain(words);
-  });
-});
-
-describe('fields', () => {
-  test('a condition and a long value are shown whole', () => {
-    const condition = { title: 'expires', expression: 'request.time < timestamp("2027-01-01T00:00:00Z")' };
-    const text = body([
-      planStep({
-        desired: {
-          project_id: 'p',
-          condition,
-          note: 'x'.repeat(500),
-          size: 10,
-          on: 'true',
-          tags: ['a', 'b c'],
-          nothing: null,
-        },
-      }),
-    ]);
-    expect(text).toContain(
-      'condition:\n      title: expires\n      expression: "request.time < timestamp(\\"2027-01-01T00:00:00Z\\")"\n',
-    );
-    expect(text).toContain(`note: ${'x'.repeat(500)}\n`);
-    expect(text).toContain('size: 10\n    on: "true"\n    tags: [a, "b c"]\n');
-    expect(text).not.toContain('nothing');
-  });
-
-  test('a map is diffed key by key, including removals', () => {
-    const diff = {
-      labels: { desired: { a: '1', b: '2' }, actual: { a: '1', c: '3' } },
-      gone: { desired: null, actual: 'x' },
-    };
-    expect(body([planStep({ change: 'update', present: true, diff })])).toContain(
-      '    labels.c: "3" → (removed)\n    labels.b: (not set) → "2"\n    gone: x → (removed)\n',
-    );
-  });
-});
-
-test('colour only repeats what the text says', () => {
-  const plan = mixedPlan();
-  const colored = renderPlan(plan, { ...PLAIN, color: true });
-  expect(colored).toContain('\u001b[32m+\u001b[0m');
-  expect(stripVTControlCharacters(colored)).toBe(renderPlan(plan, PLAIN));
-});
-
-test('a narrow terminal gets wrapped words', () => {
-  const long = renderPlan(foundationPlan(), { ...PLAIN, width: 80 }).split('\n');
-  const tooLong = long.filter((line) => line.length > 80 && !/^(Digest|Plan|Sent| {2}infra)/.test(line));
-  expect(tooLong).toEqual([]);
 });

@@ -1,8 +1,77 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import type { PlanStep } from '../../../src/core/documents/plan.ts';
 import { PLAIN, planOf, planStep } from '../support/plans.ts';
-import { renderPlan } from '../support/render.ts';
+import { planBody, renderPlan, VERBOSE } from '../support/render.ts';
+
+describe('loops', () => {
+  const instances = (change: PlanStep['change'], number: number) =>
+    Array.from({ length: number }, (_, index) =>
+      planStep({
+        present: change !== 'create',
+        address: `p[${index}]`,
+        step: 'p',
+        change,
+        desired: { project_id: `p-${index}` },
+        actual: { project_id: `p-${index}` },
+      }),
+    );
+
+  test('creates beyond 25 are counted', () => {
+    const text = planBody(instances('create', 1000));
+    expect(text).toContain('+ p: create 1000 projects\n');
+    expect(text).toContain('    … and 975 more like these (-v lists them all)\n');
+    expect(text.match(/project p-/g)).toHaveLength(25);
+    expect(planBody(instances('create', 1000), VERBOSE).match(/project p-/g)).toHaveLength(1000);
+  });
+
+  test.each(['delete', 'update', 'move', 'undelete', 'replace', 'adopt'] as const)(
+    'a %s is never left out',
+    (change) => {
+      expect(planBody(instances(change, 60)).match(/project p-/g)).toHaveLength(60);
+    },
+  );
+
+  test('an instance with a warning is listed wherever it stands', () => {
+    const steps = instances('create', 40).map((step, index) =>
+      index === 39 ? { ...step, diagnostics: [diagnostic('OTHER_STACK', 'Stack blue owns it.')] } : step,
+    );
+    expect(planBody(steps)).toContain('+ p[39]  project p-39\n        warning[OTHER_STACK]');
+    expect(planBody(steps)).toContain('… and 14 more');
+  });
+
+  test('a diagnostic common to all instances is printed once, and hides none of them', () => {
+    const note = diagnostic('NOT_VISIBLE', 'It does not exist, or may not be seen.', { severity: 'note' });
+    const steps = instances('create', 40).map((step) => ({
+      ...step,
+      present: 'unknown' as const,
+      diagnostics: [note, diagnostic('RECORD_MISMATCH', 'By the log.')].map((one) => ({
+        ...one,
+        address: step.address,
+      })),
+    }));
+    const text = planBody(steps);
+    expect(text.match(/By the log/g)).toHaveLength(1);
+    expect(text).not.toContain('It does not exist');
+    expect(text).toContain('… and 15 more');
+    expect(text).not.toContain('the create will fail');
+  });
+
+  test('instances with different changes are listed separately', () => {
+    const text = planBody([...instances('create', 2), ...instances('delete', 2)]);
+    expect(text).toContain('+ p: create 2 projects');
+    expect(text).toContain('- p: delete 2 projects');
+  });
+
+  test('handles 100,000 instances', () => {
+    const step = planStep({ step: 'p' });
+    const steps = Array.from({ length: 100_000 }, (_, index) => {
+      const fields = { project_id: `p-${index}` };
+      return { ...step, address: `p[${index}]`, desired: fields, actual: fields };
+    });
+    expect(planBody(steps, VERBOSE)).toContain('p[99999]');
+  });
+});
 
 const loop = (length: number, fields: (index: number) => Partial<PlanStep>) =>
   Array.from({ length }, (_, index) => planStep({ step: 'p', address: `p[${index}]`, ...fields(index) }));

@@ -1,11 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { diagnostic } from '../../../../src/core/diagnostics.ts';
-import type { HistoryEntry, OwnedReport } from '../../../../src/core/documents/reports.ts';
-import { renderJson } from '../../../../src/views/json/render.ts';
-import { driftDocument, orphansDocument, rowsDocument, verifyDocument } from '../../../../src/views/json/reports.ts';
-import { anyName, HOSTILE_CASES, whyUnprintable } from '../../support/hostile.ts';
-import { PLAIN } from '../../support/plans.ts';
+import { diagnostic } from '../../src/core/diagnostics.ts';
+import type { HistoryEntry, OwnedReport } from '../../src/core/documents/reports.ts';
+import { renderJson } from '../../src/views/json/render.ts';
+import { driftDocument, orphansDocument, rowsDocument } from '../../src/views/json/reports.ts';
+import { anyName, HOSTILE_CASES, whyUnprintable } from './support/hostile.ts';
 import {
   driftMarkdown,
   failureMarkdown,
@@ -16,10 +15,9 @@ import {
   renderHistory,
   renderOrphans,
   renderOwned,
-} from '../../support/render.ts';
-import { driftEntry, driftReport, orphanEntry, orphansReport } from '../../support/reports.ts';
-
-const VERBOSE = { ...PLAIN, verbose: true };
+  VERBOSE,
+} from './support/render.ts';
+import { driftEntry, driftReport, orphanEntry, orphansReport } from './support/reports.ts';
 
 function hostileDrift(name: string) {
   const about = {
@@ -200,88 +198,3 @@ describe.each(['markdown drift', 'markdown orphans', 'markdown failure'])('%s', 
     expect(cells(render(name))).toEqual(cells(render('plain')));
   });
 });
-
-test('drift is grouped by verdict, and lists in-sync resources only on request', () => {
-  const report = driftReport([
-    driftEntry(),
-    driftEntry({ urn: 'u:gone', drift: 'missing', purge_time: '2026-02-01T00:00:00Z', actual: null }),
-    driftEntry({ urn: 'u:changed', drift: 'modified', fields: ['a'], diff: { a: { desired: 'x', actual: 'y' } } }),
-    driftEntry({ urn: 'u:dark', drift: 'unchecked', why: 'The caller has no permission.', actual: null }),
-    driftEntry({ urn: 'u:known', drift: 'modified', ignored: 'cost centre' }),
-  ]);
-  expect(renderDrift(report, PLAIN)).toBe(`Drift on the real cloud
-
-Missing: owned, but gone (1)
-  u:gone  (stack prod)
-      deleted; it can be restored until 2026-02-01T00:00:00Z
-
-Modified: last applied → live (1)
-  u:changed  (stack prod)
-      a: x → y
-
-Unchecked: could not be read (1)
-  u:dark  (stack prod)
-      The caller has no permission.
-
-Ignored (1)
-  u:known  (stack prod)
-      modified: cost centre
-
-Drift: 1 in sync, 1 missing, 1 modified, 1 unchecked, 1 ignored. Not checked: 1 resource that could not be read.
-`);
-  expect(renderDrift(report, VERBOSE)).toContain('In sync (1)');
-  expect(renderDrift(driftReport([]), PLAIN)).toContain('Nothing is owned here');
-});
-
-test('orphans are listed with the start of their ownership and any reason to keep them', () => {
-  const report = orphansReport({ orphans: [orphanEntry()], conflicts: [{ urn: 'u:c', stacks: ['a', 'b'] }] });
-  expect(
-    renderOrphans(
-      report,
-      { command: 'infra plan gone.yaml', file: 'x.yaml', steps: 0, kept: [{ urn: 'u:k', why: 'protected' }] },
-      PLAIN,
-    ),
-  ).toBe(`Orphans of stack prod on the real cloud
-
-Owned, and declared by no playbook (1)
-  google:cloudresourcemanager:project:acme-old
-      since 2026-01-01T00:00:00.000Z, run 7, protected
-
-Owned by several stacks (1)
-  u:c: a, b
-
-1 orphan, 1 conflict; 1 protected.
-
-Not to be deleted:
-  u:k: protected
-
-There is nothing to delete, so x.yaml was not written.
-`);
-  expect(renderOrphans(orphansReport(), null, PLAIN)).toContain('No orphans.');
-});
-
-test('a broken chain has all keys of the contract', () => {
-  const firstBad = { line: 3, sequence: 3, why: 'its content does not match its hash' };
-  const document = verifyDocument({
-    ok: false,
-    rows: 4,
-    unsealed: 1,
-    firstBad,
-    head: null,
-    headFound: null,
-    diagnostics: [],
-  });
-  expect(document).toMatchObject({
-    format_version: '1.0',
-    command: 'log verify',
-    ok: false,
-    rows: 4,
-    unsealed: 1,
-    first_bad: firstBad,
-  });
-});
-
-test('prints a history with more rows than a call can have arguments', () => {
-  const row = { sequence: 1, recordedAt: null, actor: null, item: { kind: 'other', type: 'row' }, json: {} } as const;
-  expect(renderHistory(Array(200_000).fill(row), VERBOSE).split('\n')).toHaveLength(200_001);
-}, 60_000);

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { google } from '../../../../support/cloud/playbooks.ts';
+import { openProject, PROJECT } from '../../../../support/scenes/policies.ts';
+import { grant, TOPICS } from '../../../../support/scenes/topics-and-grants.ts';
+
+const role = (...includedPermissions: string[]) =>
+  google('role', 'iam.roles.ensure', { project: PROJECT, name: 'lister', includedPermissions });
+
+test('a wider role is named among many new grants, and is dangerous drift if somebody widens it', async () => {
+  const cloud = await openProject();
+  cloud.write({ steps: [role('storage.buckets.list')] });
+  await cloud.converge();
+  const grants = TOPICS.map((_, at) => grant(`team${at}`, 'roles/browser'));
+  const includedPermissions = ['storage.buckets.list', 'storage.buckets.delete'];
+  cloud.write({ steps: [role(...includedPermissions), ...grants] });
+  const said = /its\s+holders\s+gain\s+storage\.buckets\.delete/;
+  expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toMatch(said);
+  await cloud.outOfBand('PATCH', `/v1/projects/${PROJECT}/roles/lister`, { includedPermissions });
+  expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toMatch(said);
+});
+
+test('restoring a deleted role is a danger', async () => {
+  const cloud = await openProject();
+  const input = { project: PROJECT, name: 'lister', includedPermissions: ['storage.buckets.list'] };
+  cloud.write({ steps: [google('role', 'iam.roles.ensure', input)] });
+  await cloud.converge();
+  await cloud.outOfBand('DELETE', `/v1/projects/${PROJECT}/roles/lister`);
+  const { steps } = (await cloud.plan()).plan;
+  expect(steps).toMatchObject([{ change: 'create', dangers: expect.arrayContaining(['role-gained']) }]);
+});
