@@ -3,11 +3,11 @@ import { chmod, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type ChildProcessOptions, childProcesses } from '../../../src/library/system/child-process.ts';
 import type { Program } from '../../../src/providers/command-runner.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { startLimitWhen } from '../../support/time-limits.ts';
+import { startLimitWhen, until } from '../../support/time-limits.ts';
 
 const ENVIRONMENT = { PATH: process.env['PATH'] ?? '' };
 
@@ -110,11 +110,22 @@ describe('a command', () => {
   });
 
   it('is read whole if a process that it started passes the answer on late', async () => {
+    const released = join(temporaryFolder(), 'released');
     const { runner } = await programOf(`
-      const rest = "setTimeout(() => process.stdout.write('1}'), 1300)";
-      require('node:child_process').spawn(process.execPath, ['-e', rest], { stdio: 'inherit' }).unref();
+      const rest = 'for round in $(seq 3000); do [ -e "$0" ] && break; sleep 0.01; done; printf "1}"';
+      require('node:child_process').spawn('/bin/sh', ['-c', rest, process.argv[2]], { stdio: 'inherit' }).unref();
       process.stdout.write('{"a":', () => process.exit(0));`);
-    expect((await runner.run([], 15)).stdout).toBe('{"a":1}');
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const running = runner.run([released], 60);
+    // The first timer is the deadline. The command's exit adds one for a period of silence.
+    await until(() => vi.getTimerCount() === 2, 'the command exits');
+    for (let period = 0; period < 3; period += 1) {
+      vi.advanceTimersToNextTimer();
+      await new Promise((resolve) => setImmediate(resolve));
+    }
+    writeFileSync(released, '');
+    expect((await running).stdout).toBe('{"a":1}');
   });
 
   it('that has answered is not late, although this process was paused beyond the deadline', async () => {
