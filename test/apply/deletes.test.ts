@@ -1,23 +1,13 @@
 import { expect, test } from 'vitest';
 import { diagnostic } from '../../src/core/diagnostics.ts';
 import { hasChanges } from '../../src/core/documents/plan.ts';
-import { at, boxFact, codesOf, House, outcomesOf } from '../support/in-memory/house.ts';
-import { box, boxUrn, dropBox, playbookOf, stepOf } from '../support/in-memory/playbooks.ts';
+import { at, boxFact, House, outcomesOf } from '../support/in-memory/house.ts';
+import { box, boxUrn, dropBox, playbookOf } from '../support/in-memory/playbooks.ts';
 
 test('an explicit delete needs no ownership', async () => {
   const house = new House();
   house.cloud.addBox('a');
   expect(outcomesOf(await house.applied(playbookOf([dropBox('a')])))).toEqual({ drop_a: 'deleted' });
-});
-
-test('a protected resource is kept while others are deleted', async () => {
-  const house = new House();
-  house.cloud.addBox('kept');
-  house.cloud.addBox('gone');
-  house.log.remember(boxFact('kept', { protect: true }));
-  const report = await house.applied(playbookOf([dropBox('kept'), dropBox('gone')]));
-  expect(outcomesOf(report)).toEqual({ drop_gone: 'deleted', drop_kept: 'held' });
-  expect(codesOf(at(report, 'drop_kept').diagnostics)).toEqual(['PROTECTED']);
 });
 
 test('an obstacle blocks the delete and is named', async () => {
@@ -61,26 +51,4 @@ test('a resource already gone when the delete arrives is absent, not deleted', a
   gate.open();
   expect(outcomesOf(await running)).toEqual({ drop_a: 'absent' });
   expect(house.log.facts).toMatchObject([{ verb: 'delete', outcome: 'absent' }]);
-});
-
-test('a delete under an alias ends ownership of both URNs', async () => {
-  const house = new House();
-  const live = house.cloud.addShelf('organizations/1', 'new');
-  const old = 'mem:store:shelf:organizations/1/old';
-  house.log.remember({
-    ...boxFact('x'),
-    urn: old,
-    resource_type: 'shelf',
-    resource_id: live.id,
-    desired: { parent: 'organizations/1', title: 'old' },
-  });
-  await house.applied(
-    playbookOf([stepOf('drop', 'mem.store.shelves.delete', { parent: 'organizations/1', title: 'new' })]),
-  );
-  const { model } = await house.log.read('cloud');
-  expect(model.owned.size).toBe(0);
-  expect(house.log.facts.slice(1).map((fact) => [fact.urn, fact.outcome])).toEqual([
-    [old, 'deleted'],
-    ['mem:store:shelf:organizations/1/new', 'deleted'],
-  ]);
 });

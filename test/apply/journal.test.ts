@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
 import { Journal, type JournalPorts, type JournalRequest } from '../../src/apply/journal.ts';
 import { diagnostic } from '../../src/core/diagnostics.ts';
+import { hasChanges } from '../../src/core/documents/plan.ts';
 import type { ProviderFact } from '../../src/core/log/facts.ts';
 import type { RowBody } from '../../src/eventlog/event-log.ts';
+import { at, codesOf, digestOf, House, outcomesOf, thrownBy } from '../support/in-memory/house.ts';
+import { box, boxUrn, grant, playbookOf, ref } from '../support/in-memory/playbooks.ts';
 
 test('the fact of a half-made resource is logged before the failure that closes its intent', async () => {
   const rows: RowBody[] = [];
@@ -12,4 +15,128 @@ test('the fact of a half-made resource is logged before the failure that closes 
   const result = { kind: 'failed', why: diagnostic('FAILED_STATE', 'It does not start.') } as const;
   await journal.conclude([{ sequence: 1, result, facts: [{ urn: 'box' } as ProviderFact] }]);
   expect(rows.map(({ type }) => type)).toEqual(['provider.fact', 'provider.outcome']);
+});
+
+test('a write leaves its intent, then outcome and fact, under one digest and id', async () => {
+  const house = new House();
+  const playbook = playbookOf([box('alpha', { title: 'T' }, { stack: 's', protect: true })]);
+  const digest = digestOf(await house.plan(playbook));
+  const report = await house.applied(playbook);
+  expect(house.log.rows[0]?.type).toBe('provider.intent');
+  expect(house.log.rows.map((row) => row.type).sort()).toEqual([
+    'provider.fact',
+    'provider.intent',
+    'provider.outcome',
+  ]);
+  const fact = {
+    urn: boxUrn('alpha'),
+    provider: 'mem',
+    service: 'store',
+    resource_type: 'box',
+    verb: 'ensure',
+    stack: 's',
+    desired: { name: 'alpha', parent: 'organizations/1', title: 'T' },
+    execution_id: report.execution_id,
+    outcome: 'changed',
+    resource_id: house.cloud.boxes.get('alpha')?.id,
+    origin: 'created',
+    protect: true,
+    step: 'alpha',
+    digest,
+    playbook: 'org',
+    playbook_stack: '<unscoped>',
+  };
+  expect(house.log.facts).toEqual([fact]);
+  expect(house.log.intents).toMatchObject([
+    {
+      address: 'alpha',
+      urn: boxUrn('alpha'),
+      stack: 's',
+      operation: 'create',
+      digest,
+      operation_id: house.cloud.nonces[0],
+    },
+  ]);
+  expect(house.cloud.nonces[0]).toMatch(/^[0-9a-f]{32}$/);
+  expect(house.log.outcomes).toMatchObject([{ intent_sequence: 1, status: 'done', code: null, operation_name: null }]);
+  expect(at(report, 'alpha')).toMatchObject({ outcome: 'changed', provider_fact: fact, operation: null });
+  expect(report).toMatchObject({ command: 'apply', head: await house.log.head() });
+  expect(Number.isSafeInteger(report.execution_id)).toBe(true);
+});
+
+test('a read-only log stops an apply before any request', async () => {
+  const house = new House();
+  const playbook = playbookOf([box('alpha')]);
+  const confirm = digestOf(await house.plan(playbook));
+  house.log.writable = false;
+  house.cloud.forgetCalls();
+  await thrownBy(house.apply(playbook, { confirm }), 'LOG_READ_ONLY');
+  expect(house.cloud.calls).toEqual([]);
+});
+
+const CHAIN = playbookOf([box('top'), box('child', { parent: ref('top', 'resource.id') }), box('other')]);
+
+test('if the first intent cannot be written, nothing is sent and nothing new starts', async () => {
+  const house = new House();
+  house.log.failAppend(1);
+  const report = await house.applied(CHAIN, { settings: { parallelism: 1 } });
+  expect(house.cloud.writes).toEqual([]);
+  expect(house.log.rows).toEqual([]);
+  expect(outcomesOf(report)).toEqual({ other: 'failed', top: 'skipped', child: 'skipped' });
+  expect(codesOf(at(report, 'other').diagnostics)).toEqual(['LOG_WRITE']);
+});
+
+test('if the outcome cannot be written, the step is uncertain, and the next run reads the resource without resending', async () => {
+  const house = new House();
+  const playbook = playbookOf([box('a')]);
+  const confirm = digestOf(await house.plan(playbook));
+  house.log.failAppend(2);
+  const report = await house.applied(playbook, { confirm });
+  expect(outcomesOf(report)).toEqual({ a: 'uncertain' });
+  expect(at(report, 'a').diagnostics[0]?.detail).toContain('the next run reads the resource');
+  expect(house.log.facts).toEqual([]);
+
+  const again = await house.applied(playbook, { confirm });
+  expect(outcomesOf(again)).toEqual({ a: 'noop' });
+  expect(house.cloud.written).toEqual([boxUrn('a')]);
+  expect(house.log.outcomes).toMatchObject([{ intent_sequence: 1, status: 'done' }]);
+  expect(house.log.facts).toMatchObject([{ outcome: 'changed', origin: 'created', digest: confirm, step: 'a' }]);
+  expect(hasChanges((await house.plan(playbook)).plan)).toBe(false);
+});
+
+test('a fact that cannot be written makes its step fail, not succeed', async () => {
+  const house = new House();
+  house.cloud.addBox('a');
+  house.log.failAppend(1);
+  const report = await house.applied(playbookOf([box('a'), box('b', {}, { dependsOn: ['a'] })]));
+  expect(outcomesOf(report)).toEqual({ a: 'failed', b: 'blocked' });
+  expect(at(report, 'a')).toMatchObject({ provider_fact: null, diagnostics: [{ code: 'LOG_WRITE' }] });
+  expect(house.events.filter((event) => event.type === 'fact')).toEqual([]);
+});
+
+test('a batch is recorded whole or not at all', async () => {
+  const house = new House();
+  house.cloud.addBox('box');
+  house.log.failAppend(2);
+  const playbook = playbookOf(['r1', 'r2', 'r3'].map((role) => grant(role, { box: 'box', role })));
+  const confirm = digestOf(await house.plan(playbook));
+  const report = await house.applied(playbook, { confirm });
+  expect(outcomesOf(report)).toEqual({ r1: 'uncertain', r2: 'uncertain', r3: 'uncertain' });
+  const again = await house.applied(playbook, { confirm });
+  expect(outcomesOf(again)).toEqual({ r1: 'noop', r2: 'noop', r3: 'noop' });
+  expect(house.cloud.writes).toHaveLength(1);
+  expect(house.log.facts).toHaveLength(3);
+});
+
+test('a settlement that cannot be written stops the run before anything is sent', async () => {
+  const house = new House();
+  const playbook = playbookOf([box('a'), box('b')]);
+  const confirm = digestOf(await house.plan(playbook));
+  house.cloud.mishap(boxUrn('a'), { kind: 'lose', applied: true });
+  await house.applied(playbook, { confirm, options: {}, settings: { parallelism: 1 } });
+  const sent = house.cloud.written.length;
+  house.log.failAppend(1);
+  await thrownBy(house.apply(playbook, { confirm }), 'LOG_WRITE');
+  expect(house.cloud.written).toHaveLength(sent);
+  expect([...house.log.held]).toEqual([]);
 });

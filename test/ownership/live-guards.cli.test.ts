@@ -1,231 +1,74 @@
-// The protections that no way of deleting waives, even for contents: the cloud's own, and a KMS key's.
 import { describe, expect, it } from 'vitest';
-import { type Cloud, expectExit, stepAt } from '../support/cloud/google.ts';
-import { google } from '../support/cloud/playbooks.ts';
-import { applySteps, PROJECT } from '../support/cloud/resources.ts';
-import { Stacks } from '../support/cloud/stacks.ts';
-import type { YcCloud } from '../support/cloud/yandex.ts';
-import { applyOnly, declareOrNothing, given, remove, WAYS } from '../support/scenes/removing.ts';
-import * as yandex from '../support/yandex-services/steps.ts';
+import { ORG, stepAt } from '../support/cloud/google.ts';
+import { google, project } from '../support/cloud/playbooks.ts';
+import { applySteps } from '../support/cloud/resources.ts';
+import { rewinding } from '../support/cloud/shared-set-up.ts';
+import {
+  BOTH,
+  byHand,
+  FREE,
+  GUARDED,
+  given,
+  instance,
+  remove,
+  SQL,
+  topic,
+  user,
+} from '../support/scenes/data-stores.ts';
 
-const FREE = { protect: false };
+const freeWithUser = rewinding(() => given(instance(FREE), user()));
 
-describe("Google's deletion protection", () => {
-  const SQL = `${PROJECT}/instances/main`;
-  const guard = (isOn: boolean) => ({ settings: { deletionProtectionEnabled: isOn } });
-  const instance = (isOn = true) => google('main', 'sqladmin.instances.ensure', { name: SQL, ...guard(isOn) });
-  const database = (tool = {}, verb = 'ensure') =>
-    google('orders', `sqladmin.instances.databases.${verb}`, { name: `${SQL}/databases/orders` }, tool);
-  const ageFacts = (cloud: Cloud) => new Stacks(cloud).rewriteFacts(({ own_release: _release, ...fact }) => fact);
+it.each(BOTH)('%s respects deletion protection that was turned on by hand', async (how) => {
+  const cloud = await freeWithUser();
+  await byHand(cloud, 'PATCH', SQL, GUARDED);
+  const { stdout, ...end } = await remove(cloud, how);
+  expect(end).toEqual({ code: 2, deleted: [] });
+  expect(stdout).toContain('Turn settings.deletionProtectionEnabled off');
+});
 
-  it.each(WAYS)('%s keeps a database until its own step has protect: false', async (way) => {
-    const cloud = await given([instance(), database()], FREE);
-    expect(await remove(cloud, way)).toEqual({ sent: [], said: expect.stringContaining('which is protected') });
-    await applySteps(cloud, [instance(), database(FREE)], FREE);
-    expect((await remove(cloud, way)).sent).toEqual(['orders']);
+it('leaves a guarded store and its contents out of a clean-up', async () => {
+  const cloud = await given(instance(FREE), user(), topic('old'));
+  await byHand(cloud, 'PATCH', SQL, GUARDED);
+  cloud.declare([topic('other')]);
+  await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'clean.yaml']);
+  expect((await cloud.planOf('clean.yaml')).plan.steps).toMatchObject([{ action: 'google.pubsub.topics.delete' }]);
+});
+
+describe("a project's delete and the deletion protection of an instance in it", () => {
+  const shop = project('shop', { project_id: 'acme-shop', parent: ORG }, FREE);
+  const name = 'projects/acme-shop/instances/main';
+  const shopWithInstance = rewinding(() => given(shop, instance(FREE, { name })));
+
+  it.each([
+    ['on', 'protected', GUARDED],
+    ['off', null, {}],
+  ])('declared %s: the delete step is held as %s', async (_, held, fields) => {
+    const cloud = await given(shop, instance(FREE, { name, ...fields }));
+    cloud.declare([google('shop', 'cloudresourcemanager.projects.delete', { project_id: 'acme-shop' })]);
+    expect(stepAt((await cloud.plan()).plan, 'shop')).toMatchObject({ change: 'delete', held });
   });
 
-  it('ends when its field is turned off, as the hint says', async () => {
-    const cloud = await given([instance(), database()], FREE);
-    const held = await remove(cloud, 'prune', [instance()]);
-    expect(held).toEqual({ sent: [], said: expect.stringContaining('Enabled off in the step main') });
-    await applySteps(cloud, [instance(false)]);
-    expect((await remove(cloud, 'prune', [instance(false)])).sent).toEqual(['orders']);
-  });
-
-  it('is not lifted by a step with use', async () => {
-    const input = { project: 'acme-logs', region: 'europe-west1' };
-    const cloud = await given([
-      { step: 'network', use: 'infra/network', with: input },
-      { step: 'db', use: 'infra/postgres', with: input, ...FREE },
-    ]);
-    const { said } = await remove(cloud, 'destroy');
-    expect(cloud.writes.filter((write) => write.includes('/instances/'))).toEqual([]);
-    expect(said).toContain('kept with db/instance, which is protected');
+  it.each(BOTH)('turned on by hand: %s keeps the project', async (how) => {
+    const cloud = await shopWithInstance();
+    await byHand(cloud, 'PATCH', name, GUARDED);
+    expect(await remove(cloud, how)).toMatchObject({ code: 2, deleted: [] });
   });
 
   it.each([
-    ['outlasts the removal of the line', {}, ['orders']],
-    ['ends when the line moves to defaults', FREE, []],
-  ])('a release %s', async (_, defaults, sent) => {
-    const cloud = await given([instance(), database(FREE)]);
-    await applySteps(cloud, [instance(), database()], defaults);
-    expect((await remove(cloud, 'prune')).sent).toEqual(sent);
-  });
-
-  it('keeps a database by an older fact, until an apply with an unchanged digest records the release', async () => {
-    const steps = [instance(), database(FREE)];
-    const cloud = await given(steps);
-    const { digest } = (await cloud.plan()).plan;
-    ageFacts(cloud);
-    expect((await remove(cloud, 'prune')).sent).toEqual([]);
-    const { plan } = await applySteps(cloud, steps);
-    expect([plan.digest, stepAt(plan, 'orders').record]).toEqual([digest, 'protect']);
-    expect(stepAt((await cloud.plan()).plan, 'orders').record).toBeNull();
-    expect((await remove(cloud, 'prune')).sent).toEqual(['orders']);
-  });
-
-  it("lets the hint's delete step end the hold of an older fact", async () => {
-    const cloud = await given([instance(), database(FREE)]);
-    ageFacts(cloud);
-    expect((await remove(cloud, 'prune')).said).toContain('name it in a delete step that has protect: false');
-    expect((await remove(cloud, 'prune', [database(FREE, 'delete')])).sent).toEqual(['orders']);
-  });
-
-  it("destroy asks the step what an older fact can't tell", async () => {
-    const cloud = await given([instance(), database(FREE)]);
-    ageFacts(cloud);
-    expect((await remove(cloud, 'destroy')).sent).toEqual(['orders']);
-  });
-
-  it('holds the delete step of an unowned database, also if it was turned on by hand', async () => {
-    const cloud = await given([instance(false)]);
-    await cloud.outOfBand('POST', `/v1/${SQL}/databases`, { name: 'orders' }, 'sqladmin');
-    await cloud.outOfBand('PATCH', `/v1/${SQL}`, guard(true), 'sqladmin');
-    expect((await applyOnly(cloud, database({}, 'delete'), FREE)).sent).toEqual([]);
-    expect((await applyOnly(cloud, database(FREE, 'delete'))).sent).toEqual(['orders']);
-  });
-
-  it('blocks a replacement', async () => {
-    const cloud = await given([instance(), database()], FREE);
-    const planned = async () => stepAt((await cloud.plan('--replace', 'orders')).plan, 'orders');
-    expect(await planned()).toMatchObject({ change: 'blocked', diagnostics: [{ code: 'PROTECTED' }] });
-    await applySteps(cloud, [instance(), database(FREE)]);
-    expect(await planned()).toMatchObject({ change: 'replace', held: null });
+    ['on', `needed by google:sqladmin:instances:${name}, which is protected`, GUARDED],
+    ['off', null, {}],
+  ])('turned %s by hand in another stack: destroy holds the project as %s', async (_, held, fields) => {
+    const cloud = await given(shop);
+    await applySteps(cloud, [instance(FREE, { name })], { stack: 'data' });
+    await byHand(cloud, 'PATCH', name, fields);
+    cloud.declare([shop]);
+    const { stdout } = await cloud.run(['destroy', 'playbook.yaml', '--format', 'json']);
+    expect(JSON.parse(stdout).steps).toMatchObject([{ change: 'delete', held }]);
   });
 });
 
-describe("a KMS key's protection", () => {
-  const RING = `${PROJECT}/locations/europe/keyRings/main`;
-  const KEY = `${RING}/cryptoKeys/data`;
-  const KEYS = 'cloudkms.keyRings.cryptoKeys';
-  const ring = google('ring', 'cloudkms.keyRings.ensure', { name: RING });
-  const key = (tool = {}) => google('key', `${KEYS}.ensure`, { name: KEY, purpose: 'ENCRYPT_DECRYPT' }, tool);
-  const version = (tool = {}) =>
-    google('second', `${KEYS}.cryptoKeyVersions.ensure`, { parent: KEY }, { revision: 1, ...tool });
-  const deleteKey = (tool = {}) => google('retire', `${KEYS}.delete`, { name: KEY }, tool);
-  const deleteVersion = (tool = {}, number = 1) =>
-    google('retire', `${KEYS}.cryptoKeyVersions.delete`, { name: `${KEY}/cryptoKeyVersions/${number}` }, tool);
-
-  describe.each([
-    ['the key', deleteKey],
-    ['a version', deleteVersion],
-  ])('the delete step of %s', (_, removal) => {
-    it.each(['owned', 'unowned'])('needs its own protect: false, if the key is %s', async (state) => {
-      const cloud = await given(state === 'owned' ? [ring, key()] : [ring]);
-      if (state === 'unowned')
-        await cloud.outOfBand(
-          'POST',
-          `/v1/${RING}/cryptoKeys?cryptoKeyId=data`,
-          { purpose: 'ENCRYPT_DECRYPT' },
-          'cloudkms',
-        );
-      const held = await applyOnly(cloud, removal(), FREE);
-      expect(held).toEqual({ sent: [], said: expect.stringContaining('write protect: false') });
-      expect((await applyOnly(cloud, removal(FREE))).sent).toContain('1:destroy');
-    });
-
-    it('needs nothing once the key is released', async () => {
-      const cloud = await given([ring, key(FREE), version()]);
-      expect((await applyOnly(cloud, removal())).sent).toContain('1:destroy');
-    });
-  });
-
-  it("a delete step overrules the key's protect: true only for a version that has none", async () => {
-    const cloud = await given([ring, key({ protect: true }), version({ protect: true })]);
-    for (const step of [deleteKey(FREE), deleteVersion(), deleteVersion(FREE, 2)])
-      expect((await applyOnly(cloud, step)).sent).toEqual([]);
-    expect((await applyOnly(cloud, deleteVersion(FREE))).sent).toContain('1:destroy');
-  });
-
-  it.each(WAYS)('%s keeps a version until its own step has protect: false', async (way) => {
-    const staying = [ring, key({ protect: true })];
-    const cloud = await given([...staying, version()], FREE);
-    expect((await remove(cloud, way, staying)).sent).toEqual([]);
-    await applySteps(cloud, [...staying, version(FREE)]);
-    expect((await remove(cloud, way, staying)).sent).toContain('2:destroy');
-  });
-
-  it("holds the delete step of the key's project", async () => {
-    const cloud = await given([ring, key()]);
-    const held = async () => {
-      declareOrNothing(cloud, [google('all', 'cloudresourcemanager.projects.delete', { project_id: 'acme-logs' })]);
-      return stepAt((await cloud.plan()).plan, 'all').held;
-    };
-    expect(await held()).toBe('protected');
-    await applySteps(cloud, [ring, key(FREE)]);
-    expect(await held()).toBeNull();
-  });
-});
-
-describe('on Yandex Cloud', () => {
-  const RECORDS = yandex.only(yandex.EVERYTHING, 'net', 'zone', 'web');
-  const GUARDED = yandex.edited(RECORDS, { zone: { deletion_protection: true } });
-  const RECORD = RECORDS['web']?.[1] ?? {};
-
-  async function releasedByDefaults(steps: yandex.Steps): Promise<YcCloud> {
-    const cloud = await yandex.openYcWithKnobs();
-    yandex.declareServices(cloud, steps);
-    cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace('"defaults": {', '$& "protect": false,'));
-    await cloud.applied();
-    cloud.fake.clearCommands();
-    return cloud;
-  }
-
-  it('a guarded zone keeps a record until its own step has protect: false', async () => {
-    const cloud = await releasedByDefaults(GUARDED);
-    expectExit(await yandex.destroy(cloud), 2);
-    expect(yandex.writesOf(cloud)).toEqual([]);
-    yandex.declareServices(cloud, { ...GUARDED, web: ['dns.record_set', RECORD, FREE] });
-    await cloud.applied();
-    yandex.declareServices(cloud, yandex.only(GUARDED, 'net', 'zone'));
-    await cloud.applied('--prune');
-    expect(yandex.writesOf(cloud)).toEqual([expect.stringContaining('records')]);
-  });
-
-  it('so does a zone whose protection was turned on by hand', async () => {
-    const cloud = await yandex.openServices(RECORDS);
-    cloud.fake.change(({ services }) => {
-      for (const zone of Object.values(services['dns zone'] ?? {}))
-        Object.assign(zone.row, { deletion_protection: true });
-    });
-    expectExit(await yandex.destroy(cloud), 2);
-    expect(yandex.writesOf(cloud)).toEqual([]);
-  });
-
-  it('a rollback keeps the record of a guarded zone', async () => {
-    const cloud = await yandex.openServices(yandex.only(GUARDED, 'net', 'zone'));
-    yandex.declareServices(cloud, { ...GUARDED, last: ['lockbox.secret', { name: 'last' }, { depends_on: ['web'] }] });
-    cloud.fake.addFaults({ match: 'lockbox secret create', action: { kind: 'fail', failure: 'unknown_flag' } });
-    await cloud.converge();
-    expect(await yandex.changes(cloud)).toEqual({ last: 'create' });
-  });
-
-  it("a guarded secret's grant stays under destroy, and goes by a prune", async () => {
-    const steps: yandex.Steps = {
-      secret: ['lockbox.secret', { name: 'app', deletion_protection: true }],
-      reader: ['iam.grant', { role: 'lockbox.payloadViewer', subject: 'group:aje2', lockbox_dependency: 'secret' }],
-    };
-    const cloud = await releasedByDefaults(steps);
-    await yandex.destroy(cloud);
-    expect(yandex.census(cloud)).toHaveProperty('grants', 1);
-    yandex.declareServices(cloud, yandex.only(steps, 'secret'));
-    await cloud.applied('--prune');
-    expect(yandex.census(cloud)).not.toHaveProperty('grants');
-  });
-
-  it.each([
-    ['kms.key', { it: ['kms.key', { name: 'main' }] }, 'it'],
-    ['dns.record_set', GUARDED, 'web'],
-  ] as const)('the delete step of a %s needs its own protect: false', async (kind, steps, name) => {
-    const cloud = await yandex.openServices(steps);
-    const writesWith = async (keys: object) => {
-      const removal = [kind, {}, { action: `yandex.${kind}.delete`, ...keys }] as const;
-      yandex.declareServices(cloud, { ...yandex.only(steps, 'net', 'zone'), [name]: removal });
-      await cloud.converge();
-      return yandex.writesOf(cloud);
-    };
-    expect(await writesWith({})).toEqual([]);
-    expect(await writesWith(FREE)).toHaveLength(1);
-  });
+it('keeps a user whose declared instance got deletion protection by hand', async () => {
+  const cloud = await freeWithUser();
+  await byHand(cloud, 'PATCH', SQL, GUARDED);
+  expect(await remove(cloud, 'prune', instance(FREE))).toMatchObject({ code: 2, deleted: [] });
 });

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { expectExit } from '../support/cloud/google.ts';
-import type { YcCloud } from '../support/cloud/yandex.ts';
+import { FOLDER, type YcCloud } from '../support/cloud/yandex.ts';
 import {
   census,
   changes,
   declareServices,
   intercepted,
+  openServices,
   openYcWithKnobs,
   SERVICE,
   stored,
@@ -117,4 +118,12 @@ test('a bucket that is made again just before its emptying stays, even with the 
   });
   expect((await racing.run([...line, '--confirm', digest])).stdout).toContain('another resource has taken its place');
   expect(cloud.writes).toEqual([]);
+});
+
+test("a preview shares a lasting stack's grant", async () => {
+  const grant = { role: 'viewer', subject: 'userAccount:ajeanna0000000000000', folder_id: FOLDER };
+  const cloud = await openServices({ grant: ['iam.grant', grant] });
+  cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace(/"stack": "[^"]*",/, ''));
+  cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml]\nstacks: { "pr-*": { ephemeral: true } }\n');
+  expect((await cloud.plan('--stack', 'pr-1')).plan.steps).toMatchObject([{ change: 'none', stack: 'pr-1' }]);
 });

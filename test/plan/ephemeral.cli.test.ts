@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { ended } from '../support/ci/pull.ts';
 import { rewinding } from '../support/cloud/shared-set-up.ts';
-import { bucket, openStacks, STACKS, type Stacks, topic } from '../support/cloud/stacks.ts';
+import { bucket, expectNoWrite, openStacks, STACKS, type Stacks, topic } from '../support/cloud/stacks.ts';
 
 const LASTING = STACKS.replace(', ephemeral: true', '');
 const place = { project: 'acme-dev', region: 'europe-west1' };
@@ -20,13 +20,6 @@ async function withFilledBucket(keys: object = {}, config = STACKS): Promise<Sta
 }
 
 const filled = rewinding(() => withFilledBucket());
-
-async function expectNoWrite(stacks: Stacks, line: string, code: number): Promise<string> {
-  stacks.cloud.resetRequests();
-  const output = await stacks.confirm(line, code);
-  expect(stacks.cloud.writes).toEqual([]);
-  return output;
-}
 
 describe('a filled bucket stays', () => {
   test('under protect: true', async () => {
@@ -206,43 +199,6 @@ describe('two previews that declare the same', () => {
     for (const stack of ['pr-1', 'pr-2']) await stacks.confirm(`apply --stack ${stack}`);
     await expectNoWrite(stacks, 'destroy --stack pr-1', 0);
     expect(await stacks.confirm('destroy --stack pr-2')).toContain('2 deleted');
-  });
-});
-
-describe('a destroy from the log', () => {
-  test('needs none of the inputs that the branch had', async () => {
-    const stacks = await openStacks();
-    stacks.write([topic('{{ workload.branch }}')], {
-      inputs: { project: { type: 'string' }, branch: { type: 'string' } },
-    });
-    await stacks.confirm('apply --stack pr-1 --set branch=login');
-    expect(await stacks.confirm('destroy --stack pr-1')).toContain('1 deleted');
-    await expectNoWrite(stacks, 'destroy --stack pr-1', 0);
-  });
-
-  test('deletes a resource whose create was never recorded', async () => {
-    const stacks = await openStacks();
-    stacks.write([topic('events')]);
-    await stacks.confirm('apply --stack pr-1');
-    stacks.cutAfterCreateIntent();
-    expect(await stacks.confirm('destroy --stack pr-1')).toContain('1 deleted');
-  });
-
-  test('goes on under its digest after a failure', async () => {
-    const stacks = await openStacks();
-    stacks.write([topic('events'), bucket()]);
-    await stacks.confirm('apply --stack pr-1');
-    await stacks.upload('acme-pr-1', 'held.csv');
-    const body = { error: { code: 403, message: 'The object is under a hold.' } };
-    stacks.cloud.emulator.addFault({
-      method: 'DELETE',
-      path: '/storage/v1/b/acme-pr-1/o/held.csv',
-      times: 1,
-      action: { kind: 'respond', status: 403, body },
-    });
-    const line = `destroy --stack pr-1 --confirm ${(await stacks.json('destroy --stack pr-1')).digest}`;
-    expect((await stacks.run(line)).output).toContain('under a hold');
-    expect(await stacks.run(line)).toMatchObject(ended(0, '1 deleted'));
   });
 });
 

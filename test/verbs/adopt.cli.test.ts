@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../support/cloud/google.ts';
 import { confirmed, documentOf, driftDocument, orphans, owned, verbPlanSchema } from '../support/cloud/ownership.ts';
 import { folder, google, project } from '../support/cloud/playbooks.ts';
+import { openStacks, topic } from '../support/cloud/stacks.ts';
 import { changesBetween, treeOf } from '../support/safety/tree.ts';
 
 const WEB = project('web', { project_id: 'acme-web', parent: ORG, displayName: 'Declared' });
@@ -191,4 +192,15 @@ it('marks an import in JSON, and reports an absent resource as not there', async
   const { stdout } = await cloud.run(['adopt', 'playbook.yaml', '--confirm', document.digest ?? '']);
   expect(stdout).toContain('1 adopted, 1 not there');
   expect(stdout).not.toContain('as declared');
+});
+
+it('an adoption does not record a declared value that the resource lacks, so drift stays quiet', async () => {
+  const stacks = await openStacks();
+  const plain = topic('news');
+  stacks.write([plain]);
+  await stacks.confirm('apply --stack dev');
+  stacks.write([{ ...plain, input: { ...plain.input, messageRetentionDuration: '86400s' } }]);
+  await stacks.confirm('adopt --stack dev');
+  expect(await stacks.run('drift --stack dev --strict')).toMatchObject({ code: 0 });
+  expect((await stacks.json('plan --stack dev')).steps).toMatchObject([{ change: 'update' }]);
 });

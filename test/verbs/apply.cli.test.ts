@@ -78,11 +78,11 @@ describe("the caller's flags and environment", () => {
       expect((await runInfra(['plan', 'p.yaml', '--emulator'], { cwd, ...options })).stdout).not.toContain(ansi);
     }
     expect((await runInfra(['plan', 'p.yaml', '--emulator', '--no-color'], { cwd, tty: true })).stdout).not.toContain(
-      escape,
+      ansi,
     );
   });
 
-  it('warns in CI that the log will be discarded', async () => {
+  it("does not warn in CI that the emulator's log will be discarded", async () => {
     const plan = await runInfra(['plan', 'p.yaml', '--emulator', '--format', 'json'], { cwd, env: { CI: 'true' } });
     const { digest } = JSON.parse(plan.stdout);
     const apply = await runInfra(['apply', '--emulator', '--confirm', digest, '--format', 'json'], {

@@ -1,27 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { type Cloud, codesOf, expectExit, linesOf, ORG, openCloudInside } from '../support/cloud/google.ts';
-import { documentOf, driftDocument, owned, verifySchema, whySchema } from '../support/cloud/ownership.ts';
-import { folder, grant, project } from '../support/cloud/playbooks.ts';
+import { codesOf, expectExit, linesOf, ORG, openCloudInside } from '../support/cloud/google.ts';
+import { driftDocument, owned } from '../support/cloud/ownership.ts';
+import { folder, grant } from '../support/cloud/playbooks.ts';
 import { changesBetween, treeOf } from '../support/safety/tree.ts';
+import { FOLDER, openFolderAndProject, PROJECT, verify } from './support/folder-and-project.ts';
 
 const LOG = '.infra/eventlog.jsonl';
-const FOLDER = `google:cloudresourcemanager:folder:${ORG}/one`;
-const PROJECT = 'google:cloudresourcemanager:project:acme-web';
-
-async function openFolderAndProject(): Promise<Cloud> {
-  const cloud = await openCloudInside();
-  return await cloud.given({
-    defaults: { stack: 'prod' },
-    steps: [
-      folder('one', { parent: ORG, display_name: 'one' }),
-      project('web', { project_id: 'acme-web', parent: '{{ steps.one.resource.name }}' }),
-    ],
-  });
-}
-
-const verify = (cloud: Cloud, ...argv: readonly string[]) => documentOf(cloud, verifySchema, 'log', 'verify', ...argv);
 
 it('verify confirms the chain and the head that apply printed', async () => {
   const cloud = await openCloudInside();
@@ -141,58 +127,6 @@ it('owned and drift say so where the log is about other targets only', async () 
   expect(away.stderr).toContain(said);
   expect((await cloud.run(['drift', ...elsewhere])).stderr).toContain(said);
   expect((await owned(cloud)).stderr).toBe('');
-});
-
-it('why tells the history of a resource under every name that it had', async () => {
-  const cloud = await openFolderAndProject();
-  cloud.write({
-    defaults: { stack: 'prod' },
-    steps: [
-      folder('one', { parent: ORG, display_name: 'two', was: { display_name: 'one' } }),
-      project('web', { project_id: 'acme-web', parent: '{{ steps.one.resource.name }}' }),
-    ],
-  });
-  await cloud.applied();
-  const renamed = `google:cloudresourcemanager:folder:${ORG}/two`;
-  const { document, ...ended } = await documentOf(cloud, whySchema, 'why', renamed);
-  expectExit(ended, 0);
-  const old = await documentOf(cloud, whySchema, 'why', FOLDER);
-  expect(old.document.history).toEqual(document.history);
-  expect(document.history.length).toBeGreaterThanOrEqual(6);
-  const human = await cloud.run(['why', renamed]);
-  expect(human.stdout).toContain('renamed from folder "one"');
-  const unknown = await documentOf(cloud, whySchema, 'why', 'google:nothing');
-  expectExit(unknown, 0);
-  expect(unknown.document.history).toEqual([]);
-});
-
-it('forget ends ownership without a cloud call, once its digest is confirmed', async () => {
-  const cloud = await openFolderAndProject();
-  cloud.resetRequests();
-  const forget = ['forget', PROJECT, '--endpoint', cloud.emulator.url];
-  const shown = await cloud.run([...forget, '--format', 'json']);
-  expectExit(shown, 0);
-  const { digest } = JSON.parse(shown.stdout);
-  expect(JSON.parse(shown.stdout)).toMatchObject({ command: 'forget', urn: PROJECT, stack: 'prod', forgotten: false });
-  expect((await cloud.run(forget)).stdout).toContain(`--confirm ${digest}`);
-  expectExit(await cloud.fail([...forget, '--confirm', 'ab'.repeat(32)]), 5);
-  expect((await owned(cloud)).document.owned).toHaveLength(2);
-  const done = await cloud.run([...forget, '--confirm', digest, '--format', 'json']);
-  expectExit(done, 0);
-  expect(JSON.parse(done.stdout)).toMatchObject({
-    forgotten: true,
-    provider_fact: { outcome: 'absent', forgotten: true },
-  });
-  expect((await owned(cloud)).document).toMatchObject({
-    owned: [expect.objectContaining({ urn: FOLDER })],
-    tombstoned: 1,
-  });
-  expect(cloud.requests).toEqual([]);
-  expect(cloud.projectOf('acme-web').state).toBe('ACTIVE');
-  // Confirming a completed digest again writes nothing.
-  expectExit(await cloud.run([...forget, '--confirm', digest]), 0);
-  expectExit(await cloud.fail([...forget, '--confirm', digest, '--eventlog', 'https://noetl.example']), 3);
-  expect((await verify(cloud)).document.ok).toBe(true);
 });
 
 it('execution_id 9223372036854775807 comes out as it went in', async () => {

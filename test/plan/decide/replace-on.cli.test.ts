@@ -4,25 +4,9 @@ import { google } from '../../support/cloud/playbooks.ts';
 import { applySteps, PROJECT } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
 import { openWorkload } from '../../support/cloud/workloads.ts';
+import { image, item, MACHINE, NETWORK, script, ZONE } from '../../support/scenes/scripted-machine.ts';
 
-const ZONE = 'zones/europe-west1-b';
 const NAME = `${PROJECT}/${ZONE}/instances/app`;
-const item = (key: string, value: string) => ({ key, value });
-const script = (text: string, team = 'shop') => ({
-  metadata: { items: [item('team', team), item('startup-script', text)] },
-});
-const image = (id: string) => ({
-  disks: [
-    { boot: true, autoDelete: true, initializeParams: { sourceImage: `projects/debian-cloud/global/images/${id}` } },
-  ],
-});
-const MACHINE = {
-  machineType: `${ZONE}/machineTypes/e2-small`,
-  networkInterfaces: [{ network: 'global/networks/shared' }],
-  ...image('one'),
-  ...script('one'),
-};
-const NETWORK = google('net', 'compute.networks.ensure', { name: `${PROJECT}/global/networks/shared` });
 const open = rewinding(async () => {
   const machine = await openWorkload('compute.instances', `${ZONE}/instances/app`, MACHINE, [NETWORK]);
   await machine.apply({}, { protect: false });
@@ -33,37 +17,6 @@ async function adopt(cloud: Cloud): Promise<void> {
   const { stdout } = await cloud.run(['adopt', 'playbook.yaml', '--format', 'json']);
   expectExit(await cloud.run(['adopt', 'playbook.yaml', '--confirm', JSON.parse(stdout).digest]), 0);
 }
-
-describe('a new startup script', () => {
-  it('is named in the plan and in the apply, which succeeds', async () => {
-    const { cloud, plan } = await open();
-    const { diagnostics, digest } = await plan(script('two'));
-    expect(diagnostics).toContainEqual(expect.objectContaining({ code: 'NOT_IN_EFFECT' }));
-    const applied = await cloud.run(['apply', 'playbook.yaml', '--confirm', digest ?? '']);
-    expectExit(applied, 0);
-    expect(applied.stdout).toContain('Still open: it (not in effect yet)');
-  });
-
-  it.each([
-    ['restarts the machine', { ...script('two'), machineType: `${ZONE}/machineTypes/e2-medium` }],
-    ['stops the machine', { ...script('two'), status: 'TERMINATED' }],
-    ['edits another item', script('one', 'web')],
-  ])('is no matter if the update %s', async (_, edit) => {
-    const { change, diagnostics } = await (await open()).plan(edit, { allow_restart: true });
-    expect(change).toBe('update');
-    expect(diagnostics.map(({ code }) => code)).not.toContain('NOT_IN_EFFECT');
-  });
-
-  it("is named in a project's metadata too", async () => {
-    const { cloud } = await open();
-    cloud.write({
-      steps: [
-        google('all', 'compute.projects.metadata.ensure', { project: 'acme-logs', ...item('startup-script', 'one') }),
-      ],
-    });
-    expect(stepAt((await cloud.plan()).plan, 'all').diagnostics).toMatchObject([{ code: 'NOT_IN_EFFECT' }]);
-  });
-});
 
 describe('replace_on', () => {
   const SCRIPT = 'metadata.items[startup-script]';

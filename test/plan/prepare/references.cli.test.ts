@@ -1,6 +1,5 @@
-import { existsSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { ACCOUNT, expectExit, linesOf, ORG, ORG_ID, openCloudInside, stepAt } from '../../support/cloud/google.ts';
+import { ACCOUNT, expectExit, ORG, openCloudInside, stepAt } from '../../support/cloud/google.ts';
 import { enable, folder, google, grant, link, project, type Step } from '../../support/cloud/playbooks.ts';
 
 const TEAM = 'group:team@example.com';
@@ -90,36 +89,6 @@ it.concurrent('a result inside a string, a project made from another, and servic
   expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
 });
 
-const IMPOSSIBLE: readonly (readonly [path: string, hint: string])[] = [
-  ['resource.nmae', 'did you mean "name"?'],
-  ['resouce.name', 'did you mean "resource"?'],
-  ['resource.projectNumber', 'it has name, state,'],
-  ['resource.name.text', 'resource.name is one plain value'],
-  ['changed', 'it has provider, action, backend, urn, resource'],
-];
-it.concurrent.each(IMPOSSIBLE)(
-  '%s, which no result has, is an error before any read, with a position and a hint',
-  async (path, hint) => {
-    const cloud = await openCloudInside();
-    const steps = [
-      folder('shared', { parent: ORG, display_name: '00-shared' }),
-      project('p', { project_id: 'acme-p', parent: `{{ steps.shared.${path} }}` }),
-    ];
-    cloud.write({ steps });
-    const { code, failure } = await cloud.fail(['plan', 'playbook.yaml']);
-    expect(code).toBe(3);
-    expect(failure.diagnostics).toMatchObject([
-      {
-        code: 'TEMPLATE_UNDEFINED',
-        address: 'p',
-        source: { file: 'playbook.yaml' },
-        hint: expect.stringContaining(hint),
-      },
-    ]);
-    expect(cloud.emulator.requests).toEqual([]);
-  },
-);
-
 it.concurrent('a field missing from the final result is reported at the referring step, with a position and a hint', async () => {
   const cloud = await openCloudInside();
   cloud.write({
@@ -136,20 +105,6 @@ it.concurrent('a field missing from the final result is reported at the referrin
   const line = cloud.readText('playbook.yaml').split('\n')[(found?.source?.line ?? 0) - 1] ?? '';
   expect(line.slice((found?.source?.column ?? 0) - 1)).toContain('steps.shared.resource.deleteTime');
   expect(found?.hint).toContain('default(...)');
-});
-
-it.concurrent('an exec-only result field is accepted by exec and in held steps', async () => {
-  const cloud = await openCloudInside();
-  const labels = { changed: 'x{{ steps.shared.changed }}' };
-  const steps = (tool: Record<string, unknown>) => [
-    folder('shared', { parent: ORG, display_name: '00-shared' }),
-    project('p', { project_id: 'acme-p', parent: ORG, labels }, tool),
-  ];
-  cloud.write({ steps: steps({ dry_run: true }) });
-  expect((await cloud.plan()).code).toBe(0);
-  cloud.write({ steps: steps({}) });
-  expect((await cloud.fail(['plan', 'playbook.yaml'])).code).toBe(3);
-  expect((await cloud.exec()).code).toBe(0);
 });
 
 it.concurrent('a filter on a known result is evaluated in the plan', async () => {
@@ -189,124 +144,4 @@ it.concurrent('a read of a changing resource is known after apply, and then retu
   expectExit(applied, 0);
   expect(stepAt(applied.report, 'list').resource).toMatchObject({ folders: [{ displayName: '00-shared' }] });
   expect(stepAt(applied.report, 'describe').resource).toMatchObject({ projectId: 'acme-dns', state: 'ACTIVE' });
-});
-
-it.concurrent('a folder that was deleted comes back by undelete, where the log knows its id', async () => {
-  const cloud = await openCloudInside();
-  const input = { parent: ORG, display_name: '00-shared' };
-  cloud.write({ steps: [folder('shared', input)] });
-  await cloud.applied();
-  const { name } = cloud.folderNamed('00-shared');
-  await cloud.outOfBand('DELETE', `/v3/${name}`);
-  cloud.write({ steps: [folder('shared', { ...input, undelete: true })] });
-  const { plan } = await cloud.plan();
-  expect(stepAt(plan, 'shared').change).toBe('undelete');
-  expectExit(await cloud.apply(plan.digest), 0);
-  expect(cloud.folderNamed('00-shared').name).toBe(name);
-});
-
-it.concurrent('resources of a project pending deletion are not planned as if it were active', async () => {
-  const cloud = await openCloudInside({
-    seed: {
-      projects: [
-        { projectId: 'acme-web', number: '555', parent: ORG, displayName: 'Acme Web', state: 'DELETE_REQUESTED' },
-      ],
-    },
-  });
-  const steps = [
-    project('web', { project_id: 'acme-web', parent: ORG }),
-    link('money', { project_id: 'acme-web', billing_account: ACCOUNT }),
-    enable('api', { project_id: 'acme-web', service: 'dlp.googleapis.com' }),
-    grant('team', { project_id: 'acme-web', role: 'roles/viewer', member: TEAM }),
-    folder('free', { parent: ORG, display_name: 'free one' }),
-  ];
-  cloud.write({ steps });
-  const { plan } = await cloud.plan();
-  expect(Object.fromEntries(plan.steps.map((step) => [step.address, step.change]))).toEqual({
-    web: 'blocked',
-    money: 'blocked',
-    api: 'blocked',
-    team: 'blocked',
-    free: 'create',
-  });
-  cloud.write({ steps: [project('web', { project_id: 'acme-web', parent: ORG, undelete: true }), ...steps.slice(1)] });
-  const back = await cloud.plan();
-  expect(back.plan.summary).toMatchObject({ undelete: 1, blocked: 0 });
-  expectExit(await cloud.apply(back.plan.digest), 0);
-  expect(cloud.projectOf('acme-web')).toMatchObject({ state: 'ACTIVE', billingAccountName: ACCOUNT });
-  expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
-});
-
-it.concurrent('--fail-fast: nothing new starts after a failure', async () => {
-  const cloud = await openCloudInside();
-  cloud.emulator.addFault({
-    method: 'POST',
-    path: '^/v3/folders$',
-    nth: 1,
-    action: { kind: 'respond', status: 400, body: { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'no' } } },
-  });
-  cloud.write({
-    steps: ['aa', 'bb', 'cc'].map((name) => folder(name, { parent: ORG, display_name: `folder ${name}` })),
-  });
-  const { plan } = await cloud.plan();
-  const applied = await cloud.apply(plan.digest, '--fail-fast', '--parallelism', '1');
-  expectExit(applied, 6);
-  expect(applied.report.summary).toMatchObject({ failed: 1, changed: 0 });
-  expect(cloud.writes).toHaveLength(1);
-});
-
-it.concurrent('numbers and booleans as they are written: an id of digits, a value that YAML would change', async () => {
-  const cloud = await openCloudInside();
-  cloud.writeText(
-    'playbook.yaml',
-    `apiVersion: infra/v1
-metadata: { name: scalars }
-defaults: { reconcile: enforce, endpoint: "${cloud.emulator.url}", auth: { type: bearer, token_env: INFRA_TEST_TOKEN } }
-workflow:
-  - step: f
-    tool: { kind: provider, provider: google, action: google.cloudresourcemanager.folders.ensure, input: { parent: "${ORG}", display_name: 0123 } }
-  - step: g
-    tool: { kind: provider, provider: google, action: google.cloudresourcemanager.organizations.iam.ensure_binding, input: { organization: ${ORG_ID}, role: roles/viewer, member: "${TEAM}" } }
-  - step: p
-    tool: { kind: provider, provider: google, action: google.cloudresourcemanager.projects.ensure, input: { project_id: acme-web, parent: "${ORG}", labels: { a: no, b: 1e3, c: true, d: 007 } } }
-`,
-  );
-  const { plan } = await cloud.plan();
-  expect(stepAt(plan, 'f').desired).toMatchObject({ display_name: '0123' });
-  expect(stepAt(plan, 'g').desired).toMatchObject({ resource: ORG });
-  expect(stepAt(plan, 'p').desired).toMatchObject({ labels: { a: 'no', b: '1e3', c: 'true', d: '007' } });
-});
-
-it.concurrent('of two concurrent applies one runs; the other reports the lock holder or has nothing to do', async () => {
-  const cloud = await openCloudInside();
-  cloud.write({ steps: ['aa', 'bb'].map((name) => folder(name, { parent: ORG, display_name: `folder ${name}` })) });
-  const { plan } = await cloud.plan();
-  const argv = ['apply', 'playbook.yaml', '--confirm', plan.digest ?? ''];
-  const ended = await Promise.all([cloud.run(argv), cloud.run(argv)]);
-  expect(ended.map(({ code }) => code)).toContain(0);
-  for (const { code, stderr } of ended)
-    if (code !== 0) expect([code, stderr]).toEqual([5, expect.stringContaining('LOCK_HELD')]);
-  expect(Object.values(cloud.state.folders)).toHaveLength(2);
-});
-
-it.concurrent('a failure as lines of JSON: version, then the diagnostics', async () => {
-  const cloud = await openCloudInside();
-  cloud.write({ steps: [folder('f', { parent: 'organisations/1', display_name: 'aaa' })] });
-  const ended = await cloud.run(['plan', 'playbook.yaml', '--format', 'ndjson']);
-  expect(ended.code).toBe(3);
-  expect(linesOf(ended.stdout).map((line) => JSON.parse(line).type)).toEqual(['version', 'diagnostic']);
-});
-
-it.concurrent('--eventlog and INFRA_EVENTLOG choose the log; --actor sets the actor', async () => {
-  const cloud = await openCloudInside();
-  cloud.write({ steps: [folder('f', { parent: ORG, display_name: 'aaa' })] });
-  const { plan } = await cloud.plan('--eventlog', 'logs/a.jsonl');
-  expectExit(await cloud.apply(plan.digest, '--eventlog', 'logs/a.jsonl', '--actor', 'robot'), 0);
-  const rows = linesOf(cloud.readText('logs/a.jsonl')).map((line) => JSON.parse(line));
-  expect(rows.map((row) => row.actor.user)).toEqual(['robot', 'robot', 'robot']);
-  expect(existsSync(cloud.logFile)).toBe(false);
-  const seen = await cloud.run(['plan', 'playbook.yaml', '--format', 'json'], { INFRA_EVENTLOG: 'logs/a.jsonl' });
-  expect(JSON.parse(seen.stdout).steps[0]).toMatchObject({ change: 'none', record: null });
-  const unseen = await cloud.plan();
-  expect(stepAt(unseen.plan, 'f')).toMatchObject({ change: 'none', record: 'own' });
 });

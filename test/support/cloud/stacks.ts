@@ -111,3 +111,10 @@ export class Stacks {
     }
   }
 }
+
+export async function expectNoWrite(stacks: Stacks, line: string, code = 0): Promise<string> {
+  stacks.cloud.resetRequests();
+  const output = await stacks.confirm(line, code);
+  expect(stacks.cloud.writes).toEqual([]);
+  return output;
+}

@@ -1,48 +1,11 @@
 import { expect, it } from 'vitest';
-import { ACCOUNT, type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../support/cloud/google.ts';
+import { codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../support/cloud/google.ts';
 import { confirmed, documentOf, orphans, owned, verbPlanSchema } from '../../support/cloud/ownership.ts';
-import { enable, folder, grant, link, project } from '../../support/cloud/playbooks.ts';
+import { folder, grant } from '../../support/cloud/playbooks.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
-
-const steps = (protect: boolean | undefined) => {
-  const tool = protect === undefined ? {} : { protect };
-  return [
-    folder('outer', { parent: ORG, display_name: 'outer' }, tool),
-    folder('inner', { parent: '{{ steps.outer.resource.name }}', display_name: 'inner' }, tool),
-    project('web', { project_id: 'acme-web', parent: '{{ steps.inner.resource.name }}' }, tool),
-    link('billing', { project_id: 'acme-web', billing_account: ACCOUNT }),
-    enable('apis', { project_id: 'acme-web', services: ['dns.googleapis.com', 'iam.googleapis.com'] }),
-    grant('team', { project_id: 'acme-web', role: 'roles/browser', member: 'group:team@example.com' }),
-    grant('org', { organization: ORG, role: 'roles/browser', member: 'group:team@example.com' }),
-  ];
-};
-
-async function openProd(protect: boolean | undefined): Promise<Cloud> {
-  const cloud = await openCloudInside();
-  return await cloud.given({ defaults: { stack: 'prod' }, steps: steps(protect) });
-}
+import { openProd, steps } from '../../support/scenes/nested-project.ts';
 
 const unprotected = rewinding(() => openProd(false));
-const protectedByDefault = rewinding(() => openProd(undefined));
-
-it('a protected project is kept and listed with its billing, APIs and grants; the rest is deleted', async () => {
-  const cloud = await protectedByDefault();
-  const { planned, done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
-  expectExit(planned, 0);
-  expectExit(done, 2);
-  expect(done.document.summary).toMatchObject({ deleted: 1, held: 7 });
-  expect(cloud.writes).toEqual([`POST /v3/${ORG}:setIamPolicy`]);
-  expect(cloud.projectOf('acme-web')).toMatchObject({ state: 'ACTIVE' });
-  expect(cloud.enabledServices('acme-web')).toEqual(
-    expect.arrayContaining(['dns.googleapis.com', 'iam.googleapis.com']),
-  );
-  expect(cloud.membersOf('projects/acme-web', 'roles/browser')).toEqual(['group:team@example.com']);
-  expect(stepAt(done.document, 'billing')).toMatchObject({
-    outcome: 'held',
-    held: 'kept with web, which is protected',
-  });
-  expectExit(await cloud.run(['destroy', 'playbook.yaml', '--detailed-exitcode']), 2);
-});
 
 it("deletes unprotected resources in reverse order, records facts for a project's contents, then has nothing to do", async () => {
   const cloud = await unprotected();
@@ -68,38 +31,6 @@ it("deletes unprotected resources in reverse order, records facts for a project'
   const told = [again.planned, again.done].map(({ document }) => JSON.stringify(document)).join();
   expect(told).not.toContain('FORMAT_WARNING');
   expectExit(await orphans(cloud, 'playbook.yaml'), 0);
-});
-
-it('a protected resource keeps only its dependencies', async () => {
-  const cloud = await openCloudInside();
-  cloud.write({
-    defaults: { stack: 'prod' },
-    steps: [
-      folder('outer', { parent: ORG, display_name: 'outer' }, { protect: false }),
-      project('kept', { project_id: 'acme-kept', parent: '{{ steps.outer.resource.name }}' }, { protect: true }),
-      project('goes', { project_id: 'acme-goes', parent: '{{ steps.outer.resource.name }}' }, { protect: false }),
-    ],
-  });
-  await cloud.applied();
-  const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
-  expectExit(done, 2);
-  expect(cloud.projectOf('acme-goes').state).toBe('DELETE_REQUESTED');
-  expect(cloud.projectOf('acme-kept').state).toBe('ACTIVE');
-  expect(stepAt(done.document, 'outer')).toMatchObject({ outcome: 'held' });
-  const human = await cloud.run(['destroy', 'playbook.yaml']);
-  expect(human.stdout).toContain('protected');
-});
-
-it('protection declared without another change is recorded, and outlives its declaration', async () => {
-  const cloud = await unprotected();
-  cloud.write({ defaults: { stack: 'prod' }, steps: steps(true) });
-  const applied = await cloud.converge();
-  expectExit(applied, 0);
-  expect(stepAt(applied.report, 'web')).toMatchObject({ record: 'protect' });
-  cloud.write({ defaults: { stack: 'prod' }, steps: steps(undefined) });
-  const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
-  expectExit(done, 2);
-  expect(cloud.projectOf('acme-web').state).toBe('ACTIVE');
 });
 
 it('keeps found resources unless the caller includes them, and blocks unowned ones', async () => {
@@ -168,43 +99,6 @@ it('says that report steps are held, not that nothing is owned', async () => {
   expect(ended.stdout).not.toContain('the stack owns none');
 });
 
-it('a partial destroy respects protected resources wherever they are declared', async () => {
-  const cloud = await openCloudInside();
-  const all = steps(false).map((step) =>
-    step.step === 'apis'
-      ? enable('apis', { project_id: 'acme-web', services: ['dns.googleapis.com'] }, { protect: true })
-      : step,
-  );
-  cloud.write({ defaults: { stack: 'prod' }, steps: all });
-  await cloud.applied();
-  // The protected service is in no playbook any more, and still keeps its project and the folders around it.
-  cloud.write({ defaults: { stack: 'prod' }, steps: all.filter(({ step }) => step !== 'apis') });
-  const planned = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
-  for (const address of ['web', 'inner', 'outer'])
-    expect(stepAt(planned.document, address).held).toContain(
-      'needed by google:serviceusage:service:acme-web/dns.googleapis.com, which is protected',
-    );
-  expect(stepAt(planned.document, 'team').held).toBe('kept with web');
-});
-
-it("keeps a protected project's contents when the project is in another playbook", async () => {
-  const cloud = await protectedByDefault();
-  const inside = ['billing', 'apis', 'team'];
-  const project = 'google:cloudresourcemanager:project:acme-web';
-  cloud.write({ defaults: { stack: 'prod' }, steps: steps(undefined).filter(({ step }) => inside.includes(step)) });
-  const planned = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
-  expect(planned.document.summary).toMatchObject({ held: 4, delete: 0 });
-  expect(stepAt(planned.document, 'team').held).toBe(`kept with ${project}, which is protected`);
-  // Another stack may destroy its own resources in the project: default protection covers only the owner's.
-  cloud.write({
-    defaults: { stack: 'team' },
-    steps: [enable('own', { project_id: 'acme-web', service: 'run.googleapis.com' })],
-  });
-  await cloud.applied();
-  const theirs = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
-  expect(theirs.document.summary).toMatchObject({ held: 0, delete: 1 });
-});
-
 it('a grant on a referenced folder can be destroyed alone, and counts as gone once the folder is', async () => {
   const cloud = await openCloudInside();
   const playbook = [
@@ -242,41 +136,6 @@ it('a folder owned by number, as NoETL records it, is found and released under b
   expectExit(done, 0);
   expect(done.document.summary).toMatchObject({ deleted: 2 });
   expect((await owned(cloud)).document.owned).toEqual([]);
-});
-
-it('a clean-up that keeps a project for its protected contents also keeps its link, services and grants', async () => {
-  const cloud = await openCloudInside();
-  const all = steps(false).map((step) =>
-    step.step === 'apis'
-      ? enable('apis', { project_id: 'acme-web', services: ['dns.googleapis.com'] }, { protect: true })
-      : step,
-  );
-  const iam = enable('iam', { project_id: 'acme-web', service: 'iam.googleapis.com' });
-  const stays = folder('stays', { parent: ORG, display_name: 'stays' });
-  cloud.write({ defaults: { stack: 'prod' }, steps: [...all, iam, stays] });
-  await cloud.applied();
-  cloud.write({ defaults: { stack: 'prod' }, steps: [stays] });
-  expectExit(await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'removal.yaml']), 2);
-  const { plan } = await cloud.planOf('removal.yaml');
-  expect(plan.steps.map(({ urn }) => urn)).toEqual([`google:iam:binding:${ORG}/roles/browser/group:team@example.com`]);
-  expect(cloud.readText('removal.yaml')).toContain(
-    'billing-link:acme-web: kept with google:cloudresourcemanager:project:acme-web',
-  );
-});
-
-it('a clean-up leaves a project whose protected service is still declared', async () => {
-  const cloud = await openCloudInside();
-  const api = enable('api', { project_id: 'acme-web', service: 'dlp.googleapis.com' }, { protect: true });
-  const kept = folder('free', { parent: ORG, display_name: 'free' }, { protect: false });
-  const web = project('web', { project_id: 'acme-web', parent: ORG }, { protect: false });
-  cloud.write({ defaults: { stack: 'prod' }, steps: [web, api, kept] });
-  await cloud.applied();
-  cloud.write({ defaults: { stack: 'prod' }, steps: [api] });
-  expectExit(await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'removal.yaml']), 2);
-  const removal = cloud.readText('removal.yaml');
-  expect(removal).toContain('google.cloudresourcemanager.folders.delete');
-  expect(removal).not.toContain('projects.delete');
-  expect(removal).toContain('needed by google:serviceusage:service:acme-web/dlp.googleapis.com, which is protected');
 });
 
 it('a stale digest shows the differences from the reviewed plan, in JSON and in text, and deletes nothing', async () => {

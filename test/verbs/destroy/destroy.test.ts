@@ -46,39 +46,6 @@ test("deletes the stack's resources, dependants first, and nothing stays owned",
   expect(again.plan.steps.every((step) => step.change === 'none')).toBe(true);
 });
 
-test('keeps found resources unless they are included', async () => {
-  const house = new House();
-  house.cloud.addBox('found');
-  const playbook = playbookOf([box('found'), box('made')]);
-  await house.applied(playbook);
-  const kept = await house.plan(playbook, DESTROY);
-  expect(changesOf(kept)).toEqual({ found: 'held delete', made: 'delete' });
-  const all = await house.plan(playbook, { ...DESTROY, options: { includeFound: true } });
-  expect(changesOf(all)).toEqual({ found: 'delete', made: 'delete' });
-});
-
-test('keeps protected resources and their dependencies, and deletes the rest', async () => {
-  const house = new House();
-  const playbook = playbookOf([
-    box('top'),
-    box('kept', { parent: ref('top', 'resource.id') }, { protect: true }),
-    box('free', { parent: ref('top', 'resource.id') }),
-  ]);
-  await house.applied(playbook);
-  const report = await house.applied(playbook, DESTROY);
-  expect(outcomesOf(report)).toEqual({ top: 'held', kept: 'held', free: 'deleted' });
-  expect(at(report, 'top').held).toContain('needed by kept');
-  expect([...house.cloud.boxes.keys()].sort()).toEqual(['kept', 'top']);
-});
-
-test('keeps the contents of a protected resource', async () => {
-  const house = new House();
-  const playbook = playbookOf([box('top', {}, { protect: true }), grant('g', { box: 'top' })]);
-  await house.applied(playbook);
-  expect(outcomesOf(await house.applied(playbook, DESTROY))).toEqual({ top: 'held', g: 'held' });
-  expect([...house.cloud.grants]).toEqual([grantUrn('top')]);
-});
-
 test('blocks unowned resources and those of another stack', async () => {
   const house = new House();
   house.cloud.addBox('stranger');
@@ -177,36 +144,6 @@ test('resumes after a crash between deleting a container and releasing its conte
   }
 });
 
-test('a resource protected by a fact keeps its container, even if no step declares it', async () => {
-  const house = new House();
-  const inner = grant('g', { box: 'top' }, { protect: true });
-  await house.applied(playbookOf([box('top'), box('free'), inner]));
-  for (const rest of [[], [grant('g', { box: 'top' }, { dryRun: true })]]) {
-    const { plan } = await house.plan(playbookOf([box('top'), box('free'), ...rest]), DESTROY);
-    expect(at(plan, 'top').held).toBe(`needed by ${grantUrn('top')}, which is protected`);
-    expect(at(plan, 'free')).toMatchObject({ change: 'delete', held: null });
-  }
-});
-
-test('keeps the contents of a protected container that no step declares', async () => {
-  const house = new House();
-  await house.applied(playbookOf([box('top', {}, { protect: true }), grant('g', { box: 'top' })]));
-  for (const playbook of [
-    playbookOf([grant('g', { box: 'top' })]),
-    playbookOf([box('top', {}, { dryRun: true }), grant('g', { box: 'top' })]),
-  ]) {
-    const { plan } = await house.plan(playbook, DESTROY);
-    expect(at(plan, 'g').held).toBe(`kept with ${boxUrn('top')}, which is protected`);
-  }
-});
-
-test('keeps a resource whose protection is declared but not yet applied', async () => {
-  const house = new House();
-  await house.applied(playbookOf([box('a', {}, { protect: false })]));
-  const { plan } = await house.plan(playbookOf([box('a', {}, { protect: true })]), DESTROY);
-  expect(at(plan, 'a')).toMatchObject({ change: 'delete', held: 'protected' });
-});
-
 test('a released resource that still exists is read, and is not ours', async () => {
   const house = new House();
   await house.applied(playbookOf([box('a'), box('b')]));
@@ -241,16 +178,4 @@ test('a partial destroy resolves names through the rest of the playbook', async 
   }
   const { plan } = await house.plan(playbook, { ...DESTROY, options: { targets: ['s'] } });
   expect(at(plan, 's')).toMatchObject({ change: 'delete' });
-});
-
-test('a container kept for one resource keeps its other contents, except those with protect: false', async () => {
-  const house = new House();
-  const other = grant('other', { box: 'top', member: 'user:b' });
-  const free = grant('free', { box: 'top', member: 'user:c' }, { protect: false });
-  const playbook = playbookOf([box('top'), grant('g', { box: 'top' }, { protect: true }), other, free]);
-  await house.applied(playbook);
-  const { plan } = await house.plan(playbook, DESTROY);
-  expect(at(plan, 'top').held).toContain('needed by g');
-  expect(at(plan, 'other').held).toBe('kept with top');
-  expect(at(plan, 'free')).toMatchObject({ change: 'delete', held: null });
 });

@@ -1,7 +1,5 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { undeclaredValues } from '../../../src/core/secrets/named-values.ts';
-import type { Json } from '../../../src/core/values/value.ts';
 import { merging } from '../../providers/google/support/merging.ts';
 import { google } from '../../support/cloud/playbooks.ts';
 import { byHand, openShop, SHOP } from '../../support/scenes/watching.ts';
@@ -47,30 +45,4 @@ test('the script of an added element is hidden too', async () => {
   const { leaves } = await merging('cloudbuild.triggers', running(), running(CANARY));
   expect(leaves).toHaveLength(1);
   expect(JSON.stringify(leaves)).not.toContain(CANARY);
-});
-
-const hidden = (live: Json, declared: Json = {}) => undeclaredValues(live, declared, null).map(({ text }) => text);
-
-test.each<Json>([
-  { spec: { containerArgs: [CANARY] } },
-  { buildArgs: { A: CANARY } },
-  { entrypoint: { shell: CANARY } },
-  { job: { command: CANARY } },
-  { args: { login: { as: [CANARY] } } },
-  { apiServerArgs: [{ value: CANARY }] },
-  { terraformVariables: { a: { inputValue: CANARY } } },
-  { variables: [CANARY] },
-  { partnerMetadata: { space: { entries: { a: CANARY } } } },
-  { metadata: { a: { b: CANARY }, labels: { team: 'web' } } },
-])('an undeclared value is hidden at any depth: %j', (live) => {
-  expect(hidden(live)).toEqual([CANARY]);
-  expect(hidden(live, live)).toEqual([]);
-});
-
-test('a plain word in the place of a declared argument is shown', () => {
-  const declared = { args: ['serve', '--port=80', '--mode=a'] };
-  expect(hidden({ args: ['work', '--port=81', '--pw=word', '--debug', 'word'] }, declared)).toEqual([
-    '--pw=word',
-    'word',
-  ]);
 });

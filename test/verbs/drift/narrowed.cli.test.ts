@@ -1,20 +1,7 @@
 import { expect, it } from 'vitest';
-import { type Cloud, codesOf, expectExit, ORG, openCloudInside } from '../../support/cloud/google.ts';
+import { codesOf, expectExit, openCloudInside } from '../../support/cloud/google.ts';
 import { driftDocument, orphans, owned, verdicts } from '../../support/cloud/ownership.ts';
-import { folder } from '../../support/cloud/playbooks.ts';
-
-const urn = (name: string) => `google:cloudresourcemanager:folder:${ORG}/${name}`;
-
-/** A stack owns two folders; the second was then removed from the playbook. */
-async function withOrphan(): Promise<Cloud> {
-  const cloud = await openCloudInside();
-  const [one, two] = ['one', 'two'].map((name) => folder(name, { parent: ORG, display_name: name }));
-  cloud.write({ defaults: { stack: 'prod' }, steps: [one, two].flatMap((step) => step ?? []) });
-  await cloud.applied();
-  cloud.write({ defaults: { stack: 'prod' }, steps: [one].flatMap((step) => step ?? []) });
-  cloud.resetRequests();
-  return cloud;
-}
+import { urn, withOrphan } from '../support/orphaned-folder.ts';
 
 it('drift can target any owned resource, declared or not, and omits excluded ones', async () => {
   const cloud = await withOrphan();
@@ -40,14 +27,6 @@ it('offline nothing is sent: drift checks nothing and says why, orphans goes by 
   expect(cloud.requests).toEqual([]);
 });
 
-it('orphans omits excluded resources', async () => {
-  const cloud = await withOrphan();
-  const left = await orphans(cloud, 'playbook.yaml', '--exclude', urn('two'));
-  expectExit(left, 0);
-  expect(left.document.orphans).toEqual([]);
-  expectExit(await cloud.fail(['orphans', 'playbook.yaml', '--target', urn('three')]), 3);
-});
-
 it('warns when the stack owns nothing, and lists the stacks that do', async () => {
   const cloud = await withOrphan();
   for (const { document } of [
@@ -58,14 +37,6 @@ it('warns when the stack owns nothing, and lists the stacks that do', async () =
     expect(codesOf(document.diagnostics)).toContain('UNKNOWN_STACK');
     expect(document.diagnostics[0]?.detail).toContain('prod');
   }
-});
-
-it("forget --stack refuses another stack's resources", async () => {
-  const cloud = await withOrphan();
-  const refused = await cloud.fail(['forget', urn('two'), '--stack', 'dev']);
-  expectExit(refused, 5);
-  expect(codesOf(refused.failure.diagnostics)).toEqual(['NOT_OURS']);
-  expectExit(await cloud.run(['forget', urn('two'), '--stack', 'prod']), 0);
 });
 
 it('says when a common flag does not apply to the verb', async () => {

@@ -1,0 +1,100 @@
+import { describe, expect, it } from 'vitest';
+import { codesOf, expectExit, stepAt } from '../support/cloud/google.ts';
+import type { RealisticCloud } from '../support/cloud/realistic.ts';
+import { applyAsText, instance, open, service, write } from '../support/scenes/slow-shop.ts';
+
+function failNext(cloud: RealisticCloud, method: string, path: string) {
+  const action = { kind: 'lroErrorAfter', error: { code: 13, message: 'An internal error occurred.' } } as const;
+  cloud.emulator.addFault({ method, path, nth: 1, action });
+}
+
+describe('a failed operation', () => {
+  it('leaves a service that is owned, drifts, and is repaired by the next plan', async () => {
+    const cloud = await open();
+    write(cloud, service());
+    failNext(cloud, 'POST', '/services\\?');
+    expectExit(await cloud.converge(), 7);
+    const failed = { drift: 'modified', why: expect.stringContaining('Ready condition is false') };
+    expect(await cloud.report('drift --stack shop playbook.yaml')).toMatchObject({ code: 2, resources: [failed] });
+    const destroy = await cloud.run(['destroy', 'playbook.yaml', '--format', 'json']);
+    expect(JSON.parse(destroy.stdout).summary.delete).toBe(1);
+
+    const step = stepAt((await cloud.plan()).plan, 'service');
+    expect(step).toMatchObject({
+      change: 'update',
+      would_call: [{ url: expect.stringContaining('forceNewRevision') }],
+    });
+    expect(codesOf(step.diagnostics)).toEqual(['FAILED_STATE', 'REQUEST_OPTION']);
+    await cloud.applied();
+    expect((await cloud.report('drift --stack shop playbook.yaml')).code).toBe(0);
+  });
+
+  it('records the values that Google kept, so that a reverted playbook removes them', async () => {
+    const cloud = await open();
+    const env = [{ name: 'MODE', value: 'live' }];
+    write(cloud, service({ env }));
+    await cloud.applied();
+    write(cloud, service({ env: [...env, { name: 'BREAKS', value: 'it' }] }));
+    failNext(cloud, 'PATCH', '/services/app');
+    expectExit(await cloud.converge(), 7);
+    write(cloud, service({ env }));
+    await cloud.applied();
+    expect(JSON.stringify(cloud.state)).toContain('MODE');
+    expect(JSON.stringify(cloud.emulator.requests.findLast(({ method }) => method === 'PATCH')?.body)).not.toContain(
+      'BREAKS',
+    );
+  });
+
+  it('leaves an instance that blocks its step until it is replaced', async () => {
+    const cloud = await open();
+    const unprotected = (settings = {}) => ({
+      ...instance(settings),
+      tool: { ...(instance(settings)['tool'] as object), protect: false },
+    });
+    write(cloud, instance());
+    failNext(cloud, 'POST', '/instances');
+    expectExit(await cloud.converge(), 7);
+    const planned = await cloud.plan('--detailed-exitcode');
+    expectExit(planned, 2);
+    const why = { code: 'FAILED_STATE', detail: expect.stringContaining('state is FAILED') };
+    expect(stepAt(planned.plan, 'instance')).toMatchObject({ change: 'blocked', diagnostics: [why] });
+    expectExit(await cloud.converge('--replace', 'instance'), 5);
+    write(cloud, unprotected());
+    const recorded = await cloud.converge();
+    expectExit(recorded, 5);
+    expect(stepAt(recorded.report, 'instance')).toMatchObject({ outcome: 'blocked', record: 'protect' });
+
+    write(cloud, unprotected({ tier: 'db-custom-2-7680' }));
+    const edited = await applyAsText(cloud);
+    expect(edited.code).toBe(6);
+    expect(edited.minutes).toBeLessThan(1);
+    await cloud.applied('--replace', 'instance');
+  });
+
+  it('leaves the question of ownership open while the resource is unreadable', async () => {
+    const cloud = await open();
+    write(cloud, service());
+    const { plan } = await cloud.plan();
+    failNext(cloud, 'POST', '/services\\?');
+    const body = { error: { code: 400, message: 'Not now.' } };
+    // The apply reads the service once before its create, and twice after.
+    const action = { kind: 'respond', status: 400, body } as const;
+    cloud.emulator.addFault({ method: 'GET', path: '/services/app$', nth: 2, times: 2, action });
+    expect(stepAt((await cloud.apply(plan.digest)).report, 'service').outcome).toBe('uncertain');
+    await cloud.applied();
+    const destroy = await cloud.run(['destroy', 'playbook.yaml', '--format', 'json']);
+    expect(JSON.parse(destroy.stdout).summary.delete).toBe(1);
+  });
+
+  it('claims nothing where nothing was left', async () => {
+    const cloud = await open();
+    write(cloud, service());
+    cloud.emulator.addFault({
+      method: 'POST',
+      nth: 1,
+      action: { kind: 'lroError', error: { code: 13, message: 'no' } },
+    });
+    expectExit(await cloud.converge(), 6);
+    expect(cloud.rows.filter(({ type }) => type === 'provider.fact')).toEqual([]);
+  });
+});

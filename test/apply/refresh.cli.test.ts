@@ -1,0 +1,19 @@
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { google } from '../support/cloud/playbooks.ts';
+import { PROJECT } from '../support/cloud/resources.ts';
+import { FREE, given, remove } from '../support/scenes/data-stores.ts';
+
+it('deletes a parent whose etag moved during the slow delete of its contents', async () => {
+  const name = `${PROJECT}/datasets/sales`;
+  const cloud = await given(
+    google('sales', 'bigquery.datasets.ensure', { name }, FREE),
+    google('orders', 'bigquery.datasets.tables.ensure', { name: `${name}/tables/orders` }, FREE),
+  );
+  const moved = { kind: 'respond', status: 200, body: { etag: 'moved' } } as const;
+  cloud.emulator.addFault({ method: 'GET', path: 'datasets/sales(\\?|$)', nth: 3, action: moved });
+  cloud.resetRequests();
+  const start = Date.now();
+  const clock = vi.spyOn(Date, 'now').mockImplementation(() => start + 60_000 * cloud.writes.length);
+  onTestFinished(() => clock.mockRestore());
+  expect(await remove(cloud, 'destroy')).toMatchObject({ code: 0, deleted: ['orders', 'sales'] });
+});

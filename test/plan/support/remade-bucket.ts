@@ -1,0 +1,11 @@
+import { openStacks, type Stacks } from '../../support/cloud/stacks.ts';
+
+export const NAME = 'acme-files';
+export const PATH = `/storage/v1/b/${NAME}`;
+
+export async function openStack(stack: string, steps: readonly object[]): Promise<Stacks> {
+  const stacks = await openStacks();
+  stacks.write(steps);
+  await stacks.confirm(`apply --stack ${stack}`);
+  return stacks;
+}
