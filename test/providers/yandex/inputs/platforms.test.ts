@@ -48,6 +48,7 @@ const PER_CORE = [0.25, ...HALVES, 3.75, ...upTo(17)];
 const ALL = [5, 20, 50, 100].flatMap((fraction) =>
   upTo(300).flatMap((cores) => PER_CORE.map((perCore) => ({ fraction, cores, perCore }))),
 );
+
 type Size = (typeof ALL)[number];
 
 describe('what a platform has', () => {
@@ -76,5 +77,13 @@ describe('what a platform has', () => {
     [2, 1000, 'memory_gib'],
   ])('without a platform: %i cores and %i GiB', (cores, memory, key) => {
     expect(genericProblem(cores, memory)?.key ?? null).toBe(key);
+  });
+});
+
+describe('a machine in Kazakhstan', () => {
+  it('has one platform', () => {
+    const machine = { platform: 'standard-v2', fraction: 100, cores: 2, memory: 2, zone: 'kz1-a' };
+    expect(platformProblem(machine)?.key).toBe('platform_id');
+    expect(platformProblem({ ...machine, platform: 'standard-v3' })).toBeNull();
   });
 });

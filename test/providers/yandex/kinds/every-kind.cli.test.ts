@@ -17,6 +17,7 @@ import {
   settled,
   writesOf,
 } from '../../../support/yandex-services/steps.ts';
+import { WATCHED } from '../support/services.ts';
 
 test('the steps of these tests have every kind beyond the basic ones', () => {
   const declared = Object.values(EVERYTHING).map(([kind]) => `yandex.${kind}`);
@@ -117,5 +118,21 @@ test('--prune deletes contents before their parents, and a grant after the clust
   const cloud = await openServices(edited(EVERYTHING, { kms: { deletion_protection: false } }));
   declareServices(cloud, { net: ['vpc.network', { name: 'net', labels: { team: 'shop' } }] });
   await cloud.applied('--prune');
+  expect(census(cloud)).toEqual({ network: 1 });
+});
+
+test('exec makes the services, and orphans deletes those that left the playbook', async () => {
+  const cloud = await openYcWithKnobs();
+  const steps = Object.entries(only(WATCHED, 'net', 'account', 'editor', 'zone', 'web'));
+  declareServices(
+    cloud,
+    Object.fromEntries(steps.map(([name, [kind, input]]) => [name, [kind, input, { dry_run: false }]])),
+  );
+  expectExit(await cloud.run(['exec', 'playbook.yaml']), 0);
+  expect(await changes(cloud)).toEqual({});
+  declareServices(cloud, only(WATCHED, 'net'));
+  await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'clean-up.yaml']);
+  const { digest } = await cloud.json('plan clean-up.yaml');
+  expectExit(await cloud.run(['apply', 'clean-up.yaml', '--confirm', digest]), 0);
   expect(census(cloud)).toEqual({ network: 1 });
 });

@@ -3,6 +3,8 @@ import { expectExit, stepAt } from '../../../support/cloud/google.ts';
 import { openYcCloudInside } from '../../../support/cloud/yandex.ts';
 import { changesOf } from '../../../support/scenes/late-values.ts';
 import { declareWorkflow, ensure, NET, openConverged, SUBNET } from '../../../support/scenes/yandex.ts';
+import { group } from '../support/basic-kinds.ts';
+import { ZONE } from '../support/steps.ts';
 
 const ID = 'steps.net.resource.id';
 const subnet = (input: object) => ensure('sub', 'vpc.subnet', { ...SUBNET, ...input });
@@ -64,4 +66,14 @@ it.concurrent("the plan of an address's update knows the address", async () => {
   const cloud = await openConverged(steps('one'));
   declareWorkflow(cloud, steps('two'));
   expect(changesOf((await cloud.plan()).plan)).toEqual({ ip: 'update', net: 'none' });
+});
+
+it('inputs that hold results of other steps are converged after one apply', async () => {
+  const cloud = await openConverged([
+    NET,
+    ensure('sub', 'vpc.subnet', { ...SUBNET, description: 'in {{ steps.net.resource.id }}' }),
+    ensure('ip', 'vpc.address', { zone_id: ZONE }),
+    group('web', { cidr: '{{ steps.ip.resource.public_addresses[0] }}/32' }, { cidr: '223.0.0.0/8' }),
+  ]);
+  expect(cloud.writes).toHaveLength(4);
 });

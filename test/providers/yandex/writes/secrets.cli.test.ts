@@ -5,6 +5,7 @@ import { expectExit } from '../../../support/cloud/google.ts';
 import { everythingIn, FOLDER, YcCloud } from '../../../support/cloud/yandex.ts';
 import { infraInside } from '../../../support/program/cli-host.ts';
 import {
+  changes,
   declareServices,
   EVERYTHING,
   edited,
@@ -16,6 +17,7 @@ import {
   writesOf,
 } from '../../../support/yandex-services/steps.ts';
 import { runnerInside } from '../../../support/yc-inside.ts';
+import { WITH_KEY } from '../support/services.ts';
 
 const CANARY = 'canary-9f41c07d2b';
 const BY_HAND = 'by-hand-77ac01';
@@ -160,4 +162,19 @@ test('a yc without --password-from-stdin stops the plan', async () => {
     ]),
   });
   expect(writesOf(cloud)).toEqual([]);
+});
+
+test("a user's password refuses a literal, and a version's data takes one, as on Google", async () => {
+  const cloud = await openYcWithKnobs();
+  const password = 'hunter2hunter2';
+  declareServices(cloud, { it: ['postgresql.user', { cluster_id: 'c9q1selbstdapcu2l9s7', name: 'app', password }] });
+  const { code, stdout, stderr } = await cloud.run(['plan', 'playbook.yaml']);
+  expect([code, cloud.commands]).toEqual([3, []]);
+  expect(stderr).toContain('must come from the environment or from a secret version');
+  expect(stdout + stderr).not.toContain(password);
+  declareServices(cloud, {
+    ...only(WITH_KEY, 'secret'),
+    it: ['lockbox.version', { lockbox_dependency: 'secret', key: 'a', data: password }],
+  });
+  expect(await changes(cloud)).toHaveProperty('it', 'create');
 });

@@ -1,6 +1,6 @@
-// Answers of `yc` that no document confirms. guards.cli.test.ts has those that leave a write uncertain.
-import { expect, test } from 'vitest';
-import type { FakeYcFaultAction, FakeYcKnobs } from '../../../../src/emulator/yc/options.ts';
+// Answers of `yc` that no document confirms.
+import { describe, expect, test } from 'vitest';
+import type { FakeYcFaultAction, FakeYcKnobs, ServiceKnobs } from '../../../../src/emulator/yc/options.ts';
 import { expectExit, stepAt } from '../../../support/cloud/google.ts';
 import { copying } from '../../../support/cloud/shared-set-up.ts';
 import { outcomes } from '../../../support/cloud/yandex.ts';
@@ -14,10 +14,12 @@ import {
   only,
   openServices,
   openYcWithKnobs,
+  type Steps,
   settled,
   theOne,
   writesOf,
 } from '../../../support/yandex-services/steps.ts';
+import { APP, RECORDS, ROUTED } from '../support/services.ts';
 
 const CLUSTER = only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg');
 const withCluster = copying(() => openServices(CLUSTER));
@@ -167,4 +169,26 @@ test('the settings of a first deployment that failed count as never applied', as
   expectExit(await cloud.run(['drift', 'playbook.yaml']), 0);
   const { write } = await cloud.json('adopt', 'playbook.yaml', '--write');
   expect(write.files).toEqual([]);
+});
+
+describe('an answer that no document confirms fails closed', () => {
+  const guarded = edited(only(RECORDS, 'net', 'zone'), { zone: { deletion_protection: true } });
+  const bucket: Steps = { files: ['storage.bucket', { name: 'files', labels: { a: 'b' } }] };
+  test.each<[string, ServiceKnobs, Steps, Steps]>([
+    ['web', { lastRecordWins: true }, guarded, { ...RECORDS, ...guarded }],
+    ['app', { deployInherits: true }, APP, edited(APP, { app: { environment: undefined } })],
+    ['zone', { ignoresFalse: true }, guarded, edited(guarded, { zone: { deletion_protection: false } })],
+    ['files', { mergesLabels: true }, bucket, edited(bucket, { files: { labels: undefined } })],
+    ['registry', { upperCaseRegistry: true }, APP, { ...APP, ...only(EVERYTHING, 'registry') }],
+    ['k8s', { grantsAreLate: true }, ROUTED, { ...ROUTED, ...only(EVERYTHING, 'account', 'editor', 'k8s') }],
+  ])('%s with %j', async (step, services, before, after) => {
+    const cloud = await openServices(before, { services });
+    declareServices(cloud, after);
+    expect(outcomes(await cloud.converge())[step]).toBe('uncertain');
+  });
+
+  test('a refused read does not prove a deletion', async () => {
+    const cloud = await openServices(only(EVERYTHING, 'account'), { services: { missing: 'denied' } });
+    expectExit(await destroy(cloud), 7);
+  });
 });

@@ -1,0 +1,48 @@
+import { describe, expect, test } from 'vitest';
+import { copying } from '../../../support/cloud/shared-set-up.ts';
+import {
+  changes,
+  declareServices,
+  EVERYTHING,
+  edited,
+  only,
+  openServices,
+  type Steps,
+  settled,
+  theOne,
+} from '../../../support/yandex-services/steps.ts';
+import { adopt, undeclared } from '../support/reports.ts';
+
+describe("a database user's permissions", () => {
+  const database = (name: string) =>
+    ['postgresql.database', { cluster_dependency: 'pg', name, owner: 'app' }, { protect: false }] as const;
+  const steps: Steps = {
+    ...only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg', 'analyst'),
+    owner: ['postgresql.user', { cluster_dependency: 'pg', name: 'app', permissions: [] }],
+    db: database('shop'),
+    other: database('salaries'),
+  };
+  const standing = copying(() => openServices(steps, { operationPolls: 0 }));
+
+  test('drift shows one that the step does not declare, until the step does', async () => {
+    const cloud = await standing();
+    expect(await undeclared(cloud)).toEqual([]);
+    const { id } = theOne(cloud, 'managed-postgresql cluster');
+    await cloud.yc(
+      ...`managed-postgresql user update analyst --cluster-id ${id} --permissions shop,salaries`.split(' '),
+    );
+    expect(await undeclared(cloud)).toMatchObject([{ path: 'undeclared_permissions', actual: ['salaries'] }]);
+    await adopt(cloud);
+    expect(await undeclared(cloud)).toEqual([]);
+    declareServices(cloud, edited(steps, { analyst: { permissions: ['shop', 'salaries'] } }));
+    await settled(cloud);
+    expect(await undeclared(cloud)).toEqual([]);
+  });
+
+  test('the run that replaces a database gives them again', async () => {
+    const cloud = await standing();
+    expect(await changes(cloud, '--replace', 'db')).toEqual({ db: 'replace', analyst: 'update' });
+    expect((await cloud.plan('--replace', 'db', '--target', 'db')).stdout).toContain('database shop: analyst.');
+    await settled(cloud, '--replace', 'db');
+  });
+});
