@@ -1,145 +1,26 @@
 import { describe, expect, it } from 'vitest';
-import { type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../../../../support/cloud/google.ts';
+import { expectExit, openCloudInside } from '../../../../support/cloud/google.ts';
 import { google } from '../../../../support/cloud/playbooks.ts';
-import { openRealisticCloud } from '../../../../support/cloud/realistic.ts';
 import { applySteps, PROJECT } from '../../../../support/cloud/resources.ts';
 import { rewinding } from '../../../../support/cloud/shared-set-up.ts';
 import { openWorkload } from '../../../../support/cloud/workloads.ts';
+import {
+  ALLOWED,
+  boot,
+  disk,
+  LARGER,
+  MACHINE,
+  NETWORK,
+  nics,
+  open,
+  read,
+  refuseOnce,
+  URL,
+  ZONE,
+} from '../../support/machine.ts';
 
-const ZONE = 'zones/europe-west1-b';
-const URL = `/compute/v1/${PROJECT}/${ZONE}/instances/app`;
-const boot = (image = 'app-1', diskSizeGb = 20) => ({
-  boot: true,
-  initializeParams: { sourceImage: `projects/debian-cloud/global/images/${image}`, diskSizeGb },
-});
-const disk = (id: string, more = {}) => ({ source: `${ZONE}/disks/${id}`, ...more });
-const nics = (more = {}) => ({ networkInterfaces: [{ network: 'global/networks/shared', ...more }] });
-const MACHINE = { machineType: `${ZONE}/machineTypes/e2-small`, disks: [boot()], ...nics() };
-const LARGER = { machineType: `${ZONE}/machineTypes/e2-standard-4` };
-const ALLOWED = { allow_restart: true };
-const NETWORK = google('net', 'compute.networks.ensure', { name: `${PROJECT}/global/networks/shared` });
-const DISKS = ['a', 'b'].map((id) => google(id, 'compute.disks.ensure', { name: `${PROJECT}/${ZONE}/disks/${id}` }));
-
-const open = (fields = {}) =>
-  openWorkload('compute.instances', `${ZONE}/instances/app`, { ...MACHINE, ...fields }, [NETWORK, ...DISKS]);
 const plain = rewinding(() => open());
 const withAddress = rewinding(() => open(nics({ accessConfigs: [{}] })));
-const read = (cloud: Cloud) => cloud.outOfBand('GET', URL);
-
-function refuseOnce({ emulator }: Cloud, method: string): void {
-  const body = { error: { code: 400, message: 'No capacity.' } };
-  emulator.addFault({ path: `${URL}/${method}`, nth: 1, action: { kind: 'respond', status: 400, body } });
-}
-
-describe('a change that needs a stopped machine', () => {
-  it.each([
-    ['setMachineType', LARGER],
-    ['setServiceAccount', { serviceAccounts: [{ email: 'app@acme.example', scopes: ['a'] }] }],
-    ['updateShieldedInstanceConfig', { shieldedInstanceConfig: { enableSecureBoot: true } }],
-    ['setScheduling', { scheduling: { minNodeCpus: 2 } }],
-    ['PUT', { advancedMachineFeatures: { threadsPerCore: 1 } }],
-  ])('goes by %s, and only with allow_restart', async (call, edit) => {
-    const machine = await plain();
-    const { change, diagnostics } = await machine.plan(edit);
-    expect([change, diagnostics[0]?.hint]).toEqual(['blocked', expect.stringContaining('allow_restart: true')]);
-    expect((await machine.apply(edit, ALLOWED)).calls).toEqual(['stop', call, 'start']);
-  });
-
-  it("needs a word on a local SSD's data", async () => {
-    const machine = await open({ disks: [boot(), { type: 'SCRATCH' }] });
-    const { change, diagnostics } = await machine.plan(LARGER, ALLOWED);
-    expect([change, diagnostics[0]?.hint]).toEqual(['blocked', expect.stringContaining('discardLocalSsd')]);
-    const { queries } = await machine.apply(LARGER, { ...ALLOWED, options: { discardLocalSsd: false } });
-    expect(queries[0]).toMatchObject({ discardLocalSsd: ['false'] });
-  });
-
-  it('stops no machine that only the keys of its disks can start', async () => {
-    const { cloud, plan } = await open({ disks: [boot(), disk('a')] });
-    const live = (await read(cloud)) as { disks: object[] };
-    const disks = live.disks.map((one) => ({ ...one, diskEncryptionKey: { sha256: 'aGFzaA==' } }));
-    await cloud.outOfBand('PUT', URL, { ...live, disks });
-    const { change, diagnostics } = await plan(LARGER, ALLOWED);
-    expect([change, diagnostics[0]?.detail]).toEqual(['blocked', expect.stringContaining('customer-supplied key')]);
-  });
-
-  it('leaves a stopped machine stopped', async () => {
-    const machine = await plain();
-    await machine.cloud.outOfBand('POST', `${URL}/stop`);
-    expect((await machine.plan(LARGER)).change).toBe('update');
-    expect((await machine.apply(LARGER, ALLOWED)).calls).toEqual(['setMachineType']);
-  });
-
-  it('starts the machine although Google refuses the change', async () => {
-    const { cloud, plan } = await plain();
-    refuseOnce(cloud, 'setMachineType');
-    const { digest, diagnostics } = await plan(LARGER, ALLOWED);
-    expect(diagnostics.map(({ code }) => code)).toContain('RESTARTS');
-    const applied = await cloud.apply(digest);
-    expect(applied.report.summary.failed).toBe(1);
-    expect(await read(cloud)).toMatchObject({ status: 'RUNNING', machineType: expect.stringMatching(/small$/) });
-  });
-
-  it.each<[string, (cloud: Cloud) => void]>([
-    ['a refused start', (cloud) => refuseOnce(cloud, 'start')],
-    [
-      'an unanswered stop',
-      ({ emulator }) => emulator.addFault({ path: `${URL}/stop`, nth: 1, action: { kind: 'resetAfter' } }),
-    ],
-  ])('reports %s, and the same digest finishes the restart', async (_, fail) => {
-    const { cloud, plan } = await plain();
-    const { digest } = await plan(LARGER, ALLOWED);
-    fail(cloud);
-    expect((await cloud.apply(digest)).stdout).toContain('may still be stopped');
-    expect((await plan(LARGER, ALLOWED)).diagnostics.map(({ code }) => code)).toContain('MACHINE_STOPPED');
-    expectExit(await cloud.apply(digest), 0);
-    expect(await read(cloud)).toMatchObject({ status: 'RUNNING', machineType: expect.stringMatching(/standard-4$/) });
-    await cloud.outOfBand('POST', `${URL}/stop`);
-    expect((await plan(LARGER, ALLOWED)).change).toBe('none');
-  });
-
-  it('can go back to the old type if the new one does not start', async () => {
-    const { cloud, plan, apply } = await plain();
-    refuseOnce(cloud, 'start');
-    await cloud.apply((await plan(LARGER, ALLOWED)).digest);
-    expect((await apply({})).calls).toEqual(['setMachineType', 'start']);
-  });
-});
-
-describe('a machine that somebody is stopping', () => {
-  const RESIZED = { machineType: expect.stringMatching(/standard-4$/) };
-
-  async function stopping() {
-    const projects = [{ projectId: 'acme-logs', parent: ORG, services: ['compute.googleapis.com'] }];
-    const cloud = await openRealisticCloud({ seed: { projects } });
-    const convergeSteps = (edit: object, tool = {}) => {
-      const input = { name: `${PROJECT}/${ZONE}/instances/app`, ...MACHINE, ...edit };
-      cloud.write({ steps: [NETWORK, google('app', 'compute.instances.ensure', input, tool)] });
-      return cloud.converge();
-    };
-    expectExit(await convergeSteps({}), 0);
-    await cloud.outOfBand('POST', `${URL}/stop`);
-    expect(await read(cloud)).toMatchObject({ status: 'STOPPING' });
-    await expect(cloud.outOfBand('POST', `${URL}/setMachineType`, LARGER)).rejects.toThrow('not ready');
-    return { cloud, convergeSteps };
-  }
-
-  it.each([ALLOWED, {}])('is changed once it has stopped, and stays stopped with %j', async (tool) => {
-    const { cloud, convergeSteps } = await stopping();
-    const metadata = { items: [{ key: 'startup-script', value: 'serve' }] };
-    const applied = await convergeSteps({ ...LARGER, metadata }, tool);
-    expectExit(applied, 0);
-    expect(await read(cloud)).toMatchObject({ status: 'TERMINATED', ...RESIZED });
-    expect(stepAt(applied.report, 'app').diagnostics.map(({ code }) => code)).not.toContain('NOT_IN_EFFECT');
-  });
-
-  it('makes a plan of its status stale, and the next plan starts it', async () => {
-    const { cloud, convergeSteps } = await stopping();
-    const edit = { ...LARGER, status: 'RUNNING' };
-    expectExit(await convergeSteps(edit), 5);
-    expectExit(await convergeSteps(edit), 0);
-    expect(await read(cloud)).toMatchObject({ status: 'RUNNING', ...RESIZED });
-  });
-});
 
 describe('a declared status', () => {
   it('is reached from each other one', async () => {
