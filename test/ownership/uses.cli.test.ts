@@ -1,28 +1,19 @@
 // The cases of the two rules that need more than the one resource and one user of a small world.
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { googleCatalogue } from '../../src/providers/google/catalogue.ts';
-import { type Cloud, expectExit, stepAt } from '../support/cloud/google.ts';
-import { google, grant, type Step } from '../support/cloud/playbooks.ts';
+import { expectExit, stepAt } from '../support/cloud/google.ts';
+import { google, grant } from '../support/cloud/playbooks.ts';
 import { applySteps, destroyAll, openProject, PROJECT } from '../support/cloud/resources.ts';
-
-const topic = (id: string, tool = {}) => google(id, 'pubsub.topics.ensure', { name: `${PROJECT}/topics/${id}` }, tool);
-const topicUrn = (id: string) => `google:pubsub:topics:${PROJECT}/topics/${id}`;
-const serviceName = (id: string) => `${PROJECT}/locations/europe-west1/services/${id}`;
-const emailOf = (id: string) => `${id}@acme-logs.iam.gserviceaccount.com`;
-const account = (id: string) => google(id, 'iam.serviceAccounts.ensure', { project: 'acme-logs', account_id: id });
-
-function service(id: string, peer: string, tool = {}, more = {}): Step {
-  const containers = [{ image: 'shop/app', args: [`--peer=${peer}`] }];
-  return google(id, 'run.services.ensure', { name: serviceName(id), template: { containers, ...more } }, tool);
-}
-
-function declareAfresh(cloud: Cloud, steps: readonly Step[], stack = 'prod'): void {
-  cloud.write({ steps, defaults: { stack, poll: { interval_ms: 1 } } });
-  cloud.resetRequests();
-}
-
-const deletes = (cloud: Cloud) =>
-  cloud.writes.filter((one) => one.startsWith('DELETE')).map((one) => /([\w-]+)(\?.*)?$/.exec(one)?.[1]);
+import {
+  account,
+  declareAfresh,
+  deletes,
+  emailOf,
+  service,
+  serviceName,
+  topic,
+  topicUrn,
+} from '../support/scenes/users-of-topics.ts';
 
 it('builds the graph only for a plan that removes something, and then once', async () => {
   const cloud = await openProject();
@@ -37,40 +28,6 @@ it('builds the graph only for a plan that removes something, and then once', asy
   expect([indexed.mock.calls, named.mock.calls]).toEqual([[], []]);
   await cloud.plan('--prune');
   expect(indexed).toHaveBeenCalledTimes(1);
-});
-
-it('holds all removals in the plan while a step is blocked, until that step only reports', async () => {
-  const cloud = await openProject();
-  await applySteps(cloud, [topic('old'), topic('older'), topic('broken')]);
-  const drop = google('drop', 'pubsub.topics.delete', { name: `${PROJECT}/topics/older` });
-  cloud.deny('/topics/broken');
-  declareAfresh(cloud, [topic('broken'), drop]);
-  const { report } = await cloud.converge('--prune');
-  for (const address of [topicUrn('old'), 'drop'])
-    expect(stepAt(report, address)).toMatchObject({
-      outcome: 'held',
-      held: 'broken is blocked',
-      diagnostics: [{ hint: expect.stringMatching(`--target ${address}.*reconcile: report`) }],
-    });
-  expect(cloud.writes).toEqual([]);
-
-  declareAfresh(cloud, [topic('broken', { reconcile: 'report' }), drop]);
-  await cloud.converge('--prune');
-  expect(deletes(cloud)).toEqual(['older', 'old']);
-});
-
-it('sends a delete first only if the step that depends on it writes', async () => {
-  const cloud = await openProject();
-  await applySteps(cloud, [topic('first'), topic('last'), topic('same')]);
-  const drop = (id: string) => google(id, 'pubsub.topics.delete', { name: `${PROJECT}/topics/${id}` });
-  declareAfresh(cloud, [
-    drop('first'),
-    drop('last'),
-    { ...topic('new'), depends_on: ['first'] },
-    { ...topic('same'), depends_on: ['last'] },
-  ]);
-  await cloud.applied();
-  expect(cloud.writes.map((one) => one.split('/').at(-1))).toEqual(['first', 'new', 'last']);
 });
 
 it('deletes resources that mention each other, and then what they use', async () => {
@@ -120,56 +77,6 @@ it.each([[{}], [{ authoritative: 'roles' }]])(
     expect(cloud.membersOf(PROJECT, 'roles/viewer')).toHaveLength(2);
   },
 );
-
-it('only warns of a preview that merely mentions a pruned resource', async () => {
-  const cloud = await openProject();
-  cloud.writeText('infra.yaml', 'stacks: { prod: {}, "pr-*": { ephemeral: true } }\n');
-  await applySteps(cloud, [topic('old'), account('web-old'), topic('stays')]);
-  cloud.write({
-    steps: [service('web', `${PROJECT}/topics/old`, {}, { serviceAccount: emailOf('web-old') })],
-    defaults: { stack: 'pr-1' },
-  });
-  await cloud.applied('--stack', 'pr-1');
-  declareAfresh(cloud, [topic('stays')]);
-  const { plan } = await cloud.plan('--prune');
-  expect(stepAt(plan, topicUrn('old'))).toMatchObject({
-    held: null,
-    diagnostics: [
-      { code: 'CONTENTS_GO' },
-      { code: 'IN_USE', detail: expect.stringContaining('services/web (stack pr-1)') },
-    ],
-  });
-  expect(plan.steps.filter(({ held }) => held !== null).map(({ urn }) => urn)).toEqual([
-    expect.stringContaining('web-old'),
-  ]);
-});
-
-it('names the bucket whose key is changed and pruned in one plan, or in two', async () => {
-  const cloud = await openProject();
-  const RING = `${PROJECT}/locations/europe/keyRings/main`;
-  const key = (id: string) =>
-    google(
-      id,
-      'cloudkms.keyRings.cryptoKeys.ensure',
-      { name: `${RING}/cryptoKeys/${id}`, purpose: 'ENCRYPT_DECRYPT' },
-      { protect: false },
-    );
-  const withKey = (id: string) => [
-    google('ring', 'cloudkms.keyRings.ensure', { name: RING }),
-    key(id),
-    google('files', 'storage.buckets.ensure', {
-      project: 'acme-logs',
-      name: 'acme-files',
-      location: 'EU',
-      encryption: { defaultKmsKeyName: `${RING}/cryptoKeys/${id}` },
-    }),
-  ];
-  await applySteps(cloud, withKey('old'));
-  declareAfresh(cloud, withKey('new'));
-  expect((await cloud.plan('--prune')).stdout).toContain('their older data may still be: files (');
-  await cloud.applied();
-  expect((await cloud.plan('--prune')).stdout).toContain('their older data may still be: files (');
-});
 
 it('keeps what the live value of a left-out step names, if the run has read it', async () => {
   const cloud = await openProject();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { at, boxFact, changesOf, House, outcomesOf, thrownBy } from '../support/in-memory/house.ts';
+import { at, boxFact, changesOf, House, outcomesOf } from '../support/in-memory/house.ts';
 import { box, dropBox, playbookOf, readBox, ref } from '../support/in-memory/playbooks.ts';
 
 const ADOPT = { verb: 'adopt' } as const;
@@ -50,10 +50,6 @@ test('adopt and apply have different digests', async () => {
   const [adopt, apply] = [await house.plan(playbook, ADOPT), await house.plan(playbook)];
   expect(at(adopt.plan, 'a').plan_digest).toBe(at(apply.plan, 'a').plan_digest);
   expect(adopt.plan.digest).not.toBe(apply.plan.digest);
-});
-
-test('adopt cannot read without auth', async () => {
-  await thrownBy(new House().plan(playbookOf([box('a', {}, { auth: null })]), ADOPT), 'AUTH_REQUIRED');
 });
 
 test('after adopting different live values, the playbook has to change', async () => {

@@ -1,3 +1,4 @@
+// A claim is on one incarnation of a resource, also if the resource holds no data or was only found.
 import { describe, expect, test } from 'vitest';
 import { openStacks, topic } from '../../support/cloud/stacks.ts';
 import { deletesOf, make, makeAgain, openWeb, web } from '../support/remade-service.ts';

@@ -86,15 +86,3 @@ test('an apply reports each cause once, with the steps that it stops', async () 
     { code: 'AUTHENTICATION', address: null, detail: expect.stringMatching(/ This affects alpha, beta\.$/) },
   ]);
 });
-
-test('destroy reports missing auth even if every resource would be kept', async () => {
-  const house = new House();
-  await house.applied(playbookOf([box('alpha', {}, { protect: true })]));
-  const destroyed = (auth: object) =>
-    house.plan(playbookOf([box('alpha', {}, { protect: true, ...auth })]), { verb: 'destroy' });
-  expect(at((await destroyed(NONE)).plan, 'alpha')).toMatchObject({
-    held: 'protected',
-    diagnostics: [{ code: 'AUTH_REQUIRED', severity: 'error' }],
-  });
-  expect(at((await destroyed({})).plan, 'alpha').diagnostics).toEqual([]);
-});

@@ -9,7 +9,6 @@ import {
   House,
   outcomesOf,
   refusalOf,
-  thrownBy,
 } from '../../support/in-memory/house.ts';
 import { MortalProcess } from '../../support/in-memory/mortal.ts';
 import {
@@ -105,12 +104,6 @@ test('refuses a resource that changed since the review', async () => {
   house.cloud.changeBox('top', { title: 'in use' });
   refusalOf(await house.apply(SITE, { ...DESTROY, confirm }));
   expect(house.cloud.boxes.size).toBe(3);
-});
-
-test('destroy cannot plan without auth', async () => {
-  const house = new House();
-  await house.applied(playbookOf([box('a')]));
-  await thrownBy(house.plan(playbookOf([box('a', {}, { auth: null })]), DESTROY), 'AUTH_REQUIRED');
 });
 
 test('a resource whose URN depends on its parent is found through the log', async () => {

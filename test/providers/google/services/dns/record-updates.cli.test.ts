@@ -1,3 +1,4 @@
+// The update of a record set does not clear a field by a mask or by null.
 import { expect, test } from 'vitest';
 import { memberOf, objectOf } from '../../../../../src/core/values/value.ts';
 import type { Cloud } from '../../../../support/cloud/google.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { type Cloud, codesOf, expectExit, ORG, stepAt } from '../../support/cloud/google.ts';
-import { confirmed, driftDocument, owned } from '../../support/cloud/ownership.ts';
-import { google, grant, project } from '../../support/cloud/playbooks.ts';
-import { openProject, PROJECT } from '../../support/cloud/resources.ts';
-import { rewinding } from '../../support/cloud/shared-set-up.ts';
-import { ANN, access, BO, BROWSER, byHand, live, OWNER, one, removal } from '../../support/scenes/authority.ts';
+import { type Cloud, codesOf, expectExit, ORG, stepAt } from '../support/cloud/google.ts';
+import { confirmed, driftDocument, owned } from '../support/cloud/ownership.ts';
+import { google, grant, project } from '../support/cloud/playbooks.ts';
+import { openProject, PROJECT } from '../support/cloud/resources.ts';
+import { rewinding } from '../support/cloud/shared-set-up.ts';
+import { ANN, access, BO, BROWSER, byHand, live, OWNER, one, removal } from '../support/scenes/authority.ts';
 
 const emptyProject = rewinding(() => openProject());
 
