@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../src/core/diagnostics.ts';
 import type { ActionCatalogue } from '../../src/core/steps/catalogue.ts';
 import type { ActionSpec } from '../../src/core/steps/resource.ts';
-import type { Step } from '../../src/core/steps/step.ts';
+import type { GuardSpec, Step } from '../../src/core/steps/step.ts';
 import type { ValueObject } from '../../src/core/values/value.ts';
 import type { LoadResult } from '../../src/playbook/load.ts';
 import { SERVICE_LISTS } from '../../src/providers/google/services/serviceusage/service.ts';
@@ -111,3 +111,23 @@ export async function error(text: string, changes: Partial<LoadRequest> = {}): P
   if (all.length !== 1 || all[0] === undefined) throw new Error(`not one error but:\n${all.join('\n')}`);
   return all[0];
 }
+
+export async function firstStep(text: string): Promise<Step> {
+  const [first] = await steps(text);
+  if (first === undefined) throw new Error('no step');
+  return first;
+}
+
+export function withDefaults(defaults: string, step = projectStep('{ project_id: p }')): string {
+  return playbook(step, '{ x: 1 }', `defaults: ${defaults}\n`);
+}
+
+export const ENSURE = 'action: google.cloudresourcemanager.projects.ensure';
+
+export const NO_GUARD: GuardSpec = {
+  requireOrg: null,
+  requireOrgDisplayName: null,
+  requireBillingAccount: null,
+  requireCloudId: null,
+  requireFolder: null,
+};

@@ -14,6 +14,7 @@ export const FOLDER = 'b1gexamplefolder0001';
 export const OTHER_FOLDER = 'b1gexamplefolder0002';
 export const FORBIDDEN_FOLDER = 'b1gforbidden00000001';
 export const IMAGE = 'fd8example0000000000';
+export const ZONE = 'ru-central1-a';
 
 export const SEED: FakeYcSeed = {
   folders: [

@@ -95,3 +95,14 @@ test('an interrupted rotation of a static key is described as such', async () =>
   expect(drift.stdout).not.toMatch(/is_stored|lockbox_id/);
   expect((await cloud.plan('--target', 'account')).stdout).toContain('which this run does not select');
 });
+
+test('a static key whose secret was lost is deleted, and another takes its place', async () => {
+  const cloud = await openYcWithKnobs();
+  declareServices(cloud, only(EVERYTHING, 'account', 'kms', 'secret', 'key'));
+  cloud.fake.addFaults({ match: 'iam access-key create', nth: 1, action: { kind: 'exit', when: 'after' } });
+  expectExit(await cloud.converge(), 7);
+  await settled(cloud);
+  const [key, ...more] = theOne(cloud, 'iam service-account').parts['keys'] ?? [];
+  expect(more).toEqual([]);
+  expect(JSON.stringify(theOne(cloud, 'lockbox secret').parts['versions'])).toContain(key?.['key_id']);
+});

@@ -1,13 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { ServiceKnobs } from '../../../../src/emulator/yc/options.ts';
-import type { Operation } from '../../../../src/emulator/yc/world/state.ts';
 import { expectExit } from '../../../support/cloud/google.ts';
-import { copying } from '../../../support/cloud/shared-set-up.ts';
-import { outcomes, type YcCloud } from '../../../support/cloud/yandex.ts';
+import { outcomes } from '../../../support/cloud/yandex.ts';
 import {
   CLOUD_ID,
   census,
-  changes,
   declareServices,
   destroy,
   EVERYTHING,
@@ -16,15 +12,13 @@ import {
   only,
   openServices,
   openYcWithKnobs,
-  SUBNET,
   settled,
-  theOne,
   writesOf,
 } from '../../../support/yandex-services/steps.ts';
+import { WITH_CLUSTER } from '../support/services.ts';
 
-const CLUSTER = { ...only(EVERYTHING, 'net', 'pg'), sub: ['vpc.subnet', SUBNET] } as const;
 const DATABASE = {
-  ...CLUSTER,
+  ...WITH_CLUSTER,
   ...only(EVERYTHING, 'db'),
   owner: ['postgresql.user', { cluster_dependency: 'pg', name: 'app' }],
 } as const;
@@ -57,85 +51,6 @@ describe('a long operation', () => {
     await cloud.applied('--prune');
     expect(cloud.fake.commands().filter(({ exitCode }) => exitCode !== 0)).toEqual([]);
   });
-});
-
-describe('a user whose create lost its answer', () => {
-  const BEFORE = { ...CLUSTER, ...only(EVERYTHING, 'kms', 'secret', 'password') };
-  const CREATE = 'managed-postgresql user create';
-  const prepared = copying(() => openServices(BEFORE));
-
-  async function lost(when: 'before' | 'after', services: ServiceKnobs = {}, operationPolls = 0): Promise<YcCloud> {
-    const cloud = await prepared();
-    declareServices(cloud, { ...BEFORE, ...only(EVERYTHING, 'owner') });
-    cloud.fake.setKnobs({ services, operationPolls });
-    cloud.fake.addFaults({ match: CREATE, action: { kind: 'exit', when } });
-    expectExit(await cloud.converge(), 7);
-    cloud.fake.clearFaults();
-    cloud.fake.clearCommands();
-    return cloud;
-  }
-
-  /** Without the one that comes with the cluster. */
-  const users = (cloud: YcCloud) => (census(cloud)['managed-postgresql cluster: user'] ?? 0) - 1;
-  const rollBack = (cloud: YcCloud) => cloud.recover('--credential', 'sandbox', '--rollback');
-  const inAnHour = () => new Date(Date.now() + 3_600_000).toISOString();
-
-  test.each(['text', 'object'] as const)('is proven by its operation and whoami as %s', async (whoami) => {
-    const cloud = await lost('after', { whoami });
-    expect((await rollBack(cloud)).document.rolled_back).toMatchObject([{ address: 'owner' }]);
-    expect(users(cloud)).toBe(0);
-  });
-
-  test('is awaited while its operation runs', async () => {
-    const cloud = await lost('after', {}, 12);
-    expect((await cloud.recover('--credential', 'sandbox')).document.unresolved[0]?.hint).toContain('still running');
-    await settled(cloud);
-    expect(writesOf(cloud)).toEqual([]);
-  });
-
-  test('is deleted by a destroy that follows at once', async () => {
-    const cloud = await lost('after');
-    await destroy(cloud);
-    expect(writesOf(cloud)).toContain('managed-postgresql user delete app');
-  });
-
-  test.each<[string, ServiceKnobs, Partial<Operation>]>([
-    ['another account has created it', {}, { createdBy: 'ajesomebodyelse00001' }],
-    ['it was created an hour later', {}, { createdAt: inAnHour() }],
-    ['the list lacks its operation', { omitsPartOperations: true }, {}],
-    ['yc has no whoami', { unknownCommand: 'iam whoami' }, {}],
-    ['the operations cannot be listed', { unknownCommand: 'managed-postgresql cluster list-operations' }, {}],
-  ])('counts as found, and gets its password, if %s', async (_, services, differences) => {
-    const cloud = await lost('after', services);
-    cloud.fake.change(({ operations }) => {
-      for (const one of Object.values(operations)) if (one.description === CREATE) Object.assign(one, differences);
-    });
-    expect((await rollBack(cloud)).document.rolled_back).toEqual([]);
-    expect(cloud.rows.at(-1)).toMatchObject({ provider_fact: { resource_type: 'postgresql_user', origin: 'found' } });
-    await cloud.applied();
-    expect(writesOf(cloud)).toEqual(['managed-postgresql user update app']);
-  });
-
-  test('is not created again on its absence alone', async () => {
-    const cloud = await lost('before', { unknownCommand: 'managed-postgresql cluster list-operations' });
-    expect(await changes(cloud)).toEqual({ owner: 'blocked' });
-    cloud.fake.setKnobs({ services: {} });
-    // Only an operation on another user shows that the cluster lists them.
-    expect(await changes(cloud)).toEqual({ owner: 'blocked' });
-    await cloud.yc(...'managed-postgresql user create other --cluster-name pg --generate-password'.split(' '));
-    expect(await changes(cloud)).toEqual({ owner: 'create' });
-  });
-});
-
-test('a static key whose secret was lost is deleted, and another takes its place', async () => {
-  const cloud = await openYcWithKnobs();
-  declareServices(cloud, only(EVERYTHING, 'account', 'kms', 'secret', 'key'));
-  cloud.fake.addFaults({ match: 'iam access-key create', nth: 1, action: { kind: 'exit', when: 'after' } });
-  expectExit(await cloud.converge(), 7);
-  await settled(cloud);
-  const [key, ...more] = theOne(cloud, 'iam service-account').parts['keys'] ?? [];
-  expect(more).toEqual([]);
-  expect(JSON.stringify(theOne(cloud, 'lockbox secret').parts['versions'])).toContain(key?.['key_id']);
 });
 
 test.each(['before', 'after'] as const)(
@@ -171,7 +86,7 @@ test('a grant that appears after the destroy that followed its lost create is de
 });
 
 test('a cluster that outlives the successful operation of its delete stays owned, and the next destroy deletes it', async () => {
-  const cloud = await openServices(CLUSTER);
+  const cloud = await openServices(WITH_CLUSTER);
   const hollow = intercepted(cloud, (run) => async (command, ...rest) => {
     const { services } = cloud.fake.state();
     const result = await run(command, ...rest);

@@ -1,9 +1,9 @@
 // A write loses its answer, and neither a read nor the list of operations shows what became of it.
 import { describe, expect, test } from 'vitest';
-import type { FakeYcFaultTime, ServiceKnobs } from '../../../../src/emulator/yc/options.ts';
-import { expectExit } from '../../../support/cloud/google.ts';
-import { copying } from '../../../support/cloud/shared-set-up.ts';
-import type { YcCloud } from '../../../support/cloud/yandex.ts';
+import type { FakeYcFaultTime, ServiceKnobs } from '../../../src/emulator/yc/options.ts';
+import { expectExit } from '../../support/cloud/google.ts';
+import { copying } from '../../support/cloud/shared-set-up.ts';
+import type { YcCloud } from '../../support/cloud/yandex.ts';
 import {
   census,
   changes,
@@ -18,7 +18,7 @@ import {
   settled,
   theOne,
   writesOf,
-} from '../../../support/yandex-services/steps.ts';
+} from '../../support/yandex-services/steps.ts';
 
 const BINDING = { role: 'viewer', subject: 'userAccount:ajeann00000000000001' };
 const SECRET: Steps = { secret: ['lockbox.secret', { name: 'app' }, { protect: false }] };

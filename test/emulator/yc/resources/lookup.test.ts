@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { FOLDER, FORBIDDEN_FOLDER, fakeYc, idOf, named, OTHER_FOLDER } from './support.ts';
+import { FOLDER, FORBIDDEN_FOLDER, fakeYc, idOf, named, OTHER_FOLDER } from '../support.ts';
 
 test('An id is found from any folder, a name only in its own', async () => {
   const { here, quick } = await fakeYc();
@@ -71,4 +71,13 @@ test('A folder is found by id or name; a foreign folder and its contents are den
     'Folder with id b1gunknown0000000000 not found',
   );
   expect((await here(['vpc', 'network', 'list', '--folder-name', 'nope'])).stderr).toContain('folder with name "nope"');
+});
+
+test.each([
+  ['vpc network create', 'Folder with id constructor not found'],
+  ['vpc network list', 'Permission denied'],
+  ['compute image get --id constructor', "invalid image id 'constructor'"],
+])('`constructor` names no folder or image in %s', async (words, message) => {
+  const fake = await fakeYc();
+  expect((await fake.here([...words.split(' '), '--folder-id', 'constructor'])).stderr).toContain(message);
 });

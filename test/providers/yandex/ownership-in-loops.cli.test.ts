@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { expectExit, stepAt } from '../../../support/cloud/google.ts';
-import { FOLDER } from '../../../support/cloud/yandex.ts';
-import { DISK, declareWorkflow, ensure, MACHINE, NET, openConverged, SUB } from '../../../support/scenes/yandex.ts';
+import { expectExit, stepAt } from '../../support/cloud/google.ts';
+import { FOLDER } from '../../support/cloud/yandex.ts';
+import { DISK, declareWorkflow, ensure, MACHINE, NET, openConverged, SUB } from '../../support/scenes/yandex.ts';
 
 const disks = (elements: unknown, name = '{{ iter.it.disk }}') =>
   ensure('disk', 'compute.disk', { ...DISK, name }, elements);

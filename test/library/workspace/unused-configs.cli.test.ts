@@ -2,10 +2,10 @@
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { openInstance } from '../../src/library/instance.ts';
-import { type Cloud, expectExit } from '../support/cloud/google.ts';
-import { fakeHost, infraInside } from '../support/program/cli-host.ts';
-import { bucket, openProject } from '../support/scenes/policies.ts';
+import { openInstance } from '../../../src/library/instance.ts';
+import { type Cloud, expectExit } from '../../support/cloud/google.ts';
+import { fakeHost, infraInside } from '../../support/program/cli-host.ts';
+import { bucket, openProject } from '../../support/scenes/policies.ts';
 
 const RULES = 'policies: [infra/baseline]\n';
 const GUARD = '{ stacks: { prod: { guard: { require_org: "123456789012" } } } }\n';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { error, errors, load, playbook, projectStep } from '../support.ts';
+import { ENSURE, error, errors, firstStep, load, playbook, projectStep } from '../support.ts';
 
 const STEP = projectStep('{ project_id: p }');
 
@@ -60,5 +60,76 @@ describe('the envelope', () => {
     ['defaults: 1\nworkflow: [{ step: x }]', 'defaults must be a mapping, not 1'],
   ])('with %s is refused', async (part, expected) => {
     expect(await error(`apiVersion: infra/v1\nmetadata: { name: x }\n${part}\n`)).toContain(expected);
+  });
+});
+
+describe('a tool', () => {
+  it.each([
+    [`[{ kind: provider, ${ENSURE} }]`],
+    [`[{ name: x, kind: provider, ${ENSURE} }]`],
+    [`[{ label: { kind: provider, ${ENSURE} } }]`],
+  ])('may be a list of one: %s', async (written) => {
+    expect((await firstStep(playbook(`  - step: p\n    tool: ${written}\n`))).skip).toBeNull();
+  });
+
+  it.each([
+    ['{ kind: shell, cmds: [] }', 'shell'],
+    ['http', 'http'],
+    ['[{ kind: http }, { kind: python }]', 'a list of tasks'],
+    ['[{ fetch: { kind: http } }]', 'http'],
+  ])('that is not a provider is skipped without validation: %s', async (written, what) => {
+    const { playbook: loaded, diagnostics } = await load(
+      playbook(`  - step: p\n    when: x\n    sink: y\n    tool: ${written}\n${projectStep('{}')}`),
+    );
+    expect(loaded?.steps[0]).toMatchObject({ address: 'p', action: '', skip: { kind: 'not_provider' } });
+    expect(diagnostics).toMatchObject([{ code: 'STEP_SKIPPED', severity: 'note' }]);
+    expect(diagnostics[0]?.detail).toContain(what);
+  });
+
+  it.each([
+    [`{ ${ENSURE} }`, 'MISSING_KEY: The tool of step "p" lacks the key "kind". (kind: provider)'],
+    ['{ kind: 1 }', 'tool.kind must be a string'],
+    ['{ kind: provder }', 'did you mean "provider"?'],
+    ['Provider', 'did you mean "provider"?'],
+    ['provider', 'tool must be a mapping'],
+    ['12', 'tool must be a mapping'],
+    ['[]', 'A tool that is a list holds exactly one task'],
+    [`[{ kind: provider, ${ENSURE} }, { kind: http }]`, 'A tool that is a list holds exactly one task'],
+  ])('is refused: %s', async (written, expected) => {
+    expect(await error(playbook(`  - step: p\n    tool: ${written}\n`))).toContain(expected);
+  });
+
+  it('that is missing makes a routing-only step, whose keys are still validated', async () => {
+    expect((await firstStep(playbook('  - step: end\n'))).skip?.kind).toBe('routing');
+    expect(await error(playbook('  - step: p\n    tol: x\n'))).toContain('did you mean "tool"?');
+  });
+});
+
+describe("a step's name", () => {
+  it.each([
+    'workload',
+    'iter',
+    'env',
+    'steps',
+    'execution_id',
+    '"a[b]"',
+    '"a\\nb"',
+    '" a"',
+    '[a]',
+    '""',
+    '"a\\u202eb"',
+  ])("can't be %s", async (name) => {
+    expect(await error(playbook(projectStep('{}', name)))).toContain('INVALID_VALUE');
+  });
+
+  it('must be unique', async () => {
+    expect(await error(playbook(projectStep('{}') + projectStep('{}')))).toBe(
+      '7:11 DUPLICATE_STEP: The step "project" is already defined at 5:5.',
+    );
+  });
+
+  it('may be a number or have blanks', async () => {
+    expect((await firstStep(playbook(projectStep('{}', '12')))).address).toBe('12');
+    expect((await errors(playbook(projectStep('{ a: 1 }', 'a b')))).join()).toContain('UNKNOWN_KEY');
   });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { FOLDER, fakeYc, named } from './support.ts';
+import { FOLDER, fakeYc, named } from '../support.ts';
 
 const REFUSALS: readonly [what: string, argv: readonly string[], stderr: string][] = [
   ['an unknown flag', ['vpc', 'network', 'list', '--foo'], 'ERROR: execute command: unknown flag: --foo\n'],

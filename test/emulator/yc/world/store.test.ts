@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { fakeYc } from './support.ts';
+import { fakeYc } from '../support.ts';
 
 test.each(['{"format":1,"fol', '{"format":1,"faults":{}}', '{"format":1,"knobs":null}', '{"format":1,"resources":{}}'])(
   'The state %s is reported as damaged',
@@ -14,12 +14,3 @@ test.each(['{"format":1,"fol', '{"format":1,"faults":{}}', '{"format":1,"knobs":
     expect(exitCode).toBe(70);
   },
 );
-
-test.each([
-  ['vpc network create', 'Folder with id constructor not found'],
-  ['vpc network list', 'Permission denied'],
-  ['compute image get --id constructor', "invalid image id 'constructor'"],
-])('`constructor` names no folder or image in %s', async (words, message) => {
-  const fake = await fakeYc();
-  expect((await fake.here([...words.split(' '), '--folder-id', 'constructor'])).stderr).toContain(message);
-});

@@ -1,9 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type FakeYc, FOLDER, fakeYc, IMAGE, idOf, named, SUFFIX, type Tree } from '../support.ts';
+import { type FakeYc, FOLDER, fakeYc, IMAGE, idOf, named, SUFFIX, type Tree, ZONE } from '../support.ts';
 
-const ZONE = 'ru-central1-a';
 const MACHINE = ['--platform', 'standard-v3', '--cores', '2', '--memory', '2', '--core-fraction', '100'];
 
 interface Gateway extends FakeYc {
@@ -222,52 +221,6 @@ test('A second disk can be attached, but a third of another zone can not', async
   );
   const ran = await fake.quick('compute instance create', ...machine(fake), ...attach(data));
   expect(ran.json['secondary_disks']).toEqual([{ mode: 'READ_ONLY', device_name: 'data', disk_id: data }]);
-});
-
-test.each([
-  [['--size', '5', '--source-image-id', IMAGE], 'Disk size must be at least 8589934592'],
-  [['--source-image-id', 'fd800000000000000000'], 'NotFound desc = Image fd800000000000000000 not found'],
-  [['--source-image-id', 'ubuntu'], "invalid image id 'ubuntu'"],
-  [['--source-image-family', 'nope', '--source-image-folder-id', 'standard-images'], 'image with family "nope"'],
-  [['--type', 'floppy'], 'Disk type floppy'],
-  [['--type', 'network-ssd-nonreplicated', '--size', '100'], 'multiple of 93 GB'],
-  [['--size', '30T'], 'Value must be in the range'],
-  [['--size', 'big'], 'invalid size "big"'],
-  [['--zone', 'ru-central1-c'], 'zone_id'],
-  [['--name', 'Boot'], 'InvalidArgument'],
-])('A disk with %j is refused', async (flags, text) => {
-  const { quick } = await fakeYc();
-  const { stderr, exitCode } = await quick(`compute disk create --zone ${ZONE}`, ...flags);
-  expect(exitCode).toBe(1);
-  expect(stderr).toContain(text);
-});
-
-test('A disk grows, and does not shrink', async () => {
-  const { quick } = await fakeYc();
-  const family = '--source-image-family ubuntu-2404-lts --source-image-folder-id standard-images';
-  await quick(`compute disk create --name d --zone ${ZONE} --size 20G ${family}`);
-  expect((await quick('compute disk update d --size 30 --labels a=1')).json).toMatchObject({
-    size: '32212254720',
-    source_image_id: IMAGE,
-    labels: { a: '1' },
-  });
-  expect((await quick('compute disk update d --size 20')).stderr).toContain('can not be decreased');
-});
-
-test('An image is found by its id, or by its name in its folder', async () => {
-  const { here, quick, control } = await fakeYc();
-  expect((await quick('compute image get --id', IMAGE)).json).toMatchObject({
-    status: 'READY',
-    min_disk_size: '8589934592',
-  });
-  const named = ['compute', 'image', 'get', 'ubuntu-2404', '--format', 'json', '--folder-id'];
-  expect((await here([...named, 'standard-images'])).json['id']).toBe(IMAGE);
-  expect((await here([...named, FOLDER])).stderr).toContain('image with name "ubuntu-2404" not found');
-  expect((await quick('compute image get fd800000000000000000')).stderr).toContain('NotFound');
-  expect((await quick('compute image get --id nope')).stderr).toContain("invalid image id 'nope'");
-  expect((await quick('compute image get')).stderr).toContain('image id or name must be specified');
-  control.setKnobs({ anyImage: true });
-  expect((await quick(`compute disk create --zone ${ZONE} --source-image-id fd800000000000000000`)).exitCode).toBe(0);
 });
 
 test('The machine quota has its own error message', async () => {

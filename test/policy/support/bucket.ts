@@ -1,0 +1,8 @@
+import { bucket, openProject, setPolicies } from '../../support/scenes/policies.ts';
+
+export async function withBucket(policies: readonly string[], config: object = {}) {
+  const cloud = await openProject();
+  cloud.write({ steps: [bucket('logs')] });
+  setPolicies(cloud, policies, config);
+  return cloud;
+}
