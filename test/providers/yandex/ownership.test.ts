@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { hasLabels } from '../../../src/providers/yandex/ownership.ts';
+import { hasLabels, ownershipLabels, standingOf } from '../../../src/providers/yandex/ownership.ts';
 import { cloudOf, run } from './support/cloud.ts';
 import { network } from './support/steps.ts';
 
@@ -29,4 +29,26 @@ it('an empty label selector matches nothing', () => {
   expect(hasLabels({ a: 'b' }, { a: 'b' })).toBe(true);
   expect(hasLabels({ a: 'b' }, {})).toBe(false);
   expect(hasLabels({}, { a: 'b' })).toBe(false);
+});
+
+describe("the standing of a resource's labels", () => {
+  const owner = { folderId: 'b1g', project: 'acme', stack: 'shop', owner: 'platform', logicalId: 'net' };
+  const own = ownershipLabels(owner);
+
+  it.each<[string, string, Record<string, string>]>([
+    ['ours', 'all match', { ...own, team: 'web' }],
+    ['partly', 'some are missing', { 'managed-by': 'infra', 'infra-stack': 'shop' }],
+    ['unlabelled', "none is infra's", { team: 'web' }],
+    ['sibling', 'only the logical id differs', { ...own, 'infra-resource': 'other' }],
+    ['foreign', 'the logical id differs and others are missing', { 'infra-resource': 'other' }],
+    ['foreign', 'the stack differs', { ...own, 'infra-stack': 'other' }],
+    ['foreign', 'the owner differs', { ...own, 'infra-owner': 'other' }],
+    ['foreign', 'another tool manages it', { 'managed-by': 'terraform' }],
+  ])('is %s if %s', (standing, _, labels) => {
+    expect(standingOf(labels, owner)).toBe(standing);
+  });
+
+  it('takes any owner where the log has recorded none', () => {
+    expect(standingOf(own, { ...owner, owner: '' })).toBe('ours');
+  });
 });
