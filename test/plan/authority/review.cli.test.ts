@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type Cloud, codesOf, expectExit, stepAt } from '../../support/cloud/google.ts';
-import { driftDocument } from '../../support/cloud/ownership.ts';
+import { codesOf, expectExit, stepAt } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
 import { openProject } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
@@ -21,6 +20,7 @@ import {
   removals,
   setBucketPolicy,
 } from '../../support/scenes/authority.ts';
+import { findings } from '../../support/scenes/grant-findings.ts';
 
 const emptyProject = rewinding(() => openProject());
 
@@ -32,12 +32,6 @@ const pam = (days: number) => ({
   title: 'Created by: PAM',
   expression: `request.time < timestamp("${new Date(Date.now() + days * 86_400_000).toISOString()}")`,
 });
-
-async function findings(cloud: Cloud, ...flags: readonly string[]) {
-  const { code, document } = await driftDocument(cloud, 'playbook.yaml', ...flags);
-  const grants = (document['grants'] ?? []) as readonly { role: string; member: string }[];
-  return { code, leftOut: document['left_out'], grants: grants.map(({ role, member }) => `${role} ${member}`).sort() };
-}
 
 async function withGooglesGrants() {
   const cloud = await emptyProject();
@@ -174,27 +168,6 @@ describe('an account that is only named like an agent', () => {
     cloud.declare([access({ [BROWSER]: [ANN] })]);
     await cloud.applied();
     expect((await findings(cloud, '--grants')).grants).toContain(`${EDITOR} ${LOOKALIKE}`);
-  });
-});
-
-describe('drift', () => {
-  test('lists the grants to be removed without --grants, until they are declared', async () => {
-    const cloud = await emptyProject();
-    cloud.declare([access({ [BROWSER]: [ANN], [EDITOR]: [] })]);
-    await cloud.converge();
-    await byHand(cloud, [
-      [EDITOR, AGENT],
-      ['roles/viewer', BO],
-    ]);
-    expect(await findings(cloud, '--strict')).toMatchObject({ code: 0, grants: [] });
-    await byHand(cloud, [[EDITOR, EVE]]);
-    expect(await findings(cloud)).toMatchObject({ code: 2, grants: [`${EDITOR} ${EVE}`] });
-    expect((await findings(cloud, '--grants', '--leave-out', 'user:*@elsewhere.example')).grants).toContain(
-      `${EDITOR} ${EVE}`,
-    );
-    cloud.declare([access({ [BROWSER]: [ANN], [EDITOR]: [EVE] })]);
-    await cloud.converge();
-    expect((await findings(cloud)).code).toBe(0);
   });
 });
 
