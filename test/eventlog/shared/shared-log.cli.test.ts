@@ -2,27 +2,12 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import type { FaultAction } from '../../../src/emulator/google/options.ts';
-import { openJsonlLog } from '../../../src/eventlog/file/jsonl-file.ts';
 import { machine, startCloud, topicWrites, type Variables } from '../../support/scenes/team.ts';
 import { BUCKET, PROJECT, topic } from '../../support/scenes/team-project.ts';
-import { ACTOR, context, factRow } from '../support/facts.ts';
+import { ended, LOG, STEPS, team } from '../support/team.ts';
 
-const LOG = `gs://${BUCKET}/team`;
-const LOCAL = '.infra/eventlog.jsonl';
-const STEPS = [topic('one'), { ...topic('two'), depends_on: ['one'] }];
 const PATIENT = { timeout: 30_000 };
 const SHORT = { INFRA_LEASE_TTL: '3s' };
-const ended = (code: number, text: string) => ({ code, text: expect.stringContaining(text) });
-
-async function team() {
-  const [cloud, store] = [await startCloud(), await startCloud()];
-  const fresh = (variables: Variables = {}, steps: readonly object[] = STEPS) =>
-    machine(cloud, { INFRA_EVENTLOG: LOG, STORAGE_EMULATOR_HOST: store.url, ...variables }, steps);
-  const created = () => store.requests.flatMap(({ query }) => query['name'] ?? []);
-  const object = (name = '', method = 'GET') =>
-    fetch(`${store.url}/storage/v1/b/${BUCKET}/o/${encodeURIComponent(name)}?alt=media`, { method });
-  return { cloud, store, fresh, created, object };
-}
 
 test('one machine plans, a second applies by digest, a third repeats the job, a fourth reads', async () => {
   const { cloud, store, fresh, created, object } = await team();
@@ -115,34 +100,6 @@ test('a gap breaks the chain; a lost end does on a machine that saw it', async (
   expect(await fresh().run('log', 'verify')).toMatchObject({ code: 5, json: { ok: false } });
 });
 
-test('log copy moves a log to a bucket and back, byte for byte, and only onto its beginning', async () => {
-  const { fresh } = await team();
-  const laptop = fresh({ INFRA_EVENTLOG: '' });
-  const read = (name: string) => readFileSync(join(laptop.cwd, name), 'utf8');
-  expect((await laptop.run('log', 'copy', LOCAL, LOG)).code).toBe(3);
-  await laptop.apply();
-  writeFileSync(join(laptop.cwd, 'edited'), read(LOCAL).replace('prod', 'test'));
-  expect(await laptop.run('log', 'copy', 'edited', LOG)).toMatchObject(ended(5, 'CHAIN_BROKEN'));
-  writeFileSync(join(laptop.cwd, 'start'), read(LOCAL).split('\n', 2).join('\n'));
-  expect((await laptop.run('log', 'copy', 'start', LOG)).json).toMatchObject({ copied: 2, diagnostics: [] });
-  expect((await laptop.run('log', 'copy', LOCAL, LOG)).json).toMatchObject({ rows: 6, copied: 4 });
-  expect((await laptop.run('log', 'copy', LOG, 'backup')).code).toBe(0);
-  expect(read('backup')).toBe(read(LOCAL));
-  writeFileSync(join(laptop.cwd, 'infra.yaml'), `eventlog: ${LOG}`);
-  expect((await laptop.apply()).code).toBe(0);
-  expect(await laptop.run('log', 'copy', LOCAL, LOG)).toMatchObject(ended(5, 'LOG_DIVERGED'));
-});
-
-test('log copy warns of older rows that hold secrets, and shows none', async () => {
-  const laptop = (await team()).fresh();
-  const old = openJsonlLog({ path: join(laptop.cwd, 'old'), infraFolder: null, actor: ACTOR });
-  const desired = { env: [{ name: 'DB_PASSWORD', value: 'hunter2-hunter2' }] };
-  await old.append(context(), [factRow('a'), factRow('b', { resource_type: 'run.services', desired })]);
-  const { json, text } = await laptop.run('log', 'copy', 'old', LOG);
-  expect(json.diagnostics).toMatchObject([{ code: 'LOG_HAS_SECRETS', detail: expect.stringContaining('line 2.') }]);
-  expect(text).not.toContain('hunter2');
-});
-
 test("a step that would delete the log's bucket is blocked", async () => {
   const { fresh } = await team();
   const tool = { kind: 'provider', action: 'google.storage.buckets.delete', input: { name: BUCKET, project: PROJECT } };
@@ -184,49 +141,6 @@ test.each<[Variables, number, string]>([
 ])('reading with %o exits with %i', async (variables, code, words) => {
   const result = await (await team()).fresh(variables).run('log', 'owned');
   expect(result).toMatchObject(ended(code, words));
-  expect(result.text).not.toContain('hunter2');
-});
-
-test("an S3 error's body is not shown", async () => {
-  const { store, fresh } = await team();
-  const body = '<Error><Code>ExpiredToken</Code><Message>hunter2</Message></Error>';
-  store.addFault({ action: { kind: 'respond', status: 400, body } });
-  const keys = { AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'key', AWS_SESSION_TOKEN: 'hunter2' };
-  const result = await fresh({ ...keys, AWS_ENDPOINT_URL: store.url, INFRA_EVENTLOG: 's3://log' }).run('log', 'owned');
-  expect(result).toMatchObject(ended(4, 'ExpiredToken'));
-  expect(result.json.diagnostics).toMatchObject([{ code: 'LOG_DENIED' }]);
-  expect(result.text).not.toContain('hunter2');
-});
-
-test.each([
-  [301, 'PermanentRedirect', 6, 'set AWS_REGION=eu-west-1'],
-  [403, 'RequestTimeTooSkewed', 4, "this machine's clock"],
-])("S3's %i %s gets its remedy", async (status, name, code, remedy) => {
-  const { store, fresh } = await team();
-  const headers = { 'x-amz-bucket-region': status === 301 ? 'eu-west-1' : 'us-east-1' };
-  store.addFault({ action: { kind: 'respond', status, headers, body: `<Error><Code>${name}</Code></Error>` } });
-  const s3 = { AWS_ACCESS_KEY_ID: 'id', AWS_SECRET_ACCESS_KEY: 'key', AWS_ENDPOINT_URL: store.url };
-  expect(await fresh({ ...s3, INFRA_EVENTLOG: 's3://log' }).run('log', 'owned')).toMatchObject(ended(code, remedy));
-});
-
-const DATABASE = 'postgres://me:hunter2@127.0.0.1:1/db';
-
-test.each([`"${LOG}"`, ` ${LOG}`, `${LOG} `, `jdbc:${DATABASE}`])(
-  'the mistyped URL <%s> starts no new log',
-  async (url) => {
-    const result = await (await team()).fresh({ INFRA_EVENTLOG: url }).run('plan', 'p.yaml');
-    expect(result).toMatchObject(ended(3, 'USAGE'));
-    expect(result.text).not.toContain('hunter2');
-  },
-);
-
-test.each([
-  [`plan p.yaml --event-log=${DATABASE}`, '--event-log'],
-  [`plan p.yaml ${DATABASE}`, 'postgres://me@127.0.0.1'],
-  [`log ${DATABASE}`, 'postgres://me@127.0.0.1'],
-])('the error of %s shows no password', async (line, named) => {
-  const result = await (await team()).fresh().run(...line.split(' '));
-  expect(result).toMatchObject(ended(3, named));
   expect(result.text).not.toContain('hunter2');
 });
 

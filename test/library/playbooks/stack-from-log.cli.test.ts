@@ -1,23 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { bucket, openStacks, type Stacks } from '../../support/cloud/stacks.ts';
+import { bucket, openStacks } from '../../support/cloud/stacks.ts';
 import { topicNamed } from '../../support/scenes/needs.ts';
-
-const JOBS = topicNamed('jobs', 'jobs');
-
-/** The stack `old` has applied the steps. Then it has left infra.yaml, and its playbook is gone. */
-async function afterRetiring(steps: readonly object[] = [JOBS]): Promise<Stacks> {
-  const stacks = await openStacks();
-  const entry = (name: string) => `  ${name}: { playbooks: [${name}.yaml], workload: [envs/dev.yaml] }\n`;
-  stacks.cloud.writeText('infra.yaml', `stacks:\n${entry('old')}${entry('rest')}`);
-  stacks.write(steps, {}, 'old.yaml');
-  stacks.write([topicNamed('rest', 'rest')], {}, 'rest.yaml');
-  await stacks.confirm('apply --all');
-  stacks.cloud.writeText('infra.yaml', `stacks:\n${entry('rest')}`);
-  stacks.cloud.writeText('old.yaml', '');
-  return stacks;
-}
-
-const ownedBy = async (stacks: Stacks, stack: string) => (await stacks.json(`log owned --stack ${stack}`)).owned.length;
+import { afterRetiring, JOBS, ownedBy } from '../../support/scenes/retired-stack.ts';
 
 describe('destroy --retired', () => {
   test('deletes from the log, by the command that it prints', async () => {
@@ -69,22 +53,4 @@ describe('destroy --retired', () => {
         output: expect.stringContaining(words),
       });
   });
-});
-
-test('forget gives up a whole stack under one digest, and touches no resource', async () => {
-  const stacks = await afterRetiring([JOBS, topicNamed('mail', 'mail'), bucket()]);
-  const sent = stacks.cloud.emulator.requests.length;
-  const { digest: stale } = await stacks.json('forget --stack old');
-  const mail = 'forget google:pubsub:topics:projects/acme-dev/topics/mail';
-  await stacks.run(`${mail} --confirm ${(await stacks.json(mail)).digest}`);
-  expect((await stacks.run(`forget --stack old --confirm ${stale}`)).output).toContain('DIGEST_STALE');
-
-  const { digest, urns } = await stacks.json('forget --stack old');
-  expect(urns).toHaveLength(2);
-  for (const _ of ['first', 'repeated'])
-    expect(await stacks.json(`forget --stack old --confirm ${digest}`)).toMatchObject({ forgotten: true, urns });
-  expect([await ownedBy(stacks, 'old'), await ownedBy(stacks, 'rest')]).toEqual([0, 1]);
-  expect(stacks.cloud.emulator.requests).toHaveLength(sent);
-  expect((await stacks.run('forget --stack old')).output).toContain('owns nothing');
-  expect((await stacks.run('forget')).code).toBe(3);
 });

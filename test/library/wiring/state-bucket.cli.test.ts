@@ -1,0 +1,58 @@
+import { describe, expect, test } from 'vitest';
+import type { Cloud } from '../../support/cloud/google.ts';
+import { rewinding } from '../../support/cloud/shared-set-up.ts';
+import { having, openShop, read } from '../support/topic-states.ts';
+
+const shop = rewinding(openShop);
+
+async function upload(cloud: Cloud, objects: Record<string, string>): Promise<void> {
+  for (const [name, body] of Object.entries(objects)) {
+    const url = `${cloud.emulator.url}/upload/storage/v1/b/acme-tfstate/o?uploadType=media&name=${encodeURIComponent(name)}`;
+    const response = await fetch(url, { method: 'POST', headers: { authorization: 'Bearer terraform' }, body });
+    expect(response.status, await response.text()).toBe(200);
+  }
+  cloud.resetRequests();
+}
+
+describe('in a bucket', () => {
+  const OBJECTS = {
+    'prod/default.tfstate': having('a'),
+    'prod/default.tflock': '{}',
+    'prod/net work/default.tfstate': having('b'),
+    'prod/.terraform/terraform.tfstate': '{"version":3,"backend":{}}',
+    'prod-old/default.tfstate': having('c'),
+  };
+
+  test.each([
+    ['gs://acme-tfstate', 'abc'],
+    ['gs://acme-tfstate/prod', 'ab'],
+    ['gs://acme-tfstate/prod/', 'ab'],
+    ['gs://acme-tfstate/prod-old/default.tfstate', 'c'],
+  ])('%s has %s', async (source, owned) => {
+    const cloud = await shop();
+    await upload(cloud, OBJECTS);
+    expect(await read(cloud, source)).toMatchObject({ owned, said: [] });
+    expect(cloud.writes).toEqual([]);
+  });
+
+  test('nothing, no bucket and a refusal are errors', async () => {
+    const cloud = await shop();
+    await upload(cloud, OBJECTS);
+    const none = 'FILE_UNREADABLE: There is no Terraform state in gs://acme-tfstate/dev.';
+    expect(await read(cloud, 'gs://acme-tfstate/dev')).toMatchObject({ code: 3, said: [none] });
+    const noBucket = expect.stringMatching(/^STATES_UNAVAILABLE: .*there is no bucket acme-typo/);
+    expect(await read(cloud, 'gs://acme-typo/')).toMatchObject({ code: 6, said: [noBucket] });
+    cloud.deny('prod-old');
+    const denied = expect.stringMatching(/^STATES_DENIED: .*HTTP 403 when reading prod-old\/default.tfstate/);
+    expect(await read(cloud, 'gs://acme-tfstate/')).toMatchObject({ code: 4, said: [denied] });
+  });
+
+  test('an object past the limit is refused by name, and is not downloaded', async () => {
+    const cloud = await shop();
+    const items = [{ name: 'big.tfstate', size: String(65 << 20), timeCreated: '2026-01-01T00:00:00Z' }];
+    cloud.emulator.addFault({ path: 'b/acme-tfstate/o', action: { kind: 'respond', status: 200, body: { items } } });
+    const said = ['FILE_UNREADABLE: gs://acme-tfstate/big.tfstate is larger than 64 MiB.'];
+    expect(await read(cloud, 'gs://acme-tfstate/')).toMatchObject({ code: 3, said });
+    expect(JSON.stringify(cloud.requests)).not.toContain('/o/big.tfstate');
+  });
+});
