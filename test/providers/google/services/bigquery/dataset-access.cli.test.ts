@@ -3,6 +3,7 @@ import { type Cloud, expectExit } from '../../../../support/cloud/google.ts';
 import { confirmedWrites, deviations, expectGuarded, planSteps } from '../../../../support/cloud/outcomes.ts';
 import { google } from '../../../../support/cloud/playbooks.ts';
 import { applySteps, FOREIGN_PROJECT, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
+import { heldClock, until } from '../../../../support/time-limits.ts';
 
 const NAME = `${PROJECT}/datasets/sales`;
 const PATH = `/bigquery/v2/${NAME}`;
@@ -88,11 +89,18 @@ it("is left alone by the dataset's declared access, which still removes a strang
 });
 
 it('is not brought back by an update of access in the run that prunes it', async () => {
-  const cloud = await openProject();
+  const clock = heldClock();
+  const cloud = await openProject(0, clock);
   await applySteps(cloud, [dataset({ access: [OWNERS] }), grant()]);
   const { digest } = await planSteps(cloud, [dataset({ access: [OWNERS, VIEW] })], '--prune');
-  cloud.emulator.addFault({ method: 'PATCH', path: 'sales$', nth: 1, action: { kind: 'delay', delayMs: 300 } });
-  expectExit(await cloud.apply(digest, '--prune'), 0);
+  cloud.resetRequests();
+  cloud.emulator.addFault({ method: 'PATCH', nth: 1, action: { kind: 'delay', delayMs: 1 } });
+  const statuses = () => cloud.emulator.requests.filter(({ method }) => method === 'PATCH').map(({ status }) => status);
+  const applying = cloud.apply(digest, '--prune');
+  await until(() => statuses().includes(200), 'the prune overtakes the update');
+  clock.release();
+  expectExit(await applying, 0);
+  expect(statuses()).toEqual([412, 200, 200]);
   expect(await accessOf(cloud)).toEqual([OWNERS, VIEW]);
 });
 
