@@ -49,6 +49,7 @@ test.each([
   ['src/views/markdown/render.ts', 'test/views/markdown/escape.test.ts'],
   ['src/views/markdown/render.ts', 'test/views/pipeline/pipeline.test.ts'],
   ['test/support/runner/mirror.ts', 'test/architecture/mirror.test.ts'],
+  ['src/providers/google/services/run/revisions.ts', 'test/providers/google/services/service-kinds.cli.test.ts'],
   ['src/verbs/plan.ts', 'test/plan/checks/table.test.ts'],
   ['src/verbs/apply.ts', 'test/apply/signals.e2e.test.ts'],
   ['src/verbs/apply.ts', 'test/verbs/apply.cli.test.ts'],

@@ -10,10 +10,14 @@ const COMMAND = /^(?:src|test)\/(?:cli\/commands|library\/methods|verbs|views\/m
 /** Most of the work of these verbs is in `src/plan` and `src/apply`, and so are their tests. */
 const ENGINE_VERB = /^src\/verbs\/(plan|apply)\.ts$/;
 
+/** The tables that state one rule for many of Google's services lie above the services' own folders. */
+const GOOGLE_SERVICE = /^src\/providers\/google\/services\/\w+\//;
+
 /** The test files that the changes select: those in their mirror, and those that import one of them directly. */
 export function testsOfChanges(paths: readonly string[]): ReadonlySet<string> {
   const importers = TEST_FILES.filter((file) => importsOf(file).some((target) => paths.includes(target)));
-  return new Set([...paths.flatMap(testsOf), ...importers]);
+  const tables = paths.some((path) => GOOGLE_SERVICE.test(path)) ? testsIn('test/providers/google/services') : [];
+  return new Set([...paths.flatMap(testsOf), ...importers, ...tables]);
 }
 
 /** The changed files outside src, test and docs that select no test. */
