@@ -1,11 +1,11 @@
 import { Ajv } from 'ajv';
 import { expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { EU_ONLY, ensure, findings, openProject, policy } from '../support/scenes/policies.ts';
+import { EU_ONLY, ensure, findings, openShop, policy } from '../support/scenes/policies.ts';
 import { withBucket } from './support/bucket.ts';
 
 it("reads Google's spelling, with a BOM and CRLF, from subfolders", async () => {
-  const cloud = await openProject();
+  const cloud = await openShop();
   const text = stringify({
     name: 'organizations/1/customConstraints/custom.noSsh',
     resource_types: ['compute.googleapis.com/Firewall', 'nothing.googleapis.com/Thing'],

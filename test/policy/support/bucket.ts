@@ -1,7 +1,7 @@
-import { bucket, openProject, setPolicies } from '../../support/scenes/policies.ts';
+import { bucket, openShop, setPolicies } from '../../support/scenes/policies.ts';
 
 export async function withBucket(policies: readonly string[], config: object = {}) {
-  const cloud = await openProject();
+  const cloud = await openShop();
   cloud.write({ steps: [bucket('logs')] });
   setPolicies(cloud, policies, config);
   return cloud;

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { yamlText } from '../../support/cloud/playbooks.ts';
-import { openProject, PROJECT } from '../../support/scenes/policies.ts';
+import { openShop, PROJECT } from '../../support/scenes/policies.ts';
 import { grant } from '../../support/scenes/topics-and-grants.ts';
 
 test('drift --grants judges the grants that it finds, and calls an exempt one no error', async () => {
-  const cloud = await openProject();
+  const cloud = await openShop();
   cloud.write({ steps: [grant('stranger', 'roles/editor')] }, 'other.yaml');
   const { digest } = await cloud.json('plan', 'other.yaml', '--eventlog', 'o.jsonl');
   await cloud.run(['apply', 'other.yaml', '--eventlog', 'o.jsonl', '--confirm', digest]);

@@ -17,7 +17,7 @@ const SEED = {
 const REAL = { dry_run: false };
 const REPORT = { reconcile: 'report' };
 
-const openCloud = () => openCloudInside({ seed: SEED });
+const openSeeded = () => openCloudInside({ seed: SEED });
 
 /** Runs one step, and returns its line and the requests that it cost. */
 async function exec(cloud: Cloud, step: Step, ...flags: readonly string[]) {
@@ -41,7 +41,7 @@ function writeBare(cloud: Cloud, step: Step): void {
 }
 
 it.concurrent('each read action is one request', async () => {
-  const cloud = await openCloud();
+  const cloud = await openSeeded();
   const reads = {
     'cloudresourcemanager.folders.list': [{ parent: ORG }, 'GET /v3/folders'],
     'cloudresourcemanager.organizations.iam.get_policy': [{ organization: ORG }, `POST /v3/${ORG}:getIamPolicy`],
@@ -98,7 +98,7 @@ const ENSURES = [
 it.concurrent.each(ENSURES)(
   '%s reads first and writes once; without its log, a second run changes nothing',
   async (action, input, read, write) => {
-    const cloud = await openCloud();
+    const cloud = await openSeeded();
     const first = await exec(cloud, google('it', action, input, REAL));
     expect(first.data).toMatchObject({ changed: true, provider_fact: { verb: 'ensure', outcome: 'changed' } });
     expect([first.requests[0], cloud.writes]).toEqual([read, [write]]);
@@ -121,7 +121,7 @@ const DESTROYS = [
 it.concurrent.each(DESTROYS)(
   '%s: a destroy needs its digest, ignores reconcile, and has the URN of its ensure',
   async (resource, make, remove, input) => {
-    const cloud = await openCloud();
+    const cloud = await openSeeded();
     const made = await exec(cloud, google('make', `${resource}.${make}`, input, REAL));
     const { urn } = made.data['provider_fact'] as { urn: string };
     const target = 'parent' in input && 'project_id' in input ? { project_id: input.project_id } : input;
@@ -157,14 +157,14 @@ it.concurrent('a link to another billing account is overwritten', async () => {
 });
 
 it.concurrent('a dry step names its strategy', async () => {
-  const cloud = await openCloud();
+  const cloud = await openSeeded();
   const strategyOf = async (step: Step) => (await exec(cloud, step)).data['converge'];
   expect(await strategyOf(folder('f', { parent: ORG, display_name: '30-data' }))).toBe('ensure_folder');
   expect(await strategyOf(grant('g', ON_ORG))).toBe('ensure_iam_binding');
 });
 
 it.concurrent('playbooks without a stack share one, so the resource of one is an orphan of the other', async () => {
-  const cloud = await openCloud();
+  const cloud = await openSeeded();
   const tool = { ...REAL, reconcile: 'enforce', endpoint: cloud.emulator.url, auth: { type: 'bearer', token: TOKEN } };
   for (const name of ['30-data', '40-web']) {
     writeBare(cloud, folder(`ensure_${name.slice(3)}`, { parent: ORG, display_name: name }, tool));
@@ -176,7 +176,7 @@ it.concurrent('playbooks without a stack share one, so the resource of one is an
 
 it.concurrent('a fact has the keys that NoETL folds', async () => {
   const input = { project_id: 'st-prod', parent: 'folders/20' };
-  const { data } = await exec(await openCloud(), project('p', input, { ...REAL, stack: 'prod' }));
+  const { data } = await exec(await openSeeded(), project('p', input, { ...REAL, stack: 'prod' }));
   expect(data['provider_fact']).toMatchObject({
     urn: 'google:cloudresourcemanager:project:st-prod',
     provider: 'google',
@@ -191,7 +191,7 @@ it.concurrent('a fact has the keys that NoETL folds', async () => {
 });
 
 it.concurrent('a project that answers 404 is unchecked in a report, and an enforce creates it', async () => {
-  const cloud = await openCloud();
+  const cloud = await openSeeded();
   const body = { error: { code: 404, status: 'NOT_FOUND', message: 'Requested entity was not found.' } };
   cloud.emulator.addFault({
     method: 'GET',
@@ -207,7 +207,7 @@ it.concurrent('a project that answers 404 is unchecked in a report, and an enfor
 });
 
 it.concurrent('a read ignores reconcile', async () => {
-  const cloud = await openCloud();
+  const cloud = await openSeeded();
   for (const reconcile of ['report', 'adopt']) {
     const { data } = await exec(
       cloud,
@@ -218,7 +218,7 @@ it.concurrent('a read ignores reconcile', async () => {
 });
 
 it.concurrent('two reviewed removals from one policy both apply, although the first changes its etag', async () => {
-  const cloud = await openCloud();
+  const cloud = await openSeeded();
   const removal = (member: string, tool = {}) =>
     google('remove', 'cloudresourcemanager.organizations.iam.remove_binding', { ...ON_ORG, member }, tool);
   for (const member of [ANN, BOB]) await exec(cloud, grant('grant', { ...ON_ORG, member }, REAL));
@@ -243,7 +243,7 @@ it.concurrent('a destroy of a name that two folders have is refused', async () =
 });
 
 it.concurrent('an adoption is stale once the etag alone has changed; a report then compares with the adopted values', async () => {
-  const cloud = await openCloud();
+  const cloud = await openSeeded();
   const input = { ...WEB, parent: ORG };
   const adopt = (tool: object) =>
     google('adopt', '', input, {
@@ -263,14 +263,14 @@ it.concurrent('an adoption is stale once the etag alone has changed; a report th
 });
 
 it.concurrent('a dry report reads the cloud; a dry enforce does not', async () => {
-  const cloud = await openCloud();
+  const cloud = await openSeeded();
   const input = { ...WEB, parent: 'folders/20' };
   expect((await exec(cloud, project('p', input, { ...REPORT, dry_run: true }))).requests).toEqual(['GET /v3/projects']);
   expect((await exec(cloud, project('p', input, { dry_run: true }))).requests).toEqual([]);
 });
 
 it.concurrent('a project pending deletion is missing; one that answers 403 is unchecked, and is not deleted', async () => {
-  const cloud = await openCloud();
+  const cloud = await openSeeded();
   const execReport = (input: Record<string, unknown>) =>
     exec(cloud, project('p', input, { ...REPORT, known_desired: input }));
   await cloud.outOfBand('DELETE', '/v3/projects/acme-web');
@@ -294,7 +294,7 @@ it.concurrent('an operation that outlasts poll is an ExecutionFailed with its na
 });
 
 it.concurrent('a dry step masks inputs that are named like secrets, but no label', async () => {
-  const cloud = await openCloud();
+  const cloud = await openSeeded();
   const input = { ...WEB, parent: ORG, api_key: 'hunter2', labels: { token: 'public' } };
   const { stdout, stderr, data } = await exec(cloud, project('p', input));
   expect(data['input']).toMatchObject({ labels: { token: 'public' } });
@@ -302,7 +302,7 @@ it.concurrent('a dry step masks inputs that are named like secrets, but no label
 });
 
 it.concurrent("a step on another stack's resource warns; a destroy or an adoption of it is refused", async () => {
-  const cloud = await openCloud();
+  const cloud = await openSeeded();
   const input = { parent: ORG, display_name: '30-data' };
   await exec(cloud, folder('f', input, { ...REAL, stack: 'first' }));
   const second = { stack: 'second' };
@@ -315,7 +315,7 @@ it.concurrent("a step on another stack's resource warns; a destroy or an adoptio
 });
 
 it.concurrent('a folder id that is no number is a warning in a dry run and with an endpoint, and otherwise an error', async () => {
-  const cloud = await openCloud();
+  const cloud = await openSeeded();
   const input = { project_id: 'acme-video', parent: 'folders/20-media' };
   writeBare(cloud, project('p', input, { reconcile: 'enforce' }));
   const dry = await cloud.exec();
@@ -329,7 +329,7 @@ it.concurrent('a folder id that is no number is a warning in a dry run and with 
 });
 
 it.concurrent('an endpoint is called only once it is allowed; until then the step says that it was not tried', async () => {
-  const cloud = await openCloud();
+  const cloud = await openSeeded();
   const tool = { ...REAL, endpoint: cloud.emulator.url, auth: { type: 'bearer', token: 'fake-for-mock' } };
   const run = (...flags: readonly string[]) =>
     cloud.run(['exec', 'playbook.yaml', ...flags], { INFRA_ALLOW_ENDPOINT: '' });
@@ -346,7 +346,7 @@ it.concurrent('an endpoint is called only once it is allowed; until then the ste
 });
 
 it.concurrent('an endpoint for one service serves that service, and calls to the others are refused', async () => {
-  const cloud = await openCloud();
+  const cloud = await openSeeded();
   const tool = { ...REAL, endpoint: { crm: `${cloud.emulator.url}/v3` } };
   expectExit(await exec(cloud, google('read', 'cloudresourcemanager.projects.describe', WEB, tool)), 0);
   const { error, requests } = await exec(cloud, google('read', 'serviceusage.services.list_enabled', WEB, tool));
@@ -359,7 +359,7 @@ it.concurrent.each([
 ])(
   'a real step %s says that it was not tried: a report warns, and an enforce fails',
   async (_case, flags, cause, code) => {
-    const cloud = await openCloud();
+    const cloud = await openSeeded();
     writeBare(cloud, enable('api', SERVICE, { ...REAL, endpoint: cloud.emulator.url }));
     const report = await cloud.exec(...flags);
     expectExit(report, 0);

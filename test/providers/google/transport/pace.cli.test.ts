@@ -36,7 +36,10 @@ function resources(kind: keyof typeof KINDS, projects: number, each: number): re
   );
 }
 
-async function openCloud(steps: readonly Step[], options: (now: () => number) => Partial<FrontOptions> = () => ({})) {
+async function openBehindFront(
+  steps: readonly Step[],
+  options: (now: () => number) => Partial<FrontOptions> = () => ({}),
+) {
   const clock = new FakeClock();
   const projects = PROJECTS.map((projectId) => ({ projectId, parent: ORG }));
   const emulator = await startGoogleEmulator({ operationPolls: 0, seed: { ...SEED, projects } });
@@ -65,7 +68,7 @@ function mostInFlight(calls: readonly FrontCall[]) {
 
 describe('by default', () => {
   it('each API of a project gets ten writes at once, under apply and under destroy', async () => {
-    const { cloud, front, apply } = await openCloud([
+    const { cloud, front, apply } = await openBehindFront([
       ...resources('pubsub.topics', 1, 15),
       ...resources('storage.buckets', 2, 15),
     ]);
@@ -79,24 +82,26 @@ describe('by default', () => {
   });
 
   it('all projects together get 50 writes at once, also for one API', async () => {
-    const { apply } = await openCloud(resources('pubsub.topics', 10, 7));
+    const { apply } = await openBehindFront(resources('pubsub.topics', 10, 7));
     expect(mostInFlight(await apply())).toMatchObject({ all: 50, ofApi: 50 });
   });
 
   it('resources outside projects count as one project', async () => {
-    const { apply } = await openCloud(times(15, (n) => folder(`f${n}`, { parent: ORG, display_name: `Unit ${n}` })));
+    const { apply } = await openBehindFront(
+      times(15, (n) => folder(`f${n}`, { parent: ORG, display_name: `Unit ${n}` })),
+    );
     expect(mostInFlight(await apply()).all).toBe(10);
   });
 });
 
 describe('a set parallelism', () => {
   it('bounds the total, and lifts the bound of a project', async () => {
-    const { apply } = await openCloud(resources('pubsub.topics', 1, 25));
+    const { apply } = await openBehindFront(resources('pubsub.topics', 1, 25));
     expect(mostInFlight(await apply('--parallelism', '20')).inProject).toBe(20);
   });
 
   it('may come from infra.yaml', async () => {
-    const { cloud, apply } = await openCloud(resources('pubsub.topics', 5, 2));
+    const { cloud, apply } = await openBehindFront(resources('pubsub.topics', 5, 2));
     cloud.writeText('infra.yaml', 'parallelism: 4\n');
     expect(mostInFlight(await apply()).all).toBe(4);
   });
@@ -105,7 +110,10 @@ describe('a set parallelism', () => {
 describe('a rate limit', () => {
   it.each([429, 403] as const)("that is answered with %i halves the API's share in all projects", async (status) => {
     let seen = 0;
-    const { apply } = await openCloud(resources('pubsub.topics', 4, 25), () => ({ status, allows: () => seen++ > 0 }));
+    const { apply } = await openBehindFront(resources('pubsub.topics', 4, 25), () => ({
+      status,
+      allows: () => seen++ > 0,
+    }));
     const writes = (await apply()).filter(({ isWrite }) => isWrite);
     expect(mostInFlight(writes.slice(0, 40)).all).toBe(40);
     expect(mostInFlight(writes.slice(40)).all).toBe(20);
@@ -115,7 +123,7 @@ describe('a rate limit', () => {
     let seen = 0;
     const steps = [...resources('pubsub.topics', 6, 10), ...resources('secretmanager.secrets', 6, 10)];
     const allows = (api: string) => api !== 'pubsub' || seen++ >= 25;
-    const { apply } = await openCloud(steps, () => ({ allows, headers: { 'retry-after': '30' } }));
+    const { apply } = await openBehindFront(steps, () => ({ allows, headers: { 'retry-after': '30' } }));
     const accepted = (await apply()).filter(({ isWrite, isRefused }) => isWrite && !isRefused);
     expect(accepted.slice(0, 60).map(({ api }) => api)).toEqual(times(60, () => 'secretmanager'));
   });
@@ -127,7 +135,7 @@ describe('a rate limit', () => {
 
   it.each(PAUSES)('of five writes a minute is outlasted, with pauses of %s', async (_, headers) => {
     const perMinute = (now: () => number) => fixedWindow(5, () => now() / 60);
-    const { apply } = await openCloud(resources('pubsub.topics', 4, 10), (now) => ({
+    const { apply } = await openBehindFront(resources('pubsub.topics', 4, 10), (now) => ({
       headers,
       allows: perMinute(now),
     }));
@@ -137,7 +145,7 @@ describe('a rate limit', () => {
   it.each(PAUSES)(
     'that refuses every write fails the run within five minutes, with pauses of %s',
     async (_, headers) => {
-      const { cloud, clock } = await openCloud(resources('pubsub.topics', 2, 30), () => ({
+      const { cloud, clock } = await openBehindFront(resources('pubsub.topics', 2, 30), () => ({
         headers,
         allows: () => false,
       }));
@@ -161,7 +169,7 @@ describe('a rate limit', () => {
     ['a fixed window, at no latency', fixedWindow, 0, {}, ONE_API],
     ['a fixed window with Retry-After, for three APIs together', fixedWindow, 50, { 'retry-after': '1' }, THREE_APIS],
   ])('of 20 writes a second refuses at most one call in ten: %s', async (_, limit, latencyMs, headers, steps) => {
-    const { apply } = await openCloud(steps, (now) => ({ latencyMs, headers, allows: limit(20, now) }));
+    const { apply } = await openBehindFront(steps, (now) => ({ latencyMs, headers, allows: limit(20, now) }));
     const calls = await apply();
     const refused = calls.filter(({ isRefused }) => isRefused).length;
     expect(refused).toBeGreaterThan(0);
