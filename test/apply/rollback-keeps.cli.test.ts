@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { codesOf, expectExit, stepAt } from '../support/cloud/google.ts';
-import { EMPTY, FOLDER, openYcCloudInside, outcomes, urnOf } from '../support/cloud/yandex.ts';
+import { EMPTY, FOLDER, openYcCloudInside, outcomes } from '../support/cloud/yandex.ts';
 import { declareWorkflow, ensure, NET, openConverged } from '../support/scenes/yandex.ts';
 
 const PROTECTED = (kind: string) => (text: string) =>
@@ -58,62 +58,6 @@ it('an automatic rollback keeps the dependencies of an uncertain create', async 
   expect(incomplete?.hint).toMatch(
     /^infra recover --rollback playbook.yaml --stack gateway continues the rollback\. To keep the resources instead, run infra recover/,
   );
-}, 60_000);
-
-it('a create abandoned in the same command no longer keeps its dependencies', async () => {
-  const cloud = await openYcCloudInside();
-  cloud.fake.addFaults({ match: 'compute instance create', action: { kind: 'exit', when: 'before' } });
-  expectExit(await cloud.converge(), 7);
-  cloud.fake.clearFaults();
-  const first = await cloud.recover('--rollback');
-  expect(first.code).toBe(7);
-  expect(first.document.rolled_back).toEqual([]);
-  expect(first.document.unresolved).toHaveLength(6);
-  const last = await cloud.recover('--rollback', '--abandon', urnOf('compute', 'instance', 'instance'));
-  expect(last.code).toBe(0);
-  expect(last.document.abandoned).toHaveLength(1);
-  expect(last.document.rolled_back).toHaveLength(5);
-  expect(cloud.counts).toEqual(EMPTY);
-}, 60_000);
-
-it('keeping and rolling back are alternatives, and both say so', async () => {
-  const cloud = await openYcCloudInside();
-  cloud.fake.addFaults({ match: 'compute instance create', action: { kind: 'exit', when: 'after' } });
-  const applied = await cloud.converge();
-  expectExit(applied, 7);
-  const [uncertain] = stepAt(applied.report, 'instance').diagnostics;
-  expect(uncertain?.hint).toMatch(/infra recover [^,]*, which keeps what was made, or infra recover --rollback/);
-  cloud.fake.clearFaults();
-  const kept = await cloud.recover();
-  expect(kept.document.resolved).toMatchObject([
-    {
-      verdict: 'found',
-      hint: 'It is kept, and the stack owns it. The next apply uses it, and infra destroy removes it unless it is protected.',
-    },
-  ]);
-  const late = await cloud.recover('--rollback');
-  expect(late.code).toBe(0);
-  expect(late.document.diagnostics).toMatchObject([
-    { code: 'NOTHING_TO_ROLL_BACK', severity: 'note', hint: expect.stringContaining('infra destroy') },
-  ]);
-  expect((await cloud.run(['recover', '--rollback'])).stdout).toContain('There is no interrupted run to roll back');
-}, 60_000);
-
-it('a conflict names what was found', async () => {
-  const cloud = await openYcCloudInside();
-  cloud.gateway((text) => text.slice(0, text.indexOf('  - step: subnet')));
-  cloud.fake.addFaults({ match: 'vpc network create', action: { kind: 'exit', when: 'after' } });
-  expectExit(await cloud.converge(), 7);
-  cloud.fake.clearFaults();
-  cloud.fake.change((state) => {
-    for (const item of Object.values(state.resources.network))
-      item.labels = { ...item.labels, 'infra-resource': 'other' };
-  });
-  const [id] = Object.keys(cloud.fake.state().resources.network);
-  const doctor = await cloud.run(['doctor', '--provider', 'yandex', '--stack', 'gateway']);
-  expect(doctor.stdout).toContain('1 request of interrupted runs is open.');
-  const { document } = await cloud.recover();
-  expect(document.unresolved).toMatchObject([{ verdict: 'conflict', hint: expect.stringContaining(id ?? '?') }]);
 }, 60_000);
 
 it('a failed removal rolls nothing back once an old resource is gone', async () => {

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import type { Cloud } from './google.ts';
+import { type Cloud, stepAt } from './google.ts';
 import { google, type Step } from './playbooks.ts';
-import { PROJECT } from './resources.ts';
+import { applySteps, openProject, PROJECT } from './resources.ts';
 
 export const EMAIL = 'partner@acme-logs.iam.gserviceaccount.com';
 export const KEYS = `${PROJECT}/serviceAccounts/${EMAIL}/keys`;
@@ -55,4 +55,28 @@ export async function expectSettled(cloud: Cloud, others: readonly string[] = []
 export async function strangersKey(cloud: Cloud): Promise<string> {
   const made = await cloud.outOfBand('POST', `/v1/${KEYS}`, {}, 'iam');
   return String(Object(made).name).replace(/.*\//, '');
+}
+
+export async function withStoredKey(): Promise<Cloud> {
+  const cloud = await openProject();
+  await applySteps(cloud, storedKey(1));
+  return cloud;
+}
+
+export async function beforeRotation(): Promise<{ cloud: Cloud; old: string }> {
+  const cloud = await withStoredKey();
+  cloud.declare(storedKey(2));
+  cloud.resetRequests();
+  return { cloud, old: keyInSecret(cloud) };
+}
+
+export function refuse(cloud: Cloud, method: string, path: string, status: number, message = 'no'): void {
+  const body = { error: { code: status, status: status === 403 ? 'PERMISSION_DENIED' : 'UNAVAILABLE', message } };
+  cloud.emulator.addFault({ method, path, action: { kind: 'respond', status, body } });
+}
+
+export async function refusalOf(cloud: Cloud, address: string, ...flags: string[]) {
+  const step = stepAt((await cloud.plan(...flags)).plan, address);
+  expect(step.change).toBe('blocked');
+  return step.diagnostics.find(({ severity }) => severity === 'error');
 }

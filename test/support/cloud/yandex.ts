@@ -190,3 +190,6 @@ export function everythingIn(folder: string): string {
     .map((path) => (statSync(path).isDirectory() ? everythingIn(path) : readFileSync(path, 'utf8')))
     .join('\n');
 }
+
+/** An edit for `gateway` that leaves only the network and the subnet. */
+export const UP_TO_THE_SUBNET = (text: string) => text.slice(0, text.indexOf('  - step: firewall'));

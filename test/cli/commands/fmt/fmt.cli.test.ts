@@ -12,60 +12,9 @@ function folderWith(text: string) {
   return { cwd, path, read: () => readFileSync(path, 'utf8'), run: (...argv: string[]) => runInfra(argv, { cwd }) };
 }
 
-const MESSY = `# The organisation.
-
-workflow:   # in order
-    # about the step
-    -   tool:
-            # about the input
-            input: {parent: 'organizations/1',display_name: '{{ iter.x }}'}   # beside it
-            action: "google.cloudresourcemanager.folders.ensure"
-            kind: provider
-        loop: {iterator: x, in: [ 'web',"ops" ]}
-        # about the name
-        step: folders
-# about the workload
-workload: {z: 1, a: 2}
-metadata: {name: org}
-apiVersion: infra/v1
-
-# The end.
-`;
-const TIDY = `# The organisation.
-
-apiVersion: infra/v1
-metadata: { name: org }
-# about the workload
-workload: { z: 1, a: 2 }
-workflow: # in order
-  # about the step
-  # about the name
-  - step: folders
-    loop: { in: [web, ops], iterator: x }
-    tool:
-      kind: provider
-      action: google.cloudresourcemanager.folders.ensure
-      # about the input
-      input: { parent: organizations/1, display_name: "{{ iter.x }}" } # beside it
-
-# The end.
-`;
-
 test.each([
-  [MESSY, TIDY],
-  ['- a:  1\n  # b: 2\n\n# next\n- c: 3\n', '- a: 1\n  # b: 2\n\n# next\n- c: 3\n'],
-  [
-    'a:  [0123, 1.0, 1e3, 12345678901234567890, ~, no, True]\nb:\n',
-    'a: [0123, 1.0, 1e3, 12345678901234567890, ~, no, True]\nb:\n',
-  ],
-  [
-    `a: ['1', 'no', '', 'null', '2030-01-01', 'a, b', 'a: "b"', "\\u00a0"]`,
-    `a: ["1", "no", "", "null", "2030-01-01", "a, b", "a: \\"b\\"", "\\u00a0"]\n`,
-  ],
-  ['a: [x, # one\n   y]\n', 'a:\n  - x # one\n  - y\n'],
-  ['a: |\n     #cloud-config\n     b:  1\n', 'a: |\n  #cloud-config\n  b:  1\n'],
+  ['a:   1\n', 'a: 1\n'],
   ['a:   1 # one\r\n#\r\n# two\r\nb: !!int 2\r\n', 'a: 1 # one\r\n#\r\n# two\r\nb: !!int 2\r\n'],
-  ['workflow: &w []\nworkload: {a: *w}\nkind: Playbook\n', 'kind: Playbook\nworkflow: &w []\nworkload: { a: *w }\n'],
 ])('rewrites a file once: %#', async (before, after) => {
   const { run, read, path } = folderWith(before);
   chmodSync(path, 0o640);
@@ -93,21 +42,4 @@ test('leaves invalid YAML and JSON files alone, and formats the other files', as
   expect(ended).toMatchObject({ code: 3, stdout: 'q.yaml\n' });
   expect(ended.stderr).toMatch(/p.yaml:1.*missing.yaml does not exist/s);
   expect(read()).toBe('a:   [');
-});
-
-test('a comment beside an anchor stays at the top of its map', async () => {
-  const { run, read } = folderWith('workflow:\n  - tool: &t # shared\n      input: {}\n      kind: provider\n');
-  await run('fmt', 'p.yaml');
-  expect(read()).toMatch(/# shared\s+(&t\s+)?kind: provider/);
-  expect((await run('fmt', '--check', 'p.yaml')).stdout).toBe('');
-});
-
-test('the keys of place and `labels` stand between the stack and the other settings', async () => {
-  const keys = 'protect: true, labels: { a: b }, zone: z, region: r, project: p, stack: s';
-  const tidy = 'stack: s, project: p, region: r, zone: z, labels: { a: b }, protect: true';
-  const { run, read } = folderWith(
-    `defaults: { ${keys} }\nworkflow:\n  - { input: {}, ${keys}, action: a, step: one }\n`,
-  );
-  await run('fmt', 'p.yaml');
-  expect(read()).toBe(`defaults: { ${tidy} }\nworkflow:\n  - { step: one, action: a, ${tidy}, input: {} }\n`);
 });

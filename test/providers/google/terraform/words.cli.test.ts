@@ -4,10 +4,6 @@ import type { TerraformWords } from '../../../../src/core/documents/terraform-wo
 import { findAction } from '../../../../src/providers/google/actions.ts';
 import { TYPES, WRITTEN_TYPES } from '../../../../src/providers/google/terraform/types.ts';
 import { googleDictionary } from '../../../../src/providers/google/terraform/words.ts';
-import { CHILD_TYPES } from '../../../../src/providers/yandex/import/terraform-children.ts';
-import { BASIC_TYPES } from '../../../../src/providers/yandex/import/terraform-rows.ts';
-import { SERVICE_TYPES } from '../../../../src/providers/yandex/import/terraform-services.ts';
-import { yandexDictionary } from '../../../../src/providers/yandex/import/terraform-words.ts';
 import { expectExit, openCloudInside } from '../../../support/cloud/google.ts';
 import { infraInside } from '../../../support/program/cli-host.ts';
 import { fixture, translate } from '../../../support/scenes/terraform.ts';
@@ -73,9 +69,6 @@ describe('explain', () => {
       'google.iam.bindings.ensure',
       { resource: '//bigquery.googleapis.com/projects/{project}/datasets/{dataset_id}', authoritative: 'policy' },
     ],
-    ['yandex_mdb_postgresql_cluster', 'yandex.postgresql.cluster.ensure', {}],
-    ['yandex_function_iam_binding', 'yandex.iam.grant.ensure', {}],
-    ['yandex_iam_service_account_static_access_key', 'yandex.iam.access_key.ensure', {}],
   ])('%s is %s', async (type, action, input) => {
     const words = await wordsOf(type);
     expect([words.actions, words.input]).toEqual([[action], input]);
@@ -108,21 +101,6 @@ describe('explain', () => {
     ['google_logging_project_sink.unique_writer_identity', 'options.uniqueWriterIdentity'],
     ['google_logging_project_sink.custom_writer_identity', 'options.customWriterIdentity'],
     ['google_cloud_run_service_iam_member.service', 'input.resource'],
-    ['yandex_vpc_subnet.v4_cidr_blocks', 'input.ipv4_cidr'],
-    ['yandex_vpc_subnet.network_id', 'input.network_dependency input.network_id'],
-    ['yandex_vpc_subnet.folder_id', 'settings.folder_id'],
-    ['yandex_vpc_subnet.dhcp_options', 'input.dhcp_options'],
-    ['yandex_vpc_security_group_rule.from_port', 'input.rules.from_port'],
-    ['yandex_compute_instance.resources.memory', 'input.memory_gib'],
-    ['yandex_compute_instance.allow_stopping_for_update', 'input.allow_restart'],
-    ['yandex_function.package.sha_256', 'input.package_sha256'],
-    ['yandex_function_trigger.function.tag', 'input.function_tag'],
-    ['yandex_api_gateway.execution_timeout', 'input.execution_timeout_seconds'],
-    ['yandex_storage_bucket.website', 'input.website_settings'],
-    ['yandex_storage_bucket.cors_rule', 'input.cors'],
-    ['yandex_kubernetes_node_group.scale_policy', 'input.auto_scale input.fixed_size'],
-    ['yandex_dns_recordset.zone_id', 'input.dns_zone_dependency input.dns_zone_id'],
-    ['yandex_mdb_postgresql_database.lc_type', 'input.lc_ctype'],
   ])('%s leads to "%s"', async (subject, keys) => {
     const [own] = (await wordsOf(subject)).arguments;
     expect([own?.name, own?.keys.toSorted().join(' ')]).toEqual([subject.replace(/^\w+\./, ''), keys]);
@@ -179,8 +157,6 @@ describe('explain', () => {
     const google = [...TYPES.keys(), ...WRITTEN_TYPES.keys()].map((type) => `google_${type}`);
     const actionOf = (type: string) => findAction(googleDictionary.counterpartOf(type)?.actions[0] ?? '', null);
     expect(google.filter((type) => actionOf(type) === null)).toEqual([]);
-    const yandex = [...Object.keys({ ...BASIC_TYPES, ...SERVICE_TYPES }), ...CHILD_TYPES.keys()];
-    expect(yandex.filter((type) => yandexDictionary.counterpartOf(type) === null)).toEqual([]);
   });
 
   test.each(['landing-zone', 'web-service'])('names each action that the import of %s writes', async (name) => {

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, stepAt } from '../../../../support/cloud/google.ts';
 import {
   account,
+  beforeRotation,
   EMAIL,
   expectSettled,
   KEYS,
@@ -11,45 +12,22 @@ import {
   keyInSecret,
   liveKeys,
   payloads,
+  refusalOf,
+  refuse,
   secret,
   storedKey,
   strangersKey,
   version,
+  withStoredKey,
 } from '../../../../support/cloud/keys.ts';
 import { google } from '../../../../support/cloud/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
-
-async function withStoredKey(): Promise<Cloud> {
-  const cloud = await openProject();
-  await applySteps(cloud, storedKey(1));
-  return cloud;
-}
-
-async function beforeRotation(): Promise<{ cloud: Cloud; old: string }> {
-  const cloud = await withStoredKey();
-  cloud.declare(storedKey(2));
-  cloud.resetRequests();
-  return { cloud, old: keyInSecret(cloud) };
-}
-
-const writesOf = ({ writes }: Cloud) => writes.map((write) => write.replace(/ .*(\/\w*[kK]eys|:addVersion).*/, ' $1'));
-
-function refuse(cloud: Cloud, method: string, path: string, status: number, message = 'no'): void {
-  const body = { error: { code: status, status: status === 403 ? 'PERMISSION_DENIED' : 'UNAVAILABLE', message } };
-  cloud.emulator.addFault({ method, path, action: { kind: 'respond', status, body } });
-}
 
 async function destroy(cloud: Cloud): Promise<void> {
   const flags = ['destroy', 'playbook.yaml', '--target', 'key', '--format', 'json'];
   const { stdout } = await cloud.run(flags);
   const destroyed = await cloud.run([...flags, '--confirm', JSON.parse(stdout).digest]);
   expect(JSON.parse(destroyed.stdout).summary.deleted).toBe(1);
-}
-
-async function refusalOf(cloud: Cloud, address: string, ...flags: string[]) {
-  const step = stepAt((await cloud.plan(...flags)).plan, address);
-  expect(step.change).toBe('blocked');
-  return step.diagnostics.find(({ severity }) => severity === 'error');
 }
 
 describe('a new key', () => {
@@ -110,33 +88,6 @@ describe('a new key', () => {
     });
   });
 
-  it.each([
-    ['is not targeted', version(), ['--target', 'key']],
-    ['is excluded', version(), ['--exclude', 'secret']],
-    ['only reports', version(undefined, { reconcile: 'report' }), []],
-    ['runs dry', version(undefined, { dry_run: true }), []],
-  ])('is refused if its version step %s', async (_, step, flags) => {
-    const cloud = await openProject();
-    cloud.declare([account, secret, key(1), step]);
-    expect(await refusalOf(cloud, 'key', ...flags)).toMatchObject({ code: 'KEY_NOT_STORED' });
-  });
-
-  it('is refused by exec', async () => {
-    const cloud = await openProject();
-    cloud.write({ steps: storedKey(1), defaults: { dry_run: false } });
-    expect((await cloud.exec()).stdout).toContain('exec runs one step at a time');
-    expect(liveKeys(cloud)).toEqual([]);
-  });
-
-  it('is not made if its secret could not be created', async () => {
-    const cloud = await openProject();
-    cloud.declare(storedKey(1));
-    refuse(cloud, 'POST', '/secrets', 403);
-    expect(stepAt((await cloud.converge()).report, 'key').outcome).toBe('blocked');
-    expect(cloud.writes).not.toContain(`POST /v1/${KEYS}`);
-    expect(liveKeys(cloud)).toEqual([]);
-  });
-
   it('gives its secret to no other step', async () => {
     const cloud = await openProject();
     const password = '{{ steps.key.resource.privateKeyData }}';
@@ -150,51 +101,6 @@ describe('a new key', () => {
 });
 
 describe('a key that exists', () => {
-  it('stays as it is without a version step, and then takes no new revision', async () => {
-    const cloud = await withStoredKey();
-    cloud.declare([account, key(1)]);
-    expect(stepAt((await cloud.plan()).plan, 'key').change).toBe('none');
-    cloud.declare([account, key(2)]);
-    expect(await refusalOf(cloud, 'key')).toMatchObject({ code: 'KEY_NOT_STORED' });
-  });
-
-  it("can't be stored again, and is not replaced", async () => {
-    const cloud = await withStoredKey();
-    expect((await refusalOf(cloud, 'key', '--replace', 'key'))?.hint).toContain('"revision"');
-    cloud.declare([account, secret, key(1), version(undefined, { revision: 2 })]);
-    expect((await refusalOf(cloud, 'version'))?.hint).toBe('Change the "revision" of key to make a new key.');
-  });
-
-  it('is not deleted by a new revision if it was only found, until the hint is followed', async () => {
-    const cloud = await openProject();
-    await applySteps(cloud, [account]);
-    await strangersKey(cloud);
-    await applySteps(cloud, [account, key(1)]);
-    cloud.declare(storedKey(2));
-    const refusal = await refusalOf(cloud, 'key');
-    expect(refusal).toMatchObject({ code: 'NOT_OURS' });
-
-    for (const [, line = ''] of refusal?.hint?.matchAll(/infra ([^`]*)/g) ?? []) {
-      const argv = [...line.split(' '), '--format', 'json'];
-      await cloud.run([...argv, '--confirm', JSON.parse((await cloud.run(argv)).stdout).digest]);
-    }
-    await cloud.applied();
-  });
-
-  it('of another stack is rotated after the command that the hint names', async () => {
-    const cloud = await openProject();
-    cloud.write({ steps: storedKey(1), defaults: { stack: 'prod' } });
-    await cloud.applied();
-    const old = keyInSecret(cloud);
-    cloud.write({ steps: storedKey(2), defaults: { stack: 'dev' } });
-    const [, line = ''] = /infra (.*)/.exec((await refusalOf(cloud, 'key'))?.hint ?? '') ?? [];
-    expect(line).toMatch(/^adopt .*--take-over prod/);
-    const argv = [...line.split(' '), '--format', 'json'];
-    await cloud.run([...argv, '--confirm', JSON.parse((await cloud.run(argv)).stdout).digest]);
-    await cloud.applied();
-    expect(keyInSecret(cloud)).not.toBe(old);
-  });
-
   it('is made and stored again after somebody has deleted it', async () => {
     const cloud = await withStoredKey();
     await cloud.outOfBand('DELETE', `/v1/${KEYS}/${keyInSecret(cloud)}`, undefined, 'iam');
@@ -217,67 +123,12 @@ describe('a key that exists', () => {
 });
 
 describe('a new revision', () => {
-  it('makes a key, stores it, and then deletes the old one, as the plan shows', async () => {
-    const { cloud, old } = await beforeRotation();
-    const { plan } = await cloud.plan();
-    expect(stepAt(plan, 'key').diagnostics).toMatchObject([{ code: 'KEY_GOES', detail: expect.stringContaining(old) }]);
-    expectExit(await cloud.apply(plan.digest), 0);
-    expect(writesOf(cloud)).toEqual(['POST /keys', 'POST :addVersion', 'DELETE /keys']);
-    expect(keyInSecret(cloud)).not.toBe(old);
-    await expectSettled(cloud);
-    expectExit(await cloud.run(['drift', 'playbook.yaml', '--strict']), 0);
-  });
-
-  it('keeps the old key and deletes the new one if Secret Manager refuses, and resumes under its digest', async () => {
-    const { cloud, old } = await beforeRotation();
-    const { plan } = await cloud.plan();
-    refuse(cloud, 'POST', ':addVersion', 403);
-    const { report } = await cloud.apply(plan.digest);
-    expect(stepAt(report, 'key').outcome).toBe('failed');
-    expect(codesOf(stepAt(report, 'key').diagnostics)).toContain('KEY_UNUSED');
-    expect(liveKeys(cloud)).toEqual([old]);
-    cloud.emulator.clearFaults();
-    expectExit(await cloud.apply(plan.digest), 0);
-    await expectSettled(cloud);
-  });
-
   it('asks the preflight about creating and deleting keys, and about reading no payload', async () => {
     const { cloud } = await beforeRotation();
     await cloud.plan('--preflight');
     const asked = JSON.stringify(cloud.emulator.requests.map(({ body }) => body));
     for (const verb of ['create', 'delete']) expect(asked).toContain(`iam.serviceAccountKeys.${verb}`);
     expect(asked).not.toContain('versions.access');
-  });
-
-  it('sends the version again after a passing fault', async () => {
-    const { cloud } = await beforeRotation();
-    cloud.emulator.addFault({ path: ':addVersion', nth: 1, action: { kind: 'reset' } });
-    await cloud.applied();
-    await expectSettled(cloud);
-  });
-
-  it('keeps both keys while nothing shows whether the version was added', async () => {
-    const { cloud, old } = await beforeRotation();
-    const { plan } = await cloud.plan();
-    refuse(cloud, 'POST', ':addVersion', 503);
-    await cloud.apply(plan.digest);
-    expect(liveKeys(cloud)).toHaveLength(2);
-    expect(liveKeys(cloud)).toContain(old);
-    cloud.emulator.clearFaults();
-    expectExit(await cloud.apply(plan.digest), 0);
-    await expectSettled(cloud);
-  });
-
-  it('only deletes the old key in the next apply, if that delete has failed', async () => {
-    const { cloud } = await beforeRotation();
-    const { plan } = await cloud.plan();
-    refuse(cloud, 'DELETE', '/keys/', 403);
-    expect(codesOf(stepAt((await cloud.apply(plan.digest)).report, 'key').diagnostics)).toContain('PARTLY_DONE');
-    cloud.emulator.clearFaults();
-    cloud.resetRequests();
-    expectExit(await cloud.apply(plan.digest), 0);
-    expect(writesOf(cloud)).toEqual(['DELETE /keys']);
-    await expectSettled(cloud);
   });
 });
 

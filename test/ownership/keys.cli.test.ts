@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { type Cloud, codesOf, expectExit, stepAt } from '../../../../support/cloud/google.ts';
-import { account, EMAIL, expectSettled, liveKeys, strangersKey } from '../../../../support/cloud/keys.ts';
-import { google, type Step } from '../../../../support/cloud/playbooks.ts';
-import { applySteps, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
+import { type Cloud, codesOf, expectExit, stepAt } from '../support/cloud/google.ts';
+import { account, EMAIL, expectSettled, liveKeys, strangersKey } from '../support/cloud/keys.ts';
+import { google, type Step } from '../support/cloud/playbooks.ts';
+import { applySteps, openProject, PROJECT } from '../support/cloud/resources.ts';
 
 const PARENT = `${PROJECT}/serviceAccounts/${EMAIL}`;
 const RSA_2048 = { keyAlgorithm: 'KEY_ALG_RSA_2048' };

@@ -2,6 +2,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { IMAGE, KEY, ZONE } from '../../providers/yandex/support/steps.ts';
 import { expectExit } from '../../support/cloud/google.ts';
 import type { YcCloud } from '../../support/cloud/yandex.ts';
 import { NETWORK, planned } from '../../support/yandex-services/documented.ts';
@@ -16,7 +17,6 @@ import {
   specFor,
   writesOf,
 } from '../../support/yandex-services/steps.ts';
-import { IMAGE, KEY, ZONE } from './support/steps.ts';
 
 const QUICK = { operationPolls: 0 };
 const LATER: Steps = { later: ['vpc.network', { name: 'later' }, { depends_on: ['one'] }] };

@@ -1,0 +1,82 @@
+import { describe, expect, it } from 'vitest';
+import { type Cloud, codesOf, expectExit, stepAt } from '../support/cloud/google.ts';
+import {
+  beforeRotation,
+  expectSettled,
+  KEYS,
+  keyInSecret,
+  liveKeys,
+  refuse,
+  storedKey,
+} from '../support/cloud/keys.ts';
+import { openProject } from '../support/cloud/resources.ts';
+
+const writesOf = ({ writes }: Cloud) => writes.map((write) => write.replace(/ .*(\/\w*[kK]eys|:addVersion).*/, ' $1'));
+
+describe('a new key', () => {
+  it('is not made if its secret could not be created', async () => {
+    const cloud = await openProject();
+    cloud.declare(storedKey(1));
+    refuse(cloud, 'POST', '/secrets', 403);
+    expect(stepAt((await cloud.converge()).report, 'key').outcome).toBe('blocked');
+    expect(cloud.writes).not.toContain(`POST /v1/${KEYS}`);
+    expect(liveKeys(cloud)).toEqual([]);
+  });
+});
+
+describe('a new revision', () => {
+  it('makes a key, stores it, and then deletes the old one, as the plan shows', async () => {
+    const { cloud, old } = await beforeRotation();
+    const { plan } = await cloud.plan();
+    expect(stepAt(plan, 'key').diagnostics).toMatchObject([{ code: 'KEY_GOES', detail: expect.stringContaining(old) }]);
+    expectExit(await cloud.apply(plan.digest), 0);
+    expect(writesOf(cloud)).toEqual(['POST /keys', 'POST :addVersion', 'DELETE /keys']);
+    expect(keyInSecret(cloud)).not.toBe(old);
+    await expectSettled(cloud);
+    expectExit(await cloud.run(['drift', 'playbook.yaml', '--strict']), 0);
+  });
+
+  it('keeps the old key and deletes the new one if Secret Manager refuses, and resumes under its digest', async () => {
+    const { cloud, old } = await beforeRotation();
+    const { plan } = await cloud.plan();
+    refuse(cloud, 'POST', ':addVersion', 403);
+    const { report } = await cloud.apply(plan.digest);
+    expect(stepAt(report, 'key').outcome).toBe('failed');
+    expect(codesOf(stepAt(report, 'key').diagnostics)).toContain('KEY_UNUSED');
+    expect(liveKeys(cloud)).toEqual([old]);
+    cloud.emulator.clearFaults();
+    expectExit(await cloud.apply(plan.digest), 0);
+    await expectSettled(cloud);
+  });
+
+  it('sends the version again after a passing fault', async () => {
+    const { cloud } = await beforeRotation();
+    cloud.emulator.addFault({ path: ':addVersion', nth: 1, action: { kind: 'reset' } });
+    await cloud.applied();
+    await expectSettled(cloud);
+  });
+
+  it('keeps both keys while nothing shows whether the version was added', async () => {
+    const { cloud, old } = await beforeRotation();
+    const { plan } = await cloud.plan();
+    refuse(cloud, 'POST', ':addVersion', 503);
+    await cloud.apply(plan.digest);
+    expect(liveKeys(cloud)).toHaveLength(2);
+    expect(liveKeys(cloud)).toContain(old);
+    cloud.emulator.clearFaults();
+    expectExit(await cloud.apply(plan.digest), 0);
+    await expectSettled(cloud);
+  });
+
+  it('only deletes the old key in the next apply, if that delete has failed', async () => {
+    const { cloud } = await beforeRotation();
+    const { plan } = await cloud.plan();
+    refuse(cloud, 'DELETE', '/keys/', 403);
+    expect(codesOf(stepAt((await cloud.apply(plan.digest)).report, 'key').diagnostics)).toContain('PARTLY_DONE');
+    cloud.emulator.clearFaults();
+    cloud.resetRequests();
+    expectExit(await cloud.apply(plan.digest), 0);
+    expect(writesOf(cloud)).toEqual(['DELETE /keys']);
+    await expectSettled(cloud);
+  });
+});
