@@ -1,4 +1,11 @@
-import type { DriftEntry, DriftReport, OrphanEntry, OrphansReport } from '../../../src/core/documents/reports.ts';
+import type {
+  DriftEntry,
+  DriftReport,
+  OrphanEntry,
+  OrphansReport,
+  UncoveredGrant,
+} from '../../../src/core/documents/reports.ts';
+import type { Violation } from '../../../src/core/policies/findings.ts';
 
 export function driftEntry(parts: Partial<DriftEntry> = {}): DriftEntry {
   return {
@@ -67,6 +74,35 @@ export function orphansReport(parts: Partial<OrphansReport> = {}): OrphansReport
     aliases: [],
     grants: [],
     diagnostics: [],
+    ...parts,
+  };
+}
+
+export function uncoveredGrant(parts: Partial<UncoveredGrant> = {}): UncoveredGrant {
+  return {
+    resource: 'projects/acme-web',
+    role: 'roles/viewer',
+    member: 'user:eve@acme.example',
+    condition: null,
+    urn: 'google:iam:grant:eve',
+    stack: 'prod',
+    isPublic: false,
+    holder: null,
+    ...parts,
+  };
+}
+
+export function violation(parts: Partial<Violation> = {}): Violation {
+  return {
+    urn: 'google:storage:buckets:b/logs',
+    stack: 'prod',
+    address: 'logs',
+    code: 'POLICY_VIOLATED',
+    policy: 'eu-only',
+    description: 'Data stays in the EU.',
+    severity: 'error',
+    why: null,
+    exempted: null,
     ...parts,
   };
 }

@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest';
+import type { DriftEntry, DriftReport } from '../../../src/core/documents/reports.ts';
+import { statesWords, terraformClosing, terraformRemarks } from '../../../src/views/model/terraform-drift.ts';
+import { driftEntry, driftReport, uncoveredGrant } from '../support/reports.ts';
+
+const changed = (address: string, state = 'tf.json') =>
+  driftEntry({ drift: 'modified', terraform: { state, address } });
+const closingOf = (resources: readonly DriftEntry[], parts: Partial<DriftReport> = {}) =>
+  terraformClosing(driftReport(resources, { states: ['tf.json'], ...parts }));
+const commandsOf = (...report: Parameters<typeof closingOf>) =>
+  closingOf(...report).flatMap((line) => Object(line).command ?? []);
+
+test('one command undoes the changes and one accepts them, but on the emulator both only plan', () => {
+  expect(commandsOf([changed('x.a')])).toEqual([
+    'terraform apply -target=x.a',
+    'terraform apply -refresh-only -target=x.a',
+  ]);
+  expect(commandsOf([changed('x.a')], { target: 'emulator' })).toEqual([
+    'terraform plan -target=x.a',
+    'terraform plan -refresh-only -target=x.a',
+  ]);
+});
+
+test('the commands have targets only for up to three addresses of one state', () => {
+  const four = ['x.a', 'x.b', 'x.c', 'x.d'].map((address) => changed(address));
+  expect(commandsOf(four.slice(0, 3))[0]).toBe('terraform apply -target=x.a -target=x.b -target=x.c');
+  expect(commandsOf(four)[0]).toBe('terraform apply');
+  expect(commandsOf([changed('x.a'), changed('x.b', 'other.json')])[0]).toBe('terraform apply');
+});
+
+test('an ignored change gets no command, and a report without states no closing', () => {
+  expect(closingOf([{ ...changed('x.a'), ignored: 'a trial' }])).toEqual([expect.stringContaining('refreshed')]);
+  expect(terraformClosing(driftReport([changed('x.a')]))).toEqual([]);
+});
+
+test('Terraform undoes a grant only if a binding or policy covers it', () => {
+  const grant = uncoveredGrant({ terraform: { state: 'tf.json', address: 'x.a' } });
+  expect(closingOf([], { grants: [grant] }).at(-1)).toContain('Revoke it');
+  expect(commandsOf([], { grants: [{ ...grant, isExtraMember: true }] })[0]).toBe('terraform apply -target=x.a');
+});
+
+test('one state is named, and several are counted', () => {
+  expect([['a'], ['a', 'b']].map(statesWords)).toEqual(["Terraform's state a", '2 Terraform states']);
+});
+
+test('a second address and a lock are remarked', () => {
+  const place = { state: 'b', address: 'x.b' };
+  expect(terraformRemarks({ state: 'a', address: 'x.a', also_in: [place], locked: true })).toEqual([
+    'Terraform also has it as x.b in b.',
+    expect.stringContaining('locked'),
+  ]);
+  expect(terraformRemarks(place)).toEqual([]);
+});
