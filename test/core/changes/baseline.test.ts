@@ -1,13 +1,19 @@
 import { expect, test } from 'vitest';
 import {
+  asSet,
   baselineOf,
   changesSince,
+  dangerousValues,
   fingerprint,
+  isAtOrBelow,
   type Judge,
   markOfText,
   omissionsOf,
   PRESENT,
+  type Setting,
   type UndeclaredFields,
+  undoOfChanges,
+  unrecordedKeys,
   withoutAccepting,
 } from '../../../src/core/changes/baseline.ts';
 import type { Baseline } from '../../../src/core/log/facts.ts';
@@ -72,4 +78,52 @@ test('a change that is not accepted is still a change against the new baseline',
   const now = undeclared({ accepted: 2, edited: 2, set: 2 });
   const refused = ['edited', 'set', 'cleared'];
   expect(changedPaths(withoutAccepting(refused, earlier, now), now)).toEqual(refused);
+});
+
+const withSetting = (setting: Omit<Setting, 'keys'>) =>
+  undeclared({}, { settings: [{ keys: [setting.path], ...setting }] });
+
+test('a path covers its fields and elements, and no longer name', () => {
+  const paths = ['disk', 'disk.size', 'disk[boot]', 'disks'];
+  expect(paths.filter((path) => isAtOrBelow(path, 'disk'))).toEqual(paths.slice(0, 3));
+});
+
+test('neither the order of a set nor an element that now belongs to another step is a change', () => {
+  const now = withSetting({ path: 'ports', value: [443, 80], mark: asSet([443, 80]), ofOthers: [22] });
+  expect(changedPaths({ ports: asSet([80, 22, 443]) }, now)).toEqual([]);
+  expect(changedPaths({ ports: asSet([80, 23, 443]) }, now)).toEqual(['ports']);
+});
+
+test('a new SSH key is a danger, a removed one is not, and keys that no baseline has are only unchecked', () => {
+  const now = withSetting({ path: 'ssh', value: 2, mark: ['a', 'b'], isKeyRing: true });
+  expect(changesSince({ ssh: ['a'] }, now, JUDGE)).toMatchObject([{ danger: 'public-access', newKeys: 1 }]);
+  expect(changesSince({ ssh: ['a', 'b', 'c'] }, now, JUDGE)).toMatchObject([{ danger: null, before: 3 }]);
+  expect(changedPaths({}, now)).toEqual([]);
+  expect(unrecordedKeys({}, now)).toMatchObject([{ path: 'ssh', newKeys: 2 }]);
+  expect(unrecordedKeys({ ssh: 0 }, now)).toEqual([]);
+});
+
+test('code that was deployed again is a danger, and code that no baseline has is only unchecked', () => {
+  const now = withSetting({ path: 'source', value: 2, mark: 2, isDeployedCode: true });
+  expect(changesSince({ source: 1 }, now, JUDGE)).toMatchObject([{ danger: 'new-code' }]);
+  expect(changedPaths({}, now)).toEqual([]);
+  expect(omissionsOf({}, now)).toEqual([{ reason: 'unrecorded_code', path: 'source' }]);
+});
+
+test('a new entry that weakens a guard is a danger, but only against a baseline', () => {
+  const now = withSetting({ path: 'exempt', value: 1, mark: 1, weakens: 'it exempts a host' });
+  expect(changesSince({}, now, JUDGE)).toMatchObject([{ danger: 'protection-off', wasSet: false }]);
+  expect(dangerousValues(now, JUDGE)).toEqual([]);
+});
+
+test('a change can be put back only if the baseline has the whole former value', () => {
+  const baseline = baselineOf(undeclared({ size: 3, note: 'old', password: REDACTED }));
+  const now = undeclared({ size: 4, note: 'new' });
+  expect(undoOfChanges(baseline, now, changesSince(baseline, now, JUDGE), [])).toMatchObject({
+    known: [{ path: 'size', value: 3 }],
+    unknown: [
+      { path: 'note', remembered: 'fingerprint' },
+      { path: 'password', remembered: 'name' },
+    ],
+  });
 });
