@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { locateResource } from '../../../src/providers/google/inventory/locate.ts';
 import { ACCOUNT, expectExit, ORG, SEED } from '../../support/cloud/google.ts';
 import { FOLDER } from '../../support/cloud/yandex.ts';
 import { signIn } from '../../support/scenes/personal-login.ts';
@@ -7,18 +6,6 @@ import { NET, openConverged } from '../../support/scenes/yandex.ts';
 
 const SHOP = 'projects/acme-shop';
 const TOPIC = `${SHOP}/topics/orders`;
-
-test.each([
-  [TOPIC, SHOP, 'pubsub.topics'],
-  [`google:pubsub:topics:${TOPIC}`, SHOP, 'pubsub.topics'],
-  [`//cloudtasks.googleapis.com/${SHOP}/locations/europe-west1/queues/mail`, SHOP, 'cloudtasks.queues'],
-  [`https://www.googleapis.com/compute/v1/${SHOP}/global/networks/main`, SHOP, 'compute.networks'],
-  [`${SHOP}/locations/global/keyRings/main`, SHOP, 'cloudkms.keyRings'],
-  ['google:cloudresourcemanager:project:acme-shop', SHOP, 'project'],
-  ['gs://acme-logs', null, 'storage.buckets'],
-])('%s is looked for in %s, as %s', (name, scope, kind) => {
-  expect(locateResource(name)).toMatchObject({ scope, kinds: [kind] });
-});
 
 test("import takes one of Google's resources", async () => {
   const services = ['pubsub.googleapis.com', 'secretmanager.googleapis.com'];

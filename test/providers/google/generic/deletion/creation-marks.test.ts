@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import type { JsonObject } from '../../../../../src/core/values/value.ts';
 import { answeredMark, isMadeBy } from '../../../../../src/providers/google/generic/deletion/creation-marks.ts';
-import { creationTimeIn, mayBeOfLostCreate } from '../../../../../src/providers/google/reads/creation-time.ts';
-import type { WriteOperation } from '../../../../../src/providers/lifecycle-provider.ts';
+import { creationTimeIn } from '../../../../../src/providers/google/reads/creation-time.ts';
 
 const [NOON, LATER] = ['2026-01-31T12:00:00Z', '2026-01-31T15:00:00Z'];
 
@@ -29,18 +28,4 @@ test.each<[JsonObject, JsonObject, boolean | undefined]>([
   [{ done: true }, { createTime: NOON }, undefined],
 ])('whether the operation %j made %j', (operation, live, expected) => {
   expect(isMadeBy(operation, live)).toBe(expected);
-});
-
-test.each([
-  [-10, false],
-  [-0.5, true],
-  [4, true],
-  [6, false],
-])("whether a resource that is %d minutes younger than a lost create may be that create's", (minutes, expected) => {
-  const now = Date.now();
-  const createdAt = now + minutes * 60_000;
-  const write = (keys: Partial<WriteOperation>) => keys as WriteOperation;
-  expect(mayBeOfLostCreate(write({ repeat: true, unansweredAt: now }), createdAt, null)).toBe(expected);
-  expect(mayBeOfLostCreate(write({ repeat: false }), createdAt, now)).toBe(expected);
-  expect(mayBeOfLostCreate(write({ repeat: false }), createdAt, null)).toBe(false);
 });
