@@ -1,4 +1,5 @@
-import type { Cloud } from '../../support/cloud/google.ts';
+import { expect } from 'vitest';
+import { type Cloud, stepAt } from '../../support/cloud/google.ts';
 import { google, type Step } from '../../support/cloud/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/cloud/resources.ts';
 
@@ -24,3 +25,9 @@ export async function given(...steps: readonly Step[]): Promise<Cloud> {
 }
 
 export const methodsOf = (cloud: Cloud) => cloud.writes.map((write) => write.split(' ')[0]);
+
+export async function expectBlocked(cloud: Cloud, code: string, words: string): Promise<void> {
+  const step = stepAt((await cloud.plan(...REPLACE)).plan, 'it');
+  expect(step).toMatchObject({ change: 'blocked', would_call: [] });
+  expect(step.diagnostics).toContainEqual(expect.objectContaining({ code, detail: expect.stringContaining(words) }));
+}

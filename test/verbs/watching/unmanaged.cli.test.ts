@@ -6,12 +6,9 @@ import { google } from '../../support/cloud/playbooks.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
 import { infraInside } from '../../support/program/cli-host.ts';
 import { ROOT } from '../../support/program/cli-process.ts';
+import { names, refusal, ZONE } from '../../support/scenes/unmanaged.ts';
 import { byHand, openShop, SHOP, STEPS, sent } from '../../support/scenes/watching.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-
-const ZONE = `${SHOP}/zones/us-east1-b`;
-const names = ({ unmanaged }: { unmanaged: { name: string }[] }) =>
-  unmanaged.map(({ name }) => name.replace(/.*\//, ''));
 
 /** Owned resources with odd names, and by hand: a machine, a database, noise, and a topic that is gone again. */
 const withStrangers = rewinding(async () => {
@@ -43,17 +40,6 @@ const withStrangers = rewinding(async () => {
   await byHand(cloud, 'ann', `DELETE pubsub v1/${SHOP}/topics/brief`);
   return cloud;
 });
-
-const asset = (path: string, type: string, more: object = {}) => ({
-  name: `//${path}`,
-  assetType: type,
-  project: 'projects/4200',
-  ...more,
-});
-const compute = (path: string, type: string, more?: object) =>
-  asset(`compute.googleapis.com/${path}`, `compute.googleapis.com/${type}`, more);
-const refusal = (status: number) =>
-  ({ kind: 'respond', status, body: { error: { code: status, message: 'No.' } } }) as const;
 
 test('one search finds what nobody owns, and a live read drops what is gone', async () => {
   const cloud = await withStrangers();
@@ -106,56 +92,6 @@ test('a search that fails is named as not searched, and no policy is blamed', as
   const { code, stdout } = await cloud.run(['orphans', 'playbook.yaml', '--unmanaged']);
   expect(code).toBe(6);
   expect(stdout).toContain('The search gave no resources. Not checked: projects/acme-shop (not searched).');
-});
-
-test("a resource that was made again under its step's key is not unmanaged, but a second one is", async () => {
-  const cloud = await openShop([
-    ...STEPS.slice(0, 1),
-    google('mail', 'monitoring.notificationChannels.ensure', { parent: SHOP, displayName: 'Mail', type: 'email' }),
-  ]);
-  const [owned] = (await cloud.report('log owned')).owned.filter(({ urn }: { urn: string }) => urn.endsWith('Mail'));
-  await byHand(cloud, 'bob', `POST monitoring v3/${SHOP}/notificationChannels`, { displayName: 'Mail', type: 'email' });
-  const [second] = (await cloud.report('orphans playbook.yaml --unmanaged')).unmanaged;
-  expect(second.urn).toMatch(/notificationChannels\/\d+$/);
-  await byHand(cloud, 'bob', `DELETE monitoring v3/${owned.resource_id}`);
-  expect(await cloud.report('orphans playbook.yaml --unmanaged')).toMatchObject({ code: 0, unmanaged: [] });
-});
-
-test('look-alikes of noise are findings, and so are assets without a kind or a permission', async () => {
-  const cloud = await openShop();
-  await byHand(cloud, 'bob', `POST compute compute/v1/${ZONE}/instances`, { name: 'web-test' });
-  for (const [name, autoCreateSubnetworks] of [
-    ['auto', true],
-    ['own', false],
-  ] as const) {
-    await byHand(cloud, 'bob', `POST compute compute/v1/${SHOP}/global/networks`, { name, autoCreateSubnetworks });
-    await byHand(cloud, 'bob', `POST compute compute/v1/${SHOP}/regions/us-east1/subnetworks`, { name });
-  }
-  const results = [
-    ...['auto', 'own'].flatMap((id) => [
-      compute(`${SHOP}/global/networks/${id}`, 'Network'),
-      compute(`${SHOP}/regions/us-east1/subnetworks/${id}`, 'Subnetwork'),
-    ]),
-    compute(`${ZONE}/instanceGroupManagers/web`, 'InstanceGroupManager'),
-    compute(`${ZONE}/instanceGroups/web`, 'InstanceGroup'),
-    compute(`${ZONE}/instances/web-x7k2`, 'Instance'),
-    compute(`${ZONE}/instances/web-test`, 'Instance', { labels: { 'goog-terraform-provisioned': 'true' } }),
-    compute(`${ZONE}/disks/web-x7k2`, 'Disk', { additionalAttributes: { users: [`${ZONE}/instances/web-x7k2`] } }),
-    asset(`future.googleapis.com/${SHOP}/things/new`, 'future.googleapis.com/Thing'),
-  ];
-  const managedInstances = [{ instance: `https://www.googleapis.com/compute/v1/${ZONE}/instances/web-x7k2` }];
-  cloud.emulator.addFault({ path: 'searchAllResources', action: { kind: 'respond', status: 200, body: { results } } });
-  cloud.emulator.addFault({
-    path: 'listManagedInstances',
-    action: { kind: 'respond', status: 200, body: { managedInstances } },
-  });
-  cloud.emulator.addFault({ path: 'instanceGroupManagers/web$', action: refusal(403) });
-  const found = await cloud.report('orphans playbook.yaml --unmanaged');
-  expect(names(found)).toEqual(['auto', 'own', 'own', 'web', 'web-test', 'new']);
-  expect(found.unmanaged.at(-1)).toEqual({ urn: null, kind: null, name: `//future.googleapis.com/${SHOP}/things/new` });
-  expect(found.diagnostics).toMatchObject([
-    { code: 'PARTIAL_SEARCH', detail: expect.stringContaining('Managers/web') },
-  ]);
 });
 
 test('import --unmanaged writes exactly those resources, and after adopt none is left', async () => {

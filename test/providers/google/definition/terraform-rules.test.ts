@@ -21,7 +21,8 @@ test("each container gets a type, whose parent is filled from that container's a
 });
 
 test('a field is shared if the state has a resource that adds to it, and a data source adds nothing', () => {
-  const shared = (type: string, isData: boolean) => addedToBy(/_rule$/, 'rules')({}, [{ type, isData } as Instance]);
+  const shared = (type: string, isData: boolean) =>
+    addedToBy(/_rule$/, 'rules')({} as Instance, [{ type, isData } as Instance]);
   expect([shared('a_rule', false), shared('a_rule', true), shared('other', false)]).toEqual([['rules'], [], []]);
 });
 

@@ -32,7 +32,7 @@ it.each([
 
 function waiting(step: Partial<WaitingStep> = {}) {
   const scene = scriptedWriting([]);
-  const surroundings = { ...scene.writing, agentOf: () => null };
+  const surroundings = { ...scene.writing, agentOf: () => undefined };
   return { ...scene, patience: new StepPatience([{ ...topicWrite('create'), ...step }], 'acme-logs', surroundings) };
 }
 
