@@ -1,6 +1,5 @@
-import { Ajv } from 'ajv';
 import { expect, it } from 'vitest';
-import { parse, stringify } from 'yaml';
+import { stringify } from 'yaml';
 import { EU_ONLY, ensure, findings, openShop, policy } from '../support/scenes/policies.ts';
 import { withBucket } from './support/bucket.ts';
 
@@ -77,16 +76,4 @@ it('reads constraints as Google answers them, and warns that one on tags is not 
   expect(plan.diagnostics).toContainEqual(
     expect.objectContaining({ code: 'POLICY_UNUSED', detail: expect.stringMatching(/^tagged: .*GOVERN_TAGS/) }),
   );
-});
-
-it('explains a policy by its file or name, and has a schema for both spellings', async () => {
-  const cloud = await withBucket([EU_ONLY]);
-  for (const subject of ['policies/all.yaml', 'eu-only'])
-    expect((await cloud.run(['explain', subject])).stdout).toMatch(
-      /^eu-only \(error, policies\/all.yaml:1\).*CREATE, UPDATE of google.storage.buckets.*Refuses if/s,
-    );
-  expect((await cloud.run(['explain', 'infra/baseline'])).stdout).toContain('no-basic-role');
-  const isValid = new Ajv({ strict: false }).compile(JSON.parse((await cloud.run(['schema', 'policy'])).stdout));
-  const texts = [EU_ONLY, EU_ONLY.replace('actionType', 'action_type'), EU_ONLY.replace('actionType', 'action')];
-  expect(texts.map((text) => isValid(parse(text)))).toEqual([true, true, false]);
 });

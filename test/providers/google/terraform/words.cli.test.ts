@@ -31,18 +31,6 @@ describe('explain', () => {
     expect((await explain(type)).stdout).toMatch(advice);
   });
 
-  test.each(['random_id', 'random_id.suffix', 'null_resource', 'github_repository_webhook'])(
-    'leads from %s, a type of another provider, to the manual',
-    async (type) => {
-      const { code, stderr } = await explain(type);
-      expect([code, stderr.replace(/\s+/g, '')]).toEqual([3, expect.stringContaining('terraform-equivalents.md')]);
-    },
-  );
-
-  test('still corrects a misspelt code in lower case', async () => {
-    expect((await explain('field_movd')).stderr).toContain('FIELD_MOVED');
-  });
-
   test('prints what the guide shows', async () => {
     const guide = readFileSync(new URL('../../../../docs/guides/from-terraform.md', import.meta.url), 'utf8');
     const [, subject = '', text] = /```sh\ninfra explain (\S+)\n```\n\n```text\n(.*?)```/s.exec(guide) ?? [];

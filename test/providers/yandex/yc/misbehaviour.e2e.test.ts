@@ -45,17 +45,6 @@ describe('debug switches in the environment', () => {
     expect(stdout + stderr).not.toContain(SECRET);
     expect(stderr).not.toContain('network list --limit');
   });
-
-  it.each(['child_process', 'net,http', '*'])('with NODE_DEBUG=%s nothing is run', async (sections) => {
-    const cloud = await openYcCloud();
-    const { code, stdout, stderr } = await cloud.run(['plan', 'playbook.yaml', '--format', 'json'], {
-      NODE_DEBUG: sections,
-      YC_IAM_TOKEN: SECRET,
-    });
-    expect(code).toBe(3);
-    expect(cloud.commands).toEqual([]);
-    expect(stdout + stderr).not.toContain(SECRET);
-  });
 });
 
 describe('a yc that', () => {

@@ -3,10 +3,10 @@ import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { InfraEvent, OpenOptions, PlanOptions } from '@stateless-infra/infra';
 import { describe, expect, it } from 'vitest';
-import { InfraError } from '../../../src/library/instance/infra-error.ts';
-import { openInstance } from '../../../src/library/instance.ts';
-import { fakeHost, infraInside } from '../../support/program/cli-host.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { InfraError } from '../../src/library/instance/infra-error.ts';
+import { openInstance } from '../../src/library/instance.ts';
+import { fakeHost, infraInside } from '../support/program/cli-host.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const topic = (name: string, more = {}) => ({
   step: name,
