@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { codesOf, digestOf, House, refusalOf } from '../support/in-memory/house.ts';
-import { box, playbookOf } from '../support/in-memory/playbooks.ts';
+import { codesOf, digestOf, House, outcomesOf, refusalOf } from '../support/in-memory/house.ts';
+import { box, ORG_GUARD, playbookOf, ref } from '../support/in-memory/playbooks.ts';
 
 test('an apply sends nothing if the organisation has got another name than the pinned one', async () => {
   const house = new House();
@@ -15,5 +15,35 @@ test('an apply sends nothing if the organisation has got another name than the p
   const confirm = digestOf(await house.plan(playbook));
   house.cloud.organizations.set('organizations/1', 'other.example');
   expect(codesOf(refusalOf(await house.apply(playbook, { confirm })).diagnostics)).toEqual(['GUARD']);
+  expect(house.cloud.writes).toEqual([]);
+});
+
+test.each([
+  ['organizations/1', 'changed'],
+  ['organizations/2', 'refused'],
+])('a place that the run creates without a guard in %s is checked before the write: %s', async (parent, outcome) => {
+  const house = new House();
+  const child = box('child', { parent: ref('top', 'resource.name') }, { guard: ORG_GUARD });
+  const report = await house.applied(playbookOf([box('top', { parent }), child]));
+  expect(outcomesOf(report)).toEqual({ top: 'changed', child: outcome });
+});
+
+test('a place that the run creates under the same guard is not read again', async () => {
+  const house = new House();
+  const guarded = { guard: ORG_GUARD };
+  const steps = [box('top', {}, guarded), box('child', { parent: ref('top', 'resource.name') }, guarded)];
+  expect(outcomesOf(await house.applied(playbookOf(steps)))).toEqual({ top: 'changed', child: 'changed' });
+  const checked = house.cloud.calls.flatMap(({ kind, what }) => (kind === 'guard' ? what : []));
+  expect([...new Set(checked)]).toEqual(['organizations/1']);
+});
+
+test('exec writes nothing in a folder of another organisation', async () => {
+  const house = new House();
+  await house.applied(playbookOf([box('theirs', { parent: 'organizations/2' })]));
+  const parent =
+    (await house.plan(playbookOf([box('theirs', { parent: 'organizations/2' })]))).plan.steps[0]?.resource_id ?? '';
+  house.cloud.forgetCalls();
+  const report = await house.exec(playbookOf([box('child', { parent }, { guard: ORG_GUARD, dryRun: false })]));
+  expect(JSON.stringify(report)).toContain('does not lie under organizations/1');
   expect(house.cloud.writes).toEqual([]);
 });

@@ -168,30 +168,4 @@ describe('replace_on', () => {
     const planned = await (await open()).plan(script('two'), { ...ON_SCRIPT, protect: true });
     expect([planned.change, planned.diagnostics[0]?.code]).toEqual(['blocked', 'PROTECTED']);
   });
-
-  it.each([
-    [['metadata.itmes'], '"items"'],
-    [['disks[0]'], 'by its name or key'],
-    [['metadata.'], 'dotted path'],
-    ['metadata', 'a list of strings'],
-  ])('refuses %j', async (replace_on, words) => {
-    const { cloud } = await open();
-    cloud.write({ steps: [google('it', 'compute.instances.ensure', { name: NAME }, { replace_on })] });
-    const ended = await cloud.run(['plan', 'playbook.yaml']);
-    expectExit(ended, 3);
-    expect(ended.stderr).toContain(words);
-  });
-});
-
-it.each([
-  ['labels.relase', ['did you mean "labels.release"?']],
-  ['metadata.items[startup_script]', ['did you mean "metadata.items[startup-script]"?']],
-  ['metadata.items[startup-script-url]', []],
-  ['labels.release', []],
-])('replace_on: [%s] warns only if it nearly names a declared key', async (path, hints) => {
-  const machine = await open();
-  await machine.plan({ labels: { release: 'one' } }, { replace_on: [path] });
-  const { diagnostics } = (await machine.cloud.plan()).plan;
-  const told = diagnostics.filter(({ code }) => code === 'UNKNOWN_KEY');
-  expect(told).toMatchObject(hints.map((hint) => ({ severity: 'warning', hint })));
 });

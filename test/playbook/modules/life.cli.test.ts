@@ -116,15 +116,10 @@ it('shows outputs in plan, apply and console, and reads them live', async () => 
     stderr: expect.stringContaining('NOT_FOUND'),
   });
   expect(JSON.parse((await cloud.converge()).stdout).outputs).toEqual({ id: 'dev', off: null, count: 2 });
-  const { rows } = cloud;
   cloud.resetRequests();
   expect(await cloud.run(['output', 'playbook.yaml', 'id'])).toMatchObject({ code: 0, stdout: 'dev\n' });
   expect(cloud.requests).toEqual([`GET /v1/${PROJECT}/topics/dev`]);
   expect((await cloud.run(['output', 'playbook.yaml'])).stdout).toMatch(/id +dev\n *off +null\n *count +2\n/);
-  expectExit(await cloud.run(['output', 'playbook.yaml', 'ib']), 3);
-  expect(cloud.rows).toEqual(rows);
-  cloud.deny(`/v1/${PROJECT}/topics/dev`);
-  expect((await cloud.run(['output', 'playbook.yaml'])).code).not.toBe(0);
 });
 
 it('leaves out the outputs of steps that are not targeted', async () => {

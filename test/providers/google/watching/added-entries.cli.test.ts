@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { memberAt } from '../../../../src/core/paths.ts';
-import { listOf, objectOf } from '../../../../src/core/values/value.ts';
-import { type Cloud, codesOf, ORG } from '../../../support/cloud/google.ts';
+import { objectOf } from '../../../../src/core/values/value.ts';
+import { codesOf, ORG } from '../../../support/cloud/google.ts';
 import { google } from '../../../support/cloud/playbooks.ts';
 import { applySteps } from '../../../support/cloud/resources.ts';
+import { exempt } from '../../../support/scenes/exemptions.ts';
 import { adopt, byHand, openShop, revert, SHOP, STEPS, unmanagedPaths } from '../../../support/scenes/watching.ts';
 
 const rule = (priority: number, action: string, range = '0.0.0.0/0') => ({
@@ -76,15 +76,6 @@ const audit = (service: string, log: object = {}) =>
     auditLogConfigs: [{ logType: 'DATA_READ', ...log }],
   });
 
-async function exempt(cloud: Cloud, service: string, member: string): Promise<void> {
-  const configs = memberAt(objectOf(cloud.emulator.snapshot()), ['policies', 'projects/4200', 'auditConfigs']);
-  const added = { service, auditLogConfigs: [{ logType: 'DATA_READ', exemptedMembers: [member] }] };
-  await byHand(cloud, 'ann', `POST cloudresourcemanager v3/${SHOP}:setIamPolicy`, {
-    updateMask: 'auditConfigs',
-    policy: { auditConfigs: [...listOf(configs), added] },
-  });
-}
-
 const [EVE, BOB] = ['user:eve@acme.example', 'user:bob@acme.example'];
 
 test.each([
@@ -113,16 +104,6 @@ test('an exemption that was there before, or that another step declares, is no d
   await applySteps(cloud, [audit('allServices')]);
   await applySteps(cloud, [audit('allServices'), audit('bigquery.googleapis.com', { exemptedMembers: [BOB] })]);
   expect(await unmanagedPaths(cloud)).toEqual([]);
-});
-
-test('--grants reports an exemption on a resource without an audit step', async () => {
-  const cloud = await openShop(STEPS.slice(0, 1));
-  await exempt(cloud, 'storage.googleapis.com', EVE);
-  const urn = `google:iam:auditConfigs:${SHOP}/auditConfigs/storage.googleapis.com`;
-  const { code, resources } = await cloud.report('drift playbook.yaml --grants --who');
-  expect([code, resources.at(-1)]).toMatchObject([2, { urn, drift: 'untracked', why: expect.stringContaining(EVE) }]);
-  cloud.writeText('infra.yaml', `ignore: [{ urn: "${urn}", reason: backups }]`);
-  expect((await cloud.report('drift playbook.yaml --grants')).summary).toMatchObject({ untracked: 0, ignored: 1 });
 });
 
 test.each(['network', 'hierarchical'] as const)(

@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import type { DraftedScope } from '../../../src/core/documents/inventory.ts';
+import { REDACTED } from '../../../src/core/values/hidden.ts';
+import { draftsWithoutSecrets, withoutSecrets } from '../../../src/verbs/watching/state-secrets.ts';
+
+const SECRET = 'made up "word"';
+
+test.each([SECRET, 'made%20up%20%22word%22', 'made up \\"word\\"', btoa(SECRET)])('the copy %s is hidden', (copy) => {
+  expect(withoutSecrets({ notes: [`a ${copy} b`, 1] }, [SECRET])).toEqual({ notes: [`a ${REDACTED} b`, 1] });
+});
+
+test('secrets that overlap leave no rest', () => {
+  expect(withoutSecrets('<abcdefghij>', ['abcd', 'abcdefg', 'efghij'])).toBe(`<${REDACTED}>`);
+});
+
+test("the report's own words stay, but neither a key nor a value of the cloud", () => {
+  expect(withoutSecrets({ drift: 'modified', actual: { state: 'modified', modified: 1 } }, ['modified'])).toEqual({
+    drift: 'modified',
+    actual: { state: REDACTED, [REDACTED]: 1 },
+  });
+});
+
+test('a drafted step with a copy is left out, unless the user has typed that text as the scope', () => {
+  const steps = [
+    { key: 'topics:copy', input: { note: 'made-up-word' } },
+    { key: 'topics:plain', input: { project: 'acme-shop' } },
+  ];
+  const found = {
+    scope: 'projects/acme-shop',
+    steps,
+    leftOut: [],
+    remarks: ['made-up-word'],
+  } as unknown as DraftedScope;
+  expect(draftsWithoutSecrets(found, ['made-up-word', 'acme-shop'])).toMatchObject({
+    steps: [{ key: 'topics:plain' }],
+    leftOut: [{ what: ['copy'] }],
+    remarks: [REDACTED],
+  });
+});
