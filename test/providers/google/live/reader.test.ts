@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { readOnlyClient } from '../../../../src/providers/google/live/reader.ts';
+import { createGoogleReader, readOnlyClient } from '../../../../src/providers/google/live/reader.ts';
 import type { ApiCall } from '../../../../src/providers/google/transport/client.ts';
 import { survey } from '../inventory/support.ts';
+import { targetOf } from '../support/cloud.ts';
+import { ok, scripted, TOPIC, topicDeclaration } from '../support/scripted.ts';
 
 const call = (method: ApiCall['method'], path: string): ApiCall => ({
   service: 'crm',
@@ -46,4 +48,19 @@ describe('the read-only client', () => {
     expect(reader().capabilities).toEqual(['inventory', 'resource_lookup']);
     expect(await reader().checkAuthentication()).toMatchObject({ authenticated: true });
   });
+});
+
+it.each(['v2/entries:list', 'compute/v1/projects/p/zones/z/instanceGroups/g/listInstances'])(
+  'the list %s is a read, although it is a POST',
+  async (path) => {
+    expect((await readOnlyClient(scripted([ok()]).client).call(call('POST', path))).kind).toBe('ok');
+  },
+);
+
+it("each of a reader's sessions has its own cache", async () => {
+  const { client, calls } = scripted([ok({ name: TOPIC })]);
+  const reader = createGoogleReader(client);
+  const [first, second] = [reader.openSession(), reader.openSession()];
+  for (const session of [first, first, second]) await session.observe(targetOf(topicDeclaration()));
+  expect(calls).toHaveLength(2);
 });

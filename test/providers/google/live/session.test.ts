@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../../src/core/values/value.ts';
+import { openGoogleSession } from '../../../../src/providers/google/live/session.ts';
 import { ACCOUNT, type Cloud, cloudOf, ORG, targetOf } from '../support/cloud.ts';
 import { api, link, project, seed } from '../support/organization.ts';
-import { declared, stepOf } from '../support/steps.ts';
+import { ok, scripted } from '../support/scripted.ts';
+import { declared, guardOf, stepOf } from '../support/steps.ts';
 
 describe('a resource whose parent is yet to be created', () => {
   it('is absent without a read of its own; a project may still exist elsewhere', async () => {
@@ -108,5 +110,33 @@ describe('read actions', () => {
       kind: 'failed',
       why: { code: 'NOT_VISIBLE', address: 'r' },
     });
+  });
+});
+
+describe("a folder's path in a generic kind", () => {
+  const PROD = 'folders/by-display-name/prod';
+  const POLICY = '/policies/compute.requireOsLogin';
+  const guard = guardOf({ requireOrg: ORG.replace('organizations/', '') });
+  const declaration = declared(stepOf('it', 'orgpolicy.policies.ensure', { name: PROD + POLICY }, { guard }));
+  const session = (displayName: string) =>
+    openGoogleSession(scripted([ok({ folders: [{ name: 'folders/10', parent: ORG, displayName }] })]).reads);
+
+  it("resolves to the folder's id", async () => {
+    expect(await session('prod').resolve(targetOf(declaration))).toMatchObject({
+      desired: { name: `folders/10${POLICY}` },
+    });
+    expect(await session('prod').lookUp?.(declaration, PROD)).toBe('folders/10');
+  });
+
+  it('fails its step if no folder has it', async () => {
+    expect(await session('dev').resolve(targetOf(declaration))).toMatchObject({
+      why: { code: 'NOT_FOUND', address: 'it' },
+    });
+    expect(await session('dev').lookUp?.(declaration, PROD)).toBeNull();
+  });
+
+  it('is not looked up without an organisation', async () => {
+    const target = targetOf({ ...declaration, options: {} });
+    expect(await session('prod').resolve(target)).toMatchObject({ why: { code: 'MISSING_KEY' } });
   });
 });

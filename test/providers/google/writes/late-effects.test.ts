@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { RULE_BOOK } from '../../../../src/providers/google/actions.ts';
 import { decodeFailure, failureOfOperationError } from '../../../../src/providers/google/transport/failures.ts';
-import { lateChange } from '../../../../src/providers/google/writes/late-effects.ts';
+import { isAwaitedByExec, lateChange, passingCause } from '../../../../src/providers/google/writes/late-effects.ts';
 import { type CreatedResource, justMade } from '../support/cloud.ts';
 
 const P = 'projects/acme-shop';
@@ -193,4 +193,37 @@ describe('a refusal is final', () => {
 
 it.each([eventarcAgent, networkingAgent])("does not blame the caller for an agent's permission", ({ failure }) => {
   expect(failure.diagnostic.code).toBe('AGENT_DENIED');
+});
+
+describe('after a deletion', () => {
+  const MACHINE = `${P}/zones/us-east1-b/instances/vm`;
+  const inUseBy = (user: string) => answer('compute', 400, `The subnetwork is already being used by '${user}'.`);
+  const hasSessions = answer('sqladmin', 400, 'database "app" is being accessed by other users');
+  const deleted = (type: string, name: string) =>
+    justMade(named(type, name))
+      .recentChanges()
+      .map((change) => ({ ...change, isDeletion: true }));
+
+  it('a resource may still count as a user, but only that resource', () => {
+    const changes = deleted('compute.instances', MACHINE);
+    expect(lateChange(inUseBy(MACHINE), changes)?.words).toBe(`the deletion of ${MACHINE}`);
+    expect(lateChange(inUseBy(`${MACHINE}-2`), changes)).toBeNull();
+  });
+
+  it("a workload's sessions may still be open, but another database has none", () => {
+    expect(lateChange(hasSessions, deleted('compute.instances', MACHINE))?.words).toBe('the deletion of its clients');
+    expect(lateChange(hasSessions, deleted('sqladmin.instances.databases', `${P}/instances/a/databases/b`))).toBeNull();
+  });
+});
+
+it.each([
+  [400, 'database "app" is being accessed by other users', true],
+  [16, 'The operation is unauthenticated.', true],
+  [401, 'The request is unauthenticated.', false],
+])('whether %i "%s" may pass although nothing has changed', (status, message, mayPass) => {
+  expect(passingCause(answer('sqladmin', status, message).failure) !== null).toBe(mayPass);
+});
+
+it('exec waits for a billing link, and not for a project', () => {
+  expect(justMade(['billing-link', {}], project).recentChanges().map(isAwaitedByExec)).toEqual([true, false]);
 });
