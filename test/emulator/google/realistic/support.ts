@@ -5,7 +5,8 @@ import { ACCOUNT, ORG, SEED, startEmulator } from '../support.ts';
 
 export const PROJECT = 'projects/acme-web';
 export const NUMBER = '555000111222';
-const APIS = 'cloudfunctions compute container essentialcontacts redis run secretmanager sqladmin vpcaccess';
+const APIS =
+  'cloudfunctions compute container essentialcontacts logging monitoring redis run secretmanager sqladmin vpcaccess';
 
 /** A project with the usual APIs on the realistic emulator, whose time passes only in `wait`. */
 export async function startRealistic({ knobs, ...options }: GoogleEmulatorOptions = {}) {
