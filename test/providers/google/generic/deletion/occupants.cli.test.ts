@@ -219,24 +219,3 @@ it("names a Bigtable instance's protected tables, and deletes it once they are n
   await applySteps(cloud, [drop]);
   expect(Object.keys(cloud.state.resources)).toEqual([]);
 });
-
-it('says how to find the bindings of a tag value, which no read shows', async () => {
-  const key = ensure('key', 'cloudresourcemanager.tagKeys', { parent: ORG, shortName: 'tier' });
-  const value = ensure('outer', 'cloudresourcemanager.tagValues', {
-    parent: '{{ steps.key.resource.name }}',
-    shortName: 'a',
-  });
-  const cloud = await given(key, value);
-  const tagValue = /tagValues\/\d+/.exec(Object.keys(cloud.state.resources).join())?.[0];
-  const headers = {
-    authorization: 'Bearer other',
-    'x-forwarded-host': 'cloudresourcemanager.googleapis.com',
-    'content-type': 'application/json',
-  };
-  const body = JSON.stringify({ parent: `//cloudresourcemanager.googleapis.com/${ORG}`, tagValue });
-  expect((await fetch(`${cloud.emulator.url}/v3/tagBindings`, { method: 'POST', headers, body })).ok).toBe(true);
-  const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
-  expect(stepAt(done.document, 'outer').diagnostics).toMatchObject([
-    { code: 'IN_USE', hint: expect.stringContaining(`tagValueIds:${tagValue}`) },
-  ]);
-});

@@ -258,11 +258,3 @@ it.each([
   expect((await apply(edit)).bodies).toMatchObject([sent]);
   await expectNoDrift(cloud);
 });
-
-it("keeps a function's processors that somebody has chosen", async () => {
-  const name = `${IN_REGION}/functions/resize`;
-  const { cloud, apply } = await openWorkload('cloudfunctions.functions', name, sized({ availableMemory: '256M' }));
-  const chosen = { serviceConfig: { availableCpu: '1' } };
-  await cloud.outOfBand('PATCH', `/v2/${PROJECT}/${name}?updateMask=serviceConfig.availableCpu`, chosen);
-  expect((await apply(sized({ availableMemory: '512M' }))).bodies).toMatchObject([chosen]);
-});

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { expectExit } from '../../../../support/cloud/google.ts';
+import { expectExit, ORG, stepAt } from '../../../../support/cloud/google.ts';
+import { confirmed } from '../../../../support/cloud/ownership.ts';
 import { google } from '../../../../support/cloud/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
 import { ensure } from '../support/one-step.ts';
@@ -48,4 +49,36 @@ it.each([
   expect(summary.delete).toBe(deletes);
   expectExit(await cloud.run(['destroy', 'playbook.yaml', '--confirm', digest]), protect ? 2 : 0);
   expectExit(await cloud.run(['destroy', 'playbook.yaml', '--confirm', digest]), protect ? 2 : 0);
+});
+
+it('says how to find the bindings of a tag value, which no read shows', async () => {
+  const key = google(
+    'key',
+    'cloudresourcemanager.tagKeys.ensure',
+    { parent: ORG, shortName: 'tier' },
+    { protect: false },
+  );
+  const value = google(
+    'outer',
+    'cloudresourcemanager.tagValues.ensure',
+    {
+      parent: '{{ steps.key.resource.name }}',
+      shortName: 'a',
+    },
+    { protect: false },
+  );
+  const cloud = await openProject();
+  await applySteps(cloud, [key, value]);
+  const tagValue = /tagValues\/\d+/.exec(Object.keys(cloud.state.resources).join())?.[0];
+  const headers = {
+    authorization: 'Bearer other',
+    'x-forwarded-host': 'cloudresourcemanager.googleapis.com',
+    'content-type': 'application/json',
+  };
+  const body = JSON.stringify({ parent: `//cloudresourcemanager.googleapis.com/${ORG}`, tagValue });
+  expect((await fetch(`${cloud.emulator.url}/v3/tagBindings`, { method: 'POST', headers, body })).ok).toBe(true);
+  const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
+  expect(stepAt(done.document, 'outer').diagnostics).toMatchObject([
+    { code: 'IN_USE', hint: expect.stringContaining(`tagValueIds:${tagValue}`) },
+  ]);
 });
