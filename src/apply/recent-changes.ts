@@ -17,7 +17,7 @@ type TimedChange = Omit<RecentChange, 'ageMs'> & {
  * created, and all writes of this run.
  */
 export class RecentChanges {
-  readonly #changes: TimedChange[] = [];
+  #changes: TimedChange[] = [];
   readonly #now: () => number;
 
   constructor(now: () => number, log?: Pick<LogState, 'model' | 'marks'>) {
@@ -33,7 +33,10 @@ export class RecentChanges {
   /** Remembers a write that the cloud has just carried out, given the write's fact. */
   add({ urn, resource_type: resourceType, desired, resource_id: resourceId, verb }: ProviderFact): void {
     const resource = { urn, resourceType, lastDesired: desired, resourceId: resourceId ?? null };
-    this.#changes.push({ ...resource, isDeletion: verb === 'delete', at: this.#now(), stack: null });
+    const isDeletion = verb === 'delete';
+    // A deleted resource will never appear, so its earlier changes explain no refusal.
+    if (isDeletion) this.#changes = this.#changes.filter((change) => change.urn !== urn);
+    this.#changes.push({ ...resource, isDeletion, at: this.#now(), stack: null });
   }
 
   hasAny(stack: string): boolean {

@@ -55,6 +55,27 @@ describe('patience', () => {
     expect(stepAt(report, 'service').duration_ms).toBeLessThan(MINUTE);
   });
 
+  it('is not spent on a new resource that this run has deleted', async () => {
+    const cloud = await open();
+    const name = `${P}/datasets/costs`;
+    const access = [{ role: 'READER', userByEmail: 'bo@acme.example' }];
+    const api = enable('api', { project_id: 'acme-shop', service: 'bigquery.googleapis.com' });
+    // The grant of a dataset's only owner is removed after the dataset.
+    const owner = { resource: `//bigquery.googleapis.com/${name}`, role: 'roles/bigquery.dataOwner' };
+    write(
+      cloud,
+      api,
+      google('costs', 'bigquery.datasets.ensure', { name, access }, { protect: false }),
+      google('owner', 'iam.bindings.ensure', { ...owner, member: 'user:ann@acme.example' }),
+    );
+    await cloud.applied();
+    write(cloud, api);
+    const start = cloud.clock.now();
+    await cloud.applied('--prune');
+    expect(cloud.writes.at(-1)).toBe(`DELETE /bigquery/v2/${name}`);
+    expect(cloud.clock.now() - start).toBeLessThan(MINUTE);
+  });
+
   it.each([
     [0, 0],
     [11, 7],
