@@ -34,7 +34,8 @@ export function answer(name: string, status: number, message: string, more: { pa
       ? failureOfOperationError(service, error)
       : decodeFailure(status, { error }, { service, call, quotaProject: null, secrets: [] });
   if (failure === null) throw new Error('not decoded');
-  return { failure, service, path, isRead, project: 'acme-shop', declared: '{}', quotaProject: null };
+  const agentOf = (api: string) => RULE_BOOK.ofService(api).agent;
+  return { failure, service, path, isRead, project: 'acme-shop', declared: '{}', quotaProject: null, agentOf };
 }
 
 export const noTopics = answer('pubsub', 403, "Permission 'pubsub.topics.create' denied on resource");
@@ -46,7 +47,4 @@ export const networkingAgent = answer(
 );
 
 export const explains = (refused: ReturnType<typeof answer>, made: readonly CreatedResource[]) =>
-  lateChange(
-    { ...refused, agentOf: (service) => RULE_BOOK.ofService(service).agent },
-    justMade(...made).recentChanges(),
-  )?.words ?? null;
+  lateChange(refused, justMade(...made).recentChanges())?.words ?? null;
