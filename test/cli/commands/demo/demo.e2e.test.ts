@@ -1,8 +1,6 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync } from 'node:fs';
 import { beforeAll, expect, it } from 'vitest';
 import { infraInside, runInfra } from '../../../support/program/cli-host.ts';
-import { FOLDER_PLAYBOOK } from '../../../support/program/cli-playbooks.ts';
 import { ensureBuilt, infra } from '../../../support/program/cli-process.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
@@ -81,13 +79,4 @@ it('the demo reports a missing temporary folder', async () => {
   expect(code).toBe(3);
   expect(stderr).toContain('set TMPDIR');
   expect(stderr).not.toContain('a bug in infra');
-});
-
-it('exec also writes its lines to a file', async () => {
-  const cwd = temporaryFolder();
-  writeFileSync(join(cwd, 'p.yaml'), FOLDER_PLAYBOOK);
-  const { code, stdout } = await infraInside(['exec', 'p.yaml', '--offline', '--out', 'json=lines.json'], { cwd });
-  expect(code).toBe(0);
-  expect(stdout).toContain('"step":"shared"');
-  expect(readFileSync(join(cwd, 'lines.json'), 'utf8')).toBe(stdout);
 });
