@@ -1,5 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { memberAt, scalarTextsIn, textsIn, valueAt, withValue } from '../../src/core/paths.ts';
+import {
+  eachLeafBelow,
+  hasPath,
+  mapLeaves,
+  memberAt,
+  pathKeys,
+  placeText,
+  scalarTextsIn,
+  textsIn,
+  valueAt,
+  withoutPositions,
+  withValue,
+} from '../../src/core/paths.ts';
 import { Secret } from '../../src/core/secrets/secret.ts';
 import { unknownOf } from '../../src/core/values/value.ts';
 
@@ -48,4 +60,34 @@ it('lists the strings of a value, without the parts of an unknown value', () => 
 
 it('lists numbers and booleans too where scalars are asked for', () => {
   expect(scalarTextsIn(SERVICE)).toEqual(['app:1', '8080', 'true', '']);
+});
+
+it('finds a path without positions in any element of a list', () => {
+  const value = { disks: [{ size: 1 }, { boot: null }] };
+  expect(['disks.boot', 'disks.type', 'constructor'].filter((path) => hasPath(value, path))).toEqual(['disks.boot']);
+});
+
+it('maps each leaf with its keys, and takes an unknown value as one leaf', () => {
+  expect(mapLeaves({ a: [1, LATE] }, (_, keys) => keys.join('/'))).toEqual({ a: ['a/0', 'a/1'] });
+});
+
+it('visits only the leaves below a wanted key', () => {
+  const visited: string[] = [];
+  const value = { name: 'a', spec: { env: { one: 1, list: [2] }, port: 3 } };
+  eachLeafBelow(
+    value,
+    (key) => key === 'env',
+    (_, keys) => visited.push(keys.join('.')),
+  );
+  expect(visited).toEqual(['spec.env.one', 'spec.env.list.0']);
+});
+
+it("writes a place with its elements' names or keys, or else their positions", () => {
+  const root = { apps: [{ name: 'web', env: [{ key: 'HOST', values: ['a'] }] }] };
+  const place = placeText(root, ['apps', '0', 'env', '0', 'values', '0']);
+  expect([place, withoutPositions(place)]).toEqual(['apps[web].env[HOST].values[0]', 'apps.env.values']);
+});
+
+it("splits a reference's path at dots and brackets, but not inside quotes", () => {
+  expect(pathKeys(`items[0]['a.b']["c"].name`)).toEqual(['items', '0', 'a.b', 'c', 'name']);
 });

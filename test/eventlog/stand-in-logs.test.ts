@@ -5,7 +5,7 @@ import { context, factRow } from './support/facts.ts';
 const log = skippedLog('gs://logs/team', '--offline');
 
 test('a skipped log owns nothing, and says that it was not read', async () => {
-  for (const { model, diagnostics } of [await log.read('cloud'), await log.readAt('cloud')]) {
+  for (const { model, diagnostics } of [await log.read('cloud'), await log.readAt('cloud', new Date(0))]) {
     expect(model.owned.size).toBe(0);
     expect(diagnostics).toMatchObject([{ code: 'LOG_SKIPPED', detail: expect.stringContaining('gs://logs/team') }]);
   }

@@ -1,7 +1,17 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { computeDrift, diffFields, driftBetween, managedFields, withDiff } from '../../../src/core/changes/diff.ts';
+import {
+  computeDrift,
+  diffFields,
+  driftBetween,
+  driftVerdict,
+  managedFields,
+  withCleared,
+  withDiff,
+  withDroppedKeys,
+} from '../../../src/core/changes/diff.ts';
 import { foldFacts } from '../../../src/core/log/fold.ts';
+import type { Observation } from '../../../src/core/steps/resource.ts';
 import { type JsonObject, unknownOf } from '../../../src/core/values/value.ts';
 import { fact } from '../support/facts.ts';
 
@@ -99,4 +109,28 @@ test('without rules every desired field counts, maps as a whole', () => {
     'labels',
   ]);
   expect(driftBetween(null, desired)).toEqual({});
+});
+
+test("a key that left a merged map is removed, even with the whole map, and other people's keys stay", () => {
+  const live = { labels: { team: 'a', env: 'b', theirs: 'c' } };
+  const diffTo = (desired: JsonObject) =>
+    diffFields(desired, live, withDroppedKeys(rules, { labels: { team: 'a', env: 'b' } }, desired));
+  expect(withDiff(live, diffTo({ labels: { env: 'b' } }))).toEqual({ labels: { env: 'b', theirs: 'c' } });
+  expect(withDiff(live, diffTo({}))).toEqual({ labels: { theirs: 'c' } });
+});
+
+test('a field that the update clears is desired as null', () => {
+  const diff = { note: { desired: null, actual: 'old' }, name: { desired: 'a', actual: 'b' } };
+  expect(withCleared({ name: 'a' }, Object({ diff }))).toEqual({ name: 'a', note: null });
+});
+
+test.each([
+  [{ kind: 'unreadable' }, 'unchecked'],
+  [{ kind: 'not_visible' }, 'unchecked'],
+  [{ kind: 'absent' }, 'missing'],
+  [{ kind: 'present', softDeleted: true, change: { normalized: { name: 'a' } } }, 'missing'],
+  [{ kind: 'present', change: { normalized: { name: 'a' } } }, 'in_sync'],
+  [{ kind: 'present', change: { normalized: { name: 'b' } } }, 'modified'],
+])('an owned resource that is read as %j is %s', (seen, verdict) => {
+  expect(driftVerdict({ name: 'a' }, seen as Observation, rules)).toBe(verdict);
 });

@@ -3,9 +3,7 @@ import { sha256Hex } from '../../../src/core/values/value.ts';
 import type { RowBody } from '../../../src/eventlog/event-log.ts';
 import { encodeRow } from '../../../src/eventlog/rows/encode.ts';
 import { context, DIGEST, factOf, factRow, intentRow, outcomeRow } from '../support/facts.ts';
-
-const PLACE = { sequence: 3, prev: 'e'.repeat(64), recordedAt: '2026-01-01T00:00:00.000Z' };
-const lineOf = (body: RowBody) => encodeRow(context(), body, PLACE).line;
+import { PLACE, rowText } from '../support/rows.ts';
 
 test('a row is one line, whose hash covers all the rest, with the hash of the row before', () => {
   const { line, row } = encodeRow(context(), factRow('a'), PLACE);
@@ -20,22 +18,24 @@ test.each<RowBody>([
   factRow('a', { protect: false, origin: 'created', depends_on: ['b'], memory: { baseline: { size: 1 } } }),
   intentRow('a'),
   outcomeRow(2, 'failed', 'operations/1'),
-  { type: 'log.note', note: 'a note', detail: 'Its detail.' },
-  { type: 'log.lease', action: 'acquire', id: 'a', stacks: ['prod'], ttl_ms: 3000, digest: DIGEST },
+  { type: 'log.note', note: 'a note', detail: { rows: 2 } },
+  { type: 'log.lease', action: 'take', id: 'a', stacks: ['prod'], ttl_ms: 3000, digest: DIGEST },
 ])('a $type keeps its fields', (body) => {
-  expect(JSON.parse(lineOf(body))).toMatchObject({ ...context(), ...body });
+  expect(JSON.parse(rowText(body))).toMatchObject({ ...context(), ...body });
 });
 
 test('a key that facts do not have is not written', () => {
-  expect(lineOf(factRow('a', Object({ token: 'canary' })))).not.toContain('canary');
+  expect(rowText(factRow('a', Object({ token: 'canary' })))).not.toContain('canary');
 });
 
 test("an intent's fact is always planned, so that no other tool takes it for ownership", () => {
   const intent = intentRow('a', { provider_fact: factOf('a', { outcome: 'changed' }) });
-  expect(JSON.parse(lineOf(intent)).provider_fact.outcome).toBe('planned');
+  expect(JSON.parse(rowText(intent)).provider_fact.outcome).toBe('planned');
 });
 
 test('an execution id is written as a number with every digit, and must be an integer', () => {
-  expect(lineOf(factRow('a', { execution_id: '1152921504606846977' }))).toContain('"execution_id":1152921504606846977');
-  expect(() => lineOf(factRow('a', { execution_id: '1,"a":2' }))).toThrow('an execution id is an integer');
+  expect(rowText(factRow('a', { execution_id: '1152921504606846977' }))).toContain(
+    '"execution_id":1152921504606846977',
+  );
+  expect(() => rowText(factRow('a', { execution_id: '1,"a":2' }))).toThrow('an execution id is an integer');
 });

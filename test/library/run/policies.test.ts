@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Flags } from '../../../src/library/flags.ts';
-import type { Call } from '../../../src/library/run/call.ts';
 import { openPolicies } from '../../../src/library/run/policies.ts';
 import { EU_ONLY } from '../../support/scenes/policies.ts';
 import { configured, folderWith } from '../support/configured.ts';
@@ -10,7 +9,7 @@ const FILES = { 'sound.yaml': EU_ONLY, 'broken.yaml': '# nothing\n' };
 
 async function opened(infraYaml: string, stacks: readonly string[], flags: Partial<Flags> = {}) {
   const { request, config } = await configured(folderWith({ ...FILES, 'infra.yaml': infraYaml }), flags);
-  return openPolicies(request as Call, config, stacks);
+  return openPolicies(Object(request), config, stacks);
 }
 
 test.each([

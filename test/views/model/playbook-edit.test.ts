@@ -68,7 +68,7 @@ test.each<[Partial<EditedValue>, string, boolean]>([
 });
 
 test('a danger that several values of a step cause is told once', () => {
-  const value: EditedValue = { ...SIZE, dangers: [{ kind: 'public-access', text: 'it is public' }] };
+  const value: EditedValue = { ...SIZE, dangers: [{ kind: 'public-access', path: 'acl', text: 'it is public' }] };
   expect(shown({ ...EDIT, values: [value, { ...value, path: 'acl' }] }).dangers).toMatchObject([
     { kind: 'public-access', name: 'disk', text: 'accepts: it is public' },
   ]);

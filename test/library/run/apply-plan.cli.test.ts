@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { openStacks, topic } from '../../support/cloud/stacks.ts';
+import { infraInside } from '../../support/program/cli-host.ts';
+
+test.each(['adopt', 'destroy'])('%s refuses --offline before it opens a playbook', async (verb) => {
+  const { code, stderr } = await infraInside([verb, 'missing.yaml', '--offline']);
+  expect([code, stderr]).toEqual([3, expect.stringContaining('has to read the live resources')]);
+});
+
+test('an ephemeral stack is destroyed from the log, whatever its playbook says by now', async () => {
+  const stacks = await openStacks();
+  stacks.write([topic('old')]);
+  await stacks.confirm('apply --stack pr-1');
+  stacks.write([topic('new')]);
+  await stacks.confirm('destroy --stack pr-1');
+  expect((await stacks.json('log owned')).owned).toEqual([]);
+});
