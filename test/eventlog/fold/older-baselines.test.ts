@@ -26,7 +26,7 @@ test("a field stays unrecorded if a later release took its value for somebody's 
   const open_changes = [
     { path: 'mounts[data].mode', mark: 'rw' },
     { path: 'log_options', mark: null },
-  ].map((change) => ({ ...change, after: '2026-01-01T00:00:00Z', until: '2026-01-02T00:00:00Z' }));
+  ].map((change) => ({ ...change, after: 0, until: 1 }));
   const earlier = { [UNRECORDED]: ['mounts', 'log_options', 'tmpfs_size'] };
   expect(unrecorded({ memory: { baseline: {}, open_changes } }, '0.7.0', earlier)).toEqual(['mounts']);
 });
