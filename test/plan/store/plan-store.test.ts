@@ -5,8 +5,9 @@ import { type Plan, summarize } from '../../../src/core/documents/plan.ts';
 import type { AuthSpec, Playbook } from '../../../src/core/steps/step.ts';
 import { BLANK_STEP } from '../../../src/core/steps/step.ts';
 import { digestOf } from '../../../src/core/values/value.ts';
+import type { PlanToShare, SharedPlans } from '../../../src/eventlog/shared/plans.ts';
 import { DEFAULT_OPTIONS } from '../../../src/plan/ports.ts';
-import { loadPlan, type StoredPlan, savePlan } from '../../../src/plan/store/plan-store.ts';
+import { loadPlan, loadSharedPlan, type StoredPlan, savePlan, sharePlan } from '../../../src/plan/store/plan-store.ts';
 import { type PlanSource, storableSource } from '../../../src/playbook/files/playbook-files.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -99,6 +100,31 @@ describe('a stored plan', () => {
     savePlan(folder, stored);
     symlinkSync(join(folder, `${digest}.json`), join(folder, `${'e'.repeat(64)}.json`));
     await expect(loadPlan(folder, 'e'.repeat(64))).rejects.toThrow('UNSAFE_PATH');
+  });
+});
+
+describe('a shared plan', () => {
+  const DAY_MS = 86_400_000;
+  const NOW = Date.parse(stored.savedAt) + DAY_MS;
+
+  /** Shares the plan from the checkout /x, and loads it in /y. A newer copy is damaged. */
+  async function onAnotherMachine(ageMs: number) {
+    const texts = ['{}'];
+    const plans = {
+      save: async ({ document }: PlanToShare) => texts.push(JSON.stringify(document)),
+      copiesOf: () => texts.map((text) => ({ text, ageMs })),
+    } as unknown as SharedPlans;
+    await sharePlan(plans, '/x', stored, 'plan');
+    return await loadSharedPlan(plans, '/y', digest, NOW);
+  }
+
+  it("has its files in the reader's checkout", async () => {
+    const files = source.files.map((file) => ({ ...file, fullPath: '/y/p.yaml' }));
+    expect(await onAnotherMachine(0)).toEqual({ ...stored, source: { ...source, files } });
+  });
+
+  it('is as old as the store says, if that is older', async () => {
+    expect((await onAnotherMachine(2 * DAY_MS))?.savedAt).toBe('2026-01-01T03:04:05.000Z');
   });
 });
 
