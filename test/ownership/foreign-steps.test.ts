@@ -7,8 +7,8 @@ import { DEFAULT_OPTIONS } from '../../src/plan/ports.ts';
 import { prepare } from '../../src/plan/prepare/prepare.ts';
 import { googleCatalogue } from '../../src/providers/google/catalogue.ts';
 import { fact } from '../core/support/facts.ts';
-import { loadOnGoogle } from '../playbook/steps/support/google.ts';
 import { google, type Step } from '../support/cloud/playbooks.ts';
+import { loadOnGoogle } from '../support/load-on-google.ts';
 
 const catalogues = new Map([['google', googleCatalogue]]);
 const READ = google('read', 'pubsub.topics.describe', { name: 'projects/acme-dev/topics/settings' });

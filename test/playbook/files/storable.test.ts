@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isPublicSet, spelledSecret } from '../../../src/playbook/files/storable.ts';
 import { google } from '../../support/cloud/playbooks.ts';
-import { loadOnGoogle } from '../steps/support/google.ts';
+import { loadOnGoogle } from '../../support/load-on-google.ts';
 
 const TOKENS = new Set(['made-up-token-of-a-run']);
 

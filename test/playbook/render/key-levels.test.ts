@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { google } from '../../support/cloud/playbooks.ts';
-import { loadOnGoogle } from '../steps/support/google.ts';
+import { loadOnGoogle } from '../../support/load-on-google.ts';
 
 const DEFAULTS = { project: 'acme-shop', region: 'europe-west1', zone: 'europe-west1-b' };
 const job = (keys = {}, input = {}) => google('it', 'run.jobs.ensure', { name: 'a', ...input }, keys);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { REDACTED } from '../../../src/core/values/hidden.ts';
 import { google } from '../../support/cloud/playbooks.ts';
-import { loadOnGoogle } from '../steps/support/google.ts';
+import { loadOnGoogle } from '../../support/load-on-google.ts';
 
 const user = (password: string) =>
   google('it', 'sqladmin.instances.users.ensure', { name: 'projects/acme-shop/instances/db/users/app', password });

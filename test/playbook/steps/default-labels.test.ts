@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { google } from '../../support/cloud/playbooks.ts';
-import { loadOnGoogle } from './support/google.ts';
+import { loadOnGoogle } from '../../support/load-on-google.ts';
 
 const [TEAM, ADDRESS] = [{ team: 'shop' }, { email_address: 'ops@acme.example' }];
 

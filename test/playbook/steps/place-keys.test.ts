@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isUnknown } from '../../../src/core/values/value.ts';
 import { google } from '../../support/cloud/playbooks.ts';
-import { loadOnGoogle } from './support/google.ts';
+import { loadOnGoogle } from '../../support/load-on-google.ts';
 
 const KEYS = { project: 'acme-shop', region: 'europe-west1', zone: 'europe-west1-b' };
 

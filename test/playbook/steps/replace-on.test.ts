@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { google } from '../../support/cloud/playbooks.ts';
+import { loadOnGoogle } from '../../support/load-on-google.ts';
 import { brief } from '../support.ts';
-import { loadOnGoogle } from './support/google.ts';
 
 const name = 'projects/acme-logs/zones/europe-west1-b/instances/app';
 const INPUT = { name, labels: { release: 'one' }, metadata: { items: [{ key: 'startup-script', value: 'one' }] } };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { JsonObject } from '../../../../src/core/values/value.ts';
 import { Configuration } from '../../../../src/providers/kit/terraform/configuration.ts';
-import { inModule, instanceAt, planOf, shown } from './support/documents.ts';
+import { inModule, instanceAt, planOf, shown } from '../../../support/scenes/terraform-plans.ts';
 
 const refs = (...references: string[]) => ({ references });
 const INNER = 'module.net.google_network.vpc';

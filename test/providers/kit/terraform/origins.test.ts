@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { foreignResources, originOf } from '../../../../src/providers/kit/terraform/origins.ts';
-import { inModule, instanceAt, planOf, shown } from './support/documents.ts';
+import { inModule, instanceAt, planOf, shown } from '../../../support/scenes/terraform-plans.ts';
 
 const WORD = 'made-up-word';
 const DOCUMENT = planOf({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { yandexClaims } from '../../../../src/providers/yandex/import/terraform-claims.ts';
-import { planOf, shown } from '../../kit/terraform/support/documents.ts';
+import { planOf, shown } from '../../../support/scenes/terraform-plans.ts';
 
 test("a state owns its Yandex resources by their ids, the deposed ones too, and names each one's folder once", () => {
   const values = (id: string, folder_id = 'b1gshop') => ({ values: { id, folder_id } });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { StepWords } from '../../../../src/core/documents/short-form.ts';
 import { originOf } from '../../../../src/providers/kit/terraform/origins.ts';
 import { shortSteps } from '../../../../src/verbs/import/terraform/short-steps.ts';
-import { inModule, planOf, shown } from '../../../providers/kit/terraform/support/documents.ts';
+import { inModule, planOf, shown } from '../../../support/scenes/terraform-plans.ts';
 
 const wordsOf = (noun: string, id: string, needsTitle = false): StepWords => ({
   noun,

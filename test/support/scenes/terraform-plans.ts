@@ -1,9 +1,5 @@
-import type { Json, JsonObject } from '../../../../../src/core/values/value.ts';
-import {
-  documentOf,
-  type Instance,
-  type TerraformDocument,
-} from '../../../../../src/providers/kit/terraform/document.ts';
+import type { Json, JsonObject } from '../../../src/core/values/value.ts';
+import { documentOf, type Instance, type TerraformDocument } from '../../../src/providers/kit/terraform/document.ts';
 
 /** One instance of the block `type.name`, as `terraform show` prints it. */
 export function shown(block: string, index: Json = null, more: JsonObject = {}): JsonObject {
