@@ -29,3 +29,22 @@ test.each([
   const { loadBalancingScheme, IPProtocol } = await compute('GET global/forwardingRules/it');
   expect([loadBalancingScheme, IPProtocol]).toEqual([scheme, 'TCP']);
 });
+
+test('a health check gets the port of its protocol, unless it takes the port from elsewhere', async () => {
+  const { compute } = await open();
+  await compute('POST global/healthChecks', { name: 'a', httpsHealthCheck: {} });
+  await compute('POST global/healthChecks', { name: 'b', httpsHealthCheck: { portSpecification: 'USE_SERVING_PORT' } });
+  const ports = ['a', 'b'].map(async (id) => (await compute(`GET global/healthChecks/${id}`)).httpsHealthCheck.port);
+  expect(await Promise.all(ports)).toEqual([443, undefined]);
+});
+
+test.each([
+  ['sslCertificates', { certificate: 'public', privateKey: 'hunter2' }],
+  ['backendServices', { iap: { enabled: true, oauth2ClientSecret: 'hunter2' } }],
+])('a read of %s never has the secret', async (collection, fields) => {
+  const { compute } = await open();
+  await compute(`POST global/${collection}`, { name: 'it', ...fields });
+  const live = await compute(`GET global/${collection}/it`);
+  expect(live.name).toBe('it');
+  expect(JSON.stringify(live)).not.toContain('hunter2');
+});

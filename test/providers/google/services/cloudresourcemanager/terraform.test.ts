@@ -30,7 +30,13 @@ test("a project's billing account gets a step of its own", () => {
 });
 
 test('a live import follows a project that has moved out of its folder, and adds no billing link', async () => {
-  const live = { name: 'projects/42', parent: 'organizations/1', displayName: 'Shop', state: 'ACTIVE' };
+  const live = {
+    name: 'projects/42',
+    projectId: 'shop',
+    parent: 'organizations/1',
+    displayName: 'Shop',
+    state: 'ACTIVE',
+  };
   expect(await refreshed(terraform, 'project', { project_id, folder_id: '7' }, live)).toMatchObject({
     number: '42',
     name: 'Shop',
@@ -41,7 +47,9 @@ test('a live import follows a project that has moved out of its folder, and adds
 });
 
 test.each(['project', 'folder'])('a %s that waits for its deletion is gone', async (type) => {
-  await expect(refreshed(terraform, type, { id: '7' }, { state: 'DELETE_REQUESTED' })).rejects.toMatchObject({
+  await expect(
+    refreshed(terraform, type, { id: '7' }, { name: `${type}s/7`, projectId: 'shop', state: 'DELETE_REQUESTED' }),
+  ).rejects.toMatchObject({
     why: WHY.gone,
   });
 });

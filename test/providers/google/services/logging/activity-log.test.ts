@@ -46,7 +46,7 @@ test('goes on after an empty page that has a token', async () => {
 });
 
 test('says why it stopped: at a refusal, or after 30 pages', async () => {
-  expect((await search({}, () => 403)).stop?.detail).toContain('403');
+  expect((await search({}, () => 403)).stop?.code).toBe('PERMISSION_DENIED');
   const endless = await search({}, (index) => ({ nextPageToken: `t${index}` }));
   expect([endless.stop?.code, endless.bodies.length]).toEqual(['INCOMPLETE_INVENTORY', 30]);
 });

@@ -1,3 +1,6 @@
+import { expect, test } from 'vitest';
+import { kindsOf } from '../../support/dangers.ts';
+import { declared, stepOf } from '../../support/steps.ts';
 import { describeEdits, swapped } from '../support/verdicts.ts';
 
 const TRANSFORMS = swapped(
@@ -13,3 +16,17 @@ describeEdits('pubsub.subscriptions', [
   TRANSFORMS,
   ['pushConfig.attributes', null, { 'x-goog-version': 'v1' }, 'same'],
 ]);
+
+test.each(['orders', 'projects/hub/topics/orders'])("a subscription's topic %s gets a full name", (topic) => {
+  const { desired } = declared(
+    stepOf('it', 'pubsub.subscriptions.ensure', { name: 'projects/shop/subscriptions/all', topic }),
+  );
+  expect(desired['topic']).toBe(topic.includes('/') ? topic : 'projects/shop/topics/orders');
+});
+
+test.each([
+  ['864000s', ['data-expiry']],
+  ['86400s', []],
+])("a subscription that goes from a retention of %s to Google's seven days has the dangers %j", (duration, dangers) => {
+  expect(kindsOf('pubsub.subscriptions', { messageRetentionDuration: duration }, {})).toEqual(dangers);
+});

@@ -12,7 +12,7 @@ test("an asset with a network's name stands for the usual connection", () => {
 
 test("a network without the usual connection is asked for other services' connections", async () => {
   const reads = readsFrom(({ path }) => {
-    if (path === SHOP) return { name: 'projects/42' };
+    if (path === SHOP) return { name: 'projects/42', projectId: 'shop' };
     return path.includes('services/-/') ? { connections: [{ service: 'services/netapp.example' }] } : {};
   });
   expect(await auditNames.readAsset?.(asset(USUAL), reads)).toMatchObject({

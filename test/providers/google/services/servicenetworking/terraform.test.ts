@@ -26,7 +26,7 @@ test('a connection is left out unless all its ranges are known', () => {
 });
 
 test('a live import takes the live ranges, and notices that the connection is gone', async () => {
-  const live = { name: 'projects/42', connections: [{ reservedPeeringRanges: ['redis'] }] };
+  const live = { name: 'projects/42', projectId: 'shop', connections: [{ reservedPeeringRanges: ['redis'] }] };
   expect(await refreshed(terraform, TYPE, { network, service }, live)).toEqual({ reserved_peering_ranges: ['redis'] });
   await expect(refreshed(terraform, TYPE, { network, service }, { ...live, connections: [] })).rejects.toMatchObject({
     why: WHY.gone,
