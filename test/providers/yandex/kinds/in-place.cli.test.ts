@@ -221,6 +221,8 @@ test('each field that is planned in place converges, and is watched by drift', {
 
   const converged = new Set<string>();
   for (let round = 0; Object.keys(STEPS).some((name) => round < editsOf(name).length); round += 1) {
+    // The fake serialises its state after each command, and finished operations would be most of it.
+    cloud.fake.change((state) => Object.assign(state, { operations: {} }));
     const edits = Object.fromEntries(Object.keys(STEPS).map((name) => [name, editsOf(name)[round] ?? {}]));
     steps = edited(steps, edits);
     declareServices(cloud, steps);
