@@ -1,19 +1,27 @@
-// Prints `N passed, N failed` for vitest's JSON reports; a suite that did not even load counts as a failure.
+// Prints the slowest files of vitest's JSON reports, and then `N passed, N failed`.
 import { readFileSync } from 'node:fs';
+import { relative } from 'node:path';
 
-/** @returns {{ passed: number, failed: number }} */
-function count(path) {
+const SLOWEST = 10;
+
+/** A report that can't be read counts as a failure, and so does a file that did not even load. */
+function readReport(path) {
   try {
-    const report = JSON.parse(readFileSync(path, 'utf8'));
-    const broken = report.testResults.filter(
-      (file) => file.status === 'failed' && file.assertionResults.length === 0,
-    ).length;
-    return { passed: report.numPassedTests, failed: report.numFailedTests + broken };
+    const { testResults: files, numPassedTests, numFailedTests } = JSON.parse(readFileSync(path, 'utf8'));
+    const broken = files.filter((file) => file.status === 'failed' && file.assertionResults.length === 0);
+    return { files, passed: numPassedTests, failed: numFailedTests + broken.length };
   } catch {
-    return { passed: 0, failed: 1 };
+    return { files: [], passed: 0, failed: 1 };
   }
 }
 
-const counts = process.argv.slice(2).map(count);
-const total = (key) => counts.reduce((sum, counted) => sum + counted[key], 0);
-console.log(`${total('passed')} passed, ${total('failed')} failed`);
+const secondsOf = ({ startTime, endTime }) => (endTime - startTime) / 1000;
+
+const reports = process.argv.slice(2).map(readReport);
+const files = reports.flatMap((report) => report.files).sort((one, other) => secondsOf(other) - secondsOf(one));
+console.log('The slowest test files:');
+for (const file of files.slice(0, SLOWEST))
+  console.log(`${secondsOf(file).toFixed(0).padStart(5)} s  ${relative('.', file.name)}`);
+
+const total = (key) => reports.reduce((sum, report) => sum + report[key], 0);
+console.log(`\n${total('passed')} passed, ${total('failed')} failed`);
