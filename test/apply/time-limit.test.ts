@@ -1,7 +1,11 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, test, vi } from 'vitest';
-import { withTimeLimit } from '../../src/apply/time-limit.ts';
+import { pollLimits, withTimeLimit } from '../../src/apply/time-limit.ts';
+import { DEFAULT_POLL } from '../../src/core/steps/step.ts';
+import { ORG } from '../providers/google/support/cloud.ts';
+import { declared, stepOf } from '../providers/google/support/steps.ts';
+import { network, poll, UNSTATED } from '../providers/google/support/waiting.ts';
 
 setFlagsFromString('--expose-gc');
 const collectGarbage: unknown = runInNewContext('gc');
@@ -30,4 +34,21 @@ test('returns the given signal when there is no limit', () => {
   const { signal } = new AbortController();
   expect(withTimeLimit(signal, null)).toBe(signal);
   expect(withTimeLimit(AbortSignal.abort('x'), 5).reason).toBe('x');
+});
+
+test.each([
+  [{ poll: { intervalMs: 5 } }, { intervalMs: 5, maxWaitSecs: 7200 }],
+  [{ poll: { maxAttempts: 3, maxWaitSecs: 9 } }, { maxAttempts: 3, maxWaitSecs: 9 }],
+  [{ timeoutMs: 10_800_000 }, { maxWaitSecs: 10_800 }],
+])('takes stated limits over the default: %j', (stated, limits) => {
+  expect(pollLimits({ ...UNSTATED, ...stated }, declared(network).action, 'plan')).toMatchObject(limits);
+});
+
+test("gives a folder the long wait too, but under exec NoETL's short one", () => {
+  const { action } = declared(
+    stepOf('it', 'cloudresourcemanager.folders.ensure', { parent: ORG, display_name: 'shared' }),
+  );
+  expect(pollLimits(UNSTATED, action, 'plan')).toEqual(poll);
+  expect(pollLimits(UNSTATED, action, 'exec')).toEqual(DEFAULT_POLL);
+  expect(pollLimits(UNSTATED, declared(network).action, 'exec')).toEqual(poll);
 });

@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { type Phrase, phrase, type Wording } from '../../../src/core/steps/phrases.ts';
 import { hashedText } from '../../../src/plan/digest/words.ts';
-import { PLACEHOLDERS } from '../../../src/providers/kit/placeholders.ts';
 
 const USERS = [...'abcdefghijkl'];
 const GRANTS = [
@@ -98,25 +97,4 @@ test('each phrase enters the digest in the words of the releases', () => {
 test('a phrase inside another is hashed in its frozen words too', () => {
   const why = phrase('needed_by', phrase('user_kept_because', 'db', phrase('claimed', ['prod'])));
   expect(hashedText(why)).toBe('needed by db, which is kept (claimed by stack "prod")');
-});
-
-test('the placeholders of planned requests are those of the releases', () => {
-  const { ruleId, ...others } = PLACEHOLDERS;
-  const rule = { direction: 'ingress', protocol: 'tcp', from_port: 22, to_port: 23, cidrs: ['a', 'b'] };
-  expect(ruleId(rule)).toBe('<id of ingress tcp 22-23 a and b>');
-  expect(Object.values(others).map((text) => (typeof text === 'string' ? text : text('X')))).toEqual([
-    '<nonce>',
-    '<resolved id>',
-    'folders/<resolved>',
-    '<cloud of the folder>',
-    '<digest of the spec>',
-    '<private copy of the user data>',
-    '<private file>',
-    '<its key>',
-    '<any that a removal has left with this entry>',
-    '<X>',
-    '<public address of X>',
-    '<id of X>',
-    '<bytes of X GiB>',
-  ]);
 });

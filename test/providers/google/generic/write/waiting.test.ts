@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest';
-import { pollLimits } from '../../../../../src/apply/time-limit.ts';
-import { DEFAULT_POLL, type Step } from '../../../../../src/core/steps/step.ts';
-import { apply, type Cloud, make, ORG, operationOf, see, sent } from '../../support/cloud.ts';
-import { declared, stepOf } from '../../support/steps.ts';
-import { network, poll, refuse, sleptSecs, UNSTATED } from '../../support/waiting.ts';
+import type { Step } from '../../../../../src/core/steps/step.ts';
+import { apply, type Cloud, make, operationOf, see, sent } from '../../support/cloud.ts';
+import { stepOf } from '../../support/steps.ts';
+import { network, poll, refuse, sleptSecs } from '../../support/waiting.ts';
 import { open, P } from '../support/writing.ts';
 
 it('waits two hours for an operation, with growing pauses', async () => {
@@ -19,23 +18,6 @@ it('leaves an operation to the next run after 30 failed polls in a row', async (
   cloud.emulator.addFault({ method: 'GET', path: '/operations/', action: { kind: 'respond', status: 404, body } });
   expect((await apply(cloud, network, { poll }))?.kind).toBe('pending');
   expect(sent(cloud, 'GET', /operations/)).toHaveLength(30);
-});
-
-it.each([
-  [{ poll: { intervalMs: 5 } }, { intervalMs: 5, maxWaitSecs: 7200 }],
-  [{ poll: { maxAttempts: 3, maxWaitSecs: 9 } }, { maxAttempts: 3, maxWaitSecs: 9 }],
-  [{ timeoutMs: 10_800_000 }, { maxWaitSecs: 10_800 }],
-])('takes stated limits over the default: %j', (stated, limits) => {
-  expect(pollLimits({ ...UNSTATED, ...stated }, declared(network).action, 'plan')).toMatchObject(limits);
-});
-
-it("gives a folder the long wait too, but under exec NoETL's short one", () => {
-  const { action } = declared(
-    stepOf('it', 'cloudresourcemanager.folders.ensure', { parent: ORG, display_name: 'shared' }),
-  );
-  expect(pollLimits(UNSTATED, action, 'plan')).toEqual(poll);
-  expect(pollLimits(UNSTATED, action, 'exec')).toEqual(DEFAULT_POLL);
-  expect(pollLimits(UNSTATED, declared(network).action, 'exec')).toEqual(poll);
 });
 
 it.each([
