@@ -8,7 +8,7 @@ import {
   EU_ONLY,
   ensure,
   findings,
-  openShop,
+  openEmptyShop,
   PROJECT,
   policy,
   setPolicies,
@@ -33,7 +33,7 @@ async function expectPlanRefused(cloud: Cloud, expected: readonly string[], ...f
 }
 
 it("refuses a stored plan by today's policies, which enter no digest", async () => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   cloud.write({ steps: [topic('news'), bucket('logs')] });
   const { digest } = (await cloud.plan()).plan;
   setPolicies(cloud, [EU_ONLY]);
@@ -42,7 +42,7 @@ it("refuses a stored plan by today's policies, which enter no digest", async () 
 });
 
 it('refuses the rest of a run that is resumed', async () => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   cloud.write({ steps: [topic('news'), bucket('logs')] });
   const { digest } = (await cloud.plan()).plan;
   const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'no' } };
@@ -53,7 +53,7 @@ it('refuses the rest of a run that is resumed', async () => {
 });
 
 it('refuses a prune and a destroy', async () => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   setPolicies(cloud, [KEEP]);
   cloud.write({ steps: [topic('news'), bucket('logs')] });
   await cloud.applied();
@@ -74,7 +74,7 @@ it.each([
     'no-asia',
   ],
 ])('refuses a replacement whose %s is forbidden', async (_, forbidding, name) => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   cloud.write({ steps: [bucket('logs', { labels: { a: 'b' } })] });
   await cloud.converge();
   setPolicies(cloud, [forbidding]);
@@ -95,7 +95,7 @@ it.each([
   ['update', {}, []],
   ['replacement', { location: 'EU' }, ['--replace', 'logs']],
 ])('checks a late value just before the %s', async (_, before, flags) => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   setPolicies(cloud, [NO_NUMBER]);
   cloud.write({ steps: [before === null ? topic('news') : bucket('logs', before)] });
   await cloud.converge();
@@ -113,14 +113,14 @@ it.each([
 });
 
 it('sends a write whose late value passes', async () => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   setPolicies(cloud, [policy('owned', 'google.storage.buckets', "resource.labels.owner == ''")]);
   cloud.write({ steps: [ACCOUNT, bucket('logs', LATE_LABEL)] });
   await cloud.applied();
 });
 
 it('judges an update with the live values that stay, and leaves unchanged steps alone', async () => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   cloud.write({ steps: [bucket('logs', { labels: { a: '1' } })] });
   await cloud.converge();
   await cloud.outOfBand('PATCH', '/storage/v1/b/acme-logs', { labels: { legal: 'hold' } });
@@ -136,7 +136,7 @@ it('judges an update with the live values that stay, and leaves unchanged steps 
 });
 
 it.each(['CREATE', 'UPDATE'])('refuses an undelete that a policy of %s forbids', async (method) => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   cloud.write({ steps: [project('web', { project_id: 'acme-web', parent: ORG, undelete: true })] });
   await cloud.applied();
   await cloud.outOfBand('DELETE', `/v3/${cloud.projectOf('acme-web').name}`);
@@ -148,7 +148,7 @@ it.each(['CREATE', 'UPDATE'])('refuses an undelete that a policy of %s forbids',
 });
 
 it('refuses a step of exec, and warns of a dry one', async () => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   setPolicies(cloud, [EU_ONLY]);
   cloud.write({ steps: [bucket('logs', {}, { dry_run: false })] });
   const refused = await cloud.exec();
@@ -160,7 +160,7 @@ it('refuses a step of exec, and warns of a dry one', async () => {
 });
 
 it('warns of an adoption, which writes nothing', async () => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   await cloud.outOfBand('POST', `/storage/v1/b?project=${PROJECT}`, { name: 'acme-logs', location: 'US' });
   setPolicies(cloud, [EU_ONLY]);
   cloud.write({ steps: [bucket('logs')] });
@@ -170,7 +170,7 @@ it('warns of an adoption, which writes nothing', async () => {
 });
 
 it('refuses one grant of a batch, and so all', async () => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   const to = (step: string, role: string) => grant(step, { project_id: PROJECT, role, member: 'user:eve@gmail.com' });
   cloud.write({ steps: [to('fine', 'roles/browser'), to('owner', 'roles/owner')] });
   await expectPlanRefused(cloud, ['owner VIOLATED no-basic-role'], '--policy', 'infra/baseline');

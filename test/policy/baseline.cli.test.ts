@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { describeShipped, shippedModules } from '../../src/playbook/modules/describe.ts';
 import { expectExit } from '../support/cloud/google.ts';
 import { google, type Step } from '../support/cloud/playbooks.ts';
-import { bucket, ensure, findings, openShop, PROJECT } from '../support/scenes/policies.ts';
+import { bucket, ensure, findings, openEmptyShop, PROJECT } from '../support/scenes/policies.ts';
 
 const YANDEX = {
   stack: 'shop',
@@ -11,7 +11,7 @@ const YANDEX = {
 };
 
 async function planned(steps: readonly Step[], defaults = {}) {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   cloud.write({ steps, defaults });
   return await cloud.plan('--offline', '--policy', 'infra/baseline');
 }

@@ -2,7 +2,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Budget } from '../../src/policy/condition/budget.ts';
 import { applySteps } from '../support/cloud/resources.ts';
-import { bucket, openShop, policy, setPolicies } from '../support/scenes/policies.ts';
+import { bucket, openEmptyShop, policy, setPolicies } from '../support/scenes/policies.ts';
 
 /** Uses up the budget of a condition, for each step anew. */
 const COSTLY = `[[step.address]]${'.map(x, x + x)'.repeat(30)}.size() == 0`;
@@ -11,7 +11,7 @@ it.each([
   ['plan', '--offline'],
   ['drift', '--quiet'],
 ])('%s lets the event loop turn between costly conditions, of one resource or of several', async (verb, flag) => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   await applySteps(cloud, [bucket('one'), bucket('two')]);
   setPolicies(cloud, [policy('first', 'google.storage.buckets', COSTLY), policy('second', 'google.*', COSTLY)]);
   const events: string[] = [];

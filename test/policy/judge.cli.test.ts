@@ -6,7 +6,7 @@ import {
   EU_ONLY,
   ensure,
   findings,
-  openShop,
+  openEmptyShop,
   PROJECT,
   policy,
   setPolicies,
@@ -52,14 +52,14 @@ it.each<[string, string, string, readonly Step[]]>([
     [ring('a', 'europe'), ring('b', 'us'), ring('c', 'europe')],
   ],
 ])('tells resources apart by %s', async (_, kind, condition, steps) => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   setPolicies(cloud, [policy('rule', `google.${kind}`, condition)]);
   cloud.write({ steps });
   expect(findings((await cloud.plan('--offline')).plan)).toEqual(['b VIOLATED rule']);
 });
 
 it('reports a shared answer at each step, and exempts only the named one', async () => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   const exempt = [{ policy: 'rule', urn: '*acme-b', reason: 'It is old.' }];
   setPolicies(cloud, [policy('rule', 'google.storage.buckets', "resource.location == 'US'")], { exempt });
   cloud.write({ steps: [bucket('a'), bucket('b'), bucket('c')] });
@@ -71,7 +71,7 @@ it('reports a shared answer at each step, and exempts only the named one', async
 });
 
 it('judges the live resources, by the policies of their stacks', async () => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   cloud.write({ steps: [bucket('logs')], defaults: { stack: 'prod' } });
   await cloud.converge();
   const violationsUnder = async (more: object, config: object = {}) => {

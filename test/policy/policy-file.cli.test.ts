@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { stringify } from 'yaml';
-import { EU_ONLY, ensure, findings, openShop, policy } from '../support/scenes/policies.ts';
+import { EU_ONLY, ensure, findings, openEmptyShop, policy } from '../support/scenes/policies.ts';
 import { withBucket } from './support/bucket.ts';
 
 it("reads Google's spelling, with a BOM and CRLF, from subfolders", async () => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   const text = stringify({
     name: 'organizations/1/customConstraints/custom.noSsh',
     resource_types: ['compute.googleapis.com/Firewall', 'nothing.googleapis.com/Thing'],

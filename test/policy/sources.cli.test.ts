@@ -3,7 +3,7 @@ import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { expectExit } from '../support/cloud/google.ts';
-import { bucket, EU_ONLY, findings, openShop, policy, setPolicies } from '../support/scenes/policies.ts';
+import { bucket, EU_ONLY, findings, openEmptyShop, policy, setPolicies } from '../support/scenes/policies.ts';
 import { withBucket } from './support/bucket.ts';
 
 it("reads a folder's files whatever the case of their extension", async () => {
@@ -27,7 +27,7 @@ it.each([
 });
 
 it('warns of policies in an infra.yml, which is not read', async () => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   cloud.write({ steps: [bucket('logs')] });
   const output = async () => JSON.stringify(await cloud.run(['plan', 'playbook.yaml', '--offline']));
   cloud.writeText('infra.yml', 'workflow: []\n');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { yamlText } from '../../support/cloud/playbooks.ts';
-import { openShop } from '../../support/scenes/policies.ts';
+import { openEmptyShop } from '../../support/scenes/policies.ts';
 import { ofStack, openTwoStacks, topic } from '../../support/scenes/topics-and-grants.ts';
 
 test.each(['plan', 'destroy', 'drift', 'graph'])(
@@ -17,7 +17,7 @@ test.each(['plan', 'destroy', 'drift', 'graph'])(
 );
 
 test('Yandex steps without a stack are one error', async () => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   const workflow = ['one', 'two'].map((step) => ({ step, action: 'yandex.vpc.network.ensure', input: { name: step } }));
   const defaults = { settings: { folder_id: 'b1gexamplefolder0000' } };
   cloud.writeText('nets.yaml', yamlText({ apiVersion: 'infra/v1', metadata: { name: 'nets' }, defaults, workflow }));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { infraInside } from '../../support/program/cli-host.ts';
-import { openShop, PROJECT } from '../../support/scenes/policies.ts';
+import { openEmptyShop, PROJECT } from '../../support/scenes/policies.ts';
 import { beside } from '../../support/scenes/terraform-states.ts';
 
 async function reportOf(line: string) {
@@ -28,6 +28,6 @@ test.each(['--from folders/1 --folder 1', '--provider yandex --from a --folder a
 );
 
 test('--unmanaged says so if the log owns nothing', async () => {
-  const { code, stderr } = await beside(await openShop(), `import --from projects/${PROJECT} --unmanaged`);
+  const { code, stderr } = await beside(await openEmptyShop(), `import --from projects/${PROJECT} --unmanaged`);
   expect([code, stderr]).toEqual([0, expect.stringContaining('everything is unmanaged')]);
 });

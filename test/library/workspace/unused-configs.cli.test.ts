@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { openInstance } from '../../../src/library/instance.ts';
 import { type Cloud, expectExit } from '../../support/cloud/google.ts';
 import { fakeHost, infraInside } from '../../support/program/cli-host.ts';
-import { bucket, openShop } from '../../support/scenes/policies.ts';
+import { bucket, openEmptyShop } from '../../support/scenes/policies.ts';
 
 const RULES = 'policies: [infra/baseline]\n';
 const GUARD = '{ stacks: { prod: { guard: { require_org: "123456789012" } } } }\n';
@@ -13,7 +13,7 @@ const SETTINGS = '# No policies yet.\nparallelism: 4\n';
 const PLAYBOOK = 'apps/p.yaml';
 
 async function withFiles(files: Readonly<Record<string, string>>): Promise<Cloud> {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   cloud.write({ defaults: { stack: 'prod' }, steps: [bucket('logs')] }, PLAYBOOK);
   for (const [path, text] of Object.entries(files)) cloud.writeText(path, text);
   return cloud;

@@ -3,7 +3,7 @@ import { google, type Step, yamlText } from '../cloud/playbooks.ts';
 
 export const PROJECT = 'acme-shop';
 
-export async function openShop(): Promise<Cloud> {
+export async function openEmptyShop(): Promise<Cloud> {
   return await openCloudInside({ seed: { projects: [{ projectId: PROJECT, parent: ORG }] } });
 }
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { yamlText } from '../../support/cloud/playbooks.ts';
-import { openShop, PROJECT } from '../../support/scenes/policies.ts';
+import { openEmptyShop, PROJECT } from '../../support/scenes/policies.ts';
 import { grant } from '../../support/scenes/topics-and-grants.ts';
 
 test('drift --grants judges the grants that it finds, and calls an exempt one no error', async () => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   cloud.write({ steps: [grant('stranger', 'roles/editor')] }, 'other.yaml');
   const { digest } = await cloud.json('plan', 'other.yaml', '--eventlog', 'o.jsonl');
   await cloud.run(['apply', 'other.yaml', '--eventlog', 'o.jsonl', '--confirm', digest]);

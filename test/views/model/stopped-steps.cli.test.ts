@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { bucket, openShop } from '../../support/scenes/policies.ts';
+import { bucket, openEmptyShop } from '../../support/scenes/policies.ts';
 import { grant, TOPICS, topic } from '../../support/scenes/topics-and-grants.ts';
 
 const ending = (text: string) => text.trimEnd().split('\n').slice(-8).join('\n');
 
 test.each(['human', 'markdown'])('a plan in %s ends with the forbidden steps, by policy', async (format) => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   cloud.writeText('infra.yaml', 'policies: [infra/baseline]\n');
   cloud.write({ steps: [grant('ann', 'roles/editor'), grant('bob', 'roles/owner'), ...TOPICS] });
   const { code, stdout } = await cloud.run(['plan', 'playbook.yaml', '--format', format]);
@@ -13,7 +13,7 @@ test.each(['human', 'markdown'])('a plan in %s ends with the forbidden steps, by
 });
 
 test('a long report ends with the steps that are blocked or held, and adopt lists only its adoptions', async () => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   cloud.write({ steps: [bucket('files', {}, { protect: true }), ...TOPICS] });
   await cloud.converge();
   expect(ending((await cloud.run(['destroy', 'playbook.yaml'])).stdout)).toContain('Held (protected): files');
@@ -27,7 +27,7 @@ test('a long report ends with the steps that are blocked or held, and adopt list
 });
 
 test('a plan without a stack says so if a stack owns its resources', async () => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   cloud.write({ steps: [topic('one')], defaults: { stack: 'prod' } });
   await cloud.converge();
   cloud.write({ steps: [topic('one')], defaults: { stack: undefined } });

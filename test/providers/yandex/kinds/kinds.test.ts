@@ -32,3 +32,17 @@ test.each(ALL_KINDS)('$kind is imported after its dependencies, and deleted befo
     expect(order.delete).toBeLessThan(kind.order.delete);
   }
 });
+
+test('the kinds that hold data, and so are protected by default', () => {
+  expect(ALL_KINDS.flatMap(({ kind, holdsData }) => (holdsData ? kind : [])).sort()).toEqual([
+    'kms_key',
+    'kubernetes_cluster',
+    'lockbox_secret',
+    'logging_group',
+    'postgresql_cluster',
+    'postgresql_database',
+    'registry',
+    'resourcemanager_folder',
+    'storage_bucket',
+  ]);
+});

@@ -3,100 +3,38 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { openInstance } from '../../../../src/library/instance.ts';
 import { type Cloud, codesOf, expectExit, ORG_ID, openCloudInside } from '../../../support/cloud/google.ts';
-import { google } from '../../../support/cloud/playbooks.ts';
 import { rewinding } from '../../../support/cloud/shared-set-up.ts';
 import { fakeHost, runInfra } from '../../../support/program/cli-host.ts';
 import { fixture } from '../../../support/scenes/terraform.ts';
-import { beside, reportBeside, stateOf, stored } from '../../../support/scenes/terraform-states.ts';
 import {
-  byHand,
-  FIREWALL,
-  MACHINE,
-  machine,
-  openShop,
-  SHOP,
-  STEPS,
-  setMetadata,
-} from '../../../support/scenes/watching.ts';
+  ANN,
+  BOB,
+  bucket,
+  DRIFT,
+  editFirewall,
+  firewall,
+  gapsOf,
+  grant,
+  KEY,
+  membersOf,
+  openStoredShop,
+  SERVICE,
+  sensitive,
+  service,
+  setPolicy,
+  topic,
+} from '../../../support/scenes/terraform-shop.ts';
+import { beside, reportBeside, stateOf, stored } from '../../../support/scenes/terraform-states.ts';
+import { byHand, FIREWALL, MACHINE, SHOP } from '../../../support/scenes/watching.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
-const DRIFT = 'drift --from-terraform tf.json';
-const SERVICE = `${SHOP}/locations/europe-west1/services/web`;
-const FUNCTION = `${SHOP}/locations/europe-west1/functions/hook`;
-const ANN = 'user:ann@acme.example';
-const BOB = 'user:bob@acme.example';
-const KEY = 'ann:ssh-ed25519 AAAA ann';
-const LOGIN = `bob:ssh-rsa BBBB google-ssh {"expireOn":"${new Date().toISOString()}"}`;
-const MARKS = { 'managed-by': 'github-actions', 'commit-sha': 'aaa' };
-const ARCHIVE = { bucket: 'acme-files', object: 'v1.zip' };
-
-const sensitive = (...names: string[]) => ({
-  sensitive_attributes: names.map((value) => [{ type: 'get_attr', value }]),
-});
-const firewall = (values = {}, instance = {}) =>
-  stored(
-    'compute_firewall.ssh',
-    {
-      id: FIREWALL,
-      allow: [{ protocol: 'tcp', ports: [] }],
-      source_ranges: ['10.0.0.0/8'],
-      description: '',
-      ...values,
-    },
-    instance,
-  );
-const bucket = (values = {}) =>
-  stored('storage_bucket.files', { id: 'acme-files', project: 'acme-shop', labels: { team: 'web' }, ...values });
-const topic = (id: string, instance = {}, mode = 'managed') =>
-  stored(`pubsub_topic.${id}`, { id: `${SHOP}/topics/${id}` }, instance, mode);
-const grant = (form: string, values: object, instance = {}) =>
-  stored(
-    `secret_manager_secret_iam_${form}.readers`,
-    { project: 'acme-shop', secret_id: `${SHOP}/secrets/key`, ...values },
-    instance,
-  );
-const service = (values = {}, instance = {}) =>
-  stored(
-    'cloud_run_v2_service.web',
-    {
-      id: SERVICE,
-      labels: null,
-      effective_labels: MARKS,
-      template: [{ containers: [{ image: 'gcr.io/acme/web:1', env: [] }] }],
-      ...values,
-    },
-    instance,
-  );
-
-const shop = rewinding(() =>
-  openShop([
-    ...STEPS,
-    machine({ metadata: { items: [{ key: 'ssh-keys', value: KEY }] } }),
-    google('web', 'run.services.ensure', {
-      name: SERVICE,
-      labels: MARKS,
-      template: { containers: [{ image: 'gcr.io/acme/web:1' }] },
-    }),
-    google('hook', 'cloudfunctions.functions.ensure', {
-      name: FUNCTION,
-      buildConfig: { runtime: 'nodejs22', entryPoint: 'hook', source: { storageSource: ARCHIVE } },
-    }),
-  ]),
-);
+const shop = rewinding(openStoredShop);
 
 async function withState(...resources: object[]): Promise<Cloud> {
   const cloud = await shop();
   cloud.writeText('tf.json', stateOf(resources));
   return cloud;
 }
-
-const editFirewall = (cloud: Cloud, fields: object) =>
-  byHand(cloud, 'ann', `PATCH compute compute/v1/${FIREWALL}`, fields);
-const setPolicy = (cloud: Cloud, ...bindings: object[]) =>
-  byHand(cloud, 'bob', `POST secretmanager v1/${SHOP}/secrets/key:setIamPolicy`, { policy: { version: 3, bindings } });
-const gapsOf = (report: { not_checked: { reason: string; count: number }[] }) =>
-  Object.fromEntries(report.not_checked.map(({ reason, count }) => [reason, count]));
-const membersOf = (report: { grants?: { member: string }[] }) => report.grants?.map(({ member }) => member);
 
 test.each(['landing-zone', 'web-service'])(
   'the %s that the real Terraform made is quiet, and only read',
@@ -151,65 +89,6 @@ describe('fields', () => {
     const ended = await beside(await withState(topic('gone')), `${DRIFT} --format ${format}`);
     expectExit(ended, 2);
     expect(ended.stdout.replaceAll('\\', '')).toContain('google_pubsub_topic.gone');
-  });
-
-  test("the state's empty values are the baseline, and a harmless change counts only with --strict", async () => {
-    const cloud = await withState(firewall(), bucket({ effective_labels: { seen: 'before' } }));
-    await editFirewall(cloud, { description: 'by hand' });
-    await byHand(cloud, 'ann', 'PATCH storage storage/v1/b/acme-files', { labels: { seen: 'before', cost: 'x' } });
-    const { code, resources } = await reportBeside(cloud, DRIFT);
-    expect(code).toBe(0);
-    expect(resources).toMatchObject([
-      { unmanaged_fields: [{ path: 'description' }] },
-      { unmanaged_fields: [{ path: 'labels.cost' }] },
-    ]);
-    expect(await reportBeside(cloud, `${DRIFT} --strict`)).toMatchObject({ code: 2, summary: { modified: 2 } });
-  });
-
-  test.each([
-    ['inherited', 0],
-    ['enforced', 2],
-  ])('a stored %s that the response lacks exits with %i', async (prevention, code) => {
-    const cloud = await withState(bucket({ public_access_prevention: prevention }));
-    const body = { name: 'acme-files', projectNumber: '4200', labels: { team: 'web' } };
-    cloud.emulator.addFault({
-      method: 'GET',
-      path: '/storage/v1/b/acme-files',
-      action: { kind: 'respond', status: 200, body },
-    });
-    expect((await reportBeside(cloud, DRIFT)).code).toBe(code);
-  });
-
-  test('a field that the state lacks is counted, and the sure fields beside an unconverted one are compared', async () => {
-    const cloud = await withState(firewall({ description: undefined, of_the_future: 'x' }));
-    await editFirewall(cloud, { description: 'by hand' });
-    const quiet = await reportBeside(cloud, `${DRIFT} --strict`);
-    expect(quiet.code).toBe(0);
-    expect(gapsOf(quiet)).toMatchObject({ unsure_fields: 1, unconverted_fields: 1 });
-    await editFirewall(cloud, { sourceRanges: ['10.1.0.0/16'] });
-    expect((await reportBeside(cloud, DRIFT)).code).toBe(2);
-  });
-
-  test.each([
-    ['is false in the state', { invoker_iam_disabled: false }],
-    ['an older provider did not have', {}],
-    ['stands beside an unconverted attribute', { invoker_iam_disabled: false, of_the_future: 'x' }],
-    ['is missing beside an unconverted attribute', { of_the_future: 'x' }],
-    ['an unconverted attribute of a similar name does not have', { invoker_check: 'on' }],
-  ])('a dangerous field that %s is compared', async (_, values) => {
-    const cloud = await withState(service(values));
-    await byHand(cloud, 'ann', `PATCH run v2/${SERVICE}?updateMask=invokerIamDisabled`, { invokerIamDisabled: true });
-    expect(await reportBeside(cloud, DRIFT)).toMatchObject({
-      code: 2,
-      resources: [{ unmanaged_fields: [{ path: 'invokerIamDisabled', danger: 'public-access' }] }],
-    });
-  });
-
-  test('a dangerous value that the state has in an unconverted attribute is no change', async () => {
-    const cloud = await withState(service({ invoker_check_skipped: true }));
-    await byHand(cloud, 'ann', `PATCH run v2/${SERVICE}?updateMask=invokerIamDisabled`, { invokerIamDisabled: true });
-    const { code, diagnostics } = await reportBeside(cloud, DRIFT);
-    expect([code, codesOf(diagnostics)]).toEqual([0, []]);
   });
 
   test('the unconverted attributes of a resource that --target leaves out are not counted', async () => {
@@ -280,47 +159,6 @@ describe('fields', () => {
     expect(stdout).not.toContain('No drift');
   });
 
-  test("a console login is no drift beside the state's SSH keys, and a lasting key is", async () => {
-    const cloud = await withState(
-      stored('compute_instance.vm', { id: MACHINE, metadata: { 'ssh-keys': KEY }, boot_disk: [{}] }),
-    );
-    await setMetadata(cloud, { 'ssh-keys': `${KEY}\n${LOGIN}` });
-    expect((await reportBeside(cloud, `${DRIFT} --strict`)).code).toBe(0);
-    await setMetadata(cloud, { 'ssh-keys': `${KEY}\nbob:ssh-rsa BBBB bob` });
-    const { code, stdout } = await beside(cloud, DRIFT);
-    expect([code, stdout]).toEqual([2, expect.stringMatching(/a\s+new SSH key/)]);
-  });
-
-  test.each([
-    ['item', { key: 'ssh-keys', value: KEY }, [KEY]],
-    ['', { metadata: { team: 'web', 'ssh-keys': KEY } }, [KEY]],
-    ['', { metadata: { team: 'web' } }, []],
-  ])("a project's SSH keys are compared in the same way: %s %j", async (form, values, keys) => {
-    const type = ['compute_project_metadata', form].filter(Boolean).join('_');
-    const cloud = await withState(stored(`${type}.all`, { project: 'acme-shop', ...values }));
-    const driftWith = async (line: string) => {
-      const items = [
-        { key: 'team', value: 'web' },
-        { key: 'ssh-keys', value: [...keys, line].join('\n') },
-      ];
-      const { commonInstanceMetadata } = Object(
-        await cloud.outOfBand('GET', `/compute/v1/${SHOP}`, undefined, 'compute'),
-      );
-      await byHand(cloud, 'bob', `POST compute compute/v1/${SHOP}/setCommonInstanceMetadata`, {
-        ...commonInstanceMetadata,
-        items,
-      });
-      return reportBeside(cloud, `${DRIFT} --who`);
-    };
-    expect((await driftWith(LOGIN)).code).toBe(0);
-    const { code, resources } = await driftWith('bob:ssh-rsa BBBB bob');
-    expect(code).toBe(2);
-    expect(resources[0]).toMatchObject({
-      unmanaged_fields: [{ danger: 'public-access' }],
-      changed_by: [{ who: 'bob@acme.example' }, {}],
-    });
-  });
-
   test('resources with one title are told apart by the names that Google gave', async () => {
     const cloud = await shop();
     const channel = async (label: string) => {
@@ -361,52 +199,6 @@ describe('fields', () => {
     cloud.writeText('infra.yaml', 'ignore: [{ urn: "*firewalls/ssh", field: sourceRanges, reason: on call }]');
     await editFirewall(cloud, { sourceRanges: ['0.0.0.0/0'] });
     expect(await reportBeside(cloud, DRIFT)).toMatchObject({ code: 0, resources: [{ ignored: 'on call' }] });
-  });
-});
-
-describe('deploys', () => {
-  const deploy = (cloud: Cloud, labels: object, more = {}) =>
-    byHand(cloud, 'ann', `PATCH run v2/${SERVICE}`, {
-      labels,
-      template: { containers: [{ image: 'gcr.io/acme/web:2', ...more }] },
-    });
-  const NEW = { ...MARKS, 'commit-sha': 'bbb' };
-
-  test('a new image with a new mark is shown, and counts only with --strict', async () => {
-    const cloud = await withState(service());
-    await deploy(cloud, NEW);
-    const { code, stdout } = await beside(cloud, `${DRIFT} --grants`);
-    expect(code).toBe(0);
-    expect(stdout).toMatch(/Deployed by a pipeline.*web:1 → .*web:2.*GitHub Actions/s);
-    expect(stdout).not.toContain('No drift');
-    expect(gapsOf(await reportBeside(cloud, DRIFT))).toMatchObject({ deploys: 1 });
-    expect(await reportBeside(cloud, `${DRIFT} --strict`)).toMatchObject({ code: 2, summary: { modified: 1 } });
-  });
-
-  test.each([
-    ['the old mark', MARKS, {}],
-    ['another change', NEW, { env: [{ name: 'DEBUG', value: '1' }] }],
-  ])('a new image with %s is drift', async (_, labels, more) => {
-    const cloud = await withState(service());
-    await deploy(cloud, labels, more);
-    expect((await reportBeside(cloud, DRIFT)).code).toBe(2);
-  });
-
-  test.each([
-    [{}, 2],
-    [{ 'managed-by': 'github-actions' }, 0],
-  ])("a function's new code with the labels %j exits with %i", async (labels, code) => {
-    const build_config = [{ runtime: 'nodejs22', entry_point: 'hook', source: [{ storage_source: [ARCHIVE] }] }];
-    const cloud = await withState(stored('cloudfunctions2_function.hook', { id: FUNCTION, labels: {}, build_config }));
-    expect((await reportBeside(cloud, `${DRIFT} --strict`)).code).toBe(0);
-    const buildConfig = { source: { storageSource: { ...ARCHIVE, object: 'v2.zip' } } };
-    await byHand(cloud, 'ann', `PATCH cloudfunctions v2/${FUNCTION}?updateMask=labels,buildConfig.source`, {
-      labels,
-      buildConfig,
-    });
-    const report = await reportBeside(cloud, DRIFT);
-    expect(report.code).toBe(code);
-    expect(JSON.stringify(report.resources[0].unmanaged_fields)).toContain('buildConfig.source.storageSource');
   });
 });
 

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { google } from '../../../../support/cloud/playbooks.ts';
-import { openShop, PROJECT } from '../../../../support/scenes/policies.ts';
+import { openEmptyShop, PROJECT } from '../../../../support/scenes/policies.ts';
 import { grant, TOPICS } from '../../../../support/scenes/topics-and-grants.ts';
 
 const role = (...includedPermissions: string[]) =>
   google('role', 'iam.roles.ensure', { project: PROJECT, name: 'lister', includedPermissions });
 
 test('a wider role is named among many new grants, and is dangerous drift if somebody widens it', async () => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   cloud.write({ steps: [role('storage.buckets.list')] });
   await cloud.converge();
   const grants = TOPICS.map((_, at) => grant(`team${at}`, 'roles/browser'));
@@ -20,7 +20,7 @@ test('a wider role is named among many new grants, and is dangerous drift if som
 });
 
 test('restoring a deleted role is a danger', async () => {
-  const cloud = await openShop();
+  const cloud = await openEmptyShop();
   const input = { project: PROJECT, name: 'lister', includedPermissions: ['storage.buckets.list'] };
   cloud.write({ steps: [google('role', 'iam.roles.ensure', input)] });
   await cloud.converge();
