@@ -1,6 +1,7 @@
 import { defineConfig } from 'vitest/config';
+import { changedFiles, removedPhrases } from './test/support/runner/changes.ts';
 import { constantExports } from './test/support/runner/constant-exports.ts';
-import { changedFiles, testsOfChanges, withoutTests } from './test/support/runner/mirror.ts';
+import { testsOfChanges, testsQuoting, withoutTests } from './test/support/runner/mirror.ts';
 import { WORKER_FLAGS } from './test/support/runner/node-flags.ts';
 import { partOf, TEST_FILES } from './test/support/runner/parts.ts';
 import { SlowFirst } from './test/support/runner/slow-first.ts';
@@ -13,7 +14,7 @@ function filesOf(mode: string): string[] {
   const changed = changedFiles();
   const untested = withoutTests(changed);
   if (untested.length > 0) console.log(`No tests are selected for: ${untested.join(', ')}`);
-  const ofChanges = testsOfChanges(changed);
+  const ofChanges = new Set([...testsOfChanges(changed), ...testsQuoting(removedPhrases())]);
   const isAlwaysChecked = (file: string) => partOf(file) === 'quick' || file.startsWith('test/architecture/');
   return files.filter((file) => ofChanges.has(file) || (mode === 'check' && isAlwaysChecked(file)));
 }

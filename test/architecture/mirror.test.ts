@@ -1,9 +1,10 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { expect, test } from 'vitest';
 import { environment, ROOT } from '../support/program/cli-process.ts';
-import { changedFiles, testsOf, testsOfChanges, withoutTests } from '../support/runner/mirror.ts';
+import { changedFiles, removedPhrases } from '../support/runner/changes.ts';
+import { testsOf, testsOfChanges, testsQuoting, withoutTests } from '../support/runner/mirror.ts';
 import { TEST_FILES } from '../support/runner/parts.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { SOURCE_PATHS } from './source-files.ts';
@@ -50,6 +51,7 @@ test.each([
   ['src/views/markdown/render.ts', 'test/views/pipeline/pipeline.test.ts'],
   ['test/support/runner/mirror.ts', 'test/architecture/mirror.test.ts'],
   ['src/providers/google/services/run/revisions.ts', 'test/providers/google/services/service-kinds.cli.test.ts'],
+  ['test/support/cloud/any-cloud.ts', 'test/verbs/drift/drift.cli.test.ts'],
   ['src/verbs/plan.ts', 'test/plan/checks/table.test.ts'],
   ['src/verbs/apply.ts', 'test/apply/signals.e2e.test.ts'],
   ['src/verbs/apply.ts', 'test/verbs/apply.cli.test.ts'],
@@ -62,7 +64,7 @@ test('a changed file that selects nothing is named', () => {
   expect(withoutTests(['LICENSE', 'README.md', 'src/verbs/plan.ts'])).toEqual(['LICENSE']);
 });
 
-test('what changed counts from HEAD, or from the upstream once the branch has one', () => {
+function openRepository() {
   const cwd = temporaryFolder();
   const git = (line: string) =>
     execFileSync('git', `-c user.name=a -c user.email=a@acme.example ${line}`.split(' '), {
@@ -70,12 +72,27 @@ test('what changed counts from HEAD, or from the upstream once the branch has on
       env: environment(cwd, {}),
       stdio: 'pipe',
     });
-  const commit = (file: string) => {
-    writeFileSync(join(cwd, file), '');
+  const commit = (file: string, text = '') => {
+    writeFileSync(join(cwd, file), text);
     git(`add ${file}`);
     git(`commit -m ${file}`);
   };
   git('init');
+  return { cwd, git, commit };
+}
+
+test('a reworded message selects the tests that quote its old words', () => {
+  const { cwd, commit } = openRepository();
+  mkdirSync(join(cwd, 'src'));
+  const source = (title: string) => `say('${title}', 'two words', \`It is kept, because \${why} says so too.\`);\n`;
+  commit('src/view.ts', source('No longer declared'));
+  writeFileSync(join(cwd, 'src/view.ts'), source('Not declared any more').replace('so too', 'no'));
+  expect(removedPhrases(cwd)).toEqual(['No longer declared', 'says so too']);
+  expect(testsQuoting(removedPhrases(cwd))).toContain('test/plan/deletion/undeclared.cli.test.ts');
+});
+
+test('what changed counts from HEAD, or from the upstream once the branch has one', () => {
+  const { cwd, git, commit } = openRepository();
   commit('edited');
   git('branch base');
   commit('committed');

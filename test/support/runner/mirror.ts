@@ -1,8 +1,7 @@
 // `test` mirrors `src`; see docs/maintainers/tests.md.
-import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
-import { TEST_FILES } from './parts.ts';
+import { HELPER_FILES, TEST_FILES } from './parts.ts';
 
 /** A command has one name in all of these layers. */
 const COMMAND = /^(?:src|test)\/(?:cli\/commands|library\/methods|verbs|views\/model\/verbs)\/([a-z]+)[./-]/;
@@ -15,9 +14,30 @@ const GOOGLE_SERVICE = /^src\/providers\/google\/services\/\w+\//;
 
 /** The test files that the changes select: those in their mirror, and those that import one of them directly. */
 export function testsOfChanges(paths: readonly string[]): ReadonlySet<string> {
-  const importers = TEST_FILES.filter((file) => importsOf(file).some((target) => paths.includes(target)));
+  const changed = withDependentHelpers(paths);
+  const importers = TEST_FILES.filter((file) => importsOf(file).some((target) => changed.has(target)));
   const tables = paths.some((path) => GOOGLE_SERVICE.test(path)) ? testsIn('test/providers/google/services') : [];
   return new Set([...paths.flatMap(testsOf), ...importers, ...tables]);
+}
+
+/** A change to a helper of the tests also changes the helpers that import it. */
+function withDependentHelpers(paths: readonly string[]): ReadonlySet<string> {
+  const helpers = new Set(paths.filter((path) => HELPER_FILES.includes(path)));
+  if (helpers.size === 0) return new Set(paths);
+  const imports = HELPER_FILES.map((file) => ({ file, targets: importsOf(file) }));
+  // A set's iterator also visits the members that are added meanwhile.
+  for (const helper of helpers)
+    for (const { file, targets } of imports) if (targets.includes(helper)) helpers.add(file);
+  return new Set([...paths, ...helpers]);
+}
+
+/** The test files that quote one of the texts, wherever they lie. */
+export function testsQuoting(texts: readonly string[]): readonly string[] {
+  if (texts.length === 0) return [];
+  return TEST_FILES.filter((file) => {
+    const content = read(file);
+    return texts.some((text) => content.includes(text));
+  });
 }
 
 /** The changed files outside src, test and docs that select no test. */
@@ -28,9 +48,10 @@ export function withoutTests(paths: readonly string[]): readonly string[] {
   return outside.filter((path) => !imported.has(path));
 }
 
+const read = (file: string) => readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8');
+
 function importsOf(file: string): readonly string[] {
-  const text = readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8');
-  const specifiers = text.match(/(?<=\b(?:from |import |import\()')\.[^'\n]+/g) ?? [];
+  const specifiers = read(file).match(/(?<=\b(?:from |import |import\()')\.[^'\n]+/g) ?? [];
   return specifiers.map((specifier) => posix.join(posix.dirname(file), specifier));
 }
 
@@ -55,18 +76,4 @@ function testsAtOrAbove(folder: string): readonly string[] {
 
 function testsIn(folder: string): readonly string[] {
   return TEST_FILES.filter((file) => posix.dirname(file) === folder);
-}
-
-/** The files that differ from the branch's upstream, or from HEAD if it has none. Untracked files count. */
-export function changedFiles(cwd = process.cwd()): readonly string[] {
-  const git = (...words: string[]) => execFileSync('git', words, { cwd, encoding: 'utf8', stdio: 'pipe' });
-  let base = 'HEAD';
-  try {
-    base = git('merge-base', 'HEAD', '@{upstream}').trim();
-  } catch {
-    // The branch has no upstream.
-  }
-  const names =
-    git('diff', '--name-only', '--no-renames', '-z', base) + git('ls-files', '--others', '--exclude-standard', '-z');
-  return names.split('\0').filter((name) => name !== '');
 }

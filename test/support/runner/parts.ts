@@ -1,13 +1,16 @@
 import { readdirSync } from 'node:fs';
 import { sep } from 'node:path';
 
-export const TEST_FILES: readonly string[] = readdirSync(new URL('../..', import.meta.url), {
+const FILES = readdirSync(new URL('../..', import.meta.url), {
   recursive: true,
   encoding: 'utf8',
 })
-  .filter((name) => name.endsWith('.test.ts'))
+  .filter((name) => name.endsWith('.ts'))
   .map((name) => ['test', ...name.split(sep)].join('/'))
   .sort();
+
+export const TEST_FILES: readonly string[] = FILES.filter((file) => file.endsWith('.test.ts'));
+export const HELPER_FILES: readonly string[] = FILES.filter((file) => !file.endsWith('.test.ts'));
 
 /** Their tests have no suffix, but they test the repository and the emulators, and not the product. */
 const NEVER_QUICK = /^test\/(architecture|emulator)\//;
