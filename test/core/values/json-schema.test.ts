@@ -1,3 +1,4 @@
+import { Ajv } from 'ajv';
 import { expect, test } from 'vitest';
 import { anyOf, described, listOf, orTemplate, ref, SCALAR_DEFINITIONS } from '../../../src/core/values/json-schema.ts';
 
@@ -13,12 +14,29 @@ test('a description never stands beside a reference, where draft 7 ignores it', 
 });
 
 test('a list may be a template or empty, and its element a template or a $value, but never empty', () => {
-  const item = orTemplate(NUMBER);
-  const properties = { $loop: ref('loop'), $when: {}, $value: item };
-  const built = { type: 'object', properties, additionalProperties: false, required: ['$value'] };
-  expect(listOf(item)).toEqual({
-    anyOf: [{ type: 'array', items: { anyOf: [NUMBER, ref('template'), built] } }, ref('templateOrEmpty')],
-  });
+  const definitions = { ...SCALAR_DEFINITIONS, loop: { type: 'object' } };
+  const accepts = new Ajv({ strict: false }).compile({ ...listOf(orTemplate(NUMBER)), definitions });
+  const lists = [
+    '{{ a }}',
+    '',
+    null,
+    [],
+    [1, '{{ a }}'],
+    [{ $value: 1 }],
+    [{ $loop: {}, $when: true, $value: '{{ a }}' }],
+  ];
+  const others = [
+    1,
+    'a',
+    ['a'],
+    [''],
+    [null],
+    [{ $when: true }],
+    [{ $value: 'a' }],
+    [{ $value: 1, other: 1 }],
+    [{ $loop: 1, $value: 1 }],
+  ];
+  expect([...lists, ...others].filter((value) => accepts(value))).toEqual(lists);
 });
 
 test.each([
