@@ -2,10 +2,10 @@
 import { expect, it } from 'vitest';
 import { type Cloud, expectExit } from '../support/cloud/google.ts';
 import { google } from '../support/cloud/playbooks.ts';
-import { applySteps, PROJECT } from '../support/cloud/resources.ts';
+import { applySteps, openProjectWith, PROJECT } from '../support/cloud/resources.ts';
 import { ANN, BROWSER, one } from '../support/scenes/authority.ts';
 import { at } from '../support/scenes/groups.ts';
-import { confirmRemoval, declareOrNothing, given, remove } from '../support/scenes/removing.ts';
+import { confirmRemoval, declareOrNothing, remove } from '../support/scenes/removing.ts';
 
 const VIEWER = 'roles/bigquery.dataViewer';
 const SALES = `${PROJECT}/datasets/sales`;
@@ -47,14 +47,14 @@ const MOVES = [
 ] as const;
 
 it.each(MOVES)('a move from %s takes one apply', async (_, list, gain) => {
-  const cloud = await given([list(['ann', 'bo'])]);
+  const cloud = await openProjectWith([list(['ann', 'bo'])]);
   await applySteps(cloud, [list(['cy']), ...gain]);
   expect(listed(cloud)).toEqual(['cy']);
   await expectClean(cloud);
 });
 
 it.each(MOVES)('a refused move from %s keeps only the mover, until a later apply', async (_, list, gain) => {
-  const cloud = await given([list(['ann', 'bo'])]);
+  const cloud = await openProjectWith([list(['ann', 'bo'])]);
   declareOrNothing(cloud, [list(['cy']), ...gain]);
   refuse(cloud, 'POST', ':setIamPolicy');
   refuse(cloud, 'PUT', '/iam');
@@ -68,7 +68,7 @@ it.each(MOVES)('a refused move from %s keeps only the mover, until a later apply
 });
 
 it('a plan names the entry that a held gain keeps, and the printed plan revokes it', async () => {
-  const cloud = await given([shared(['ann'])]);
+  const cloud = await openProjectWith([shared(['ann'])]);
   const { said, sent } = await remove(cloud, 'prune', [shared([]), one('ann', BROWSER, ANN, { reconcile: 'report' })]);
   expect(sent).toEqual([]);
   expect(said).toContain('waits for ann, which is held');
@@ -77,14 +77,14 @@ it('a plan names the entry that a held gain keeps, and the printed plan revokes 
 });
 
 it('two members swap lists, and each gains first', async () => {
-  const cloud = await given([dataset(['ann']), dataset(['bo'], {}, 'costs')]);
+  const cloud = await openProjectWith([dataset(['ann']), dataset(['bo'], {}, 'costs')]);
   const { sent } = await remove(cloud, 'prune', [dataset(['bo']), dataset(['ann'], {}, 'costs')]);
   expect(sent).toHaveLength(3);
   await expectClean(cloud);
 });
 
 it('a prune revokes a grant that has moved from a list to a step', async () => {
-  const cloud = await given([shared(['ann'])]);
+  const cloud = await openProjectWith([shared(['ann'])]);
   await applySteps(cloud, [shared([]), toAnn(`//bigquery.googleapis.com/${SALES}`)]);
   await remove(cloud, 'prune', [shared([])]);
   expect(listed(cloud)).toEqual([]);

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { codesOf, expectExit, stepAt } from '../support/cloud/google.ts';
 import type { RealisticCloud } from '../support/cloud/realistic.ts';
-import { applyAsText, instance, open, service, write } from '../support/scenes/slow-shop.ts';
+import { writeShop } from '../support/scenes/realistic-shop.ts';
+import { applyAsText, instance, open, service } from '../support/scenes/slow-shop.ts';
 
 function failNext(cloud: RealisticCloud, method: string, path: string) {
   const action = { kind: 'lroErrorAfter', error: { code: 13, message: 'An internal error occurred.' } } as const;
@@ -11,7 +12,7 @@ function failNext(cloud: RealisticCloud, method: string, path: string) {
 describe('a failed operation', () => {
   it('leaves a service that is owned, drifts, and is repaired by the next plan', async () => {
     const cloud = await open();
-    write(cloud, service());
+    writeShop(cloud, service());
     failNext(cloud, 'POST', '/services\\?');
     expectExit(await cloud.converge(), 7);
     const failed = { drift: 'modified', why: expect.stringContaining('Ready condition is false') };
@@ -32,12 +33,12 @@ describe('a failed operation', () => {
   it('records the values that Google kept, so that a reverted playbook removes them', async () => {
     const cloud = await open();
     const env = [{ name: 'MODE', value: 'live' }];
-    write(cloud, service({ env }));
+    writeShop(cloud, service({ env }));
     await cloud.applied();
-    write(cloud, service({ env: [...env, { name: 'BREAKS', value: 'it' }] }));
+    writeShop(cloud, service({ env: [...env, { name: 'BREAKS', value: 'it' }] }));
     failNext(cloud, 'PATCH', '/services/app');
     expectExit(await cloud.converge(), 7);
-    write(cloud, service({ env }));
+    writeShop(cloud, service({ env }));
     await cloud.applied();
     expect(JSON.stringify(cloud.state)).toContain('MODE');
     expect(JSON.stringify(cloud.emulator.requests.findLast(({ method }) => method === 'PATCH')?.body)).not.toContain(
@@ -51,7 +52,7 @@ describe('a failed operation', () => {
       ...instance(settings),
       tool: { ...(instance(settings)['tool'] as object), protect: false },
     });
-    write(cloud, instance());
+    writeShop(cloud, instance());
     failNext(cloud, 'POST', '/instances');
     expectExit(await cloud.converge(), 7);
     const planned = await cloud.plan('--detailed-exitcode');
@@ -59,12 +60,12 @@ describe('a failed operation', () => {
     const why = { code: 'FAILED_STATE', detail: expect.stringContaining('state is FAILED') };
     expect(stepAt(planned.plan, 'instance')).toMatchObject({ change: 'blocked', diagnostics: [why] });
     expectExit(await cloud.converge('--replace', 'instance'), 5);
-    write(cloud, unprotected());
+    writeShop(cloud, unprotected());
     const recorded = await cloud.converge();
     expectExit(recorded, 5);
     expect(stepAt(recorded.report, 'instance')).toMatchObject({ outcome: 'blocked', record: 'protect' });
 
-    write(cloud, unprotected({ tier: 'db-custom-2-7680' }));
+    writeShop(cloud, unprotected({ tier: 'db-custom-2-7680' }));
     const edited = await applyAsText(cloud);
     expect(edited.code).toBe(6);
     expect(edited.minutes).toBeLessThan(1);
@@ -73,7 +74,7 @@ describe('a failed operation', () => {
 
   it('leaves the question of ownership open while the resource is unreadable', async () => {
     const cloud = await open();
-    write(cloud, service());
+    writeShop(cloud, service());
     const { plan } = await cloud.plan();
     failNext(cloud, 'POST', '/services\\?');
     const body = { error: { code: 400, message: 'Not now.' } };
@@ -88,7 +89,7 @@ describe('a failed operation', () => {
 
   it('claims nothing where nothing was left', async () => {
     const cloud = await open();
-    write(cloud, service());
+    writeShop(cloud, service());
     cloud.emulator.addFault({
       method: 'POST',
       nth: 1,

@@ -9,14 +9,14 @@ const TOPIC = 'projects/acme-dev/topics/events';
 
 test('a needed stack publishes its outputs, also one that is known only after apply', async () => {
   const stacks = await openNeeds();
-  expect((await stacks.json('plan --stack base')).output_changes).toMatchObject([
+  expect((await stacks.cloud.json('plan --stack base')).output_changes).toMatchObject([
     { stack: 'base', name: 'team', change: 'publish', after: 'blue', unknown: false, needed_by: ['app', 'pr-*'] },
     { stack: 'base', name: 'topic', change: 'publish', before: null, unknown: true },
   ]);
-  expect(await stacks.confirm('apply --stack base')).toContain('2 outputs published');
+  expect(await stacks.confirmFlat('apply --stack base')).toContain('2 outputs published');
   expect(published(stacks)).toEqual({ team: 'blue', topic: TOPIC });
-  expect((await stacks.run('plan --stack base --detailed-exitcode')).code).toBe(0);
-  expect((await stacks.run('log show --stack base')).output).toContain('stack base publishes team, topic');
+  expect((await stacks.runFlat('plan --stack base --detailed-exitcode')).code).toBe(0);
+  expect((await stacks.runFlat('log show --stack base')).output).toContain('stack base publishes team, topic');
 });
 
 test('an output keeps its value while its step fails, and the resumed apply publishes it', async () => {
@@ -25,23 +25,23 @@ test('an output keeps its value while its step fails, and the resumed apply publ
   const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'no' } };
   const action = { kind: 'respond', status: 400, body } as const;
   stacks.cloud.emulator.addFault({ method: 'PUT', path: '/v1/projects/acme-dev/topics/news', action });
-  const { digest } = await stacks.json('plan --stack base');
-  const report = await stacks.json(`apply --confirm ${digest}`);
+  const { digest } = await stacks.cloud.json('plan --stack base');
+  const report = await stacks.cloud.json(`apply --confirm ${digest}`);
   expect(report.output_changes).toMatchObject([{ outcome: 'done' }, { name: 'topic', outcome: 'kept' }]);
   expect(published(stacks)).toEqual({ team: 'red', topic: TOPIC });
 
   stacks.cloud.emulator.clearFaults();
-  expect((await stacks.run(`apply --confirm ${digest}`)).code).toBe(0);
+  expect((await stacks.runFlat(`apply --confirm ${digest}`)).code).toBe(0);
   expect(published(stacks)).toEqual({ team: 'red', topic: 'projects/acme-dev/topics/news' });
 });
 
 test('an apply that was killed before it published is resumed by its digest', async () => {
   const stacks = await openNeeds();
-  const { digest } = await stacks.json('plan --stack base');
-  await stacks.run(`apply --confirm ${digest}`);
+  const { digest } = await stacks.cloud.json('plan --stack base');
+  await stacks.runFlat(`apply --confirm ${digest}`);
   stacks.cutLastRow();
   expect(published(stacks)).toBeUndefined();
-  expect((await stacks.run(`apply --confirm ${digest}`)).code).toBe(0);
+  expect((await stacks.runFlat(`apply --confirm ${digest}`)).code).toBe(0);
   expect(published(stacks)).toEqual({ team: 'blue', topic: TOPIC });
 });
 
@@ -54,12 +54,12 @@ test('a secret output is not published, and reading it is an error', async () =>
   };
   writeBase(stacks, { ...OUTPUTS, ...secrets }, [EVENTS]);
   for (const selection of ['--stack base', '--stacks base'])
-    expect(JSON.stringify(await stacks.json(`plan ${selection}`))).not.toContain('hunter2');
-  expect(await stacks.confirm('apply --stack base')).not.toContain('hunter2');
+    expect(JSON.stringify(await stacks.cloud.json(`plan ${selection}`))).not.toContain('hunter2');
+  expect(await stacks.confirmFlat('apply --stack base')).not.toContain('hunter2');
   expect(stacks.cloud.readText(LOG)).not.toContain('hunter2');
   expect(published(stacks)).toEqual({ topic: TOPIC });
-  expect((await stacks.run('plan --stack base --detailed-exitcode')).code).toBe(0);
-  const { code, output } = await stacks.run('plan --stack app');
+  expect((await stacks.runFlat('plan --stack base --detailed-exitcode')).code).toBe(0);
+  const { code, output } = await stacks.runFlat('plan --stack app');
   expect([code, output]).toEqual([3, expect.stringContaining('The output "team" of stack base is a secret')]);
 });
 
@@ -72,9 +72,9 @@ test('the plan, the report, the stream and the rows fit their schemas', async ()
       .split('\n')
       .map((line) => JSON.parse(line));
   const stream = linesOf((await cloud.run('plan --stack base --format ndjson'.split(' '))).stdout);
-  const plan = await stacks.json('plan --stack base');
-  const report = await stacks.json(`apply --confirm ${plan.digest}`);
-  await stacks.confirm('apply --stack app');
+  const plan = await stacks.cloud.json('plan --stack base');
+  const report = await stacks.cloud.json(`apply --confirm ${plan.digest}`);
+  await stacks.confirmFlat('apply --stack app');
   const documents = { plan: [plan, report], event: [...stream, ...linesOf(cloud.readText(LOG))] };
   for (const [name, all] of Object.entries(documents)) {
     const { stdout } = await cloud.run(['schema', name]);

@@ -1,20 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { codesOf, expectExit, stepAt } from '../support/cloud/google.ts';
 import { google } from '../support/cloud/playbooks.ts';
-import {
-  AT,
-  applyAsText,
-  flat,
-  MINUTE,
-  needing,
-  open,
-  P,
-  respond,
-  timed,
-  topic,
-  web,
-  write,
-} from '../support/scenes/readiness.ts';
+import { AT, applyAsText, flat, needing, open, respond, timed, topic, web } from '../support/scenes/readiness.ts';
+import { MINUTE, P, writeShop } from '../support/scenes/realistic-shop.ts';
 
 const cache = (tool = {}) =>
   google('cache', 'redis.instances.ensure', { name: `${AT}/instances/cache`, tier: 'BASIC', memorySizeGb: 1 }, tool);
@@ -24,7 +12,7 @@ describe('a resource in progress', () => {
 
   it('is awaited after its write, and so are the steps that need it', async () => {
     const cloud = await open(SLOW);
-    write(cloud, cache(), needing('cache', topic('events')));
+    writeShop(cloud, cache(), needing('cache', topic('events')));
     const applied = await timed(cloud, () => cloud.converge());
     expectExit(applied, 0);
     expect(applied.minutes).toBeGreaterThan(60);
@@ -40,9 +28,9 @@ describe('a resource in progress', () => {
   ])('is awaited after an update of %s', async (kind, edit) => {
     const cloud = await open({ readySeconds: 600 });
     const name = `${AT}/${kind.split('.')[1]}/main`;
-    write(cloud, google('main', `${kind}.ensure`, { name }));
+    writeShop(cloud, google('main', `${kind}.ensure`, { name }));
     await cloud.applied();
-    write(cloud, google('main', `${kind}.ensure`, { name, ...edit }));
+    writeShop(cloud, google('main', `${kind}.ensure`, { name, ...edit }));
     const applied = await timed(cloud, () => cloud.converge());
     expectExit(applied, 0);
     expect(applied.minutes).toBeGreaterThan(10);
@@ -50,7 +38,7 @@ describe('a resource in progress', () => {
 
   it('outlasts a timeout, is named by plan and drift, and is awaited by the same apply again', async () => {
     const cloud = await open(SLOW);
-    write(cloud, cache({ timeout: '45m' }));
+    writeShop(cloud, cache({ timeout: '45m' }));
     const { plan } = await cloud.plan();
     const first = await timed(cloud, () => cloud.apply(plan.digest));
     expectExit(first, 7);
@@ -74,11 +62,11 @@ describe('a resource in progress', () => {
 
   it('is awaited for a step with work that needs it through an unchanged step', async () => {
     const cloud = await open();
-    write(cloud, web('1'), needing('web', topic('events')));
+    writeShop(cloud, web('1'), needing('web', topic('events')));
     await cloud.applied();
     await cloud.outOfBand('POST', '/_emulator/knobs', SLOW);
     await cloud.outOfBand('PATCH', `/v2/${AT}/services/web?updateMask=description`, { description: 'x' }, 'run');
-    write(cloud, web('1'), needing('web', topic('events')), needing('events', topic('audit')));
+    writeShop(cloud, web('1'), needing('web', topic('events')), needing('events', topic('audit')));
     const applied = await timed(cloud, () => cloud.converge());
     expectExit(applied, 0);
     expect(applied.minutes).toBeGreaterThan(60);
@@ -86,14 +74,14 @@ describe('a resource in progress', () => {
 
   it('is awaited for a step that reads a member which it still lacks', async () => {
     const cloud = await open(SLOW);
-    write(cloud, cache({ timeout: '45m' }));
+    writeShop(cloud, cache({ timeout: '45m' }));
     expectExit(await cloud.converge(), 7);
     const live = Object(await cloud.outOfBand('GET', `/v1/${AT}/instances/cache`, undefined, 'redis'));
     // The plan and the apply's own plan see no host.
     const action = { kind: 'respond', status: 200, body: { ...live, host: undefined } } as const;
     const hideHost = () => cloud.emulator.addFault({ method: 'GET', path: '/instances/cache', nth: 1, action });
     hideHost();
-    write(cloud, cache(), topic('events', { host: "{{ steps.cache.resource.host | replace('.', '-') }}" }));
+    writeShop(cloud, cache(), topic('events', { host: "{{ steps.cache.resource.host | replace('.', '-') }}" }));
     const { plan } = await cloud.plan();
     expect(stepAt(plan, 'events').change).toBe('create');
     hideHost();
@@ -106,7 +94,7 @@ describe('a resource in progress', () => {
 
   it('is named by recover', async () => {
     const cloud = await open(SLOW);
-    write(cloud, cache({ timeout: '5s' }));
+    writeShop(cloud, cache({ timeout: '5s' }));
     expectExit(await cloud.converge(), 7);
     cloud.clock.advance(30 * MINUTE);
     const recovered = await cloud.run(['recover', 'playbook.yaml', '--format', 'json']);
@@ -116,11 +104,11 @@ describe('a resource in progress', () => {
 
 it('reports a state that no rule knows, and does not wait for it', async () => {
   const cloud = await open();
-  write(cloud, topic('events'));
+  writeShop(cloud, topic('events'));
   await cloud.applied();
   const body = { name: `${P}/topics/events`, state: 'PONDERING' };
   cloud.emulator.addFault({ method: 'GET', path: '/topics/events', action: { kind: 'respond', status: 200, body } });
-  write(cloud, topic('events'), needing('events', topic('audit')));
+  writeShop(cloud, topic('events'), needing('events', topic('audit')));
   const applied = await timed(cloud, () => applyAsText(cloud));
   expectExit(applied, 0);
   expect(applied.minutes).toBeLessThan(1);
@@ -135,7 +123,7 @@ it.each([
   [{ state: 'JOB_STATE_PAUSED' }, 'OUT_OF_SERVICE'],
 ])('names a resource with %j', async (state, code) => {
   const cloud = await open();
-  write(cloud, topic('events'));
+  writeShop(cloud, topic('events'));
   respond(cloud, '/topics/events', { name: `${P}/topics/events`, ...state });
   expect(codesOf(stepAt((await cloud.plan()).plan, 'events').diagnostics)).toContain(code);
 });
@@ -143,7 +131,7 @@ it.each([
 it('goes on past a certificate that waits for its DNS record, and names it', async () => {
   const cloud = await open();
   const input = { name: `${P}/global/sslCertificates/site`, type: 'MANAGED', managed: { domains: ['acme.example'] } };
-  write(cloud, google('site', 'compute.sslCertificates.ensure', input));
+  writeShop(cloud, google('site', 'compute.sslCertificates.ensure', input));
   const applied = await applyAsText(cloud);
   expectExit(applied, 0);
   expect(flat(applied)).toContain('Still open: site (waiting for somebody)');

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { codesOf, expectExit, ORG, stepAt } from '../support/cloud/google.ts';
 import { enable, google } from '../support/cloud/playbooks.ts';
-import { applyAsText, MINUTE, open, P, service, write } from '../support/scenes/slow-shop.ts';
+import { MINUTE, P, writeShop } from '../support/scenes/realistic-shop.ts';
+import { applyAsText, open, service } from '../support/scenes/slow-shop.ts';
 
 const APP = 'app-run@acme-shop.iam.gserviceaccount.com';
 
@@ -24,7 +25,7 @@ const reading = (id: string, serviceAccount = APP) =>
 describe('patience', () => {
   it('outlasts a grant that needs seven minutes, says why, and asks for a new revision', async () => {
     const cloud = await open({ grantSeconds: 415 });
-    write(cloud, account, ...secret, reading('key'));
+    writeShop(cloud, account, ...secret, reading('key'));
     const applied = await applyAsText(cloud);
     expectExit(applied, 0);
     expect(applied.stderr).toMatch(/waiting up to 7 min for the new grant of roles\/secretmanager.secretAccessor/);
@@ -34,7 +35,7 @@ describe('patience', () => {
 
   it('ends after seven minutes, and the same command goes on later', async () => {
     const cloud = await open({ grantSeconds: 900 });
-    write(cloud, account, ...secret, reading('key'));
+    writeShop(cloud, account, ...secret, reading('key'));
     const { plan } = await cloud.plan();
     const first = await cloud.apply(plan.digest);
     expectExit(first, 7);
@@ -49,7 +50,7 @@ describe('patience', () => {
     ['account', reading('key', APP.replace('run', 'rum'))],
   ])('is not spent on a misspelt %s', async (_, step) => {
     const cloud = await open();
-    write(cloud, account, ...secret, { ...step, depends_on: ['reads', 'version'] });
+    writeShop(cloud, account, ...secret, { ...step, depends_on: ['reads', 'version'] });
     const { report, code } = await cloud.converge();
     expect(code).toBe(7);
     expect(stepAt(report, 'service').duration_ms).toBeLessThan(MINUTE);
@@ -62,14 +63,14 @@ describe('patience', () => {
     const api = enable('api', { project_id: 'acme-shop', service: 'bigquery.googleapis.com' });
     // The grant of a dataset's only owner is removed after the dataset.
     const owner = { resource: `//bigquery.googleapis.com/${name}`, role: 'roles/bigquery.dataOwner' };
-    write(
+    writeShop(
       cloud,
       api,
       google('costs', 'bigquery.datasets.ensure', { name, access }, { protect: false }),
       google('owner', 'iam.bindings.ensure', { ...owner, member: 'user:ann@acme.example' }),
     );
     await cloud.applied();
-    write(cloud, api);
+    writeShop(cloud, api);
     const start = cloud.clock.now();
     await cloud.applied('--prune');
     expect(cloud.writes.at(-1)).toBe(`DELETE /bigquery/v2/${name}`);
@@ -81,10 +82,10 @@ describe('patience', () => {
     [11, 7],
   ])('counts a grant that an earlier run made %i minutes ago (exit %i)', async (minutes, code) => {
     const cloud = await open({ grantSeconds: minutes === 0 ? 200 : 3600 });
-    write(cloud, account, ...secret);
+    writeShop(cloud, account, ...secret);
     await cloud.applied();
     cloud.clock.advance(minutes * MINUTE);
-    write(cloud, account, ...secret, reading('key'));
+    writeShop(cloud, account, ...secret, reading('key'));
     const applied = await applyAsText(cloud);
     expectExit(applied, code);
     expect(applied.minutes > 1).toBe(minutes === 0);
@@ -94,16 +95,16 @@ describe('patience', () => {
     const cloud = await open();
     const pubsub = enable('api', { project_id: 'acme-shop', service_name: 'pubsub.googleapis.com' });
     const topic = google('topic', 'pubsub.topics.ensure', { name: `${P}/topics/events` });
-    write(cloud, pubsub);
+    writeShop(cloud, pubsub);
     await cloud.applied();
-    write(cloud, pubsub, topic);
+    writeShop(cloud, pubsub, topic);
     const before = cloud.clock.now();
     expect(codesOf(stepAt((await cloud.plan()).plan, 'topic').diagnostics)).toContain('API_DISABLED');
     await cloud.report('drift --stack shop playbook.yaml');
     expect(cloud.clock.now()).toBe(before);
 
     const other = await open();
-    write(other, pubsub, topic, google('topics', 'pubsub.topics.list', { parent: P }, {}, { depends_on: ['api'] }));
+    writeShop(other, pubsub, topic, google('topics', 'pubsub.topics.list', { parent: P }, {}, { depends_on: ['api'] }));
     await other.applied();
   });
 
@@ -115,7 +116,10 @@ describe('patience', () => {
         constraint,
         spec: { rules: [{ enforce: true }] },
       });
-    write(cloud, ...['compute.requireOsLogin', 'sql.restrictPublicIp', 'compute.disableSerialPortAccess'].map(policy));
+    writeShop(
+      cloud,
+      ...['compute.requireOsLogin', 'sql.restrictPublicIp', 'compute.disableSerialPortAccess'].map(policy),
+    );
     await cloud.applied();
     expect(cloud.emulator.requests.filter(({ status }) => status === 409)).toEqual([]);
   });

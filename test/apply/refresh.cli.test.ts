@@ -1,14 +1,14 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { google } from '../support/cloud/playbooks.ts';
-import { PROJECT } from '../support/cloud/resources.ts';
-import { FREE, given, remove } from '../support/scenes/data-stores.ts';
+import { openProjectWith, PROJECT } from '../support/cloud/resources.ts';
+import { FREE, remove } from '../support/scenes/data-stores.ts';
 
 it('deletes a parent whose etag moved during the slow delete of its contents', async () => {
   const name = `${PROJECT}/datasets/sales`;
-  const cloud = await given(
+  const cloud = await openProjectWith([
     google('sales', 'bigquery.datasets.ensure', { name }, FREE),
     google('orders', 'bigquery.datasets.tables.ensure', { name: `${name}/tables/orders` }, FREE),
-  );
+  ]);
   const moved = { kind: 'respond', status: 200, body: { etag: 'moved' } } as const;
   cloud.emulator.addFault({ method: 'GET', path: 'datasets/sales(\\?|$)', nth: 3, action: moved });
   cloud.resetRequests();

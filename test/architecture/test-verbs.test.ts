@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { read } from './source-files.ts';
 
-const VERBS = 'applied|converged?|cloudWith|confirm|declare|drift|json|report';
+const VERBS = 'applied|converged?|cloudWith|confirm|declare|drift|given|json|report';
 const DEFINITION = new RegExp(
   `\\bfunction (${VERBS})[(<]|\\bconst (${VERBS}) = (?:async )?\\([^()]*\\)(?::[^=]*)? =>`,
   'g',
@@ -20,4 +20,11 @@ test("no test or helper has its own copy of a verb: use the cloud's method, or a
   );
   expect(users.length).toBeGreaterThan(100);
   expect(copies).toEqual([]);
+});
+
+test('only the classes of the two clouds have a method with the name of a verb', () => {
+  const method = new RegExp(`^  (?:override )?(?:async )?(?:${VERBS})\\(.*\\{$`, 'm');
+  const users = FILES.filter((path) => USES_A_CLOUD.test(read(path)));
+  const others = users.filter((path) => !/^test\/support\/cloud\/(google|yandex)\.ts$/.test(path));
+  expect(others.filter((path) => method.test(read(path)))).toEqual([]);
 });

@@ -15,7 +15,7 @@ const URN = boxUrn('x');
 const declaring = (step: StepOverrides = {}) => playbookOf([box('x', {}, step)]);
 
 /** The verbs of several stacks on the box `x`. */
-class Stacks extends House {
+class HouseOfStacks extends House {
   ensure(stack: string, step: StepOverrides = {}, options: Partial<VerbOptions> = {}) {
     return this.applied(declaring(step), { options: { stack, ...options } });
   }
@@ -83,7 +83,7 @@ class Expected {
   }
 }
 
-async function play(house: Stacks, expected: Expected, [verb, stack, other]: readonly [string, string, string]) {
+async function play(house: HouseOfStacks, expected: Expected, [verb, stack, other]: readonly [string, string, string]) {
   const { claims } = expected;
   if (verb === 'byHand' && !expected.exists) {
     house.cloud.addBox('x');
@@ -113,7 +113,7 @@ function folded(facts: readonly ProviderFact[]) {
 test('only the last claimant deletes a resource, and only if a stack made or adopted it', async () => {
   const lives = fc.array(fc.tuple(VERB, STACK, STACK), { minLength: 6, maxLength: 14 });
   const property = fc.asyncProperty(lives, async (moves) => {
-    const [house, expected] = [new Stacks(), new Expected()];
+    const [house, expected] = [new HouseOfStacks(), new Expected()];
     for (const move of [...moves, ...['a', 'b', 'c'].map((stack) => ['destroy', stack, stack] as const)]) {
       await play(house, expected, move);
       expect([house.exists, await house.claimants()]).toEqual([expected.exists, [...expected.claims.keys()].sort()]);
@@ -125,7 +125,7 @@ test('only the last claimant deletes a resource, and only if a stack made or ado
 });
 
 test('a destroy gives up the claim, also when it is run or confirmed again', async () => {
-  const house = new Stacks();
+  const house = new HouseOfStacks();
   await house.ensure('a');
   await house.ensure('b');
   expect(at((await house.plan(declaring(), { options: { stack: 'a' } })).plan, 'x')).toMatchObject({
@@ -147,7 +147,7 @@ test.each([
   ['a', 'b'],
   ['b', 'a'],
 ])("a claimant's protection holds when %s leaves first, until %s applies protect again", async (first, last) => {
-  const house = new Stacks();
+  const house = new HouseOfStacks();
   await house.ensure('a', { protect: true });
   await house.ensure('b', { protect: false });
   await house.destroy(first);
@@ -157,7 +157,7 @@ test.each([
 });
 
 test('a shared resource keeps its container, declared or not', async () => {
-  const house = new Stacks();
+  const house = new HouseOfStacks();
   const inner = grant('g', { box: 'x' });
   await house.applied(playbookOf([box('x'), inner]), { options: { stack: 'a' } });
   await house.applied(playbookOf([inner]), { options: { stack: 'b' } });
@@ -167,7 +167,7 @@ test('a shared resource keeps its container, declared or not', async () => {
 });
 
 test('a protected container stays claimed while it keeps contents of the stack', async () => {
-  const house = new Stacks();
+  const house = new HouseOfStacks();
   const playbook = playbookOf([box('x', {}, { protect: true }), grant('g', { box: 'x' })]);
   await house.applied(playbook, { options: { stack: 'a' } });
   await house.ensure('b');
@@ -175,7 +175,7 @@ test('a protected container stays claimed while it keeps contents of the stack',
 });
 
 test('neither a delete step nor a replacement takes a resource from another claimant', async () => {
-  const house = new Stacks();
+  const house = new HouseOfStacks();
   await house.ensure('a');
   await house.ensure('b');
   const dropping = await house.plan(playbookOf([dropBox('x')]), { options: { stack: 'b' } });
@@ -185,7 +185,7 @@ test('neither a delete step nor a replacement takes a resource from another clai
 });
 
 test('a take-over moves a resource that it also changes', async () => {
-  const house = new Stacks();
+  const house = new HouseOfStacks();
   await house.ensure('a');
   const report = await house.applied(playbookOf([box('x', { title: 'new' })]), {
     options: { stack: 'b', takeOver: ['a'] },
@@ -195,7 +195,7 @@ test('a take-over moves a resource that it also changes', async () => {
 });
 
 test('claims in several logs count as in one', async () => {
-  const house = new Stacks();
+  const house = new HouseOfStacks();
   for (const stack of ['a', 'b', 'c']) await house.ensure(stack);
   await house.destroy('b');
   await house.destroy('a');
@@ -207,8 +207,8 @@ test('claims in several logs count as in one', async () => {
 });
 
 /** The facts of an earlier release: `a` made the box, and `b` found it. */
-function asReleased(): Stacks {
-  const house = new Stacks();
+function asReleased(): HouseOfStacks {
+  const house = new HouseOfStacks();
   house.cloud.addBox('x');
   house.log.remember(boxFact('x', { stack: 'a' }), boxFact('x', { stack: 'b', outcome: 'noop', origin: 'found' }));
   return house;
@@ -230,7 +230,7 @@ test("an earlier release's forget by the last stack to write still ends every cl
 });
 
 test('a destroy that an earlier release planned still applies as it was reviewed', async () => {
-  const alone = new Stacks();
+  const alone = new HouseOfStacks();
   alone.cloud.addBox('x');
   alone.log.remember(boxFact('x', { stack: 'b', outcome: 'noop', origin: 'found' }));
   const run = { verb: 'destroy', options: { stack: 'b' } } as const;

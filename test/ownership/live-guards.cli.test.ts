@@ -1,22 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { ORG, stepAt } from '../support/cloud/google.ts';
 import { google, project } from '../support/cloud/playbooks.ts';
-import { applySteps } from '../support/cloud/resources.ts';
+import { applySteps, openProjectWith } from '../support/cloud/resources.ts';
 import { rewinding } from '../support/cloud/shared-set-up.ts';
-import {
-  BOTH,
-  byHand,
-  FREE,
-  GUARDED,
-  given,
-  instance,
-  remove,
-  SQL,
-  topic,
-  user,
-} from '../support/scenes/data-stores.ts';
+import { BOTH, byHand, FREE, GUARDED, instance, remove, SQL, topic, user } from '../support/scenes/data-stores.ts';
 
-const freeWithUser = rewinding(() => given(instance(FREE), user()));
+const freeWithUser = rewinding(() => openProjectWith([instance(FREE), user()]));
 
 it.each(BOTH)('%s respects deletion protection that was turned on by hand', async (how) => {
   const cloud = await freeWithUser();
@@ -27,7 +16,7 @@ it.each(BOTH)('%s respects deletion protection that was turned on by hand', asyn
 });
 
 it('leaves a guarded store and its contents out of a clean-up', async () => {
-  const cloud = await given(instance(FREE), user(), topic('old'));
+  const cloud = await openProjectWith([instance(FREE), user(), topic('old')]);
   await byHand(cloud, 'PATCH', SQL, GUARDED);
   cloud.declare([topic('other')]);
   await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'clean.yaml']);
@@ -37,13 +26,13 @@ it('leaves a guarded store and its contents out of a clean-up', async () => {
 describe("a project's delete and the deletion protection of an instance in it", () => {
   const shop = project('shop', { project_id: 'acme-shop', parent: ORG }, FREE);
   const name = 'projects/acme-shop/instances/main';
-  const shopWithInstance = rewinding(() => given(shop, instance(FREE, { name })));
+  const shopWithInstance = rewinding(() => openProjectWith([shop, instance(FREE, { name })]));
 
   it.each([
     ['on', 'protected', GUARDED],
     ['off', null, {}],
   ])('declared %s: the delete step is held as %s', async (_, held, fields) => {
-    const cloud = await given(shop, instance(FREE, { name, ...fields }));
+    const cloud = await openProjectWith([shop, instance(FREE, { name, ...fields })]);
     cloud.declare([google('shop', 'cloudresourcemanager.projects.delete', { project_id: 'acme-shop' })]);
     expect(stepAt((await cloud.plan()).plan, 'shop')).toMatchObject({ change: 'delete', held });
   });
@@ -58,7 +47,7 @@ describe("a project's delete and the deletion protection of an instance in it", 
     ['on', `needed by google:sqladmin:instances:${name}, which is protected`, GUARDED],
     ['off', null, {}],
   ])('turned %s by hand in another stack: destroy holds the project as %s', async (_, held, fields) => {
-    const cloud = await given(shop);
+    const cloud = await openProjectWith([shop]);
     await applySteps(cloud, [instance(FREE, { name })], { stack: 'data' });
     await byHand(cloud, 'PATCH', name, fields);
     cloud.declare([shop]);

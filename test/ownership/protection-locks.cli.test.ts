@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { type Cloud, expectExit, stepAt } from '../support/cloud/google.ts';
 import { google } from '../support/cloud/playbooks.ts';
-import { applySteps, PROJECT } from '../support/cloud/resources.ts';
+import { applySteps, openProjectWith, PROJECT } from '../support/cloud/resources.ts';
 import { Stacks } from '../support/cloud/stacks.ts';
 import type { YcCloud } from '../support/cloud/yandex.ts';
-import { applyOnly, declareOrNothing, given, remove, WAYS } from '../support/scenes/removing.ts';
+import { applyOnly, declareOrNothing, remove, WAYS } from '../support/scenes/removing.ts';
 import * as yandex from '../support/yandex-services/steps.ts';
 
 const FREE = { protect: false };
@@ -19,14 +19,14 @@ describe("Google's deletion protection", () => {
   const ageFacts = (cloud: Cloud) => new Stacks(cloud).rewriteFacts(({ own_release: _release, ...fact }) => fact);
 
   it.each(WAYS)('%s keeps a database until its own step has protect: false', async (way) => {
-    const cloud = await given([instance(), database()], FREE);
+    const cloud = await openProjectWith([instance(), database()], FREE);
     expect(await remove(cloud, way)).toEqual({ sent: [], said: expect.stringContaining('which is protected') });
     await applySteps(cloud, [instance(), database(FREE)], FREE);
     expect((await remove(cloud, way)).sent).toEqual(['orders']);
   });
 
   it('ends when its field is turned off, as the hint says', async () => {
-    const cloud = await given([instance(), database()], FREE);
+    const cloud = await openProjectWith([instance(), database()], FREE);
     const held = await remove(cloud, 'prune', [instance()]);
     expect(held).toEqual({ sent: [], said: expect.stringContaining('Enabled off in the step main') });
     await applySteps(cloud, [instance(false)]);
@@ -35,7 +35,7 @@ describe("Google's deletion protection", () => {
 
   it('is not lifted by a step with use', async () => {
     const input = { project: 'acme-logs', region: 'europe-west1' };
-    const cloud = await given([
+    const cloud = await openProjectWith([
       { step: 'network', use: 'infra/network', with: input },
       { step: 'db', use: 'infra/postgres', with: input, ...FREE },
     ]);
@@ -48,14 +48,14 @@ describe("Google's deletion protection", () => {
     ['outlasts the removal of the line', {}, ['orders']],
     ['ends when the line moves to defaults', FREE, []],
   ])('a release %s', async (_, defaults, sent) => {
-    const cloud = await given([instance(), database(FREE)]);
+    const cloud = await openProjectWith([instance(), database(FREE)]);
     await applySteps(cloud, [instance(), database()], defaults);
     expect((await remove(cloud, 'prune')).sent).toEqual(sent);
   });
 
   it('keeps a database by an older fact, until an apply with an unchanged digest records the release', async () => {
     const steps = [instance(), database(FREE)];
-    const cloud = await given(steps);
+    const cloud = await openProjectWith(steps);
     const { digest } = (await cloud.plan()).plan;
     ageFacts(cloud);
     expect((await remove(cloud, 'prune')).sent).toEqual([]);
@@ -66,20 +66,20 @@ describe("Google's deletion protection", () => {
   });
 
   it("lets the hint's delete step end the hold of an older fact", async () => {
-    const cloud = await given([instance(), database(FREE)]);
+    const cloud = await openProjectWith([instance(), database(FREE)]);
     ageFacts(cloud);
     expect((await remove(cloud, 'prune')).said).toContain('name it in a delete step that has protect: false');
     expect((await remove(cloud, 'prune', [database(FREE, 'delete')])).sent).toEqual(['orders']);
   });
 
   it("destroy asks the step what an older fact can't tell", async () => {
-    const cloud = await given([instance(), database(FREE)]);
+    const cloud = await openProjectWith([instance(), database(FREE)]);
     ageFacts(cloud);
     expect((await remove(cloud, 'destroy')).sent).toEqual(['orders']);
   });
 
   it('holds the delete step of an unowned database, also if it was turned on by hand', async () => {
-    const cloud = await given([instance(false)]);
+    const cloud = await openProjectWith([instance(false)]);
     await cloud.outOfBand('POST', `/v1/${SQL}/databases`, { name: 'orders' }, 'sqladmin');
     await cloud.outOfBand('PATCH', `/v1/${SQL}`, guard(true), 'sqladmin');
     expect((await applyOnly(cloud, database({}, 'delete'), FREE)).sent).toEqual([]);
@@ -87,7 +87,7 @@ describe("Google's deletion protection", () => {
   });
 
   it('blocks a replacement', async () => {
-    const cloud = await given([instance(), database()], FREE);
+    const cloud = await openProjectWith([instance(), database()], FREE);
     const planned = async () => stepAt((await cloud.plan('--replace', 'orders')).plan, 'orders');
     expect(await planned()).toMatchObject({ change: 'blocked', diagnostics: [{ code: 'PROTECTED' }] });
     await applySteps(cloud, [instance(), database(FREE)]);
@@ -112,7 +112,7 @@ describe("a KMS key's protection", () => {
     ['a version', deleteVersion],
   ])('the delete step of %s', (_, removal) => {
     it.each(['owned', 'unowned'])('needs its own protect: false, if the key is %s', async (state) => {
-      const cloud = await given(state === 'owned' ? [ring, key()] : [ring]);
+      const cloud = await openProjectWith(state === 'owned' ? [ring, key()] : [ring]);
       if (state === 'unowned')
         await cloud.outOfBand(
           'POST',
@@ -126,13 +126,13 @@ describe("a KMS key's protection", () => {
     });
 
     it('needs nothing once the key is released', async () => {
-      const cloud = await given([ring, key(FREE), version()]);
+      const cloud = await openProjectWith([ring, key(FREE), version()]);
       expect((await applyOnly(cloud, removal())).sent).toContain('1:destroy');
     });
   });
 
   it("a delete step overrules the key's protect: true only for a version that has none", async () => {
-    const cloud = await given([ring, key({ protect: true }), version({ protect: true })]);
+    const cloud = await openProjectWith([ring, key({ protect: true }), version({ protect: true })]);
     for (const step of [deleteKey(FREE), deleteVersion(), deleteVersion(FREE, 2)])
       expect((await applyOnly(cloud, step)).sent).toEqual([]);
     expect((await applyOnly(cloud, deleteVersion(FREE))).sent).toContain('1:destroy');
@@ -140,14 +140,14 @@ describe("a KMS key's protection", () => {
 
   it.each(WAYS)('%s keeps a version until its own step has protect: false', async (way) => {
     const staying = [ring, key({ protect: true })];
-    const cloud = await given([...staying, version()], FREE);
+    const cloud = await openProjectWith([...staying, version()], FREE);
     expect((await remove(cloud, way, staying)).sent).toEqual([]);
     await applySteps(cloud, [...staying, version(FREE)]);
     expect((await remove(cloud, way, staying)).sent).toContain('2:destroy');
   });
 
   it("holds the delete step of the key's project", async () => {
-    const cloud = await given([ring, key()]);
+    const cloud = await openProjectWith([ring, key()]);
     const held = async () => {
       declareOrNothing(cloud, [google('all', 'cloudresourcemanager.projects.delete', { project_id: 'acme-logs' })]);
       return stepAt((await cloud.plan()).plan, 'all').held;

@@ -1,37 +1,26 @@
 import { expect, it } from 'vitest';
 import { ORG, stepAt } from '../support/cloud/google.ts';
 import { google, project } from '../support/cloud/playbooks.ts';
-import { applySteps, PROJECT } from '../support/cloud/resources.ts';
+import { applySteps, openProjectWith, PROJECT } from '../support/cloud/resources.ts';
 import { rewinding } from '../support/cloud/shared-set-up.ts';
-import {
-  BOTH,
-  database,
-  FREE,
-  GUARDED,
-  given,
-  grant,
-  instance,
-  remove,
-  SQL,
-  user,
-} from '../support/scenes/data-stores.ts';
+import { BOTH, database, FREE, GUARDED, grant, instance, remove, SQL, user } from '../support/scenes/data-stores.ts';
 
 const secret = (tool = {}, name = `${PROJECT}/secrets/db`) =>
   google('secret', 'secretmanager.secrets.ensure', { name, replication: { automatic: {} } }, tool);
 
-const allProtected = rewinding(() => given(instance(), database(), user()));
+const allProtected = rewinding(() => openProjectWith([instance(), database(), user()]));
 
 it.each(BOTH)('%s keeps a data store and its contents by default', async (how) => {
   expect(await remove(await allProtected(), how)).toMatchObject({ code: 2, deleted: [] });
 });
 
-const freeInstance = rewinding(() => given(instance(FREE), database(), user()));
+const freeInstance = rewinding(() => openProjectWith([instance(FREE), database(), user()]));
 
 it.each(BOTH)('%s keeps the parent of protected data, with its other contents', async (how) => {
   expect(await remove(await freeInstance(), how)).toMatchObject({ code: 2, deleted: [] });
 });
 
-const freeDatabase = rewinding(() => given(instance(), database(FREE), user()));
+const freeDatabase = rewinding(() => openProjectWith([instance(), database(FREE), user()]));
 
 it.each(BOTH)('%s deletes released contents of a kept store', async (how) => {
   expect((await remove(await freeDatabase(), how)).deleted).toEqual(['orders']);
@@ -42,7 +31,7 @@ it.each([
   ["Google's protection", 'protected', [instance(FREE, GUARDED)]],
   ['protect: true on its data', 'protected', [instance(), database({ protect: true })]],
 ])('a delete step under %s is held as %s', async (_, held, steps) => {
-  const cloud = await given(...steps);
+  const cloud = await openProjectWith(steps);
   cloud.declare([google('main', 'sqladmin.instances.delete', { name: SQL })]);
   expect(stepAt((await cloud.plan()).plan, 'main')).toMatchObject({ change: 'delete', held });
 });
@@ -59,14 +48,14 @@ it.each([
   ['with an autoDelete disk', [], [disk(FREE), machine(attached(true))]],
   ['that would take a protected disk along', [], [disk(), machine(attached(true), FREE)]],
 ])('destroy of a machine %s deletes %j', async (_, deleted, steps) => {
-  expect((await remove(await given(...steps), 'destroy')).deleted).toEqual(deleted);
+  expect((await remove(await openProjectWith(steps), 'destroy')).deleted).toEqual(deleted);
 });
 
 it.each([
   [`//secretmanager.googleapis.com/${PROJECT}/secrets/db`, secret()],
   [`//compute.googleapis.com/${MACHINE}`, machine({ deletionProtection: true })],
 ])('prunes a grant on the declared %s', async (resource, parent) => {
-  const cloud = await given(parent, grant(resource));
+  const cloud = await openProjectWith([parent, grant(resource)]);
   expect((await remove(cloud, 'prune', parent)).code).toBe(0);
   expect(cloud.writes.join()).toContain('setIamPolicy');
 });
@@ -74,7 +63,7 @@ it.each([
 it('keeps the project of protected data, and lists released data under its delete', async () => {
   const shop = project('shop', { project_id: 'acme-shop', parent: ORG }, FREE);
   const name = 'projects/acme-shop/secrets/db';
-  const cloud = await given(shop, secret({}, name));
+  const cloud = await openProjectWith([shop, secret({}, name)]);
   expect((await remove(cloud, 'destroy')).deleted).toEqual([]);
   await applySteps(cloud, [shop, secret(FREE, name)]);
   const { code, stdout } = await remove(cloud, 'destroy');
@@ -86,13 +75,21 @@ it('deletes a released store with its contents, in a project that other data kee
   const shop = project('shop', { project_id: 'acme-shop', parent: ORG }, FREE);
   const name = 'projects/acme-shop/instances/main';
   const app = google('app', 'sqladmin.instances.users.ensure', { name: `${name}/users/app` });
-  const cloud = await given(shop, secret({}, 'projects/acme-shop/secrets/db'), instance(FREE, { name }), app);
+  const cloud = await openProjectWith([
+    shop,
+    secret({}, 'projects/acme-shop/secrets/db'),
+    instance(FREE, { name }),
+    app,
+  ]);
   expect((await remove(cloud, 'destroy')).deleted).toEqual(['users', 'main']);
 });
 
 it("does not take another service's instance of the same name for the parent", async () => {
   const spanner = google('spanner', 'spanner.instances.ensure', { name: SQL });
-  expect((await remove(await given(spanner, instance(FREE), user()), 'destroy')).deleted).toEqual(['users', 'main']);
+  expect((await remove(await openProjectWith([spanner, instance(FREE), user()]), 'destroy')).deleted).toEqual([
+    'users',
+    'main',
+  ]);
 });
 
 const onPrivateNetwork = rewinding(() => {
@@ -104,12 +101,12 @@ const onPrivateNetwork = rewinding(() => {
     prefixLength: 20,
     network,
   };
-  return given(
+  return openProjectWith([
     google('net', 'compute.networks.ensure', { name: network, autoCreateSubnetworks: false }),
     google('range', 'compute.addresses.ensure', range),
     google('link', 'servicenetworking.services.connections.ensure', { network, reservedPeeringRanges: ['sql'] }),
     instance({}, { settings: { ipConfiguration: { privateNetwork: network } } }),
-  );
+  ]);
 });
 
 it.each(BOTH)('%s keeps the private network of a protected instance', async (how) => {

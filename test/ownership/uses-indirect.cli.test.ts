@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { google } from '../support/cloud/playbooks.ts';
-import { PROJECT } from '../support/cloud/resources.ts';
-import { given, remove } from '../support/scenes/removing.ts';
+import { openProjectWith, PROJECT } from '../support/cloud/resources.ts';
+import { remove } from '../support/scenes/removing.ts';
 
 it('keeps a database that a URL with a password names', async () => {
   const secret = `${PROJECT}/secrets/db`;
@@ -13,7 +13,10 @@ it('keeps a database that a URL with a password names', async () => {
     google('site', 'run.services.ensure', { name: `${PROJECT}/locations/europe-west1/services/site`, template }),
   ];
   const orders = { name: `${PROJECT}/instances/orders`, region: 'europe-west1' };
-  const cloud = await given([...staying, google('orders', 'sqladmin.instances.ensure', orders, { protect: false })]);
+  const cloud = await openProjectWith([
+    ...staying,
+    google('orders', 'sqladmin.instances.ensure', orders, { protect: false }),
+  ]);
   const { sent, said } = await remove(cloud, 'prune', staying);
   expect(sent).toEqual([]);
   expect(said).toMatch(/needed by \S+services\/site/);
@@ -31,6 +34,6 @@ it("names the users of a key at the prune of the key's version", async () => {
   ];
   const keys = { revision: 1, protect: false };
   const version = google('second', 'cloudkms.keyRings.cryptoKeys.cryptoKeyVersions.ensure', { parent: key }, keys);
-  const cloud = await given([...staying, version]);
+  const cloud = await openProjectWith([...staying, version]);
   expect((await remove(cloud, 'prune', staying)).said).toContain('may be encrypted with it: files');
 });

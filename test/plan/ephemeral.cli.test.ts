@@ -13,8 +13,8 @@ const DATABASE = { step: 'db', use: 'infra/postgres', with: place };
 async function withFilledBucket(keys: object = {}, config = STACKS): Promise<Stacks> {
   const stacks = await openStacks();
   stacks.cloud.writeText('infra.yaml', config);
-  stacks.write([bucket(undefined, keys)]);
-  await stacks.confirm('apply --stack pr-1');
+  stacks.writeWorkflow([bucket(undefined, keys)]);
+  await stacks.confirmFlat('apply --stack pr-1');
   await stacks.upload('acme-pr-1', 'data.csv');
   return stacks;
 }
@@ -30,7 +30,7 @@ describe('a filled bucket stays', () => {
     const stacks = await withFilledBucket({}, LASTING);
     stacks.cloud.writeText('infra.yaml', STACKS);
     stacks.cloud.writeText('app.yaml', stacks.cloud.readText('app.yaml').replace('enabled: true', 'enabled: false'));
-    await stacks.confirm('apply --stack pr-1');
+    await stacks.confirmFlat('apply --stack pr-1');
     await expectNoWrite(stacks, 'destroy --stack pr-1', 2);
   });
 
@@ -39,11 +39,11 @@ describe('a filled bucket stays', () => {
     ['prod', 'stack prod has owned it'],
   ])('once %s has claimed it anew, and the plan says why and what to do', async (stack, why) => {
     const stacks = await filled();
-    stacks.write([bucket('acme-pr-1')]);
+    stacks.writeWorkflow([bucket('acme-pr-1')]);
     if (stack === 'pr-1') rmSync(join(stacks.cloud.folder, '.infra'), { recursive: true });
-    await stacks.confirm(stack === 'pr-1' ? 'adopt --stack pr-1' : 'apply --stack prod --set project=acme-dev');
-    if (stack === 'prod') await stacks.confirm('forget google:storage:buckets:b/acme-pr-1 --stack prod');
-    const [{ detail, hint }] = (await stacks.json('destroy --stack pr-1')).steps[0].diagnostics;
+    await stacks.confirmFlat(stack === 'pr-1' ? 'adopt --stack pr-1' : 'apply --stack prod --set project=acme-dev');
+    if (stack === 'prod') await stacks.confirmFlat('forget google:storage:buckets:b/acme-pr-1 --stack prod');
+    const [{ detail, hint }] = (await stacks.cloud.json('destroy --stack pr-1')).steps[0].diagnostics;
     expect(detail).toContain('It is not deleted as ephemeral, because ');
     expect(detail).toContain(why);
     expect(hint).toContain('give its step protect: false, apply that in stack pr-1');
@@ -61,18 +61,18 @@ describe('a filled bucket stays', () => {
   ])('if %s met it', async (verb, code) => {
     const stacks = await filled();
     rmSync(join(stacks.cloud.folder, '.infra'), { recursive: true });
-    await stacks.confirm(`${verb} --stack pr-1`);
+    await stacks.confirmFlat(`${verb} --stack pr-1`);
     await expectNoWrite(stacks, 'destroy --stack pr-1', code);
   });
 
   test('under the digest of a delete that would not have emptied it', async () => {
     const stacks = await openStacks();
-    stacks.write([bucket(undefined, { protect: false })]);
-    await stacks.confirm('apply --stack pr-1');
+    stacks.writeWorkflow([bucket(undefined, { protect: false })]);
+    await stacks.confirmFlat('apply --stack pr-1');
     stacks.cloud.writeText('infra.yaml', LASTING);
-    const { digest } = await stacks.json('destroy app.yaml --stack pr-1');
+    const { digest } = await stacks.cloud.json('destroy app.yaml --stack pr-1');
     stacks.cloud.writeText('infra.yaml', STACKS);
-    expect(await stacks.run(`destroy app.yaml --stack pr-1 --confirm ${digest}`)).toMatchObject(
+    expect(await stacks.runFlat(`destroy app.yaml --stack pr-1 --confirm ${digest}`)).toMatchObject(
       ended(5, 'DIGEST_STALE'),
     );
   });
@@ -81,27 +81,27 @@ describe('a filled bucket stays', () => {
 test('a prune and a replacement empty a bucket too, also after an update', async () => {
   const stacks = await filled();
   stacks.cloud.writeText('app.yaml', stacks.cloud.readText('app.yaml').replace('location: EU', 'location: US'));
-  await stacks.confirm('apply --stack pr-1 --replace bucket');
+  await stacks.confirmFlat('apply --stack pr-1 --replace bucket');
   stacks.cloud.writeText('app.yaml', stacks.cloud.readText('app.yaml').replace('enabled: true', 'enabled: false'));
-  await stacks.confirm('apply --stack pr-1');
+  await stacks.confirmFlat('apply --stack pr-1');
   await stacks.upload('acme-pr-1', 'data.csv');
-  stacks.write([bucket(undefined, { enabled: false })]);
-  expect(await stacks.confirm('apply --stack pr-1 --prune')).toContain('1 deleted');
+  stacks.writeWorkflow([bucket(undefined, { enabled: false })]);
+  expect(await stacks.confirmFlat('apply --stack pr-1 --prune')).toContain('1 deleted');
 });
 
 test("a module leaves an existing database's protection on, and turns it on when the stack comes to last", async () => {
   const stacks = await openStacks();
-  stacks.write([NETWORK]);
-  await stacks.confirm('apply --stack dev');
-  stacks.write([DATABASE]);
-  await stacks.confirm('apply --stack pr-1');
-  expect(await stacks.run('plan --stack pr-1 --detailed-exitcode')).toMatchObject({ code: 0 });
+  stacks.writeWorkflow([NETWORK]);
+  await stacks.confirmFlat('apply --stack dev');
+  stacks.writeWorkflow([DATABASE]);
+  await stacks.confirmFlat('apply --stack pr-1');
+  expect(await stacks.runFlat('plan --stack pr-1 --detailed-exitcode')).toMatchObject({ code: 0 });
   stacks.cloud.writeText('infra.yaml', LASTING);
-  expect((await stacks.run('plan --stack pr-1')).output).toMatch(/deletionProtectionEnabled\W+false\W+true/);
-  await stacks.confirm('apply --stack pr-1');
+  expect((await stacks.runFlat('plan --stack pr-1')).output).toMatch(/deletionProtectionEnabled\W+false\W+true/);
+  await stacks.confirmFlat('apply --stack pr-1');
   rmSync(join(stacks.cloud.folder, '.infra'), { recursive: true });
   stacks.cloud.writeText('infra.yaml', STACKS);
-  const { steps } = await stacks.json('plan --stack pr-2');
+  const { steps } = await stacks.cloud.json('plan --stack pr-2');
   expect(steps.find((step: { address: string }) => step.address === 'db/instance').change).toBe('none');
 });
 
@@ -113,8 +113,8 @@ describe("a preview leaves another stack's resource alone", () => {
   };
   const withTopicOfProd = rewinding(async () => {
     const stacks = await openStacks();
-    stacks.write([topic('shared')]);
-    await stacks.confirm('apply --stack prod');
+    stacks.writeWorkflow([topic('shared')]);
+    await stacks.confirmFlat('apply --stack prod');
     return stacks;
   });
 
@@ -127,15 +127,15 @@ describe("a preview leaves another stack's resource alone", () => {
     ['a destroy', topic('shared'), 'destroy app.yaml --stack pr-1 --take-over prod'],
   ])('in %s', async (_case, step, line) => {
     const stacks = await withTopicOfProd();
-    stacks.write([step]);
+    stacks.writeWorkflow([step]);
     expect(await expectNoWrite(stacks, line, 5)).toContain('NOT_OURS');
-    expect((await stacks.json('log owned --stack prod')).owned).toHaveLength(1);
+    expect((await stacks.cloud.json('log owned --stack prod')).owned).toHaveLength(1);
   });
 
   test('and the plan of its delete step offers no take-over', async () => {
     const stacks = await withTopicOfProd();
-    stacks.write([deleting]);
-    const [{ code, hint }] = (await stacks.json('plan --stack pr-1')).steps[0].diagnostics;
+    stacks.writeWorkflow([deleting]);
+    const [{ code, hint }] = (await stacks.cloud.json('plan --stack pr-1')).steps[0].diagnostics;
     expect([code, hint]).toEqual(['NOT_OURS', expect.not.stringContaining('--take-over')]);
   });
 
@@ -144,11 +144,11 @@ describe("a preview leaves another stack's resource alone", () => {
     ['pr-1', 'prod', 0],
   ])('when %s and then %s declare it alike', async (first, second, code) => {
     const stacks = await openStacks();
-    stacks.write([bucket('acme-shared')]);
-    await stacks.confirm(`apply --stack ${first} --set project=acme-dev`);
-    await stacks.confirm(`apply --stack ${second} --set project=acme-dev`, code);
+    stacks.writeWorkflow([bucket('acme-shared')]);
+    await stacks.confirmFlat(`apply --stack ${first} --set project=acme-dev`);
+    await stacks.confirmFlat(`apply --stack ${second} --set project=acme-dev`, code);
     await expectNoWrite(stacks, 'destroy --stack pr-1 --include-found', 0);
-    expect((await stacks.json('log owned --stack pr-1')).owned).toEqual([]);
+    expect((await stacks.cloud.json('log owned --stack pr-1')).owned).toEqual([]);
     await expectNoWrite(stacks, 'destroy --stack prod --set project=acme-dev', 2);
   });
 
@@ -157,11 +157,15 @@ describe("a preview leaves another stack's resource alone", () => {
     async (line) => {
       const stacks = await filled();
       const input = { bucket: 'acme-pr-1', name: 'of-prod.txt', content: 'x' };
-      stacks.write([{ step: 'object', action: 'google.storage.buckets.objects.ensure', input }], {}, 'prod.yaml');
-      await stacks.confirm('apply prod.yaml --stack prod');
+      stacks.writeWorkflow(
+        [{ step: 'object', action: 'google.storage.buckets.objects.ensure', input }],
+        {},
+        'prod.yaml',
+      );
+      await stacks.confirmFlat('apply prod.yaml --stack prod');
       stacks.cloud.resetRequests();
-      const { digest } = await stacks.json(line);
-      expect((await stacks.run(`${line} --confirm ${digest}`)).output).toContain('of-prod.txt');
+      const { digest } = await stacks.cloud.json(line);
+      expect((await stacks.runFlat(`${line} --confirm ${digest}`)).output).toContain('of-prod.txt');
       expect(stacks.cloud.writes).toEqual([]);
     },
   );
@@ -170,17 +174,17 @@ describe("a preview leaves another stack's resource alone", () => {
 describe('two previews that declare the same', () => {
   test('bucket: the second is refused, so the first still deletes it', async () => {
     const stacks = await openStacks();
-    stacks.write([bucket('acme-shared')]);
-    await stacks.confirm('apply --stack pr-1');
+    stacks.writeWorkflow([bucket('acme-shared')]);
+    await stacks.confirmFlat('apply --stack pr-1');
     expect(await expectNoWrite(stacks, 'apply --stack pr-2', 5)).toContain('NOT_OURS');
-    expect(await stacks.confirm('destroy --stack pr-1')).toContain('1 deleted');
-    expect((await stacks.json('log owned')).owned).toEqual([]);
+    expect(await stacks.confirmFlat('destroy --stack pr-1')).toContain('1 deleted');
+    expect((await stacks.cloud.json('log owned')).owned).toEqual([]);
   });
 
   test('bucket, which no stack made, both find it', async () => {
     const stacks = await filled();
     rmSync(join(stacks.cloud.folder, '.infra'), { recursive: true });
-    stacks.write([bucket('acme-pr-1')]);
+    stacks.writeWorkflow([bucket('acme-pr-1')]);
     for (const stack of ['pr-1', 'pr-2']) await expectNoWrite(stacks, `apply --stack ${stack}`, 0);
   });
 
@@ -192,13 +196,13 @@ describe('two previews that declare the same', () => {
       input: { project_id: 'acme-dev', ...input },
     });
     const grant = { role: 'roles/logging.viewer', member: 'group:team@acme.example' };
-    stacks.write([
+    stacks.writeWorkflow([
       step('api', 'serviceusage.services.enable', { service_name: 'run.googleapis.com' }),
       step('grant', 'cloudresourcemanager.projects.iam.ensure_binding', grant),
     ]);
-    for (const stack of ['pr-1', 'pr-2']) await stacks.confirm(`apply --stack ${stack}`);
+    for (const stack of ['pr-1', 'pr-2']) await stacks.confirmFlat(`apply --stack ${stack}`);
     await expectNoWrite(stacks, 'destroy --stack pr-1', 0);
-    expect(await stacks.confirm('destroy --stack pr-2')).toContain('2 deleted');
+    expect(await stacks.confirmFlat('destroy --stack pr-2')).toContain('2 deleted');
   });
 });
 
@@ -210,17 +214,17 @@ describe('a bucket that has left the playbook', () => {
   ])('%s', async (_case, keys, config, isProtected) => {
     const stacks = await withFilledBucket(keys);
     stacks.cloud.writeText('infra.yaml', config);
-    stacks.write([topic('events')]);
+    stacks.writeWorkflow([topic('events')]);
     const listed = [{ protected: isProtected }];
-    expect((await stacks.json('orphans --stack pr-1')).orphans).toMatchObject(listed);
-    expect((await stacks.json('log owned')).owned).toMatchObject(listed);
-    expect((await stacks.json('drift --stack pr-1')).undeclared).toMatchObject(listed);
+    expect((await stacks.cloud.json('orphans --stack pr-1')).orphans).toMatchObject(listed);
+    expect((await stacks.cloud.json('log owned')).owned).toMatchObject(listed);
+    expect((await stacks.cloud.json('drift --stack pr-1')).undeclared).toMatchObject(listed);
   });
 
   test('is emptied and deleted by the clean-up that orphans writes', async () => {
     const stacks = await filled();
-    stacks.write([topic('events')]);
-    await stacks.run('orphans --stack pr-1 --plan-destroy clean-up.yaml');
-    expect(await stacks.confirm('apply clean-up.yaml')).toContain('1 deleted');
+    stacks.writeWorkflow([topic('events')]);
+    await stacks.runFlat('orphans --stack pr-1 --plan-destroy clean-up.yaml');
+    expect(await stacks.confirmFlat('apply clean-up.yaml')).toContain('1 deleted');
   });
 });

@@ -10,8 +10,8 @@ describe('the other stack', () => {
     list(stacks, 'new: { playbooks: [new.yaml], workload: [own.yaml] }');
     stacks.cloud.writeText('own.yaml', 'name: jobs\n');
     stacks.cloud.writeText('given.yaml', 'name: rest\n');
-    stacks.write([topicNamed('rest', '{{ workload.name }}')], {}, 'old.yaml');
-    stacks.write([topicNamed('jobs', '{{ workload.name }}')], {}, 'new.yaml');
+    stacks.writeWorkflow([topicNamed('rest', '{{ workload.name }}')], {}, 'old.yaml');
+    stacks.writeWorkflow([topicNamed('jobs', '{{ workload.name }}')], {}, 'new.yaml');
     expect(await prune(stacks, '--stack old --set name=rest')).toEqual(HELD);
     expect(await prune(stacks, '--stack old --workload given.yaml')).toEqual(HELD);
   });
@@ -20,12 +20,12 @@ describe('the other stack', () => {
     const stacks = await afterMoving();
     const input = { name: 'projects/acme-prod/instances/db/users/app', password: '{{ env.DB_PASSWORD }}' };
     const read = topicNamed('read', 'unread', {}, { action: 'google.pubsub.topics.describe' });
-    stacks.write(
+    stacks.writeWorkflow(
       [JOBS, read, { step: 'user', action: 'google.sqladmin.instances.users.ensure', input }],
       {},
       'new.yaml',
     );
-    expect((await stacks.run('plan --stack new')).output).toContain('DB_PASSWORD');
+    expect((await stacks.runFlat('plan --stack new')).output).toContain('DB_PASSWORD');
     expect(await prune(stacks)).toEqual(HELD);
     expect(JSON.stringify(stacks.cloud.emulator.requests)).not.toMatch(/unread|acme-prod/);
   });
@@ -33,16 +33,16 @@ describe('the other stack', () => {
   test('keeps only the resources that fit a name with an unpublished output', async () => {
     const stacks = await afterMoving([JOBS, topicNamed('mail', 'mail')]);
     list(stacks, 'new: { playbooks: [new.yaml], needs: [old] }');
-    stacks.write([REST], { outputs: { project: 'acme-dev' } }, 'old.yaml');
-    stacks.write(
+    stacks.writeWorkflow([REST], { outputs: { project: 'acme-dev' } }, 'old.yaml');
+    stacks.writeWorkflow(
       [{ ...JOBS, input: { name: 'projects/{{ needs.old.outputs.project }}/topics/jobs' } }],
       {},
       'new.yaml',
     );
     expect(await prune(stacks)).toEqual({ ...PRUNED, held: [`perhaps ${DECLARED}`] });
-    await stacks.confirm('apply --stack old --prune');
+    await stacks.confirmFlat('apply --stack old --prune');
     expect(await prune(stacks)).toEqual(HELD);
-    await stacks.confirm('apply --stack new');
+    await stacks.confirmFlat('apply --stack new');
     await expectSettled(stacks);
   });
 
@@ -53,10 +53,10 @@ describe('the other stack', () => {
   ])('in %s loops over %j, an output of a stack that was never applied', async (project, queues, expected) => {
     const stacks = await afterMoving();
     list(stacks, 'new: { playbooks: [new.yaml], needs: [base] }\n  base: { playbooks: [base.yaml] }');
-    stacks.write([topicNamed('rest', 'base')], { outputs: { queues } }, 'base.yaml');
+    stacks.writeWorkflow([topicNamed('rest', 'base')], { outputs: { queues } }, 'base.yaml');
     const loop = { in: '{{ needs.base.outputs.queues }}', iterator: 'name' };
     const input = { name: `projects/${project}/topics/{{ iter.name }}` };
-    stacks.write([{ ...JOBS, step: 'queue', loop, input }], {}, 'new.yaml');
+    stacks.writeWorkflow([{ ...JOBS, step: 'queue', loop, input }], {}, 'new.yaml');
     expect(await prune(stacks)).toEqual(expected);
   });
 
@@ -71,13 +71,13 @@ describe('the other stack', () => {
       input: { project_id: 'acme-dev' },
     };
     const input = { name: 'projects/{{ steps.home.resource.projectId }}/topics/jobs', labels: { of: 'new' } };
-    stacks.write([read, { ...JOBS, input }], {}, 'new.yaml');
+    stacks.writeWorkflow([read, { ...JOBS, input }], {}, 'new.yaml');
     expect(await prune(stacks)).toEqual({ ...PRUNED, held: [`perhaps ${DECLARED}`] });
   });
 
   test("may mean the resource by its project's number", async () => {
     const stacks = await afterMoving();
-    stacks.write([{ ...JOBS, input: { name: 'projects/123456789012/topics/jobs' } }], {}, 'new.yaml');
+    stacks.writeWorkflow([{ ...JOBS, input: { name: 'projects/123456789012/topics/jobs' } }], {}, 'new.yaml');
     expect(await prune(stacks)).toEqual({ ...HELD, held: [`perhaps ${DECLARED}`] });
   });
 
@@ -101,11 +101,13 @@ describe('the other stack', () => {
       const stacks = await afterMoving();
       stacks.cloud.writeText('broken.yaml', 'workflow: [');
       list(stacks, `new: { ${keys} }`);
-      expect((await stacks.json('plan --stack old')).diagnostics).toEqual([]);
+      expect((await stacks.cloud.json('plan --stack old')).diagnostics).toEqual([]);
       expect(await prune(stacks)).toEqual({ ...PRUNED, warnings: ['OTHER_PLAYBOOK_INVALID'] });
       for (const line of ['destroy --prune', 'orphans --plan-destroy clean.yaml'])
-        expect((await stacks.run(`${line} --stack old`)).output).toContain('Stack "new" has a playbook that does not');
-      await stacks.confirm('apply --stack old --prune');
+        expect((await stacks.runFlat(`${line} --stack old`)).output).toContain(
+          'Stack "new" has a playbook that does not',
+        );
+      await stacks.confirmFlat('apply --stack old --prune');
       expect(await prune(stacks)).toEqual({ ...PRUNED, deletes: 0 });
     },
   );
@@ -115,16 +117,16 @@ describe('the other stack', () => {
     stacks.cloud.writeText('broken.yaml', 'workflow: [');
     list(stacks, 'new: { playbooks: [broken.yaml, new.yaml] }');
     expect(await prune(stacks)).toEqual({ ...HELD, warnings: ['OTHER_PLAYBOOK_INVALID'] });
-    stacks.write([topicNamed('mended', 'mended', {}, { enabled: false })], {}, 'broken.yaml');
-    await stacks.confirm('apply --all --prune');
+    stacks.writeWorkflow([topicNamed('mended', 'mended', {}, { enabled: false })], {}, 'broken.yaml');
+    await stacks.confirmFlat('apply --all --prune');
     await expectSettled(stacks);
   });
 
   test('declares nothing at another endpoint, or by a delete step', async () => {
     const [stacks, elsewhere] = [await afterMoving(), await openStacks()];
-    stacks.write([JOBS], { defaults: elsewhere.cloud.defaults }, 'new.yaml');
+    stacks.writeWorkflow([JOBS], { defaults: elsewhere.cloud.defaults }, 'new.yaml');
     expect(await prune(stacks)).toEqual(PRUNED);
-    stacks.write([{ ...JOBS, action: 'google.pubsub.topics.delete' }], {}, 'new.yaml');
+    stacks.writeWorkflow([{ ...JOBS, action: 'google.pubsub.topics.delete' }], {}, 'new.yaml');
     expect(await prune(stacks)).toEqual(PRUNED);
   });
 
@@ -134,8 +136,8 @@ describe('the other stack', () => {
   ])('under a pattern with ephemeral: %s', async (isEphemeral, expected) => {
     const stacks = await afterMoving();
     list(stacks, `"n*": { playbooks: [new.yaml], ephemeral: ${isEphemeral} }`);
-    stacks.write([JOBS, topicNamed('own', 'own')], {}, 'new.yaml');
-    await stacks.confirm('apply --stack new --target own');
+    stacks.writeWorkflow([JOBS, topicNamed('own', 'own')], {}, 'new.yaml');
+    await stacks.confirmFlat('apply --stack new --target own');
     expect(await prune(stacks)).toEqual(expected);
   });
 });

@@ -6,30 +6,30 @@ const TOPIC = 'projects/acme-dev/topics/events';
 test('a changed output alone is a change: it is shown, and the digest covers it', async () => {
   const stacks = await openNeeds('base');
   writeBase(stacks, { ...OUTPUTS, team: 'red' });
-  const { code, output } = await stacks.run('plan --stack base --detailed-exitcode');
+  const { code, output } = await stacks.runFlat('plan --stack base --detailed-exitcode');
   expect(code).toBe(2);
   expect(output).toContain('Published outputs of stack base, needed by app, pr-*');
   expect(output).toContain('change blue -> red');
   for (const format of ['markdown', 'html', 'ndjson', 'github', 'sarif', 'junit'])
-    expect((await stacks.run(`plan --stack base --format ${format}`)).output, format).toMatch(/blue.{1,30}red/);
+    expect((await stacks.runFlat(`plan --stack base --format ${format}`)).output, format).toMatch(/blue.{1,30}red/);
 
-  const { digest } = await stacks.json('plan --stack base');
+  const { digest } = await stacks.cloud.json('plan --stack base');
   writeBase(stacks, { ...OUTPUTS, team: 'green' });
-  expect((await stacks.json(`apply --stack base --confirm ${digest}`)).differences).toEqual([
+  expect((await stacks.cloud.json(`apply --stack base --confirm ${digest}`)).differences).toEqual([
     { address: 'base:outputs.team', field: 'output', then: '"blue" -> "red"', now: '"blue" -> "green"' },
   ]);
   // The stored plan has the reviewed value, and can be confirmed twice.
-  for (const _ of [1, 2]) expect((await stacks.run(`apply --confirm ${digest}`)).code).toBe(0);
+  for (const _ of [1, 2]) expect((await stacks.runFlat(`apply --confirm ${digest}`)).code).toBe(0);
   expect(published(stacks)).toEqual({ team: 'red', topic: TOPIC });
 });
 
 test('a stack that no stack needs publishes nothing, and its outputs are not in its digest', async () => {
   const stacks = await openNeeds();
   stacks.cloud.writeText('infra.yaml', 'stacks: { base: { playbooks: [base.yaml] } }');
-  const { digest, output_changes } = await stacks.json('plan --stack base');
+  const { digest, output_changes } = await stacks.cloud.json('plan --stack base');
   writeBase(stacks, { other: 1 });
-  expect([(await stacks.json('plan --stack base')).digest, output_changes]).toEqual([digest, undefined]);
-  await stacks.confirm('apply --stack base');
+  expect([(await stacks.cloud.json('plan --stack base')).digest, output_changes]).toEqual([digest, undefined]);
+  await stacks.confirmFlat('apply --stack base');
   expect(published(stacks)).toBeUndefined();
 });
 
@@ -41,15 +41,15 @@ test.each([
 ])('an output keeps its value if its step is left out by %s', async (_, keys, flags) => {
   const stacks = await openNeeds('base');
   writeBase(stacks, OUTPUTS, [topicNamed('events', 'news', {}, keys), topicNamed('other', 'other')]);
-  expect((await stacks.json(`plan --stack base${flags}`)).output_changes).toEqual([]);
+  expect((await stacks.cloud.json(`plan --stack base${flags}`)).output_changes).toEqual([]);
 });
 
 test('a removed output is withdrawn, but not by a run of another playbook of the stack', async () => {
   const stacks = await openNeeds('base');
   stacks.cloud.writeText('infra.yaml', NEEDS.replace('[base.yaml]', '[base.yaml, more.yaml]'));
-  stacks.write([topicNamed('more', 'more')], {}, 'more.yaml');
-  expect((await stacks.json('plan more.yaml --stack base')).output_changes).toEqual([]);
+  stacks.writeWorkflow([topicNamed('more', 'more')], {}, 'more.yaml');
+  expect((await stacks.cloud.json('plan more.yaml --stack base')).output_changes).toEqual([]);
   writeBase(stacks, { team: 'blue' });
-  expect(await stacks.confirm('apply --stack base')).toContain('1 output withdrawn');
+  expect(await stacks.confirmFlat('apply --stack base')).toContain('1 output withdrawn');
   expect(published(stacks)).toEqual({ team: 'blue' });
 });

@@ -17,28 +17,29 @@ const GRANT = {
 test('stacks share an API, a grant and a topic as they would alone', async () => {
   const app = [API, GRANT, { ...OF_ORG, step: 'shared' }];
   const [together, alone] = [await openOrgAndApp(app, [FOLDER]), await openOrganisation(app)];
-  for (const stack of ['org', 'dev', 'prod']) await alone.confirm(`apply --stack ${stack}`);
+  for (const stack of ['org', 'dev', 'prod']) await alone.confirmFlat(`apply --stack ${stack}`);
   expect(factsOf(together)).toEqual(factsOf(alone));
   for (const selection of ['--all', '--stack dev', '--stack prod'])
-    expect(await together.run(`plan ${selection} --detailed-exitcode`)).toMatchObject({ code: 0 });
-  await together.confirm('destroy --all');
+    expect(await together.runFlat(`plan ${selection} --detailed-exitcode`)).toMatchObject({ code: 0 });
+  await together.confirmFlat('destroy --all');
   expect(await owned(together)).toEqual([]);
 });
 
 test('a shared grant is removed when its last stack gives it up', async () => {
   const stacks = await openOrgAndApp([GRANT, topic('events')], [FOLDER, GRANT]);
   const urn = (await owned(stacks)).find((one) => one.includes('viewer')) ?? '';
-  stacks.write([topic('events')]);
-  await stacks.confirm('apply --all --prune');
+  stacks.writeWorkflow([topic('events')]);
+  await stacks.confirmFlat('apply --all --prune');
   expect(stacks.cloud.requests.filter((request) => request.includes('setIamPolicy'))).toEqual([]);
-  for (const stack of ['dev', 'prod']) expect((await stacks.json(`plan --stack ${stack}`)).undeclared).toEqual([]);
+  for (const stack of ['dev', 'prod'])
+    expect((await stacks.cloud.json(`plan --stack ${stack}`)).undeclared).toEqual([]);
 
-  stacks.write([GRANT, topic('events')]);
-  await stacks.confirm('apply --all');
-  stacks.write([topic('events')]);
-  stacks.write([FOLDER], OUTPUTS, 'org.yaml');
-  expect(changes(await stacks.json('plan --all --prune'))).toEqual({ [urn]: 'delete' });
-  await stacks.confirm('apply --all --prune');
+  stacks.writeWorkflow([GRANT, topic('events')]);
+  await stacks.confirmFlat('apply --all');
+  stacks.writeWorkflow([topic('events')]);
+  stacks.writeWorkflow([FOLDER], OUTPUTS, 'org.yaml');
+  expect(changes(await stacks.cloud.json('plan --all --prune'))).toEqual({ [urn]: 'delete' });
+  await stacks.confirmFlat('apply --all --prune');
   expect(await owned(stacks)).not.toContain(urn);
 });
 
@@ -46,5 +47,5 @@ test('two stacks that want different values for one resource are refused', async
   const stacks = await openOrganisation([
     { ...OF_ORG, input: { ...OF_ORG.input, labels: { of: '{{ infra.stack }}' } } },
   ]);
-  expect(await stacks.run('plan --all')).toMatchObject(ended(3, 'DUPLICATE_URN'));
+  expect(await stacks.runFlat('plan --all')).toMatchObject(ended(3, 'DUPLICATE_URN'));
 });

@@ -13,14 +13,14 @@ function bucketIn(location: string) {
 
 it("the hint for replacing another stack's resource leads past the edit that blocks the take-over", async () => {
   const stacks = await openStacks();
-  stacks.write([bucketIn('EU')]);
-  for (const stack of ['prod', 'dev']) await stacks.confirm(`apply --stack ${stack}`);
-  stacks.write([bucketIn('US')]);
-  const { output } = await stacks.run('plan --stack prod --replace files');
+  stacks.writeWorkflow([bucketIn('EU')]);
+  for (const stack of ['prod', 'dev']) await stacks.confirmFlat(`apply --stack ${stack}`);
+  stacks.writeWorkflow([bucketIn('US')]);
+  const { output } = await stacks.runFlat('plan --stack prod --replace files');
   expect(output).toContain("--take-over for each such stack first, with the step's fields as they are live");
 
-  stacks.write([bucketIn('EU')]);
-  await stacks.confirm('apply --stack prod --take-over dev');
-  stacks.write([bucketIn('US')]);
-  expect(await stacks.confirm('apply --stack prod --replace files')).toContain('files replaced');
+  stacks.writeWorkflow([bucketIn('EU')]);
+  await stacks.confirmFlat('apply --stack prod --take-over dev');
+  stacks.writeWorkflow([bucketIn('US')]);
+  expect(await stacks.confirmFlat('apply --stack prod --replace files')).toContain('files replaced');
 });

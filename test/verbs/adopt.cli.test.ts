@@ -197,10 +197,10 @@ it('marks an import in JSON, and reports an absent resource as not there', async
 it('an adoption does not record a declared value that the resource lacks, so drift stays quiet', async () => {
   const stacks = await openStacks();
   const plain = topic('news');
-  stacks.write([plain]);
-  await stacks.confirm('apply --stack dev');
-  stacks.write([{ ...plain, input: { ...plain.input, messageRetentionDuration: '86400s' } }]);
-  await stacks.confirm('adopt --stack dev');
-  expect(await stacks.run('drift --stack dev --strict')).toMatchObject({ code: 0 });
-  expect((await stacks.json('plan --stack dev')).steps).toMatchObject([{ change: 'update' }]);
+  stacks.writeWorkflow([plain]);
+  await stacks.confirmFlat('apply --stack dev');
+  stacks.writeWorkflow([{ ...plain, input: { ...plain.input, messageRetentionDuration: '86400s' } }]);
+  await stacks.confirmFlat('adopt --stack dev');
+  expect(await stacks.runFlat('drift --stack dev --strict')).toMatchObject({ code: 0 });
+  expect((await stacks.cloud.json('plan --stack dev')).steps).toMatchObject([{ change: 'update' }]);
 });

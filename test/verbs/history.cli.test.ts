@@ -9,8 +9,8 @@ const LOG = '.infra/eventlog.jsonl';
 
 async function applyOn(folder: Stacks, day: string, actor: string, steps: readonly object[], stack = 'prod') {
   const { cloud } = folder;
-  folder.write(steps);
-  const { digest } = await folder.json(`plan app.yaml --stack ${stack} --prune`);
+  folder.writeWorkflow(steps);
+  const { digest } = await folder.cloud.json(`plan app.yaml --stack ${stack} --prune`);
   const now = () => Date.parse(`2026-03-${day}T10:00:00Z`);
   await infraInside(['apply', '--confirm', digest, '--actor', actor], { cwd: cloud.folder, env: cloud.env(), now });
 }
@@ -26,7 +26,7 @@ async function week() {
 }
 
 const runsOf = async (folder: Stacks, flags = ''): Promise<PastRun[]> =>
-  (await folder.json(`history ${flags}`.trim())).runs;
+  (await folder.cloud.json(`history ${flags}`.trim())).runs;
 
 test('each run that changed something has a block, newest first, from the log alone', async () => {
   const folder = await week();
@@ -47,7 +47,7 @@ test('each run that changed something has a block, newest first, from the log al
       + orders  created Pub/Sub topic "projects/acme-dev/topics/orders"
     "
   `);
-  expect(RESULT_SCHEMAS.report.parse(await folder.json('history'))).toMatchObject({ runs: { length: 4 } });
+  expect(RESULT_SCHEMAS.report.parse(await folder.cloud.json('history'))).toMatchObject({ runs: { length: 4 } });
   expect(folder.cloud.requests).toEqual([]);
 });
 
@@ -64,7 +64,7 @@ test('the flags choose runs, and never change what a run shows', async () => {
     [`--read-eventlog ${LOG}`]: [di, cy, bo, ann],
   };
   for (const [flags, runs] of Object.entries(cases)) expect(await runsOf(folder, flags), flags).toEqual(runs);
-  expect((await folder.run('history --stack prdo')).output).toContain('UNKNOWN_STACK');
+  expect((await folder.runFlat('history --stack prdo')).output).toContain('UNKNOWN_STACK');
 });
 
 test('a log with CRLF, a torn end or shuffled rows has the same history, and a broken line is an error', async () => {
@@ -76,7 +76,7 @@ test('a log with CRLF, a torn end or shuffled rows has the same history, and a b
     expect(await runsOf(folder)).toEqual(runs);
   }
   folder.cloud.writeText(LOG, text.replace('\n', '\nbroken\n'));
-  expect((await folder.json('history --limit 1')).diagnostics).toMatchObject([{ code: 'LOG_INVALID' }]);
+  expect((await folder.cloud.json('history --limit 1')).diagnostics).toMatchObject([{ code: 'LOG_INVALID' }]);
 });
 
 test('a refused request marks its run, but makes no run alone, and a killed run is uncertain', async () => {
@@ -89,7 +89,7 @@ test('a refused request marks its run, but makes no run alone, and a killed run 
   });
   for (const day of ['02', '03']) await applyOn(folder, day, 'ann', [queue('orders'), queue('mails')]);
   expect(await runsOf(folder)).toMatchObject([{ outcome: 'failed', changes: { length: 2 } }]);
-  expect((await folder.run('history')).output).toContain('! mails failed to create');
+  expect((await folder.runFlat('history')).output).toContain('! mails failed to create');
   folder.cutAfterCreateIntent();
   expect(await runsOf(folder)).toMatchObject([{ outcome: 'uncertain', changes: [{ change: 'create' }] }]);
 });
@@ -103,7 +103,7 @@ test('a value that a later run made secret is hidden, also if that run is not as
       ? { ...fact, desired: { env: [{ name: 'DSN', value: values.shift() ?? '' }] } }
       : fact,
   );
-  const { output } = await folder.run('history --until 2026-03-03');
+  const { output } = await folder.runFlat('history --until 2026-03-03');
   expect(output).toContain('DSN');
   expect(output).not.toContain('Zq81');
 });
@@ -132,19 +132,19 @@ test('a run names the fields whose drift it repaired, alone or beside an edit', 
   }
   const paths = (await runsOf(folder)).map(({ changes }) => changes[0]?.fields.map(({ path }) => path));
   expect(paths).toEqual([['messageRetentionDuration', 'labels.team'], ['labels.team'], []]);
-  expect((await folder.run('history')).output).toContain('labels.team: drift repaired');
+  expect((await folder.runFlat('history')).output).toContain('labels.team: drift repaired');
 });
 
 test('a replacement has the fields in which the new resource differs, and a later recreation has none', async () => {
   const folder = await openPlainFolder();
   await applyOn(folder, '02', 'ann', [queue('orders', 'monday')]);
-  folder.write([queue('orders', 'tuesday')]);
-  await folder.confirm('apply app.yaml --stack prod --replace orders');
+  folder.writeWorkflow([queue('orders', 'tuesday')]);
+  await folder.confirmFlat('apply app.yaml --stack prod --replace orders');
   expect((await runsOf(folder, '--limit 1'))[0]?.changes).toMatchObject([
     { change: 'delete', fields: [] },
     { change: 'create', fields: [{ path: 'labels.team', before: 'monday', after: 'tuesday' }] },
   ]);
-  await folder.confirm('destroy app.yaml --stack prod');
+  await folder.confirmFlat('destroy app.yaml --stack prod');
   await applyOn(folder, '04', 'ann', [queue('orders', 'friday')]);
   expect((await runsOf(folder))[0]?.changes).toMatchObject([{ change: 'create', fields: [] }]);
 });

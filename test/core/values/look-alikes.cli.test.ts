@@ -16,13 +16,13 @@ test.each([UNKNOWN, 'logs say ***redacted*** here', '***redacted***'])(
   async (text) => {
     const stacks = await openStacks();
     const live = () => stacks.cloud.outOfBand('GET', `/v2/${SERVICE}`, undefined, 'run');
-    stacks.write([service(text)]);
-    expect(await stacks.confirm('apply --stack dev')).not.toContain('secret');
+    stacks.writeWorkflow([service(text)]);
+    expect(await stacks.confirmFlat('apply --stack dev')).not.toContain('secret');
     expect(await live()).toMatchObject({ description: text });
-    expect((await stacks.json('plan --stack dev')).summary).toMatchObject({ none: 1, update: 0 });
+    expect((await stacks.cloud.json('plan --stack dev')).summary).toMatchObject({ none: 1, update: 0 });
     await stacks.cloud.outOfBand('PATCH', `/v2/${SERVICE}?updateMask=description`, { description: 'by hand' }, 'run');
-    expect((await stacks.run('drift --stack dev')).code).toBe(2);
-    await stacks.confirm('apply --stack dev');
+    expect((await stacks.runFlat('drift --stack dev')).code).toBe(2);
+    await stacks.confirmFlat('apply --stack dev');
     expect(await live()).toMatchObject({ description: text });
   },
 );
@@ -30,24 +30,30 @@ test.each([UNKNOWN, 'logs say ***redacted*** here', '***redacted***'])(
 test("the mark is never sent in a secret's place", async () => {
   const stacks = await openStacks();
   const env = [{ name: 'DB_PASSWORD', value: '***redacted***' }];
-  stacks.write([{ ...service(''), input: { name: SERVICE, template: { containers: [{ image: 'web:1', env }] } } }]);
-  const { digest } = await stacks.json('plan --stack dev');
-  expect((await stacks.run(`apply --stack dev --confirm ${digest}`)).output).toContain('in place of a secret');
+  stacks.writeWorkflow([
+    { ...service(''), input: { name: SERVICE, template: { containers: [{ image: 'web:1', env }] } } },
+  ]);
+  const { digest } = await stacks.cloud.json('plan --stack dev');
+  expect((await stacks.runFlat(`apply --stack dev --confirm ${digest}`)).output).toContain('in place of a secret');
   expect(stacks.cloud.writes).toEqual([]);
 });
 
 test('a name must fit its kind, and is encoded in its request', async () => {
   const stacks = await openStacks();
-  stacks.write([{ step: 'topic', action: 'google.pubsub.topics.ensure', input: { name: `${UNKNOWN}/topics/t` } }]);
-  expect((await stacks.json('plan --stack dev --offline')).diagnostics).toMatchObject([{ code: 'INVALID_VALUE' }]);
-  stacks.write([
+  stacks.writeWorkflow([
+    { step: 'topic', action: 'google.pubsub.topics.ensure', input: { name: `${UNKNOWN}/topics/t` } },
+  ]);
+  expect((await stacks.cloud.json('plan --stack dev --offline')).diagnostics).toMatchObject([
+    { code: 'INVALID_VALUE' },
+  ]);
+  stacks.writeWorkflow([
     {
       step: 'topic',
       action: 'google.pubsub.topics.describe',
       input: { name: `projects/acme-dev/topics/${UNKNOWN}%2e` },
     },
   ]);
-  await stacks.run('plan --stack dev');
+  await stacks.runFlat('plan --stack dev');
   expect(stacks.cloud.reads.join()).toContain('%252e');
 });
 
@@ -61,7 +67,7 @@ test('a policy judges it at once, beside a value that is unknown', async () => {
     actionType: 'DENY',
   };
   stacks.cloud.writeText('words.yaml', JSON.stringify(policy));
-  stacks.write([bucket(), service(UNKNOWN, '{{ steps.bucket.resource.selfLink }}')]);
-  const { output } = await stacks.run('plan --stack dev --policy words.yaml');
+  stacks.writeWorkflow([bucket(), service(UNKNOWN, '{{ steps.bucket.resource.selfLink }}')]);
+  const { output } = await stacks.runFlat('plan --stack dev --policy words.yaml');
   expect(output).toContain('POLICY_VIOLATED');
 });

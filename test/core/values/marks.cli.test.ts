@@ -26,7 +26,7 @@ const BUCKET = {
 async function open(): Promise<Stacks> {
   const stacks = await openStacks();
   stacks.cloud.writeText('infra.yaml', NEEDS);
-  stacks.write([topicNamed('own', 'own')]);
+  stacks.writeWorkflow([topicNamed('own', 'own')]);
   return stacks;
 }
 
@@ -38,24 +38,24 @@ describe('an unknown value', () => {
     const stacks = await open();
     const outputs = { site: '{{ steps.site.resource }}', all: '{{ steps.site }}' };
     writeBase(stacks, outputs, [service('site', 'web:1')]);
-    await stacks.confirm('apply --stack base');
+    await stacks.confirmFlat('apply --stack base');
     writeBase(stacks, outputs, [service('site', 'web:2')]);
-    await stacks.confirm('apply --stack base');
+    await stacks.confirmFlat('apply --stack base');
     const site = { template: { containers: [{ image: 'web:2' }] } };
     expect(published(stacks)).toMatchObject({ site, all: { resource: site } });
-    expect((await stacks.json('plan --stack base')).output_changes).toEqual([]);
+    expect((await stacks.cloud.json('plan --stack base')).output_changes).toEqual([]);
   });
 
   test('leaves the other entries of a list known', async () => {
     const stacks = await open();
     const pairs = (...keys: string[]) => keys.map((key) => ({ key, value: `{{ steps.${key}.resource.uri }}` }));
-    stacks.write([
+    stacks.writeWorkflow([
       service('proxy', 'proxy:1', [{ name: 'A', value: '{{ (needs.shared.outputs.all | items2dict).a }}' }]),
     ]);
     writeBase(stacks, { all: pairs('a') }, [service('a', 'web:1')]);
-    await stacks.confirm('apply --all');
+    await stacks.confirmFlat('apply --all');
     writeBase(stacks, { all: pairs('a', 'b') }, [service('a', 'web:1'), service('b', 'web:1')]);
-    expect((await stacks.json('plan --all')).summary).toMatchObject({ create: 1, update: 0 });
+    expect((await stacks.cloud.json('plan --all')).summary).toMatchObject({ create: 1, update: 0 });
   });
 });
 
@@ -80,32 +80,32 @@ describe("a loop's results", () => {
       byKey: `{{ dict(steps.sites | list | zip(${uris})) }}`,
     };
     writeBase(stacks, outputs, [services(['a']), proxies]);
-    await stacks.confirm('apply --stack base');
+    await stacks.confirmFlat('apply --stack base');
     const { uris: [a] = [] } = published(stacks) as { uris: string[] };
     expect(a).toMatch(/^https:/);
 
     writeBase(stacks, outputs, [services(['a', 'b']), proxies]);
-    const plan = await stacks.json('plan --stack base');
+    const plan = await stacks.cloud.json('plan --stack base');
     expect(stepsOf(plan)).toMatchObject({
       'proxies[a]': { change: 'none', depends_on: ['sites[a]'] },
       'proxies[b]': { change: 'create', depends_on: ['sites[b]'] },
     });
     const b = '(known after apply: sites[b].resource.uri)';
     expect(plan.outputs).toMatchObject({ keys: ['a', 'b'], uris: [a, b], first: a?.toUpperCase(), byKey: { a, b } });
-    await stacks.confirm('apply --stack base');
+    await stacks.confirmFlat('apply --stack base');
     expect(published(stacks)).toMatchObject({ text: expect.stringMatching(/^https:\S+ https:\S+$/) });
   });
 
   test('pass to another stack, which reads one of them', async () => {
     const stacks = await open();
     writeBase(stacks, { sites: '{{ steps.sites }}' }, [services(['a', 'b'])]);
-    stacks.write([
+    stacks.writeWorkflow([
       service('proxy', 'proxy:1', [{ name: 'A', value: '{{ needs.shared.outputs.sites.a.resource.uri }}' }]),
     ]);
-    const plan = await stacks.json('plan --all');
+    const plan = await stacks.cloud.json('plan --all');
     expect(JSON.stringify(stepsOf(plan)['app:proxy']?.desired)).toContain('after apply: base:sites[a].resource.uri)');
-    await stacks.confirm('apply --all');
-    expect((await stacks.json('plan --stack app')).summary).toMatchObject({ none: 1, update: 0 });
+    await stacks.confirmFlat('apply --all');
+    expect((await stacks.cloud.json('plan --stack app')).summary).toMatchObject({ none: 1, update: 0 });
   });
 });
 
@@ -114,31 +114,31 @@ describe('a declared name', () => {
     const stacks = await open();
     writeBase(stacks, { buckets: [{ key: 'code', value: '{{ steps.code.resource.name }}' }] }, [BUCKET]);
     const name = '(needs.shared.outputs.buckets | items2dict).code';
-    stacks.write([
+    stacks.writeWorkflow([
       topicNamed('news', `{{ ${name} }}`),
       topicNamed('plain', '{{ needs.shared.outputs.buckets[0].value }}-2'),
     ]);
-    const plan = await stacks.json('plan --all');
+    const plan = await stacks.cloud.json('plan --all');
     expect(plan.deferred ?? []).toEqual([]);
     expect(stepsOf(plan)['app:news']).toMatchObject({
       urn: expect.stringMatching(/acme-code$/),
       depends_on: ['base:code'],
     });
-    await stacks.confirm('apply --all');
-    expect((await stacks.json('plan --all')).summary).toMatchObject({ none: 3 });
+    await stacks.confirmFlat('apply --all');
+    expect((await stacks.cloud.json('plan --all')).summary).toMatchObject({ none: 3 });
   });
 
   test('can decide a name, a condition and a loop', async () => {
     const stacks = await open();
     const last = "{{ steps.first.resource.name | split('/') | last }}";
-    stacks.write([
+    stacks.writeWorkflow([
       BUCKET,
       topicNamed('first', 'first'),
       topicNamed('second', `${last}-2`),
       topicNamed('never', 'never', {}, { when: "steps.code.resource.name == 'other'" }),
       topicNamed('each', '{{ iter.name }}', {}, { loop: { in: ['{{ steps.code.resource.name }}'], iterator: 'name' } }),
     ]);
-    await stacks.confirm('apply --stack app');
+    await stacks.confirmFlat('apply --stack app');
     const topics = stacks.cloud.writes.flatMap((write) => /topics\/(.*)/.exec(write)?.[1] ?? []);
     expect(topics.sort()).toEqual(['acme-code', 'first', 'first-2']);
   });
@@ -172,20 +172,20 @@ describe('a hidden value', () => {
       exact: '***redacted***',
     };
     writeBase(stacks, outputs, [OLD]);
-    const report = await stacks.confirm('apply --stack base');
+    const report = await stacks.confirmFlat('apply --stack base');
     expect(published(stacks)).toEqual({ images: 'web:1', lookAlike: outputs.lookAlike, exact: outputs.exact });
-    const printed = await stacks.run('output --stack base');
+    const printed = await stacks.runFlat('output --stack base');
     expect(report + printed.output + stacks.cloud.readText('.infra/eventlog.jsonl')).not.toContain(CANARY);
-    expect((await stacks.run('output json --stack base')).output).toContain('SECRET_MISPLACED');
-    expect((await stacks.run('output exact --stack base')).code).toBe(0);
+    expect((await stacks.runFlat('output json --stack base')).output).toContain('SECRET_MISPLACED');
+    expect((await stacks.runFlat('output exact --stack base')).code).toBe(0);
   });
 
   test.each(['{{ steps.old.resource | tojson }}', 'of {{ steps.old.resource }}'])(
     'blocks the input %s',
     async (value) => {
       const stacks = await withOld();
-      stacks.write([OLD, service('copy', 'web:1', [{ name: 'OLD', value }])]);
-      expect(stepsOf(await stacks.json('plan --stack app'))['copy']).toMatchObject({
+      stacks.writeWorkflow([OLD, service('copy', 'web:1', [{ name: 'OLD', value }])]);
+      expect(stepsOf(await stacks.cloud.json('plan --stack app'))['copy']).toMatchObject({
         change: 'blocked',
         diagnostics: [{ code: 'SECRET_MISPLACED' }],
       });
@@ -212,6 +212,6 @@ test("a looped module's outputs are a map too", async () => {
     with: { id: 'q-{{ iter.id }}' },
   };
   writeBase(stacks, { names: "{{ steps.queues | dict2items | map(attribute='value.outputs.name') }}" }, [queues]);
-  await stacks.confirm('apply --stack base');
+  await stacks.confirmFlat('apply --stack base');
   expect(published(stacks)).toEqual({ names: ['projects/acme-dev/topics/q-a', 'projects/acme-dev/topics/q-b'] });
 });

@@ -13,7 +13,7 @@ test('all stacks pass in one line, without a request, a credential, the log or a
     revision: 1,
     input: { secret: 'projects/acme-dev/secrets/db-{{ infra.stack }}', data: '{{ env.DB_PASSWORD }}' },
   };
-  stacks.write([bucket(), version]);
+  stacks.writeWorkflow([bucket(), version]);
   cloud.writeText('.infra/eventlog.jsonl', 'no log\n');
   const files = () => readdirSync(cloud.folder, { recursive: true });
   const before = files();
@@ -22,7 +22,7 @@ test('all stacks pass in one line, without a request, a credential, the log or a
     stdout: 'Valid: 6 steps in 1 playbook and 3 stacks.\n',
     stderr: '',
   });
-  expect(RESULT_SCHEMAS.report.parse(await stacks.json('validate'))).toMatchObject({
+  expect(RESULT_SCHEMAS.report.parse(await stacks.cloud.json('validate'))).toMatchObject({
     valid: true,
     stacks: ['dev', 'prod', 'pr-*'],
   });
@@ -31,12 +31,12 @@ test('all stacks pass in one line, without a request, a credential, the log or a
 
 test("a mistake in one stack's values fails, and one that all stacks share is told once", async () => {
   const stacks = await openStacks();
-  stacks.write([bucket()]);
+  stacks.writeWorkflow([bucket()]);
   stacks.cloud.writeText('envs/prod.yaml', 'region: eu\n');
-  expect(await stacks.run('validate')).toEqual({ code: 3, output: expect.stringContaining('prod') });
-  expect((await stacks.run('validate --stack dev')).code).toBe(0);
-  stacks.write([topic('jobs', { input: { name: 'projects/acme-dev/topics/{{ infra.stack }}', lables: {} } })]);
-  const { diagnostics } = await stacks.json('validate');
+  expect(await stacks.runFlat('validate')).toEqual({ code: 3, output: expect.stringContaining('prod') });
+  expect((await stacks.runFlat('validate --stack dev')).code).toBe(0);
+  stacks.writeWorkflow([topic('jobs', { input: { name: 'projects/acme-dev/topics/{{ infra.stack }}', lables: {} } })]);
+  const { diagnostics } = await stacks.cloud.json('validate');
   expect(diagnostics.filter(({ severity }: { severity: string }) => severity === 'error')).toMatchObject([
     { source: { file: 'app.yaml' }, hint: expect.stringContaining('labels') },
   ]);
@@ -48,33 +48,36 @@ test("a needed stack's outputs are checked by name", async () => {
     'infra.yaml',
     'stacks: { net: { playbooks: [net.yaml] }, app: { playbooks: [app.yaml], needs: [net] } }',
   );
-  stacks.write([queue('events')], { outputs: { team: '{{ steps.events.resource.labels.team }}' } }, 'net.yaml');
+  stacks.writeWorkflow([queue('events')], { outputs: { team: '{{ steps.events.resource.labels.team }}' } }, 'net.yaml');
   for (const line of ['validate', 'validate --stack app']) {
-    stacks.write([queue('orders', '{{ needs.net.outputs.team }}')]);
-    expect(await stacks.run(line)).toEqual({ code: 0, output: expect.stringMatching(/^Valid: [^.]+\. $/) });
-    stacks.write([queue('orders', '{{ needs.net.outputs.taem }}')]);
-    expect((await stacks.run(line)).code).toBe(3);
+    stacks.writeWorkflow([queue('orders', '{{ needs.net.outputs.team }}')]);
+    expect(await stacks.runFlat(line)).toEqual({ code: 0, output: expect.stringMatching(/^Valid: [^.]+\. $/) });
+    stacks.writeWorkflow([queue('orders', '{{ needs.net.outputs.taem }}')]);
+    expect((await stacks.runFlat(line)).code).toBe(3);
   }
 });
 
 test('a preview whose value comes from the pipeline is named as not checked', async () => {
   const stacks = await openStacks();
   stacks.cloud.writeText('infra.yaml', 'stacks: { "pr-*": { playbooks: [app.yaml], ephemeral: true } }');
-  stacks.write([queue('orders', '{{ workload.team }}')]);
-  expect(await stacks.run('validate')).toEqual({ code: 0, output: expect.stringContaining('Not checked: stack pr-*') });
-  expect((await stacks.json('validate --set team=web')).unchecked).toEqual([]);
+  stacks.writeWorkflow([queue('orders', '{{ workload.team }}')]);
+  expect(await stacks.runFlat('validate')).toEqual({
+    code: 0,
+    output: expect.stringContaining('Not checked: stack pr-*'),
+  });
+  expect((await stacks.cloud.json('validate --set team=web')).unchecked).toEqual([]);
 });
 
 test("a policy's refusal exits 3 like any other error", async () => {
   const folder = await openPlainFolder();
-  folder.write([
+  folder.writeWorkflow([
     {
       step: 'owner',
       action: 'google.iam.bindings.ensure',
       input: { resource: 'gs://acme-files', role: 'roles/storage.admin', member: 'allUsers' },
     },
   ]);
-  expect(await folder.run('validate app.yaml --policy infra/baseline')).toEqual({
+  expect(await folder.runFlat('validate app.yaml --policy infra/baseline')).toEqual({
     code: 3,
     output: expect.stringContaining('POLICY_VIOLATED'),
   });
@@ -88,7 +91,7 @@ test('steps that only a live plan can decide are valid, and a real warning goes 
     members: ['group:ops@acme.example'],
     authoritative: 'roles',
   };
-  folder.write([
+  folder.writeWorkflow([
     { step: 'old', action: 'google.pubsub.topics.delete', input: { name: 'projects/acme-dev/topics/old' } },
     { ...queue('orders'), depends_on: ['old'] },
     { step: 'viewers', action: 'google.iam.bindings.ensure', input: viewers },

@@ -13,8 +13,8 @@ const USING = 'using app.yaml, which stack prod last applied';
 
 async function openOrders() {
   const folder = await openPlainFolder();
-  folder.write([queue('orders')], { outputs: { topic: '{{ steps.orders.resource.name }}' } });
-  await folder.confirm('apply app.yaml --stack prod');
+  folder.writeWorkflow([queue('orders')], { outputs: { topic: '{{ steps.orders.resource.name }}' } });
+  await folder.confirmFlat('apply app.yaml --stack prod');
   return folder;
 }
 
@@ -31,7 +31,7 @@ test('a command that only reads takes the last applied playbook, and one that le
     'inventory --from projects/acme-dev --kind pubsub.topics',
     'import projects/acme-dev/topics/orders --stack prod',
   ])
-    expect(await folder.run(line), line).toEqual(ending(0, USING));
+    expect(await folder.runFlat(line), line).toEqual(ending(0, USING));
   for (const line of [
     'plan',
     'adopt',
@@ -40,7 +40,7 @@ test('a command that only reads takes the last applied playbook, and one that le
     'orphans --plan-destroy gone.yaml',
     'validate',
   ])
-    expect(await folder.run(line), line).toEqual(ending(3, 'No playbook is given'));
+    expect(await folder.runFlat(line), line).toEqual(ending(3, 'No playbook is given'));
 });
 
 test.each(['playbooks: [app.yaml]', 'stacks: { prod: { playbooks: [app.yaml] } }'])(
@@ -50,7 +50,7 @@ test.each(['playbooks: [app.yaml]', 'stacks: { prod: { playbooks: [app.yaml] } }
     remove(folder, '.infra/plans');
     folder.cloud.writeText('infra.yaml', config);
     for (const verb of ['validate', 'plan', 'drift', 'orphans', 'output', 'graph', 'show orders', 'destroy'])
-      expect(await folder.run(`${verb} --stack prod`), verb).toEqual({
+      expect(await folder.runFlat(`${verb} --stack prod`), verb).toEqual({
         code: 0,
         output: expect.not.stringContaining(USING),
       });
@@ -60,40 +60,42 @@ test.each(['playbooks: [app.yaml]', 'stacks: { prod: { playbooks: [app.yaml] } }
 test("the log's only stack stands in for a default stack, and several ask for --stack", async () => {
   const folder = await openOrders();
   folder.cloud.writeText('infra.yaml', 'stacks: { prod: { playbooks: [app.yaml] }, dev: { playbooks: [dev.yaml] } }');
-  folder.write([queue('trial')], {}, 'dev.yaml');
-  expect(await folder.run('orphans')).toEqual(ending(0, USING));
-  await folder.confirm('apply --stack dev');
-  expect(await folder.run('orphans')).toEqual(ending(3, '--stack with one of dev, prod'));
+  folder.writeWorkflow([queue('trial')], {}, 'dev.yaml');
+  expect(await folder.runFlat('orphans')).toEqual(ending(0, USING));
+  await folder.confirmFlat('apply --stack dev');
+  expect(await folder.runFlat('orphans')).toEqual(ending(3, '--stack with one of dev, prod'));
 });
 
 test('playbooks that were applied one by one are all taken, or none', async () => {
   const folder = await openOrders();
-  folder.write([queue('mails')], {}, 'more.yaml');
-  await folder.confirm('apply more.yaml --stack prod');
-  expect(await folder.run('orphans')).toEqual(ending(0, 'using more.yaml, app.yaml'));
+  folder.writeWorkflow([queue('mails')], {}, 'more.yaml');
+  await folder.confirmFlat('apply more.yaml --stack prod');
+  expect(await folder.runFlat('orphans')).toEqual(ending(0, 'using more.yaml, app.yaml'));
   remove(folder, 'app.yaml');
-  expect(await folder.run('orphans')).toEqual(ending(3, 'app.yaml, which is no file'));
+  expect(await folder.runFlat('orphans')).toEqual(ending(3, 'app.yaml, which is no file'));
 });
 
 test('the values are those of the apply, not of a later plan, and a lost one is asked for', async () => {
   const folder = await openPlainFolder();
-  folder.write([topic('{{ workload.project }}-{{ workload.name }}')], { workload: { project: 'none', name: 'none' } });
-  await folder.confirm('apply app.yaml --stack prod --set name=orders --workload envs/dev.yaml');
-  await folder.run('plan app.yaml --stack prod --set name=other');
-  expect(await folder.run('orphans')).toEqual(ending(0, 'with --set name, --workload envs/dev.yaml'));
-  expect((await folder.run('orphans --set name=other')).code).toBe(2);
+  folder.writeWorkflow([topic('{{ workload.project }}-{{ workload.name }}')], {
+    workload: { project: 'none', name: 'none' },
+  });
+  await folder.confirmFlat('apply app.yaml --stack prod --set name=orders --workload envs/dev.yaml');
+  await folder.runFlat('plan app.yaml --stack prod --set name=other');
+  expect(await folder.runFlat('orphans')).toEqual(ending(0, 'with --set name, --workload envs/dev.yaml'));
+  expect((await folder.runFlat('orphans --set name=other')).code).toBe(2);
   remove(folder, 'envs/dev.yaml');
-  expect(await folder.run('orphans')).toEqual(ending(3, '--workload envs/dev.yaml'));
+  expect(await folder.runFlat('orphans')).toEqual(ending(3, '--workload envs/dev.yaml'));
 });
 
 test('a secret value was not stored, so its flag is named', async () => {
   const folder = await openPlainFolder();
   const secret = '--set db_password=Zq81kkPwvT55aa';
-  folder.write([queue('orders')], { workload: { db_password: '' } });
-  await folder.confirm(`apply app.yaml --stack prod ${secret}`);
-  expect(await folder.run('orphans')).toEqual(ending(3, '--set db_password=<value>'));
-  expect(await folder.run('drift')).toEqual(ending(2, '--set db_password=<value>'));
-  expect(await folder.run(`drift ${secret}`)).toEqual({
+  folder.writeWorkflow([queue('orders')], { workload: { db_password: '' } });
+  await folder.confirmFlat(`apply app.yaml --stack prod ${secret}`);
+  expect(await folder.runFlat('orphans')).toEqual(ending(3, '--set db_password=<value>'));
+  expect(await folder.runFlat('drift')).toEqual(ending(2, '--set db_password=<value>'));
+  expect(await folder.runFlat(`drift ${secret}`)).toEqual({
     code: 0,
     output: expect.not.stringMatching(/Zq81|FLAG_UNUSED/),
   });
@@ -101,14 +103,14 @@ test('a secret value was not stored, so its flag is named', async () => {
 
 test('nothing is guessed for another playbook under the old path, a link that leads out, or a lost plan', async () => {
   const folder = await openOrders();
-  folder.write([queue('mails')], { metadata: { name: 'other' } });
-  expect(await folder.run('orphans')).toEqual(ending(3, 'no stored plan leads to the file'));
+  folder.writeWorkflow([queue('mails')], { metadata: { name: 'other' } });
+  expect(await folder.runFlat('orphans')).toEqual(ending(3, 'no stored plan leads to the file'));
   const [inside, outside] = [join(folder.cloud.folder, 'app.yaml'), join(temporaryFolder(), 'app.yaml')];
   renameSync(inside, outside);
   symlinkSync(outside, inside);
-  expect(await folder.run('orphans')).toEqual(ending(3, 'no file below the current folder'));
+  expect(await folder.runFlat('orphans')).toEqual(ending(3, 'no file below the current folder'));
   remove(folder, '.infra/plans');
-  expect(await folder.run('orphans')).toEqual(ending(3, 'repeat any --set and --workload'));
+  expect(await folder.runFlat('orphans')).toEqual(ending(3, 'repeat any --set and --workload'));
 });
 
 test("the playbook's endpoint still needs the caller's leave", async () => {
@@ -123,35 +125,35 @@ test("the playbook's endpoint still needs the caller's leave", async () => {
 
 test('a playbook without a stack is found too', async () => {
   const folder = await openPlainFolder();
-  folder.write([queue('orders')]);
-  await folder.confirm('apply app.yaml');
+  folder.writeWorkflow([queue('orders')]);
+  await folder.confirmFlat('apply app.yaml');
   for (const line of ['drift', 'orphans', 'show orders'])
-    expect(await folder.run(line), line).toEqual(ending(0, 'using app.yaml'));
+    expect(await folder.runFlat(line), line).toEqual(ending(0, 'using app.yaml'));
 });
 
 test('an apply that only prunes counts as the last one', async () => {
   const folder = await openPlainFolder();
   const loop = { in: '{{ workload.names }}', iterator: 'name' };
-  folder.write([topic('{{ iter.name }}', { loop })], { workload: { names: ['orders', 'mails'] } });
-  await folder.confirm('apply app.yaml --stack prod');
-  expect(await folder.confirm('apply app.yaml --stack prod --set names=[orders] --prune')).toContain('1 deleted');
-  expect(await folder.run('drift')).toEqual(ending(0, 'with --set names'));
+  folder.writeWorkflow([topic('{{ iter.name }}', { loop })], { workload: { names: ['orders', 'mails'] } });
+  await folder.confirmFlat('apply app.yaml --stack prod');
+  expect(await folder.confirmFlat('apply app.yaml --stack prod --set names=[orders] --prune')).toContain('1 deleted');
+  expect(await folder.runFlat('drift')).toEqual(ending(0, 'with --set names'));
 });
 
 test('an apply that records nothing counts as the last one, until another follows', async () => {
   const folder = await openPlainFolder();
   const steps = (team: string) => [queue('orders', team), { ...queue('tap'), when: '{{ workload.debug }}' }];
-  folder.write(steps('web'), { workload: { debug: false } });
-  await folder.confirm('apply app.yaml --stack prod --set debug=true');
-  await folder.confirm('apply app.yaml --stack prod');
-  expect(await folder.run('orphans')).toEqual(ending(2, 'tap'));
-  expect((await folder.run('graph')).output).not.toContain('--set');
-  folder.write(steps('shop'), { workload: { debug: false } });
-  await folder.confirm('apply app.yaml --stack prod --set debug=true');
-  expect(await folder.run('orphans')).toEqual(ending(0, 'with --set debug'));
+  folder.writeWorkflow(steps('web'), { workload: { debug: false } });
+  await folder.confirmFlat('apply app.yaml --stack prod --set debug=true');
+  await folder.confirmFlat('apply app.yaml --stack prod');
+  expect(await folder.runFlat('orphans')).toEqual(ending(2, 'tap'));
+  expect((await folder.runFlat('graph')).output).not.toContain('--set');
+  folder.writeWorkflow(steps('shop'), { workload: { debug: false } });
+  await folder.confirmFlat('apply app.yaml --stack prod --set debug=true');
+  expect(await folder.runFlat('orphans')).toEqual(ending(0, 'with --set debug'));
   const [cwd, env] = [folder.cloud.folder, folder.cloud.env()];
   expect((await runInfra(['apply', 'app.yaml', '--stack', 'prod'], { cwd, env, tty: true })).code).toBe(0);
-  expect(await folder.run('orphans')).toEqual(ending(2, 'tap'));
+  expect(await folder.runFlat('orphans')).toEqual(ending(2, 'tap'));
 });
 
 test('a shared log leads another machine to its own copy of the playbook, and has the history', async () => {
@@ -168,11 +170,11 @@ test('a shared log leads another machine to its own copy of the playbook, and ha
 
 test('a mistyped stack is named as the cause, with the stacks that exist', async () => {
   const folder = await openOrders();
-  expect(await folder.run('orphans --stack prdo')).toEqual(ending(3, 'These stacks own something: prod'));
+  expect(await folder.runFlat('orphans --stack prdo')).toEqual(ending(3, 'These stacks own something: prod'));
 });
 
 test('doctor signs in as the last applied playbook does, and says so once', async () => {
-  const { code, output } = await (await openOrders()).run('doctor');
+  const { code, output } = await (await openOrders()).runFlat('doctor');
   expect([code, output]).toEqual([0, expect.stringMatching(/ok +google identity/)]);
   expect(output.split(USING)).toHaveLength(2);
 });
@@ -180,13 +182,13 @@ test('doctor signs in as the last applied playbook does, and says so once', asyn
 test('without that playbook, doctor goes on and inventory asks for a credential', async () => {
   const folder = await openOrders();
   remove(folder, 'app.yaml');
-  expect(await folder.run('doctor')).toEqual(ending(0, 'app.yaml, which is no file'));
-  expect((await folder.run('inventory --from projects/acme-dev')).output).toContain('error[AUTH_REQUIRED]');
+  expect(await folder.runFlat('doctor')).toEqual(ending(0, 'app.yaml, which is no file'));
+  expect((await folder.runFlat('inventory --from projects/acme-dev')).output).toContain('error[AUTH_REQUIRED]');
 });
 
 test('why follows a step that the last applied playbook has renamed', async () => {
   const folder = await openOrders();
-  folder.write([{ ...queue('orders'), step: 'sales' }]);
-  expect(await folder.run('why sales')).toEqual(ending(0, 'topics/orders'));
-  expect((await folder.run('why orders')).output).not.toContain(USING);
+  folder.writeWorkflow([{ ...queue('orders'), step: 'sales' }]);
+  expect(await folder.runFlat('why sales')).toEqual(ending(0, 'topics/orders'));
+  expect((await folder.runFlat('why orders')).output).not.toContain(USING);
 });

@@ -19,7 +19,7 @@ const FOLDER_ID = "{{ needs.org.outputs.folder | replace('folders/', '') }}";
 
 test('one digest builds all lasting stacks, with an output that only the apply knows', async () => {
   const stacks = await openOrganisation();
-  const plan = await stacks.json('plan --all');
+  const plan = await stacks.cloud.json('plan --all');
   expect(plan).toMatchObject({ stack: null, stacks: ['dev', 'org', 'prod'], deferred: [] });
   expect(plan.steps.find(({ address }: { address: string }) => address === 'dev:project')).toMatchObject({
     stack: 'dev',
@@ -27,17 +27,17 @@ test('one digest builds all lasting stacks, with an output that only the apply k
     depends_on: ['org:folder'],
     desired: { parent: '(known after apply: org:folder.resource.name)' },
   });
-  const { code, output } = await stacks.run(`apply --confirm ${plan.digest}`);
+  const { code, output } = await stacks.runFlat(`apply --confirm ${plan.digest}`);
   expect(code, output).toBe(0);
   expect(output).toContain('dev: 2 changed org: 1 changed, 2 outputs published prod: 2 changed');
   expect(stacks.cloud.readText('.infra/eventlog.jsonl')).not.toMatch(/"(org|dev|prod):/);
 
   stacks.cloud.resetRequests();
-  expect(await stacks.run('plan --all --detailed-exitcode')).toMatchObject(ended(0, 'Nothing to do'));
+  expect(await stacks.runFlat('plan --all --detailed-exitcode')).toMatchObject(ended(0, 'Nothing to do'));
   const reads = stacks.cloud.requests;
   expect(reads).toEqual([...new Set(reads)]);
   for (const stack of ['org', 'dev', 'prod'])
-    expect(await stacks.run(`plan --stack ${stack} --detailed-exitcode`)).toMatchObject(ended(0, 'Nothing to do'));
+    expect(await stacks.runFlat(`plan --stack ${stack} --detailed-exitcode`)).toMatchObject(ended(0, 'Nothing to do'));
 });
 
 test('the facts are those that each stack writes alone', async () => {
@@ -46,8 +46,8 @@ test('the facts are those that each stack writes alone', async () => {
     topic('jobs', 'jobs', { labels: { of: '{{ needs.org.outputs.team }}' } }, { depends_on: ['events'] }),
   ];
   const [together, alone] = [await openOrganisation(app), await openOrganisation(app)];
-  await together.confirm('apply --all');
-  for (const stack of ['org', 'dev', 'prod']) await alone.confirm(`apply --stack ${stack}`);
+  await together.confirmFlat('apply --all');
+  for (const stack of ['org', 'dev', 'prod']) await alone.confirmFlat(`apply --stack ${stack}`);
   expect(factsOf(together)).toEqual(factsOf(alone));
 });
 
@@ -78,7 +78,7 @@ test.each([
     'infra.yaml',
     ORGANISATION.replace('[envs/prod.yaml], needs: [org]', '[envs/prod.yaml], needs: [org, dev]'),
   );
-  const plan = await stacks.json('plan --all');
+  const plan = await stacks.cloud.json('plan --all');
   expect(changes(plan), JSON.stringify(plan.diagnostics)).toEqual({ 'org:folder': 'create' });
   expect(plan.deferred).toEqual([
     { stack: 'dev', reason: expect.stringContaining('app.yaml:') },
@@ -86,10 +86,12 @@ test.each([
   ]);
   // The same digest never reaches a deferred stack.
   for (const selection of ['', '--all ', ''])
-    expect(await stacks.run(`apply ${selection}--confirm ${plan.digest}`)).toMatchObject(ended(2, 'infra plan --all'));
+    expect(await stacks.runFlat(`apply ${selection}--confirm ${plan.digest}`)).toMatchObject(
+      ended(2, 'infra plan --all'),
+    );
   expect(factsOf(stacks)).toHaveLength(1);
   if (_ === 'plain name' || _ === 'service account') return;
-  await stacks.confirm('apply --all');
+  await stacks.confirmFlat('apply --all');
   expect(factsOf(stacks)).toHaveLength(3);
 });
 
@@ -98,16 +100,16 @@ test("a short name with a result of a module's step defers the stack", async () 
   const stacks = await openOrganisation([{ ...topic('late'), input }]);
   const project = { project: 'acme-base', parent: ORG, billing_account: '0A1B2C-3D4E5F-6A7B8C' };
   const outputs = { number: '{{ steps.base.outputs.number }}' };
-  stacks.write([{ step: 'base', use: 'infra/project', with: project }], { outputs }, 'org.yaml');
-  expect(await stacks.run('plan --all')).toMatchObject(ended(0, 'Deferred: dev, prod.'));
-  await stacks.confirm('apply --all', 2);
-  expect(await stacks.confirm('apply --all')).toMatch(/projects\/acme-dev\/topics\/of-\d+/);
+  stacks.writeWorkflow([{ step: 'base', use: 'infra/project', with: project }], { outputs }, 'org.yaml');
+  expect(await stacks.runFlat('plan --all')).toMatchObject(ended(0, 'Deferred: dev, prod.'));
+  await stacks.confirmFlat('apply --all', 2);
+  expect(await stacks.confirmFlat('apply --all')).toMatch(/projects\/acme-dev\/topics\/of-\d+/);
 });
 
 test('an output that reads a skipped step, and was never published, is an error that says so', async () => {
   const stacks = await openOrganisation();
-  stacks.write([{ ...FOLDER, when: false }], OUTPUTS, 'org.yaml');
-  const { code, output } = await stacks.run('plan --all');
+  stacks.writeWorkflow([{ ...FOLDER, when: false }], OUTPUTS, 'org.yaml');
+  const { code, output } = await stacks.runFlat('plan --all');
   expect([code, output]).toEqual([3, expect.stringContaining('reads a step that is skipped')]);
   expect(output).not.toContain('apply that stack first');
 });
@@ -117,14 +119,14 @@ test("a stack's own mistake is an error, and defers nothing", async () => {
     PROJECT,
     topic('late', 'late', {}, { enabled: "{{ steps.project.resource.name != '' }}" }),
   ]);
-  expect(await stacks.run('plan --all')).toMatchObject(ended(3, 'at dev:late and prod:late'));
+  expect(await stacks.runFlat('plan --all')).toMatchObject(ended(3, 'at dev:late and prod:late'));
 });
 
 test('a failure stops only its dependants, and the same digest does the rest', async () => {
   const stacks = await openOrganisation();
-  const { digest } = await stacks.json('plan --all');
+  const { digest } = await stacks.cloud.json('plan --all');
   refuse(stacks, 'POST', '/v3/folders');
-  expect(changes(await stacks.json(`apply --confirm ${digest}`))).toEqual({
+  expect(changes(await stacks.cloud.json(`apply --confirm ${digest}`))).toEqual({
     'org:folder': 'failed',
     'dev:events': 'changed',
     'dev:project': 'blocked',
@@ -133,39 +135,39 @@ test('a failure stops only its dependants, and the same digest does the rest', a
   });
   stacks.cloud.emulator.clearFaults();
   refuse(stacks, 'POST', '/v3/projects');
-  expect(changes(await stacks.json(`apply --confirm ${digest}`))).toMatchObject({
+  expect(changes(await stacks.cloud.json(`apply --confirm ${digest}`))).toMatchObject({
     'org:folder': 'changed',
     'dev:project': 'failed',
   });
   stacks.cloud.emulator.clearFaults();
-  expect(await stacks.run(`apply --all --confirm ${digest}`)).toMatchObject(ended(0, '2 changed'));
+  expect(await stacks.runFlat(`apply --all --confirm ${digest}`)).toMatchObject(ended(0, '2 changed'));
 });
 
 test('an address starts with its stack, and a URN stays one', async () => {
   const stacks = await openOrganisation();
-  const planned = async (flags: string) => Object.keys(changes(await stacks.json(`plan --all ${flags}`)));
+  const planned = async (flags: string) => Object.keys(changes(await stacks.cloud.json(`plan --all ${flags}`)));
   expect(await planned('--target dev:project')).toEqual(['org:folder', 'dev:project']);
   expect(await planned('--exclude org:folder --exclude prod:events')).toEqual(['dev:events']);
   expect(await planned('--target google:pubsub:topics:projects/acme-prod/topics/events')).toEqual(['prod:events']);
-  expect(await stacks.run('plan --all --target events')).toMatchObject(ended(3, 'dev:events'));
-  expect(await stacks.run('plan --stack org --target org:folder')).toMatchObject(ended(3, 'UNKNOWN_STEP'));
+  expect(await stacks.runFlat('plan --all --target events')).toMatchObject(ended(3, 'dev:events'));
+  expect(await stacks.runFlat('plan --stack org --target org:folder')).toMatchObject(ended(3, 'UNKNOWN_STEP'));
 });
 
 test('a prune of one stack leaves the other stack of the same playbook alone', async () => {
   const stacks = await openOrganisation([topic('events'), topic('debug')]);
-  await stacks.confirm('apply --all');
-  stacks.write([topic('events'), topic('debug', "{{ 'trace' if infra.stack == 'dev' else 'debug' }}")]);
+  await stacks.confirmFlat('apply --all');
+  stacks.writeWorkflow([topic('events'), topic('debug', "{{ 'trace' if infra.stack == 'dev' else 'debug' }}")]);
   const old = 'google:pubsub:topics:projects/acme-dev/topics/debug';
-  expect(changes(await stacks.json('plan --all --prune'))).toEqual({ 'dev:debug': 'create', [old]: 'delete' });
-  expect(changes(await stacks.json('plan --all --prune --target prod:debug'))).toEqual({});
-  await stacks.confirm('apply --all --prune');
-  expect((await stacks.json('plan --all')).undeclared).toEqual([]);
+  expect(changes(await stacks.cloud.json('plan --all --prune'))).toEqual({ 'dev:debug': 'create', [old]: 'delete' });
+  expect(changes(await stacks.cloud.json('plan --all --prune --target prod:debug'))).toEqual({});
+  await stacks.confirmFlat('apply --all --prune');
+  expect((await stacks.cloud.json('plan --all')).undeclared).toEqual([]);
 });
 
 test('each stack has its own guard and policies', async () => {
   const stacks = await openOrganisation([topic('events')]);
   stacks.cloud.writeText('infra.yaml', ORGANISATION.replace('prod: {', 'prod: { guard: { require_org: "1" },'));
-  const { diagnostics } = await stacks.json('plan --all');
+  const { diagnostics } = await stacks.cloud.json('plan --all');
   expect(diagnostics).toMatchObject([{ code: 'GUARD', address: 'prod:events' }]);
   stacks.cloud.writeText('infra.yaml', ORGANISATION.replace('prod: {', 'prod: { policies: [labelled.yaml],'));
   const policy = {
@@ -176,7 +178,7 @@ test('each stack has its own guard and policies', async () => {
     actionType: 'ALLOW',
   };
   stacks.cloud.writeText('labelled.yaml', JSON.stringify(policy));
-  const { steps } = await stacks.json('plan --all');
+  const { steps } = await stacks.cloud.json('plan --all');
   const forbidden = steps.filter((step: { diagnostics: object[] }) =>
     JSON.stringify(step.diagnostics).includes('POLICY_VIOLATED'),
   );
@@ -194,8 +196,8 @@ test.each([
   ['plan --stacks org,', 'commas'],
 ])('%s is refused', async (line, words) => {
   const stacks = await openOrganisation();
-  stacks.write([FOLDER], OUTPUTS, 'org.yaml');
-  expect(await stacks.run(line)).toMatchObject(ended(3, words));
+  stacks.writeWorkflow([FOLDER], OUTPUTS, 'org.yaml');
+  expect(await stacks.runFlat(line)).toMatchObject(ended(3, words));
   expect(stacks.cloud.requests).toEqual([]);
 });
 
@@ -211,17 +213,17 @@ test('a resource behind an output is pruned in the apply that moves its users aw
   const outputs = {
     outputs: { source: "{{ steps.source.resource.name | replace('projects/acme-dev/topics/', '') }}" },
   };
-  stacks.write([SOURCE('old')], outputs, 'org.yaml');
-  await stacks.confirm('apply --all');
-  stacks.write([SOURCE('new')], outputs, 'org.yaml');
-  const { digest } = await stacks.json('plan --all --prune');
+  stacks.writeWorkflow([SOURCE('old')], outputs, 'org.yaml');
+  await stacks.confirmFlat('apply --all');
+  stacks.writeWorkflow([SOURCE('new')], outputs, 'org.yaml');
+  const { digest } = await stacks.cloud.json('plan --all --prune');
   refuse(stacks, 'PATCH', '/v1/projects/acme-prod/topics/events');
-  expect(changes(await stacks.json(`apply --confirm ${digest}`))).toMatchObject({
+  expect(changes(await stacks.cloud.json(`apply --confirm ${digest}`))).toMatchObject({
     'prod:events': 'failed',
     [OLD]: 'blocked',
   });
   stacks.cloud.emulator.clearFaults();
-  expect(changes(await stacks.json(`apply --confirm ${digest}`))).toEqual({
+  expect(changes(await stacks.cloud.json(`apply --confirm ${digest}`))).toEqual({
     'prod:events': 'changed',
     [OLD]: 'deleted',
   });
@@ -229,15 +231,15 @@ test('a resource behind an output is pruned in the apply that moves its users aw
 
 test('nothing that a deferred stack owns or uses is pruned', async () => {
   const stacks = await openOrganisation([topic('events', `of-${FOLDER_ID}`)]);
-  stacks.write([FOLDER, SOURCE('old'), { ...SOURCE('unused'), step: 'unused' }], OF_SOURCE, 'org.yaml');
-  await stacks.confirm('apply --all', 2);
-  await stacks.confirm('apply --all');
-  stacks.write(
+  stacks.writeWorkflow([FOLDER, SOURCE('old'), { ...SOURCE('unused'), step: 'unused' }], OF_SOURCE, 'org.yaml');
+  await stacks.confirmFlat('apply --all', 2);
+  await stacks.confirmFlat('apply --all');
+  stacks.writeWorkflow(
     [{ ...FOLDER, input: { ...FOLDER.input, display_name: 'others' } }, SOURCE('new')],
     OF_SOURCE,
     'org.yaml',
   );
-  const plan = await stacks.json('plan --all --prune');
+  const plan = await stacks.cloud.json('plan --all --prune');
   expect(plan.deferred).toHaveLength(2);
   const deletes = plan.steps.filter(
     ({ change, held }: { change: string; held: unknown }) => change === 'delete' && !held,
@@ -247,10 +249,10 @@ test('nothing that a deferred stack owns or uses is pruned', async () => {
 
 test('an output of a skipped step keeps its published value for the other stacks of the plan', async () => {
   const stacks = await openOrganisation([topic('events', 'events', { labels: { of: FOLDER_ID } })]);
-  await stacks.confirm('apply --all');
+  await stacks.confirmFlat('apply --all');
   const route = { step: 'start', next: [{ step: 'folder', when: '{{ false }}' }] };
-  stacks.write([route, FOLDER], OUTPUTS, 'org.yaml');
-  const plan = await stacks.json('plan --all');
+  stacks.writeWorkflow([route, FOLDER], OUTPUTS, 'org.yaml');
+  const plan = await stacks.cloud.json('plan --all');
   expect(plan.steps, JSON.stringify(plan.diagnostics)).toBeDefined();
   expect(changes(plan)).toEqual({});
 });
@@ -258,7 +260,7 @@ test('an output of a skipped step keeps its published value for the other stacks
 test("the apply takes each stack's lease, and the events name the deferred stacks", async () => {
   const stacks = await openOrganisation([topic('late', `of-${FOLDER_ID}`)]);
   const eventsOf = async (type: string) => {
-    const { digest } = await stacks.json('plan --all');
+    const { digest } = await stacks.cloud.json('plan --all');
     const { stdout } = await stacks.cloud.run(['apply', '--confirm', digest, '--format', 'ndjson']);
     return stdout
       .trimEnd()
@@ -272,10 +274,10 @@ test("the apply takes each stack's lease, and the events name the deferred stack
 
 test('a stack that is not selected gives its published outputs', async () => {
   const stacks = await openOrganisation();
-  expect(await stacks.run('plan --stacks dev,prod')).toMatchObject(ended(3, 'OUTPUT_NOT_PUBLISHED'));
-  await stacks.confirm('apply --stacks org');
-  await stacks.confirm('apply --stacks dev,prod');
-  expect(await stacks.run('plan --all --detailed-exitcode')).toMatchObject({ code: 0 });
+  expect(await stacks.runFlat('plan --stacks dev,prod')).toMatchObject(ended(3, 'OUTPUT_NOT_PUBLISHED'));
+  await stacks.confirmFlat('apply --stacks org');
+  await stacks.confirmFlat('apply --stacks dev,prod');
+  expect(await stacks.runFlat('plan --all --detailed-exitcode')).toMatchObject({ code: 0 });
 });
 
 test('the library takes all and stacks as options', async () => {
@@ -306,9 +308,9 @@ test('a failed grant stops no step of a stack that does not need its stack', asy
     'infra.yaml',
     'stacks:\n  access: { playbooks: [app.yaml] }\n  org: { playbooks: [org.yaml] }\n',
   );
-  const { digest } = await stacks.json('plan --all');
+  const { digest } = await stacks.cloud.json('plan --all');
   refuse(stacks, 'POST', `/v3/${ORG}:setIamPolicy`);
-  expect(changes(await stacks.json(`apply --confirm ${digest}`))).toEqual({
+  expect(changes(await stacks.cloud.json(`apply --confirm ${digest}`))).toEqual({
     'access:grant': 'failed',
     'org:folder': 'changed',
   });
@@ -316,13 +318,13 @@ test('a failed grant stops no step of a stack that does not need its stack', asy
 
 test('the playbooks of one stack refer to each other, and their namesakes get both prefixes', async () => {
   const stacks = await openOrganisation([topic('events')]);
-  stacks.write([topic('events', 'more', {}, { depends_on: ['app.yaml/events'] })], {}, 'more.yaml');
+  stacks.writeWorkflow([topic('events', 'more', {}, { depends_on: ['app.yaml/events'] })], {}, 'more.yaml');
   stacks.cloud.writeText(
     'infra.yaml',
     ORGANISATION.replace('dev: { playbooks: [app.yaml]', 'dev: { playbooks: [app.yaml, more.yaml]'),
   );
-  const plan = await stacks.json('plan --all --target dev:more.yaml/events');
+  const plan = await stacks.cloud.json('plan --all --target dev:more.yaml/events');
   expect(Object.keys(changes(plan))).toEqual(['dev:app.yaml/events', 'dev:more.yaml/events']);
-  await stacks.confirm('apply --all');
-  expect(await stacks.run('plan --stack dev --detailed-exitcode')).toMatchObject({ code: 0 });
+  await stacks.confirmFlat('apply --all');
+  expect(await stacks.runFlat('plan --stack dev --detailed-exitcode')).toMatchObject({ code: 0 });
 });

@@ -35,13 +35,13 @@ const CHAIN = [
 test('a chain gets the plan and the reads that it would get if each level linked all earlier steps', async () => {
   const stacks = await openStacks();
   const entries = CHAIN.map((steps, level) => {
-    stacks.write(steps, { outputs: { name: '{{ steps.own.resource.name }}' } }, `s${level}.yaml`);
+    stacks.writeWorkflow(steps, { outputs: { name: '{{ steps.own.resource.name }}' } }, `s${level}.yaml`);
     return [`s${level}`, { playbooks: [`s${level}.yaml`], ...(level > 0 && { needs: { before: `s${level - 1}` } }) }];
   });
   stacks.cloud.writeText('infra.yaml', JSON.stringify({ stacks: Object.fromEntries(entries) }));
   const planned = async () => {
     stacks.cloud.resetRequests();
-    return { plan: await stacks.json('plan --all'), reads: stacks.cloud.requests.toSorted() };
+    return { plan: await stacks.cloud.json('plan --all'), reads: stacks.cloud.requests.toSorted() };
   };
   const compared = async () => {
     const narrow = await planned();
@@ -52,6 +52,6 @@ test('a chain gets the plan and the reads that it would get if each level linked
   };
 
   expect(await compared()).toMatchObject({ summary: { create: 7, blocked: 0 }, deferred: [] });
-  await stacks.confirm('apply --all');
+  await stacks.confirmFlat('apply --all');
   expect(await compared()).toMatchObject({ summary: { none: 7, blocked: 0 }, deferred: [] });
 });

@@ -32,44 +32,44 @@ test.each([
   ['a name, without needs', [], {}, NAMED],
 ])("a read of another stack's new resource that decides %s defers the stack", async (_, app, outputs, step) => {
   const stacks = await open({ app, org: [], web: ['app'] });
-  stacks.write([FOLDER], outputs, 'org.yaml');
-  stacks.write([LIST, step]);
-  stacks.write([PLAIN], {}, 'web.yaml');
-  const plan = await stacks.json('plan --all');
+  stacks.writeWorkflow([FOLDER], outputs, 'org.yaml');
+  stacks.writeWorkflow([LIST, step]);
+  stacks.writeWorkflow([PLAIN], {}, 'web.yaml');
+  const plan = await stacks.cloud.json('plan --all');
   expect(changes(plan)).toEqual({ 'org:folder': 'create' });
   expect(plan.deferred).toEqual([
     { stack: 'app', reason: expect.stringContaining('only after the apply of org.') },
     { stack: 'web', reason: 'It needs the stack app, which is deferred.' },
   ]);
   for (const selection of ['', '--all '])
-    expect(await stacks.run(`apply ${selection}--confirm ${plan.digest}`)).toMatchObject({ code: 2 });
+    expect(await stacks.runFlat(`apply ${selection}--confirm ${plan.digest}`)).toMatchObject({ code: 2 });
   expect(stacks.cloud.writes).toHaveLength(1);
-  await stacks.confirm('apply --all');
-  expect(await stacks.run('plan --all --detailed-exitcode')).toMatchObject({ code: 0 });
+  await stacks.confirmFlat('apply --all');
+  expect(await stacks.runFlat('plan --all --detailed-exitcode')).toMatchObject({ code: 0 });
 });
 
 test('a read whose input is an unknown output defers the stack too', async () => {
   const stacks = await open({ org: [], app: ['org'] });
-  stacks.write([FOLDER], OUTPUTS, 'org.yaml');
+  stacks.writeWorkflow([FOLDER], OUTPUTS, 'org.yaml');
   const read = { ...LIST, input: { parent: '{{ needs.org.outputs.folder }}' } };
-  stacks.write([read, GRANT]);
-  expect(await stacks.json('plan --all')).toMatchObject({ deferred: [{ stack: 'app' }] });
+  stacks.writeWorkflow([read, GRANT]);
+  expect(await stacks.cloud.json('plan --all')).toMatchObject({ deferred: [{ stack: 'app' }] });
 });
 
 test("a read that waits only for its own stack blocks the step, because no other stack's apply would help", async () => {
   const stacks = await open({ org: [], app: ['org'] });
-  stacks.write([FOLDER], OUTPUTS, 'org.yaml');
-  await stacks.confirm('apply --stack org');
+  stacks.writeWorkflow([FOLDER], OUTPUTS, 'org.yaml');
+  await stacks.confirmFlat('apply --stack org');
   const parent = '{{ needs.org.outputs.folder }}';
-  stacks.write([{ ...FOLDER, input: { ...FOLDER.input, parent } }, { ...LIST, input: { parent } }, GRANT]);
-  const plan = await stacks.json('plan --all');
+  stacks.writeWorkflow([{ ...FOLDER, input: { ...FOLDER.input, parent } }, { ...LIST, input: { parent } }, GRANT]);
+  const plan = await stacks.cloud.json('plan --all');
   expect([plan.deferred, changes(plan)['app:grant']]).toEqual([[], 'blocked']);
 });
 
 test('a stack is not deferred until the apply of a stack that needs it', async () => {
   const stacks = await open({ app: [], org: ['app'] });
-  stacks.write([LIST, GRANT]);
-  stacks.write([FOLDER], {}, 'org.yaml');
-  const plan = await stacks.json('plan --all');
+  stacks.writeWorkflow([LIST, GRANT]);
+  stacks.writeWorkflow([FOLDER], {}, 'org.yaml');
+  const plan = await stacks.cloud.json('plan --all');
   expect([plan.deferred, changes(plan)]).toMatchObject([[], { 'app:grant': 'blocked', 'org:folder': 'create' }]);
 });

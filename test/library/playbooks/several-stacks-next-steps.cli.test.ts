@@ -13,7 +13,7 @@ async function openPair(needs = ''): Promise<Stacks> {
 
 function declareOldAndNew(stacks: Stacks, steps: { old?: readonly object[]; new?: readonly object[] }): void {
   for (const name of ['old', 'new'] as const)
-    stacks.write([topicNamed(name, name), ...(steps[name] ?? [])], {}, `${name}.yaml`);
+    stacks.writeWorkflow([topicNamed(name, name), ...(steps[name] ?? [])], {}, `${name}.yaml`);
 }
 
 test.each([[['--all']], [['--stack old', '--stack new']]])(
@@ -22,9 +22,9 @@ test.each([[['--all']], [['--stack old', '--stack new']]])(
     const stacks = await openPair();
     const transforms = { messageTransforms: [{ javascriptUdf: { functionName: 'redact', code: '//' } }] };
     declareOldAndNew(stacks, { old: [topicNamed('jobs', 'jobs', transforms)] });
-    await stacks.confirm('apply --all');
+    await stacks.confirmFlat('apply --all');
     declareOldAndNew(stacks, { new: [topicNamed('jobs', 'jobs')] });
-    for (const flags of runs) await stacks.confirm(`apply --prune ${flags}`);
+    for (const flags of runs) await stacks.confirmFlat(`apply --prune ${flags}`);
     expect(JSON.stringify(stacks.cloud.state.resources)).not.toContain('redact');
   },
 );
@@ -37,26 +37,26 @@ test('the plan that follows a deferral prunes too', async () => {
     input: { project: 'acme-dev', account_id: 'web-robot' },
   };
   writeBase(stacks, { ...OUTPUTS, team: '{{ steps.web.resource.uniqueId }}' }, [EVENTS, account]);
-  expect(await stacks.confirm('apply --all --prune', 2)).toMatch(/infra plan (--all --prune|--prune --all)/);
+  expect(await stacks.confirmFlat('apply --all --prune', 2)).toMatch(/infra plan (--all --prune|--prune --all)/);
 });
 
 test.each(['--stack base', '--all'])('published outputs stay true while nobody needs them: %s', async (flags) => {
   const stacks = await openNeeds('base');
   stacks.cloud.writeText('infra.yaml', NEEDS.replace(/ {2}app.*/s, ''));
-  expect((await stacks.run(`plan ${flags} --detailed-exitcode`)).code).toBe(0);
+  expect((await stacks.runFlat(`plan ${flags} --detailed-exitcode`)).code).toBe(0);
   writeBase(stacks, { team: 'green', unshared: 'never published' });
-  await stacks.confirm(`apply ${flags}`);
+  await stacks.confirmFlat(`apply ${flags}`);
   expect(published(stacks)).toEqual({ team: 'green' });
 });
 
 test('drift names an interrupted create that no step declares any more', async () => {
   const stacks = await openPair();
-  stacks.write([topicNamed('draft', 'draft')], {}, 'old.yaml');
-  await stacks.confirm('apply --stack old');
+  stacks.writeWorkflow([topicNamed('draft', 'draft')], {}, 'old.yaml');
+  await stacks.confirmFlat('apply --stack old');
   stacks.cutAfterCreateIntent();
   declareOldAndNew(stacks, {});
-  expect((await stacks.run('drift --stack old')).output).toMatch(/OPEN_INTENT.*topics\/draft.*infra recover/);
-  expect((await stacks.run('drift --stack new')).output).not.toContain('OPEN_INTENT');
+  expect((await stacks.runFlat('drift --stack old')).output).toMatch(/OPEN_INTENT.*topics\/draft.*infra recover/);
+  expect((await stacks.runFlat('drift --stack new')).output).not.toContain('OPEN_INTENT');
 });
 
 test('two stacks whose dropped resources name each other are pruned by the printed plan', async () => {
@@ -66,11 +66,11 @@ test('two stacks whose dropped resources name each other are pruned by the print
     return topicNamed(name, name, { messageTransforms: [{ javascriptUdf }] });
   };
   declareOldAndNew(stacks, { old: [naming('front', 'back')], new: [naming('back', 'front')] });
-  for (const stack of ['old', 'new']) await stacks.confirm(`apply --stack ${stack}`);
+  for (const stack of ['old', 'new']) await stacks.confirmFlat(`apply --stack ${stack}`);
   declareOldAndNew(stacks, {});
-  const held = await stacks.confirm('apply --stack old --prune', 2);
+  const held = await stacks.confirmFlat('apply --stack old --prune', 2);
   expect(held).not.toContain('which a playbook declares');
-  await stacks.confirm(`apply ${/infra plan (--stacks \S+ --prune)/.exec(held)?.[1]}`);
+  await stacks.confirmFlat(`apply ${/infra plan (--stacks \S+ --prune)/.exec(held)?.[1]}`);
   expect(JSON.stringify(stacks.cloud.state.resources)).not.toContain('forward');
 });
 
@@ -84,10 +84,10 @@ test('a connection that Google holds keeps only what its network uses of a neede
     google('link', 'servicenetworking.services.connections.ensure', { network, reservedPeeringRanges: ['services'] }),
   ];
   declareOldAndNew(stacks, { new: steps });
-  await stacks.confirm('apply --all');
+  await stacks.confirmFlat('apply --all');
   const error = { code: 9, message: 'Producer services are still using this connection.' };
   stacks.cloud.emulator.addFault({ method: 'POST', path: '/connections/', action: { kind: 'lroError', error } });
-  await stacks.confirm('destroy --all', 7);
+  await stacks.confirmFlat('destroy --all', 7);
   const left = Object.keys(stacks.cloud.state.resources).join();
   expect(left).toContain(network);
   expect(left).not.toContain('topics/old');

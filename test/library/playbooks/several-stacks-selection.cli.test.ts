@@ -6,15 +6,15 @@ import { openOrganisation, topic } from '../../support/scenes/several-stacks.ts'
 test.each(['drift', 'orphans', 'destroy', 'graph'])('%s --all refuses the flags of one stack', async (verb) => {
   const stacks = await openOrganisation();
   for (const flag of ['--stack dev', '--set a=1', '--workload envs/dev.yaml'])
-    expect(await stacks.run(`${verb} --all ${flag}`)).toMatchObject(ended(3, "can't be used with --all"));
+    expect(await stacks.runFlat(`${verb} --all ${flag}`)).toMatchObject(ended(3, "can't be used with --all"));
 });
 
 test('a plan folds the log once, although it plans the outputs of a needed stack ahead', async () => {
   const stacks = await openOrganisation();
-  await stacks.confirm('apply --all');
+  await stacks.confirmFlat('apply --all');
   const read = vi.spyOn(JsonlLog.prototype, 'read');
   onTestFinished(() => read.mockRestore());
-  expect(await stacks.run('plan --all --detailed-exitcode')).toMatchObject({ code: 0 });
+  expect(await stacks.runFlat('plan --all --detailed-exitcode')).toMatchObject({ code: 0 });
   expect(read).toHaveBeenCalledTimes(1);
 });
 
@@ -25,8 +25,8 @@ test('a plan that is not stored whole names the flag that confirms it', async ()
     ['plan --all', 'apply --all'],
     ['destroy --stacks org,dev', 'destroy --stacks org,dev'],
   ]) {
-    const { digest } = await stacks.json(line ?? '');
-    expect((await stacks.run(`apply --confirm ${digest}`)).output).toContain(`infra ${next} --confirm ${digest}`);
+    const { digest } = await stacks.cloud.json(line ?? '');
+    expect((await stacks.runFlat(`apply --confirm ${digest}`)).output).toContain(`infra ${next} --confirm ${digest}`);
     expect(stacks.cloud.readText(`.infra/plans/${digest}.json`)).not.toContain('correct-horse');
   }
 });

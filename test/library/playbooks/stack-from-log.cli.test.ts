@@ -6,35 +6,35 @@ import { afterRetiring, JOBS, ownedBy } from '../../support/scenes/retired-stack
 describe('destroy --retired', () => {
   test('deletes from the log, by the command that it prints', async () => {
     const stacks = await afterRetiring();
-    expect((await stacks.run('destroy --stack old')).output).toContain('infra destroy --stack old --retired');
-    const { output } = await stacks.run('destroy --stack old --retired');
+    expect((await stacks.runFlat('destroy --stack old')).output).toContain('infra destroy --stack old --retired');
+    const { output } = await stacks.runFlat('destroy --stack old --retired');
     const [command = ''] = /(?<=infra )destroy .* --confirm \w+/.exec(output) ?? [];
-    expect((await stacks.run(command)).code, output).toBe(0);
+    expect((await stacks.runFlat(command)).code, output).toBe(0);
     expect([await ownedBy(stacks, 'old'), await ownedBy(stacks, 'rest')]).toEqual([0, 1]);
   });
 
   test('works for an environment of a playbook that the other stacks still use', async () => {
     const stacks = await openStacks();
-    stacks.write([topicNamed('jobs', 'jobs-{{ workload.project }}')]);
-    await stacks.confirm('apply --all');
+    stacks.writeWorkflow([topicNamed('jobs', 'jobs-{{ workload.project }}')]);
+    await stacks.confirmFlat('apply --all');
     stacks.cloud.writeText('infra.yaml', 'playbooks: [app.yaml]\nstacks:\n  prod: { workload: [envs/prod.yaml] }\n');
-    await stacks.confirm('destroy --stack dev --retired');
+    await stacks.confirmFlat('destroy --stack dev --retired');
     expect([await ownedBy(stacks, 'dev'), await ownedBy(stacks, 'prod')]).toEqual([0, 1]);
   });
 
   test('takes nothing from a playbook that would still declare the resource', async () => {
     const stacks = await openStacks();
-    stacks.write([topicNamed('jobs', 'jobs-{{ infra.stack }}')]);
-    await stacks.confirm('apply --all');
+    stacks.writeWorkflow([topicNamed('jobs', 'jobs-{{ infra.stack }}')]);
+    await stacks.confirmFlat('apply --all');
     stacks.cloud.writeText('infra.yaml', 'playbooks: [app.yaml]\nstacks:\n  prod: {}\n');
-    await stacks.confirm('destroy --stack dev --retired');
+    await stacks.confirmFlat('destroy --stack dev --retired');
     expect(await ownedBy(stacks, 'dev')).toBe(0);
   });
 
   test('keeps what is protected, and what another stack declares', async () => {
     const stacks = await afterRetiring([JOBS, topicNamed('mail', 'mail'), bucket()]);
-    stacks.write([topicNamed('rest', 'rest'), JOBS], {}, 'rest.yaml');
-    const output = await stacks.confirm('destroy --stack old --retired', 2);
+    stacks.writeWorkflow([topicNamed('rest', 'rest'), JOBS], {}, 'rest.yaml');
+    const output = await stacks.confirmFlat('destroy --stack old --retired', 2);
     expect(output).toContain('list the stack in infra.yaml again, give its step protect: false');
     expect(output).toContain('declared by stack "rest"');
     expect(await ownedBy(stacks, 'old')).toBe(2);
@@ -48,7 +48,7 @@ describe('destroy --retired', () => {
       ['--all', 'takes --stack and no playbook'],
       ['rest.yaml --stack old', 'takes --stack and no playbook'],
     ] as const)
-      expect(await stacks.run(`destroy ${flags} --retired`)).toEqual({
+      expect(await stacks.runFlat(`destroy ${flags} --retired`)).toEqual({
         code: 3,
         output: expect.stringContaining(words),
       });

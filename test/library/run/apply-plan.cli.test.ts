@@ -9,9 +9,9 @@ test.each(['adopt', 'destroy'])('%s refuses --offline before it opens a playbook
 
 test('an ephemeral stack is destroyed from the log, whatever its playbook says by now', async () => {
   const stacks = await openStacks();
-  stacks.write([topic('old')]);
-  await stacks.confirm('apply --stack pr-1');
-  stacks.write([topic('new')]);
-  await stacks.confirm('destroy --stack pr-1');
-  expect((await stacks.json('log owned')).owned).toEqual([]);
+  stacks.writeWorkflow([topic('old')]);
+  await stacks.confirmFlat('apply --stack pr-1');
+  stacks.writeWorkflow([topic('new')]);
+  await stacks.confirmFlat('destroy --stack pr-1');
+  expect((await stacks.cloud.json('log owned')).owned).toEqual([]);
 });

@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { type Cloud, ORG } from '../../support/cloud/google.ts';
 import { google, grant } from '../../support/cloud/playbooks.ts';
-import { applySteps, PROJECT } from '../../support/cloud/resources.ts';
+import { applySteps, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
 import { AGENT, ANN, access, BO, BROWSER, byHand, EDITOR, live, one, removal } from '../../support/scenes/authority.ts';
 import { at, group, member, membersOf } from '../../support/scenes/groups.ts';
-import { confirmRemoval, declareOrNothing, given, remove } from '../../support/scenes/removing.ts';
+import { confirmRemoval, declareOrNothing, remove } from '../../support/scenes/removing.ts';
 
 const VENDOR = 'serviceAccount:vendor@partner-prod.iam.gserviceaccount.com';
 const ROBOT = 'robot-one@acme-logs.iam.gserviceaccount.com';
@@ -34,7 +34,7 @@ function refuse({ emulator }: Cloud, method: string, path: string): void {
 
 describe('a revocation', () => {
   it("is held with its member's gain, and the printed plan sends it", async () => {
-    const cloud = await given([one('wide', EDITOR, ANN)]);
+    const cloud = await openProjectWith([one('wide', EDITOR, ANN)]);
     const { sent, said } = await remove(cloud, 'prune', [one('narrow', BROWSER, ANN, REPORT)]);
     expect(sent).toEqual([]);
     expect(said).toContain(`${EDITOR} for ann@acme.example on ${PROJECT} waits for narrow, which is held`);
@@ -43,7 +43,7 @@ describe('a revocation', () => {
   });
 
   it('waits for a move to a new group, and the printed plan sends it', async () => {
-    const cloud = await given([group('ops'), member('ann', 'ops')]);
+    const cloud = await openProjectWith([group('ops'), member('ann', 'ops')]);
     declareOrNothing(cloud, [group('ops'), group('dev'), member('ann', 'dev')]);
     refuse(cloud, 'POST', '/groups');
     const { stdout } = await cloud.converge('--prune');
@@ -53,7 +53,7 @@ describe('a revocation', () => {
   });
 
   it('goes although its former step is held for another member', async () => {
-    const cloud = await given([one('editor', EDITOR, ANN)]);
+    const cloud = await openProjectWith([one('editor', EDITOR, ANN)]);
     await remove(cloud, 'prune', [one('editor', EDITOR, BO, REPORT)]);
     expect(granted(cloud)).not.toContain(ANN);
   });
@@ -62,7 +62,7 @@ describe('a revocation', () => {
     ['a delete step', removal(EDITOR, ANN)],
     ['an authoritative step', access({ [EDITOR]: [] })],
   ])('by %s waits for a gain elsewhere, and the printed plan sends it', async (_, step) => {
-    const cloud = await given([files()]);
+    const cloud = await openProjectWith([files()]);
     await byHand(cloud, [[EDITOR, ANN]]);
     declareOrNothing(cloud, [files(), onFiles([ANN]), step]);
     refuse(cloud, 'PUT', '/iam');
@@ -75,7 +75,7 @@ describe('a revocation', () => {
   it('by an authoritative step goes although the deployment of its resource fails', async () => {
     const input = { resource: `//run.googleapis.com/${SITE}`, role: 'roles/run.developer', authoritative: 'roles' };
     const developer = (who: string) => google('developer', 'iam.bindings.ensure', { ...input, member: who });
-    const cloud = await given([robot, site('one'), developer(ANN)]);
+    const cloud = await openProjectWith([robot, site('one'), developer(ANN)]);
     refuse(cloud, 'PATCH', 'services/site');
     await remove(cloud, 'prune', [robot, site('two'), developer(BO)]);
     expect(granted(cloud)).not.toContain(ANN);
@@ -86,7 +86,7 @@ describe('a revocation', () => {
     [BROWSER, []],
   ])('of the last member of a group with %s leaves %j if the joiner is refused', async (role, left) => {
     const staying = [group('ops'), grant('role', { organization: ORG, role, member: `group:${at('ops')}` })];
-    const cloud = await given([...staying, member('ann', 'ops')]);
+    const cloud = await openProjectWith([...staying, member('ann', 'ops')]);
     const policy = { bindings: [{ role, members: [`group:${at('ops')}`] }] };
     await cloud.outOfBand('POST', `/v3/${ORG}:setIamPolicy`, { policy });
     refuse(cloud, 'POST', '/memberships');
@@ -104,7 +104,7 @@ describe('protection', () => {
     ['prune', [], members.slice(2)],
     ['destroy', [], members],
   ] as const)('keeps only the grants that something runs on: %s, %#', async (way, staying, kept) => {
-    const cloud = await given([robot, site('one'), guarded, onFiles(members)]);
+    const cloud = await openProjectWith([robot, site('one'), guarded, onFiles(members)]);
     await remove(cloud, way, [robot, site('one'), ...staying]);
     expect(members.filter((who) => granted(cloud).includes(who))).toEqual(kept);
   });
@@ -124,7 +124,7 @@ describe('protection', () => {
     const users = Object.entries(types).map(([id, type]) =>
       google(type.toLowerCase(), 'sqladmin.instances.users.ensure', { name: `${name}/users/${id}`, type }),
     );
-    const cloud = await given([...staying, site('one'), ...users]);
+    const cloud = await openProjectWith([...staying, site('one'), ...users]);
     refuse(cloud, 'PATCH', 'services/site');
     const { said } = await remove(cloud, 'prune', [...staying, site('two')]);
     expect(JSON.parse(said).summary).toMatchObject({ delete: 1, held: 2 });
@@ -147,7 +147,7 @@ it("a revision's tag keeps the roles of its project's accounts and a deny rule, 
     rule('allowed'),
     rule('denied'),
   ];
-  const cloud = await given([robot, network, site('one'), ...going]);
+  const cloud = await openProjectWith([robot, network, site('one'), ...going]);
   const traffic = [
     { type: 'TRAFFIC_TARGET_ALLOCATION_TYPE_LATEST', percent: 100 },
     { type: 'TRAFFIC_TARGET_ALLOCATION_TYPE_REVISION', revision: 'site-one', tag: 'previous' },
@@ -160,7 +160,7 @@ it("a revision's tag keeps the roles of its project's accounts and a deny rule, 
 it("an entry moves from a bucket's ACL to a grant step and back without a revocation", async () => {
   const entry = (name: string) => ({ entity: `user-${at(name)}`, role: 'READER' });
   const listed = [files({ acl: [entry('bo'), entry('ann')] })];
-  const cloud = await given(listed);
+  const cloud = await openProjectWith(listed);
   await applySteps(cloud, [files({ acl: [entry('cy')] }), onFiles([ANN], 'roles/storage.legacyBucketReader')]);
   expect(
     JSON.stringify(cloud.state.resources)

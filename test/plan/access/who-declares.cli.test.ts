@@ -57,7 +57,7 @@ const authority = grant('all', { member: 'user:bo@acme.example', authoritative: 
 const namedIn = (text: string) => [MOVER, LEAVER].filter((email) => text.includes(email));
 
 async function plannedSteps(stacks: Stacks, change: string) {
-  const { steps }: Plan = await stacks.json('plan old.yaml --stack old --prune');
+  const { steps }: Plan = await stacks.cloud.json('plan old.yaml --stack old --prune');
   return steps.filter((step) => step.change === change && !step.held);
 }
 
@@ -72,7 +72,7 @@ async function unlisted(stacks: Stacks) {
 
 async function cleanedUp(stacks: Stacks) {
   const file = `${randomUUID()}.yaml`;
-  await stacks.run(`orphans --stack old --plan-destroy ${file}`);
+  await stacks.runFlat(`orphans --stack old --plan-destroy ${file}`);
   return namedIn(stacks.cloud.readText(file).replaceAll(/#.*/g, ''));
 }
 
@@ -93,7 +93,7 @@ const WAYS = [
 async function openOldAndNew(config: string, steps: readonly object[]) {
   const stacks = await openStacks();
   const write = (name: string, more: readonly object[]) =>
-    stacks.write([topicNamed(name, name), ...more], {}, `${name}.yaml`);
+    stacks.writeWorkflow([topicNamed(name, name), ...more], {}, `${name}.yaml`);
   const { cloud } = stacks;
   cloud.writeText('infra.yaml', config);
   await cloud.outOfBand('POST', '/v1/projects/acme-dev/services:batchEnable', {
@@ -106,7 +106,7 @@ async function openOldAndNew(config: string, steps: readonly object[]) {
   });
   write('new', []);
   write('old', steps);
-  await stacks.confirm('apply --stack old');
+  await stacks.confirmFlat('apply --stack old');
   return { stacks, write };
 }
 
@@ -128,10 +128,10 @@ describe.each([
     const { stacks, write } = await openOldAndNew(config, before);
     write('old', after);
     write('new', [readAccount, dataset([EMAIL])]);
-    const { output } = await stacks.run('plan old.yaml --stack old --prune');
+    const { output } = await stacks.runFlat('plan old.yaml --stack old --prune');
     const isTwoStacks = config === TWO_STACKS;
     expect(output).toContain(isTwoStacks ? 'infra plan --stacks new,old --prune' : 'without naming a playbook');
-    await stacks.confirm(`apply ${isTwoStacks ? '--stacks new,old' : '--stack old'} --prune`);
+    await stacks.confirmFlat(`apply ${isTwoStacks ? '--stacks new,old' : '--stack old'} --prune`);
     const live = await stacks.cloud.outOfBand('GET', `/bigquery/v2/${SALES}`);
     expect(namedIn(JSON.stringify(live))).toEqual([MOVER]);
   });
@@ -152,13 +152,13 @@ describe.each([
       write('old', [
         grant('mover', { member: `serviceAccount:service-${number}@gcp-sa-pubsub.iam.gserviceaccount.com` }),
       ]);
-      await stacks.confirm('apply --stack old');
+      await stacks.confirmFlat('apply --stack old');
       write('old', after);
       write('new', giving(role));
       expect(await plannedSteps(stacks, 'delete')).toEqual([]);
 
       write('new', giving('roles/bigquery.dataEditor'));
-      await stacks.confirm(`apply ${other}`);
+      await stacks.confirmFlat(`apply ${other}`);
       expect(await plannedSteps(stacks, 'delete')).toHaveLength(1);
       write('new', giving(role));
       expect(await plannedSteps(stacks, 'delete')).toEqual([]);
@@ -169,7 +169,7 @@ describe.each([
     const { stacks, write } = await openOldAndNew(config, before);
     const elsewhere = [sink, trial, grant('on_trial', { member: `user:${LEAVER}`, resource: FOUND })];
     write('new', elsewhere);
-    await stacks.confirm(`apply ${other}`);
+    await stacks.confirmFlat(`apply ${other}`);
     write('old', after);
     expect(await revoked(stacks)).toEqual([MOVER, LEAVER]);
     write('new', [...elsewhere, grant('writer', { member: '{{ steps.sink.resource.writerIdentity }}' })]);
@@ -195,14 +195,14 @@ it.each([
   const { stacks, write } = await openOldAndNew(TWO_STACKS, [dataset([retired, LEAVER]), ...beside]);
   write('old', [dataset([]), ...beside]);
   write('new', AS_GRANT['a grant step for an account that is read']);
-  const output = await stacks.confirm('apply --stack old');
+  const output = await stacks.confirmFlat('apply --stack old');
   expect(output).toContain(`${role} for ${retired} on ${resource} stays`);
   expect(output).toContain('infra plan --stacks new,old');
   const live = () => JSON.stringify(stacks.cloud.state.resources);
   expect(live()).toContain(retired);
   expect(live()).not.toContain(LEAVER);
 
-  await stacks.confirm('apply --stacks new,old');
+  await stacks.confirmFlat('apply --stacks new,old');
   expect(live()).not.toContain(retired);
 });
 
@@ -222,16 +222,16 @@ it('a gs:// URL with an unknown name may mean a bucket, and the plan of both sta
     viewer('on_all', 'projects/acme-dev'),
   ];
   const { stacks, write } = await openOldAndNew(WITH_NEED, [...buckets, ...grants]);
-  stacks.write([topicNamed('old', 'old'), ...buckets], { outputs: { bucket: 'acme-files' } }, 'old.yaml');
+  stacks.writeWorkflow([topicNamed('old', 'old'), ...buckets], { outputs: { bucket: 'acme-files' } }, 'old.yaml');
   write('new', [viewer('moved', 'gs://{{ needs.old.outputs.bucket }}')]);
   expect(await plannedSteps(stacks, 'delete')).toMatchObject([{ urn: expect.stringContaining(':projects/acme-dev/') }]);
 
   const read = google('found', 'storage.buckets.describe', { name: 'acme-files' });
   write('new', [read, viewer('moved', 'gs://{{ steps.found.resource.labels.alias }}')]);
-  await stacks.confirm('apply --stack old --prune');
-  expect((await stacks.run('plan --stack old --prune')).output).toContain('infra plan --stacks new,old --prune');
-  await stacks.confirm('apply --stacks new,old --prune');
-  const { output } = await stacks.run(`why ${member} --stack new`);
+  await stacks.confirmFlat('apply --stack old --prune');
+  expect((await stacks.runFlat('plan --stack old --prune')).output).toContain('infra plan --stacks new,old --prune');
+  await stacks.confirmFlat('apply --stacks new,old --prune');
+  const { output } = await stacks.runFlat(`why ${member} --stack new`);
   expect(output).toContain('acme-files');
   expect(output).not.toContain('acme-logs');
 });
@@ -251,7 +251,7 @@ it("a membership whose group is an unpublished output keeps no other member's", 
     membership('mover', MOVER),
     membership('leaver', LEAVER),
   ]);
-  stacks.write([topicNamed('old', 'old'), group], { outputs: { group: name } }, 'old.yaml');
+  stacks.writeWorkflow([topicNamed('old', 'old'), group], { outputs: { group: name } }, 'old.yaml');
   write('new', [membership('moved', MOVER, '{{ needs.old.outputs.group }}')]);
   expect(namedIn(JSON.stringify(await plannedSteps(stacks, 'delete')))).toEqual([LEAVER]);
 });

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { type Cloud, expectExit } from '../../support/cloud/google.ts';
 import { google, grant } from '../../support/cloud/playbooks.ts';
-import { PROJECT } from '../../support/cloud/resources.ts';
-import { declareOrNothing, given } from '../../support/scenes/removing.ts';
+import { openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
+import { declareOrNothing } from '../../support/scenes/removing.ts';
 
 const GROUP = `${PROJECT}/zones/europe-west1-b/instanceGroupManagers/web`;
 const VIEWER = { project_id: 'acme-logs', role: 'roles/viewer' };
@@ -43,7 +43,7 @@ describe.each([
   ['a pinned revision', service, 2, 'Send all traffic'],
 ])('an authoritative step, with %s,', (_, web, exit, hint) => {
   it.each([[[]], [['--prune']]])('keeps only the old account until the roll-out ends (%j)', async (flags) => {
-    const cloud = await given([...viewers(OLD, 'user:ann@acme.example'), ...web('old', 1)]);
+    const cloud = await openProjectWith([...viewers(OLD, 'user:ann@acme.example'), ...web('old', 1)]);
     for (const release of [2, 3, 3]) {
       declareOrNothing(cloud, [...viewers(NEW), ...web('new', release)]);
       const applied = await cloud.converge(...flags);
@@ -58,7 +58,7 @@ describe.each([
   });
 
   it('leaves the held role to a delete step', async () => {
-    const cloud = await given([...viewers(OLD), ...web('old', 1)]);
+    const cloud = await openProjectWith([...viewers(OLD), ...web('old', 1)]);
     const moved = [...viewers(NEW), ...web('new', 2)];
     declareOrNothing(cloud, moved);
     await cloud.converge();
@@ -69,14 +69,14 @@ describe.each([
   });
 
   it('takes a role from the account that the new release runs as too', async () => {
-    const cloud = await given([...viewers(OLD), ...web('old', 1)]);
+    const cloud = await openProjectWith([...viewers(OLD), ...web('old', 1)]);
     declareOrNothing(cloud, [...viewers(), ...web('old', 2)]);
     await cloud.converge('--prune');
     expect(viewersIn(cloud)).toEqual([]);
   });
 
   it('removes a grant that was made by hand', async () => {
-    const cloud = await given([...viewers(), ...web('old', 1)]);
+    const cloud = await openProjectWith([...viewers(), ...web('old', 1)]);
     const { bindings = [] } = Object(await cloud.outOfBand('POST', `/v3/${PROJECT}:getIamPolicy`, {}));
     const policy = { bindings: [...bindings, { role: VIEWER.role, members: [OLD] }] };
     await cloud.outOfBand('POST', `/v3/${PROJECT}:setIamPolicy`, { policy });
@@ -87,7 +87,7 @@ describe.each([
 });
 
 it('old machines change no exit code if their account has left the playbook too', async () => {
-  const cloud = await given([...viewers(OLD), ...group('old', 1)]);
+  const cloud = await openProjectWith([...viewers(OLD), ...group('old', 1)]);
   declareOrNothing(cloud, [...viewers(NEW).filter(({ step }) => step !== 'old'), ...group('new', 2)]);
   await cloud.applied('--prune');
   expect(viewersIn(cloud)).toEqual([NEW, OLD]);

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { google } from '../../support/cloud/playbooks.ts';
-import { openProject, PROJECT } from '../../support/cloud/resources.ts';
+import { openProject, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
-import { expectBlocked, given, REPLACE, TOPIC, topic } from '../support/replacing.ts';
+import { expectBlocked, REPLACE, TOPIC, topic } from '../support/replacing.ts';
 
-const withTopic = rewinding(() => given(topic()));
+const withTopic = rewinding(() => openProjectWith([topic()]));
 
 describe('a replacement is blocked', () => {
   const subscription = google('sub', 'pubsub.subscriptions.ensure', {
@@ -18,7 +18,7 @@ describe('a replacement is blocked', () => {
     ["by a kind's default protection", [bucket], 'PROTECTED', 'protected'],
     ['by a resource that uses it', [topic(), subscription], 'NOT_REPLACEABLE', 'subscriptions/all'],
   ])('%s', async (_, steps, code, words) => {
-    await expectBlocked(await given(...steps), code, words);
+    await expectBlocked(await openProjectWith(steps), code, words);
   });
 
   it('by a declared user only once that exists', async () => {

@@ -160,18 +160,18 @@ describe("Google's old key", () => {
     cloud.writeText('infra.yaml', `stacks: { ${listed} }\n`);
     const outputs = { version: "v{{ steps.version.resource.name | split('/') | last }}" };
     const labels = { version: '{{ needs.base.outputs.version }}' };
-    stacks.write([google('user', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/user`, labels })]);
-    stacks.write(storedKey(1), { outputs }, 'base.yaml');
-    for (const stack of ['base', 'app']) await stacks.confirm(`apply --stack ${stack}`);
-    stacks.write(storedKey(2), { outputs }, 'base.yaml');
+    stacks.writeWorkflow([google('user', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/user`, labels })]);
+    stacks.writeWorkflow(storedKey(1), { outputs }, 'base.yaml');
+    for (const stack of ['base', 'app']) await stacks.confirmFlat(`apply --stack ${stack}`);
+    stacks.writeWorkflow(storedKey(2), { outputs }, 'base.yaml');
     for (const _ of [1, 2]) {
-      expect((await stacks.run('plan --stack base')).output).toMatch(
+      expect((await stacks.runFlat('plan --stack base')).output).toMatch(
         /KEY_STAYS.*topics\/user" \(from step user, stack app\)/,
       );
-      await stacks.confirm('apply --stack base');
+      await stacks.confirmFlat('apply --stack base');
       expect(liveKeys(cloud)).toHaveLength(2);
     }
-    for (const line of lines) await stacks.confirm(line);
+    for (const line of lines) await stacks.confirmFlat(line);
     expect(liveKeys(cloud)).toEqual([keyInSecret(cloud)]);
   });
 

@@ -23,7 +23,7 @@ async function withNamesake(stack: string, keys: object = {}): Promise<Stacks> {
 
 /** The `adopt` command that the review of this line prints. */
 async function printedAdopt(stacks: Stacks, line: string): Promise<string> {
-  const { steps } = await stacks.json(line);
+  const { steps } = await stacks.cloud.json(line);
   const [{ code, hint }] = steps[0].diagnostics;
   expect(code).toBe('NAMESAKE');
   return hint.replace(/.*infra (?=adopt)/, '');
@@ -40,14 +40,14 @@ describe('a bucket that somebody made again under its name', () => {
       const stacks = await ofPreview();
       await stacks.upload(NAME, 'data.csv');
       await expectNoWrite(stacks, line);
-      expect((await stacks.json('log owned')).owned).toEqual([]);
+      expect((await stacks.cloud.json('log owned')).owned).toEqual([]);
     },
   );
 
   test('is left by a prune', async () => {
     const stacks = await ofDev();
-    stacks.write([bucket(NAME, { enabled: false })]);
-    expect((await stacks.run('plan --stack dev --prune')).output).toContain('NAMESAKE');
+    stacks.writeWorkflow([bucket(NAME, { enabled: false })]);
+    expect((await stacks.runFlat('plan --stack dev --prune')).output).toContain('NAMESAKE');
     await expectNoWrite(stacks, 'apply --stack dev --prune --include-found');
   });
 
@@ -58,15 +58,15 @@ describe('a bucket that somebody made again under its name', () => {
 
   test('blocks the step of a clean-up', async () => {
     const stacks = await ofPreview();
-    stacks.write([topic('events')]);
-    await stacks.run('orphans --stack pr-1 --plan-destroy clean-up.yaml');
+    stacks.writeWorkflow([topic('events')]);
+    await stacks.runFlat('orphans --stack pr-1 --plan-destroy clean-up.yaml');
     expect(await expectNoWrite(stacks, 'apply clean-up.yaml', 5)).toContain('NAMESAKE');
   });
 
   test('stays a namesake after an apply has updated it', async () => {
     const stacks = await previewsOwn();
     await makeAgain(stacks, {});
-    expect(await stacks.confirm('apply --stack pr-1')).toContain('1 changed');
+    expect(await stacks.confirmFlat('apply --stack pr-1')).toContain('1 changed');
     await expectNoWrite(stacks, 'destroy --stack pr-1 --include-found');
   });
 
@@ -76,8 +76,8 @@ describe('a bucket that somebody made again under its name', () => {
     ['pr-1', 'destroy --stack pr-1'],
   ])('belongs to %s after the adopt that %s prints', async (stack, line) => {
     const stacks = await withNamesake(stack, OPEN);
-    await stacks.confirm(await printedAdopt(stacks, line));
-    expect(await stacks.confirm(`destroy --stack ${stack}`)).toContain('1 deleted');
+    await stacks.confirmFlat(await printedAdopt(stacks, line));
+    expect(await stacks.confirmFlat(`destroy --stack ${stack}`)).toContain('1 deleted');
   });
 
   test('is named as one also where protection would have kept it', async () => {
@@ -87,10 +87,10 @@ describe('a bucket that somebody made again under its name', () => {
 
   test('is only noted by drift, and changes no digest', async () => {
     const stacks = await openStack('dev', [bucket(NAME)]);
-    const { digest } = await stacks.json('plan --stack dev');
+    const { digest } = await stacks.cloud.json('plan --stack dev');
     await makeAgain(stacks);
-    expect((await stacks.json('plan --stack dev')).digest).toBe(digest);
-    expect(await stacks.json('drift --stack dev --strict')).toMatchObject({
+    expect((await stacks.cloud.json('plan --stack dev')).digest).toBe(digest);
+    expect(await stacks.cloud.json('drift --stack dev --strict')).toMatchObject({
       resources: [{ drift: 'in_sync' }],
       diagnostics: [{ code: 'NAMESAKE', severity: 'note' }],
     });
@@ -99,7 +99,7 @@ describe('a bucket that somebody made again under its name', () => {
   test('is told from one whose create was settled after a kill', async () => {
     const stacks = await openStack('dev', [bucket(NAME, OPEN)]);
     stacks.cutAfterCreateIntent();
-    await stacks.confirm('apply --stack dev');
+    await stacks.confirmFlat('apply --stack dev');
     await makeAgain(stacks);
     await expectNoWrite(stacks, 'destroy --stack dev');
   });
@@ -107,7 +107,7 @@ describe('a bucket that somebody made again under its name', () => {
   test('is deleted if the fact has no mark', async () => {
     const stacks = await ofDev();
     stacks.rewriteFacts(({ creation_mark: _mark, ...fact }) => fact);
-    expect(await stacks.confirm('destroy --stack dev')).toContain('1 deleted');
+    expect(await stacks.confirmFlat('destroy --stack dev')).toContain('1 deleted');
   });
 });
 
@@ -130,17 +130,17 @@ describe("an object in a bucket's namesake", () => {
 
   test.each([OPEN, {}])('goes if the stack has made it there (%o)', async (keys) => {
     const stacks = await withEmptyNamesake(keys);
-    await stacks.confirm('apply --stack dev');
+    await stacks.confirmFlat('apply --stack dev');
     stacks.cloud.resetRequests();
-    await stacks.confirm('destroy --stack dev');
+    await stacks.confirmFlat('destroy --stack dev');
     expect(stacks.cloud.writes).toEqual([expect.stringContaining(`DELETE ${PATH}/o/data.csv`)]);
   });
 
   test('goes with the bucket once both are adopted', async () => {
     const stacks = await withEmptyNamesake(OPEN);
     await stacks.upload(NAME, 'data.csv');
-    await stacks.confirm('adopt --stack dev');
-    expect(await stacks.confirm('destroy --stack dev')).toContain('2 deleted');
+    await stacks.confirmFlat('adopt --stack dev');
+    expect(await stacks.confirmFlat('destroy --stack dev')).toContain('2 deleted');
   });
 });
 
@@ -149,8 +149,8 @@ test("a module leaves the deletion protection of a database's namesake on", asyn
   const stacks = await openStack('dev', [
     { step: 'network', use: 'infra/network', with: { ...place, private_services: true } },
   ]);
-  stacks.write([{ step: 'db', use: 'infra/postgres', with: place }]);
-  await stacks.confirm('apply --stack pr-1');
+  stacks.writeWorkflow([{ step: 'db', use: 'infra/postgres', with: place }]);
+  await stacks.confirmFlat('apply --stack pr-1');
   const { cloud } = stacks;
   const [[key, instance] = []] = Object.entries(cloud.state.resources).filter(([name]) =>
     /instances\/[^/]+$/.test(name),
@@ -160,7 +160,7 @@ test("a module leaves the deletion protection of a database's namesake on", asyn
   await cloud.outOfBand('DELETE', path, undefined, 'sqladmin');
   await cloud.outOfBand('POST', path.replace(/\/[^/]+$/, ''), { ...instance, settings }, 'sqladmin');
 
-  const { steps } = await stacks.json('plan --stack pr-1');
+  const { steps } = await stacks.cloud.json('plan --stack pr-1');
   expect(steps.find((step: { address: string }) => step.address === 'db/instance')).toMatchObject({
     change: 'none',
     diagnostics: expect.arrayContaining([expect.objectContaining({ code: 'NAMESAKE' })]),

@@ -7,12 +7,12 @@ describe('a service that somebody made again under its name', () => {
   test('is kept as declared, and deleted only after the adopt that the plan prints', async () => {
     const stacks = await openWeb();
     await makeAgain(stacks);
-    stacks.write([web('2')]);
-    expect(await stacks.confirm('apply --stack dev')).toContain('1 changed');
+    stacks.writeWorkflow([web('2')]);
+    expect(await stacks.confirmFlat('apply --stack dev')).toContain('1 changed');
     expect(await deletesOf(stacks, 'apply --stack dev --replace web --include-found', 5)).toBe(0);
-    const [{ change, diagnostics }] = (await stacks.json('plan --stack dev')).steps;
+    const [{ change, diagnostics }] = (await stacks.cloud.json('plan --stack dev')).steps;
     expect([change, diagnostics[0].code]).toEqual(['none', 'NAMESAKE']);
-    await stacks.confirm(diagnostics[0].hint.replace(/.*infra (?=adopt)/, ''));
+    await stacks.confirmFlat(diagnostics[0].hint.replace(/.*infra (?=adopt)/, ''));
     expect(await deletesOf(stacks, 'destroy --stack dev')).toBe(1);
   });
 
@@ -28,24 +28,27 @@ describe('a service that somebody made again under its name', () => {
   test.each(['apply --stack dev --prune', 'destroy --stack dev --prune'])('is left by %s', async (line) => {
     const stacks = await openWeb();
     await makeAgain(stacks);
-    stacks.write([topic('jobs')]);
+    stacks.writeWorkflow([topic('jobs')]);
     expect(await deletesOf(stacks, line)).toBe(0);
   });
 
   test('blocks a delete step', async () => {
     const stacks = await openWeb();
     await makeAgain(stacks);
-    stacks.write([{ step: 'web', action: 'google.run.services.delete', input: { name: web().input.name } }]);
-    const { steps } = await stacks.json('plan --stack dev');
+    stacks.writeWorkflow([{ step: 'web', action: 'google.run.services.delete', input: { name: web().input.name } }]);
+    const { steps } = await stacks.cloud.json('plan --stack dev');
     expect(steps).toMatchObject([{ change: 'blocked', diagnostics: [{ code: 'NAMESAKE' }] }]);
   });
 
   test('is deleted if the fact has no mark, for which no plan records one', async () => {
     const stacks = await openWeb();
-    const { digest } = await stacks.json('plan --stack dev');
+    const { digest } = await stacks.cloud.json('plan --stack dev');
     stacks.rewriteFacts(({ creation_mark: _mark, ...fact }) => fact);
     await makeAgain(stacks);
-    expect(await stacks.json('plan --stack dev')).toMatchObject({ digest, steps: [{ record: null, diagnostics: [] }] });
+    expect(await stacks.cloud.json('plan --stack dev')).toMatchObject({
+      digest,
+      steps: [{ record: null, diagnostics: [] }],
+    });
     expect(await deletesOf(stacks, 'destroy --stack dev')).toBe(1);
   });
 });
@@ -61,14 +64,14 @@ test("a record in a zone that somebody made again is left by destroy, unless the
     input: { project: 'acme-dev', zone: 'main', ...record(host) },
   });
   const zoneStep = { step: 'zone', action: 'google.dns.managedZones.ensure', input: { project: 'acme-dev', ...zone } };
-  stacks.write([zoneStep, recordStep('www')]);
-  await stacks.confirm('apply --stack dev');
+  stacks.writeWorkflow([zoneStep, recordStep('www')]);
+  await stacks.confirmFlat('apply --stack dev');
   await stacks.cloud.outOfBand('DELETE', `${zones}/main/rrsets/www.acme.example./A`, undefined, 'dns');
   await stacks.cloud.outOfBand('DELETE', `${zones}/main`, undefined, 'dns');
   await stacks.cloud.outOfBand('POST', zones, zone, 'dns');
   await stacks.cloud.outOfBand('POST', `${zones}/main/rrsets`, record('www'), 'dns');
-  stacks.write([zoneStep, recordStep('www'), recordStep('api')]);
-  await stacks.confirm('apply --stack dev');
+  stacks.writeWorkflow([zoneStep, recordStep('www'), recordStep('api')]);
+  await stacks.confirmFlat('apply --stack dev');
   expect(await deletesOf(stacks, 'destroy --stack dev')).toBe(1);
   expect(stacks.cloud.writes.join()).toContain('api.acme.example');
 });
@@ -76,8 +79,8 @@ test("a record in a zone that somebody made again is left by destroy, unless the
 test('a service account that somebody made again is left by destroy', async () => {
   const stacks = await openStacks();
   const name = 'projects/acme-dev/serviceAccounts/worker@acme-dev.iam.gserviceaccount.com';
-  stacks.write([{ step: 'worker', action: 'google.iam.serviceAccounts.ensure', input: { name } }]);
-  await stacks.confirm('apply --stack dev');
+  stacks.writeWorkflow([{ step: 'worker', action: 'google.iam.serviceAccounts.ensure', input: { name } }]);
+  await stacks.confirmFlat('apply --stack dev');
   await stacks.cloud.outOfBand('DELETE', `/v1/${name}`, undefined, 'iam');
   await stacks.cloud.outOfBand('POST', '/v1/projects/acme-dev/serviceAccounts', { accountId: 'worker' }, 'iam');
   expect(await deletesOf(stacks, 'destroy --stack dev')).toBe(0);
@@ -89,10 +92,10 @@ test('a service that the stack found is deleted under --include-found', async ()
 
 test('a delete step that meets a namesake names the forget of each stack that claims the old resource', async () => {
   const stacks = await openWeb();
-  await stacks.confirm('apply --stack prod');
+  await stacks.confirmFlat('apply --stack prod');
   await makeAgain(stacks);
-  stacks.write([{ step: 'web', action: 'google.run.services.delete', input: { name: web().input.name } }]);
-  const [{ hint }] = (await stacks.json('plan --stack dev')).steps[0].diagnostics;
-  for (const [, line] of hint.matchAll(/infra (forget [^,]*)/g)) await stacks.confirm(line);
+  stacks.writeWorkflow([{ step: 'web', action: 'google.run.services.delete', input: { name: web().input.name } }]);
+  const [{ hint }] = (await stacks.cloud.json('plan --stack dev')).steps[0].diagnostics;
+  for (const [, line] of hint.matchAll(/infra (forget [^,]*)/g)) await stacks.confirmFlat(line);
   expect(await deletesOf(stacks, 'apply --stack dev')).toBe(1);
 });

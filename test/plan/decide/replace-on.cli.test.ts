@@ -3,15 +3,18 @@ import { type Cloud, expectExit, stepAt } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
 import { applySteps, PROJECT } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
-import { openWorkload } from '../../support/cloud/workloads.ts';
-import { image, item, MACHINE, NETWORK, script, ZONE } from '../../support/scenes/scripted-machine.ts';
+import {
+  image,
+  item,
+  MACHINE,
+  NETWORK,
+  openScriptedMachine,
+  script,
+  ZONE,
+} from '../../support/scenes/scripted-machine.ts';
 
 const NAME = `${PROJECT}/${ZONE}/instances/app`;
-const open = rewinding(async () => {
-  const machine = await openWorkload('compute.instances', `${ZONE}/instances/app`, MACHINE, [NETWORK]);
-  await machine.apply({}, { protect: false });
-  return machine;
-});
+const open = rewinding(openScriptedMachine);
 
 async function adopt(cloud: Cloud): Promise<void> {
   const { stdout } = await cloud.run(['adopt', 'playbook.yaml', '--format', 'json']);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { type Cloud, expectExit, ORG, stepAt } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
-import { applySteps, openProject, PROJECT } from '../../support/cloud/resources.ts';
+import { applySteps, openProject, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
-import { given, methodsOf, OURS, REFUSE, REPLACE, ROLE, THEIRS, TOPIC, topic, zone } from '../support/replacing.ts';
+import { methodsOf, OURS, REFUSE, REPLACE, ROLE, THEIRS, TOPIC, topic, zone } from '../support/replacing.ts';
 
 const grant = google('grant', 'iam.bindings.ensure', { resource: '{{ steps.it.resource }}', role: ROLE, member: OURS });
 const reader = google('reader', 'pubsub.topics.ensure', { name: TOPIC, labels: { of: 'n{{ steps.it.resource.id }}' } });
@@ -13,10 +13,10 @@ const network = google('it', 'compute.networks.ensure', {
   autoCreateSubnetworks: false,
 });
 
-const withTopic = rewinding(() => given(topic()));
-const withGrant = rewinding(() => given(topic(), grant));
-const withZone = rewinding(() => given(zone('a.example.')));
-const withReader = rewinding(() => given(network, reader));
+const withTopic = rewinding(() => openProjectWith([topic()]));
+const withGrant = rewinding(() => openProjectWith([topic(), grant]));
+const withZone = rewinding(() => openProjectWith([zone('a.example.')]));
+const withReader = rewinding(() => openProjectWith([network, reader]));
 const changesOf = async (cloud: Cloud) => (await cloud.plan()).plan.steps.map(({ change }) => change);
 
 describe('--replace', () => {
@@ -97,14 +97,14 @@ describe('--replace', () => {
   it("names its secrets, and deletes nothing if one can't be read", async () => {
     const secret = `${PROJECT}/secrets/db`;
     const env = [{ name: 'DB_PASSWORD', value: '{{ steps.password.value }}' }];
-    const cloud = await given(
+    const cloud = await openProjectWith([
       google('secret', 'secretmanager.secrets.ensure', { name: secret, replication: { automatic: {} } }),
       google('password', 'secretmanager.secrets.versions.ensure', { secret, generate: { length: 32 } }),
       google('it', 'run.services.ensure', {
         name: `${PROJECT}/locations/europe-west1/services/web`,
         template: { containers: [{ image: 'web', env }] },
       }),
-    );
+    ]);
     cloud.emulator.addFault({ path: ':access', nth: 1, action: REFUSE });
     const { report } = await cloud.converge(...REPLACE);
     expect(stepAt(report, 'it')).toMatchObject({ outcome: 'failed', diagnostics: [{ code: 'SECRET_USED' }, {}] });
@@ -142,13 +142,13 @@ describe('a changed fixed field', () => {
   });
 
   it('replaces under replace: true', async () => {
-    const cloud = await given(zone('a.example.', { replace: true }));
+    const cloud = await openProjectWith([zone('a.example.', { replace: true })]);
     await applySteps(cloud, [zone('b.example.', { replace: true })]);
     expect(methodsOf(cloud)).toEqual(['DELETE', 'POST']);
   });
 
   it('replaces nothing if somebody else changed it', async () => {
-    const cloud = await given(zone('a.example.', { replace: true }));
+    const cloud = await openProjectWith([zone('a.example.', { replace: true })]);
     await cloud.outOfBand('DELETE', `/dns/v1/${PROJECT}/managedZones/acme`);
     await cloud.outOfBand('POST', `/dns/v1/${PROJECT}/managedZones`, {
       name: 'acme',
@@ -199,7 +199,10 @@ describe('grants', () => {
       destination: 'storage.googleapis.com/acme',
     });
     const member = '{{ steps.it.resource.writerIdentity }}';
-    const cloud = await given(sink, google('grant', 'iam.bindings.ensure', { resource: PROJECT, role: ROLE, member }));
+    const cloud = await openProjectWith([
+      sink,
+      google('grant', 'iam.bindings.ensure', { resource: PROJECT, role: ROLE, member }),
+    ]);
     const { report } = await cloud.converge(...REPLACE, '--prune');
     expect(report.steps.map(({ change }) => change)).toEqual(['replace', 'create']);
     expect(stepAt(report, 'grant').provider_fact).toMatchObject({ origin: 'created' });

@@ -4,6 +4,7 @@ import { type Cloud, codesOf } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
 import { applySteps } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
+import { patchFirewall } from '../../support/scenes/undeclared-fields.ts';
 import {
   adopt,
   byHand,
@@ -29,8 +30,6 @@ const ssh = (input: object = {}, more: Record<string, unknown> = {}) =>
 const bucket = google('store', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-shop' });
 const shop = rewinding(() => openShop([ssh(), bucket]));
 
-const patchFirewall = (cloud: Cloud, body: object) =>
-  byHand(cloud, 'ann', `PATCH compute compute/v1/${FIREWALL}`, body);
 const patchBucket = (cloud: Cloud, body: object) => byHand(cloud, 'ann', 'PATCH storage storage/v1/b/acme-files', body);
 const OPEN = { sourceRanges: ['0.0.0.0/0'] };
 const planOf = (cloud: Cloud, flags = '--revert') => cloud.report(`plan playbook.yaml ${flags}`.trim());

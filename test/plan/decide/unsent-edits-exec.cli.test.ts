@@ -5,9 +5,9 @@ test('exec says that it leaves a label which has left the step', async () => {
   const stacks = await openStacks();
   const labelled = (labels: object) =>
     topic('jobs', { dry_run: false, input: { name: 'projects/acme-dev/topics/jobs', labels } });
-  stacks.write([labelled({ team: 'a', tier: 'b' })]);
-  await stacks.confirm('apply --stack dev');
-  stacks.write([labelled({ team: 'a' })]);
-  expect((await stacks.run('plan --stack dev')).output).not.toContain('EDIT_NOT_SENT');
-  expect((await stacks.run('exec app.yaml --stack dev')).output).toMatch(/EDIT_NOT_SENT.*labels\.tier/);
+  stacks.writeWorkflow([labelled({ team: 'a', tier: 'b' })]);
+  await stacks.confirmFlat('apply --stack dev');
+  stacks.writeWorkflow([labelled({ team: 'a' })]);
+  expect((await stacks.runFlat('plan --stack dev')).output).not.toContain('EDIT_NOT_SENT');
+  expect((await stacks.runFlat('exec app.yaml --stack dev')).output).toMatch(/EDIT_NOT_SENT.*labels\.tier/);
 });

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { codesOf, expectExit, stepAt } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
 import type { RealisticCloud } from '../../support/cloud/realistic.ts';
-import { flat, needing, open, P, respond, timed, topic, write } from '../../support/scenes/readiness.ts';
+import { flat, needing, open, respond, timed, topic } from '../../support/scenes/readiness.ts';
+import { P, writeShop } from '../../support/scenes/realistic-shop.ts';
 
 describe('until', () => {
   const until = "{{ resource.labels.open == 'yes' }}";
@@ -17,7 +18,7 @@ describe('until', () => {
 
   it('waits 30 minutes, fails with the values that it read, and leaves the resource owned', async () => {
     const cloud = await open();
-    write(cloud, gate(), needing('gate', topic('events')));
+    writeShop(cloud, gate(), needing('gate', topic('events')));
     const applied = await timed(cloud, () => cloud.converge());
     expectExit(applied, 6);
     expect(applied.minutes).toBeCloseTo(30, 0);
@@ -31,13 +32,13 @@ describe('until', () => {
 
   it('warns of an unchanged step, and waits again for a step with work', async () => {
     const cloud = await open();
-    write(cloud, gate({ timeout: '2m' }));
+    writeShop(cloud, gate({ timeout: '2m' }));
     expect((await timed(cloud, () => cloud.converge())).minutes).toBeCloseTo(2, 0);
     expect(codesOf(stepAt((await cloud.plan()).plan, 'gate').diagnostics)).toEqual(['NOT_READY']);
     expect(flat(await cloud.drift('--stack', 'shop'))).toContain('resource.labels.open is missing');
     await cloud.applied();
 
-    write(cloud, gate({ timeout: '2m' }), topic('events', { gate: '{{ steps.gate.resource.labels.open }}' }));
+    writeShop(cloud, gate({ timeout: '2m' }), topic('events', { gate: '{{ steps.gate.resource.labels.open }}' }));
     const { plan } = await cloud.plan();
     expectExit(await cloud.apply(plan.digest), 6);
     await openGate(cloud);
@@ -53,7 +54,7 @@ describe('until', () => {
   ])('takes a comparison with a missing member as false: %s', async (condition, codes) => {
     const cloud = await open();
     respond(cloud, '/topics/gate', { name: `${P}/topics/gate` });
-    write(cloud, gate({ until: condition }));
+    writeShop(cloud, gate({ until: condition }));
     const found = codesOf(stepAt((await cloud.plan()).plan, 'gate').diagnostics);
     expect(found.filter((code) => code === 'NOT_READY')).toEqual(codes);
   });
@@ -62,7 +63,7 @@ describe('until', () => {
     const cloud = await open();
     const digests = new Set<string | null>();
     for (const tool of [{}, { until: 'resource.name' }, { until: undefined }]) {
-      write(cloud, gate(tool));
+      writeShop(cloud, gate(tool));
       digests.add((await cloud.plan()).plan.digest);
     }
     expect(digests.size).toBe(3);

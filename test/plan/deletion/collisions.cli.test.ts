@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { type Cloud, expectExit, stepAt } from '../../support/cloud/google.ts';
 import { google, type Step } from '../../support/cloud/playbooks.ts';
+import { openProjectWith } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
-import { given, methodsOf, REFUSE, topic, zone } from '../support/replacing.ts';
+import { methodsOf, REFUSE, topic, zone } from '../support/replacing.ts';
 
 describe('records that cannot exist together', () => {
   const record = (type: string, value: string, tool = {}) =>
@@ -13,7 +14,7 @@ describe('records that cannot exist together', () => {
       tool,
     );
   const [A, CNAME] = [record('A', '203.0.113.1'), record('CNAME', 'cdn.example.')];
-  const withRecord = rewinding(() => given(zone('a.example.'), A));
+  const withRecord = rewinding(() => openProjectWith([zone('a.example.'), A]));
 
   async function editedTo(...steps: readonly Step[]): Promise<Cloud> {
     const cloud = await withRecord();

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { type Cloud, expectExit, stepAt } from '../../support/cloud/google.ts';
 import { google, grant, type Step } from '../../support/cloud/playbooks.ts';
-import { applySteps, openProject, PROJECT } from '../../support/cloud/resources.ts';
+import { applySteps, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
 
 const SERVICE = `${PROJECT}/locations/europe-west1/services/app`;
@@ -33,14 +33,8 @@ const STAYING = [account(), secret('new'), version('new'), role('editor')];
 const NEEDED = [secret('old'), version('old'), role('viewer')];
 const UNRELATED = [topic, role('browser', 'user:ann@acme.example')];
 
-async function given(...steps: Step[]): Promise<Cloud> {
-  const cloud = await openProject();
-  await applySteps(cloud, steps);
-  return cloud;
-}
-
-const running = rewinding(() => given(...STAYING, ...NEEDED, ...UNRELATED, service('old')));
-const viewing = rewinding(() => given(...STAYING, role('viewer'), service('new')));
+const running = rewinding(() => openProjectWith([...STAYING, ...NEEDED, ...UNRELATED, service('old')]));
+const viewing = rewinding(() => openProjectWith([...STAYING, role('viewer'), service('new')]));
 
 function declareAfresh(cloud: Cloud, ...steps: Step[]): void {
   cloud.write({ steps, defaults: { stack: 'prod', poll: { interval_ms: 1, max_attempts: 20 } } });
@@ -141,7 +135,7 @@ it('holds what a pinned revision may use, until all traffic goes to the latest o
   });
   const serving = (reads: string, ...traffic: object[]) =>
     service(reads, {}, { revision: `app-${reads}` }, { traffic });
-  const cloud = await given(...STAYING, ...NEEDED, ...UNRELATED, serving('old', LATEST));
+  const cloud = await openProjectWith([...STAYING, ...NEEDED, ...UNRELATED, serving('old', LATEST)]);
   declareAfresh(cloud, ...STAYING, serving('new', pin('app-old', 90), { ...LATEST, percent: 10 }));
   for (const flags of [[], [], ['--exclude', 'app']]) {
     const said = (await cloud.converge('--prune', ...flags)).stdout.replace(/\s+/g, ' ');
@@ -168,7 +162,12 @@ function deletedBy({ plan }: Awaited<ReturnType<Cloud['plan']>>): string[] {
 }
 
 async function pinnedToOld(tool = {}): Promise<Cloud> {
-  const cloud = await given(...STAYING, ...NEEDED, role('browser', 'user:ann@acme.example'), service('old'));
+  const cloud = await openProjectWith([
+    ...STAYING,
+    ...NEEDED,
+    role('browser', 'user:ann@acme.example'),
+    service('old'),
+  ]);
   declareAfresh(cloud, ...STAYING, service('new', tool, {}, PINS_OLD));
   await cloud.applied();
   return cloud;
@@ -179,7 +178,13 @@ it("holds the grants of a pinned service's accounts in other projects, and no ot
     grant(step, { project_id: 'their-project', role: 'roles/cloudsql.client', member: `serviceAccount:${email}` });
   const stranger = 'job-run@their-project.iam.gserviceaccount.com';
   const theirs = google('theirs', 'iam.serviceAccounts.ensure', { project: 'their-project', account_id: 'job-run' });
-  const cloud = await given(...STAYING, theirs, elsewhere('ours', EMAIL), elsewhere('other', stranger), service('new'));
+  const cloud = await openProjectWith([
+    ...STAYING,
+    theirs,
+    elsewhere('ours', EMAIL),
+    elsewhere('other', stranger),
+    service('new'),
+  ]);
   declareAfresh(cloud, ...STAYING, theirs, service('new', {}, {}, PINS_OLD));
   expect(deletedBy(await cloud.plan('--prune'))).toEqual([`serviceAccount:${stranger}`]);
 });
@@ -188,7 +193,7 @@ it('holds what the pinned revision of a worker pool may use', async () => {
   const name = `${PROJECT}/locations/europe-west1/workerPools/worker`;
   const pool = (image: string, fields = {}) =>
     google('worker', 'run.workerPools.ensure', { name, template: { containers: [{ image }] }, ...fields });
-  const cloud = await given(secret('old'), pool('shop/worker:1'));
+  const cloud = await openProjectWith([secret('old'), pool('shop/worker:1')]);
   const split = { type: 'INSTANCE_SPLIT_ALLOCATION_TYPE_REVISION', revision: 'worker-old', percent: 100 };
   declareAfresh(cloud, pool('shop/worker:2', { instanceSplits: [split] }));
   expect(deletedBy(await cloud.plan('--prune'))).toEqual([]);
@@ -223,7 +228,7 @@ it('keeps the grants of a pruned service that could not be deleted, or that is p
 });
 
 it('makes a delete step wait too', async () => {
-  const cloud = await given(...STAYING, ...NEEDED, service('old'));
+  const cloud = await openProjectWith([...STAYING, ...NEEDED, service('old')]);
   const input = { project_id: 'acme-logs', role: 'roles/viewer', member: `serviceAccount:${EMAIL}` };
   const revoke = google('revoke', 'cloudresourcemanager.projects.iam.remove_binding', input);
   declareAfresh(cloud, revoke, ...STAYING, service('new'));
@@ -254,7 +259,7 @@ it('keeps an address that a record names by its number when the update of the re
   });
   const place = { project: 'acme-logs', zone: 'acme', name: 'acme.example.', type: 'A', ttl: 60 };
   const record = (ip: string) => google('record', 'dns.managedZones.rrsets.ensure', { ...place, rrdatas: [ip] });
-  const cloud = await given(address, zone, record('203.0.113.7'));
+  const cloud = await openProjectWith([address, zone, record('203.0.113.7')]);
   declareAfresh(cloud, zone, record('203.0.113.8'));
   refuseOnce(cloud, 'PATCH', '/rrsets/');
   expectExit(await cloud.converge('--prune'), 6);
@@ -270,11 +275,11 @@ it('keeps a resource that a dropped field still names', async () => {
       { name: `${PROJECT}/subscriptions/sub`, topic: `${PROJECT}/topics/unrelated`, ...more },
       tool,
     );
-  const cloud = await given(
+  const cloud = await openProjectWith([
     topic,
     dead,
     subscription({ deadLetterPolicy: { deadLetterTopic: `${PROJECT}/topics/dead` } }),
-  );
+  ]);
   declareAfresh(cloud, topic, subscription());
   await cloud.converge();
   refuseOnce(cloud, 'PATCH', '/subscriptions/sub');

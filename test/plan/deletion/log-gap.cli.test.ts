@@ -1,12 +1,13 @@
 import { expect, it } from 'vitest';
 import { expectExit } from '../../support/cloud/google.ts';
-import { given, topic } from '../../support/scenes/data-stores.ts';
+import { openProjectWith } from '../../support/cloud/resources.ts';
+import { topic } from '../../support/scenes/data-stores.ts';
 
 it.each([
   ['a skipped line', '{}\n{broken\n{}\n'],
   ['an invalid fact', '{"provider_fact":{"urn":"google:x","protect":true}}\n'],
 ])('deletes nothing while a log has %s', async (_, text) => {
-  const cloud = await given(topic('aaa'));
+  const cloud = await openProjectWith([topic('aaa')]);
   cloud.writeText('theirs.jsonl', text);
   cloud.declare([topic('other')]);
   const logs = ['--read-eventlog', 'theirs.jsonl', '--skip-invalid'];

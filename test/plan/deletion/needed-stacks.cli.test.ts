@@ -13,20 +13,20 @@ test.each(['app', 'pr-7'])(
   'destroy is blocked while %s owns resources, and then withdraws the outputs',
   async (user) => {
     const stacks = await openNeeds('base', user);
-    const plan = await stacks.json('destroy --stack base');
+    const plan = await stacks.cloud.json('destroy --stack base');
     expect(plan).toMatchObject({
       output_changes: [],
       steps: [{ change: 'blocked', diagnostics: [{ code: 'STACK_NEEDED' }] }],
     });
     expect(plan.steps[0].diagnostics[0].hint).toBe(`Destroy ${user} first: infra destroy --stack ${user}`);
     stacks.cloud.resetRequests();
-    expect((await stacks.run(`destroy --stack base --confirm ${plan.digest}`)).code).toBe(5);
+    expect((await stacks.runFlat(`destroy --stack base --confirm ${plan.digest}`)).code).toBe(5);
     expect(stacks.cloud.writes).toEqual([]);
 
-    await stacks.confirm(`destroy --stack ${user}`);
-    expect(await stacks.confirm('destroy --stack base')).toContain('2 outputs withdrawn');
+    await stacks.confirmFlat(`destroy --stack ${user}`);
+    expect(await stacks.confirmFlat('destroy --stack base')).toContain('2 outputs withdrawn');
     expect(published(stacks)).toEqual({});
-    expect((await stacks.json('plan --stack app')).diagnostics[0].code).toBe('OUTPUT_NOT_PUBLISHED');
+    expect((await stacks.cloud.json('plan --stack app')).diagnostics[0].code).toBe('OUTPUT_NOT_PUBLISHED');
   },
 );
 
@@ -35,10 +35,12 @@ test('a stack that only passes outputs on does not lift the block', async () => 
   const middle = '  middle: { playbooks: [middle.yaml], needs: [base] }\n';
   stacks.cloud.writeText('infra.yaml', NEEDS.replaceAll('shared: base', 'shared: middle') + middle);
   const outputs = { topic: '{{ needs.base.outputs.topic }}', team: '{{ needs.base.outputs.team }}' };
-  stacks.write([{ step: 'end' }], { outputs }, 'middle.yaml');
-  for (const stack of ['middle', 'app']) await stacks.confirm(`apply --stack ${stack}`);
+  stacks.writeWorkflow([{ step: 'end' }], { outputs }, 'middle.yaml');
+  for (const stack of ['middle', 'app']) await stacks.confirmFlat(`apply --stack ${stack}`);
   for (const stack of ['middle', 'base'])
-    expect((await stacks.run(`destroy --stack ${stack}`)).output).toContain(`Stack ${stack} is needed by stack app`);
+    expect((await stacks.runFlat(`destroy --stack ${stack}`)).output).toContain(
+      `Stack ${stack} is needed by stack app`,
+    );
 });
 
 test.each([
@@ -47,27 +49,27 @@ test.each([
 ])('drift and destroy use the values of the last apply after they were %s', async (_, outputs) => {
   const stacks = await openNeeds('base', 'app');
   writeBase(stacks, outputs);
-  await stacks.confirm('apply --stack base');
-  expect((await stacks.json('drift --stack app')).summary).toMatchObject({ in_sync: 1, undeclared: 0 });
-  await stacks.confirm('destroy --stack app');
+  await stacks.confirmFlat('apply --stack base');
+  expect((await stacks.cloud.json('drift --stack app')).summary).toMatchObject({ in_sync: 1, undeclared: 0 });
+  await stacks.confirmFlat('destroy --stack app');
   expect(stacks.cloud.writes).toContain('DELETE /v1/projects/acme-dev/subscriptions/app-blue');
 });
 
 test('drift and destroy work where nothing was ever published, and the outputs are gone', async () => {
   const stacks = await openNeeds();
   writeBase(stacks, {});
-  stacks.write([topicNamed('own', 'own')]);
-  await stacks.confirm('apply --stack app');
-  stacks.write([topicNamed('own', '{{ needs.shared.outputs.team }}'), SUBSCRIPTION]);
-  expect((await stacks.run('drift --stack app')).output).toContain('NEEDS_UNKNOWN');
-  await stacks.confirm('destroy --stack app');
+  stacks.writeWorkflow([topicNamed('own', 'own')]);
+  await stacks.confirmFlat('apply --stack app');
+  stacks.writeWorkflow([topicNamed('own', '{{ needs.shared.outputs.team }}'), SUBSCRIPTION]);
+  expect((await stacks.runFlat('drift --stack app')).output).toContain('NEEDS_UNKNOWN');
+  await stacks.confirmFlat('destroy --stack app');
   expect(stacks.cloud.writes).toContain('DELETE /v1/projects/acme-dev/topics/own');
 });
 
 test('destroy withdraws the outputs of a stack that is no longer needed', async () => {
   const stacks = await openNeeds('base');
   stacks.cloud.writeText('infra.yaml', 'stacks: { base: { playbooks: [base.yaml] } }');
-  await stacks.confirm('destroy --stack base');
+  await stacks.confirmFlat('destroy --stack base');
   expect(published(stacks)).toEqual({});
 });
 
@@ -87,13 +89,13 @@ test.each([
   ['a value that came from it', BY_TEXT],
 ])('--prune keeps a resource that another stack uses by %s', async (_, step) => {
   const stacks = await openNeeds('base');
-  stacks.write([step]);
-  await stacks.confirm('apply --stack app');
+  stacks.writeWorkflow([step]);
+  await stacks.confirmFlat('apply --stack app');
   writeBase(stacks, { team: 'blue' }, [topicNamed('other', 'other')]);
-  await stacks.confirm('apply --stack base --prune', 2);
+  await stacks.confirmFlat('apply --stack base --prune', 2);
   expect(stacks.cloud.writes.join()).not.toContain('DELETE');
 
-  await stacks.confirm('destroy --stack app');
-  await stacks.confirm('apply --stack base --prune');
+  await stacks.confirmFlat('destroy --stack app');
+  await stacks.confirmFlat('apply --stack base --prune');
   expect(stacks.cloud.writes).toContain('DELETE /v1/projects/acme-dev/topics/events');
 });

@@ -1,14 +1,13 @@
 import { expect, it } from 'vitest';
 import { ORG } from '../../support/cloud/google.ts';
 import { folder, project } from '../../support/cloud/playbooks.ts';
-import { applySteps, PROJECT } from '../../support/cloud/resources.ts';
+import { applySteps, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
 import {
   BOTH,
   byHand,
   database,
   FREE,
-  given,
   grant,
   instance,
   remove,
@@ -17,7 +16,7 @@ import {
   user,
 } from '../../support/scenes/data-stores.ts';
 
-const allFree = rewinding(() => given(instance(FREE), user(), database(FREE)));
+const allFree = rewinding(() => openProjectWith([instance(FREE), user(), database(FREE)]));
 
 it.each(BOTH)('%s deletes databases before users, and names undeclared data', async (how) => {
   const cloud = await allFree();
@@ -28,7 +27,7 @@ it.each(BOTH)('%s deletes databases before users, and names undeclared data', as
 });
 
 it('prunes and cleans up in the order of recorded dependencies', async () => {
-  const cloud = await given(topic('bbb'), topic('aaa', 'bbb'), topic('ccc', 'aaa'));
+  const cloud = await openProjectWith([topic('bbb'), topic('aaa', 'bbb'), topic('ccc', 'aaa')]);
   cloud.declare([topic('other')]);
   await cloud.run(['orphans', 'playbook.yaml', '--plan-destroy', 'clean.yaml']);
   expect((await cloud.planOf('clean.yaml')).plan.steps.map(({ urn }) => urn?.slice(-3))).toEqual(['ccc', 'aaa', 'bbb']);
@@ -37,14 +36,14 @@ it('prunes and cleans up in the order of recorded dependencies', async () => {
 
 it('revokes a grant after the resource that depended on it, while its policy gains another', async () => {
   const resource = `//pubsub.googleapis.com/${PROJECT}/topics/other`;
-  const cloud = await given(topic('other'), grant(resource), topic('aaa', 'ann'));
+  const cloud = await openProjectWith([topic('other'), grant(resource), topic('aaa', 'ann')]);
   expect((await remove(cloud, 'prune', grant(resource, 'bob'))).code).toBe(0);
   expect(cloud.writes.map((one) => one.split(/[/:]/).at(-1))).toEqual(['setIamPolicy', 'aaa', 'setIamPolicy']);
 });
 
 it('destroys a folder whose declared children name it by id', async () => {
   const outer = folder('a_outer', { parent: ORG, display_name: 'outer' }, FREE);
-  const cloud = await given(outer);
+  const cloud = await openProjectWith([outer]);
   const [parent] = /folders\/\d+/.exec(cloud.readText('.infra/eventlog.jsonl')) ?? [];
   const inner = folder('inner', { parent, display_name: 'inner' }, FREE);
   await applySteps(cloud, [outer, inner, project('shop', { project_id: 'acme-shop', parent }, FREE)]);

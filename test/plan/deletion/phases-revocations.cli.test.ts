@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { type Cloud, codesOf, stepAt } from '../../support/cloud/google.ts';
 import * as keys from '../../support/cloud/keys.ts';
 import { google, grant, type Step } from '../../support/cloud/playbooks.ts';
-import { applySteps, destroyAll, PROJECT } from '../../support/cloud/resources.ts';
-import { declareOrNothing, given } from '../../support/scenes/removing.ts';
+import { applySteps, destroyAll, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
+import { declareOrNothing } from '../../support/scenes/removing.ts';
 
 const UNREADY = { until: '{{ resource.labels.ready }}', timeout: '1s' };
 const ANN = 'user:ann@acme.example';
@@ -42,21 +42,21 @@ it.each([
   ['goes if nothing reads its secret', [], 0],
   ['waits if the service reads its secret', [`${PROJECT}/secrets/partner/versions/1`], 1],
 ])('a stored key %s, when a deployment fails', async (_, args, left) => {
-  const cloud = await given([...keys.storedKey(1), service('web', args)]);
+  const cloud = await openProjectWith([...keys.storedKey(1), service('web', args)]);
   await pruneWhileWebFails(cloud, [keys.account, keys.secret, service('web', ['v2'])]);
   expect(keys.liveKeys(cloud)).toHaveLength(left);
 });
 
 it('a leaver goes although a pruned resource depended on the grant', async () => {
   const topic = google('topic', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/old` });
-  const cloud = await given([role('viewer', ANN), { ...topic, depends_on: ['viewer'] }, service('web')]);
+  const cloud = await openProjectWith([role('viewer', ANN), { ...topic, depends_on: ['viewer'] }, service('web')]);
   await pruneWhileWebFails(cloud, [service('web', ['v2'])]);
   expect(cloud.membersOf(PROJECT, 'roles/viewer')).toEqual([]);
 });
 
 it('an old service stays public while it waits for phase one, but loses a leaver', async () => {
   const open = (id: string) => [service(id), invoker(`${id}_all`, id, 'allUsers')];
-  const cloud = await given([...open('old'), invoker('ann', 'old', ANN), ...open('closing'), service('web')]);
+  const cloud = await openProjectWith([...open('old'), invoker('ann', 'old', ANN), ...open('closing'), service('web')]);
   await pruneWhileWebFails(cloud, [service('closing'), service('web', ['v2'])]);
   expect(await policyOf(cloud, 'old')).toContain('allUsers');
   expect(await policyOf(cloud, 'old')).not.toContain(ANN);
@@ -65,7 +65,7 @@ it('an old service stays public while it waits for phase one, but loses a leaver
 
 it("a service that is kept for another stack's caller stays public, as the plan says", async () => {
   const base = [service('api'), invoker('all', 'api', 'allUsers')];
-  const cloud = await given(base);
+  const cloud = await openProjectWith(base);
   await applySteps(cloud, [service('web', [nameOf('api')], {}, { protect: true })], { stack: 'app' });
   declareOrNothing(cloud, base);
   const { stdout } = await destroyAll(cloud);
@@ -76,7 +76,7 @@ it("a service that is kept for another stack's caller stays public, as the plan 
 
 it('in a retry, an unready service delays only the roles of the account that it has left', async () => {
   const accounts = [account('old'), account('new'), account('ci')];
-  const cloud = await given([
+  const cloud = await openProjectWith([
     ...accounts,
     role('viewer', memberOf('old')),
     role('editor', memberOf('ci')),
@@ -106,13 +106,13 @@ it("an account's membership waits until its service has moved", async () => {
     }),
     runningAs(id),
   ];
-  const cloud = await given(steps('old'));
+  const cloud = await openProjectWith(steps('old'));
   await pruneWhileWebFails(cloud, steps('new'));
   expect(cloud.writes.filter((one) => one.startsWith('DELETE'))).toEqual([]);
 });
 
 it("the default account's role waits until a service that names no account has moved", async () => {
-  const cloud = await given([service('web')]);
+  const cloud = await openProjectWith([service('web')]);
   const { name } = Object(await cloud.outOfBand('GET', `/v3/${PROJECT}`));
   const member = `serviceAccount:${name.replace('projects/', '')}-compute@developer.gserviceaccount.com`;
   await applySteps(cloud, [service('web'), role('viewer', member)]);
@@ -127,7 +127,7 @@ it('advises no delete step for a role that a held service needs, since that woul
     role('viewer', memberOf(id), { authoritative: 'roles' }),
     runningAs(id, tool),
   ];
-  const cloud = await given(steps('old'));
+  const cloud = await openProjectWith(steps('old'));
   declareOrNothing(cloud, steps('new', { reconcile: 'report' }));
   const { stdout } = await cloud.plan();
   expect(stdout).toContain('needed by web until its update');
@@ -135,7 +135,7 @@ it('advises no delete step for a role that a held service needs, since that woul
 });
 
 it('warns when it prunes the predecessor of an unready resource that only reports', async () => {
-  const cloud = await given([service('one')]);
+  const cloud = await openProjectWith([service('one')]);
   const renamed = (tool: object) => [{ ...service('two', [], {}, tool), step: 'one' }];
   declareOrNothing(cloud, renamed({}));
   await cloud.converge();
@@ -150,7 +150,7 @@ it('warns when it prunes the predecessor of an unready resource that only report
 
 it('destroy leaves its roles to an account that stays for an excluded service', async () => {
   const web = service('web', [], { serviceAccount: '{{ steps.blue.resource.email }}' });
-  const cloud = await given([account('blue'), role('viewer', memberOf('blue')), web]);
+  const cloud = await openProjectWith([account('blue'), role('viewer', memberOf('blue')), web]);
   const destroy = async (...flags: readonly string[]) => await cloud.json('destroy', 'playbook.yaml', ...flags);
   expect(stepAt(await destroy('--exclude', 'web'), 'viewer')).toMatchObject({
     held: expect.stringContaining('needed by'),

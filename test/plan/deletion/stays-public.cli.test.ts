@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Cloud } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
-import { applySteps, PROJECT } from '../../support/cloud/resources.ts';
-import { applyOnly, given, remove, WAYS } from '../../support/scenes/removing.ts';
+import { applySteps, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
+import { applyOnly, remove, WAYS } from '../../support/scenes/removing.ts';
 import * as yandex from '../../support/yandex-services/steps.ts';
 
 const ROLE = 'roles/storage.objectViewer';
@@ -17,7 +17,7 @@ const warningsIn = (said: string) =>
 const stepIn = ({ hint }: { hint: string }) => JSON.parse(hint.slice(hint.indexOf('{')));
 
 it.each(WAYS)("%s says that a kept bucket stays public, and the hint's step closes it", async (way) => {
-  const cloud = await given([site, readers()]);
+  const cloud = await openProjectWith([site, readers()]);
   const warnings = warningsIn((await remove(cloud, way)).said);
   expect(warnings).toMatchObject([
     { detail: expect.stringContaining(`acme-site stays public: allUsers keeps ${ROLE}`) },
@@ -29,7 +29,7 @@ it.each(WAYS)("%s says that a kept bucket stays public, and the hint's step clos
 });
 
 it('says that a protected grant must be released first', async () => {
-  const cloud = await given([site, readers({ protect: true })]);
+  const cloud = await openProjectWith([site, readers({ protect: true })]);
   const [warning] = warningsIn((await remove(cloud, 'prune')).said);
   expect(warning.hint).toContain('first apply protect: false to the grant');
   await applySteps(cloud, [readers({ protect: false })]);
@@ -38,7 +38,7 @@ it('says that a protected grant must be released first', async () => {
 });
 
 it('closes a bucket whose grant the stack only found', async () => {
-  const cloud = await given([site]);
+  const cloud = await openProjectWith([site]);
   const bindings = [{ role: ROLE, members: ['allUsers'] }];
   await cloud.outOfBand('PUT', '/storage/v1/b/acme-site/iam', { bindings }, 'storage');
   await applySteps(cloud, [site, readers()]);
@@ -52,7 +52,7 @@ it.each([
   ['goes', 0, readers({ protect: false }), []],
   ['is private', 0, readers({}, 'user:ann@acme.example'), []],
 ])('a kept bucket whose grant %s has %i warnings', async (_, count, grant, staying) => {
-  const cloud = await given([site, grant]);
+  const cloud = await openProjectWith([site, grant]);
   expect(warningsIn((await remove(cloud, 'prune', staying)).said)).toHaveLength(count);
 });
 
@@ -61,7 +61,7 @@ it("names a public entry of a dataset's access list", async () => {
   const owner = { role: 'OWNER', specialGroup: 'projectOwners' };
   const dataset = (...access: object[]) =>
     google('sales', 'bigquery.datasets.ensure', { name, location: 'EU', access });
-  const cloud = await given([dataset(owner, { role: 'READER', specialGroup: 'allAuthenticatedUsers' })]);
+  const cloud = await openProjectWith([dataset(owner, { role: 'READER', specialGroup: 'allAuthenticatedUsers' })]);
   const warnings = warningsIn((await remove(cloud, 'destroy')).said);
   expect(warnings).toMatchObject([{ hint: expect.stringContaining('lacks allAuthenticatedUsers') }]);
   await applySteps(cloud, [dataset(owner)]);

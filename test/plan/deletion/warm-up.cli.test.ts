@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Cloud, stepAt } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
 import { PROJECT } from '../../support/cloud/resources.ts';
-import { declareAfresh, edited, found, given } from '../../support/scenes/successors.ts';
+import { declareAfresh, edited, found, openStrictProjectWith } from '../../support/scenes/successors.ts';
 
 const HOUR = 3_600_000;
 
@@ -35,7 +35,7 @@ describe('a managed certificate', () => {
 
   it('goes without a warning once the listed successor is active', async () => {
     let elapsed = 0;
-    const cloud = await given(BEFORE, () => elapsed);
+    const cloud = await openStrictProjectWith(BEFORE, () => elapsed);
     const next = certificate('new', 'next');
     declareAfresh(cloud, [certificate('old'), next, proxy('certificate', 'next')]);
     expect(await warnings(cloud, '--prune')).toEqual([]);

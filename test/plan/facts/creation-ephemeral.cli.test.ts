@@ -17,17 +17,17 @@ describe("a preview's bucket is not disposable", () => {
   test('after prod has made it again and let go of it', async () => {
     const stacks = await previewsOwn();
     await stacks.cloud.outOfBand('DELETE', PATH);
-    await stacks.confirm(`apply ${AS_PROD}`);
+    await stacks.confirmFlat(`apply ${AS_PROD}`);
     await expectNoWrite(stacks, `destroy ${AS_PROD}`);
     await expectKept(stacks);
   });
 
   test('after prod has claimed it and let go of it, whatever the preview applies next', async () => {
     const stacks = await previewsOwn();
-    await stacks.confirm(`apply ${AS_PROD}`);
+    await stacks.confirmFlat(`apply ${AS_PROD}`);
     await expectNoWrite(stacks, `destroy ${AS_PROD}`);
     stacks.cloud.writeText('app.yaml', stacks.cloud.readText('app.yaml').replace('enabled: true', 'enabled: false'));
-    await stacks.confirm('apply --stack pr-1');
+    await stacks.confirmFlat('apply --stack pr-1');
     stacks.rewriteFacts((fact) => (fact.stack === 'pr-1' ? { ...fact, ephemeral: true } : fact));
     await expectKept(stacks);
   });
@@ -35,8 +35,8 @@ describe("a preview's bucket is not disposable", () => {
   test('after the stack has applied it as a lasting one', async () => {
     const stacks = await previewsOwn();
     stacks.cloud.writeText('infra.yaml', LASTING);
-    expect(await stacks.run('plan --stack pr-1 --detailed-exitcode')).toMatchObject({ code: 0 });
-    await stacks.confirm('apply --stack pr-1');
+    expect(await stacks.runFlat('plan --stack pr-1 --detailed-exitcode')).toMatchObject({ code: 0 });
+    await stacks.confirmFlat('apply --stack pr-1');
     stacks.cloud.writeText('infra.yaml', STACKS);
     await expectKept(stacks);
   });
@@ -57,20 +57,20 @@ describe("a preview's bucket is not disposable", () => {
 
 test("a preview's new bucket is disposable although prod once shared the old one", async () => {
   const stacks = await previewsOwn();
-  await stacks.confirm('apply --stack prod --set project=acme-dev');
-  await stacks.confirm('destroy --stack prod --set project=acme-dev');
+  await stacks.confirmFlat('apply --stack prod --set project=acme-dev');
+  await stacks.confirmFlat('destroy --stack prod --set project=acme-dev');
   await stacks.cloud.outOfBand('DELETE', PATH);
-  await stacks.confirm('apply --stack pr-1');
+  await stacks.confirmFlat('apply --stack pr-1');
   await stacks.upload(NAME, 'data.csv');
-  expect(await stacks.confirm('destroy --stack pr-1')).toContain('1 deleted');
+  expect(await stacks.confirmFlat('destroy --stack pr-1')).toContain('1 deleted');
 });
 
 test("a later create ends the first maker's claim to have made a topic", async () => {
   const stacks = await openStack('dev', [topic('events')]);
   await stacks.cloud.outOfBand('DELETE', '/v1/projects/acme-dev/topics/events');
-  await stacks.confirm('apply --stack prod');
-  const [{ urn }] = (await stacks.json('log owned')).owned;
-  await stacks.confirm(`forget ${urn} --stack prod`);
+  await stacks.confirmFlat('apply --stack prod');
+  const [{ urn }] = (await stacks.cloud.json('log owned')).owned;
+  await stacks.confirmFlat(`forget ${urn} --stack prod`);
   await expectNoWrite(stacks, 'destroy --stack dev', 2);
 });
 
@@ -84,12 +84,12 @@ test.each(['forget', 'destroy'])(
     });
     const project = { step: 'project', action: 'google.cloudresourcemanager.projects.ensure' };
     const stacks = await openStack('pr-1', [secret('acme-dev')]);
-    stacks.write([{ ...project, input: { project_id: 'acme-dev', parent: ORG } }], {}, 'project.yaml');
-    await stacks.confirm('apply project.yaml --stack dev');
-    stacks.write([secret(stacks.cloud.projectOf('acme-dev').name.replace('projects/', ''))], {}, 'prod.yaml');
-    await stacks.confirm('apply prod.yaml --stack prod');
-    const { owned } = await stacks.json('log owned --stack prod');
-    await stacks.confirm(`${verb} ${verb === 'forget' ? owned[0].urn : 'prod.yaml'} --stack prod`);
+    stacks.writeWorkflow([{ ...project, input: { project_id: 'acme-dev', parent: ORG } }], {}, 'project.yaml');
+    await stacks.confirmFlat('apply project.yaml --stack dev');
+    stacks.writeWorkflow([secret(stacks.cloud.projectOf('acme-dev').name.replace('projects/', ''))], {}, 'prod.yaml');
+    await stacks.confirmFlat('apply prod.yaml --stack prod');
+    const { owned } = await stacks.cloud.json('log owned --stack prod');
+    await stacks.confirmFlat(`${verb} ${verb === 'forget' ? owned[0].urn : 'prod.yaml'} --stack prod`);
     await expectNoWrite(stacks, 'destroy --stack pr-1', 2);
   },
 );

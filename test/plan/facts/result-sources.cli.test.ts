@@ -50,7 +50,7 @@ describe.each([
     const middle = '  middle: { playbooks: [middle.yaml], needs: [base] }\n';
     stacks.cloud.writeText('infra.yaml', NEEDS.replace('shared: base', 'shared: base, middle: middle') + middle);
     writeBase(stacks, OUTPUTS, TOPICS);
-    stacks.write([{ step: 'end' }], { outputs: { map: '{{ needs.base.outputs.map }}' } }, 'middle.yaml');
+    stacks.writeWorkflow([{ step: 'end' }], { outputs: { map: '{{ needs.base.outputs.map }}' } }, 'middle.yaml');
     const module = {
       apiVersion: 'infra/v1',
       metadata: { name: 'module' },
@@ -75,8 +75,8 @@ describe.each([
       user('returned', 'steps.module.outputs.topics.a'),
       user('passed', 'needs.middle.outputs.map.b'),
     ];
-    stacks.write(steps, { workload: { map: `{{ ${SHARED}.map }}`, ...labelled(`${SHARED}.map.b`) } });
-    for (const selection of selections) await stacks.confirm(`apply ${selection}`);
+    stacks.writeWorkflow(steps, { workload: { map: `{{ ${SHARED}.map }}`, ...labelled(`${SHARED}.map.b`) } });
+    for (const selection of selections) await stacks.confirmFlat(`apply ${selection}`);
     expect(sources(stacks)).toEqual({
       whole: 'red',
       key: 'blue',
@@ -98,7 +98,7 @@ describe.each([
       passed: 'blue',
     });
     const { length } = rowsOf(stacks);
-    for (const selection of ['--all', '--stack middle', '--stack app']) await stacks.confirm(`apply ${selection}`);
+    for (const selection of ['--all', '--stack middle', '--stack app']) await stacks.confirmFlat(`apply ${selection}`);
     expect(rowsOf(stacks).slice(length)).toEqual([]);
   });
 });
@@ -106,7 +106,7 @@ describe.each([
 test('a result counts through a read step, and an order or a condition does not', async () => {
   const stacks = await openNeeds('base');
   const read = (step: string, name: string) => ({ step, action: 'google.pubsub.topics.describe', input: { name } });
-  stacks.write([
+  stacks.writeWorkflow([
     ...TOPICS,
     read('own', 'projects/acme-dev/topics/red'),
     read('other', `{{ ${SHARED}.topic }}`),
@@ -115,7 +115,7 @@ test('a result counts through a read step, and an order or a condition does not'
     user('remote', 'steps.other.resource.name'),
     user('ordered', "'text'", { depends_on: ['red'], until: '{{ resource.name != steps.blue.resource.name }}' }),
   ]);
-  await stacks.confirm('apply --stack app');
+  await stacks.confirmFlat('apply --stack app');
   expect(sources(stacks)).toMatchObject({ direct: 'blue', reader: 'red', remote: 'events', ordered: '' });
 });
 
@@ -125,29 +125,29 @@ test('each grant of a list has the source of its own member', async () => {
   writeBase(stacks, { red: member('red'), blue: member('blue') }, TOPICS);
   const members = [`{{ ${SHARED}.red }}`, `{{ ${SHARED}.blue }}`];
   const input = { project_id: 'acme-dev', role: 'roles/viewer', members };
-  stacks.write([{ step: 'grant', action: 'google.cloudresourcemanager.projects.iam.ensure_binding', input }]);
-  for (const stack of ['base', 'app']) await stacks.confirm(`apply --stack ${stack}`);
+  stacks.writeWorkflow([{ step: 'grant', action: 'google.cloudresourcemanager.projects.iam.ensure_binding', input }]);
+  for (const stack of ['base', 'app']) await stacks.confirmFlat(`apply --stack ${stack}`);
   expect(Object.values(sources(stacks)).sort()).toEqual(['blue', 'red']);
 });
 
 async function openUser(topic = nameOf('red')): Promise<Stacks> {
   const stacks = await openNeeds();
   writeBase(stacks, { topic }, TOPICS);
-  stacks.write([user('site', `${SHARED}.topic`)]);
-  await stacks.confirm('apply --all');
+  stacks.writeWorkflow([user('site', `${SHARED}.topic`)]);
+  await stacks.confirmFlat('apply --all');
   return stacks;
 }
 
 test('an apply without changes refreshes the sources of outputs and facts, under the same digest', async () => {
   const stacks = await openUser('projects/acme-dev/topics/red');
-  const { digest } = await stacks.json('plan --stack app');
+  const { digest } = await stacks.cloud.json('plan --stack app');
   writeBase(stacks, { topic: nameOf('red') }, TOPICS);
-  await stacks.confirm('apply --stack base');
-  expect((await stacks.run('plan --stack app --detailed-exitcode')).code).toBe(0);
+  await stacks.confirmFlat('apply --stack base');
+  expect((await stacks.runFlat('plan --stack app --detailed-exitcode')).code).toBe(0);
   expect(sources(stacks)).toEqual({ site: '' });
-  expect((await stacks.run(`apply --stack app --confirm ${digest}`)).code).toBe(0);
+  expect((await stacks.runFlat(`apply --stack app --confirm ${digest}`)).code).toBe(0);
   expect(sources(stacks)).toEqual({ site: 'red' });
-  expect((await stacks.json('plan --stack app')).digest).toBe(digest);
+  expect((await stacks.cloud.json('plan --stack app')).digest).toBe(digest);
 });
 
 test('at a terminal, an apply without changes gives an older fact its sources', async () => {
@@ -170,13 +170,13 @@ test('a partial write keeps the former sources beside the new', async () => {
       sizeGb,
       ...labelled(`steps.${step}.resource.name`),
     };
-    stacks.write([...TOPICS, { step: 'disk', action: 'google.compute.disks.ensure', input }]);
+    stacks.writeWorkflow([...TOPICS, { step: 'disk', action: 'google.compute.disks.ensure', input }]);
   };
   write('red', 10);
-  await stacks.confirm('apply --stack app');
+  await stacks.confirmFlat('apply --stack app');
   write('blue', 20);
   refuse(stacks, 'POST', '/compute/v1/projects/acme-dev/zones/europe-west1-b/disks/data/setLabels');
-  await stacks.confirm('apply --stack app', 7);
+  await stacks.confirmFlat('apply --stack app', 7);
   expect(sources(stacks)).toMatchObject({ disk: 'blue red' });
 });
 
@@ -184,10 +184,10 @@ test('a failed update keeps the former sources', async () => {
   const stacks = await openUser();
   writeBase(stacks, { topic: nameOf('blue') }, TOPICS);
   refuse(stacks, 'PATCH', '/v1/projects/acme-dev/topics/site');
-  await stacks.confirm('apply --all', 6);
+  await stacks.confirmFlat('apply --all', 6);
   expect(sources(stacks)).toEqual({ site: 'red' });
   stacks.cloud.emulator.clearFaults();
-  await stacks.confirm('apply --all');
+  await stacks.confirmFlat('apply --all');
   expect(sources(stacks)).toEqual({ site: 'blue' });
 });
 
@@ -196,25 +196,25 @@ test('an older fact keeps the value that it was written with until its update su
   const publish = (step: string) => writeBase(stacks, labelled(`steps.${step}.resource.name`).labels, TOPICS);
   const recordedPeer = () => rowsOf(stacks).findLast(({ type }) => type === 'stack.needs').outputs.peer;
   publish('red');
-  stacks.write([user('site', `${SHARED}.peer`)]);
-  await stacks.confirm('apply --all');
+  stacks.writeWorkflow([user('site', `${SHARED}.peer`)]);
+  await stacks.confirmFlat('apply --all');
   stacks.rewriteFacts(({ results_of: _sources, ...fact }) => fact);
   publish('blue');
   refuse(stacks, 'PATCH', '/v1/projects/acme-dev/topics/site');
-  await stacks.confirm('apply --all', 6);
+  await stacks.confirmFlat('apply --all', 6);
   expect(recordedPeer()).toBe('projects-acme-dev-topics-red');
   stacks.cloud.emulator.clearFaults();
-  await stacks.confirm('apply --stack app');
+  await stacks.confirmFlat('apply --stack app');
   expect(recordedPeer()).toBe('projects-acme-dev-topics-blue');
 });
 
 test('drift has the values of an apply that changed nothing', async () => {
   const stacks = await openNeeds();
   writeBase(stacks, { teams: { web: 'shop' } });
-  stacks.write([user('jobs', "'batch'")]);
-  await stacks.confirm('apply --all');
+  stacks.writeWorkflow([user('jobs', "'batch'")]);
+  await stacks.confirmFlat('apply --all');
   writeBase(stacks, { teams: { web: 'shop', jobs: 'batch' } });
-  stacks.write([user('jobs', `${SHARED}.teams.jobs`)]);
-  await stacks.confirm('apply --all');
-  expect((await stacks.json('drift --stack app')).summary).toMatchObject({ in_sync: 1 });
+  stacks.writeWorkflow([user('jobs', `${SHARED}.teams.jobs`)]);
+  await stacks.confirmFlat('apply --all');
+  expect((await stacks.cloud.json('drift --stack app')).summary).toMatchObject({ in_sync: 1 });
 });

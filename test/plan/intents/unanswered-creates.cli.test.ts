@@ -25,8 +25,10 @@ describe('after a create without a response, a service as declared', () => {
 
   test('is recorded as found by the next apply, and as that very service', async () => {
     const stacks = await madeAfter(6);
-    expect((await stacks.json('plan --stack dev')).steps[0].diagnostics[0].detail).toContain('created at another time');
-    await stacks.confirm('apply --stack dev');
+    expect((await stacks.cloud.json('plan --stack dev')).steps[0].diagnostics[0].detail).toContain(
+      'created at another time',
+    );
+    await stacks.confirmFlat('apply --stack dev');
     expect(
       stacks.cloud.rows.flatMap((row) => (row['type'] === 'provider.fact' ? [row['provider_fact']] : [])),
     ).toMatchObject([{ origin: 'found' }]);
@@ -58,10 +60,10 @@ describe('a resource that an interrupted create may have made again, and that so
       const stacks = await openStacks();
       const send = (method: string, id: string, body?: object) =>
         stacks.cloud.outOfBand(method, `/${version}/${id}`, body, service);
-      stacks.write([step]);
-      await stacks.confirm('apply --stack dev');
+      stacks.writeWorkflow([step]);
+      await stacks.confirmFlat('apply --stack dev');
       await send('DELETE', lastFact(stacks).resource_id);
-      await stacks.confirm('apply --stack dev');
+      await stacks.confirmFlat('apply --stack dev');
       const id = lastFact(stacks).resource_id;
       stacks.cutLastRow();
       stacks.cutLastRow();
@@ -71,7 +73,7 @@ describe('a resource that an interrupted create may have made again, and that so
 
     test.each(['destroy --stack dev', 'recover --stack dev', 'apply --stack dev'])('is found by %s', async (line) => {
       const { stacks, id } = await edited();
-      if (line.startsWith('recover')) await stacks.run(line);
+      if (line.startsWith('recover')) await stacks.runFlat(line);
       else expect(await deletesOf(stacks, line, line.startsWith('destroy') ? 2 : 0)).toBe(0);
       expect(lastFact(stacks)).toMatchObject({ verb: 'ensure', resource_id: id, origin: 'found' });
       expect(await deletesOf(stacks, 'destroy --stack dev --include-found')).toBe(1);
@@ -79,17 +81,17 @@ describe('a resource that an interrupted create may have made again, and that so
 
     test('is not replaced', async () => {
       const { stacks } = await edited();
-      expect((await stacks.json(`plan --stack dev --replace ${step.step}`)).steps).toMatchObject([
+      expect((await stacks.cloud.json(`plan --stack dev --replace ${step.step}`)).steps).toMatchObject([
         { change: 'blocked' },
       ]);
     });
 
     test("is not pruned on the strength of the earlier resource's claim", async () => {
       const { stacks } = await edited();
-      stacks.write([web()]);
-      const { change, diagnostics } = (await stacks.json('plan --stack dev --prune')).steps.at(-1);
+      stacks.writeWorkflow([web()]);
+      const { change, diagnostics } = (await stacks.cloud.json('plan --stack dev --prune')).steps.at(-1);
       expect([change, diagnostics[0]?.hint]).toEqual(['blocked', expect.stringContaining('infra recover')]);
-      await stacks.run('recover --stack dev');
+      await stacks.runFlat('recover --stack dev');
       expect(await deletesOf(stacks, 'apply --stack dev --prune', 2)).toBe(0);
     });
   });
@@ -97,14 +99,15 @@ describe('a resource that an interrupted create may have made again, and that so
 
 test('a create whose resource was deleted before a run saw its operation end names the way out', async () => {
   const stacks = await openStacks({ operationPolls: 3 });
-  stacks.write([{ ...web(), poll: { max_attempts: 1, interval_ms: 1 } }]);
-  await stacks.confirm('apply --stack dev', 7);
+  stacks.writeWorkflow([{ ...web(), poll: { max_attempts: 1, interval_ms: 1 } }]);
+  await stacks.confirmFlat('apply --stack dev', 7);
   const operation = Object(stacks.cloud.rows.at(-1)).operation_name;
   for (let polls = 0; polls < 3; polls += 1) await stacks.cloud.outOfBand('GET', `/${operation}`, undefined, 'run');
   const deletion = Object(await remove(stacks)).name;
   for (let polls = 0; polls < 3; polls += 1) await stacks.cloud.outOfBand('GET', `/v2/${deletion}`, undefined, 'run');
-  stacks.write([web()]);
-  const [, abandon = ''] = /infra (recover .*?--abandon \S+)/.exec(await stacks.confirm('apply --stack dev', 7)) ?? [];
-  expect((await stacks.run(abandon)).code).toBe(0);
-  expect(await stacks.confirm('apply --stack dev')).toContain('1 changed');
+  stacks.writeWorkflow([web()]);
+  const [, abandon = ''] =
+    /infra (recover .*?--abandon \S+)/.exec(await stacks.confirmFlat('apply --stack dev', 7)) ?? [];
+  expect((await stacks.runFlat(abandon)).code).toBe(0);
+  expect(await stacks.confirmFlat('apply --stack dev')).toContain('1 changed');
 });

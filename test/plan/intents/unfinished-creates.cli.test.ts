@@ -6,9 +6,9 @@ const URN = 'google:pubsub:topics:projects/acme-dev/topics/news';
 /** The create has arrived, its run was killed, and somebody has edited the topic since. */
 async function killedAndEdited() {
   const stacks = await openStacks();
-  stacks.write([topic('news')]);
-  const { digest } = await stacks.json('plan --stack dev');
-  await stacks.run(`apply --stack dev --confirm ${digest}`);
+  stacks.writeWorkflow([topic('news')]);
+  const { digest } = await stacks.cloud.json('plan --stack dev');
+  await stacks.runFlat(`apply --stack dev --confirm ${digest}`);
   stacks.cutAfterCreateIntent();
   const edit = { topic: { labels: { of: 'somebody' } }, updateMask: 'labels' };
   await stacks.cloud.outOfBand('PATCH', '/v1/projects/acme-dev/topics/news', edit, 'pubsub');
@@ -24,61 +24,61 @@ test.each([
   ],
 ])('%s closes the intent of a create whose resource differs, and the stack owns that resource', async (_verb, line) => {
   const { stacks, digest } = await killedAndEdited();
-  await stacks.run(line(digest));
-  expect((await stacks.json('log owned')).owned).toMatchObject([{ urn: URN, stack: 'dev' }]);
-  expect((await stacks.json('plan --stack dev')).steps).toMatchObject([{ change: 'update', diagnostics: [] }]);
+  await stacks.runFlat(line(digest));
+  expect((await stacks.cloud.json('log owned')).owned).toMatchObject([{ urn: URN, stack: 'dev' }]);
+  expect((await stacks.cloud.json('plan --stack dev')).steps).toMatchObject([{ change: 'update', diagnostics: [] }]);
 });
 
 test('without an answer to its create, that resource only counts as found', async () => {
   const { stacks } = await killedAndEdited();
-  await stacks.run('recover --stack dev');
+  await stacks.runFlat('recover --stack dev');
   stacks.cloud.resetRequests();
-  expect(await stacks.confirm('destroy --stack dev', 2)).toContain('held: found');
+  expect(await stacks.confirmFlat('destroy --stack dev', 2)).toContain('held: found');
   expect(stacks.cloud.writes).toEqual([]);
 });
 
 test('a kill before the last row of that recovery does not forget the resource', async () => {
   const { stacks } = await killedAndEdited();
-  await stacks.run('recover --stack dev');
+  await stacks.runFlat('recover --stack dev');
   const rows = stacks.cloud.readText('.infra/eventlog.jsonl').trimEnd().split('\n');
   stacks.cloud.writeText('.infra/eventlog.jsonl', `${rows.slice(0, -1).join('\n')}\n`);
-  await stacks.run('recover --stack dev');
-  expect((await stacks.json('log owned')).owned).toMatchObject([{ urn: URN }]);
+  await stacks.runFlat('recover --stack dev');
+  expect((await stacks.cloud.json('log owned')).owned).toMatchObject([{ urn: URN }]);
 });
 
 test('a label that leaves the step after its create was killed is removed', async () => {
   const stacks = await openStacks();
   const plain = topic('news');
-  stacks.write([{ ...plain, input: { ...plain.input, labels: { ...plain.input.labels, tier: 'gold' } } }]);
-  await stacks.confirm('apply --stack dev');
+  stacks.writeWorkflow([{ ...plain, input: { ...plain.input, labels: { ...plain.input.labels, tier: 'gold' } } }]);
+  await stacks.confirmFlat('apply --stack dev');
   stacks.cutAfterCreateIntent();
-  stacks.write([plain]);
-  await stacks.confirm('apply --stack dev');
+  stacks.writeWorkflow([plain]);
+  await stacks.confirmFlat('apply --stack dev');
   expect(JSON.stringify(stacks.cloud.state.resources)).not.toContain('gold');
-  expect((await stacks.run('drift --strict --stack dev')).code).toBe(0);
+  expect((await stacks.runFlat('drift --strict --stack dev')).code).toBe(0);
 });
 
 test('destroy deletes the resource of a killed create whose step has been edited since', async () => {
   const stacks = await openStacks();
   const plain = topic('news');
-  stacks.write([plain]);
-  await stacks.confirm('apply --stack dev');
+  stacks.writeWorkflow([plain]);
+  await stacks.confirmFlat('apply --stack dev');
   stacks.cutAfterCreateIntent();
-  stacks.write([{ ...plain, input: { name: plain.input.name } }]);
-  await stacks.confirm('destroy --stack dev');
+  stacks.writeWorkflow([{ ...plain, input: { name: plain.input.name } }]);
+  await stacks.confirmFlat('destroy --stack dev');
   expect(stacks.cloud.state.resources).toEqual({});
 });
 
 test('a refused apply leaves a create open that no read shows yet, so the stack owns its resource later', async () => {
   const stacks = await openStacks();
-  stacks.write([topic('news')]);
-  await stacks.confirm('apply --stack dev');
+  stacks.writeWorkflow([topic('news')]);
+  await stacks.confirmFlat('apply --stack dev');
   stacks.cutAfterCreateIntent();
   const path = '/v1/projects/acme-dev/topics/news';
   await stacks.cloud.outOfBand('DELETE', path, undefined, 'pubsub');
-  expect((await stacks.run(`apply --stack dev --confirm ${'0'.repeat(64)} app.yaml`)).code).toBe(5);
+  expect((await stacks.runFlat(`apply --stack dev --confirm ${'0'.repeat(64)} app.yaml`)).code).toBe(5);
   await stacks.cloud.outOfBand('PUT', path, { labels: { of: 'dev' } }, 'pubsub');
-  await stacks.confirm('apply --stack dev');
-  await stacks.confirm('destroy --stack dev');
+  await stacks.confirmFlat('apply --stack dev');
+  await stacks.confirmFlat('destroy --stack dev');
   expect(stacks.cloud.state.resources).toEqual({});
 });

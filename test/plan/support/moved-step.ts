@@ -14,10 +14,10 @@ export function list({ cloud }: Stacks, entry = 'new: { playbooks: [new.yaml] }'
 export async function afterMoving(steps: readonly object[] = [JOBS]): Promise<Stacks> {
   const stacks = await openStacks();
   list(stacks);
-  stacks.write([REST, ...steps], {}, 'old.yaml');
-  await stacks.confirm('apply --stack old');
-  stacks.write([REST], {}, 'old.yaml');
-  stacks.write(steps, {}, 'new.yaml');
+  stacks.writeWorkflow([REST, ...steps], {}, 'old.yaml');
+  await stacks.confirmFlat('apply --stack old');
+  stacks.writeWorkflow([REST], {}, 'old.yaml');
+  stacks.writeWorkflow(steps, {}, 'new.yaml');
   return stacks;
 }
 
@@ -28,7 +28,7 @@ export interface Report {
 
 /** `held` has the reason for each resource that is held, or offered to the other stack. */
 export async function prune(stacks: Stacks, flags = '--stack old') {
-  const plan = await stacks.json(`plan --prune ${flags}`);
+  const plan = await stacks.cloud.json(`plan --prune ${flags}`);
   expect(plan.digest, JSON.stringify(plan)).toEqual(expect.any(String));
   const { steps = [], diagnostics }: Report = plan;
   const offered = (step: Report) => /it is (.*), whose next plan/.exec(JSON.stringify(step.diagnostics))?.[1];
@@ -42,6 +42,6 @@ export const PRUNED = { deletes: 1, held: [], warnings: [] };
 export async function expectSettled(stacks: Stacks): Promise<void> {
   for (const stack of ['old', 'new']) {
     expect(await prune(stacks, `--stack ${stack}`)).toEqual({ deletes: 0, held: [], warnings: [] });
-    expect((await stacks.run(`plan --stack ${stack} --prune --detailed-exitcode`)).code).toBe(0);
+    expect((await stacks.runFlat(`plan --stack ${stack} --prune --detailed-exitcode`)).code).toBe(0);
   }
 }

@@ -5,7 +5,7 @@ export const PATH = `/storage/v1/b/${NAME}`;
 
 export async function openStack(stack: string, steps: readonly object[]): Promise<Stacks> {
   const stacks = await openStacks();
-  stacks.write(steps);
-  await stacks.confirm(`apply --stack ${stack}`);
+  stacks.writeWorkflow(steps);
+  await stacks.confirmFlat(`apply --stack ${stack}`);
   return stacks;
 }

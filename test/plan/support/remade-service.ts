@@ -17,14 +17,14 @@ export const makeAgain = (stacks: Stacks) => remove(stacks).then(() => make(stac
 export async function openWeb(before?: (stacks: Stacks) => Promise<unknown>): Promise<Stacks> {
   const stacks = await openStacks();
   await before?.(stacks);
-  stacks.write([web()]);
-  await stacks.confirm('apply --stack dev');
+  stacks.writeWorkflow([web()]);
+  await stacks.confirmFlat('apply --stack dev');
   return stacks;
 }
 
 export async function deletesOf(stacks: Stacks, line: string, code = 0): Promise<number> {
   stacks.cloud.resetRequests();
-  await stacks.confirm(line, code);
+  await stacks.confirmFlat(line, code);
   return stacks.cloud.writes.filter((request) => request.includes('DELETE')).length;
 }
 

@@ -42,13 +42,13 @@ const outcomes = ({ steps }: { steps: readonly Shown[] }) =>
 
 async function openEnvironments(config = CONFIG) {
   const stacks = await openStacks();
-  const write = (steps: readonly object[], size = 'small') => stacks.write(steps, { workload: { size } });
+  const write = (steps: readonly object[], size = 'small') => stacks.writeWorkflow(steps, { workload: { size } });
   stacks.cloud.writeText('infra.yaml', config);
   write([OWN_TOPIC]);
   const apply = async (words: string) => {
-    const plan = await stacks.json(`plan ${words}`);
+    const plan = await stacks.cloud.json(`plan ${words}`);
     expect(plan.digest, JSON.stringify(plan)).toEqual(expect.any(String));
-    return stacks.json(`apply ${words} --confirm ${plan.digest}`);
+    return stacks.cloud.json(`apply ${words} --confirm ${plan.digest}`);
   };
   const fail = (method: string, path: string) =>
     stacks.cloud.emulator.addFault({ method, path, action: { kind: 'respond', status: 400, body: REFUSAL } });
@@ -59,24 +59,24 @@ test("--env is --stacks with the environment's stacks, which get its name and va
   const { stacks, cloud } = await openEnvironments(CONFIG.replace('prod-db: {}', 'prod-db: { workload: [db.yaml] }'));
   cloud.writeText('envs/prod.yaml', 'project: acme-prod\nsize: medium\n');
   cloud.writeText('db.yaml', 'size: large\n');
-  const plan = await stacks.json('plan --env prod');
-  expect(plan.digest).toBe((await stacks.json('plan --stacks prod-db,prod-app')).digest);
+  const plan = await stacks.cloud.json('plan --env prod');
+  expect(plan.digest).toBe((await stacks.cloud.json('plan --stacks prod-db,prod-app')).digest);
   const labels = ({ steps }: { steps: readonly Shown[] }) => steps.map(({ desired }) => desired.labels);
   expect(labels(plan)).toMatchObject([
     { env: 'prod', size: 'medium' },
     { env: 'prod', size: 'large' },
   ]);
-  expect(labels(await stacks.json('plan --stack prod-app'))).toMatchObject([{ env: 'prod', size: 'medium' }]);
-  expect(labels(await stacks.json('plan --stacks org --env staging'))).toMatchObject([
+  expect(labels(await stacks.cloud.json('plan --stack prod-app'))).toMatchObject([{ env: 'prod', size: 'medium' }]);
+  expect(labels(await stacks.cloud.json('plan --stacks org --env staging'))).toMatchObject([
     { env: 'none' },
     { env: 'staging' },
   ]);
-  expect((await stacks.run('plan --env prod --no-save')).output).toContain('infra apply --env prod');
+  expect((await stacks.runFlat('plan --env prod --no-save')).output).toContain('infra apply --env prod');
 
-  await stacks.confirm('apply --env staging --env prod');
-  for (const verb of ['drift', 'orphans', 'graph']) expect((await stacks.run(`${verb} --env prod`)).code).toBe(0);
-  await stacks.confirm('destroy --env staging');
-  const { owned } = await stacks.json('log owned');
+  await stacks.confirmFlat('apply --env staging --env prod');
+  for (const verb of ['drift', 'orphans', 'graph']) expect((await stacks.runFlat(`${verb} --env prod`)).code).toBe(0);
+  await stacks.confirmFlat('destroy --env staging');
+  const { owned } = await stacks.cloud.json('log owned');
   expect(owned.map(({ stack }: { stack: string }) => stack).sort()).toEqual(['prod-app', 'prod-db']);
 });
 
@@ -94,7 +94,7 @@ test('the library and the completion take environments too', async () => {
 test('mistakes in environments and --env end with exit 3', async () => {
   const { stacks, cloud } = await openEnvironments();
   const refusal = async (line: string) => {
-    const { code, output } = await stacks.run(line);
+    const { code, output } = await stacks.runFlat(line);
     expect(code, output).toBe(3);
     return output;
   };
@@ -133,7 +133,7 @@ test("a failed staging stops prod's writes and prunes, but not its revocations, 
   expect(ended('org').sort()).toEqual(['create changed', 'delete deleted', 'delete deleted', 'update changed']);
   expect(ended('prod-db').sort()).toEqual(['create blocked', 'delete blocked', 'delete deleted', 'update blocked']);
   expect(JSON.stringify(report)).toContain('comes after that of staging-app:topic, which did not succeed');
-  await stacks.confirm('apply --env prod --prune');
+  await stacks.confirmFlat('apply --env prod --prune');
 });
 
 test('a leaver goes from prod while the member who joins in the same step waits for staging', async () => {
@@ -189,7 +189,7 @@ test('environments may share an API, but staging may not wait for a container th
     input: { ...grant('reader').input, resource: '//pubsub.googleapis.com/projects/acme-dev/topics/prod-app' },
   };
   write([OWN_TOPIC, reader]);
-  expect(await stacks.run('plan --env staging,prod')).toMatchObject({
+  expect(await stacks.runFlat('plan --env staging,prod')).toMatchObject({
     code: 3,
     output: expect.stringContaining('staging-app:reader needs prod-app:topic first'),
   });
@@ -206,21 +206,22 @@ test('prod is deferred with staging', async () => {
     action: 'google.iam.serviceAccounts.ensure',
     input: { project: 'acme-dev', account_id: 'runner' },
   };
-  stacks.write([account], { outputs: { id: '{{ steps.sa.resource.uniqueId }}' } }, 'org.yaml');
+  stacks.writeWorkflow([account], { outputs: { id: '{{ steps.sa.resource.uniqueId }}' } }, 'org.yaml');
   write([{ ...OWN_TOPIC, when: "{{ (needs.org.outputs.id | default('x')) != '' }}" }]);
-  const { deferred } = await stacks.json('plan --all');
+  const { deferred } = await stacks.cloud.json('plan --all');
   expect(deferred.map(({ stack }: { stack: string }) => stack)).toEqual(['staging-app', 'prod-app', 'prod-db']);
 });
 
 test("under --rules-from a change can't loosen an environment's stacks, guard or policies", async () => {
   const { stacks, cloud } = await openEnvironments();
-  const stacksOf = async (words: string) => (await stacks.json(`plan ${words} --rules-from main/infra.yaml`)).stacks;
+  const stacksOf = async (words: string) =>
+    (await stacks.cloud.json(`plan ${words} --rules-from main/infra.yaml`)).stacks;
   cloud.writeText('main/infra.yaml', CONFIG);
   const moved = CONFIG.replace('"staging-*"', '"staging-*", prod-db, org, fresh').replace('"prod-*"', 'prod-app');
   cloud.writeText('infra.yaml', `${moved}  prod-new: {}\n  fresh: {}\n`);
   expect(await stacksOf('--env staging')).toEqual(['fresh', 'staging-app']);
   expect(await stacksOf('--env prod')).toEqual(['prod-app', 'prod-db', 'prod-new']);
-  const { output } = await stacks.run('plan --env prod --rules-from main/infra.yaml');
+  const { output } = await stacks.runFlat('plan --env prod --rules-from main/infra.yaml');
   expect(output).toContain('The stack prod-db stays in the environment prod');
 
   const condition = "resource.labels.size == 'large'";
@@ -233,19 +234,19 @@ test("under --rules-from a change can't loosen an environment's stacks, guard or
   ]) {
     const strict = CONFIG.replace('after:', `${key}, after:`);
     cloud.writeText('infra.yaml', strict);
-    expect((await stacks.run('plan --stack prod-db')).output).toContain(code);
-    expect((await stacks.run('plan --env staging')).output).not.toContain(code);
+    expect((await stacks.runFlat('plan --stack prod-db')).output).toContain(code);
+    expect((await stacks.runFlat('plan --env staging')).output).not.toContain(code);
     cloud.writeText('main/infra.yaml', strict);
     for (const loosened of [CONFIG, CONFIG.replace(/ {2}prod: .*\n/, ''), CONFIG.replace('prod-db:', '"*":')]) {
       cloud.writeText('infra.yaml', loosened);
       expect(
-        (await stacks.run('plan --stack prod-db --set project=acme-prod --rules-from main/infra.yaml')).output,
+        (await stacks.runFlat('plan --stack prod-db --set project=acme-prod --rules-from main/infra.yaml')).output,
       ).toContain(code);
     }
     rmSync(join(cloud.folder, 'infra.yaml'));
     for (const stack of ['prod-db', 'prod-retired']) {
       const line = `plan app.yaml --stack ${stack} --set project=acme-prod --rules-from main/infra.yaml`;
-      expect((await stacks.run(line)).output).toContain(code);
+      expect((await stacks.runFlat(line)).output).toContain(code);
     }
   }
 });
@@ -255,11 +256,11 @@ test("adopt --write puts an override into the environment's values, unless anoth
   await apply('--all');
   const body = { topic: { labels: { env: 'prod', size: 'large' } }, updateMask: 'labels' };
   await cloud.outOfBand('PATCH', '/v1/projects/acme-prod/topics/prod-app', body);
-  expect((await stacks.run('adopt --write --stack prod-app')).output).toContain('a file of its own');
+  expect((await stacks.runFlat('adopt --write --stack prod-app')).output).toContain('a file of its own');
 
-  stacks.write([topic('base')], {}, 'base.yaml');
+  stacks.writeWorkflow([topic('base')], {}, 'base.yaml');
   cloud.writeText('infra.yaml', CONFIG.replace('prod-db: {}', 'prod-db: { playbooks: [base.yaml] }'));
-  await stacks.confirm('adopt --write --stack prod-app');
+  await stacks.confirmFlat('adopt --write --stack prod-app');
   expect(cloud.readText('envs/prod.yaml')).toBe('project: acme-prod\nsize: large\n');
 });
 
@@ -282,9 +283,9 @@ environments:
     action: 'google.pubsub.subscriptions.ensure',
     input: { name: 'projects/acme-dev/subscriptions/app', topic: 'projects/acme-dev/topics/orders' },
   };
-  stacks.write([topic('staging')], {}, 'staging.yaml');
-  stacks.write([ops, topic('orders', { depends_on: ['ops'] })], {}, 'base.yaml');
-  stacks.write([subscription, { ...ops, depends_on: ['sub'] }]);
+  stacks.writeWorkflow([topic('staging')], {}, 'staging.yaml');
+  stacks.writeWorkflow([ops, topic('orders', { depends_on: ['ops'] })], {}, 'base.yaml');
+  stacks.writeWorkflow([subscription, { ...ops, depends_on: ['sub'] }]);
   expect(outcomes(await apply('--all'))).toEqual({
     'staging:topic': 'changed',
     'base:ops': 'changed',
@@ -292,7 +293,7 @@ environments:
     'app:sub': 'changed',
     'app:ops': 'noop',
   });
-  expect((await stacks.run('plan --all --detailed-exitcode')).code).toBe(0);
+  expect((await stacks.runFlat('plan --all --detailed-exitcode')).code).toBe(0);
 });
 
 test.each([
@@ -303,10 +304,10 @@ test.each([
   base: { playbooks: [base.yaml] }
   app: { playbooks: [app.yaml], needs: ${needs} }
 `);
-  stacks.write([topic('kept'), topic('old', { step: 'old' })], {}, 'base.yaml');
-  stacks.write([topic('app')]);
+  stacks.writeWorkflow([topic('kept'), topic('old', { step: 'old' })], {}, 'base.yaml');
+  stacks.writeWorkflow([topic('app')]);
   await apply('--stack base');
-  stacks.write([topic('kept')], {}, 'base.yaml');
+  stacks.writeWorkflow([topic('kept')], {}, 'base.yaml');
   fail('PUT', '/topics/app');
   const ended = Object.entries(outcomes(await apply('--all --prune')));
   expect(ended).toContainEqual(['app:topic', 'failed']);

@@ -9,10 +9,10 @@ test('requires stops another release before it reads a playbook or an unknown ke
     'requires: ">=99"\nof_a_later_release: true\nstacks: { dev: { playbooks: [none.yaml] } }\n',
   );
   for (const line of ['plan --all', 'plan --stack dev', 'drift', 'log owned']) {
-    const { diagnostics } = await stacks.json(line);
+    const { diagnostics } = await stacks.cloud.json(line);
     expect(diagnostics).toMatchObject([{ code: 'OTHER_RELEASE', source: { line: 1 } }]);
   }
-  expect((await stacks.run('plan --all')).code).toBe(3);
+  expect((await stacks.runFlat('plan --all')).code).toBe(3);
 });
 
 test.each([

@@ -9,7 +9,7 @@ const EVERYBODY = { role: 'READER', specialGroup: 'allAuthenticatedUsers' };
 async function datasetWith(...access: readonly object[]) {
   const stacks = await openStacks();
   const api = { project_id: 'acme-dev', services: ['bigquery.googleapis.com'] };
-  stacks.write([
+  stacks.writeWorkflow([
     { step: 'api', action: 'google.serviceusage.services.enable', input: api },
     {
       step: 'sales',
@@ -18,27 +18,27 @@ async function datasetWith(...access: readonly object[]) {
     },
   ]);
   stacks.cloud.writeText('infra.yaml', 'playbooks: [app.yaml]\nstacks: { dev: {} }\n');
-  await stacks.confirm('apply --stack dev');
+  await stacks.confirmFlat('apply --stack dev');
   await stacks.cloud.outOfBand('PATCH', `/bigquery/v2/${DATASET}`, { access });
   return stacks;
 }
 
 it('names the danger of a grant that it writes into the playbook', async () => {
   const stacks = await datasetWith(OWNER, ANN, EVERYBODY);
-  const { write } = await stacks.json('adopt --stack dev --write');
+  const { write } = await stacks.cloud.json('adopt --stack dev --write');
   expect(write.values).toMatchObject([{ left_alone: null, dangers: ['public-access'] }]);
 });
 
 it('removes no member whose successor it cannot write, so the next apply restores the grant', async () => {
   const stacks = await datasetWith(OWNER, { role: 'READER', groupByEmail: 'analysts@acme.example' });
   const before = stacks.cloud.readText('app.yaml');
-  await stacks.confirm('adopt --stack dev --write');
+  await stacks.confirmFlat('adopt --stack dev --write');
   expect(stacks.cloud.readText('app.yaml')).toBe(before);
-  await stacks.confirm('apply --stack dev');
+  await stacks.confirmFlat('apply --stack dev');
   expect(await stacks.cloud.outOfBand('GET', `/bigquery/v2/${DATASET}`)).toMatchObject({ access: [OWNER, ANN] });
 });
 
 it('drift lists a public grant once, although it is a declared and an undeclared difference', async () => {
   const stacks = await datasetWith(OWNER, EVERYBODY);
-  expect((await stacks.run('drift --stack dev')).output).toContain('Public access (1)');
+  expect((await stacks.runFlat('drift --stack dev')).output).toContain('Public access (1)');
 });

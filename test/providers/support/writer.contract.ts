@@ -74,7 +74,7 @@ export const STALE = { outcome: 'refused', codes: ['STALE'] };
 
 /** What every write loop must do when other people, the network or the machine get in its way. */
 export function writerContract(loop: string, open: () => Promise<WriterWorld>): void {
-  async function given(isCreated: boolean) {
+  async function openWorld(isCreated: boolean) {
     const world = await open();
     const house = new House(world.providers);
     const { needs = [] } = world;
@@ -96,7 +96,7 @@ export function writerContract(loop: string, open: () => Promise<WriterWorld>): 
       theirs,
     };
   }
-  type Given = Awaited<ReturnType<typeof given>>;
+  type Given = Awaited<ReturnType<typeof openWorld>>;
 
   async function expectEditKept({ world, writes, theirs }: Given, ended: Awaited<ReturnType<typeof applyIt>>) {
     expect([await world.read()]).toEqual(theirs);
@@ -114,18 +114,18 @@ export function writerContract(loop: string, open: () => Promise<WriterWorld>): 
 
   describe(loop, () => {
     test('leaves an edit that comes before the write', async () => {
-      const it = await given(true);
+      const it = await openWorld(true);
       await expectEditKept(it, await applyIt(it.house, it.steps, it.edit));
     });
 
     test('leaves an edit that comes during a wait', async () => {
-      const it = await given(true);
+      const it = await openWorld(true);
       it.world.delay('second', it.edit);
       await expectEditKept(it, await applyIt(it.house, it.steps));
     });
 
     test('goes on after a wait in which nothing changed', async () => {
-      const { world, house, steps } = await given(true);
+      const { world, house, steps } = await openWorld(true);
       const waits: string[] = [];
       world.delay('second', async () => waits.push('waited'));
       expect((await applyIt(house, steps)).codes).toEqual([]);
@@ -133,7 +133,7 @@ export function writerContract(loop: string, open: () => Promise<WriterWorld>): 
     });
 
     test('does not call a write failed whose answer was lost, and converges', async () => {
-      const it = await given(true);
+      const it = await openWorld(true);
       it.world.loseAnswer();
       expect(['changed', 'deleted', 'uncertain']).toContain((await applyIt(it.house, it.steps)).outcome);
       expect(await it.world.read()).toEqual(it.world.changed);
@@ -141,7 +141,7 @@ export function writerContract(loop: string, open: () => Promise<WriterWorld>): 
     });
 
     test('is finished by the next run after a kill, which sends nothing twice', async () => {
-      const it = await given(true);
+      const it = await openWorld(true);
       await Promise.race([it.world.kill(), applyIt(it.house, it.steps)]);
       it.house.log.held.clear();
       expect(it.writes()).toHaveLength(1);
@@ -151,7 +151,7 @@ export function writerContract(loop: string, open: () => Promise<WriterWorld>): 
     });
 
     test('does not change a namesake that appears while its create waits', async () => {
-      const { world, house, steps, makeNamesake, theirs, writes } = await given(false);
+      const { world, house, steps, makeNamesake, theirs, writes } = await openWorld(false);
       world.delay('first', makeNamesake);
       const { outcome, codes } = await applyIt(house, steps);
       expect([await world.read()]).toEqual(theirs);

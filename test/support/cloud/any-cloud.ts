@@ -122,11 +122,16 @@ export abstract class AnyCloud {
     return ended.report;
   }
 
-  /** Plans any line of `apply`, `adopt` or `destroy`, and confirms its digest. That must succeed; returns its JSON. */
-  async confirm(line: string, ...words: readonly string[]) {
+  /** Plans any line of `apply`, `adopt` or `destroy`, which must give a digest. */
+  async digestOf(line: string, ...words: readonly string[]): Promise<string> {
     const plan = await this.json(line.replace(/^apply/, 'plan'), ...words);
     expect(plan.digest, JSON.stringify(plan)).toEqual(expect.any(String));
-    const ended = await this.#runForJson(line, [...words, '--confirm', plan.digest]);
+    return plan.digest;
+  }
+
+  /** Plans such a line, and confirms its digest. That must succeed; returns its JSON. */
+  async confirm(line: string, ...words: readonly string[]) {
+    const ended = await this.#runForJson(line, [...words, '--confirm', await this.digestOf(line, ...words)]);
     expectExit(ended, 0);
     return JSON.parse(ended.stdout);
   }

@@ -22,7 +22,7 @@ export function openProject(operationPolls = 0, clock = SYSTEM_CLOCK): Promise<C
 
 /** Applies the steps, checks that a second plan has no change, and returns the writes. */
 export async function applySteps(cloud: Cloud, steps: readonly Step[], defaults = {}) {
-  cloud.write({ steps, defaults: { stack: 'prod', poll: { interval_ms: 1 }, ...defaults } });
+  cloud.declare(steps, defaults);
   const planned = await cloud.plan();
   expectExit(planned, 0);
   cloud.resetRequests();
@@ -31,6 +31,14 @@ export async function applySteps(cloud: Cloud, steps: readonly Step[], defaults 
   const changing = (await cloud.plan()).plan.steps.filter(({ change }) => change !== 'none' && change !== 'read');
   expect(changing.map(({ address, diff }) => ({ address, diff }))).toEqual([]);
   return { plan: planned.plan, writes };
+}
+
+/** The cloud of `openProject` after `applySteps`, with the requests forgotten. */
+export async function openProjectWith(steps: readonly Step[], defaults = {}): Promise<Cloud> {
+  const cloud = await openProject();
+  await applySteps(cloud, steps, defaults);
+  cloud.resetRequests();
+  return cloud;
 }
 
 /** Plans the destroy of the playbook, and confirms it. */

@@ -44,6 +44,7 @@ export async function openStacks(options: { readonly operationPolls?: number } =
   return new Stacks(cloud);
 }
 
+/** What the tests of stacks need beyond the common verbs, which are those of its `cloud`. */
 export class Stacks {
   readonly cloud: Cloud;
 
@@ -51,7 +52,8 @@ export class Stacks {
     this.cloud = cloud;
   }
 
-  write(workflow: readonly object[], more: object = {}, file = 'app.yaml'): void {
+  /** Writes a playbook that is named after its file and has no stack of its own. `more` has its other top keys. */
+  writeWorkflow(workflow: readonly object[], more: object = {}, file = 'app.yaml'): void {
     const { defaults } = this.cloud;
     this.cloud.writeText(
       file,
@@ -59,20 +61,16 @@ export class Stacks {
     );
   }
 
-  async run(line: string) {
+  /** The exit code, and both streams as one line of text. */
+  async runFlat(line: string) {
     const { code, stdout, stderr } = await this.cloud.run(line.split(' '));
     return { code, output: (stdout + stderr).replace(/\s+/g, ' ') };
   }
 
-  async json(line: string) {
-    return JSON.parse((await this.cloud.run([...line.split(' '), '--format', 'json'])).stdout);
-  }
-
-  /** Plans a line that begins with `apply`, `adopt` or `destroy`, and confirms its digest. */
-  async confirm(line: string, expected = 0): Promise<string> {
-    const plan = await this.json(line.replace(/^apply/, 'plan'));
-    expect(plan.digest, JSON.stringify(plan)).toEqual(expect.any(String));
-    const { code, output } = await this.run(`${line} --confirm ${plan.digest}`);
+  /** Like the cloud's `confirm`, but expects any given exit code, and returns the text of `runFlat`. */
+  async confirmFlat(line: string, expected = 0): Promise<string> {
+    const digest = await this.cloud.digestOf(line);
+    const { code, output } = await this.runFlat(`${line} --confirm ${digest}`);
     expect(code, output).toBe(expected);
     return output;
   }
@@ -114,7 +112,7 @@ export class Stacks {
 
 export async function expectNoWrite(stacks: Stacks, line: string, code = 0): Promise<string> {
   stacks.cloud.resetRequests();
-  const output = await stacks.confirm(line, code);
+  const output = await stacks.confirmFlat(line, code);
   expect(stacks.cloud.writes).toEqual([]);
   return output;
 }

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import type { Cloud } from '../cloud/google.ts';
 import { google, type Step } from '../cloud/playbooks.ts';
-import { applySteps, openProject, PROJECT } from '../cloud/resources.ts';
+import { PROJECT } from '../cloud/resources.ts';
 
 export const SQL = `${PROJECT}/instances/main`;
 export const FREE = { protect: false };
@@ -15,12 +15,6 @@ export const topic = (id: string, ...depends_on: string[]) =>
   google(id, 'pubsub.topics.ensure', { name: `${PROJECT}/topics/${id}` }, {}, { depends_on });
 export const grant = (resource: string, step = 'ann') =>
   google(step, 'iam.bindings.ensure', { resource, role: 'roles/viewer', member: `user:${step}@acme.example` });
-
-export async function given(...steps: Step[]): Promise<Cloud> {
-  const cloud = await openProject();
-  await applySteps(cloud, steps);
-  return cloud;
-}
 
 /** Plans and confirms. `deleted` has the last word of each DELETE's path, in order. */
 export async function remove(cloud: Cloud, how: 'destroy' | 'prune', ...staying: Step[]) {

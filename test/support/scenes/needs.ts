@@ -29,7 +29,7 @@ export const SUBSCRIPTION = {
 };
 
 export function writeBase(stacks: Stacks, outputs: object = OUTPUTS, steps: readonly object[] = [EVENTS]): void {
-  stacks.write(steps, { outputs }, 'base.yaml');
+  stacks.writeWorkflow(steps, { outputs }, 'base.yaml');
 }
 
 /** `base` has a topic, and `app` a subscription to it. The stacks in `applied` are applied. */
@@ -37,8 +37,8 @@ export async function openNeeds(...applied: readonly string[]): Promise<Stacks> 
   const stacks = await openStacks();
   stacks.cloud.writeText('infra.yaml', NEEDS);
   writeBase(stacks);
-  stacks.write([SUBSCRIPTION]);
-  for (const stack of applied) await stacks.confirm(`apply --stack ${stack}`);
+  stacks.writeWorkflow([SUBSCRIPTION]);
+  for (const stack of applied) await stacks.confirmFlat(`apply --stack ${stack}`);
   return stacks;
 }
 

@@ -8,12 +8,12 @@ export async function openOrgAndApp(
   org: readonly object[] = [FOLDER, OF_ORG],
 ): Promise<Stacks> {
   const stacks = await openOrganisation(app);
-  stacks.write(org, OUTPUTS, 'org.yaml');
-  await stacks.confirm('apply --all');
+  stacks.writeWorkflow(org, OUTPUTS, 'org.yaml');
+  await stacks.confirmFlat('apply --all');
   stacks.cloud.resetRequests();
   return stacks;
 }
 
 export async function owned(stacks: Stacks): Promise<readonly string[]> {
-  return (await stacks.json('log owned')).owned.map(({ urn }: { urn: string }) => urn);
+  return (await stacks.cloud.json('log owned')).owned.map(({ urn }: { urn: string }) => urn);
 }

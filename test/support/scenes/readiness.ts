@@ -1,21 +1,12 @@
-import { ORG } from '../cloud/google.ts';
 import { google, type Step } from '../cloud/playbooks.ts';
-import { openRealisticCloud, type RealisticCloud } from '../cloud/realistic.ts';
+import type { RealisticCloud } from '../cloud/realistic.ts';
+import { MINUTE, openRealisticShop, P } from './realistic-shop.ts';
 
-export const P = 'projects/acme-shop';
 export const AT = `${P}/locations/europe-west1`;
-export const MINUTE = 60_000;
 
-export function open(knobs = {}) {
-  const services = ['run', 'redis', 'pubsub', 'compute', 'firestore', 'alloydb', 'composer'].map(
-    (name) => `${name}.googleapis.com`,
-  );
-  const project = { projectId: 'acme-shop', parent: ORG, services };
-  const billingAccountName = 'billingAccounts/0A1B2C-3D4E5F-6A7B8C';
-  return openRealisticCloud({ knobs, seed: { projects: [{ ...project, billingAccountName }] } });
-}
+export const open = (knobs = {}) =>
+  openRealisticShop(['run', 'redis', 'pubsub', 'compute', 'firestore', 'alloydb', 'composer'], knobs);
 
-export const write = (cloud: RealisticCloud, ...steps: Step[]) => cloud.write({ defaults: { stack: 'shop' }, steps });
 export const needing = (other: string, step: Step): Step => ({ ...step, depends_on: [other] });
 export const containers = (tag: string) => ({ containers: [{ image: `shop/app:${tag}` }] });
 export const topic = (name: string, labels = {}) =>

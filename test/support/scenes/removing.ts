@@ -3,15 +3,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Cloud, expectExit } from '../cloud/google.ts';
 import type { Step } from '../cloud/playbooks.ts';
-import { applySteps, openProject } from '../cloud/resources.ts';
 
 export const WAYS = ['destroy', 'destroy --prune', 'prune', 'clean-up'] as const;
-
-export async function given(steps: readonly Step[], defaults = {}): Promise<Cloud> {
-  const cloud = await openProject();
-  await applySteps(cloud, steps, defaults);
-  return cloud;
-}
 
 export function declareOrNothing(cloud: Cloud, steps: readonly Step[], defaults = {}): void {
   cloud.write({

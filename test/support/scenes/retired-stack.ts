@@ -8,13 +8,13 @@ export async function afterRetiring(steps: readonly object[] = [JOBS]): Promise<
   const stacks = await openStacks();
   const entry = (name: string) => `  ${name}: { playbooks: [${name}.yaml], workload: [envs/dev.yaml] }\n`;
   stacks.cloud.writeText('infra.yaml', `stacks:\n${entry('old')}${entry('rest')}`);
-  stacks.write(steps, {}, 'old.yaml');
-  stacks.write([topicNamed('rest', 'rest')], {}, 'rest.yaml');
-  await stacks.confirm('apply --all');
+  stacks.writeWorkflow(steps, {}, 'old.yaml');
+  stacks.writeWorkflow([topicNamed('rest', 'rest')], {}, 'rest.yaml');
+  await stacks.confirmFlat('apply --all');
   stacks.cloud.writeText('infra.yaml', `stacks:\n${entry('rest')}`);
   stacks.cloud.writeText('old.yaml', '');
   return stacks;
 }
 
 export const ownedBy = async (stacks: Stacks, stack: string) =>
-  (await stacks.json(`log owned --stack ${stack}`)).owned.length;
+  (await stacks.cloud.json(`log owned --stack ${stack}`)).owned.length;

@@ -1,5 +1,6 @@
 import { google } from '../cloud/playbooks.ts';
 import { PROJECT } from '../cloud/resources.ts';
+import { openWorkload } from '../cloud/workloads.ts';
 
 export const ZONE = 'zones/europe-west1-b';
 export const item = (key: string, value: string) => ({ key, value });
@@ -18,3 +19,10 @@ export const MACHINE = {
   ...script('one'),
 };
 export const NETWORK = google('net', 'compute.networks.ensure', { name: `${PROJECT}/global/networks/shared` });
+
+/** The machine, applied and not protected. */
+export async function openScriptedMachine() {
+  const machine = await openWorkload('compute.instances', `${ZONE}/instances/app`, MACHINE, [NETWORK]);
+  await machine.apply({}, { protect: false });
+  return machine;
+}

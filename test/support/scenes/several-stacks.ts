@@ -35,8 +35,8 @@ export const PROJECT = {
 export async function openOrganisation(app: readonly object[] = [PROJECT, topic('events')]): Promise<Stacks> {
   const stacks = await openStacks();
   stacks.cloud.writeText('infra.yaml', ORGANISATION);
-  stacks.write([FOLDER], OUTPUTS, 'org.yaml');
-  stacks.write(app);
+  stacks.writeWorkflow([FOLDER], OUTPUTS, 'org.yaml');
+  stacks.writeWorkflow(app);
   return stacks;
 }
 

@@ -1,20 +1,11 @@
-import { ORG } from '../cloud/google.ts';
-import { google, type Step } from '../cloud/playbooks.ts';
-import { openRealisticCloud, type RealisticCloud } from '../cloud/realistic.ts';
+import { google } from '../cloud/playbooks.ts';
+import type { RealisticCloud } from '../cloud/realistic.ts';
+import { MINUTE, openRealisticShop, P } from './realistic-shop.ts';
 
-export const P = 'projects/acme-shop';
 const SERVICE = `${P}/locations/europe-west1/services/app`;
 export const INSTANCE = `${P}/instances/main`;
-export const MINUTE = 60_000;
 
-export function open(knobs = {}) {
-  const services = ['iam', 'run', 'secretmanager', 'sqladmin', 'orgpolicy'].map((name) => `${name}.googleapis.com`);
-  const project = { projectId: 'acme-shop', parent: ORG, services };
-  const billingAccountName = 'billingAccounts/0A1B2C-3D4E5F-6A7B8C';
-  return openRealisticCloud({ knobs, seed: { projects: [{ ...project, billingAccountName }] } });
-}
-
-export const write = (cloud: RealisticCloud, ...steps: Step[]) => cloud.write({ defaults: { stack: 'shop' }, steps });
+export const open = (knobs = {}) => openRealisticShop(['iam', 'run', 'secretmanager', 'sqladmin', 'orgpolicy'], knobs);
 
 export const service = (container = {}, template = {}) =>
   google('service', 'run.services.ensure', {

@@ -2,7 +2,7 @@ import { type Cloud, ORG, openCloudInside, type Planned, SEED } from '../cloud/g
 import { google, type Step } from '../cloud/playbooks.ts';
 import { applySteps, PROJECT } from '../cloud/resources.ts';
 
-export async function given(steps: readonly Step[], elapsed = () => 0): Promise<Cloud> {
+export async function openStrictProjectWith(steps: readonly Step[], elapsed = () => 0): Promise<Cloud> {
   const cloud = await openCloudInside({
     operationPolls: 0,
     seed: { ...SEED, projects: [{ projectId: 'acme-logs', parent: ORG }] },
@@ -20,7 +20,7 @@ export function declareAfresh(cloud: Cloud, steps: readonly Step[]): Cloud {
 }
 
 export const edited = async (before: readonly Step[], after: readonly Step[]) =>
-  declareAfresh(await given(before), after);
+  declareAfresh(await openStrictProjectWith(before), after);
 export const methodsOf = (cloud: Cloud) => cloud.writes.map((write) => write.split(' ')[0]);
 export const found = (plan: Planned['plan'], code: string) =>
   plan.steps.flatMap(({ diagnostics }) => diagnostics.filter((one) => one.code === code));

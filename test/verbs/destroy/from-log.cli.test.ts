@@ -5,26 +5,26 @@ import { bucket, expectNoWrite, openStacks, topic } from '../../support/cloud/st
 describe('a destroy from the log', () => {
   test('needs none of the inputs that the branch had', async () => {
     const stacks = await openStacks();
-    stacks.write([topic('{{ workload.branch }}')], {
+    stacks.writeWorkflow([topic('{{ workload.branch }}')], {
       inputs: { project: { type: 'string' }, branch: { type: 'string' } },
     });
-    await stacks.confirm('apply --stack pr-1 --set branch=login');
-    expect(await stacks.confirm('destroy --stack pr-1')).toContain('1 deleted');
+    await stacks.confirmFlat('apply --stack pr-1 --set branch=login');
+    expect(await stacks.confirmFlat('destroy --stack pr-1')).toContain('1 deleted');
     await expectNoWrite(stacks, 'destroy --stack pr-1', 0);
   });
 
   test('deletes a resource whose create was never recorded', async () => {
     const stacks = await openStacks();
-    stacks.write([topic('events')]);
-    await stacks.confirm('apply --stack pr-1');
+    stacks.writeWorkflow([topic('events')]);
+    await stacks.confirmFlat('apply --stack pr-1');
     stacks.cutAfterCreateIntent();
-    expect(await stacks.confirm('destroy --stack pr-1')).toContain('1 deleted');
+    expect(await stacks.confirmFlat('destroy --stack pr-1')).toContain('1 deleted');
   });
 
   test('goes on under its digest after a failure', async () => {
     const stacks = await openStacks();
-    stacks.write([topic('events'), bucket()]);
-    await stacks.confirm('apply --stack pr-1');
+    stacks.writeWorkflow([topic('events'), bucket()]);
+    await stacks.confirmFlat('apply --stack pr-1');
     await stacks.upload('acme-pr-1', 'held.csv');
     const body = { error: { code: 403, message: 'The object is under a hold.' } };
     stacks.cloud.emulator.addFault({
@@ -33,8 +33,8 @@ describe('a destroy from the log', () => {
       times: 1,
       action: { kind: 'respond', status: 403, body },
     });
-    const line = `destroy --stack pr-1 --confirm ${(await stacks.json('destroy --stack pr-1')).digest}`;
-    expect((await stacks.run(line)).output).toContain('under a hold');
-    expect(await stacks.run(line)).toMatchObject(ended(0, '1 deleted'));
+    const line = `destroy --stack pr-1 --confirm ${(await stacks.cloud.json('destroy --stack pr-1')).digest}`;
+    expect((await stacks.runFlat(line)).output).toContain('under a hold');
+    expect(await stacks.runFlat(line)).toMatchObject(ended(0, '1 deleted'));
   });
 });

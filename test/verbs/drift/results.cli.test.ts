@@ -23,11 +23,14 @@ describe('drift', () => {
       'stacks:\n  base: { playbooks: [app.yaml] }\n  shop: { playbooks: [app.yaml], needs: [base] }\n',
     );
     const write = (value: string) =>
-      stacks.write([{ step: 'source', action: 'google.pubsub.topics.ensure', input: { name: SOURCE } }, user(value)], {
-        outputs: { ip: TAKEN },
-      });
+      stacks.writeWorkflow(
+        [{ step: 'source', action: 'google.pubsub.topics.ensure', input: { name: SOURCE } }, user(value)],
+        {
+          outputs: { ip: TAKEN },
+        },
+      );
     write(`at-${TAKEN}`);
-    await stacks.confirm('apply --stack base');
+    await stacks.confirmFlat('apply --stack base');
     const relabel = (id: string, labels: object) =>
       cloud.outOfBand(
         'PATCH',
@@ -41,7 +44,7 @@ describe('drift', () => {
   it('finds a field and an output whose result has changed, until the next apply', async () => {
     const { stacks, relabel } = await open();
     await relabel('source', { ip: 'a12' });
-    const { resources } = await stacks.json('drift --stack base');
+    const { resources } = await stacks.cloud.json('drift --stack base');
     expect(resources).toMatchObject([
       { drift: 'modified', why: expect.stringContaining('The output ip was published with resource.labels.ip') },
       {
@@ -49,8 +52,8 @@ describe('drift', () => {
         why: expect.stringContaining('labels was applied with resource.labels.ip of the step source'),
       },
     ]);
-    await stacks.confirm('apply --stack base');
-    expect((await stacks.run('drift --stack base')).code).toBe(0);
+    await stacks.confirmFlat('apply --stack base');
+    expect((await stacks.runFlat('drift --stack base')).code).toBe(0);
   });
 
   it('takes no edit of a condition or a filter for a changed result, and finds a new result behind a filter', async () => {
@@ -60,30 +63,30 @@ describe('drift', () => {
     await relabel('source', { ip: 'a_1' });
     for (const template of [chosen, filtered]) {
       write(template('first'));
-      await stacks.confirm('apply --stack base');
+      await stacks.confirmFlat('apply --stack base');
       write(template('second'));
-      const { summary, not_checked } = await stacks.json('drift --stack base');
+      const { summary, not_checked } = await stacks.cloud.json('drift --stack base');
       expect(summary.modified).toBe(0);
       expect(not_checked).toContainEqual(expect.objectContaining({ reason: 'unread_results' }));
     }
     await relabel('source', { ip: 'a_2' });
-    expect((await stacks.json('drift --stack base')).summary.modified).toBe(2);
+    expect((await stacks.cloud.json('drift --stack base')).summary.modified).toBe(2);
   });
 
   it('finds a result that is gone', async () => {
     const { stacks, relabel } = await open();
     await relabel('source', {});
-    expect((await stacks.json('drift --stack base')).summary.modified).toBe(2);
+    expect((await stacks.cloud.json('drift --stack base')).summary.modified).toBe(2);
   });
 
   it('finds a result whose new value the field has in another place', async () => {
     const { stacks, relabel } = await open();
     const source = { step: 'source', action: 'google.pubsub.topics.ensure', input: { name: SOURCE } };
     const { input, ...step } = user(TAKEN);
-    stacks.write([source, { ...step, input: { ...input, labels: { ...input.labels, standby: 'b1' } } }]);
-    await stacks.confirm('apply --stack base');
+    stacks.writeWorkflow([source, { ...step, input: { ...input, labels: { ...input.labels, standby: 'b1' } } }]);
+    await stacks.confirmFlat('apply --stack base');
     await relabel('source', { ip: 'b1' });
-    expect((await stacks.json('drift --stack base')).summary.modified).toBe(1);
+    expect((await stacks.cloud.json('drift --stack base')).summary.modified).toBe(1);
   });
 
   it('finds a result that has changed beside a secret', async () => {
@@ -94,30 +97,30 @@ describe('drift', () => {
       topic: SOURCE,
       pushConfig: { pushEndpoint: 'https://shop.example/', attributes },
     };
-    stacks.write([
+    stacks.writeWorkflow([
       { step: 'source', action: 'google.pubsub.topics.ensure', input: { name: SOURCE } },
       user('fixed'),
       { step: 'push', action: 'google.pubsub.subscriptions.ensure', input },
     ]);
-    await stacks.confirm('apply --stack base');
-    expect((await stacks.json('drift --stack base')).summary.modified).toBe(0);
+    await stacks.confirmFlat('apply --stack base');
+    expect((await stacks.cloud.json('drift --stack base')).summary.modified).toBe(0);
     await relabel('source', { ip: 'b1' });
-    expect((await stacks.json('drift --stack base')).summary.modified).toBe(1);
+    expect((await stacks.cloud.json('drift --stack base')).summary.modified).toBe(1);
   });
 
   it('finds a published output that has only a read, whose result has changed', async () => {
     const { stacks, relabel } = await open();
     const read = { step: 'found', action: 'google.pubsub.topics.describe', input: { name: SOURCE } };
-    stacks.write([read, user('fixed')], { outputs: { ip: '{{ steps.found.resource.labels.ip }}' } });
-    await stacks.confirm('apply --stack base');
+    stacks.writeWorkflow([read, user('fixed')], { outputs: { ip: '{{ steps.found.resource.labels.ip }}' } });
+    await stacks.confirmFlat('apply --stack base');
     await relabel('source', { ip: 'b1' });
-    const { code, output } = await stacks.run('drift --stack base --grants --who');
+    const { code, output } = await stacks.runFlat('drift --stack base --grants --who');
     expect([code, flat(output)]).toEqual([
       2,
       expect.stringContaining('output:base/ip The output ip was published with resource.labels.ip of the step found'),
     ]);
-    await stacks.confirm('apply --stack base');
-    expect((await stacks.run('drift --stack base --grants')).output).toContain('No drift:');
+    await stacks.confirmFlat('apply --stack base');
+    expect((await stacks.runFlat('drift --stack base --grants')).output).toContain('No drift:');
   });
 
   /** Applies the steps as the stack shop. Then base publishes `ip` anew, with b1 for a1. */
@@ -125,17 +128,17 @@ describe('drift', () => {
     const { cloud, stacks, relabel } = await open();
     if (isRead) {
       const read = { step: 'found', action: 'google.pubsub.topics.describe', input: { name: SOURCE } };
-      stacks.write([read], { outputs: { ip: TAKEN.replace('source', 'found') } });
-      await stacks.confirm('apply --stack base');
+      stacks.writeWorkflow([read], { outputs: { ip: TAKEN.replace('source', 'found') } });
+      await stacks.confirmFlat('apply --stack base');
     }
     const base = cloud.readText('app.yaml');
-    stacks.write(steps);
+    stacks.writeWorkflow(steps);
     cloud.writeText('shop.yaml', cloud.readText('app.yaml'));
     cloud.writeText('app.yaml', base);
     cloud.writeText('infra.yaml', cloud.readText('infra.yaml').replace('[app.yaml], needs', '[shop.yaml], needs'));
-    await stacks.confirm('apply --stack shop');
+    await stacks.confirmFlat('apply --stack shop');
     await relabel('source', { ip: 'b1' });
-    await stacks.confirm('apply --stack base');
+    await stacks.confirmFlat('apply --stack base');
     return stacks;
   }
   const shopTopic = (step: string, to: string) => ({
@@ -150,7 +153,7 @@ describe('drift', () => {
       shopTopic('namesake', 'a1'),
     ]);
     for (const selection of ['--all', '--stack shop', '--stack shop --target taker']) {
-      const { resources } = await stacks.json(`drift ${selection}`);
+      const { resources } = await stacks.cloud.json(`drift ${selection}`);
       expect(resources.filter(({ drift }: { drift: string }) => drift !== 'in_sync')).toMatchObject([
         {
           urn: expect.stringContaining('topics/taker'),
@@ -159,20 +162,20 @@ describe('drift', () => {
         },
       ]);
     }
-    expect((await stacks.json('drift')).not_checked[0]).toMatchObject({ reason: 'unread_results', count: 1 });
-    await stacks.confirm('apply --stack shop --target taker');
-    expect((await stacks.run('drift --all --grants')).output).toContain('No drift:');
+    expect((await stacks.cloud.json('drift')).not_checked[0]).toMatchObject({ reason: 'unread_results', count: 1 });
+    await stacks.confirmFlat('apply --stack shop --target taker');
+    expect((await stacks.runFlat('drift --all --grants')).output).toContain('No drift:');
   });
 
   it('finds a resource that was applied with the earlier result of a read step of another stack', async () => {
     const stacks = await republishFor([shopTopic('taker', '{{ needs.base.outputs.ip }}')], { isRead: true });
-    expect((await stacks.json('drift --stack shop')).resources).toMatchObject([{ drift: 'modified' }]);
+    expect((await stacks.cloud.json('drift --stack shop')).resources).toMatchObject([{ drift: 'modified' }]);
   });
 
   it('finds an output whose new value adds a step', async () => {
     const added = { ...shopTopic('added', 'fixed'), when: "{{ needs.base.outputs.ip == 'b1' }}" };
     const stacks = await republishFor([shopTopic('kept', 'fixed'), added]);
-    expect((await stacks.json('drift --stack shop')).resources).toMatchObject([
+    expect((await stacks.cloud.json('drift --stack shop')).resources).toMatchObject([
       { drift: 'in_sync' },
       { urn: 'infra:stacks:output:base/ip', stack: 'shop', drift: 'modified' },
     ]);
@@ -180,13 +183,13 @@ describe('drift', () => {
 
   it('stays quiet if the new value of an output changes nothing', async () => {
     const stacks = await republishFor([shopTopic('kept', '{{ needs.base.outputs.ip | length }}x')]);
-    expect((await stacks.run('drift --stack shop --grants')).output).toContain('No drift:');
+    expect((await stacks.runFlat('drift --stack shop --grants')).output).toContain('No drift:');
   });
 
   it('does not take an edit around a result for drift', async () => {
     const { stacks, write } = await open();
     write(`near-${TAKEN}`);
-    expect(await stacks.json('drift --stack base --grants')).toMatchObject({
+    expect(await stacks.cloud.json('drift --stack base --grants')).toMatchObject({
       summary: { in_sync: 2 },
       not_checked: [],
     });
@@ -219,11 +222,11 @@ describe('drift', () => {
   it('says what its undo does not cover', async () => {
     const { cloud, stacks, relabel } = await open();
     await relabel('user', { to: 'elsewhere' });
-    expect((await stacks.run('drift --stack base --grants')).output).not.toContain('does not cover');
+    expect((await stacks.runFlat('drift --stack base --grants')).output).not.toContain('does not cover');
     const policy = { bindings: [{ role: 'roles/pubsub.admin', members: ['user:bo@acme.example'] }] };
     await cloud.outOfBand('POST', '/v1/projects/acme-dev/topics/user:setIamPolicy', { policy }, 'pubsub');
     cloud.writeText('app.yaml', cloud.readText('app.yaml').replace('enforce', 'report'));
-    expect((await stacks.run('drift --stack base --grants')).output).toMatch(
+    expect((await stacks.runFlat('drift --stack base --grants')).output).toMatch(
       /does not cover 1 unrecorded grant \(.*\), nor 1 resource that no step enforces\./,
     );
   });

@@ -4,16 +4,18 @@ import { openOrganisation, stackAndName } from '../../support/scenes/several-sta
 
 test('drift checks each selected stack against its own playbooks', async () => {
   const stacks = await openOrganisation();
-  await stacks.confirm('apply --all');
-  expect(await stacks.run('drift --all')).toMatchObject(ended(0, 'dev: 2 in sync org: 1 in sync prod: 2 in sync'));
+  await stacks.confirmFlat('apply --all');
+  expect(await stacks.runFlat('drift --all')).toMatchObject(ended(0, 'dev: 2 in sync org: 1 in sync prod: 2 in sync'));
   await stacks.cloud.outOfBand('DELETE', '/v1/projects/acme-prod/topics/events');
-  expect(await stacks.json('drift --all')).toMatchObject({
+  expect(await stacks.cloud.json('drift --all')).toMatchObject({
     stack: null,
     stacks: ['dev', 'org', 'prod'],
     summary: { in_sync: 4, missing: 1 },
   });
-  expect(await stacks.run('drift --all')).toMatchObject(ended(2, 'prod: 1 in sync, 1 missing'));
-  expect(await stacks.run('drift --stacks org,dev')).toMatchObject({ code: 0 });
-  expect((await stacks.json('drift --all --target dev:events')).resources.map(stackAndName)).toEqual(['dev events']);
-  expect(await stacks.run('drift --all --target events')).toMatchObject(ended(3, 'UNKNOWN_STEP'));
+  expect(await stacks.runFlat('drift --all')).toMatchObject(ended(2, 'prod: 1 in sync, 1 missing'));
+  expect(await stacks.runFlat('drift --stacks org,dev')).toMatchObject({ code: 0 });
+  expect((await stacks.cloud.json('drift --all --target dev:events')).resources.map(stackAndName)).toEqual([
+    'dev events',
+  ]);
+  expect(await stacks.runFlat('drift --all --target events')).toMatchObject(ended(3, 'UNKNOWN_STEP'));
 });

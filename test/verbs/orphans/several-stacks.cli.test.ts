@@ -11,21 +11,21 @@ import {
 
 test('orphans lists those of each stack', async () => {
   const stacks = await openOrganisation([PROJECT, topic('events'), topic('old')]);
-  await stacks.confirm('apply --all');
-  expect(await stacks.run('orphans --all')).toMatchObject(ended(0, 'No orphans'));
-  stacks.write([PROJECT, topic('events')]);
-  expect((await stacks.json('orphans --all')).orphans.map(stackAndName)).toEqual(['dev old', 'prod old']);
-  expect(await stacks.run('orphans --all --unmanaged')).toMatchObject(
+  await stacks.confirmFlat('apply --all');
+  expect(await stacks.runFlat('orphans --all')).toMatchObject(ended(0, 'No orphans'));
+  stacks.writeWorkflow([PROJECT, topic('events')]);
+  expect((await stacks.cloud.json('orphans --all')).orphans.map(stackAndName)).toEqual(['dev old', 'prod old']);
+  expect(await stacks.runFlat('orphans --all --unmanaged')).toMatchObject(
     ended(2, 'dev: 1 orphan org: 0 orphans prod: 1 orphan'),
   );
-  expect(await stacks.run('orphans --all --plan-destroy x.yaml')).toMatchObject(ended(3, 'one stack at a time'));
+  expect(await stacks.runFlat('orphans --all --plan-destroy x.yaml')).toMatchObject(ended(3, 'one stack at a time'));
 });
 
 test('a report of unmanaged resources does not end in a count of no orphans', async () => {
   const stacks = await openOrganisation();
-  await stacks.confirm('apply --all');
+  await stacks.confirmFlat('apply --all');
   await stacks.cloud.outOfBand('PUT', '/v1/projects/acme-prod/topics/by-hand', {});
-  const { output } = await stacks.run('orphans --all --unmanaged');
+  const { output } = await stacks.runFlat('orphans --all --unmanaged');
   expect(output).toContain('by-hand');
   expect(output).not.toContain('0 orphans');
 });
@@ -42,16 +42,16 @@ test('orphans needs no published output for a stack that owns nothing', async ()
     input: { display_name: 'of {{ infra.stack }}', parent: '{{ needs.org.outputs.folder }}' },
   };
   const stacks = await openOrganisation([PROJECT, looped, below]);
-  expect(await stacks.run('orphans --all')).toMatchObject({ code: 0 });
-  await stacks.confirm('apply --all');
-  await stacks.confirm('destroy --all');
-  expect(await stacks.run('orphans --all --unmanaged')).toMatchObject(ended(0, 'dev: 0 orphans'));
+  expect(await stacks.runFlat('orphans --all')).toMatchObject({ code: 0 });
+  await stacks.confirmFlat('apply --all');
+  await stacks.confirmFlat('destroy --all');
+  expect(await stacks.runFlat('orphans --all --unmanaged')).toMatchObject(ended(0, 'dev: 0 orphans'));
 });
 
 test('orphans does not guess at a stack that owns resources and lacks an output', async () => {
   const stacks = await openOrganisation();
-  await stacks.confirm('apply --all');
-  stacks.write([FOLDER], { outputs: { ...OUTPUTS.outputs, later: 'events' } }, 'org.yaml');
-  stacks.write([PROJECT, topic('events', '{{ needs.org.outputs.later }}')]);
-  expect(await stacks.run('orphans --all')).toMatchObject(ended(3, 'OUTPUT_NOT_PUBLISHED'));
+  await stacks.confirmFlat('apply --all');
+  stacks.writeWorkflow([FOLDER], { outputs: { ...OUTPUTS.outputs, later: 'events' } }, 'org.yaml');
+  stacks.writeWorkflow([PROJECT, topic('events', '{{ needs.org.outputs.later }}')]);
+  expect(await stacks.runFlat('orphans --all')).toMatchObject(ended(3, 'OUTPUT_NOT_PUBLISHED'));
 });

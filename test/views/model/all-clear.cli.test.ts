@@ -2,19 +2,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { type Cloud, expectExit, openCloudInside } from '../../support/cloud/google.ts';
-import { google, type Step } from '../../support/cloud/playbooks.ts';
-import { applySteps, openProject, PROJECT } from '../../support/cloud/resources.ts';
+import { google } from '../../support/cloud/playbooks.ts';
+import { applySteps, openProject, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
 import { ROOT } from '../../support/program/cli-process.ts';
 
 const topic = (id: string) => google(id, 'pubsub.topics.ensure', { name: `${PROJECT}/topics/${id}` });
 const FORMATS = ['human', 'markdown', 'html', 'github', 'sarif', 'junit'];
 const ALL_CLEAR = /No drift(?! of fields)|No orphans|everything is as/i;
-
-async function given(...steps: Step[]): Promise<Cloud> {
-  const cloud = await openProject();
-  await applySteps(cloud, steps);
-  return cloud;
-}
 
 /** Runs the verb once, and expects the gap in each format. */
 async function expectGap(cloud: Cloud, argv: string[], reason: string, words: string): Promise<void> {
@@ -36,7 +30,7 @@ function summaryIn(ndjson: string) {
 }
 
 test('a whole check gives the plain all-clear', async () => {
-  const cloud = await given(topic('orders'));
+  const cloud = await openProjectWith([topic('orders')]);
   for (const verb of ['plan', 'drift --grants', 'orphans']) {
     const { stdout } = await cloud.run([...verb.split(' '), 'playbook.yaml']);
     expect(stdout).toMatch(ALL_CLEAR);
@@ -45,7 +39,7 @@ test('a whole check gives the plain all-clear', async () => {
 });
 
 test('each verb counts what --target or --exclude left out', async () => {
-  const cloud = await given(topic('orders'), topic('refunds'));
+  const cloud = await openProjectWith([topic('orders'), topic('refunds')]);
   for (const verb of ['plan', 'adopt', 'destroy'])
     await expectGap(cloud, [verb, 'playbook.yaml', '--target', 'orders'], 'unselected_steps', '1 step that');
   await expectGap(
@@ -64,7 +58,10 @@ const secret = google('secret', 'secretmanager.secrets.ensure', { name: SECRET, 
 
 test('plan and drift name the step of a supplied secret that they cannot compare, and how to send a new value', async () => {
   const data = "{{ 'an-api-key' | secret }}";
-  const cloud = await given(secret, google('key', 'secretmanager.secrets.versions.ensure', { secret: SECRET, data }));
+  const cloud = await openProjectWith([
+    secret,
+    google('key', 'secretmanager.secrets.versions.ensure', { secret: SECRET, data }),
+  ]);
   for (const line of ['plan playbook.yaml', 'drift --grants playbook.yaml', 'drift --grants --stack prod'])
     await expectGap(
       cloud,
@@ -85,7 +82,7 @@ test('an update names the supplied secret that it does not send, unless the revi
       keys,
     ),
   ];
-  const cloud = await given(...steps({}));
+  const cloud = await openProjectWith([...steps({})]);
   const gapsWith = async (keys: object) => {
     cloud.write({ steps: steps({ passwordPolicy: { allowedFailedAttempts: 3 } }, keys), defaults: { stack: 'prod' } });
     return (await cloud.plan()).plan.not_checked;
@@ -97,7 +94,7 @@ test('an update names the supplied secret that it does not send, unless the revi
 test('drift without the step asks for no revision for a secret that the cloud returns', async () => {
   const containers = [{ image: 'gcr.io/shop/api', env: [{ name: 'DSN', value: "{{ 'a-dsn' | secret }}" }] }];
   const name = `${PROJECT}/locations/europe-west1/services/api`;
-  const cloud = await given(google('api', 'run.services.ensure', { name, template: { containers } }));
+  const cloud = await openProjectWith([google('api', 'run.services.ensure', { name, template: { containers } })]);
   expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).not.toContain('Not checked');
   cloud.write({ steps: [topic('orders')], defaults: { stack: 'prod' } });
   const { stdout } = await cloud.run(['drift', 'playbook.yaml']);
@@ -132,11 +129,11 @@ test('orphans without an event log says so, and keeps its exit code', async () =
 });
 
 test('drift without --grants says that it read no grants', async () => {
-  await expectGap(await given(topic('orders')), ['drift', 'playbook.yaml'], 'grants', '--grants');
+  await expectGap(await openProjectWith([topic('orders')]), ['drift', 'playbook.yaml'], 'grants', '--grants');
 });
 
 test("NDJSON's summary has the gaps of an apply, and what a search covered", async () => {
-  const cloud = await given(topic('orders'));
+  const cloud = await openProjectWith([topic('orders')]);
   cloud.write({ steps: [topic('orders'), topic('refunds')], defaults: { stack: 'prod' } });
   const run = async (line: string, format: string) =>
     (await cloud.run([...line.split(' '), '--format', format])).stdout;

@@ -74,18 +74,18 @@ test('the stack that gives steps away says so once, and does not offer to delete
   const [rest, gone] = [topicNamed('rest', 'rest'), topicNamed('gone', 'gone')];
   const moved = ['one', 'two'].map((id) => topicNamed(id, id));
   stacks.cloud.writeText('infra.yaml', 'stacks: { old: { playbooks: [old.yaml] }, new: { playbooks: [new.yaml] } }');
-  stacks.write([rest, gone, ...moved], {}, 'old.yaml');
-  await stacks.confirm('apply --stack old');
-  stacks.write(moved, {}, 'new.yaml');
-  stacks.write([rest], {}, 'old.yaml');
-  expect((await stacks.run('plan --stack old')).output).toMatch(/to hand over those .*, and to delete the rest\./);
-  stacks.write([rest, gone], {}, 'old.yaml');
-  const { output } = await stacks.run('plan --stack old');
+  stacks.writeWorkflow([rest, gone, ...moved], {}, 'old.yaml');
+  await stacks.confirmFlat('apply --stack old');
+  stacks.writeWorkflow(moved, {}, 'new.yaml');
+  stacks.writeWorkflow([rest], {}, 'old.yaml');
+  expect((await stacks.runFlat('plan --stack old')).output).toMatch(/to hand over those .*, and to delete the rest\./);
+  stacks.writeWorkflow([rest, gone], {}, 'old.yaml');
+  const { output } = await stacks.runFlat('plan --stack old');
   expect(output).toMatch(/one: .*, declared by stack "new" two/);
   expect(output).toContain('Plan with --prune to hand them over.');
-  expect((await stacks.run('drift --stack old')).output).toContain('Plan with --prune to hand them over.');
+  expect((await stacks.runFlat('drift --stack old')).output).toContain('Plan with --prune to hand them over.');
   for (const format of ['human', 'markdown']) {
-    const pruning = await stacks.run(`plan --stack old --prune --format ${format}`);
+    const pruning = await stacks.runFlat(`plan --stack old --prune --format ${format}`);
     expect(pruning.code).toBe(0);
     expect(times(pruning.output, 'OTHER_STACK')).toBe(1);
   }

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { expectBlocked, given, OURS, ROLE, zone } from '../../../plan/support/replacing.ts';
+import { expectBlocked, OURS, ROLE, zone } from '../../../plan/support/replacing.ts';
 import { ORG } from '../../../support/cloud/google.ts';
 import { google, project } from '../../../support/cloud/playbooks.ts';
-import { PROJECT } from '../../../support/cloud/resources.ts';
+import { openProjectWith, PROJECT } from '../../../support/cloud/resources.ts';
 import { rewinding } from '../../../support/cloud/shared-set-up.ts';
 
-const withZone = rewinding(() => given(zone('a.example.')));
+const withZone = rewinding(() => openProjectWith([zone('a.example.')]));
 
 describe('a replacement is blocked', () => {
   const role = google('it', 'iam.roles.ensure', {
@@ -28,7 +28,7 @@ describe('a replacement is blocked', () => {
       'this kind',
     ],
   ])('%s', async (_, steps, code, words) => {
-    await expectBlocked(await given(...steps), code, words);
+    await expectBlocked(await openProjectWith(steps), code, words);
   });
 
   it("by contents that nobody declares, or that can't be listed", async () => {
@@ -50,7 +50,7 @@ describe('a replacement is blocked', () => {
     );
     const disks = [{ boot: true, autoDelete: true, source: `${place}/disks/boot` }];
     const input = { name: `${place}/instances/vm`, machineType: `${place}/machineTypes/e2-small`, disks };
-    const cloud = await given(disk, google('it', 'compute.instances.ensure', input, { protect: false }));
+    const cloud = await openProjectWith([disk, google('it', 'compute.instances.ensure', input, { protect: false })]);
     await expectBlocked(cloud, 'NOT_REPLACEABLE', 'disks/boot along');
   });
 
@@ -64,7 +64,7 @@ describe('a replacement is blocked', () => {
     const bucket = google('bucket', 'storage.buckets.ensure', { project: 'acme-logs', name: 'acme-files' });
     const object = (input = {}) =>
       google('it', 'storage.buckets.objects.ensure', { bucket: 'acme-files', name: 'a', ...input }, { protect: false });
-    const cloud = await given(bucket, object({ content: 'text' }));
+    const cloud = await openProjectWith([bucket, object({ content: 'text' })]);
     cloud.declare([bucket, object()]);
     await expectBlocked(cloud, 'NOT_REPLACEABLE', 'needs content');
   });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ACCOUNT, ACCOUNT_ID, expectExit, ORG } from '../../../support/cloud/google.ts';
 import { enable, folder, google, grant, link, project, type Step } from '../../../support/cloud/playbooks.ts';
 import { rewinding } from '../../../support/cloud/shared-set-up.ts';
-import { given, ME, openAs, PROJECT, preflight, questionsOf, refuse, topic } from './support/preflight.ts';
+import { applyAsAdmin, ME, openAs, PROJECT, preflight, questionsOf, refuse, topic } from './support/preflight.ts';
 
 const CREATE = 'pubsub.topics.create';
 const onProject = (step: string, role: string, member = ME) => grant(step, { project_id: 'acme-web', role, member });
@@ -90,7 +90,7 @@ describe('a caller who lacks one permission', () => {
 
   it('needs to act as the account that a service runs as', async () => {
     const cloud = await openAs({ lacks: ['iam.serviceAccounts.actAs'] });
-    await given(cloud, [account]);
+    await applyAsAdmin(cloud, [account]);
     const template = { serviceAccount: ROBOT, containers: [{ image: 'gcr.io/acme/web' }] };
     const name = `${PROJECT}/locations/europe-west1/services/web`;
     const { first } = await preflight(cloud, [google('web', 'run.services.ensure', { name, template })]);
@@ -124,11 +124,11 @@ describe('the questions', () => {
 
   it('are not asked for unchanged, held and read steps, nor without the flag', async () => {
     const cloud = await openAs();
-    await given(cloud, [topic('same')]);
+    await applyAsAdmin(cloud, [topic('same')]);
     const read = google('read', 'cloudresourcemanager.projects.describe', { project_id: 'acme-web' });
     const { answers } = await preflight(cloud, [topic('same'), topic('dry', {}, { dry_run: true }), read]);
     expect(answers).toEqual({ same: null, dry: null, read: null });
-    await given(cloud, [topic('other')]);
+    await applyAsAdmin(cloud, [topic('other')]);
     expect(questionsOf(cloud)).toEqual([]);
   });
 
@@ -143,11 +143,11 @@ describe('the questions', () => {
     ],
   ] as [string, Step, Step, string][])('find a grant on the %s itself', async (_, before, after, service) => {
     const cloud = await openAs({ lacks: ['pubsub.topics.update', 'storage.buckets.update'] });
-    await given(cloud, [before]);
+    await applyAsAdmin(cloud, [before]);
     expect((await preflight(cloud, [after])).answers).toEqual({ it: 'no' });
     const own = { resource: '{{ steps.it.resource }}', role: `roles/${service}.admin`, member: ME };
     const granting = google('own', 'iam.bindings.ensure', own);
-    await given(cloud, [before, granting]);
+    await applyAsAdmin(cloud, [before, granting]);
     expect((await preflight(cloud, [after, granting])).answers).toEqual({ it: 'yes', own: null });
   });
 });
@@ -155,7 +155,7 @@ describe('the questions', () => {
 describe('deletes', () => {
   const lacking = rewinding(async () => {
     const cloud = await openAs({ lacks: ['pubsub.topics.delete'] });
-    await given(cloud, [topic('old')]);
+    await applyAsAdmin(cloud, [topic('old')]);
     return cloud;
   });
   const NO = { answer: 'no', missing: ['pubsub.topics.delete'] };
@@ -269,7 +269,7 @@ describe("a server that does not answer is can't tell", () => {
 
   it('and so is a resource whose own grants are hidden', async () => {
     const cloud = await openAs({ lacks: ['pubsub.topics.update'] });
-    await given(cloud, [topic('it')]);
+    await applyAsAdmin(cloud, [topic('it')]);
     const changed = [topic('it', { labels: { a: 'b' } })];
     refuse(cloud, 'topics/it:testIamPermissions', 404, 'no such method');
     expect((await preflight(cloud, changed)).answers).toEqual({ it: 'no' });

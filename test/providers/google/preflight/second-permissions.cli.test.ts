@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { TOKEN } from '../../../support/cloud/google.ts';
 import { google } from '../../../support/cloud/playbooks.ts';
-import { given, openAs, preflight, UNPAID } from './support/preflight.ts';
+import { applyAsAdmin, openAs, preflight, UNPAID } from './support/preflight.ts';
 
 const network = google('network', 'compute.networks.ensure', { project: 'acme-web', name: 'main' });
 const RULE = { project: 'acme-web', name: 'ssh' };
@@ -29,7 +29,7 @@ it.each([
   ['dns.changes.create', 'delete', [zone, record(60)], google('it', 'dns.managedZones.rrsets.delete', RECORD)],
 ])('%s is also needed for the %s', async (permission, change, before, step) => {
   const cloud = await openAs({ lacks: [permission] }, UNPAID);
-  await given(cloud, before);
+  await applyAsAdmin(cloud, before);
   const { plan } = await preflight(cloud, [step]);
   expect(plan.steps).toMatchObject([{ change, preflight: { answer: 'no', missing: [permission] } }]);
   const [call] = plan.steps[0]?.would_call ?? [];

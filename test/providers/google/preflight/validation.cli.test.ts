@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Cloud, expectExit, isWrite, ORG } from '../../../support/cloud/google.ts';
 import { google } from '../../../support/cloud/playbooks.ts';
-import { given, openAs, PROJECT, preflight, refuse, topic } from './support/preflight.ts';
+import { applyAsAdmin, openAs, PROJECT, preflight, refuse, topic } from './support/preflight.ts';
 
 const NAME = `${PROJECT}/locations/europe-west1/services/web`;
 const service = (container = {}, tool = {}) =>
@@ -21,7 +21,7 @@ describe('validateOnly', () => {
     ['delete', [service()], [topic('kept')], ['--prune']],
   ])('sends the very request of a %s, and changes nothing', async (change, before, after, flags) => {
     const cloud = await openAs();
-    await given(cloud, [topic('kept'), ...before]);
+    await applyAsAdmin(cloud, [topic('kept'), ...before]);
     const { plan } = await preflight(cloud, change === 'delete' ? after : [topic('kept'), ...after], ...flags);
     expect(plan.steps.at(-1)).toMatchObject({ change, preflight: VALIDATED });
     const trials = writesOf(cloud);
@@ -92,7 +92,7 @@ describe('validateOnly', () => {
 
   it('validates only the delete of a replacement', async () => {
     const cloud = await openAs();
-    await given(cloud, [service()]);
+    await applyAsAdmin(cloud, [service()]);
     expect((await preflight(cloud, [service()], '--replace', 'web')).answers).toEqual({ web: 'yes' });
     expect(cloud.writes).toEqual([`DELETE /v2/${NAME}`]);
   });
@@ -119,7 +119,7 @@ describe('validateOnly', () => {
       parent: `${PROJECT}/secrets/key`,
       generate: { length: 32 },
     });
-    await given(cloud, [secret, version]);
+    await applyAsAdmin(cloud, [secret, version]);
     const using = service({ env: [{ name: 'KEY', value: '{{ steps.version.value }}' }] });
     const { plan } = await preflight(cloud, [secret, version, using]);
     expect(plan.steps.at(-1)?.preflight).toMatchObject({ answer: 'yes', validated: false });
@@ -128,7 +128,7 @@ describe('validateOnly', () => {
 
   it('does not send back a secret of the live resource', async () => {
     const cloud = await openAs();
-    await given(cloud, [service()]);
+    await applyAsAdmin(cloud, [service()]);
     const containers = [{ image: 'gcr.io/acme/web', env: [{ name: 'DB_PASSWORD', value: 'set-by-someone-else' }] }];
     const headers = { authorization: 'Bearer someone-else', 'x-forwarded-host': 'run.googleapis.com' };
     const body = JSON.stringify({ template: { containers } });

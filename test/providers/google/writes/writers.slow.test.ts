@@ -143,7 +143,7 @@ contract('services', (rig) => {
 describe('the other waits of a write', () => {
   const PARTLY = { outcome: 'failed', codes: expect.arrayContaining(['STALE']) };
 
-  async function given(...steps: readonly StepMaker[]) {
+  async function openHouseWith(...steps: readonly StepMaker[]) {
     const rig = await open();
     const house = new House(rig.providers);
     if (steps.length > 0) await house.applied(playbookOf(steps));
@@ -156,21 +156,21 @@ describe('the other waits of a write', () => {
     ['a server error', refusal(503, 'Try later.')],
     ['a broken connection', { kind: 'reset' } as const],
   ])("a request that is sent again after %s carries other people's values as they are now", async (_, fault) => {
-    const { rig, house } = await given(topic({ team: 'a' }));
+    const { rig, house } = await openHouseWith(topic({ team: 'a' }));
     rig.disturb({ method: 'PATCH' }, fault, () => relabel(rig, { team: 'a', by: 'hand' }));
     expect((await applyIt(house, [topic({ team: 'b' })])).outcome).toBe('changed');
     expect(await labelsOf(rig)).toEqual({ team: 'b', by: 'hand' });
   });
 
   test('an edit during the operation is not taken for a field that Google ignored', async () => {
-    const { rig, house } = await given(topic({ team: 'a', tier: 'low' }));
+    const { rig, house } = await openHouseWith(topic({ team: 'a', tier: 'low' }));
     rig.afterNextWrite(() => relabel(rig, { team: 'b' }));
     expect((await applyIt(house, [topic({ team: 'b', tier: 'low' })])).codes).toContain('VALUE_NOT_KEPT');
     expect([rig.writes.length, await labelsOf(rig)]).toEqual([1, { team: 'b' }]);
   });
 
   test('a create without an answer does not update a namesake', async () => {
-    const { rig, house } = await given();
+    const { rig, house } = await openHouseWith();
     rig.disturb({ method: 'PUT' }, { kind: 'reset' }, topics(rig).makeNamesake);
     expect((await applyIt(house, [topic({ team: 'a' })])).outcome).toBe('uncertain');
     expect(await labelsOf(rig)).toEqual({ team: 'theirs' });
@@ -178,7 +178,7 @@ describe('the other waits of a write', () => {
   });
 
   test('a create that Google names makes no second resource after a wait', async () => {
-    const { rig, house } = await given();
+    const { rig, house } = await openHouseWith();
     const path = `/v3/${P}/notificationChannels`;
     rig.disturb({ method: 'POST' }, BUSY, () => rig.stranger('POST', path, { displayName: 'on call' }));
     const channel = google('it', 'monitoring.notificationChannels.ensure', { parent: P, displayName: 'on call' });
@@ -187,7 +187,7 @@ describe('the other waits of a write', () => {
   });
 
   test('a delete leaves a resource that changed while it was busy', async () => {
-    const { rig, house } = await given(topic({ team: 'a' }));
+    const { rig, house } = await openHouseWith(topic({ team: 'a' }));
     rig.disturb({ method: 'DELETE' }, BUSY, () => relabel(rig, { team: 'theirs' }));
     const report = await house.applied(playbookOf([topic({ team: 'a' })]), { verb: 'destroy' });
     expect(report.steps.map(({ outcome }) => outcome)).toEqual(['refused']);
@@ -198,7 +198,7 @@ describe('the other waits of a write', () => {
     const name = `${P}/zones/europe-west1-b/disks/data`;
     const disk = (sizeGb: number, team: string) =>
       google('it', 'compute.disks.ensure', { name, sizeGb, labels: { team } });
-    const { rig, house } = await given(disk(10, 'a'));
+    const { rig, house } = await openHouseWith(disk(10, 'a'));
     const read = () => rig.stranger('GET', `/compute/v1/${name}`);
     let theirs: unknown;
     rig.afterNextWrite(async () => {
@@ -215,7 +215,7 @@ describe('the other waits of a write', () => {
   test('a project that somebody moved during its rename stays there', async () => {
     const project = (parent: string, display_name: string) =>
       google('it', 'cloudresourcemanager.projects.ensure', { project_id: 'acme-it', parent, display_name });
-    const { rig, house } = await given(project(ORG, 'Acme It'));
+    const { rig, house } = await openHouseWith(project(ORG, 'Acme It'));
     rig.afterNextWrite(() => rig.stranger('POST', '/v3/projects/acme-it:move', { destinationParent: 'folders/300' }));
     expect(await applyIt(house, [project('folders/200', 'Acme Other')])).toEqual(PARTLY);
     expect(await rig.stranger('GET', '/v3/projects/acme-it')).toMatchObject({ parent: 'folders/300' });
@@ -227,7 +227,7 @@ describe('the other waits of a write', () => {
       google('secret', 'secretmanager.secrets.ensure', { name, replication: { automatic: {} } }),
       google('it', 'secretmanager.secrets.versions.ensure', { secret: name, generate: {}, revision }),
     ];
-    const { rig, house } = await given(...steps('1'));
+    const { rig, house } = await openHouseWith(...steps('1'));
     const add = () => rig.stranger('POST', `/v1/${name}:addVersion`, { payload: { data: 'dGhlaXJz' } });
     rig.disturb({ method: 'POST' }, RATE_LIMIT, add);
     expect([await applyIt(house, steps('2')), rig.writes]).toEqual([STALE, []]);
@@ -241,14 +241,14 @@ describe('the other waits of a write', () => {
       google('bucket', 'storage.buckets.ensure', { name: 'acme-site', project: 'acme-base' }),
       google('it', 'storage.buckets.objects.ensure', { bucket: 'acme-site', name: 'index.html', content }),
     ];
-    const { rig, house } = await given(...steps('old'));
+    const { rig, house } = await openHouseWith(...steps('old'));
     rig.disturb({ method: 'POST' }, RATE_LIMIT, () => rig.stranger('PATCH', path, { cacheControl: 'no-store' }));
     expect((await applyIt(house, steps('newer'))).outcome).toBe('changed');
     expect(await rig.stranger('GET', path)).toMatchObject({ size: '5', cacheControl: 'no-store' });
   });
 
   test('a first grant does not overwrite a policy that was set during a wait', async () => {
-    const { rig, house } = await given(topic({}));
+    const { rig, house } = await openHouseWith(topic({}));
     const unset = { kind: 'respond', status: 200, body: {} } as const;
     rig.emulator.addFault({ path: ':getIamPolicy', action: unset });
     const bindings = [{ role: 'roles/viewer', members: ['user:else@example.com'] }];

@@ -164,7 +164,7 @@ contract("Yandex's child", `${USER} update`, (rig) => {
 describe('the other waits of a write', () => {
   const PARTLY = { outcome: 'failed', codes: expect.arrayContaining(['STALE']) };
 
-  async function given(steps: readonly StepMaker[]) {
+  async function openHouseWith(steps: readonly StepMaker[]) {
     const rig = await open();
     const house = new House(rig.providers);
     await house.applied(playbookOf(steps));
@@ -186,7 +186,7 @@ describe('the other waits of a write', () => {
       ...NETWORK,
       cluster('it', { description, postgresql_config: { max_connections } }),
     ];
-    const { rig, house, verbs } = await given(steps('old', 100));
+    const { rig, house, verbs } = await openHouseWith(steps('old', 100));
     rig.afterNextWrite = () => rig.stranger(`${CLUSTER} update-config --name shop --set max_connections=300`);
     expect(await applyIt(house, steps('new', 200))).toEqual(PARTLY);
     expect(verbs()).toEqual(['update']);
@@ -194,7 +194,7 @@ describe('the other waits of a write', () => {
 
   test('a label that somebody adds during an operation survives the last command', async () => {
     const steps = (more: ValueObject) => [yandex('it', 'kms.key', { name: 'key', ...more })];
-    const { rig, house } = await given(steps({ description: 'old' }));
+    const { rig, house } = await openHouseWith(steps({ description: 'old' }));
     const labels = async () => (await rig.stranger('kms symmetric-key get --name key')).labels;
     rig.afterNextWrite = async () => {
       const all = Object.entries({ ...(await labels()), by: 'hand' }).map((pair) => pair.join('='));
@@ -205,14 +205,14 @@ describe('the other waits of a write', () => {
   });
 
   test('a machine that somebody has stopped since the plan is updated, and not started', async () => {
-    const { rig, house } = await given(machine(2));
+    const { rig, house } = await openHouseWith(machine(2));
     rig.beforeNextWrite = () => onMachine(rig, 'stop');
     expect((await applyIt(house, machine(4))).outcome).toBe('changed');
     expect(await onMachine(rig, 'get')).toMatchObject({ status: 'STOPPED', resources: { cores: '4' } });
   });
 
   test('a machine that has another size once it has stopped is only started again', async () => {
-    const { rig, house, verbs } = await given(machine(2));
+    const { rig, house, verbs } = await openHouseWith(machine(2));
     rig.cloud.fake.addFaults({
       match: 'compute instance stop',
       action: { kind: 'patch', set: { resources: { memory: 8 * 2 ** 30 } } },
@@ -232,7 +232,7 @@ describe('the other waits of a write', () => {
       },
     ],
   ])('a delete leaves a cluster that %s while it was busy', async (_, meanwhile) => {
-    const { rig, house } = await given([...NETWORK, cluster('it')]);
+    const { rig, house } = await openHouseWith([...NETWORK, cluster('it')]);
     rig.whileBusy(() => meanwhile(rig));
     expect(await applyIt(house, [...NETWORK, stepOf('it', 'yandex.postgresql.cluster.delete', {}, TOOL)])).toEqual(
       STALE,
@@ -242,7 +242,7 @@ describe('the other waits of a write', () => {
 
   test('a delete goes on after a wait in which nothing changed', async () => {
     const steps = [...NETWORK, cluster('it', { description: 'orders' })];
-    const { rig, house } = await given(steps);
+    const { rig, house } = await openHouseWith(steps);
     rig.whileBusy(async () => undefined);
     expect((await house.applied(playbookOf(steps), { verb: 'destroy' })).summary).toMatchObject({ deleted: 3 });
     expect(rig.inNextWait).toBeNull();

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { type Cloud, expectExit, ORG, stepAt } from '../../../../support/cloud/google.ts';
 import { confirmed, documentOf, verbPlanSchema } from '../../../../support/cloud/ownership.ts';
 import { google, type Step } from '../../../../support/cloud/playbooks.ts';
-import { applySteps, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
+import { applySteps, openProjectWith, PROJECT } from '../../../../support/cloud/resources.ts';
 
 const ensure = (step: string, kind: string, input: Record<string, unknown>, tool = {}) =>
   google(step, `${kind}.ensure`, input, { protect: false, ...tool });
@@ -110,12 +110,6 @@ const CASES: readonly (readonly [string, Step[], string])[] = [
   ],
 ];
 
-async function given(...steps: Step[]): Promise<Cloud> {
-  const cloud = await openProject();
-  await applySteps(cloud, steps);
-  return cloud;
-}
-
 async function destroyOf(cloud: Cloud) {
   const { document, code } = await documentOf(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
   return { code, digest: document.digest, outer: stepAt(document, 'outer') };
@@ -128,7 +122,7 @@ async function upload({ emulator }: Cloud): Promise<void> {
 }
 
 it.each(CASES)('names what is in the way of %s, unless the same plan deletes it', async (_, steps, words) => {
-  const cloud = await given(...steps);
+  const cloud = await openProjectWith(steps);
   cloud.declare([...steps.slice(0, -1)]);
   const { outer } = await destroyOf(cloud);
   expect(outer.change).toBe('blocked');
@@ -140,7 +134,7 @@ it.each(CASES)('names what is in the way of %s, unless the same plan deletes it'
 });
 
 it('counts noncurrent versions, also those that the plan would make', async () => {
-  const cloud = await given(bucket({ versioning: { enabled: true } }), object);
+  const cloud = await openProjectWith([bucket({ versioning: { enabled: true } }), object]);
   expect((await destroyOf(cloud)).outer.change).toBe('blocked');
   await confirmed(cloud, 'destroy', 'playbook.yaml');
   expect((await destroyOf(cloud)).outer.diagnostics).toMatchObject([
@@ -149,7 +143,7 @@ it('counts noncurrent versions, also those that the plan would make', async () =
 });
 
 it("offers Google's option, and deletes with it", async () => {
-  const cloud = await given(dataset(), table);
+  const cloud = await openProjectWith([dataset(), table]);
   cloud.declare([dataset()]);
   expect((await destroyOf(cloud)).outer.diagnostics[0]?.hint).toContain('options: { deleteContents: true }');
   await applySteps(cloud, [dataset({ options: { deleteContents: true } })]);
@@ -165,7 +159,7 @@ it('blocks a delete step, and waits for a user that the plan updates', async () 
   const backend = (id: string) =>
     ensure(id, 'compute.backendServices', { name: `${PROJECT}/global/backendServices/${id}` });
   const drop = google('drop', 'compute.backendServices.delete', { name: `${PROJECT}/global/backendServices/old` });
-  const cloud = await given(backend('old'), backend('new'), map('old'));
+  const cloud = await openProjectWith([backend('old'), backend('new'), map('old')]);
   cloud.declare([drop, backend('new'), map('old')]);
   expect(stepAt((await cloud.plan()).plan, 'drop').diagnostics).toMatchObject([{ code: 'IN_USE' }]);
   cloud.declare([drop, backend('new'), map('new')]);
@@ -173,7 +167,7 @@ it('blocks a delete step, and waits for a user that the plan updates', async () 
 });
 
 it("warns if the contents can't be listed, and explains Google's refusal", async () => {
-  const cloud = await given(bucket());
+  const cloud = await openProjectWith([bucket()]);
   await upload(cloud);
   cloud.deny('/b/acme-files/o');
   const { planned, done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
@@ -182,7 +176,7 @@ it("warns if the contents can't be listed, and explains Google's refusal", async
 });
 
 it('explains a refusal at apply in the words of a plan', async () => {
-  const cloud = await given(bucket());
+  const cloud = await openProjectWith([bucket()]);
   await upload(cloud);
   // The object comes after the plans of `destroy` and of `destroy --confirm` have looked.
   const action = { kind: 'respond', status: 200, body: {} } as const;
@@ -204,7 +198,7 @@ it("names a Bigtable instance's protected tables, and deletes it once they are n
   const tableOf = (id: string, deletionProtection: boolean) =>
     ensure(id, 'bigtableadmin.instances.tables', { name: `${name}/tables/${id}`, deletionProtection });
   const drop = google('outer', 'bigtableadmin.instances.delete', { name });
-  const cloud = await given(instance, tableOf('kept', true), tableOf('free', false));
+  const cloud = await openProjectWith([instance, tableOf('kept', true), tableOf('free', false)]);
   const forget = ['forget', `google:bigtableadmin:instances.tables:${name}/tables/kept`, '--format', 'json'];
   await cloud.run([...forget, '--confirm', JSON.parse((await cloud.run(forget)).stdout).digest]);
   cloud.declare([drop]);

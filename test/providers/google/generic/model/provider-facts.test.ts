@@ -10,12 +10,7 @@ import { Resource } from '../../../../../src/providers/google/generic/model/reso
 import { withoutSecrets } from '../../../../../src/providers/google/generic/secrets/live-secrets.ts';
 import { lockOf } from '../../../../../src/providers/google/generic/write/locks.ts';
 import { applied, merging } from '../../support/merging.ts';
-
-function apiOf(kind: string) {
-  const api = GENERIC_KINDS.named(kind)?.api;
-  if (api === undefined) throw new Error(`no kind ${kind}`);
-  return api;
-}
+import { apiOf } from '../support/kinds.ts';
 
 function collectionOf(kind: string, word = ''): Collection {
   const found = apiOf(kind)

@@ -36,7 +36,7 @@ export function openAs(me: Partial<Principal> = {}, seed: GoogleEmulatorOptions[
 }
 
 /** Applies the steps as an administrator. */
-export async function given(cloud: Cloud, steps: readonly Step[]): Promise<void> {
+export async function applyAsAdmin(cloud: Cloud, steps: readonly Step[]): Promise<void> {
   cloud.declare(steps);
   const { digest } = JSON.parse((await cloud.run(['plan', 'playbook.yaml', '--format', 'json'], ADMIN)).stdout);
   expectExit(await cloud.run(['apply', '--confirm', digest], ADMIN), 0);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ORG } from '../../../../support/cloud/google.ts';
 import { google } from '../../../../support/cloud/playbooks.ts';
-import { given, openAs, preflight, questionsOf } from '../../preflight/support/preflight.ts';
+import { applyAsAdmin, openAs, preflight, questionsOf } from '../../preflight/support/preflight.ts';
 
 describe('a tag binding', () => {
   const tags = [
@@ -21,7 +21,7 @@ describe('a tag binding', () => {
       permissions: ['resourcemanager.*'],
       lacks: ['resourcemanager.tagValueBindings.create'],
     });
-    await given(cloud, tags);
+    await applyAsAdmin(cloud, tags);
     const { answers, reasons, hints } = await preflight(cloud, [...tags, binding]);
     expect(answers).toMatchObject({ it: 'no' });
     expect(reasons).toEqual([expect.stringMatching(/tagValueBindings\.create is missing on .*tagValues\/\d+/)]);
@@ -31,7 +31,7 @@ describe('a tag binding', () => {
 
   it('needs another on the tagged resource', async () => {
     const cloud = await openAs({ lacks: ['resourcemanager.hierarchyNodes.createTagBinding'] });
-    await given(cloud, tags);
+    await applyAsAdmin(cloud, tags);
     const { reasons } = await preflight(cloud, [...tags, binding]);
     expect(reasons).toEqual([
       'resourcemanager.hierarchyNodes.createTagBinding is missing on folders/10. roles/resourcemanager.tagUser has it.',

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ORG, stepAt } from '../../../../support/cloud/google.ts';
 import { google } from '../../../../support/cloud/playbooks.ts';
 import { applySteps, PROJECT } from '../../../../support/cloud/resources.ts';
-import { edited, found, given, methodsOf } from '../../../../support/scenes/successors.ts';
+import { edited, found, methodsOf, openStrictProjectWith } from '../../../../support/scenes/successors.ts';
 
 describe('a tag binding', () => {
   const key = (name: string) => google(name, 'cloudresourcemanager.tagKeys.ensure', { parent: ORG, shortName: name });
@@ -46,7 +46,7 @@ describe('a tag binding', () => {
   });
 
   it.each(['tagValue', 'tagValueNamespacedName'])('reads the key of a value that only %s names', async (field) => {
-    const cloud = await given(TAGS);
+    const cloud = await openStrictProjectWith(TAGS);
     const tag = (name: string) =>
       Object.values(cloud.state.resources).find(({ shortName }) => shortName === name) ?? {};
     await applySteps(cloud, [binding({ tagValue: String(tag('trial')['name']) })], { stack: 'app' });

@@ -2,14 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { expectExit, stepAt } from '../../../../support/cloud/google.ts';
 import { google } from '../../../../support/cloud/playbooks.ts';
 import { rewinding } from '../../../../support/cloud/shared-set-up.ts';
-import { openWorkload } from '../../../../support/cloud/workloads.ts';
-import { item, MACHINE, NETWORK, script, ZONE } from '../../../../support/scenes/scripted-machine.ts';
+import { item, openScriptedMachine, script, ZONE } from '../../../../support/scenes/scripted-machine.ts';
 
-const open = rewinding(async () => {
-  const machine = await openWorkload('compute.instances', `${ZONE}/instances/app`, MACHINE, [NETWORK]);
-  await machine.apply({}, { protect: false });
-  return machine;
-});
+const open = rewinding(openScriptedMachine);
 
 describe('a new startup script', () => {
   it('is named in the plan and in the apply, which succeeds', async () => {

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { codesOf, expectExit, stepAt } from '../../../../support/cloud/google.ts';
 import { google } from '../../../../support/cloud/playbooks.ts';
-import { open, P, respond, write } from '../../../../support/scenes/readiness.ts';
+import { open, respond } from '../../../../support/scenes/readiness.ts';
+import { P, writeShop } from '../../../../support/scenes/realistic-shop.ts';
 
 describe('a Firestore TTL', () => {
   const name = `${P}/databases/main/collectionGroups/carts/fields/expires`;
@@ -13,7 +14,7 @@ describe('a Firestore TTL', () => {
 
   it('is sent in the apply that waits for its database, and has a state of its own', async () => {
     const cloud = await open();
-    write(cloud, ...steps);
+    writeShop(cloud, ...steps);
     const applied = await cloud.converge();
     expectExit(applied, 0);
     expect(stepAt(applied.report, 'ttl').resource).toMatchObject({ ttlConfig: { state: 'ACTIVE' } });

@@ -2,17 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { expectExit, stepAt } from '../../../../support/cloud/google.ts';
 import { google } from '../../../../support/cloud/playbooks.ts';
 import type { RealisticCloud } from '../../../../support/cloud/realistic.ts';
-import {
-  AT,
-  containers,
-  needing,
-  open,
-  respond,
-  timed,
-  topic,
-  web,
-  write,
-} from '../../../../support/scenes/readiness.ts';
+import { AT, containers, needing, open, respond, timed, topic, web } from '../../../../support/scenes/readiness.ts';
+import { writeShop } from '../../../../support/scenes/realistic-shop.ts';
 
 const migrate = (token: string, tag = token, tool = {}) =>
   google(
@@ -31,11 +22,11 @@ describe('a job with runExecutionToken', () => {
 
   async function withFailedMigration() {
     const cloud = await open();
-    write(cloud, ...release('1'), needing('migrate', topic('events')));
+    writeShop(cloud, ...release('1'), needing('migrate', topic('events')));
     await cloud.applied();
     const action = { kind: 'lroErrorAfter', error: { code: 9, message: 'Exit code 1.' } } as const;
     cloud.emulator.addFault({ method: 'PATCH', path: '/jobs/migrate', nth: 1, action });
-    write(cloud, ...release('2'), needing('migrate', topic('events')));
+    writeShop(cloud, ...release('2'), needing('migrate', topic('events')));
     expectExit(await cloud.converge(), 7);
     cloud.resetRequests();
     return cloud;
@@ -54,11 +45,11 @@ describe('a job with runExecutionToken', () => {
     ]);
     expectExit(await cloud.apply(plan.digest), 5);
     expectExit(await cloud.drift('--stack', 'shop'), 2);
-    write(cloud, ...release('2', '3'));
+    writeShop(cloud, ...release('2', '3'));
     expectExit(await cloud.converge(), 5);
     expect(cloud.writes).toEqual([]);
 
-    write(cloud, ...release('3'));
+    writeShop(cloud, ...release('3'));
     await cloud.applied();
     expect(await executions(cloud)).toBe(3);
   });
@@ -82,7 +73,7 @@ describe('a job with runExecutionToken', () => {
     const latestCreatedExecution = { name: 'migrate-by-hand', completionStatus: 'EXECUTION_SUCCEEDED' };
     respond(cloud, '/executions/', { error: { code: 503, status: 'UNAVAILABLE', message: 'Later.' } }, 503);
     respond(cloud, '/jobs/migrate', { ...job, terminalCondition: undefined, latestCreatedExecution });
-    write(cloud, migrate('2', '2', { timeout: '1m' }), needing('migrate', web('2')));
+    writeShop(cloud, migrate('2', '2', { timeout: '1m' }), needing('migrate', web('2')));
     expectExit(await cloud.converge(), 7);
     expect(cloud.writes).toEqual([]);
   });
@@ -90,14 +81,14 @@ describe('a job with runExecutionToken', () => {
   it('awaits an execution that has not started', async () => {
     const cloud = await open();
     respond(cloud, '/executions/', { taskCount: 1, conditions: [{ type: 'Started', state: 'CONDITION_PENDING' }] });
-    write(cloud, migrate('1', '1', { timeout: '2m' }), needing('migrate', web('1')));
+    writeShop(cloud, migrate('1', '1', { timeout: '2m' }), needing('migrate', web('1')));
     const { report } = await cloud.converge();
     expect(report.steps.map(({ outcome }) => outcome)).toEqual(['pending', 'blocked']);
   });
 
   it('goes back to a token that has run, and does not run it again', async () => {
     const cloud = await withFailedMigration();
-    write(cloud, ...release('1'));
+    writeShop(cloud, ...release('1'));
     await cloud.applied();
     expect(await executions(cloud)).toBe(2);
     expectExit(await cloud.plan('--detailed-exitcode'), 0);
@@ -105,9 +96,9 @@ describe('a job with runExecutionToken', () => {
 
   it('awaits an execution that an earlier apply left running', async () => {
     const cloud = await open({ readySeconds: 600 });
-    write(cloud, migrate('1', '1', { timeout: '1m' }), needing('migrate', topic('events')));
+    writeShop(cloud, migrate('1', '1', { timeout: '1m' }), needing('migrate', topic('events')));
     expectExit(await cloud.converge(), 7);
-    write(cloud, migrate('1'), needing('migrate', topic('events')));
+    writeShop(cloud, migrate('1'), needing('migrate', topic('events')));
     const { plan } = await cloud.plan();
     expect(stepAt(plan, 'migrate').diagnostics).toMatchObject([
       { detail: 'The execution migrate-1 is still running.' },
@@ -120,7 +111,7 @@ describe('a job with runExecutionToken', () => {
 
   it('only names an execution that Google no longer has', async () => {
     const cloud = await open();
-    write(cloud, ...release('1'));
+    writeShop(cloud, ...release('1'));
     await cloud.applied();
     await cloud.outOfBand('DELETE', `/v2/${AT}/jobs/migrate/executions/migrate-1`, undefined, 'run');
     const planned = await cloud.plan('--detailed-exitcode');

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { google } from '../../../../support/cloud/playbooks.ts';
-import { given, openAs, PROJECT, preflight, UNPAID } from '../../preflight/support/preflight.ts';
+import { applyAsAdmin, openAs, PROJECT, preflight, UNPAID } from '../../preflight/support/preflight.ts';
 
 it('a new image needs two small roles, though the playbook does not name the account', async () => {
   const cloud = await openAs({ lacks: ['run.services.update', 'iam.serviceAccounts.actAs'] });
   const name = `${PROJECT}/locations/europe-west1/services/web`;
   const web = (image: string) => google('web', 'run.services.ensure', { name, template: { containers: [{ image }] } });
   const account = google('robot', 'iam.serviceAccounts.ensure', { project: 'acme-web', account_id: 'the-robot' });
-  await given(cloud, [account]);
+  await applyAsAdmin(cloud, [account]);
   const template = { containers: [{ image: 'web:1' }], serviceAccount: 'the-robot@acme-web.iam.gserviceaccount.com' };
   await fetch(`${cloud.emulator.url}/v2/${PROJECT}/locations/europe-west1/services?serviceId=web`, {
     method: 'POST',
@@ -30,7 +30,7 @@ it("switching a service's check of invokers needs the right to set its policy, a
   const refused = { answer: 'no', missing: ['run.services.setIamPolicy'], role: 'roles/run.admin' };
   expect((await preflight(cloud, [web('web:1', open)])).first).toMatchObject(refused);
   expect((await preflight(cloud, [web('web:1', { invokerIamDisabled: false })])).answers).toEqual({ web: 'yes' });
-  await given(cloud, [web('web:1', open)]);
+  await applyAsAdmin(cloud, [web('web:1', open)]);
   expect((await preflight(cloud, [web('web:2', open)])).answers).toEqual({ web: 'yes' });
   expect((await preflight(cloud, [web('web:1', { invokerIamDisabled: false })])).first).toMatchObject(refused);
 });

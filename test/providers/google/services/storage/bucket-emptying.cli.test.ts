@@ -7,8 +7,8 @@ const DESTROY = 'destroy --stack pr-1';
 
 const filled = rewinding(async () => {
   const stacks = await openStacks();
-  stacks.write([bucket()]);
-  await stacks.confirm('apply --stack pr-1');
+  stacks.writeWorkflow([bucket()]);
+  await stacks.confirmFlat('apply --stack pr-1');
   await stacks.upload('acme-pr-1', 'a/b.csv', 'a/b.csv', 'c.csv');
   stacks.cloud.resetRequests();
   return stacks;
@@ -16,7 +16,7 @@ const filled = rewinding(async () => {
 
 test("an ephemeral stack's bucket loses every version of each object, and then goes", async () => {
   const stacks = await filled();
-  expect(await stacks.confirm(DESTROY)).toContain('the bucket is emptied first');
+  expect(await stacks.confirmFlat(DESTROY)).toContain('the bucket is emptied first');
   const { writes, emulator } = stacks.cloud;
   expect(writes.at(-1)).toBe('DELETE /storage/v1/b/acme-pr-1');
   const deletes = emulator.requests.filter(({ method, path }) => method === 'DELETE' && path.startsWith(OBJECTS));
@@ -30,5 +30,5 @@ test.each([
   const stacks = await filled();
   const action = { kind: 'respond', status: 404, body: { error: { code: 404, message: 'No such object.' } } } as const;
   stacks.cloud.emulator.addFault({ method: 'DELETE', path: `${OBJECTS}/c.csv`, times, action });
-  expect(await stacks.confirm(DESTROY, code)).toContain(words);
+  expect(await stacks.confirmFlat(DESTROY, code)).toContain(words);
 });
