@@ -15,20 +15,16 @@ export { tryLog as logs } from './test/whole-product/fuzz/logs.ts';
 export { OpenFile } from './src/eventlog/open-file.ts';
 `;
 const MOST_FAILURES = 10;
+const USAGE = `Usage: npm run fuzz -- [--inputs N] [--from SEED] [--minutes M] [${Object.keys(SHARES).join(' | ')}]...`;
 
-const number = (fallback) => ({ type: 'string', default: String(fallback) });
-const { values, positionals } = parseArgs({
-  options: { inputs: number(1_000_000), from: number(0), minutes: number(60) },
-  allowPositionals: true,
-});
-const [inputs, from, minutes] = [values.inputs, values.from, values.minutes].map(Number);
-const names = positionals.length > 0 ? positionals : Object.keys(SHARES);
-if (![inputs, from, minutes].every(Number.isSafeInteger) || !names.every((name) => Object.hasOwn(SHARES, name))) {
-  console.error(
-    `--inputs, --from and --minutes take whole numbers. The readers are ${Object.keys(SHARES).join(', ')}.`,
-  );
-  process.exit(3);
+const { values, positionals } = commandLine();
+if (values.help) {
+  console.log(USAGE);
+  process.exit(0);
 }
+const [inputs, from, minutes] = [wholeNumber('inputs', 1), wholeNumber('from', 0), wholeNumber('minutes', 1)];
+const names = positionals.length > 0 ? positionals : Object.keys(SHARES);
+for (const name of names) if (!Object.hasOwn(SHARES, name)) refuse(`There is no reader "${name}".`);
 
 process.chdir(root);
 const { OpenFile, ...readers } = await loadSource(ENTRY);
@@ -49,6 +45,30 @@ for (const { name, tried, failed } of tallies) console.log(`${name}: ${tried} in
 const seconds = [process.uptime(), process.cpuUsage().user / 1e6].map(Math.round);
 console.log(`${total('tried')} of ${inputs} inputs in ${seconds[0]} s, with ${seconds[1]} s of processor time`);
 if (total('failed') > 0 || total('tried') < inputs) process.exitCode = 1;
+
+function commandLine() {
+  const number = (fallback) => ({ type: 'string', default: String(fallback) });
+  const help = { type: 'boolean', short: 'h' };
+  try {
+    const options = { inputs: number(1_000_000), from: number(0), minutes: number(60), help };
+    return parseArgs({ allowPositionals: true, options });
+  } catch (error) {
+    return refuse(error.message.replace(/ To specify a positional.*/, ''));
+  }
+}
+
+function wholeNumber(option, least) {
+  const text = values[option];
+  const number = text.trim() === '' ? Number.NaN : Number(text);
+  if (!Number.isSafeInteger(number) || number < least)
+    refuse(`--${option} takes a whole number from ${least} up, not "${text}".`);
+  return number;
+}
+
+function refuse(reason) {
+  console.error(`${reason}\n${USAGE}`);
+  process.exit(3);
+}
 
 async function tryNext(tally) {
   const seed = from + tally.tried;
