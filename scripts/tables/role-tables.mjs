@@ -3,24 +3,22 @@
 //
 //   git clone --depth 1 https://github.com/iann0036/iam-dataset
 //   node scripts/tables/role-tables.mjs iam-dataset "$(git -C iam-dataset rev-parse HEAD)"
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { commandLine, refuseLossIn } from './inputs.mjs';
+import { rolesIn } from './role-files.mjs';
 
+const USAGE = 'node scripts/tables/role-tables.mjs <checkout of iann0036/iam-dataset> <its commit>';
 const TABLE = new URL('../../src/providers/google/iam/roles.json', import.meta.url);
 const SETS_POLICY = /^(\w+)\.(?:googleapis\.com\/)?(\w+)\.setIamPolicy$/;
 
-const [checkout, commit] = process.argv.slice(2);
-if (checkout === undefined || commit === undefined) {
-  console.error('usage: node scripts/tables/role-tables.mjs <checkout of iann0036/iam-dataset> <its commit>');
-  process.exit(3);
-}
+const [checkout, commit] = commandLine(USAGE, { least: 2 }).positionals;
 
 const names = new Map();
 const setters = new Map();
 const add = (lists, key, word) => lists.set(key, [...(lists.get(key) ?? []), word]);
-const folder = join(checkout, 'gcp', 'roles');
-for (const file of readdirSync(folder)) {
-  const { name, includedPermissions = [] } = JSON.parse(readFileSync(join(folder, file), 'utf8'));
+const roles = rolesIn(join(checkout, 'gcp', 'roles'), 'a checkout of iann0036/iam-dataset');
+for (const { name, includedPermissions = [] } of roles) {
   const role = name.slice('roles/'.length);
   const dot = role.indexOf('.') + 1;
   add(names, role.slice(0, dot), role.slice(dot));
@@ -33,4 +31,6 @@ for (const file of readdirSync(folder)) {
 const joined = (lists) =>
   Object.fromEntries([...lists.keys()].sort().map((key) => [key, [...new Set(lists.get(key))].sort().join(' ')]));
 const source = `https://github.com/iann0036/iam-dataset at ${commit}, by Ian Mckay (MIT License)`;
-writeFileSync(TABLE, `${JSON.stringify({ source, names: joined(names), setters: joined(setters) }, null, 2)}\n`);
+const tables = { source, names: joined(names), setters: joined(setters) };
+for (const key of ['names', 'setters']) refuseLossIn(TABLE, tables, (all) => all[key]);
+writeFileSync(TABLE, `${JSON.stringify(tables, null, 2)}\n`);

@@ -1,10 +1,12 @@
 // Derives two tables from the .proto files of a checkout of https://github.com/yandex-cloud/cloudapi:
 // the validation rules of the requests that infra sends, and the types of PostgreSQL's settings.
 //   node scripts/tables/yandex-rules.mjs <checkout> <its commit>
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseProto } from './api-tables/proto-syntax.mjs';
+import { commandLine, namesIn, refuse, refuseLossIn } from './inputs.mjs';
 
+const USAGE = 'node scripts/tables/yandex-rules.mjs <checkout of cloudapi> <its commit>';
 const RULES = new URL('../../test/providers/yandex/yc/support/rules.json', import.meta.url);
 const SETTINGS = new URL('../../src/providers/yandex/inputs/postgresql-settings.json', import.meta.url);
 
@@ -48,18 +50,23 @@ const RANGE_WORDS = [
   [/one of |exactly |equal to | /g, ''],
 ];
 
-const [checkout, commit] = process.argv.slice(2);
-if (commit === undefined)
-  throw new Error('usage: node scripts/tables/yandex-rules.mjs <checkout of cloudapi> <its commit>');
+const [checkout, commit] = commandLine(USAGE, { least: 2 }).positionals;
 
 const types = readTypes(join(checkout, 'yandex/cloud'));
+const missing = REQUESTS.find((name) => !types.has(name));
+if (missing !== undefined)
+  refuse(`${checkout} has no message ${missing}. Name a complete checkout, or correct REQUESTS.`);
 const source = `https://github.com/yandex-cloud/cloudapi at ${commit}. Copyright (c) 2018 YANDEX LLC, MIT License.`;
-writeTable(RULES, 'fields', rulesOfRequests());
-writeTable(SETTINGS, 'settings', settingsOfPostgresql());
+const tables = [
+  [RULES, 'fields', rulesOfRequests()],
+  [SETTINGS, 'settings', settingsOfPostgresql()],
+];
+for (const [file, key, table] of tables) refuseLossIn(file, { [key]: table }, (all) => all[key]);
+for (const [file, key, table] of tables) writeTable(file, key, table);
 
 /** All messages and enums, by their names without `yandex.cloud.`. */
 function readTypes(folder) {
-  const files = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith('.proto'));
+  const files = namesIn(folder, /\.proto$/, 'a checkout of yandex-cloud/cloudapi', { recursive: true });
   const all = files.flatMap((name) => {
     const { messages, enums } = parseProto(readFileSync(join(folder, name), 'utf8'));
     return [...messages, ...enums].map((type) => ({ ...type, fullName: type.fullName.replace('yandex.cloud.', '') }));

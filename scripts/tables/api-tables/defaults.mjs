@@ -1,11 +1,14 @@
 // Writes short/documented-defaults.json: the defaults that Google's descriptions state without a condition.
 //   node scripts/tables/api-tables/defaults.mjs <folder of discovery documents>
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { documentNames, readDocument } from '../discovery-documents.mjs';
+import { commandLine, refuseLossIn } from '../inputs.mjs';
 import { statedDefault } from '../terraform/documented-defaults.mjs';
 import { shortTypeName, Types } from './fields.mjs';
 
+const USAGE = 'node scripts/tables/api-tables/defaults.mjs <folder of discovery documents>';
 const GOOGLE = new URL('../../../src/providers/google/', import.meta.url);
+const OUT = new URL('short/documented-defaults.json', GOOGLE);
 const readJson = (path) => JSON.parse(readFileSync(path, 'utf8'));
 
 /** Other wordings, each rewritten to one that `statedDefault` reads. */
@@ -60,13 +63,17 @@ function defaultsIn(document, packed) {
   });
 }
 
-const lines = readdirSync(new URL('tables/api-tables', GOOGLE))
+const [folder] = commandLine(USAGE, { least: 1 }).positionals;
+const documents = documentNames(folder);
+const rows = readdirSync(new URL('tables/api-tables', GOOGLE))
   .sort()
   .flatMap((file) => {
     const [[version, { types }]] = Object.entries(readJson(new URL(`tables/api-tables/${file}`, GOOGLE)));
     const api = file.replace(/json$/, version);
-    const path = join(process.argv[2], `${api}.json`);
-    const defaults = existsSync(path) ? defaultsIn(readJson(path), types ?? {}) : [];
-    return defaults.length === 0 ? [] : `"${api}":${JSON.stringify(Object.fromEntries(defaults))}`;
+    const name = `${api}.json`;
+    const defaults = documents.includes(name) ? defaultsIn(readDocument(folder, name), types ?? {}) : [];
+    return defaults.length === 0 ? [] : [[api, Object.fromEntries(defaults)]];
   });
-writeFileSync(new URL('short/documented-defaults.json', GOOGLE), `{\n${lines.join(',\n')}\n}\n`);
+refuseLossIn(OUT, Object.fromEntries(rows));
+const lines = rows.map(([api, defaults]) => `"${api}":${JSON.stringify(defaults)}`);
+writeFileSync(OUT, `{\n${lines.join(',\n')}\n}\n`);

@@ -1,6 +1,7 @@
 // Finds the protos of an API, and what only they say about a field: its `oneof`, and whether a zero differs from no value.
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { namesIn } from '../inputs.mjs';
 import { parseProto } from './proto-syntax.mjs';
 
 const WRAPPER = /protobuf\.(Bool|U?Int\d+|Float|Double)Value$/;
@@ -13,8 +14,8 @@ export class Protos {
 
   constructor(root) {
     this.#root = root;
-    const files = readdirSync(root, { recursive: true }).filter((file) => file.endsWith('.proto'));
-    for (const file of files.sort()) {
+    const files = namesIn(root, /\.proto$/, 'an unpacked copy of google-proto-files', { recursive: true });
+    for (const file of files) {
       const host = /default_host\)\s*=\s*"([\w.-]+)/.exec(this.#read(file))?.[1];
       const key = `${host} ${basename(dirname(file))}`;
       if (host !== undefined) this.#services.set(key, [...(this.#services.get(key) ?? []), file]);

@@ -4,48 +4,64 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isDeepStrictEqual, parseArgs } from 'node:util';
+import { isDeepStrictEqual } from 'node:util';
+import { documentNames, readDocument } from '../discovery-documents.mjs';
+import { commandLine, refuse, refuseLoss } from '../inputs.mjs';
 import { packDocument } from './collections.mjs';
 import { FROM_PROTOS } from './corrections.mjs';
 import { documentFromProtos } from './proto-documents.mjs';
 import { Protos } from './protos.mjs';
 
+const USAGE = 'npm run tables:api -- [--documents <folder>] [--protos <folder>] [--out <folder>]';
 const DOCUMENTS = 'google-api-python-client==2.204.1';
 const PROTOS = 'google-proto-files@6.0.1';
 /** `v1`, `v2.1`, `directory_v1`, `v1beta2`, `v1b3`, `beta`; no alphas and previews. */
 const VERSION = /^(([a-z]+_)?v[\d.]+((p\d)?b(eta)?\d*)?|beta)$/;
 
-const { values } = parseArgs({
-  options: { documents: { type: 'string' }, protos: { type: 'string' }, out: { type: 'string' } },
-});
+const { values } = commandLine(USAGE, { options: ['documents', 'protos', 'out'] });
 const out = values.out ?? fileURLToPath(new URL('../../../src/providers/google/tables/api-tables', import.meta.url));
 const downloads = mkdtempSync(join(tmpdir(), 'infra-api-tables-'));
-try {
-  const protos = new Protos(values.protos ?? downloadProtos());
-  const { services, links } = packFolder(values.documents ?? downloadDocuments(), protos);
-  writeTables(services);
-  writeLinks(services, links);
-} finally {
-  rmSync(downloads, { recursive: true, force: true });
+process.on('exit', () => rmSync(downloads, { recursive: true, force: true }));
+const documentsFolder = values.documents ?? downloadDocuments();
+const documentFiles = documentNames(documentsFolder);
+const packedApis = packFolder(documentsFolder, documentFiles, new Protos(values.protos ?? downloadProtos()));
+writeTables(packedApis.services);
+writeLinks(packedApis.services, packedApis.links);
+
+/** `option` names an unpacked copy in place of the download. */
+function download(option, program, words) {
+  try {
+    return execFileSync(program, words, { cwd: downloads, encoding: 'utf8' });
+  } catch {
+    return refuse(`\`${program} ${words.join(' ')}\` failed. Make it work, or name an unpacked copy with ${option}.`);
+  }
 }
 
 function downloadDocuments() {
-  execFileSync('python3', ['-m', 'pip', 'install', '--quiet', '--no-deps', '--target', downloads, DOCUMENTS]);
+  download('--documents', 'python3', [
+    '-m',
+    'pip',
+    'install',
+    '--quiet',
+    '--no-deps',
+    '--target',
+    downloads,
+    DOCUMENTS,
+  ]);
   return join(downloads, 'googleapiclient/discovery_cache/documents');
 }
 
 function downloadProtos() {
-  const archive = execFileSync('npm', ['pack', '--silent', PROTOS], { cwd: downloads, encoding: 'utf8' });
-  execFileSync('tar', ['-xzf', archive.trim()], { cwd: downloads });
+  const archive = download('--protos', 'npm', ['pack', '--silent', PROTOS]);
+  download('--protos', 'tar', ['-xzf', archive.trim()]);
   return join(downloads, 'package');
 }
 
 /** The discovery documents, and then those that the protos give for the versions without a document. */
-function* documentsOf(folder, protos) {
-  const files = readdirSync(folder).sort();
+function* documentsOf(folder, files, protos) {
   for (const file of files) {
     const [, service, version = ''] = /^(\w+)\.(.+)\.json$/.exec(file) ?? [];
-    if (VERSION.test(version)) yield [service, version, JSON.parse(readFileSync(join(folder, file), 'utf8'))];
+    if (VERSION.test(version)) yield [service, version, readDocument(folder, file)];
   }
   for (const [service, versions] of Object.entries(FROM_PROTOS))
     for (const version of versions.filter((one) => !files.includes(`${service}.${one}.json`)))
@@ -53,10 +69,10 @@ function* documentsOf(folder, protos) {
 }
 
 /** The packed documents of each service, by version, and each version's link to Google's documentation. */
-function packFolder(folder, protos) {
+function packFolder(folder, files, protos) {
   const services = new Map();
   const links = new Map();
-  for (const [service, version, document] of documentsOf(folder, protos)) {
+  for (const [service, version, document] of documentsOf(folder, files, protos)) {
     const packed = JSON.parse(JSON.stringify(packDocument(document, protos)));
     if (Object.keys({ ...packed.collections, ...packed.policies }).length > 0)
       services.set(service, { ...services.get(service), [version]: packed });
@@ -124,9 +140,9 @@ function writeLinks(services, links) {
 }
 
 function writeTables(services) {
-  if (services.size === 0) throw new Error('The folder holds no discovery documents named <service>.<version>.json.');
   mkdirSync(out, { recursive: true });
   const existing = readdirSync(out).flatMap((file) => /^(\w+)\.json$/.exec(file)?.[1] ?? []);
+  refuseLoss(out, existing.length, services.size);
   for (const service of new Set([...existing, ...services.keys()])) {
     const file = join(out, `${service}.json`);
     const before = existing.includes(service) ? JSON.parse(readFileSync(file, 'utf8')) : undefined;

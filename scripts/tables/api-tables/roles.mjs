@@ -1,6 +1,7 @@
 // Writes preflight/roles.json from a folder of predefined roles. See docs/maintainers/api-tables.md.
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { writeFileSync } from 'node:fs';
+import { commandLine, refuseLossIn } from '../inputs.mjs';
+import { rolesIn } from '../role-files.mjs';
 
 const OUT = new URL('../../../src/providers/google/preflight/roles.json', import.meta.url);
 /** The verbs of the permissions that a write of infra can need. */
@@ -13,10 +14,8 @@ const FOR_AGENTS = /serviceAgent|Agent$/i;
 const SPECIAL =
   /legacy|worker|runner|migration|express|annotation|routine|vmExtension|packetMirroring|compute\.editor/i;
 
-const [folder] = process.argv.slice(2);
-if (folder === undefined) throw new Error('Name a folder that has each role as JSON, as IAM answers it.');
-const roles = readdirSync(folder)
-  .map((file) => JSON.parse(readFileSync(join(folder, file), 'utf8')))
+const [folder] = commandLine('node scripts/tables/api-tables/roles.mjs <folder of roles>', { least: 1 }).positionals;
+const roles = rolesIn(folder, 'a folder that has each role as JSON, such as gcp/roles of iann0036/iam-dataset')
   .filter(({ name, includedPermissions }) => includedPermissions !== undefined && !FOR_AGENTS.test(name))
   .map((role) => ({ ...role, name: role.name.replace('roles/', '') }))
   .sort((a, b) => a.includedPermissions.length - b.includedPermissions.length || (a.name < b.name ? -1 : 1));
@@ -49,6 +48,7 @@ for (const permission of [...holders.keys()].sort()) {
   const verbsByRoles = table.get(collection) ?? new Map();
   table.set(collection, verbsByRoles.set(names, [...(verbsByRoles.get(names) ?? []), verb]));
 }
+refuseLossIn(OUT, Object.fromEntries(table));
 const lines = [...table].map(([collection, verbsByRoles]) => {
   const entries = [...verbsByRoles].map(([names, verbs]) => [verbs.join(' '), names]);
   return `${JSON.stringify(collection)}:${JSON.stringify(Object.fromEntries(entries))}`;

@@ -2,23 +2,25 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
 import { loadSource, root } from '../../build/load-source.mjs';
+import { commandLine, refuse, refuseLoss } from '../inputs.mjs';
 import { readDefinitions } from './definitions.mjs';
 import { factsOf, lockScope, mutexForm, secretsOf } from './facts.mjs';
 import { collectionsOf } from './matching.mjs';
 
+const USAGE = 'npm run tables:facts -- <checkout of magic-modules> [--out <folder>]';
 const COMMIT = 'd57784406a';
 
-const { values, positionals } = parseArgs({ allowPositionals: true, options: { out: { type: 'string' } } });
-const [checkout = ''] = positionals;
+const { values, positionals } = commandLine(USAGE, { least: 1, options: ['out'] });
+const [checkout] = positionals;
 if (!existsSync(join(checkout, 'mmv1/products')))
-  refuse(`Name a checkout of GoogleCloudPlatform/magic-modules at ${COMMIT}.`);
+  refuse(`${checkout} has no mmv1/products. Name a checkout of GoogleCloudPlatform/magic-modules at ${COMMIT}.`);
 // An unpacked archive does not tell its commit.
 if (existsSync(join(checkout, '.git'))) {
   const head = execFileSync('git', ['rev-parse', 'HEAD'], { cwd: checkout, encoding: 'utf8' });
   if (!head.startsWith(COMMIT)) refuse(`${checkout} is at ${head.trim()}. Check out ${COMMIT}, or change COMMIT.`);
 }
+const definitions = readDefinitions(checkout);
 
 const { GENERIC_KINDS, Field, groupBy, majorVersion, serviceNames } = await loadSource(`
   export { groupBy } from './src/core/graph.ts';
@@ -28,7 +30,6 @@ const { GENERIC_KINDS, Field, groupBy, majorVersion, serviceNames } = await load
   export { serviceNames } from './src/providers/google/tables/tables.ts';
 `);
 
-const definitions = readDefinitions(checkout);
 const byService = groupBy(definitions, ({ service }) => service);
 const tables = new Map(
   serviceNames()
@@ -41,11 +42,6 @@ const sources = [...tables.values()].flatMap(({ collections }) =>
   Object.values(collections).flatMap(({ from }) => from),
 );
 console.log(`${new Set(sources).size} of ${definitions.length} definitions fit a collection.`);
-
-function refuse(reason) {
-  console.error(`${reason}\nUsage: npm run tables:facts -- <checkout> [--out <folder>]`);
-  process.exit(2);
-}
 
 /** The collections that can be written, in every version, stable ones first. */
 function writableCollections(service) {
@@ -127,6 +123,7 @@ function statementsOf(service, { sensitive = [], collections = {} } = {}) {
 function write(out) {
   mkdirSync(out, { recursive: true });
   const existing = readdirSync(out).flatMap((file) => /^(\w+)\.json$/.exec(file)?.[1] ?? []);
+  refuseLoss(out, existing.length, tables.size);
   for (const service of new Set([...existing, ...tables.keys()])) {
     const file = join(out, `${service}.json`);
     const before = statementsOf(service, existing.includes(service) ? JSON.parse(readFileSync(file, 'utf8')) : {});

@@ -4,20 +4,29 @@
 // SOURCE is the checkout of magic-modules of docs/maintainers/provider-facts.md.
 // YANDEX is yandex-cloud/terraform-provider-yandex at b52b1df5.
 //   node scripts/tables/terraform/arguments.mjs SCHEMA SOURCE YANDEX
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { commandLine, jsonIn, namesIn, refuseLossIn } from '../inputs.mjs';
 import { folded, generatedResources, handwrittenResources } from './provider-source.mjs';
 
-const PROVIDERS = new URL('../../../src/providers/', import.meta.url);
+const USAGE =
+  'node scripts/tables/terraform/arguments.mjs <schema.json> <checkout of magic-modules> <checkout of terraform-provider-yandex>';
+const GOOGLE = new URL('../../../src/providers/google/terraform/arguments.json', import.meta.url);
+const YANDEX = new URL('../../../src/providers/yandex/import/terraform-arguments.json', import.meta.url);
 /** Every type has these, and neither is a value of the resource. */
 const OF_EVERY_TYPE = ['id', 'timeouts'];
 
-const [schemaFile, source, yandex] = process.argv.slice(2);
-write('google/terraform/arguments.json', googleTypes());
-write('yandex/import/terraform-arguments.json', yandexTypes());
+const [schemaFile, source, yandex] = commandLine(USAGE, { least: 3 }).positionals;
+const [ofGoogle, ofYandex] = [googleTypes(), yandexTypes()];
+// JSON drops the types that have no value in a part.
+for (const part of Object.keys(ofGoogle))
+  refuseLossIn(GOOGLE, JSON.parse(JSON.stringify(ofGoogle)), (all) => all[part]);
+refuseLossIn(YANDEX, ofYandex);
+write(GOOGLE, ofGoogle);
+write(YANDEX, ofYandex);
 
-function write(path, json) {
-  writeFileSync(new URL(path, PROVIDERS), `${JSON.stringify(json, null, 2)}\n`);
+function write(file, json) {
+  writeFileSync(file, `${JSON.stringify(json, null, 2)}\n`);
 }
 
 /** `all` has `{ name, sign }` for an attribute, and `{ name, members }` for a block. */
@@ -34,7 +43,11 @@ function signOf(type) {
 }
 
 function googleTypes() {
-  const [{ resource_schemas: schemas }] = Object.values(JSON.parse(readFileSync(schemaFile, 'utf8')).provider_schemas);
+  const schemasOf = (json) => Object.values(json.provider_schemas ?? {})[0]?.resource_schemas;
+  const isGoogles = (json) => schemasOf(json)?.google_project !== undefined;
+  const schemas = schemasOf(
+    jsonIn(schemaFile, isGoogles, "the output of `terraform providers schema -json` for Google's provider"),
+  );
   const defined = new Map([...definitionsIn(source)].map((one) => [folded(one.type), one]));
   // The schema lacks the types of the beta provider.
   const released = Object.entries(schemas).map(([type, { block }]) => [
@@ -124,12 +137,10 @@ function argumentOfType(name, type) {
 
 function yandexTypes() {
   const folder = join(yandex, 'docs/resources');
-  const rows = readdirSync(folder)
-    .sort()
-    .map((file) => [
-      `yandex_${basename(file, '.md')}`,
-      notation(argumentsOfPage(readFileSync(join(folder, file), 'utf8'))),
-    ]);
+  const rows = namesIn(folder, /\.md$/, 'a checkout of yandex-cloud/terraform-provider-yandex').map((file) => [
+    `yandex_${basename(file, '.md')}`,
+    notation(argumentsOfPage(readFileSync(join(folder, file), 'utf8'))),
+  ]);
   return Object.fromEntries(rows);
 }
 

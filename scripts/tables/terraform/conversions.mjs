@@ -7,10 +7,13 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parse } from 'yaml';
+import { commandLine, namesIn, refuse } from '../inputs.mjs';
 import { differences } from './expected-bodies.mjs';
 import { planEach } from './plan-folder.mjs';
-import { INFRA } from './sandbox.mjs';
+import { INFRA, requireBuild } from './sandbox.mjs';
 
+const USAGE = 'node scripts/tables/terraform/conversions.mjs <folder of conversion fixtures> [<Terraform prefix>]';
+const TEMPLATES = 'tfplan2cai/testdata/templates of GoogleCloudPlatform/terraform-google-conversion';
 const PROVIDER = { project: 'foobar', region: 'us-central1' };
 const PLACEHOLDERS = {
   'Provider.project': PROVIDER.project,
@@ -21,7 +24,10 @@ const PLACEHOLDERS = {
   FolderID: '67890',
 };
 
-const [folder, prefix] = process.argv.slice(2).map((path) => resolve(path));
+const [folder, prefix] = commandLine(USAGE, { least: 1, most: 2 }).positionals.map((path) => resolve(path));
+if (prefix === undefined) namesIn(folder, /\.tfplan\.json$/, `${TEMPLATES}, and a Terraform prefix if it has no plans`);
+else namesIn(folder, /\.tf$/, TEMPLATES);
+requireBuild();
 const read = (file) =>
   readFileSync(join(folder, file), 'utf8').replace(/\{\{\.([\w.]+)\}\}/g, (all, key) => PLACEHOLDERS[key] ?? all);
 const namesWith = (ending) =>
@@ -32,6 +38,7 @@ if (prefix !== undefined) {
   const { plans, refused } = await planEach(prefix, sources, PROVIDER);
   for (const [name, plan] of plans) writeFileSync(join(folder, `${name}.tfplan.json`), JSON.stringify(plan));
   for (const [name, error] of refused) console.log(`no plan     ${name}: ${error}`);
+  if (plans.size === 0) refuse(`Terraform could plan nothing in ${folder}. Name ${TEMPLATES}.`);
 }
 
 const home = mkdtempSync(join(tmpdir(), 'infra-conversions-'));

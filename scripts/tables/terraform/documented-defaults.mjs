@@ -1,6 +1,5 @@
 // Finds the default that a description states without a condition.
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { documentNames, readDocument } from '../discovery-documents.mjs';
 import { folded } from './provider-source.mjs';
 
 const IF_UNSET = String.raw`(?:If (?:\w+ ){0,4}(?:not (?:specified|set|provided)|unspecified|unset|omitted), (?:it |this )?)?`;
@@ -21,12 +20,12 @@ export function statedDefault(description = '') {
 
 /** Gives `defaultsOf(service, field)`: the stated default of each field of that name whose description speaks of one. */
 export function documentedDefaults(folder) {
-  const files = readdirSync(folder).filter((file) => /^\w+\.v\d+\.json$/.test(file));
+  const files = documentNames(folder).filter((file) => /^\w+\.v\d+\.json$/.test(file));
   const byService = new Map();
   const fieldsOf = (service) =>
     files
       .filter((file) => file.startsWith(`${service}.`))
-      .flatMap((file) => Object.values(JSON.parse(readFileSync(join(folder, file), 'utf8')).schemas ?? {}))
+      .flatMap((file) => Object.values(readDocument(folder, file).schemas ?? {}))
       .flatMap(({ properties = {} }) => Object.entries(properties))
       .filter(([, { description }]) => /default/i.test(description))
       .map(([key, { description }]) => [folded(key), statedDefault(description)]);

@@ -2,9 +2,11 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadAll } from 'js-yaml';
+import { namesIn } from '../inputs.mjs';
 
 export const folded = (word) => word.replaceAll('_', '').toLowerCase();
 const read = (...path) => readFileSync(join(...path), 'utf8');
+const foldersIn = (folder) => namesIn(folder, /^[^.]/, 'a checkout of GoogleCloudPlatform/magic-modules');
 const NO_YAML = /^(?:[\s-]*|cai_\w+: )\{\{.*\}\}$|!ruby\/\S+/gm;
 const QUOTED_VALUE = /^ *\w+:\s+(?:'(?:[^']|'')*'|"(?:[^"\\]|\\[\s\S])*")$/gm;
 
@@ -32,7 +34,7 @@ export function readSource(checkout) {
 /** The resources that magic-modules generates from YAML. `file` is the definition's place below `products`. */
 export function* generatedResources(checkout) {
   const products = join(checkout, 'mmv1/products');
-  for (const folder of readdirSync(products).sort()) {
+  for (const folder of foldersIn(products)) {
     const product = readYaml(products, folder, 'product.yaml');
     const service = serviceAt(product.versions[0].base_url);
     const files = readdirSync(join(products, folder)).filter((one) => /(?<!^product)\.yaml$/.test(one));
@@ -54,7 +56,7 @@ function serviceAt(url) {
 /** The resources that are written in Go. `code` has the resource's own file and the helpers beside it. */
 export function* handwrittenResources(checkout) {
   const services = join(checkout, 'mmv1/third_party/terraform/services');
-  for (const service of readdirSync(services).sort()) {
+  for (const service of foldersIn(services)) {
     const folder = join(services, service);
     const files = readdirSync(folder).sort();
     const shared = files.filter((file) => /^(node_config|\w+_helpers)\.go/.test(file));

@@ -1,13 +1,14 @@
 // Runs the real Terraform against the Google emulator. Every address that it knows is on loopback.
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { refuse } from '../inputs.mjs';
 
 export const INFRA = fileURLToPath(new URL('../../../bin/infra.js', import.meta.url));
 const SUFFIX = '_custom_endpoint';
@@ -54,8 +55,22 @@ async function startRelay(emulatorUrl, latencyMs) {
   return relay;
 }
 
+export function requireBuild() {
+  if (!existsSync(new URL('../../../dist', import.meta.url))) refuse('The program is not built. Run `npm run build`.');
+}
+
+function requireTerraform(prefix) {
+  const missing = ['bin/terraform', 'plugins'].find((path) => !existsSync(join(prefix, path)));
+  if (missing !== undefined)
+    refuse(
+      `${prefix} has no ${missing}. Make the prefix as the first lines of scripts/tables/terraform/fixtures.mjs say.`,
+    );
+}
+
 /** `prefix` has `bin/terraform` and `plugins/`. `body` gets the working folder, where by default the emulator keeps `world.json`. */
 export async function withSandbox(prefix, seed, body, emulatorFlags = ['--state', 'world.json']) {
+  requireTerraform(prefix);
+  requireBuild();
   const folder = mkdtempSync(join(tmpdir(), 'infra-terraform-'));
   const write = (name, json) => writeFileSync(join(folder, name), JSON.stringify(json));
   write('seed.json', seed);

@@ -4,16 +4,19 @@
 //   node scripts/tables/terraform/traits.mjs PREFIX SOURCE DOCUMENTS
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { commandLine, refuseLossIn } from '../inputs.mjs';
 import { documentedDefaults, statedDefault } from './documented-defaults.mjs';
 import { folded, readSource } from './provider-source.mjs';
 import { withSandbox } from './sandbox.mjs';
 
+const USAGE =
+  'node scripts/tables/terraform/traits.mjs <Terraform prefix> <checkout of magic-modules> <folder of discovery documents>';
 const FILE = new URL('../../../src/providers/google/terraform/traits.json', import.meta.url);
 /** The importer knows these by their names. */
 const COMMON = /^(id|name|etag|self_link|effective_\w+|terraform_labels|(creat|updat)\w+_time(stamp)?)$/;
 const ON_BY_DEFAULT = /default\w*( value)?( is| to|:)?( set to)? \W?(true|enabled)|(true|enabled)\W? by default/i;
 
-const [prefix, source, documents] = process.argv.slice(2).map((path) => resolve(path));
+const [prefix, source, documents] = commandLine(USAGE, { least: 3 }).positionals.map((path) => resolve(path));
 const factsOf = readSource(source);
 const googleDefaultsOf = documentedDefaults(documents);
 
@@ -89,4 +92,5 @@ const tables = Object.entries(TRAITS).map(([name, trait]) => {
   const rows = types.map(([type, attributes]) => [type, wordsOf(trait, attributes).join(' ')]);
   return [name, Object.fromEntries(rows.filter(([, words]) => words !== ''))];
 });
+for (const [name] of tables) refuseLossIn(FILE, Object.fromEntries(tables), (all) => all[name]);
 writeFileSync(FILE, `${JSON.stringify(Object.fromEntries(tables), null, 2)}\n`);

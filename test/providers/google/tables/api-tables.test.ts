@@ -66,6 +66,7 @@ it.each([
 
 it('prints the fields that a refresh changes', () => {
   const [documents, out] = [temporaryFolder(), temporaryFolder()];
+  writeFileSync(join(documents, 'toy.proto'), '');
   const refresh = (properties: object) => {
     const get = { httpMethod: 'GET', path: 'v1/things/{id}', response: { $ref: 'Thing' } };
     const methods = { get, patch: { ...get, httpMethod: 'PATCH', request: get.response } };

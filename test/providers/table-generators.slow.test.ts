@@ -1,0 +1,66 @@
+// The generators of scripts/tables run in a copy, so that one that fails here can't damage a shipped table.
+import { cpSync, mkdirSync, readdirSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { execa } from 'execa';
+import { beforeAll, expect, test } from 'vitest';
+import { ROOT } from '../support/program/cli-process.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+
+const INPUTS = {
+  'one-role/gcp/roles/toy.admin.json': '{"name":"roles/toy.admin","includedPermissions":["toy.things.create"]}',
+  'one-document/toy.v1.json': '{"name":"toy","version":"v1","rootUrl":"https://toy.googleapis.com/","schemas":{}}',
+  'one-proto/yandex/cloud/toy.proto': 'message Toy {}',
+  'no-products/mmv1/products/.keep': '',
+  'broken/toy.v1.json': '{',
+  'schema.json': '{"provider_schemas":{"google":{"resource_schemas":{"google_project":{"block":{}}}}}}',
+};
+
+let cwd: string;
+beforeAll(() => {
+  cwd = temporaryFolder();
+  for (const path of ['scripts', 'src/providers', 'fixtures/terraform/web-service/main.tf'])
+    cpSync(join(ROOT, path), join(cwd, path), { recursive: true });
+  symlinkSync(join(ROOT, 'node_modules'), join(cwd, 'node_modules'), 'junction');
+  mkdirSync(join(cwd, 'empty'));
+  for (const [path, text] of Object.entries(INPUTS)) {
+    mkdirSync(dirname(join(cwd, path)), { recursive: true });
+    writeFileSync(join(cwd, path), text);
+  }
+}, 60_000);
+
+const timesOfTables = () =>
+  readdirSync(join(cwd, 'src'), { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.json'))
+    .map((path) => `${path} ${statSync(join(cwd, 'src', path)).mtimeMs}`);
+
+test.each([
+  ['api-tables/roles.mjs empty', 'empty has none of the files'],
+  ['api-tables/roles.mjs broken', "can't be read as JSON"],
+  ['api-tables/roles.mjs one-document', 'has other JSON'],
+  ['api-tables/roles.mjs one-role/gcp/roles', 'would have 1 entries'],
+  ['api-tables/defaults.mjs', 'An argument is missing'],
+  ['api-tables/defaults.mjs empty', 'empty has none of the files'],
+  ['api-tables/defaults.mjs one-document', 'would have 0 entries'],
+  ['api-tables/refresh.mjs --documents empty --protos one-proto', 'empty has none of the files'],
+  ['api-tables/refresh.mjs --documents one-document --protos empty', 'empty has none of the files'],
+  ['api-tables/refresh.mjs --documents one-document --protos one-proto', 'would have 0 entries'],
+  ['provider-facts/refresh.mjs no-products', 'products has none of the files'],
+  ['role-tables.mjs absent abc', 'is not a folder'],
+  ['role-tables.mjs one-role abc', 'would have 1 entries'],
+  ['yandex-rules.mjs one-proto abc', 'has no message'],
+  ['terraform/arguments.mjs', 'An argument is missing'],
+  ['terraform/arguments.mjs schema.json no-products empty', 'products has none of the files'],
+  ['terraform/traits.mjs', 'An argument is missing'],
+  ['terraform/conversions.mjs', 'An argument is missing'],
+  ['terraform/conversions.mjs empty', 'empty has none of the files'],
+  ['terraform/fixtures.mjs', 'An argument is missing'],
+  ['terraform/fixtures.mjs empty shop', 'shop is no fixture'],
+  ['terraform/fixtures.mjs empty web-service', 'has no bin/terraform'],
+])('%s is refused, and writes nothing', async (line, cause) => {
+  const before = timesOfTables();
+  const options = { cwd, env: { NODE_EXTRA_CA_CERTS: '' }, reject: false };
+  const { exitCode, stderr } = await execa(process.execPath, `scripts/tables/${line}`.split(' '), options);
+  expect(stderr).toContain(cause);
+  expect(exitCode).toBe(3);
+  expect(timesOfTables()).toEqual(before);
+});
