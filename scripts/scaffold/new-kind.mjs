@@ -8,6 +8,11 @@ import { loadSource, root } from '../build/load-source.mjs';
 // One of the projects in which test/providers/google/curated-kinds.cli.test.ts applies every kind's example.
 const PROJECT = 'acme-data';
 const ORGANIZATION = '123456789012';
+/** Each fails until the new kind has the rules that it asks for, or a reason for having none. */
+const CLASSING_TESTS = {
+  effects: 'test/providers/google/effects-of-every-kind.test.ts',
+  dangers: 'test/providers/kit/dangers-of-every-kind.test.ts',
+};
 const IDS = {
   project: PROJECT,
   parent: `projects/${PROJECT}`,
@@ -44,7 +49,7 @@ if (collections.length === 0)
 const collection = collections.find(({ pattern }) => pattern.startsWith('projects/')) ?? collections[0];
 const stem = `${service}-${kind.noun.replaceAll(' ', '-')}`;
 const rules = firstRules(collection);
-const testPath = `test/providers/google/services/${service}/${stem}.test.ts`;
+const testPath = `test/providers/google/services/${service}/${stem}.cli.test.ts`;
 const created = {
   ...(known === undefined && entry === undefined && { [`${folder}/${stem}.ts`]: kindText() }),
   ...(!RULE_BOOK.services.some((one) => one.name === service) && { [`${folder}/${service}.ts`]: serviceText() }),
@@ -62,7 +67,9 @@ for (const [path, text] of Object.entries(files)) {
 const sources = Object.keys(files).filter((path) => path.endsWith('.ts'));
 spawnSync(process.execPath, ['node_modules/@biomejs/biome/bin/biome', 'format', '--write', ...sources], { cwd: root });
 spawnSync(process.execPath, ['scripts/docs/reference.mjs'], { cwd: root, stdio: 'inherit' });
-console.log(`next: npx vitest run ${testPath}`);
+for (const [key, path] of Object.entries(CLASSING_TESTS))
+  console.log(`next: unless the kind has \`${key}\`, add them, or give the reason for having none in ${path}`);
+console.log(`next: npx vitest run ${[testPath, ...Object.values(CLASSING_TESTS)].join(' ')}`);
 
 function fail(message) {
   console.error(message);

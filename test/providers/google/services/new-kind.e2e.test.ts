@@ -1,4 +1,4 @@
-import { cpSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
@@ -17,7 +17,11 @@ const COPIED = [
   'tsconfig.json',
   'vitest.config.ts',
 ];
-const OWN_TEST = 'test/providers/google/services/pubsub/pubsub-schema.test.ts';
+const OWN_TEST = 'test/providers/google/services/pubsub/pubsub-schema.cli.test.ts';
+const CLASSING_TESTS = [
+  'test/providers/google/effects-of-every-kind.test.ts',
+  'test/providers/kit/dangers-of-every-kind.test.ts',
+];
 const WRITTEN = [
   'src/providers/google/services/pubsub/pubsub-schema.ts',
   'fixtures/kinds/pubsub-schema.yaml',
@@ -43,7 +47,10 @@ test('a kind as new:kind writes it passes its own test and the test of all examp
 }, async () => {
   const node = nodeInCopy();
 
-  await node('scripts/scaffold/new-kind.mjs', 'google.pubsub.schemas');
+  const written = await node('scripts/scaffold/new-kind.mjs', 'google.pubsub.schemas');
+
+  expect(written.stdout.split('\n').at(-1)).toBe(`next: npx vitest run ${[OWN_TEST, ...CLASSING_TESTS].join(' ')}`);
+  expect(CLASSING_TESTS.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
 
   const tests = [OWN_TEST, 'test/providers/google/curated-kinds.cli.test.ts', '--testNamePattern', 'is created'];
   const { stdout } = await node('node_modules/vitest/vitest.mjs', 'run', ...tests, '--maxWorkers=1', '--reporter=json');
