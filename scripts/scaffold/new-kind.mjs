@@ -50,22 +50,31 @@ const collection = collections.find(({ pattern }) => pattern.startsWith('project
 const stem = `${service}-${kind.noun.replaceAll(' ', '-')}`;
 const rules = firstRules(collection);
 const testPath = `test/providers/google/services/${service}/${stem}.cli.test.ts`;
+const hasTests = existsSync(join(root, testPath));
 const created = {
   ...(known === undefined && entry === undefined && { [`${folder}/${stem}.ts`]: kindText() }),
   ...(!RULE_BOOK.services.some((one) => one.name === service) && { [`${folder}/${service}.ts`]: serviceText() }),
-  [testPath]: testText(),
+  ...(!hasTests && { [testPath]: testText() }),
   [`fixtures/kinds/${stem}.yaml`]: fixtureText(),
 };
 for (const path of Object.keys(created)) if (existsSync(join(root, path))) fail(`${path} already exists.`);
 const edited = entry === undefined ? known !== undefined && withRulesAdded() : withEntryExtended();
-const files = { ...edited, ...created };
+const files = {
+  ...edited,
+  ...(hasTests && { [testPath]: testText(readFileSync(join(root, testPath), 'utf8')) }),
+  ...created,
+};
 for (const [path, text] of Object.entries(files)) {
   mkdirSync(dirname(join(root, path)), { recursive: true });
   writeFileSync(join(root, path), text);
   console.log(`${path in created ? 'wrote' : 'edited'} ${path}`);
 }
 const sources = Object.keys(files).filter((path) => path.endsWith('.ts'));
-spawnSync(process.execPath, ['node_modules/@biomejs/biome/bin/biome', 'format', '--write', ...sources], { cwd: root });
+spawnSync(
+  process.execPath,
+  ['node_modules/@biomejs/biome/bin/biome', 'check', '--write', '--linter-enabled=false', ...sources],
+  { cwd: root },
+);
 spawnSync(process.execPath, ['scripts/docs/reference.mjs'], { cwd: root, stdio: 'inherit' });
 for (const [key, path] of Object.entries(CLASSING_TESTS))
   console.log(`next: unless the kind has \`${key}\`, add them, or give the reason for having none in ${path}`);
@@ -134,10 +143,14 @@ export const service = describeService('${service}', { product: '${service}' });
 `;
 }
 
-function testText() {
-  return `import { it } from 'vitest';
-import { expectLifecycle } from '../../../../support/kind-lifecycle.ts';
-
+/** The kind's test file, with the test of its life after those that it has. Biome merges the imports. */
+function testText(existing = '') {
+  if (existing.includes(`expectLifecycle('${stem}')`)) return existing;
+  const importOf = (word, from) =>
+    new RegExp(`^import \\{[^}]*\\b${word}\\b`, 'm').test(existing) ? '' : `import { ${word} } from '${from}';\n`;
+  const imports = importOf('it', 'vitest') + importOf('expectLifecycle', '../../../../support/kind-lifecycle.ts');
+  const [heading] = /^(\/\/.*\n)*/.exec(existing);
+  return `${heading}${imports}${existing.slice(heading.length)}
 it('is created, planned again without a change, and destroyed', async () => {
   await expectLifecycle('${stem}');
 });

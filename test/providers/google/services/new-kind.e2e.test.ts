@@ -22,11 +22,7 @@ const CLASSING_TESTS = [
   'test/providers/google/effects-of-every-kind.test.ts',
   'test/providers/kit/dangers-of-every-kind.test.ts',
 ];
-const WRITTEN = [
-  'src/providers/google/services/pubsub/pubsub-schema.ts',
-  'fixtures/kinds/pubsub-schema.yaml',
-  OWN_TEST,
-];
+const WRITTEN = ['src/providers/google/services/pubsub/pubsub-schema.ts', 'fixtures/kinds/pubsub-schema.yaml'];
 
 /** Runs Node in a copy of the repository. */
 function nodeInCopy() {
