@@ -49,7 +49,9 @@ test('a kind as new:kind writes it passes its own test and the test of all examp
   expect(CLASSING_TESTS.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
 
   const tests = [OWN_TEST, 'test/providers/google/curated-kinds.cli.test.ts', '--testNamePattern', 'is created'];
-  const { stdout } = await node('node_modules/vitest/vitest.mjs', 'run', ...tests, '--maxWorkers=1', '--reporter=json');
+  // The copy has no cache, so its first test also transforms the source.
+  const flags = ['--maxWorkers=1', '--reporter=json', '--testTimeout=240000'];
+  const { stdout } = await node('node_modules/vitest/vitest.mjs', 'run', ...tests, ...flags);
   expect(JSON.parse(stdout).numPassedTests).toBe(2);
 });
 
