@@ -87,16 +87,6 @@ test.each([
   ]);
 });
 
-test.each(['human', 'json'])(
-  "explain lists the inputs of one's own module as %s, without their texts",
-  async (format) => {
-    const inputs = 'inputs: { tier: { type: string }, key: { type: string, default: CANARY } }';
-    const { code, stdout } = await run(`explain ./p.yaml --format ${format}`, inputs);
-    expect([code, stdout]).toEqual([0, expect.stringMatching(/tier.*required.*google\.run\.services\.ensure/s)]);
-    expect(stdout).not.toContain('CANARY');
-  },
-);
-
 test.each([
   [['apply', 'p.yaml', '--dry-run'], '`infra plan <playbook>` is the dry run'],
   [['lint', 'p.yaml'], '`infra validate` checks playbooks'],

@@ -1,23 +1,14 @@
 // The protections that no way of deleting waives, even for contents: the cloud's own, and a KMS key's.
 import { describe, expect, it } from 'vitest';
-import { type Cloud, expectExit, stepAt } from '../support/cloud/google.ts';
+import { expectExit, stepAt } from '../support/cloud/google.ts';
 import { google } from '../support/cloud/playbooks.ts';
 import { applySteps, openProjectWith, PROJECT } from '../support/cloud/resources.ts';
-import { Stacks } from '../support/cloud/stacks.ts';
 import type { YcCloud } from '../support/cloud/yandex.ts';
+import { ageFacts, database, FREE, guard, instance, SQL } from '../support/scenes/locked-database.ts';
 import { applyOnly, declareOrNothing, remove, WAYS } from '../support/scenes/removing.ts';
 import * as yandex from '../support/yandex-services/steps.ts';
 
-const FREE = { protect: false };
-
 describe("Google's deletion protection", () => {
-  const SQL = `${PROJECT}/instances/main`;
-  const guard = (isOn: boolean) => ({ settings: { deletionProtectionEnabled: isOn } });
-  const instance = (isOn = true) => google('main', 'sqladmin.instances.ensure', { name: SQL, ...guard(isOn) });
-  const database = (tool = {}, verb = 'ensure') =>
-    google('orders', `sqladmin.instances.databases.${verb}`, { name: `${SQL}/databases/orders` }, tool);
-  const ageFacts = (cloud: Cloud) => new Stacks(cloud).rewriteFacts(({ own_release: _release, ...fact }) => fact);
-
   it.each(WAYS)('%s keeps a database until its own step has protect: false', async (way) => {
     const cloud = await openProjectWith([instance(), database()], FREE);
     expect(await remove(cloud, way)).toEqual({ sent: [], said: expect.stringContaining('which is protected') });
@@ -42,27 +33,6 @@ describe("Google's deletion protection", () => {
     const { said } = await remove(cloud, 'destroy');
     expect(cloud.writes.filter((write) => write.includes('/instances/'))).toEqual([]);
     expect(said).toContain('kept with db/instance, which is protected');
-  });
-
-  it.each([
-    ['outlasts the removal of the line', {}, ['orders']],
-    ['ends when the line moves to defaults', FREE, []],
-  ])('a release %s', async (_, defaults, sent) => {
-    const cloud = await openProjectWith([instance(), database(FREE)]);
-    await applySteps(cloud, [instance(), database()], defaults);
-    expect((await remove(cloud, 'prune')).sent).toEqual(sent);
-  });
-
-  it('keeps a database by an older fact, until an apply with an unchanged digest records the release', async () => {
-    const steps = [instance(), database(FREE)];
-    const cloud = await openProjectWith(steps);
-    const { digest } = (await cloud.plan()).plan;
-    ageFacts(cloud);
-    expect((await remove(cloud, 'prune')).sent).toEqual([]);
-    const { plan } = await applySteps(cloud, steps);
-    expect([plan.digest, stepAt(plan, 'orders').record]).toEqual([digest, 'protect']);
-    expect(stepAt((await cloud.plan()).plan, 'orders').record).toBeNull();
-    expect((await remove(cloud, 'prune')).sent).toEqual(['orders']);
   });
 
   it("lets the hint's delete step end the hold of an older fact", async () => {

@@ -9,16 +9,15 @@ import {
   liveVariable,
   PROJECT,
   proxy,
-  refuse,
   serviceName,
   shop,
+  TOPIC,
+  topic,
   URI,
 } from '../../support/scenes/late-values.ts';
 
 const GRPC = `{{ ${URI} | replace('https://', 'grpcs://') }}`;
 const PLACEHOLDER = /\(known after apply: backend\.resource\.uri, expression [0-9a-f]{8}\)/;
-const TOPIC = `projects/${PROJECT}/topics/events`;
-const topic = (input: object) => google('topic', 'pubsub.topics.ensure', { name: TOPIC, ...input });
 const DESCRIBE = google('seen', 'run.services.describe', { name: serviceName('backend') });
 
 it.concurrent('a result goes through a filter in one apply, by the digest alone, and the report has the value', async () => {
@@ -73,51 +72,6 @@ it.concurrent.each(['--offline', '--untrusted'])(
     expect(JSON.stringify(stepAt(ended.plan, 'proxy').desired)).toMatch(PLACEHOLDER);
   },
 );
-
-it.concurrent("the digest covers an expression's text and its variables", async () => {
-  const cloud = await shop();
-  const digestOf = async (filter: string, scheme: string) => {
-    cloud.write({ workload: { scheme }, steps: [backend(), proxy(`{{ ${URI} | ${filter} }}`)] });
-    return (await cloud.plan()).plan.digest;
-  };
-  const replace = "replace('https', workload.scheme)";
-  const digests = [
-    await digestOf('upper', 'a'),
-    await digestOf('lower', 'a'),
-    await digestOf(replace, 'a'),
-    await digestOf(replace, 'b'),
-  ];
-  expect(new Set(digests).size).toBe(4);
-  expect(await digestOf('upper', 'b')).toBe(digests[0]);
-  const { failure } = await cloud.fail(['apply', 'playbook.yaml', '--confirm', digests[1] ?? '']);
-  expect([codesOf(failure.diagnostics), cloud.writes]).toEqual([['DIGEST_STALE'], []]);
-});
-
-it.concurrent('the digest covers a result that the plan knows, inside an expression that waits for another', async () => {
-  const known = google('known', 'pubsub.topics.describe', { name: TOPIC });
-  const cloud = await shop(known, backend(), proxy(`{{ (steps.known.resource.labels.v ~ ${URI}) | upper }}`));
-  await cloud.outOfBand('PUT', `/v1/${TOPIC}`, { labels: { v: 'a' } }, 'pubsub');
-  const { digest } = (await cloud.plan()).plan;
-  await cloud.outOfBand('PATCH', `/v1/${TOPIC}`, { topic: { labels: { v: 'b' } }, updateMask: 'labels' }, 'pubsub');
-  expect((await cloud.plan()).plan.digest).not.toBe(digest);
-});
-
-it.concurrent('an interrupted apply resumes under its digest, unless the expression was edited', async () => {
-  const steps = (filter: string) => [
-    backend(),
-    topic({ labels: { a: `{{ ${URI} | ${filter} }}`, b: `{{ ${URI}[:5] }}` } }),
-  ];
-  const cloud = await shop(...steps('length'));
-  const { digest } = (await cloud.plan()).plan;
-  refuse(cloud, 'PUT', `/v1/${TOPIC}`);
-  expect(stepAt((await cloud.apply(digest)).report, 'topic').outcome).toBe('failed');
-  cloud.emulator.clearFaults();
-  cloud.write({ steps: steps('first') });
-  const { failure } = await cloud.fail(['apply', 'playbook.yaml', '--confirm', digest ?? '']);
-  expect(codesOf(failure.diagnostics)).toEqual(['DIGEST_STALE']);
-  cloud.write({ steps: steps('length') });
-  expectExit(await cloud.apply(digest), 0);
-});
 
 it.concurrent("a module's input and output carry an expression", async () => {
   const cloud = await shop(

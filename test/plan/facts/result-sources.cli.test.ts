@@ -1,107 +1,9 @@
-import { describe, expect, test } from 'vitest';
-import { yamlText } from '../../support/cloud/playbooks.ts';
+import { expect, test } from 'vitest';
 import type { Stacks } from '../../support/cloud/stacks.ts';
 import { runInfra } from '../../support/program/cli-host.ts';
-import { LOG, NEEDS, openNeeds, topicNamed, writeBase } from '../../support/scenes/needs.ts';
+import { openNeeds, writeBase } from '../../support/scenes/needs.ts';
+import { labelled, nameOf, rowsOf, SHARED, sources, TOPICS, user } from '../../support/scenes/result-sources.ts';
 import { refuse } from '../../support/scenes/several-stacks.ts';
-
-const rowsOf = ({ cloud }: Stacks) =>
-  cloud
-    .readText(LOG)
-    .trimEnd()
-    .split('\n')
-    .map((row) => JSON.parse(row));
-
-/** By step of `app`: the short names of the resources in its newest fact's `results_of`. */
-function sources(stacks: Stacks): Record<string, string> {
-  const facts = rowsOf(stacks).flatMap((row) => (row.type === 'provider.fact' ? row.provider_fact : []));
-  const names = (urns: string[] = []) => urns.map((urn) => urn.replace(/@.*/, '').split(/[/:]/).at(-1)).join(' ');
-  return Object.fromEntries(
-    facts.filter(({ stack }) => stack === 'app').map((one) => [one.step, names(one.results_of)]),
-  );
-}
-
-const nameOf = (step: string) => `{{ steps.${step}.resource.name }}`;
-const labelled = (expression: string) => ({ labels: { peer: `{{ (${expression}) | replace('/', '-') }}` } });
-const user = (step: string, expression: string, keys = {}) => topicNamed(step, step, labelled(expression), keys);
-const looping = (step: string, list: string, expression: string) =>
-  topicNamed(step, `${step}-{{ iter.index }}`, labelled(expression), {
-    loop: { in: `{{ ${list} }}`, iterator: 'one' },
-  });
-
-const SHARED = 'needs.shared.outputs';
-const TOPICS = [topicNamed('red', 'red'), topicNamed('blue', 'blue')];
-const OUTPUTS = {
-  topic: nameOf('red'),
-  map: { a: nameOf('red'), b: nameOf('blue'), plain: 'text' },
-  list: [
-    { key: 'a', topic: nameOf('red') },
-    { key: 'b', topic: nameOf('blue') },
-  ],
-};
-
-describe.each([
-  ['stack by stack', ['--stack base', '--stack middle', '--stack app']],
-  ['at once', ['--all']],
-  ['at once, with known outputs', ['--stack base', '--all']],
-])('applied %s', (_, selections) => {
-  test('a fact names the resources behind the outputs that its step takes', async () => {
-    const stacks = await openNeeds();
-    const middle = '  middle: { playbooks: [middle.yaml], needs: [base] }\n';
-    stacks.cloud.writeText('infra.yaml', NEEDS.replace('shared: base', 'shared: base, middle: middle') + middle);
-    writeBase(stacks, OUTPUTS, TOPICS);
-    stacks.writeWorkflow([{ step: 'end' }], { outputs: { map: '{{ needs.base.outputs.map }}' } }, 'middle.yaml');
-    const module = {
-      apiVersion: 'infra/v1',
-      metadata: { name: 'module' },
-      inputs: { topics: { type: 'object' } },
-      workflow: [user('inner', 'workload.topics.b'), user('idle', "'text'")],
-      outputs: { topics: '{{ workload.topics }}' },
-    };
-    stacks.cloud.writeText('module.yaml', yamlText(module));
-    const steps = [
-      user('whole', `${SHARED}.topic`),
-      user('key', `${SHARED}.map.b`),
-      user('plain', `${SHARED}.map.plain`),
-      user('last', `${SHARED}.list[-1].topic`),
-      user('filtered', `(${SHARED}.list | last).topic`),
-      user('guarded', `${SHARED}.map.plain if needs.shared is defined else 'none'`),
-      user('variable', 'workload.map.a'),
-      topicNamed('first', 'first', { labels: '{{ workload.labels }}' }),
-      topicNamed('second', 'second', { labels: '{{ workload.labels }}' }),
-      looping('entries', `${SHARED}.map`, 'iter.one.value'),
-      looping('items', `${SHARED}.list`, 'iter.one.topic'),
-      { step: 'module', use: './module.yaml', with: { topics: `{{ ${SHARED}.map }}` } },
-      user('returned', 'steps.module.outputs.topics.a'),
-      user('passed', 'needs.middle.outputs.map.b'),
-    ];
-    stacks.writeWorkflow(steps, { workload: { map: `{{ ${SHARED}.map }}`, ...labelled(`${SHARED}.map.b`) } });
-    for (const selection of selections) await stacks.confirmFlat(`apply ${selection}`);
-    expect(sources(stacks)).toEqual({
-      whole: 'red',
-      key: 'blue',
-      plain: '',
-      last: 'blue red',
-      filtered: 'blue red',
-      guarded: '',
-      variable: 'red',
-      first: 'blue',
-      second: 'blue',
-      'entries[a]': 'red',
-      'entries[b]': 'blue',
-      'entries[plain]': '',
-      'items[a]': 'red',
-      'items[b]': 'blue',
-      'module/inner': 'blue',
-      'module/idle': '',
-      returned: 'red',
-      passed: 'blue',
-    });
-    const { length } = rowsOf(stacks);
-    for (const selection of ['--all', '--stack middle', '--stack app']) await stacks.confirmFlat(`apply ${selection}`);
-    expect(rowsOf(stacks).slice(length)).toEqual([]);
-  });
-});
 
 test('a result counts through a read step, and an order or a condition does not', async () => {
   const stacks = await openNeeds('base');
@@ -117,17 +19,6 @@ test('a result counts through a read step, and an order or a condition does not'
   ]);
   await stacks.confirmFlat('apply --stack app');
   expect(sources(stacks)).toMatchObject({ direct: 'blue', reader: 'red', remote: 'events', ordered: '' });
-});
-
-test('each grant of a list has the source of its own member', async () => {
-  const stacks = await openNeeds();
-  const member = (step: string) => `group:{{ steps.${step}.resource.name | replace('/', '-') }}@acme.example`;
-  writeBase(stacks, { red: member('red'), blue: member('blue') }, TOPICS);
-  const members = [`{{ ${SHARED}.red }}`, `{{ ${SHARED}.blue }}`];
-  const input = { project_id: 'acme-dev', role: 'roles/viewer', members };
-  stacks.writeWorkflow([{ step: 'grant', action: 'google.cloudresourcemanager.projects.iam.ensure_binding', input }]);
-  for (const stack of ['base', 'app']) await stacks.confirmFlat(`apply --stack ${stack}`);
-  expect(Object.values(sources(stacks)).sort()).toEqual(['blue', 'red']);
 });
 
 async function openUser(topic = nameOf('red')): Promise<Stacks> {

@@ -49,3 +49,6 @@ export function refuse({ emulator }: Cloud, method: string, path: string): void 
   const body = { error: { code: 400, status: 'FAILED_PRECONDITION', message: 'not now' } };
   emulator.addFault({ method, path, action: { kind: 'respond', status: 400, body } });
 }
+
+export const TOPIC = `projects/${PROJECT}/topics/events`;
+export const topic = (input: object) => google('topic', 'pubsub.topics.ensure', { name: TOPIC, ...input });

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { describeShipped, shippedModules } from '../../../../src/playbook/modules/describe.ts';
 import { expectExit, openCloudInside } from '../../../support/cloud/google.ts';
 import { ROOT } from '../../../support/program/cli-process.ts';
 import { change, live, STRICT, writePlaybook } from './support/shipped.ts';
@@ -46,18 +45,4 @@ it('applies a service for dev and prod from 50 lines, and rotates its passwords'
     { name: 'DB_PASSWORD', valueSource: { secretKeyRef: { secret: 'main-db-password', version: '2' } } },
   ];
   expect(live(cloud, '/services/shop')).toMatchObject({ template: { containers: [{ env }] } });
-});
-
-it('explains the modules', async () => {
-  const cloud = await openCloudInside();
-  expect((await cloud.run(['explain', 'infra/postgres'])).stdout).toMatch(
-    /project \(string, .*disk_gb \(integer, default 20\).*Outputs: host/s,
-  );
-  expect(await cloud.run(['explain', 'infra/postgre'])).toMatchObject({
-    code: 3,
-    stderr: expect.stringContaining('infra/postgres'),
-  });
-  expect(lineCount((await cloud.run(['explain', 'infra'])).stdout)).toBe(9);
-  const inputs = shippedModules().flatMap((name) => describeShipped(name).inputs);
-  expect(inputs.filter(({ description }) => !description.endsWith('.'))).toEqual([]);
 });

@@ -10,7 +10,7 @@ import {
   openInStages,
   prune,
   writesOf,
-} from './support/removals.ts';
+} from '../../../../support/scenes/staged-removals.ts';
 
 describe.each(['policies', 'responsePolicies'])('a network with one of the DNS %s', (kind) => {
   const [NETWORK, POLICY] = [`${PROJECT}/global/networks/hub`, `${PROJECT}/${kind}/dns`];

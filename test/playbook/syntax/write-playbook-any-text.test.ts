@@ -2,59 +2,16 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { unknownOf } from '../../../src/core/values/value.ts';
 import { writePlaybook } from '../../../src/playbook/syntax/write-playbook.ts';
-import { nameSteps } from '../../../src/verbs/import/names.ts';
-import { load } from './support.ts';
+import { awkwardText } from '../../support/awkward-text.ts';
+import { load } from '../../verbs/import/support.ts';
 
 const ACTION = 'google.cloudresourcemanager.projects.ensure';
-
-const text = fc.oneof(
-  fc.string({ unit: 'binary' }),
-  fc.string(),
-  fc
-    .array(
-      fc.constantFrom('{', '}', '{{', '}}', '{%', '%}', '{#', '#', '\n', ' ', "'", '"', '\\', '- ', ': ', '-', '##[a]'),
-      { maxLength: 12 },
-    )
-    .map((parts) => parts.join('')),
-  fc.constantFrom(
-    'no',
-    'NO',
-    'y',
-    'null',
-    '~',
-    '1e3',
-    '0123',
-    '0o7',
-    '0x1',
-    '1_000',
-    '12:30:45',
-    '.inf',
-    '.NaN',
-    '<<',
-    '=',
-    '2026-01-01',
-    '---',
-    '...',
-    '%YAML 1.1',
-    '!tag',
-    '&a',
-    '*a',
-    '? x',
-    '| ',
-    '> ',
-    '@',
-    '`',
-    '\ud800',
-    '\ufeff',
-    'x'.repeat(5000),
-  ),
-);
 
 it('any text round-trips through the written playbook', async () => {
   await fc.assert(
     fc.asyncProperty(
-      fc.array(text, { minLength: 1, maxLength: 8 }),
-      fc.array(text, { maxLength: 4 }),
+      fc.array(awkwardText, { minLength: 1, maxLength: 8 }),
+      fc.array(awkwardText, { maxLength: 4 }),
       async (texts, comment) => {
         const labels = Object.fromEntries(texts.map((value, index) => [`k${index}`, value]));
         const tool = {
@@ -81,7 +38,7 @@ it('any text round-trips through the short form, wherever it stands', async () =
     .map((parts) => parts.join(''));
   const prose = fc.array(fc.constantFrom('a', '#', '-', 'b:', '{{', '>', 'x'.repeat(70)), { minLength: 4 });
   const any = fc.oneof(
-    text,
+    awkwardText,
     lines,
     lines,
     prose.map((words) => words.join(' ')),
@@ -125,19 +82,4 @@ it('a reference stays a reference inside literal text', async () => {
   const yaml = writePlaybook({ comment: [], name: 'x', defaults: {}, sections: [{ comment: [], steps }] });
   const loaded = await load(yaml);
   expect(loaded.steps.map(({ input }) => input['parent'])).toEqual([undefined, reference('plain'), reference("it's")]);
-});
-
-it('names are unique, plain, and do not depend on the order', () => {
-  const draft = fc.record({
-    key: fc.string(),
-    names: fc.array(fc.oneof(text, fc.constantFrom('folder a', 'folder b')), { minLength: 1, maxLength: 3 }),
-  });
-  fc.assert(
-    fc.property(fc.uniqueArray(draft, { selector: ({ key }) => key, maxLength: 12 }), (drafts) => {
-      const names = nameSteps(drafts);
-      expect(new Set(names.values()).size).toBe(drafts.length);
-      for (const name of names.values()) expect(name).toMatch(/^[a-z0-9_]{1,80}$/);
-      expect(nameSteps(drafts.toReversed())).toEqual(names);
-    }),
-  );
 });

@@ -1,6 +1,6 @@
-import { type Cloud, ORG, openCloudInside } from '../../../../../support/cloud/google.ts';
-import type { Step } from '../../../../../support/cloud/playbooks.ts';
-import { applySteps } from '../../../../../support/cloud/resources.ts';
+import { type Cloud, ORG, openCloudInside } from '../cloud/google.ts';
+import type { Step } from '../cloud/playbooks.ts';
+import { applySteps } from '../cloud/resources.ts';
 
 export async function openInStages(...stages: readonly (readonly Step[])[]): Promise<Cloud> {
   const seed = {
