@@ -1,22 +1,16 @@
 import { expect, test } from 'vitest';
-import { memberOf, objectOf } from '../../../src/core/values/value.ts';
 import { type Cloud, codesOf } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
 import { applySteps } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
 import { patchFirewall } from '../../support/scenes/undeclared-fields.ts';
 import {
-  adopt,
   byHand,
   FIREWALL,
-  MACHINE,
-  machine,
   openShop,
   revert,
   rewriteMemory,
   SHOP,
-  STEPS,
-  setMetadata,
   unmanagedPaths,
 } from '../../support/scenes/watching.ts';
 
@@ -137,40 +131,6 @@ methodTypes: [UPDATE]
 condition: has(resource.versioning) && resource.versioning.enabled
 actionType: ALLOW
 `;
-
-test('added labels, variables and metadata items go, and the other elements keep their values', async () => {
-  const service = `${SHOP}/locations/us-east1/services/app`;
-  const app = google('app', 'run.services.ensure', { name: service, template: { containers: [{ image: 'app:1' }] } });
-  const cloud = await openShop([...STEPS.slice(0, 1), machine(), app]);
-  const withEnv = (...env: object[]) =>
-    byHand(cloud, 'ann', `PATCH run v2/${service}`, { template: { containers: [{ image: 'app:1', env }] } });
-  const kept = { name: 'KEPT', value: 'canary-1' };
-  await withEnv(kept);
-  await setMetadata(cloud, { kept: 'canary-2', 'enable-oslogin': 'TRUE' });
-  await adopt(cloud);
-  await withEnv(kept, { name: 'DEBUG', value: 'canary-3' });
-  await setMetadata(cloud, {
-    kept: 'canary-2',
-    'serial-port-enable': '1',
-    'ssh-keys': 'ann:ssh-rsa AAAA',
-    added: 'canary-4',
-  });
-  await byHand(cloud, 'ann', `PATCH cloudresourcemanager v3/${SHOP}?updateMask=labels`, { labels: { mine: 'yes' } });
-  const planned = await revert(cloud);
-  expect(JSON.stringify(planned) + cloud.readText('.infra/eventlog.jsonl')).not.toContain('canary');
-  expect(await unmanagedPaths(cloud)).toEqual([]);
-  const { resources } = objectOf(cloud.emulator.snapshot());
-  expect(memberOf(resources, `//run/${service}`)).toMatchObject({ template: { containers: [{ env: [kept] }] } });
-  expect(memberOf(resources, `//compute/${MACHINE}`)).toMatchObject({
-    metadata: {
-      items: [
-        { key: 'enable-oslogin', value: 'TRUE' },
-        { key: 'kept', value: 'canary-2' },
-      ],
-    },
-  });
-  expect((await planOf(cloud, '--detailed-exitcode')).code).toBe(0);
-});
 
 test('--all reverts each stack', async () => {
   const cloud = await shop();

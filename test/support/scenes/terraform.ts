@@ -60,6 +60,7 @@ export function resource(block: string, values: object, more = {}) {
 }
 
 export const project = 'acme-logs';
+export const GRANT = { project, role: 'roles/browser', member: 'user:ann@acme.example' };
 export const FOLDER = resource('folder.top', { parent: ORG, display_name: 'top' });
 export const state = (...resources: object[]) => ({
   format_version: '1.0',

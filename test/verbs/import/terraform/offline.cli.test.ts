@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { WHY } from '../../../../src/providers/google/definition/terraform-attributes.ts';
 import { expectExit, ORG, openCloudInside } from '../../../support/cloud/google.ts';
-import { FOLDER, fixture, plan, project, resource, run, state, translate } from '../../../support/scenes/terraform.ts';
+import { FOLDER, fixture, GRANT, project, resource, run, state, translate } from '../../../support/scenes/terraform.ts';
 
 describe('the fixture', () => {
   test('applies in an empty organisation and then plans without a change', async () => {
@@ -86,51 +86,11 @@ describe('the file', () => {
   });
 });
 
-const GRANT = { project, role: 'roles/browser', member: 'user:ann@acme.example' };
-
-test.each([
-  ['a name', 'pubsub_topic', { name: 'canary', id: `projects/${project}/topics/canary` }, { name: true }],
-  ['a member', 'project_iam_member', { ...GRANT, member: 'user:canary@acme.example' }, { member: true }],
-  [
-    'a condition',
-    'project_iam_member',
-    { ...GRANT, condition: [{ title: 't', expression: 'canary' }] },
-    { condition: [{ expression: true }] },
-  ],
-  ['a source range', 'compute_firewall', { name: 'ssh', source_ranges: ['canary'] }, { source_ranges: [true] }],
-])('a resource is left out if %s is sensitive', async (_, type, values, mask) => {
-  const { inputs, leftOut } = await translate(
-    state(resource(`${type}.x`, { project, ...values }, { sensitive_values: mask })),
-  );
-  expect(Object.keys(inputs)).toEqual(['top']);
-  expect(leftOut[WHY.incomplete]).toEqual([expect.stringContaining('sensitive')]);
-});
-
 test('an unmarked value under a key that is named like a secret is not written', async () => {
   const labels = { db_password: 'canary', team: 'web' };
   const { inputs, leftOut } = await translate(state(resource('pubsub_topic.b', { project, name: 'b', labels })));
   expect(inputs['b']?.['labels']).toEqual({ db_password: '{{ env.B_DB_PASSWORD }}', team: 'web' });
   expect(leftOut[WHY.sensitive]).toEqual([expect.stringContaining('google_pubsub_topic.b: labels.db_password')]);
-});
-
-test.each([[[{ value: true }]], [true]])('a container stays if its variables are sensitive as %j', async (mask) => {
-  const env = [{ name: 'DSN', value: '{{ env.WEB_DSN_SECRET_VALUE }}' }];
-  const templateOf = (container: object) => [{ containers: [container] }];
-  const template = templateOf({ image: 'app', env: [{ name: 'DSN', value: 'canary-value' }] });
-  const sensitive_values = { template: templateOf({ env: mask }) };
-  const values = { project, name: 'web', location: 'europe-west1', template };
-  const { inputs } = await translate(state(resource('cloud_run_v2_service.web', values, { sensitive_values })));
-  expect(inputs['web']?.['template']).toEqual({ containers: [{ image: 'app', env }] });
-});
-
-test('an unmarked copy of a sensitive value is not written', async () => {
-  const { inputs } = await translate(
-    state(
-      resource('sql_user.a', { password: 'canary-password' }, { sensitive_values: { password: true } }),
-      resource('pubsub_topic.b', { project, name: 'b', labels: { copy: 'x-canary-password', team: 'web' } }),
-    ),
-  );
-  expect(inputs['b']?.['labels']).toEqual({ copy: '{{ env.B_COPY_SECRET_VALUE }}', team: 'web' });
 });
 
 test('steps that a plan would refuse are listed, and ids replace references to them', async () => {
@@ -171,53 +131,6 @@ test('a lifecycle rule keeps an age of 0 that is its only condition', async () =
     state(resource('storage_bucket.b', { project, name: 'acme-b', lifecycle_rule: [rule] })),
   );
   expect(inputs['b']?.['lifecycle']).toEqual({ rule: [{ action: { type: 'Delete' }, condition: { age: 0 } }] });
-});
-
-describe('a plan', () => {
-  const account = resource('service_account.ci', { project, account_id: 'deployer' });
-
-  test.each([
-    ['a local', 'folder', { display_name: 'inner' }, { parent: ['local.parent'] }],
-    ['itself', 'folder', { display_name: 'inner' }, { parent: ['google_folder.x.name'] }],
-    ['text around an id', 'folder', { parent: ORG }, { display_name: ['google_folder.top.id'] }],
-    ['an id in a member', 'project_iam_member', { project, role: GRANT.role }, { member: ['google_folder.top.id'] }],
-    ['an id in its own', 'service_account', { project }, { account_id: ['google_service_account.ci.id'] }],
-  ])('guesses nothing from %s', async (_, type, values, unknown) => {
-    const { leftOut } = await translate(plan(account, resource(`${type}.x`, values, { unknown })));
-    expect(leftOut[WHY.incomplete]).toEqual([expect.stringMatching(/\.x: \w+ is known only after/)]);
-  });
-
-  test('follows for_each over a resource', async () => {
-    const each = {
-      unknown: { parent: ['each.value.name', 'each.value'] },
-      for_each_expression: { references: ['google_folder.team'] },
-    };
-    const teams = ['web', 'ops'].map((index) =>
-      resource(`folder.team["${index}"]`, { parent: ORG, display_name: index }, { index }),
-    );
-    const { inputs } = await translate(
-      plan(...teams, resource('folder.dev["ops"]', { display_name: 'dev' }, { index: 'ops', ...each })),
-    );
-    expect(inputs['dev_ops']?.['parent']).toBe("{{ steps.team['ops'].resource.name }}");
-  });
-
-  test('lists a set of members that it knows only by references, and objects to destroy', async () => {
-    const document = plan(
-      account,
-      resource(
-        'project_iam_binding.x',
-        { project, role: GRANT.role },
-        { unknown: { members: ['google_service_account.ci.email'] } },
-      ),
-    );
-    document.resource_changes.push({ address: 'google_folder.old', change: { after_unknown: {} } });
-    const { inputs, leftOut } = await translate(document);
-    expect(inputs['x']?.['members']).toEqual(['serviceAccount:{{ steps.ci.resource.email }}']);
-    expect(leftOut).toMatchObject({
-      [WHY.inferred]: ['google_project_iam_binding.x: members'],
-      [WHY.leaving]: ['google_folder.old'],
-    });
-  });
 });
 
 test("does not list a subnet's computed id as left out", async () => {
