@@ -1,8 +1,8 @@
 // A declared value that was never applied is no drift.
 import { expect, it } from 'vitest';
-import { type Cloud, expectExit } from '../../support/cloud/google.ts';
-import { rewinding } from '../../support/cloud/shared-set-up.ts';
-import { adopt, BUCKET, bucket, openAppliedFiles, playbook, reviewAndWrite } from '../../support/scenes/adopt-write.ts';
+import { type Cloud, expectExit } from '../support/cloud/google.ts';
+import { rewinding } from '../support/cloud/shared-set-up.ts';
+import { adopt, BUCKET, bucket, openAppliedFiles, playbook, reviewAndWrite } from '../support/scenes/adopt-write.ts';
 
 const assets = (cloud: Cloud, storageClass: string, labels: string) =>
   playbook(cloud, bucket('assets', `storageClass: ${storageClass}, labels: { ${labels} }`));
