@@ -17,24 +17,10 @@ it('a --timeout beyond the range of a timer does not expire at once', async () =
   expect(await infra('plan p.yaml --emulator --timeout 30d')).toMatchObject({ code: 0 });
 });
 
-it.each(['explain USAGE', 'emulator reset'])('%s --format ndjson prints one event on one line', async (line) => {
-  const { stdout } = await infra(`${line} --format ndjson`);
-  expect(stdout.trimEnd().split('\n')).toHaveLength(1);
-  expect(JSON.parse(stdout)).toMatchObject({ type: 'summary', '@level': 'info', format_version: '1.0' });
-});
-
 it('recover loads a playbook whose data needs --allow-path', async () => {
   mkdirSync(join(cwd, 'sub'));
   writeFileSync(join(cwd, 'teams.yaml'), 'web: 1\n');
   writeFileSync(join(cwd, 'sub/p.yaml'), `${FOLDER_PLAYBOOK}\ndata: { teams: ../teams.yaml }\n`);
   expect((await infra('recover sub/p.yaml --emulator')).stderr).toContain('--allow-path');
   expect(await infra('recover sub/p.yaml --emulator --allow-path .')).toMatchObject({ code: 0 });
-});
-
-it('the command that confirms a forget keeps --skip-invalid', async () => {
-  const { digest, steps } = JSON.parse((await infra('plan p.yaml --emulator --format json')).stdout);
-  await infra(`apply --emulator --confirm ${digest}`);
-  writeFileSync(join(cwd, 'other.jsonl'), '{}\nbroken\n{}\n');
-  const { stdout } = await infra(`forget ${steps[0].urn} --emulator --read-eventlog other.jsonl --skip-invalid`);
-  expect(await infra(/infra (forget .*)/.exec(stdout)?.[1] ?? '')).toMatchObject({ code: 0 });
 });

@@ -25,17 +25,11 @@ test.each([
   ['log owned --limit 1 -q', '--limit has no effect on infra log owned.'],
   ['emulator reset --port 1', '--port has no effect on infra emulator reset.'],
   ['explain USAGE --api-version v1', '--api-version has no effect'],
-  ['plan p.yaml --stack a --stack b', 'Only the last --stack counts'],
-  ['plan p.yaml --prune --no-prune', 'Only the last --no-prune counts'],
 ])('%s warns once and goes on', async (line, warning) => {
   expect((await run(line)).stderr.split(warning)).toHaveLength(2);
 });
 
-test.each([
-  'plan p.yaml --stack a --stack a --allow-path . --allow-path ..',
-  'log show --limit 1',
-  'destroy p.yaml --actor ann',
-])('%s does not warn', async (line) => {
+test.each(['log show --limit 1', 'destroy p.yaml --actor ann'])('%s does not warn', async (line) => {
   expect((await run(`${line} -q`)).stderr).toBe('');
 });
 

@@ -32,3 +32,11 @@ it.each([
   expectExit(ended, 3);
   expect(ended.stderr).toContain(words);
 });
+
+it("prints the plan before the error, if the recording can't be written", async () => {
+  const cloud = await openWithTopic();
+  const ended = await cloud.run(['plan', 'playbook.yaml', '--record', '/dev/full']);
+  expectExit(ended, 6);
+  expect(ended.stdout).toContain('Plan: 1 to create');
+  expect(ended.stderr).toContain("The recording can't be written to /dev/full");
+});

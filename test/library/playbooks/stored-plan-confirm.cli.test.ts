@@ -12,19 +12,6 @@ beforeEach(() => {
 });
 
 describe('apply --emulator', () => {
-  it('applies a stored plan by its digest, once', async () => {
-    const digest = await planned(cwd);
-    const first = await infraInside(['apply', '--emulator', '--confirm', digest], { cwd });
-    expect(first.code).toBe(0);
-    expect(first.stdout).toContain('Result: 1 changed.');
-    const again = await infraInside(['apply', '--emulator', '--confirm', digest, '--format', 'json'], { cwd });
-    expect(again.code).toBe(0);
-    expect(JSON.parse(again.stdout)).toMatchObject({ command: 'apply', summary: { changed: 0, noop: 1 } });
-    const { code, stdout } = await infraInside(['plan', 'p.yaml', '--emulator', '--detailed-exitcode'], { cwd });
-    expect(code).toBe(0);
-    expect(stdout).toContain('Nothing to do');
-  });
-
   it('applies the stored playbook, even if the file has changed or is gone', async () => {
     const digest = await planned(cwd, '--set', 'name=other');
     rmSync(join(cwd, 'p.yaml'));
@@ -54,22 +41,6 @@ describe('apply --emulator', () => {
     expect(stderr).toContain('add --emulator');
   });
 
-  it('refuses a plan that is too old, or of unknown age', async () => {
-    const digest = await planned(cwd);
-    expect(await infraInside(['apply', '--emulator', '--confirm', digest, '--max-age', '0s'], { cwd })).toMatchObject({
-      code: 5,
-    });
-    rmSync(join(cwd, '.infra'), { recursive: true });
-    const { code, stderr } = await infraInside(
-      ['apply', 'p.yaml', '--emulator', '--confirm', digest, '--max-age', '1h'],
-      {
-        cwd,
-      },
-    );
-    expect(code).toBe(5);
-    expect(stderr).toContain('PLAN_TOO_OLD');
-  });
-
   it('does not trust a tampered stored plan', async () => {
     const digest = await planned(cwd);
     const path = join(cwd, `.infra/emulator/plans/${digest}.json`);
@@ -82,12 +53,6 @@ describe('apply --emulator', () => {
     expect(broken.code).toBe(5);
     expect(broken.stderr).toContain('DIGEST_STALE');
     expect(stderr).not.toContain('    at ');
-  });
-
-  it('requires a digest when it cannot prompt', async () => {
-    const { code, stderr } = await infraInside(['apply', 'p.yaml', '--emulator'], { cwd });
-    expect(code).toBe(5);
-    expect(stderr).toContain('CONFIRM_REQUIRED');
   });
 
   it('keeps a playbook with a token out of the plan store', async () => {

@@ -53,15 +53,6 @@ it('replays a plan with its ownership and pages, offline and without a digest', 
   expect(cloud.requests).toEqual([]);
 });
 
-it("prints the plan before the error, if the recording can't be written", async () => {
-  const cloud = await openProject();
-  cloud.write({ steps: [topic('new')] });
-  const ended = await cloud.run(['plan', 'playbook.yaml', '--record', '/dev/full']);
-  expectExit(ended, 6);
-  expect(ended.stdout).toContain('Plan: 1 to create');
-  expect(ended.stderr).toContain("The recording can't be written to /dev/full");
-});
-
 it('records a refusal, and replays it with the same exit code', async () => {
   const cloud = await openProject();
   cloud.write({ steps: [topic('closed')] });

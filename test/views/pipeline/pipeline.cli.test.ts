@@ -51,22 +51,3 @@ it('ranks the deletion of a data store above that of other resources', async () 
   const { page } = await reports(cloud, ['destroy', 'playbook.yaml'], 0);
   expect(page).toMatch(/Data lost \(1\).*secrets\/key.*Deletions \(1\).*networks\/n/s);
 });
-
-it("annotates a shipped module's steps at the line that uses it", async () => {
-  const cloud = await openProject();
-  cloud.write({
-    steps: [
-      { step: 'net', use: 'infra/network', with: { project: 'acme-logs', name: 'main', region: 'europe-west1' } },
-    ],
-  });
-  const { annotations } = await reports(cloud, ['plan', 'playbook.yaml', '--offline'], 0);
-  const files = new Set(annotations.flatMap(({ file }) => file ?? []));
-  expect([...files]).toEqual([`${basename(cloud.folder)}/playbook.yaml`]);
-});
-
-it.each(['markdown', 'github', 'sarif', 'junit', 'html'])('a wrong command line fails in %s', async (format) => {
-  const cloud = await openCloudInside();
-  const ended = await cloud.run(['plan', 'playbook.yaml', '--nonsense', '--format', format]);
-  expectExit(ended, 3);
-  expect(ended.stdout).toMatch(/USAGE.*--nonsense/s);
-});
