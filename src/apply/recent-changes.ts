@@ -17,7 +17,7 @@ type TimedChange = Omit<RecentChange, 'ageMs'> & {
  * created, and all writes of this run.
  */
 export class RecentChanges {
-  #changes: TimedChange[] = [];
+  readonly #changes: TimedChange[] = [];
   readonly #now: () => number;
 
   constructor(now: () => number, log?: Pick<LogState, 'model' | 'marks'>) {
@@ -33,10 +33,7 @@ export class RecentChanges {
   /** Remembers a write that the cloud has just carried out, given the write's fact. */
   add({ urn, resource_type: resourceType, desired, resource_id: resourceId, verb }: ProviderFact): void {
     const resource = { urn, resourceType, lastDesired: desired, resourceId: resourceId ?? null };
-    const isDeletion = verb === 'delete';
-    // A deleted resource will never appear, so its earlier changes explain no refusal.
-    if (isDeletion) this.#changes = this.#changes.filter((change) => change.urn !== urn);
-    this.#changes.push({ ...resource, isDeletion, at: this.#now(), stack: null });
+    this.#changes.push({ ...resource, isDeletion: verb === 'delete', at: this.#now(), stack: null });
   }
 
   hasAny(stack: string): boolean {
@@ -50,11 +47,22 @@ export class RecentChanges {
    */
   of(stack: string): readonly RecentChange[] {
     const now = this.#now();
-    return this.#changes
+    const newestFirst = this.#changes
       .filter((change) => isRecentFor(stack, change, now))
       .map((change) => ({ ...change, ageMs: Math.max(0, now - change.at) }))
       .reverse();
+    return sinceLastDeletions(newestFirst);
   }
+}
+
+/** A deleted resource will never appear, so its earlier changes explain no refusal. */
+function sinceLastDeletions(newestFirst: readonly RecentChange[]): readonly RecentChange[] {
+  const deleted = new Set<string>();
+  return newestFirst.filter(({ urn, isDeletion }) => {
+    if (deleted.has(urn)) return false;
+    if (isDeletion) deleted.add(urn);
+    return true;
+  });
 }
 
 function isRecentFor(stack: string, change: TimedChange, now: number): boolean {
