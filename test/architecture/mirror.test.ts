@@ -1,11 +1,11 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
-import { dirname, join, sep } from 'node:path';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { environment, ROOT } from '../support/program/cli-process.ts';
 import { changedFiles, removedPhrases } from '../support/runner/changes.ts';
 import { testsOf, testsOfChanges, testsQuoting, withoutTests } from '../support/runner/mirror.ts';
-import { TEST_FILES } from '../support/runner/parts.ts';
+import { HELPER_FILES, TEST_FILES } from '../support/runner/parts.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { SOURCE_PATHS } from './source-files.ts';
 
@@ -20,9 +20,7 @@ test('each test lies in a folder that src has too', () => {
 });
 
 test('so does each helper, or else in a folder named support', () => {
-  const files = readdirSync(join(ROOT, 'test'), { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.ts'))
-    .map((name) => ['test', ...name.split(sep)].join('/'));
+  const files = [...TEST_FILES, ...HELPER_FILES];
   expect(foldersOf(files).filter((folder) => !/\/support\b/.test(folder) && hasNoSource(folder))).toEqual([]);
 });
 

@@ -1,5 +1,5 @@
-import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { HELPER_FILES, TEST_FILES } from '../support/runner/parts.ts';
 import { read } from './source-files.ts';
 
 const VERBS = 'applied|converged?|cloudWith|confirm|declare|drift|given|json|report';
@@ -9,9 +9,7 @@ const DEFINITION = new RegExp(
 );
 const USES_A_CLOUD = /from '[./]*(support\/)?(cloud\/)?(google|yandex|realistic|any-cloud)\.ts'/;
 
-const FILES = readdirSync(new URL('..', import.meta.url), { recursive: true, encoding: 'utf8' })
-  .filter((name) => name.endsWith('.ts'))
-  .map((name) => `test/${name}`);
+const FILES = [...TEST_FILES, ...HELPER_FILES];
 
 test("no test or helper has its own copy of a verb: use the cloud's method, or a name that says what differs", () => {
   const users = FILES.filter((path) => USES_A_CLOUD.test(read(path)));
