@@ -2,8 +2,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
 import { loadSource, root } from '../build/load-source.mjs';
+import { commandLine, misused } from '../tables/inputs.mjs';
 
 /** Each reader's share of the inputs. A log is read five times, so it gets fewer. */
 const SHARES = { yaml: 4, json: 3, templates: 2, logs: 1 };
@@ -15,16 +15,13 @@ export { tryLog as logs } from './test/whole-product/fuzz/logs.ts';
 export { OpenFile } from './src/eventlog/open-file.ts';
 `;
 const MOST_FAILURES = 10;
-const USAGE = `Usage: npm run fuzz -- [--inputs N] [--from SEED] [--minutes M] [${Object.keys(SHARES).join(' | ')}]...`;
+const USAGE = `npm run fuzz -- [--inputs N] [--from SEED] [--minutes M] [${Object.keys(SHARES).join(' | ')}]...`;
+const DEFAULTS = { inputs: 1_000_000, from: 0, minutes: 60 };
 
-const { values, positionals } = commandLine();
-if (values.help) {
-  console.log(USAGE);
-  process.exit(0);
-}
+const { values, positionals } = commandLine(USAGE, { most: Infinity, options: Object.keys(DEFAULTS) });
 const [inputs, from, minutes] = [wholeNumber('inputs', 1), wholeNumber('from', 0), wholeNumber('minutes', 1)];
 const names = positionals.length > 0 ? positionals : Object.keys(SHARES);
-for (const name of names) if (!Object.hasOwn(SHARES, name)) refuse(`There is no reader "${name}".`);
+for (const name of names) if (!Object.hasOwn(SHARES, name)) misused(`There is no reader "${name}".`, USAGE);
 
 process.chdir(root);
 const { OpenFile, ...readers } = await loadSource(ENTRY);
@@ -46,28 +43,12 @@ const seconds = [process.uptime(), process.cpuUsage().user / 1e6].map(Math.round
 console.log(`${total('tried')} of ${inputs} inputs in ${seconds[0]} s, with ${seconds[1]} s of processor time`);
 if (total('failed') > 0 || total('tried') < inputs) process.exitCode = 1;
 
-function commandLine() {
-  const number = (fallback) => ({ type: 'string', default: String(fallback) });
-  const help = { type: 'boolean', short: 'h' };
-  try {
-    const options = { inputs: number(1_000_000), from: number(0), minutes: number(60), help };
-    return parseArgs({ allowPositionals: true, options });
-  } catch (error) {
-    return refuse(error.message.replace(/ To specify a positional.*/, ''));
-  }
-}
-
 function wholeNumber(option, least) {
-  const text = values[option];
+  const text = values[option] ?? String(DEFAULTS[option]);
   const number = text.trim() === '' ? Number.NaN : Number(text);
   if (!Number.isSafeInteger(number) || number < least)
-    refuse(`--${option} takes a whole number from ${least} up, not "${text}".`);
+    misused(`--${option} takes a whole number from ${least} up, not "${text}".`, USAGE);
   return number;
-}
-
-function refuse(reason) {
-  console.error(`${reason}\n${USAGE}`);
-  process.exit(3);
 }
 
 async function tryNext(tally) {

@@ -1,4 +1,4 @@
-// Checks what a generator is given, so that bad input ends it with one error before it has written anything.
+// Checks what a script is given, so that bad input ends it with one error before it has written anything.
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -8,24 +8,27 @@ export function refuse(reason) {
   process.exit(3);
 }
 
+export function misused(reason, usage) {
+  refuse(`${reason}\nUsage: ${usage}`);
+}
+
 /** Takes from `least` to `most` arguments, and the `options`, each of which has a value. */
 export function commandLine(usage, { least = 0, most = least, options = [] }) {
-  const misused = (reason) => refuse(`${reason}\nUsage: ${usage}`);
   const known = Object.fromEntries(options.map((name) => [name, { type: 'string' }]));
   let parsed;
   try {
     parsed = parseArgs({ allowPositionals: true, options: { ...known, help: { type: 'boolean', short: 'h' } } });
   } catch (error) {
-    misused(error.message.replace(/ To specify a positional.*/, ''));
+    misused(error.message.replace(/ To specify a positional.*/, ''), usage);
   }
   const { values, positionals } = parsed;
   if (values.help) {
     console.log(`Usage: ${usage}`);
     process.exit(0);
   }
-  if (positionals.length < least) misused('An argument is missing.');
-  if (positionals.length > most) misused(`${positionals[most]} is one argument too many.`);
-  if ([...positionals, ...Object.values(values)].includes('')) misused('An argument is empty.');
+  if (positionals.length < least) misused('An argument is missing.', usage);
+  if (positionals.length > most) misused(`${positionals[most]} is one argument too many.`, usage);
+  if ([...positionals, ...Object.values(values)].includes('')) misused('An argument is empty.', usage);
   return parsed;
 }
 
