@@ -1,3 +1,4 @@
+import { withoutPositions } from '../paths.ts';
 import {
   display,
   isJsonObject,
@@ -92,6 +93,6 @@ function formerElements(before: readonly Json[], after: readonly Json[]): readon
 /** Whether any of `paths` is the edited field, contains it, or is inside it. List keys in the paths are ignored. */
 export function touches({ field }: InputEdit, paths: readonly { readonly path: string }[]): boolean {
   return paths
-    .map(({ path }) => path.replace(/\[.*?\]/g, ''))
+    .map(({ path }) => withoutPositions(path))
     .some((path) => isAtOrBelow(field, path) || isAtOrBelow(path, field));
 }

@@ -1,6 +1,6 @@
 import type { ProviderFact } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import { eachLeaf, type Keys, mapLeaves, memberAt } from '../../core/paths.ts';
+import { eachLeaf, type Keys, mapLeaves, memberAt, withoutPositions } from '../../core/paths.ts';
 import { isCredentialText } from '../../core/secrets/credential-texts.ts';
 import { hideMovedValues } from '../../core/secrets/moved-values.ts';
 import { namedValueAt } from '../../core/secrets/named-values.ts';
@@ -86,7 +86,7 @@ export class Concealer {
       redactedPlaces(value),
     );
     const dropped = owned.flatMap(({ memory }) => memory?.dropped ?? []).filter(({ secret }) => secret);
-    const droppedPaths = dropped.map(({ path }) => `.${path.replace(/\[.*?\]/g, '')}`);
+    const droppedPaths = dropped.map(({ path }) => `.${withoutPositions(path)}`);
     this.#secretPaths = [...new Set([...places.map(pathOf), ...droppedPaths])];
     this.log = this.#concealLog({ ...log, owned }, stacks);
     this.env = shownVariables(env, steps, [...inputs].flatMap(textsOf));

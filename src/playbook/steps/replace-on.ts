@@ -1,5 +1,5 @@
 import { shortList } from '../../core/diagnostics.ts';
-import { eachLeaf, placeText } from '../../core/paths.ts';
+import { eachLeaf, placeText, withoutPositions } from '../../core/paths.ts';
 import type { Rendered } from '../../core/secrets/secret.ts';
 import type { ActionSpec } from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
@@ -54,7 +54,7 @@ function nearlyNamedBy(path: string, input: Rendered): string | undefined {
 function correctionOf(path: string, { generic, inputKeys, desiredKeys }: ActionSpec): string | null {
   if (!PATH.test(path) || /\[(\d+|\*|['"].*)\]/.test(path))
     return 'write a dotted path, and name an element by its name or key: "metadata.items[startup-script]"';
-  const keys = path.replace(/\[.*?\]/g, '').split('.');
+  const keys = withoutPositions(path).split('.');
   const inputs = inputKeys.filter((key) => desiredKeys?.[key] !== null);
   for (const [depth, key] of keys.entries()) {
     const known = generic?.keysAt?.(keys.slice(0, depth)) ?? (depth === 0 ? inputs : null);

@@ -2,6 +2,7 @@
 import type { Hint } from '../../core/advice.ts';
 import type { Leaf } from '../../core/changes/change.ts';
 import { type Code, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import { withoutPositions } from '../../core/paths.ts';
 import type { JsonObject } from '../../core/values/value.ts';
 
 /** `code` is the plan's warning, and `trait` the words of `explain`. An effect without a code needs no warning. */
@@ -63,6 +64,6 @@ export function effectTraits(effects: readonly EditEffect[], path: string): stri
 }
 
 function covers({ fields }: EditEffect, path: string): boolean {
-  const withoutElements = path.replace(/\[.*?\]/g, '');
+  const withoutElements = withoutPositions(path);
   return fields.some((field) => `${withoutElements}.`.startsWith(`${field}.`));
 }

@@ -7,6 +7,7 @@ import { DiagnosticError, failure, isError, messageOf } from '../../../core/diag
 import type { ApplyReport, Plan, PlanStep } from '../../../core/documents/plan.ts';
 import type { EditedValue, PlaybookEdit } from '../../../core/documents/playbook-edit.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
+import { withoutPositions } from '../../../core/paths.ts';
 import type { ProviderCatalogue } from '../../../core/steps/catalogue.ts';
 import type { Step } from '../../../core/steps/step.ts';
 import { type Json, type JsonObject, mapAt, omit } from '../../../core/values/value.ts';
@@ -197,7 +198,7 @@ function isMark(path: string, { input, commonKeys }: Step, { marks = {} }: Provi
 /** A danger's path names no elements of lists. That of a grant is null. */
 function overlap(dangerPath: string | null, leafPath: string): boolean {
   if (dangerPath === null) return false;
-  const [one, other] = [`${dangerPath}.`, `${leafPath.replace(/\[.*?\]/g, '')}.`];
+  const [one, other] = [`${dangerPath}.`, `${withoutPositions(leafPath)}.`];
   return one.startsWith(other) || other.startsWith(one);
 }
 

@@ -75,10 +75,6 @@ export interface AuditNames {
   readonly grantsOfFields?: (fields: JsonObject) => readonly Grant[];
 }
 
-export function lastId(name: string): string {
-  return name.slice(name.lastIndexOf('/') + 1);
-}
-
 /** The collection in a resource name: `topics` for `projects/p/topics/t`. */
 export function collectionOf(name: string): string {
   return name.split('/').at(-2) ?? '';

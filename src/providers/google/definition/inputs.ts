@@ -16,6 +16,7 @@ import {
   textField,
 } from '../../kit/inputs.ts';
 import { hasWildcard, withCollection } from '../names.ts';
+import { bareProject } from '../tables/names.ts';
 
 // The inputs that several kinds have. An input of one kind is in that kind's file.
 
@@ -38,7 +39,7 @@ export const projectIdField = identityField('project_id', { aliases: ['projectId
 /** The `project` input, in the form that the generic kinds take. */
 export const projectField = identityField('project', {
   aliases: ['project_id'],
-  normalize: (text) => text.replace(/^projects\//, ''),
+  normalize: bareProject,
   format: projectIdFormat,
 });
 

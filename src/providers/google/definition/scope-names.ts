@@ -1,6 +1,7 @@
 import { type JsonObject, textAt } from '../../../core/values/value.ts';
 import type { PlacedGrant } from '../iam/policy.ts';
 import { idOf } from '../names.ts';
+import { lastId } from '../tables/names.ts';
 
 /** Suggests step names for the folders and grants of a scope, the shortest first. */
 export class ScopeNames {
@@ -61,7 +62,7 @@ function memberName(member: string): string {
   const value = words(member.slice(member.indexOf(':') + 1));
   const workload = /\[(.+)\]$/.exec(value)?.[1];
   if (workload !== undefined) return workload;
-  return value.startsWith('//') ? (value.split('/').at(-1) ?? '') : (value.split('@')[0] ?? '');
+  return value.startsWith('//') ? lastId(value) : (value.split('@')[0] ?? '');
 }
 
 /** Whether all letters are ASCII once their accents are removed. */

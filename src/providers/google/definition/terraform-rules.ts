@@ -2,6 +2,7 @@ import type { Governed } from '../../../core/documents/terraform-records.ts';
 import { type Json, type JsonObject, mapMembers } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
 import type { Reads } from '../reads/reads.ts';
+import { bareProject } from '../tables/names.ts';
 import { type Attribute, type Attributes, type Block, mapBlocks, type TranslatedStep } from './terraform-attributes.ts';
 
 /** The exceptions of a Terraform type to the general rules in `terraform/locate.ts` and `terraform/fields.ts`. */
@@ -277,6 +278,6 @@ interface PlainType {
 export function plainSteps({ action, input, computed = [] }: PlainType): WrittenType['steps'] {
   return (attributes) => {
     attributes.ignore(...computed);
-    return [{ action, input: mapMembers(input, (template) => attributes.fill(template).replace(/^projects\//, '')) }];
+    return [{ action, input: mapMembers(input, (template) => bareProject(attributes.fill(template))) }];
   };
 }

@@ -2,6 +2,7 @@
 import { textAt } from '../../../core/values/value.ts';
 import { isProject, type Reads } from '../reads/reads.ts';
 import { CONVENTIONS } from '../tables/conventions.ts';
+import { projectOf } from '../tables/names.ts';
 import { isDeletedMember } from './members.ts';
 import { administersAccess, type PlacedGrant } from './policy.ts';
 import { splitFullName } from './requests.ts';
@@ -65,7 +66,7 @@ export async function whyDefault(grant: PlacedGrant, { reads, project }: Omit<Ke
   const { service, name = '' } = splitFullName(resource) ?? {};
   const defaults = CONVENTIONS.find((one) => one.service === service)?.defaultGrants;
   if (condition !== null || defaults?.pattern.test(`${role} ${member}`) !== true) return null;
-  let own = /^projects\/([^/]+)/.exec(name)?.[1] ?? project;
+  let own = projectOf(name) || project;
   if (own === '' && defaults.projectRead !== undefined) {
     const answer = await reads.get(defaults.projectRead(name));
     own = answer.kind === 'ok' ? String(answer.value['projectNumber'] ?? '') : '';

@@ -1,4 +1,5 @@
 import type { Access } from '../../../core/steps/member-access.ts';
+import { lastId } from '../tables/names.ts';
 import { normalizeMember, PUBLIC_MEMBERS } from './members.ts';
 import { isNamedLikeAgent, isServiceAgent } from './service-agents.ts';
 
@@ -22,7 +23,7 @@ function sortOf(member: string): Access['sort'] {
 }
 
 /** The login of the IAM database user with this resource name. PostgreSQL cuts an account's address after `.iam`. */
-export function loginAccess(name: string, address = name.replace(/.*\//, '')): Access {
+export function loginAccess(name: string, address = lastId(name)): Access {
   const whole = address.replace(/(\.iam|@developer|@appspot)$/, '$1.gserviceaccount.com');
   return { ...holderOfAddress(whole), role: 'a login', resource: name.replace(/\/users\/.*/, ''), urn: null };
 }

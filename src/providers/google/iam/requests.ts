@@ -2,6 +2,7 @@ import type { JsonObject } from '../../../core/values/value.ts';
 import { nameSegments } from '../names.ts';
 import { type Answer, mapAnswer, type Reads } from '../reads/reads.ts';
 import { CONVENTIONS, type GrantsInField } from '../tables/conventions.ts';
+import { ownerOf } from '../tables/names.ts';
 import type { ApiRequest } from '../transport/client.ts';
 import { type PolicyMethods, policyMethods } from './methods.ts';
 import { hasConditions, isDowngraded } from './policy.ts';
@@ -9,7 +10,7 @@ import { hasConditions, isDowngraded } from './policy.ts';
 // A policy's resource is a container (`projects/p`) or a full name (`//pubsub.googleapis.com/projects/p/topics/t`).
 
 export function isContainer(resource: string): boolean {
-  return /^(?:organizations|folders|projects|billingAccounts)\/[^/]+$/.test(resource);
+  return resource !== '' && ownerOf(resource) === resource;
 }
 
 /** Any lower version hides conditions. */

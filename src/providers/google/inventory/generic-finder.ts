@@ -22,7 +22,7 @@ import { HIERARCHY, idOf } from '../names.ts';
 import { type Answer, type FailedRead, isApiOff, type ListAnswer, type Reads } from '../reads/reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
 import { mainName } from '../tables/name-forms.ts';
-import { idsIn, kindsOfPath, relativeName } from '../tables/names.ts';
+import { idsIn, kindsOfPath, lastId, relativeName } from '../tables/names.ts';
 import { builtInOrigin } from './origins.ts';
 import { causeOfRefusal, type RefusedList } from './refused-lists.ts';
 import { plainAsset } from './surroundings.ts';
@@ -281,5 +281,5 @@ async function inAllLocations(list: Resource, reads: Reads): Promise<readonly Pl
   const locations = await reads.list({ ...request, query: {}, path: request.path.replace(/\/-\/.*/, '') }, 'locations');
   if (locations.kind === 'failed')
     return [{ answer: locations.isErrorPage || NO_LIST.includes(locations.status) ? answer : locations }];
-  return mapSome(locations.value, (location) => inOne(textAt(location, 'name').replace(/.*\//, '')));
+  return mapSome(locations.value, (location) => inOne(lastId(textAt(location, 'name'))));
 }

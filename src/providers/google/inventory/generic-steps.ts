@@ -36,6 +36,7 @@ import { withoutSecrets } from '../generic/secrets/live-secrets.ts';
 import { hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
 import { idOf } from '../names.ts';
 import { grantsIn, listedGrants } from '../services/cloudresourcemanager/binding.ts';
+import { lastId } from '../tables/names.ts';
 import { leftToPipeline } from './deploys.ts';
 import type { Found, GenericFinder } from './generic-finder.ts';
 import { without, withoutReported } from './reported.ts';
@@ -93,7 +94,7 @@ const TITLES = ['displayName', 'shortName', 'email', 'groupKey.id', 'preferredMe
 
 function titleOf(name: string, body: JsonObject): string {
   const titles = TITLES.map((path) => valueAt(body, path));
-  return String(titles.find((title) => typeof title === 'string' && title !== '') ?? name.replace(/.*\//, ''));
+  return String(titles.find((title) => typeof title === 'string' && title !== '') ?? lastId(name));
 }
 
 type FieldTest = (field: Field) => boolean;

@@ -2,6 +2,7 @@ import { append, groupBy } from '../../../core/graph.ts';
 import type { Bearing } from '../../../core/steps/catalogue.ts';
 import { display, isMap, referencesIn, textAt } from '../../../core/values/value.ts';
 import type { Stage } from '../definition/define-resource.ts';
+import { parentNameOf } from '../tables/names.ts';
 import { awaitedGrants } from './awaited-grants.ts';
 import { InferredEdges } from './edges.ts';
 import { withIds } from './identities.ts';
@@ -178,7 +179,7 @@ export class Order {
   }
 
   #orderSiblingDeletes(deletes: readonly Draft[]): void {
-    const parentName = ({ desired }: Draft) => textAt(desired, 'name').split('/').slice(0, -2).join('/');
+    const parentName = ({ desired }: Draft) => parentNameOf(textAt(desired, 'name'));
     const siblings = groupBy(deletes, (draft) => `${draft.spec.resourceType} ${parentName(draft)}`);
     for (const draft of deletes.filter(({ resource }) => resource?.order.deletedAfter !== undefined)) {
       const earlier = siblings.get(`${draft.resource?.order.deletedAfter} ${parentName(draft)}`) ?? [];

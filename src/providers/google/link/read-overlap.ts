@@ -7,6 +7,7 @@ import { display, knownAfterApply, referencesIn, type ValueObject } from '../../
 import { actionNamed, RULE_BOOK } from '../actions.ts';
 import type { LinkedStep } from '../definition/define-resource.ts';
 import { mainName } from '../tables/name-forms.ts';
+import { lastId } from '../tables/names.ts';
 
 type Subject = LinkedStep & { readonly spec: ActionSpec };
 
@@ -67,7 +68,7 @@ function overlapByName(read: Subject, write: Subject): Overlap {
   );
   const isOfKind = read.spec.resourceType === write.spec.resourceType;
   if (isOfKind && own === other && !own.endsWith('/')) return 'same';
-  const ids = [own, other].map((name) => name.slice(name.lastIndexOf('/') + 1));
+  const ids = [own, other].map(lastId);
   if (isOfKind && ids[0] !== ids[1] && ids.every((id) => id !== '' && !id.includes(')'))) return 'none';
   const types = [read, write].map(({ spec }) => `${spec.resourceType}.`).sort();
   if (!types[1]?.startsWith(types[0] ?? '')) return 'none';

@@ -8,6 +8,7 @@ import { stepDiagnostic } from '../../kit/linking.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import type { ShortName } from '../definition/place-keys.ts';
 import { hasIdAsName } from '../generic/model/collections.ts';
+import { lastId } from '../tables/names.ts';
 import type { Draft } from './places.ts';
 
 type Named = Pick<Draft, 'step' | 'spec' | 'desired'> & { readonly shortNames?: readonly ShortName[] | undefined };
@@ -53,7 +54,7 @@ function namesakeElsewhere(step: Step, short: ShortName, { byAddress, byId }: De
   const source = short.from === undefined ? undefined : byAddress.get(short.from);
   // A result that is a full name is not completed.
   if (source !== undefined && !answersId(source)) return null;
-  const name = source === undefined ? short.name : short.name.replace('*', nameOf(source).replace(/.*\//, ''));
+  const name = source === undefined ? short.name : short.name.replace('*', lastId(nameOf(source)));
   const fits = ({ spec, step: own }: Named) => (short.service ?? spec.service) === spec.service && own !== step;
   const namesakes = byId.get(withoutPlace(name))?.filter(fits) ?? [];
   const meant = source !== undefined && namesakes.includes(source) ? [source] : namesakes;

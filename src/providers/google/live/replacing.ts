@@ -18,7 +18,6 @@ import {
 import { grantsLost } from '../../kit/lost-grants.ts';
 import { discovery } from '../../kit/reading.ts';
 import { GENERIC_KINDS, kindOf } from '../actions.ts';
-import { lastId } from '../definition/audit-names.ts';
 import { mapSome } from '../definition/listing.ts';
 import { reservesName } from '../generic/deletion/obstacles.ts';
 import { NO_SUCH_LIST } from '../generic/deletion/occupants.ts';
@@ -36,7 +35,7 @@ import { builtInOrigin } from '../inventory/origins.ts';
 import { plainAsset } from '../inventory/surroundings.ts';
 import type { FailedRead, Reads } from '../reads/reads.ts';
 import { grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
-import { relativeName } from '../tables/names.ts';
+import { lastId, relativeName } from '../tables/names.ts';
 
 const RENAME = 'Give the new resource another name, and use --prune.';
 

@@ -5,6 +5,7 @@ import { GENERIC_KINDS } from '../actions.ts';
 import { kindNames } from '../generic/model/collections.ts';
 import { Field } from '../generic/model/field.ts';
 import { withoutSecrets } from '../generic/secrets/live-secrets.ts';
+import { lastId } from '../tables/names.ts';
 import { serviceNames } from '../tables/tables.ts';
 import type { ApiCall, ApiResult, GoogleClient } from '../transport/client.ts';
 
@@ -52,7 +53,7 @@ function schemasOf({ service: host, path }: ApiCall): readonly Field[] {
   const segments = path.split(/[/:]/);
   return services
     .flatMap(collectionsOf)
-    .filter(({ api, word }) => path.startsWith(api.prefix) && segments.includes(word.replace(/.*\//, '')))
+    .filter(({ api, word }) => path.startsWith(api.prefix) && segments.includes(lastId(word)))
     .map((collection) => new Field(collection));
 }
 

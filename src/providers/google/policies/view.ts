@@ -19,7 +19,7 @@ import { ApiKind, type Collection } from '../generic/model/collections.ts';
 import { carriedName } from '../generic/model/requests.ts';
 import type { Resource } from '../generic/model/resource.ts';
 import { findResource } from '../generic/model/step-resource.ts';
-import { projectOf, relativeName } from '../tables/names.ts';
+import { lastId, projectOf, relativeName } from '../tables/names.ts';
 import { mergePatch } from '../tables/tables.ts';
 import { SERVICE_POLICIES } from './service-policies.ts';
 
@@ -76,7 +76,7 @@ function asCreated(resource: Resource): JsonObject {
     if (!slot.startsWith('?') && slot.startsWith(wrapper))
       body = withValue(body, slot.slice(wrapper.length).split('.'), value ?? null);
   const key = rules.naming.part?.key;
-  return key === undefined ? body : { ...body, [key]: name.slice(name.lastIndexOf('/') + 1) };
+  return key === undefined ? body : { ...body, [key]: lastId(name) };
 }
 
 /** Merges again, because values may have become known since the read. Undeclared live values stay, at any depth. */
@@ -108,7 +108,7 @@ function locationIn(name: string): string {
 function locationOf(fields: JsonObject, defaults: FieldDefaults): string {
   const candidates = LOCATION_FIELDS.map((key) => fields[key] ?? defaults[key]);
   const found = candidates.find((value) => typeof value === 'string' && value !== '') ?? '';
-  return String(found).replace(/.*\//, '').toLowerCase();
+  return lastId(String(found)).toLowerCase();
 }
 
 function writtenView(kind: ResourceDefinition, { desired, live }: StepResource, isNew: boolean): ResourceView {

@@ -3,7 +3,7 @@
 import { groupBy } from '../../../core/graph.ts';
 import { type CommonKeys, PLACE_KEYS } from '../../../core/steps/common-keys.ts';
 import { isUnknown, mapMembers, textAt, type Value, type ValueObject } from '../../../core/values/value.ts';
-import { isZone } from '../generic/model/name-templates.ts';
+import { isZone, projectOf, regionOf } from '../tables/names.ts';
 import { REGION } from './environment.ts';
 import { inPieces, labelsIn, shortTool } from './inputs.ts';
 import { keysUsedBy, refusedAmong } from './meaning.ts';
@@ -64,14 +64,14 @@ function withReferences(short: ValueObject, long: ValueObject): ValueObject {
 function placesOf(tools: readonly ValueObject[]): CommonKeys {
   const inputs = tools.map((tool) => inPieces(tool)[0] ?? inputOf(tool));
   const projects = inputs.flatMap((input) => {
-    const inPath = Object.keys(input).map((key) => /^projects\/([^/]+)/.exec(textAt(input, key))?.[1]);
+    const inPath = Object.keys(input).map((key) => projectOf(textAt(input, key)));
     const id = [...PROJECT_INPUTS.map((key) => textAt(input, key)), ...inPath].find(Boolean) ?? '';
     return /^[a-z]/.test(id) ? id : [];
   });
   const places = inputs.flatMap((input) => ['region', 'zone', 'location'].map((key) => textAt(input, key)));
   const [project, count] = mostFrequent(projects);
   const [region] = mostFrequent(places.filter((place) => IS_REGION.test(place)));
-  const [zone] = mostFrequent(places.filter((place) => isZone(place) && IS_REGION.test(place.slice(0, -2))));
+  const [zone] = mostFrequent(places.filter((place) => isZone(place) && IS_REGION.test(regionOf(place))));
   return {
     ...(project && 2 * count > projects.length && { project }),
     ...(region && { region }),

@@ -7,6 +7,7 @@ import { isSecretField } from '../../../core/secrets/secret-places.ts';
 import { isMap, isUnknown, mapAt, textAt, unknownOf, type Value } from '../../../core/values/value.ts';
 import { containsRange } from '../../kit/narrowing.ts';
 import { BUCKETS } from '../services/storage/terraform.ts';
+import { regionOf } from '../tables/names.ts';
 import { DERIVED_DOMAINS } from '../terraform/types.ts';
 import { inputOf, kindOf } from './tools.ts';
 
@@ -186,7 +187,7 @@ function placesOf(texts: readonly Text[], projects: ReadonlySet<string>): Variab
   const regions = numbered('region', [...new Set(lowerCase)], isMeant);
   // Not every region has a zone with the same letter.
   const zones = numbered('zone', matchesIn(texts, ZONE_IN_NAME), isMeant).map((zone) => {
-    const region = regions.find(({ value }) => value === zone.value.slice(0, -2));
+    const region = regions.find(({ value }) => value === regionOf(zone.value));
     return { ...zone, definition: unknownOf([expression(`workload.${region?.name}`), zone.value.slice(-2)]) };
   });
   const wide = texts.flatMap(({ text, key }) =>

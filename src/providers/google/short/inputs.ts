@@ -7,6 +7,7 @@ import { isMap, jsonEquals, omit, once, textAt, type Value, type ValueObject } f
 import { GENERIC_KINDS } from '../actions.ts';
 import { shortSpellings } from '../generic/input/spelling.ts';
 import { namingOf } from '../generic/model/name-templates.ts';
+import { projectOf } from '../tables/names.ts';
 import { meaningOf } from './meaning.ts';
 import { inputOf } from './tools.ts';
 
@@ -52,8 +53,8 @@ function withoutRepeatedPieces(tool: ValueObject): ValueObject {
 /** A hand-written kind completes a short name with its input `project`. */
 function withShortName(input: ValueObject, path: readonly string[], long: string, short: string): ValueObject[] {
   const shortened = withValue(input, path, short);
-  const project = path.length === 1 && !('name' in input) ? /^projects\/([^/]+)/.exec(long)?.[1] : undefined;
-  return project === undefined ? [shortened] : [shortened, { project, ...shortened }];
+  const project = path.length === 1 && !('name' in input) ? projectOf(long) : '';
+  return project === '' ? [shortened] : [shortened, { project, ...shortened }];
 }
 
 /** The input with the pieces of its `name` or `parent` in their place, for each template that fits. */

@@ -4,6 +4,10 @@ import { afterUnknownParts, once } from '../../../core/values/value.ts';
 
 const OWNERS = 'projects|folders|organizations|billingAccounts';
 const CONTAINERS: ReadonlySet<string> = new Set([...OWNERS.split('|'), 'locations', 'regions', 'zones', 'global']);
+const PLACE = '(?:locations|regions|zones)/([^/]+)';
+const OWNER = new RegExp(`^(?:${OWNERS})/[^/]+`);
+const OWN_PLACE = new RegExp(`${OWNER.source}/(global(?=/|$)|${PLACE})`);
+const ANY_PLACE = new RegExp(`/${PLACE}`);
 const SHORT_WORDS: Readonly<Record<string, string>> = { b: 'buckets', o: 'objects' };
 
 /**
@@ -80,6 +84,51 @@ export function relativeName(text: string): string {
     .replace(/(^|\/)global\/(?=regions\/|zones\/)/, '$1');
 }
 
+// The parts of a name. A part that the name lacks is the empty string.
+
+/** The project, folder, organisation or billing account that a name starts with: `projects/p`. */
+export function ownerOf(name: string): string {
+  return OWNER.exec(name)?.[0] ?? '';
+}
+
 export function projectOf(name: string): string {
   return /^projects\/([^/]+)/.exec(name)?.[1] ?? '';
+}
+
+/** `p`, for a project that is written as `p` or as `projects/p`. */
+export function bareProject(project: string): string {
+  return project.replace(/^projects\//, '');
+}
+
+/** `/topics/t` for `projects/p/topics/t`, so the same whether an id or a number names the project. */
+export function afterProject(name: string): string {
+  return name.replace(/^projects\/[^/]+/, '');
+}
+
+/** The place right after the owner: `global`, `regions/r`, `zones/z` or `locations/l`. */
+export function placeOf(name: string): string {
+  return OWN_PLACE.exec(name)?.[1] ?? '';
+}
+
+/** The id of the first region, zone or location in a name, a link or a request's path. */
+export function locationIn(text: string): string {
+  return ANY_PLACE.exec(text)?.[1] ?? '';
+}
+
+export function isZone(location: string): boolean {
+  return /\d-[a-z]$/.test(location);
+}
+
+/** A zone's region. Any other location stays as it is. */
+export function regionOf(location: string): string {
+  return isZone(location) ? location.slice(0, -2) : location;
+}
+
+/** A name without its last collection and id. */
+export function parentNameOf(name: string): string {
+  return name.split('/').slice(0, -2).join('/');
+}
+
+export function lastId(name: string): string {
+  return name.slice(name.lastIndexOf('/') + 1);
 }

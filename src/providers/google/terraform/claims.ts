@@ -7,7 +7,7 @@ import type { Instance, TerraformDocument } from '../../kit/terraform/document.t
 import { objectsIn } from '../../kit/terraform/json.ts';
 import { Attributes, unlessUntranslatable } from '../definition/terraform-attributes.ts';
 import { Resource } from '../generic/model/resource.ts';
-import { projectOf, relativeName } from '../tables/names.ts';
+import { bareProject, projectOf, relativeName } from '../tables/names.ts';
 import { isNumber } from '../transport/failure-details.ts';
 import { joiningOf } from './joining.ts';
 import { type Located, placesOf } from './locate.ts';
@@ -43,7 +43,7 @@ export function googleClaims({ instances, deposed }: TerraformDocument): Foreign
 
 function projectAmong(names: readonly string[], values: JsonObject): string | undefined {
   const paths = [...names, ...['id', 'parent'].map((key) => relativeName(textAt(values, key)))];
-  const own = textAt(values, 'project').replace(/^projects\//, '');
+  const own = bareProject(textAt(values, 'project'));
   const known = [...paths.map(projectOf), own].filter((id) => PROJECT_ID.test(id));
   return known.find((id) => !isNumber(id)) ?? known[0];
 }
@@ -68,7 +68,7 @@ function claimOf(instance: Instance, all: readonly Instance[]): Claim {
 }
 
 function identifiedAt({ api, collection, input }: Located, type: string, { values }: Instance): Identified | [] {
-  const project = textAt(values, 'project').replace(/^projects\//, '');
+  const project = bareProject(textAt(values, 'project'));
   // A bucket's name does not tell its project.
   const place = TYPES.get(type)?.options?.['project'] && project !== '' ? { '@options': { project } } : {};
   const given = textAt(values, 'name') || textAt(values, 'id');

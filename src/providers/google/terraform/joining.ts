@@ -5,9 +5,8 @@ import { groupBy } from '../../../core/graph.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
 import { type Block, isBlock, itemsOf } from '../definition/terraform-attributes.ts';
 import type { Joining } from '../definition/terraform-rules.ts';
+import { lastId } from '../tables/names.ts';
 import { JOININGS } from './types.ts';
-
-const lastId = (name: unknown) => String(name).replace(/.*\//, '');
 
 export function joiningOf({ type, isData }: Instance): Joining | undefined {
   return isData ? undefined : JOININGS.get(type.replace(/^google_/, ''));
@@ -27,7 +26,7 @@ export class Joins {
       const joining = joiningOf(part);
       // A list's element can't be protected or abandoned by itself.
       if (joining === undefined || (part.values['deletion_policy'] || 'DELETE') !== 'DELETE') continue;
-      const named = byName.get(`google_${joining.holder} ${lastId(part.values[joining.holderIn])}`) ?? [];
+      const named = byName.get(`google_${joining.holder} ${lastId(String(part.values[joining.holderIn]))}`) ?? [];
       const [holder, other] = named.filter((one) => isInSamePlace(part, one));
       if (holder !== undefined && other === undefined) this.#holders.set(part, holder);
     }
@@ -46,7 +45,9 @@ export class Joins {
       if (joining === undefined) continue;
       const { list, key } = joining;
       const [block, blocks] = [joining.blockOf(valuesOf(part)), itemsOf(joined[list])];
-      const position = blocks.findIndex((one) => isBlock(one) && lastId(one[key]) === lastId(block[key]));
+      const position = blocks.findIndex(
+        (one) => isBlock(one) && lastId(String(one[key])) === lastId(String(block[key])),
+      );
       joined[list] = position < 0 ? [...blocks, block] : blocks.with(position, block);
     }
     return joined;
@@ -55,6 +56,6 @@ export class Joins {
 
 function isInSamePlace({ values: part }: Instance, { values: holder }: Instance): boolean {
   return ['project', 'region', 'zone'].every(
-    (key) => !part[key] || !holder[key] || lastId(part[key]) === lastId(holder[key]),
+    (key) => !part[key] || !holder[key] || lastId(String(part[key])) === lastId(String(holder[key])),
   );
 }

@@ -9,7 +9,7 @@ import {
   WHY,
 } from '../definition/terraform-attributes.ts';
 import { type ApiKind, type Collection, kindNames, mayOmitName } from '../generic/model/collections.ts';
-import { idsIn, kindsOfPath, relativeName, showPattern, singular } from '../tables/names.ts';
+import { idsIn, kindsOfPath, lastId, parentNameOf, relativeName, showPattern, singular } from '../tables/names.ts';
 import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
 import { definitionOf } from './definitions.ts';
 import { IDS_AS_NAMES, SERVICES, TYPES } from './types.ts';
@@ -173,7 +173,7 @@ function nameIn(id: string): string {
 
 /** A type such as `compute_network_peering_routes_config` has the id of the resource that it is a setting of. */
 function isSettingOf(collection: Collection, name: string, type: string, { values }: Attributes): boolean {
-  const isOwnName = String(values['name']).split('/').at(-1) === name.split('/').at(-1);
+  const isOwnName = lastId(String(values['name'])) === lastId(name);
   return mayBeSettingOf(collection, type) && !isOwnName;
 }
 
@@ -203,7 +203,7 @@ function byNaturalKey(found: Located, attributes: Attributes): Located {
   }
   attributes.ignore(...ownKeys(collection.pattern, false));
   if (!isNamedByGoogle(collection) || !attributes.has('display_name')) return found;
-  return { ...found, input: { parent: name.split('/').slice(0, -2).join('/') } };
+  return { ...found, input: { parent: parentNameOf(name) } };
 }
 
 /** Whether the attribute only says where the resource is, as its `name` or `parent` does: `pool`, `dataset_id`. */

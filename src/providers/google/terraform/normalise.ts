@@ -1,6 +1,6 @@
 import { LATE } from '../definition/terraform-attributes.ts';
 import type { Field } from '../generic/model/field.ts';
-import { projectOf, relativeName } from '../tables/names.ts';
+import { placeOf, projectOf, regionOf, relativeName } from '../tables/names.ts';
 import { folded, type Located } from './locate.ts';
 import { LINKS, SHORT_NAMES } from './types.ts';
 
@@ -30,9 +30,9 @@ function expanded(value: string, field: Field, { api, input }: Located): string 
   const [, collection] = SHORT_NAMES.find(([pattern]) => pattern.test(`${api.name}:${field.path}`)) ?? [];
   if (collection === undefined) return value;
   const own = input['name'] ?? input['parent'] ?? '';
-  const scope = /\b(regions|zones|locations)\/[^/]+/.exec(own)?.[0] ?? 'global';
+  const scope = placeOf(own) || 'global';
   const lacksPlace = projectOf(own) === '' || (scope === 'global' && collection?.includes('{region}'));
   if (collection === null || lacksPlace || value.includes('/')) return null;
-  const region = scope.replace(/^zones/, 'regions').replace(/-[a-z]$/, '');
+  const region = regionOf(scope.replace(/^zones/, 'regions'));
   return `projects/${projectOf(own)}/${collection.replace('{scope}', scope).replace('{region}', region)}/${value}`;
 }

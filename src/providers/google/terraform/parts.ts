@@ -7,12 +7,10 @@ import { isJsonObject, type Json, objectOf, textAt } from '../../../core/values/
 import type { Instance } from '../../kit/terraform/document.ts';
 import type { TranslatedStep } from '../definition/terraform-attributes.ts';
 import { iamRole } from '../services/bigquery/dataset-access.ts';
-import { singular } from '../tables/names.ts';
+import { lastId, singular } from '../tables/names.ts';
 import { folded } from './locate.ts';
 import type { Translated } from './references.ts';
 import { PARTS } from './types.ts';
-
-const lastId = (name: unknown) => String(name).replace(/.*\//, '');
 
 /** `parts` are all the resources that get no step. */
 export function withoutParts(all: readonly Translated[], parts: readonly Instance[]): readonly Translated[] {
@@ -51,7 +49,7 @@ function liesIn({ values }: Instance, holder: Instance, { input }: TranslatedSte
   // A step has no name if Google assigns it.
   const name = textAt(input, 'name') || textAt(holder.values, 'id');
   const isElsewhere = ['project', 'region', 'zone', 'location', 'router', 'instance_name'].some(
-    (key) => values[key] && holder.values[key] && lastId(values[key]) !== lastId(holder.values[key]),
+    (key) => values[key] && holder.values[key] && lastId(String(values[key])) !== lastId(String(holder.values[key])),
   );
   const namesHolder = (value: Json) =>
     typeof value === 'string' && (value.includes('/') ? `${value}/`.includes(`${name}/`) : value === lastId(name));
@@ -85,7 +83,7 @@ const KEYS = { priority: 'priority', name: 'name', source: 'disk' };
 function isElementOf({ values }: Instance, element: Json): boolean {
   const own = isJsonObject(element) ? element : {};
   for (const [key, attribute] of Object.entries(KEYS))
-    if (key in own && attribute in values) return lastId(own[key]) === lastId(values[attribute]);
+    if (key in own && attribute in values) return lastId(String(own[key])) === lastId(String(values[attribute]));
   const known = stringsIn(values);
   return stringsIn(element).every((text) => known.includes(text));
 }
@@ -94,7 +92,7 @@ function isElementOf({ values }: Instance, element: Json): boolean {
 function stringsIn(value: Json): string[] {
   const texts: string[] = [];
   eachLeaf(value, (leaf, keys) => {
-    if (typeof leaf === 'string') texts.push(keys.at(-1) === 'role' ? iamRole(leaf) : lastId(leaf));
+    if (typeof leaf === 'string') texts.push(keys.at(-1) === 'role' ? iamRole(leaf) : leaf.replace(/.*\//, ''));
   });
   return texts;
 }

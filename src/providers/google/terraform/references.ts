@@ -12,6 +12,7 @@ import {
 import type { Instance } from '../../kit/terraform/document.ts';
 import { type Attributes, LATE, late, type TranslatedStep } from '../definition/terraform-attributes.ts';
 import { IAM_TYPE } from '../services/iam/terraform-grants.ts';
+import { lastId, projectOf } from '../tables/names.ts';
 import { givenAccounts } from './given-accounts.ts';
 import { GIVEN_IDS, NAME_PREFIXES, NAMED_WITH_HOST, TYPES, terraformRulesOf, WRITTEN_TYPES } from './types.ts';
 
@@ -45,7 +46,7 @@ function isAccount(instance: Instance): boolean {
 }
 
 /** A service account's address; empty if Google assigns it. */
-const addressIn = ({ input }: TranslatedStep) => textAt(input, 'name').replace(/.*\//, '');
+const addressIn = ({ input }: TranslatedStep) => lastId(textAt(input, 'name'));
 
 /**
  * The value of the attribute `key` in a plan, given that it refers to this attribute of the target. Null if that is
@@ -61,8 +62,7 @@ export function plannedValue(target: Translated, attribute: string, key: string,
     return ['', 'email', 'member', memberIn?.attribute].includes(attribute)
       ? plannedAccount(target, step, TAKES_MEMBER.test(key))
       : null;
-  if (key === 'project')
-    return textAt(step.input, 'project_id') || (attribute === key && /^projects\/([^/]+)/.exec(name)?.[1]) || null;
+  if (key === 'project') return textAt(step.input, 'project_id') || (attribute === key && projectOf(name)) || null;
   if (!NAMING.test(attribute) || /^(display_name|short_name|friendly_name|dns_name)$/.test(key)) return null;
   return plannedName(target, step, name, { key, type });
 }

@@ -14,8 +14,8 @@ import {
   OF_ORGANIZATION,
   SEARCHED_KINDS,
 } from '../services/cloudasset/cloudasset.ts';
+import { ownerOf } from '../tables/names.ts';
 import { auditNamesOf, isContents, serviceOfContainer } from './services.ts';
-import { containerIn } from './subjects.ts';
 
 /** `listed` is set if the service's own list returned the asset, which is then known to be live. */
 export type SeenAsset = Asset & { readonly listed?: Found };
@@ -80,7 +80,7 @@ function assetOf(result: JsonObject, scope: string, withId: (name: string) => st
     labels: objectOf(result['labels'] ?? NOTHING),
     attributes: objectOf(result['additionalAttributes'] ?? NOTHING),
     isRead: false,
-    home: containerIn(name) || withId(above),
+    home: ownerOf(name) || withId(above),
   };
 }
 

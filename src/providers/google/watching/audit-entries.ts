@@ -2,9 +2,9 @@ import type { Author } from '../../../core/documents/watching.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import type { AuditEntry } from '../definition/audit-names.ts';
 import { normalizeMember } from '../iam/members.ts';
-import { relativeName } from '../tables/names.ts';
+import { ownerOf, relativeName } from '../tables/names.ts';
 import { AUDIT_NAMES, auditNamesOf } from './services.ts';
-import { containerIn, type Subject } from './subjects.ts';
+import type { Subject } from './subjects.ts';
 
 /** An audit entry without its request and response. */
 export interface Logged {
@@ -68,7 +68,7 @@ export function readEntry(entry: JsonObject, scope: string): Logged | null {
 }
 
 function isActivityOf(scope: string, logName: string): boolean {
-  const holder = containerIn(logName);
+  const holder = ownerOf(logName);
   const isByNumber = [holder, scope].some((name) => /^projects\/\d+$/.test(name));
   return !logName.endsWith('data_access') && (holder === '' || holder === scope || isByNumber);
 }
@@ -132,7 +132,7 @@ function joined(first: Logged, last: Logged): Logged {
 export function explains({ service, names, method, grants }: Logged, subject: Subject): boolean {
   const own = [...subject.names, ...subject.loggedUnder].map(comparable);
   const isNamed = names.some((name) => own.includes(name));
-  const hasHeld = (name: string) => own.some((inner) => inner.startsWith(`${name}/`)) && name !== containerIn(name);
+  const hasHeld = (name: string) => own.some((inner) => inner.startsWith(`${name}/`)) && name !== ownerOf(name);
   const isDeletion = /(^|\.)(delete$|Delete)/.test(method);
   if (isDeletion && (isNamed || names.some(hasHeld))) return true;
   if (!isNamed) return false;

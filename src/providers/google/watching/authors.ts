@@ -3,16 +3,16 @@ import type { Author } from '../../../core/documents/watching.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { textAt } from '../../../core/values/value.ts';
 import type { AuthorAnswer, AuthorQuestion } from '../../watcher.ts';
-import { lastId } from '../definition/audit-names.ts';
 import { mapSome } from '../definition/listing.ts';
 import { lookUp } from '../generic/read/observe.ts';
 import { resourceNamed } from '../inventory/surroundings.ts';
 import { idOf } from '../names.ts';
 import { type Reads, valueOr } from '../reads/reads.ts';
 import { readActivity, type Wanted } from '../services/logging/activity-log.ts';
+import { lastId, ownerOf } from '../tables/names.ts';
 import { explains, joinOperations, type Logged, readEntry } from './audit-entries.ts';
 import { auditNamesOf } from './services.ts';
-import { containerIn, type Subject, subjectOf } from './subjects.ts';
+import { type Subject, subjectOf } from './subjects.ts';
 
 interface Asked extends AuthorQuestion {
   readonly subject: Subject;
@@ -61,7 +61,7 @@ async function liveHome({ service, names, loggedUnder }: Subject, reads: Reads):
   const live = resource === null ? null : await lookUp(resource, reads);
   if (resource === null || live?.kind !== 'found') return '';
   const field = resource.rules.naming.context?.project;
-  return field === undefined ? containerIn(textAt(live.live.body, 'parent')) : `projects/${live.live.body[field]}`;
+  return field === undefined ? ownerOf(textAt(live.live.body, 'parent')) : `projects/${live.live.body[field]}`;
 }
 
 async function askLog(scope: string, asked: readonly Asked[], open: () => Reads) {
@@ -91,7 +91,7 @@ async function askLog(scope: string, asked: readonly Asked[], open: () => Reads)
 function wantedOf(service: string, asked: readonly Asked[]): Wanted {
   const { loggedAs = service, logsIds = false, harmlessMethods = [] } = auditNamesOf(service);
   const names = asked.flatMap(({ subject }) => [...subject.names, ...subject.loggedUnder]);
-  const isNarrow = logsIds && names.every((name) => name !== containerIn(name));
+  const isNarrow = logsIds && names.every((name) => name !== ownerOf(name));
   const texts = isNarrow ? [...new Set(names.map(lastId))] : [];
   return { serviceName: `${loggedAs}.googleapis.com`, nameHas: texts, exceptMethods: harmlessMethods };
 }

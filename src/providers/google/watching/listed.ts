@@ -1,12 +1,12 @@
 import { groupBy } from '../../../core/graph.ts';
 import { GENERIC_KINDS } from '../actions.ts';
-import { lastId } from '../definition/audit-names.ts';
 import { type Listed, labelsOf, type Survey, UNDECLARABLE } from '../definition/listing.ts';
 import { type Found, GenericFinder } from '../inventory/generic-finder.ts';
 import { genericSteps, inventoryRows, type PolicyHolder, policyHolder } from '../inventory/generic-steps.ts';
 import { LISTINGS, type ListedKind, type SearchResult } from '../inventory/inventory.ts';
 import { isOfManager, type SearchQuery } from '../inventory/selection.ts';
 import { mayBeSecret, mayBeStrangersSecret, type SecretTest } from '../inventory/without-secrets.ts';
+import { lastId } from '../tables/names.ts';
 import { auditNamesOf } from './services.ts';
 import { searchScope, type Unmanaged } from './unmanaged.ts';
 

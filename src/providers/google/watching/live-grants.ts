@@ -7,7 +7,6 @@ import { type JsonObject, listOf, mapAt, objectOf, textAt } from '../../../core/
 import { about } from '../../kit/linking.ts';
 import { discovery } from '../../kit/reading.ts';
 import type { Target } from '../../lifecycle-provider.ts';
-import { lastId } from '../definition/audit-names.ts';
 import { EVERYBODY } from '../iam/field-grants.ts';
 import { isSameProject, KEPT, whyKept } from '../iam/kept-grants.ts';
 import { type Grant, grantKey, hasGrant, listedGrantsOf } from '../iam/policy.ts';
@@ -17,6 +16,7 @@ import { idOf } from '../names.ts';
 import { isInsidePending, knownPlace } from '../reads/observing.ts';
 import type { Reads } from '../reads/reads.ts';
 import { bindingUrn, declarableCondition, grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
+import { lastId } from '../tables/names.ts';
 import { auditNamesOf } from './services.ts';
 
 /** The policy that an authoritative step covers. */

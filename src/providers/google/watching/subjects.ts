@@ -6,7 +6,7 @@ import type { ResourceDefinition } from '../definition/define-resource.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { splitFullName } from '../iam/requests.ts';
 import { mainName } from '../tables/name-forms.ts';
-import { projectOf } from '../tables/names.ts';
+import { ownerOf, projectOf } from '../tables/names.ts';
 import { serviceOfContainer } from './services.ts';
 
 /** A finding's resource, as Google's APIs and audit logs name it. */
@@ -22,17 +22,13 @@ export interface Subject {
   readonly inPolicy?: { readonly role: string; readonly member: string };
 }
 
-export function containerIn(name: string): string {
-  return /^(?:projects|folders|organizations|billingAccounts)\/[^/]+/.exec(name)?.[0] ?? '';
-}
-
 /** Null for a kind that this version does not know. */
 export function subjectOf(finding: Finding): Subject | null {
   if (finding.about === 'grant') return inPolicyOf(finding.resource, finding);
   if (finding.about === 'unmanaged')
     return { service: finding.type, names: [finding.id], loggedUnder: [], home: finding.scope };
   const subject = subjectOfFact(finding);
-  const projects = finding.inheritsFrom?.map(containerIn) ?? [];
+  const projects = finding.inheritsFrom?.map(ownerOf) ?? [];
   return subject && { ...subject, loggedUnder: [...subject.loggedUnder, ...projects] };
 }
 
@@ -52,14 +48,14 @@ export function subjectOfFact({ resourceType, urn, lastDesired, resourceId }: Id
 
 function inPolicyOf(resource: string, { role, member }: { role: string; member: string }): Subject {
   const { service, name } = splitFullName(resource) ?? { service: serviceOfContainer(resource), name: resource };
-  return { service, names: [], loggedUnder: [name], home: containerIn(name), inPolicy: { role, member } };
+  return { service, names: [], loggedUnder: [name], home: ownerOf(name), inPolicy: { role, member } };
 }
 
 function generic(resource: Resource, resourceId: string | null): Subject {
   const { service } = resource.collection;
   const logged = [resource.name, resourceId ?? ''].filter((name) => name.includes('/'));
   const names = [...new Set([...logged, ...logged.map((name) => mainName(service, name))])];
-  const home = containerIn(resource.collectionName) || containerIn(resource.owner);
+  const home = ownerOf(resource.collectionName) || ownerOf(resource.owner);
   const isPart = resource.rules.naming.part !== undefined;
   return { service, names: isPart ? [] : names, loggedUnder: isPart ? [resource.parent] : [], home };
 }
@@ -68,8 +64,8 @@ function generic(resource: Resource, resourceId: string | null): Subject {
 function writtenOut(definition: ResourceDefinition, desired: JsonObject, resourceId: string | null): Subject {
   const { service, order, policyOf } = definition;
   const known = [policyOf?.(desired, resourceId), order.name?.(desired), resourceId];
-  const names = known.filter((name): name is string => containerIn(name ?? '') !== '');
+  const names = known.filter((name): name is string => ownerOf(name ?? '') !== '');
   const project = order.project?.(desired) || projectOf(names[0] ?? '');
-  if (project === '') return { service, names, loggedUnder: [], home: containerIn(names[0] ?? '') };
+  if (project === '') return { service, names, loggedUnder: [], home: ownerOf(names[0] ?? '') };
   return { service, names, loggedUnder: [`projects/${project}`], home: `projects/${project}` };
 }

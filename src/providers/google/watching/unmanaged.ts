@@ -20,7 +20,7 @@ import type { SearchQuery } from '../inventory/selection.ts';
 import { liveSurroundings, plainAsset, resourceNamed } from '../inventory/surroundings.ts';
 import { idOf, projectUrn } from '../names.ts';
 import type { Answer } from '../reads/reads.ts';
-import { projectOf } from '../tables/names.ts';
+import { parentNameOf, projectOf } from '../tables/names.ts';
 import { addedEntries } from './added-entries.ts';
 import { assetsOf, type SeenAsset } from './assets.ts';
 import { keyOf, OwnedIndex } from './owned-index.ts';
@@ -153,7 +153,7 @@ class Sorter {
 
   #isPartOfOwned({ service, name }: Asset): boolean {
     const { isPartOf } = auditNamesOf(service);
-    const parent = isPartOf && this.#owned.named(service, name.split('/').slice(0, -2).join('/'));
+    const parent = isPartOf && this.#owned.named(service, parentNameOf(name));
     return parent !== undefined && isPartOf?.(name, objectOf(parent.lastDesired)) === true;
   }
 

@@ -1,5 +1,5 @@
 import { isJsonObject, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
-import { encodeName } from '../tables/names.ts';
+import { encodeName, ownerOf, placeOf } from '../tables/names.ts';
 import type { ApiFailure } from '../transport/client.ts';
 import { failureOf, failureOfOperationError } from '../transport/failures.ts';
 import { NAMELESS, type OperationReader } from '../transport/operations.ts';
@@ -48,7 +48,7 @@ function pollPath({ collection, name, collectionName }: Changed, operation: Json
   const id = textAt(operation, 'name');
   if (!hasStatus) return prefix + collection.base + encodeName(id);
   // Without a link, look for the operation in the resource's location. Cloud DNS gives only an id, within the zone.
-  const location = /^projects\/[^/]+(\/global|\/(regions|zones|locations)\/[^/]+)?/.exec(collectionName)?.[0];
+  const location = [ownerOf(collectionName), placeOf(collectionName)].filter(Boolean).join('/');
   return (
     prefix + encodeName(id === '' ? `${name}/operations/${textAt(operation, 'id')}` : `${location}/operations/${id}`)
   );

@@ -1,7 +1,7 @@
 import { objectOf, textAt } from '../../../core/values/value.ts';
 import type { RecentChange } from '../../lifecycle-provider.ts';
 import { CONVENTIONS } from '../tables/conventions.ts';
-import { relativeName } from '../tables/names.ts';
+import { lastId, relativeName } from '../tables/names.ts';
 import type { ApiFailure } from '../transport/client.ts';
 import { speaksOfAccess } from '../transport/failure-details.ts';
 
@@ -56,7 +56,7 @@ export function deletionWords(change: RecentChange): string {
 
 export function emailOf(change: RecentChange): string | null {
   const isIdentity = CONVENTIONS.some(({ accountKind }) => accountKind === change.resourceType);
-  return isIdentity ? field(change, 'name').replace(/.*\//, '') : null;
+  return isIdentity ? lastId(field(change, 'name')) : null;
 }
 
 export function isCallerDenied({ diagnostic: { code } }: ApiFailure): boolean {
@@ -148,5 +148,5 @@ export function isOfSameApi({ service }: Refused, { resourceType }: RecentChange
 /** Some APIs name a missing resource by its id alone. */
 function hasShortName(refused: Refused, change: RecentChange, name: string): boolean {
   const words = refused.failure.message.split(/[\s'"()=:,]+|\.$/);
-  return isOfSameApi(refused, change) && words.includes(name.replace(/.*\//, ''));
+  return isOfSameApi(refused, change) && words.includes(lastId(name));
 }

@@ -3,7 +3,7 @@ import { advice, infra, SOME_URN } from '../../../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { type JsonObject, textAt } from '../../../../core/values/value.ts';
 import type { Reads } from '../../reads/reads.ts';
-import { encodeName } from '../../tables/names.ts';
+import { afterProject, encodeName } from '../../tables/names.ts';
 import { getRequest } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 import { hasDelete } from './obstacles.ts';
@@ -14,7 +14,7 @@ export function isBuiltInPart(resource: Resource, container: JsonObject): boolea
   const names = [resource.parent, textAt(container, 'name')];
   // One of the two may name the project by its number.
   const hasNumber = names.some((name) => /^projects\/\d/.test(name));
-  const [parent, other] = names.map((name) => (hasNumber ? name.replace(/^projects\/[^/]+/, '') : name));
+  const [parent, other] = names.map((name) => (hasNumber ? afterProject(name) : name));
   return isBuiltIn(resource, parent === other ? container : {});
 }
 

@@ -6,7 +6,7 @@ import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../../cor
 import type { WriteResult } from '../../../lifecycle-provider.ts';
 import { mapSome } from '../../definition/listing.ts';
 import { type FailedRead, isApiOff, type ListAnswer, type Reads } from '../../reads/reads.ts';
-import { relativeName } from '../../tables/names.ts';
+import { afterProject, relativeName } from '../../tables/names.ts';
 import { ApiKind } from '../model/collections.ts';
 import { NO_RULES } from '../model/refine.ts';
 import { type Contents, isForced, type OwnList, occupantNamed, type Users } from '../model/refused-delete.ts';
@@ -142,7 +142,7 @@ function listedUsers({ name, body }: Live, list: OwnList): readonly Occupant[] {
 async function usersOf(used: Resource, live: Live, users: Users, reads: Reads): Promise<readonly Found[]> {
   if (used.project === '') return [];
   // A dependent resource may name the project by its number.
-  const endings = users.spellings?.(live.name) ?? [live.name.replace(/^projects\/[^/]+/, '')];
+  const endings = users.spellings?.(live.name) ?? [afterProject(live.name)];
   const refersToIt = (user: JsonObject) => {
     const text = JSON.stringify(omit(user, ['selfLink', 'users']));
     return endings.some((ending) => text.includes(`${ending}"`));

@@ -1,11 +1,11 @@
 import type { Code } from '../../../../core/diagnostics.ts';
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt, withoutPositions } from '../../../../core/paths.ts';
 import type { WrittenInput } from '../../../../core/steps/common-keys.ts';
 import { didYouMean } from '../../../../core/text/nearest.ts';
 import { display, isKnown, isMap, once, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { formatProblem, type LinkProblem, scalar } from '../../../kit/inputs.ts';
 import type { ParsedInput } from '../../definition/define-resource.ts';
-import { relativeName, showPattern } from '../../tables/names.ts';
+import { bareProject, lastId, relativeName, showPattern } from '../../tables/names.ts';
 import { type ApiKind, type Collection, mayOmitName } from '../model/collections.ts';
 import { Field } from '../model/field.ts';
 import { namingOf } from '../model/name-templates.ts';
@@ -55,7 +55,7 @@ function refusedId({ rules, collection, desired: { name } }: Resource): LinkProb
   const { idForms = {} } = rules.service;
   const form = idForms[collection.kind] ?? (collection.create?.carries?.['name'] === '{id}' ? idForms['*'] : undefined);
   if (form === undefined || typeof name !== 'string') return [];
-  const id = name.replace(/.*\//, '');
+  const id = lastId(name);
   if (form.pattern.test(id)) return [];
   const detail = `Google refuses the name ${JSON.stringify(id)}. It must have ${form.words}.`;
   return [formatProblem(['name'], { detail, hint: 'choose another name', isDoubt: form.older?.test(id) === true })];
@@ -114,7 +114,7 @@ function withoutContext(kind: ApiKind, written: ValueObject): ValueObject {
   const values = { ...written };
   const { name, project, '@options': options } = written;
   if (kind.rules.naming.context !== undefined && project !== undefined) {
-    const id = typeof project === 'string' ? project.replace(/^projects\//, '') : project;
+    const id = typeof project === 'string' ? bareProject(project) : project;
     values['@options'] = { project: id, ...(isMap(options) ? options : {}) };
     delete values['project'];
   }
@@ -276,7 +276,7 @@ function checkCreateOnly({ createOnly, schema }: Resource, validator: Validator)
           ['..', 'create_only', String(index)],
           `create_only names "${path}", which is not a field.`,
           key.includes('[')
-            ? `write ${path.replace(/\[.*?\]/g, '')}, which stands for the field of every element`
+            ? `write ${withoutPositions(path)}, which stands for the field of every element`
             : didYouMean(key, field.writableKeys),
         );
       field = field.at(key);

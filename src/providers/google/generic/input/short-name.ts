@@ -12,9 +12,9 @@ import {
 } from '../../../../core/values/value.ts';
 import { NAMING_PATH } from '../../definition/api-action.ts';
 import { type InputCompletion, shortIdOf, stepNamedBy } from '../../definition/place-keys.ts';
-import { relativeName } from '../../tables/names.ts';
+import { isZone, relativeName } from '../../tables/names.ts';
 import { type ApiKind, hasIdAsName } from '../model/collections.ts';
-import { isZone, type NameTemplate, type Naming, namingOf, type Piece, placedIn } from '../model/name-templates.ts';
+import { type NameTemplate, type Naming, namingOf, type Piece, placedIn } from '../model/name-templates.ts';
 
 export type Verb = 'ensure' | 'delete' | 'describe' | 'list';
 

@@ -4,9 +4,9 @@ import type { PlaceKey } from '../../../../core/steps/common-keys.ts';
 import { isMap, isUnknown, onceWeakly, textAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { type InputPath, problem } from '../../../kit/inputs.ts';
 import { type InputCompletion, stepNamedBy } from '../../definition/place-keys.ts';
-import { projectOf, relativeName } from '../../tables/names.ts';
+import { isZone, lastId, placeOf, projectOf, regionOf, relativeName } from '../../tables/names.ts';
 import type { ApiKind } from '../model/collections.ts';
-import { isZone, type NameTemplate, namingOf, placedIn, templateOf } from '../model/name-templates.ts';
+import { type NameTemplate, namingOf, placedIn, templateOf } from '../model/name-templates.ts';
 
 /** The fields that take a short name, as a tree. A leaf has the kinds or templates that the name can mean. */
 interface Fields {
@@ -102,7 +102,11 @@ function targetOf(referrer: ApiKind, target: string) {
   return { kind, templates: kind === null ? templates : ofProjects, word: templates[0]?.segments.at(-2) ?? '' };
 }
 
-const placeIn = (name: string) => /^projects\/[^/]+\/(?:regions|zones|locations)\/(?!global)([^/]+)/.exec(name)?.[1];
+/** The region or zone of a resource in a project. */
+function placeIn(name: string): string | undefined {
+  const id = lastId(placeOf(name));
+  return projectOf(name) === '' || id === '' || id === 'global' ? undefined : id;
+}
 
 /** As for a step's own name: a kind that can be global is regional only for a regional step. */
 function inOwnPlace(templates: readonly NameTemplate[], own: string): NameTemplate | undefined {
@@ -116,7 +120,7 @@ function pieceFor(piece: string, own: string, { completion, isShort }: Referrer)
   const key: PlaceKey = piece === 'project' || piece === 'zone' ? piece : 'region';
   const ofOwn = {
     project: projectOf(own) || undefined,
-    region: place?.replace(/(?<=\d)-[a-z]$/, ''),
+    region: place && regionOf(place),
     zone: place !== undefined && isZone(place) ? place : undefined,
   }[key];
   const ofKey = ofOwn === undefined && isShort ? completion.take(key, null) : undefined;

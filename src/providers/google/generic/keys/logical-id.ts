@@ -1,3 +1,5 @@
+import { lastId } from '../../tables/names.ts';
+
 // The URN of a key that Google names ends in a logical id, or else in a digest of the declared fields.
 
 /** Whether a step may have this `logical_id`. */
@@ -6,7 +8,7 @@ export function isLogicalId(text: string): boolean {
 }
 
 export function logicalIdIn(urn: string): string {
-  return urn.slice(urn.lastIndexOf('/') + 1);
+  return lastId(urn);
 }
 
 export function withLogicalId(urnByFields: string | null, id: string | undefined): string | null {

@@ -1,5 +1,6 @@
 import { type Json, type JsonObject, jsonEquals, textAt } from '../../../../core/values/value.ts';
 import type { Answer, Reads } from '../../reads/reads.ts';
+import { lastId } from '../../tables/names.ts';
 import type { Live } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 import { isGone, listResources, lookUp } from '../read/observe.ts';
@@ -13,7 +14,7 @@ export function nameOfKey(resource: Resource, body: JsonObject): string {
 
 /** The log may name the project or the account in another form than Google's response. */
 export function isSameKey(one: string, other: string): boolean {
-  return one.split('/').at(-1) === other.split('/').at(-1);
+  return lastId(one) === lastId(other);
 }
 
 export function isGoogles({ rules }: Resource, body: JsonObject): boolean {

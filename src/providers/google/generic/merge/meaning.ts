@@ -1,7 +1,7 @@
 import type { Spelling } from '../../../../core/log/facts.ts';
 import { parseCidr } from '../../../../core/values/cidr.ts';
 import { isJsonObject, type Json, objectOf } from '../../../../core/values/value.ts';
-import { relativeName } from '../../tables/names.ts';
+import { lastId, relativeName } from '../../tables/names.ts';
 import { sameQuantity } from '../model/common-rules.ts';
 import type { MergeInput } from './field-node.ts';
 
@@ -142,7 +142,7 @@ function isCompletedVersion({ path, sent, answered }: Pair): boolean {
 
 /** Whether the sent word leaves the choice to Google. `default-old` does not: it is a name that somebody chose. */
 function isResolvedKeyword({ sent, answered }: Pair): boolean {
-  const id = answered.slice(answered.lastIndexOf('/') + 1);
+  const id = lastId(answered);
   return /^(auto|default|latest|-)$/i.test(sent) && !id.toLowerCase().startsWith(sent.toLowerCase());
 }
 

@@ -1,5 +1,6 @@
 import type { Baseline } from '../../../../core/log/facts.ts';
 import { display, isUnknown, type JsonObject, objectOf, type ValueObject } from '../../../../core/values/value.ts';
+import { afterProject } from '../../tables/names.ts';
 
 /** A shared list of security rules. `drift` reports each element that no step declares. */
 export interface GuardingList {
@@ -18,12 +19,11 @@ export interface GuardingList {
 /** Whether one of these steps' desired values may declare the element of that name, `<holder>/<list>/<key>`. */
 export function isEntryOfStep(name: string, entries: readonly ValueObject[]): boolean {
   const own = name.slice(name.lastIndexOf('/', name.lastIndexOf('/') - 1));
-  const inProject = (text: string) => text.replace(/^projects\/[^/]+/, '');
   return entries.some((entry) => {
     const other = String(display(entry['name'] ?? ''));
     if (isUnknown(entry['name'])) return other.endsWith(own);
     const hasNumber = [name, other].some((text) => /^projects\/\d+\//.test(text));
-    return hasNumber ? inProject(name) === inProject(other) : name === other;
+    return hasNumber ? afterProject(name) === afterProject(other) : name === other;
   });
 }
 

@@ -136,5 +136,3 @@ export function placedIn<T>(
   }
   return undefined;
 }
-
-export const isZone = (place: string) => /\d-[a-z]$/.test(place);

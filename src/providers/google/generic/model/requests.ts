@@ -11,7 +11,7 @@ import {
   scalarText,
 } from '../../../../core/values/value.ts';
 import { hostOf } from '../../tables/conventions.ts';
-import { encodeName, fill } from '../../tables/names.ts';
+import { encodeName, fill, lastId } from '../../tables/names.ts';
 import { type CollectionTable, type Method, mergePatch } from '../../tables/tables.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { isUnspecified } from '../merge/scalars.ts';
@@ -120,7 +120,7 @@ export function listRequest(resource: Resource): ApiRequest {
 }
 
 export function listMember({ collection }: Resource): string {
-  return collection.list?.member ?? collection.word.replace(/.*\//, '');
+  return collection.list?.member ?? lastId(collection.word);
 }
 
 /** The members of a declared object that `keep` accepts, at every depth. `*_UNSPECIFIED` declares nothing. */

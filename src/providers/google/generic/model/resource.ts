@@ -15,7 +15,7 @@ import {
   type ValueObject,
 } from '../../../../core/values/value.ts';
 import { nameForms } from '../../tables/name-forms.ts';
-import { idsIn, projectOf, relativeName } from '../../tables/names.ts';
+import { idsIn, lastId, projectOf, relativeName } from '../../tables/names.ts';
 import { type ApiKind, type Collection, isFoundByFact } from './collections.ts';
 import { Field } from './field.ts';
 import type { Rules } from './refine.ts';
@@ -213,8 +213,6 @@ export class Resource {
     const carried = carriers.map(([slot]) => valueAt(live, slot));
     const ownId = carried.slice(pattern.endsWith('/*/*') ? -2 : -1).join('/');
     const id = ownId || String(live[rules.naming.part?.key ?? 'name'] ?? live['id'] ?? '');
-    return id === ''
-      ? ''
-      : `${this.collectionName}/${slashes === undefined && ownId === '' ? id.split('/').at(-1) : id}`;
+    return id === '' ? '' : `${this.collectionName}/${slashes === undefined && ownId === '' ? lastId(id) : id}`;
   }
 }

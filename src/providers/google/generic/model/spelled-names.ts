@@ -1,5 +1,5 @@
 import { isMap, textAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
-import { projectOf, relativeName } from '../../tables/names.ts';
+import { locationIn, projectOf, regionOf, relativeName } from '../../tables/names.ts';
 
 // Many fields refer to a resource by something other than its name. In the templates, `{project}`, `{region}`
 // and `{zone}` are those of the resource that refers. A name that no step declares has no effect.
@@ -41,8 +41,7 @@ export class SpelledNames {
 
   /** The relative names of the resources that the fields of the resource `name` refer to in another form. */
   in(fields: ValueObject, name: string): string[] {
-    const zone = /\/(?:zones|regions|locations)\/([^/]+)/.exec(name)?.[1] ?? '';
-    return this.#namesIn(fields, '', { project: projectOf(name), zone });
+    return this.#namesIn(fields, '', { project: projectOf(name), zone: locationIn(name) });
   }
 
   #namesIn(value: Value, path: string, outer: NameParts): string[] {
@@ -79,7 +78,7 @@ function placeOf(object: ValueObject, outer: NameParts): NameParts {
   const projectId = textAt(object, 'projectId');
   const zone = textAt(object, 'region') || textAt(object, 'location') || textAt(outer, 'zone');
   const project = /^[a-z]/.test(projectId) ? projectId : textAt(outer, 'project');
-  return { project, zone, region: zone.replace(/-[a-z]$/, '') };
+  return { project, zone, region: regionOf(zone) };
 }
 
 function filled(template: string, values: ValueObject): string {

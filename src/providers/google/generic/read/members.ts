@@ -5,6 +5,7 @@ import type { Omission } from '../../../../core/changes/omissions.ts';
 import { isJsonObject, type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import { type Answer, mapAnswer, type Reads } from '../../reads/reads.ts';
+import { afterProject, lastId } from '../../tables/names.ts';
 import type { MergeHistory } from '../merge/comparison.ts';
 import { type Live, ownWrite } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
@@ -54,8 +55,8 @@ async function listMembers(resource: Resource, live: Live, field: string, reads:
 /** Whether a member is the resource of this name. An endpoint may have only its machine's id. */
 export function isMemberNamed(member: Json, name: string): boolean {
   const texts = isJsonObject(member) ? Object.values(member) : [member];
-  const ending = name.replace(/^projects\/[^/]+/, '');
-  return texts.some((text) => `/${text}`.endsWith(ending) || text === name.replace(/.*\//, ''));
+  const ending = afterProject(name);
+  return texts.some((text) => `/${text}`.endsWith(ending) || text === lastId(name));
 }
 
 /** A deleted resource leaves its groups. So the plan adds a member again that the same run replaces. */

@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import { hasPath, valueAt } from '../../../../core/paths.ts';
+import { hasPath, valueAt, withoutPositions } from '../../../../core/paths.ts';
 import { inlineValue } from '../../../../core/text/inline-value.ts';
 import { holdsHidden } from '../../../../core/values/hidden.ts';
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
@@ -90,7 +90,7 @@ function droppedWarning(
   if (stays === null) return [];
   const detail = `${path} is no longer declared, and is still ${JSON.stringify(actual)}.`;
   const awaitsApply = stays === 'not pruning' && input.history?.isClearedByApply === true;
-  const hint = `${awaitsApply ? 'The next apply clears it.' : WAYS_TO_CLEAR[stays]} To let go of it, write create_only: [${path.replace(/\[.*?\]/g, '')}].`;
+  const hint = `${awaitsApply ? 'The next apply clears it.' : WAYS_TO_CLEAR[stays]} To let go of it, write create_only: [${withoutPositions(path)}].`;
   return [diagnostic('FIELD_DROPPED', detail, { hint })];
 }
 

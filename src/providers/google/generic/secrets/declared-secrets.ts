@@ -1,5 +1,6 @@
 import { DiagnosticError } from '../../../../core/diagnostics.ts';
 import type { Keys } from '../../../../core/paths.ts';
+import { withoutPositions } from '../../../../core/paths.ts';
 import type { Secret } from '../../../../core/secrets/secret.ts';
 import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import { isJsonObject, type Json, listAt, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
@@ -85,7 +86,7 @@ function covers(live: Json | undefined, declared: Json): boolean {
 
 /** The fields whose secrets are made from other steps' results. */
 export function sourcedPaths({ desired }: Resource): string[] {
-  return listAt(desired, SOURCES).map((source) => textAt(objectOf(source), 'name').replace(/\[.*?\]/g, ''));
+  return listAt(desired, SOURCES).map((source) => withoutPositions(textAt(objectOf(source), 'name')));
 }
 
 /** The versions and results from which the live resource got its secrets. Undefined: take the declared ones. */

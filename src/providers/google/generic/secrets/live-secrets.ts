@@ -1,5 +1,5 @@
 import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
-import { eachLeaf, type Keys, memberAt } from '../../../../core/paths.ts';
+import { eachLeaf, type Keys, memberAt, withoutPositions } from '../../../../core/paths.ts';
 import { isCredentialText } from '../../../../core/secrets/credential-texts.ts';
 import { namedValuesIn, undeclaredPayloads, undeclaredValues } from '../../../../core/secrets/named-values.ts';
 import { hideCopies, hideLike, hideSecretPlaces, redactedPlaces } from '../../../../core/secrets/secret-places.ts';
@@ -33,7 +33,7 @@ export interface KnownSecrets {
 export function withoutSecrets(live: Json, schema: Field, known: KnownSecrets = {}): Json {
   const { models = [], dropped = [], texts = [] } = known;
   const derived = derivedSecrets(live, schema, known);
-  const droppedPaths = dropped.map((path) => path.replace(/\[.*?\]/g, ''));
+  const droppedPaths = dropped.map(withoutPositions);
   const hidden = hideCopies(hideLike(hideSecretPlaces(live), models), texts);
   return hideWhere(
     hidden,
@@ -52,8 +52,7 @@ export function withoutSecrets(live: Json, schema: Field, known: KnownSecrets = 
 export function derivedSecrets(live: Json, schema: Field, { models = [], dropped = [], hidden = [] }: KnownSecrets) {
   return Object.entries(schema.rules.update.derived ?? {}).flatMap(([path, rule]) => {
     const sources = valuesAlong(models, rule.from.split('.'));
-    const wasSecret =
-      hidden.includes(path) || dropped.some((outer) => isAtOrBelow(rule.from, outer.replace(/\[.*?\]/g, '')));
+    const wasSecret = hidden.includes(path) || dropped.some((outer) => isAtOrBelow(rule.from, withoutPositions(outer)));
     if (!wasSecret && !holdsHidden(sources)) return [];
     const plain = [
       ...valuesAlong(models, path.split('.')),

@@ -11,6 +11,7 @@ import type { Creation, WriteOperation, WriteResult } from '../../../lifecycle-p
 import type { Writing } from '../../definition/define-resource.ts';
 import { mayBeOfLostCreate } from '../../reads/creation-time.ts';
 import { LOOKS_MS } from '../../reads/observing.ts';
+import { lastId } from '../../tables/names.ts';
 import type { Unfinished } from '../../transport/operations.ts';
 import { scrub } from '../../transport/vendor-text.ts';
 import { done, failed, noop, notSent, partlyDone, uncertain } from '../../writes/results.ts';
@@ -314,7 +315,7 @@ class Writer {
   }
 
   #waitToAppear(): Promise<boolean> {
-    const reason = `the new ${this.#reader.name.replace(/.*\//, '')} to appear`;
+    const reason = `the new ${lastId(this.#reader.name)} to appear`;
     return this.#writing.patience.pause(reason, longestWaitSecs(this.#operation) * 1000);
   }
 

@@ -16,6 +16,7 @@ import {
 } from '../../definition/terraform-attributes.ts';
 import type { WrittenType } from '../../definition/terraform-rules.ts';
 import { readPolicy } from '../../iam/requests.ts';
+import { lastId } from '../../tables/names.ts';
 import { entriesOfSteps, grantOfEntry, HOST, iamRole, isDefaultGroup, memberOn } from './dataset-access.ts';
 
 const DATASET = 'projects/{project_id}/datasets/{dataset_id}';
@@ -76,7 +77,7 @@ function authorizationStep(resource: string, attributes: Attributes): Translated
 function writersOf({ values: own }: Instance, instances: readonly Instance[]): Instance[] {
   return instances
     .filter(({ type, isData }) => /^google_bigquery_dataset_(iam_|access$)/.test(type) && !isData)
-    .filter(({ values }) => textAt(values, 'dataset_id').replace(/.*\//, '') === own['dataset_id'])
+    .filter(({ values }) => lastId(textAt(values, 'dataset_id')) === own['dataset_id'])
     .filter(({ values }) => !values['project'] || values['project'] === own['project']);
 }
 

@@ -6,7 +6,7 @@ import { NO_OBJECTION, obstructed } from '../../../../core/steps/write.ts';
 import { displayObject, type JsonObject, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import type { BuiltKind } from '../../generic/model/refine.ts';
 import { type ListAnswer, mapAnswer, type Reads } from '../../reads/reads.ts';
-import { encodeName, idsIn } from '../../tables/names.ts';
+import { encodeName, idsIn, lastId } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 
 const VERSION_NAME = 'projects/*/locations/*/keyRings/*/cryptoKeys/*/cryptoKeyVersions/*';
@@ -15,7 +15,7 @@ export function kmsRequest(method: ApiRequest['method'], name: string, verb = ''
   return { service: 'cloudkms.googleapis.com', method, path: `v1/${encodeName(name)}${verb}`, ...(body && { body }) };
 }
 
-export const numberOf = (version: JsonObject) => Number(textAt(version, 'name').replace(/.*\//, ''));
+export const numberOf = (version: JsonObject) => Number(lastId(textAt(version, 'name')));
 
 /** The `gcloud` command that acts on a version. */
 export function versionCommand(verb: 'destroy' | 'restore', version: JsonObject) {

@@ -64,6 +64,7 @@ import {
   unreadable,
 } from '../../reads/observing.ts';
 import { folderList, type ListAnswer, mapAnswer, type Reads, valueOr } from '../../reads/reads.ts';
+import { lastId } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { failed } from '../../writes/results.ts';
 
@@ -355,7 +356,7 @@ function placeAfter(request: ApiRequest | null, { desired, observation }: WriteO
 /** A URN is `<parent>/<display name>`. The parent is an id, or again a parent and a display name. */
 function splitUrn(urn: string): { readonly parent: string; readonly name: string } {
   const tail = urn.slice(URN.length);
-  return { parent: tail.slice(0, tail.lastIndexOf('/')), name: tail.slice(tail.lastIndexOf('/') + 1) };
+  return { parent: tail.slice(0, tail.lastIndexOf('/')), name: lastId(tail) };
 }
 
 /** Releases up to 0.5.0 had a path where the URN now has the parent's id. A parent that the log lacks may have any path. */
@@ -394,7 +395,7 @@ function mayHold(outer: Identified, inner: Placed): boolean {
   if (/^organizations\/\d+$/.test(parent)) return false;
   if (/^folders\/\d+$/.test(parent)) return outer.resourceId === null;
   const names = displayPath(parent) ?? (parent.includes('/') ? parent.split('/') : null);
-  return names === null || names.at(-1) === outer.urn.split('/').at(-1);
+  return names === null || names.at(-1) === lastId(outer.urn);
 }
 
 async function list({ folders, names }: Survey): Promise<Listed> {

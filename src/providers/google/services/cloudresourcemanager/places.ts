@@ -3,6 +3,7 @@
 import type { HierarchyNode, Locatable, Locator } from '../../../../core/documents/places.ts';
 import { firstQuoted } from '../../../../core/steps/address.ts';
 import { objectOf } from '../../../../core/values/value.ts';
+import { bareProject } from '../../tables/names.ts';
 
 /** Outermost first. Empty if nothing is known. */
 type Path = readonly HierarchyNode[];
@@ -74,7 +75,7 @@ class HierarchyIndex {
     if (project !== undefined)
       return [...this.#ofParent([fields['parent']].find(isText) ?? '', needs), place('project', project)];
     const inProject = [fields['project_id'], objectOf(fields['@options'])['project']].find(isText);
-    if (inProject !== undefined) return this.#ofName(`projects/${inProject.replace(/^projects\//, '')}`, needs);
+    if (inProject !== undefined) return this.#ofName(`projects/${bareProject(inProject)}`, needs);
     const inUrn = resource.urn?.split(':').slice(3).join(':');
     return this.#ofName([fields['resource'], fields['parent'], inUrn, fields['name']].find(isText) ?? '', needs);
   }

@@ -4,7 +4,7 @@ import { answered, gone } from '../../definition/terraform-answers.ts';
 import { type Attributes, isBlock, type TranslatedStep, Withheld } from '../../definition/terraform-attributes.ts';
 import { plainSteps, type TerraformRules, within } from '../../definition/terraform-rules.ts';
 import { idOf } from '../../names.ts';
-import { encodeName } from '../../tables/names.ts';
+import { bareProject, encodeName } from '../../tables/names.ts';
 import { billingAccount } from '../cloudbilling/terraform.ts';
 
 const TAG_BINDING = within('cloudresourcemanager.tagBindings', '{parent}', {
@@ -51,7 +51,7 @@ export const terraform: TerraformRules = {
         'For auto_create_network = false, first enforce the organisation policy compute.skipDefaultNetworkCreation.',
       ],
       refresh: async (stored, reads) => {
-        const id = stored.need('project_id', 'id').replace(/^projects\//, '');
+        const id = bareProject(stored.need('project_id', 'id'));
         const live = active(answered(await reads.project(id)));
         const parent = textAt(live, 'parent');
         return {

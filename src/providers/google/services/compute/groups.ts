@@ -14,6 +14,7 @@ import { formatProblem, type LinkProblem, problem } from '../../../kit/inputs.ts
 import type { MemberClash } from '../../generic/model/calls.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
+import { lastId } from '../../tables/names.ts';
 import { usersAmong } from './users.ts';
 
 const instanceGroup = refine('compute.instanceGroups', {
@@ -62,7 +63,7 @@ const endpointsClash: MemberClash = (going, coming, group) => {
   const isGlobal = textAt(group, 'networkEndpointType').startsWith('INTERNET_') && !('region' in group);
   const [old, next] = [objectOf(going), objectOf(coming)];
   const hostKey = ['ipAddress', 'ipv6Address', 'fqdn'].find((key) => key in next) ?? 'instance';
-  const placeOf = (endpoint: JsonObject) => `${textAt(endpoint, hostKey).replace(/.*\//, '')} ${endpoint['port']}`;
+  const placeOf = (endpoint: JsonObject) => `${lastId(textAt(endpoint, hostKey))} ${endpoint['port']}`;
   return isGlobal || placeOf(old) === placeOf(next);
 };
 
@@ -71,7 +72,7 @@ const endpointGroup = refine('compute.networkEndpointGroups', {
   input: { normalize: withPorts, check: (group) => [...warnOfFullNames(group), ...refuseEndpoints(group)] },
   changes: { knownInDepth: true },
   // Google takes a machine's id or its link.
-  compare: { same: { 'networkEndpoints.instance': synonyms((machine) => machine.replace(/.*\//, '')) } },
+  compare: { same: { 'networkEndpoints.instance': synonyms(lastId) } },
   lists: { sets: ['networkEndpoints'], lacksMembers: hasOneTarget },
   update: { clashingMembers: { networkEndpoints: endpointsClash } },
   deletion: { refused: { users: usersAmong(['backendServices']) } },

@@ -3,6 +3,7 @@
 import { withValue } from '../../../../core/paths.ts';
 import { type JsonObject, listOf, objectOf, omit } from '../../../../core/values/value.ts';
 import type { Completion, Refusal } from '../../generic/model/refine.ts';
+import { locationIn } from '../../tables/names.ts';
 
 const disksOf = (holder: JsonObject) => listOf(holder['disks']).map(objectOf);
 const isLocalSsd = (disk: JsonObject) => disk['type'] === 'SCRATCH';
@@ -25,8 +26,8 @@ export const withMachineDisks: Completion = (request) => {
   // A machine image has its own disks, which the declared ones only amend.
   const isOfImage = 'sourceMachineImage' in { ...body, ...request.query };
   if (isOfImage || disksOf(body).length === 0) return request;
-  const zone = /zones\/[^/]+/.exec(request.path)?.[0];
-  return { ...request, body: { ...body, disks: completed(disksOf(body), `${zone}/diskTypes/local-ssd`) } };
+  const zone = locationIn(request.path);
+  return { ...request, body: { ...body, disks: completed(disksOf(body), `zones/${zone}/diskTypes/local-ssd`) } };
 };
 
 export const withTemplateDisks: Completion = (request) => {

@@ -25,7 +25,7 @@ import {
 } from '../../generic/model/calls.ts';
 import { anyCpuPlatform, within } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
-import { relativeName } from '../../tables/names.ts';
+import { lastId, relativeName } from '../../tables/names.ts';
 import { BOOT_SCRIPTS } from './boot-scripts.ts';
 import { whyNoRestart, withMachineDisks, withoutInitializeParams, withTemplateDisks } from './machine-disks.ts';
 import { itemsOfProject, projectItems } from './overrides.ts';
@@ -339,9 +339,8 @@ function autoDeletedDisks(machine: JsonObject): readonly string[] {
 }
 
 function lostDisks(declared: JsonObject, live: JsonObject) {
-  const idOf = (link: string) => link.replace(/.*\//, '');
-  const attached = listOf(declared['disks']).map((disk) => idOf(textAt(objectOf(disk), 'source')));
-  const lost = autoDeletedDisks(live).filter((link) => link !== '' && attached.includes(idOf(link)));
+  const attached = listOf(declared['disks']).map((disk) => lastId(textAt(objectOf(disk), 'source')));
+  const lost = autoDeletedDisks(live).filter((link) => link !== '' && attached.includes(lastId(link)));
   if (lost.length === 0) return null;
   const detail = `The delete takes ${shortList(lost.map(relativeName))} along, which the create needs.`;
   return { detail, hint: 'Turn autoDelete off for that disk first.' };

@@ -1,9 +1,9 @@
 // The marks of Compute's resources that a pattern can't express.
 import { valueAt } from '../../../../core/paths.ts';
 import { listOf, objectOf, textAt } from '../../../../core/values/value.ts';
-import { type Asset, lastId } from '../../definition/audit-names.ts';
+import type { Asset } from '../../definition/audit-names.ts';
 import type { Surroundings } from '../../definition/origins.ts';
-import { encodeName, relativeName } from '../../tables/names.ts';
+import { encodeName, lastId, relativeName } from '../../tables/names.ts';
 
 const inProject = (link: string) => relativeName(link).split('/').slice(2).join('/');
 

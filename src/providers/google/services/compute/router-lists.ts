@@ -11,7 +11,7 @@ import {
 } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import type { BackLink, BuiltKind } from '../../generic/model/refine.ts';
-import { relativeName } from '../../tables/names.ts';
+import { lastId, relativeName } from '../../tables/names.ts';
 
 /** A tunnel or an attachment needs its router, so the router can't wait for it. */
 const NEEDS_ROUTER = /(^|\/)(vpnTunnels|interconnectAttachments)\/[^/]+$/;
@@ -25,7 +25,7 @@ export const LINKED_INTERFACES: BackLink = {
       Object.entries(LINKS).flatMap(([field, collection]) => {
         const link = relativeName(textAt(objectOf(one), field));
         // The link can only lead into the router's own region.
-        const name = router.replace(/routers\/[^/]+$/, () => `${collection}/${link.replace(/.*\//, '')}`);
+        const name = router.replace(/routers\/[^/]+$/, () => `${collection}/${lastId(link)}`);
         return link === '' ? [] : [{ kind: `compute.${collection}`, name }];
       }),
     ),

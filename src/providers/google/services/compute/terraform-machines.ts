@@ -14,7 +14,7 @@ import {
   Withheld,
 } from '../../definition/terraform-attributes.ts';
 import { type LiveRead, type TypeRule, withoutUsual } from '../../definition/terraform-rules.ts';
-import { encodeName, relativeName } from '../../tables/names.ts';
+import { encodeName, lastId, relativeName } from '../../tables/names.ts';
 
 const SHARED_NAMES = {
   kms_key_self_link: 'kmsKeyName',
@@ -168,7 +168,7 @@ function withOneBootSource(machine: JsonObject, instances: readonly Instance[]):
     if (source === '') return disk;
     const hasContent = 'sourceImage' in params || 'sourceSnapshot' in params;
     if (!hasContent || instances.some(({ values }) => values['id'] === source)) return omit(disk, ['initializeParams']);
-    return { ...omit(disk, ['source']), initializeParams: { diskName: source.replace(/.*\//, ''), ...params } };
+    return { ...omit(disk, ['source']), initializeParams: { diskName: lastId(source), ...params } };
   });
   return disks.length === 0 ? machine : { ...machine, disks };
 }

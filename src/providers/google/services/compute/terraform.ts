@@ -10,6 +10,7 @@ import {
   within,
   withoutUsual,
 } from '../../definition/terraform-rules.ts';
+import { lastId } from '../../tables/names.ts';
 import { COMPUTE_DEFAULTS } from './defaults.ts';
 import { MACHINE, TEMPLATE, withDisksAsCreated, withoutEphemeralAddresses } from './terraform-machines.ts';
 import { PROJECT_TYPES } from './terraform-projects.ts';
@@ -36,7 +37,7 @@ const ALSO_REGIONAL: Readonly<Record<string, TypeRule>> = {
     rename: { stabilization_period: 'stabilizationPeriodSec' },
     // An autoscaler is in the zone or region of its group.
     governs: ({ name, target }) => ({
-      name: String(name).replace(/autoscalers\/[^/]+$/, `instanceGroupManagers/${String(target).replace(/.*\//, '')}`),
+      name: String(name).replace(/autoscalers\/[^/]+$/, `instanceGroupManagers/${lastId(String(target))}`),
       path: 'targetSize',
     }),
   },

@@ -1,10 +1,10 @@
 import { jsonEquals, textAt } from '../../../../core/values/value.ts';
 import type { Defaults, DefaultValue } from '../../definition/terraform-rules.ts';
+import { locationIn } from '../../tables/names.ts';
 
 const PUBLIC_ENDPOINT = { enabled: true, enablePublicEndpoint: true };
 
-const isOwnZone: DefaultValue = (zones, { resource }) =>
-  jsonEquals(zones, [/\/locations\/([^/]+)/.exec(textAt(resource, 'name'))?.[1] ?? '']);
+const isOwnZone: DefaultValue = (zones, { resource }) => jsonEquals(zones, [locationIn(textAt(resource, 'name'))]);
 
 export const CONTAINER_DEFAULTS: Readonly<Record<string, Defaults>> = {
   // The nodes of a pool, or of a cluster that declares its pools itself.

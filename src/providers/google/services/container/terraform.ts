@@ -12,6 +12,7 @@ import {
   Withheld,
 } from '../../definition/terraform-attributes.ts';
 import { keyedBy, type LiveRead, named, type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
+import { isZone } from '../../tables/names.ts';
 import { CONTAINER_DEFAULTS } from './defaults.ts';
 import { NEWER_FORMS } from './imported.ts';
 import { isManagedPool } from './managed-pools.ts';
@@ -190,7 +191,7 @@ function withPortSwitch(config: Block): Block {
 function withNodes({ node_config: config = null, node_version: _version, ...cluster }: Block, stored: Block): Block {
   const { location = null, id } = stored;
   const zones = itemsOf(cluster['node_locations']);
-  const lacksZone = zones.length > 0 && /-[a-z]$/.test(String(location)) && !zones.includes(location);
+  const lacksZone = zones.length > 0 && isZone(String(location)) && !zones.includes(location);
   return {
     ...cluster,
     node_pool: mapBlocks(cluster['node_pool'], (pool) => withClusterTaints(pool, config)),

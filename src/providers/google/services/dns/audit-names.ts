@@ -1,5 +1,6 @@
 import { listOf, objectOf, textAt } from '../../../../core/values/value.ts';
-import { type Asset, type AuditEntry, type AuditNames, lastId } from '../../definition/audit-names.ts';
+import type { Asset, AuditEntry, AuditNames } from '../../definition/audit-names.ts';
+import { lastId } from '../../tables/names.ts';
 
 const RECORD = /^(projects\/[^/]+)(?:\/locations\/[^/]+)?\/managedZones\/([^/]+)(\/rrsets\/.+)$/;
 

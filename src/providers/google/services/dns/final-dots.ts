@@ -4,6 +4,7 @@ import { eachLeafBelow } from '../../../../core/paths.ts';
 import { isHidden } from '../../../../core/values/hidden.ts';
 import { display, isUnknown, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { type InputPath, type LinkProblem, problem } from '../../../kit/inputs.ts';
+import { lastId } from '../../tables/names.ts';
 
 /** The values of these types end in a host name. */
 const WITH_TARGET = /^(ALIAS|CNAME|MX|NS|PTR|SRV)$/;
@@ -17,7 +18,7 @@ export function checkRecordNames(desired: ValueObject): readonly LinkProblem[] {
   const pieces = isUnknown(name) ? (name.parts ?? []) : [name];
   const [, record, type = ''] = /\/rrsets\/(.+)\/(\w+)$/.exec(String(pieces.at(-1))) ?? [];
   const problems = lackingDot(record, ['name']);
-  if (WITH_TARGET.test(type || String(display(name)).replace(/.*\//, '')))
+  if (WITH_TARGET.test(type || lastId(String(display(name)))))
     eachLeafBelow(
       desired,
       (key) => key === 'rrdatas',

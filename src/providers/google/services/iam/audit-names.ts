@@ -1,5 +1,6 @@
 import { objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Asset, AuditEntry, AuditNames } from '../../definition/audit-names.ts';
+import { lastId } from '../../tables/names.ts';
 
 export const auditNames: AuditNames = {
   namesIn,
@@ -13,7 +14,7 @@ function namesIn({ method, name, project, labels, payload }: AuditEntry): readon
   if (email === '') return [name, textAt(labels, 'role_name'), textAt(response, 'name')];
   const account = `projects/${project}/serviceAccounts/${email}`;
   if (!method.endsWith('ServiceAccountKey')) return [account];
-  return [`${account}/keys/${(textAt(response, 'name') || name).replace(/.*\//, '')}`];
+  return [`${account}/keys/${lastId(textAt(response, 'name') || name)}`];
 }
 
 /** An asset may name an account by its unique id, and a key's asset always does. */

@@ -4,6 +4,7 @@ import { displayObject, listOf, textAt } from '../../../../core/values/value.ts'
 import { isEmptySide, wideningOfWhole } from '../../../kit/widening.ts';
 import { refine } from '../../generic/model/refine.ts';
 import type { AccessEffect } from '../../iam/access-effect.ts';
+import { lastId } from '../../tables/names.ts';
 
 /** A disabled role gives nothing, so enabling it gives all its permissions. */
 const GAINED_PERMISSIONS = wideningOfWhole((had, has) => {
@@ -30,7 +31,7 @@ export const refinement = refine('iam.roles', {
     check: (desired) => {
       const name = textAt(desired, 'name');
       if (name === '' || /\/[\w.]{3,64}$/.test(name)) return [];
-      const detail = `The id in "${name}" must have 3 to 64 letters, digits, underscores and dots, and no hyphen.${refusedCharacter(name.replace(/.*\//, ''), /[\w.]/)}`;
+      const detail = `The id in "${name}" must have 3 to 64 letters, digits, underscores and dots, and no hyphen.${refusedCharacter(lastId(name), /[\w.]/)}`;
       return [{ path: ['name'], code: 'INVALID_VALUE', detail, isFormat: true }];
     },
   },

@@ -1,4 +1,5 @@
 import { splitFullName } from '../../iam/requests.ts';
+import { lastId } from '../../tables/names.ts';
 import type { ApiFailure } from '../../transport/client.ts';
 import { deniedPermission, speaksOfAccess } from '../../transport/failure-details.ts';
 import { namesAgent } from '../../transport/service-failures.ts';
@@ -55,12 +56,12 @@ function mayGive(role: string, failure: ApiFailure): boolean {
 /** A grant above projects may cover anything. Any other has to be on something that the step or Google names. */
 function mayCover(resource: string, refused: Refused): boolean {
   const name = splitFullName(resource)?.name;
-  if (name === undefined) return !resource.startsWith('projects/') || concerns(refused, resource.replace(/.*\//, ''));
+  if (name === undefined) return !resource.startsWith('projects/') || concerns(refused, lastId(resource));
   const named = namesIn(refused.failure);
   const depth = name.split('/').length;
   if (named.some((other) => isSameName(other.split('/').slice(0, depth).join('/'), name))) return true;
   const collection = name.split('/').at(-2);
   const namesSibling = named.some((other) => other.split('/')[depth - 2] === collection);
   const mentions = `${textOf(refused.failure)} ${decodeURIComponent(refused.path)} ${refused.declared}`;
-  return !namesSibling && mentions.includes(name.replace(/.*\//, ''));
+  return !namesSibling && mentions.includes(lastId(name));
 }

@@ -7,8 +7,9 @@ import { refine, usualPermissions } from '../../generic/model/refine.ts';
 import type { AccessEffect } from '../../iam/access-effect.ts';
 import { sameMember } from '../../iam/members.ts';
 import { type Reads, valueOr } from '../../reads/reads.ts';
+import { lastId } from '../../tables/names.ts';
 
-const emailOf = (desired: ValueObject) => textAt(desired, 'name').replace(/.*\//, '');
+const emailOf = (desired: ValueObject) => lastId(textAt(desired, 'name'));
 
 export const refinement = refine('iam.serviceAccounts', {
   example: { project: 'acme-ci', account_id: 'deployer', displayName: 'Deploys from CI' },

@@ -4,6 +4,7 @@ import { type JsonObject, listOf, objectOf, textAt, type ValueObject } from '../
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
 import type { ExecutionRule } from '../../generic/model/refine.ts';
 import type { Answer } from '../../reads/reads.ts';
+import { lastId } from '../../tables/names.ts';
 
 type Progress = 'running' | 'failed' | 'succeeded';
 
@@ -18,11 +19,9 @@ const REFERENCED: Readonly<Partial<Record<string, Progress>>> = {
 const RUN_AGAIN =
   "Look at the execution's logs and mend the cause. To run the job again, give runExecutionToken a new value.";
 
-const idOf = (name: string) => name.replace(/.*\//, '');
-
 /** An execution is named after its job and token, which together must have fewer than 63 characters. */
 export function refuseLongTokens(job: ValueObject): LinkProblem[] {
-  const room = 62 - idOf(textAt(job, 'name')).length;
+  const room = 62 - lastId(textAt(job, 'name')).length;
   return ['runExecutionToken', 'startExecutionToken'].flatMap((field) => {
     if (textAt(job, field).length <= Math.max(room, 0)) return [];
     const detail = `Beside this job's name, Google takes a token of at most ${room} characters.`;
@@ -32,12 +31,12 @@ export function refuseLongTokens(job: ValueObject): LinkProblem[] {
 
 export const EXECUTION: ExecutionRule = {
   token: 'runExecutionToken',
-  name: (job, token) => `${job}/executions/${idOf(job)}-${token}`,
+  name: (job, token) => `${job}/executions/${lastId(job)}-${token}`,
   readiness,
 };
 
 function readiness(name: string, answer: Answer<JsonObject>, job: JsonObject): Readiness | undefined {
-  const id = idOf(name);
+  const id = lastId(name);
   const isGone = answer.kind === 'failed' && answer.status === 404;
   const progress = answer.kind === 'ok' ? progressOf(answer.value) : progressByJob(id, job);
   if (progress === 'failed')
@@ -71,5 +70,5 @@ function progressOf(execution: JsonObject): Progress {
 /** Reads the progress from the job, which reports the state of its newest execution. */
 function progressByJob(id: string, job: JsonObject): Progress | undefined {
   const newest = objectOf(job['latestCreatedExecution']);
-  return idOf(textAt(newest, 'name')) === id ? REFERENCED[textAt(newest, 'completionStatus')] : undefined;
+  return lastId(textAt(newest, 'name')) === id ? REFERENCED[textAt(newest, 'completionStatus')] : undefined;
 }

@@ -1,6 +1,7 @@
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Revisions } from '../../definition/define-resource.ts';
 import type { WaitingRule } from '../../generic/model/refine.ts';
+import { lastId } from '../../tables/names.ts';
 
 /** Cloud Run stores a change at once, and serves the last good revision until the new one works. So do functions. */
 export const REVISIONS: Revisions = {
@@ -25,11 +26,11 @@ export const PINNABLE_REVISIONS: Revisions = {
 function pinsEarlier(desired: JsonObject, live: Json | undefined, isOutdated: boolean): boolean {
   const revisionOf = (fields: Json | undefined) => textAt(objectOf(objectOf(fields)['template']), 'revision');
   const created = textAt(objectOf(live), 'latestCreatedRevision') || revisionOf(live);
-  const latest = (revisionOf(desired) || (isOutdated ? '' : created)).split('/').at(-1);
+  const latest = lastId(revisionOf(desired) || (isOutdated ? '' : created));
   return [desired, objectOf(live)]
     .flatMap(({ traffic, instanceSplits }) => listOf(traffic ?? instanceSplits).map(objectOf))
     .filter(({ type, percent, tag }) => !String(type).endsWith('_TYPE_LATEST') && (percent || tag))
-    .some(({ revision }) => revision && String(revision).split('/').at(-1) !== latest);
+    .some(({ revision }) => revision && lastId(String(revision)) !== latest);
 }
 
 const SPLITS = [
@@ -44,12 +45,11 @@ const SPLITS = [
 export const starvedRevision: WaitingRule = (live, { declared, changing }) => {
   const split = SPLITS.find(({ field }) => field in live && !declared.includes(field) && !changing.includes(field));
   if (split === undefined) return undefined;
-  const idOf = (name: string) => name.replace(/.*\//, '');
   const pinned = listOf(live[split.field])
     .map(objectOf)
     .filter(({ percent }) => percent)
-    .map((target) => (target['type'] === split.latest ? '' : idOf(textAt(target, 'revision'))));
-  const newest = changing.includes('template') ? '' : idOf(textAt(live, 'latestCreatedRevision'));
+    .map((target) => (target['type'] === split.latest ? '' : lastId(textAt(target, 'revision'))));
+  const newest = changing.includes('template') ? '' : lastId(textAt(live, 'latestCreatedRevision'));
   if (pinned.length === 0 || pinned.includes('') || pinned.includes(newest)) return undefined;
   const revision = newest === '' ? 'The newest revision' : `The newest revision, ${newest},`;
   return {

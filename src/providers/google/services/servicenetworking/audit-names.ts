@@ -1,6 +1,7 @@
 import { textAt } from '../../../../core/values/value.ts';
-import { type AuditNames, lastId } from '../../definition/audit-names.ts';
+import type { AuditNames } from '../../definition/audit-names.ts';
 import { mapAnswer } from '../../reads/reads.ts';
+import { lastId } from '../../tables/names.ts';
 import { listConnections, PRIVATE_ACCESS, TYPE, URN } from './private-connection.ts';
 
 const { api } = PRIVATE_ACCESS;

@@ -21,7 +21,7 @@ import { numberedName } from '../../generic/read/lookups.ts';
 import { projectUrn, segment } from '../../names.ts';
 import { ABSENT, afterFailedRead, found, isInsidePending, placeUnknown } from '../../reads/observing.ts';
 import type { ListAnswer, Reads } from '../../reads/reads.ts';
-import { encodeName, projectOf, relativeName } from '../../tables/names.ts';
+import { encodeName, lastId, projectOf, relativeName } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 
 export const TYPE = 'servicenetworking.services.connections';
@@ -187,7 +187,7 @@ async function list({ reads }: Survey, finder: Finder): Promise<Listed> {
     const listed = await listConnections(network, API, reads);
     // The peering proves that there is a connection, even if the API is off now.
     const live = finder.accept(listed.kind === 'ok' ? listed : { ...listed, status: null }, TYPE, network) ?? [];
-    const title = network.replace(/.*\//, '');
+    const title = lastId(network);
     return live.map((connection) => ({
       key: nameOf({ network, service: API }),
       names: [`connection ${title}`, `connection ${projectOf(network)} ${title}`],

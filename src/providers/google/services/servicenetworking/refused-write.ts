@@ -2,11 +2,10 @@ import { advice, onRealCloud } from '../../../../core/advice.ts';
 import type { Diagnostic } from '../../../../core/diagnostics.ts';
 import { heldByCloud, type Occupant, occupiedBy } from '../../../../core/steps/occupants.ts';
 import { textAt } from '../../../../core/values/value.ts';
-import { lastId } from '../../definition/audit-names.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import { segment } from '../../names.ts';
 import { type Reads, valueOr } from '../../reads/reads.ts';
-import { projectOf } from '../../tables/names.ts';
+import { lastId, projectOf } from '../../tables/names.ts';
 import { commandLine, safeId } from '../../transport/gcloud-command.ts';
 import { freshReads } from '../../writes/writing.ts';
 

@@ -24,6 +24,7 @@ import { given, type Listed, mapSome, type Survey, UNDECLARABLE } from '../../de
 import { segment } from '../../names.ts';
 import { ABSENT, found, isInsidePending, unreadable } from '../../reads/observing.ts';
 import { type Answer, mapAnswer, NOT_EMPTY, type Reads } from '../../reads/reads.ts';
+import { lastId } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 
 const SERVICE = resultShape(['name', 'parent', 'state'], ['config']);
@@ -147,7 +148,7 @@ export function enabledServices(project: string, reads: Reads): Promise<Answer<R
     const listed = await reads.list(enabledList(project), 'services', { name: NOT_EMPTY, state: 'string' });
     return mapAnswer(listed, (services) => {
       const enabled = services.filter(({ state }) => !state || state === 'ENABLED');
-      return new Map(enabled.map((service) => [textAt(service, 'name').split('/').at(-1) ?? '', service]));
+      return new Map(enabled.map((service) => [lastId(textAt(service, 'name')), service]));
     });
   });
 }

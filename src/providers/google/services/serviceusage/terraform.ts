@@ -1,5 +1,6 @@
 import { answered, gone } from '../../definition/terraform-answers.ts';
 import { plainSteps, type TerraformRules } from '../../definition/terraform-rules.ts';
+import { bareProject } from '../../tables/names.ts';
 import { enabledServices } from './service.ts';
 
 export const terraform: TerraformRules = {
@@ -10,7 +11,7 @@ export const terraform: TerraformRules = {
         input: { project_id: '{project}', service_name: '{service}' },
       }),
       refresh: async (stored, reads) => {
-        const enabled = answered(await enabledServices(stored.need('project').replace(/^projects\//, ''), reads));
+        const enabled = answered(await enabledServices(bareProject(stored.need('project')), reads));
         return enabled.has(stored.need('service')) ? {} : gone();
       },
     },

@@ -1,5 +1,6 @@
 import { objectOf, textAt } from '../../../../core/values/value.ts';
-import { type AuditEntry, type AuditNames, lastId } from '../../definition/audit-names.ts';
+import type { AuditEntry, AuditNames } from '../../definition/audit-names.ts';
+import { lastId } from '../../tables/names.ts';
 
 export const auditNames: AuditNames = {
   loggedAs: 'cloudsql',

@@ -9,6 +9,7 @@ import { NO_REPLACEMENT } from '../../generic/model/issued-secret.ts';
 import { type Completion, ignoreCase, refine, type Same, type SharedLists } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import { loginAccess } from '../../iam/member-access.ts';
+import { lastId } from '../../tables/names.ts';
 import { DR_PART, drReplica, instanceNamed, NAMED_DR_REPLICA } from './dr-replica.ts';
 import { INSTANCE_EFFECTS } from './effects.ts';
 import { OWN_UPDATES, stopComesLast, whyStoppedIsRefused, withoutCollation } from './instance-updates.ts';
@@ -230,7 +231,7 @@ const database = refine('sqladmin.instances.databases', {
 /** MySQL cuts the address of an IAM user at the `@`, and writes the domain of a group in lower case. */
 function asMysqlUser(name: string, { type }: JsonObject) {
   if (!String(type).startsWith('CLOUD_IAM_')) return null;
-  const address = name.replace(/.*\//, '').toLowerCase();
+  const address = lastId(name).toLowerCase();
   return {
     name: name.replace(/@[^/]*$/, (domain) => (type === 'CLOUD_IAM_GROUP' ? domain.toLowerCase() : '')),
     // Addresses in two domains may be truncated to the same user name.
