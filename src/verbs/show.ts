@@ -10,16 +10,13 @@ import { readSessions } from '../ownership/readers.ts';
 import type { DriftRequest } from './drift/request.ts';
 import { findSubjects } from './drift/subjects.ts';
 
-type ShowRequest = Omit<DriftRequest, 'stack' | 'targets' | 'excludes' | 'ignores' | 'onResult'>;
+type ShowRequest = Omit<DriftRequest, 'stack' | 'targets' | 'excludes' | 'ignores'>;
 
 /** Throws DiagnosticError if the resource is gone or can't be read. */
 export async function readLiveValues(request: ShowRequest, claim: Owned): Promise<Json> {
   const { urn, stack } = claim;
   const selection = { stack, targets: [urn], excludes: [], overtaken: [claim] };
-  const { selected } = await findSubjects(
-    { ...request, ...selection, ignores: [], onResult: () => {} },
-    readSessions(),
-  );
+  const { selected } = await findSubjects({ ...request, ...selection, ignores: [] }, readSessions());
   const subject = selected.find(({ owned }) => owned !== null);
   if (subject === undefined) throw new TypeError(`${urn} is owned, but was not selected`);
   const seen = await subject.observe([]);

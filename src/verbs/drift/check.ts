@@ -6,6 +6,7 @@ import { differencesOf } from '../../core/changes/differences.ts';
 import type { Omission } from '../../core/changes/omissions.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { DriftEntry } from '../../core/documents/reports.ts';
+import { groupBy } from '../../core/graph.ts';
 import type { Violation } from '../../core/policies/findings.ts';
 import { type UncomparedSecret, uncomparedSecretsOf } from '../../core/secrets/uncompared.ts';
 import type { Declaration, Observation, PresentObservation } from '../../core/steps/resource.ts';
@@ -15,16 +16,13 @@ import type { Ownership } from '../../ownership/identity.ts';
 import { droppedFields, unmanagedDangers } from '../../plan/dangers/step-dangers.ts';
 import type { Resolved } from '../../plan/declarations.ts';
 import { ignoredOf } from '../../plan/ignores.ts';
-import { reconcileOf } from '../../plan/prepare/link.ts';
-import { faultOf, remarksOn } from './remarks.ts';
-import type { DriftRequest } from './request.ts';
+import { NO_UNDECLARED_DRIFT } from './expectation.ts';
+import { faultOf } from './remarks.ts';
+import type { CheckRequest } from './request.ts';
 import { uncomparedSecrets } from './secrets.ts';
+import { shownPath, withoutSensitive } from './sensitive.ts';
 import type { StaleResult } from './stale.ts';
-import { isOfStack, type Subject } from './subjects.ts';
-import { asDeploy } from './terraform/deploys.ts';
-import { againstState } from './terraform/differences.ts';
-import { shownPath, withoutSensitive } from './terraform/sensitive.ts';
-import { undeclaredDrift } from './undeclared.ts';
+import { isOfStack, type Subject, type Subjects } from './subjects.ts';
 import { violationsOf } from './violations.ts';
 
 /** The result of checking one resource. */
@@ -52,25 +50,44 @@ interface Surroundings {
   earlier(): Promise<readonly Check[]>;
 }
 
-/** Reads one resource, and compares it with the log. */
-export async function checkSubject(request: DriftRequest, subject: Subject, around: Surroundings): Promise<Check> {
-  const { urn, step, owned, desired, declaredBy } = subject;
-  const { playbook, policies } = request;
-  const read = await subject.observe(around.peers);
-  const stored = owned && request.storedOf?.(owned);
-  const { seen, unsure } = stored
-    ? againstState(read, desired, stored, request.governedIn?.(owned) ?? [])
-    : { seen: read, unsure: [] };
+/**
+ * The most checks at once, since each holds memory while it waits. A lane is a run of neighbours, so all APIs are read
+ * side by side although the resources are sorted.
+ */
+const LANES = 1000;
+
+/** The checks are in the order of the `selected` subjects. */
+export function checkSubjects(
+  request: CheckRequest,
+  { selected, ownership }: Pick<Subjects, 'selected' | 'ownership'>,
+  staleResults: readonly StaleResult[] = [],
+): Promise<readonly Check[]> {
+  const stale = groupBy(staleResults, ({ urn }) => urn);
+  const peers = selected.flatMap(({ declaration }) => declaration ?? []);
+  const running: Promise<Check>[] = [];
+  const laneSize = Math.ceil(selected.length / LANES);
+  for (const [at, subject] of selected.entries()) {
+    const earlier = () => Promise.all(running.slice(0, at));
+    const check = () => checkSubject(request, subject, { ownership, peers, stale, earlier });
+    const before = at % laneSize === 0 ? undefined : running.at(-1);
+    running.push(before?.then(check) ?? check());
+  }
+  return Promise.all(running);
+}
+
+/** Reads one resource, and compares it with its expected values. */
+async function checkSubject(request: CheckRequest, subject: Subject, around: Surroundings): Promise<Check> {
+  const { urn, step, owned, desired, declaredBy, expected, isEnforced } = subject;
+  const { policies } = request;
+  const { seen, unsure } = expected.withoutNoise(await subject.observe(around.peers));
   const live = seen.kind === 'present' ? seen : null;
   const id = live?.id ?? null;
-  const undeclared = undeclaredDrift(request, subject, seen, playbook === null || declaredBy !== undefined);
+  const undeclared = undeclaredDrift(request, subject, live);
   const unmanaged = await withoutRepeats(undeclared.changes, around);
   const isOwnedElsewhere = owned === null && around.ownership.withId(id).some((one) => isOfStack(request, one));
   const ownedLive = owned === null ? null : live;
   const stale = around.stale.get(urn) ?? [];
   const words = subject.declaration?.action.words;
-  const isEnforced =
-    playbook === null ? undefined : declaredBy !== undefined && reconcileOf(declaredBy, request.options) === 'enforce';
   return {
     violations: isOwnedElsewhere || policies === undefined ? [] : await violationsOf(policies, subject, seen),
     entry: isOwnedElsewhere
@@ -84,13 +101,13 @@ export async function checkSubject(request: DriftRequest, subject: Subject, arou
         },
     resource: live?.resource ?? null,
     remarks: [
-      ...remarksOn(subject, seen, declaredBy),
+      ...(live ? expected.remarksOn(live) : []).map((remark) => ({ ...remark, urn, address: step })),
       ...undeclared.warnings,
       ...uncomparedSecrets(urn, desired, seen),
     ],
     omissions: [...undeclared.omitted, ...unsure, ...((await ownedLive?.omitted?.()) ?? [])]
       .filter(({ of }) => around.ownership.withId(of).length === 0)
-      .map((omission) => ({ ...omission, path: shownPath(omission.path, stored?.sensitive ?? []), urn })),
+      .map((omission) => ({ ...omission, path: shownPath(omission.path, expected.sensitive), urn })),
     lacksBaseline: undeclared.lacksBaseline,
     uncomparedSecrets:
       ownedLive === null
@@ -98,6 +115,16 @@ export async function checkSubject(request: DriftRequest, subject: Subject, arou
         : uncomparedSecretsOf({ address: declaredBy?.address ?? step ?? urn, step: declaredBy, desired }, ownedLive),
     resolved: owned === null && step !== null && !('why' in seen) ? [step, { urn, id }] : null,
   };
+}
+
+function undeclaredDrift(
+  { catalogues }: CheckRequest,
+  { owned, desired, expected }: Subject,
+  live: PresentObservation | null,
+) {
+  const catalogue = owned && catalogues.get(owned.provider);
+  if (!owned || !catalogue || !live?.undeclared || live.softDeleted) return NO_UNDECLARED_DRIFT;
+  return expected.undeclaredDrift(live.undeclared(desired), { catalogue, resourceType: owned.resourceType });
 }
 
 /** A change that many resources inherit is reported with the first of them, or by the step that declares the field. */
@@ -112,17 +139,16 @@ async function withoutRepeats(changes: readonly UnmanagedField[], { ownership, e
 }
 
 function compare(
-  request: DriftRequest,
+  request: CheckRequest,
   subject: Subject,
   seen: Observation,
   { unmanaged, stale }: { readonly unmanaged: readonly UnmanagedField[]; readonly stale: readonly StaleResult[] },
 ): DriftEntry {
-  const { urn, stack, desired, owned } = subject;
+  const { urn, stack, desired, owned, expected } = subject;
   const fields = subject.declaration?.fields ?? {};
   const ofDeclared = driftVerdict(owned && desired, seen, fields);
-  const stored = owned && request.storedOf?.(owned);
   const counted = unmanaged.filter(
-    ({ danger, path, actual }) => danger !== null || request.strict === true || stored?.isAccessList(path, actual),
+    ({ danger, path, actual }) => danger !== null || request.strict === true || expected.isAccessList(path, actual),
   );
   const fault = faultOf(seen);
   const reasons = [...(fault === null ? [] : [fault]), ...stale.map(({ why }) => why)];
@@ -157,16 +183,14 @@ function compare(
   const ofOthers = unmanagedDangers(unexcused).filter(({ text }) => !ofDrift.some((known) => known.text === text));
   const dangers = [...(ignored === null ? [...ofDrift, ...ofOthers] : []), ...droppedFields(entry)];
   const judged =
-    stored && live && reasons.length === 0
-      ? asDeploy({ ...entry, dangers }, stored, live.resource, request.strict === true)
-      : { ...entry, dangers };
-  const shown = withoutSensitive(judged, stored?.sensitive ?? []);
-  request.onResult(shown);
+    live && reasons.length === 0 ? expected.asDeploy({ ...entry, dangers }, live.resource) : { ...entry, dangers };
+  const shown = withoutSensitive(judged, expected.sensitive);
+  request.onResult?.(shown);
   return shown;
 }
 
 /** The fields that differ. Where an ignore names a part of one, each of its differences counts by itself. */
-function differingPaths({ ignores }: DriftRequest, urn: string, { diff, leaves }: Differing): readonly string[] {
+function differingPaths({ ignores }: CheckRequest, urn: string, { diff, leaves }: Differing): readonly string[] {
   const named = ignores.flatMap((ignore) => (matchesPattern(ignore.urn, urn) ? (ignore.field ?? []) : []));
   return Object.entries(diff).flatMap(([field, sides]) => {
     const isPartNamed = !named.includes(field) && named.some((path) => isAtOrBelow(path, field));
@@ -179,7 +203,7 @@ function pathsOf(fields: readonly { readonly path: string }[]): readonly string[
 }
 
 /** The dangers of the change from the recorded values to the live ones, which is the reverse of the step's change. */
-function dangersOfDrift({ catalogues }: DriftRequest, { declaration }: Subject, live: PresentObservation | null) {
+function dangersOfDrift({ catalogues }: CheckRequest, { declaration }: Subject, live: PresentObservation | null) {
   if (declaration === null || live === null) return [];
   const { provider, resourceType } = declaration.action;
   const [now, recorded] = comparableSides(live.change);

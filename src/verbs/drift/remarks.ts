@@ -1,7 +1,8 @@
+import type { Advice } from '../../core/advice.ts';
 import { type Code, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { failureOf } from '../../core/steps/readiness.ts';
-import type { Observation } from '../../core/steps/resource.ts';
+import type { Observation, PresentObservation } from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { hasOtherMark } from '../../ownership/identity.ts';
 import { unmetCondition } from '../../plan/decide/until.ts';
@@ -17,13 +18,17 @@ const REMARKS: readonly string[] = [
   'OUT_OF_SERVICE',
   'DESTRUCTION_SCHEDULED',
   'FIELD_DROPPED',
-  'FIELD_MOVED',
-  'DEPLOYED_ELSEWHERE',
   'ADDRESS_LOST',
   'METADATA_UNCHECKED',
-  'NEWER_VERSION',
+] satisfies Code[];
+
+/** These advise an edit of a step, or speak of the next apply. */
+const ABOUT_STEPS: readonly string[] = [
+  'DEPLOYED_ELSEWHERE',
   'OLDER_SOURCE',
   'EMPTY_NOT_SENT',
+  'FIELD_MOVED',
+  'NEWER_VERSION',
 ] satisfies Code[];
 
 /** Only a note, because some tools make their tables anew every night. */
@@ -33,19 +38,26 @@ const MADE_AGAIN = diagnostic(
   { severity: 'note' },
 );
 
-interface Checked {
-  readonly urn: string;
-  readonly step: string | null;
-  readonly owned: Owned | null;
+function isAboutResource({ code }: Diagnostic): boolean {
+  return FAULTS.includes(code) || REMARKS.includes(code);
 }
 
-export function remarksOn({ urn, step, owned }: Checked, seen: Observation, declaredBy?: Step): readonly Diagnostic[] {
-  if (seen.kind !== 'present') return [];
-  const remarks = seen.warnings.filter(({ code }) => FAULTS.includes(code) || REMARKS.includes(code));
+export function remarksForPlaybook(
+  seen: PresentObservation,
+  owned: Owned | null,
+  declaredBy?: Step,
+): readonly Diagnostic[] {
+  const remarks = seen.warnings.filter((one) => isAboutResource(one) || ABOUT_STEPS.includes(one.code));
   const unmet = declaredBy && unmetCondition(declaredBy, seen.resource, () => undefined);
   if (unmet) remarks.push({ ...unmet, severity: 'warning' });
   if (hasOtherMark(owned ?? undefined, seen)) remarks.push(MADE_AGAIN);
-  return remarks.map((remark) => ({ ...remark, urn, address: step }));
+  return remarks;
+}
+
+/** No command of infra's mends a resource of Terraform's, so a hint that has one is left out. */
+export function remarksForTerraform({ warnings }: PresentObservation): readonly Diagnostic[] {
+  const mends = (part: Advice[number]) => typeof part === 'object' && 'verb' in part && part.verb !== 'doctor';
+  return warnings.filter(isAboutResource).map((one) => (one.advice?.some(mends) ? { ...one, hint: null } : one));
 }
 
 /** Why the live resource does not work, or null. */

@@ -13,12 +13,15 @@ import { isNameOf, isSelected } from '../../ownership/selection.ts';
 import { withEarlyReads } from '../../plan/decide/early-reads.ts';
 import { type DeclaredResource, declaredResources } from '../../plan/decide/live-steps.ts';
 import type { Resolved } from '../../plan/declarations.ts';
+import { reconcileOf } from '../../plan/prepare/link.ts';
 import { refuseUnknown } from '../watching/owned.ts';
-import type { DriftRequest } from './request.ts';
+import type { Expectation } from './expectation.ts';
+import { expectationOfLog } from './logged.ts';
+import type { CheckRequest, DriftRequest } from './request.ts';
 import { withSecretsOf } from './secrets.ts';
 
-/** One resource to check. */
-export interface Subject {
+/** A resource that is owned or declared. */
+interface Resource {
   readonly urn: string;
   readonly stack: string;
   /** The address of the step that declares it, or declared it last. */
@@ -35,6 +38,13 @@ export interface Subject {
   /** The step of the run's playbooks that declares it. */
   readonly declaredBy: Step | undefined;
   observe(peers: readonly Declaration[]): Promise<Observation>;
+}
+
+/** One resource to check. */
+export interface Subject extends Resource {
+  readonly expected: Expectation;
+  /** Whether an apply of the run's playbook would correct it. Undefined without a playbook. */
+  readonly isEnforced?: boolean | undefined;
 }
 
 export interface Subjects {
@@ -54,22 +64,17 @@ export async function findSubjects(request: DriftRequest, sessions: Sessions): P
   const logged = new Ownership(request.catalogues, model);
   const playbooks = request.playbook ? [await withEarlyReads(request, logged, request.playbook, sessions)] : [];
   const ensured = playbooks.flatMap((one) => declaredResources(request, logged, one, sessions));
-  const declared = await Promise.all(ensured.filter(({ item }) => isOfStack(request, item)).map(declaredSubject));
+  const declared = await Promise.all(ensured.filter(({ item }) => isOfStack(request, item)).map(declaredResource));
   const located = declared.filter(({ urn, declaredUrn }) => declaredUrn === null && logged.entryOf(urn) !== null);
   const stepOf = new Map<string | undefined, Step | undefined>([
     ...ensured.map(({ owned, item }) => [owned?.urn, item.step] as const),
     ...located.map(({ urn, declaredBy }) => [urn, declaredBy] as const),
   ]);
   const owned = [...model.owned.values(), ...(request.overtaken ?? [])]
-    .filter((item) => isOfStack(request, item) && request.storedOf?.(item) !== null)
-    .map((item) => ownedSubject(request, logged, item, sessions, stepOf.get(item.urn)));
-  const selectors = [...request.targets, ...request.excludes].map((urn) => ({ urn, stack: stackName(request.stack) }));
-  const questions = [...owned, ...declared, ...selectors].map((subject) => ({
-    urn: subject.urn,
-    open: (container: Declaration) => openReader(request, subject.stack, container),
-  }));
-  const { ownership } = await resolveAliases(logged, questions);
-  const all = merge(ownership, owned, declared);
+    .filter((item) => isOfStack(request, item))
+    .map((item) => ownedResource(request, logged, item, sessions, stepOf.get(item.urn)));
+  const ownership = await withAliases(request, logged, [...owned, ...declared]);
+  const all = merge(ownership, owned, declared).map((resource) => subjectOf(request, resource));
   return {
     selected: select(request, ownership, all),
     total: all.length,
@@ -79,21 +84,42 @@ export async function findSubjects(request: DriftRequest, sessions: Sessions): P
   };
 }
 
-export function isOfStack({ stack }: DriftRequest, item: { readonly stack: string | null }): boolean {
+function subjectOf({ playbook, options }: DriftRequest, resource: Resource): Subject {
+  const { owned, declaredBy } = resource;
+  const isEnforced = declaredBy !== undefined && reconcileOf(declaredBy, options) === 'enforce';
+  const expected = expectationOfLog(owned, declaredBy, playbook !== null);
+  return { ...resource, expected, isEnforced: playbook === null ? undefined : isEnforced };
+}
+
+/** Reads a project if the resources or the selecting words may name it both by id and by number. */
+export async function withAliases(
+  request: CheckRequest,
+  known: Ownership,
+  resources: readonly Resource[],
+): Promise<Ownership> {
+  const selectors = [...request.targets, ...request.excludes].map((urn) => ({ urn, stack: stackName(request.stack) }));
+  const questions = [...resources, ...selectors].map(({ urn, stack }) => ({
+    urn,
+    open: (container: Declaration) => openReader(request, stack, container),
+  }));
+  return (await resolveAliases(known, questions)).ownership;
+}
+
+export function isOfStack({ stack }: CheckRequest, item: { readonly stack: string | null }): boolean {
   return stack === null || stackName(item.stack) === stack;
 }
 
-function ownedSubject(
-  request: DriftRequest,
+export function ownedResource(
+  request: CheckRequest,
   ownership: Ownership,
   owned: Owned,
   sessions: Sessions,
   declaredBy?: Step,
-): Subject {
+): Resource {
   const { urn, stack, step, resourceId } = owned;
   const fromFact = ownership.declarationOf(owned);
   const declaration = fromFact && withSecretsOf(declaredBy, fromFact);
-  const observe: Subject['observe'] = async (peers): Promise<Observation> => {
+  const observe: Resource['observe'] = async (peers): Promise<Observation> => {
     if (declaration === null) return { kind: 'unreadable', why: unknownKind(urn) };
     const opened = await openReader(request, stack, declaration);
     const entries = (sort?: 'former') => (sort === 'former' ? formerEntries : ownedEntries)(ownership);
@@ -107,7 +133,7 @@ function ownedSubject(
   return { urn, stack, step, author: owned, declaredUrn: null, desired, owned, declaration, declaredBy, observe };
 }
 
-async function declaredSubject({ item, urn, locate, observe }: DeclaredResource): Promise<Subject> {
+async function declaredResource({ item, urn, locate, observe }: DeclaredResource): Promise<Resource> {
   const { catalogue, declaration, step } = item;
   const desired = displayObject(declaration.desired);
   const located = await locate();
@@ -126,9 +152,9 @@ async function declaredSubject({ item, urn, locate, observe }: DeclaredResource)
 }
 
 /** One subject per stack and URN, under the playbook's form of the URN, else under the canonical one. */
-function merge(ownership: Ownership, owned: readonly Subject[], declared: readonly Subject[]): readonly Subject[] {
+function merge(ownership: Ownership, owned: readonly Resource[], declared: readonly Resource[]): readonly Resource[] {
   const steps = new Map(declared.map((subject) => [ownership.keyOf(subject.urn), subject]));
-  const merged = new Map<string, Subject>();
+  const merged = new Map<string, Resource>();
   for (const subject of owned) {
     const canonical = ownership.canonicalUrn(subject.urn);
     const own = steps.get(ownership.keyOf(subject.urn));
@@ -140,11 +166,16 @@ function merge(ownership: Ownership, owned: readonly Subject[], declared: readon
   return [...merged.values(), ...declared.filter(({ urn }) => ownership.entryOf(urn) === null)].sort(byUrn);
 }
 
-function select(request: DriftRequest, ownership: Ownership, subjects: readonly Subject[]): readonly Subject[] {
+/** Applies `--target` and `--exclude`. Throws DiagnosticError, with the `hint`, for a word that names no subject. */
+export function select<S extends Subject>(
+  request: CheckRequest,
+  ownership: Ownership,
+  subjects: readonly S[],
+  hint?: string,
+): readonly S[] {
   const matches = (subject: Subject, word: string) =>
     word === subject.declaredUrn ||
     isNameOf(ownership, { ...subject.author, urn: subject.urn, stack: subject.stack }, word, request);
-  const hint = request.storedOf && 'terraform state list prints the addresses';
   refuseUnknown(request, (word) => subjects.some((subject) => matches(subject, word)), hint);
   return subjects.filter((subject) => isSelected(request, (word) => matches(subject, word)));
 }

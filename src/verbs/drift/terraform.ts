@@ -1,9 +1,4 @@
-// `drift --from-terraform`: the claims of Terraform's states take the place of the log's.
-import type { Advice } from '../../core/advice.ts';
-import type { Code, Diagnostic } from '../../core/diagnostics.ts';
-import { VERDICTS } from '../../core/documents/enums.ts';
 import { type Gap, type GapReason, gapsOf } from '../../core/documents/gaps.ts';
-import { countEach } from '../../core/documents/plan.ts';
 import type {
   DriftEntry,
   DriftReport,
@@ -17,56 +12,34 @@ import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
 import { canonicalJson, type Json, jsonEquals, objectOf, textAt } from '../../core/values/value.ts';
 import { Ownership } from '../../ownership/identity.ts';
 import { isNameOf, isSelected, isTargeted } from '../../ownership/selection.ts';
-import { findDrift } from '../drift.ts';
 import { withFoundGrants } from '../watching/unmanaged.ts';
-import type { DriftRequest } from './request.ts';
+import { checkSubjects } from './check.ts';
+import { reviewManaged } from './managed.ts';
+import { reportOf } from './report.ts';
+import type { CheckRequest } from './request.ts';
 import type { Claim, Exclusive, StateClaims } from './terraform/claims.ts';
-
-/** These remarks advise an edit of a step, or speak of the next apply. */
-const ABOUT_PLAYBOOKS: readonly string[] = [
-  'DEPLOYED_ELSEWHERE',
-  'OLDER_SOURCE',
-  'EMPTY_NOT_SENT',
-  'FIELD_MOVED',
-  'NEWER_VERSION',
-] satisfies Code[];
+import { findStateSubjects } from './terraform/subjects.ts';
 
 /** The claims of all states, by resource. */
 export class TerraformClaims {
   readonly states: readonly StateClaims[];
   /** Has each resource once, also a tainted or deposed one. */
   readonly model: OwnershipModel;
-  /** The claims of further states that have other values. Each has a stack of its own, so that it is compared too. */
-  readonly rivals: readonly Owned[];
+  /** Has a resource more than once if its states have different values for it. */
+  readonly compared: readonly Claim[];
   readonly #ownership: Ownership;
   readonly #byKey: ReadonlyMap<string, readonly Claim[]>;
-  readonly #byStack = new Map<string, Claim>();
   readonly #locked: ReadonlySet<string>;
 
-  constructor(states: readonly StateClaims[], catalogues: DriftRequest['catalogues']) {
+  constructor(states: readonly StateClaims[], catalogues: CheckRequest['catalogues']) {
     const all = states.flatMap(({ claims }) => claims).sort((a, b) => Number(b.isCompared) - Number(a.isCompared));
     this.states = states;
     this.#locked = new Set(states.filter(({ isLocked }) => isLocked).map(({ name }) => name));
     this.#ownership = new Ownership(catalogues, modelOf(all.map(({ owned }) => owned)));
     this.#byKey = groupBy(all, ({ owned }) => this.#ownership.keyOf(owned.urn));
-    const distinct = [...this.#byKey.values()].flatMap((claims) =>
-      claims
-        .filter(
-          (claim, at) =>
-            at === 0 || (claim.isCompared && !jsonEquals(valuesOf(claim), claims[0] && valuesOf(claims[0]))),
-        )
-        .map((claim, at) => {
-          const owned = at === 0 ? claim.owned : { ...claim.owned, stack: String(at) };
-          this.#byStack.set(`${owned.stack} ${owned.urn}`, claim);
-          return owned;
-        }),
-    );
-    this.model = modelOf(distinct.filter(({ stack }) => stack === UNSCOPED));
-    this.rivals = distinct.filter(({ stack }) => stack !== UNSCOPED);
-  }
-
-  claimOf({ stack, urn }: Pick<Owned, 'stack' | 'urn'>): Claim | undefined {
-    return this.#byStack.get(`${stack} ${urn}`);
+    const groups = [...this.#byKey.values()];
+    this.model = modelOf(groups.flatMap(([first]) => first?.owned ?? []));
+    this.compared = groups.flatMap(distinctClaims).filter(({ isCompared }) => isCompared);
   }
 
   keyOf(urn: string): string {
@@ -91,15 +64,13 @@ export class TerraformClaims {
   }
 }
 
+function distinctClaims([first, ...others]: readonly Claim[]): readonly Claim[] {
+  return first ? [first, ...others.filter((claim) => !jsonEquals(valuesOf(claim), valuesOf(first)))] : [];
+}
+
 /** The versions of a secret differ only in their ids. */
 function valuesOf({ owned }: Claim): Json {
   return [owned.lastDesired, owned.resourceId];
-}
-
-/** No command of infra's mends a resource of Terraform's. */
-function withoutOwnAdvice(item: Diagnostic): Diagnostic {
-  const isOwn = (part: Advice[number]) => typeof part === 'object' && 'verb' in part && part.verb !== 'doctor';
-  return item.advice?.some(isOwn) ? { ...item, hint: null } : item;
 }
 
 function modelOf(owned: readonly Owned[]): OwnershipModel {
@@ -107,44 +78,35 @@ function modelOf(owned: readonly Owned[]): OwnershipModel {
 }
 
 /** Compares the cloud with the states. `request.state` has the model of the `claims`. */
-export async function findTerraformDrift(request: DriftRequest, claims: TerraformClaims): Promise<DriftReport> {
-  const storedOf = (owned: Owned) => {
-    const claim = claims.claimOf(owned);
-    return claim?.isCompared ? claim.stored : null;
-  };
-  const governed = groupBy(
-    claims.states.flatMap((state) => state.governed),
-    ({ name }) => name,
+export async function findTerraformDrift(request: CheckRequest, claims: TerraformClaims): Promise<DriftReport> {
+  const [report, extra] = await Promise.all([compareClaims(request, claims), findExtraMembers(request, claims)]);
+  return extra === null ? report : withFoundGrants(request, report, [extra]);
+}
+
+async function compareClaims(request: CheckRequest, claims: TerraformClaims): Promise<DriftReport> {
+  const subjects = await findStateSubjects(request, claims);
+  const { selected, total, ownership } = subjects;
+  const checks = await checkSubjects(request, subjects);
+  const entries = checks.flatMap(({ entry }, at) =>
+    entry ? { ...entry, terraform: claims.placeOf(entry.urn, selected[at]?.claim) } : [],
   );
-  const governedIn = ({ lastDesired }: Owned) =>
-    governed.get(textAt(objectOf(lastDesired), 'name'))?.map(({ path }) => path) ?? [];
-  const [found, extra] = await Promise.all([
-    findDrift({ ...request, overtaken: claims.rivals, storedOf, governedIn }),
-    findExtraMembers(request, claims),
-  ]);
-  const resources = [...groupBy(found.resources, ({ urn }) => claims.keyOf(urn)).values()].flatMap((entries) => {
-    const entry = entries.toSorted((a, b) => weightOf(b) - weightOf(a))[0];
-    return entry ? { ...entry, stack: UNSCOPED, terraform: claims.placeOf(entry.urn, claims.claimOf(entry)) } : [];
-  });
-  const verdicts = resources.map(({ ignored, drift }) => (ignored === null ? drift : 'ignored'));
-  const report = {
-    ...found,
+  const resources = [...groupBy(entries, ({ urn }) => ownership.keyOf(urn)).values()].flatMap(
+    (same) => same.toSorted((a, b) => weightOf(b) - weightOf(a))[0] ?? [],
+  );
+  const report = reportOf(request, checks, resources, { unselected_resources: total - selected.length });
+  return {
+    ...report,
     states: claims.states.map(({ name }) => name),
-    resources,
-    summary: { ...found.summary, ...countEach([...VERDICTS, 'ignored'], verdicts) },
     gaps: [
       ...gapsOf({
         empty_states: Number(resources.length === 0 && !isTargeted(request)),
         deploys: resources.filter(isUncountedDeploy).length,
       }),
-      ...(found.gaps ?? []).map(
-        (gap): Gap => (gap.reason === 'secrets' ? { ...gap, reason: 'sensitive_values' } : gap),
-      ),
+      ...report.gaps.map((gap): Gap => (gap.reason === 'secrets' ? { ...gap, reason: 'sensitive_values' } : gap)),
+      ...(await reviewManaged(ownership, checks, [])).gaps,
       ...gapsOfStates(claims.states, isTargeted(request) ? isPlaceOf(resources) : () => true),
     ],
-    diagnostics: found.diagnostics.filter(({ code }) => !ABOUT_PLAYBOOKS.includes(code)).map(withoutOwnAdvice),
   };
-  return extra === null ? report : withFoundGrants(request, report, [extra]);
 }
 
 /** Of a resource that states have with different values, the gravest verdict is reported. */
@@ -180,7 +142,7 @@ function gapsOfStates(states: readonly StateClaims[], isChecked: (place: Terrafo
 }
 
 /** The members that no state has, in the roles and policies that Terraform manages whole. Null if there are none such. */
-async function findExtraMembers(request: DriftRequest, claims: TerraformClaims) {
+async function findExtraMembers(request: CheckRequest, claims: TerraformClaims) {
   const ownership = new Ownership(request.catalogues, modelOf([]));
   const exclusives = claims.states
     .flatMap((state) => state.exclusives)

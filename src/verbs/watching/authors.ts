@@ -6,14 +6,14 @@ import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../
 import type { Author, Authored } from '../../core/documents/watching.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
 import type { OpenChange } from '../../core/log/facts.ts';
-import type { Playbook } from '../../core/steps/step.ts';
 import { displayObject, jsonEquals } from '../../core/values/value.ts';
 import { Ownership } from '../../ownership/identity.ts';
 import { type OpenedReader, openReader, unknownKind } from '../../ownership/readers.ts';
 import { withEarlyReads } from '../../plan/decide/early-reads.ts';
 import { declaredResources } from '../../plan/decide/live-steps.ts';
 import type { AuthorAnswer, AuthorQuestion, Watcher } from '../../providers/watcher.ts';
-import type { ReportRequest } from './owned.ts';
+import type { CheckRequest, DriftRequest } from '../drift/request.ts';
+import type { ClaimsRequest } from './owned.ts';
 
 const MOST_AUTHORS = 5;
 
@@ -28,13 +28,13 @@ type Inquiries = ReadonlyMap<Authored, Inquiry>;
 
 /** `drift --who`. A resource that is unchecked, or has no change at all, is no finding. */
 export async function withDriftAuthors(
-  request: ReportRequest & { readonly playbook: Playbook | null },
+  request: CheckRequest | DriftRequest,
   report: DriftReport,
 ): Promise<DriftReport> {
   const ownership = new Ownership(request.catalogues, request.state.model);
   const untracked = report.resources.some(({ drift }) => drift === 'untracked');
   const declared =
-    request.playbook !== null && untracked
+    'playbook' in request && request.playbook !== null && untracked
       ? declaredResources(request, ownership, await withEarlyReads(request, ownership, request.playbook))
       : [];
   const inquiryOf = ({ urn, stack, drift, desired, fields, unmanaged_fields }: DriftEntry): Inquiry | null => {
@@ -66,7 +66,7 @@ export async function withDriftAuthors(
 
 /** `orphans --who`. `ofUnmanaged` comes from the search. */
 export async function withOrphanAuthors(
-  request: ReportRequest,
+  request: ClaimsRequest,
   report: OrphansReport,
   ofUnmanaged: Inquiries,
 ): Promise<OrphansReport> {
@@ -105,7 +105,7 @@ function timesOf(lastFact: number | null, open: readonly OpenChange[]): Pick<Inq
 }
 
 function aboutOwned(
-  request: ReportRequest,
+  request: ClaimsRequest,
   ownership: Ownership,
   urn: string,
   differing: readonly Pick<UnmanagedField, 'path' | 'of'>[] = [],
@@ -123,7 +123,7 @@ function aboutOwned(
   };
 }
 
-function aboutGrants(request: ReportRequest, grants: readonly UncoveredGrant[]): Inquiries {
+function aboutGrants(request: ClaimsRequest, grants: readonly UncoveredGrant[]): Inquiries {
   return inquiries(grants, ({ urn, stack, holder, resource, role, member, settings: scope }) => {
     const provider = urn.slice(0, urn.indexOf(':'));
     const { auth, endpoint, settings = null } = request.authOf(stack, provider);

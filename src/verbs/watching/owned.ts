@@ -11,16 +11,21 @@ import type { CloudAccess } from '../../ownership/readers.ts';
 import type { Selection } from '../../ownership/selection.ts';
 import type { VerbOptions } from '../../plan/ports.ts';
 
-/** The part of a request that `drift` and `orphans` share. */
-export interface ReportRequest extends CloudAccess, Selection {
+/** A request for a report on the resources that a log or Terraform's states claim. */
+export interface ClaimsRequest extends CloudAccess, Selection {
   readonly catalogues: Catalogues;
-  readonly state: LogState;
+  readonly state: Pick<LogState, 'model' | 'marks'>;
   readonly target: string;
-  readonly options: VerbOptions;
   /** For `--who` without a log's times: only later changes count. Milliseconds since the epoch. */
   readonly historySince?: number;
   /** In a report on several stacks: collects the selecting words that any stack knows. The caller refuses the rest. */
   readonly knownWords?: Set<string> | undefined;
+}
+
+/** The part of a request that `drift` and `orphans` share, if they read a log. */
+export interface ReportRequest extends ClaimsRequest {
+  readonly state: LogState;
+  readonly options: VerbOptions;
 }
 
 /** An owned resource as `log owned` and `orphans` show it. */

@@ -25,13 +25,13 @@ import {
   type SearchPlace,
 } from '../../providers/watcher.ts';
 import { withExemptions } from '../drift/exemptions.ts';
-import type { DriftRequest } from '../drift/request.ts';
+import type { CheckRequest } from '../drift/request.ts';
 import type { Inquiry } from './authors.ts';
-import type { ReportRequest } from './owned.ts';
+import type { ClaimsRequest } from './owned.ts';
 
-type CloudRequest = CloudAccess & Pick<ReportRequest, 'state'>;
+type CloudRequest = CloudAccess & Pick<ClaimsRequest, 'state'>;
 
-export interface UnmanagedRequest extends ReportRequest, Ignores {
+export interface UnmanagedRequest extends ClaimsRequest, Ignores {
   readonly stack: string;
   /** `--from`, with the settings that open a provider on it. Null: wherever the stack owns something. */
   readonly from: { readonly provider: string; readonly scope: string; readonly settings: JsonObject } | null;
@@ -218,7 +218,7 @@ export function withoutGrants({ state }: CloudRequest, report: DriftReport): Dri
 
 /** `drift --grants`. A policy that can't be read is a warning: the identity that checks drift may lack that permission. */
 export async function withGrants(
-  request: DriftRequest,
+  request: CheckRequest,
   report: DriftReport,
   leaveOut: GrantsQuery['leaveOut'],
 ): Promise<DriftReport> {

@@ -1,9 +1,7 @@
 // `drift --from-terraform`: it opens no playbook and no log.
 import { DiagnosticError, failure } from '../../../core/diagnostics.ts';
 import type { DriftReport } from '../../../core/documents/reports.ts';
-import { LogFold } from '../../../eventlog/fold/fold-log.ts';
-import { DEFAULT_OPTIONS } from '../../../plan/ports.ts';
-import type { DriftRequest } from '../../../verbs/drift/request.ts';
+import type { CheckRequest } from '../../../verbs/drift/request.ts';
 import { claimsOf } from '../../../verbs/drift/terraform/claims.ts';
 import { findTerraformDrift, TerraformClaims, withGrantPlaces } from '../../../verbs/drift/terraform.ts';
 import { withGrantViolations } from '../../../verbs/drift/violations.ts';
@@ -44,8 +42,8 @@ export async function driftFromTerraform(call: Call) {
       throw new DiagnosticError([
         unloaded ?? noAuth(call.command, 'google', 'or list a playbook with an auth in infra.yaml'),
       ]);
-    const request: DriftRequest = {
-      state: { ...new LogFold({ target }).finish('', []), model: claims.model, targets: [target] },
+    const request: CheckRequest = {
+      state: { model: claims.model },
       catalogues,
       readers,
       authOf: () => own,
@@ -53,14 +51,11 @@ export async function driftFromTerraform(call: Call) {
       targets: flags.targets,
       excludes: flags.excludes,
       stack: null,
-      playbook: null,
-      options: { ...DEFAULT_OPTIONS, emulator: flags.emulator },
       policies,
       strict: flags.strict,
       ignores: workspace.config.ignore,
       now: host.now(),
       historySince: host.now() - HISTORY_MS,
-      onResult: () => {},
     };
     const found = await checkStates(call, request, claims);
     const diagnostics = [
@@ -89,7 +84,7 @@ function checkUsage({ command, flags, playbooks, listener }: Call): void {
     listener.warnNow(warning);
 }
 
-async function checkStates({ flags }: Call, request: DriftRequest, claims: TerraformClaims): Promise<DriftReport> {
+async function checkStates({ flags }: Call, request: CheckRequest, claims: TerraformClaims): Promise<DriftReport> {
   const compared = await findTerraformDrift(request, claims);
   const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
   const report = flags.grants

@@ -4,7 +4,6 @@ import { FORMAT_VERSION } from '../../../core/documents/enums.ts';
 import { gapsOf, namedGap } from '../../../core/documents/gaps.ts';
 import type { FoundGrants, OrphansReport } from '../../../core/documents/reports.ts';
 import { stacksOf } from '../../../core/log/fold.ts';
-import { DEFAULT_OPTIONS } from '../../../plan/ports.ts';
 import { withOrphanAuthors } from '../../../verbs/watching/authors.ts';
 import { logGaps } from '../../../verbs/watching/owned.ts';
 import { withoutSecrets } from '../../../verbs/watching/state-secrets.ts';
@@ -59,7 +58,6 @@ export async function besideTerraform(call: Call, from: UnmanagedRequest['from']
       canSignIn: (provider) => flags.emulator || suitsProvider(authOf('', provider).auth, provider),
       stack: stackOf(call, workspace),
       stacks: stacksOf(state.model),
-      options: { ...DEFAULT_OPTIONS, emulator: flags.emulator },
     };
     const { unmanaged, gaps, diagnostics, inquiries, leftOutPolicies } = await findUnmanaged(request);
     const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;

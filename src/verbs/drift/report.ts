@@ -1,7 +1,13 @@
 import { LEFT_OUT, type Omission } from '../../core/changes/omissions.ts';
+import { FORMAT_VERSION, VERDICTS } from '../../core/documents/enums.ts';
 import { type Gap, type GapReason, gapsOf } from '../../core/documents/gaps.ts';
 import type { LeftOut } from '../../core/documents/inventory.ts';
+import { countEach } from '../../core/documents/plan.ts';
+import type { DriftEntry, DriftReport } from '../../core/documents/reports.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
+import { secretsGap } from '../../core/secrets/uncompared.ts';
+import type { Check } from './check.ts';
+import type { CheckRequest } from './request.ts';
 
 /**
  * The console's SSH keys expire within minutes. Anybody can give a key a distant expiry, to make it pass for one of
@@ -12,8 +18,43 @@ const LONGEST_LOGIN_MS = 24 * 60 * 60 * 1000;
 /** The reasons whose words alone don't tell which inputs are meant. */
 const OF_INPUTS: readonly GapReason[] = ['unrecorded_fields', 'assigned_values', 'unsure_fields'];
 
+/** Sums the checks up. `resources` are the entries to report. */
+export function reportOf(
+  request: CheckRequest,
+  checks: readonly Check[],
+  resources: readonly DriftEntry[],
+  { unselected_resources = 0, unread_results = 0 },
+): DriftReport & { readonly gaps: readonly Gap[] } {
+  const verdicts = resources.map(({ ignored, drift }) => (ignored === null ? drift : 'ignored'));
+  const { gaps, leftOut } = countOmissions(
+    checks.flatMap(({ omissions }) => omissions),
+    request.now,
+  );
+  return {
+    format_version: FORMAT_VERSION,
+    command: 'drift',
+    target: request.target,
+    stack: request.stack,
+    resources,
+    undeclared: [],
+    violations: request.policies && checks.flatMap(({ violations }) => violations),
+    summary: {
+      ...countEach([...VERDICTS, 'ignored'], verdicts),
+      no_baseline: checks.filter(({ lacksBaseline }) => lacksBaseline).length,
+    },
+    gaps: [
+      ...gapsOf({ unselected_resources }),
+      ...secretsGap(checks.flatMap(({ uncomparedSecrets }) => uncomparedSecrets)),
+      ...gapsOf({ unread_results }),
+      ...gaps,
+    ],
+    leftOut,
+    diagnostics: checks.flatMap(({ entry, remarks }) => (entry === null ? [] : remarks)),
+  };
+}
+
 /** Sorts the parts that no comparison covered into "Not checked" and "Left out". */
-export function countOmissions(
+function countOmissions(
   omissions: readonly (Omission & { readonly urn: string })[],
   now: number,
 ): { readonly gaps: readonly Gap[]; readonly leftOut: readonly LeftOut[] } {

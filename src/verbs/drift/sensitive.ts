@@ -1,9 +1,9 @@
 // Hides the sensitive fields that a state's step compares, on both sides: a live value is mostly the stored one.
-import { isAtOrBelow, isRelated } from '../../../core/changes/baseline.ts';
-import type { DriftEntry } from '../../../core/documents/reports.ts';
-import { withoutPositions } from '../../../core/paths.ts';
-import { REDACTED } from '../../../core/values/hidden.ts';
-import { isJsonObject, type Json, mapMembers } from '../../../core/values/value.ts';
+import { isAtOrBelow, isRelated } from '../../core/changes/baseline.ts';
+import type { DriftEntry } from '../../core/documents/reports.ts';
+import { withoutPositions } from '../../core/paths.ts';
+import { REDACTED } from '../../core/values/hidden.ts';
+import { isJsonObject, type Json, mapMembers } from '../../core/values/value.ts';
 
 /** The words of a danger may quote any field of its resource. */
 const UNSHOWN = 'no details, because the resource has sensitive values';

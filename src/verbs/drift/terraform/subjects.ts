@@ -1,0 +1,73 @@
+// The resources of Terraform's states as subjects of a drift check, each with the expectation of its own state.
+import type { FoundFields } from '../../../core/changes/baseline.ts';
+import type { Omission } from '../../../core/changes/omissions.ts';
+import type { StoredFields } from '../../../core/documents/terraform-records.ts';
+import { groupBy } from '../../../core/graph.ts';
+import { type Json, objectOf, textAt } from '../../../core/values/value.ts';
+import { Ownership } from '../../../ownership/identity.ts';
+import { byUrn } from '../../../ownership/orphans.ts';
+import { readSessions } from '../../../ownership/readers.ts';
+import { type Expectation, NO_UNDECLARED_DRIFT } from '../expectation.ts';
+import { remarksForTerraform } from '../remarks.ts';
+import type { CheckRequest } from '../request.ts';
+import { ownedResource, type Subject, select, withAliases } from '../subjects.ts';
+import { changesSinceState } from './baseline.ts';
+import type { Claim, StateClaims } from './claims.ts';
+import { asDeploy } from './deploys.ts';
+import { againstState } from './differences.ts';
+
+interface StateSubject extends Subject {
+  readonly claim: Claim;
+}
+
+interface Compared {
+  readonly states: readonly StateClaims[];
+  readonly compared: readonly Claim[];
+}
+
+/** Throws DiagnosticError for an unknown target. */
+export async function findStateSubjects(request: CheckRequest, { states, compared }: Compared) {
+  const [claimed, sessions] = [new Ownership(request.catalogues, request.state.model), readSessions()];
+  const governed = groupBy(
+    states.flatMap((state) => state.governed),
+    ({ name }) => name,
+  );
+  const all = compared.map((claim): StateSubject => {
+    const resource = ownedResource(request, claimed, claim.owned, sessions);
+    const paths = governed.get(textAt(objectOf(claim.owned.lastDesired), 'name'))?.map(({ path }) => path) ?? [];
+    const expected = expectationOfState(claim.stored, resource.desired, paths, request.strict === true);
+    return { ...resource, claim, expected };
+  });
+  const ownership = await withAliases(request, claimed, all);
+  const selected = select(request, ownership, all.sort(byUrn), 'terraform state list prints the addresses');
+  return { selected, total: all.length, ownership };
+}
+
+/** Other resources of the states decide the `governed` paths. */
+function expectationOfState(
+  stored: StoredFields,
+  desired: Json,
+  governed: readonly string[],
+  isStrict: boolean,
+): Expectation {
+  return {
+    sensitive: stored.sensitive,
+    withoutNoise: (read) => againstState(read, desired, stored, governed),
+    undeclaredDrift: (now, judge) => ({
+      ...NO_UNDECLARED_DRIFT,
+      ...changesSinceState(stored, { ...now, ...withoutInherited(now) }, judge),
+    }),
+    isAccessList: (path, live) => stored.isAccessList(path, live),
+    asDeploy: (entry, live) => asDeploy(entry, stored, live, isStrict),
+    remarksOn: remarksForTerraform,
+  };
+}
+
+/** A machine's state has no record of its project's SSH keys. */
+function withoutInherited({ settings, omitted }: FoundFields): Pick<FoundFields, 'settings' | 'omitted'> {
+  const inherited = settings.filter(({ of, value }) => of !== undefined && value !== 0);
+  return {
+    settings: settings.filter(({ of }) => of === undefined),
+    omitted: [...omitted, ...inherited.map(({ path, of }): Omission => ({ reason: 'project_metadata', path, of }))],
+  };
+}
