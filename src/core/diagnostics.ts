@@ -52,6 +52,12 @@ export interface Diagnostic extends Hinted {
    * cloud's own message.
    */
   readonly answer?: string | undefined;
+  /** For a problem with a value of a step: the keys that lead to it from the step's tool, as `input`, `name`. */
+  readonly path?: readonly (string | number)[];
+  /** For a refusal by the cloud: the sentence of the detail that quotes the cloud's own message. */
+  readonly quotation?: string;
+  /** Tells apart the causes of one code that get different advice. */
+  readonly cause?: 'organization_name';
   /** For a value that must be known while the playbook loads: the addresses of the steps that it waits for. */
   readonly awaits?: readonly string[];
   /** Set for every `BLOCKED`. */

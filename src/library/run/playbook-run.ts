@@ -128,10 +128,8 @@ export function withResetHints(
   found: readonly Diagnostic[],
 ): readonly Diagnostic[] {
   if (!loaded.options.emulator) return found;
-  const isOtherName = ({ code, hint, detail }: Diagnostic) =>
-    code === 'GUARD' && hint === null && / is called ".*", but the guard pins /s.test(detail);
   const reset = advice`${finished('infra emulator reset')}: the emulator still has the organisation of an earlier run`;
-  return found.map((item) => (isOtherName(item) ? { ...item, ...hinted(reset) } : item));
+  return found.map((item) => (item.cause === 'organization_name' ? { ...item, ...hinted(reset) } : item));
 }
 
 const reader = () => import('../playbooks/other-playbooks.ts');

@@ -132,7 +132,11 @@ async function nameProblem(organization: string, wanted: string, reads: Reads): 
   const answer = await reads.organization(organization);
   if (answer.kind === 'failed') return unread(`The name of ${organization} can't be verified: ${answer.why.detail}`);
   const name = textAt(answer.value, 'displayName');
-  return name === wanted ? null : outside(`${organization} is called "${name}", but the guard pins "${wanted}".`);
+  if (name === wanted) return null;
+  return {
+    ...outside(`${organization} is called "${name}", but the guard pins "${wanted}".`),
+    cause: 'organization_name',
+  };
 }
 
 /** The name of a deny policy starts with its container, URL-encoded. */

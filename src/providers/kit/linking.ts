@@ -30,6 +30,7 @@ export function stepDiagnostic(step: Step, { path, code, detail, hint }: InputPr
   return diagnostic(code, detail, {
     address: step.address,
     source: sourceOf(step, [root, ...path]),
+    path: [root, ...path],
     hint: hint ?? null,
     ...(code === 'UNKNOWN_KEY' && root === 'input' && { unknownWord: { action: step.action, path: path.map(String) } }),
   });

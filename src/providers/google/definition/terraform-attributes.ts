@@ -111,10 +111,19 @@ export function isSensitive(value: Attribute | undefined): boolean {
  */
 export type StoredAs = 'empty' | 'zero' | 'entries' | 'unsure';
 
+/** Something of a resource that its steps lack. */
+export interface Omitted {
+  readonly why: string;
+  /** The attribute's dotted path, or the role of a grant. '' if it is about neither. */
+  readonly path: string;
+  /** For people. */
+  readonly detail: string;
+}
+
 /** A resource's attributes. Tracks which ones were used, so that the others can be listed. */
 export class Attributes {
   readonly values: Block;
-  readonly omissions: { readonly why: string; readonly detail: string }[] = [];
+  readonly omissions: Omitted[] = [];
   /** The paths of attributes whose fields Google sets. Each maps to whether a create may set the field too. */
   readonly reported = new Map<string, boolean>();
   /** By the path of the API's field. `drift` compares the live fields that no step declares with these. */
@@ -215,8 +224,8 @@ export class Attributes {
     return value + after;
   }
 
-  omit(why: string, detail = ''): void {
-    this.omissions.push({ why, detail });
+  omit(why: string, path: string, detail = path): void {
+    this.omissions.push({ why, path, detail });
   }
 
   /** Reports an attribute that has no matching field as left out, unless it is empty. */

@@ -59,7 +59,7 @@ export function accounted(type: string, attributes: Attributes, translate: Trans
   const isGoogles = ({ path }: Setting) =>
     outerPaths(path).some((outer) => attributes.reported.has(outer.join('.')) && mayBeComputed(type, outer));
   for (const one of settingsOf(type, attributes.values)) {
-    const isNamed = attributes.omissions.some(({ detail }) => isWithin(one, detail.replace(/:.*/s, '')));
+    const isNamed = attributes.omissions.some(({ path }) => isWithin(one, path));
     if (!isNamed && !isGoogles(one) && !isInSteps(one)) attributes.omit(WHY.noField, one.path.join('.'));
   }
   return steps;

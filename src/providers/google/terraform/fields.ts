@@ -19,6 +19,7 @@ import {
   isSensitive,
   isZero,
   itemsOf,
+  type Omitted,
   parsed,
   type TranslatedStep,
   Untranslatable,
@@ -66,8 +67,8 @@ export function genericStep(type: string, attributes: Attributes): TranslatedSte
   if (TYPES.get(type)?.needsLive) throw new Untranslatable(WHY.needsLive, '');
   const located = locate(type, attributes);
   const step = stepAt(located, type, attributes);
-  for (const { why, detail } of attributes.omissions) {
-    const [key = ''] = detail.split(/[.:]/);
+  for (const { why, path, detail } of attributes.omissions) {
+    const [key = ''] = path.split('.');
     const isKey =
       located.api.rules.naming.foundBy?.some((field) => folded(field) === folded(key)) ??
       (!('name' in located.input) && key === 'display_name');
@@ -184,8 +185,7 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
     }
     const before = attributes.omissions.length;
     const converted = jsonIn(value, field) ?? convert(value, field, path);
-    const isLost = ({ why, detail }: Attributes['omissions'][number]) =>
-      why !== WHY.short && detail.replace(/:.*/s, '') === path.join('.');
+    const isLost = (one: Omitted) => one.why !== WHY.short && one.path === path.join('.');
     if (attributes.omissions.slice(before).some(isLost)) attributes.note(field.path, 'unsure');
     else if (field.type === 'map' || field.type === 'list') attributes.note(field.path, 'entries');
     if (
@@ -309,11 +309,11 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
     const validator = new Validator('');
     const checked = validator.value(spelled ?? value, field, path);
     if (typeof checked !== 'object') return checked;
-    return omit(WHY.invalid, [`${path.join('.')}: ${validator.problems[0]?.detail}`]);
+    return omit(WHY.invalid, path, `${path.join('.')}: ${validator.problems[0]?.detail}`);
   }
 
-  function omit(why: string, path: Path): null {
-    attributes.omit(why, path.join('.'));
+  function omit(why: string, path: Path, detail?: string): null {
+    attributes.omit(why, path.join('.'), detail);
     return null;
   }
 }

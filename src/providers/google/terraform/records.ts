@@ -66,7 +66,7 @@ function recordOf(whole: TranslatedStep, resource: Compared, isCompared: boolean
     ...whole,
     input: { ...rule?.alsoCompared?.(instance.values), ...omit(whole.input, Object.values(mirrors)) },
   };
-  const lostPaths = losses.map(({ detail }) => detail.replace(/[: ].*/s, ''));
+  const lostPaths = losses.map(({ path }) => path);
   const lost = [...new Set([...lostPaths, ...mirrored.map(([attribute]) => attribute)])];
   const isMain = draft.suffix === undefined;
   const { step, stored, inBaseline } = storedFieldsOf(withGivenName(draft, instance), resource, lost);

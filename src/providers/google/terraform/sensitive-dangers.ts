@@ -62,9 +62,9 @@ function withDangersOf(clear: Translated | undefined, hidden: Translated): Compa
   for (const [path, as] of clear.attributes.fields) if (isTaken(path)) merged.note(path, as);
   for (const path of attributes.unreturned) merged.unreturned.add(path);
   const isAllCompared = merged.partial.length === 0;
-  const isLeft = (detail: string) => clear.attributes.omissions.some((one) => isAtOrBelow(one.detail, detail));
-  for (const { why, detail } of attributes.omissions)
-    if (why !== WHY.sensitive || !isAllCompared || isLeft(detail)) merged.omit(why, detail);
+  const isLeft = (path: string) => clear.attributes.omissions.some((one) => isAtOrBelow(one.path, path));
+  for (const { why, path, detail } of attributes.omissions)
+    if (why !== WHY.sensitive || !isAllCompared || isLeft(path)) merged.omit(why, path, detail);
   const input = taken.reduce((outer, keys) => withValue(outer, keys, memberAt(whole.input, keys) ?? null), step.input);
   const createOnly = [...(step.createOnly ?? []), ...(whole.createOnly ?? []).filter(isTaken)];
   return { ...hidden, attributes: merged, steps: [{ ...step, input, createOnly }, ...others], sensitive };

@@ -126,7 +126,7 @@ export function withSwitches(
     if (carry !== undefined) carries.push(carry);
     else if (isLive || ONLY_BOLDER.test(setting))
       carries.push((step) => ({ ...step, lacks: [...(step.lacks ?? []), note] }));
-    else attributes.omit(WHY.noSwitch, shown);
+    else attributes.omit(WHY.noSwitch, key, shown);
   }
   return steps.map((step, index) =>
     index === 0 ? withoutNeedlessGuard(carries.reduce((one, carry) => carry(one), step)) : step,

@@ -166,7 +166,7 @@ export function draftAll(
       else checkJoined(instance);
     } catch (error) {
       if (!(error instanceof Untranslatable)) throw error;
-      placeholder.attributes.omit(error.why, error.message);
+      placeholder.attributes.omit(error.why, '', error.message);
     }
     return translated.get(instance) ?? placeholder;
   }
@@ -195,12 +195,12 @@ export function draftAll(
       .flatMap((step) => TYPES.get(type)?.split?.(step) ?? step)
       .filter(({ suffix }) => {
         const problem = refusals.get(stepKey(instance, suffix));
-        if (problem !== undefined) attributes.omit(WHY.refused, problem);
+        if (problem !== undefined) attributes.omit(WHY.refused, '', problem);
         return problem === undefined;
       });
     if (steps.length === 0 && drafts.length > 0) claims.release(instance);
     const lacksContent = TYPES.get(type)?.ownInputs?.some((key) => steps.some(({ input }) => !(key in input)));
-    if (lacksContent && found !== undefined) attributes.omit(WHY.noContent, 'give "file" or "content"');
+    if (lacksContent && found !== undefined) attributes.omit(WHY.noContent, '', 'give "file" or "content"');
     return { attributes, steps };
   }
 

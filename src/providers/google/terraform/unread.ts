@@ -164,7 +164,7 @@ export function unconverted(type: string, stored: Attributes, live: JsonObject):
       one.value !== false && !leaves.some((leaf) => isSameValue(one.value, leaf.value) && isFieldOf(type, one, leaf)),
   );
   const inName = locatingKeys(type, stored);
-  const paths = lost.map(({ detail }) => detail.replace(/:.*/s, '')).filter((path) => !inName.includes(path));
+  const paths = lost.map(({ path }) => path).filter((path) => !inName.includes(path));
   return [
     ...new Set(unseen.filter((one) => paths.some((path) => isWithin(one, path))).map(({ path }) => path.join('.'))),
   ];

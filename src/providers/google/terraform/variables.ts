@@ -38,7 +38,8 @@ export class Variables {
       const place = placeText(step.input, keys);
       const name = this.#newName(owner, leafName(step.input, keys));
       const isSet = this.#exposed.includes(name);
-      if (!isSet && !this.#isLive) attributes.omit(WHY.sensitive, `${place} needs ${name}, listed under expose_env`);
+      if (!isSet && !this.#isLive)
+        attributes.omit(WHY.sensitive, '', `${place} needs ${name}, listed under expose_env`);
       if (isSet || !this.#isLive) return `${LATE}env.${name}${LATE}`;
       const remedy = `To manage it, set ${name}, list it under expose_env, and import again.`;
       if (WRITTEN_TYPES.get(type.replace(/^google_/, ''))?.needsSecret) throw new Untranslatable(WHY.secret, remedy);

@@ -121,7 +121,9 @@ function explain(details: Details): Pick<ApiFailure, 'diagnostic' | 'concerns'> 
     [one.type, one.subject, one.description].filter(Boolean).join(': '),
   );
   const quote = [`${head}: ${details.message}`, ...violations, ...details.fields].join(' | ');
-  const why = diagnostic(code, `${typeof cause === 'function' ? cause(details) : cause} Google says: ${quote}`.trim(), {
+  const quotation = `Google says: ${quote}`.trim();
+  const why = diagnostic(code, `${typeof cause === 'function' ? cause(details) : cause} ${quotation}`.trim(), {
+    quotation,
     hint: typeof hint === 'function' ? hint(details) : hint,
     retryable: RETRYABLE.includes(code),
   });

@@ -1,3 +1,4 @@
+import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { REDACTED } from '../../../core/values/hidden.ts';
 
 const MAX_TEXT = 1000;
@@ -9,6 +10,12 @@ export function scrub(text: string, secrets: readonly string[]): string {
     (rest, secret) => (secret.length < MIN_SECRET ? rest : rest.replaceAll(secret, REDACTED)),
     text,
   );
+}
+
+/** A refusal has Google's words twice: in its detail, and as its quotation. */
+export function scrubRefusal(why: Diagnostic, secrets: readonly string[]): Diagnostic {
+  const { detail, quotation } = why;
+  return { ...why, detail: scrub(detail, secrets), ...(quotation && { quotation: scrub(quotation, secrets) }) };
 }
 
 /** Makes Google's text safe to print: one bounded line, without control characters, help tokens or secrets. */

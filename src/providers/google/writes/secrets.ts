@@ -10,7 +10,7 @@ import type { Writing } from '../definition/define-resource.ts';
 import type { Answer, Reads } from '../reads/reads.ts';
 import { CONVENTIONS, hostOf } from '../tables/conventions.ts';
 import { encodeName } from '../tables/names.ts';
-import { scrub } from '../transport/vendor-text.ts';
+import { scrub, scrubRefusal } from '../transport/vendor-text.ts';
 import { failed } from './results.ts';
 import { patientReads } from './writing.ts';
 
@@ -38,7 +38,7 @@ export class OpenSecrets {
       .sort((a, b) => b.length - a.length);
     const hint = hintOf(why);
     const scrubbed = hinted(hint && reword(hint, (text) => scrub(text, forms)));
-    return { ...why, detail: scrub(why.detail, forms), ...scrubbed };
+    return { ...scrubRefusal(why, forms), ...scrubbed };
   }
 }
 

@@ -101,29 +101,21 @@ function sparing(modifiers: JsonObject, fields: readonly string[]): JsonObject {
 /** Each step is linked alone: it refers to no other, and one that is refused must not hold the others. */
 function link({ address, action, modifiers }: RecordedStep, input: Step['input'], catalogue: ProviderCatalogue) {
   const { provider } = catalogue;
-  const fields = Object.keys(input);
-  // A diagnostic has only a position. So the line is the field's number.
-  const at = (line: number) => ({ file: address, line, column: 1 });
-  const positions = new Map(fields.map((field, index) => [`input.${field}`, at(index + 1)]));
-  const step: Step = {
-    ...BLANK_STEP,
-    address,
-    name: address,
-    source: at(0),
-    positions,
-    provider,
-    action,
-    input,
-    modifiers,
-  };
+  const source = { file: address, line: 1, column: 1 };
+  const step: Step = { ...BLANK_STEP, address, name: address, source, provider, action, input, modifiers };
   const { declarations, diagnostics } = catalogue.link(
     [step],
     () => 'warning',
     () => null,
     () => true,
   );
-  const refused = diagnostics.filter(isError).flatMap(({ source }) => fields[(source?.line ?? 0) - 1] ?? []);
-  return { declaration: declarations.get(address), refused: [...new Set(refused)] };
+  const refused = diagnostics
+    .filter(isError)
+    .flatMap(({ path: [root, field] = [] }) => (root === 'input' ? (field ?? []) : []));
+  return {
+    declaration: declarations.get(address),
+    refused: Object.keys(input).filter((field) => refused.includes(field)),
+  };
 }
 
 function ownedOf(

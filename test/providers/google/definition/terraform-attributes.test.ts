@@ -33,7 +33,7 @@ test('a needed value that is missing or withheld leaves the resource out', () =>
 test('a sensitive string is redacted where a variable can take its place, and else reported', () => {
   const attributes = new Attributes({ password: SENSITIVE });
   expect([attributes.secretText('password'), attributes.optional(SENSITIVE, 'note')]).toEqual([REDACTED, '']);
-  expect(attributes.omissions).toEqual([{ why: WHY.sensitive, detail: 'note' }]);
+  expect(attributes.omissions).toEqual([{ why: WHY.sensitive, path: 'note', detail: 'note' }]);
 });
 
 test('the rest is reported, except what is taken, computed, a switch or empty', () => {
@@ -44,7 +44,7 @@ test('the rest is reported, except what is taken, computed, a switch or empty', 
     (key) => key === 'state',
     (key) => key === 'meant',
   );
-  expect(attributes.omissions).toEqual([
+  expect(attributes.omissions).toMatchObject([
     { why: WHY.noField, detail: 'colour' },
     { why: WHY.noField, detail: 'meant' },
     { why: WHY.sensitive, detail: 'token' },

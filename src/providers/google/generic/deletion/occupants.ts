@@ -45,8 +45,7 @@ const BY_STATUS = ['ALREADY_EXISTS', 'CONFLICT', 'REQUEST_REFUSED'];
 /** Explains a refused delete as a plan would have. Google's statuses for it read like a duplicate or a conflict. */
 export async function explainRefusedDelete(resource: Resource, id: string, result: WriteResult, reads: Reads) {
   if (result.kind !== 'failed' || !BY_STATUS.includes(result.why.code)) return result;
-  const { address, urn, detail } = result.why;
-  const quote = /Google says: .*/s.exec(detail)?.[0] ?? detail;
+  const { address, urn, detail, quotation: quote = detail } = result.why;
   const now = resource.rules.deletion.refused === undefined ? null : await lookUp(resource, reads, id);
   const found = now?.kind === 'found' ? await occupantsOf(resource, now.live, reads) : [];
   const why = occupiedBy(withoutFailures(found))[0] ?? byWords(resource, id, quote);

@@ -13,7 +13,7 @@ import { mayBeOfLostCreate } from '../../reads/creation-time.ts';
 import { LOOKS_MS } from '../../reads/observing.ts';
 import { lastId } from '../../tables/names.ts';
 import type { Unfinished } from '../../transport/operations.ts';
-import { scrub } from '../../transport/vendor-text.ts';
+import { scrubRefusal } from '../../transport/vendor-text.ts';
 import { done, failed, noop, notSent, partlyDone, uncertain } from '../../writes/results.ts';
 import { type OpenSecrets, openSecrets } from '../../writes/secrets.ts';
 import { backOff, longestWaitSecs, SHORT_LOOKS_MS } from '../../writes/writing.ts';
@@ -131,7 +131,7 @@ class Writer {
     const { input, merged } = mergeBehind(this.#reader.lastSeen);
     const secrets = liveSecrets(input.live, schema, { models: [input.applied ?? {}], hidden: input.memory?.hidden });
     const scrubbed = this.#secrets.scrub(why, [...secrets.values()]);
-    return { ...scrubbed, detail: scrub(scrubbed.detail, carriedTexts(input.live, schema, merged.seen ?? null)) };
+    return scrubRefusal(scrubbed, carriedTexts(input.live, schema, merged.seen ?? null));
   }
 
   async #run(): Promise<WriteResult> {

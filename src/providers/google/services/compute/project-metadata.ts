@@ -28,7 +28,7 @@ import { projectUrn, segment } from '../../names.ts';
 import { ABSENT, afterFailedRead, found, isInsidePending } from '../../reads/observing.ts';
 import { type Answer, mapAnswer, type Reads } from '../../reads/reads.ts';
 import type { ApiRequest } from '../../transport/client.ts';
-import { scrub } from '../../transport/vendor-text.ts';
+import { scrubRefusal } from '../../transport/vendor-text.ts';
 import { failed, noop, notSent } from '../../writes/results.ts';
 import { projectScriptWarnings } from './boot-scripts.ts';
 import { METADATA_DANGERS } from './machine.ts';
@@ -210,9 +210,7 @@ async function write(operation: WriteOperation, writing: Writing, plain: JsonObj
     const result = await checked.conclude(sent, (target, later) => observe(target, later, plain['value']));
     // The request carries all items, so a refusal may quote any of them.
     const carried = listOf(metadata.value['items']).map((item) => textAt(objectOf(item), 'value'));
-    return 'why' in result
-      ? { ...result, why: { ...result.why, detail: scrub(result.why.detail, quotedForms(carried)) } }
-      : result;
+    return 'why' in result ? { ...result, why: scrubRefusal(result.why, quotedForms(carried)) } : result;
   }
   const detail = `Somebody else changed the project's metadata in each of ${MAX_ROUNDS} attempts.`;
   return failed(operation, diagnostic('CONFLICT', detail, { retryable: true, hint: 'Run again.' }));

@@ -76,9 +76,9 @@ export function iamSteps(type: string, resource: string, attributes: Attributes,
     const key = canonicalJson([resource, role, normalizeMember(member), extra]);
     const problems = member.includes(LATE) ? [] : grantProblems({ role, member, ...extra }, limitsOf(resource));
     const problem = problems.find(({ isDoubt }) => isDoubt !== true);
-    if (problem !== undefined) attributes.omit(WHY.invalid, `${role}: ${problem.detail}`);
+    if (problem !== undefined) attributes.omit(WHY.invalid, role, `${role}: ${problem.detail}`);
     else if (claim(key)) accepted.push({ role, member, extra });
-    else attributes.omit(WHY.repeated, `${role} for ${member}`);
+    else attributes.omit(WHY.repeated, '', `${role} for ${member}`);
   }
   const place = {
     [containerOfGrants(holder)?.key ?? 'resource']: resource.replace(/^(projects|billingAccounts)\//, ''),

@@ -239,6 +239,6 @@ async function write(operation: WriteOperation, writing: Writing): Promise<Write
   if (result.kind !== 'failed' || !/still using/i.test(result.why.detail)) return result;
   const { whyStillUsed } = await import('./refused-write.ts');
   const why = await whyStillUsed(network, peeringOf(operation), writing);
-  const quote = /Google says: .*/s.exec(result.why.detail)?.[0] ?? '';
+  const quote = result.why.quotation ?? '';
   return { ...result, why: about(operation.declaration, { ...why, detail: `${why.detail} ${quote}` }) };
 }
