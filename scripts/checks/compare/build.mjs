@@ -1,7 +1,7 @@
 // Runs a checkout's command line inside this process, with a fixed clock and seeded ids, so that two runs agree.
 import crypto from 'node:crypto';
 import { subscribe } from 'node:diagnostics_channel';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
@@ -11,6 +11,7 @@ import { edgesOf, keepingPlans } from './edges.mjs';
 const NOW = Date.parse('2026-01-01T00:00:00Z');
 const ENVIRONMENT = { INFRA_COMPARE_TOKEN: 'a-token', COMPARE_SECRET: 'a-secret-of-the-comparison' };
 const VARYING_KEYS = new Set(['execution_id', 'head', 'duration_ms']);
+const PRINTED_FORMATS = ['human', 'markdown'];
 
 /** The requests of the running command. */
 let requests = [];
@@ -29,11 +30,12 @@ export async function loadBuild(checkout) {
 }
 
 async function runCommand(build, folder, argv) {
-  const stdout = [];
+  const [stdout, stderr] = [[], []];
   requests = [];
+  const files = PRINTED_FORMATS.flatMap((format) => ['--out', `${format}=report.${format}`]);
   const exit = await build.runCli(
-    [...argv, '--format', 'json', '-q', '--parallelism', '1'],
-    hostOf(build, folder, stdout),
+    [...argv, '--format', 'json', ...files, '-q', '--parallelism', '1'],
+    hostOf(build, folder, stdout, stderr),
   );
   const text = steady(stdout.join('').replaceAll(folder, '.'));
   const output = text === '' ? {} : JSON.parse(text, (key, value) => (VARYING_KEYS.has(key) ? null : value));
@@ -43,11 +45,31 @@ async function runCommand(build, folder, argv) {
   return {
     exit,
     output,
+    printed: {
+      ...Object.fromEntries(
+        PRINTED_FORMATS.map((format) => [format, steadyReport(takeReport(folder, format), folder)]),
+      ),
+      stderr: steadyReport(stderr.join(''), folder),
+    },
     digested: digestInputOf(folder, output.digest),
     edges: build.finishedPlans.splice(0).map(edgesOf),
     reads: sent.filter(isRead),
     writes: sent.filter((line) => !isRead(line)),
   };
+}
+
+/** Removes the file, so that a command which writes none can't pass with the report of the one before. */
+function takeReport(folder, format) {
+  const file = join(folder, `report.${format}`);
+  if (!existsSync(file)) return '';
+  const text = readFileSync(file, 'utf8');
+  rmSync(file);
+  return text;
+}
+
+/** The JSON has the digests, so one that differs is told once. */
+function steadyReport(text, folder) {
+  return steady(text.replaceAll(folder, '.')).replace(/\b[0-9a-f]{64}\b/g, '(hash)');
 }
 
 /** The stored plan says why a digest differs. */
@@ -70,7 +92,7 @@ function steady(text) {
     .replace(/\/infra-[\w-]+-\w{6}\//g, '/(temporary)/');
 }
 
-function hostOf({ createYcInside }, folder, stdout) {
+function hostOf({ createYcInside }, folder, stdout, stderr) {
   const stream = (write) => ({ isTTY: false, columns: null, write });
   let elapsed = 0;
   const sleep = async (ms) => {
@@ -86,7 +108,7 @@ function hostOf({ createYcInside }, folder, stdout) {
     stdinIsTTY: false,
     openStdin: () => Readable.from([]),
     stdout: stream((text) => stdout.push(text)),
-    stderr: stream(() => undefined),
+    stderr: stream((text) => stderr.push(text)),
     ask: async () => null,
     runnerOf: (program) => {
       const yc = createYcInside({ ...program, stateFile: join(dirname(program.executable), '../yc.json') });

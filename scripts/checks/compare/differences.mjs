@@ -1,3 +1,5 @@
+import { diffArrays } from 'diff';
+
 const LONGEST_VALUE = 200;
 
 /** `changed` has a line for each value that differs. `added` has the keys that only `now` has in a document of ours. */
@@ -9,6 +11,7 @@ export function differences(then, now, ignored) {
   function compare(before, after, keys) {
     if (ignored.includes(keys.at(-1))) return;
     if (keys.length === 2 && ['reads', 'writes'].includes(keys[1])) compareRequests(before, after, keys);
+    else if (keys.length === 3 && keys[1] === 'printed') compareLines(before, after, keys);
     else if (areAlike(before, after)) compareMembers(before, after, keys);
     else if (before === undefined && isOutputKey(keys)) added.add(keys.at(-1));
     else if (before !== after) report(keys, `${short(before)} → ${short(after)}`);
@@ -19,6 +22,11 @@ export function differences(then, now, ignored) {
       const name = Array.isArray(before) ? `[${before[key]?.address ?? key}]` : key;
       compare(before[key], after[key], [...keys, name]);
     }
+  }
+
+  function compareLines(before, after, keys) {
+    for (const part of diffArrays(before.split('\n'), after.split('\n')))
+      if (part.added || part.removed) for (const line of part.value) report(keys, `${part.added ? '+' : '-'} ${line}`);
   }
 
   // The order of independent steps is not promised.

@@ -71,12 +71,15 @@ async function liveFixture(infra, folder, source) {
   await carryOut('create', 'apply');
   if (record.create === undefined) return record;
   await look('clean plan', 'plan');
+  await look('destroy while protected', 'destroy');
   writeFileSync(file, String(edit(playbook)));
+  await look('edit in full', 'plan', '-v');
   await carryOut('edit', 'apply');
   await look('drift', 'drift');
   const edited = String(playbook);
   playbook.get('workflow').items.pop();
   writeFileSync(file, String(playbook));
+  await look('orphans', 'orphans');
   await carryOut('prune', 'apply', '--prune');
   // The playbook may be invalid without its last step.
   if (record.prune === undefined) writeFileSync(file, edited);
