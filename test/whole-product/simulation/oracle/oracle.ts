@@ -258,6 +258,8 @@ export class Oracle {
           `${step.address} ${step.change} ${JSON.stringify([step.diff, step.diagnostics[0]?.detail])}`,
         );
     }
+    if (isWhole && argv[0] === 'apply')
+      this.judgeDrift(await this.#witness.ask<DriftReport>(stack, 'drift', ...files, '--stack', stack, '--strict'));
     if (isWhole && argv[0] === 'destroy' && isUnedited) {
       const owned = (await this.#witness.ask<Owned>(stack, 'log', 'owned', '--stack', stack)).document?.owned ?? [];
       const isGiven = (file: string) => files.length === 0 || files.includes(file);
