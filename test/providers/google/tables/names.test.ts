@@ -4,6 +4,11 @@ import {
   fill,
   idsIn,
   kindsOfPath,
+  lastId,
+  locationIn,
+  ownerOf,
+  placeOf,
+  regionOf,
   relativeName,
   showPattern,
   singular,
@@ -57,4 +62,20 @@ test.each([
   ['https://acme.example/hook', 'https://acme.example/hook'],
 ])('the relative name of %s is %s', (text, name) => {
   expect(relativeName(text)).toBe(name);
+});
+
+test.each([
+  ['projects/p/topics/t', 'projects/p', '', '', 't'],
+  ['projects/p/global/networks/n', 'projects/p', 'global', '', 'n'],
+  ['projects/p/globalThings/t', 'projects/p', '', '', 't'],
+  ['projects/landing-zones/regions/us-east1/routers/r', 'projects/landing-zones', 'regions/us-east1', 'us-east1', 'r'],
+  ['folders/1/locations/eu', 'folders/1', 'locations/eu', 'eu', 'eu'],
+  ['compute/v1/projects/p/zones/us-east1-b/disks/d', '', '', 'us-east1-b', 'd'],
+  ['web', '', '', '', 'web'],
+])('the owner, place, location and last id of %s', (name, ...parts) => {
+  expect([ownerOf(name), placeOf(name), locationIn(name), lastId(name)]).toEqual(parts);
+});
+
+test('only a zone differs from its region', () => {
+  expect(['us-east1-b', 'us-east1', 'eu'].map(regionOf)).toEqual(['us-east1', 'us-east1', 'eu']);
 });

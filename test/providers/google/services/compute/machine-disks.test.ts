@@ -9,7 +9,7 @@ import {
 
 const SSD = { type: 'SCRATCH' };
 const request = (body: JsonObject) =>
-  ({ service: 'compute', method: 'POST', path: 'projects/shop/zones/z/instances', body }) as const;
+  ({ service: 'compute', method: 'POST', path: 'projects/landing-zones/zones/z/instances', body }) as const;
 const completed = (diskType: string) => [{ boot: true }, { ...SSD, autoDelete: true, initializeParams: { diskType } }];
 
 test('the first disk boots, and a local SSD gets its type and goes with the machine', () => {
