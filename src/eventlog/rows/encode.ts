@@ -2,52 +2,84 @@ import type { ProviderFact } from '../../core/log/facts.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import type { LogRow, RowBody, RowContext } from '../event-log.ts';
 
-// `desired` comes last, so that the short fields are near the front of the row.
-const FACT_KEYS = [
-  'urn',
-  'provider',
-  'service',
-  'resource_type',
-  'verb',
-  'outcome',
-  'stack',
-  'execution_id',
-  'resource_id',
-  'origin',
-  'protect',
-  'own_release',
-  'default_protection',
-  'step',
-  'digest',
-  'credential',
-  'playbook',
-  'playbook_stack',
-  'forgotten',
-  'shared',
-  'ephemeral',
-  'remade',
-  'authoritative',
-  'offered_to',
-  'renamed_to',
-  'renamed_from',
-  'desired',
-  'creation_mark',
-  'depends_on',
-  'results_of',
-  'memory',
-] as const satisfies readonly (keyof ProviderFact)[];
+type Payload<Type> = Omit<Extract<RowBody, { type: Type }>, 'type' | 'provider_fact'>;
 
-const INTENT_KEYS = [
-  'address',
-  'urn',
-  'stack',
-  'operation',
-  'operation_id',
-  'digest',
-  'restarts',
-  'also_deletes',
-  'repairs',
-] as const;
+/** The keys in the order of a row. A key that is left out would never be logged, so the compiler asks for all. */
+function keysOf<T>(keys: Record<keyof T, true>) {
+  return Object.keys(keys) as (keyof T & string)[];
+}
+
+// `desired` comes last, so that the short fields are near the front of the row.
+const FACT_KEYS = keysOf<ProviderFact>({
+  urn: true,
+  provider: true,
+  service: true,
+  resource_type: true,
+  verb: true,
+  outcome: true,
+  stack: true,
+  execution_id: true,
+  resource_id: true,
+  origin: true,
+  protect: true,
+  own_release: true,
+  default_protection: true,
+  step: true,
+  digest: true,
+  credential: true,
+  playbook: true,
+  playbook_stack: true,
+  forgotten: true,
+  shared: true,
+  ephemeral: true,
+  remade: true,
+  authoritative: true,
+  offered_to: true,
+  renamed_to: true,
+  renamed_from: true,
+  desired: true,
+  creation_mark: true,
+  depends_on: true,
+  results_of: true,
+  memory: true,
+});
+
+const INTENT_KEYS = keysOf<Payload<'provider.intent'>>({
+  address: true,
+  urn: true,
+  stack: true,
+  operation: true,
+  operation_id: true,
+  digest: true,
+  restarts: true,
+  also_deletes: true,
+  repairs: true,
+});
+
+const OUTCOME_KEYS = keysOf<Payload<'provider.outcome'>>({
+  intent_sequence: true,
+  status: true,
+  code: true,
+  operation_name: true,
+  answer: true,
+});
+
+const LEASE_KEYS = keysOf<Payload<'log.lease'>>({ action: true, id: true, stacks: true, ttl_ms: true, digest: true });
+
+const OUTPUTS_KEYS = keysOf<Payload<'stack.outputs'>>({
+  stack: true,
+  digest: true,
+  destroyed: true,
+  outputs: true,
+  secrets: true,
+  resources: true,
+  parts: true,
+  from_reads: true,
+});
+
+const NEEDS_KEYS = keysOf<Payload<'stack.needs'>>({ stack: true, needed: true, outputs: true, resources: true });
+
+const NOTE_KEYS = keysOf<Payload<'log.note'>>({ note: true, detail: true });
 
 /** One JSON line with its line end, chained to `prev` and sealed with its own hash. */
 export function encodeRow(
@@ -72,15 +104,15 @@ function payload(body: RowBody): string {
       return `${request},"provider_fact":{${members({ ...body.provider_fact, outcome: 'planned' }, FACT_KEYS)}}`;
     }
     case 'provider.outcome':
-      return members(body, ['intent_sequence', 'status', 'code', 'operation_name', 'answer']);
+      return members(body, OUTCOME_KEYS);
     case 'log.lease':
-      return members(body, ['action', 'id', 'stacks', 'ttl_ms', 'digest']);
+      return members(body, LEASE_KEYS);
     case 'stack.outputs':
-      return members(body, ['stack', 'digest', 'destroyed', 'outputs', 'secrets', 'resources', 'parts', 'from_reads']);
+      return members(body, OUTPUTS_KEYS);
     case 'stack.needs':
-      return members(body, ['stack', 'needed', 'outputs', 'resources']);
+      return members(body, NEEDS_KEYS);
     case 'log.note':
-      return members(body, ['note', 'detail']);
+      return members(body, NOTE_KEYS);
   }
 }
 
