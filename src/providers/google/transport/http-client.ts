@@ -9,6 +9,7 @@ import { once } from '../../../core/values/value.ts';
 import { INTERRUPTED, isTimeUp, type Limits } from '../../../http/client.ts';
 import type { HttpProxy } from '../../../http/proxy.ts';
 import type { TokenSource } from './auth.ts';
+import { CallBudget } from './call-budget.ts';
 import {
   type ApiCall,
   type ApiFailure,
@@ -54,8 +55,14 @@ export interface GoogleClientOptions extends Quota {
   readonly onWait?: (service: string, ms: number, quota: string | null) => void;
 }
 
+/** What decides when, and how often, one call is sent. */
+interface Pacing {
+  readonly throttle: Throttle;
+  readonly retries: Retries;
+  readonly budget: CallBudget;
+}
+
 const MOST_READS_AT_ONCE = 32;
-const DEFAULT_BUDGET_MS = 120_000;
 const REPORTED_WAIT_MS = 3000;
 
 /** Authenticates and retries calls, and decodes refusals. Network and API failures are results, never exceptions. */
@@ -89,16 +96,41 @@ export function createGoogleClient(given: GoogleClientOptions): GoogleClient {
     return { attempt: exchange.kind === 'answered' ? readAnswer(exchange, context) : exchange, token: result.token };
   }
 
-  /** Sends one attempt of a request that holds a slot of the throttle. It gives the slot back only if it throws. */
-  async function sendInTurn(call: ApiCall, url: URL, throttle: Throttle) {
-    await everyService.enter();
-    const sentAt = timing.now();
-    const sending = sendOnce(call, url).finally(() => everyService.leave());
-    const sent = await sending.catch((error: unknown) => {
+  function pacingOf(call: ApiCall): Pacing {
+    const api = isFolderQuota(call) ? 'crm folders' : apiAt(call.service);
+    const throttle = throttleOf(api);
+    const stall = stallOf(`${api} ${call.repeatability === 'read' ? 'reads' : 'writes'}`);
+    return {
+      throttle,
+      retries: new Retries(call, timing.random),
+      budget: new CallBudget(call, { throttle, stall, timing }),
+    };
+  }
+
+  /** Sends one attempt in a slot of the throttle. Null if the call was interrupted while it waited for the slot. */
+  async function sendInSlot(call: ApiCall, url: URL, { throttle, retries, budget }: Pacing) {
+    if (!(await throttle.enter(call.signal))) return null;
+    try {
+      await everyService.enter();
+      const sentAt = timing.now();
+      const { attempt, token } = await sendOnce(call, url).finally(() => everyService.leave());
+      const quota = attempt.kind === 'refused' && isOverQuota(attempt) ? quotaOf(attempt.failure) : null;
+      const sent = { attempt, token, sentAt, quota, delayMs: retries.delayAfter(attempt) };
+      budget.count(sent);
+      const parked = parkedRead(call, sent.delayMs);
+      // The throttle must hear of a rate limit before the next request gets the slot.
+      return parked === null ? { sent, pauseMs: budget.takePause(sent) } : { sent, parked };
+    } finally {
       throttle.leave();
-      throw error;
-    });
-    return { ...sent, sentAt };
+    }
+  }
+
+  /** The next attempt, with the pause before its retry. Null if the call was interrupted or dropped. */
+  async function nextAttempt(call: ApiCall, url: URL, pacing: Pacing) {
+    const turn = await sendInSlot(call, url, pacing);
+    if (turn === null) return null;
+    if (turn.parked === undefined) return { ...turn.sent, pauseMs: turn.pauseMs };
+    return (await isNeeded(turn.parked)) ? { ...turn.sent, pauseMs: pacing.budget.takePause(turn.sent) } : null;
   }
 
   /** The call with the request that its sender has built anew after a wait, or why it must not be sent. */
@@ -111,46 +143,23 @@ export function createGoogleClient(given: GoogleClientOptions): GoogleClient {
 
   async function sendWithRetries(first: ApiCall, firstUrl: URL): Promise<ApiResult> {
     let [call, url] = [first, firstUrl];
-    const api = isFolderQuota(call) ? 'crm folders' : apiAt(call.service);
-    const [throttle, stall] = [
-      throttleOf(api),
-      stallOf(`${api} ${call.repeatability === 'read' ? 'reads' : 'writes'}`),
-    ];
-    const retries = new Retries(call, timing.random);
-    // Sending and backing off count against the time budget; waiting for the throttle doesn't.
-    let budgetMs = call.budgetMs ?? DEFAULT_BUDGET_MS;
-    while (await throttle.enter(call.signal)) {
-      const { attempt, token, sentAt } = await sendInTurn(call, url, throttle);
-      const quota = attempt.kind === 'refused' && isOverQuota(attempt) ? quotaOf(attempt.failure) : null;
-      // Only a budget that the caller has set also bounds the wait for a rate limit.
-      const isCharged = quota === null || call.budgetMs !== undefined;
-      if (isCharged) budgetMs -= timing.now() - sentAt;
-      if (isProgress(call, attempt)) stall.progressed();
-      const delayMs = retries.delayAfter(attempt);
-      const parked = parkedRead(call, delayMs);
-      if (parked !== null) {
-        throttle.leave();
-        await parked.decided;
-        if (parked.dropped.aborted) break;
-      }
-      const isStalled = quota !== null && !stall.allows(timing.now(), delayMs ?? 0);
-      const isFinal = delayMs === null || isStalled || (isCharged && delayMs > budgetMs);
-      if (isStalled && stall.isGivenUp) throttle.release();
-      tellThrottle(throttle, attempt, { sentAt, retryInMs: isFinal ? null : delayMs });
-      if (parked === null) throttle.leave();
-      if (isFinal) return retries.result(attempt);
+    const pacing = pacingOf(first);
+    const { retries } = pacing;
+    for (;;) {
+      const sent = await nextAttempt(call, url, pacing);
+      if (sent === null) return retries.result({ kind: 'unsent', trouble: INTERRUPTED });
+      const { attempt, token, quota, pauseMs } = sent;
+      if (pauseMs === null) return retries.result(attempt);
       const signedOut = await refreshIfRejected(credential, attempt, token);
       if (signedOut !== null) return retries.result(signedOut);
       retries.remember(attempt);
-      reportWait(call.service, delayMs, quota);
-      await timing.sleep(delayMs, call.signal);
-      if (isCharged) budgetMs -= delayMs;
-      if (delayMs === 0 || call.renew === undefined || call.signal?.aborted === true) continue;
+      reportWait(call.service, pauseMs, quota);
+      await timing.sleep(pauseMs, call.signal);
+      if (pauseMs === 0 || call.renew === undefined || call.signal?.aborted === true) continue;
       const next = renewed(first, await call.renew());
       if ('code' in next) return retries.result({ kind: 'withheld', why: next });
       ({ call, url } = next);
     }
-    return retries.result({ kind: 'unsent', trouble: INTERRUPTED });
   }
 
   async function send(call: ApiCall): Promise<ApiResult> {
@@ -230,23 +239,10 @@ function parkedRead({ early }: ApiCall, delayMs: number | null) {
   return wouldPause && early?.isTaken() === false ? early : null;
 }
 
-/** Tells the throttle how the attempt went. `retryInMs` is null after a call's last attempt. */
-function tellThrottle(
-  throttle: Throttle,
-  attempt: Attempt,
-  { sentAt, retryInMs }: { sentAt: number; retryInMs: number | null },
-): void {
-  const isLimited = isOverQuota(attempt);
-  // A limit that outlasts the budget fails the other calls too, and slowing them down would only delay the report.
-  if (isLimited && retryInMs !== null) throttle.limited(sentAt, retryInMs);
-  if (!isLimited && (attempt.kind === 'ok' || attempt.kind === 'refused')) throttle.succeeded();
-}
-
-/** A read that finds nothing counts as progress. A refused write does not: it may be repeated for minutes. */
-function isProgress({ repeatability }: ApiCall, attempt: Attempt): boolean {
-  return (
-    attempt.kind === 'ok' || (repeatability === 'read' && attempt.kind === 'refused' && attempt.failure.status === 404)
-  );
+/** Waits until a parked read is either taken or dropped. */
+async function isNeeded({ decided, dropped }: NonNullable<ApiCall['early']>): Promise<boolean> {
+  await decided;
+  return !dropped.aborted;
 }
 
 function isOverQuota(attempt: Attempt): boolean {
