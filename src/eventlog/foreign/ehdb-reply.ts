@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { type Code, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
+import { textHider } from '../../core/secrets/text-hider.ts';
 import { isLosslessObject, type LosslessJson, type LosslessObject, tryParse } from '../rows/lossless.ts';
 import type { EhdbServer, Exchange } from './ehdb-transport.ts';
 import { countIn, isAnswer, recordsIn } from './replies.ts';
@@ -86,6 +87,6 @@ function reasonIn(reply: LosslessObject, token: string | null): string {
 /** A server's text as it can be shown: short, on one line, without control characters or the token. */
 function quoted(value: LosslessJson, token: string | null): string {
   const text = typeof value === 'string' ? value : 'of another type';
-  const safe = token === null ? text : text.replaceAll(token, '***');
+  const safe = token === null ? text : textHider([token], 1, '***')(text);
   return JSON.stringify(safe.replace(/[\p{Cc}\p{Cf}\u2028\u2029]+/gu, ' ').slice(0, 200));
 }

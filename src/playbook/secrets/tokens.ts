@@ -2,6 +2,7 @@ import type { Diagnostic } from '../../core/diagnostics.ts';
 import { mapLeaves } from '../../core/paths.ts';
 import { containsSecret } from '../../core/secrets/redaction.ts';
 import { type Rendered, Secret } from '../../core/secrets/secret.ts';
+import { textHider } from '../../core/secrets/text-hider.ts';
 import type { AuthSpec, Step } from '../../core/steps/step.ts';
 import { REDACTED } from '../../core/values/hidden.ts';
 import type { Findings } from '../yaml/findings.ts';
@@ -24,11 +25,12 @@ export function writtenTokens(steps: readonly Step[], tokenOf: TokenOf): Readonl
 
 /** Keeps the steps' bearer tokens out of inputs, descriptions and diagnostics. */
 export class StepTokens {
-  /** Longest first, so that a token that contains another is redacted whole. */
   readonly #tokens: readonly string[];
+  readonly #hide: (text: string) => string;
 
   constructor(steps: readonly Step[], tokenOf: TokenOf = () => null) {
-    this.#tokens = [...writtenTokens(steps, tokenOf)].sort((a, b) => b.length - a.length);
+    this.#tokens = [...writtenTokens(steps, tokenOf)];
+    this.#hide = textHider(this.#tokens, SHORTEST);
   }
 
   /** Redacts tokens in the description, and refuses a step that would send or record one. */
@@ -60,11 +62,9 @@ export class StepTokens {
 
   hideIn<T extends Rendered>(value: T): T {
     if (this.#tokens.length === 0) return value;
-    const hide = (text: string, token: string) =>
-      text.replaceAll(token, REDACTED).replaceAll(JSON.stringify(token).slice(1, -1), REDACTED);
     return mapLeaves(value, (leaf) => {
       if (leaf instanceof Secret) return containsSecret([leaf.reveal()], this.#tokens) ? REDACTED : leaf;
-      return typeof leaf === 'string' ? this.#tokens.reduce(hide, leaf) : leaf;
+      return typeof leaf === 'string' ? this.#hide(leaf) : leaf;
     }) as T;
   }
 }

@@ -1,7 +1,8 @@
 // Keeps the secrets of Terraform's states out of what is read from the cloud beside them.
 import type { DraftedScope } from '../../core/documents/inventory.ts';
-import { append } from '../../core/graph.ts';
-import { REDACTED } from '../../core/values/hidden.ts';
+import { textHider } from '../../core/secrets/text-hider.ts';
+
+const SHORTEST = 4;
 
 /** The keys whose values are the report's own words or the user's paths, which a secret may equal by chance. */
 const OWN_WORDS: ReadonlySet<string> = new Set([
@@ -27,7 +28,7 @@ const VALUES: ReadonlySet<string> = new Set(['desired', 'actual', 'before', 'dif
  */
 export function withoutSecrets<Report>(report: Report, secrets: readonly string[]): Report {
   if (secrets.length === 0) return report;
-  const hide = textHider(secrets);
+  const hide = textHider(secrets, SHORTEST);
   const walk = (value: unknown, isValue: boolean): unknown => {
     if (typeof value === 'string') return hide(value);
     if (Array.isArray(value)) return value.map((item) => walk(item, isValue));
@@ -47,7 +48,7 @@ export function draftsWithoutSecrets(found: DraftedScope, all: readonly string[]
   // The user has typed the scope.
   const secrets = all.filter((secret) => !found.scope.includes(secret));
   if (secrets.length === 0) return found;
-  const hide = textHider(secrets);
+  const hide = textHider(secrets, SHORTEST);
   const hasCopy = (text: string) => hide(text) !== text;
   const held = new Set(found.steps.filter((step) => hasCopy(JSON.stringify(step))));
   const what = [...held].map(({ key }) => key.replace(/^[\w.]+:/, ''));
@@ -60,28 +61,3 @@ export function draftsWithoutSecrets(found: DraftedScope, all: readonly string[]
 }
 
 const HAS_COPY = "resources with a copy of a secret of Terraform's states";
-
-/** A copy may be in a URL, in a JSON text or in base64. */
-function formsOf(secret: string): readonly string[] {
-  const bytes = Buffer.from(secret);
-  return [secret, encodeURIComponent(bytes.toString()), JSON.stringify(secret).slice(1, -1), bytes.toString('base64')];
-}
-
-const START = 4;
-
-/** There may be thousands of secrets, so they are looked up by their first characters. */
-function textHider(secrets: readonly string[]): (text: string) => string {
-  const byStart = new Map<string, string[]>();
-  for (const secret of [...new Set(secrets.flatMap(formsOf))].sort((a, b) => b.length - a.length))
-    append(byStart, secret.slice(0, START), secret);
-  return (text) => {
-    let [shown, from] = ['', 0];
-    for (let at = 0; at + START <= text.length; at++) {
-      const secret = byStart.get(text.slice(at, at + START))?.find((one) => text.startsWith(one, at));
-      if (secret === undefined) continue;
-      if (at >= from) shown += text.slice(from, at) + REDACTED;
-      from = Math.max(from, at + secret.length);
-    }
-    return shown + text.slice(from);
-  };
-}

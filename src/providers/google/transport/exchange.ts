@@ -1,9 +1,9 @@
 import type { IncomingHttpHeaders } from 'node:http';
+import { textHider } from '../../../core/secrets/text-hider.ts';
 import { isJsonObject, type Json, type JsonObject } from '../../../core/values/value.ts';
 import { type Answered, HttpClient, type Limits, type Unanswered } from '../../../http/client.ts';
 import type { HttpProxy } from '../../../http/proxy.ts';
 import type { ApiCall } from './client.ts';
-import { scrub } from './vendor-text.ts';
 
 /** Google's own limit for protobuf messages. A deeper response could overflow the stack. */
 const MAX_DEPTH = 100;
@@ -43,13 +43,14 @@ function parseBody(body: Buffer, secrets: readonly string[]): JsonObject | null 
   if (tooDeep(body)) return null;
   const text = body.toString('utf8');
   const long = secrets.filter((secret) => secret.length >= MIN_SECRET_IN_BODY);
+  const hide = textHider(long, MIN_SECRET_IN_BODY);
   // Escapes may hide a secret in the raw text, so the parsed strings and keys are scrubbed.
-  const mayHoldSecret = long.some((secret) => text.includes(secret) || text.includes('\\'));
+  const mayHoldSecret = long.length > 0 && (text.includes('\\') || hide(text) !== text);
   const clean = (value: Json): Json => {
-    if (typeof value === 'string') return scrub(value, long);
+    if (typeof value === 'string') return hide(value);
     if (Array.isArray(value)) return value.map(clean);
     if (!isJsonObject(value)) return value;
-    return Object.fromEntries(Object.entries(value).map(([key, item]) => [scrub(key, long), clean(item)]));
+    return Object.fromEntries(Object.entries(value).map(([key, item]) => [hide(key), clean(item)]));
   };
   try {
     const value: Json = mayHoldSecret ? clean(JSON.parse(text)) : JSON.parse(text);

@@ -1,15 +1,12 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { REDACTED } from '../../../core/values/hidden.ts';
+import { textHider } from '../../../core/secrets/text-hider.ts';
 
 const MAX_TEXT = 1000;
 /** Shorter values are words rather than secrets; replacing them would garble messages. */
 const MIN_SECRET = 6;
 
 export function scrub(text: string, secrets: readonly string[]): string {
-  return secrets.reduce(
-    (rest, secret) => (secret.length < MIN_SECRET ? rest : rest.replaceAll(secret, REDACTED)),
-    text,
-  );
+  return textHider(secrets, MIN_SECRET)(text);
 }
 
 /** A refusal has Google's words twice: in its detail, and as its quotation. */
@@ -20,12 +17,13 @@ export function scrubRefusal(why: Diagnostic, secrets: readonly string[]): Diagn
 
 /** Makes Google's text safe to print: one bounded line, without control characters, help tokens or secrets. */
 export function vendorText(text: string, secrets: readonly string[], limit = MAX_TEXT): string {
-  const plain = scrub(text, secrets)
+  const hide = textHider(secrets, MIN_SECRET);
+  const plain = hide(text)
     .replace(/\s*Help Token: \S+/g, '')
     .replace(/\s+/g, ' ')
     .replace(/[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Zl}\p{Zp}]/gu, '')
     .trim();
-  const clean = scrub(plain, secrets);
+  const clean = hide(plain);
   return clean.length <= limit ? clean : withoutMiddle(clean, limit);
 }
 

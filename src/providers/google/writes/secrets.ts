@@ -33,19 +33,15 @@ export class OpenSecrets {
 
   /** Google's refusals may quote a secret, a part of it, or a live value that the request `carried`. */
   scrub(why: Diagnostic, carried: readonly Json[] = []): Diagnostic {
-    const forms = [...this.#texts, ...carried.flatMap(scalarTextsIn)]
-      .flatMap(formsOf)
-      .sort((a, b) => b.length - a.length);
+    const secrets = [...this.#texts, ...carried.flatMap(scalarTextsIn)].flatMap(withParts);
     const hint = hintOf(why);
-    const scrubbed = hinted(hint && reword(hint, (text) => scrub(text, forms)));
-    return { ...scrubRefusal(why, forms), ...scrubbed };
+    const scrubbed = hinted(hint && reword(hint, (text) => scrub(text, secrets)));
+    return { ...scrubRefusal(why, secrets), ...scrubbed };
   }
 }
 
-function formsOf(text: string): string[] {
-  const bytes = Buffer.from(text);
-  const encoded = [JSON.stringify(text).slice(1, -1), bytes.toString('base64'), encodeURIComponent(bytes.toString())];
-  return [text, ...encoded, ...text.split(/\s+/), ...text.split(/[\s:@=;&]+/)];
+function withParts(text: string): string[] {
+  return [text, ...text.split(/\s+/), ...text.split(/[\s:@=;&]+/)];
 }
 
 /** Unwraps a step's secrets, and reads the payloads that they need. Nothing else reads a payload. */

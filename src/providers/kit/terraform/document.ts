@@ -1,6 +1,6 @@
 import { failure } from '../../../core/diagnostics.ts';
 import type { DraftRequest } from '../../../core/documents/inventory.ts';
-import { REDACTED } from '../../../core/values/hidden.ts';
+import { textHider } from '../../../core/secrets/text-hider.ts';
 import { type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import { memberOrNull, nonEmptyTextsIn, objectsIn } from './json.ts';
 import { asShown } from './raw-state.ts';
@@ -179,9 +179,9 @@ function secretsOf(instances: readonly Instance[], others: readonly Json[]) {
       return long.some((secret) => value.includes(secret)) || own.get(instance)?.some(isSegment) === true;
     },
     texts: [...long, ...secretParts(others, instances)],
-    redact: redacting(long),
+    redact: textHider(long, SHORTEST),
     /** For keys, and comments that name them. Hiding the word `password` there would give away such a password. */
-    redactNames: redacting(unlikeTheirNames),
+    redactNames: textHider(unlikeTheirNames, SHORTEST),
   };
 }
 
@@ -194,8 +194,4 @@ function secretParts(values: readonly Json[], instances: readonly Instance[]): r
   const unknown = [...parts].filter((part) => !stored.has(part));
   const joined = unknown.length === 0 ? '' : [...stored].join('\n');
   return unknown.filter((part) => !joined.includes(part));
-}
-
-function redacting(secrets: readonly string[]): (value: string) => string {
-  return (value) => secrets.reduce((rest, secret) => rest.replaceAll(secret, REDACTED), value);
 }

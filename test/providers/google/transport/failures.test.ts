@@ -746,6 +746,10 @@ describe('vendor texts', () => {
   it('hide a secret that control characters had split', () => {
     expect(vendorText('sec\u200bret', ['secret'])).toBe(REDACTED);
   });
+
+  it('shows no part of secrets that overlap', () => {
+    expect(vendorText('abcdefghijklm', ['abcdefgh', 'fghijklm'])).toBe(REDACTED);
+  });
 });
 
 describe('printed commands', () => {

@@ -78,10 +78,9 @@ export function carriedTexts(live: Json, schema: Field, managed: Json): string[]
   return quotedForms([...places, ...payloads].map((keys) => String(memberAt(live, keys))));
 }
 
-/** A refusal may quote a string as it is, escaped, or on one line. The longest form comes first. */
+/** A refusal may quote a string on one line. */
 export function quotedForms(texts: readonly string[]): string[] {
-  const forms = texts.flatMap((text) => [text, JSON.stringify(text).slice(1, -1), text.replace(/\s+/g, ' ').trim()]);
-  return [...new Set(forms)].sort((a, b) => b.length - a.length);
+  return texts.flatMap((text) => [text, text.replace(/\s+/g, ' ').trim()]);
 }
 
 /** The fields of a step, and those of its last fact. */
