@@ -12,7 +12,7 @@ function declareDatabase(cloud: Cloud, fixture: string, db = {}): void {
     .map((one: { step: string; with?: object }) =>
       one.step === 'db' ? { ...one, with: { ...one.with, ...db } } : one,
     );
-  const defaults = { ...playbook.defaults, poll: { interval_ms: 60_000 } };
+  const defaults = { ...playbook.defaults, prune: false, poll: { interval_ms: 60_000 } };
   cloud.writeText('playbook.yaml', yamlText({ ...playbook, outputs: undefined, defaults, workflow }));
 }
 
