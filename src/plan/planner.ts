@@ -2,6 +2,7 @@ import type { PlanVerb } from '../core/documents/plan.ts';
 import type { Planning } from './context.ts';
 import { PlanDraft } from './draft.ts';
 import { refuseLockouts, revokeAfterGains } from './passes/access.ts';
+import { warnOfEarlierEnvironments } from './passes/earlier-environments.ts';
 import { warnOfManagers } from './passes/managed-claims.ts';
 import {
   awaitDeletedUsers,
@@ -27,6 +28,7 @@ import {
 } from './passes/own-steps.ts';
 import { announceReviewedSteps, keepNeededGrants, nameRemainingUsers, splitIntoPhases } from './passes/removals.ts';
 import { warnOfScheduledDestructions } from './passes/scheduled-destructions.ts';
+import { nameResourcesOfSkipped } from './passes/skipped-steps.ts';
 import {
   findUndeclaredResources,
   planPrunes,
@@ -88,6 +90,8 @@ const PASSES: readonly Pass[] = [
   // No decision and no order changes any more.
   nameRemainingUsers,
   warnOfManagers,
+  nameResourcesOfSkipped,
+  warnOfEarlierEnvironments,
   announceReviewedSteps,
 ];
 

@@ -133,9 +133,21 @@ export const REFUSALS = {
     'Another playbook of infra.yaml does not load',
     "A playbook under `playbooks` has an error, so infra can't tell which resources it still declares.",
   ),
+  OTHER_RESOURCE: note(
+    'The step now means another resource',
+    "The step's name or place differs from your last apply, as after a new `region` in `defaults`. Nothing is moved or copied from the old resource to the new one. Pruning deletes the old one, unless it is protected or still declared.",
+  ),
+  SKIPPED_BUT_OWNED: note(
+    "A skipped step's resource stays",
+    '`when` skips the step, but the stack still owns its resource, and pruning leaves that alone. For a grant or a membership this is a warning, because the member keeps the access.',
+  ),
+  STALE_AFTER_EARLIER: warn(
+    'An earlier environment makes the same change',
+    'A stack of an earlier environment declares the same API or grant, as when both use one project. Its apply makes the change, and the digest of this plan is then refused.',
+  ),
   NO_PLAYBOOK: warn(
     'No playbook covers these resources',
-    "The stack owns these resources, but infra can't find the playbook that applied them, so `--prune` does not delete them. That playbook may have been renamed or removed, or may be missing from infra.yaml. Or it is another stack's playbook, in which one step named this `stack`.",
+    "The stack owns these resources, but infra can't find the playbook that applied them, so `--prune` does not delete them. That playbook may be in another repository that uses the same log and stack. It may also have been renamed or removed, or be missing from infra.yaml. Or it is another stack's playbook, in which one step named this `stack`.",
   ),
   NOT_PRUNED: warn(
     'An undeclared resource is not pruned',

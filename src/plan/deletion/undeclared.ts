@@ -8,7 +8,7 @@ import type { Ownership } from '../../ownership/identity.ts';
 import { managersOf } from '../../ownership/managed-claims.ts';
 import { byUrn } from '../../ownership/orphans.ts';
 import { isNameOf, isSelected, stepNameOf } from '../../ownership/selection.ts';
-import { mayBeOf, stacksOfPlaybooks } from '../declarations.ts';
+import { type Declarations, mayBeOf, stacksOfPlaybooks } from '../declarations.ts';
 import { declaredByListedStacks, type PruningRun } from '../listed-stacks.ts';
 import type { VerbOptions } from '../ports.ts';
 import type { Prepared } from '../prepare/prepare.ts';
@@ -31,6 +31,7 @@ export interface Undeclared {
   /** The playbooks' owned resources that are still declared, even if only by a held or skipped step. */
   readonly declared: readonly Owned[];
   readonly declaredUrns: readonly string[];
+  readonly declarations: () => Declarations;
   /**
    * The errors of another playbook in infra.yaml that does not load. `diagnostics` has a warning about the first of
    * them.
@@ -85,7 +86,7 @@ export async function findUndeclared(
       return managed_by === undefined ? entry : { ...entry, managed_by };
     });
   const diagnostics = errors.slice(0, 1).map(invalidPlaybook);
-  return { all, selected, entries, unlisted, declared, declaredUrns, errors, diagnostics };
+  return { all, selected, entries, unlisted, declared, declaredUrns, declarations: stack.given, errors, diagnostics };
 }
 
 /** Adds to the entries of the `unpruned` resources the stack that their step has moved to. */

@@ -1,0 +1,54 @@
+// A step that `when` skips still declares its resource. Whoever switches a step off may expect the opposite.
+
+import { advice, infra, SOME_URN } from '../../core/advice.ts';
+import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import { groupBy } from '../../core/graph.ts';
+import { claimsOn, type Owned } from '../../core/log/fold.ts';
+import type { Step } from '../../core/steps/step.ts';
+import type { Ownership } from '../../ownership/identity.ts';
+import { byUrn } from '../../ownership/orphans.ts';
+import { isNameOf, isSelected } from '../../ownership/selection.ts';
+import { mayBeOf } from '../declarations.ts';
+import { recordedBy } from '../deletion/undeclared.ts';
+import type { PlanDraft } from '../draft.ts';
+
+/** Names the owned resources that only a skipped step declares. */
+export function nameResourcesOfSkipped({ context, undeclared, own, diagnostics }: PlanDraft): void {
+  const { ownership, prepared } = context;
+  const { playbook, options, declared } = prepared;
+  if (undeclared === null || !playbook.steps.some(({ skip }) => skip?.kind === 'unreachable')) return;
+  const planned = new Set(own.map(({ stack, urn }) => `${stack} ${urn}`));
+  const claims = [...ownership.model.owned.values()]
+    .flatMap(claimsOn)
+    .filter(({ stack, urn }) => !planned.has(`${stack} ${urn}`))
+    .filter(recordedBy([playbook], options))
+    .filter((claim) => isSelected(options, (word) => isNameOf(ownership, claim, word, options)));
+  const skippedStepOf = (claim: Owned) => {
+    const all = undeclared.declarations().declarersOf(claim.urn);
+    const declarers = all.filter((one) => !one.isDoubtful && mayBeOf(one.playbook, claim.stack));
+    if (declarers.some(({ step, urn }) => urn !== null && declared.has(step.address))) return undefined;
+    // The last is the step as it is written, where the others are the instances of its loop or module.
+    return declarers.findLast(({ step, item }) => !declared.has(step.address) && item?.spec.kind !== 'delete')?.step;
+  };
+  for (const [step, owned] of groupBy(claims.sort(byUrn), skippedStepOf))
+    if (step !== undefined) diagnostics.push(...stillOwned(ownership, step, owned));
+}
+
+/** Each grant has a warning of its own, so that no list cuts one off. */
+function stillOwned(ownership: Ownership, step: Step, claims: readonly Owned[]): readonly Diagnostic[] {
+  const givesAccess = (claim: Owned) => ownership.hasTrait(claim, 'isGrant') || ownership.hasTrait(claim, 'membership');
+  return [...groupBy(claims, (claim) => (givesAccess(claim) ? claim : null))].map(([grant, group]) => {
+    const urns = group.map(({ urn }) => urn);
+    const [urn = null, it] = urns.length === 1 ? [urns[0], 'it'] : [null, 'them'];
+    const effect = grant === null ? '' : ', which stays in effect';
+    const unless = group.some((claim) => ownership.isProtected(claim)) ? ', once you have applied protect: false' : '';
+    const detail = `The stack still owns ${shortList(urns)}${effect}. \`enabled: false\` in place of \`when\` would let pruning delete ${it}${unless}.`;
+    return diagnostic('SKIPPED_BUT_OWNED', detail, {
+      severity: grant === null ? 'note' : 'warning',
+      address: step.address,
+      source: step.source,
+      urn,
+      hint: advice`To keep ${it} unmanaged: ${infra('forget', urn ?? SOME_URN)}`,
+    });
+  });
+}

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { ORG } from '../../support/cloud/google.ts';
+import { google, grant } from '../../support/cloud/playbooks.ts';
+import { openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
+
+const topic = (step: string, id = step) => google(step, 'pubsub.topics.ensure', { name: `${PROJECT}/topics/${id}` });
+const STEPS = [
+  topic('orders'),
+  grant('agency', { organization: ORG, role: 'roles/viewer', member: 'group:agency@acme.example' }),
+];
+const skipped = [...STEPS, topic('never')].map((step) => ({ ...step, when: '{{ false }}' }));
+
+it('names the owned resources of skipped steps, and warns of a grant', async () => {
+  const cloud = await openProjectWith(STEPS);
+  const found = async (...flags: string[]) =>
+    (await cloud.plan(...flags)).plan.diagnostics.filter(({ code }) => code === 'SKIPPED_BUT_OWNED');
+  cloud.declare([...skipped, topic('other')]);
+  expect(await found()).toMatchObject([
+    { address: 'agency', severity: 'warning', detail: expect.stringMatching(/agency@.*enabled: false/) },
+    { address: 'orders', severity: 'note', detail: expect.stringMatching(/topics\/orders.*enabled: false/) },
+  ]);
+  expect(await found('--target', 'other')).toEqual([]);
+  for (const format of ['human', 'markdown', 'html', 'sarif', 'junit', 'github', 'ndjson']) {
+    const { stdout, stderr } = await cloud.run(['plan', 'playbook.yaml', '--format', format]);
+    expect(stdout + stderr, format).toMatch(/topics\/orders/);
+  }
+
+  cloud.declare([...skipped, topic('instead', 'orders')]);
+  expect(await found()).toMatchObject([{ address: 'agency' }]);
+});
