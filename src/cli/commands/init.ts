@@ -38,6 +38,9 @@ export const command: CommandSpec = {
   run: runInit,
 };
 
+const DISTINCT_STACKS =
+  'Repositories that share one log need distinct stacks. If yours will, rename them in infra.yaml.';
+
 async function runInit(invocation: Invocation): Promise<ExitCode> {
   const { host, flags } = invocation;
   parseFormat(flags.format);
@@ -81,6 +84,7 @@ function resultText({ written, kept, placeholders, nextSteps }: Initialised, roo
   const lines = [
     ...written.map((path) => `Wrote ${path}`),
     ...kept.map((path) => `Kept ${path}: it already exists`),
+    ...(written.includes('infra.yaml') ? ['', ...wrapped(DISTINCT_STACKS, '', room)] : []),
     ...(madeUp.length === 0 ? [] : ['', ...madeUp]),
   ].map(escapeText);
   const next = nextSteps.flatMap((step, index) => numbered(step, index + 1, room));

@@ -6,11 +6,12 @@ import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { claimsOn, isMade, type Owned } from '../../core/log/fold.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
+import { isGeneratedName } from '../../core/steps/generated-names.ts';
 import { localAddress, type Playbook, playbooksIn } from '../../core/steps/step.ts';
 import type { Ownership } from '../../ownership/identity.ts';
 import { byUrn } from '../../ownership/orphans.ts';
 import { isNameOf, isSelected } from '../../ownership/selection.ts';
-import { stacksOfPlaybooks } from '../declarations.ts';
+import { type Declarations, stacksOfPlaybooks } from '../declarations.ts';
 import type { VerbOptions } from '../ports.ts';
 import { usualStackOf } from '../prepare/prepare.ts';
 import { type GivenPlaybooks, invalidPlaybook, StackDeclarations, type StackPorts } from '../stack-declarations.ts';
@@ -18,6 +19,10 @@ import { recordedBy } from './undeclared.ts';
 
 /** The most URNs that one message spells out. */
 const MAX_NAMED = 20;
+
+const UNLISTED =
+  "If another repository has that playbook, leave them alone, and give this repository's stacks other names. If it is in use here, list it under playbooks: in infra.yaml.";
+const RETIRED = 'If you have retired it, see "Resources that no playbook covers" in docs/reference/stacks.md of infra.';
 
 /**
  * A `NO_PLAYBOOK` diagnostic for each stack and playbook with such claims, and a warning of a playbook that might
@@ -44,7 +49,8 @@ export async function unansweredClaims(
   const suspects = [...ofOthers.filter(({ playbook }) => !names.has(playbook)), ...ofLeftStacks].filter((claim) =>
     isSelected(options, (word) => isNameOf(ownership, claim, word, options)),
   );
-  const { undeclared, errors } = await new StackDeclarations(ports, ownership, run).partition(suspects);
+  const declarations = new StackDeclarations(ports, ownership, run);
+  const { undeclared, errors } = await declarations.partition(suspects);
   const groups = groupBy(undeclared.toSorted(byUrn), ({ stack, playbook }) => `${stack} ${playbook}`);
   const found = [...groups.values()].map((group, index) => {
     const [{ stack, playbook }] = group as [Owned];
@@ -52,12 +58,14 @@ export async function unansweredClaims(
     const why = isOfGiven ? 'which has no step in that stack any more' : 'which infra.yaml does not list';
     const more = group.length > MAX_NAMED ? ` and ${group.length - MAX_NAMED} more` : '';
     const urns = group.slice(0, MAX_NAMED).map(({ urn }) => urn);
-    const detail = `Stack ${JSON.stringify(stack)} owns resources from the playbook ${JSON.stringify(playbook)}, ${why}: ${urns.join(', ')}${more}.`;
+    const ofStack = claims.filter((claim) => claim.stack === stack);
+    const isOurs = isOfGiven || wasRenamed(playbook, ofStack, ownership, declarations.given());
+    const detail = `${isOurs ? '' : 'Another repository on this log may own these. '}Stack ${JSON.stringify(stack)} owns resources from the playbook ${JSON.stringify(playbook)}, ${why}: ${urns.join(', ')}${more}.`;
     const file = index === 0 ? 'clean-up.yaml' : `clean-up-${index + 1}.yaml`;
     const hint = joinHints(
       [
-        ...(isOfGiven ? [] : ['If that playbook is still in use, list it under playbooks: in infra.yaml.']),
-        ...waysOut(ownership, group, { stack, file, paths: listed.map(({ path }) => path) }),
+        ...(isOfGiven ? [] : [UNLISTED]),
+        ...(isOurs ? waysOut(ownership, group, { stack, file, paths: listed.map(({ path }) => path) }) : [RETIRED]),
       ],
       ' ',
     );
@@ -66,6 +74,25 @@ export async function unansweredClaims(
     return diagnostic('NO_PLAYBOOK', detail, { severity, hint, ...(urns.length === 1 && { urn: urns[0] ?? null }) });
   });
   return found.length === 0 ? [] : [...errors.slice(0, 1).map(invalidPlaybook), ...found];
+}
+
+/**
+ * Whether the playbook of this name is a former self of one of the run's, which then has one of its steps with the same
+ * resource. A project or an API proves nothing, because repositories share those. Nor does the example of `init`.
+ */
+function wasRenamed(name: string | null, claims: readonly Owned[], ownership: Ownership, given: Declarations): boolean {
+  const common = ['isProjectWide', 'isUpkeep', 'isContainer'] as const;
+  return claims
+    .filter(({ playbook, formerPlaybooks = [] }) => [playbook, ...formerPlaybooks].includes(name))
+    .filter((claim) => !common.some((trait) => ownership.hasTrait(claim, trait)))
+    .some((claim) =>
+      given
+        .declarersOf(claim.urn)
+        .some(
+          ({ step, playbook, urn }) =>
+            urn !== null && localAddress(step) === claim.step && !isGeneratedName(playbook.name),
+        ),
+    );
 }
 
 /** Appends `more`, without a second warning of a playbook that does not load. */

@@ -5,7 +5,7 @@ import { type Cloud, codesOf, ORG, openCloudInside, stepAt } from '../../support
 import { folder } from '../../support/cloud/playbooks.ts';
 import { FOLDER, type YcCloud } from '../../support/cloud/yandex.ts';
 import { openYcWithKnobs, theOne } from '../../support/yandex-services/steps.ts';
-import { BOTH, cleanUp, review, unanswered, viewer, write } from '../support/two-playbooks.ts';
+import { BOTH, review, unanswered, viewer, write } from '../support/two-playbooks.ts';
 
 describe('a folder that another playbook declares', () => {
   const MEDIA = folder('media', { parent: ORG, display_name: 'media' });
@@ -180,12 +180,14 @@ describe("two playbooks' steps of one name on Yandex", () => {
     expect(codesOf((await data(cloud, 'plan', 'shop.yaml')).diagnostics)).not.toContain('OTHER_PLAYBOOK');
   });
 
-  it("leave a removed playbook's resource to the printed command", async () => {
+  it("leave a removed playbook's resource to a clean-up", async () => {
     const cloud = await withShopsDisk('playbooks: [blog.yaml]');
     writePlaybook(cloud, 'gone', NETWORK);
     await cloud.confirm('apply', 'gone.yaml');
     cloud.writeText('infra.yaml', 'playbooks: [shop.yaml]');
-    await cleanUp(cloud, (await unanswered(cloud, 'plan', 'shop.yaml'))[0]);
+    expect(await unanswered(cloud, 'plan', 'shop.yaml')).toHaveLength(1);
+    await cloud.run(['orphans', '--plan-destroy', 'clean-up.yaml']);
+    await cloud.confirm('apply', 'clean-up.yaml');
     expect(await unanswered(cloud, 'plan', 'shop.yaml')).toEqual([]);
   });
 });

@@ -36,11 +36,21 @@ describe('a claim that no playbook covers', () => {
   it('is only a note without a list of playbooks, and a protected one gets no command that would fail', async () => {
     const cloud = await openCloudInside();
     write(cloud, 'shop', viewer('ops'));
-    write(cloud, 'blog', folder('media', { parent: ORG, display_name: 'media' }));
+    write(cloud, 'blog', viewer('ops'), folder('media', { parent: ORG, display_name: 'media' }));
     await cloud.confirm('apply', 'blog.yaml');
     const [found] = await unanswered(cloud, 'plan', 'shop.yaml');
     expect(found).toMatchObject({ severity: 'note', hint: expect.stringContaining('protect: false') });
     expect(found?.hint).not.toContain('orphans');
+  });
+
+  it('gets no deleting command if it may be of another repository', async () => {
+    const cloud = await openCloudInside();
+    write(cloud, 'theirs', viewer('agency'));
+    await cloud.confirm('apply', 'theirs.yaml');
+    write(cloud, 'shop', viewer('ops'));
+    const [found] = await unanswered(cloud, 'plan', 'shop.yaml');
+    expect(found?.detail).toMatch(/^Another repository/);
+    expect(found?.hint).not.toMatch(/orphans|destroy|prune/);
   });
 
   const teams = (...names: readonly string[]): Step => ({

@@ -1,7 +1,9 @@
+import { randomUUID } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { advice, finished, type Hint, joinHints } from '../../../core/advice.ts';
 import { failure } from '../../../core/diagnostics.ts';
+import { generatedName } from '../../../core/steps/generated-names.ts';
 import { packageRoot } from '../../../library/system/package-root.ts';
 import { CONFIG_NAME, parseProjectConfig } from '../../../playbook/config/project.ts';
 import { entryOfStack, pipelineStacks, type StackSettings } from '../../../playbook/config/stacks.ts';
@@ -60,7 +62,8 @@ export async function scaffoldOf(request: Request): Promise<Scaffold> {
     ...part.templates,
   };
   const config = { defaultStack: yamlText(request.defaultStack), ...configLines(newStacks) };
-  const files = { ...(await fill(templates, { ...answers, ...part.values, ...config })) };
+  const playbookName = generatedName(randomUUID());
+  const files = { ...(await fill(templates, { ...answers, ...part.values, ...config, playbookName })) };
   for (const { key, file, project } of newStacks)
     Object.assign(files, await fill({ [file]: `${TEMPLATES}/workload.yaml` }, { name: key, project }));
   const setStack =
@@ -148,7 +151,8 @@ async function withPipeline(request: Request, playbooks: readonly string[]): Pro
     },
     configEdits: previews.configEdits,
     nextSteps: [
-      tryOut([bootstrapFile, ...playbooks]),
+      // Existing playbooks may still declare the bootstrap's project and APIs.
+      tryOut([bootstrapFile, ...(hasOwnPlaybooks ? [] : playbooks)]),
       settingsStep,
       advice`Read ${bootstrapFile}. ${hasOwnPlaybooks ? ofOwnPlaybooks : ''}Apply it as an administrator: ${finished(`infra apply ${bootstrapFile}`)}`,
       advice`Share the log, and then set eventlog: ${logUrl} in infra.yaml: ${finished(`infra log copy ${shellQuote(existing.eventlog)} ${logUrl}`)}`,

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { appendFileSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -13,6 +13,8 @@ let cwd = '';
 beforeEach(() => {
   cwd = temporaryFolder();
 });
+/** Without the random end of the playbook's name. */
+const unnamed = (text: string) => text.replace(/main-[0-9a-f]{6}/, 'main');
 const read = (path: string) => readFileSync(join(cwd, path), 'utf8');
 
 test.each([
@@ -44,6 +46,36 @@ test('a pipeline that is added later takes the project over, and its first plan 
   expect(await succeed('output bootstrap.yaml project_number --emulator', { cwd })).toMatch(/^\d+\n$/);
   await succeed('output bootstrap.yaml --emulator --out outputs.md', { cwd });
   expect(read('outputs.md')).toContain('Outputs (1)');
+});
+
+test('a second repository on the same log is led to no delete, even with a step of the example in common', async () => {
+  const other = temporaryFolder();
+  await succeed('init', { cwd: other });
+  await planAndApply('--all --emulator', { cwd: other });
+  expect(await succeed('init', { cwd })).toContain('distinct stacks');
+  edit(cwd, 'playbook.yaml', /worker-/, 'mailer-');
+  cpSync(join(other, '.infra'), join(cwd, '.infra'), { recursive: true });
+  const text = await succeed('plan --all --emulator', { cwd });
+  expect(text).toMatch(/Another repository.* 0 to delete/s);
+  expect(text).not.toMatch(/orphans|destroy/);
+});
+
+test("prod's plan warns of a new API that dev enables first, unless one plan has both", async () => {
+  await succeed('init', { cwd });
+  const warns = async (flags: string) =>
+    (await succeed(`plan ${flags} --emulator`, { cwd })).includes('STALE_AFTER_EARLIER');
+  expect([await warns('--env prod'), await warns('--env dev'), await warns('--stacks dev,prod')]).toEqual([
+    true,
+    false,
+    false,
+  ]);
+  writeFileSync(join(cwd, 'envs/prod.yaml'), 'project: acme-live');
+  expect(await warns('--env prod')).toBe(false);
+});
+
+test('the first command of a pipeline that is added later works', async () => {
+  await succeed('init', { cwd });
+  await planAndApply(/infra plan (.*)/.exec(await succeed('init --ci gitlab', { cwd }))?.[1] ?? '', { cwd });
 });
 
 test('the suggested first command plans and applies both playbooks', async () => {
@@ -220,7 +252,7 @@ test.each([
   const answered = temporaryFolder();
   const { written } = JSON.parse(await succeed(`${line} ${flags} --format json`, { cwd: answered }));
   for (const path of written.filter((one: string) => /\.ya?ml$/.test(one)))
-    expect(read(path), path).toBe(readFileSync(join(answered, path), 'utf8'));
+    expect(unnamed(read(path)), path).toBe(unnamed(readFileSync(join(answered, path), 'utf8')));
 });
 
 test('only the example prunes', async () => {

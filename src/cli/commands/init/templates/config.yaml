@@ -1,6 +1,7 @@
 # Settings for the playbooks in this folder and below. Credentials never go here.
 
 # A stack owns what the playbooks create with its values: infra plan --stack dev
+# Repositories that share one log need distinct stacks, such as shop-prod and blog-prod.
 stacks:
 __stackLines__
 

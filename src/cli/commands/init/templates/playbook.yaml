@@ -2,7 +2,8 @@
 # A playbook declares what should exist. Try it without an account:
 #   infra plan --stack dev --emulator
 apiVersion: infra/v1
-metadata: { name: main }
+# The log knows this playbook's resources by its name. Keep it, and give a copy another one.
+metadata: { name: __playbookName__ }
 
 # Your variables. A stack's file of variables overrides them, and so does --set project=other.
 workload:
