@@ -337,8 +337,8 @@ class DeletionRules {
   }
 
   /**
-   * Keeps the billing link and the enabled APIs of a project that is kept for any reason, even if they have
-   * `protect: false`. A project that the stack gives up keeps none.
+   * Keeps the billing link, the enabled APIs and the budgets of a project that is kept for any reason, even if they
+   * have `protect: false`. A project that the stack gives up keeps none.
    */
   keepUpkeepOfKept(): void {
     const { containment, found } = this.#deletion;
@@ -348,7 +348,10 @@ class DeletionRules {
       return this.#coOwnersOf(candidate).length === 0 && (found !== 'release' || isMade(candidate.owned));
     };
     for (const key of [...this.#candidates.keys()].filter((one) => this.#has(one, 'isUpkeep'))) {
-      const project = containment.parentsOf(key).find(isKept);
+      const parents = containment.parentsOf(key);
+      // A budget lies in a billing account, and only names its projects.
+      const named = this.#usedBy(this.#candidates.get(key)?.owned).filter((one) => this.#has(one, 'takesContents'));
+      const project = (parents.length > 0 ? parents : named).find(isKept);
       if (project !== undefined) this.retention.keep(key, 'part', phrase('kept_with', this.#nameOf(project)));
     }
   }

@@ -208,3 +208,13 @@ it('keeps the far network of an undeclared peering that blocks the delete of its
   await confirmed(cloud, 'destroy', 'playbook.yaml');
   expect(cloud.writes).toEqual([]);
 });
+
+it('keeps the budget of a kept project, and prunes one that alone has left the playbook', async () => {
+  const cloud = await openCloudInside();
+  const inputs = { project: 'acme-logs', parent: ORG, billing_account: ACCOUNT };
+  const deletes = async (line: string) => (await cloud.json(line)).summary.delete;
+  await applySteps(cloud, [{ step: 'project', use: 'infra/project', with: { ...inputs, budget: 200 } }]);
+  expect(await deletes('destroy playbook.yaml')).toBe(0);
+  cloud.declare([{ step: 'project', use: 'infra/project', with: inputs }]);
+  expect(await deletes('plan playbook.yaml --prune')).toBe(1);
+});

@@ -447,7 +447,7 @@ export interface ResourceTraits {
    * A project has one such resource, and everything that runs in the project needs it. An example is an enabled API.
    */
   readonly isProjectWide?: boolean;
-  /** The resource keeps its container working, so it stays if that is kept: a project's billing link or enabled API. */
+  /** The resource looks after a container, so it stays if that is kept: a project's billing link, API or budget. */
   readonly isUpkeep?: boolean;
   /** The resource is one setting of its container. So its first step edits that setting, and undoes nobody's change. */
   readonly isSettingOfParent?: boolean;

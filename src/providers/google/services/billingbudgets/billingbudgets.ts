@@ -11,6 +11,7 @@ export const refinement = refine('billingbudgets.budgets', {
     amount: { specifiedAmount: { currencyCode: 'EUR', units: '1000' } },
     thresholdRules: [{ thresholdPercent: 0.9 }],
   },
+  traits: { isUpkeep: true },
   naming: { foundBy: ['displayName'], renamedBy: 'displayName' },
   changes: { knownInDepth: true },
   compare: {
