@@ -157,6 +157,17 @@ function checkDisks(machine: JsonObject): void {
   }
 }
 
+function checkModelSwitch(live: JsonObject, scheduling: JsonObject): void {
+  const [was, is] = [objectAt(live, 'scheduling'), scheduling].map((one) => one?.['provisioningModel'] ?? 'STANDARD');
+  if (was === is) return;
+  const { preemptible, automaticRestart, instanceTerminationAction, maxRunDuration, terminationTime } = scheduling;
+  if (live['status'] === 'RUNNING') throw refusal('The instance must be stopped to change its provisioning model.');
+  if (is === 'SPOT' && automaticRestart === true) throw refusal('A Spot instance cannot restart automatically.');
+  if (is === 'STANDARD' && preemptible === true) throw refusal('A preemptible instance must have the model SPOT.');
+  if (is === 'STANDARD' && instanceTerminationAction && !maxRunDuration && !terminationTime)
+    throw refusal('A standard instance without a time limit cannot have a termination action.');
+}
+
 const INSTANCE_SETTERS: Setters = {
   ...RESOURCE_POLICIES,
   setLabels,
@@ -170,7 +181,10 @@ const INSTANCE_SETTERS: Setters = {
   resume: statusChange('SUSPENDED', 'RUNNING'),
   setTags: fingerprinted('tags'),
   setMetadata: fingerprinted('metadata'),
-  setScheduling: (_, { body }) => ({ scheduling: body }),
+  setScheduling: (live, { body }) => {
+    checkModelSwitch(live, body);
+    return { scheduling: body };
+  },
   setServiceAccount: (_, { body }) => ({ serviceAccounts: body['email'] ? [body] : [] }),
   setDeletionProtection: (_, { query }) => ({ deletionProtection: query['deletionProtection'] !== 'false' }),
   setShieldedInstanceIntegrityPolicy: patched('shieldedInstanceIntegrityPolicy'),
@@ -258,7 +272,7 @@ const INSTANCES: Habits = {
   validId: NAME,
   lacksPatch: true,
   guard: 'fingerprint',
-  fixed: ['hostname', 'reservationAffinity', 'keyRevocationActionType', 'scheduling.provisioningModel'],
+  fixed: ['hostname', 'reservationAffinity', 'keyRevocationActionType'],
   defaults: () => ({
     status: 'RUNNING',
     tags: { fingerprint: EMPTY_FINGERPRINT },

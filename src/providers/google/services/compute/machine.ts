@@ -28,6 +28,7 @@ import { refine, type Same } from '../../generic/model/refine.ts';
 import { lastId, relativeName } from '../../tables/names.ts';
 import { BOOT_SCRIPTS } from './boot-scripts.ts';
 import { whyNoRestart, withMachineDisks, withoutInitializeParams, withTemplateDisks } from './machine-disks.ts';
+import { isSwitchable, schedulingCalls } from './machine-scheduling.ts';
 import { itemsOfProject, projectItems } from './overrides.ts';
 import { usersAmong } from './users.ts';
 
@@ -218,6 +219,7 @@ const machine = refine('compute.instances', {
     deleteAccessConfig: 'networkInterfaces',
     updateNetworkInterface: 'networkInterfaces',
     setServiceAccount: 'serviceAccounts',
+    setScheduling: 'scheduling',
     resume: 'status',
   },
   traits: { memberOf: ['compute.instanceGroups', 'compute.networkEndpointGroups'] },
@@ -235,10 +237,11 @@ const machine = refine('compute.instances', {
       'confidentialInstanceConfig',
       'sourceMachineImage',
       'localSsdEncryptionMode',
-      ...within('scheduling', ['provisioningModel', 'preemptible']),
       ...within('networkInterfaces', ['nicType', 'queueCount']),
       ...within('disks.initializeParams', ['sourceImage', 'sourceSnapshot', 'diskType', 'diskName']),
     ],
+    changeable: within('scheduling', ['provisioningModel', 'preemptible']),
+    canUpdateTo: { 'scheduling.provisioningModel': isSwitchable },
     changedElsewhere: {
       disks:
         'Declare the disk as google.compute.disks to create or resize it. A machine attaches data disks by "source", at the end of its list. For another boot disk, replace the machine: pass --replace, or give the step replace_on: [disks.source].',
@@ -254,6 +257,8 @@ const machine = refine('compute.instances', {
       'advancedMachineFeatures',
       ...within('networkInterfaces', ['network', 'subnetwork', 'networkIP']),
       ...within('scheduling', [
+        'provisioningModel',
+        'preemptible',
         'nodeAffinities',
         'minNodeCpus',
         'availabilityDomain',
@@ -288,7 +293,13 @@ const machine = refine('compute.instances', {
   },
   update: {
     methods: { status: STATUS_METHODS },
-    calls: { serviceAccounts: accountCalls, disks: diskCalls, networkInterfaces: interfaceCalls, status: statusCalls },
+    calls: {
+      serviceAccounts: accountCalls,
+      disks: diskCalls,
+      networkInterfaces: interfaceCalls,
+      scheduling: schedulingCalls,
+      status: statusCalls,
+    },
     // The other changes are made while the machine is stopped.
     turns: { status: ({ status }) => (status === 'TERMINATED' ? 'first' : 'last') },
     notSentBack: ['status'],

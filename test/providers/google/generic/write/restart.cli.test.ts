@@ -34,6 +34,30 @@ describe('a change that needs a stopped machine', () => {
     expect((await machine.apply(edit, ALLOWED)).calls).toEqual(['stop', call, 'start']);
   });
 
+  it('switches between Spot and standard, with the settings that each needs', async () => {
+    const spot = {
+      provisioningModel: 'SPOT',
+      preemptible: true,
+      automaticRestart: false,
+      onHostMaintenance: 'TERMINATE',
+    };
+    const machine = await open({ scheduling: { provisioningModel: 'SPOT' } });
+    await machine.cloud.outOfBand('POST', `${URL}/setScheduling`, { ...spot, instanceTerminationAction: 'STOP' });
+    await machine.cloud.confirm('adopt playbook.yaml');
+    const { calls, bodies } = await machine.apply({ scheduling: { provisioningModel: 'STANDARD' } }, ALLOWED);
+    expect(calls).toEqual(['stop', 'setScheduling', 'start']);
+    expect(bodies[1]).toEqual({
+      provisioningModel: 'STANDARD',
+      preemptible: false,
+      automaticRestart: true,
+      onHostMaintenance: 'MIGRATE',
+    });
+    expectExit(await machine.cloud.drift('--strict'), 0);
+    expect((await machine.apply({}, ALLOWED)).bodies[1]).toEqual(spot);
+    const declared = { provisioningModel: 'STANDARD', automaticRestart: false };
+    expect((await machine.apply({ scheduling: declared }, ALLOWED)).bodies[1]).toMatchObject(declared);
+  });
+
   it("needs a word on a local SSD's data", async () => {
     const machine = await open({ disks: [boot(), { type: 'SCRATCH' }] });
     const { change, diagnostics } = await machine.plan(LARGER, ALLOWED);
