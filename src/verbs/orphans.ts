@@ -1,5 +1,5 @@
 import { advice, infra } from '../core/advice.ts';
-import { blockedBy, type Diagnostic, DiagnosticError, throwErrors } from '../core/diagnostics.ts';
+import { blockedBy, type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../core/documents/enums.ts';
 import { gapsOf } from '../core/documents/gaps.ts';
 import type { FoundGrants, OrphansReport } from '../core/documents/reports.ts';
@@ -35,6 +35,7 @@ import { isOutdated } from '../plan/decide/outdated.ts';
 import { mayUseCandidate } from '../plan/deletion/declared-users.ts';
 import { logGapIn } from '../plan/deletion/log-gap.ts';
 import { enterCandidates } from '../plan/deletion/plan-deletions.ts';
+import { earlierRequest } from '../plan/intents/messages.ts';
 import type { Prepared } from '../plan/prepare/prepare.ts';
 import type { CleanUpRequest } from './orphans/plan-destroy.ts';
 import { logGaps, type ReportRequest, refuseUnknown, reportEntry, stackNotice } from './watching/owned.ts';
@@ -113,7 +114,13 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
       ...logGaps(state),
       ...gapsOf({ unread_policies: found?.diagnostics.length ?? 0, unsearched_grants: found?.unsearched ?? 0 }),
     ],
-    diagnostics: [...state.diagnostics, ...notice, ...forgetAdvice(managers), ...(found?.diagnostics ?? [])],
+    diagnostics: [
+      ...state.diagnostics,
+      ...notice,
+      ...unfinishedCreates(request, declared),
+      ...forgetAdvice(managers),
+      ...(found?.diagnostics ?? []),
+    ],
   };
   const undeclared = new Set(detectOrphans(ownership, declared));
   const staying = [...owned.filter((item) => !undeclared.has(item)), ...declared.places];
@@ -141,6 +148,18 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
     read,
     logGap: logGapIn(state.diagnostics),
   };
+}
+
+/** An interrupted create may have left a resource that the log does not own yet. */
+function unfinishedCreates({ state, stack }: OrphansRequest, declared: Declarations): readonly Diagnostic[] {
+  return state.openIntents
+    .filter(({ intent, isRunning }) => !isRunning && intent.stack === stack && intent.operation === 'create')
+    .filter(({ intent }) => !declared.urns.has(intent.urn))
+    .map((open) => {
+      const { urn } = open.intent;
+      const detail = `${earlierRequest(open, urn)}, which no playbook declares. If it exists, it is an orphan.`;
+      return diagnostic('OPEN_INTENT', detail, { urn, severity: 'warning', hint: infra('recover', '--stack', stack) });
+    });
 }
 
 function readsUnknownNeeds({ steps }: Playbook): boolean {

@@ -11,6 +11,7 @@ import type { OpenIntent } from '../eventlog/event-log.ts';
 import { isNameOf } from '../ownership/selection.ts';
 import { blockUnresolved, type Planning, startPlanning } from '../plan/context.ts';
 import { prepareWithReads } from '../plan/decide/early-reads.ts';
+import { stacksOfPlaybooks } from '../plan/declarations.ts';
 import { destroyWithNeeds } from '../plan/deletion/needed-stacks.ts';
 import { orderByFreedNames } from '../plan/deletion/obstacles.ts';
 import { unansweredClaims, withUnanswered } from '../plan/deletion/unanswered-claims.ts';
@@ -97,13 +98,19 @@ function openElsewhere(open: readonly OpenIntent[], plan: Plan, prepared: Prepar
   if (open.length === 0) return [];
   const planned = new Set(plan.steps.map(({ urn }) => urn));
   const declared = new Set([...prepared.declared.values()].map(({ declaration }) => declaration.urn));
+  const stacks = stacksOfPlaybooks([prepared.playbook], prepared.options);
   const interrupted = open
     .filter(({ intent, isRunning }) => !isRunning && !planned.has(intent.urn))
     .map((one) => {
       const { intent } = one;
       const why = declared.has(intent.urn) ? 'this run does not select' : 'this playbook does not declare';
       const detail = `${earlierRequest(one, intent.urn)}, which ${why}.`;
-      return diagnostic('OPEN_INTENT', detail, { urn: intent.urn, hint: infra('recover', '--stack', intent.stack) });
+      const severity = stacks.has(intent.stack) && !declared.has(intent.urn) ? 'warning' : 'note';
+      return diagnostic('OPEN_INTENT', detail, {
+        urn: intent.urn,
+        severity,
+        hint: infra('recover', '--stack', intent.stack),
+      });
     });
   return [...interrupted, ...runningNotes(open, (urn) => planned.has(urn))];
 }
