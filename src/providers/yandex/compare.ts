@@ -209,9 +209,13 @@ function refusalOf(fields: readonly Field[], diff: Diff): Diagnostic | null {
   const reasons = fields.flatMap((field) => {
     const sides = diff[fieldKey(field)];
     const why = sides && field.refusal?.(sides.desired, sides.actual);
-    return why ? `${fieldKey(field)} ${why}.` : [];
+    return why ? { field, text: `${fieldKey(field)} ${why}.` } : [];
   });
-  return reasons.length === 0 ? null : diagnostic('UNSUPPORTED', reasons.join(' '));
+  if (reasons.length === 0) return null;
+  const hint = reasons.some(({ field }) => field.isReplacedIfRefused)
+    ? 'Undo the edit, or name the step after --replace.'
+    : null;
+  return diagnostic('UNSUPPORTED', reasons.map(({ text }) => text).join(' '), { hint });
 }
 
 /** The live fields, with the declared form of each value that the cloud has normalised. */

@@ -84,6 +84,8 @@ export interface Field {
   readonly isUnkeyed?: true;
   /** Why no update leads from `actual` to `desired`, or null. It continues a sentence that starts with the key. */
   readonly refusal?: (desired: Json, actual: Json) => string | null;
+  /** No other value gets past the `refusal`, so its hint offers a replacement. */
+  readonly isReplacedIfRefused?: true;
   /** The input is the path of a local file, which `yc` reads. */
   readonly file?: LocalFile;
 }

@@ -1,9 +1,11 @@
-import { advice, infra, PLAYBOOK, SOME_URN } from '../../core/advice.ts';
+import { advice, type Hint, infra, joinHints, PLAYBOOK, SOME_URN } from '../../core/advice.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
-import { displayObject, isJsonObject, textAt, type ValueObject } from '../../core/values/value.ts';
+import { displayObject, isJsonObject, objectOf, textAt, type ValueObject } from '../../core/values/value.ts';
 import type { OperationFinding, Target } from '../lifecycle-provider.ts';
-import { kindOf } from './actions.ts';
+import { findKind, kindOf } from './actions.ts';
+import { isChild } from './children/child.ts';
+import { declaredParent } from './children/identity.ts';
 import { listInStack, readUsed } from './folders.ts';
 import { isId } from './inputs/formats.ts';
 import { livesThrough } from './kind.ts';
@@ -23,9 +25,10 @@ import {
 } from './ownership.ts';
 import { resourceOf } from './results.ts';
 import { specOf } from './spec.ts';
+import { unlabelCommand } from './yc/commands.ts';
 import { listWithName, nullIfGone, type Reads } from './yc/reads.ts';
 
-type Wanted = Pick<Target, 'declaration' | 'desired' | 'resourceId' | 'recorded' | 'urnsOf' | 'stackUrns'>;
+type Wanted = Pick<Target, 'declaration' | 'desired' | 'resourceId' | 'recorded' | 'urnsOf' | 'stackUrns' | 'logged'>;
 
 /** The only obstacle is another resource with the desired name. */
 export class NameTaken extends DiagnosticError {
@@ -157,10 +160,35 @@ export class Search {
 
   /** `resource_id` may name a successor of the logged resource. While that one exists, the log would lose it. */
   async #checkGone(logged: string, given: string): Promise<void> {
-    if ((await this.#reads.get(this.#definition, logged).catch(nullIfGone)) === null) return;
-    const forget = infra('forget', this.#wanted.declaration.urn ?? SOME_URN);
-    const hint = advice`Correct resource_id, or remove it. To give up ${logged} instead: ${forget}`;
+    const old = await this.#reads.get(this.#definition, logged).catch(nullIfGone);
+    if (old === null) return;
+    const hint = advice`Correct resource_id, or remove it. ${this.#wayToSwitch(old, given)}`;
     throw failure('CONFLICT', `resource_id is ${given}, but the log knows this resource as ${logged}.`, hint);
+  }
+
+  /** Its labels tie the step to the `old` resource, and so does the log, which also ties the steps of its contents. */
+  #wayToSwitch(old: Live, given: string): Hint {
+    const { declaration, resourceId, logged } = this.#wanted;
+    const contents = (this.#wanted.stackUrns?.() ?? []).filter((urn) => {
+      const owned = logged?.owned.get(urn);
+      const kind = owned && findKind(owned.resourceType);
+      return kind && isChild(kind) && declaredParent(kind, objectOf(owned.lastDesired))?.id === old.id;
+    });
+    const claims = [...(resourceId === old.id ? [declaration.urn ?? SOME_URN] : []), ...contents];
+    const marked = {
+      ...declaration.action,
+      urn: declaration.urn ?? '',
+      resourceId: old.id,
+      lastDesired: { labels: old.labels },
+    };
+    const unlabel = this.#ours([old]).length > 0 ? unlabelCommand(marked) : null;
+    const steps = [
+      ...(unlabel === null ? [] : [advice`take this stack's labels off it: \`${unlabel}\``]),
+      ...(claims.length === 0
+        ? []
+        : [advice`give it up in the log: \`${infra('forget', ...claims, '--stack', this.#owner.stack)}\``]),
+    ];
+    return advice`To switch to ${given} and leave ${old.id} unmanaged, ${joinHints(steps, ', and ')}`;
   }
 
   /** The resource may be renamed or have lost its labels, but must not have another owner's. */
@@ -189,7 +217,9 @@ export class Search {
       const hint = advice`Check who manages it. infra leaves it alone.${given === null ? giveUp : ' Correct resource_id, or remove it.'}`;
       throw failure('CONFLICT', detail, hint);
     }
-    this.#atMostOne([live, ...this.#ours(found).filter((item) => item.id !== id)]);
+    const [twin, ...more] = this.#ours(found).filter((item) => item.id !== id);
+    if (twin !== undefined)
+      throw this.#ambiguous([live, twin, ...more], given === null ? undefined : this.#wayToSwitch(twin, given));
     // A loop's elements have shifted only if the step asks for a new name. A rename by hand is drift.
     const isNewName = this.#hasOtherName(live) && isJsonObject(recorded) && this.#name !== recorded['name'];
     if (given === null && this.#isPositional && isNewName) throw this.#shifted(live);
@@ -246,9 +276,13 @@ export class Search {
 
   #atMostOne(candidates: readonly Live[]): Live | null {
     if (candidates.length < 2) return candidates[0] ?? null;
+    throw this.#ambiguous(candidates);
+  }
+
+  #ambiguous(candidates: readonly Live[], hint?: Hint): DiagnosticError {
     const ids = candidates.map(({ id }) => id).join(', ');
     const detail = `More than one resource could be ${this.#owner.logicalId} of stack ${this.#owner.stack}: ${ids}.`;
-    throw failure('CONFLICT', detail, 'Keep one. Delete the others, or remove their infra labels.');
+    return failure('CONFLICT', detail, hint ?? 'Keep one. Delete the others, or remove their infra labels.');
   }
 
   #shifted(live: Live): DiagnosticError {

@@ -15,6 +15,7 @@ import {
 } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import type { Target } from '../../lifecycle-provider.ts';
+import type { UpdatedStep } from '../inputs/changes.ts';
 import { gibField, KUBERNETES_VERSION, sorted, switchField } from '../inputs/fields.ts';
 import { quoted, zoneRule } from '../inputs/formats.ts';
 import {
@@ -70,6 +71,13 @@ const EFFECTS: readonly EditEffect[] = [
     fields: ['node_taints'],
     consequence: 'deletes all nodes of the group before the new ones are added',
     hint: 'Make sure that other groups have room for its pods.',
+    holdsFor: mayHaveNodes,
+  },
+  {
+    sort: 'rollout',
+    fields: ['security_group_id', 'nat'],
+    consequence: 'may recreate or restart every node of the group',
+    hint: "The group's deploy_policy says how many nodes go at a time.",
     holdsFor: mayHaveNodes,
   },
   { sort: 'irreversible', fields: ['version'] },
@@ -148,8 +156,15 @@ export const kubernetesNodeGroup = defineKind({
       flag: (zone) => ['--location', `zone=${zone}`],
     },
     reference('subnet', subnet, 'replace', { required: true }),
-    reference('security_group', securityGroup, 'by hand'),
-    { input: booleanField('nat'), change: 'by hand' },
+    {
+      ...reference('security_group', securityGroup, 'in place'),
+      updateFlag: (_id, _changed, step) => newInterface(step),
+    },
+    {
+      input: booleanField('nat'),
+      change: 'in place',
+      updateFlag: (_, changed, step) => ('security_group_id' in changed ? [] : newInterface(step)),
+    },
     { input: choiceField('platform_id', PLATFORM_IDS), change: 'in place', flag: '--platform' },
     { input: numberField('cores', { required: true, min: 2, max: 288 }), change: 'in place', flag: '--cores' },
     { input: numberField('core_fraction', { min: 5, max: 100 }), change: 'in place', flag: '--core-fraction' },
@@ -158,8 +173,20 @@ export const kubernetesNodeGroup = defineKind({
     { input: textField('disk_type_id', { rule: diskTypeRule }), change: 'in place', flag: '--disk-type' },
     switchField('preemptible', '--preemptible'),
     KUBERNETES_VERSION,
-    { input: numberField('fixed_size', NODES), change: 'in place', flag: '--fixed-size', refusal: otherScaling },
-    { input: AUTO_SCALE, change: 'in place', flag: (_, desired) => autoScaleFlags(desired), refusal: otherScaling },
+    {
+      input: numberField('fixed_size', NODES),
+      change: 'in place',
+      flag: '--fixed-size',
+      refusal: otherScaling,
+      isReplacedIfRefused: true,
+    },
+    {
+      input: AUTO_SCALE,
+      change: 'in place',
+      flag: (_, desired) => autoScaleFlags(desired),
+      refusal: otherScaling,
+      isReplacedIfRefused: true,
+    },
     maintenancePolicy('auto_upgrade', 'auto_repair'),
     DEPLOY_POLICY,
     CONTAINER_RUNTIME,
@@ -176,14 +203,7 @@ export const kubernetesNodeGroup = defineKind({
   ],
   isInOneNetwork: true,
   effects: EFFECTS,
-  createFlags: ({ subnet_id: subnetId, security_group_id: groupId, nat }) => [
-    '--network-interface',
-    properties({
-      subnets: [subnetId],
-      'ipv4-address': nat === true ? 'nat' : 'auto',
-      'security-group-ids': groupId && [groupId],
-    }),
-  ],
+  createFlags: interfaceFlags,
   row,
   live: ({ node_template: template, scale_policy: scale, ...found }) => {
     const [nic] = template.network_interface_specs;
@@ -217,6 +237,22 @@ export const kubernetesNodeGroup = defineKind({
     };
   },
 });
+
+function interfaceFlags({ subnet_id: subnetId, security_group_id: groupId, nat }: JsonObject): Words {
+  return [
+    '--network-interface',
+    properties({
+      subnets: [subnetId],
+      'ipv4-address': nat === true ? 'nat' : 'auto',
+      'security-group-ids': groupId && [groupId],
+    }),
+  ];
+}
+
+/** The flag replaces the whole interface, so it repeats the live values that the step does not declare. */
+function newInterface({ actual, desired }: UpdatedStep): Words {
+  return interfaceFlags({ ...actual, ...desired });
+}
 
 function mayHaveNodes(_: EditedValue, { before }: UpdateSides): boolean {
   return before['fixed_size'] !== 0;
@@ -259,9 +295,7 @@ async function farFromLiveMaster(
 }
 
 function otherScaling(_desired: Json, actual: Json): string | null {
-  return actual === ''
-    ? "can't be set, because a group's type of scaling is immutable: keep it, or plan with --replace"
-    : null;
+  return actual === '' ? "can't be set, because a group's type of scaling is immutable" : null;
 }
 
 function autoScaleFlags(desired: JsonObject): Words {

@@ -38,8 +38,8 @@ function invoked(name: string, kind: KindDefinition): Field {
   return {
     ...reference(name, kind, 'in place'),
     ...triggerFlag(`invoke-${name}-id`),
-    refusal: (_, actual) =>
-      actual === '' ? `can't be given to a trigger that invokes no ${name}: plan with --replace` : null,
+    refusal: (_, actual) => (actual === '' ? `can't be given to a trigger that invokes no ${name}` : null),
+    isReplacedIfRefused: true,
   };
 }
 

@@ -43,6 +43,24 @@ test('the plan warns of nodes that are far from their master, whether that is de
 });
 
 const KUBERNETES: Steps = { ...NETWORK, ...only(EVERYTHING, 'account', 'editor', 'k8s', 'nodes') };
+
+test('nodes change their security group or their public address in place, and keep the other', async () => {
+  const rules = [{ direction: 'ingress', protocol: 'any', cidr: '10.0.0.0/8' }];
+  const steps: Steps = {
+    ...KUBERNETES,
+    group: ['vpc.security_group', { name: 'nodes', network_dependency: 'net', rules }],
+  };
+  const cloud = await openServices(KUBERNETES, FAST);
+  const sentFor = async (nodes: object) => {
+    declareServices(cloud, edited(steps, { nodes }));
+    cloud.resetRequests();
+    await settled(cloud);
+    return cloud.fake.commands().flatMap(({ argv }) => argv.filter((word) => word.includes('ipv4-address')));
+  };
+  const nic = (address: string) => [expect.stringMatching(`^subnets=.+=${address},security-group-ids=.\\w{20}.$`)];
+  expect(await sentFor({ security_group_dependency: 'group', nat: undefined })).toEqual(nic('nat'));
+  expect(await sentFor({ nat: false })).toEqual(nic('auto'));
+});
 const withKubernetes = copying(() => openServices(KUBERNETES));
 
 test.each<[string, object, RegExp]>([
