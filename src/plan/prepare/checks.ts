@@ -184,7 +184,10 @@ function resultShape(
 /** Terraform has a resource's attributes directly below its address. */
 function belowResource(shape: ResultShape, path: string): string | null {
   const isField = !EXEC_KEYS.includes(path) && misfit(shape, ['resource', ...pathKeys(path)]) === null;
-  const isMisspelt = nearest(pathKeys(path)[0] ?? '', ['resource', ...Object.keys(RESULT_KEYS)]) !== null;
+  // Where any key fits, that is no sign that the resource has this one.
+  const takesAnyKey = misfit(shape, ['resource', '']) === null;
+  const isMisspelt =
+    takesAnyKey && nearest(pathKeys(path)[0] ?? '', ['resource', ...Object.keys(RESULT_KEYS)]) !== null;
   return isField && !isMisspelt ? `did you mean "resource.${path}"?` : null;
 }
 

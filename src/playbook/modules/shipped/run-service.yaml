@@ -59,6 +59,12 @@ inputs:
     description: >-
       Environment variables from Secret Manager: `{ STRIPE: stripe-key }` sets `STRIPE` to the latest version of the
       project's secret `stripe-key`. The module lets the service's account read those secrets.
+  secret_env_from:
+    type: object
+    default: {}
+    description: >-
+      Like `env_from`, for variables with names such as `DB_PASSWORD`. `env_from` refuses those, in case the value is
+      the password itself. The values here are shown, so write only the names of secrets.
   database:
     type: object
     default: null
@@ -92,6 +98,7 @@ workload:
   parent: projects/{{ workload.project }}
   service: "{{ workload.parent }}/locations/{{ workload.region }}/services/{{ workload.name }}"
   main_subnet: "{{ workload.parent }}/regions/{{ workload.region }}/subnetworks/main"
+  secret_names: "{{ workload.env_from | combine(workload.secret_env_from) }}"
   least_memory: "{{ '4Gi' if workload.cpu > 4 else '2Gi' if workload.cpu == 4 else '512Mi' }}"
   ingress: { private: ALL, internal: INTERNAL_ONLY, public: ALL, load-balancer: INTERNAL_LOAD_BALANCER }
   vpc_access:
@@ -111,7 +118,7 @@ workflow:
   - step: reads
     loop:
       in:
-        - { $loop: { in: "{{ workload.env_from }}", iterator: variable }, $value: "{{ iter.variable.value }}" }
+        - { $loop: { in: "{{ workload.secret_names }}", iterator: variable }, $value: "{{ iter.variable.value }}" }
         - $when: "{{ workload.database is not none }}"
           $value: "{{ workload.database.secret_name | split('/') | last }}"
       iterator: id
@@ -144,7 +151,7 @@ workflow:
             env:
               - $loop: { in: "{{ workload.env }}", iterator: variable }
                 $value: { name: "{{ iter.variable.key }}", value: "{{ '' ~ iter.variable.value }}" }
-              - $loop: { in: "{{ workload.env_from }}", iterator: variable }
+              - $loop: { in: "{{ workload.secret_names }}", iterator: variable }
                 $value:
                   name: "{{ iter.variable.key }}"
                   valueSource: { secretKeyRef: { secret: "{{ iter.variable.value }}", version: latest } }
