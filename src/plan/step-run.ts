@@ -190,7 +190,7 @@ export interface Mover {
 }
 
 /** A fully planned step, with its requests and facts. Only `apply` fills in the remaining fields of `StepRun`. */
-export type PlannedStep = DecidedStep & Filled<'requests' | 'facts' | 'record' | 'deletion'>;
+export type PlannedStep = DecidedStep & Filled<'requests' | 'facts' | 'record' | 'deletion' | 'former'>;
 
 /** The fields of `StepRun` that make up a step's decision, and the work that follows from it. */
 type DecisionField =
@@ -270,6 +270,9 @@ export class StepRun {
    */
   readonly facts: readonly ProviderFact[] = [];
   readonly record: RecordKind | null = null;
+
+  /** The resource that the step applied last, if it now means another. */
+  former: Owned | null = null;
 
   /** The step whose failed execution this step would wait for: itself, or a direct or indirect dependency. */
   failedExecution: string | null = null;

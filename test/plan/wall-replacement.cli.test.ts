@@ -17,7 +17,7 @@ it("the hint for replacing another stack's resource leads past the edit that blo
   for (const stack of ['prod', 'dev']) await stacks.confirmFlat(`apply --stack ${stack}`);
   stacks.writeWorkflow([bucketIn('US')]);
   const { output } = await stacks.runFlat('plan --stack prod --replace files');
-  expect(output).toContain("--take-over for each such stack first, with the step's fields as they are live");
+  expect(output).toContain("--take-over dev --target files first, with the step's fields as they are live");
 
   stacks.writeWorkflow([bucketIn('EU')]);
   await stacks.confirmFlat('apply --stack prod --take-over dev');

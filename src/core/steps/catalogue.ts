@@ -218,6 +218,8 @@ export interface PlanCatalogue extends DangerCatalogue {
    * The step's desired values with the cloud's deletion protection turned off. Null if the step does not turn it on.
    */
   withGuardOff?(declaration: Declaration): ValueObject | null;
+  /** Whether a create with these fields copies data, as from a snapshot, a backup or a primary. */
+  namesSource?(fields: JsonObject): boolean;
   /**
    * The rules for when one resource of this type takes the place of another. Undefined if two such resources can exist
    * together under different names, and each works as soon as it exists.

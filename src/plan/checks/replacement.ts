@@ -1,13 +1,14 @@
 // What only a replacement can get wrong. Its delete and its create also pass the checks of any other.
 
-import { quoteArgument } from '../../core/advice.ts';
+import { joinHints, quoteArgument } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, isError, shortList } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { phraseText } from '../../core/steps/phrases.ts';
 import { failureOf } from '../../core/steps/readiness.ts';
 import { displayObject, type Json, jsonEquals, objectOf, referencesIn } from '../../core/values/value.ts';
+import { coOwnersOf } from '../../ownership/claims.ts';
 import type { Placed } from '../../ownership/identity.ts';
-import { readLiveGuards } from '../../ownership/live-guards.ts';
+import { type LiveResources, liveFields, readLiveGuards } from '../../ownership/live-guards.ts';
 import type { Reason } from '../../ownership/reason.ts';
 import { stepNameOf } from '../../ownership/selection.ts';
 import { useGraph } from '../../ownership/uses.ts';
@@ -24,15 +25,41 @@ export async function whyNotReplaced(run: StepRun, context: PlanContext): Promis
   const { deletion } = run;
   const owned = run.ownership.entryOf(run.urn ?? '', run.stack);
   if (deletion === null || owned === null) throw new TypeError(`${run.address} replaces no owned resource`);
+  const live = await readLiveGuards(run.ownership, [{ owned, open: () => context.open(run.item) }], context.sessionOf);
   const errors = [
-    ...(await whyRetained(context, run, owned)),
-    ...(await whyNeeded(context, run, owned)),
+    ...(await whyStays(context, run, owned, { live, dependants: await liveDependants(context, run) })),
     ...(await whyOnlyMoved(context, run, owned)),
     ...whyNotCreatable(run),
+    ...whyTiedToId(run),
     ...deletion.diagnostics.filter(isError),
   ];
   if (errors.length > 0 || (deletion.change === 'delete' && deletion.held === null)) return errors;
   return [diagnostic('NOT_REPLACEABLE', "The old resource can't be deleted."), ...deletion.diagnostics];
+}
+
+/** Those of the errors that the log and the step's own read show, for a step that does not ask for a replacement. */
+export async function knownRefusals(context: PlanContext, run: StepRun, owned: Owned): Promise<readonly Diagnostic[]> {
+  const live = new Map(run.live === null ? [] : [[run.ownership.keyOf(owned.urn), liveFields(run.live)]]);
+  return [...(await whyStays(context, run, owned, { live, dependants: [] })), ...whyTiedToId(run)];
+}
+
+type Dependant = Placed & Pick<Owned, 'step'>;
+
+/** Lifting a protection does not help while others need the resource, so only their error then has a hint. */
+async function whyStays(
+  context: PlanContext,
+  run: StepRun,
+  owned: Owned,
+  read: { readonly live: LiveResources; readonly dependants: readonly Dependant[] },
+): Promise<readonly Diagnostic[]> {
+  const retained = await whyRetained(context, run, owned, read.live);
+  const needed = whyNeeded(context, run, owned, read.dependants);
+  return needed.length === 0 ? retained : [...retained.map((found) => ({ ...found, hint: null })), ...needed];
+}
+
+/** Whether `protect` keeps the step's live resource: in the step, in the log, or by default. */
+export function hasProtect({ item, urn, live, ownership }: StepRun): boolean {
+  return item.step.protect === true || ownership.isProtectedInLog({ ...item.spec, urn: urn ?? '' }, live?.resource);
 }
 
 export function isGrantOn({ spec, declaration }: PreparedStep, { address }: StepRun): boolean {
@@ -47,8 +74,8 @@ export function isGrantOn({ spec, declaration }: PreparedStep, { address }: Step
  * claims it too, or the stack never created or adopted it. As under `--prune`, a container that is protected only by
  * default does not protect the resources inside it.
  */
-async function whyRetained(context: PlanContext, run: StepRun, owned: Owned) {
-  const { prepared, open, sessionOf } = context;
+async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, live: LiveResources) {
+  const { prepared } = context;
   const { ownership, address, item } = run;
   const { outcomes } = await planDeletions({
     way: 'replacement',
@@ -62,7 +89,7 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned) {
       },
     ],
     staying: { elsewhere: await declaredElsewhere(context) },
-    live: await readLiveGuards(ownership, [{ owned, open: () => open(item) }], sessionOf),
+    live,
     found: prepared.options.includeFound ? 'delete' : 'keep',
   });
   const outcome = outcomes.get(address);
@@ -70,14 +97,21 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned) {
   const reason: Reason = outcome.kind === 'keep' ? outcome.reason : { kind: 'shared', why: outcome.why };
   const text = phraseText(reason.why);
   const detail = `A replacement deletes the resource, but destroy would keep it: ${text}.`;
-  if (reason.hint !== undefined)
-    return [diagnostic(reason.kind === 'declared' ? 'OTHER_PLAYBOOK' : 'PROTECTED', detail, { hint: reason.hint })];
+  // A reason hides those after it, so its hint names their remedies too.
+  const lifting = hasProtect(run) ? ` In that apply, also give ${quoteArgument(address)} protect: false.` : '';
+  if (reason.hint !== undefined) {
+    const hint = joinHints([reason.hint, reason.kind === 'protected' ? lifting : ''], '');
+    return [diagnostic(reason.kind === 'declared' ? 'OTHER_PLAYBOOK' : 'PROTECTED', detail, { hint })];
+  }
   if (reason.kind === 'shared') {
-    const hint =
-      "Apply with --take-over for each such stack first, with the step's fields as they are live. Then replace it.";
+    const flags = coOwnersOf(ownership, owned).map(({ stack }) => `--take-over ${quoteArgument(stack)}`);
+    const hint = `Apply with ${flags.join(' ')} --target ${quoteArgument(address)} first, with the step's fields as they are live.${lifting} Then replace it.`;
     return [diagnostic('NOT_OURS', detail, { hint })];
   }
-  if (reason.kind === 'found') return [diagnostic('NOT_OURS', detail, { hint: 'Pass --include-found to replace it.' })];
+  if (reason.kind === 'found') {
+    const hint = `The stack only found it. To delete it all the same, plan with --replace ${quoteArgument(address)} --include-found.`;
+    return [diagnostic('NOT_OURS', detail, { hint })];
+  }
   if (reason.kind === 'needed')
     return [diagnostic('NOT_REPLACEABLE', detail, { hint: `It is ${text}. ${renameHint(run)}` })];
   const hint = `Apply protect: false to ${quoteArgument(address)} first, with its fields as they are live. Then replace it.`;
@@ -98,7 +132,12 @@ function renameHint(run: StepRun): string {
  * looks at the resources that any stack owns, and at the existing resources of the steps that depend on `run`. Grants
  * on `owned` don't count: the plan creates them again, or warns that they are lost. Nor does a group that takes it back.
  */
-async function whyNeeded(context: PlanContext, run: StepRun, owned: Owned): Promise<readonly Diagnostic[]> {
+function whyNeeded(
+  context: PlanContext,
+  run: StepRun,
+  owned: Owned,
+  dependants: readonly Dependant[],
+): readonly Diagnostic[] {
   const { ownership } = run;
   const key = ownership.keyOf(owned.urn);
   const graph = useGraph({ ...context, ownership });
@@ -106,12 +145,12 @@ async function whyNeeded(context: PlanContext, run: StepRun, owned: Owned): Prom
     graph.usedBy(other, ['inside']).includes(key)
       ? !ownership.hasTrait(other, 'isGrant')
       : graph.usedBy(other, ['reference']).includes(key);
-  const takesItBack = (other: Placed & Pick<Owned, 'step'>) => {
+  const takesItBack = (other: Dependant) => {
     const item = context.prepared.steps.get(other.step ?? '');
     const isEnforced = item?.declaration.urn === other.urn && item.reconcile === 'enforce' && item.held === null;
     return isEnforced && ownership.isGroupOf(other, owned);
   };
-  const all = [...ownership.model.owned.values(), ...(await liveDependants(context, run))];
+  const all = [...ownership.model.owned.values(), ...dependants];
   const users = all.filter((other) => needsIt(other) && !takesItBack(other));
   if (users.length === 0) return [];
   const names = shortList([...new Set(users.map(({ step, urn }) => step ?? urn))]);
@@ -172,11 +211,12 @@ async function whyOnlyMoved(context: PlanContext, run: StepRun, owned: Owned): P
  */
 const ABOUT_UPDATES: readonly string[] = ['UNSUPPORTED', 'DOUBTFUL_MATCH', 'FAILED_STATE'];
 
-function whyNotCreatable({ item, live }: StepRun): readonly Diagnostic[] {
-  const refusals = (live?.change.refusals ?? []).filter(
-    (found) => isError(found) && !ABOUT_UPDATES.includes(found.code),
-  );
-  if (item.step.resourceId === null) return refusals;
+function whyNotCreatable({ live }: StepRun): readonly Diagnostic[] {
+  return (live?.change.refusals ?? []).filter((found) => isError(found) && !ABOUT_UPDATES.includes(found.code));
+}
+
+function whyTiedToId({ item }: StepRun): readonly Diagnostic[] {
+  if (item.step.resourceId === null) return [];
   const detail = 'The step names the old resource by resource_id, and the new one gets another id.';
-  return [...refusals, diagnostic('NOT_REPLACEABLE', detail, { hint: 'Remove resource_id from the step.' })];
+  return [diagnostic('NOT_REPLACEABLE', detail, { hint: 'Remove resource_id from the step.' })];
 }

@@ -370,8 +370,7 @@ function wayOutOfFailure({ ownership, item, live, address, urn }: StepRun): Hint
   if (live?.insteadOfReplacement !== undefined)
     return `Mend it with the cloud's own tools. ${live.insteadOfReplacement}`;
   const guard = ownership.guardOf(item.spec, live?.resource);
-  if (guard === null)
-    return `Mend it with the cloud's own tools, or plan with --replace ${quoteArgument(address)} (apply protect: false first if it holds data).`;
+  if (guard === null) return `Mend it with the cloud's own tools, or plan with --replace ${quoteArgument(address)}.`;
   return advice`It can't be replaced while ${guard} is on, and the cloud may refuse to turn that off now. Give the resource another name and apply that. Then have the failed one deleted in the cloud, and give it up: \`${infra('forget', urn ?? SOME_URN)}\`.`;
 }
 

@@ -5,6 +5,7 @@ import { type Hint, hinted } from '../../core/advice.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Hold } from '../../core/steps/hold.ts';
 import { type Phrase, phraseText } from '../../core/steps/phrases.ts';
+import { onceWeakly } from '../../core/values/value.ts';
 import { factsWithoutWrite, recordKind } from '../facts/step-facts.ts';
 import type { VerbOptions } from '../ports.ts';
 import { NO_RESULT } from '../prepare/references.ts';
@@ -35,13 +36,15 @@ export function block(run: Deciding, ...why: readonly Diagnostic[]): void {
   run.decision = { change: 'blocked' };
 }
 
-/** Gives a blocked step's diagnostics the hints that `hintFor` has for them. */
+/** Gives the step's diagnostics the hints that `hintFor` has for them. */
 export function improveHints(run: Deciding, hintFor: (found: Diagnostic) => Hint | null): void {
-  if (run.decision.change !== 'blocked') return;
-  run.diagnostics = run.diagnostics.map((found) => {
+  const improved = onceWeakly((found: Diagnostic) => {
     const hint = hintFor(found);
     return hint === null ? found : { ...found, ...hinted(hint) };
   });
+  const { decision } = run;
+  run.diagnostics = run.diagnostics.map(improved);
+  if (decision.change !== 'blocked') run.decision = { ...decision, remarks: decision.remarks.map(improved) };
 }
 
 export function setHold(run: Deciding, held: Hold | null): void {

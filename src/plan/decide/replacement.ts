@@ -1,11 +1,11 @@
-import { advice, infra, quoteArgument } from '../../core/advice.ts';
+import { advice, infra, PLAYBOOK, quoteArgument } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { isHidden } from '../../core/values/hidden.ts';
 import { displayObject, isJsonObject, type Json, jsonEquals, objectOf } from '../../core/values/value.ts';
 import { Containment } from '../../ownership/containment.ts';
 import { namesakeOf } from '../../ownership/identity.ts';
-import { isGrantOn } from '../checks/replacement.ts';
+import { hasProtect, isGrantOn } from '../checks/replacement.ts';
 import type { PlanContext } from '../context.ts';
 import type { StepGraph } from '../graph/step-graph.ts';
 import { hasMovedHere } from '../moved-steps.ts';
@@ -83,9 +83,8 @@ export async function planReplacement(context: PlanContext, run: StepRun): Promi
   if (!wantsReplacement(context, run)) return null;
   const edited = run.live === null ? [] : editedReplacingFields(run, run.live);
   if (edited.length > 0) run.note(diagnostic('REPLACE_ON', `You have edited ${edited.join(', ')}.`));
-  const owned = run.ownership.entryOf(run.urn ?? '', run.stack);
-  if (owned?.stack !== run.stack || namesakeOf(owned, run.live) !== null)
-    return { why: await notOurs(context, run, owned) };
+  const owned = await ownedToReplace(context, run);
+  if ('why' in owned) return owned;
   const item = deleteStep(context, run, owned);
   if (item === null) return { why: diagnostic('NOT_REPLACEABLE', 'infra has no step that deletes this resource.') };
   const deletion = new StepRun(item, run.ownership);
@@ -109,6 +108,16 @@ export function pruneGrantsAfterReplacements(graph: StepGraph): void {
   }
 }
 
+/** The stack's claim on the step's live resource, or the error that says why it has none. */
+export async function ownedToReplace(
+  context: PlanContext,
+  run: StepRun,
+): Promise<Owned | { readonly why: Diagnostic }> {
+  const owned = run.ownership.entryOf(run.urn ?? '', run.stack);
+  const isOurs = owned?.stack === run.stack && namesakeOf(owned, run.live) === null;
+  return isOurs ? owned : { why: await notOurs(context, run, owned) };
+}
+
 async function notOurs(context: PlanContext, run: StepRun, owned: Owned | null): Promise<Diagnostic> {
   const { stack } = run;
   if (owned !== null && owned.stack !== stack) {
@@ -116,11 +125,13 @@ async function notOurs(context: PlanContext, run: StepRun, owned: Owned | null):
     const move = infra('plan', '--stacks', `${owned.stack},${stack}`, '--prune');
     const hint = (await hasMovedHere(context, run, owned))
       ? advice`Move the step first, with its former values: \`${move}\`. Apply that, then edit or replace it here.`
-      : 'Replace it in that stack.';
+      : `Replace it in stack ${owned.stack}, which owns it.`;
     return diagnostic('NOT_OURS', detail, { hint });
   }
   const detail = 'the log does not show that this stack created or adopted it, so it is not replaced.';
-  return diagnostic('NOT_OURS', detail, { hint: advice`Adopt it first: ${infra('adopt')}` });
+  const lifted = hasProtect(run) ? ', with protect: false in its step' : '';
+  const hint = advice`Adopt it first${lifted}: ${infra('adopt', PLAYBOOK, '--target', run.address)}`;
+  return diagnostic('NOT_OURS', detail, { hint });
 }
 
 /**

@@ -135,7 +135,7 @@ export function endOfRollout(why: Phrase): string | null {
 
 /** The cloud names the users that block a delete. If another stack owns one, the hint gets that stack's command. */
 export function adviseOnBlockingUsers(context: Planning, run: StepRun): void {
-  if (run.kind !== 'delete') return;
+  if (run.kind !== 'delete' || run.change !== 'blocked') return;
   improveHints(run, (found) => {
     const user = found.code === 'CONFLICT' && found.urn !== run.urn ? context.ownership.entryOf(found.urn ?? '') : null;
     return user === null || user.stack === run.stack ? null : endOfUse(context, user);

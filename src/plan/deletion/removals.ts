@@ -8,7 +8,7 @@ import { type Owned, stackName } from '../../core/log/fold.ts';
 import { outermostUse } from '../../core/steps/address.ts';
 import { mentions, type Phrase, phrase, phraseText } from '../../core/steps/phrases.ts';
 import { localAddress, type Step } from '../../core/steps/step.ts';
-import { jsonEquals } from '../../core/values/value.ts';
+import { jsonEquals, onceWeakly } from '../../core/values/value.ts';
 import { resolveAliases } from '../../ownership/aliases.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
 import type { Ownership } from '../../ownership/identity.ts';
@@ -145,11 +145,39 @@ export function notPruned(context: Planning, item: PreparedStep, reason: Reason,
   const { kind, why } = reason;
   const { address, source } = item.step;
   const release = handOverHint(ownership, address, whyUndeletable) ?? reason.hint;
-  const way = release ?? (mentions(why, 'user_pinned') ? UNPIN : hintToDelete(reason, context, item)) ?? null;
+  const way =
+    wayForFormer(reason, context, item) ??
+    release ??
+    (mentions(why, 'user_pinned') ? UNPIN : hintToDelete(reason, context, item)) ??
+    null;
   const lasting = kind === 'protected' && release === undefined ? whyNotDisposable(ownership, item) : '';
   const naming = whyUndeletable?.key === 'no_playbook_named' ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : null;
   const hint = way !== null && naming !== null ? advice`${way} ${naming}` : (way ?? naming);
   return diagnostic('NOT_PRUNED', `It stays: ${phraseText(why)}.${lasting}`, { address, urn: address, source, hint });
+}
+
+/** The usual hints ask for an edit of the resource's step. If that now means another resource, they would expose it. */
+function wayForFormer({ kind, why }: Reason, { ownership, prepared }: Planning, item: PreparedStep): Hint | null {
+  const isOfProtection = kind === 'protected' || kind === 'contained' || mentions(why, 'takes_protected_along');
+  const owned = ownership.entryOf(item.step.address, item.stack);
+  if (!isOfProtection || owned === null || !hasStep(prepared, owned)) return null;
+  const guard = ownership.guardOf(owned);
+  const id = item.catalogue.identityOf === undefined ? '' : ' its former folder and logical_id, and';
+  const subject = kind === 'needed' ? 'the protected resource that it would take along' : 'it';
+  return advice`Step ${owned.step ?? ''} now means another resource, so leave that step as it is. To delete the old ${owned.urn}, declare ${subject} in a new step with${id} protect: false${guard === null ? '' : ` and ${guard} off`}, apply that, then remove the new step. To keep it unmanaged: ${infra('forget', owned.urn)}`;
+}
+
+const authorsIn = onceWeakly(
+  ({ declared }: Prepared) =>
+    new Set(
+      [...declared.values()]
+        .filter(({ spec }) => spec.kind !== 'read')
+        .map(({ stack, playbook, step }) => `${stackName(stack)} ${playbook}/${localAddress(step)}`),
+    ),
+);
+
+function hasStep(prepared: Prepared, { stack, playbook, step }: Owned): boolean {
+  return authorsIn(prepared).has(`${stack} ${playbook}/${step}`);
 }
 
 function hintToDelete(reason: Reason, context: Planning, item: PreparedStep): Hint | undefined {

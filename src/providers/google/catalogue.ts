@@ -35,7 +35,7 @@ import {
 } from './actions.ts';
 import { additionNotes } from './definition/additions.ts';
 import type { LinkedStep, ResourceDefinition } from './definition/define-resource.ts';
-import { dataStateOf, withGuardOff } from './generic/deletion/data-state.ts';
+import { dataStateOf, namesSource, withGuardOff } from './generic/deletion/data-state.ts';
 import { withShortReferences } from './generic/input/spelling.ts';
 import { withLogicalId } from './generic/keys/logical-id.ts';
 import { settableValues } from './generic/merge/comparison.ts';
@@ -127,6 +127,7 @@ export const googleCatalogue: ProviderCatalogue = {
   aliasTestOf: (urn, withId) => RESOURCES.flatMap((kind) => kind.aliasTestOf?.(urn, withId) ?? [])[0] ?? null,
   namedWithin,
   traitsOf: once((resourceType) => ({ ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits })),
+  namesSource,
   dataStateOf: (resourceType, fields) => dataStateOf(RULE_BOOK.ofKind(resourceType), fields),
   withGuardOff: ({ action, desired }) => withGuardOff(RULE_BOOK.ofKind(action.resourceType), desired),
   mayWait: ({ action }, field, value) =>

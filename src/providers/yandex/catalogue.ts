@@ -118,6 +118,7 @@ export const yandexCatalogue: ProviderCatalogue = {
     holdsData: false,
     takesAlong: [],
   }),
+  namesSource: (fields) => SOURCES_OF_DATA.some((key) => fields[key]),
   withGuardOff,
   overlapOf,
   validateResolved,
@@ -131,6 +132,9 @@ export const yandexCatalogue: ProviderCatalogue = {
   readRequests,
   fromForeign: (_resourceType, urn, desired) => ({ urn, desired }),
 };
+
+/** The fields that fill a new disk or machine. */
+const SOURCES_OF_DATA = ['snapshot_id', 'image_id', 'image_family', 'boot_disk_id'];
 
 /** A read shows the same ids as one field and as a list, so an update of either outdates the other. */
 function liveValues({ undeclared, change, resource }: PresentObservation, side: 'before' | 'after'): JsonObject {

@@ -7,6 +7,15 @@ import type { Rules } from '../model/refine.ts';
 /** The values which mean that a kind's deletion protection (`deletion.guard`) is on. */
 export const GUARD_IS_ON: readonly Json[] = [true, 'true', 'DELETE_PROTECTION_ENABLED'];
 
+/** Google's services have these words for the field that fills a new resource. */
+const SOURCE =
+  /^(source(Snapshot|InstantSnapshot|Image|MachineImage|Disk|Instance|StorageObject|Backup|Table|Dataset)|(gcs|managedBackup)Source|restoreParameters|rawDisk|masterInstanceName|primary(Cluster|ClusterName|Instance)|asyncPrimaryDisk)$/;
+
+export function namesSource(value: Json): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return Object.entries(value).some(([key, inner]) => (SOURCE.test(key) ? Boolean(inner) : namesSource(inner)));
+}
+
 /** Works on declared, recorded and live fields alike. */
 export function dataStateOf({ deletion: { guard, takesAlong, storesNothing } }: Rules, fields: JsonObject): DataState {
   const value = guard === undefined ? undefined : valueAt(fields, guard);

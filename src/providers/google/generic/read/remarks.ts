@@ -144,7 +144,7 @@ function runsAsApplied({ field, applied, live }: FieldNode, { input }: Decided):
 
 function unsendableWarning({ path, declared }: Extract<Finding, { kind: 'unsendable' }>): Diagnostic {
   const detail = `${path} is declared as ${JSON.stringify(declared)}. The live resource lacks it, and no update can set it.`;
-  const hint = 'If it matters, name the step in --replace. Otherwise remove the field, or list it under create_only.';
+  const hint = 'Remove the field, or list it under create_only. If it matters, name the step in --replace.';
   return diagnostic('EMPTY_NOT_SENT', detail, { hint });
 }
 

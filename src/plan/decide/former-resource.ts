@@ -1,0 +1,57 @@
+// One edited name or key of place makes a step mean another resource. The plan would show only a plain create.
+
+import { diagnostic } from '../../core/diagnostics.ts';
+import { groupBy } from '../../core/graph.ts';
+import { claimsOn, type Owned } from '../../core/log/fold.ts';
+import { localAddress } from '../../core/steps/step.ts';
+import { displayObject, objectOf, onceWeakly } from '../../core/values/value.ts';
+import { isRenamable, type Ownership } from '../../ownership/identity.ts';
+import type { PlanContext } from '../context.ts';
+import { entriesOfStep } from '../facts/log-entries.ts';
+import { fullStepName } from '../prepare/link.ts';
+import { isConverging, type Prepared } from '../prepare/prepare.ts';
+import type { PlannedStep, StepRun } from '../step-run.ts';
+
+const claimsByStep = onceWeakly(({ model }: Ownership) =>
+  groupBy([...model.owned.values()].flatMap(claimsOn), ({ step }) => step),
+);
+
+const stepsByUrn = onceWeakly(({ declared }: Prepared) =>
+  groupBy([...declared.values()], ({ declaration }) => declaration.urn),
+);
+
+export function noteFormerResource(context: PlanContext, run: StepRun): void {
+  run.former = run.kind === 'ensure' && isConverging(context.prepared) ? formerOf(context, run) : null;
+  if (run.former === null) return;
+  run.note(diagnostic('OTHER_RESOURCE', `${run.former.urn} → ${run.urn ?? 'one that the apply names'}`));
+}
+
+function formerOf({ ownership, prepared, marks }: PlanContext, run: StepRun): Owned | null {
+  const { item, stack } = run;
+  const timeOf = ({ urn }: Owned) => marks?.get(urn)?.decidedAt ?? 0;
+  const [last] = (claimsByStep(ownership).get(localAddress(item.step)) ?? [])
+    .filter((claim) => claim.stack === stack && claim.playbook === item.playbook)
+    .sort((a, b) => timeOf(b) - timeOf(a));
+  if (last === undefined || !meansAnother(run, last)) return null;
+  // The elements of a loop without keys change their addresses when the list shifts.
+  const hasShifted = stepsByUrn(prepared)
+    .get(last.urn)
+    ?.some((other) => fullStepName(other) === fullStepName(item));
+  return hasShifted ? null : last;
+}
+
+function meansAnother(run: StepRun, last: Owned): boolean {
+  if (run.owned?.urn === last.urn) return false;
+  if (run.urn === null) return run.change === 'create' && run.dependencies.some(({ former }) => former !== null);
+  // Only a read tells whether the resource is renamed in place.
+  if (run.change !== 'create' && run.live === null && isRenamable(run.item.declaration)) return false;
+  return !entriesOfStep(run).some(({ urn }) => urn === last.urn);
+}
+
+/** The step's former resource, if that holds data and the step creates the new one without a source. */
+export function dataLeftBehind({ former, change, item, desired, ownership }: PlannedStep): Owned | null {
+  if (former === null || change !== 'create') return null;
+  const old = ownership.catalogueOf(former.urn)?.dataStateOf?.(former.resourceType, objectOf(former.lastDesired));
+  const hasData = (ownership.holdsData(former) || ownership.hasTrait(former, 'losesData')) && !old?.storesNothing;
+  return hasData && !item.catalogue.namesSource?.(displayObject(desired)) ? former : null;
+}
