@@ -329,6 +329,11 @@ export const SCOPE_FLAGS: FlagList = [
   'config',
 ];
 
+const EXCLUDES_STATES = reworded(
+  'excludes',
+  'leave out this resource, named as for --target, or the Terraform states with this path or pattern (repeatable)',
+);
+
 /** The flags that `drift` and `orphans` share. */
 const WATCH_FLAGS = [
   'who',
@@ -400,7 +405,7 @@ export const METHOD_FLAGS = {
     ),
     reworded('targets', 'check only this resource, named by its step or its URN (repeatable)'),
     'steps',
-    reworded('excludes', 'leave out this resource, named as for --target (repeatable)'),
+    EXCLUDES_STATES,
     'strict',
     ...WATCH_FLAGS,
     ...POLICY_FLAGS,
@@ -420,7 +425,7 @@ export const METHOD_FLAGS = {
     reworded('includeFound', 'with --plan-destroy: also delete resources that existed before the stack declared them'),
     reworded('targets', 'only this resource, named by the step that you removed or by its URN (repeatable)'),
     reworded('steps', 'the same as --target'),
-    reworded('excludes', 'leave out this resource, named as for --target (repeatable)'),
+    EXCLUDES_STATES,
     ...REPORT_FLAGS,
   ],
   output: [

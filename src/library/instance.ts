@@ -121,6 +121,8 @@ async function call<Name extends MethodName>(instance: Instance, name: Name, giv
   const document = detached(withDiagnostics(json, await listener.end(events)));
   abort.requireWholeResult();
   if (ended instanceof MethodFailure) throw new InfraError(document as FailureDocument, ended.exitCode);
+  if ('error' in ended.report)
+    throw new InfraError(document as FailureDocument, exitOfDiagnostics(ended.report.diagnostics));
   return document;
 }
 

@@ -9,18 +9,30 @@ export interface Ignores {
   readonly ignores: readonly DriftIgnore[];
   /** Milliseconds since the epoch, for ignores that expire. */
   readonly now: number;
+  /** Beside Terraform's states: the addresses that they have for the resource. */
+  addressesOf?(urn: string): readonly string[];
+}
+
+/** The entries that name the resource. The address of a block or a module stands for all its instances. */
+export function ignoresOf({ ignores, addressesOf }: Ignores, urn: string): readonly DriftIgnore[] {
+  if (ignores.length === 0) return ignores;
+  const addresses = addressesOf?.(urn) ?? [];
+  const isAddress = (word: string) =>
+    addresses.some((address) => matchesPattern(word, address) || (word.includes('.') && isAtOrBelow(address, word)));
+  return ignores.filter((ignore) => matchesPattern(ignore.urn, urn) || isAddress(ignore.urn));
 }
 
 /** The reasons that infra.yaml gives for ignoring a deviation. A failed read is never ignored. */
 export function ignoredOf(
-  { ignores, now }: Ignores,
+  request: Ignores,
   urn: string,
   drift: Verdict,
   differing: readonly string[],
 ): Pick<DriftEntry, 'ignored' | 'ignored_fields'> {
-  const isCurrent = ({ until }: DriftIgnore) => until === null || (readTime(until)?.getTime() ?? Number.NaN) >= now;
+  const isCurrent = ({ until }: DriftIgnore) =>
+    until === null || (readTime(until)?.getTime() ?? Number.NaN) >= request.now;
   const isDeviation = drift !== 'in_sync' && drift !== 'unchecked';
-  const valid = isDeviation ? ignores.filter((ignore) => matchesPattern(ignore.urn, urn) && isCurrent(ignore)) : [];
+  const valid = isDeviation ? ignoresOf(request, urn).filter(isCurrent) : [];
   const whole = valid.find(({ field }) => field === null);
   if (whole !== undefined || drift !== 'modified') return { ignored: whole?.reason ?? null, ignored_fields: {} };
   const used = differing.flatMap((field) => {

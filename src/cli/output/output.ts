@@ -145,7 +145,7 @@ export class Output implements Listener {
     // Nobody may be reading a result that goes to a program or a file, so its problems go to stderr too.
     // A playbook is no report, and has no hints.
     if (format !== 'human' || isPlaybook || !(host.stdout.isTTY || host.areStreamsMerged)) {
-      const repeated = format === 'human' ? ['warning'] : ['warning', 'error'];
+      const repeated = format === 'human' && !('error' in report) ? ['warning'] : ['warning', 'error'];
       const all = [report, ...(report.steps ?? [])].flatMap(({ diagnostics }) => diagnostics);
       const problems = all.filter(({ severity }) => repeated.includes(severity));
       this.#logDiagnostics(problems);

@@ -8,7 +8,7 @@ import type { LiveMembership } from '../steps/authority.ts';
 import type { PlaceKey } from '../steps/common-keys.ts';
 import type { WriteChange } from '../steps/resource.ts';
 import type { ExactJson, JsonObject } from '../values/value.ts';
-import { type Gap, gapsOf, namedGap } from './gaps.ts';
+import { type Gap, type GapReason, gapsOf, namedGap } from './gaps.ts';
 import type { LeftOut } from './inventory.ts';
 import type { PlanStep, Verdict } from './plan.ts';
 import type { Printed, SEARCHED } from './schemas/parts.ts';
@@ -40,6 +40,13 @@ export interface DriftEntry extends Omit<Printed<typeof drifted>, 'unmanaged_fie
   readonly irreversible?: readonly string[];
   /** The pipeline that has deployed it since its state was written, if nothing else differs. Not part of the JSON. */
   readonly deployedBy?: string;
+  /** Set for a finding beside a Terraform state. Not part of the JSON. */
+  readonly remedies?: TerraformRemedies | undefined;
+}
+
+export interface TerraformRemedies {
+  /** The entries of `ignore` that cover the finding, and no other resource. */
+  readonly ignores: readonly { readonly urn: string; readonly field?: string }[];
 }
 
 /** The numbers of findings that the command which undoes a report's changes leaves as they are. */
@@ -148,6 +155,13 @@ export function driftGaps({ gaps = [], summary, diagnostics }: DriftReport): rea
 export function orphansGaps({ gaps = [], unmanaged, diagnostics }: OrphansReport): readonly Gap[] {
   const unread_assets = Number(diagnostics.some(({ code }) => code === 'PARTIAL_SEARCH'));
   return [...gaps, ...gapsOf({ unread_assets }), ...namedGap('not_searched', unmanaged?.notSearched ?? [])];
+}
+
+const UNSEEN_CLAIMS: readonly GapReason[] = ['excluded_states', 'skipped_states', 'unidentified_types'];
+
+/** The reasons for which Terraform may own a resource that the report lists as unmanaged. */
+export function whyTerraformMayOwn({ gaps = [] }: OrphansReport): readonly Gap[] {
+  return gaps.filter(({ reason }) => UNSEEN_CLAIMS.includes(reason));
 }
 
 export type OwnedEntry = Printed<typeof owned> & Pick<ShownResource, 'step' | 'stacks'>;

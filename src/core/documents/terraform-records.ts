@@ -36,10 +36,15 @@ export interface Governed {
   readonly path: string;
 }
 
-/** A step of the import's conversion, with literal values. */
-export interface RecordedStep {
-  readonly address: string;
+/** One resource of a state. It keeps the whole state in memory. */
+export interface RecordedResource {
   readonly type: string;
+  /** A step that only finds the resource, with the sensitive texts in it. Null if the state does not identify it. */
+  identify(): (LiteralStep & Pick<StateRecords, 'secrets'>) | null;
+}
+
+export interface LiteralStep {
+  readonly address: string;
   readonly action: string;
   readonly input: JsonObject;
   readonly modifiers: JsonObject;
@@ -47,6 +52,10 @@ export interface RecordedStep {
   readonly inBaseline?: readonly string[];
   /** The cloud id, for a resource whose input does not have it. */
   readonly resourceId: string | null;
+}
+
+/** A step of the import's conversion. */
+export interface RecordedStep extends LiteralStep, RecordedResource {
   /** False for a tainted or deposed instance. */
   readonly isCompared: boolean;
   /** Terraform's attributes that have a value, and that the conversion could not carry. */
@@ -57,8 +66,8 @@ export interface RecordedStep {
 export interface StateRecords {
   readonly steps: readonly RecordedStep[];
   readonly governed: readonly Governed[];
-  /** The types of the resources that have no step, one for each instance. */
-  readonly unconverted: readonly string[];
+  /** The resources that have no step. */
+  readonly unconverted: readonly RecordedResource[];
   readonly foreign: readonly string[];
   /** The addresses of the tainted and deposed instances. */
   readonly leaving: readonly string[];

@@ -23,6 +23,7 @@ import { type Call, keepingResult, streamCounts } from '../run/call.ts';
 import { ownedAtOtherTargets } from '../run/log-target.ts';
 import { type OwnedResources, ownedResources } from '../run/owned-resources.ts';
 import { refuseExisting } from '../system/new-files.ts';
+import { looksLikeStates } from '../terraform/excluded.ts';
 import { withLogs } from '../wiring/logs.ts';
 import { type Readers, withReaders } from '../wiring/providers.ts';
 import { authorityOf, suitsProvider } from '../workspace/authority.ts';
@@ -52,9 +53,11 @@ export async function orphans(call: Call): Promise<OrphansResult> {
 }
 
 /** Beside Terraform, a stack's playbooks are loaded only if the command line names something of a stack. */
-function asksForStack({ playbooks, flags }: Call): boolean {
-  const words = flagWords(flags, 'stack', 'targets', 'excludes', 'planDestroy');
-  return playbooks.length > 0 || hasSeveralStacks(flags) || words.length > 0;
+function asksForStack(call: Call): boolean {
+  const { playbooks, flags } = call;
+  const excludesSteps = !flags.excludes.every((word) => looksLikeStates(word, call));
+  const words = flagWords(flags, 'stack', 'targets', 'planDestroy');
+  return playbooks.length > 0 || hasSeveralStacks(flags) || words.length > 0 || excludesSteps;
 }
 
 async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansResult): Promise<OrphansResult> {
@@ -67,11 +70,11 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
   const file = flags.planDestroy;
   if (file !== null) await refuseExisting(call.host.cwd, file, '--plan-destroy');
   const { stacks } = loaded.options;
-  const selection = { targets: flags.targets, excludes: flags.excludes };
   const knownWords = new Set<string>();
   return withLogs(call, loaded, async ({ log }) => {
     const state = withEphemeralStacks(await log.read(authority.target), loaded.config);
     const terraform = flags.fromTerraform.length === 0 ? null : await claimsBeside(call, loaded);
+    const selection = { targets: flags.targets, excludes: terraform?.excludes ?? flags.excludes };
     const check = async (readers: Readers, [stack, own]: [string, readonly LoadedPlaybook[]], index: number) => {
       const access = { ...authority, state, catalogues, readers };
       const request: StackCheck = {
@@ -116,7 +119,7 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
     const whole = {
       ...joined,
       ...(terraform && { states: terraform.states }),
-      gaps: [...unlisted, ...(joined.gaps ?? [])],
+      gaps: [...unlisted, ...(terraform?.gaps ?? []), ...(joined.gaps ?? [])],
       diagnostics,
     };
     const report = withoutSecrets(whole, terraform?.secrets ?? []);

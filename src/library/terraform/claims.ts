@@ -1,5 +1,4 @@
 // What the states of `--from-terraform` own, for `orphans --unmanaged` and `import --unmanaged`.
-import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { ForeignClaims } from '../../core/documents/inventory.ts';
 import type { OwnershipModel } from '../../core/log/fold.ts';
 import { claimsOf } from '../../verbs/drift/terraform/claims.ts';
@@ -8,9 +7,9 @@ import type { Call } from '../run/call.ts';
 import { foreignClaims, terraformRecords } from '../wiring/catalogues.ts';
 import type { Readers } from '../wiring/providers.ts';
 import type { Workspace } from '../workspace/workspace.ts';
-import { readStates } from './states.ts';
+import { type ReadStates, readStates } from './states.ts';
 
-export interface OwnedByStates {
+export interface OwnedByStates extends Omit<ReadStates<unknown>, 'taken'> {
   /** The names of the states that count. */
   readonly states: readonly string[];
   readonly byProvider: ReadonlyMap<string, ForeignClaims>;
@@ -18,13 +17,12 @@ export interface OwnedByStates {
   readonly model: OwnershipModel | undefined;
   /** No output may have these. */
   readonly secrets: readonly string[];
-  readonly skipped: readonly Diagnostic[];
 }
 
 /** Throws DiagnosticError. */
 export async function readClaims(call: Call, workspace: Workspace, readers: Readers): Promise<OwnedByStates> {
   const google = call.flags.grants ? call.catalogues.get('google') : undefined;
-  const { taken, skipped } = await readStates(call, workspace, readers, async ({ document, ...state }) => ({
+  const { taken, ...leftOut } = await readStates(call, workspace, readers, async ({ document, ...state }) => ({
     name: state.name,
     secrets: document.secrets.texts,
     claims: await foreignClaims(document),
@@ -42,7 +40,7 @@ export async function readClaims(call: Call, workspace: Workspace, readers: Read
         call.catalogues,
       ).model,
     secrets: taken.flatMap(({ secrets }) => secrets),
-    skipped,
+    ...leftOut,
   };
 }
 

@@ -1,7 +1,7 @@
 // Finds the files that a source of `--from-terraform` stands for, on a disk or on stdin.
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { failure } from '../../core/diagnostics.ts';
+import { DiagnosticError, failure } from '../../core/diagnostics.ts';
 import { compareText } from '../../core/graph.ts';
 import { systemCode } from '../../eventlog/problems.ts';
 import { fileInfo, limitedBytes, MAX_BYTES, readBytes, TOO_LARGE } from '../../playbook/files/read-bytes.ts';
@@ -26,6 +26,8 @@ export const STATE_SUFFIX = '.tfstate';
 /** The `terraform.tfstate` in there holds only the backend's settings, and modules bring the states of their tests. */
 export const WORKING_FOLDER = '.terraform';
 
+export const isInBucket = (source: string) => source.startsWith('gs://');
+
 /** The names of a state's lock in the backends gcs, s3 and local. */
 export function locksOf(path: string): readonly string[] {
   return [path.replace(/(\.tfstate)?$/, '.tflock'), `${path}.tflock`, path.replace(/[^/]*$/, '.$&.lock.info')];
@@ -40,12 +42,16 @@ export function stdinFile(host: System): StateFile {
   return { name: 'stdin', identity: '-', isListed: false, isLocked: false, size: MAX_BYTES, read };
 }
 
-/** A file, or the states in and below a folder. Throws DiagnosticError. */
+/** A file, or the states in and below a folder. */
 export function localFiles({ cwd }: System, source: string): readonly StateFile[] {
-  const fileAt = (name: string, isListed: boolean): StateFile => {
+  return isFolder(resolve(cwd, source)) ? statesBelow(cwd, source, new Set()) : fileAt(cwd, source, false);
+}
+
+function fileAt(cwd: string, name: string, isListed: boolean): readonly StateFile[] {
+  return failingAtRead(name, isListed, () => {
     const path = resolve(cwd, name);
     const info = fileInfo(path, name);
-    return {
+    const file = {
       name,
       identity: info.isFile() ? realpathSync(path) : path,
       isListed,
@@ -53,22 +59,33 @@ export function localFiles({ cwd }: System, source: string): readonly StateFile[
       size: info.isFile() ? info.size : MAX_BYTES,
       read: () => readBytes(path, name),
     };
-  };
-  if (!isFolder(resolve(cwd, source))) return [fileAt(source, false)];
-  return statesBelow(cwd, source, new Set()).map((name) => fileAt(name, true));
+    return [file];
+  });
 }
 
 /** Follows symbolic links, because the resources of a missed state would look unmanaged. */
-function statesBelow(cwd: string, folder: string, visited: Set<string>): string[] {
+function statesBelow(cwd: string, folder: string, visited: Set<string>): readonly StateFile[] {
   const path = realpathSync(resolve(cwd, folder));
   if (visited.has(path)) return [];
   visited.add(path);
-  return entriesOf(path, folder).flatMap((entry) => {
-    const name = join(folder, entry.name);
-    const isInner = entry.isDirectory() || (entry.isSymbolicLink() && isFolder(join(path, entry.name)));
-    if (isInner) return entry.name === WORKING_FOLDER ? [] : statesBelow(cwd, name, visited);
-    return entry.name.endsWith(STATE_SUFFIX) ? name : [];
-  });
+  return failingAtRead(folder, visited.size > 1, () =>
+    entriesOf(path, folder).flatMap((entry) => {
+      const name = join(folder, entry.name);
+      const isInner = entry.isDirectory() || (entry.isSymbolicLink() && isFolder(join(path, entry.name)));
+      if (isInner) return entry.name === WORKING_FOLDER ? [] : statesBelow(cwd, name, visited);
+      return entry.name.endsWith(STATE_SUFFIX) ? fileAt(cwd, name, true) : [];
+    }),
+  );
+}
+
+/** A path that can't be opened fails only when it is read, so that it can be excluded, and hides no other. */
+function failingAtRead(name: string, isListed: boolean, find: () => readonly StateFile[]): readonly StateFile[] {
+  try {
+    return find();
+  } catch (error) {
+    if (!(error instanceof DiagnosticError)) throw error;
+    return [{ name, identity: name, isListed, isLocked: false, size: MAX_BYTES, read: () => Promise.reject(error) }];
+  }
 }
 
 function entriesOf(path: string, shownAs: string) {

@@ -1,13 +1,17 @@
 // Reads the sources of `--from-terraform` for `drift`, `orphans --unmanaged` and `import --unmanaged`.
 import { createHash } from 'node:crypto';
+import { quoteArgument } from '../../core/advice.ts';
 import {
   type Diagnostic,
   DiagnosticError,
   diagnostic,
   diagnosticsOf,
   failure,
+  onePerCause,
   shortList,
+  throwErrors,
 } from '../../core/diagnostics.ts';
+import { type Gap, namedGap } from '../../core/documents/gaps.ts';
 import { decodeText } from '../../core/text/text-encoding.ts';
 import { MAX_BYTES } from '../../playbook/files/read-bytes.ts';
 import type { Call } from '../run/call.ts';
@@ -15,19 +19,25 @@ import { readTerraformState, type StateVersion, type TerraformState } from '../w
 import type { Readers } from '../wiring/providers.ts';
 import { openStateBuckets, type StateBuckets } from '../wiring/state-bucket.ts';
 import { hasLogOnStdin, type Workspace } from '../workspace/workspace.ts';
-import { localFiles, type StateFile, stdinFile } from './state-files.ts';
+import { copiesAmong, type Version } from './copies.ts';
+import { namesState } from './excluded.ts';
+import { isInBucket, localFiles, STATE_SUFFIX, type StateFile, stdinFile } from './state-files.ts';
 
 export interface ReadStates<T> {
-  /** One for each state that counts, in the order of the sources. Never empty. */
+  /** One for each state that counts, in the order of the sources. */
   readonly taken: readonly T[];
   /** Warnings that name the older copies and the files of zero bytes. */
   readonly skipped: readonly Diagnostic[];
+  /** The errors of the states that could not be read. Only `drift` goes on after one. */
+  readonly failures: readonly Diagnostic[];
+  /** The states that are unread, excluded or skipped. */
+  readonly gaps: readonly Gap[];
+  /** The values of `--exclude` that name no state. */
+  readonly excludes: readonly string[];
 }
 
 /** What is kept of a state while the next ones are read. */
-interface Taken<T> extends Omit<StateVersion, 'document'> {
-  readonly name: string;
-  readonly hash: string;
+interface Taken<T> extends Version {
   readonly value: T;
 }
 
@@ -49,29 +59,48 @@ export async function readStates<T>(
   checkSources(sources, workspace);
   const buckets = sources.some(isInBucket) ? await openStateBuckets(call, workspace, readers) : null;
   try {
-    const files = await filesOf(call, sources, buckets);
+    const { files, excluded, excludes } = await filesOf(call, buckets);
     const all: Taken<T>[] = [];
-    for await (const { file, bytes } of contentsOf(files.filter((one) => !isPlaceholder(one)))) {
-      const { name, isLocked } = file;
-      const { document, ...version } = await stateIn(bytes, name);
-      const hash = createHash('sha256').update(bytes).digest('hex');
-      all.push({ ...version, name, hash, value: await take({ name, isLocked, document }) });
+    const unread = new Map<string, readonly Diagnostic[]>();
+    for (const { file, bytes } of contentsOf(files.filter((one) => !isPlaceholder(one)))) {
+      const { name, isLocked, isListed } = file;
+      try {
+        const content = await bytes;
+        const { document, ...version } = await stateIn(content, name);
+        const hash = createHash('sha256').update(content).digest('hex');
+        all.push({ ...version, name, hash, value: await take({ name, isLocked, document }) });
+      } catch (error) {
+        if (!isListed || call.command === 'import') throw error;
+        const reasons = diagnosticsOf(error).map((why) => withWayToExclude(why, name));
+        // A search would take the resources of that state for unmanaged.
+        if (call.command !== 'drift') throw new DiagnosticError(reasons);
+        unread.set(name, reasons);
+      }
     }
-    const copies = new Map(all.map((state) => [state, whyCopy(state, all)]));
+    const failures = onePerCause([...unread.values()].flat());
+    if (all.length === 0) throwErrors(failures);
+    const copies = copiesAmong(all);
+    const placeholders = files.filter(isPlaceholder).map(({ name }) => name);
+    const older = [...copies].flatMap(([copy, { serial }]) => (copy.serial < serial ? copy.name : []));
     const reasons = [
-      ...files.filter(isPlaceholder).map(({ name }) => `${name} has zero bytes.`),
-      ...[...copies.values()].filter((reason) => reason !== null),
+      ...placeholders.map((name) => `${name} has zero bytes.`),
+      ...all.flatMap((state) => whySkipped(state, copies.get(state))),
     ];
     return {
-      taken: all.filter((state) => copies.get(state) === null).map(({ value }) => value),
+      taken: all.filter((state) => !copies.has(state)).map(({ value }) => value),
       skipped: reasons.map((reason) => diagnostic('STATE_SKIPPED', reason)),
+      failures,
+      gaps: [
+        ...namedGap('unread_states', [...unread.keys()]),
+        ...namedGap('excluded_states', excluded),
+        ...namedGap('skipped_states', [...placeholders, ...older]),
+      ],
+      excludes,
     };
   } finally {
     await buckets?.close();
   }
 }
-
-const isInBucket = (source: string) => source.startsWith('gs://');
 
 /** Terraform leaves an empty `terraform.tfstate` behind when it moves the state to a backend. */
 function isPlaceholder({ isListed, size }: StateFile): boolean {
@@ -90,9 +119,19 @@ function checkSources(sources: readonly string[], workspace: Workspace): void {
   throw failure('USAGE', `--from-terraform reads gs:// and local files, but not ${scheme}.`, hint);
 }
 
-async function filesOf({ host }: Call, sources: readonly string[], buckets: StateBuckets | null): Promise<StateFile[]> {
-  const files = new Map<string, StateFile>();
-  for (const source of sources) {
+async function filesOf({ host, flags }: Call, buckets: StateBuckets | null) {
+  const [files, excluded] = [new Map<string, StateFile>(), new Map<string, string>()];
+  const excludes = new Set(flags.excludes);
+  const exclude = ({ name, identity }: Pick<StateFile, 'name' | 'identity'>, source: string) => {
+    for (const word of flags.excludes.filter((one) => namesState(one, name, source, host.cwd))) {
+      excludes.delete(word);
+      excluded.set(identity, name);
+    }
+  };
+  for (const source of flags.fromTerraform) {
+    // To look for an object is to download it.
+    if (isInBucket(source) && source.endsWith(STATE_SUFFIX)) exclude({ name: source, identity: source }, source);
+    if (excluded.has(source)) continue;
     const found =
       buckets !== null && isInBucket(source)
         ? await buckets.filesOf(source)
@@ -100,9 +139,16 @@ async function filesOf({ host }: Call, sources: readonly string[], buckets: Stat
           ? [stdinFile(host)]
           : localFiles(host, source);
     if (found.every(isPlaceholder)) throw noStatesIn(source, found);
-    for (const file of found) if (!file.isListed || !files.has(file.identity)) files.set(file.identity, file);
+    for (const file of found) {
+      exclude(file, source);
+      if (!file.isListed || !files.has(file.identity)) files.set(file.identity, file);
+    }
   }
-  return [...files.values()];
+  return {
+    files: [...files.values()].filter(({ identity }) => !excluded.has(identity)),
+    excluded: [...excluded.values()],
+    excludes: [...excludes],
+  };
 }
 
 function noStatesIn(source: string, empty: readonly StateFile[]): Error {
@@ -110,19 +156,18 @@ function noStatesIn(source: string, empty: readonly StateFile[]): Error {
   return failure('FILE_UNREADABLE', `There is no Terraform state in ${source}${only}.`, GIVE_A_STATE);
 }
 
-async function* contentsOf(files: readonly StateFile[]) {
+function* contentsOf(files: readonly StateFile[]) {
   const ahead: { readonly file: StateFile; readonly bytes: Promise<Buffer> }[] = [];
   const hasRoomFor = ({ size }: StateFile) =>
     ahead.length < MOST_AHEAD && ahead.reduce((sum, { file }) => sum + file.size, size) <= MAX_BYTES;
   for (const file of files) {
-    while (ahead.length > 0 && !hasRoomFor(file))
-      for (const first of ahead.splice(0, 1)) yield { ...first, bytes: await first.bytes };
+    while (ahead.length > 0 && !hasRoomFor(file)) yield* ahead.splice(0, 1);
     const bytes = file.read();
     // A failure is thrown at the file's turn.
     bytes.catch(() => {});
     ahead.push({ file, bytes });
   }
-  for (const { file, bytes } of ahead) yield { file, bytes: await bytes };
+  yield* ahead;
 }
 
 async function stateIn(bytes: Buffer, name: string): Promise<StateVersion> {
@@ -136,14 +181,14 @@ async function stateIn(bytes: Buffer, name: string): Promise<StateVersion> {
   }
 }
 
-/** Null if the state counts. Two states of the highest serial both count if they differ. */
-function whyCopy(state: Taken<unknown>, all: readonly Taken<unknown>[]): string | null {
-  const { name, lineage, serial, hash } = state;
-  if (lineage === null) return null;
-  const family = all.filter((other) => other.lineage === lineage).sort((a, b) => b.serial - a.serial);
-  const [newest = state] = family;
-  if (newest.serial > serial)
-    return `${name} is an older copy of ${newest.name}: it has the same lineage, and the serial ${serial} instead of ${newest.serial}.`;
-  const first = family.find((other) => other.hash === hash) ?? state;
-  return first === state ? null : `${name} is a copy of ${first.name}.`;
+function withWayToExclude(why: Diagnostic, name: string): Diagnostic {
+  const hint = `if nobody uses it any more, add --exclude ${quoteArgument(name)}`;
+  return why.hint === GIVE_A_STATE ? { ...why, hint } : why;
+}
+
+function whySkipped({ name, serial }: Version, original: Version | undefined): string | [] {
+  if (original === undefined) return [];
+  return original.serial === serial
+    ? `${name} is a copy of ${original.name}.`
+    : `${name} is an older copy of ${original.name}: it has the same lineage, and the serial ${serial} instead of ${original.serial}.`;
 }

@@ -73,8 +73,8 @@ async function listedFiles(store: RetryingStore, prefix: string): Promise<readon
     .filter(({ name }) => isState(name))
     .map(({ name: path, size = MAX_BYTES }) => {
       const name = `${store.url}/${path}`;
-      if (size > MAX_BYTES) throw failure('FILE_UNREADABLE', `${name} ${TOO_LARGE}.`);
       const read = async () => {
+        if (size > MAX_BYTES) throw failure('FILE_UNREADABLE', `${name} ${TOO_LARGE}.`);
         const bytes = await store.get(path).catch(reworded);
         if (bytes === null)
           throw failure('FILE_UNREADABLE', `${name} was deleted while infra read the states.`, 'try again');

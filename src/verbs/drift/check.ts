@@ -10,12 +10,11 @@ import { groupBy } from '../../core/graph.ts';
 import type { Violation } from '../../core/policies/findings.ts';
 import { type UncomparedSecret, uncomparedSecretsOf } from '../../core/secrets/uncompared.ts';
 import type { Declaration, Observation, PresentObservation } from '../../core/steps/resource.ts';
-import { matchesPattern } from '../../core/text/pattern.ts';
 import type { Json } from '../../core/values/value.ts';
 import type { Ownership } from '../../ownership/identity.ts';
 import { droppedFields, unmanagedDangers } from '../../plan/dangers/step-dangers.ts';
 import type { Resolved } from '../../plan/declarations.ts';
-import { ignoredOf } from '../../plan/ignores.ts';
+import { ignoredOf, ignoresOf } from '../../plan/ignores.ts';
 import { NO_UNDECLARED_DRIFT } from './expectation.ts';
 import { faultOf } from './remarks.ts';
 import type { CheckRequest } from './request.ts';
@@ -190,8 +189,8 @@ function compare(
 }
 
 /** The fields that differ. Where an ignore names a part of one, each of its differences counts by itself. */
-function differingPaths({ ignores }: CheckRequest, urn: string, { diff, leaves }: Differing): readonly string[] {
-  const named = ignores.flatMap((ignore) => (matchesPattern(ignore.urn, urn) ? (ignore.field ?? []) : []));
+function differingPaths(request: CheckRequest, urn: string, { diff, leaves }: Differing): readonly string[] {
+  const named = ignoresOf(request, urn).flatMap(({ field }) => field ?? []);
   return Object.entries(diff).flatMap(([field, sides]) => {
     const isPartNamed = !named.includes(field) && named.some((path) => isAtOrBelow(path, field));
     return isPartNamed ? differencesOf({ diff: { [field]: sides }, leaves }).map(({ path }) => path) : field;

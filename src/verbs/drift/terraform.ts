@@ -18,6 +18,7 @@ import { reviewManaged } from './managed.ts';
 import { reportOf } from './report.ts';
 import type { CheckRequest } from './request.ts';
 import type { Claim, Exclusive, StateClaims } from './terraform/claims.ts';
+import { remediesOf } from './terraform/remedies.ts';
 import { findStateSubjects } from './terraform/subjects.ts';
 
 /** The claims of all states, by resource. */
@@ -29,14 +30,21 @@ export class TerraformClaims {
   readonly compared: readonly Claim[];
   readonly #ownership: Ownership;
   readonly #byKey: ReadonlyMap<string, readonly Claim[]>;
+  readonly #byAddress: ReadonlyMap<string, readonly (Claim | Exclusive)[]>;
   readonly #locked: ReadonlySet<string>;
+  /** By the URN of a live grant: the binding or policy that allows no such member. */
+  readonly #forbiddenBy = new Map<string, Exclusive>();
 
   constructor(states: readonly StateClaims[], catalogues: CheckRequest['catalogues']) {
-    const all = states.flatMap(({ claims }) => claims).sort((a, b) => Number(b.isCompared) - Number(a.isCompared));
+    const all = states.flatMap(({ claims }) => claims).sort((a, b) => detailOf(b) - detailOf(a));
     this.states = states;
     this.#locked = new Set(states.filter(({ isLocked }) => isLocked).map(({ name }) => name));
     this.#ownership = new Ownership(catalogues, modelOf(all.map(({ owned }) => owned)));
     this.#byKey = groupBy(all, ({ owned }) => this.#ownership.keyOf(owned.urn));
+    this.#byAddress = groupBy(
+      [...all, ...states.flatMap(({ exclusives }) => exclusives)],
+      ({ place }) => place.address,
+    );
     const groups = [...this.#byKey.values()];
     this.model = modelOf(groups.flatMap(([first]) => first?.owned ?? []));
     this.compared = groups.flatMap(distinctClaims).filter(({ isCompared }) => isCompared);
@@ -59,9 +67,29 @@ export class TerraformClaims {
     return main && { ...main, ...(others.length > 0 && { also_in: others }), ...this.lockOf([main, ...others]) };
   }
 
+  addressesOf(urn: string): readonly string[] {
+    const claims = [this.#byKey.get(this.keyOf(urn)) ?? this.#forbiddenBy.get(urn) ?? []].flat();
+    return claims.map(({ place }) => place.address);
+  }
+
+  /** Gives the grant the address of its binding or policy, for `ignore`. */
+  noteExtraMember({ urn }: UncoveredGrant, exclusive: Exclusive): void {
+    this.#forbiddenBy.set(urn, exclusive);
+  }
+
+  /** The address, unless it also stands for other members, or for a resource of another workspace. Then the URN. */
+  soleNameOf({ place: { address }, owned: { urn } }: Claim): string {
+    return this.#byAddress.get(address)?.every((one) => 'owned' in one && one.owned.urn === urn) ? address : urn;
+  }
+
   lockOf(places: readonly { readonly state: string }[]): Pick<InTerraform, 'locked'> {
     return places.some(({ state }) => this.#locked.has(state)) ? { locked: true } : {};
   }
+}
+
+/** Of several claims on one resource, the one that says most comes first. */
+function detailOf({ isCompared, stored }: Claim): number {
+  return 2 * Number(isCompared) + Number(stored !== null);
 }
 
 function distinctClaims([first, ...others]: readonly Claim[]): readonly Claim[] {
@@ -87,9 +115,12 @@ async function compareClaims(request: CheckRequest, claims: TerraformClaims): Pr
   const subjects = await findStateSubjects(request, claims);
   const { selected, total, ownership } = subjects;
   const checks = await checkSubjects(request, subjects);
-  const entries = checks.flatMap(({ entry }, at) =>
-    entry ? { ...entry, terraform: claims.placeOf(entry.urn, selected[at]?.claim) } : [],
-  );
+  const entries = selected.flatMap(({ claim }, at) => {
+    const entry = checks[at]?.entry;
+    if (!entry) return [];
+    const remedies = remediesOf(entry, claims.soleNameOf(claim));
+    return { ...entry, terraform: claims.placeOf(entry.urn, claim), remedies };
+  });
   const resources = [...groupBy(entries, ({ urn }) => ownership.keyOf(urn)).values()].flatMap(
     (same) => same.toSorted((a, b) => weightOf(b) - weightOf(a))[0] ?? [],
   );
@@ -162,8 +193,10 @@ async function findExtraMembers(request: CheckRequest, claims: TerraformClaims) 
   };
   const found = opened.kind === 'open' ? await opened.provider.watcher?.findGrants(query) : undefined;
   const grants = (found?.grants ?? []).flatMap((grant) => {
-    const place = byResource.get(grant.resource)?.find((one) => covers(one, grant))?.place;
-    if (place === undefined) return [];
+    const exclusive = byResource.get(grant.resource)?.find((one) => covers(one, grant));
+    if (exclusive === undefined) return [];
+    claims.noteExtraMember(grant, exclusive);
+    const { place } = exclusive;
     return { ...grant, stack: UNSCOPED, isExtraMember: true, terraform: { ...place, ...claims.lockOf([place]) } };
   });
   return { grants, diagnostics: found?.diagnostics ?? (opened.kind === 'unusable' ? [opened.why] : []) };

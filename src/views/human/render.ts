@@ -70,6 +70,7 @@ function wrappedDanger(
 
 function closingLines(line: Line, options: HumanOptions): readonly string[] {
   if (typeof line === 'string') return [line];
+  if ('snippet' in line) return line.snippet.split('\n');
   if ('command' in line) return commandLines(`  ${line.command}`, options);
   return [paint(options, 'warning', line.warning)];
 }

@@ -49,6 +49,7 @@ export function driftDocument(report: DriftReport): Report<'drift'> {
     ...leftOutKeys(report.leftOut ?? []),
     ...(report.stacks && { stacks: report.stacks }),
     ...(report.states && { states: report.states }),
+    ...(report.error && { error: report.error }),
   };
 }
 

@@ -67,8 +67,8 @@ function headLines({ headline, title, summary }: View, command: string, clip: Cl
 
 function closingPart(lines: readonly Line[]): Part {
   const paragraph = (line: Line, clip: Clip) =>
-    typeof line === 'object' && 'command' in line
-      ? `<pre>${preformatted(line.command)}</pre>\n`
+    typeof line === 'object' && !('warning' in line)
+      ? `<pre>${lineText(line).split('\n').map(preformatted).join('\n')}</pre>\n`
       : `${plain(clip(lineText(line).trim()))}\n`;
   return {
     name: 'Next steps',

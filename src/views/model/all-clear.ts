@@ -49,6 +49,9 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[
   managed_resources: (_, names) =>
     `the resources that Google manages (${names.join('; ')}; any others that an import has left out)`,
   empty_states: () => 'anything, because no state has a resource that infra can compare',
+  unread_states: (number, names) => `${count(number, 'state')} that could not be read (${shortList(names)})`,
+  excluded_states: (number, names) => `${count(number, 'state')} that --exclude left out (${shortList(names)})`,
+  skipped_states: (number, names) => `${count(number, 'skipped state')} (${shortList(names)})`,
   sensitive_values: (number) => count(number, 'sensitive value'),
   deploys: (number) => `whether Terraform ignores ${count(number, 'deploy')} (--strict counts deploys as drift)`,
   unsure_fields: (number, names) =>

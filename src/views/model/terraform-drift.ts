@@ -1,10 +1,12 @@
 // The words of a drift report that compares with Terraform's states.
-import type { DriftReport, InTerraform, TerraformPlace } from '../../core/documents/reports.ts';
-import { shellCommand } from '../shell.ts';
+import type { DriftReport, InTerraform, TerraformPlace, TerraformRemedies } from '../../core/documents/reports.ts';
+import { groupBy } from '../../core/graph.ts';
+import { shellCommand, shellQuote } from '../shell.ts';
 import { count, escapeText } from '../text.ts';
 import type { Line } from './view.ts';
 
 const MOST_TARGETS = 3;
+const MOST_IGNORES = 20;
 
 export function statesWords(states: readonly string[]): string {
   const [only = ''] = states;
@@ -24,8 +26,9 @@ export function terraformRemarks(terraform: InTerraform | undefined): readonly s
   ];
 }
 
-/** The limit of the comparison, and the commands that undo and accept its findings. */
-export function terraformClosing({ states, resources, grants = [], target }: DriftReport): readonly Line[] {
+/** The limit of the comparison, and the ways to undo, accept or ignore its findings. */
+export function terraformClosing(report: DriftReport, verbose = false): readonly Line[] {
+  const { states, resources, grants = [] } = report;
   if (states === undefined || resources.length + grants.length === 0) return [];
   const limit = "infra can't see a change that Terraform has since refreshed into its state.";
   const changed = resources.filter(({ drift, ignored }) => ignored === null && ['missing', 'modified'].includes(drift));
@@ -35,21 +38,56 @@ export function terraformClosing({ states, resources, grants = [], target }: Dri
   const strangers = grants.some(({ isExtraMember }) => !isExtraMember)
     ? ['Terraform leaves a grant alone that no binding or policy covers. Revoke it, or add an _iam_member for it.']
     : [];
-  if (places.length === 0) return [limit, ...strangers];
-  const addresses = [...new Set(places.map(({ address }) => address))];
-  const isOneState = new Set(places.map(({ state }) => state)).size === 1;
-  const targets =
-    isOneState && addresses.length <= MOST_TARGETS ? addresses.map((address) => `-target=${address}`) : [];
-  // An apply would act on the real cloud.
-  const terraform = (...words: string[]) => ({
-    command: shellCommand(['terraform', target === 'emulator' ? 'plan' : 'apply', ...words, ...targets]),
-  });
+  const byState = [...groupBy(places, ({ state }) => state)];
   return [
     limit,
     ...strangers,
-    `To undo the changes, run this in the folder of ${isOneState ? 'the' : 'each'} state's configuration:`,
-    terraform(),
+    ...byState.flatMap(([state, own]) => commandLines(state, own, report)),
+    ...ignoreLines(report, verbose),
+  ];
+}
+
+function commandLines(
+  state: string,
+  places: readonly TerraformPlace[],
+  { states = [], target }: DriftReport,
+): readonly Line[] {
+  const addresses = [...new Set(places.map(({ address }) => address))];
+  const targets = addresses.length <= MOST_TARGETS ? addresses.map((address) => `-target=${address}`) : [];
+  const workspace = workspaceOf(state);
+  const hasWorkspaces = states.some((one) => (workspaceOf(one) ?? 'default') !== 'default');
+  const selection = workspace !== null && hasWorkspaces ? `TF_WORKSPACE=${shellQuote(workspace)} ` : '';
+  const terraform = (...words: string[]) => ({
+    command: selection + shellCommand(['terraform', ...words, ...targets]),
+  });
+  // An apply would act on the real cloud.
+  const mayApply = target !== 'emulator';
+  return [
+    `To undo the changes${states.length > 1 ? ` of ${escapeText(state)}` : ''}, run this in the folder of the state's configuration:`,
+    terraform('plan'),
+    ...(mayApply ? [terraform('apply')] : []),
     'To accept them, edit the configuration to match, and run:',
-    terraform('-refresh-only'),
+    terraform(mayApply ? 'apply' : 'plan', '-refresh-only'),
+  ];
+}
+
+/** As the backends local, s3 and gcs lay out their states. Null if the path does not tell. */
+function workspaceOf(state: string): string | null {
+  const [, folder] = /(?:^|\/)(?:terraform\.tfstate\.d|env:)\/([^/]+)\//.exec(state) ?? [];
+  if (folder !== undefined) return folder;
+  return /(^|\/)terraform\.tfstate$/.test(state) ? 'default' : (/^gs:.*\/([^/]+)\.tfstate$/.exec(state)?.[1] ?? null);
+}
+
+function ignoreLines({ resources, grants = [] }: DriftReport, verbose: boolean): readonly Line[] {
+  const quoted = (text: string) => `'${escapeText(text).replaceAll("'", "''")}'`;
+  const entryOf = ({ urn, field }: TerraformRemedies['ignores'][number]) =>
+    `  - { urn: ${quoted(urn)}, ${field === undefined ? '' : `field: ${quoted(field)}, `}reason: expected }`;
+  const all = [...resources.flatMap(({ remedies }) => remedies?.ignores ?? []), ...grants].map(entryOf);
+  if (all.length === 0) return [];
+  const shown = verbose ? all : all.slice(0, MOST_IGNORES);
+  const more = shown.length < all.length ? [`  # -v prints ${all.length - shown.length} more`] : [];
+  return [
+    'To ignore a change, such as one under ignore_changes, paste its entry into infra.yaml:',
+    { snippet: ['ignore:', ...shown, ...more].join('\n') },
   ];
 }

@@ -137,8 +137,8 @@ interface StepSection extends Pick<EntrySection, 'title' | 'note'> {
 
 export type Section = EntrySection | StepSection;
 
-/** A sentence, a command to copy, or a warning. An empty text starts a paragraph. */
-export type Line = string | { readonly command: string } | { readonly warning: string };
+/** A sentence, a command or the lines of a file to copy, or a warning. An empty text starts a paragraph. */
+export type Line = string | { readonly command: string } | { readonly snippet: string } | { readonly warning: string };
 
 export interface View {
   readonly title: string | null;
@@ -184,6 +184,7 @@ export function headlineText({ headline }: View): string | null {
 
 export function lineText(line: Line): string {
   if (typeof line === 'string') return line;
+  if ('snippet' in line) return line.snippet;
   return 'command' in line ? line.command : line.warning;
 }
 

@@ -26,7 +26,7 @@ test('a file, the output of terraform show and stdin count together, in any enco
 test('a folder has each state below it but those in .terraform, and names the copies and empty files', async () => {
   const cloud = await shop();
   const files = {
-    'tf/a-backup/old.tfstate': having('ac', { lineage: 'one', serial: 9 }),
+    'tf/a-backup/old.tfstate': having('a', { lineage: 'one', serial: 9 }),
     'tf/app/terraform.tfstate': having('a', { lineage: 'one', serial: 10 }),
     'tf/app/terraform.tfstate.backup': having('c'),
     'tf/app/.terraform/terraform.tfstate': '{"version":3,"backend":{}}',

@@ -10,8 +10,9 @@ const closingOf = (resources: readonly DriftEntry[], parts: Partial<DriftReport>
 const commandsOf = (...report: Parameters<typeof closingOf>) =>
   closingOf(...report).flatMap((line) => Object(line).command ?? []);
 
-test('one command undoes the changes and one accepts them, but on the emulator both only plan', () => {
+test('the undo starts with a plan, and on the emulator no command applies', () => {
   expect(commandsOf([changed('x.a')])).toEqual([
+    'terraform plan -target=x.a',
     'terraform apply -target=x.a',
     'terraform apply -refresh-only -target=x.a',
   ]);
@@ -23,9 +24,21 @@ test('one command undoes the changes and one accepts them, but on the emulator b
 
 test('the commands have targets only for up to three addresses of one state', () => {
   const four = ['x.a', 'x.b', 'x.c', 'x.d'].map((address) => changed(address));
-  expect(commandsOf(four.slice(0, 3))[0]).toBe('terraform apply -target=x.a -target=x.b -target=x.c');
-  expect(commandsOf(four)[0]).toBe('terraform apply');
-  expect(commandsOf([changed('x.a'), changed('x.b', 'other.json')])[0]).toBe('terraform apply');
+  expect(commandsOf(four.slice(0, 3))[0]).toBe('terraform plan -target=x.a -target=x.b -target=x.c');
+  expect(commandsOf(four)[0]).toBe('terraform plan');
+});
+
+test.each([
+  ['gs://acme/net/prod.tfstate', 'gs://acme/net/default.tfstate', 'TF_WORKSPACE=prod ', 'TF_WORKSPACE=default '],
+  ['terraform.tfstate.d/a;b/terraform.tfstate', 'terraform.tfstate', "TF_WORKSPACE='a;b' ", 'TF_WORKSPACE=default '],
+  ['s3/env:/prod/net.tfstate', 'stdin', 'TF_WORKSPACE=prod ', ''],
+  ['gs://acme/net/default.tfstate', 'pulled/net.tfstate', '', ''],
+])('%s and %s get an undo each, in their workspaces', (one, other, first, second) => {
+  const commands = commandsOf([changed('x.a', one), changed('x.b', other)], { states: [one, other] });
+  expect([commands[0], commands[3]]).toEqual([
+    `${first}terraform plan -target=x.a`,
+    `${second}terraform plan -target=x.b`,
+  ]);
 });
 
 test('an ignored change gets no command, and a report without states no closing', () => {
@@ -35,8 +48,8 @@ test('an ignored change gets no command, and a report without states no closing'
 
 test('Terraform undoes a grant only if a binding or policy covers it', () => {
   const grant = uncoveredGrant({ terraform: { state: 'tf.json', address: 'x.a' } });
-  expect(closingOf([], { grants: [grant] }).at(-1)).toContain('Revoke it');
-  expect(commandsOf([], { grants: [{ ...grant, isExtraMember: true }] })[0]).toBe('terraform apply -target=x.a');
+  expect(closingOf([], { grants: [grant] })[1]).toContain('Revoke it');
+  expect(commandsOf([], { grants: [{ ...grant, isExtraMember: true }] })[0]).toBe('terraform plan -target=x.a');
 });
 
 test('one state is named, and several are counted', () => {

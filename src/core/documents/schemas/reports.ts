@@ -184,6 +184,8 @@ const REPORTS = {
     stack: maybeText,
     /** Under `--from-terraform`: the states that count. */
     states: z.optional(texts),
+    /** A state could not be read, so the command has failed. The report has the other states. */
+    error: z.optional(z.literal(true)),
     resources: z.array(drifted),
     summary: countsOf([...VERDICTS, 'ignored', 'undeclared', 'no_baseline']),
     not_checked: z.optional(notChecked),

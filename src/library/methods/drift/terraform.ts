@@ -1,5 +1,5 @@
 // `drift --from-terraform`: it opens no playbook and no log.
-import { DiagnosticError, failure } from '../../../core/diagnostics.ts';
+import { DiagnosticError, diagnosticsOf, failure } from '../../../core/diagnostics.ts';
 import type { DriftReport } from '../../../core/documents/reports.ts';
 import type { CheckRequest } from '../../../verbs/drift/request.ts';
 import { claimsOf } from '../../../verbs/drift/terraform/claims.ts';
@@ -34,12 +34,16 @@ export async function driftFromTerraform(call: Call) {
   const { own, target, unloaded } = await scopeAuthority(call, workspace, 'google', null);
   const { policies, notices } = await openPolicies(call, workspace.config, [stackOf(call, workspace)]);
   return withReaders(call, workspace, [], async (readers) => {
-    const { taken, skipped } = await readStates(call, workspace, readers, async ({ document, ...state }) =>
-      claimsOf(state, await terraformRecords(document), google),
+    const { taken, skipped, failures, gaps, excludes } = await readStates(
+      call,
+      workspace,
+      readers,
+      async ({ document, ...state }) => claimsOf(state, await terraformRecords(document), google),
     );
     const claims = new TerraformClaims(taken, catalogues);
     if (own.auth === null && !flags.emulator && !flags.offline && claims.model.owned.size > 0)
       throw new DiagnosticError([
+        ...failures,
         unloaded ?? noAuth(call.command, 'google', 'or list a playbook with an auth in infra.yaml'),
       ]);
     const request: CheckRequest = {
@@ -49,25 +53,34 @@ export async function driftFromTerraform(call: Call) {
       authOf: () => own,
       target,
       targets: flags.targets,
-      excludes: flags.excludes,
+      excludes,
       stack: null,
       policies,
       strict: flags.strict,
       ignores: workspace.config.ignore,
+      addressesOf: (urn) => claims.addressesOf(urn),
       now: host.now(),
       historySince: host.now() - HISTORY_MS,
     };
-    const found = await checkStates(call, request, claims);
+    // An unknown --target may be in a state that was not read.
+    const found = await checkStates(call, request, claims).catch((error: unknown) => {
+      throw new DiagnosticError([...failures, ...diagnosticsOf(error)]);
+    });
     const diagnostics = [
       ...workspace.config.notices,
       ...notices,
       ...skipped,
+      ...failures,
       ...completeHints(call, found.diagnostics),
     ];
     const secrets = taken.flatMap((state) => state.secrets);
-    const report = withoutSecrets({ ...found, diagnostics }, secrets);
+    const failed = failures.length > 0 && { error: true as const };
+    const report = withoutSecrets(
+      { ...found, ...failed, gaps: [...gaps, ...(found.gaps ?? [])], diagnostics },
+      secrets,
+    );
     // The model has the sensitive ranges, members and other dangerous values in clear.
-    const hasSensitive = taken.some((state) => state.claims.some(({ stored }) => stored.sensitive.length > 0));
+    const hasSensitive = taken.some((state) => state.claims.some(({ stored }) => stored?.sensitive.length));
     const model = secrets.length === 0 && !hasSensitive ? claims.model : { ...claims.model, owned: new Map() };
     return { report, owned: ownedResources(catalogues, model) };
   });

@@ -1,5 +1,5 @@
 // `orphans --unmanaged --from-terraform` without a playbook: only the search for what no state and no stack owns.
-import { DiagnosticError } from '../../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../../../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../../../core/documents/enums.ts';
 import { gapsOf, namedGap } from '../../../core/documents/gaps.ts';
 import type { FoundGrants, OrphansReport } from '../../../core/documents/reports.ts';
@@ -39,7 +39,9 @@ export async function besideTerraform(call: Call, from: UnmanagedRequest['from']
   const authOf = (_stack: string, provider?: string) => (provider === 'yandex' ? yandex : google).own;
   const state = await withLogs(call, workspace, ({ log }) => log.read(google.target));
   const report = await withReaders(call, workspace, [], async (readers): Promise<OrphansReport> => {
-    const { states, byProvider, model, secrets, skipped } = await readClaims(call, workspace, readers);
+    const claims = await readClaims(call, workspace, readers);
+    const { states, byProvider, model, secrets, skipped, excludes } = claims;
+    throwErrors(excludes.map(unknownState));
     if (google.own.auth === null && yandex.own.auth === null && !flags.emulator)
       throw new DiagnosticError([google.unloaded ?? noAuth(call.command, 'google', 'or a playbook with an auth')]);
     const request: UnmanagedRequest = {
@@ -77,6 +79,7 @@ export async function besideTerraform(call: Call, from: UnmanagedRequest['from']
       grants: others.grants,
       unmanaged,
       gaps: [
+        ...claims.gaps,
         ...gaps,
         ...gapsOf({ unread_policies: others.diagnostics.length, unsearched_grants: others.unsearched ?? 0 }),
         ...namedGap('unchecked_orphans', stacksOf(state.model)),
@@ -96,4 +99,11 @@ export async function besideTerraform(call: Call, from: UnmanagedRequest['from']
     report: { ...report, diagnostics: completeHints(call, report.diagnostics) },
     owned: ownedResources(catalogues, state.model),
   };
+}
+
+function unknownState(word: string): Diagnostic {
+  const hint = "give a state's path or URL, or a pattern such as '*/old.tfstate'";
+  return diagnostic('UNKNOWN_STEP', `--exclude ${JSON.stringify(word)} matches no state of --from-terraform.`, {
+    hint,
+  });
 }

@@ -84,6 +84,8 @@ export interface WrittenType {
   readonly steps: (attributes: Attributes) => TranslatedStep[];
   /** The resource's name, if a search for unmanaged resources can find it. */
   readonly nameOf?: (attributes: Attributes) => string;
+  /** For `drift`, if `steps` fails: a step with no more values than it takes to find the resource. */
+  readonly bareStep?: (attributes: Attributes) => TranslatedStep;
   /** For `drift`: adds steps for what the resource rules out by not having it. */
   readonly withImplied?: (steps: readonly TranslatedStep[]) => readonly TranslatedStep[];
   /** The resource consists only of its secret, so it can't be imported without that. */

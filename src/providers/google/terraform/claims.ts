@@ -48,7 +48,7 @@ function projectAmong(names: readonly string[], values: JsonObject): string | un
   return known.find((id) => !isNumber(id)) ?? known[0];
 }
 
-function claimOf(instance: Instance, all: readonly Instance[]): Claim {
+export function claimOf(instance: Instance, all: readonly Instance[]): Claim {
   const type = typeOf(instance);
   // Terraform marks a name that comes from a sensitive variable. It is only compared here, and never shown.
   const values = withPartsOfId(instance.type, instance.values);

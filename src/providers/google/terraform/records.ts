@@ -13,6 +13,7 @@ import { GENERIC_KINDS } from '../actions.ts';
 import { type TranslatedStep, WHY } from '../definition/terraform-attributes.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { isGrantAction } from '../services/iam/terraform-grants.ts';
+import { cloudIdOf, recordedResource } from './identity.ts';
 import { joiningOf } from './joining.ts';
 import type { Compared, Translated } from './references.ts';
 import { withSensitiveDangers } from './sensitive-dangers.ts';
@@ -24,7 +25,6 @@ import { TYPES, WRITTEN_TYPES } from './types.ts';
 /** These keep an import from writing a value, and hide nothing from a comparison. */
 const COMPARED_ANYWAY: readonly string[] = [WHY.repeated, WHY.zero, WHY.short, WHY.noSwitch];
 
-/** The result holds nothing of the document but plain values. */
 export function googleRecords(state: TerraformDocument): StateRecords {
   const { document, opened } = withAccessOpened(state);
   const { instances, deposed, secrets } = document;
@@ -44,7 +44,7 @@ export function googleRecords(state: TerraformDocument): StateRecords {
     governed: all.flatMap(
       ({ instance, steps: [main] }) => (main && TYPES.get(typeOf(instance))?.governs?.(main.input)) ?? [],
     ),
-    unconverted: current.filter((one) => !isConverted(one)).map(({ instance }) => instance.type),
+    unconverted: current.filter((one) => !isConverted(one)).map(({ instance }) => recordedResource(instance)),
     foreign: instances.filter((one) => !one.isData && !isGoogleResource(one)).map(({ type }) => type),
     leaving: [...leaving].filter(isGoogleResource).map(({ address }) => address),
     secrets: [...secrets.texts, ...opened.flatMap(formsOf)],
@@ -78,7 +78,7 @@ function recordOf(whole: TranslatedStep, resource: Compared, isCompared: boolean
   const input = losses.length > 0 && isGrantAction(step.action) ? omit(step.input, [AUTHORITATIVE]) : step.input;
   return {
     address: instance.address,
-    type: instance.type,
+    ...(isMain ? recordedResource(instance) : { type: instance.type, identify: () => null }),
     action: `google.${step.action}`,
     input,
     modifiers: Object.fromEntries(Object.entries(tool).filter(([key]) => MODIFIER_KEYS.includes(key))),
@@ -103,14 +103,6 @@ function withGivenName(step: TranslatedStep, instance: Instance): TranslatedStep
   return isFound
     ? { ...step, input: { name, ...(found.schema.has('parent') ? input : omit(input, ['parent'])) } }
     : step;
-}
-
-/** The cloud id of a project, a folder or a secret's version. */
-function cloudIdOf(instance: Instance): string | null {
-  const { values } = instance;
-  const { container, needsSecret } = WRITTEN_TYPES.get(typeOf(instance)) ?? {};
-  const id = container === 'project' ? `projects/${values['number']}` : textAt(values, 'name') || textAt(values, 'id');
-  return (container ?? needsSecret) && /^(projects|folders)\/(.*\/)?\d+$/.test(id) ? id : null;
 }
 
 /** The comparison takes a hidden value for unchanged, and hides the live one in its place. */

@@ -1,7 +1,14 @@
 // A state that is taken for the list of what Terraform owns. A file that is mistaken for an empty state would turn into
 // an all-clear, so this reader refuses more than `readDocument` does.
 import { isJsonObject, type Json, type JsonObject, textAt } from '../../../core/values/value.ts';
-import { documentOf, isRawState, parseDocument, type TerraformDocument, unreadable } from './document.ts';
+import {
+  documentOf,
+  type Instance,
+  isRawState,
+  parseDocument,
+  type TerraformDocument,
+  unreadable,
+} from './document.ts';
 import type { IsSensitive } from './sensitive.ts';
 
 export interface TerraformState {
@@ -17,6 +24,8 @@ export interface StateVersion {
   /** Null for the output of `terraform show -json`. */
   readonly lineage: string | null;
   readonly serial: number;
+  /** A key for each managed resource, which stays the same when its address changes. */
+  readonly resources: ReadonlySet<string>;
   readonly document: TerraformDocument;
 }
 
@@ -30,11 +39,19 @@ export function readState(text: string, path: string, isSensitive: IsSensitive):
   const problem = isRawState(root) ? problemOfRaw(root) : problemOfShown(root);
   if (problem !== null) throw unreadable(path, problem);
   const { serial } = root;
+  const document = documentOf(root, path, isSensitive);
   return {
     lineage: textAt(root, 'lineage') || null,
     serial: typeof serial === 'number' ? serial : 0,
-    document: documentOf(root, path, isSensitive),
+    resources: new Set(document.instances.filter(({ isData }) => !isData).map(keyOf)),
+    document,
   };
+}
+
+/** Some ids, such as a database instance's, are unique only within a project. */
+function keyOf({ type, address, values }: Instance): string {
+  const id = textAt(values, 'id') || address;
+  return `${type} ${id.startsWith('projects/') ? '' : textAt(values, 'project')} ${id}`;
 }
 
 const NO_STATE = 'holds no Terraform state';

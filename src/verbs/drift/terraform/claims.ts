@@ -1,7 +1,12 @@
 // Turns the steps of a converted state into claims like those of a log, so that `drift` compares them as ever.
 import { isError } from '../../../core/diagnostics.ts';
 import type { TerraformPlace } from '../../../core/documents/reports.ts';
-import type { RecordedStep, StateRecords, StoredFields } from '../../../core/documents/terraform-records.ts';
+import type {
+  LiteralStep,
+  RecordedResource,
+  StateRecords,
+  StoredFields,
+} from '../../../core/documents/terraform-records.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import type { Owned } from '../../../core/log/fold.ts';
 import type { ProviderCatalogue } from '../../../core/steps/catalogue.ts';
@@ -14,7 +19,8 @@ export interface Claim {
   readonly owned: Owned;
   readonly place: TerraformPlace;
   readonly isCompared: boolean;
-  readonly stored: StoredFields;
+  /** Null if only the resource's existence is checked. */
+  readonly stored: StoredFields | null;
 }
 
 /** An `_iam_binding` or `_iam_policy`: no other member may have the role, or any role if that is null. */
@@ -31,11 +37,13 @@ interface UnconvertedField {
   readonly name: string;
 }
 
-export interface StateClaims extends Omit<StateRecords, 'steps'> {
+export interface StateClaims extends Omit<StateRecords, 'steps' | 'unconverted'> {
   readonly name: string;
   readonly isLocked: boolean;
   readonly claims: readonly Claim[];
   readonly exclusives: readonly Exclusive[];
+  /** The types of the resources whose values are not compared, one for each instance. */
+  readonly unconverted: readonly string[];
   /** The attributes of compared resources that the conversion could not carry. */
   readonly unconvertedFields: readonly UnconvertedField[];
 }
@@ -45,13 +53,13 @@ export function claimsOf(
   { steps, ...records }: StateRecords,
   catalogue: ProviderCatalogue,
 ): StateClaims {
-  const [claims, exclusives, refused]: [Claim[], Exclusive[], string[]] = [[], [], []];
+  const [claims, exclusives, refused]: [Claim[], Exclusive[], RecordedResource[]] = [[], [], []];
   const unconvertedFields: UnconvertedField[] = [];
   for (const step of steps) {
     const { address, isCompared, stored } = step;
     const place = { state: name, address };
     const { declarations, withheld, isWhole } = declare(step, catalogue);
-    if (isCompared && !isWhole) refused.push(step.type);
+    if (isCompared && !isWhole) refused.push(step);
     if (isCompared && declarations.length > 0)
       unconvertedFields.push(...[...step.unconverted, ...withheld].map((field) => ({ place, name: field })));
     for (const declaration of declarations) {
@@ -61,19 +69,29 @@ export function claimsOf(
       if (urn !== null) claims.push({ owned: ownedOf(urn, declaration, step), place, isCompared, stored });
     }
   }
+  const unconverted = [...records.unconverted, ...refused];
+  const identified = unconverted.flatMap((resource) => resource.identify() ?? []);
   return {
     ...records,
     name,
     isLocked,
-    claims,
+    claims: [...claims, ...identified.flatMap((step) => claimOfExistence(name, step, catalogue))],
     exclusives,
     unconvertedFields,
-    unconverted: [...records.unconverted, ...refused],
+    unconverted: unconverted.map(({ type }) => type),
+    secrets: [records, ...identified].flatMap(({ secrets }) => secrets),
   };
 }
 
+function claimOfExistence(state: string, step: LiteralStep, catalogue: ProviderCatalogue): Claim | [] {
+  const { declaration } = link(step, step.input, catalogue);
+  if (!declaration?.urn) return [];
+  const owned = ownedOf(declaration.urn, declaration, step);
+  return { owned, place: { state, address: step.address }, isCompared: true, stored: null };
+}
+
 /** A step with several members becomes one declaration for each. A field that a plan would refuse is `withheld`. */
-function declare(recorded: RecordedStep, catalogue: ProviderCatalogue) {
+function declare(recorded: LiteralStep, catalogue: ProviderCatalogue) {
   const action = catalogue.findAction(recorded.action, null);
   const expansion = action && catalogue.expandInput(action, recorded.input);
   const inputs = expansion && 'parts' in expansion ? expansion.parts.map(({ input }) => input) : [recorded.input];
@@ -99,7 +117,7 @@ function sparing(modifiers: JsonObject, fields: readonly string[]): JsonObject {
 }
 
 /** Each step is linked alone: it refers to no other, and one that is refused must not hold the others. */
-function link({ address, action, modifiers }: RecordedStep, input: Step['input'], catalogue: ProviderCatalogue) {
+function link({ address, action, modifiers }: LiteralStep, input: Step['input'], catalogue: ProviderCatalogue) {
   const { provider } = catalogue;
   const source = { file: address, line: 1, column: 1 };
   const step: Step = { ...BLANK_STEP, address, name: address, source, provider, action, input, modifiers };
@@ -121,7 +139,7 @@ function link({ address, action, modifiers }: RecordedStep, input: Step['input']
 function ownedOf(
   urn: string,
   { action, desired }: Declaration,
-  { address, resourceId, inBaseline = [] }: RecordedStep,
+  { address, resourceId, inBaseline = [] }: LiteralStep,
 ): Owned {
   const { provider, service, resourceType } = action;
   return {

@@ -3,7 +3,7 @@ import type { FoundFields } from '../../../core/changes/baseline.ts';
 import type { Omission } from '../../../core/changes/omissions.ts';
 import type { StoredFields } from '../../../core/documents/terraform-records.ts';
 import { groupBy } from '../../../core/graph.ts';
-import { type Json, objectOf, textAt } from '../../../core/values/value.ts';
+import { type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import { Ownership } from '../../../ownership/identity.ts';
 import { byUrn } from '../../../ownership/orphans.ts';
 import { readSessions } from '../../../ownership/readers.ts';
@@ -35,11 +35,18 @@ export async function findStateSubjects(request: CheckRequest, { states, compare
   const all = compared.map((claim): StateSubject => {
     const resource = ownedResource(request, claimed, claim.owned, sessions);
     const paths = governed.get(textAt(objectOf(claim.owned.lastDesired), 'name'))?.map(({ path }) => path) ?? [];
-    const expected = expectationOfState(claim.stored, resource.desired, paths, request.strict === true);
+    const expected = claim.stored
+      ? expectationOfState(claim.stored, resource.desired, paths, request.strict === true)
+      : expectationOfExistence(objectOf(resource.desired));
     return { ...resource, claim, expected };
   });
   const ownership = await withAliases(request, claimed, all);
-  const selected = select(request, ownership, all.sort(byUrn), 'terraform state list prints the addresses');
+  const selected = select(
+    request,
+    ownership,
+    all.sort(byUrn),
+    "terraform state list prints the addresses; --exclude also takes a state's path",
+  );
   return { selected, total: all.length, ownership };
 }
 
@@ -60,6 +67,22 @@ function expectationOfState(
     isAccessList: (path, live) => stored.isAccessList(path, live),
     asDeploy: (entry, live) => asDeploy(entry, stored, live, isStrict),
     remarksOn: remarksForTerraform,
+  };
+}
+
+/** The state does not say which live values are sensitive, so the report gets none. */
+function expectationOfExistence(desired: JsonObject): Expectation {
+  const same = { normalized: desired, leaves: [], diff: {} };
+  return {
+    sensitive: [],
+    withoutNoise: (read) => ({
+      seen: read.kind === 'present' ? { ...read, actual: desired, change: { ...read.change, ...same } } : read,
+      unsure: [],
+    }),
+    undeclaredDrift: () => NO_UNDECLARED_DRIFT,
+    isAccessList: () => false,
+    asDeploy: (entry) => entry,
+    remarksOn: () => [],
   };
 }
 

@@ -92,7 +92,7 @@ export function driftView(report: DriftReport, detail: Detail, now = 0): View {
       ...(report.stacks ?? []).map((stack) => stackLine(stack, driftCounts(ofStack(report, stack)) || 'owns nothing')),
       ...spellingCount(report.resources),
       ...violationLines(report.violations ?? [], report.resources.length, detail),
-      ...terraformClosing(report),
+      ...terraformClosing(report, verbose),
     ],
   });
   return withPlaceNames(whole, report.place_names);

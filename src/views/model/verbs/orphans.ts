@@ -1,7 +1,12 @@
 import type { Gap } from '../../../core/documents/gaps.ts';
-import { type OrphanEntry, type OrphansReport, orphansGaps } from '../../../core/documents/reports.ts';
+import {
+  type OrphanEntry,
+  type OrphansReport,
+  orphansGaps,
+  whyTerraformMayOwn,
+} from '../../../core/documents/reports.ts';
 import { count, escapeText } from '../../text.ts';
-import { verdictLine } from '../all-clear.ts';
+import { gapText, verdictLine } from '../all-clear.ts';
 import { authorTexts } from '../authors.ts';
 import { grantsSection, publicGrantLines } from '../grants.ts';
 import { namedEntry, nameOf } from '../names.ts';
@@ -57,6 +62,7 @@ export function orphansView(
         separator: ': ',
       },
       list('One resource under several names', 'bold', aliases.map(aliasEntry)),
+      list('Warning: Terraform may own some of the findings below', 'warning', doubtsOf(report)),
       grantsSection(grants, now, hasNoStack(report), steps),
       ...(unmanaged === undefined ? [] : unmanagedSections(unmanaged, { verbose, now, hasStates: 'states' in report })),
     ],
@@ -69,6 +75,12 @@ export function orphansView(
       ...(removal === null ? [] : removalLines(removal, steps)),
     ],
   });
+}
+
+function doubtsOf(report: OrphansReport): readonly Entry[] {
+  const hasFindings = report.grants.length > 0 || Boolean(report.unmanaged?.resources.length);
+  const doubts = hasFindings ? whyTerraformMayOwn(report) : [];
+  return doubts.map((gap) => entry(gapText(gap), { status: 'doubtful', rule: 'terraform-may-own' }));
 }
 
 /** Beside Terraform, a run without a playbook only searches for unmanaged resources. */

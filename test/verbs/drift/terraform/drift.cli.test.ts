@@ -75,9 +75,14 @@ describe('fields', () => {
       Drift: 1 in sync, 1 missing, 1 modified. Not checked: 2 unsure fields, and others' grants (--grants).
       infra can't see a change that Terraform has since refreshed into its state.
       To undo the changes, run this in the folder of the state's configuration:
+        terraform plan -target=google_compute_firewall.ssh -target=google_pubsub_topic.gone
         terraform apply -target=google_compute_firewall.ssh -target=google_pubsub_topic.gone
       To accept them, edit the configuration to match, and run:
         terraform apply -refresh-only -target=google_compute_firewall.ssh -target=google_pubsub_topic.gone
+      To ignore a change, such as one under ignore_changes, paste its entry into infra.yaml:
+      ignore:
+        - { urn: 'google_compute_firewall.ssh', field: 'sourceRanges', reason: expected }
+        - { urn: 'google_pubsub_topic.gone', reason: expected }
       "
     `);
     const { resources } = await reportBeside(cloud, `${DRIFT} --target google_compute_firewall.ssh`);

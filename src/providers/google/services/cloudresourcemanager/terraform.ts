@@ -31,6 +31,10 @@ export const terraform: TerraformRules = {
     folder: {
       container: 'folder',
       nameOf: (attributes) => attributes.fill('folders/{id|name|folder_id}'),
+      bareStep: (attributes) => ({
+        action: 'cloudresourcemanager.folders.ensure',
+        input: { parent: attributes.need('parent'), display_name: attributes.need('display_name') },
+      }),
       steps: plainSteps({
         action: 'cloudresourcemanager.folders.ensure',
         input: { parent: '{parent}', display_name: '{display_name}' },
@@ -46,6 +50,10 @@ export const terraform: TerraformRules = {
     project: {
       container: 'project',
       nameOf: (attributes) => attributes.fill('projects/{project_id|id}'),
+      bareStep: (attributes) => ({
+        action: 'cloudresourcemanager.projects.ensure',
+        input: { project_id: bareProject(attributes.need('project_id', 'id')) },
+      }),
       steps: projectSteps,
       notes: [
         'For auto_create_network = false, first enforce the organisation policy compute.skipDefaultNetworkCreation.',

@@ -1,4 +1,7 @@
+import { type JsonObject, textAt } from '../../../../core/values/value.ts';
+import type { Instance } from '../../../kit/terraform/document.ts';
 import { named, type TerraformRules } from '../../definition/terraform-rules.ts';
+import { lastId } from '../../tables/names.ts';
 
 const POOL = 'projects/{project}/locations/global/workloadIdentityPools/{workload_identity_pool_id}';
 
@@ -9,7 +12,7 @@ export const terraform: TerraformRules = {
     service_account: named(
       'iam.serviceAccounts',
       'projects/{project}/serviceAccounts/{account_id}@{project}.iam.gserviceaccount.com',
-      { computed: ['member', 'email'], isAccount: true },
+      { computed: ['member', 'email'], isAccount: true, ownInput: withStoredAddress },
     ),
     organization_iam_custom_role: named('iam.roles', 'organizations/{org_id}/roles/{role_id}', ROLE),
     project_iam_custom_role: named('iam.roles', 'projects/{project}/roles/{role_id}', ROLE),
@@ -35,3 +38,9 @@ export const terraform: TerraformRules = {
     'iam.workloadIdentityPools.providers': 'identity provider',
   },
 };
+
+/** An imported default account, or one of a project with a domain, has another host than its project's id suggests. */
+function withStoredAddress(input: JsonObject, _: readonly Instance[], { values }: Instance): JsonObject {
+  const address = ['id', 'email'].map((key) => lastId(textAt(values, key))).find((one) => one.includes('@'));
+  return address === undefined ? input : { ...input, name: textAt(input, 'name').replace(/[^/]*$/, () => address) };
+}

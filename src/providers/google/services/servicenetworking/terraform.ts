@@ -8,7 +8,8 @@ import { projectOf, relativeName } from '../../tables/names.ts';
 export const terraform: TerraformRules = {
   writtenTypes: {
     service_networking_connection: {
-      steps: connectionSteps,
+      steps: (attributes) => [connectionStep(attributes)],
+      bareStep: connectionStep,
       nameOf: (attributes) =>
         relativeName(attributes.fill('projects/{project}/global/networks/{network}/connections/{service}')),
       refresh: async (stored, reads) => {
@@ -25,12 +26,12 @@ export const terraform: TerraformRules = {
   nouns: { 'servicenetworking.connections': 'connection' },
 };
 
-function connectionSteps(attributes: Attributes): TranslatedStep[] {
+function connectionStep(attributes: Attributes): TranslatedStep {
   const ranges = whole(attributes.take('reserved_peering_ranges'), 'reserved_peering_ranges');
   const input = {
     network: relativeName(attributes.fill('projects/{project}/global/networks/{network}')),
     service: attributes.need('service'),
     reservedPeeringRanges: itemsOf(ranges).map(String),
   };
-  return [{ action: 'servicenetworking.services.connections.ensure', input }];
+  return { action: 'servicenetworking.services.connections.ensure', input };
 }

@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest';
+import { rewinding } from '../../../support/cloud/shared-set-up.ts';
+import {
+  ANN,
+  BOB,
+  DRIFT,
+  editFirewall,
+  firewall,
+  grant,
+  openStoredShop,
+  service,
+  setPolicy,
+  topic,
+} from '../../../support/scenes/terraform-shop.ts';
+import { beside, reportBeside, stateOf, stored } from '../../../support/scenes/terraform-states.ts';
+import { SHOP } from '../../../support/scenes/watching.ts';
+
+const shop = rewinding(openStoredShop);
+const role = 'roles/secretmanager.secretAccessor';
+const entriesIn = ({ stdout }: { stdout: string }) => stdout.slice(stdout.indexOf('\nignore:\n'));
+
+test('the printed entries end the drift, and hide no further change', async () => {
+  const cloud = await shop();
+  const web = service({ template: [{ containers: [{ image: 'gcr.io/acme/web:0' }] }] });
+  const readers = grant('binding', { role, members: [ANN] });
+  cloud.writeText('tf.json', stateOf([firewall({}, { index_key: "it's" }), web, topic('gone'), readers]));
+  await editFirewall(cloud, { sourceRanges: ['0.0.0.0/0'] });
+  await setPolicy(cloud, { role, members: [BOB] });
+  const entries = entriesIn(await beside(cloud, DRIFT));
+  expect(entries).toMatchInlineSnapshot(`
+    "
+    ignore:
+      - { urn: 'google_compute_firewall.ssh["it''s"]', field: 'sourceRanges', reason: expected }
+      - { urn: 'google:iam:binding://secretmanager.googleapis.com/projects/acme-shop/secrets/key/roles/secretmanager.secretAccessor/user:ann@acme.example', reason: expected }
+      - { urn: 'google_pubsub_topic.gone', reason: expected }
+      - { urn: 'google_cloud_run_v2_service.web', field: 'template.containers[0].image', reason: expected }
+      - { urn: 'google:iam:binding://secretmanager.googleapis.com/projects/acme-shop/secrets/key/roles/secretmanager.secretAccessor/user:bob@acme.example', reason: expected }
+    "
+  `);
+  cloud.writeText('infra.yaml', entries);
+  expect(await reportBeside(cloud, DRIFT)).toMatchObject({ code: 0, summary: { ignored: 4 } });
+  await editFirewall(cloud, { allowed: [{ IPProtocol: 'all' }] });
+  expect(await reportBeside(cloud, DRIFT)).toMatchObject({ code: 2, summary: { ignored: 3 } });
+});
+
+test.each([
+  ['module.app.google_pubsub_topic.gone[0]', 0],
+  ['module.app.google_pubsub_topic.gone', 0],
+  ['module.app', 0],
+  ['*.google_pubsub_topic.*', 0],
+  ['module.ap', 2],
+  ['google_pubsub_topic.gone', 2],
+])('with %s under ignore, drift exits with %d', async (urn, code) => {
+  const cloud = await shop();
+  cloud.writeText('tf.json', stateOf([{ ...topic('gone', { index_key: 0 }), module: 'module.app' }]));
+  cloud.writeText('infra.yaml', JSON.stringify({ ignore: [{ urn, reason: 'known' }] }));
+  expect((await beside(cloud, DRIFT)).code).toBe(code);
+});
+
+test("a binding's address covers its extra members, also under --grants", async () => {
+  const cloud = await shop();
+  cloud.writeText('tf.json', stateOf([grant('binding', { role, members: [ANN] })]));
+  await setPolicy(cloud, { role, members: [ANN, BOB] });
+  cloud.writeText('infra.yaml', 'ignore: [{ urn: "google_*_binding.readers", reason: known }]');
+  expect(await reportBeside(cloud, `${DRIFT} --grants`)).toMatchObject({ code: 0, grants: [] });
+});
+
+test('an address that two workspaces have is not offered', async () => {
+  const cloud = await shop();
+  for (const id of ['dev', 'prod'])
+    cloud.writeText(`tf/${id}.tfstate`, stateOf([stored('pubsub_topic.main', { id: `${SHOP}/topics/${id}` })]));
+  expect(entriesIn(await beside(cloud, 'drift --from-terraform tf'))).toContain(`topics:${SHOP}/topics/dev'`);
+});
