@@ -1,10 +1,19 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { satisfies } from 'semver';
 import { expect, test } from 'vitest';
 import { sourceFiles } from './source-files.ts';
 
+interface Locked {
+  readonly license?: string;
+  readonly resolved?: string;
+  readonly deprecated?: string;
+  readonly hasInstallScript?: true;
+  readonly engines?: { readonly node?: string };
+}
+
 const readJson = (file: string) => JSON.parse(readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8'));
 const manifest = readJson('package.json');
-const locked = Object.entries<{ license?: string; resolved?: string }>(readJson('package-lock.json').packages);
+const locked = Object.entries<Locked>(readJson('package-lock.json').packages);
 
 const PERMISSIVE = /^(MIT|Apache-2\.0|ISC|BlueOak-1\.0\.0|BSD-[23]-Clause|0BSD)$/;
 /** Only tests load Vite's CSS compiler and axe (MPL-2.0), and only js-yaml's own command loads argparse (PSF-2.0). */
@@ -44,4 +53,12 @@ test("no source file names Yandex's SDK, so it can't enter the bundle", () => {
 
 test('the lock file names no registry', () => {
   expect(locked.filter(([, { resolved }]) => resolved !== undefined)).toEqual([]);
+});
+
+test.each(['20.19.0', '24.0.0'])('npm ci has no package to warn of on Node %s', (node) => {
+  const warned = locked.filter(([path, { deprecated, engines, hasInstallScript }]) => {
+    const isUndecided = hasInstallScript && !(path.replace(/.*node_modules\//, '') in manifest.allowScripts);
+    return isUndecided || deprecated !== undefined || !satisfies(node, engines?.node ?? '*');
+  });
+  expect(warned.map(([path]) => path)).toEqual([]);
 });

@@ -1,8 +1,8 @@
 // The messages of Yandex's Node SDK. It ships no .proto files, so they are read from the code generated from those.
 // None of that code runs.
-import { readdirSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
 
 export type Scalar = 'string' | 'bytes' | 'boolean' | 'int64' | 'number' | 'timestamp' | 'duration' | 'anything';
 
@@ -18,7 +18,8 @@ export type ProtoType =
       readonly fields: () => ReadonlyMap<string, ProtoType>;
     };
 
-const SDK = dirname(createRequire(import.meta.url).resolve('@yandex-cloud/nodejs-sdk'));
+const SDK = fileURLToPath(new URL('../../../../../node_modules/@yandex-cloud/nodejs-sdk/dist', import.meta.url));
+if (!existsSync(SDK)) throw new Error("This test reads Yandex's SDK. Fetch it with: npm run yandex-sdk");
 
 const SCALARS: Readonly<Record<string, Scalar>> = {
   string: 'string',
