@@ -54,7 +54,7 @@ it.concurrent('the second interrupt records "uncertain", unlocks and exits; the 
   await vi.waitFor(() => expect(said.slice(before)).toContain('outer'), { timeout: 45_000, interval: 10 });
   child.kill('SIGINT');
   const { code } = await ended;
-  expect([7, 130]).toContain(code);
+  expect(code).toBe(7);
   expect(cloud.rows.at(-1)).toMatchObject({ type: 'provider.outcome', status: 'uncertain' });
   cloud.emulator.clearFaults();
   const next = await cloud.apply(digest);

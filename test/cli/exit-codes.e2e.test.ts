@@ -205,11 +205,14 @@ it.concurrent('exit 6: the provider fails definitely, nothing was done', async (
   expect(stepAt(applied.report, 'shared').outcome).toBe('failed');
 });
 
-it.concurrent('exit 6: the log is unwritable, so no intent is recorded and nothing is sent', async () => {
+it.concurrent.each([
+  [5, 'the log is a folder', (logs: string) => mkdirSync(join(logs, 'log.jsonl'), { recursive: true })],
+  [6, "the log's folder can't be made", (logs: string) => writeFileSync(logs, '')],
+])('exit %i: %s, so no intent is recorded and nothing is sent', async (code, _why, spoil) => {
   const cloud = await openCloudInside();
   cloud.write({ steps: [SHARED] });
   const { plan } = await cloud.plan();
-  mkdirSync(join(cloud.folder, 'logs/log.jsonl'), { recursive: true });
+  spoil(join(cloud.folder, 'logs'));
   const ended = await cloud.run([
     'apply',
     'playbook.yaml',
@@ -218,7 +221,7 @@ it.concurrent('exit 6: the log is unwritable, so no intent is recorded and nothi
     '--eventlog',
     'logs/log.jsonl',
   ]);
-  expect([5, 6]).toContain(ended.code);
+  expectExit(ended, code);
   expect(cloud.writes).toEqual([]);
 });
 

@@ -47,10 +47,13 @@ test("a forgotten resource's id still links its aliases", async () => {
 });
 
 test('destroy releases both URNs, whether the grant is deleted alone or with its box', async () => {
-  for (const playbook of [SITE, playbookOf([grant('g', { box: 'alpha' })])]) {
+  for (const [playbook, outcome] of [
+    [SITE, 'absent'],
+    [playbookOf([grant('g', { box: 'alpha' })]), 'deleted'],
+  ] as const) {
     const house = houseWith();
     const report = await house.applied(playbook, { verb: 'destroy' });
-    expect(outcomesOf(report)['g']).toMatch(/^(absent|deleted)$/);
+    expect(outcomesOf(report)['g']).toBe(outcome);
     expect(await ownedBy(house)).not.toContain(grantUrn(ID));
   }
 });

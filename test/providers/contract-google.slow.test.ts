@@ -27,6 +27,7 @@ contract('a folder', (rig) => {
   };
   return {
     ensure: (overrides) => google('it', 'cloudresourcemanager.folders.ensure', it, overrides),
+    otherChange: 'move',
     ensureOther: () =>
       google('it', 'cloudresourcemanager.folders.ensure', {
         parent: 'folders/200',
@@ -47,8 +48,10 @@ contract('a folder', (rig) => {
 contract('a project', (rig) => {
   const it = { project_id: 'acme-it', parent: ORG, display_name: 'Acme It', labels: { team: 'a' } };
   return {
+    forbiddenChange: 'create',
     hidesAbsence: true,
     ensure: (overrides) => google('it', 'cloudresourcemanager.projects.ensure', it, overrides),
+    otherChange: 'move',
     ensureOther: () =>
       google('it', 'cloudresourcemanager.projects.ensure', {
         ...it,
@@ -77,6 +80,7 @@ contract('a billing link', (rig) => {
   };
   return {
     ensure: (overrides) => google('it', 'cloudbilling.projects.link', it, overrides),
+    forbiddenChange: 'create',
     ensureOther: () => google('it', 'cloudbilling.projects.link', { ...it, billing_account: ACCOUNTS[1] }),
     remove: () => google('drop', 'cloudbilling.projects.unlink', it),
     list: () => null,

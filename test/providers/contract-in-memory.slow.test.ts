@@ -22,6 +22,7 @@ providerContract('the in-memory box', async (): Promise<ContractWorld> => {
     list: () => ({ step: readBox('look', 'it'), names: '"it"' }),
     changeOutside: async () => cloud.changeBox('it', { title: 'theirs' }),
     makeOutside: async () => void cloud.addBox('it', { title: 'T', labels: { mine: '1' } }),
+    forbiddenChange: 'create',
     forbid: () => cloud.hidden.add('it'),
     close,
   };
@@ -39,6 +40,7 @@ providerContract('the in-memory shelf', async (): Promise<ContractWorld> => {
       for (const found of cloud.shelves.values()) cloud.shelves.set(found.id, { ...found, title: 'theirs' });
     },
     makeOutside: async () => void cloud.addShelf('organizations/1', 'it', 'n'),
+    forbiddenChange: 'create',
     forbid: () => cloud.hidden.add('it'),
     close,
   };
@@ -55,6 +57,7 @@ providerContract('the in-memory grant', async (): Promise<ContractWorld> => {
     list: () => null,
     changeOutside: async () => cloud.grants.clear(),
     makeOutside: async () => void cloud.grants.add(grantUrn('base')),
+    forbiddenChange: 'create',
     forbid: () => cloud.hidden.add('grants:base'),
     close,
   };

@@ -46,8 +46,9 @@ describe('apply --emulator', () => {
     const path = join(cwd, `.infra/emulator/plans/${digest}.json`);
     writeFileSync(path, readFileSync(path, 'utf8').replace('"change":"create"', '"change":"delete"'));
     const { code, stderr } = await infraInside(['apply', '--emulator', '--confirm', digest], { cwd });
-    // The tampered part may or may not be one that the digest covers.
-    expect(code === 5 || code === 0).toBe(true);
+    // The apply plans again, and does what the digest covers.
+    expect(code).toBe(0);
+    expect(stderr).toContain('shared: created');
     writeFileSync(path, 'nonsense');
     const broken = await infraInside(['apply', '--emulator', '--confirm', digest], { cwd });
     expect(broken.code).toBe(5);

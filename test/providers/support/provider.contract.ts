@@ -16,6 +16,8 @@ export interface ContractWorld {
   ensure(overrides?: StepOverrides): StepMaker;
   /** The same resource with other values; null if nothing can be updated in place. */
   ensureOther(): StepMaker | null;
+  /** The change that `ensureOther` plans, if it is no update. */
+  readonly otherChange?: 'move';
   /** The step that deletes it; its address is `drop`. */
   remove(): StepMaker;
   /** A read action whose answer names the resource; null where there is none. */
@@ -26,6 +28,8 @@ export interface ContractWorld {
   makeOutside(): Promise<void>;
   /** From now on this identity may see nothing. */
   forbid(): void;
+  /** The change that is planned after `forbid`, if the step is not blocked. */
+  readonly forbiddenChange?: 'create';
   close(): Promise<void>;
 }
 
@@ -80,7 +84,7 @@ export function providerContract(what: string, open: () => Promise<ContractWorld
       await created();
       await world.changeOutside();
       const { shown } = await only(world.ensure({ reconcile: 'report' }));
-      expect(['modified', 'missing']).toContain(shown.drift);
+      expect(shown.drift).toBe(world.ensureOther() === null ? 'missing' : 'modified');
       const { plan, shown: mending } = await only(world.ensure());
       expect(hasPendingWrite(mending)).toBe(true);
       expect(plan.digest).not.toBeNull();
@@ -93,7 +97,7 @@ export function providerContract(what: string, open: () => Promise<ContractWorld
       const other = world.ensureOther();
       if (other === null) return;
       const { shown } = await only(other);
-      expect(['update', 'move']).toContain(shown.change);
+      expect(shown.change).toBe(world.otherChange ?? 'update');
       expect(Object.keys(shown.diff)).not.toEqual([]);
       expect(await applied(other)).toEqual({ it: 'changed' });
       expect(hasChanges((await only(other)).plan)).toBe(false);
@@ -143,11 +147,11 @@ export function providerContract(what: string, open: () => Promise<ContractWorld
       await created();
       world.forbid();
       const { shown } = await only(world.ensure({ reconcile: 'report' }));
-      expect(shown.drift === 'unchecked' || shown.change === 'blocked').toBe(true);
+      expect(shown.drift).toBe('unchecked');
       expect(shown.present).toBe('unknown');
       const { shown: enforced } = await only(world.ensure());
       expect(enforced.present).toBe('unknown');
-      expect(['blocked', 'create']).toContain(enforced.change);
+      expect(enforced.change).toBe(world.forbiddenChange ?? 'blocked');
       expect((await only(world.remove())).shown.change).toBe('blocked');
     });
   });

@@ -23,12 +23,16 @@ export interface WriterWorld {
   readonly edit: Act;
   /** Somebody creates the resource that `first` declares, with other values if it has any. */
   readonly makeNamesake: Act;
+  /** The error of a create that meets the namesake, if it is not `STALE`. */
+  readonly namesakeCode?: 'ALREADY_EXISTS';
   /** Set if only the cloud can see the edit or the namesake, and answers the step with this outcome. */
   readonly leftToCloud?: { readonly edit: string; readonly namesake: string };
   /** The next write of this step has to wait, and `meanwhile` runs in that wait. */
   delay(step: 'first' | 'second', meanwhile: Act): void;
   /** The cloud carries out the next write of `second`, and its answer is lost. */
   loseAnswer(): void;
+  /** The step's outcome after `loseAnswer`, if it is not `changed`. */
+  readonly lostOutcome?: 'deleted' | 'uncertain';
   /** Resolves when the run has died, just after its next write. */
   kill(): Promise<void>;
   /** The provider's writes that the cloud did not refuse. */
@@ -135,7 +139,7 @@ export function writerContract(loop: string, open: () => Promise<WriterWorld>): 
     test('does not call a write failed whose answer was lost, and converges', async () => {
       const it = await openWorld(true);
       it.world.loseAnswer();
-      expect(['changed', 'deleted', 'uncertain']).toContain((await applyIt(it.house, it.steps)).outcome);
+      expect((await applyIt(it.house, it.steps)).outcome).toBe(it.world.lostOutcome ?? 'changed');
       expect(await it.world.read()).toEqual(it.world.changed);
       await expectConverged(it);
     });
@@ -157,7 +161,7 @@ export function writerContract(loop: string, open: () => Promise<WriterWorld>): 
       expect([await world.read()]).toEqual(theirs);
       if (world.leftToCloud !== undefined) return expect(outcome).toBe(world.leftToCloud.namesake);
       expect(writes()).toEqual([]);
-      expect(codes).toEqual([expect.stringMatching(/^(STALE|ALREADY_EXISTS)$/)]);
+      expect(codes).toEqual([world.namesakeCode ?? 'STALE']);
       expect((await house.log.read('cloud')).model.owned.size).toBe(steps.length - 1);
     });
   });

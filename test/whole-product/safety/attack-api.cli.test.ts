@@ -247,7 +247,7 @@ describe('an API that lies to an apply', () => {
       cloud.emulator.addFault(fault);
       const ended = await cloud.run(['apply', '--confirm', digest, '-v', '--format', 'json']);
       expectBounded(cloud, ended);
-      expect([6, 7], ended.stdout + ended.stderr).toContain(ended.code);
+      expect(ended.code, ended.stdout + ended.stderr).toBe(7);
       await cloud.log.verify();
       cloud.emulator.clearFaults();
       const again = await cloud.run(['apply', '--confirm', digest]);

@@ -191,7 +191,7 @@ describe('an untrusted playbook', () => {
       const ended = await cloud.run(['plan', 'stranger.yaml', '--offline', '--no-save', '-v', '--format', format]);
       expect(ended.stdout + ended.stderr).not.toMatch(RAW);
       expect(ended.stdout + ended.stderr).not.toMatch(TRACE);
-      expect([0, 3]).toContain(ended.code);
+      expect(ended.code).toBe(3);
     }
   });
 

@@ -59,7 +59,7 @@ describe('a missing or incomplete response', () => {
     const read = await run(READ, act);
     expect(read.sent).toBe(6);
     expect(read.slept).toEqual([500, 1000, 2000, 4000, 8000]);
-    expect(['refused', 'lost']).toContain(read.result.kind);
+    expect(read.result.kind).toBe(act === reset ? 'lost' : 'refused');
     const write = await run(ENABLE, act);
     expect(write.sent).toBe(6);
     expect(write.result).toMatchObject({ kind: 'lost', diagnostic: { code: 'OUTCOME_UNKNOWN' } });

@@ -49,6 +49,7 @@ const topics = (rig: ProviderRig): Loop => ({
   changed: { team: 'b', tier: 'low' },
   edit: () => relabel(rig, { team: 'a', tier: 'high' }),
   makeNamesake: () => rig.stranger('PUT', `/v1/${TOPIC}`, { labels: { team: 'theirs' } }),
+  namesakeCode: 'ALREADY_EXISTS',
 });
 contract('Writer, under a rate limit', topics);
 contract('Writer, on a busy resource', topics, BUSY);
@@ -136,6 +137,7 @@ contract('services', (rig) => {
     changed: ['DISABLED', 'DISABLED'],
     edit: enable('workflows'),
     makeNamesake: enable('workflowexecutions'),
+    lostOutcome: 'deleted',
     leftToCloud: { edit: 'SERVICE_HAS_DEPENDENTS', namesake: 'changed' },
   };
 });

@@ -107,6 +107,7 @@ function contract(name: string, update: string, loopOf: (rig: ProviderRig) => Lo
     return {
       ...loopOf(rig),
       providers: rig.providers,
+      lostOutcome: 'uncertain',
       loseAnswer: () => rig.cloud.fake.addFaults({ match: update, nth: 1, action: { kind: 'exit', when: 'after' } }),
       kill: () =>
         new Promise((died) => {

@@ -179,7 +179,7 @@ it('takes no refused list of members for an empty one', async () => {
   const body = { error: { code: 403, message: 'Denied.' } };
   cloud.emulator.addFault({ path: '/listInstances', action: { kind: 'respond', status: 403, body } });
   const { plan } = await cloud.plan();
-  expect(plan.steps.find(({ address }) => address === 'front')?.change).toMatch(/unknown|blocked/);
+  expect(plan.steps.find(({ address }) => address === 'front')?.change).toBe('blocked');
 });
 
 it('names the group that loses a replaced machine, if no step declares the member', async () => {

@@ -152,12 +152,13 @@ describe('creating a folder', () => {
     expect(await apply(cloud, ensure('media'))).toMatchObject({ kind: 'failed', why: { address: 'f' } });
   });
 
-  it('does not succeed without a connection', async () => {
+  it('fails without a connection', async () => {
     const cloud = await cloudOf();
-    const { declaration, desired, observation } = await see(cloud, ensure('media'));
+    // A read of this cloud would leave a socket open, and a write on that may or may not count as sent.
+    const { declaration, desired, observation } = await see(await cloudOf(), ensure('media'));
     await cloud.emulator.close();
     expect((await writeAll(cloud, [operationOf(declaration, desired, observation, 'create')]))[0]).toMatchObject({
-      kind: expect.stringMatching(/^(failed|uncertain)$/),
+      kind: 'failed',
     });
   });
 });

@@ -265,27 +265,30 @@ describe('deleting a project', () => {
     expect(await apply(cloud, remove)).toMatchObject({ kind: 'done' });
   });
 
+  const NOT_FOUND = {
+    kind: 'respond',
+    status: 404,
+    body: { error: { code: 404, status: 'NOT_FOUND', message: 'gone' } },
+  } as const;
+
   it('does nothing when someone else already deleted it', async () => {
-    const cloud = await cloudOf({
-      seed: { folders, projects: [existing] },
-      faults: [
-        {
-          method: 'DELETE',
-          action: {
-            kind: 'respond',
-            status: 404,
-            body: { error: { code: 404, status: 'NOT_FOUND', message: 'gone' } },
-          },
-        },
-      ],
-    });
+    const cloud = await cloudOf({ seed: { folders, projects: [existing] } });
     const { declaration, desired, observation } = await see(cloud, remove);
-    await fetch(`${cloud.emulator.url}/v3/projects/acme-prod`, {
+    const theirs = await fetch(`${cloud.emulator.url}/v3/projects/acme-prod`, {
       method: 'DELETE',
       headers: { authorization: 'Bearer x' },
     });
-    expect((await writeAll(cloud, [operationOf(declaration, desired, observation, 'delete')]))[0]).toMatchObject({
-      kind: expect.stringMatching(/^(failed|noop)$/),
+    expect(theirs.status).toBe(200);
+    cloud.emulator.addFault({ method: 'DELETE', action: NOT_FOUND });
+    const results = await writeAll(cloud, [operationOf(declaration, desired, observation, 'delete')]);
+    expect(results).toMatchObject([{ kind: 'noop', id: 'projects/77' }]);
+  });
+
+  it('fails on a 404 while the project is still there', async () => {
+    const cloud = await cloudOf({
+      seed: { folders, projects: [existing] },
+      faults: [{ method: 'DELETE', action: NOT_FOUND }],
     });
+    expect(await apply(cloud, remove)).toMatchObject({ kind: 'failed' });
   });
 });

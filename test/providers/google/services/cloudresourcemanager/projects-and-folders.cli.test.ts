@@ -180,7 +180,7 @@ it.concurrent('nothing is ever replaced as a side effect: no plan that changes a
   });
   const { plan } = await cloud.plan();
   for (const step of plan.steps) {
-    expect(['update', 'move']).toContain(step.change);
+    expect(step.change).toBe('move');
     for (const call of step.would_call) expect('method' in call && call.method).not.toBe('DELETE');
   }
   cloud.resetRequests();
@@ -218,7 +218,7 @@ it.concurrent('a 403 about an unfamiliar project identifies it as the quota proj
   const { plan, code } = await cloud.plan();
   expect(code).toBe(4);
   const found = stepAt(plan, 'shared').diagnostics.find(({ severity }) => severity === 'error');
-  expect(['API_DISABLED', 'QUOTA_PROJECT']).toContain(found?.code);
+  expect(found?.code).toBe('QUOTA_PROJECT');
   const said = `${found?.detail} ${found?.hint}`;
   expect(said).toContain('764086051850');
   expect(said).toMatch(/quota project/);

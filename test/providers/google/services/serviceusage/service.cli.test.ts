@@ -107,7 +107,7 @@ it.concurrent('a service with dependants is not disabled, and the plan names the
     }),
   );
   const applied = await cloud.converge();
-  expect([5, 6]).toContain(applied.code);
+  expect(applied.code).toBe(6);
   expect(codesOf(stepAt(applied.report, 'compute').diagnostics)).toContain('SERVICE_HAS_DEPENDENTS');
   expect(cloud.enabledServices('acme-web')).toContain('compute.googleapis.com');
   for (const { body, path } of cloud.emulator.requests)
@@ -176,11 +176,7 @@ it.concurrent('an operation pending beyond the poll bound: exit 7, named, record
   cloud.resetRequests();
   const second = await cloud.apply(plan.digest);
   expect(cloud.writes).toEqual([]);
-  expect([0, 7]).toContain(second.code);
-  // However many runs it takes, nothing is created twice.
-  for (let run = 0; run < 4 && (await cloud.plan('--detailed-exitcode')).code !== 0; run += 1)
-    await cloud.apply(plan.digest);
-  expect(cloud.writes).toEqual([]);
+  expect(second.code).toBe(0);
   expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
   expect(Object.values(cloud.state.projects)).toHaveLength(1);
 });
