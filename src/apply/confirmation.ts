@@ -1,3 +1,4 @@
+import { mentionAll, sentence } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, faultOf, isError, onePerCause } from '../core/diagnostics.ts';
 import type { Difference } from '../core/documents/events.ts';
 import { groupBy } from '../core/graph.ts';
@@ -70,6 +71,6 @@ function logMismatch(differences: readonly Difference[]): readonly Diagnostic[] 
     .filter(([, found]) => found.every(({ field }) => field === 'record'))
     .map(([address]) => address);
   if (addresses.length === 0) return [];
-  const detail = `the event log differs from the reviewed one for ${addresses.join(', ')}: this is another log, or it has new rows.`;
+  const detail = sentence`the event log differs from the reviewed one for ${mentionAll(addresses)}: this is another log, or it has new rows.`;
   return [diagnostic('RECORD_MISMATCH', detail, { hint: 'Give the --eventlog of the review, or plan again.' })];
 }

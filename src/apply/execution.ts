@@ -1,4 +1,5 @@
 import { setMaxListeners } from 'node:events';
+import { mention, sentence } from '../core/advice.ts';
 import { blockedBy, type Diagnostic, diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
 import type { Outcome, PlanStep } from '../core/documents/plan.ts';
 import { firstOf } from '../core/signals.ts';
@@ -224,7 +225,7 @@ export function waitingStep({ prepared, recent }: Execution, { item, desired, st
 export function dependencyFailure({ address, end }: StepRun): Diagnostic {
   const states: Record<string, string> = { failed: 'failed', skipped: 'was not started' };
   const state = states[end?.outcome ?? ''] ?? `is ${end?.outcome}`;
-  return blockedBy('dependency', `it depends on ${address}, which ${state}.`, { dependency: address });
+  return blockedBy('dependency', sentence`it depends on ${mention(address)}, which ${state}.`, { dependency: address });
 }
 
 export function providerOf({ provider, address }: StepRun): LifecycleProvider {

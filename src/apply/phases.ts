@@ -1,4 +1,6 @@
 // Lets a removal, or a write of a later environment, go once phase one has succeeded. plan/deletion/phases.ts has said which steps that is.
+
+import { mention, sentence } from '../core/advice.ts';
 import { blockedBy, type Diagnostic } from '../core/diagnostics.ts';
 import { once } from '../core/values/value.ts';
 import { unmetCondition } from '../plan/decide/until.ts';
@@ -53,7 +55,7 @@ export function phaseGate({ prepared, steps }: Execution): (step: StepRun) => Di
     }
     const [first] = unmet;
     if (first === undefined) return null;
-    const detail = `it stays, because removals come last and ${first.run.address} ${first.state}.`;
+    const detail = sentence`it stays, because removals come last and ${mention(first.run.address)} ${first.state ?? 'has not succeeded'}.`;
     return step.locate(blockedBy('still_needed', detail, { hint: wayPast(step, first.run) }));
   };
 }

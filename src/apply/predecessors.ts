@@ -1,5 +1,5 @@
-import { advice } from '../core/advice.ts';
-import { type Diagnostic, diagnostic, faultOf, isError, shortList } from '../core/diagnostics.ts';
+import { advice, sentence } from '../core/advice.ts';
+import { type Diagnostic, diagnostic, faultOf, isError, resourceList } from '../core/diagnostics.ts';
 import type { UndeclaredEntry } from '../core/documents/plan.ts';
 import { closureOf, type Edges, reversed } from '../core/graph.ts';
 import type { Owned } from '../core/log/fold.ts';
@@ -27,9 +27,10 @@ export function predecessorsInTheWay(execution: Execution, undeclared: readonly 
     if (old.length === 0) return [];
     const targets = closureOf(old, pruned.size > 0 ? pruned : usersInLog(execution, run.ownership, staying));
     const remaining = [...targets].filter((urn) => !steps.get(urn)?.endedAs('deleted', 'absent'));
-    const detail = `The create of ${run.address} was refused, and ${shortList(old)} still exists. The cloud may refuse to have both.`;
+    const detail = sentence`The create of ${run.address} was refused, and ${resourceList(old)} still exists. The cloud may refuse to have both.`;
     const data = remaining.filter((urn) => holdsData(execution, run, urn));
-    const cost = data.length === 0 ? 'Neither serves in between.' : `That deletes the data in ${shortList(data)}.`;
+    const cost =
+      data.length === 0 ? 'Neither serves in between.' : sentence`That deletes the data in ${resourceList(data)}.`;
     const hint = advice`If so, change the new one, or delete the old one first: run \`${pruneAlone(remaining, prepared.options)}\`, apply that plan, and plan again. ${cost}`;
     return [run.locate(diagnostic('PREDECESSOR_STAYS', detail, { hint }))];
   });

@@ -1,3 +1,4 @@
+import { type Hint, mention, sentence } from '../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { append } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
@@ -89,7 +90,10 @@ export class Races {
     const same = this.#deletes.find(() => this.#namesOf(fact), states);
     if (same !== undefined) return stale(same, (write) => `${deletes(write)} this resource`);
     const outer = this.#deletes.find(() => [...this.#referencesTo(fact), ...this.#containersOf(fact)], states);
-    return stale(outer, (write) => `${deletes(write)} ${write.urn}, which this resource can't exist without`);
+    return stale(
+      outer,
+      (write) => sentence`${deletes(write)} ${mention(write.urn)}, which this resource can't exist without`,
+    );
   }
 
   /** Whether another run has dealt with the intent, or with its resource, since the read that was to settle it. */
@@ -125,11 +129,13 @@ export class Races {
       stale(same, () => 'has taken ownership of this resource since the plan') ??
       stale(
         inner,
-        ({ urn }) => `has taken ownership of ${urn} since the plan, which is inside this resource or needs it`,
+        ({ urn }) =>
+          sentence`has taken ownership of ${mention(urn)} since the plan, which is inside this resource or needs it`,
       ) ??
       stale(
         outer,
-        ({ urn }) => `has taken ownership of or protected ${urn} since the plan, which contains this resource`,
+        ({ urn }) =>
+          sentence`has taken ownership of or protected ${mention(urn)} since the plan, which contains this resource`,
       )
     );
   }
@@ -160,7 +166,10 @@ export class Races {
 
   #whyNotTakenAlong(others: readonly string[]): Diagnostic | null {
     const claim = this.#claims.find(() => others);
-    return stale(claim, ({ urn }) => `has taken ownership of ${urn} since the plan, which this step would delete`);
+    return stale(
+      claim,
+      ({ urn }) => sentence`has taken ownership of ${mention(urn)} since the plan, which this step would delete`,
+    );
   }
 
   #addIntent(sequence: number, { operation, stack, urn, provider_fact: fact, also_deletes = [] }: IntentBody): void {
@@ -318,8 +327,8 @@ function placed({ urn, provider, resource_type, desired }: ProviderFact): Placed
   return { urn, provider, resourceType: resource_type, lastDesired: desired };
 }
 
-function stale(write: ConcurrentWrite | undefined, deed: (write: ConcurrentWrite) => string): Diagnostic | null {
+function stale(write: ConcurrentWrite | undefined, deed: (write: ConcurrentWrite) => Hint): Diagnostic | null {
   if (write === undefined) return null;
-  const detail = `a run of stack ${write.stack} ${deed(write)}. Nothing was sent or recorded for this step.`;
+  const detail = sentence`a run of stack ${write.stack} ${deed(write)}. Nothing was sent or recorded for this step.`;
   return diagnostic('STALE', detail, { hint: 'Plan again when that run has ended, and review what changed.' });
 }

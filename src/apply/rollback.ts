@@ -1,9 +1,9 @@
-import { advice, infra } from '../core/advice.ts';
+import { advice, infra, sentence } from '../core/advice.ts';
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { closureOf } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { urnsOfStack } from '../core/log/fold.ts';
-import { phrase, phraseText } from '../core/steps/phrases.ts';
+import { phrase, phraseSentence } from '../core/steps/phrases.ts';
 import { addressInStack } from '../core/steps/step.ts';
 import type { Json } from '../core/values/value.ts';
 import type { Dependant } from '../ownership/deletion.ts';
@@ -234,7 +234,7 @@ async function addLiveNames(graph: UseGraph, { ownership, creates }: Rollback<Cr
 
 function retained({ kind, why, hint }: Reason): Undone {
   const isProtected = kind === 'protected';
-  const detail = isProtected ? 'it is protected (protect: true).' : `it is ${phraseText(why)}.`;
+  const detail = isProtected ? 'it is protected (protect: true).' : sentence`it is ${phraseSentence(why)}.`;
   return { kind: 'retained', why: diagnostic(isProtected ? 'PROTECTED' : 'CONFLICT', detail, { hint: hint ?? null }) };
 }
 

@@ -1,3 +1,4 @@
+import { mention, sentence } from '../core/advice.ts';
 import { blockedBy, causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { type ChangeKind, hasPendingWrite, type Outcome } from '../core/documents/plan.ts';
 import { closureOf, type Edges, isJunction, reversed } from '../core/graph.ts';
@@ -252,8 +253,8 @@ function unchangedEnd({ live, present }: StepRun): StepEnd {
 }
 
 function stillNeeded({ address, kind }: StepRun): Diagnostic {
-  const detail = `it stays, because ${address} still needs it: that ${kind === 'delete' ? 'deletion' : 'update'} did not succeed.`;
-  return blockedBy('still_needed', detail, { hint: `See ${address} first, then apply again.` });
+  const detail = sentence`it stays, because ${mention(address)} still needs it: that ${kind === 'delete' ? 'deletion' : 'update'} did not succeed.`;
+  return blockedBy('still_needed', detail, { hint: sentence`See ${mention(address)} first, then apply again.` });
 }
 
 function blockedEnd({ prepared }: Execution, run: StepRun, why: Diagnostic): StepEnd {

@@ -1,3 +1,4 @@
+import { mention, sentence } from '../core/advice.ts';
 import type { Danger } from '../core/changes/dangers.ts';
 import { blockedBy, causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
@@ -344,7 +345,10 @@ function unrecorded(failure: Diagnostic): StepEnd {
 function finishWrite(execution: Execution, run: StepRun, end: StepEnd): void {
   if (leaveToContainer(execution, run, end)) return;
   if (end.outcome === 'failed' && run.provider?.recovery !== undefined) {
-    const why = blockedBy('earlier_failure', `${run.address} failed, so nothing new was started in its stack.`);
+    const why = blockedBy(
+      'earlier_failure',
+      sentence`${mention(run.address)} failed, so nothing new was started in its stack.`,
+    );
     execution.stoppedStacks.set(run.stack, why);
   }
   finish(execution, run, end);

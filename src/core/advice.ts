@@ -1,6 +1,9 @@
 // Hints that suggest a command. The command is kept as data and not as text, so that advice from a run on the emulator
 // never acts on the real cloud: the library adds the run's flags to an `infra` command, and on the emulator leaves out
 // a `gcloud` or `yc` command. The layout also never wraps a command, so that it can be pasted.
+// A resource in a sentence is data too: JSON prints its URN, and a report for people names its step.
+
+import { isUrn } from './steps/address.ts';
 
 export type SuggestedVerb =
   | 'plan'
@@ -33,11 +36,22 @@ export interface Command {
 interface FinishedCommand {
   readonly text: string;
   readonly isHarmless: boolean;
+  /** Of an `infra` command that has the run's flags: its words, so that a report can put a step in place of a URN. */
+  readonly command?: Command;
 }
 
-export type Advice = readonly (string | Command | FinishedCommand)[];
+/** A resource in a sentence. */
+export interface Mention {
+  readonly urn: string;
+  /** It follows in brackets, which it shares with the resource's step: `<urn> (stack prod)`. */
+  readonly note?: string;
+  /** The step comes first: `db (<urn>)`. */
+  readonly step?: string;
+}
 
-/** A suggestion for the user: a plain text, or a list of strings and commands. */
+export type Advice = readonly (string | Command | FinishedCommand | Mention)[];
+
+/** A suggestion or any other sentence: a plain text, or a list of strings, commands and resources. */
 export type Hint = (string & { readonly passOnWithHintOf?: never }) | Advice;
 
 /**
@@ -75,11 +89,45 @@ export function advice(texts: TemplateStringsArray, ...inserted: readonly Hint[]
   return texts.flatMap((text, index) => [text, inserted[index] ?? []].flat());
 }
 
+/** A resource for `sentence` or `advice`. It also takes a step's address, which for a prune is the URN. */
+export function mention(urn: string, beside: Omit<Mention, 'urn'> = {}): Hint {
+  const part = { urn, ...beside };
+  return isUrn(urn) ? [part] : partText(part);
+}
+
+/** With commas between them. */
+export function mentionAll(urns: readonly string[]): Hint {
+  return joinHints(
+    urns.map((urn) => mention(urn)),
+    ', ',
+  );
+}
+
+export function isMention(part: Advice[number]): part is Mention {
+  return typeof part !== 'string' && 'urn' in part;
+}
+
+/** A template tag for a text that may name resources: sentence`It contains ${mention(urn)}.` Without any, a string. */
+export function sentence(texts: TemplateStringsArray, ...inserted: readonly Hint[]): Hint {
+  return joinHints([advice(texts, ...inserted)], '');
+}
+
 export function hintText(hint: Hint): string {
-  if (typeof hint === 'string') return hint;
-  return hint
-    .map((part) => (typeof part === 'string' ? part : 'verb' in part ? commandText(part) : part.text))
-    .join('');
+  return typeof hint === 'string' ? hint : hint.map(partText).join('');
+}
+
+function partText(part: Advice[number]): string {
+  if (typeof part === 'string') return part;
+  if (!isMention(part)) return 'verb' in part ? commandText(part) : part.text;
+  const noted = part.note === undefined ? part.urn : `${part.urn} (${part.note})`;
+  return part.step === undefined ? noted : `${part.step} (${noted})`;
+}
+
+/** Puts a sentence in the place of each plain text of the hint. */
+export function mapTexts(hint: Hint, change: (text: string) => Hint): Hint {
+  return typeof hint === 'string'
+    ? change(hint)
+    : hint.flatMap((part) => (typeof part === 'string' ? change(part) : part));
 }
 
 export function distinctHints(hints: readonly Hint[]): readonly Hint[] {
@@ -92,15 +140,21 @@ export function joinHints(hints: readonly Hint[], separator: Hint): Hint {
 }
 
 /**
- * Passes the text of each part of the hint through `change`. An `infra` command whose text changes becomes plain text.
+ * Passes the text of each part of the hint through `change`. An `infra` command or a resource whose text changes
+ * becomes plain text.
  */
 export function reword(hint: Hint, change: (text: string) => string): Hint {
   if (typeof hint === 'string') return change(hint);
   return hint.map((part) => {
     const [before, after] = [hintText([part]), change(hintText([part]))];
     if (after === before) return part;
-    return typeof part === 'string' || 'verb' in part ? after : { ...part, text: after };
+    return typeof part !== 'string' && 'text' in part ? { text: after, isHarmless: part.isHarmless } : after;
   });
+}
+
+/** Undefined for a command that is only a text. */
+export function commandIn(part: Command | FinishedCommand): Command | undefined {
+  return 'verb' in part ? part : part.command;
 }
 
 export function commandText({ verb, words }: Command, quote = quoteArgument): string {

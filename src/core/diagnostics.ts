@@ -1,4 +1,14 @@
-import { type Hint, type Hinted, hinted } from './advice.ts';
+import {
+  type Advice,
+  type Hint,
+  type Hinted,
+  hinted,
+  hintText,
+  joinHints,
+  mention,
+  mentionAll,
+  sentence,
+} from './advice.ts';
 import type { BlockReason } from './codes/block-reasons.ts';
 import { COMMAND_LINE } from './codes/command-line.ts';
 import { CREDENTIALS } from './codes/credentials.ts';
@@ -35,6 +45,8 @@ export interface Diagnostic extends Hinted {
   readonly severity: Severity;
   readonly summary: string;
   readonly detail: string;
+  /** The detail with its resources and commands as data. Read it with `detailOf`. Not part of the JSON. */
+  readonly detailParts?: Advice | undefined;
   readonly address: string | null;
   readonly urn: string | null;
   readonly source: SourcePosition | null;
@@ -75,9 +87,28 @@ export interface Diagnostic extends Hinted {
   readonly unknownWord?: UnknownWord;
   /** About the access that a replacement loses: the detail as data, because the plan's digest covers it. */
   readonly phrase?: Phrase;
+  /** For `CONTENTS_GO`: the detail as data, because a short report only counts the contents that it lists itself. */
+  readonly contents?: Contents;
+  /** For `FIELD_DROPPED`: the field's path. */
+  readonly field?: string;
+  /** For a note: the step's own fields say as much, so only `-v` has it. */
+  readonly isRoutine?: boolean;
+  /** For an offer to another stack: its step there, and the detail without it, which several offers may share. */
+  readonly offer?: { readonly step: string; readonly sharedDetail: string } | undefined;
 }
 
-export type DiagnosticFields = Partial<Omit<Diagnostic, 'code' | 'summary' | 'detail' | keyof Hinted>> & {
+interface Contents {
+  /** The words before the names. */
+  readonly lead: string;
+  /** URNs, or names inside the deleted resource. */
+  readonly names: readonly string[];
+  /** The number of further ones. */
+  readonly more: number;
+}
+
+export type DiagnosticFields = Partial<
+  Omit<Diagnostic, 'code' | 'summary' | 'detail' | 'detailParts' | keyof Hinted>
+> & {
   readonly hint?: Hint | null;
 };
 
@@ -101,13 +132,13 @@ export type Code = keyof typeof CODES;
  * Makes a diagnostic. The code's entry in `CODES` gives its summary and default severity. `detail` says what happened,
  * where and why.
  */
-export function diagnostic(code: Code, detail: string, fields: DiagnosticFields = {}): Diagnostic {
+export function diagnostic(code: Code, detail: Hint, fields: DiagnosticFields = {}): Diagnostic {
   const { severity, summary } = CODES[code];
   return {
     code,
     severity,
     summary,
-    detail,
+    ...detailed(detail),
     address: null,
     urn: null,
     source: null,
@@ -118,7 +149,21 @@ export function diagnostic(code: Code, detail: string, fields: DiagnosticFields 
   };
 }
 
-export function blockedBy(reason: BlockReason, detail: string, fields: DiagnosticFields = {}): Diagnostic {
+type Detailed = Pick<Diagnostic, 'detail' | 'detailParts'>;
+
+export function detailed(detail: Hint): Detailed {
+  return typeof detail === 'string' ? { detail } : { detail: hintText(detail), detailParts: detail };
+}
+
+/**
+ * The detail with its resources as data, also if a copy of the diagnostic has put words around it. If the copy has
+ * changed the sentence itself, as to hide a secret, this returns the copy's text.
+ */
+export function detailOf({ detail, detailParts }: Detailed): Hint {
+  return detailParts === undefined ? detail : joinHints(detail.split(hintText(detailParts)), detailParts);
+}
+
+export function blockedBy(reason: BlockReason, detail: Hint, fields: DiagnosticFields = {}): Diagnostic {
   return diagnostic('BLOCKED', detail, { ...fields, reason });
 }
 
@@ -128,11 +173,11 @@ export function faultOf(item: Diagnostic): Fault {
 }
 
 /** Makes an exception that carries one diagnostic, for the caller to throw. */
-export function failure(code: Code, detail: string, hint: Hint | null = null): DiagnosticError {
+export function failure(code: Code, detail: Hint, hint: Hint | null = null): DiagnosticError {
   return new DiagnosticError([diagnostic(code, detail, { hint })]);
 }
 
-export function blockedFailure(reason: BlockReason, detail: string, hint: Hint | null = null): DiagnosticError {
+export function blockedFailure(reason: BlockReason, detail: Hint, hint: Hint | null = null): DiagnosticError {
   return new DiagnosticError([blockedBy(reason, detail, { hint })]);
 }
 
@@ -210,8 +255,27 @@ export function onePerCause(found: readonly Diagnostic[]): readonly Diagnostic[]
 const MAX_LISTED = 10;
 
 export function shortList(names: readonly string[]): string {
-  const more = names.length > MAX_LISTED ? `, and ${names.length - MAX_LISTED} more` : '';
-  return names.slice(0, MAX_LISTED).join(', ') + more;
+  return names.slice(0, MAX_LISTED).join(', ') + unlisted(names);
+}
+
+/** Like `shortList`, for URNs, addresses of steps, or sentences that mention them. */
+export function resourceList(items: readonly Hint[]): Hint {
+  const listed = items.slice(0, MAX_LISTED).map((item) => (typeof item === 'string' ? mention(item) : item));
+  return sentence`${joinHints(listed, ', ')}${unlisted(items)}`;
+}
+
+function unlisted({ length }: readonly unknown[]): string {
+  return length > MAX_LISTED ? `, and ${length - MAX_LISTED} more` : '';
+}
+
+/** Warns of the data that a delete takes along, and names at most `most` of its holders. */
+export function contentsWarning(lead: string, names: readonly string[], most = MAX_LISTED): Diagnostic {
+  const contents = { lead, names: names.slice(0, most), more: Math.max(0, names.length - most) };
+  return diagnostic('CONTENTS_GO', contentsSentence(contents), { severity: 'warning', contents });
+}
+
+export function contentsSentence({ lead, names, more }: Contents): Hint {
+  return sentence`${lead}${mentionAll(names)}${more === 0 ? '' : `, and ${more} more`}.`;
 }
 
 export function messageOf(error: unknown): string {

@@ -1,4 +1,4 @@
-import { advice, infra, quoteArgument } from '../core/advice.ts';
+import { advice, type Hint, infra, mention, quoteArgument, sentence } from '../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { claimsOn, foldFacts, type Owned, type OwnershipModel, ownedBy } from '../core/log/fold.ts';
 import { stackList } from '../core/steps/phrases.ts';
@@ -47,10 +47,10 @@ export function contestedWarning(state: LogState, ownership: Ownership, urn: str
   if (stacks.length < 2) return [];
   const entries = ownership.ownedAs(urn);
   if (entries.some((owned) => ownership.hasTrait(owned, 'isProjectWide')))
-    return [sharingNote(`The stacks ${stacks.join(' and ')} each own ${urn}.`, urn)];
+    return [sharingNote(sentence`The stacks ${stacks.join(' and ')} each own ${mention(urn)}.`, urn)];
   const isGrant = entries.some((owned) => ownership.hasTrait(owned, 'isGrant'));
   const effect = isGrant ? SHARED_GRANT : "They will undo each other's changes.";
-  const detail = `The stacks ${stacks.join(' and ')} each own ${urn}. ${effect}`;
+  const detail = sentence`The stacks ${stacks.join(' and ')} each own ${mention(urn)}. ${effect}`;
   const hint = advice`Remove it from one stack's playbook. Then plan the other with --take-over <stack>, or give it up: ${infra('forget', urn, '--stack', { placeholder: '<stack>' })}`;
   return [diagnostic('OTHER_STACK', detail, { urn, hint })];
 }
@@ -117,9 +117,13 @@ export function twoOwnersWarning(other: string, isGrant: boolean): Diagnostic {
   return diagnostic('OTHER_STACK', detail, { hint });
 }
 
+export function leftToOthersNote(why: Hint): Diagnostic {
+  return diagnostic('OTHER_STACK', sentence`It is not deleted: it is ${why}.`, { severity: 'note' });
+}
+
 /** The stacks of a project are meant to share some resources, such as its enabled APIs, so that is no warning. */
-export function sharingNote(claimants: string, urn: string | null): Diagnostic {
-  return diagnostic('OTHER_STACK', `${claimants} It stays until each stack has given it up.`, {
+export function sharingNote(claimants: Hint, urn: string | null): Diagnostic {
+  return diagnostic('OTHER_STACK', sentence`${claimants} It stays until each stack has given it up.`, {
     urn,
     severity: 'note',
   });

@@ -2,6 +2,8 @@
 //
 // A *lock* is a protection that no way of deleting waives, even for the resource's contents: the cloud's own deletion
 // protection, and any protection of an encryption key. Only `protect: false` on a content's own step releases it.
+
+import { type Hint, mention, sentence } from '../core/advice.ts';
 import type { Owned } from '../core/log/fold.ts';
 import { outermostUse } from '../core/steps/address.ts';
 import { phrase } from '../core/steps/phrases.ts';
@@ -28,10 +30,10 @@ function guardInput({ step }: Owned): string {
 }
 
 /** The step that last declared `owned`, for a reader who runs `stack`. For a module's step, also the step with `use`. */
-function stepToEdit({ step, urn, stack: own }: Owned, stack: string | null): string {
+function stepToEdit({ step, urn, stack: own }: Owned, stack: string | null): Hint {
   const use = outermostUse(step ?? '');
-  const name = step === null || step === urn ? `the step of ${urn}` : `the step ${step}`;
-  return `${name}${own === stack ? '' : ` of stack ${own}`}${use === null ? '' : ` (or ${use}, which uses its module)`}`;
+  const name = step === null || step === urn ? sentence`the step of ${mention(urn)}` : `the step ${step}`;
+  return sentence`${name}${own === stack ? '' : ` of stack ${own}`}${use === null ? '' : ` (or ${use}, which uses its module)`}`;
 }
 
 /** A module's step can't lift a protection alone. */
@@ -41,8 +43,8 @@ function andInUse({ step }: Owned): string {
 }
 
 /** The edit that ends the protection of `owned`. Removing `protect: true` is none: the log keeps the last value. */
-export function liftingEdit(owned: Owned, guard: string | null, stack: string | null): string {
-  return `write protect: false ${guard === null ? '' : `and turn ${guard} off `}in ${stepToEdit(owned, stack)}`;
+export function liftingEdit(owned: Owned, guard: string | null, stack: string | null): Hint {
+  return sentence`write protect: false ${guard === null ? '' : `and turn ${guard} off `}in ${stepToEdit(owned, stack)}`;
 }
 
 /** Each `of…` method returns the reason for which a protection keeps a candidate, with the way's waivers applied. */
@@ -77,7 +79,7 @@ export class Protection {
   ofAttached(owned: Owned, attached: readonly Owned[]): Reason | undefined {
     const data = attached.find((one) => this.isProtected(one));
     if (data === undefined) return undefined;
-    const hint = `Apply protect: false to ${stepToEdit(data, owned.stack)}, or detach its resource.`;
+    const hint = sentence`Apply protect: false to ${stepToEdit(data, owned.stack)}, or detach its resource.`;
     return { kind: 'needed', why: phrase('takes_protected_along', data.urn), hint };
   }
 
@@ -89,7 +91,7 @@ export class Protection {
       contents.find((one) => takesKeys && this.#isProtectedKey(one, enclosing(this.#deletion.ownership, one)));
     if (inner === undefined) return undefined;
     const edit = liftingEdit(inner, this.#guardOf(inner), owned.stack);
-    const hint = `It contains ${inner.urn}, which is protected. First ${edit}, and apply that.`;
+    const hint = sentence`It contains ${mention(inner.urn)}, which is protected. First ${edit}, and apply that.`;
     return { kind: 'needed', why: phrase('takes_protected_along', inner.urn), hint };
   }
 
@@ -155,19 +157,19 @@ export class Protection {
     return isFirm(owned) && !around.some(isFirm) && ownership.isProtected(owned);
   }
 
-  #lockHint(container: Owned, { owned, step }: Candidate): string {
+  #lockHint(container: Owned, { owned, step }: Candidate): Hint {
     const guard = this.#guardOf(container);
     const where = stepToEdit(container, owned.stack);
     const forAll =
       guard === null
-        ? `Its key's protection covers it. To end that, write protect: false in ${where}, and apply that first.`
-        : `The cloud's deletion protection of its container covers it. Turn ${guard} off in ${where}, and apply that first.${guardInput(container)}`;
+        ? sentence`Its key's protection covers it. To end that, write protect: false in ${where}, and apply that first.`
+        : sentence`The cloud's deletion protection of its container covers it. Turn ${guard} off in ${where}, and apply that first.${guardInput(container)}`;
     if (this.#deletion.ownership.hasTrait(owned, 'inheritsGuard')) return forAll;
     const alone =
       step === undefined
         ? 'name it in a delete step that has protect: false'
         : `write protect: false in its own step${andInUse(owned)}${this.#isDeleteStep ? '' : ', and apply that first'}`;
-    return `${forAll} To delete it alone, ${alone}. ${NOT_INHERITED}`;
+    return sentence`${forAll} To delete it alone, ${alone}. ${NOT_INHERITED}`;
   }
 
   #asCandidate({ urn }: Owned): Candidate | undefined {

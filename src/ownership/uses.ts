@@ -1,6 +1,7 @@
 // The one graph that says who uses what, over all resources of all stacks in the log. Its indexes and edges are made
 // on first use, so a plan that removes nothing pays nothing.
 import { isIP } from 'node:net';
+import { type Hint, mention } from '../core/advice.ts';
 import type { FieldGrant } from '../core/changes/field-dangers.ts';
 import { append } from '../core/graph.ts';
 import type { Owned } from '../core/log/fold.ts';
@@ -388,8 +389,8 @@ function leadsTo({ urn, resourceId }: Owned, text: string): boolean {
   return isIP(text) !== 0 || tails.some((tail) => tail !== '' && text.includes(tail));
 }
 
-export function userName({ urn, stack }: User, address = urn): string {
-  return address === urn ? `${urn} (stack ${stack})` : `${address} (${urn})`;
+export function userName({ urn, stack }: User, address = urn): Hint {
+  return mention(urn, address === urn ? { note: `stack ${stack}` } : { step: address });
 }
 
 export function publicGrantsIn(

@@ -1,4 +1,4 @@
-import { advice, infra } from '../core/advice.ts';
+import { advice, infra, mention, sentence } from '../core/advice.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { UndeclaredEntry } from '../core/documents/plan.ts';
 import { stackName } from '../core/log/fold.ts';
@@ -168,7 +168,7 @@ export function blockUnresolved(prepared: Prepared, { ownership, unresolved }: A
       const other = urns.find((name) => name !== urn && ownership.model.protection.get(name) === true);
       if (item.spec.kind !== 'delete' || item.verdict !== null || other === undefined || !urns.includes(urn ?? ''))
         continue;
-      const detail = `${other} is protected, and may be this resource or part of it. The read that would tell failed: ${why.detail}`;
+      const detail = sentence`${mention(other)} is protected, and may be this resource or part of it. The read that would tell failed: ${why.detail}`;
       const hint = advice`Use a credential that can read it, or give it up: ${infra('forget', other)}`;
       const blocked = blockedBy('unreadable_resource', detail, { address, urn, source: item.step.source, hint });
       steps.set(address, { ...item, verdict: { kind: 'blocked', why: blocked } });

@@ -1,7 +1,8 @@
 // The rules for an ephemeral stack, such as a pull request's preview. It may delete the resources that it created, even
 // with their data, and it never touches another stack's resources.
 
-import { type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
+import { sentence } from '../core/advice.ts';
+import { type Diagnostic, diagnostic, resourceList } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
 import { isMade, type Owned } from '../core/log/fold.ts';
 import { stackWords } from '../ownership/claims.ts';
@@ -77,6 +78,6 @@ export function whyTouchesOtherStack(run: StepRun): readonly Diagnostic[] {
   }
   const theirs = run.otherContents;
   if (theirs.length === 0) return [];
-  const detail = `It contains ${shortList(theirs.map(({ urn }) => urn))} of ${stackWords(theirs)}, and an ephemeral stack never deletes another stack's resource.`;
+  const detail = sentence`It contains ${resourceList(theirs.map(({ urn }) => urn))} of ${stackWords(theirs)}, and an ephemeral stack never deletes another stack's resource.`;
   return [diagnostic('NOT_OURS', detail, { hint: 'Remove those resources in their own stack first.' })];
 }

@@ -5,11 +5,11 @@ import { type Diagnostic, DiagnosticError, diagnostic, isError } from '../core/d
 import { claimsOn, type Owned, stackName } from '../core/log/fold.ts';
 import { withoutKeys } from '../core/steps/address.ts';
 import { uncheckedIn } from '../core/steps/needs.ts';
-import { type Phrase, phrase, phraseText } from '../core/steps/phrases.ts';
+import { type Phrase, phrase } from '../core/steps/phrases.ts';
 import { localAddress, type Playbook, playbooksIn } from '../core/steps/step.ts';
 import { lazily, onceWeakly } from '../core/values/value.ts';
 import type { LogState } from '../eventlog/event-log.ts';
-import { coOwnersOf } from '../ownership/claims.ts';
+import { coOwnersOf, leftToOthersNote } from '../ownership/claims.ts';
 import { ForeignSteps, type Match } from '../ownership/foreign-steps.ts';
 import type { Ownership } from '../ownership/identity.ts';
 import { stepNameOf } from '../ownership/selection.ts';
@@ -184,9 +184,11 @@ export function offerVerdict(claim: Owned, why: Phrase): IntendedVerdict | null 
   const isOffered = claim.offeredTo === offeredTo;
   if (isOffered && why.key !== 'declared_by_stack') return null;
   // Without its key, the step is the same for all the elements of a loop, and a report says it once.
-  const declared = { ...why, parts: [offeredTo, withoutKeys(String(why.parts[1]))] };
-  const text = `${phraseText(declared)}, whose next plan takes ownership`;
-  return { kind: 'shared', claims: isOffered ? [] : [claim], text, offeredTo };
+  const step = withoutKeys(String(why.parts[1]));
+  const declared = `${why.key === 'declared_by_stack' ? '' : 'perhaps '}declared by stack "${offeredTo}"`;
+  const noteWith = (words: string) => leftToOthersNote(`${declared}${words}, whose next plan takes ownership`);
+  const note = { ...noteWith(` (step ${step})`), offer: { step, sharedDetail: noteWith('').detail } };
+  return { kind: 'shared', claims: isOffered ? [] : [claim], note, offeredTo };
 }
 
 /** How to end a hold of `declaredByListedStacks`. Null if `why` is another reason. */

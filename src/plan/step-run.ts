@@ -1,3 +1,4 @@
+import type { Hint } from '../core/advice.ts';
 import type { Diff, UnmanagedField } from '../core/changes/change.ts';
 import { withoutReverted } from '../core/changes/reverts.ts';
 import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
@@ -116,7 +117,7 @@ export interface KeyUsers {
   /** The users that this run writes. The old key is deleted only if they succeed. */
   readonly awaited: readonly string[];
   /** The users that lack the new key, and that this run does not write. */
-  readonly lagging: readonly string[];
+  readonly lagging: readonly Hint[];
 }
 
 export interface StepEnd {

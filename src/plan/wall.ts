@@ -1,7 +1,7 @@
 // A stack is a wall: a write to another stack's resource is a danger, and `exclusive` in infra.yaml refuses it.
 
-import { quoteArgument } from '../core/advice.ts';
-import { type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
+import { quoteArgument, sentence } from '../core/advice.ts';
+import { type Diagnostic, diagnostic, resourceList } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
 import { claimsOn, type Owned, stackName } from '../core/log/fold.ts';
 import { stackWords } from '../ownership/claims.ts';
@@ -67,6 +67,6 @@ export function whyNotExclusive(run: StepRun, takeOver: readonly string[]): read
     const hint = `Check this stack's values, or read the resource with a describe step. To move it to this stack, plan with ${flag}.`;
     return [diagnostic('NOT_OURS', `It belongs to ${stackWords(claims)}, ${rule}`, { hint })];
   }
-  const detail = `It contains ${shortList(contents.map(({ urn }) => urn))} of ${stackWords(contents)}, ${rule}`;
+  const detail = sentence`It contains ${resourceList(contents.map(({ urn }) => urn))} of ${stackWords(contents)}, ${rule}`;
   return [diagnostic('NOT_OURS', detail, { hint: `Remove those in their own stack first, or plan with ${flag}.` })];
 }

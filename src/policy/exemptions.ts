@@ -1,3 +1,4 @@
+import { mention, sentence } from '../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { didYouMean } from '../core/text/nearest.ts';
 import type { Exemption } from '../playbook/config/project.ts';
@@ -24,7 +25,7 @@ export async function unknownExemptions(
   if (all === null) return [];
   const names = all.map(({ name }) => name);
   return unmatchedBy(all).map(({ policy, urn }) => {
-    const detail = `The exemption of ${urn} names ${JSON.stringify(policy)}, and infra.yaml has no such policy.`;
+    const detail = sentence`The exemption of ${mention(urn)} names ${JSON.stringify(policy)}, and infra.yaml has no such policy.`;
     const hint = ofCaller.some(({ name }) => name === policy)
       ? 'No exemption holds for the policies of --policy.'
       : (didYouMean(policyName(policy), names) ?? 'Correct the name, or remove the exemption.');

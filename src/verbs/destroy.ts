@@ -1,7 +1,7 @@
-import { advice, type Hint, hintText, infra, SOME_URN } from '../core/advice.ts';
+import { advice, type Hint, infra, mention, SOME_URN, sentence } from '../core/advice.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { type Owned, stackName } from '../core/log/fold.ts';
-import { phraseText } from '../core/steps/phrases.ts';
+import { phraseSentence } from '../core/steps/phrases.ts';
 import { playbooksIn } from '../core/steps/step.ts';
 import { displayObject, referencesIn } from '../core/values/value.ts';
 import { Containment } from '../ownership/containment.ts';
@@ -93,7 +93,7 @@ function formerResources({ declared, playbook }: Prepared, all: Teardowns, owner
     left
       .filter((owned) => isRecordOf(item, owned, owned.resourceType))
       .map(({ urn, stack }) => {
-        const detail = `${item.step.address} now means another resource. The stack still owns ${urn}, and no step deletes it.`;
+        const detail = sentence`${item.step.address} now means another resource. The stack still owns ${mention(urn)}, and no step deletes it.`;
         const command = infra(
           'orphans',
           ...paths,
@@ -188,11 +188,18 @@ function remarkOn(planning: Planning, one: Teardown, kept: Reason): Diagnostic |
   if (item.isPruned && !isUnlisted) return notPruned(planning, item, kept, whyUndeletable);
   if (kept.user !== undefined) {
     const hint = advice`${endOfUse(planning, kept.user)} To keep this resource unmanaged: ${infra('forget', owned?.urn ?? SOME_URN)}`;
-    return diagnostic('IN_USE', `It stays: ${phraseText(kept.why)}.`, { severity: 'warning', hint, retryable: null });
+    return diagnostic('IN_USE', sentence`It stays: ${phraseSentence(kept.why)}.`, {
+      severity: 'warning',
+      hint,
+      retryable: null,
+    });
   }
   if (kept.hint === undefined) return undefined;
-  if (kept.kind !== 'declared') return diagnostic('PROTECTED', hintText(kept.hint), { severity: 'warning' });
-  return diagnostic('OTHER_PLAYBOOK', `It stays: ${phraseText(kept.why)}.`, { severity: 'warning', hint: kept.hint });
+  if (kept.kind !== 'declared') return diagnostic('PROTECTED', kept.hint, { severity: 'warning' });
+  return diagnostic('OTHER_PLAYBOOK', sentence`It stays: ${phraseSentence(kept.why)}.`, {
+    severity: 'warning',
+    hint: kept.hint,
+  });
 }
 
 /** A resource that the playbook names differently from the log is absent only if both names find nothing. */
@@ -231,8 +238,8 @@ function blockedByForeign(all: Teardowns, ownership: Ownership): ReadonlyMap<str
   for (const one of ownedOnes(all)) {
     const user = needed.get(ownership.keyOf(one.owned.urn));
     if (user === undefined || isForeign(one)) continue;
-    const detail = `it contains ${user.address}, which is not ours: ${user.owner}. Neither is deleted.`;
-    const why = blockedBy('foreign_contents', detail, at(one.item, `See ${user.address} first.`));
+    const detail = sentence`it contains ${mention(user.address)}, which is not ours: ${user.owner}. Neither is deleted.`;
+    const why = blockedBy('foreign_contents', detail, at(one.item, sentence`See ${mention(user.address)} first.`));
     blocked.set(one.item.step.address, { kind: 'blocked', why });
   }
   return blocked;

@@ -1,4 +1,4 @@
-import { infra } from '../core/advice.ts';
+import { infra, sentence } from '../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { DriftReport } from '../core/documents/reports.ts';
 import { contestedWarning } from '../ownership/claims.ts';
@@ -66,7 +66,7 @@ function openRequests({ state, stack }: DriftRequest, entries: DriftReport['reso
     .filter(({ intent }) => intent.operation === 'create' && !checked.has(intent.urn))
     .map((one) => {
       const { urn, stack: own } = one.intent;
-      const detail = `${earlierRequest(one, urn)}. It may exist, and was not checked.`;
+      const detail = sentence`${earlierRequest(one, urn)}. It may exist, and was not checked.`;
       return diagnostic('OPEN_INTENT', detail, { urn, severity: 'warning', hint: infra('recover', '--stack', own) });
     });
 }

@@ -13,6 +13,7 @@ import { guardStep } from '../apply/guard.ts';
 import { Journal, requireWritable } from '../apply/journal.ts';
 import { rollBack } from '../apply/rollback.ts';
 import { walk } from '../apply/walk.ts';
+import { mention, sentence } from '../core/advice.ts';
 import { blockedBy, causeOf, type Diagnostic, diagnostic, failure, faultOf, isError } from '../core/diagnostics.ts';
 import type { Outcome } from '../core/documents/plan.ts';
 import { altersFold, stackName } from '../core/log/fold.ts';
@@ -238,11 +239,11 @@ function requireConfirm(exec: Exec, run: StepRun): void {
   const confirm = resolve(exec, item.step, item.step.confirm);
   const done = run.kind === 'delete' ? 'deleted' : 'adopted';
   if (confirm === null || confirm === '') {
-    const detail = `${urn} is ${done} only with confirm: <plan_digest> of a reviewed dry run. Nothing was ${done}.`;
+    const detail = sentence`${mention(String(urn))} is ${done} only with confirm: <plan_digest> of a reviewed dry run. Nothing was ${done}.`;
     throw failure('CONFIRM_REQUIRED', detail);
   }
   if (confirm === ownDigest(run)) return;
-  const detail = `the confirmed plan_digest does not match ${urn}: the live resource changed since the review, or the value is wrong. Nothing was ${done}.`;
+  const detail = sentence`the confirmed plan_digest does not match ${mention(String(urn))}: the live resource changed since the review, or the value is wrong. Nothing was ${done}.`;
   throw failure('DIGEST_STALE', detail, 'Run the dry step again, review it, and confirm its new digest.');
 }
 

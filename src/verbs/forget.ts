@@ -1,5 +1,5 @@
 import { Journal, type JournalPorts, requireWritable } from '../apply/journal.ts';
-import { advice, type Hint, infra } from '../core/advice.ts';
+import { advice, type Hint, infra, mention, sentence } from '../core/advice.ts';
 import { blockedBy, type Code, DiagnosticError, diagnostic, failure } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { claimsOn, type Owned } from '../core/log/fold.ts';
@@ -108,9 +108,9 @@ function previewOfStack(ports: ForgetPorts, state: LogState, request: StackReque
   const { stack, target } = request;
   const open = state.openIntents.find(({ intent }) => intent.provider_fact.stack === stack);
   if (open?.isRunning)
-    throw cannotForget('BLOCKED', open.intent, `${runningRequest(open, open.intent.urn)}.`, WAIT_FOR_RUN);
+    throw cannotForget('BLOCKED', open.intent, sentence`${runningRequest(open, open.intent.urn)}.`, WAIT_FOR_RUN);
   if (open !== undefined) {
-    const detail = `an earlier run was interrupted while changing ${open.intent.urn}, and the outcome is not known yet.`;
+    const detail = sentence`an earlier run was interrupted while changing ${mention(open.intent.urn)}, and the outcome is not known yet.`;
     throw cannotForget(
       'BLOCKED',
       open.intent,
@@ -164,22 +164,22 @@ function ownedEntry({ catalogues }: ForgetPorts, state: LogState, request: Forge
   const owned = ownership.entryOf(ownership.urnMeantBy(urn), stack);
   const running = state.openIntents.find(({ intent, isRunning }) => isRunning && intent.urn === (owned?.urn ?? urn));
   if (running !== undefined) {
-    const detail = `${runningRequest(running, running.intent.urn)}.`;
+    const detail = sentence`${runningRequest(running, running.intent.urn)}.`;
     throw cannotForget(owned === null ? 'NOT_OURS' : 'BLOCKED', running.intent, detail, WAIT_FOR_RUN);
   }
   if (owned === null) {
     const hint = state.openIntents.some(({ intent }) => intent.urn === urn)
       ? advice`Its create was interrupted. Find out how it ended with ${infra('recover')}, then forget it.`
       : advice`${infra('log owned')} lists what is owned`;
-    throw cannotForget('NOT_OURS', request, `no stack owns ${urn}.`, hint);
+    throw cannotForget('NOT_OURS', request, sentence`no stack owns ${mention(urn)}.`, hint);
   }
   const claimants = [...claimsOn(owned).map((claim) => claim.stack), ...claimantsOf(state, owned.urn)];
   if (stack !== null && !claimants.includes(stack)) {
-    const detail = `${owned.urn} is owned by stack ${JSON.stringify(owned.stack)}, and --stack says ${stack}.`;
+    const detail = sentence`${mention(owned.urn)} is owned by stack ${JSON.stringify(owned.stack)}, and --stack says ${stack}.`;
     throw cannotForget('NOT_OURS', owned, detail);
   }
   if (state.openIntents.some(({ intent }) => intent.urn === owned.urn)) {
-    const detail = `an earlier run was interrupted while changing ${owned.urn}, and the outcome is not known yet.`;
+    const detail = sentence`an earlier run was interrupted while changing ${mention(owned.urn)}, and the outcome is not known yet.`;
     throw cannotForget(
       'BLOCKED',
       owned,
@@ -191,11 +191,12 @@ function ownedEntry({ catalogues }: ForgetPorts, state: LogState, request: Forge
 }
 
 function stale(owned: Owned): DiagnosticError {
-  const detail = `the digest does not match the newest fact about ${owned.urn} (stack ${JSON.stringify(owned.stack)}, run ${owned.lastExecutionId}). Nothing was written.`;
+  const note = `stack ${JSON.stringify(owned.stack)}, run ${owned.lastExecutionId}`;
+  const detail = sentence`the digest does not match the newest fact about ${mention(owned.urn, { note })}. Nothing was written.`;
   return cannotForget('DIGEST_STALE', owned, detail, advice`${infra('forget', owned.urn)} shows the digest`);
 }
 
-function cannotForget(code: Code, { urn }: { readonly urn: string }, detail: string, hint: Hint | null = null) {
+function cannotForget(code: Code, { urn }: { readonly urn: string }, detail: Hint, hint: Hint | null = null) {
   return new DiagnosticError([
     code === 'BLOCKED' ? blockedBy('open_request', detail, { urn, hint }) : diagnostic(code, detail, { urn, hint }),
   ]);

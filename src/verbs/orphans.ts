@@ -1,4 +1,4 @@
-import { advice, infra } from '../core/advice.ts';
+import { advice, infra, mention, sentence } from '../core/advice.ts';
 import { blockedBy, type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../core/documents/enums.ts';
 import { gapsOf } from '../core/documents/gaps.ts';
@@ -157,7 +157,7 @@ function unfinishedCreates({ state, stack }: OrphansRequest, declared: Declarati
     .filter(({ intent }) => !declared.urns.has(intent.urn))
     .map((open) => {
       const { urn } = open.intent;
-      const detail = `${earlierRequest(open, urn)}, which no playbook declares. If it exists, it is an orphan.`;
+      const detail = sentence`${earlierRequest(open, urn)}, which no playbook declares. If it exists, it is an orphan.`;
       return diagnostic('OPEN_INTENT', detail, { urn, severity: 'warning', hint: infra('recover', '--stack', stack) });
     });
 }
@@ -282,7 +282,7 @@ async function withAliases(request: OrphansRequest, logged: Ownership, declared:
     const urn = urns.find((one) => suspects.has(one) && !isProtected(one)) ?? urns.find((one) => suspects.has(one));
     const other = urn === urns[0] ? urns[1] : urns[0];
     if (urn === undefined || (suspects.has(other) && !isProtected(other))) return [];
-    const detail = `it looks orphaned, but may be or contain ${other}, which must stay. The read that would tell failed: ${why.detail}`;
+    const detail = sentence`it looks orphaned, but may be or contain ${mention(other)}, which must stay. The read that would tell failed: ${why.detail}`;
     const hint = advice`Use a credential that can read it, or give it up: ${infra('forget', urn)}`;
     return [blockedBy('unreadable_resource', detail, { urn, hint })];
   });

@@ -1,4 +1,4 @@
-import { infra } from '../core/advice.ts';
+import { infra, sentence } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, shortList, throwErrors } from '../core/diagnostics.ts';
 import { type Gap, gapsOf } from '../core/documents/gaps.ts';
 import { hasChanges, type Plan, type PlanVerb } from '../core/documents/plan.ts';
@@ -104,7 +104,7 @@ function openElsewhere(open: readonly OpenIntent[], plan: Plan, prepared: Prepar
     .map((one) => {
       const { intent } = one;
       const why = declared.has(intent.urn) ? 'this run does not select' : 'this playbook does not declare';
-      const detail = `${earlierRequest(one, intent.urn)}, which ${why}.`;
+      const detail = sentence`${earlierRequest(one, intent.urn)}, which ${why}.`;
       const severity = stacks.has(intent.stack) && !declared.has(intent.urn) ? 'warning' : 'note';
       return diagnostic('OPEN_INTENT', detail, {
         urn: intent.urn,

@@ -1,7 +1,7 @@
 import { Journal, requireWritable } from '../apply/journal.ts';
 import { revokedSince, whyGainStays } from '../apply/kept-gains.ts';
 import { type Create, type Undone, undoCreates } from '../apply/rollback.ts';
-import { advice, type Hint, hinted, hintOf, infra, joinHints } from '../core/advice.ts';
+import { advice, type Hint, hinted, hintOf, infra, joinHints, mentionAll } from '../core/advice.ts';
 import { type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../core/documents/enums.ts';
 import type { RecoverEntry, RecoverReport } from '../core/documents/reports.ts';
@@ -382,7 +382,7 @@ async function createsOf(history: HasHistory, runs: ReadonlySet<string>): Promis
 }
 
 function notUndone({ fact }: Create, why: Diagnostic, unresolved: readonly IntentBody[]): Undone {
-  const waiting = unresolved.map(({ address }) => address).join(', ');
+  const waiting = mentionAll(unresolved.map(({ address }) => address));
   const retry = waiting === '' ? null : advice`${infra('recover', '--rollback')} goes on when ${waiting} is settled.`;
   const hint =
     why.code === 'PROTECTED'

@@ -1,5 +1,5 @@
 // `infra show`: reads one owned resource as `drift` does, and gives its values in place of a verdict.
-import { infra } from '../core/advice.ts';
+import { infra, mention, sentence } from '../core/advice.ts';
 import { DiagnosticError, failure } from '../core/diagnostics.ts';
 import type { Owned } from '../core/log/fold.ts';
 import { hideAt, undeclaredPayloads, undeclaredValues } from '../core/secrets/named-values.ts';
@@ -22,7 +22,11 @@ export async function readLiveValues(request: ShowRequest, claim: Owned): Promis
   const seen = await subject.observe([]);
   if (seen.kind === 'present') return withoutSecrets(valuesOf(seen), subject.desired, seen.actual);
   if ('why' in seen) throw new DiagnosticError([{ ...seen.why, urn, severity: 'error' }]);
-  throw failure('NOT_FOUND', `Stack ${stack} owns ${urn}, but the cloud does not have it.`, infra('why', urn));
+  throw failure(
+    'NOT_FOUND',
+    sentence`Stack ${stack} owns ${mention(urn)}, but the cloud does not have it.`,
+    infra('why', urn),
+  );
 }
 
 /** The cloud's own JSON, and the inputs that it lacks: for some kinds it is only a summary. */

@@ -1,4 +1,4 @@
-import { type Hint, hintText, reword } from '../core/advice.ts';
+import { type Hint, hintText, isMention, reword } from '../core/advice.ts';
 import { inOwnFile, type SourcePosition } from '../core/diagnostics.ts';
 
 // Control and format characters (bidi controls, zero-width ones, tags), lone surrogates, line and paragraph separators.
@@ -100,7 +100,8 @@ const BREAKABLE_BLANK = /(?<!\d) | (?!(?:ms|s|min)\b)/;
 function unbreakableWords(sentence: Hint): readonly string[] {
   const words: string[] = [];
   for (const part of [sentence].flat()) {
-    const [first = '', ...rest] = typeof part === 'string' ? part.split(BREAKABLE_BLANK) : [hintText([part])];
+    const text = hintText([part]);
+    const [first = '', ...rest] = typeof part === 'string' || isMention(part) ? text.split(BREAKABLE_BLANK) : [text];
     words.push((words.pop() ?? '') + first, ...rest);
   }
   return words;

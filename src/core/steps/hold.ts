@@ -1,5 +1,7 @@
 // Why a step is held or skipped. Code tests the `reason`; the words for each reason are only for output.
-import { keeperIn, mentions, type Phrase, phrase, phraseText } from './phrases.ts';
+
+import { type Hint, hintText } from '../advice.ts';
+import { keeperIn, mentions, type Phrase, phrase, phraseSentence } from './phrases.ts';
 
 type PlainHold = { readonly reason: 'dry_run' | 'report' | 'adopt' | 'no_auth' | 'protected' };
 
@@ -14,7 +16,7 @@ export type ShownHold =
   | PlainHold
   | {
       readonly reason: 'retained';
-      readonly text: string;
+      readonly text: Hint;
       readonly isProtected?: boolean;
       /** The address or URN of the resource that stays, and that contains or needs this one. */
       readonly keeper?: string | undefined;
@@ -40,13 +42,17 @@ export function reasonPhrase(reason: Hold | Skip): Phrase {
 }
 
 export function reasonText(reason: Hold | ShownHold | Skip): string {
+  return hintText(reasonSentence(reason));
+}
+
+export function reasonSentence(reason: Hold | ShownHold | Skip): Hint {
   if ('namesNobody' in reason && reason.namesNobody) return 'it names no member, so it has no grant';
-  return 'text' in reason ? reason.text : phraseText(reasonPhrase(reason));
+  return 'text' in reason ? reason.text : phraseSentence(reasonPhrase(reason));
 }
 
 export function shownHold(hold: Hold): ShownHold {
   if (hold.reason !== 'retained') return hold;
   const { why, ...rest } = hold;
   const awaitsRollout = mentions(why, 'update_not_rolled_out');
-  return { ...rest, text: phraseText(why), keeper: keeperIn(why), ...(awaitsRollout && { awaitsRollout }) };
+  return { ...rest, text: phraseSentence(why), keeper: keeperIn(why), ...(awaitsRollout && { awaitsRollout }) };
 }

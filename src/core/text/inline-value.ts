@@ -10,10 +10,15 @@ const SCALAR_WORDS: ReadonlySet<string> = new Set(['true', 'false', 'null', 'yes
  * inline. The result is not yet escaped for output.
  */
 export function inlineValue(value: Json): string {
-  if (typeof value === 'string') return stringText(value);
-  if (Array.isArray(value)) return `[${value.map((item: Json) => inlineValue(item)).join(', ')}]`;
-  if (!isJsonObject(value)) return JSON.stringify(value);
-  const members = Object.entries(value).map(([key, item]) => `${key}: ${inlineValue(item)}`);
+  return remarkedValue(value, () => '');
+}
+
+/** Like `inlineValue`. `after` gives the remark that follows a whole key, string or number. */
+export function remarkedValue(value: Json, after: (plain: string) => string): string {
+  if (typeof value === 'string') return stringText(value) + after(value);
+  if (Array.isArray(value)) return `[${value.map((item: Json) => remarkedValue(item, after)).join(', ')}]`;
+  if (!isJsonObject(value)) return JSON.stringify(value) + after(String(value));
+  const members = Object.entries(value).map(([key, item]) => `${key}${after(key)}: ${remarkedValue(item, after)}`);
   return members.length === 0 ? '{}' : `{ ${members.join(', ')} }`;
 }
 

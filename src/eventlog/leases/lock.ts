@@ -2,7 +2,7 @@ import { lstatSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { advice, hintText, infra } from '../../core/advice.ts';
+import { advice, infra, sentence } from '../../core/advice.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import type { Actor, HeldLocks } from '../event-log.ts';
@@ -133,5 +133,5 @@ function heldError(holder: LockHolder, host: string): Error {
 function staleLock(holder: LockHolder): Diagnostic {
   const unlock = infra('unlock', holder.id);
   const detail = `The lock of ${holder.locks} is held by ${describeHolder(holder)}, and that process is dead.`;
-  return diagnostic('LOCK_STALE', `${detail} Remove it with: ${hintText(unlock)}`, { hint: unlock });
+  return diagnostic('LOCK_STALE', sentence`${detail} Remove it with: ${unlock}`, { hint: unlock });
 }

@@ -3,17 +3,18 @@ import { dirname, join, resolve, sep } from 'node:path';
 import {
   type Command,
   commandText,
-  finished,
   type Hint,
   type Hinted,
   hinted,
   hintOf,
   hintText,
+  joinHints,
+  mapTexts,
   PLAYBOOK,
   reword,
   type Word,
 } from '../../core/advice.ts';
-import type { Diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, detailed, detailOf } from '../../core/diagnostics.ts';
 import type { EngineEvent } from '../../core/documents/events.ts';
 import type { ApplyReport, Plan, PlanStep, PlanVerb } from '../../core/documents/plan.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
@@ -49,11 +50,11 @@ export function completeCommands(run: HintContext, hint: Hint): string {
 /** `address` is that of the step which the hint is about. */
 function withRunFlags(run: HintContext, hint: Hint, address: string | null = null): Hint {
   if (typeof hint === 'string') return hint;
-  return hint.flatMap((part) =>
-    typeof part !== 'string' && 'verb' in part
-      ? finished(commandText(completeCommand(run, forOneStack(run, part, address)), shellQuote))
-      : part,
-  );
+  return hint.map((part) => {
+    if (typeof part === 'string' || !('verb' in part)) return part;
+    const command = completeCommand(run, forOneStack(run, part, address));
+    return { text: commandText(command, shellQuote), isHarmless: true, command };
+  });
 }
 
 /** `adopt` takes one stack at a time, and that stack's own addresses. */
@@ -120,22 +121,20 @@ function authWords(run: HintContext, stack: string | null): readonly string[] {
   return isOthers || !isReadable ? [] : sourceWords({ ...(loaded.typedSource ?? loaded.source), files });
 }
 
-type Problem = Hinted & Partial<Pick<Diagnostic, 'code' | 'severity' | 'detail' | 'address'>>;
+type Problem = Hinted & Partial<Pick<Diagnostic, 'code' | 'severity' | 'detail' | 'detailParts' | 'address'>>;
 
 /** The result's commands are finished, so completing it again on its way out changes nothing. */
 function completeHint<T extends Problem>(run: HintContext, item: T): T {
   const { emulator } = run.flags;
-  if (item.advice === undefined && !emulator) return item;
+  if (item.advice === undefined && item.detailParts === undefined && !emulator) return item;
   const safe = emulator ? emulatorHint(hintOf(item), item) : hintOf(item);
   const { hint, advice } = hinted(safe && withRunFlags(run, safe, item.address));
+  const { detail, detailParts, hint: given } = item;
+  if (!detail) return { ...item, hint, advice };
   // A detail may repeat the hint.
-  const detail = item.hint && hint ? item.detail?.replace(item.hint, () => hint) : item.detail;
-  return {
-    ...item,
-    hint,
-    advice,
-    ...(detail && { detail: emulator ? withoutConsoleLinks(detail) : detail }),
-  };
+  const withHint = (text: string) => (given && hint ? joinHints(text.split(given), advice ?? String(hint)) : text);
+  const completed = completeAdvice(run, mapTexts(detailOf({ detail, detailParts }), withHint));
+  return { ...item, hint, advice, ...detailed(completed) };
 }
 
 export function completeHints<T extends Problem>(run: HintContext, items: readonly T[]): readonly T[] {

@@ -1,5 +1,6 @@
 // The policies of a run: those of `--policy`, of infra.yaml, and of its stacks and their environments.
 import { dirname } from 'node:path';
+import { mention, sentence } from '../../core/advice.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import type { Policies } from '../../core/policies/findings.ts';
 import { environmentOf } from '../../playbook/config/environments.ts';
@@ -109,6 +110,6 @@ async function readProject(sources: PolicySources, project: ProjectConfig | null
 }
 
 function endedWarning({ policy, urn, until }: Exemption): Diagnostic {
-  const detail = `The exemption of ${urn} from ${policy} ended on ${until}.`;
+  const detail = sentence`The exemption of ${mention(urn)} from ${policy} ended on ${String(until)}.`;
   return diagnostic('POLICY_UNUSED', detail, { hint: 'Remove it from infra.yaml, or give it a later date.' });
 }

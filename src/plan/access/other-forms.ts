@@ -1,11 +1,11 @@
 // A grant can move between a step of its own and a resource's list. The form that it leaves must not revoke it.
 // A shared list drops only the entries that it has applied. So where one is involved, the old form answers for the grant
 // until the new one is applied. Otherwise nothing would revoke it if the member left in between.
-import { advice, type Hint, infra } from '../../core/advice.ts';
+import { advice, type Hint, infra, sentence } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { type Access, accessText, asGrant } from '../../core/steps/member-access.ts';
-import { type Phrase, phrase, phraseText } from '../../core/steps/phrases.ts';
+import { type Phrase, phrase, phraseSentence } from '../../core/steps/phrases.ts';
 import type { PresentObservation } from '../../core/steps/resource.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import { lazily, onceWeakly } from '../../core/values/value.ts';
@@ -58,7 +58,7 @@ export async function spareEntries(context: Planning, run: StepRun, seen: Presen
 
 /** The warning for `access` that the `run` keeps, because a step outside the plan may declare it. */
 export function staysInDoubt(prepared: Prepared, run: StepRun, access: string, step: LinkedStep): Diagnostic {
-  const detail = `${access} stays: ${phraseText(whyStays({ step, isCertain: false }))}.`;
+  const detail = sentence`${access} stays: ${phraseSentence(whyStays({ step, isCertain: false }))}.`;
   return diagnostic('NOT_PRUNED', detail, { hint: wayToKnow(prepared, run.stack, step) });
 }
 

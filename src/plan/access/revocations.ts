@@ -1,10 +1,11 @@
 // A revocation waits for its *successors*: the steps by which the same member gains access. They may share its request,
 // so prune-schedule.ts orders them, and apply/successors.ts checks them just before the write.
 
+import { sentence } from '../../core/advice.ts';
 import { blockedBy } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import type { Access } from '../../core/steps/member-access.ts';
-import { type Phrase, phrase, phraseText } from '../../core/steps/phrases.ts';
+import { type Phrase, phrase, phraseSentence } from '../../core/steps/phrases.ts';
 import { once } from '../../core/values/value.ts';
 import type { Planning } from '../context.ts';
 import type { RemovalHold } from '../decide/decision.ts';
@@ -66,7 +67,7 @@ function awaitInList({ prepared }: Planning, update: StepRun, movers: readonly M
   for (const { lost, gains } of movers) {
     const stuck = gains.find(isStuck);
     if (stuck === undefined) continue;
-    const detail = `An entry will stay: ${phraseText(waitsFor([lost], stuck))}.`;
+    const detail = sentence`An entry will stay: ${phraseSentence(waitsFor([lost], stuck))}.`;
     const why = blockedBy('still_needed', detail, { hint: wayToRevoke(prepared, update, stuck) });
     update.note({ ...why, severity: 'warning' });
   }

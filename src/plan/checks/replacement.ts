@@ -1,9 +1,9 @@
 // What only a replacement can get wrong. Its delete and its create also pass the checks of any other.
 
-import { joinHints, quoteArgument } from '../../core/advice.ts';
-import { type Diagnostic, diagnostic, isError, shortList } from '../../core/diagnostics.ts';
+import { joinHints, quoteArgument, sentence } from '../../core/advice.ts';
+import { type Diagnostic, diagnostic, isError, resourceList } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import { phraseText } from '../../core/steps/phrases.ts';
+import { phraseSentence } from '../../core/steps/phrases.ts';
 import { failureOf } from '../../core/steps/readiness.ts';
 import { displayObject, type Json, jsonEquals, objectOf, referencesIn } from '../../core/values/value.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
@@ -95,8 +95,8 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
   const outcome = outcomes.get(address);
   if (outcome?.kind !== 'keep' && outcome?.kind !== 'release') return [];
   const reason: Reason = outcome.kind === 'keep' ? outcome.reason : { kind: 'shared', why: outcome.why };
-  const text = phraseText(reason.why);
-  const detail = `A replacement deletes the resource, but destroy would keep it: ${text}.`;
+  const text = phraseSentence(reason.why);
+  const detail = sentence`A replacement deletes the resource, but destroy would keep it: ${text}.`;
   // A reason hides those after it, so its hint names their remedies too.
   const lifting = hasProtect(run) ? ` In that apply, also give ${quoteArgument(address)} protect: false.` : '';
   if (reason.hint !== undefined) {
@@ -113,7 +113,7 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
     return [diagnostic('NOT_OURS', detail, { hint })];
   }
   if (reason.kind === 'needed')
-    return [diagnostic('NOT_REPLACEABLE', detail, { hint: `It is ${text}. ${renameHint(run)}` })];
+    return [diagnostic('NOT_REPLACEABLE', detail, { hint: sentence`It is ${text}. ${renameHint(run)}` })];
   const hint = `Apply protect: false to ${quoteArgument(address)} first, with its fields as they are live. Then replace it.`;
   const container = ' Its container needs no change, and stays protected.';
   return [diagnostic('PROTECTED', detail, { hint: reason.kind === 'contained' ? hint + container : hint })];
@@ -153,9 +153,9 @@ function whyNeeded(
   const all = [...ownership.model.owned.values(), ...dependants];
   const users = all.filter((other) => needsIt(other) && !takesItBack(other));
   if (users.length === 0) return [];
-  const names = shortList([...new Set(users.map(({ step, urn }) => step ?? urn))]);
-  const detail = `Other resources are inside it or use it: ${shortList([...new Set(users.map(({ urn }) => urn))])}.`;
-  return [diagnostic('NOT_REPLACEABLE', detail, { hint: `It is needed by ${names}. ${renameHint(run)}` })];
+  const names = resourceList([...new Set(users.map(({ step, urn }) => step ?? urn))]);
+  const detail = sentence`Other resources are inside it or use it: ${resourceList([...new Set(users.map(({ urn }) => urn))])}.`;
+  return [diagnostic('NOT_REPLACEABLE', detail, { hint: sentence`It is needed by ${names}. ${renameHint(run)}` })];
 }
 
 /**

@@ -153,8 +153,7 @@ async function followVerdict(context: PlanContext, run: Deciding, opened: Opened
     const namesake = await namesakeOfGone(context, run);
     if (namesake !== null) run.note(namesake);
   }
-  if (verdict?.kind === 'shared')
-    run.note(diagnostic('OTHER_STACK', `It is not deleted: it is ${verdict.text}.`, { severity: 'note' }));
+  if (verdict?.kind === 'shared') run.note(verdict.note);
   noteOpenIntent(run);
   if (verdict?.kind === 'kept' && opened.kind === 'unusable') run.note({ ...opened.why, severity: 'error' });
 }

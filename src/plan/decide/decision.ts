@@ -1,10 +1,10 @@
 // Every change of a step's decision goes through this file. It keeps two rules: a blocked step stays blocked, and a
 // diagnostic is only ever added, except for the remarks of a proposal that is given up.
 
-import { type Hint, hinted } from '../../core/advice.ts';
+import { type Hint, hinted, sentence } from '../../core/advice.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Hold } from '../../core/steps/hold.ts';
-import { type Phrase, phraseText } from '../../core/steps/phrases.ts';
+import { type Phrase, phraseSentence } from '../../core/steps/phrases.ts';
 import { onceWeakly } from '../../core/values/value.ts';
 import { factsWithoutWrite, recordKind } from '../facts/step-facts.ts';
 import type { VerbOptions } from '../ports.ts';
@@ -87,7 +87,7 @@ export interface RemovalHold {
 /** Holds removals that are planned already, for a reason that only the whole plan shows. */
 export function holdRemovals(holds: ReadonlyMap<StepRun, RemovalHold>): void {
   for (const [run, { why, hint }] of holds) {
-    const detail = `It stays: ${phraseText(why)}.`;
+    const detail = sentence`It stays: ${phraseSentence(why)}.`;
     const warning = run.item.isPruned
       ? diagnostic('NOT_PRUNED', detail, { hint })
       : blockedBy('still_needed', detail, { hint, severity: 'warning' });

@@ -1,6 +1,7 @@
+import { mention, sentence } from '../../core/advice.ts';
 import { blockedBy, type Diagnostic } from '../../core/diagnostics.ts';
 import { CHANGE_TRAITS, hasPendingWrite } from '../../core/documents/plan.ts';
-import { reasonText } from '../../core/steps/hold.ts';
+import { reasonSentence } from '../../core/steps/hold.ts';
 import { displayObject, referencesIn } from '../../core/values/value.ts';
 import type { PlanContext } from '../context.ts';
 import type { DecidedStep, DeclaredStep, StepRun } from '../step-run.ts';
@@ -32,17 +33,19 @@ export function blockingDependency({ item, kind, desired, dependencies }: Declar
     if (held === null || item.held !== null || change === 'none' || (mayStayUnread && lacksAuth(other))) continue;
     const needsResource = CHANGE_TRAITS[change].makesResource && item.declaration.needs.includes(address);
     if (!needsResource && !referencesIn(desired).some((ref) => ref.address === address)) continue;
-    const hint = `Release ${address}, or hold this step as well.`;
-    return blockedBy('held_dependency', `it needs the result of ${address}, which is held (${reasonText(held)}).`, {
-      hint,
-    });
+    const hint = sentence`Release ${mention(address)}, or hold this step as well.`;
+    const detail = sentence`it needs the result of ${mention(address)}, which is held (${reasonSentence(held)}).`;
+    return blockedBy('held_dependency', detail, { hint });
   }
   return null;
 }
 
 export function behindBlocked(dependency: string): Diagnostic {
-  const hint = `See ${dependency} first.`;
-  return blockedBy('dependency', `it depends on ${dependency}, which is blocked.`, { hint, dependency });
+  const hint = sentence`See ${mention(dependency)} first.`;
+  return blockedBy('dependency', sentence`it depends on ${mention(dependency)}, which is blocked.`, {
+    hint,
+    dependency,
+  });
 }
 
 /** The error for a write that needs a step whose execution has failed, directly or through steps without work. */

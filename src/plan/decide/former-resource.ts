@@ -1,5 +1,6 @@
 // One edited name or key of place makes a step mean another resource. The plan would show only a plain create.
 
+import { mention, sentence } from '../../core/advice.ts';
 import { diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
@@ -23,7 +24,12 @@ const stepsByUrn = onceWeakly(({ declared }: Prepared) =>
 export function noteFormerResource(context: PlanContext, run: StepRun): void {
   run.former = run.kind === 'ensure' && isConverging(context.prepared) ? formerOf(context, run) : null;
   if (run.former === null) return;
-  run.note(diagnostic('OTHER_RESOURCE', `${run.former.urn} → ${run.urn ?? 'one that the apply names'}`));
+  run.note(
+    diagnostic(
+      'OTHER_RESOURCE',
+      sentence`${mention(run.former.urn)} → ${run.urn === null ? 'one that the apply names' : mention(run.urn)}`,
+    ),
+  );
 }
 
 function formerOf({ ownership, prepared, marks }: PlanContext, run: StepRun): Owned | null {

@@ -1,10 +1,10 @@
 // A domain, a queue or a disk has one holder at a time. A step that wants one runs after the step that gives it up. If
 // this plan does not free it first, the step is blocked.
-import { advice, type Hint, hintOf } from '../../core/advice.ts';
+import { advice, type Hint, hintOf, mention, sentence } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { append, closureOf, groupBy } from '../../core/graph.ts';
-import { reasonText } from '../../core/steps/hold.ts';
+import { reasonSentence } from '../../core/steps/hold.ts';
 import type { PlanContext } from '../context.ts';
 import { losesData, pruneAlone } from '../deletion/delete-first.ts';
 import { isPruning } from '../deletion/undeclared.ts';
@@ -22,7 +22,7 @@ interface Handover {
   readonly giver: StepRun | undefined;
 }
 
-type Refusal = readonly [why: string, hint: Hint];
+type Refusal = readonly [why: Hint, hint: Hint];
 
 /** Adds the waits to the steps. The caller passes the revisions to `revise`. */
 export function planHandovers(context: PlanContext, graph: StepGraph): readonly Revision[] {
@@ -39,7 +39,7 @@ export function planHandovers(context: PlanContext, graph: StepGraph): readonly 
     if (giver !== undefined && hasPendingWrite(taker)) edges.get(taker.address)?.push(giver.address);
 
   const blocks = new Map<StepRun, Diagnostic[]>();
-  const refuse = (taker: StepRun, detail: string, hint: Hint) => {
+  const refuse = (taker: StepRun, detail: Hint, hint: Hint) => {
     if (hasPendingWrite(taker)) append(blocks, taker, diagnostic('CONFLICT', detail, { hint }));
     else taker.note(diagnostic('CONFLICT', detail, { hint, severity: 'warning' }));
   };
@@ -49,7 +49,7 @@ export function planHandovers(context: PlanContext, graph: StepGraph): readonly 
       giver === undefined
         ? whyNotPruned(context, handover)
         : (whyKept(giver, handover) ?? whyLate(giver, taker, edges));
-    if (refusal !== null) refuse(taker, `${holder.text}, and ${refusal[0]}.`, refusal[1]);
+    if (refusal !== null) refuse(taker, sentence`${holder.text}, and ${refusal[0]}.`, refusal[1]);
     // A delete is put first together with its users' deletes, by deletion/delete-first.ts.
     else if (giver?.kind === 'ensure' && hasPendingWrite(taker)) graph.addDependencies(taker, [giver.address]);
   }
@@ -71,7 +71,7 @@ export function unfreedTakers({ ownership }: PlanContext, runs: readonly StepRun
       const steps = runs.filter(({ liveId, address }) => liveId === holder.id || urns.includes(address));
       if (steps.some(hasPendingWrite)) continue;
       const [why, hint] = whyNotDeleted(steps[0]);
-      append(blocks, taker, diagnostic('CONFLICT', `${holder.text}, and ${why}.`, { hint }));
+      append(blocks, taker, diagnostic('CONFLICT', sentence`${holder.text}, and ${why}.`, { hint }));
     }
   return withDependants(runs, blocks);
 }
@@ -81,8 +81,8 @@ function whyNotDeleted(step: StepRun | undefined): Refusal {
     return ['this plan does not prune it', 'Prune it first, or select it too, with the playbook that declared it.'];
   const { address, held, item } = step;
   const kept = item.verdict?.kind === 'kept' ? item.verdict.why : undefined;
-  const hint = (kept && hintOf(kept)) ?? `See what the plan says of ${address}.`;
-  return [held === null ? 'this plan does not delete it' : `is not pruned: ${reasonText(held)}`, hint];
+  const hint = (kept && hintOf(kept)) ?? sentence`See what the plan says of ${mention(address)}.`;
+  return [held === null ? 'this plan does not delete it' : sentence`is not pruned: ${reasonSentence(held)}`, hint];
 }
 
 /** Null if `--prune` may delete the holder first. `unfreedTakers` checks later that it does. */

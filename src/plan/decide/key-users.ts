@@ -1,7 +1,7 @@
 // An old key works for its users until their own updates give them the new key. So it is deleted only after them.
 
-import { advice, infra, PLAYBOOK } from '../../core/advice.ts';
-import { blockedBy, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import { advice, type Hint, infra, PLAYBOOK, sentence } from '../../core/advice.ts';
+import { blockedBy, type Diagnostic, diagnostic, resourceList, shortList } from '../../core/diagnostics.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { isKnown } from '../../core/values/value.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
@@ -35,16 +35,19 @@ export async function judgeOldKeys(run: StepRun, context: PlanContext): Promise<
   const { awaited: awaits, lagging } = run.keyUsers;
   if (lagging.length === 0) return { findings: [], awaits };
   const hint = 'Apply that update first, or in the same plan.';
-  return { findings: [blockedBy('still_needed', `it stays, because ${notUpdated(lagging)}.`, { hint })], awaits };
+  return {
+    findings: [blockedBy('still_needed', sentence`it stays, because ${notUpdated(lagging)}.`, { hint })],
+    awaits,
+  };
 }
 
-export function notUpdated(users: readonly string[]): string {
-  return `${shortList(users)} may still use it, and this run does not give ${users.length === 1 ? 'that user' : 'those users'} the new key`;
+export function notUpdated(users: readonly Hint[]): Hint {
+  return sentence`${resourceList(users)} may still use it, and this run does not give ${users.length === 1 ? 'that user' : 'those users'} the new key`;
 }
 
-export function oldKeysStay(keys: readonly string[], reason: string): Diagnostic {
+export function oldKeysStay(keys: readonly string[], reason: Hint): Diagnostic {
   const hint = advice`Apply the key's users, in whichever stack they are, and this step again. That deletes the old key once they have the new one. If you have removed a user's step, prune it in its stack: \`${infra('plan', PLAYBOOK, '--prune')}\``;
-  return diagnostic('KEY_STAYS', `The old key ${shortList(keys)} stays, because ${reason}.`, { hint });
+  return diagnostic('KEY_STAYS', sentence`The old key ${shortList(keys)} stays, because ${reason}.`, { hint });
 }
 
 function whyNotReplaced({ prepared, ownership }: PlanContext, { address }: StepRun): readonly Diagnostic[] {

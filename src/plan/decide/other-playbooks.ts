@@ -1,6 +1,6 @@
 // Keeps a step from renaming or taking over a resource that another playbook of its stack declares.
 
-import { quoteArgument } from '../../core/advice.ts';
+import { type Hint, mention, quoteArgument, sentence } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { localAddress, playbooksIn } from '../../core/steps/step.ts';
@@ -71,14 +71,14 @@ async function judgeRename(context: StackRun, run: DecidedStep, renamed: Renamed
   if (author === null || author === run.item.playbook || ensurers.length > 0) return [];
   const { names, errors } = await stack.others();
   const isKnown = names.has(author) || playbooksIn(context.prepared.playbook).some(({ name }) => name === author);
-  const applied = `The playbook ${JSON.stringify(author)} applied ${renamed.urn} last`;
+  const applied = sentence`The playbook ${JSON.stringify(author)} applied ${mention(renamed.urn)} last`;
   const [error] = errors;
   if (!isKnown && error !== undefined) {
-    const detail = `${applied}, and may still declare it. A playbook of infra.yaml does not load: ${error.detail}`;
+    const detail = sentence`${applied}, and may still declare it. A playbook of infra.yaml does not load: ${error.detail}`;
     return [refusal(detail, 'Fix that playbook, or remove it from playbooks: in infra.yaml.')];
   }
   if (!renamed.isByAddress) return [];
-  const detail = `${applied}, with a step of the same logical id. This step would make another resource of it.`;
+  const detail = sentence`${applied}, with a step of the same logical id. This step would make another resource of it.`;
   if (isKnown || context.ports.otherPlaybooks !== undefined) {
     const hint = isKnown
       ? `That playbook no longer declares it. Unless the step has moved here, ${OWN_ID}.`
@@ -122,7 +122,7 @@ async function judgeTakeOver(context: StackRun, run: DecidedStep): Promise<reado
 const OWN_ID = 'give this step a logical_id that no other step of the stack has';
 
 function sameAddress(run: DecidedStep, other: Declarer, { urn, claim }: Renamed): Diagnostic {
-  const detail = `${stepWords(other)} has the same logical id, so both steps mean ${urn}. They declare different resources.`;
+  const detail = sentence`${stepWords(other)} has the same logical id, so both steps mean ${mention(urn)}. They declare different resources.`;
   const remedy =
     claim?.playbook === run.item.playbook
       ? `This playbook applied it last. Give the step in ${other.playbook.path} a logical_id that no other step of the stack has.`
@@ -132,13 +132,16 @@ function sameAddress(run: DecidedStep, other: Declarer, { urn, claim }: Renamed)
 
 function declaredBy(other: Declarer, urn: string): Diagnostic {
   const hint = `Make the same change in ${other.playbook.path}, or remove the step there.`;
-  return refusal(`${stepWords(other)} declares ${urn}, so this playbook does not rename, move or take it.`, hint);
+  return refusal(
+    sentence`${stepWords(other)} declares ${mention(urn)}, so this playbook does not rename, move or take it.`,
+    hint,
+  );
 }
 
 function stepWords({ playbook, step }: Declarer): string {
   return `The step ${quoteArgument(localAddress(step))} of ${playbook.path}`;
 }
 
-function refusal(detail: string, hint: string): Diagnostic {
+function refusal(detail: Hint, hint: string): Diagnostic {
   return diagnostic('OTHER_PLAYBOOK', detail, { hint });
 }

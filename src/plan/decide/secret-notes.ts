@@ -9,5 +9,9 @@ import type { Step } from '../../core/steps/step.ts';
 export function secretNotes(step: Step): readonly Diagnostic[] {
   return placedSecrets(step)
     .filter(({ secret }) => !secret.isLookAlike)
-    .map(({ place, secret }) => diagnostic('SECRET_USED', `${place}: secret from ${secret.sources.join(', ')}`));
+    .map(({ place, secret }) => {
+      // The step's fields say which steps such a secret comes from.
+      const isRoutine = secret.sources.length > 0 && secret.sources.every((source) => source.startsWith('steps.'));
+      return diagnostic('SECRET_USED', `${place}: secret from ${secret.sources.join(', ')}`, { isRoutine });
+    });
 }

@@ -1,6 +1,7 @@
 // A create that the cloud refuses costs nothing. A replacement has deleted its old resource by then, so it is blocked
 // if its new resource can't exist together with that of another step.
 
+import { mention, sentence } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { append, groupBy } from '../../core/graph.ts';
@@ -20,7 +21,7 @@ export async function makeRoomForReplacements(context: Planning, graph: StepGrap
   const { runs } = graph;
   const blocks = new Map<StepRun, Diagnostic[]>();
   const refuse = ({ write, old, clash }: Collision, why: string, hint: string) => {
-    const detail = `The new resource can't exist together with ${old.urn}, ${why}. ${clash.reason}`;
+    const detail = sentence`The new resource can't exist together with ${mention(old.urn)}, ${why}. ${clash.reason}`;
     append(blocks, write, diagnostic('CONFLICT', detail, { hint }));
   };
   const ensuring = runs.filter(({ kind }) => kind === 'ensure');

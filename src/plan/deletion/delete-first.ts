@@ -1,4 +1,4 @@
-import { type Advice, advice, type Hint, infra, PLAYBOOK } from '../../core/advice.ts';
+import { type Advice, advice, type Hint, infra, mention, PLAYBOOK, sentence } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -40,7 +40,7 @@ export function resolveCollisions(context: Planning, graph: StepGraph, collision
         // The delete also waits for the write's dependencies. So the old resource stays if a failed dependency would
         // keep the new resource from being written.
         graph.addDependencies(old.deletion, write.item.dependsOn);
-        const detail = `It can't exist together with ${old.urn}, which is deleted first. ${clash.reason} Neither serves in between.`;
+        const detail = sentence`It can't exist together with ${mention(old.urn)}, which is deleted first. ${clash.reason} Neither serves in between.`;
         write.note(diagnostic('DELETES_FIRST', detail));
         reordered.add(write).add(old.deletion);
       }
@@ -55,8 +55,8 @@ export function resolveCollisions(context: Planning, graph: StepGraph, collision
  */
 function whyNotFirst({ prepared, ownership }: Planning, graph: StepGraph, { write, old, clash }: Collision) {
   const { urn, deletion } = old;
-  const warning = (why: string, hint: Hint) => {
-    const detail = `It can't exist together with ${urn}, ${why}. ${clash.reason}`;
+  const warning = (why: Hint, hint: Hint) => {
+    const detail = sentence`It can't exist together with ${mention(urn)}, ${why}. ${clash.reason}`;
     return diagnostic('CONFLICT', detail, { severity: 'warning', hint });
   };
   const byItself = (first: string) => {
@@ -76,7 +76,7 @@ function whyNotFirst({ prepared, ownership }: Planning, graph: StepGraph, { writ
   const data = clash.losesData ? deletion : deletedWith(deletion, graph.runs).find(losesData);
   if (data !== undefined)
     return warning(
-      `which is not deleted first, because ${data === deletion ? 'it' : data.urn} holds data`,
+      sentence`which is not deleted first, because ${data === deletion ? 'it' : mention(data.urn ?? data.address)} holds data`,
       byItself(SAVE),
     );
   const waitsForWrite = graph.upTo([deletion]).has(write.address);

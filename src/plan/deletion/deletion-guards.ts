@@ -1,8 +1,8 @@
-import { hintText } from '../../core/advice.ts';
+import { sentence } from '../../core/advice.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { Hold } from '../../core/steps/hold.ts';
-import { phraseText } from '../../core/steps/phrases.ts';
+import { phraseSentence } from '../../core/steps/phrases.ts';
 import type { EventLog } from '../../eventlog/event-log.ts';
 import type { ResourceKey } from '../../ownership/identity.ts';
 import { useGraph } from '../../ownership/uses.ts';
@@ -46,14 +46,17 @@ export async function whyDeleteIsHeld(context: PlanContext, run: StepRun): Promi
   if (outcome?.kind !== 'keep') return null;
   const { kind, why, hint = null } = outcome.reason;
   if (kind === 'declared') {
-    const warning = diagnostic('OTHER_PLAYBOOK', `It stays: ${phraseText(why)}.`, { severity: 'warning', hint });
+    const warning = diagnostic('OTHER_PLAYBOOK', sentence`It stays: ${phraseSentence(why)}.`, {
+      severity: 'warning',
+      hint,
+    });
     return { held: { reason: 'retained', why }, warning };
   }
   const stated =
     item.step.protect === true
       ? 'This step has protect: true. To delete the resource, write protect: false in it.'
       : 'The log has protect: true for the resource. Set protect: false on its ensure step and apply that first.';
-  const warning = diagnostic('PROTECTED', hint === null ? stated : hintText(hint), { severity: 'warning' });
+  const warning = diagnostic('PROTECTED', hint ?? stated, { severity: 'warning' });
   return { held: { reason: 'protected' }, warning };
 }
 

@@ -1,4 +1,5 @@
-import { type Diagnostic, diagnostic, isError, shortList } from '../../core/diagnostics.ts';
+import { mention, sentence } from '../../core/advice.ts';
+import { contentsWarning, type Diagnostic, diagnostic, isError, resourceList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { addUnlessCycle, topologicalOrder } from '../../core/graph.ts';
 import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
@@ -150,22 +151,23 @@ function contentsWarnings(context: PlanContext, run: StepRun): readonly Diagnost
   const contents = contentsOf(run);
   const theirs = stayingClaimsInside(context, run);
   const ours = contents.filter((owned) => owned.stack === stack && !hasStep(context, owned));
-  const listed = (all: readonly Owned[]) => shortList(all.map((owned) => `${owned.urn} (stack ${owned.stack})`));
+  const listed = (all: readonly Owned[]) =>
+    resourceList(all.map((owned) => mention(owned.urn, { note: `stack ${owned.stack}` })));
   const warnings: Diagnostic[] = [];
   if (theirs.length > 0) {
-    const detail = `Deleting it also deletes resources that other stacks own: ${listed(theirs)}.`;
+    const detail = sentence`Deleting it also deletes resources that other stacks own: ${listed(theirs)}.`;
     const hint = 'Ask their owners first. If they apply protect: true to one of them, destroy keeps its container.';
     warnings.push(diagnostic('NOT_OURS', detail, { severity: 'warning', urn, hint }));
   }
   if (ours.length > 0) {
-    const detail = `Deleting it also deletes resources of this stack that have no step here: ${listed(ours)}.`;
+    const detail = sentence`Deleting it also deletes resources of this stack that have no step here: ${listed(ours)}.`;
     warnings.push(diagnostic('CONTENTS_GO', detail, { urn }));
   }
   // Only containers such as projects get this warning. For a data store, the provider itself reports the live contents.
   const data = ownership.hasTrait(item.spec, 'takesContents') ? contents.filter((one) => ownership.holdsData(one)) : [];
   if (data.length > 0) {
-    const detail = `Deleting it also deletes the data in ${data.map((owned) => owned.urn).join(', ')}.`;
-    warnings.push(diagnostic('CONTENTS_GO', detail, { severity: 'warning', urn }));
+    const urns = data.map((owned) => owned.urn);
+    warnings.push({ ...contentsWarning('Deleting it also deletes the data in ', urns, urns.length), urn });
   }
   return warnings;
 }

@@ -1,7 +1,7 @@
 // An apply has two phases: first it creates and updates, then it removes. This file says which removals wait for which
 // steps, and apply/phases.ts lets them go. The writes of a later environment wait for phase one in the same way.
 
-import { advice, type Hint } from '../../core/advice.ts';
+import { advice, type Hint, mention, sentence } from '../../core/advice.ts';
 import { blockedBy, type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
 import { hasPendingWrite, isPending } from '../../core/documents/plan.ts';
 import { append, closureOf, type Edges, groupBy } from '../../core/graph.ts';
@@ -82,7 +82,7 @@ export function awaitEarlierEnvironments({ ports }: Planning, graph: StepGraph):
     if (first !== undefined) blocked.add(first);
   }
   return [...blocked].map(({ address }) => {
-    const detail = `The apply won't start the writes of later environments, because ${address} is blocked.`;
+    const detail = sentence`The apply won't start the writes of later environments, because ${mention(address)} is blocked.`;
     return { ...blockedBy('earlier_environment', detail, { hint: wayPastEnvironment(address) }), severity: 'warning' };
   });
 }
@@ -94,7 +94,7 @@ function refuseBackwardNeed(earlier: readonly StepRun[], writes: readonly StepRu
   if (user === undefined) return;
   const needed = graph.upTo([user]);
   const write = writes.find(({ address }) => needed.has(address))?.address;
-  const detail = `${user.address} needs ${write} first, but after in infra.yaml puts that step's environment later.`;
+  const detail = sentence`${mention(user.address)} needs ${mention(String(write))} first, but after in infra.yaml puts that step's environment later.`;
   throw failure('CYCLE', detail, `Apply one --env at a time, or move ${write} to a stack that is in no environment.`);
 }
 
@@ -181,7 +181,7 @@ export function waysPast({ options }: Prepared, runs: readonly StepRun[]): (remo
       : planAlone(run, options);
   return (removal, { address, kind }) => {
     const edit = kind === 'ensure' ? 'give that step reconcile: report, or take it' : 'take that step';
-    return advice`Fix ${address}, and apply again. If it stays broken, plan this removal alone: \`${alone(removal)}\`. In a pipeline, ${edit} out of the playbook.`;
+    return advice`Fix ${mention(address)}, and apply again. If it stays broken, plan this removal alone: \`${alone(removal)}\`. In a pipeline, ${edit} out of the playbook.`;
   };
 }
 

@@ -3,9 +3,9 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
-import { type Phrase, phrase, phraseText } from '../../core/steps/phrases.ts';
+import { type Phrase, phrase, phraseSentence } from '../../core/steps/phrases.ts';
 import { Carriers } from '../../ownership/carriers.ts';
-import { underEachUrn } from '../../ownership/claims.ts';
+import { leftToOthersNote, underEachUrn } from '../../ownership/claims.ts';
 import { Containment } from '../../ownership/containment.ts';
 import type { Candidate, Container, Deletion } from '../../ownership/deletion.ts';
 import { type ReadOwned, type Remaining, retainedUnlessGone } from '../../ownership/gone.ts';
@@ -102,6 +102,7 @@ const FOUND = phrase('verbatim', 'one that the stack found, and did not make');
 
 /** The verdict of a candidate's step. Null for a resource that the planner reads, and then deletes. */
 export function verdictOf(outcome: Exclude<Outcome, { kind: 'keep' }>): IntendedVerdict | null {
-  if (outcome.kind === 'release') return { kind: 'shared', claims: outcome.claims, text: phraseText(outcome.why) };
+  if (outcome.kind === 'release')
+    return { kind: 'shared', claims: outcome.claims, note: leftToOthersNote(phraseSentence(outcome.why)) };
   return outcome.kind === 'delete' ? null : outcome;
 }

@@ -1,4 +1,4 @@
-import { advice, infra } from '../../core/advice.ts';
+import { advice, infra, mention } from '../../core/advice.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite, isHeldChange } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -145,7 +145,7 @@ async function withJointPrune(context: Planning, reason: Reason): Promise<Reason
   return {
     ...reason,
     why,
-    hint: advice`Stack ${user.stack} no longer declares ${user.urn}. Prune both in one plan: \`${plan}\``,
+    hint: advice`Stack ${user.stack} no longer declares ${mention(user.urn)}. Prune both in one plan: \`${plan}\``,
   };
 }
 

@@ -1,12 +1,12 @@
 // Holds a whole plan against the graph of uses. Whatever way of deleting chose a removal, and whatever that way waives,
 // the plan names each resource that loses something.
 
-import { advice, type Hint, infra, PLAYBOOK } from '../../core/advice.ts';
+import { advice, type Hint, hintText, infra, joinHints, mention, PLAYBOOK, sentence } from '../../core/advice.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { closureOf, groupBy, reversed } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import { mentions, type Phrase, phrase, phraseText } from '../../core/steps/phrases.ts';
+import { mentions, type Phrase, phrase, phraseSentence } from '../../core/steps/phrases.ts';
 import { once, referencesIn } from '../../core/values/value.ts';
 import { contentsAtAnyDepth } from '../../ownership/containment.ts';
 import type { Keeper } from '../../ownership/deletion.ts';
@@ -57,7 +57,7 @@ export async function neededDeletes(
     const needed = removals.usedBy(resource, [...RUNS_ON, 'dependency']).map(({ address }) => address);
     const blocked = closureOf(needed, dependants);
     const hint = advice`Apply that update first, or in the same plan: ${infra('plan', PLAYBOOK)}`;
-    const why = blockedBy('still_needed', `it is needed by ${phraseText(name)}.`, { hint });
+    const why = blockedBy('still_needed', sentence`it is needed by ${phraseSentence(name)}.`, { hint });
     for (const run of sent.filter((one) => blocked.has(one.address) && !blocks.has(one)))
       blocks.set(run, { run, change: 'blocked', diagnostics: [why] });
   }
@@ -148,8 +148,8 @@ export function endOfUse({ ports, prepared, ownership, openIntents }: Planning, 
   const author = ownership.entryOf(urn, stack);
   const open = author === null ? openIntents.get(urn) : undefined;
   if (open !== undefined)
-    return advice`Find out whether ${urn} exists: \`${infra('recover', '--stack', open.intent.stack)}\`.`;
-  const edit = `Point ${urn} elsewhere or remove it, and apply that`;
+    return advice`Find out whether ${mention(urn)} exists: \`${infra('recover', '--stack', open.intent.stack)}\`.`;
+  const edit = sentence`Point ${mention(urn)} elsewhere or remove it, and apply that`;
   if (author === null || recordedBy([playbook], options)(author)) {
     if (prunesUndeclared(prepared)) return advice`${edit}: \`${infra('plan', PLAYBOOK, '--prune')}\`.`;
     return advice`${edit}: \`${infra('plan', PLAYBOOK)}\`. ${WITH_PRUNE}`;
@@ -191,6 +191,7 @@ const LOSSES = {
 };
 
 type Loss = keyof typeof LOSSES;
+type Loser = { readonly name: Hint; readonly loss: Loss };
 
 /** Warns on each removal of the resources that lose something by it. */
 export async function warnOfUsers(context: Planning, order: StepGraph): Promise<void> {
@@ -198,11 +199,11 @@ export async function warnOfUsers(context: Planning, order: StepGraph): Promise<
   const removed = runs.filter(removesResource);
   if (removed.length === 0) return;
   const removals = new PlannedRemovals(context, removed);
-  const losers = new Map<StepRun, Map<string, Loss>>();
+  const losers = new Map<StepRun, Map<string, Loser>>();
   const add = (run: StepRun, user: User, address: string | undefined, loss: Loss) => {
     const name = userName(user, address);
-    const known = losers.get(run) ?? new Map<string, Loss>();
-    losers.set(run, known.set(name, known.get(name) ?? loss));
+    const known = losers.get(run) ?? new Map<string, Loser>();
+    if (!known.has(hintText(name))) losers.set(run, known.set(hintText(name), { name, loss }));
   };
   const byAddress = new Map(runs.map((run) => [run.address, run]));
   const follows = (address: string | undefined, run: StepRun) => followsReplacement(byAddress.get(address ?? ''), run);
@@ -213,8 +214,13 @@ export async function warnOfUsers(context: Planning, order: StepGraph): Promise<
   for (const { run, user, address } of usedUntilLater(context, removals, order))
     if (!follows(address, run)) add(run, user, address, 'gap');
   for (const [run, users] of losers)
-    for (const [loss, names] of groupBy(users.keys(), (name) => users.get(name) ?? 'use'))
-      run.note(lossWarning(loss, names));
+    for (const [loss, alike] of groupBy(users.values(), (user) => user.loss))
+      run.note(
+        lossWarning(
+          loss,
+          alike.map(({ name }) => name),
+        ),
+      );
 }
 
 /**
@@ -229,9 +235,13 @@ function followsReplacement(user: StepRun | undefined, replaced: StepRun): boole
   return referencesIn(user.desired).some(({ address }) => address === replaced.address);
 }
 
-export function lossWarning(loss: Loss, users: readonly string[]): Diagnostic {
+export function lossWarning(loss: Loss, users: readonly Hint[]): Diagnostic {
   const { lead, hint } = LOSSES[loss];
-  return diagnostic('IN_USE', `${lead}: ${users.join(', ')}.`, { severity: 'warning', hint, retryable: null });
+  return diagnostic('IN_USE', sentence`${lead}: ${joinHints(users, ', ')}.`, {
+    severity: 'warning',
+    hint,
+    retryable: null,
+  });
 }
 
 function lossOf(run: StepRun, sort: UseSort): Loss {

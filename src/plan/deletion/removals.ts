@@ -1,12 +1,12 @@
 // Makes the delete steps for undeclared resources. Both `apply --prune` and `destroy --prune` use them.
 
-import { advice, type Hint, infra, PLAYBOOK } from '../../core/advice.ts';
+import { advice, type Hint, infra, mention, PLAYBOOK, sentence } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { outermostUse } from '../../core/steps/address.ts';
-import { mentions, type Phrase, phrase, phraseText } from '../../core/steps/phrases.ts';
+import { mentions, type Phrase, phrase, phraseSentence } from '../../core/steps/phrases.ts';
 import { localAddress, type Step } from '../../core/steps/step.ts';
 import { jsonEquals, onceWeakly } from '../../core/values/value.ts';
 import { resolveAliases } from '../../ownership/aliases.ts';
@@ -72,7 +72,7 @@ function deleteSteps(prepared: Prepared, resources: readonly Owned[]) {
   });
   const withStep = new Set(pruned.map(({ owned }) => owned));
   const withoutStep = ({ urn }: Owned) =>
-    diagnostic('NOT_PRUNED', phraseText(undeletable.get(urn) ?? phrase('no_delete_step')), {
+    diagnostic('NOT_PRUNED', phraseSentence(undeletable.get(urn) ?? phrase('no_delete_step')), {
       urn,
       hint: advice`Delete it by hand, then: ${infra('forget', urn)}`,
     });
@@ -153,7 +153,12 @@ export function notPruned(context: Planning, item: PreparedStep, reason: Reason,
   const lasting = kind === 'protected' && release === undefined ? whyNotDisposable(ownership, item) : '';
   const naming = whyUndeletable?.key === 'no_playbook_named' ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : null;
   const hint = way !== null && naming !== null ? advice`${way} ${naming}` : (way ?? naming);
-  return diagnostic('NOT_PRUNED', `It stays: ${phraseText(why)}.${lasting}`, { address, urn: address, source, hint });
+  return diagnostic('NOT_PRUNED', sentence`It stays: ${phraseSentence(why)}.${lasting}`, {
+    address,
+    urn: address,
+    source,
+    hint,
+  });
 }
 
 /** The usual hints ask for an edit of the resource's step. If that now means another resource, they would expose it. */
@@ -164,7 +169,7 @@ function wayForFormer({ kind, why }: Reason, { ownership, prepared }: Planning, 
   const guard = ownership.guardOf(owned);
   const id = item.catalogue.identityOf === undefined ? '' : ' its former folder and logical_id, and';
   const subject = kind === 'needed' ? 'the protected resource that it would take along' : 'it';
-  return advice`Step ${owned.step ?? ''} now means another resource, so leave that step as it is. To delete the old ${owned.urn}, declare ${subject} in a new step with${id} protect: false${guard === null ? '' : ` and ${guard} off`}, apply that, then remove the new step. To keep it unmanaged: ${infra('forget', owned.urn)}`;
+  return advice`Step ${owned.step ?? ''} now means another resource, so leave that step as it is. To delete the old ${mention(owned.urn)}, declare ${subject} in a new step with${id} protect: false${guard === null ? '' : ` and ${guard} off`}, apply that, then remove the new step. To keep it unmanaged: ${infra('forget', owned.urn)}`;
 }
 
 const authorsIn = onceWeakly(
@@ -211,14 +216,14 @@ function hintToUnprotect({ kind, shield }: Reason, context: Planning, { stack, s
   const forAll =
     shield === undefined
       ? ''
-      : ` To release all the contents, ${liftingEdit(shield.container, shield.guard, stack)}, and apply that.`;
+      : sentence` To release all the contents, ${liftingEdit(shield.container, shield.guard, stack)}, and apply that.`;
   // A destroy from the log has read no playbook, so the resource's step may still exist. Its hint must not say "declare
   // it again".
   const relist = prepared.playbook.ephemeralStack === undefined ? 'list the stack in infra.yaml again, ' : '';
   if (prepared.playbook.isFromLog)
     return advice`To delete it, ${relist}give ${use === null ? 'its step' : 'it'} protect: false${where}, apply that in stack ${stack ?? ''}, and destroy again.${forAll} To keep it unmanaged: ${infra('forget', step.address)}`;
   const again = `it again with protect: false${where}, apply that, then remove the step.`;
-  return kind === 'protected' ? `Declare ${again}` : `To delete it alone, declare ${again}${forAll}`;
+  return kind === 'protected' ? `Declare ${again}` : sentence`To delete it alone, declare ${again}${forAll}`;
 }
 
 /**

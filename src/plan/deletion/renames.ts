@@ -1,5 +1,6 @@
 // Notices when a step's new resource may be its old resource under another name, and suggests the `was:` line.
 
+import { mention, sentence } from '../../core/advice.ts';
 import { diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
@@ -32,7 +33,7 @@ export function askAboutRenames(prepared: Prepared, planned: readonly StepRun[],
     const keyed = expression !== undefined && others.length === 0 ? wasLine(pairs, expression) : null;
     const shared = created.length === 1 ? wasLine(pairs) : keyed;
     for (const [step, owned] of pairs) {
-      const detail = `This step declared ${owned.urn} before. If that was renamed or moved, say so; otherwise a new, empty ${owned.resourceType} is created.`;
+      const detail = sentence`This step declared ${mention(owned.urn)} before. If that was renamed or moved, say so; otherwise a new, empty ${owned.resourceType} is created.`;
       const line = shared ?? wasLine(new Map([[step, owned]]));
       const alone = shared === null ? ', and apply this element alone with --target' : '';
       const hint = `To keep it, add this line to the step's input${alone}:\n${line}`;

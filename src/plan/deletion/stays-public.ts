@@ -1,4 +1,6 @@
 // Whoever removes a public site expects it to go offline. A protection keeps it, together with what opens it.
+
+import { mention, sentence } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
@@ -38,7 +40,7 @@ export function whatStaysPublic(
 function openByGrant(catalogues: Catalogues, ownership: Ownership, owned: Owned): readonly Diagnostic[] {
   const { provider, resourceType, urn, lastDesired, stack } = owned;
   return publicGrantsIn(catalogues, owned).map(({ member, role, resource }) => {
-    const detail = `${resource ?? urn} stays public: ${member} keeps ${role}.`;
+    const detail = sentence`${resource ?? mention(urn)} stays public: ${member} keeps ${role}.`;
     const removal = catalogues.get(provider)?.removalOf(resourceType, urn, lastDesired);
     if (removal == null) return diagnostic('STAYS_PUBLIC', detail, { urn, hint: 'Remove the grant by hand.' });
     const step = JSON.stringify({ step: 'close', action: removal.action, ...removal.tool, input: removal.input });
@@ -59,7 +61,7 @@ function openByFields(catalogues: Catalogues, owned: Owned): readonly Diagnostic
     edit: `with an access list that lacks ${member}`,
   }));
   return [...byValue, ...byList].map(({ text, edit }) =>
-    diagnostic('STAYS_PUBLIC', `${urn} stays public: ${text}.`, {
+    diagnostic('STAYS_PUBLIC', sentence`${mention(urn)} stays public: ${text}.`, {
       urn,
       hint: `To close it, declare it ${edit}, and apply that. It is not enough to leave the field out.`,
     }),

@@ -1,7 +1,7 @@
 // Lists the claims that no playbook covers. No `--prune` deletes them, because a playbook that infra.yaml does not
 // list may still declare them.
 
-import { advice, type Hint, infra, joinHints, PLAYBOOK } from '../../core/advice.ts';
+import { advice, type Hint, infra, joinHints, mention, mentionAll, PLAYBOOK, sentence } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { claimsOn, isMade, type Owned } from '../../core/log/fold.ts';
@@ -60,7 +60,7 @@ export async function unansweredClaims(
     const urns = group.slice(0, MAX_NAMED).map(({ urn }) => urn);
     const ofStack = claims.filter((claim) => claim.stack === stack);
     const isOurs = isOfGiven || wasRenamed(playbook, ofStack, ownership, declarations.given());
-    const detail = `${isOurs ? '' : 'Another repository on this log may own these. '}Stack ${JSON.stringify(stack)} owns resources from the playbook ${JSON.stringify(playbook)}, ${why}: ${urns.join(', ')}${more}.`;
+    const detail = sentence`${isOurs ? '' : 'Another repository on this log may own these. '}Stack ${JSON.stringify(stack)} owns resources from the playbook ${JSON.stringify(playbook)}, ${why}: ${mentionAll(urns)}${more}.`;
     const file = index === 0 ? 'clean-up.yaml' : `clean-up-${index + 1}.yaml`;
     const hint = joinHints(
       [
@@ -176,7 +176,7 @@ function waysOut(ownership: Ownership, claims: readonly Owned[], { stack, file, 
   }
   if (kept[0] !== undefined)
     hints.push(
-      `Protection keeps ${firstOf(kept)}. To delete such a resource, declare it in that stack with protect: false, apply that, and destroy it.`,
+      sentence`Protection keeps ${firstOf(kept)}. To delete such a resource, declare it in that stack with protect: false, apply that, and destroy it.`,
     );
   if (shared[0] !== undefined)
     hints.push(
@@ -185,6 +185,6 @@ function waysOut(ownership: Ownership, claims: readonly Owned[], { stack, file, 
   return hints;
 }
 
-function firstOf([first, ...others]: readonly Owned[]): string {
-  return others.length === 0 ? `${first?.urn}` : `${first?.urn} and ${others.length} more`;
+function firstOf([first, ...others]: readonly Owned[]): Hint {
+  return sentence`${mention(first?.urn ?? '')}${others.length === 0 ? '' : ` and ${others.length} more`}`;
 }

@@ -1,3 +1,4 @@
+import { type Hint, mention, sentence } from '../../core/advice.ts';
 import { diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import type { Owned } from '../../core/log/fold.ts';
@@ -33,8 +34,8 @@ export function warnOfIdleSuccessors(ownership: Ownership, runs: readonly StepRu
   for (const next of runs.filter(({ kind }) => kind === 'ensure')) {
     const warmUp = idleRuleOf(next);
     if (warmUp === null) continue;
-    const warn = (run: StepRun, what: string) => {
-      const detail = `${what} before its successor ${next.address} serves. ${warmUp.reason}`;
+    const warn = (run: StepRun, what: Hint) => {
+      const detail = sentence`${what} before its successor ${next.address} serves. ${warmUp.reason}`;
       run.note(diagnostic('SUCCESSOR_NOT_READY', detail, { hint: adviseBoth(warmUp) }));
     };
     if (next.change === 'replace') warn(next, 'The old resource is deleted');
@@ -49,7 +50,7 @@ export function warnOfIdleSuccessors(ownership: Ownership, runs: readonly StepRu
       if (isSuccessor) warn(deletion, 'It is deleted');
       dropped.delete(urn);
     }
-    for (const [urn, user] of dropped) warn(user, `It stops using ${urn}`);
+    for (const [urn, user] of dropped) warn(user, sentence`It stops using ${mention(urn)}`);
   }
 }
 

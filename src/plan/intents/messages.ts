@@ -1,5 +1,5 @@
-import { advice, type Hint, hinted, hintOf, infra } from '../../core/advice.ts';
-import { blockedBy, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import { advice, type Hint, hinted, hintOf, infra, mention, sentence } from '../../core/advice.ts';
+import { blockedBy, type Diagnostic, diagnostic, resourceList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { LANDING_MINUTES } from '../../core/steps/creation-mark.ts';
 import { jsonEquals } from '../../core/values/value.ts';
@@ -17,18 +17,19 @@ export function unsettledIntent({ settlement, kind, item }: StepRun): Diagnostic
   const { open, verdict, doubt, namedState } = settlement;
   const hint = advice`\`${infra('recover')}\` shows what is known about the request, and how to check it.`;
   if (verdict === 'unresolved' || (verdict === 'hidden' && kind === 'delete')) {
-    if (open.isRunning) return diagnostic('OUTCOME_UNKNOWN', `${runningRequest(open)}.`, { hint: WAIT_FOR_RUN });
-    const named = `${earlierRequest(open)}. Its operation ${open.namedOperation}`;
+    if (open.isRunning)
+      return diagnostic('OUTCOME_UNKNOWN', sentence`${runningRequest(open)}.`, { hint: WAIT_FOR_RUN });
+    const named = sentence`${earlierRequest(open)}. Its operation ${String(open.namedOperation)}`;
     if (namedState === 'running') {
-      return diagnostic('OUTCOME_UNKNOWN', `${named} is still running.`, {
+      return diagnostic('OUTCOME_UNKNOWN', sentence`${named} is still running.`, {
         hint: waitForOperation('Plan', infra('recover', '--abandon', open.intent.urn)),
         operation: open.namedOperation,
       });
     }
     const detail =
       namedState === 'succeeded'
-        ? `${named} has succeeded, but no read shows its effect yet.`
-        : `${earlierRequest(open)}, and a read does not show whether the request succeeded.`;
+        ? sentence`${named} has succeeded, but no read shows its effect yet.`
+        : sentence`${earlierRequest(open)}, and a read does not show whether the request succeeded.`;
     return diagnostic('OUTCOME_UNKNOWN', detail, { hint: (doubt && hintOf(doubt)) ?? abandonHint(item, open) ?? hint });
   }
   if (verdict !== 'pending' || kind !== 'delete' || open.intent.operation === 'delete') return null;
@@ -102,8 +103,8 @@ export function whyOnlyFound(run: StepRun, includeFound: boolean): readonly Diag
   if (settlement === null || !item.isPruned || change !== 'delete' || includeFound) return [];
   const { open, facts } = settlement;
   if (open.intent.operation !== 'create' || !facts.some(({ origin }) => origin === 'found')) return [];
-  if (open.isRunning) return [diagnostic('NOT_OURS', `${runningRequest(open)}.`, { hint: WAIT_FOR_RUN })];
-  const detail = `${earlierRequest(open)}, and nothing shows that it made the live resource.`;
+  if (open.isRunning) return [diagnostic('NOT_OURS', sentence`${runningRequest(open)}.`, { hint: WAIT_FOR_RUN })];
+  const detail = sentence`${earlierRequest(open)}, and nothing shows that it made the live resource.`;
   return [forSender(run, diagnostic('NOT_OURS', detail, { hint: advice`Run ${infra('recover')}, then plan again.` }))];
 }
 
@@ -132,7 +133,7 @@ export function noteOpenIntent(run: StepRun): void {
     pending: `Its ${operationText(open)} may still be running, and is resumed`,
     unresolved: 'The outcome is unknown',
   }[verdict];
-  const detail = `${earlierRequest(open)}. ${isOthers ? MADE_BY_OTHERS : finding}.`;
+  const detail = sentence`${earlierRequest(open)}. ${isOthers ? MADE_BY_OTHERS : finding}.`;
   run.note(diagnostic('OPEN_INTENT', detail, { urn: open.intent.urn }));
 }
 
@@ -140,17 +141,17 @@ export function noteOpenIntent(run: StepRun): void {
  * The start of a sentence that says why an intent is open, such as "an earlier run was interrupted while trying to
  * create this resource".
  */
-export function earlierRequest({ intent, answer }: OpenIntent, resource = 'this resource'): string {
-  const attempt = `${intent.operation} ${resource}`;
-  if (answer === undefined) return `an earlier run was interrupted while trying to ${attempt}`;
-  return `an earlier run got the error ${answer} while trying to ${attempt}`;
+export function earlierRequest({ intent, answer }: OpenIntent, resource = 'this resource'): Hint {
+  const attempt = sentence`${intent.operation} ${mention(resource)}`;
+  if (answer === undefined) return sentence`an earlier run was interrupted while trying to ${attempt}`;
+  return sentence`an earlier run got the error ${answer} while trying to ${attempt}`;
 }
 
 export const WAIT_FOR_RUN = 'Wait until that run has ended, and try again.';
 
 /** Like `earlierRequest`, for an intent whose stack is locked by a live run. */
-export function runningRequest({ intent }: OpenIntent, resource = 'this resource'): string {
-  return `stack ${intent.stack} has a running command, and its request to ${intent.operation} ${resource} has no outcome yet`;
+export function runningRequest({ intent }: OpenIntent, resource = 'this resource'): Hint {
+  return sentence`stack ${intent.stack} has a running command, and its request to ${intent.operation} ${mention(resource)} has no outcome yet`;
 }
 
 /**
@@ -163,13 +164,16 @@ export function runningNotes(open: readonly OpenIntent[], planned: (urn: string)
     .filter(({ intent }) => planned(intent.urn))
     .map((one) => {
       const { urn } = one.intent;
-      const detail = `${runningRequest(one, urn)}. This plan may be out of date soon.`;
+      const detail = sentence`${runningRequest(one, urn)}. This plan may be out of date soon.`;
       return diagnostic('RUN_IN_PROGRESS', detail, { urn, severity: 'warning', hint: WAIT_FOR_RUN });
     });
   const others = running.map(({ intent }) => intent).filter(({ urn }) => !planned(urn));
   const notes = [...groupBy(others, ({ stack }) => stack)].map(([stack, intents]) => {
-    const requests = shortList(intents.map(({ operation, urn }) => `${operation} ${urn}`));
-    return diagnostic('RUN_IN_PROGRESS', `Stack ${stack} has a running command. Its open requests: ${requests}.`);
+    const requests = resourceList(intents.map(({ operation, urn }) => sentence`${operation} ${mention(urn)}`));
+    return diagnostic(
+      'RUN_IN_PROGRESS',
+      sentence`Stack ${stack} has a running command. Its open requests: ${requests}.`,
+    );
   });
   return [...warnings, ...notes];
 }

@@ -1,8 +1,8 @@
 // A pipeline plans all environments, and then applies them in turn. Where two of them add the same API or grant, the
 // first apply makes the other plan stale.
 
-import { advice, infra } from '../../core/advice.ts';
-import { diagnostic, shortList } from '../../core/diagnostics.ts';
+import { advice, infra, sentence } from '../../core/advice.ts';
+import { diagnostic, resourceList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import { claimsOn, stackName } from '../../core/log/fold.ts';
@@ -37,7 +37,7 @@ export async function warnOfEarlierEnvironments({ context, own, diagnostics }: P
     );
   for (const [earlier, runs] of groupBy(writes, firstWriterOf)) {
     if (earlier === undefined) continue;
-    const detail = `Stack ${earlier} comes first, and also declares ${shortList(runs.flatMap(({ urn }) => urn ?? []))}. Once ${earlier} is applied, this plan is stale.`;
+    const detail = sentence`Stack ${earlier} comes first, and also declares ${resourceList(runs.flatMap(({ urn }) => urn ?? []))}. Once ${earlier} is applied, this plan is stale.`;
     const both = infra('plan', '--stacks', [earlier, ...stacks].join());
     const hint = advice`Plan again after that apply, or plan them together: \`${both}\`. Environments with projects of their own avoid this.`;
     diagnostics.push(diagnostic('STALE_AFTER_EARLIER', detail, { hint }));

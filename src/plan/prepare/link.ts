@@ -65,7 +65,12 @@ export type IntendedVerdict =
    * URN of the resource, and is empty if the stack has given it up already. With `offeredTo`, that stack has no claim
    * yet, and this stack keeps its own until that one takes it.
    */
-  | { readonly kind: 'shared'; readonly claims: readonly Owned[]; readonly text: string; readonly offeredTo?: string }
+  | {
+      readonly kind: 'shared';
+      readonly claims: readonly Owned[];
+      readonly note: Diagnostic;
+      readonly offeredTo?: string;
+    }
   /** The resource needs no request, because the delete of `container` deletes it too. */
   | { readonly kind: 'within'; readonly container: string };
 

@@ -1,6 +1,6 @@
 // `infra destroy --stack` of an ephemeral or retired stack: a prune of all that the log gives to it.
 
-import { advice, infra } from '../../core/advice.ts';
+import { advice, infra, sentence } from '../../core/advice.ts';
 import { blockedFailure, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { foldFacts, type Owned } from '../../core/log/fold.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
@@ -76,16 +76,20 @@ async function settleByReading(planning: Planning, open: OpenIntent): Promise<Se
 
 function unsettled(open: OpenIntent, isNamedRunning = false) {
   if (open.isRunning)
-    return blockedFailure('open_request', `${runningRequest(open, open.intent.urn)}. Nothing was sent.`, WAIT_FOR_RUN);
+    return blockedFailure(
+      'open_request',
+      sentence`${runningRequest(open, open.intent.urn)}. Nothing was sent.`,
+      WAIT_FOR_RUN,
+    );
   if (isNamedRunning) {
-    const running = `${earlierRequest(open, open.intent.urn)}. Its operation ${open.namedOperation} is still running. Nothing was sent.`;
+    const running = sentence`${earlierRequest(open, open.intent.urn)}. Its operation ${String(open.namedOperation)} is still running. Nothing was sent.`;
     return blockedFailure(
       'open_request',
       running,
       waitForOperation('Destroy', infra('recover', '--abandon', open.intent.urn)),
     );
   }
-  const detail = `${earlierRequest(open, open.intent.urn)}, and no read tells yet what became of it. Nothing was sent.`;
+  const detail = sentence`${earlierRequest(open, open.intent.urn)}, and no read tells yet what became of it. Nothing was sent.`;
   return blockedFailure('open_request', detail, advice`Run ${infra('recover')}, then destroy again.`);
 }
 

@@ -1,6 +1,6 @@
 // The resources of a destroy's playbooks that have no ensure step in the run. `--prune` deletes the undeclared ones.
 
-import { advice, infra } from '../../core/advice.ts';
+import { advice, infra, mention, sentence } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, isError } from '../../core/diagnostics.ts';
 import type { UndeclaredEntry } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -139,17 +139,17 @@ function ofOtherPlaybooks({ prepared, ownership }: Planning, { all, declared }: 
 }
 
 function skippedWarning({ urn }: Owned): Diagnostic {
-  const detail = `The stack still owns ${urn}. Its step is held, is skipped or is no ensure step, so destroy leaves it.`;
+  const detail = sentence`The stack still owns ${mention(urn)}. Its step is held, is skipped or is no ensure step, so destroy leaves it.`;
   const hint = advice`To keep the resource unmanaged, run \`${infra('forget', urn)}\`. To delete it, let the step run under reconcile: enforce, or remove it and destroy with --prune.`;
   return diagnostic('STILL_OWNED', detail, { urn, hint });
 }
 
 function interruptedWarning({ openIntents }: Planning, { urn }: Owned): Diagnostic {
   if (openIntents.get(urn)?.isRunning) {
-    const detail = `A running command is creating ${urn}, and no step of this destroy declares it.`;
+    const detail = sentence`A running command is creating ${mention(urn)}, and no step of this destroy declares it.`;
     return diagnostic('STILL_OWNED', detail, { urn, hint: WAIT_FOR_RUN });
   }
-  const detail = `An interrupted run may have created ${urn}, and no step of this destroy declares it.`;
+  const detail = sentence`An interrupted run may have created ${mention(urn)}, and no step of this destroy declares it.`;
   const hint = advice`Find out how it ended with \`${infra('recover')}\`, then destroy with --prune.`;
   return diagnostic('STILL_OWNED', detail, { urn, hint });
 }

@@ -1,10 +1,10 @@
-import { advice, infra, PLAYBOOK } from '../../core/advice.ts';
+import { advice, type Hint, infra, mention, PLAYBOOK, sentence } from '../../core/advice.ts';
 import { type Diagnostic, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { type Edges, topologicalOrder } from '../../core/graph.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
 import { textsIn } from '../../core/paths.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
-import { type Phrase, phraseText } from '../../core/steps/phrases.ts';
+import { type Phrase, phraseSentence } from '../../core/steps/phrases.ts';
 import type { EndpointSpec } from '../../core/steps/step.ts';
 import type { JsonObject } from '../../core/values/value.ts';
 import type { Keeper } from '../../ownership/deletion.ts';
@@ -51,7 +51,7 @@ export interface CleanUpStep {
 
 export interface CleanUp {
   readonly steps: readonly CleanUpStep[];
-  readonly kept: readonly { readonly urn: string; readonly why: string }[];
+  readonly kept: readonly { readonly urn: string; readonly why: Hint }[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -76,7 +76,7 @@ export async function planCleanUp(request: CleanUpRequest): Promise<CleanUp> {
     },
     request.read,
   );
-  const kept = new Map<string, string>();
+  const kept = new Map<string, Hint>();
   for (const [name, outcome] of outcomes) {
     const why = whyWithoutStep(outcome, ownership.entryOf(name));
     if (why !== null) for (const urn of ownership.urnsOf(ownership.keyOf(name))) kept.set(urn, why);
@@ -98,19 +98,24 @@ function howToRelease(urn: string, outcome: Outcome, stack: string | undefined):
   const { kind, why, hint, user } = outcome.reason;
   if (user !== undefined) {
     const plan = user.stack === undefined || user.stack === stack ? infra('plan', PLAYBOOK) : planElsewhere(user.stack);
-    const way = advice`Point ${user.urn} elsewhere or remove it, and apply that: \`${plan}\`. To keep this resource unmanaged: ${infra('forget', urn)}`;
+    const way = advice`Point ${mention(user.urn)} elsewhere or remove it, and apply that: \`${plan}\`. To keep this resource unmanaged: ${infra('forget', urn)}`;
     return [
-      diagnostic('IN_USE', `It stays: ${phraseText(why)}.`, { severity: 'warning', urn, hint: way, retryable: null }),
+      diagnostic('IN_USE', sentence`It stays: ${phraseSentence(why)}.`, {
+        severity: 'warning',
+        urn,
+        hint: way,
+        retryable: null,
+      }),
     ];
   }
   if (kind !== 'contained' || hint === undefined) return [];
-  return [diagnostic('PROTECTED', `It stays: ${phraseText(why)}.`, { severity: 'warning', urn, hint })];
+  return [diagnostic('PROTECTED', sentence`It stays: ${phraseSentence(why)}.`, { severity: 'warning', urn, hint })];
 }
 
 /** Null for a resource that gets a delete step. If it is gone, that step records so. */
-function whyWithoutStep(outcome: Outcome, owned: Owned | null): string | null {
-  if (outcome.kind === 'keep') return phraseText(outcome.reason.why);
-  if (outcome.kind === 'release') return phraseText(outcome.why);
+function whyWithoutStep(outcome: Outcome, owned: Owned | null): Hint | null {
+  if (outcome.kind === 'keep') return phraseSentence(outcome.reason.why);
+  if (outcome.kind === 'release') return phraseSentence(outcome.why);
   if (outcome.kind !== 'within') return null;
   return owned === null || isMade(owned) ? WITH_CONTAINER : `found as declared; ${WITH_CONTAINER}`;
 }

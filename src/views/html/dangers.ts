@@ -106,7 +106,7 @@ function foldWords(likeness: string, members: readonly DangerLine[], rows: Rows)
     return html`<b>${members.length} ${plural(likeness)}</b>${where}`;
   }
   const part = (index: number) => members.map(({ parts }) => parts[index] ?? '');
-  const resources = part(2).map((text) => text.replace(/^on /, ''));
+  const resources = members.map(({ grantedOn = '' }) => grantedOn);
   return html`<b>${members.length} × ${likeness}</b> for ${named(part(0), 'member')} on ${named(resources, 'resource')}`;
 }
 

@@ -1,7 +1,7 @@
 // A row that opens to its diff, and the sections that are not part of the tree.
 import { hintText } from '../../core/advice.ts';
 import { ruleWords } from '../graph/drawing.ts';
-import { unquoted } from '../model/values.ts';
+import { ARROW, detailTexts, type EntryDetail, firstLine, type ValueLine, valueLineText } from '../model/details.ts';
 import type { Section } from '../model/view.ts';
 import { position } from '../text.ts';
 import { dangerFlag } from './dangers.ts';
@@ -32,8 +32,7 @@ export function rowElement(row: Row, rows: Rows, isCopy = false): Markup {
 
 /** The pill already has a step's plain verb. */
 function textOf({ entry }: Row): string {
-  const verb = `${ruleWords(entry.rule)} `;
-  return entry.text.startsWith(verb) && 'step' in entry ? entry.text.slice(verb.length) : entry.text;
+  return 'step' in entry && entry.act === ruleWords(entry.rule) ? entry.subject : entry.text;
 }
 
 function bodyOf({ entry, section, member }: Row, rows: Rows): Content {
@@ -42,7 +41,7 @@ function bodyOf({ entry, section, member }: Row, rows: Rows): Content {
   const origin = [isTitled ? section.title : '', entry.source === null ? '' : position(entry.source)].filter(Boolean);
   return [
     desc !== null && html`<p>${desc}</p>`,
-    entry.details.length > 0 && html`<div class="diff">${entry.details.map(detailLine)}</div>`,
+    entry.details.length > 0 && html`<div class="diff">${entry.details.map(detailElements)}</div>`,
     entry.remarks.map((remark) => html`<p>${hintText(remark)}</p>`),
     diagnosticList(entry.diagnostics, null),
     member !== null && linksTo('Depends on', rows.dependenciesOf(member)),
@@ -51,19 +50,26 @@ function bodyOf({ entry, section, member }: Row, rows: Rows): Content {
   ];
 }
 
-const ARROW = ' → ';
+/** Colours the two sides of `field: old → new`, and the lines of a diff. The words are those of the text format. */
+function detailElements(detail: EntryDetail): Content {
+  if (typeof detail === 'string') return html`<div>${detail}</div>`;
+  if (detail.kind === 'hold') return labelled('held', hintText(detail.why));
+  const lines = detail.lines.map(lineElement);
+  if (detail.kind === 'field') return [labelled(detail.name, detail.value), lines];
+  const { name, sides, remark } = detail;
+  if (sides === null) return [html`<div><span class="field">${name}:</span>${remark}</div>`, lines];
+  return labelled(name, html`<del>${sides[0]}</del>${ARROW}<ins>${sides[1]}${remark}</ins>`);
+}
 
-/** Colours the two sides of `field: old → new`, and the lines of a string's diff. The words stay as they are. */
-function detailLine(line: string): Markup {
-  if (line.startsWith('  + ')) return html`<div><ins>${line}</ins></div>`;
-  if (line.startsWith('  - ')) return html`<div><del>${line}</del></div>`;
-  const bare = unquoted(line);
-  const colon = bare.search(/:( |$)/);
-  const arrow = bare.indexOf(ARROW);
-  if (colon < 0) return html`<div>${line}</div>`;
-  const field = html`<span class="field">${line.slice(0, colon + 2)}</span>`;
-  if (arrow < colon + 2) return html`<div>${field}${line.slice(colon + 2)}</div>`;
-  return html`<div>${field}<del>${line.slice(colon + 2, arrow)}</del>${ARROW}<ins>${line.slice(arrow + ARROW.length)}</ins></div>`;
+function lineElement(line: ValueLine): Markup {
+  const text = valueLineText(line);
+  if (line.sign === '+') return html`<div><ins>${text}</ins></div>`;
+  if (line.sign === '-') return html`<div><del>${text}</del></div>`;
+  return line.key === undefined ? html`<div>${text}</div>` : labelled(`  ${line.lead}${line.key}`, line.text);
+}
+
+function labelled(name: string, value: Content): Markup {
+  return html`<div><span class="field">${name}:${value !== '' && ' '}</span>${value}</div>`;
 }
 
 const LINKED = 8;
@@ -89,10 +95,10 @@ export function otherSection(section: Section, rows: Rows): Content {
 
 function sectionBody(section: Section, own: readonly Row[], rows: Rows): Content {
   if (section.layout === 'verbatim')
-    return html`<div class="diff">${own.flatMap(({ entry }) => entry.details.map((line) => html`<div>${line || ' '}</div>`))}</div>`;
+    return html`<div class="diff">${own.flatMap(({ entry }) => entry.details.flatMap(detailTexts).map((line) => html`<div>${line || ' '}</div>`))}</div>`;
   if (section.layout !== 'table') return own.map((row) => (hasBody(row) ? rowElement(row, rows) : plainRow(row)));
   const lines = own.map((row) => {
-    const cells = row.entry.details.map((cell) => html`<td>${cell}</td>`);
+    const cells = row.entry.details.map((cell) => html`<td>${firstLine(cell)}</td>`);
     return html`<tr class="row" ${filterAttributes(row)}><th scope="row">${row.entry.name}</th>${cells}</tr>`;
   });
   const headings = section.columns?.map((column) => html`<th scope="col">${column}</th>`);

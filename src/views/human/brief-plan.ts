@@ -1,20 +1,21 @@
 // `plan --brief`. Values, notes and outputs are left out; no change, danger, warning, error or failed read is.
 import { differencesOf } from '../../core/changes/differences.ts';
 import { type Diagnostic, shortList } from '../../core/diagnostics.ts';
+import { namedText } from '../model/names.ts';
 import { OUTPUTS } from '../model/outputs.ts';
+import { holdSentence } from '../model/step.ts';
 import { fieldName } from '../model/values.ts';
-import { type Entry, entry, type Section, type StepEntry, type View } from '../model/view.ts';
-import { kindOf } from '../model/words.ts';
-import { escapeText } from '../text.ts';
+import { type Detail, type Entry, entry, type Section, type StepEntry, type View } from '../model/view.ts';
+import { kindOf, subjectOf } from '../model/words.ts';
 import { causeOfStop, problemsOf, unreadNotes, withOneCause } from './causes.ts';
 
 /** Gives each step one row. The steps' problems follow the rows, where equal ones are told once. */
-export function briefPlan(plan: View): View {
+export function briefPlan(plan: View, names: Detail['names']): View {
   const labelOf = (name: string) => plan.labels?.get(name) ?? name;
   const steps = plan.sections.flatMap((section) => (section.layout === 'steps' ? section.entries : []));
   const sections = plan.sections.map((section): Section => {
     if (section.layout !== 'steps') return { ...section, entries: section.entries.filter(({ isRepeat }) => !isRepeat) };
-    const entries = section.entries.map((item) => rowOf(item, labelOf(item.name)));
+    const entries = section.entries.map((item) => rowOf(item, labelOf(item.name), names));
     return { ...section, layout: 'outcomes', followsTitle: true, entries };
   });
   return {
@@ -25,13 +26,15 @@ export function briefPlan(plan: View): View {
   };
 }
 
-function rowOf({ step, act, text, sign, ink }: StepEntry, name: string): Entry {
+function rowOf({ step, act, text, sign, ink }: StepEntry, name: string, names: Detail['names']): Entry {
   const differing = step.present === true ? differencesOf(step).map(({ path }) => path) : [];
   const paths = [...differing, ...(step.followed ?? [])].map((path) => fieldName(path));
   const fields = paths.length === 0 ? '' : `: ${shortList(paths)}`;
-  const hold = step.held === null ? '' : ` (${escapeText(step.held)})`;
+  const hold = step.held === null ? '' : ` (${namedText(holdSentence(step), names)})`;
+  const { byUrn } = subjectOf(step);
+  const head = byUrn === undefined ? text : `${act} ${namedText(byUrn, names)}`;
   const withoutName = `${act} ${kindOf(step)}`;
-  return entry(name, { sign, ink, text: text + fields + hold, briefs: [withoutName + fields + hold, withoutName] });
+  return entry(name, { sign, ink, text: head + fields + hold, briefs: [withoutName + fields + hold, withoutName] });
 }
 
 /** Steps with one cause all get the words of the first, so that they print as one message. */

@@ -1,4 +1,6 @@
 // The dangers of folded steps say once what they share. Each role and each resource is still named.
+
+import { hintText } from '../../core/advice.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { DangerLine } from '../model/danger-kinds.ts';
 import { addressList } from '../model/stopped-steps.ts';
@@ -28,20 +30,19 @@ export function joinedDangers(
   return [...groupBy(lines, ({ kind, name }) => `${kind} ${name}`).values()].flat();
 }
 
-function sharedText({ text, role, reason, quotes }: DangerLine): string | undefined {
+function sharedText({ grant, halves, quotes }: DangerLine): string | undefined {
   if (quotes?.length) return undefined;
-  if (role !== undefined) return text.includes(` ${role} `) ? text.replace(` ${role} `, '\n') : undefined;
-  return reason !== undefined && text.endsWith(`: ${reason}`) ? reason : undefined;
+  return grant === undefined ? halves?.reason : `${grant.before}\n${grant.after}`;
 }
 
 function joined(first: DangerLine, members: readonly DangerLine[]): DangerLine {
-  const { role, reason } = first;
+  const { grant, halves } = first;
   const line = { ...first, count: members.length };
-  if (first.kind === 'dropped-field') return { ...line, name: addressList(members.map(({ name }) => name)) };
-  if (role !== undefined) {
-    const text = first.text.replace(` ${role} `, () => ` ${members.map((one) => one.role).join(', ')} `);
+  if (first.kind === 'dropped-field') return { ...line, name: hintText(addressList(members.map(({ name }) => name))) };
+  if (grant !== undefined) {
+    const text = grant.before + members.map((one) => one.grant?.role).join(', ') + grant.after;
     return { ...line, text, sentence: text };
   }
-  const text = `${members.length} resources: ${reason}`;
-  return { ...line, text, sentence: text, items: members.map((one) => one.text.slice(0, -`: ${reason}`.length)) };
+  const text = `${members.length} resources: ${halves?.reason}`;
+  return { ...line, text, sentence: text, items: members.flatMap((one) => one.halves?.subject ?? []) };
 }

@@ -1,10 +1,11 @@
-import { type Hint, hintOf, hintText, joinHints } from '../../core/advice.ts';
+import { type Hint, hintOf, joinHints } from '../../core/advice.ts';
 import type { Severity } from '../../core/codes/entry.ts';
-import { type Diagnostic, detailWithUses, inOwnFile, type SourcePosition } from '../../core/diagnostics.ts';
+import { type Diagnostic, detailOf, detailWithUses, inOwnFile, type SourcePosition } from '../../core/diagnostics.ts';
 import type { Difference } from '../../core/documents/events.ts';
 import { groupBy } from '../../core/graph.ts';
 import { isUrn } from '../../core/steps/address.ts';
 import { jsonEquals } from '../../core/values/value.ts';
+import { changeDetail } from '../model/details.ts';
 import type { Ink } from '../model/view.ts';
 import { alignColumns, block, count, displayWidth, escapeText, position, truncate } from '../text.ts';
 import { detailLines } from './details.ts';
@@ -61,7 +62,7 @@ function diagnosticLines([item, ...repeats]: readonly Diagnostic[], indent: stri
   const subject = item.address ?? item.urn;
   if (subject !== null) lines.push(`${inner}at ${escapeText(subject)}`);
   if (repeats.length > 0) lines.push(`${inner}and ${placesOf(repeats, item.source)}`);
-  if (item.detail !== '') lines.push(...paragraph(detailOf(item), inner, style));
+  if (item.detail !== '') lines.push(...paragraph(detailOf({ ...item, detail: detailWithUses(item) }), inner, style));
   if (item.operation !== null) lines.push(...paragraph(`operation: ${item.operation}`, inner, style));
   // Only this hint ends with a line to copy; any other line break may come from outside, and is escaped.
   const [hint, ...toCopy]: readonly [(Hint | null)?, ...string[]] =
@@ -71,12 +72,6 @@ function diagnosticLines([item, ...repeats]: readonly Diagnostic[], indent: stri
   lines.push(...pointerLines(item, inner, style));
   if (item.retryable === true) lines.push(`${inner}It may work when tried again.`);
   return lines;
-}
-
-/** A detail may repeat the hint, and so its commands. */
-function detailOf(item: Diagnostic): Hint {
-  const [detail, hint] = [detailWithUses(item), hintOf(item)];
-  return hint ? joinHints(detail.split(hintText(hint)), hint) : detail;
 }
 
 /** The steps of a loop or a module share their position, and a pruned resource has none of its own: they are named. */
@@ -134,14 +129,17 @@ export function renderRefusal(
 /** For a window that the table does not fit: each step with its fields, as in a plan. */
 function linesByStep(rows: readonly (readonly string[])[], width: number): readonly string[] {
   return [...groupBy(rows, ([address]) => address)].flatMap(([address, fields]) => {
-    const changes = fields.map(([, field, then = '', now = '']) => `${field}: ${differingParts(then, now, width - 8)}`);
+    const changes = fields.map(([, field = '', then = '', now = '']) =>
+      changeDetail(field, ...differingParts(then, now, width - 8)),
+    );
     return [`  ${address}`, ...detailLines(changes, '    ', width)];
   });
 }
 
 /** Long values are cut to their first difference, with some of the text before it. */
-function differingParts(then: string, now: string, width: number): string {
+function differingParts(then: string, now: string, width: number): readonly [string, string] {
   const same = [...then].findIndex((character, at) => character !== now[at]);
   const start = same > width / 2 && Math.max(then.length, now.length) > width ? same - (width >> 2) : 0;
-  return [then, now].map((text) => truncate(start === 0 ? text : `…${text.slice(start)}`, width)).join(' → ');
+  const cut = (text: string) => truncate(start === 0 ? text : `…${text.slice(start)}`, width);
+  return [cut(then), cut(now)];
 }

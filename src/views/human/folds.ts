@@ -1,12 +1,25 @@
 // Shortens a report for a terminal: entries that merely follow from another are counted, not listed. The dangers still
 // name each deletion and each grant. `-v` and the other formats fold nothing.
+
+import {
+  commandIn,
+  type Hint,
+  hinted,
+  hintOf,
+  hintText,
+  isMention,
+  joinHints,
+  mention,
+  sentence,
+} from '../../core/advice.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { isUrn, outermostUse, withoutKeys } from '../../core/steps/address.ts';
 import type { DangerLine } from '../model/danger-kinds.ts';
+import { namedText } from '../model/names.ts';
 import { unrepeatedDetails } from '../model/said-once.ts';
 import { addressList } from '../model/stopped-steps.ts';
-import { type Entry, entry, type Section, type View } from '../model/view.ts';
+import { type Detail, type Entry, entry, type Section, type View } from '../model/view.ts';
 import { count, escapeText } from '../text.ts';
 import { causeOfStop, causeOfUnchecked, FEWEST_WITH_ONE_CAUSE, problemsOf, withOneCause } from './causes.ts';
 import { joinedDangers } from './danger-folds.ts';
@@ -25,7 +38,7 @@ interface Fold {
 /** Gives the name by which a person knows an entry or a danger. */
 type Label = (named: { readonly name: string }) => string;
 
-export function folded(view: View): View {
+export function folded(view: View, names: Detail['names']): View {
   const labelOf: Label = ({ name }) => view.labels?.get(name) ?? name;
   const steps = view.sections.flatMap<Entry>((section) => (listsSteps(section) ? section.entries : []));
   const stopped = followersByRoot(steps, blockerOf);
@@ -34,13 +47,18 @@ export function folded(view: View): View {
   const others = steps.filter((item) => !hidden.has(item) && !stopped.has(item) && !kept.has(item));
   const ofModules = moduleFolds(others, labelOf);
   const done = steps.some(({ status }) => status === 'failed') ? doneFolds(others) : [];
-  const folds = [...ofModules, ...holdFolds(others, labelOf), ...errorFolds(others, labelOf), ...done];
+  const folds = [...ofModules, ...holdFolds(others, labelOf, names), ...errorFolds(others, labelOf), ...done];
   for (const member of folds.flatMap(({ members }) => members)) hidden.add(member);
 
-  const sequelOf = (item: Entry) =>
-    [blockedSentence(stopped.get(item)?.map(labelOf)), keptSentence(kept.get(item)?.map(labelOf))]
-      .filter(Boolean)
-      .join('. ') || undefined;
+  const sequelOf = (item: Entry) => {
+    const sentences = [blockedSentence(stopped.get(item)?.map(labelOf)), keptSentence(kept.get(item)?.map(labelOf))];
+    return (
+      joinHints(
+        sentences.filter((one) => one !== undefined),
+        '. ',
+      ) || undefined
+    );
+  };
   const shown = <Item extends Entry>(entries: readonly Item[]) =>
     entries
       .filter((item) => !hidden.has(item))
@@ -70,7 +88,7 @@ export function folded(view: View): View {
     const label = labelOf(whole);
     const danger = { ...whole, name: label, sentence: whole.brief ?? whole.sentence ?? whole.text };
     if (listed.has(whole.name)) {
-      if (danger.role !== undefined && !isUrn(label)) owners.set(danger, withoutKeys(label));
+      if (danger.grant !== undefined && !isUrn(label)) owners.set(danger, withoutKeys(label));
       return danger;
     }
     const use = outermostUse(label);
@@ -132,13 +150,14 @@ function onlyProblemOf(item: Entry): Diagnostic | undefined {
   return problems.length === 1 ? problems[0] : undefined;
 }
 
-function blockedSentence(addresses: readonly string[] | undefined): string | undefined {
-  return addresses && `It blocks ${count(addresses.length, 'step')} [BLOCKED]: ${addressList(addresses)}`;
+function blockedSentence(addresses: readonly string[] | undefined): Hint | undefined {
+  return addresses && sentence`It blocks ${count(addresses.length, 'step')} [BLOCKED]: ${addressList(addresses)}`;
 }
 
-function keptSentence(addresses: readonly string[] | undefined): string | undefined {
+function keptSentence(addresses: readonly string[] | undefined): Hint | undefined {
   return (
-    addresses && `It keeps ${count(addresses.length, 'resource')} that it contains or needs: ${addressList(addresses)}`
+    addresses &&
+    sentence`It keeps ${count(addresses.length, 'resource')} that it contains or needs: ${addressList(addresses)}`
   );
 }
 
@@ -217,31 +236,37 @@ function doneFolds(entries: readonly Entry[]): readonly Fold[] {
 }
 
 /** The steps that are held for the same reason, such as a declared resource that needs them. */
-function holdFolds(entries: readonly Entry[], labelOf: Label): readonly Fold[] {
+function holdFolds(entries: readonly Entry[], labelOf: Label, names: Detail['names']): readonly Fold[] {
   // Many are folded even if their hints differ, because a hint's command names its step.
-  const many = withOneCause(entries, (item) => (isOnlyHeld(item) ? item.keptBy : undefined));
+  const many = withOneCause(entries, (item) => (isOnlyHeld(item) ? hintText(item.keptBy ?? '') : undefined));
   const ofMany = new Set(many.flat());
   const keyOf = (item: Entry) => {
     const problems = sharedProblems(item).map((one) => (ofMany.has(item) ? withoutOwnUrn(one, item) : one));
-    return isOnlyHeld(item) ? [item.keptBy, ...problems.map(diagnosticKey)].join('\n') : undefined;
+    return isOnlyHeld(item) ? [hintText(item.keptBy ?? ''), ...problems.map(diagnosticKey)].join('\n') : undefined;
   };
   return foldsBy(entries, keyOf, FEWEST_WITH_ONE_HOLD, (first, members) => {
-    const { sign, ink, keptBy } = first;
+    const { sign, ink, keptBy = '' } = first;
     const [remarks, diagnostics] = [[addressList(members.map(labelOf))], sharedProblems(first)];
-    const text = diagnostics.length === 0 ? `held: ${keptBy}` : 'held';
+    const text = diagnostics.length === 0 ? `held: ${namedText(keptBy, names)}` : 'held';
     const sequel = whoseMessage(first, members, labelOf);
     return entry(count(members.length, 'step'), { text, sign, ink, remarks, diagnostics, sequel });
   });
 }
 
 function withoutOwnUrn(problem: Diagnostic, { about }: Entry): Diagnostic {
-  return { ...problem, hint: problem.hint?.replace(about?.urn ?? '', '') ?? null };
+  const parts = [hintOf(problem) ?? []].flat().map((part) => {
+    if (typeof part === 'string') return part;
+    if (isMention(part)) return part.urn === about?.urn ? '' : part;
+    const command = commandIn(part);
+    return command ? { ...command, words: command.words.filter((word) => word !== about?.urn) } : part;
+  });
+  return { ...problem, ...hinted(parts) };
 }
 
 /** Undefined if all the members of the fold have the same message. */
-function whoseMessage(first: Entry, members: readonly Entry[], labelOf: Label): string | undefined {
+function whoseMessage(first: Entry, members: readonly Entry[], labelOf: Label): Hint | undefined {
   const variants = new Set(members.map((item) => problemsOf(item).map(diagnosticKey).join()));
-  return variants.size > 1 ? `That message is for ${labelOf(first)}. -v has the others.` : undefined;
+  return variants.size > 1 ? sentence`That message is for ${mention(labelOf(first))}. -v has the others.` : undefined;
 }
 
 /** The entry's problems without its place, for a fold whose members all have them. */

@@ -36,8 +36,8 @@ export function renderText(whole: View, options: HumanOptions): string {
 }
 
 function shortened(whole: View, options: HumanOptions): View {
-  if (options.brief) return briefPlan(whole);
-  return options.verbose ? whole : folded(withSharedNotesOnce(whole));
+  if (options.brief) return briefPlan(whole, options.names);
+  return options.verbose ? whole : folded(withSharedNotesOnce(whole), options.names);
 }
 
 const PLAIN_DANGERS_LISTED = 10;

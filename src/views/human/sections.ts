@@ -1,3 +1,4 @@
+import { detailTexts, firstLine } from '../model/details.ts';
 import type { Entry, EntrySection, Section } from '../model/view.ts';
 import { alignColumns, columnWidth, displayWidth, pad } from '../text.ts';
 import { detailLines } from './details.ts';
@@ -51,7 +52,7 @@ export function entryLines(section: Section, options: HumanOptions): readonly st
     case 'table':
       return tableLines(section, options);
     case 'verbatim':
-      return section.entries.flatMap(({ details }) => details);
+      return section.entries.flatMap(({ details }) => details.flatMap(detailTexts));
   }
 }
 
@@ -111,7 +112,10 @@ const WIDEST_CELL = 64;
 
 /** The cell that equals an entry's sign gets its ink. */
 function tableLines({ columns = [], entries }: EntrySection, options: HumanOptions): readonly string[] {
-  const rows = [columns.map((column) => column.toUpperCase()), ...entries.map((item) => [item.name, ...item.details])];
+  const rows = [
+    columns.map((column) => column.toUpperCase()),
+    ...entries.map((item) => [item.name, ...item.details.map(firstLine)]),
+  ];
   return alignColumns(rows, WIDEST_CELL).map((cells, index) => {
     const item = entries[index - 1];
     const inked = (cell: string) =>

@@ -1,16 +1,18 @@
+import { isAtOrBelow } from '../../core/changes/baseline.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { omit } from '../../core/values/value.ts';
+import { isOfField } from '../model/details.ts';
 import type { StepEntry } from '../model/view.ts';
 import { namingKeys } from '../model/words.ts';
 import { isUnsafe } from '../text.ts';
-import { fieldBlocks } from './details.ts';
+import { detailKey } from './details.ts';
 import { diagnosticKey } from './diagnostics.ts';
 
 /** Instances of one loop that have the same change. */
 export interface StepGroup {
   readonly steps: readonly StepEntry[];
-  /** The blocks of details that all of them share. */
+  /** Keys of the details that all of them share. */
   readonly common: ReadonlySet<string>;
   /** Keys of the diagnostics that all of them share. */
   readonly commonDiagnostics: ReadonlySet<string>;
@@ -34,7 +36,7 @@ export function groupSteps(steps: readonly StepEntry[]): readonly StepGroup[] {
   }
   return groups.map((members) => ({
     steps: members,
-    common: shared(members, (item) => fieldBlocks(item.details)),
+    common: shared(members, (item) => item.details.map(detailKey)),
     commonDiagnostics: shared(members, (item) => item.step.diagnostics.map(diagnosticKey)),
   }));
 }
@@ -120,7 +122,7 @@ function listedUploads(steps: readonly StepEntry[]): readonly StepEntry[] {
   // The checksums of a few files among many tell a reader nothing.
   return listed.map((item) => ({
     ...item,
-    details: fieldBlocks(item.details).filter((one) => !/^content\b/.test(one)),
+    details: item.details.filter((one) => !isOfField(one) || !isAtOrBelow(one.path ?? '', 'content')),
   }));
 }
 

@@ -1,9 +1,10 @@
 import type { PlanStep } from '../../core/documents/plan.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
+import { detailTexts } from '../model/details.ts';
 import type { StepEntry } from '../model/view.ts';
 import { kindOf, plural } from '../model/words.ts';
 import { columnWidth, displayWidth, escapeText, hanging, pad, position, wrap } from '../text.ts';
-import { detailLines, fieldBlocks } from './details.ts';
+import { detailKey, detailLines } from './details.ts';
 import { diagnosticKey, stepDiagnostics } from './diagnostics.ts';
 import { visibleWidth } from './fit.ts';
 import { groupSteps, listedSteps, ownDiagnostics, type StepGroup } from './step-groups.ts';
@@ -79,7 +80,7 @@ function loopLines(first: StepEntry, group: StepGroup, options: HumanOptions): r
   const name = step.address === step.urn ? step.step : withoutKeys(step.address);
   const head = `${paint(options, first.ink, first.sign)} ${paint(options, 'bold', escapeText(name))}: ${first.act} ${group.steps.length} ${plural(kindOf(step))}`;
   const shared = step.diagnostics.filter((item) => group.commonDiagnostics.has(diagnosticKey(item)));
-  const details = fieldBlocks(first.details).filter((block) => group.common.has(block));
+  const details = first.details.filter((detail) => group.common.has(detailKey(detail)));
   const common = [...detailLines(details, '    ', options.width), ...stepDiagnostics(step, shared, '    ', options)];
   const listed = listedSteps(group, options.verbose);
   const column = columnOf(listed, options.width);
@@ -112,13 +113,13 @@ function instanceLines(
   options: HumanOptions,
 ): readonly string[] {
   const sign = `    ${paint(options, item.ink, item.sign)}`;
-  const own = fieldBlocks(item.details).filter((block) => !group.common.has(block));
+  const own = item.details.filter((detail) => !group.common.has(detailKey(detail)));
   const [named, ...subject] =
     column === null ? stackedName(item, options) : [`${pad(item.name, column)}  ${item.subject}`];
   const head = `${sign} ${named}`;
-  const [only] = own;
+  const [only, ...further] = own.flatMap(detailTexts);
   const room = options.width - 10 - displayWidth(item.subject) - (column ?? options.width);
-  const inline = only !== undefined && own.length === 1 && !only.includes('\n') && displayWidth(only) <= room;
+  const inline = only !== undefined && further.length === 0 && displayWidth(only) <= room;
   const lines = inline ? [`${head}  ${only}`] : [head, ...subject, ...detailLines(own, '        ', options.width)];
   const diagnostics = stepDiagnostics(item.step, ownDiagnostics(group, item), '        ', options);
   return [...lines, ...diagnostics, ...sequelLines(item, '        ', options)];

@@ -6,6 +6,15 @@ import { diagnosticKey, sortDiagnostics } from '../human/diagnostics.ts';
 import { entryLines } from '../human/sections.ts';
 import { type DangerLine, dangerGroups } from '../model/danger-kinds.ts';
 import {
+  changeDetail,
+  detailTexts,
+  type EntryDetail,
+  firstLine,
+  isOfField,
+  type ValueLine,
+  valueLineText,
+} from '../model/details.ts';
+import {
   type Entry,
   type EntrySection,
   entryHead,
@@ -14,7 +23,7 @@ import {
   type Section,
   type View,
 } from '../model/view.ts';
-import { position, truncate } from '../text.ts';
+import { displayWidth, position, truncate } from '../text.ts';
 import { code, plain, preformatted } from './escape.ts';
 import { joinWithinLimit, type Part } from './fit.ts';
 
@@ -170,12 +179,32 @@ function listingBody(section: Section): Body {
 }
 
 function withFewDetails<Shown extends Section>(section: Shown): Shown {
-  const entries = section.entries.map((item) => {
-    const hidden = item.details.length - CLIPPED_DETAILS;
-    const more = hidden > 0 ? [`… and ${hidden} more`] : [];
-    return { ...item, details: [...item.details.slice(0, CLIPPED_DETAILS).map(clipped), ...more] };
-  });
-  return { ...section, entries };
+  return { ...section, entries: section.entries.map((item) => ({ ...item, details: fewDetails(item.details) })) };
+}
+
+function fewDetails(details: readonly EntryDetail[]): readonly EntryDetail[] {
+  const kept: EntryDetail[] = [];
+  let room = CLIPPED_DETAILS;
+  for (const detail of details) {
+    if (room > 0) kept.push(clippedDetail(detail, room - 1));
+    room -= isOfField(detail) ? detail.lines.length + 1 : 1;
+  }
+  return room < 0 ? [...kept, `… and ${-room} more`] : kept;
+}
+
+function clippedDetail(detail: EntryDetail, mostLines: number): EntryDetail {
+  const head = firstLine(detail);
+  if (!isOfField(detail)) return clipped(head);
+  if (clipped(head) === head) return { ...detail, lines: detail.lines.slice(0, mostLines).map(clippedLine) };
+  if (detail.kind === 'field' || detail.sides === null) return clipped(head);
+  const [before, after] = detail.sides;
+  const room = CLIPPED_WIDTH - displayWidth(firstLine(changeDetail(detail.name, before, '')));
+  return room < 1 ? clipped(head) : changeDetail(detail.name, before, truncate(after + detail.remark, room));
+}
+
+function clippedLine(line: ValueLine): ValueLine {
+  const start = displayWidth(valueLineText(line)) - displayWidth(line.text);
+  return { ...line, text: truncate(line.text, CLIPPED_WIDTH - start) };
 }
 
 function tableBody(section: EntrySection): Body {
@@ -183,8 +212,12 @@ function tableBody(section: EntrySection): Body {
   const row = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
   const cellsOf = ({ text, details, remarks }: Entry) =>
     section.layout === 'table'
-      ? details.map(code)
-      : [[code(text), ...details.map(code), ...remarks.map(hintText).map(plain)].filter(Boolean).join('<br>')];
+      ? details.flatMap(detailTexts).map(code)
+      : [
+          [code(text), ...details.flatMap(detailTexts).map(code), ...remarks.map(hintText).map(plain)]
+            .filter(Boolean)
+            .join('<br>'),
+        ];
   const rowsOf = ({ entries }: EntrySection) => entries.map((item) => row([code(item.name), ...cellsOf(item)]));
   return {
     lines: rowsOf(section),

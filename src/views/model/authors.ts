@@ -1,5 +1,6 @@
 import type { Author, Authored } from '../../core/documents/watching.ts';
 import { count, escapeText } from '../text.ts';
+import { type PlaceNames, titledWords } from './place-names.ts';
 
 const TOOLS: Readonly<Record<NonNullable<Author['tool']>, string>> = {
   console: ' in the console',
@@ -27,29 +28,34 @@ const UNITS = [
  * `since`: only the changes after the resource's last fact were asked for, or those while its stack has owned it.
  * Beside Terraform's states, which have no times, it is a `month`.
  */
-export function authorTexts({ changed_by }: Authored, now: number, since: keyof typeof SINCE): readonly string[] {
+export function authorTexts(
+  { changed_by }: Authored,
+  now: number,
+  since: keyof typeof SINCE,
+  places?: PlaceNames,
+): readonly string[] {
   if (changed_by === undefined) return [];
   if (changed_by === null) return ["by whom is unknown: the cloud's log can't be read"];
   if (changed_by.length === 0) return [`the cloud's log has no change of it${SINCE[since]}`];
   return changed_by.map((author) => {
     const mark = since === 'month' && author.tool === 'Terraform' ? ", Terraform's own write" : '';
-    return escapeText(`${byWhom(author, now)} (${author.method})${mark}`);
+    return escapeText(`${byWhom(author, now, places)} (${author.method})${mark}`);
   });
 }
 
 /** Continues a danger's line. The cloud's log does not say which of several people changed which field. */
-export function lastAuthorText({ changed_by }: Authored, now: number): string {
+export function lastAuthorText({ changed_by }: Authored, now: number, places?: PlaceNames): string {
   const [newest, ...earlier] = changed_by ?? [];
   if (newest === undefined) return '';
   const others = [...new Set(earlier.map(({ who }) => who))].filter((who) => who !== newest.who);
   return escapeText(
-    `; changed ${byWhom(newest, now)}${others.length === 0 ? '' : `, and earlier by ${others.join(', ')}`}`,
+    `; changed ${byWhom(newest, now, places)}${others.length === 0 ? '' : `, and earlier by ${others.map((who) => titledWords([who], String, places)).join(', ')}`}`,
   );
 }
 
-function byWhom({ who, via, tool, time }: Author, now: number): string {
-  const how = `${via === null ? '' : ` as ${via}`}${tool === null ? '' : TOOLS[tool]}`;
-  return `by ${who}${how}, ${ago(now - Date.parse(time))}`;
+function byWhom({ who, via, tool, time }: Author, now: number, places: PlaceNames): string {
+  const actor = titledWords(via === null ? [who] : [who, 'as', via], String, places);
+  return `by ${actor}${tool === null ? '' : TOOLS[tool]}, ${ago(now - Date.parse(time))}`;
 }
 
 function ago(ms: number): string {

@@ -39,10 +39,12 @@ export interface DangerLine {
   /** The least that identifies it, in parts that many dangers may share: member, role, resource. */
   readonly parts: readonly string[];
   readonly source: SourcePosition | null;
-  /** Of a grant: the role in the text. */
-  readonly role?: string | undefined;
-  /** The words that follow the resource in the text, which other resources may share. */
-  readonly reason?: string | undefined;
+  /** Of a step's grant: its role, and the text before and after that. */
+  readonly grant?: Readonly<Record<'role' | 'before' | 'after', string>> | undefined;
+  /** Of any grant: its resource in words. */
+  readonly grantedOn?: string | undefined;
+  /** The two halves of a text whose reason other resources may share. */
+  readonly halves?: { readonly subject: string; readonly reason: string } | undefined;
   /** The sentence without the contents that have a line of their own, for a short report. */
   readonly brief?: Hint | undefined;
   /** Of a line that a short report has joined: the number of its dangers, and their resources. */

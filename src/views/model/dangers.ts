@@ -3,7 +3,7 @@ import { isRelated } from '../../core/changes/baseline.ts';
 import type { DescribedDanger } from '../../core/changes/dangers.ts';
 import { type Danger, otherStacksOf, ranked } from '../../core/changes/dangers.ts';
 import type { FieldGrant } from '../../core/changes/field-dangers.ts';
-import type { Diagnostic } from '../../core/diagnostics.ts';
+import { contentsSentence, type Diagnostic, detailOf } from '../../core/diagnostics.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import type { DriftReport } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -13,33 +13,53 @@ import { objectOf } from '../../core/values/value.ts';
 import { count, escapeHint, escapeText } from '../text.ts';
 import { lastAuthorText } from './authors.ts';
 import { type DangerLine, notQuotedBy } from './danger-kinds.ts';
+import { namedText } from './names.ts';
+import { NO_TITLE, type TitleOf, titledProse, titlesIn, valuesOf } from './place-names.ts';
 import { valueText } from './values.ts';
 import type { Detail, ResourceNames } from './view.ts';
-import { subjectOf, verbOf } from './words.ts';
+import { subjectSentence, verbOf } from './words.ts';
 
-type Wording = Pick<DangerLine, 'text' | 'parts' | 'role' | 'reason'>;
+type Wording = Pick<DangerLine, 'text' | 'parts' | 'grant' | 'grantedOn' | 'halves'>;
+type Naming = Pick<Detail, 'names' | 'places'>;
 
 /** `doubtOf` says why a step's change may not take place, if there is such a reason. */
 export function stepDangerLines<Step extends PlanStep>(
   steps: readonly Step[],
   doubtOf: (step: Step) => string | null,
+  { names, places }: Naming = {},
 ): readonly DangerLine[] {
   const lost = lostNames(steps);
   const lines = steps.flatMap((step) =>
     step.dangers
       .filter((danger) => !('isInDiff' in danger))
       .map((danger) => {
-        const { text, ...wording } = dangerWording(step, danger);
-        const doubt = doubtOf(step);
-        const line = doubt === null ? text : `${text} (${doubt})`;
         const quotes = step.diagnostics.filter((item) => isQuotedBy(danger, item));
-        const name = escapeText(step.address);
-        const sentence = withCodesAndHints(line, quotes);
-        const isSubtle = danger.kind === 'role-gained' && !('grant' in danger);
-        const [{ source }, { kind }] = [step, danger];
-        const brief = kind === 'data-loss' ? withCodesAndHints(withoutListed(line, step, lost), quotes) : undefined;
-        const identity = { kind, name, resource: step.address, source };
-        return { ...identity, text: hintText(sentence), sentence, brief, ...wording, quotes, isSubtle };
+        const naming = { names, places: quotes.length === 0 ? places : undefined };
+        const doubt = doubtOf(step);
+        const ending = doubt === null ? '' : ` (${doubt})`;
+        const { text, grant, halves, ...wording } = dangerWording(step, danger, naming, quotes.map(detailOf));
+        const sentence = withCodesAndHints(text + ending, quotes);
+        const counted = () =>
+          dangerWording(
+            step,
+            danger,
+            naming,
+            quotes.map((one) => withoutListed(one, step, lost)),
+          );
+        return {
+          kind: danger.kind,
+          name: escapeText(step.address),
+          resource: step.address,
+          source: step.source,
+          text: hintText(sentence),
+          sentence,
+          brief: danger.kind === 'data-loss' ? withCodesAndHints(counted().text + ending, quotes) : undefined,
+          ...wording,
+          grant: grant && { ...grant, after: grant.after + ending },
+          halves: doubt === null ? halves : undefined,
+          quotes,
+          isSubtle: danger.kind === 'role-gained' && !('grant' in danger),
+        };
       }),
   );
   return ranked(lines);
@@ -78,24 +98,17 @@ function shortWords({ change, diff, unmanaged_fields = [] }: PlanStep, danger: D
 /** The URNs and the full names of the resources that have a line under "Data lost". */
 function lostNames(steps: readonly PlanStep[]): ReadonlySet<string> {
   const lost = steps.filter(({ dangers }) => dangers.some(({ kind }) => kind === 'data-loss'));
-  return new Set(lost.flatMap(({ urn }) => (urn === null ? [] : [escapeText(urn), nameIn(urn)])));
+  return new Set(lost.flatMap(({ urn }) => (urn === null ? [] : [urn, nameInUrn(urn)])));
 }
 
-function nameIn(urn: string): string {
-  return escapeText(nameInUrn(urn));
-}
-
-/** The list of names that ends a sentence. */
-const LAST_LIST = /(?<=(?: in|:) )[^\s,]+(?:, [^\s,]+)*(?=\.(?: |$)|, and \d+ more)/g;
-
-/** Counts the contents that are `lost`. A warning lists them by URN, or by their name inside the step's resource. */
-function withoutListed(line: string, { urn }: PlanStep, lost: ReadonlySet<string>): string {
-  return line.replace(LAST_LIST, (list) => {
-    const names = list.split(', ');
-    const others = names.filter((name) => !lost.has(name) && !lost.has(`${nameIn(urn ?? '')}/${name}`));
-    const listed = names.length - others.length;
-    return listed === 0 ? list : [...others, `${count(listed, 'resource')} of this list`].join(', ');
-  });
+/** The warning's detail, in which the contents that are `lost` are only counted. */
+function withoutListed(warning: Diagnostic, { urn }: PlanStep, lost: ReadonlySet<string>): Hint {
+  const { contents } = warning;
+  if (contents === undefined) return detailOf(warning);
+  const others = contents.names.filter((name) => !lost.has(name) && !lost.has(`${nameInUrn(urn ?? '')}/${name}`));
+  const listed = contents.names.length - others.length;
+  if (listed === 0) return detailOf(warning);
+  return contentsSentence({ ...contents, names: [...others, `${count(listed, 'resource')} of this list`] });
 }
 
 /** A sentence for the end of a summary, with a space before it. Empty unless a step has the danger `other-stack`. */
@@ -104,10 +117,10 @@ export function otherStacksSentence(steps: readonly PlanStep[], verb: 'changes' 
   return stacks.length === 0 ? '' : escapeText(` It ${verb} resources of ${stackList(stacks)}.`);
 }
 
-function isQuotedBy(danger: Danger, { code, severity, detail }: Diagnostic): boolean {
+function isQuotedBy(danger: Danger, { code, severity, detail, field }: Diagnostic): boolean {
   if (severity === 'error' || detail === '' || 'grant' in danger) return false;
-  if (danger.kind === 'dropped-field') return code === 'FIELD_DROPPED' && detail.startsWith(`${danger.path} `);
-  return 'contents' in danger ? danger.contents.includes(detail) : danger.text === detail;
+  if (danger.kind === 'dropped-field') return code === 'FIELD_DROPPED' && field === danger.path;
+  return 'contents' in danger ? code === 'CONTENTS_GO' && danger.contents !== '' : danger.text === detail;
 }
 
 function withCodesAndHints(line: string, quotes: readonly Diagnostic[]): Hint {
@@ -136,10 +149,11 @@ export function withoutQuoted<Step extends PlanStep>(
 export function driftDangerLines(report: DriftReport, now: number, names?: ResourceNames): readonly DangerLine[] {
   const remarks = groupBy(report.diagnostics, ({ urn }) => urn);
   const isShort = names?.showsUrns === false;
-  const lines = report.resources.flatMap(({ urn, stack, dangers = [], source = null, changed_by }) => {
+  const lines = report.resources.flatMap((item) => {
+    const { urn, stack, dangers = [], source = null } = item;
     const named = dangers.length === 0 ? undefined : names?.of(urn, stack);
     const name = escapeText(named?.step ?? urn);
-    const quotesOf = (danger: Danger) => remarks.get(urn)?.filter((item) => isQuotedBy(danger, item)) ?? [];
+    const quotesOf = (danger: Danger) => remarks.get(urn)?.filter((one) => isQuotedBy(danger, one)) ?? [];
     // No entry has a dropped field, or the words of a quoted warning.
     const isInEntry = (danger: Danger) => isShort && danger.kind !== 'dropped-field' && quotesOf(danger).length === 0;
     return [...groupBy(dangers, (danger) => (isInEntry(danger) ? danger.kind : danger)).values()].flatMap((alike) => {
@@ -148,11 +162,15 @@ export function driftDangerLines(report: DriftReport, now: number, names?: Resou
       const { kind, path } = danger;
       const what = escapeText(isInEntry(danger) ? [...new Set(alike.map(withoutValues))].join(', ') : danger.text);
       const detail = kind === 'dropped-field' ? escapeText(path ?? '') : what;
-      const author = kind === 'dropped-field' || isShort ? '' : lastAuthorText({ changed_by }, now);
       const quotes = quotesOf(danger);
+      const places = quotes.length === 0 ? report.place_names : undefined;
+      const author = kind === 'dropped-field' || isShort ? '' : lastAuthorText(item, now, places);
       // A field that many steps have dropped is told once, so its text is the same for all.
-      const subject = named === undefined || kind === 'dropped-field' ? '' : `${named.words}: `;
-      const sentence = withCodesAndHints(`${subject}${what}${author}`, quotes);
+      const subject = named === undefined || kind === 'dropped-field' ? '' : `${named.titledWords(places)}: `;
+      const sentence = withCodesAndHints(
+        `${subject}${hintText(titledProse(what, places, valuesOf(item), { byClause: true }))}${author}`,
+        quotes,
+      );
       return { kind, name, resource: urn, text: hintText(sentence), sentence, parts: [name, detail], source, quotes };
     });
   });
@@ -166,28 +184,60 @@ function withoutValues({ path, text }: DescribedDanger): string {
   return path !== null && outermost(field) === outermost(path) ? field : text;
 }
 
-export function dangerWording(step: PlanStep, danger: Danger): Wording {
-  const subject = subjectOf(step).text;
-  if ('grant' in danger) return grantWording(danger.grant, danger.kind === 'role-lost' ? 'loses' : 'gains', subject);
+/** `quoted` has the details of the warnings that the danger repeats, with their resources as data. */
+export function dangerWording(
+  step: PlanStep,
+  danger: Danger,
+  naming: Naming = {},
+  quoted: readonly Hint[] = [],
+): Wording {
+  if ('grant' in danger)
+    return grantWording(step, danger.grant, danger.kind === 'role-lost' ? 'loses' : 'gains', naming);
+  const { names, places } = naming;
+  const plain = namedText(subjectSentence(step, NO_TITLE), names);
+  const subject = places
+    ? namedText(
+        subjectSentence(
+          step,
+          titlesIn(places, () => plain),
+        ),
+        names,
+      )
+    : plain;
+  const worded = (prose: Hint) =>
+    namedText(escapeHint(titledProse(prose, places, valuesOf(step), { byClause: true })), names);
   if ('contents' in danger) {
     const removal = `${verbOf(step.change === 'replace' ? 'replace' : 'delete', step.words).base} ${subject}`;
-    return { text: [removal, escapeText(danger.contents)].filter(Boolean).join('. '), parts: [subject] };
+    const contents = worded(quoted.length === 0 ? danger.contents : joinHints(quoted, ' '));
+    return { text: [removal, contents].filter(Boolean).join('. '), parts: [plain] };
   }
   if (danger.kind === 'dropped-field')
-    return { text: escapeText(danger.text), parts: [step.address, danger.path ?? ''].map(escapeText) };
-  const reason = escapeText(danger.text);
+    return { text: worded(danger.text), parts: [step.address, danger.path ?? ''].map(escapeText) };
+  const reason = worded(quoted[0] ?? danger.text);
   const text = `${subject}: ${reason}`;
   // Only the text says which access comes or goes, and who owns or manages the resource.
   return {
     text,
-    reason,
-    parts: [['role-lost', 'role-gained', 'other-stack', 'managed-elsewhere'].includes(danger.kind) ? text : subject],
+    halves: { subject, reason },
+    parts: [['role-lost', 'role-gained', 'other-stack', 'managed-elsewhere'].includes(danger.kind) ? text : plain],
   };
 }
 
-function grantWording({ resource, condition, ...grant }: FieldGrant, verb: string, subject: string): Wording {
+function grantWording(step: PlanStep, grant: FieldGrant, verb: string, { names, places }: Naming): Wording {
+  const { condition } = grant;
   const [member, role] = [escapeText(grant.member), escapeText(grant.role)];
-  const on = `on ${resource === null ? subject : escapeText(resource)}`;
-  const place = condition === null ? on : `${on} when ${valueText(objectOf(condition)['expression'] ?? condition)}`;
-  return { text: `${member} ${verb} ${role} ${place}`, role, parts: [member, role, place] };
+  const when = condition === null ? '' : ` when ${valueText(objectOf(condition)['expression'] ?? condition)}`;
+  const holder = (titleOf: TitleOf) =>
+    grant.resource === null
+      ? namedText(subjectSentence(step, titleOf), names)
+      : escapeText(grant.resource) + titleOf(grant.resource);
+  const resource = holder(NO_TITLE) + when;
+  const titleOf = titlesIn(places, () => `${member} ${role} ${resource}`);
+  const [before, after] = [`${member}${titleOf(member)} ${verb} `, `${titleOf(role)} on ${holder(titleOf)}${when}`];
+  return {
+    text: before + role + after,
+    grant: { role, before, after },
+    grantedOn: resource,
+    parts: [member, role, `on ${resource}`],
+  };
 }

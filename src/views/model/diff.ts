@@ -8,7 +8,16 @@ import { SOURCES } from '../../core/secrets/secret-sources.ts';
 import { isLongText } from '../../core/text/inline-value.ts';
 import type { Json } from '../../core/values/value.ts';
 import { count, escapeText } from '../text.ts';
-import { fieldName, isNested, sourcesByPlace, valueLines, valueText } from './values.ts';
+import {
+  changeDetail,
+  changeInLines,
+  type EntryDetail,
+  fieldDetail,
+  type ValueLine,
+  valueLineText,
+} from './details.ts';
+import type { PlaceNames } from './place-names.ts';
+import { fieldName, indented, isNested, sourcesByPlace, titledValue, valueLines, valueText } from './values.ts';
 
 /** `change`: `live → declared`. `drift`: `last applied → live`. `compare`: `declared x, live y`. */
 export type DiffStyle = 'change' | 'drift' | 'compare';
@@ -18,13 +27,13 @@ type Shown = Differing & Pick<FieldDetails, 'reverted'> & { readonly diagnostics
 /** These warnings say already that Google may refuse the step's update. */
 const DOUBTS: readonly string[] = ['FIELD_MAY_BE_FIXED', 'FIELD_UNLISTED'];
 
-/** One line for each difference. A string of several lines gets one for each changed line. */
-export function diffTexts(differing: Shown, style: DiffStyle): readonly string[] {
+/** One detail for each difference. A string of several lines shows its changed lines. */
+export function diffDetails(differing: Shown, style: DiffStyle, places?: PlaceNames): readonly EntryDetail[] {
   const differences = differencesOf(differing);
   const isWarned = differing.diagnostics?.some(({ code }) => DOUBTS.includes(code));
   const doubted =
     style !== 'change' || isWarned ? [] : differences.filter(({ changeable }) => changeable === 'unknown');
-  const lines = differences.flatMap(({ path, desired, actual }) => {
+  const details = differences.flatMap<EntryDetail>(({ path, desired, actual }) => {
     const remarks = [
       ...(differing.reverted?.some((one) => isRelated(one, path)) ? ['back to its baseline'] : []),
       ...(doubted.length === 1 && doubted[0]?.path === path ? ['Google may refuse this change'] : []),
@@ -32,34 +41,38 @@ export function diffTexts(differing: Shown, style: DiffStyle): readonly string[]
     const remark = remarks.length === 0 ? '' : `  (${remarks.join('; ')})`;
     const [from, to] = style === 'change' ? [actual, desired] : [desired, actual];
     if (path === SOURCES) return changedSources(from, to);
-    const changed = style !== 'compare' || [from, to].some(holdsLongText) ? changedLines(from, to) : [];
-    if (changed.length === 0) return [`${fieldName(path)}: ${sidesText(from, to, style)}${remark}`];
-    return [`${fieldName(path)}:${style === 'compare' ? ' - declared, + live' : ''}${remark}`, ...changed];
+    const changed = style !== 'compare' || [from, to].some(holdsLongText) ? changedLines(from, to, places) : [];
+    const name = fieldName(path);
+    const legend = style === 'compare' ? ' - declared, + live' : '';
+    if (changed.length > 0) return { ...changeInLines(name, changed, legend + remark), path };
+    const [before, after] = sideTexts(name, [from ?? undefined, to ?? undefined], places);
+    return style === 'compare'
+      ? { ...fieldDetail(name, `declared ${before ?? 'nothing'}, live ${after ?? 'nothing'}${remark}`), path }
+      : { ...changeDetail(name, before ?? '(not set)', after ?? '(removed)', remark), path };
   });
-  if (doubted.length < 2) return lines;
+  if (doubted.length < 2) return details;
   const fields = new Set(doubted.map(({ path }) => fieldName(path.replace(/\[.*?\]/g, ''))));
-  return [...lines, `(Google may refuse the change of ${shortList([...fields])})`];
+  return [...details, `(Google may refuse the change of ${shortList([...fields])})`];
 }
 
-/** One line for each field that differs from its baseline. */
-export function unmanagedTexts(
+/** One detail for each field that differs from its baseline. */
+export function unmanagedDetails(
   { unmanaged_fields: fields = [] }: FieldDetails,
+  places?: PlaceNames,
   sort = 'not declared',
-): readonly string[] {
-  return fields.flatMap(({ path, before, actual, wasSet, danger, newKeys = 0 }) => {
+): readonly EntryDetail[] {
+  return fields.map(({ path, before, actual, wasSet, danger, newKeys = 0 }) => {
     const remark = `  (${sort}${danger === null ? '' : `; dangerous: ${danger}`})`;
+    const name = fieldName(path);
     const isBeforeKnown = before !== null || !wasSet;
     if (isBeforeKnown && [before, actual].some(holdsLongText))
-      return [`${fieldName(path)}:${remark}`, ...changedLines(before, actual)];
-    const from = before === null ? (wasSet ? '(another value)' : '(not set)') : valueText(before);
-    const to = actual === null ? '(removed)' : valueText(actual);
+      return { ...changeInLines(name, changedLines(before, actual, places), remark), path };
     // Two counts alone would hide a swapped key.
     const removed = Number(before) + newKeys - Number(actual);
     const isSwap = newKeys > 0 && removed > 0;
-    const change = isSwap
-      ? `${newKeys} ${newKeys === 1 ? 'key' : 'keys'} added, ${removed} removed`
-      : `${from} → ${to}`;
-    return `${fieldName(path)}: ${change}${remark}`;
+    if (isSwap) return { ...fieldDetail(name, `${count(newKeys, 'key')} added, ${removed} removed${remark}`), path };
+    const [from, to = '(removed)'] = sideTexts(name, [before ?? undefined, actual ?? undefined], places);
+    return { ...changeDetail(name, from ?? (wasSet ? '(another value)' : '(not set)'), to, remark), path };
   });
 }
 
@@ -71,25 +84,32 @@ function hasFields(value: Json): boolean {
   return Array.isArray(value) ? value.some(hasFields) : isNested(value);
 }
 
-function signedLines(sign: '+' | '-', value: Json): readonly string[] {
-  return value === null ? [] : valueLines(value).map((line) => `  ${sign} ${line}`);
+function signed(sign: '+' | '-', lines: readonly ValueLine[]): readonly ValueLine[] {
+  return lines.map((line) => ({ ...line, sign }));
 }
 
-function changedSources(from: Json, to: Json): readonly string[] {
+function changedSources(from: Json, to: Json): readonly EntryDetail[] {
   const [before, after] = [sourcesByPlace(from), sourcesByPlace(to)];
   const places = [...new Set([...before.keys(), ...after.keys()])];
   const changed = places.filter((place) => before.get(place) !== after.get(place));
   if (changed.length === 0) return [`the expression of a secret changed: ${places.join(' or ')}`];
-  return changed.map(
-    (place) =>
-      `the source of the secret in ${place}: ${before.get(place) ?? '(not set)'} → ${after.get(place) ?? '(removed)'}`,
+  return changed.map((place) =>
+    changeDetail(
+      `the source of the secret in ${place}`,
+      before.get(place) ?? '(not set)',
+      after.get(place) ?? '(removed)',
+    ),
   );
 }
 
-export function spellingTexts(spellings: readonly Spelling[] = []): readonly string[] {
-  return spellings.map(
-    ({ path, sent, answered }) => `${fieldName(path)}: Google normalises ${valueText(sent)} to ${valueText(answered)}`,
-  );
+export function spellingDetails(
+  spellings: readonly Spelling[] | undefined,
+  places: PlaceNames,
+): readonly EntryDetail[] {
+  return (spellings ?? []).map(({ path, sent, answered }) => {
+    const [from, to] = sideTexts(path, [sent, answered], places);
+    return fieldDetail(fieldName(path), `Google normalises ${from} to ${to}`);
+  });
 }
 
 export function spellingCount(items: readonly { readonly spellings?: readonly Spelling[] | undefined }[]): string[] {
@@ -97,10 +117,10 @@ export function spellingCount(items: readonly { readonly spellings?: readonly Sp
   return total === 0 ? [] : [`${count(total, 'normalised value')} in use (-v lists them).`];
 }
 
-function sidesText(from: Json, to: Json, style: DiffStyle): string {
-  const text = (value: Json, none: string) => (value === null ? none : valueText(value));
-  if (style === 'compare') return `declared ${text(from, 'nothing')}, live ${text(to, 'nothing')}`;
-  return `${text(from, '(not set)')} → ${text(to, '(removed)')}`;
+/** The values that share the line of the field `name`. One that is undefined stays so. */
+export function sideTexts(name: string, sides: readonly (Json | undefined)[], places: PlaceNames) {
+  const line = [name, ...sides.map((value = null) => valueText(value))].join(' ');
+  return sides.map((value) => (value === undefined ? undefined : titledValue(value, places, line)));
 }
 
 /** Beyond this many changed lines, finding the shortest diff takes too long, and both strings are printed whole. */
@@ -109,48 +129,64 @@ const MOST_EDITS = 2_000;
 const LONGEST_INLINE_LIST = 8;
 
 /** Empty if both values fit on the field's own line. */
-export function changedLines(from: Json, to: Json): readonly string[] {
-  const lines = shortestDiff(from, to);
+export function changedLines(from: Json, to: Json, places: PlaceNames): readonly ValueLine[] {
+  const lines = shortestDiff(from, to, places);
   if (lines.length > 0 || ![from, to].some(hasFields)) return lines;
-  return [...signedLines('-', from), ...signedLines('+', to)];
+  const linesOf = (value: Json) => (value === null ? [] : valueLines(value, places));
+  return [...signed('-', linesOf(from)), ...signed('+', linesOf(to))];
 }
 
-function shortestDiff(from: Json, to: Json): readonly string[] {
+function shortestDiff(from: Json, to: Json, places: PlaceNames): readonly ValueLine[] {
   if (from === null || to === null) return [];
   if ([from, to].some(holdsLongText))
-    return typeof from === 'string' && typeof to === 'string' ? changedText(from, to) : changedAroundText(from, to);
-  return Array.isArray(from) && Array.isArray(to) ? changedElements(from, to) : [];
+    return typeof from === 'string' && typeof to === 'string'
+      ? changedText(from, to)
+      : changedAroundText(from, to, places);
+  return Array.isArray(from) && Array.isArray(to) ? changedElements(from, to, places) : [];
 }
 
-/** For a list or map that has a long text inside. Its unchanged keys stay, to show where the changed lines are. */
-function changedAroundText(from: Json, to: Json): readonly string[] {
-  const parts = diffArrays([...valueLines(from)], [...valueLines(to)], { maxEditLength: MOST_EDITS }) ?? [];
-  if (!parts.some(({ added, removed }) => added || removed)) return [`  - ${valueText(from)}`, `  + ${valueText(to)}`];
-  return parts.flatMap(({ added, removed, value }) => {
-    if (added || removed) return value.map((line) => `  ${added ? '+' : '-'} ${line}`);
-    return value.filter((line) => !line.trimStart().startsWith('|')).map((line) => `    ${line}`);
+type Block = readonly ValueLine[];
+
+/** Two blocks are equal if they print the same. Unchanged ones have no sign. */
+function diffBlocks(from: readonly Block[], to: readonly Block[]): readonly ValueLine[] {
+  const printed = (lines: Block) => ({ lines, text: lines.map(valueLineText).join('\n') });
+  const parts = diffArrays(from.map(printed), to.map(printed), {
+    maxEditLength: MOST_EDITS,
+    comparator: (one, other) => one.text === other.text,
+  });
+  return (parts ?? []).flatMap(({ added, removed, value }) => {
+    const lines = value.flatMap((block) => block.lines);
+    return added || removed ? signed(added ? '+' : '-', lines) : lines;
   });
 }
 
-function changedText(from: string, to: string): readonly string[] {
+/** For a list or map that has a long text inside. Its unchanged keys stay, to show where the changed lines are. */
+function changedAroundText(from: Json, to: Json, places: PlaceNames): readonly ValueLine[] {
+  const blocksOf = (value: Json) => valueLines(value, places).map((line) => [line]);
+  const lines = diffBlocks(blocksOf(from), blocksOf(to));
+  const whole = (sign: '+' | '-', value: Json) => ({ sign, lead: '', text: titledValue(value, places) });
+  if (!lines.some(({ sign }) => sign)) return [whole('-', from), whole('+', to)];
+  return lines
+    .filter(({ sign, isOfLongText }) => sign || !isOfLongText)
+    .map((line) => (line.sign ? line : indented(line)));
+}
+
+function changedText(from: string, to: string): readonly ValueLine[] {
   const parts = diffArrays(from.split('\n'), to.split('\n'), { maxEditLength: MOST_EDITS }) ?? [];
-  const lines: string[] = [];
+  const lines: ValueLine[] = [];
   let [oldLine, newLine] = [1, 1];
   for (const { added, removed, value } of parts) {
-    const [sign, first] = added ? ['+', newLine] : ['-', oldLine];
-    if (added || removed) lines.push(...value.map((line, at) => `  ${sign} ${first + at} | ${escapeText(line)}`));
+    const [sign, first] = added ? (['+', newLine] as const) : (['-', oldLine] as const);
+    if (added || removed)
+      lines.push(...value.map((line, at) => ({ sign, lead: '', text: `${first + at} | ${escapeText(line)}` })));
     if (!added) oldLine += value.length;
     if (!removed) newLine += value.length;
   }
   return lines;
 }
 
-function changedElements(from: readonly Json[], to: readonly Json[]): string[] {
+function changedElements(from: readonly Json[], to: readonly Json[], places: PlaceNames): readonly ValueLine[] {
   if (Math.max(from.length, to.length) <= LONGEST_INLINE_LIST && ![from, to].some(hasFields)) return [];
-  const written = (items: readonly Json[]) =>
-    items.map((item) => valueLines(hasFields(item) ? [item] : item).join('\n'));
-  const parts = diffArrays(written(from), written(to), { maxEditLength: MOST_EDITS }) ?? [];
-  return parts.flatMap(({ added, removed, value }) =>
-    added || removed ? value.flatMap((text) => text.split('\n')).map((line) => `  ${added ? '+' : '-'} ${line}`) : [],
-  );
+  const blockOf = (item: Json) => valueLines(hasFields(item) ? [item] : item, places);
+  return diffBlocks(from.map(blockOf), to.map(blockOf)).filter(({ sign }) => sign);
 }

@@ -1,30 +1,45 @@
 import type { HistoryEntry } from '../../core/documents/reports.ts';
 import { type ChangedField, FactChanges } from '../../core/log/fact-changes.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
-import { changedLines } from './diff.ts';
-import { fieldName, valueText } from './values.ts';
+import { changeDetail, changeInLines, type EntryDetail, fieldDetail } from './details.ts';
+import { changedLines, sideTexts } from './diff.ts';
+import type { PlaceNames } from './place-names.ts';
+import { fieldName } from './values.ts';
+import type { Detail } from './view.ts';
 
 const MOST_LISTED = 10;
 const NOT_DECLARED = '(not declared)';
 
 /** For each fact that follows another of its resource and stack: the declared values that differ, a line each. */
-export function changesByFact(rows: readonly HistoryEntry[]): ReadonlyMap<ProviderFact, readonly string[]> {
+export function changesByFact(
+  rows: readonly HistoryEntry[],
+  places: PlaceNames,
+): ReadonlyMap<ProviderFact, readonly EntryDetail[]> {
   const facts = rows.flatMap(({ item }) => (item.kind === 'fact' && item.fact.outcome !== 'planned' ? item.fact : []));
   const changes = new FactChanges();
   const found = facts.toReversed().flatMap((fact) => changes.addOlder(fact) ?? []);
-  return new Map(found.map(({ successor, fields }) => [successor, changeTexts(fields())]));
+  return new Map(
+    found.map(({ successor, fields }) => [successor, changeDetails(fields(), { verbose: false, places })]),
+  );
 }
 
-export function changeTexts(fields: readonly ChangedField[], listsAll = false): readonly string[] {
-  const listed = listsAll ? fields : fields.slice(0, MOST_LISTED);
+export function changeDetails(
+  fields: readonly ChangedField[],
+  { verbose, places }: Pick<Detail, 'verbose' | 'places'>,
+): readonly EntryDetail[] {
+  const listed = verbose ? fields : fields.slice(0, MOST_LISTED);
   const rest = fields.length - listed.length;
-  return [...listed.flatMap(fieldLines), ...(rest > 0 ? [`… and ${rest} more (--format json has all values)`] : [])];
+  return [
+    ...listed.map((field) => changeOf(field, places)),
+    ...(rest > 0 ? [`… and ${rest} more (--format json has all values)`] : []),
+  ];
 }
 
-function fieldLines({ path, before, after }: ChangedField): readonly string[] {
-  if (before === undefined && after === undefined) return [`${fieldName(path)}: drift repaired`];
-  const lines = changedLines(before ?? null, after ?? null);
-  if (lines.length > 0) return [`${fieldName(path)}:`, ...lines];
-  const sides = [before, after].map((value) => (value === undefined ? NOT_DECLARED : valueText(value)));
-  return [`${fieldName(path)}: ${sides.join(' → ')}`];
+function changeOf({ path, before, after }: ChangedField, places: PlaceNames): EntryDetail {
+  const name = fieldName(path);
+  if (before === undefined && after === undefined) return fieldDetail(name, 'drift repaired');
+  const lines = changedLines(before ?? null, after ?? null, places);
+  if (lines.length > 0) return changeInLines(name, lines);
+  const [from = NOT_DECLARED, to = NOT_DECLARED] = sideTexts(name, [before, after], places);
+  return changeDetail(name, from, to);
 }

@@ -3,6 +3,7 @@ import { escapeText } from '../text.ts';
 import { authorTexts, lastAuthorText } from './authors.ts';
 import type { DangerLine } from './danger-kinds.ts';
 import { namedEntry } from './names.ts';
+import type { PlaceNames } from './place-names.ts';
 import { placeWords, terraformRemarks } from './terraform-drift.ts';
 import { valueText } from './values.ts';
 import { type Entry, type EntrySection, entry, list, type ResourceNames } from './view.ts';
@@ -12,6 +13,7 @@ export function grantsSection(
   now: number,
   isBesideTerraform = false,
   names?: ResourceNames,
+  places?: PlaceNames,
 ): EntrySection {
   const entries = grants.map((grant) => {
     const { resource, role, member, condition, terraform } = grant;
@@ -24,7 +26,7 @@ export function grantsSection(
       status: 'deviates',
       rule: 'unrecorded-grant',
       text: holder.text === '' ? text : `${holder.text}: ${text}`,
-      details: [...holder.details, ...place, ...authorTexts(grant, now, isBesideTerraform ? 'month' : since)],
+      details: [...holder.details, ...place, ...authorTexts(grant, now, isBesideTerraform ? 'month' : since, places)],
       remarks: terraformRemarks(terraform).map(escapeText),
     });
   });
@@ -42,14 +44,17 @@ export function publicGrantLines(
   grants: readonly UncoveredGrant[],
   now: number,
   names?: ResourceNames,
+  places?: PlaceNames,
 ): readonly DangerLine[] {
   return grants
     .filter(({ isPublic }) => isPublic)
     .map((grant) => {
       const [member, role] = [escapeText(grant.member), escapeText(grant.role)];
       const { name, text: words } = holderEntry(grant, grant.resource, names);
-      const author = names?.showsUrns === false ? '' : lastAuthorText(grant, now);
-      const text = `${member} has ${role}${words && ` on ${words}`}${author}`;
-      return { kind: 'public-access', name, text, parts: [member, role, `on ${words || name}`], source: null };
+      const author = names?.showsUrns === false ? '' : lastAuthorText(grant, now, places);
+      const holder = grant.holder === null ? undefined : names?.of(grant.holder, grant.stack);
+      const text = `${member} has ${role}${holder ? ` on ${holder.titledWords(places)}` : ''}${author}`;
+      const grantedOn = words || name;
+      return { kind: 'public-access', name, text, grantedOn, parts: [member, role, `on ${grantedOn}`], source: null };
     });
 }

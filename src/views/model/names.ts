@@ -1,12 +1,27 @@
 // People know a resource by its step. The engine and the JSON know it by its URN, so a report is renamed last.
 
-import { commandText, finished, type Hint, hinted, hintOf, hintText } from '../../core/advice.ts';
-import type { Diagnostic } from '../../core/diagnostics.ts';
+import {
+  type Command,
+  commandIn,
+  commandText,
+  finished,
+  type Hint,
+  hinted,
+  hintOf,
+  hintText,
+  isMention,
+  joinHints,
+  type Mention,
+  type SuggestedVerb,
+} from '../../core/advice.ts';
+import { type Diagnostic, detailed, detailOf } from '../../core/diagnostics.ts';
 import { isUrn } from '../../core/steps/address.ts';
 import { shellQuote } from '../shell.ts';
 import { escapeText } from '../text.ts';
 import type { DangerLine } from './danger-kinds.ts';
-import type { Entry, Line, NamedResource, ResourceNames, Section, StepEntry, View } from './view.ts';
+import { type EntryDetail, fieldDetail, isHold } from './details.ts';
+import { type PlaceNames, titled } from './place-names.ts';
+import type { Entry, NamedResource, ResourceNames, Section, StepEntry, View } from './view.ts';
 import { type Described, subjectOf } from './words.ts';
 
 /** What a run knows of its resources' steps. */
@@ -14,7 +29,7 @@ export interface KnownSteps extends Pick<ResourceNames, 'operandOf'> {
   of(
     urn: string,
     stack?: string | null,
-  ): (Omit<NamedResource, 'words'> & { readonly described: Described }) | undefined;
+  ): (Omit<NamedResource, 'words' | 'titledWords'> & { readonly described: Described }) | undefined;
 }
 
 export function resourceNames(known: KnownSteps, showsUrns: boolean): ResourceNames {
@@ -25,7 +40,8 @@ export function resourceNames(known: KnownSteps, showsUrns: boolean): ResourceNa
       const found = known.of(urn, stack);
       if (found === undefined) return undefined;
       const { step, described, isFromLog, playbook } = found;
-      return { step, words: subjectOf(described).text, isFromLog, playbook };
+      const titledWords = (places: PlaceNames) => titled(places, (titleOf) => subjectOf(described, titleOf).text);
+      return { step, words: subjectOf(described).text, titledWords, isFromLog, playbook };
     },
   };
 }
@@ -45,7 +61,7 @@ export function namedEntry(names: ResourceNames | undefined, { urn, stack }: Loc
     name: escapeText(named.step),
     separator: ': ',
     text,
-    details: [...urnLines(names, urn), ...item.details],
+    details: [...urnDetails(names, urn), ...item.details],
   };
 }
 
@@ -65,62 +81,45 @@ export function untoldId(
 }
 
 /** The line with the URN that `-v` adds to a name. */
-export function urnLines(names: ResourceNames | undefined, urn: string): readonly string[] {
-  return names?.showsUrns && isUrn(urn) && names.of(urn) !== undefined ? [`urn: ${escapeText(urn)}`] : [];
+export function urnDetails(names: ResourceNames | undefined, urn: string): readonly EntryDetail[] {
+  return names?.showsUrns && isUrn(urn) && names.of(urn) !== undefined ? [fieldDetail('urn', escapeText(urn))] : [];
 }
 
 /** Names the resources in a report's sentences. Values stay as they are. */
 export function withStepNames(shown: View, names: ResourceNames | undefined): View {
   if (names === undefined || names.showsUrns) return shown;
-  const inText = (text: string) => namedText(text, names);
-  const inLine = (line: Line): Line => {
-    if (typeof line === 'string') return inText(line);
-    return 'warning' in line ? { warning: inText(line.warning) } : line;
-  };
   const inSection = (section: Section): Section =>
     section.layout === 'steps'
       ? { ...section, entries: section.entries.map((item) => inStep(item, names)) }
-      : { ...section, entries: section.entries.map((item) => inEntry(item, names, section.layout === 'outcomes')) };
+      : { ...section, entries: section.entries.map((item) => inEntry(item, names)) };
   return {
     ...shown,
     dangers: shown.dangers.map((danger) => inDanger(danger, names)),
     sections: shown.sections.map(inSection),
     diagnostics: namedDiagnostics(shown.diagnostics, names),
-    summary: shown.summary && inText(shown.summary),
-    closing: shown.closing.map(inLine),
   };
 }
 
 function inStep(item: StepEntry, names: ResourceNames): StepEntry {
   const { step } = item;
   const diagnostics = namedDiagnostics(step.diagnostics, names, step.address);
-  return { ...inEntry(item, names, false), step: diagnostics.length === 0 ? step : { ...step, diagnostics } };
+  return { ...inEntry(item, names), step: diagnostics.length === 0 ? step : { ...step, diagnostics } };
 }
 
-/** In other lists than those of outcomes, the text may be a value to copy. */
-function inEntry<Item extends Entry>(item: Item, names: ResourceNames, isOutcome: boolean): Item {
-  const inText = (text: string) => namedText(text, names);
+function inEntry<Item extends Entry>(item: Item, names: ResourceNames): Item {
   return {
     ...item,
-    ...(isOutcome && { text: inText(item.text), briefs: item.briefs?.map(inText) }),
-    details: item.details.map((line) => (line.startsWith('held: ') ? inText(line) : line)),
+    details: item.details.map((detail) => (isHold(detail) ? { ...detail, why: namedHint(detail.why, names) } : detail)),
     remarks: item.remarks.map((remark) => namedHint(remark, names)),
     diagnostics: namedDiagnostics(item.diagnostics, names, item.resource ?? item.name),
-    sequel: item.sequel && inText(item.sequel),
+    sequel: item.sequel && namedHint(item.sequel, names),
   };
 }
 
 function inDanger(danger: DangerLine, names: ResourceNames): DangerLine {
-  const { text, sentence = text, brief, parts, items } = danger;
+  const { text, sentence = text, brief } = danger;
   const named = namedHint(sentence, names);
-  return {
-    ...danger,
-    text: hintText(hintText(sentence) === text ? named : namedText(text, names)),
-    sentence: named,
-    brief: brief && namedHint(brief, names),
-    parts: parts.map((part) => namedText(part, names)),
-    ...(items && { items: items.map((one) => namedText(one, names)) }),
-  };
+  return { ...danger, text: hintText(named), sentence: named, brief: brief && namedHint(brief, names) };
 }
 
 /** `owner` is the address of the step under which they stand. */
@@ -135,80 +134,57 @@ export function namedDiagnostics(
     if (item.code === 'USAGE') return item;
     const given = hintOf(item);
     const hint = given && namedHint(given, names);
-    // A detail may repeat the hint.
-    const pieces = given ? item.detail.split(hintText(given)) : [item.detail];
-    const detail = pieces.map((piece) => namedText(piece, names)).join(hintText(hint ?? ''));
+    const detail = namedHint(detailOf(item), names);
     const labelOf = (word: string | null) => {
       const named = word !== null && isUrn(word) ? names.of(word) : undefined;
       if (named === undefined) return word;
-      return detail.includes(named.words) ? named.step : `${named.step}: ${named.words}`;
+      return hintText(detail).includes(named.words) ? named.step : `${named.step}: ${named.words}`;
     };
     // The address of a prune is the URN. Under its own step, a diagnostic prints neither.
     const isOfPrune = item.address === owner && isUrn(owner);
     const [address, urn] = isOfPrune ? [null, labelOf(owner)] : [labelOf(item.address), labelOf(item.urn)];
-    return { ...item, ...hinted(hint), detail, address, urn };
+    return { ...item, ...hinted(hint), ...detailed(detail), address, urn };
   });
+}
+
+/** A sentence as one string, for the parts of a view that take no other. */
+export function namedText(hint: Hint, names: ResourceNames | undefined): string {
+  return hintText(names === undefined || names.showsUrns ? hint : namedHint(hint, names));
 }
 
 function namedHint(hint: Hint, names: ResourceNames): Hint {
-  if (typeof hint === 'string') return namedText(hint, names);
-  return hint.flatMap((part) => {
-    if (typeof part === 'string') return namedText(part, names);
-    const text = 'verb' in part ? commandText(part, shellQuote) : part.text;
-    const named = namedCommand(text, names);
-    return named === text ? part : finished(named);
+  if (typeof hint === 'string') return hint;
+  const parts = hint.map((part): Hint => {
+    if (typeof part === 'string') return part;
+    if (isMention(part)) return namedMention(part, names);
+    const command = commandIn(part);
+    return (command && namedCommand(command, names)) ?? [part];
   });
+  return joinHints(parts, '');
 }
 
-function namedCommand(command: string, names: ResourceNames): string {
-  const [, verb] = /^infra (forget|recover|why) /.exec(command) ?? [];
-  if (verb === undefined) return command;
-  const [, stack = null] = / --stack (\S+)/.exec(command) ?? [];
-  return urnsIn(command, names).reduce(
-    (text, { urn }) => text.replace(shellQuote(urn), () => shellQuote(names.operandOf(urn, verb, stack))),
-    command,
+/** `Cloud Storage bucket "b/acme-logs" (step logs)`. The URN, if the resource never had a step. */
+function namedMention(part: Mention, names: ResourceNames): string {
+  const named = names.of(part.urn);
+  if (named === undefined) return hintText([part]);
+  const label = `${named.isFromLog ? 'from ' : ''}step ${escapeText(named.step)}`;
+  // In a run of several stacks, an address starts with its stack, and the log's step does not.
+  const isStepTold = part.step === named.step || part.step?.endsWith(`:${named.step}`);
+  const notes = [isStepTold ? [] : label, part.note ?? []].flat();
+  const words = notes.length === 0 ? named.words : `${named.words} (${notes.join(', ')})`;
+  return part.step === undefined ? words : `${part.step} (${words})`;
+}
+
+const VERBS_TAKING_STEPS: readonly SuggestedVerb[] = ['forget', 'recover', 'why'];
+
+/** Undefined if no step can stand for an operand of the command. */
+function namedCommand({ verb, words }: Command, names: ResourceNames): Hint | undefined {
+  if (!VERBS_TAKING_STEPS.includes(verb)) return undefined;
+  const given = words.find((_, at) => words[at - 1] === '--stack') ?? null;
+  const stack = given === null || typeof given === 'string' ? given : given.placeholder;
+  const named = words.map((word) =>
+    typeof word === 'string' && isUrn(word) && names.of(word) ? names.operandOf(word, verb, stack) : word,
   );
-}
-
-/** The text before a URN that is a part of a command, or a quotation of what the user wrote. */
-const TO_BE_TYPED =
-  /(?:["`]|\binfra (?:plan|apply|adopt|destroy|drift|forget|recover|why|show|log)(?: [^\s`]*[^\s`.,:;])* '?)$/;
-
-/** `Cloud Storage bucket "b/acme-logs" (step logs)` in place of each URN. */
-function namedText(text: string, names: ResourceNames): string {
-  let [result, from] = ['', 0];
-  for (const { urn, at, named } of urnsIn(text, names)) {
-    const before = text.slice(0, at);
-    if (TO_BE_TYPED.test(before.slice(-LONGEST_URN))) continue;
-    const step = escapeText(named.step);
-    const label = `${named.isFromLog ? 'from ' : ''}step ${step}`;
-    result += text.slice(from, at) + named.words;
-    from = at + urn.length;
-    if (before.endsWith(`${step} (`)) continue;
-    const hasStack = text.startsWith(' (stack ', from);
-    result += hasStack ? ` (${label}, ` : ` (${label})`;
-    if (hasStack) from += ' ('.length;
-  }
-  return result + text.slice(from);
-}
-
-const URN_START = /(?<![\w:/-])(?:google|yandex):[\w.-]+:[\w.-]+:/g;
-const WORD_END = /(?=[.,;:)'"`]*(?:\s|$))/g;
-const LONGEST_URN = 600;
-
-/** A URN may have blanks and punctuation, so the longest known one counts. */
-function urnsIn(text: string, names: ResourceNames) {
-  if (!text.includes('google:') && !text.includes('yandex:')) return [];
-  let end = 0;
-  return [...text.matchAll(URN_START)].flatMap(({ index: at }) => {
-    const rest = at < end ? '' : text.slice(at, at + LONGEST_URN);
-    for (const { index } of [...rest.matchAll(WORD_END)].reverse()) {
-      const urn = rest.slice(0, index);
-      const named = names.of(urn);
-      if (named === undefined) continue;
-      end = at + index;
-      return { urn, at, named };
-    }
-    return [];
-  });
+  if (named.every((word, at) => word === words[at])) return undefined;
+  return finished(commandText({ verb, words: named }, shellQuote));
 }

@@ -1,58 +1,89 @@
+// Puts the name of each folder and project after its id: `folders/1012 (dev)`. It never stands inside a value.
+import { type Hint, hintText, mapTexts } from '../../core/advice.ts';
+import { type Diagnostic, detailed, detailOf } from '../../core/diagnostics.ts';
 import { isUrn } from '../../core/steps/address.ts';
 import { escapeText } from '../text.ts';
-import type { Entry, Section, StepEntry, View } from './view.ts';
 
-type Names = Readonly<Record<string, string>>;
+/** By id. */
+export type PlaceNames = Readonly<Record<string, string>> | undefined;
+
+/** The text that follows a value: ` (dev)` for an id, ` (of dev)` for a longer name in that place, else nothing. */
+export type TitleOf = (value: string) => string;
+
+export const NO_TITLE: TitleOf = () => '';
 
 /** `folders/1012`, a project's bare number as in a service agent's address, or an id of Yandex Cloud. */
 const ID = /(?<![\w.-])\w+\/\d+(?![\w-])|(?<![\d/])\d{10,13}(?!\d)|(?<![\w.-])[a-z][a-z0-9]{19}(?![\w-])/g;
-/** A word, without the punctuation that ends it. */
-const WORD = /\S*[^\s.,;:)\]}]/g;
+/** An id, a resource's name, a member or a URL. Any other value is a text, such as a filter. */
+const IDENTIFIER = /^[\w./:@*%+-]+$/;
 
-/** Puts the name of each folder and project beside its number: `folders/1012 (dev)`. */
-export function withPlaceNames(shown: View, names: Names = {}): View {
-  if (Object.keys(names).length === 0) return shown;
-  const inEntry = <Item extends Entry>(item: Item): Item => ({
-    ...item,
-    details: item.details.map((line) => named(line, names, line.startsWith('live: id') ? item.text : '')),
-    diagnostics: item.diagnostics.map((one) => ({ ...one, detail: named(one.detail, names) })),
-  });
-  // In other lists, the text may be a value to copy, such as an output.
-  const withText = <Item extends Entry>(item: Item): Item =>
-    Object.assign(inEntry(item), { text: named(item.text, names) });
-  const inStep = (item: StepEntry): StepEntry => Object.assign(withText(item), { subject: named(item.subject, names) });
-  const inSection = (section: Section): Section =>
-    section.layout === 'steps'
-      ? { ...section, entries: section.entries.map(inStep) }
-      : { ...section, entries: section.entries.map(section.layout === 'outcomes' ? withText : inEntry) };
-  const dangers = shown.dangers.map((danger) => {
-    // The resource may have the name of a place that its danger is about, as a rule that is titled like its project.
-    const text = danger.text
-      .split(': ')
-      .map((part) => named(part, names))
-      .join(': ');
-    return text === danger.text || danger.quotes?.length
-      ? danger
-      : { ...danger, text, sentence: text, brief: undefined };
-  });
-  return { ...shown, dangers, sections: shown.sections.map(inSection) };
+/** The titles for the values of one line. `said` gives that line without them, so that no name is repeated. */
+export function titlesIn(places: PlaceNames, said: () => string): TitleOf {
+  return places === undefined ? NO_TITLE : (value) => (IDENTIFIER.test(value) ? titleAfter(value, places, said) : '');
 }
 
-/** Adds no name that the text or its `heading` has already. A longer word, such as a path, gets `(of acme)`. */
-function named(text: string, names: Names, heading = ''): string {
-  if (!idsIn(text, names).length) return text;
-  const said = new Set(`${heading} ${text}`.split(/[\s"/,:()[\]]+|\.(?:\s|$)/));
-  return text.replace(WORD, (word) => {
-    const last = isUrn(word) ? undefined : idsIn(word, names).at(-1);
-    if (last === undefined || said.has(last.name) || `${heading} ${text}`.includes(`"${last.name}"`)) return word;
-    const isWhole = word.replace(/"$/, '').endsWith(last.id);
-    return `${word} (${isWhole ? '' : 'of '}${last.name})`;
-  });
+/** Makes a line with `build`, which puts `titleOf(value)` after each of its values. `beside` is printed near it. */
+export function titled<Line extends Hint>(places: PlaceNames, build: (titleOf: TitleOf) => Line, beside = ''): Line {
+  return build(titlesIn(places, () => `${beside} ${hintText(build(NO_TITLE))}`));
 }
 
-function idsIn(text: string, names: Names): { readonly id: string; readonly name: string }[] {
+/** For the words of a request: its URL, or each argument of `yc`, which may join several ids. */
+export function titledWords(words: readonly string[], print: (word: string) => string, places: PlaceNames): string {
+  const said = () => words.map(print).join(' ');
+  return words.map((word) => print(word) + (/\s/.test(word) ? '' : titleAfter(word, places, said))).join(' ');
+}
+
+function titleAfter(word: string, places: PlaceNames, said: () => string): string {
+  const last = idsIn(word, places).at(-1);
+  if (last === undefined || isUrn(word)) return '';
+  const line = said();
+  if (line.includes(`"${last.name}"`) || line.split(/[\s"/,:()[\]]+|\.(?:\s|$)/).includes(last.name)) return '';
+  return ` (${word.endsWith(last.id) ? '' : 'of '}${last.name})`;
+}
+
+function idsIn(text: string, places: PlaceNames = {}) {
   return (text.match(ID) ?? []).flatMap((id) => {
-    const key = [id, `projects/${id}`, `folders/${id}`].find((one) => Object.hasOwn(names, one));
-    return key === undefined ? [] : { id, name: escapeText(names[key] ?? '') };
+    const key = [id, `projects/${id}`, `folders/${id}`].find((one) => Object.hasOwn(places, one));
+    return key === undefined ? [] : { id, key, name: escapeText(places[key] ?? '') };
   });
+}
+
+/** A quoted value, or a word without the punctuation that ends it. */
+const PROSE_WORD = /"(?:[^"\\]|\\.)*"|[^\s"]*[^\s".,;:)\]}]/g;
+
+/**
+ * For a provider's sentence. It often quotes the cloud, so its ids can't be data. It may also quote one of the
+ * resource's `values` in any form, so an id that stands inside a text among them gets no name. With
+ * `byClause`, a name is left out only if the id's own part between colons has it.
+ */
+export function titledProse(prose: Hint, places: PlaceNames, values: unknown, { byClause = false } = {}): Hint {
+  const whole = hintText(prose);
+  if (idsIn(whole, places).length === 0) return prose;
+  const inValues = new Set(freeTexts(values).flatMap((text) => idsIn(text, places).map(({ key }) => key)));
+  const withTitle = (word: string, at: number, text: string) => {
+    const clause = () => `${text.slice(0, at).split(': ').at(-1)}${text.slice(at).split(': ', 1)}`;
+    const bare = word.replace(/^[(["'`]+|"$/g, '');
+    const isId = IDENTIFIER.test(bare.replace(/['`]$/, ''));
+    const isSafe = isId && !idsIn(bare, places).some(({ key }) => inValues.has(key));
+    return isSafe ? word + titleAfter(bare, places, byClause ? clause : () => whole) : word;
+  };
+  return mapTexts(prose, (text) => text.replace(PROSE_WORD, withTitle));
+}
+
+function freeTexts(value: unknown): readonly string[] {
+  if (typeof value === 'string') return IDENTIFIER.test(value) ? [] : [value];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(freeTexts) : [];
+}
+
+/** All that a sentence about this step or resource could quote. */
+export function valuesOf(item: Partial<Record<'input' | 'desired' | 'actual' | 'recorded' | 'diff', unknown>>) {
+  return [item.input, item.desired, item.actual, item.recorded, item.diff];
+}
+
+export function titledDiagnostics(
+  items: readonly Diagnostic[],
+  places: PlaceNames,
+  values: unknown,
+): readonly Diagnostic[] {
+  return items.map((item) => ({ ...item, ...detailed(titledProse(detailOf(item), places, values)) }));
 }

@@ -1,3 +1,4 @@
+import { type EntryDetail, isHold } from './details.ts';
 import type { Entry, Section, View } from './view.ts';
 
 /**
@@ -22,7 +23,7 @@ export function saidOnce(shown: View): View {
 }
 
 /** The warning `NOT_PRUNED` has the reason of the hold. */
-export function unrepeatedDetails({ details, diagnostics }: Entry): readonly string[] {
+export function unrepeatedDetails({ details, diagnostics }: Entry): readonly EntryDetail[] {
   const isExplained = diagnostics.some(({ code }) => code === 'NOT_PRUNED');
-  return isExplained ? details.filter((line) => !line.startsWith('held: ')) : details;
+  return isExplained ? details.filter((detail) => !isHold(detail)) : details;
 }

@@ -1,3 +1,4 @@
+import { type Hint, hintText } from '../../core/advice.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import {
   goesWithContainer,
@@ -10,12 +11,22 @@ import { groupBy } from '../../core/graph.ts';
 import { firstQuoted } from '../../core/steps/address.ts';
 import { pendingWords } from '../../core/steps/readiness.ts';
 import { type JsonObject, jsonEquals, omit } from '../../core/values/value.ts';
-import { shellCommand } from '../shell.ts';
-import { escapeText } from '../text.ts';
+import { shellQuote } from '../shell.ts';
+import { escapeHint, escapeText } from '../text.ts';
 import { archiveRemark } from './archives.ts';
-import { diffTexts, spellingTexts, unmanagedTexts } from './diff.ts';
+import { type EntryDetail, fieldDetail, isOfField, type ValueLine } from './details.ts';
+import { diffDetails, spellingDetails, unmanagedDetails } from './diff.ts';
+import {
+  type PlaceNames,
+  titled,
+  titledDiagnostics,
+  titledProse,
+  titledWords,
+  titlesIn,
+  valuesOf,
+} from './place-names.ts';
 import { preflightTexts } from './preflight.ts';
-import { fieldTexts } from './values.ts';
+import { valueDetails } from './values.ts';
 import { type Detail, type Entry, type Status, type StepEntry, wantsEverything } from './view.ts';
 import { MARKS, subjectOf, verbOf } from './words.ts';
 
@@ -28,17 +39,21 @@ const RECORDS: Readonly<Record<RecordKind, string>> = {
   offer: 'offer its ownership to another stack',
 };
 
-const VERDICTS: Readonly<Record<Verdict, string | null>> = {
+const VERDICTS: Readonly<Record<Verdict, EntryDetail | null>> = {
   in_sync: null,
-  missing: 'drift: owned, but gone',
-  modified: 'drift: differs from the values recorded in the log',
-  untracked: 'drift: it is live, but no stack owns it yet',
+  missing: fieldDetail('drift', 'owned, but gone'),
+  modified: fieldDetail('drift', 'differs from the values recorded in the log'),
+  untracked: fieldDetail('drift', 'it is live, but no stack owns it yet'),
   not_managed: null,
-  unchecked: 'drift: unchecked, the resource could not be read',
+  unchecked: fieldDetail('drift', 'unchecked, the resource could not be read'),
 };
 
 export function stepEntry(step: PlanStep, options: Detail): StepEntry {
-  const { text: subject, mentioned } = subjectOf(step);
+  const { places } = options;
+  const { text: subject, mentioned } = subjectOf(
+    step,
+    titlesIn(places, () => subjectOf(step).text),
+  );
   const { sign, ink } = MARKS[step.change];
   const act = actOf(step);
   return {
@@ -54,7 +69,7 @@ export function stepEntry(step: PlanStep, options: Detail): StepEntry {
       ...remarksOf(step, options),
     ],
     remarks: [],
-    diagnostics: step.diagnostics,
+    diagnostics: titledDiagnostics(step.diagnostics, places, valuesOf(step)),
     source: step.source,
     resource: step.address,
     about: step,
@@ -68,8 +83,8 @@ export function stepEntry(step: PlanStep, options: Detail): StepEntry {
 }
 
 /** The line that `-v` adds. The address of a prune is its URN already. */
-export function urnOf({ urn, address }: PlanStep, names: Detail['names']): readonly string[] {
-  return names?.showsUrns && urn !== null && urn !== address ? [`urn: ${escapeText(urn)}`] : [];
+export function urnOf({ urn, address }: PlanStep, names: Detail['names']): readonly EntryDetail[] {
+  return names?.showsUrns && urn !== null && urn !== address ? [fieldDetail('urn', escapeText(urn))] : [];
 }
 
 function tallyOf(step: PlanStep): string | undefined {
@@ -80,9 +95,18 @@ function tallyOf(step: PlanStep): string | undefined {
   return isProtectionOnly ? 'record the changed protection of' : undefined;
 }
 
+/** Why the step is held, escaped. */
+export function holdSentence({ hold, held }: Pick<PlanStep, 'hold' | 'held'>): Hint {
+  return escapeHint(hold?.reason === 'retained' ? hold.text : (held ?? ''));
+}
+
+export function holdDetails(step: PlanStep, places: PlaceNames): readonly EntryDetail[] {
+  return step.held === null ? [] : [{ kind: 'hold', why: titledProse(holdSentence(step), places, valuesOf(step)) }];
+}
+
 export function keeping({ hold, held }: PlanStep): Pick<Entry, 'keptBy' | 'keeper'> {
   if (held === null || hold?.reason !== 'retained' || hold.isProtected === true) return {};
-  return { keptBy: escapeText(held), keeper: hold.keeper && escapeText(hold.keeper) };
+  return { keptBy: holdSentence({ hold, held }), keeper: hold.keeper && escapeText(hold.keeper) };
 }
 
 function statusOf(step: PlanStep): Status {
@@ -147,28 +171,33 @@ function unchangedWords(step: PlanStep): string {
   return `${isDelete || present === false ? 'already gone' : (doubtAbout(step) ?? 'already as declared')}${recording}`;
 }
 
-function fieldsOf(step: PlanStep, mentioned: ReadonlySet<string>, options: Detail): readonly string[] {
+function fieldsOf(step: PlanStep, mentioned: ReadonlySet<string>, options: Detail): readonly EntryDetail[] {
   if (!options.verbose && isBlockedByAnother(step)) return [];
+  const { places } = options;
   switch (step.change) {
     case 'create':
     case 'unknown':
     case 'blocked':
       return Object.keys(step.diff).length > 0 && step.present === true
-        ? diffTexts(step, 'change')
-        : fieldTexts(withoutResting(step, step.desired), mentioned);
+        ? diffDetails(step, 'change', places)
+        : valueDetails(withoutResting(step, step.desired), mentioned, places);
     case 'update':
     case 'move':
     case 'undelete':
-      return diffTexts(step, 'change');
+      return diffDetails(step, 'change', places);
     case 'replace':
       // No update is sent, so there is none for the cloud to refuse.
-      return diffTexts({ ...step, leaves: step.leaves?.map((leaf) => ({ ...leaf, changeable: 'yes' })) }, 'change');
+      return diffDetails(
+        { ...step, leaves: step.leaves?.map((leaf) => ({ ...leaf, changeable: 'yes' })) },
+        'change',
+        places,
+      );
     case 'adopt':
-      return [...diffTexts(step, 'compare'), ...unmanagedTexts(step)];
+      return [...diffDetails(step, 'compare', places), ...unmanagedDetails(step, places)];
     case 'delete':
-      return fieldTexts(withoutResting(step, step.actual), mentioned);
+      return valueDetails(withoutResting(step, step.actual), mentioned, places);
     case 'read':
-      return options.verbose ? fieldTexts(step.input, mentioned) : [];
+      return options.verbose ? valueDetails(step.input, mentioned, places) : [];
     case 'none':
     case 'skipped':
       return [];
@@ -176,11 +205,18 @@ function fieldsOf(step: PlanStep, mentioned: ReadonlySet<string>, options: Detai
 }
 
 /** The label stays if it is the only difference, which is then in an input that no read returns. */
-function withoutDigestLabel({ words }: PlanStep, lines: readonly string[], detail: Detail): readonly string[] {
+function withoutDigestLabel(
+  { words }: PlanStep,
+  fields: readonly EntryDetail[],
+  detail: Detail,
+): readonly EntryDetail[] {
   const label = words?.digestLabel;
-  if (wantsEverything(detail) || label === undefined) return lines;
-  const others = lines.filter((line) => !line.startsWith(`  ${label}: `) && !line.startsWith(`labels.${label}: `));
-  return others.length === 0 ? lines : others;
+  if (wantsEverything(detail) || label === undefined) return fields;
+  const isLabel = ({ key, lead, sign }: ValueLine) => key === label && lead === '' && sign === undefined;
+  const others = fields
+    .filter((one) => !isOfField(one) || one.path !== `labels.${label}`)
+    .map((one) => (isOfField(one) ? { ...one, lines: one.lines.filter((line) => !isLabel(line)) } : one));
+  return others.length === 0 ? fields : others;
 }
 
 /** It was compared with nothing, and all its fields would bury the step that is at fault. */
@@ -196,27 +232,28 @@ function withoutResting({ words }: PlanStep, fields: JsonObject | null): JsonObj
   );
 }
 
-function remarksOf(step: PlanStep, options: Detail): readonly string[] {
-  const remarks: (string | null)[] = [
-    step.held === null ? null : `held: ${escapeText(step.held)}`,
+function remarksOf(step: PlanStep, options: Detail): readonly EntryDetail[] {
+  const { places } = options;
+  const remarks: (EntryDetail | null)[] = [
+    ...holdDetails(step, places),
     archiveRemark(step, options),
     presenceRemark(step),
-    idRemark(step),
+    idRemark(step, places),
     addressRemark(step),
-    step.change === 'none' || step.record === null ? null : `the log: ${RECORDS[step.record]}`,
+    step.change === 'none' || step.record === null ? null : fieldDetail('the log', RECORDS[step.record]),
     step.drift === null || step.change === 'none' ? null : VERDICTS[step.drift],
-    ...preflightTexts(step),
-    ...(options.verbose ? [...spellingTexts(step.spellings), ...step.would_call.map(callText)] : []),
+    ...preflightTexts(step).map((text) => hintText(titledProse(text, places, valuesOf(step)))),
+    ...(options.verbose
+      ? [...spellingDetails(step.spellings, places), ...step.would_call.map((call) => callDetail(call, places))]
+      : []),
   ];
   return remarks.filter((remark) => remark !== null);
 }
 
 /** The notes that most first plans have. Listings of steps show them only with `-v`. */
-export function isRoutineNote({ change }: PlanStep, { code, severity, detail }: Diagnostic): boolean {
+export function isRoutineNote({ change }: PlanStep, { code, severity, isRoutine = false }: Diagnostic): boolean {
   if (severity !== 'note') return false;
-  // The step's fields say which steps such a secret comes from.
-  if (code === 'SECRET_USED') return /: secret from steps\.\S+(, steps\.\S+)*$/.test(detail);
-  return code === 'WRITE_ONLY' || (code === 'NOT_VISIBLE' && change === 'create');
+  return isRoutine || code === 'WRITE_ONLY' || (code === 'NOT_VISIBLE' && change === 'create');
 }
 
 function presenceRemark(step: PlanStep): string | null {
@@ -231,15 +268,18 @@ function addressRemark({ change, address, unknown, depends_on }: PlanStep): stri
   return 'the value is known: the address keeps the reference, so that it never changes';
 }
 
-function idRemark(step: PlanStep): string | null {
+function idRemark(step: PlanStep, places: PlaceNames): EntryDetail | null {
   if (step.change === 'none' || step.change === 'read') return null;
   const id = step.resource_id;
+  const subject = id === null ? '' : subjectOf(step).text;
   const known = [
-    id === null || subjectOf(step).text.split(/[ "]/).includes(id) ? null : `id ${id}`,
+    id === null || subject.split(/[ "]/).includes(id)
+      ? null
+      : titled(places, (titleOf) => `id ${id}${titleOf(id)}`, subject),
     step.state === null || isStateObvious(step) ? null : `state ${step.state}`,
   ];
   const text = known.filter((part) => part !== null).join(', ');
-  return text === '' ? null : `live: ${escapeText(text)}`;
+  return text === '' ? null : fieldDetail('live', escapeText(text));
 }
 
 /** A delete step's target exists, so a state that only says so is left out. */
@@ -247,6 +287,8 @@ function isStateObvious({ change, state, resource_id: id }: PlanStep): boolean {
   return change === 'delete' && id === null && !/delet|pend|clos|disab/i.test(state ?? '');
 }
 
-function callText(call: PlanStep['would_call'][number]): string {
-  return 'argv' in call ? `runs: ${shellCommand(call.argv)}` : escapeText(`sends: ${call.method} ${call.url}`);
+function callDetail(call: PlanStep['would_call'][number], places: PlaceNames): EntryDetail {
+  return 'argv' in call
+    ? fieldDetail('runs', titledWords(call.argv, shellQuote, places))
+    : fieldDetail('sends', titledWords([call.method, call.url], escapeText, places));
 }

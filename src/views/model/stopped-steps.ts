@@ -1,5 +1,6 @@
 // A terminal shows the end of a long report, so the steps that can't go on are named there.
 
+import { type Hint, mentionAll, sentence } from '../../core/advice.ts';
 import { type Diagnostic, isError } from '../../core/diagnostics.ts';
 import { isHeldChange, type PlanStep } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -7,6 +8,8 @@ import { forbids, isPolicyError, type Violation } from '../../core/policies/find
 import { isUrn, outermostUse, withoutKeys } from '../../core/steps/address.ts';
 import type { Hold } from '../../core/steps/hold.ts';
 import { escapeText } from '../text.ts';
+import { namedText } from './names.ts';
+import { holdSentence } from './step.ts';
 import type { Detail, Line } from './view.ts';
 
 interface Stopped {
@@ -25,23 +28,24 @@ const SHORT_REPORT = 5;
 
 function linesOf(
   named: readonly (readonly [heading: string, address: string])[],
-  { verbose }: Detail,
+  { verbose, names }: Detail,
 ): readonly Line[] {
   return [...groupBy(named, ([heading]) => heading)].map(([heading, rows]) => {
     const addresses = [...new Set(rows.map(([, address]) => address))];
-    return { warning: escapeText(`${heading}: ${verbose ? addresses.join(', ') : addressList(addresses)}`) };
+    const listed = verbose ? mentionAll(addresses) : addressList(addresses);
+    return { warning: escapeText(`${heading}: ${namedText(listed, names)}`) };
   });
 }
 
 /** A long list counts the steps of each module's use and of each loop. */
-export function addressList(addresses: readonly string[]): string {
+export function addressList(addresses: readonly string[]): Hint {
   const outerOf = (address: string) => outermostUse(address) ?? (isUrn(address) ? address : withoutKeys(address));
   const counted = () =>
     [...groupBy(addresses, outerOf)].flatMap(([outer, group]) =>
       group.length < FEWEST_COUNTED ? group : `${outer} (${group.length} steps)`,
     );
   const names = addresses.length <= SHORT_LIST ? addresses : counted();
-  return names.slice(0, NAMED).join(', ') + (names.length > NAMED ? ` and ${names.length - NAMED} more` : '');
+  return sentence`${mentionAll(names.slice(0, NAMED))}${names.length > NAMED ? ` and ${names.length - NAMED} more` : ''}`;
 }
 
 /** A line for each policy. */
@@ -85,10 +89,10 @@ export function firstHolds(held: readonly PlanStep[]): readonly PlanStep[] {
 
 function holdReasonLines(held: readonly PlanStep[], detail: Detail): readonly Line[] {
   // The step's own entry names the resource that keeps it.
-  const headingOf = ({ hold, held: why }: PlanStep) =>
-    !detail.verbose && hold?.reason === 'retained' && hold.keeper !== undefined
+  const headingOf = (step: PlanStep) =>
+    !detail.verbose && step.hold?.reason === 'retained' && step.hold.keeper !== undefined
       ? 'Held because another resource stays'
-      : `Held (${why})`;
+      : `Held (${namedText(holdSentence(step), detail.names)})`;
   const rowOf = (step: PlanStep) => [headingOf(step), step.address] as const;
   const byReason = [...groupBy(held, headingOf).values()];
   if (detail.verbose || byReason.length <= HOLD_REASONS) return linesOf(held.map(rowOf), detail);

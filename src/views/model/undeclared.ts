@@ -3,7 +3,8 @@ import { stackPrefix } from '../../core/steps/address.ts';
 import { isJsonObject } from '../../core/values/value.ts';
 import { shellCommand } from '../shell.ts';
 import { escapeText } from '../text.ts';
-import { urnLines } from './names.ts';
+import { fieldDetail } from './details.ts';
+import { urnDetails } from './names.ts';
 import { urnResource } from './resources.ts';
 import { leadingStackLines } from './stacks.ts';
 import { type Detail, entry, type Resource, type Section, type View, wantsEverything } from './view.ts';
@@ -32,8 +33,8 @@ export function undeclaredSection(
     return entry(step || urn, {
       text: [identity, stateOf(item).map(escapeText), removal].flat().join(', '),
       details: [
-        ...(step ? urnLines(names, item.urn) : []),
-        ...(operand === undefined ? [] : [`to give it up: ${shellCommand(['infra', 'forget', operand])}`]),
+        ...(step ? urnDetails(names, item.urn) : []),
+        ...(operand === undefined ? [] : [fieldDetail('to give it up', shellCommand(['infra', 'forget', operand]))]),
       ],
       status: 'doubtful',
       rule: 'undeclared',

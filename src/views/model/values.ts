@@ -1,22 +1,36 @@
 import { isModifier, SOURCE_CONTENT } from '../../core/changes/differences.ts';
 import { SOURCES } from '../../core/secrets/secret-sources.ts';
-import { inlineValue, isLongText } from '../../core/text/inline-value.ts';
+import { inlineValue, isLongText, remarkedValue } from '../../core/text/inline-value.ts';
 import { isJsonObject, type Json, objectOf } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
+import type { EntryDetail, ValueLine } from './details.ts';
+import { type PlaceNames, titled } from './place-names.ts';
 
 /** One value on one line, escaped. */
 export function valueText(value: Json): string {
   return escapeText(inlineValue(value));
 }
 
-/** The fields that the subject does not already mention, one a line. */
-export function fieldTexts(
+/** The same, with the name of a place after each id. `beside` is the rest of its line. */
+export function titledValue(value: Json, places: PlaceNames, beside = ''): string {
+  return titled(places, (titleOf) => escapeText(remarkedValue(value, titleOf)), beside);
+}
+
+/** The fields that the subject does not already mention. */
+export function valueDetails(
   fields: Readonly<Record<string, Json>> | null,
   mentioned: ReadonlySet<string>,
-): readonly string[] {
+  places?: PlaceNames,
+): readonly EntryDetail[] {
   return Object.entries(fields ?? {})
-    .filter(([field, value]) => !mentioned.has(field) && value !== null)
-    .flatMap(([field, value]) => (field === SOURCES ? sourceTexts(value) : memberLines(fieldName(field), value)));
+    .filter(([path, value]) => !mentioned.has(path) && value !== null)
+    .flatMap<EntryDetail>(([path, value]) => {
+      if (path === SOURCES) return sourceTexts(value);
+      const name = fieldName(path);
+      return isNested(value)
+        ? { kind: 'field', name, path, value: '', lines: valueLines(value, places) }
+        : { kind: 'field', name, path, value: titledValue(value, places, name), lines: [] };
+    });
 }
 
 /** A longer list of plain values gets a line for each. */
@@ -28,18 +42,26 @@ export function isNested(value: Json): boolean {
   return value.some(isNested) || (value.length > 1 && inlineValue(value).length > WIDEST_LIST);
 }
 
-function memberLines(name: string, value: Json): readonly string[] {
-  if (!isNested(value)) return [`${name}: ${valueText(value)}`];
-  return [`${name}:`, ...valueLines(value).map((line) => `  ${line}`)];
+function memberLines(name: string, value: Json, places: PlaceNames): readonly ValueLine[] {
+  const key = titled(places, (titleOf) => escapeText(name) + titleOf(name));
+  if (!isNested(value)) return [{ lead: '', key, text: titledValue(value, places, name) }];
+  return [{ lead: '', key, text: '' }, ...valueLines(value, places).map((line) => indented(line))];
+}
+
+export function indented(line: ValueLine, by = '  '): ValueLine {
+  return { ...line, lead: by + line.lead };
 }
 
 /** Like YAML, but an element starts with a bullet: in a plan, a dash means a removal. */
-export function valueLines(value: Json): readonly string[] {
-  if (!isNested(value)) return [valueText(value)];
-  if (typeof value === 'string') return textLines(value);
+export function valueLines(value: Json, places: PlaceNames): readonly ValueLine[] {
+  if (!isNested(value)) return [{ lead: '', text: titledValue(value, places) }];
+  if (typeof value === 'string') return textLines(value).map((text) => ({ lead: '', text, isOfLongText: true }));
   if (!Array.isArray(value))
-    return Object.entries(objectOf(value)).flatMap(([key, item]) => memberLines(escapeText(key), item));
-  return value.flatMap((item) => valueLines(item).map((line, index) => `${index === 0 ? '•' : ' '} ${line}`));
+    return Object.entries(objectOf(value)).flatMap(([key, item]) => memberLines(key, item, places));
+  // The line with the bullet marks its element, so a diff keeps it.
+  const asElement = (line: ValueLine, index: number) =>
+    index === 0 ? { ...indented(line, '• '), isOfLongText: false } : indented(line);
+  return value.flatMap((item) => valueLines(item, places).map(asElement));
 }
 
 /** The bar keeps a line of the text from passing for a line of the report. */
@@ -48,11 +70,6 @@ function textLines(text: string): readonly string[] {
     .replace(/\n$/, '')
     .split('\n')
     .map((line) => (line === '' ? '|' : `| ${escapeText(line)}`));
-}
-
-/** A line of the same length, in which no quoted text has a colon or an arrow. */
-export function unquoted(line: string): string {
-  return line.replace(/"(?:[^"\\]|\\.)*"/g, (text) => '"'.repeat(text.length));
 }
 
 /** A field's path in the playbook's words. */

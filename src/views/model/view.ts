@@ -6,6 +6,8 @@ import type { HierarchyNode, Locatable } from '../../core/documents/places.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import type { Json } from '../../core/values/value.ts';
 import type { DangerLine } from './danger-kinds.ts';
+import type { EntryDetail } from './details.ts';
+import type { PlaceNames } from './place-names.ts';
 
 /** Colour only emphasises: the output must say the same without it. */
 export type Ink = 'add' | 'change' | 'remove' | 'error' | 'warning' | 'info' | 'dim' | 'bold';
@@ -15,6 +17,8 @@ export interface NamedResource {
   readonly step: string;
   /** As in a plan: `Cloud Storage bucket "b/acme-logs"`. */
   readonly words: string;
+  /** The same, with the name of a place after each id. */
+  titledWords(places: PlaceNames): string;
   /** The run knows the playbook's steps, and only the log has this one. */
   readonly isFromLog: boolean;
   /** The playbook that recorded it, if the log says. */
@@ -41,6 +45,8 @@ export interface Detail {
   readonly brief?: boolean;
   /** Unset for a format that programs read: it names resources by URN. */
   readonly names?: ResourceNames | undefined;
+  /** The report's `place_names`. */
+  readonly places?: PlaceNames;
 }
 
 /** `-v` is given, or programs read the format. A picture has the unchanged steps without that. */
@@ -66,9 +72,9 @@ export interface Entry {
   readonly status: Status;
   /** A stable word that tools group entries by: `create`, `missing`. */
   readonly rule: string;
-  /** Fields and values, a line each. In a table, the cells after the name. */
-  readonly details: readonly string[];
-  /** Sentences, which may be wrapped. */
+  /** Fields, changes, a hold, and sentences of one line. In a table, the cells after the name. */
+  readonly details: readonly EntryDetail[];
+  /** Sentences, which may be wrapped, and may have commands and resources. */
   readonly remarks: readonly Hint[];
   readonly diagnostics: readonly Diagnostic[];
   readonly source: SourcePosition | null;
@@ -77,11 +83,11 @@ export interface Entry {
   /** Its resource, whose name may be all that tells its error from those of other entries. */
   readonly about?: { readonly urn: string | null; readonly desired: Json } | undefined;
   /** A sentence after the diagnostics. */
-  readonly sequel?: string | undefined;
+  readonly sequel?: Hint | undefined;
   /** Set if a short report may count it among the other steps of its module, as in "<tally> 5 resources". */
   readonly tally?: string | undefined;
   /** The words of its hold, if it is held only because another resource stays. */
-  readonly keptBy?: string | undefined;
+  readonly keptBy?: Hint | undefined;
   /** The name of that resource. */
   readonly keeper?: string | undefined;
   /** Its resource is deleted with its container, and needs no request. */

@@ -1,13 +1,17 @@
+import { type Hint, hintText, mention, sentence } from '../../core/advice.ts';
 import type { ChangeKind, PlanStep } from '../../core/documents/plan.ts';
 import { type Keys, memberAt } from '../../core/paths.ts';
 import type { Words } from '../../core/steps/resource.ts';
 import { objectOf, once } from '../../core/values/value.ts';
 import { escapeText, truncate } from '../text.ts';
+import { NO_TITLE, type TitleOf } from './place-names.ts';
 import type { Ink } from './view.ts';
 
 /** A step's resource in words, and the fields that those words mention. */
 export interface Subject {
   readonly text: string;
+  /** The text again, if only its URN names the resource. */
+  readonly byUrn?: Hint;
   readonly mentioned: ReadonlySet<string>;
 }
 
@@ -53,8 +57,8 @@ function texts({ desired, actual, input }: Described): Texts {
 
 const keysOf = once((key): Keys => key.split('.'));
 
-function short(text: string): string {
-  return truncate(escapeText(text), NAME_WIDTH);
+function short(text: string, titleOf = NO_TITLE): string {
+  return truncate(escapeText(text), NAME_WIDTH) + titleOf(text);
 }
 
 function quoted(text: string): string {
@@ -62,18 +66,28 @@ function quoted(text: string): string {
 }
 
 /** Kind, id, display name and location, such as `project p1 "Shop"`. */
-export function subjectOf(step: Described): Subject {
+export function subjectOf(step: Described, titleOf = NO_TITLE): Subject {
   const kind = kindOf(step);
   const values = texts(step);
-  if (step.words?.subject !== undefined) return filledSubject(`${kind} ${step.words.subject}`, values);
+  if (step.words?.subject !== undefined) return filledSubject(`${kind} ${step.words.subject}`, values, titleOf);
   // A held delete is not read, and its input may have no more than a logical id.
   const logged = () => texts({ ...step, desired: objectOf(step.recorded) });
   if (step.words?.loggedSubject !== undefined && step.resource_id === null && step.recorded != null)
-    return filledSubject(`${kind} ${step.words.loggedSubject}`, logged());
-  const name = ownName(step, values) ?? ownName(step, logged());
-  const place = placeOf(step, values, name);
+    return filledSubject(`${kind} ${step.words.loggedSubject}`, logged(), titleOf);
+  const name = ownName(step, values, titleOf) ?? ownName(step, logged(), titleOf);
+  const place = placeOf(step, values, name, titleOf);
+  if (name === null && place === null && step.urn !== null) {
+    const byUrn = sentence`${kind} ${mention(short(step.urn))}`;
+    return { text: hintText(byUrn), byUrn, mentioned: new Set() };
+  }
   const text = [kind, name?.text, place?.text].filter((part) => part !== undefined).join(' ');
   return { text, mentioned: new Set([...(name?.keys ?? []), ...(place?.keys ?? [])]) };
+}
+
+/** The subject for a sentence about the step. */
+export function subjectSentence(step: Described, titleOf: TitleOf): Hint {
+  const { text, byUrn = text } = subjectOf(step, titleOf);
+  return byUrn;
 }
 
 interface Named {
@@ -82,19 +96,23 @@ interface Named {
   readonly keys: readonly string[];
 }
 
-function placeOf(step: Described, values: Texts, name: Named | null): Named | null {
+function placeOf(step: Described, values: Texts, name: Named | null, titleOf: TitleOf): Named | null {
   const place = step.words?.placeKeys?.find(
     ({ key, isAlwaysTold }) =>
       values(key) !== undefined && (name === null || (isAlwaysTold && !name.keys.includes(key))),
   );
-  if (place !== undefined) return { text: `${place.words} ${short(values(place.key) ?? '')}`, keys: [place.key] };
+  if (place !== undefined)
+    return { text: `${place.words} ${short(values(place.key) ?? '', titleOf)}`, keys: [place.key] };
   if (name !== null) return null;
-  const id = step.resource_id ?? step.urn;
-  return id === null ? null : { text: short(id), keys: [] };
+  const id = step.resource_id;
+  return id === null ? null : { text: short(id, titleOf), keys: [] };
 }
 
-function filledSubject(template: string, values: Texts): Subject {
-  const text = template.replace(/\{(\w+)\}/g, (_, field: string) => short(values(field) ?? '?'));
+function filledSubject(template: string, values: Texts, titleOf: TitleOf): Subject {
+  const text = template.replace(/\S*\{\S*[^\s,:)]/g, (word) => {
+    const filled = word.replace(/\{(\w+)\}/g, (_, field: string) => short(values(field) ?? '?'));
+    return filled + titleOf(word.startsWith('"') ? filled.slice(1, -1) : filled);
+  });
   return { text, mentioned: fieldsIn(template) };
 }
 
@@ -106,12 +124,12 @@ export function namingKeys(step: Pick<PlanStep, 'action' | 'words'>) {
   return { idKeys: [`${noun}_id`, `${noun}_name`, noun], nameKeys: step.words?.nameKeys ?? ['name'] };
 }
 
-function ownName(step: Described, values: Texts): Named | null {
+function ownName(step: Described, values: Texts, titleOf: TitleOf): Named | null {
   const { idKeys, nameKeys } = isList(step) ? { ...namingKeys(step), idKeys: [] } : namingKeys(step);
   const id = firstText(idKeys, values);
   const name = firstText(nameKeys, values);
-  const shownName = name === null || name === id ? [] : [quoted(name)];
-  const text = [...(id === null ? [] : [short(id)]), ...shownName].join(' ');
+  const shownName = name === null || name === id ? [] : [quoted(name) + titleOf(name)];
+  const text = [...(id === null ? [] : [short(id, titleOf)]), ...shownName].join(' ');
   if (text === '') return null;
   const isMentioned = (key: string) => values(key) === id || values(key) === name;
   return { text, keys: [...idKeys, ...nameKeys].filter(isMentioned) };

@@ -2,6 +2,7 @@ import { hintText } from '../../core/advice.ts';
 import type { Severity } from '../../core/codes/entry.ts';
 import { type Diagnostic, detailWithUses, inOwnFile, type SourcePosition } from '../../core/diagnostics.ts';
 import { DANGERS } from '../model/danger-kinds.ts';
+import { detailTexts } from '../model/details.ts';
 import { type Entry, entryHead, lineText, type Section, type Status, type View } from '../model/view.ts';
 import { escapeText } from '../text.ts';
 
@@ -90,7 +91,9 @@ export function diagnosticFinding(item: Diagnostic, owner?: Pick<Entry, 'name' |
 
 export function entryTexts(item: Entry, section: Section): readonly string[] {
   const labels = section.layout === 'table' ? (section.columns ?? []).slice(1) : [];
-  const details = item.details.map((detail, at) => (labels[at] ? `${labels[at]}: ${detail}` : detail));
+  const details = item.details
+    .flatMap(detailTexts)
+    .map((detail, at) => (labels[at] ? `${labels[at]}: ${detail}` : detail));
   return [entryHead(item), ...details, ...item.remarks.map(hintText)];
 }
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { hintText } from '../../../src/core/advice.ts';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
+import { detailTexts } from '../../../src/views/model/details.ts';
 import { failureView } from '../../../src/views/model/failure.ts';
 import { verbatimView } from '../../../src/views/model/verbatim.ts';
 import { applyView } from '../../../src/views/model/verbs/apply.ts';
@@ -59,7 +60,7 @@ function textsOf({ title, summary, dangers, sections, diagnostics, closing }: Vi
     ...dangers.flatMap(({ name, text }) => [name, text]),
     ...entries.flatMap(({ name, details, remarks }) => [
       name === 'result' ? '' : name,
-      ...details,
+      ...details.flatMap(detailTexts),
       ...remarks.map(hintText),
     ]),
     ...entries.map((entry) => ('subject' in entry ? String(entry.subject) : entry.text)),

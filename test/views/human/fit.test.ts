@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { advice, infra, onRealCloud } from '../../../src/core/advice.ts';
+import { advice, infra, onRealCloud, sentence } from '../../../src/core/advice.ts';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { renderDiagnostics } from '../../../src/views/human/diagnostics.ts';
 import { fitted, foldCommand, visibleWidth } from '../../../src/views/human/fit.ts';
@@ -56,7 +56,7 @@ test("a hint's gcloud command can be pasted", () => {
 const URN = `google:storage:bucket:${'long-name-'.repeat(5)}with blanks in it`;
 const FORGET = `infra forget '${URN}' --stack prod`;
 const hint = advice`Give it up: ${infra('forget', URN, '--stack', 'prod')}`;
-const warning = diagnostic('NOT_PRUNED', 'It stays.', { hint });
+const warning = diagnostic('CONTENTS_GO', 'It stays.', { hint });
 const endangered = {
   ...planStep({ diagnostics: [warning] }),
   dangers: [{ kind: 'deletion', contents: 'It stays.' }] as const,
@@ -65,7 +65,11 @@ const checks = [{ name: 'locks', status: 'fail', detail: hint }] as const;
 
 test.each([
   ['a hint', view({ diagnostics: [warning] }), 1],
-  ['a detail that repeats its hint', view({ diagnostics: [{ ...warning, detail: `So. ${warning.hint}` }] }), 2],
+  [
+    'a detail that repeats its hint',
+    view({ diagnostics: [diagnostic('LOCK_STALE', sentence`So. ${hint}`, { hint })] }),
+    2,
+  ],
   ['a danger', view({ dangers: stepDangerLines([endangered], () => null) }), 1],
   ['a check', doctorView({ format_version: '1.0', command: 'doctor', checks, diagnostics: [] }), 1],
   ['the closing lines', view({ closing: [{ command: FORGET }] }), 1],

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../../../src/core/values/value.ts';
-import { type DiffStyle, diffTexts } from '../../../src/views/model/diff.ts';
+import { detailTexts } from '../../../src/views/model/details.ts';
+import { type DiffStyle, diffDetails } from '../../../src/views/model/diff.ts';
 import { planStep } from '../support/plans.ts';
 import { planBody } from '../support/render.ts';
 
@@ -18,7 +19,7 @@ describe('fields', () => {
 
 const script = (version: number) => `#!/bin/sh\ninstall ${version}\nstart\n`;
 const diffOf = (actual: Json, desired: Json, style: DiffStyle = 'change') =>
-  diffTexts({ diff: { field: { actual, desired } } }, style);
+  diffDetails({ diff: { field: { actual, desired } } }, style).flatMap(detailTexts);
 
 test('a new script is shown line by line', () => {
   expect(diffOf(null, script(1))).toEqual(['field:', '  + | #!/bin/sh', '  + | install 1', '  + | start']);

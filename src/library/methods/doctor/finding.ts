@@ -1,5 +1,5 @@
 import { advice, hintOf } from '../../../core/advice.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, detailOf } from '../../../core/diagnostics.ts';
 import type { Check } from '../../../core/documents/reports.ts';
 
 export interface Finding extends Check {
@@ -11,7 +11,7 @@ export const skipped = (name: string, detail: string): Finding => ({ name, statu
 
 export function failed(name: string, why: Diagnostic): Finding {
   const hint = hintOf(why);
-  const detail = advice`${why.code}: ${why.detail}${hint === null ? '' : advice` (${hint})`}`;
+  const detail = advice`${why.code}: ${detailOf(why)}${hint === null ? '' : advice` (${hint})`}`;
   return { name, status: 'fail', detail, why: { ...why, severity: 'error' } };
 }
 

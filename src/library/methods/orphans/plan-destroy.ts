@@ -1,8 +1,8 @@
 import { dirname, resolve, sep } from 'node:path';
-import { advice, infra } from '../../../core/advice.ts';
+import { advice, hintText, infra, sentence } from '../../../core/advice.ts';
 import { diagnostic } from '../../../core/diagnostics.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
-import { phraseText } from '../../../core/steps/phrases.ts';
+import { phraseSentence } from '../../../core/steps/phrases.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
 import type { LogState } from '../../../eventlog/event-log.ts';
 import { heirsOfOrphans, whyStays } from '../../../plan/access/other-forms.ts';
@@ -41,7 +41,7 @@ export async function sparingDeclared(
       if (!kept.has(urn)) kept.set(urn, whyStays(heir));
   const warnings = [...kept].map(([urn, why]) => {
     const hint = handOverHint(ownership, urn, why) ?? advice`To leave it to that step: ${infra('forget', urn)}`;
-    return diagnostic('NOT_PRUNED', `It stays: ${phraseText(why)}.`, { urn, hint });
+    return diagnostic('NOT_PRUNED', sentence`It stays: ${phraseSentence(why)}.`, { urn, hint });
   });
   return { request: { ...request, declaredByOthers: kept }, diagnostics: [...warnings, ...diagnostics] };
 }
@@ -86,7 +86,9 @@ function commentOf(stack: string, { steps, kept }: CleanUp, words: string): read
     'Review and apply it like any other playbook:',
     `  infra plan ${words}`,
     `  infra apply ${words} --confirm <digest>`,
-    ...(kept.length === 0 ? [] : ['', `Left out (${kept.length}):`, ...kept.map(({ urn, why }) => `  ${urn}: ${why}`)]),
+    ...(kept.length === 0
+      ? []
+      : ['', `Left out (${kept.length}):`, ...kept.map(({ urn, why }) => `  ${urn}: ${hintText(why)}`)]),
   ];
 }
 

@@ -1,3 +1,5 @@
+import { type Hint, sentence } from '../../../core/advice.ts';
+import { detailed } from '../../../core/diagnostics.ts';
 import type { ProviderResource, StepDraft } from '../../../core/documents/inventory.ts';
 import { type JsonObject, objectOf } from '../../../core/values/value.ts';
 import { ReadFailed } from '../../kit/reading.ts';
@@ -84,11 +86,11 @@ const AT_ONCE = 20;
 export class NeededReadFailed extends ReadFailed {
   readonly read: FailedRead;
 
-  constructor(read: FailedRead, what: string) {
+  constructor(read: FailedRead, what: Hint) {
     super({
       ...read.why,
       severity: 'error',
-      detail: `${what} can't be read, so nothing is listed: ${read.why.detail}`,
+      ...detailed(sentence`${what} can't be read, so nothing is listed: ${read.why.detail}`),
     });
     this.read = read;
   }
@@ -100,7 +102,7 @@ export function isApiUnusable({ why }: FailedRead): boolean {
 }
 
 /** The value of a read. Throws ReadFailed, which ends the whole listing. */
-export function given<T>(answer: Answer<T>, what: string): T {
+export function given<T>(answer: Answer<T>, what: Hint): T {
   if (answer.kind === 'ok') return answer.value;
   throw new NeededReadFailed(answer, what);
 }

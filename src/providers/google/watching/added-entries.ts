@@ -2,9 +2,11 @@ import type { UnmanagedEntry } from '../../../core/documents/watching.ts';
 import { RULE_BOOK } from '../actions.ts';
 import type { Asset } from '../definition/audit-names.ts';
 import type { Found } from '../inventory/generic-finder.ts';
+
 // The entries that no step declares in the guarding list of an owned resource, such as a firewall policy's rules. Cloud
 // Asset Inventory has no asset for them.
 
+import { mention, sentence } from '../../../core/advice.ts';
 import type { UnmanagedQuery } from '../../../core/documents/inventory.ts';
 import type { Identified } from '../../../core/steps/resource.ts';
 import { type JsonObject, listOf, memberOf, objectOf } from '../../../core/values/value.ts';
@@ -49,7 +51,7 @@ async function entriesOf(owned: Identified, guarding: GuardingList, reads: Reads
   const desired = objectOf(owned.lastDesired);
   const holder = resourceOf(owned.resourceType, desired);
   const read = holder && (await lookUp(holder, reads, owned.resourceId ?? holder.name));
-  if (read?.kind === 'failed') given(read, `The ${list} of ${owned.urn}`);
+  if (read?.kind === 'failed') given(read, sentence`The ${list} of ${mention(owned.urn)}`);
   if (read?.kind !== 'found') return [];
   const { name: holderName, body: above } = read.live;
   const declared = listOf(desired[list]).map((element) => String(memberOf(element, key)));

@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, detailOf } from '../../../core/diagnostics.ts';
 import {
   type AppliedStep,
   type ApplyReport,
@@ -12,6 +12,8 @@ import { pendingWords } from '../../../core/steps/readiness.ts';
 import { count, escapeText, nonZero } from '../../text.ts';
 import { verdictLine } from '../all-clear.ts';
 import { otherStacksSentence, stepDangerLines, withoutQuoted, withoutValuesIn } from '../dangers.ts';
+import { type EntryDetail, fieldDetail } from '../details.ts';
+import { namedText } from '../names.ts';
 import {
   awaitsDestruction,
   doneWords,
@@ -23,11 +25,11 @@ import {
   wentWithContainer,
 } from '../outcome.ts';
 import { countedOutputs, outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
-import { withPlaceNames } from '../place-names.ts';
+import { type PlaceNames, titled, titledDiagnostics, titledWords, valuesOf } from '../place-names.ts';
 import { preflightSummary } from '../preflight.ts';
 import { stepResource } from '../resources.ts';
 import { deferredNames, deferredSection, deferredSentence, stackLines } from '../stacks.ts';
-import { countDoubts, doubtAbout, isRoutineNote, keeping, staysForOthers, urnOf } from '../step.ts';
+import { countDoubts, doubtAbout, holdDetails, isRoutineNote, keeping, staysForOthers, urnOf } from '../step.ts';
 import { forbiddenLines, heldLines, holdRemedies, stoppedLines } from '../stopped-steps.ts';
 import { formerAddresses, knownAs, undeclaredResources, undeclaredSection } from '../undeclared.ts';
 import {
@@ -42,7 +44,7 @@ import {
   view,
   wantsEverything,
 } from '../view.ts';
-import { duration, kindOf, MARKS, subjectOf, targetWords } from '../words.ts';
+import { duration, kindOf, MARKS, subjectSentence, targetWords } from '../words.ts';
 import { type PlanOptions, playbookPaths } from './plan.ts';
 
 const INKS: Readonly<Record<OutcomeClass, Ink>> = { done: 'add', idle: 'dim', undone: 'error', open: 'warning' };
@@ -56,10 +58,11 @@ interface ApplyOptions extends PlanOptions {
   readonly planCommand?: string;
 }
 
-export function applyView(report: ApplyReport, options: ApplyOptions): View {
+export function applyView(report: ApplyReport, given: ApplyOptions): View {
+  const options = { ...given, places: report.place_names };
   const title = `${TITLES[report.command]} ${playbookPaths(report)} on ${targetWords(report.target)}`;
   const doubtOf = (step: AppliedStep) => (statusOf(step) === 'failed' ? doneWords(step) : null);
-  const dangers = stepDangerLines(withoutValuesIn(report.steps.filter(mayHaveHappened), options), doubtOf);
+  const dangers = stepDangerLines(withoutValuesIn(report.steps.filter(mayHaveHappened), options), doubtOf, options);
   const steps = withoutQuoted(report.steps, dangers);
   const listed = steps.filter((step) => outcomeClass(step) !== 'idle').length;
   const section = (heading: string, wanted: OutcomeClass): EntrySection => ({
@@ -70,7 +73,7 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
   const done = section(DONE, 'done');
   const named = knownAs(steps, report, options);
   const outputs = [outputsSection(report), ...outputChangeSections(report)];
-  const whole = view({
+  return view({
     title: escapeText(wantsEverything(options) ? `${title}, run ${report.execution_id}` : title),
     dangers,
     sections: [
@@ -94,7 +97,7 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
       ...stackLines(report, options, (own) =>
         outcomeCounts({ ...report, ...own, summary: summarizeOutcomes(own.steps) }),
       ),
-      ...(options.verbose ? [] : unlistedWaits(report.steps)),
+      ...(options.verbose ? [] : unlistedWaits(report.steps, options)),
       ...preflightSummary(report.steps),
       ...(report.head === null || !wantsEverything(options) ? [] : [`Last log row: ${escapeText(report.head)}`]),
       ...heldLines(named, listed, options),
@@ -104,7 +107,6 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
       ...deferredLines(report, options),
     ],
   });
-  return withPlaceNames(whole, report.place_names);
 }
 
 /** The warnings of the steps that have ended well, and whose resources are not in effect. */
@@ -123,10 +125,12 @@ function pendingSentence(steps: readonly AppliedStep[]): string {
 }
 
 /** The report does not list an unchanged step, so these lines say what it waits for. */
-function unlistedWaits(steps: readonly AppliedStep[]): readonly Line[] {
+function unlistedWaits(steps: readonly AppliedStep[], { names }: Detail): readonly Line[] {
   return steps
     .filter(({ outcome }) => outcome === 'noop')
-    .flatMap((step) => waitsOf(step).map(({ detail }) => ({ warning: escapeText(`${step.address}: ${detail}`) })));
+    .flatMap((step) =>
+      waitsOf(step).map((wait) => ({ warning: escapeText(`${step.address}: ${namedText(detailOf(wait), names)}`) })),
+    );
 }
 
 /** A step's line while the apply goes on. Its diagnostics wait for the report. */
@@ -175,20 +179,22 @@ function mayHaveHappened(step: AppliedStep): boolean {
 
 const TITLES = { plan: 'Apply of', apply: 'Apply of', adopt: 'Adoption of', destroy: 'Destruction of' } as const;
 
-function outcomeEntry(step: AppliedStep, { verbose, names }: Detail): Entry {
+function outcomeEntry(step: AppliedStep, { verbose, names, places }: Detail): Entry {
   const kind = outcomeClass(step);
   const took = step.duration_ms > 0 ? `, ${duration(step.duration_ms)}` : '';
+  const subject = titled(places, (titleOf) => subjectSentence(step, titleOf));
+  const diagnostics = step.diagnostics.filter(
+    (item) => verbose || item.severity !== 'note' || (kind !== 'done' && !isRoutineNote(step, item)),
+  );
   return entry(escapeText(step.address), {
-    text: `${doneWords(step)}: ${subjectOf(step).text}${took}`,
+    text: `${doneWords(step)}: ${namedText(subject, names)}${took}`,
     briefs: [`${doneWords(step)}: ${kindOf(step)}${took}`, `${doneWords(step)}${took}`],
     sign: signOf(step),
     ink: INKS[kind],
     status: statusOf(step),
     rule: step.outcome,
-    details: [...urnOf(step, names), ...reasonLines(step)],
-    diagnostics: step.diagnostics.filter(
-      (item) => verbose || item.severity !== 'note' || (kind !== 'done' && !isRoutineNote(step, item)),
-    ),
+    details: [...urnOf(step, names), ...reasonDetails(step, places)],
+    diagnostics: titledDiagnostics(diagnostics, places, valuesOf(step)),
     source: step.source,
     resource: step.address,
     about: step,
@@ -214,11 +220,11 @@ function signOf(step: AppliedStep): string {
   return step.outcome === 'uncertain' || step.outcome === 'pending' ? '?' : MARKS[step.change].sign;
 }
 
-function reasonLines(step: AppliedStep): readonly string[] {
-  const held = step.outcome === 'held' && step.held !== null ? [`held: ${escapeText(step.held)}`] : [];
+function reasonDetails(step: AppliedStep, places: PlaceNames): readonly EntryDetail[] {
+  const held = step.outcome === 'held' ? holdDetails(step, places) : [];
   const isMentioned = step.diagnostics.some((item) => item.operation === step.operation);
   const running = outcomeClass(step) === 'open' && step.operation !== null && !isMentioned;
-  return running ? [...held, `operation: ${escapeText(step.operation ?? '')}`] : held;
+  return running ? [...held, fieldDetail('operation', titledWords([step.operation ?? ''], escapeText, places))] : held;
 }
 
 /** Without the resources that are gone after the run. */

@@ -17,10 +17,9 @@ import { toldGaps, verdictLine } from '../all-clear.ts';
 import { authorTexts } from '../authors.ts';
 import { notQuotedBy } from '../danger-kinds.ts';
 import { driftDangerLines } from '../dangers.ts';
-import { diffTexts, spellingCount, spellingTexts, unmanagedTexts } from '../diff.ts';
+import { diffDetails, spellingCount, spellingDetails, unmanagedDetails } from '../diff.ts';
 import { grantsSection, publicGrantLines } from '../grants.ts';
 import { namedEntry } from '../names.ts';
-import { withPlaceNames } from '../place-names.ts';
 import { urnResource } from '../resources.ts';
 import { stackLine, stacksOf } from '../stacks.ts';
 import { violationLines } from '../stopped-steps.ts';
@@ -69,17 +68,17 @@ export function driftView(report: DriftReport, detail: Detail, now = 0): View {
   const verdict = verdictOf(report);
   const dangers = ranked([
     ...driftDangerLines(report, now, names),
-    ...publicGrantLines(report.grants ?? [], now, names),
+    ...publicGrantLines(report.grants ?? [], now, names, report.place_names),
   ]);
   const ofStacks = stacks === null ? '' : ` of ${stacks.noun} ${stacks.names}`;
-  const whole = view({
+  return view({
     title: `Drift${states ? ` from ${statesWords(states)}` : ofStacks} on ${targetWords(report.target)}`,
     headline: stacks === null ? [verdict] : [`${verdict} in ${stacks.noun} `, { code: stacks.names }],
     dangers,
     sections: [
       ...(dangerous ? [dangerous] : []),
       violationsSection(report.violations ?? [], names),
-      grantsSection(report.grants ?? [], now, states !== undefined, names),
+      grantsSection(report.grants ?? [], now, states !== undefined, names, report.place_names),
       ...lists,
       undeclaredSection(report, detail),
       exemptSection(report.violations ?? [], names),
@@ -95,7 +94,6 @@ export function driftView(report: DriftReport, detail: Detail, now = 0): View {
       ...terraformClosing(report, verbose),
     ],
   });
-  return withPlaceNames(whole, report.place_names);
 }
 
 export interface WaysOut {
@@ -186,6 +184,7 @@ function resourceEntry(
   report: DriftReport,
   { verbose, now }: { verbose: boolean; now: number },
 ): Entry {
+  const places = report.place_names;
   const restorable = item.purge_time === null ? [] : [`deleted; it can be restored until ${item.purge_time}`];
   const { terraform, deployedBy } = item;
   const deployed =
@@ -199,10 +198,10 @@ function resourceEntry(
     status: HARMLESS[groupOf(item)] ?? 'deviates',
     rule: groupOf(item) === 'dangerous' ? item.drift : groupOf(item),
     details: [
-      ...diffTexts(item, 'drift'),
-      ...unmanagedTexts(item, terraform && (groupOf(item) === 'deploy' ? 'deployed' : 'not in the state')),
-      ...(verbose ? spellingTexts(item.spellings) : []),
-      ...authorTexts(item, now, report.states ? 'month' : since),
+      ...diffDetails(item, 'drift', places),
+      ...unmanagedDetails(item, places, terraform && (groupOf(item) === 'deploy' ? 'deployed' : 'not in the state')),
+      ...(verbose ? spellingDetails(item.spellings, places) : []),
+      ...authorTexts(item, now, report.states ? 'month' : since, places),
     ],
     remarks: [
       ...(item.why === null ? [] : [item.why]),

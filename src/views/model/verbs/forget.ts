@@ -1,7 +1,8 @@
 import type { ProviderFact } from '../../../core/log/facts.ts';
 import type { Owned } from '../../../core/log/fold.ts';
 import { count, escapeText } from '../../text.ts';
-import { nameOf, untoldId, urnLines } from '../names.ts';
+import { firstLine } from '../details.ts';
+import { nameOf, untoldId, urnDetails } from '../names.ts';
 import { type Detail, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 import { lastRowLines } from './log.ts';
@@ -28,7 +29,7 @@ export function forgetView(
     .join('');
   const owner = `${already ? 'was owned' : 'owned'} by stack ${escapeText(owned.stack)} on ${targetWords(target)}${id}`;
   const summary = nameOf(names, owned);
-  const facts = [...urnLines(names, owned.urn), owner].map((line) => `  ${line}`);
+  const facts = [...urnDetails(names, owned.urn).map(firstLine), owner].map((line) => `  ${line}`);
   if (fact === null) {
     const effect = 'Its ownership would be given up; the resource itself would not be touched.';
     return view({
@@ -57,7 +58,9 @@ export function forgetStackView(
   const summary = `Stack ${escapeText(stack)} ${isDone ? 'has given up' : 'owns'} ${count(urns.length, 'resource')} on ${targetWords(target)}:`;
   const linesOf = (urn: string) => [
     `  ${nameOf(names, { urn, stack })}`,
-    ...urnLines(names, urn).map((line) => `      ${line}`),
+    ...urnDetails(names, urn)
+      .map(firstLine)
+      .map((line) => `      ${line}`),
   ];
   const resources = [...urns.flatMap(linesOf), ''];
   if (isDone)

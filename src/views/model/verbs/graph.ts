@@ -1,6 +1,7 @@
 import { shortList } from '../../../core/diagnostics.ts';
 import type { GraphReport, GraphStack, GraphStep } from '../../../core/documents/reports.ts';
 import { count, escapeText } from '../../text.ts';
+import { fieldDetail } from '../details.ts';
 import { stepResource } from '../resources.ts';
 import { type Entry, entry, list, type Resource, type View, view } from '../view.ts';
 import { subjectOf } from '../words.ts';
@@ -29,7 +30,7 @@ function stacksView(stacks: readonly GraphStack[], steps: readonly GraphStep[]):
     const text = escapeText(
       `${shortList(playbooks)}, ${count(steps.filter((step) => step.stack === stack).length, 'step')}`,
     );
-    const details = needs.length === 0 ? [] : [escapeText(`needs: ${needs.join(', ')}`)];
+    const details = needs.length === 0 ? [] : [fieldDetail('needs', escapeText(needs.join(', ')))];
     return entry(escapeText(stack), { text, details, resource: stack });
   });
   const resourceOf = ({ stack, needs }: GraphStack): Resource => ({
@@ -52,6 +53,9 @@ function stacksView(stacks: readonly GraphStack[], steps: readonly GraphStep[]):
 
 function graphEntry(step: GraphStep, showsUrn: boolean): Entry {
   const { address, action, urn, source } = step;
-  const details = [`action: ${action}`, ...(urn === null || !showsUrn ? [] : [`urn: ${urn}`])].map(escapeText);
+  const details = [
+    fieldDetail('action', escapeText(action)),
+    ...(urn === null || !showsUrn ? [] : [fieldDetail('urn', escapeText(urn))]),
+  ];
   return entry(escapeText(address), { text: subjectOf(step).text, details, source, resource: address });
 }

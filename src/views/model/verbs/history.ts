@@ -1,7 +1,7 @@
 import type { HistoryReport, PastChange, PastRun } from '../../../core/documents/reports.ts';
 import { escapeText } from '../../text.ts';
-import { changeTexts } from '../fact-changes.ts';
-import { urnLines } from '../names.ts';
+import { changeDetails } from '../fact-changes.ts';
+import { urnDetails } from '../names.ts';
 import { type Detail, type Entry, entry, type Ink, list, type Section, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 
@@ -67,10 +67,10 @@ function changeEntry(run: PastRun, past: PastChange, { verbose, names }: Detail)
   const lacksFields = change === 'update' && outcome === 'done' && fields.length === 0;
   const changes = lacksFields
     ? ['(the log shows no changed value; it keeps no secrets)']
-    : changeTexts(fields, verbose);
+    : changeDetails(fields, { verbose });
   return entry(escapeText(`${outcome === 'done' ? sign : '!'} ${address}`.trimEnd()), {
     text: `${deed} ${names?.of(urn, stack)?.words ?? escapeText(urn)}${code === null ? '' : ` (${escapeText(code)})`}`,
-    details: [...urnLines(names, urn), ...changes],
+    details: [...urnDetails(names, urn), ...changes],
     ink,
     rule: change,
   });

@@ -3,14 +3,17 @@ import type { HistoryEntry, OwnedEntry, OwnedReport } from '../../../core/docume
 import { compareText, groupBy } from '../../../core/graph.ts';
 import type { ProviderFact } from '../../../core/log/facts.ts';
 import { count, escapeText } from '../../text.ts';
-import { namedEntry, untoldId, urnLines } from '../names.ts';
+import type { EntryDetail } from '../details.ts';
+import { namedEntry, untoldId, urnDetails } from '../names.ts';
+import { type PlaceNames, type TitleOf, titled } from '../place-names.ts';
 import { urnResource } from '../resources.ts';
 import { type Detail, type Entry, entry, type Ink, list, type ResourceNames, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 
 interface RowOptions {
   readonly names?: ResourceNames | undefined;
-  readonly changes?: ReadonlyMap<ProviderFact, readonly string[]>;
+  readonly changes?: ReadonlyMap<ProviderFact, readonly EntryDetail[]>;
+  readonly places?: PlaceNames;
   /** The URN of the resource that the title names, so that no row repeats it. */
   readonly subject?: string | undefined;
   /** Tells what happened to the resources: without the numbers of rows and runs, and each finished request once. */
@@ -82,7 +85,7 @@ function rowEntry(row: HistoryEntry, context: RowContext): Entry {
   return entry(escapeText(row.recordedAt ?? '(no time)'), {
     sign: context.isStory ? '' : String(row.sequence ?? '-'),
     text,
-    details: [...changes, ...details, ...urnLines(context.names, urn)],
+    details: [...changes, ...details, ...urnDetails(context.names, urn)],
     rule,
     ink: ROW_INKS[rule] ?? 'info',
     resource: item.kind === 'fact' ? item.fact.urn : undefined,
@@ -146,25 +149,27 @@ function stepWords(address: string | undefined, urn: string, { names }: RowConte
 }
 
 function factWords(fact: ProviderFact, context: RowContext): readonly string[] {
-  const { names, isStory, intent } = context;
-  const details = [
+  const { names, places, isStory, intent } = context;
+  const details = (titleOf: TitleOf) => [
     `stack ${fact.stack}`,
     ...stepWords(fact.step, fact.urn, context),
     ...(isStory ? [] : [`run ${fact.execution_id}`]),
-    ...untoldId(names, fact.urn, fact.resource_id).map((id) => `id ${id}`),
+    ...untoldId(names, fact.urn, fact.resource_id).map((id) => `id ${id}${titleOf(id)}`),
     ...(fact.protect === undefined ? [] : [`protect: ${fact.protect}`]),
     ...(fact.digest === undefined || isStory ? [] : [`digest ${fact.digest.slice(0, 12)}`]),
   ];
   // Where the words stay, only the URN tells what was renamed.
   const otherName = (urn: string) => {
     const words = names?.showsUrns ? undefined : names?.of(urn)?.words;
-    return words === undefined || words === names?.of(fact.urn)?.words ? urn : words;
+    return words === undefined || words === names?.of(fact.urn)?.words
+      ? urn
+      : (names?.of(urn)?.titledWords(places) ?? words);
   };
   return [
     `${DEEDS[intent?.operation ?? ''] ?? factVerb(fact)}${objectWords(fact.urn, context)}`.replace(/:$/, ''),
     ...(fact.renamed_from === undefined ? [] : [`renamed from ${otherName(fact.renamed_from)}`]),
     ...(fact.renamed_to === undefined ? [] : [`renamed to ${otherName(fact.renamed_to)}`]),
-    details.join(', '),
+    titled(places, (titleOf) => details(titleOf).join(', ')),
   ];
 }
 

@@ -1,3 +1,4 @@
+import type { Hint } from '../../../core/advice.ts';
 import type { Gap } from '../../../core/documents/gaps.ts';
 import {
   type OrphanEntry,
@@ -5,11 +6,11 @@ import {
   orphansGaps,
   whyTerraformMayOwn,
 } from '../../../core/documents/reports.ts';
-import { count, escapeText } from '../../text.ts';
+import { count, escapeHint, escapeText } from '../../text.ts';
 import { gapText, verdictLine } from '../all-clear.ts';
 import { authorTexts } from '../authors.ts';
 import { grantsSection, publicGrantLines } from '../grants.ts';
-import { namedEntry, nameOf } from '../names.ts';
+import { namedEntry, namedText, nameOf } from '../names.ts';
 import { urnResource } from '../resources.ts';
 import { stackLine, stacksOf } from '../stacks.ts';
 import { leftOutLines, managedText, unmanagedSections } from '../unmanaged.ts';
@@ -21,7 +22,7 @@ export interface WrittenRemoval {
   readonly file: string;
   readonly command: string;
   readonly steps: number;
-  readonly kept: readonly { readonly urn: string; readonly why: string }[];
+  readonly kept: readonly { readonly urn: string; readonly why: Hint }[];
 }
 
 export function orphansView(
@@ -145,7 +146,7 @@ function removalLines(
   { file, command, steps, kept }: WrittenRemoval,
   names: ResourceNames | undefined,
 ): readonly Line[] {
-  const left = kept.map(({ urn, why }) => `  ${nameOf(names, { urn })}: ${escapeText(why)}`);
+  const left = kept.map(({ urn, why }) => `  ${nameOf(names, { urn })}: ${namedText(escapeHint(why), names)}`);
   return [
     ...(left.length === 0 ? [] : ['', 'Not to be deleted:', ...left]),
     '',

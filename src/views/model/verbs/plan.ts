@@ -21,12 +21,12 @@ import { type Verdict, verdictLine } from '../all-clear.ts';
 import { otherStacksSentence, stepDangerLines, withoutQuoted, withoutValuesIn } from '../dangers.ts';
 import { spellingCount } from '../diff.ts';
 import { keptLines, keptSections } from '../kept.ts';
+import { namedText } from '../names.ts';
 import { countedOutputs, outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
-import { withPlaceNames } from '../place-names.ts';
 import { preflightSummary } from '../preflight.ts';
 import { stepResource } from '../resources.ts';
 import { deferredNames, deferredSection, deferredSentence, stackLines } from '../stacks.ts';
-import { countDoubts, doubtAbout, isRoutineNote, NO_MEMBER, staysForOthers, stepEntry } from '../step.ts';
+import { countDoubts, doubtAbout, holdSentence, isRoutineNote, NO_MEMBER, staysForOthers, stepEntry } from '../step.ts';
 import { firstHolds, forbiddenLines, heldLines, holdRemedies, stoppedLines } from '../stopped-steps.ts';
 import { formerAddresses, knownAs, undeclaredResources, undeclaredSection } from '../undeclared.ts';
 import { type Detail, type Line, type StepEntry, type View, view } from '../view.ts';
@@ -64,9 +64,12 @@ const verbWording = (plan: Plan) => WORDS[confirmingVerb(plan)];
 
 const MODES = { live: 'read live', offline: 'offline, nothing was read', mixed: 'partly read live' } as const;
 
-export function planView(plan: Plan, options: PlanOptions): View {
-  const dangers = stepDangerLines(withoutValuesIn(plan.steps, options), ({ change }) =>
-    change === 'unknown' ? 'unless it is so already' : null,
+export function planView(plan: Plan, given: PlanOptions): View {
+  const options = { ...given, places: plan.place_names };
+  const dangers = stepDangerLines(
+    withoutValuesIn(plan.steps, options),
+    ({ change }) => (change === 'unknown' ? 'unless it is so already' : null),
+    options,
   );
   const shown = withoutQuoted(plan.steps, dangers).filter((step) => isShown(step, options));
   const entries = shown
@@ -74,7 +77,7 @@ export function planView(plan: Plan, options: PlanOptions): View {
     .map((item) => (options.verbose ? item : withoutRoutineNotes(item)));
   const named = knownAs(plan.steps, plan, options);
   const outputs = [outputsSection(plan)];
-  const whole = view({
+  return view({
     title: titleLine(plan),
     dangers,
     sections: [
@@ -104,7 +107,6 @@ export function planView(plan: Plan, options: PlanOptions): View {
       ...nextStepLines(plan, options),
     ],
   });
-  return withPlaceNames(whole, plan.place_names);
 }
 
 /** Unchanged steps are only counted. */
@@ -212,7 +214,7 @@ function nextStepLines(plan: Plan, options: PlanOptions): readonly Line[] {
   if (!hasChanges(plan)) return [verdictLine(idleVerdict(plan), plan.gaps, options)];
   if (plan.digest === null) return noDigestLines(plan);
   const digest = options.isBeforePrompt ? [] : [`Digest: ${plan.digest}`];
-  if (!hasWork(plan)) return [...digest, ...idleLines(plan)];
+  if (!hasWork(plan)) return [...digest, ...idleLines(plan, options)];
   const blocked =
     plan.summary.blocked > 0 ? ['Blocked steps and their dependants are left out; the rest can be applied.'] : [];
   const deferred = hasDeferred(plan)
@@ -288,12 +290,12 @@ function heldDestroyLine({ command, steps }: Plan): string | null {
   return `Nothing to destroy: ${holds.length} ${are} held (${why.join('; ')})${hint}.`;
 }
 
-function idleLines(plan: Plan): readonly string[] {
+function idleLines(plan: Plan, { names }: Detail): readonly string[] {
   const held = plan.steps.filter(isHeldChange);
   const first = firstHolds(held);
   const causes = first.length === 0 ? held : first;
   const kept = causes.length === held.length ? [] : [`${held.length - causes.length} of them because the others stay`];
-  const why = [...new Set(causes.map((step) => escapeText(step.held ?? ''))), ...kept].join('; ');
+  const why = [...new Set(causes.map((step) => namedText(holdSentence(step), names))), ...kept].join('; ');
   const reasons = held.length === 0 ? [] : [`${count(held.length, 'step')} held (${why})`];
   if (plan.summary.blocked > 0) reasons.push(`${count(plan.summary.blocked, 'step')} blocked, see above`);
   if (hasDeferred(plan)) reasons.push(`${deferredNames(plan)} deferred, see above`);

@@ -1,8 +1,9 @@
 import type { ShownResource, ShowReport } from '../../../core/documents/reports.ts';
 import { compareText } from '../../../core/graph.ts';
 import { alignColumns, count, escapeText } from '../../text.ts';
-import { nameOf, urnLines } from '../names.ts';
-import { fieldTexts } from '../values.ts';
+import { type EntryDetail, firstLine } from '../details.ts';
+import { nameOf, urnDetails } from '../names.ts';
+import { valueDetails } from '../values.ts';
 import { type Detail, entry, type ResourceNames, type Section, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 
@@ -14,9 +15,9 @@ export function showView({ resources, target, diagnostics }: ShowReport, { names
   if (first?.live !== undefined)
     return view({
       title: titleOf(first, names),
-      sections: [lines('Live values', fieldTexts(first.live, new Set()))],
+      sections: [lines('Live values', valueDetails(first.live, new Set()))],
       diagnostics,
-      closing: urnLines(names, first.urn),
+      closing: urnDetails(names, first.urn).map(firstLine),
     });
   const former = formerResources(resources, names);
   const rows = resources
@@ -50,6 +51,6 @@ function titleOf(resource: ShownResource, names: ResourceNames | undefined): str
   return `${nameOf(names, resource)} (${escapeText(traits.join(', '))})`;
 }
 
-function lines(title: string, details: readonly string[]): Section {
+function lines(title: string, details: readonly EntryDetail[]): Section {
   return { layout: 'verbatim', title, entries: [entry(title, { details })] };
 }

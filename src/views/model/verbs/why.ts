@@ -2,7 +2,6 @@ import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { HistoryEntry } from '../../../core/documents/reports.ts';
 import { changesByFact } from '../fact-changes.ts';
 import { nameOf } from '../names.ts';
-import { withPlaceNames } from '../place-names.ts';
 import type { Detail, View } from '../view.ts';
 import { historyView } from './log.ts';
 
@@ -21,14 +20,20 @@ export interface WhyReport {
 }
 
 export function whyView(report: WhyReport, { names }: Partial<Detail> = {}): View {
-  const { subject, stack, entries, mayBeRenamed, ownedCommand, diagnostics } = report;
+  const { subject, stack, entries, mayBeRenamed, ownedCommand, diagnostics, place_names: places } = report;
   if (entries.length > 0) {
     const [urn, ...others] = new Set(entries.flatMap(({ item }) => urnsOf(item)));
     const sole = urn !== undefined && others.length === 0 && names?.of(urn, stack) ? urn : undefined;
     const title =
       sole === undefined ? (names?.of(subject, stack)?.step ?? subject) : nameOf(names, { urn: sole, stack });
-    const options = { names, changes: changesByFact(entries), subject: sole, isStory: names?.showsUrns === false };
-    return withPlaceNames(historyView(title, entries, diagnostics, options), report.place_names);
+    const options = {
+      names,
+      places,
+      changes: changesByFact(entries, places),
+      subject: sole,
+      isStory: names?.showsUrns === false,
+    };
+    return historyView(title, entries, diagnostics, options);
   }
   const unknown = `The log knows nothing about ${subject}${stack === null ? '' : ` in the stack ${stack}`}. \`${ownedCommand}\` lists the owned resources.`;
   const renames = mayBeRenamed

@@ -1,4 +1,4 @@
-import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
+import { contentsWarning, type Diagnostic } from '../../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../../core/steps/resource.ts';
 import { objectOf } from '../../../../core/values/value.ts';
 import type { Reads } from '../../reads/reads.ts';
@@ -38,6 +38,5 @@ async function namesIn(parent: string, kind: string, reads: Reads): Promise<read
 }
 
 function alsoDeletes(what: string, names: readonly string[]): Diagnostic {
-  const listed = names.length === 0 ? '' : `: ${shortList(names)}`;
-  return diagnostic('CONTENTS_GO', `Deleting it also deletes ${what}${listed}.`, { severity: 'warning' });
+  return contentsWarning(`Deleting it also deletes ${what}${names.length === 0 ? '' : ': '}`, names);
 }

@@ -91,7 +91,7 @@ function droppedWarning(
   const detail = `${path} is no longer declared, and is still ${JSON.stringify(actual)}.`;
   const awaitsApply = stays === 'not pruning' && input.history?.isClearedByApply === true;
   const hint = `${awaitsApply ? 'The next apply clears it.' : WAYS_TO_CLEAR[stays]} To let go of it, write create_only: [${withoutPositions(path)}].`;
-  return [diagnostic('FIELD_DROPPED', detail, { hint })];
+  return [diagnostic('FIELD_DROPPED', detail, { field: path, hint })];
 }
 
 /** For an image that has changed in the cloud, and not in the playbook. */
