@@ -78,6 +78,7 @@ export async function callMethod<Name extends MethodName>(
     deadline: withTimeLimit(new AbortController().signal, flags.timeoutMs),
     catalogues: new ProviderCatalogues(),
     earlyLogs: new EarlyLogs(),
+    signIns: new Map(),
   };
   try {
     return await method(call, options);

@@ -9,6 +9,7 @@ import type { Flags } from '../flags.ts';
 import { VERSION } from '../version.ts';
 import type { ProviderCatalogues } from '../wiring/catalogues.ts';
 import type { EarlyLogs } from '../wiring/early-logs.ts';
+import type { SignIns } from '../wiring/shared-log.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 type LogVerb = 'log show' | 'log verify' | 'log owned' | 'log copy' | 'history' | 'why' | 'forget' | 'unlock';
@@ -25,6 +26,7 @@ export interface Call extends Caller {
   readonly playbookTexts?: ReadonlyMap<string, string> | undefined;
   readonly catalogues: ProviderCatalogues;
   readonly earlyLogs: EarlyLogs;
+  readonly signIns?: SignIns;
   /** Aborts when --timeout expires. */
   readonly deadline: AbortSignal;
   /** The playbooks are those of the stack in infra.yaml; nobody typed them. */

@@ -87,11 +87,11 @@ export function googleCloud(context: CloudContext): GoogleCloud {
 
 /** Google itself, or an endpoint that the caller allows. */
 async function connectToCloud(context: CloudContext, { auth, endpoint }: OwnAuthority): Promise<Connection | Unusable> {
-  const { host, flags } = context.call;
+  const { host, flags, signIns } = context.call;
   const { credentials, allowedEndpoints } = context.workspace.config;
   const caller = { credentials, allowedEndpoints, environment: host.env, impersonate: flags.impersonate };
   const { resolveCredential } = await import('../../providers/google/transport/credentials.ts');
-  const credential = await resolveCredential({ auth, endpoint, ...caller });
+  const credential = await resolveCredential({ auth, endpoint, signIns, ...caller });
   if (credential.kind === 'unusable') return credential;
   const { tokenSource, quotaProject, isQuotaOfLogin, endpoints, proxy } = credential;
   const quotaExempt = isQuotaOfLogin ? WITHOUT_LOGIN_QUOTA : undefined;

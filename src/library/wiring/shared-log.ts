@@ -13,9 +13,13 @@ import type { Flags } from '../flags.ts';
 import type { System } from '../system/system.ts';
 import { VERSION } from '../version.ts';
 
+/** A command's token sources by credential, which the log's bucket shares with the steps. */
+export type SignIns = Map<string, TokenSource>;
+
 interface Caller {
   readonly host: Pick<System, 'env' | 'user' | 'hostname' | 'now'>;
   readonly flags: Pick<Flags, 'actor' | 'impersonate'>;
+  readonly signIns?: SignIns;
 }
 
 const TTL_MS = { usual: 60_000, least: 3000, most: 86_400_000 };
@@ -62,7 +66,7 @@ async function openStore(call: Caller, location: StoreLocation): Promise<ObjectS
 }
 
 /** A playbook's `auth` has no say in who reads the log. */
-async function callersToken({ host, flags }: Caller): Promise<TokenSupply> {
+async function callersToken({ host, flags, signIns }: Caller): Promise<TokenSupply> {
   const { resolveCredential } = await import('../../providers/google/transport/credentials.ts');
   const tokenEnv = host.env['GOOGLE_OAUTH_ACCESS_TOKEN'] ? 'GOOGLE_OAUTH_ACCESS_TOKEN' : null;
   const credential = await resolveCredential({
@@ -72,6 +76,7 @@ async function callersToken({ host, flags }: Caller): Promise<TokenSupply> {
     allowedEndpoints: [],
     environment: host.env,
     impersonate: flags.impersonate,
+    signIns,
   });
   if (credential.kind === 'unusable') throw new DiagnosticError([{ ...credential.why, severity: 'error' }]);
   return tokenSupply(credential.tokenSource);

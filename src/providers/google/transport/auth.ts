@@ -84,7 +84,7 @@ export interface Login {
   readonly bearer?: TokenSource;
 }
 
-interface GoogleCredential extends Login {
+export interface GoogleCredential extends Login {
   readonly scopes: readonly string[];
   /** The service account to act as, after its delegates; empty without impersonation. */
   readonly impersonate: readonly string[];

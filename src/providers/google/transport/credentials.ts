@@ -2,11 +2,13 @@ import { causeOf, type Diagnostic } from '../../../core/diagnostics.ts';
 import { CLOUD_ENDPOINTS, namedUrls } from '../../../core/steps/services.ts';
 import type { AuthSpec, EndpointSpec } from '../../../core/steps/step.ts';
 import { baseUrlProblem, parseUrl } from '../../../core/text/urls.ts';
+import { sha256Hex } from '../../../core/values/value.ts';
 import { type HttpProxy, readProxy } from '../../../http/proxy.ts';
 import {
   bearerSource,
   DEFAULT_SCOPES,
   fixedToken,
+  type GoogleCredential,
   googleSource,
   hasMetadataServer,
   type Login,
@@ -38,6 +40,8 @@ export interface CredentialRequest {
   readonly environment: Environment;
   /** The value of --impersonate. */
   readonly impersonate?: string | null;
+  /** The command's earlier sign-ins. An equal credential shares their tokens. */
+  readonly signIns?: Map<string, TokenSource> | undefined;
   /** Sends token exchanges. Only tests set it. */
   readonly exchange?: typeof fetch;
 }
@@ -123,7 +127,7 @@ async function forCloud(request: CredentialRequest, auth: AuthSpec, caller?: Cal
   }
   const tokenSource =
     (account === undefined ? login.bearer : undefined) ??
-    googleSource({
+    sharedSource(request.signIns ?? new Map(), {
       ...login,
       description: account === undefined ? login.description : `${login.description}, acting as ${account}`,
       scopes: caller?.scopes ?? (auth.scopes.length > 0 ? auth.scopes : DEFAULT_SCOPES),
@@ -134,6 +138,15 @@ async function forCloud(request: CredentialRequest, auth: AuthSpec, caller?: Cal
     });
   const isQuotaOfLogin = named === null && login.file?.type === 'authorized_user';
   return { kind: 'ok', tokenSource, quotaProject, isQuotaOfLogin, proxy, endpoints: CLOUD_ENDPOINTS };
+}
+
+/** Signs in once for equal credentials, such as those of the log's bucket and of the steps. */
+function sharedSource(signIns: Map<string, TokenSource>, credential: GoogleCredential): TokenSource {
+  const { description, file, bearer, scopes, impersonate, quotaProject } = credential;
+  const key = sha256Hex(JSON.stringify([description, file, bearer?.issued(), scopes, impersonate, quotaProject]));
+  const source = signIns.get(key) ?? googleSource(credential);
+  signIns.set(key, source);
+  return source;
 }
 
 function impersonationChain(chosen: string | undefined, environment: Environment): readonly string[] {

@@ -71,6 +71,18 @@ const USER = { type: 'authorized_user', client_id: 'id', client_secret: SECRET, 
 const granted = (token: string) => json(200, { access_token: token, expires_in: 3600, token_type: 'Bearer' });
 
 describe('the choice of credential', () => {
+  it('signs in once for equal credentials of a command, and again for another login or scope', async () => {
+    const { exchange } = await exchangeWith(granted('first'), granted('second'), granted('third'));
+    const signIns = new Map();
+    const token = async (login: object, auth = AUTH) => {
+      const environment = { GOOGLE_APPLICATION_CREDENTIALS: await file('shared.json', login) };
+      return tokenOf(await resolve({ auth, environment, exchange, signIns }));
+    };
+    expect([await token(USER), await token(USER)]).toEqual(['first', 'first']);
+    expect(await token({ ...USER, refresh_token: 'of-another' })).toBe('second');
+    expect(await token(USER, { ...AUTH, scopes: ['openid'] })).toBe('third');
+  });
+
   it('is never ambient: a step without auth is refused', async () => {
     expect(await resolve({ auth: null })).toMatchObject(unusable('AUTH_REQUIRED'));
   });
