@@ -154,6 +154,15 @@ export interface Mark extends Claims {
 
 export type Marks = ReadonlyMap<string, Mark>;
 
+/** A confirmed plan under which steps of a playbook wrote facts. */
+export interface LoggedApply {
+  readonly stack: string;
+  readonly playbook: string;
+  readonly digest: string;
+  /** The time of the last of those facts. */
+  readonly recordedAt: string | null;
+}
+
 /** The result of reading the whole log. */
 export interface LogState {
   readonly model: OwnershipModel;
@@ -162,13 +171,18 @@ export interface LogState {
   readonly stackRows: readonly StackRow[];
   /** All targets in the log, sorted, whichever one was read. */
   readonly targets: readonly string[];
-  /** The facts written under a digest. They prove which steps of that plan are done. Empty for a read-only log. */
+  /**
+   * The facts written under a digest. They prove which steps of that plan are done. Empty for a read-only log. If the
+   * whole plan was applied anew, the facts from before that may be left out.
+   */
   factsOf(digest: string): Promise<readonly ProviderFact[]>;
   /** `<sequence>:<hash>`; null while the log is empty. */
   readonly head: string | null;
   readonly diagnostics: readonly Diagnostic[];
   /** Times and claims per URN. Absent if the store does not track them. */
   readonly marks?: Marks;
+  /** The last applies of each stack's playbooks, oldest first. Absent if the store does not track them. */
+  readonly lastApplies?: readonly LoggedApply[];
 }
 
 /** The run that asks for a lock. A lease records it. */

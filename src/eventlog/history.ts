@@ -43,6 +43,8 @@ export interface NewestFirstReader {
   /** Whether a row is worth parsing. `add` may get the other rows too. */
   wants(head: RowHead): boolean;
   add(row: HistoryRow): void;
+  /** Hears of every row that a shortcut passes, wanted or not. True: no older row can matter. */
+  hasEnoughAfter(head: RowHead): boolean;
 }
 
 /** Gives a log's rows to a reader that `start` makes, newest first, and returns that reader. */

@@ -16,7 +16,7 @@ export function claimantsOf({ marks }: LogState, urn: string): readonly string[]
 
 /**
  * The resources that `stack` still claims, although another stack wrote their newest fact. Each entry has the values
- * that `stack` itself last applied, which this function reads from the log's history.
+ * that `stack` itself last applied.
  */
 export async function overtakenClaims(
   logs: readonly HasHistory[],
@@ -25,16 +25,15 @@ export async function overtakenClaims(
   const overtaken = [...state.model.owned.values()].filter(
     (owned) => owned.stack !== stack && claimantsOf(state, owned.urn).includes(stack),
   );
-  if (overtaken.length === 0) return [];
-  const rows = await historyOf(
-    logs,
-    overtaken.map(({ urn }) => urn),
-  );
+  const ownClaim = (owned: Owned) => claimsOn(owned).find((claim) => claim.stack === stack);
+  // Up to release 0.3.0, a `forget` by the last writer dropped the other stacks' values from the fold.
+  const dropped = overtaken.filter((owned) => ownClaim(owned) === undefined).map(({ urn }) => urn);
+  const rows = dropped.length === 0 ? [] : await historyOf(logs, dropped);
   const facts = rows
     .filter(({ entry }) => (entry.target ?? target) === target)
     .flatMap(({ entry: { item } }) => (item.kind === 'fact' && item.fact.stack === stack ? [item.fact] : []));
   const applied = foldFacts(facts).owned;
-  return overtaken.map((owned) => applied.get(owned.urn) ?? { ...owned, stack });
+  return overtaken.map((owned) => ownClaim(owned) ?? applied.get(owned.urn) ?? { ...owned, stack });
 }
 
 /**

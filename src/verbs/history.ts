@@ -66,6 +66,8 @@ class RunReader implements NewestFirstReader {
   readonly #runs = new Map<string, OpenRun | null>();
   /** The runs with more than refused requests. */
   readonly #listed = new Set<OpenRun>();
+  /** By execution id, the runs that may have older rows. */
+  readonly #incomplete = new Map<string, OpenRun>();
   /** By execution id and intent, the last outcome. What a later run found out belongs to that run. */
   readonly #outcomes = new Map<string, OutcomeBody>();
   /** By claim. */
@@ -94,6 +96,13 @@ class RunReader implements NewestFirstReader {
       const key = `${row.executionId} ${item.outcome.intent_sequence}`;
       if (!this.#outcomes.has(key)) this.#outcomes.set(key, item.outcome);
     }
+  }
+
+  hasEnoughAfter(head: RowHead): boolean {
+    const { limit } = this.#request;
+    if (limit === null) return false;
+    for (const [id, run] of this.#incomplete) if (precedes(head, id, run)) this.#incomplete.delete(id);
+    return this.#listed.size >= limit && this.#incomplete.size === 0 && this.#undiffed.size === 0;
   }
 
   runs(): readonly PastRun[] {
@@ -182,6 +191,7 @@ class RunReader implements NewestFirstReader {
       created: new Map(),
     };
     this.#runs.set(String(execution_id), isAskedFor ? run : null);
+    if (isAskedFor) this.#incomplete.set(String(execution_id), run);
     return isAskedFor ? run : null;
   }
 
@@ -193,6 +203,18 @@ class RunReader implements NewestFirstReader {
   #isOfStack({ stack }: { readonly stack: string }): boolean {
     return (this.#request.stack ?? stack) === stack;
   }
+}
+
+/**
+ * Whether a row shows that the run has no older change. Runs of different stacks interleave, and clocks differ. But a
+ * run locks its stacks before its first write, so another run's request in one of them is from before its start.
+ */
+function precedes(head: RowHead, executionId: string, { changes }: OpenRun): boolean {
+  if (head.executionId === executionId) return head.takesLease();
+  if (head.type !== 'provider.intent') return false;
+  // A hand-over ends the claim of a stack that the run has not locked.
+  const locked = changes.find(({ change }) => change !== 'forget')?.stack;
+  return locked !== undefined && head.resource()?.stack === locked;
 }
 
 /** `edits` is undefined if the resource was deleted before or by the change. */

@@ -20,6 +20,8 @@ import { type CheckpointCache, foldCached } from './checkpoint-file.ts';
 
 /** After so many rows, signals and timers get a turn. */
 const ROWS_IN_A_TURN = 10_000;
+/** A merge or an edit may have left rows out of order or broken. Checking this many costs no time that anybody notices. */
+const LEAST_CHECKED_ROWS = 10_000;
 
 export interface FileLogOptions extends ReadOptions {
   readonly cache?: CheckpointCache;
@@ -119,12 +121,13 @@ export abstract class FileLog<Options extends FileLogOptions> {
     });
   }
 
-  /** Gives up unless infra wrote every row, in order. The last line may be torn. */
+  /** Gives up unless infra wrote every row that it reads, in order. The last line may be torn. */
   backwards(taker: NewestFirstReader, warn?: Warn): Promise<boolean> {
     return this.withFile(true, async (file) => {
       if (isDocument(file)) return false;
       const reader = new RowReader(file, this.options);
       let newer = Number.POSITIVE_INFINITY;
+      let checked = 0;
       try {
         for (const line of linesFromEnd(file)) {
           const head = headOf(line);
@@ -132,6 +135,8 @@ export abstract class FileLog<Options extends FileLogOptions> {
           if (head === null || head.sequence >= newer) return false;
           newer = head.sequence;
           if (taker.wants(head)) for (const row of reader.parse(line)) taker.add(historyRow(line.number, row));
+          checked += 1;
+          if (taker.hasEnoughAfter(head) && checked >= LEAST_CHECKED_ROWS) break;
           if (newer % ROWS_IN_A_TURN === 0) await nextTurn();
         }
       } catch (error) {

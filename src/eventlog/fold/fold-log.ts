@@ -12,11 +12,12 @@ import {
   startFold,
 } from '../../core/log/fold.ts';
 import { keyOfStackRow, type StackRow } from '../../core/log/stack-rows.ts';
-import type { LogState, Mark } from '../event-log.ts';
+import type { LoggedApply, LogState, Mark } from '../event-log.ts';
 import type { Line, LinePlace, LogFile } from '../rows/lines.ts';
 import { type Entry, type ScannedFact, scanFact } from '../rows/own-rows.ts';
 import { type ReadOptions, RowReader } from '../rows/read-log.ts';
 import { RowOrder, type SequenceState, sortRows, timeOf } from '../rows/row-order.ts';
+import { LastApplies } from './last-applies.ts';
 import { withUnrecordedFields } from './older-baselines.ts';
 import { startOpenIntents } from './open-intents.ts';
 
@@ -33,6 +34,7 @@ export interface Checkpoint extends Pick<LogState, 'openIntents' | 'stackRows' |
   readonly sequence: SequenceState;
   readonly model: MutableModel;
   readonly marks: Map<string, Mark>;
+  readonly lastApplies: readonly LoggedApply[];
   /** Whether every row carries a seal. */
   readonly sealed: boolean;
   /** Unknown fields in other tools' facts, as `<resource type>.<key>`, sorted. */
@@ -94,6 +96,7 @@ export class LogFold {
   readonly #options: FoldOptions;
   readonly #facts: ReturnType<typeof startMarkedFold>;
   readonly #intents: ReturnType<typeof startOpenIntents>;
+  readonly #applies: LastApplies;
   readonly #targets: Set<string>;
   readonly #dropped: Set<string>;
   readonly #deferred = new Map<string, Deferred>();
@@ -106,6 +109,7 @@ export class LogFold {
     this.#options = options;
     this.#facts = startMarkedFold(from?.model, from?.marks);
     this.#intents = startOpenIntents(from?.openIntents);
+    this.#applies = new LastApplies(from?.lastApplies);
     this.#targets = new Set(from?.targets);
     this.#dropped = new Set(from?.dropped);
     this.#stackRows = new Map(from?.stackRows.map((row) => [keyOfStackRow(row), row]));
@@ -125,15 +129,18 @@ export class LogFold {
     if (item.kind !== 'fact') return;
     for (const key of item.dropped ?? []) this.#dropped.add(`${item.fact.resource_type}.${key}`);
     this.#intents.fact(item.fact.urn);
+    if (target !== null) this.#applies.add(item.fact, item.fact.verb === 'delete', recordedAt);
     this.#parseDeferred(item.fact.urn);
     const earlier = this.#facts.model.owned.get(item.fact.urn)?.memory?.baseline;
     this.#facts.add(withUnrecordedFields(item.fact, version, earlier), recordedAt);
   }
 
   /** Postpones parsing a fact, because a later fact of its URN may replace it. */
-  defer({ target, recordedAt, urn, stack, fields }: ScannedFact, line: Line, reader: RowReader): void {
+  defer(fact: ScannedFact, line: Line, reader: RowReader): void {
+    const { target, recordedAt, urn, stack, fields } = fact;
     if (!this.#admits(target, recordedAt)) return;
     this.#intents.fact(urn);
+    this.#applies.add(fact, false, recordedAt);
     let row = this.#deferred.get(urn);
     if (row === undefined || (row.fields & ~fields) !== 0 || row.stack !== stack) {
       this.#parseDeferred(urn);
@@ -158,13 +165,13 @@ export class LogFold {
   /** Call it after the last row. A store that has a head and digests adds them to the result. */
   finish(log: string, warnings: readonly Diagnostic[] = []): LogState {
     for (const urn of this.#deferred.keys()) this.#parseDeferred(urn);
-    const { model, marks, openIntents, stackRows, targets, dropped } = this.contents();
+    const { sealed: _sealed, dropped, ...folded } = this.contents();
     const diagnostics = [...warnings];
     const untimed = `${this.#untimedRows} rows of ${log} have no recorded_at; each was taken to be as old as the row before it.`;
     if (this.#untimedRows > 0) diagnostics.push(diagnostic('LOG_INVALID', untimed, { severity: 'note' }));
     if (dropped.length > 0)
       diagnostics.push(diagnostic('FOREIGN_KEYS', `infra ignores these fields in ${log}: ${shortList(dropped)}.`));
-    return { model, marks, openIntents, stackRows, targets, factsOf: async () => [], head: null, diagnostics };
+    return { ...folded, factsOf: async () => [], head: null, diagnostics };
   }
 
   contents(): FoldContents {
@@ -172,7 +179,8 @@ export class LogFold {
     const targets = [...this.#targets].sort();
     const dropped = [...this.#dropped].sort();
     const [openIntents, stackRows] = [this.#intents.list(), [...this.#stackRows.values()]];
-    return { model, marks, openIntents, stackRows, targets, sealed: this.#sealed, dropped };
+    const lastApplies = this.#applies.list();
+    return { model, marks, openIntents, stackRows, lastApplies, targets, sealed: this.#sealed, dropped };
   }
 
   /** Whether the row belongs in this fold. It also records the row's target, and counts rows without a time. */

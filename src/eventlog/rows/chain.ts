@@ -152,6 +152,11 @@ function sealOf(line: Line): Seal | null {
   return { prev: hashes.slice(0, 64), hash, isIntact: sha256Hex(covered) === hash };
 }
 
+/** The hash of the row that this one follows. Null for a line that another tool wrote. */
+export function prevOf(line: Line): string | null {
+  return sealOf(line)?.prev ?? null;
+}
+
 export function endsWithSeal({ buffer, start }: Line, end: number): boolean {
   const seal = end - SEAL_BYTES;
   const hasKeys = seal > start && isAt(buffer, seal, PREV_KEY) && isAt(buffer, seal + PREV_KEY.length + 64, HASH_KEY);

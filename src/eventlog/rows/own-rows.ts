@@ -214,6 +214,8 @@ export interface ScannedFact extends RowId {
   readonly recordedAt: string;
   readonly urn: string;
   readonly stack: string;
+  readonly digest: string | undefined;
+  readonly playbook: string | undefined;
   /** One bit for each inheritable field that it has: resource_id, credential. */
   readonly fields: number;
 }
@@ -231,7 +233,7 @@ const OWN_FACT = new RegExp(
     `"provider_fact":\\{"urn":${CAPTURED},"provider":${TEXT},"service":${TEXT},"resource_type":${TEXT},` +
     '"verb":"(?:ensure","outcome":"(?:changed|noop)|adopt","outcome":"adopted)",' +
     `"stack":${CAPTURED},"execution_id":${EXECUTION_ID}(,"resource_id":${TEXT})?,"origin":"(?:created|adopted|found)"` +
-    `(?:,"step":${TEXT})?(?:,"digest":${TEXT})?(,"credential":${TEXT})?(?:,"playbook":${TEXT})?,"desired":`,
+    `(?:,"step":${TEXT})?(?:,"digest":${CAPTURED})?(,"credential":${TEXT})?(?:,"playbook":${CAPTURED})?,"desired":`,
 );
 
 /** Null: the line must be parsed. Copy a returned string before keeping it, because it pins the whole line. */
@@ -241,11 +243,12 @@ export function scanFact(line: Line): ScannedFact | null {
   const text = buffer.toString('latin1', start, end);
   const found = OWN_FACT.exec(text);
   if (found === null || mayNameKey(text)) return null;
-  const { 1: sequence, 2: recordedAt = '', 3: target = '', 4: urn = '', 5: stack = '', 6: id, 7: credential } = found;
+  const { 1: sequence, 2: recordedAt = '', 3: target = '', 4: urn = '', 5: stack = '' } = found;
+  const { 6: id, 7: digest, 8: credential, 9: playbook } = found;
   // The baseline of such a fact depends on the fact before it; see fold/older-baselines.ts.
   if (urn.startsWith('yandex:') && text.includes('"open_changes"')) return null;
   const fields = (id === undefined ? 0 : 1) | (credential === undefined ? 0 : 2);
   // The row ends with its hash: <64 hex digits>"}
   const key = text.slice(-66, -2);
-  return { sequence: Number(sequence), key, target, recordedAt, urn, stack, fields };
+  return { sequence: Number(sequence), key, target, recordedAt, urn, stack, digest, playbook, fields };
 }

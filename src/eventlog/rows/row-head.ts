@@ -1,18 +1,21 @@
 import { endsWithSeal } from './chain.ts';
-import type { Line } from './lines.ts';
+import { bytesOf, type Line } from './lines.ts';
 import { tryParse } from './lossless.ts';
 
 /** The part of a row of ours that can be read without parsing it. */
 export interface RowHead {
   readonly sequence: number;
+  readonly type: string;
   readonly recordedAt: string;
   readonly executionId: string;
   /** Of a fact or an intent. Null for any other row. */
   resource(): { readonly urn: string; readonly stack: string } | null;
+  /** In a shared log, a run does that before all else. */
+  takesLease(): boolean;
 }
 
 const HEAD_BYTES = 160;
-const HEAD = /^\{"global_sequence":(\d+),"type":"[a-z.]+","recorded_at":"([^"]*)","execution_id":(\d+),/;
+const HEAD = /^\{"global_sequence":(\d+),"type":"([a-z.]+)","recorded_at":"([^"]*)","execution_id":(\d+),/;
 const TEXT = String.raw`"([^"\\]*(?:\\.[^"\\]*)*)"`;
 const RESOURCE = new RegExp(String.raw`"provider_fact":\{"urn":${TEXT}.*?,"stack":${TEXT}`, 's');
 
@@ -21,8 +24,19 @@ export function headOf(line: Line): RowHead | null {
   const { buffer, start, end } = line;
   const found = HEAD.exec(buffer.toString('latin1', start, Math.min(end, start + HEAD_BYTES)));
   if (found === null || !endsWithSeal(line, end)) return null;
-  const { 1: sequence, 2: recordedAt = '', 3: executionId = '' } = found;
-  return { sequence: Number(sequence), recordedAt, executionId, resource: () => resourceOf(line) };
+  const { 1: sequence, 2: type = '', 3: recordedAt = '', 4: executionId = '' } = found;
+  let resource: ReturnType<RowHead['resource']> | undefined;
+  return {
+    sequence: Number(sequence),
+    type,
+    recordedAt,
+    executionId,
+    resource: () => {
+      if (resource === undefined) resource = resourceOf(line);
+      return resource;
+    },
+    takesLease: () => type === 'log.lease' && bytesOf(line).includes('"action":"take"'),
+  };
 }
 
 function resourceOf({ buffer, start, end }: Line): ReturnType<RowHead['resource']> {

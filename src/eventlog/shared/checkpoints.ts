@@ -7,16 +7,17 @@ import type { Lease } from '../leases/lease.ts';
 import type { Listed } from '../stores/object-store.ts';
 import type { RetryingStore } from '../stores/retrying-store.ts';
 import type { Replica, Snapshot } from './replica.ts';
-import { twelveDigits } from './segments.ts';
+import { BATCH, twelveDigits } from './segments.ts';
 
 const FOLDER = `checkpoints/${CHECKPOINT_FORMAT}/`;
-const DUE = { segments: 100, bytes: 4 << 20 };
+/** A reader gets a shorter tail in one round trip. */
+const DUE = { segments: BATCH, bytes: 4 << 20 };
 /** After this many damaged checkpoints, a reader starts at the first segment. */
 const MOST_TRIED = 5;
 const MOST_BYTES = 500 << 20;
 
 /** The first line. The folds' resources follow in this order, and then a checksum. */
-interface Header extends Pick<Snapshot, 'head' | 'order' | 'warnings'> {
+interface Header extends Pick<Snapshot, 'head' | 'order' | 'warnings' | 'digests'> {
   readonly leases: readonly (Omit<Lease, 'renewedAt'> & { readonly ageMs: number })[];
   readonly folds: readonly (Omit<FoldContents, 'model' | 'marks'> & { target: string; lines: number })[];
 }
@@ -27,6 +28,11 @@ export type Damage = 'unreadable' | 'altered';
 /** Counts down, so that a listing starts with the newest. */
 export function checkpointName(segment: number): string {
   return FOLDER + twelveDigits(10 ** 12 - segment);
+}
+
+/** The last segment that a checkpoint covers, if its name is true. */
+export function segmentOfCheckpoint(name: string): number {
+  return 10 ** 12 - Number(name.slice(-12));
 }
 
 export async function newestCheckpoints(store: RetryingStore): Promise<readonly Listed[]> {
@@ -65,13 +71,13 @@ export function agrees(stored: Snapshot, folded: Snapshot): boolean {
   return isDeepStrictEqual(timeless(stored), timeless(decode(encode(folded), 0)));
 }
 
-function encode({ head, order, warnings, leases, folds }: Snapshot): string {
+function encode({ head, order, warnings, digests, leases, folds }: Snapshot): string {
   const parts = [...folds].map(([target, { model, marks, ...rest }]) => {
     const resources = [...encodeResources({ model, marks })];
     return { about: { ...rest, target, lines: resources.length }, resources };
   });
   const aged = leases.map(({ renewedAt, ...rest }) => ({ ...rest, ageMs: Math.floor(performance.now() - renewedAt) }));
-  const header: Header = { head, order, warnings, leases: aged, folds: parts.map(({ about }) => about) };
+  const header: Header = { head, order, warnings, digests, leases: aged, folds: parts.map(({ about }) => about) };
   return [JSON.stringify(header), ...parts.flatMap(({ resources }) => resources)].join('\n');
 }
 
@@ -83,5 +89,5 @@ function decode(text: string, checkpointAgeMs: number): Snapshot {
   const folds = new Map<string, FoldContents>();
   for (const { target, lines, ...rest } of header.folds)
     folds.set(target, { ...rest, ...decodeResources(resources.splice(0, lines)) });
-  return { head: header.head, order: header.order, warnings: header.warnings, leases, folds };
+  return { ...header, leases, folds };
 }

@@ -34,9 +34,12 @@ export class SharedPlans {
     }
   }
 
-  /** The segments at which applies of this digest began to write. */
-  async startsOf(digest: string): Promise<readonly number[]> {
+  /** The segment at which the whole plan was last begun. An apply that resumes a part of it stores no copy. */
+  async lastStartOf(digest: string): Promise<number | undefined> {
     const listed = await this.#store.list(`plans/${digest}/`);
-    return listed.map(({ name }) => Number(/-apply-(\d{12})-/.exec(name)?.[1])).filter((segment) => segment > 0);
+    const starts = listed
+      .map(({ name }) => Number(/-apply-(\d{12})-/.exec(name)?.[1]))
+      .filter((segment) => segment > 0);
+    return starts.sort((a, b) => a - b).at(-1);
   }
 }

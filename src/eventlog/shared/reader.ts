@@ -1,15 +1,14 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import type { Lease } from '../leases/lease.ts';
+import { FIRST_PREV } from '../rows/chain.ts';
 import type { ReadOptions } from '../rows/read-log.ts';
 import type { Listed } from '../stores/object-store.ts';
 import type { RetryingStore } from '../stores/retrying-store.ts';
-import { agrees, type Damage, newestCheckpoints, readCheckpoint } from './checkpoints.ts';
+import { agrees, type Damage, newestCheckpoints, readCheckpoint, segmentOfCheckpoint } from './checkpoints.ts';
 import { Replica, type Snapshot } from './replica.ts';
 import { readSeenHead, rememberHead, type SeenHead } from './seen-head.ts';
-import { brokenLog, listSegments, numbersFrom, segmentName } from './segments.ts';
-
-const MOST_AT_ONCE = 32;
+import { BATCH, brokenLog, endsOfChain, listSegments, numbersFrom, segmentName } from './segments.ts';
 
 /** Fetches a shared log's checkpoints and segments into a replica. */
 export class SegmentReader {
@@ -40,7 +39,7 @@ export class SegmentReader {
 
   /** After a lost race. Guessing the next names saves the round trip of a listing. */
   async catchUp(): Promise<void> {
-    for (let count = 2; ; count = Math.min(count * 4, MOST_AT_ONCE)) {
+    for (let count = 2; ; count = Math.min(count * 4, BATCH)) {
       for (const bytes of await this.#getMany(this.replica.head.segment + 1, count)) {
         if (bytes === null) return;
         this.replica.add(bytes);
@@ -48,23 +47,45 @@ export class SegmentReader {
     }
   }
 
-  /** Throws BrokenLog at a gap. */
-  async *segments(first: number, last = this.replica.head.segment): AsyncGenerator<Buffer> {
-    for (let number = first; number <= last; ) {
-      for (const bytes of await this.#getMany(number, Math.min(MOST_AT_ONCE, last - number + 1))) {
-        if (bytes === null) throw brokenLog(`${this.#store.url} has a gap: ${segmentName(number)} is missing.`);
-        yield bytes;
-        number += 1;
-      }
+  /** The segments from `first` to `last`, or null at the first that can't be verified without the rest of the log. */
+  async *range(first: number, last: number): AsyncGenerator<Buffer | null> {
+    let links: readonly string[] | undefined;
+    for await (const bytes of this.#segments(first, last)) {
+      const ends = endsOfChain([bytes]);
+      if (ends === null || links?.includes(ends.prev) === false) return yield null;
+      links = ends.links;
+      yield bytes;
+    }
+  }
+
+  /**
+   * Fetches older segments only as the caller goes on. Each batch must lead to the row after it, and so to the verified
+   * head. If not, it ends with null: only `audit` can tell damage from another tool's rows, and name the broken line.
+   */
+  async *newestFirst(): AsyncGenerator<Buffer | null> {
+    const { head, kept } = await this.load();
+    const [oldestKept = head.segment + 1] = kept.keys();
+    let next = head.links[0];
+    for (let last = head.segment; last > 0; ) {
+      const isKept = last >= oldestKept;
+      const first = isKept ? oldestKept : Math.max(1, last - BATCH + 1);
+      const batch = await this.#batch(first, last);
+      // Loading has verified the kept segments, so only their start is of interest.
+      const ends = endsOfChain(isKept ? batch.slice(0, 1) : batch);
+      const fits = ends?.links.includes(next ?? '') && (first > 1 || ends.prev === FIRST_PREV);
+      if (!isKept && !fits) return yield null;
+      yield* batch.toReversed();
+      next = ends?.prev;
+      last = first - 1;
     }
   }
 
   /** Every segment, verified from the first on. With `report`, the checkpoint is compared with the rows. */
   async *audit(report?: (problem: Diagnostic) => void): AsyncGenerator<Buffer> {
     await this.load();
-    const checkpoint = report && (await this.#newestCheckpoint(report));
+    const checkpoint = report && (await this.#newestCheckpoint(await newestCheckpoints(this.#store), report));
     const replay = new Replica(this.#store.url, this.#options);
-    for await (const bytes of this.segments(1)) {
+    for await (const bytes of this.#segments(1, this.replica.head.segment)) {
       replay.add(bytes);
       if (replay.head.segment === checkpoint?.snapshot.head.segment) {
         const folded = replay.snapshot();
@@ -87,10 +108,18 @@ export class SegmentReader {
   async #load(): Promise<Replica> {
     // Read first: another run on this machine may see a later head meanwhile.
     const seen = await readSeenHead(this.#seenPath);
-    const checkpoint = await this.#newestCheckpoint();
+    const listed = await newestCheckpoints(this.#store);
+    const covered = listed[0] === undefined ? 0 : segmentOfCheckpoint(listed[0].name);
+    const [checkpoint, tail, seenBytes] = await Promise.all([
+      this.#newestCheckpoint(listed),
+      listSegments(this.#store, covered + 1),
+      seen !== null && seen.segment < covered ? this.#store.get(segmentName(seen.segment)) : null,
+    ]);
     this.replica = new Replica(this.#store.url, this.#options, checkpoint?.snapshot);
-    await this.#readTail();
-    if (seen !== null && !(await this.#contains(seen))) {
+    if (checkpoint !== null) this.replica.kept.set(this.replica.head.segment, checkpoint.lastSegment);
+    // If the newest checkpoint was skipped, the listing began too late.
+    await this.#readTail(this.replica.head.segment === covered ? tail : undefined);
+    if (seen !== null && !(await this.#contains(seen, seenBytes))) {
       const detail = `${this.#store.url} no longer has ${segmentName(seen.segment)} as this machine last saw it: the log was cut short or rewritten.`;
       throw brokenLog(detail, `restore the log; if it was restored on purpose, delete ${this.#seenPath}`);
     }
@@ -99,36 +128,36 @@ export class SegmentReader {
     return this.replica;
   }
 
-  async #readTail(): Promise<void> {
+  async #readTail(listed?: ReadonlyMap<number, number>): Promise<void> {
     const { replica } = this;
     const first = replica.head.segment + 1;
-    const ages = await listSegments(this.#store, first);
-    for await (const bytes of this.segments(first, [...ages.keys()].at(-1) ?? 0))
+    const ages = listed ?? (await listSegments(this.#store, first));
+    for await (const bytes of this.#segments(first, [...ages.keys()].at(-1) ?? 0))
       replica.add(bytes, ages.get(replica.head.segment + 1));
   }
 
-  async #contains({ segment, checksum }: SeenHead): Promise<boolean> {
+  async #contains({ segment, checksum }: SeenHead, fetched: Buffer | null): Promise<boolean> {
     const { head } = this.replica;
     if (segment >= head.segment) return checksum === head.checksum;
-    const [bytes] = await this.#getMany(segment, 1);
+    const [bytes] = fetched === null ? await this.#getMany(segment, 1) : [fetched];
     return sha256Hex(bytes ?? '') === checksum;
   }
 
-  async #newestCheckpoint(report?: (problem: Diagnostic) => void) {
-    for (const listed of await newestCheckpoints(this.#store)) {
-      const snapshot = await this.#checkpointOfThisLog(listed);
-      if (typeof snapshot !== 'string') return { name: listed.name, snapshot };
-      report?.(this.#damage(listed.name, snapshot));
+  async #newestCheckpoint(candidates: readonly Listed[], report?: (problem: Diagnostic) => void) {
+    for (const listed of candidates) {
+      const checkpoint = await this.#checkpointOfThisLog(listed);
+      if (typeof checkpoint !== 'string') return { name: listed.name, ...checkpoint };
+      report?.(this.#damage(listed.name, checkpoint));
     }
     return null;
   }
 
-  async #checkpointOfThisLog(listed: Listed): Promise<Snapshot | Damage> {
-    const snapshot = await readCheckpoint(this.#store, listed);
+  async #checkpointOfThisLog(listed: Listed): Promise<{ snapshot: Snapshot; lastSegment: Buffer } | Damage> {
+    const name = segmentName(segmentOfCheckpoint(listed.name));
+    const [snapshot, bytes] = await Promise.all([readCheckpoint(this.#store, listed), this.#store.get(name)]);
     if (typeof snapshot === 'string') return snapshot;
-    const name = segmentName(snapshot.head.segment);
-    const bytes = await this.#store.get(name);
-    if (bytes !== null) return sha256Hex(bytes) === snapshot.head.checksum ? snapshot : 'altered';
+    if (bytes !== null)
+      return sha256Hex(bytes) === snapshot.head.checksum ? { snapshot, lastSegment: bytes } : 'altered';
     const hint = `restore the log; if it was restored on purpose, delete that cache and ${this.#seenPath}`;
     throw brokenLog(`${this.#store.url} has lost ${name}, which ${listed.name} covers.`, hint);
   }
@@ -139,6 +168,22 @@ export class SegmentReader {
     return damage === 'altered'
       ? diagnostic('CHAIN_BROKEN', `${subject} does not match the log's rows.`, { hint })
       : diagnostic('LOG_INVALID', `${subject} is damaged, so readers skip it.`, { hint, severity: 'warning' });
+  }
+
+  async *#segments(first: number, last: number): AsyncGenerator<Buffer> {
+    for (let number = first; number <= last; ) {
+      for (const bytes of await this.#getMany(number, Math.min(BATCH, last - number + 1))) {
+        if (bytes === null) throw brokenLog(`${this.#store.url} has a gap: ${segmentName(number)} is missing.`);
+        yield bytes;
+        number += 1;
+      }
+    }
+  }
+
+  async #batch(first: number, last: number): Promise<readonly Buffer[]> {
+    const batch: Buffer[] = [];
+    for await (const bytes of this.#segments(first, last)) batch.push(bytes);
+    return batch;
   }
 
   #getMany(first: number, count: number): Promise<readonly (Buffer | null)[]> {

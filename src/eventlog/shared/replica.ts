@@ -38,12 +38,19 @@ export interface Snapshot {
   readonly order: SequenceState;
   readonly leases: readonly Lease[];
   readonly warnings: readonly FoundWarning[];
+  /** For each applied plan, by `digestKey`, the segment of its last fact. */
+  readonly digests: readonly (readonly [key: string, segment: number])[];
   readonly folds: ReadonlyMap<string, FoldContents>;
 }
 
 const EMPTY: Head = { segment: 0, checksum: '', lines: 0, sequence: 0, links: [FIRST_PREV] };
 const LEASE_TYPE = Buffer.from('"log.lease"');
 const MOST_KEPT_BYTES = 64 << 20;
+
+/** Keeps checkpoints small. Two digests with one key only make a reader search further. */
+function digestKey(digest: string): string {
+  return digest.slice(0, 10);
+}
 
 /** A shared log as far as this process has verified it. Rows are folded on demand, so a writer catches up quickly. */
 export class Replica {
@@ -58,7 +65,8 @@ export class Replica {
   readonly #folds: TargetFolds;
   readonly #order: RowOrder;
   readonly #warnings: RowWarnings;
-  #unfolded: Line[] = [];
+  readonly #digests: Map<string, number>;
+  #unfolded: { readonly line: Line; readonly segment: number }[] = [];
   #keptBytes = 0;
   /** `unseen` has the lines of other writers that the follower has yet to get. */
   #following: { readonly follower: Follower; readonly unseen: Line[] } | null = null;
@@ -71,6 +79,7 @@ export class Replica {
     this.#folds = new TargetFolds(from?.folds);
     this.#order = new RowOrder(from?.order);
     this.#warnings = new RowWarnings(from?.warnings);
+    this.#digests = new Map(from?.digests);
   }
 
   /** Takes the next segment. Throws BrokenLog, and changes nothing, if it does not continue the chain. */
@@ -84,7 +93,7 @@ export class Replica {
       const row = mayBeLease ? objectOf(tryParse(bytesOf(line).toString())) : null;
       if (row?.['type'] === 'log.lease') foldLeaseRow(this.leases, row, place);
       else {
-        this.#unfolded.push(line);
+        this.#unfolded.push({ line, segment: place.segment });
         if (!isOwn) this.#following?.unseen.push(line);
       }
     }
@@ -107,13 +116,20 @@ export class Replica {
     return this.#folds.stateOf(target, this.#url, this.#fold());
   }
 
+  /** The segment of the last fact that was written under a digest. */
+  lastSegmentOf(digest: string): number | undefined {
+    this.#fold();
+    return this.#digests.get(digestKey(digest));
+  }
+
   /** Null if `--skip-invalid` skipped lines, which a checkpoint would hide from later readers. */
   snapshot(): Snapshot | null {
     this.#fold();
     if (this.#warnings.skipped > 0) return null;
     const leases = [...this.leases.values()];
     const warnings = this.#warnings.found;
-    return { head: this.head, order: this.#order.state, leases, warnings, folds: this.#folds.contents() };
+    const digests = [...this.#digests];
+    return { head: this.head, order: this.#order.state, leases, warnings, digests, folds: this.#folds.contents() };
   }
 
   /** No rows for a line that `--skip-invalid` skips. */
@@ -152,10 +168,12 @@ export class Replica {
 
   /** Returns the warnings about all rows so far. */
   #fold(): readonly Diagnostic[] {
-    for (const line of this.#unfolded) {
+    for (const { line, segment } of this.#unfolded) {
       for (const { entry } of this.parse(line)) {
         this.#warnings.add(entry, line.number);
         if (this.#order.admits(entry.sequence, entry.key)) this.#folds.add(entry);
+        const digest = entry.item.kind === 'fact' ? entry.item.fact.digest : undefined;
+        if (digest !== undefined) this.#digests.set(digestKey(digest), segment);
       }
       if (this.#order.isSorted) continue;
       const hint = 'keep rows that are out of order in a file, and read it with --read-eventlog';

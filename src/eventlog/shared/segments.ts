@@ -1,6 +1,10 @@
 import { type Diagnostic, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
-import type { ChainReport } from '../rows/chain.ts';
+import { type ChainReport, ChainWalk, prevOf } from '../rows/chain.ts';
+import { linesIn } from '../rows/lines.ts';
 import type { RetryingStore } from '../stores/retrying-store.ts';
+
+/** The most segments that are fetched at once. */
+export const BATCH = 32;
 
 export function twelveDigits(number: number): string {
   return String(number).padStart(12, '0');
@@ -22,6 +26,20 @@ export async function listSegments(store: RetryingStore, first: number, most?: n
 
 export function numbersFrom(first: number, count: number): readonly number[] {
   return Array.from({ length: count }, (_, index) => first + index);
+}
+
+/**
+ * Checks neighbouring segments without those before them. Returns the hash that they follow, and the hashes that may
+ * follow them. Null if they are no whole chain, or begin with another tool's row, which names no hash.
+ */
+export function endsOfChain(segments: readonly Buffer[]): { prev: string; links: readonly string[] } | null {
+  const lines = segments.map((bytes) => linesIn(bytes));
+  const first = lines[0]?.[0];
+  const prev = first === undefined ? null : prevOf(first);
+  if (prev === null || !lines.every((own) => own.at(-1)?.terminated)) return null;
+  const chain = new ChainWalk(null, [prev]);
+  for (const line of lines.flat()) chain.add(line);
+  return (chain.report.firstBad ?? chain.notJson) === null ? { prev, links: chain.links } : null;
 }
 
 /** CHAIN_BROKEN, with the row to blame if there is one. */

@@ -16,13 +16,14 @@ import type {
 } from '../event-log.ts';
 import { type CheckedLog, FileLog } from '../file/file-log.ts';
 import { spool } from '../file/spool.ts';
-import { type HistoryRow, historyRow, type InspectableLog } from '../history.ts';
+import { type HistoryRow, historyRow, type InspectableLog, type NewestFirstReader } from '../history.ts';
 import { HeldLease, type Moment } from '../leases/held-lease.ts';
 import { type Lease, leaseBroken, leaseHeld, leaseRow } from '../leases/lease.ts';
 import { hasOtherRows } from '../problems.ts';
 import { emptyChain } from '../rows/chain.ts';
-import { bytesOf, type LogFile, linesIn } from '../rows/lines.ts';
-import type { ReadOptions } from '../rows/read-log.ts';
+import { bytesOf, type Line, type LogFile, linesIn } from '../rows/lines.ts';
+import { type ParsedRow, parseRows, type ReadOptions } from '../rows/read-log.ts';
+import { headOf } from '../rows/row-head.ts';
 import type { ObjectStore } from '../stores/object-store.ts';
 import { RetryingStore } from '../stores/retrying-store.ts';
 import { writeCheckpointIfDue } from './checkpoints.ts';
@@ -44,8 +45,6 @@ export interface SharedLogOptions extends ReadOptions {
 }
 
 const LOCK_POLL_MS = 500;
-/** Going backwards costs a round trip a segment, so more rows are read by a full pass. */
-const MOST_ROWS_BACKWARDS = 500;
 
 /** A log in a bucket or database. Commands that need every row read a temporary copy as a file. */
 export class SharedLog extends FileLog<SharedLogOptions> implements InspectableLog {
@@ -115,16 +114,35 @@ export class SharedLog extends FileLog<SharedLogOptions> implements InspectableL
   }
 
   override async newest(limit: number): Promise<readonly HistoryRow[] | null> {
-    if (limit > MOST_ROWS_BACKWARDS) return null;
     const replica = await this.#reader.load();
-    let rows: readonly HistoryRow[] = [];
-    for (let number = replica.head.segment; number > 0 && rows.length < limit; number -= 1) {
-      for await (const bytes of this.#reader.segments(number, number)) {
-        const older = linesIn(bytes).flatMap((line) => replica.parse(line));
-        rows = [...older.map((row) => historyRow(0, row)), ...rows];
+    const rows: HistoryRow[] = [];
+    for await (const bytes of this.#reader.newestFirst()) {
+      if (bytes === null) return null;
+      for (const row of linesIn(bytes)
+        .flatMap((line) => replica.parse(line))
+        .reverse())
+        rows.push(historyRow(0, row));
+      if (rows.length >= limit) break;
+    }
+    return rows.slice(0, limit).reverse();
+  }
+
+  /** Gives up at a row that infra did not write, or that is broken or out of order. */
+  override async backwards(taker: NewestFirstReader): Promise<boolean> {
+    let newer = Number.POSITIVE_INFINITY;
+    for await (const bytes of this.#reader.newestFirst()) {
+      if (bytes === null) return false;
+      for (const line of linesIn(bytes).toReversed()) {
+        const head = headOf(line);
+        if (head === null || head.sequence >= newer) return false;
+        newer = head.sequence;
+        const rows = taker.wants(head) ? this.#validRows(line) : [];
+        if (rows === null) return false;
+        for (const row of rows) taker.add(historyRow(0, row));
+        if (taker.hasEnoughAfter(head)) return true;
       }
     }
-    return rows.slice(-limit);
+    return true;
   }
 
   async withFile<T>(_missing: T, body: (file: LogFile) => Promise<T>): Promise<T> {
@@ -263,13 +281,30 @@ export class SharedLog extends FileLog<SharedLogOptions> implements InspectableL
     if (!(await this.#reader.hasExpired(lease))) throw leaseHeld(lease);
   }
 
+  #validRows(line: Line): readonly ParsedRow[] | null {
+    try {
+      return parseRows(line, this.options);
+    } catch {
+      return null;
+    }
+  }
+
   async #factsOf(digest: string, target: string): Promise<readonly ProviderFact[]> {
-    if (!/^[0-9a-f]{64}$/.test(digest)) return [];
     const { replica } = this.#reader;
+    const last = /^[0-9a-f]{64}$/.test(digest) ? replica.lastSegmentOf(digest) : undefined;
+    if (last === undefined) return [];
     // Segments in memory cost nothing, and may hold an apply that was copied here without its plan.
-    const [oldestKept = Number.POSITIVE_INFINITY] = replica.kept.keys();
+    const [oldestKept = last] = replica.kept.keys();
+    const first = Math.min(last, oldestKept, (await this.plans.lastStartOf(digest)) ?? last);
+    // The next segment shows whether the last one has lost rows.
+    return this.#factsIn(this.#reader.range(first, Math.min(last + 1, replica.head.segment)), digest, target);
+  }
+
+  async #factsIn(segments: AsyncIterable<Buffer | null>, digest: string, target: string): Promise<ProviderFact[]> {
+    const { replica } = this.#reader;
     const facts: ProviderFact[] = [];
-    for await (const bytes of this.#reader.segments(Math.min(oldestKept, ...(await this.plans.startsOf(digest))))) {
+    for await (const bytes of segments) {
+      if (bytes === null) return this.#factsIn(this.#reader.audit(), digest, target);
       const lines = linesIn(bytes).filter((line) => bytesOf(line).includes(digest));
       for (const { entry } of lines.flatMap((line) => replica.parse(line))) {
         const { item } = entry;

@@ -52,8 +52,12 @@ async function readLog(call: Call, readsCloud: boolean): Promise<Logged> {
   const given = call.playbooks.length === 0 ? null : await openPlaybook(call);
   const workspace = given ?? (await openWorkspace(call));
   await requireSomeLog(workspace, 'there is nothing to show');
-  const { target, state } = await withLogs(call, workspace, ({ log }) =>
-    given === null && !readsCloud ? readTargetState(call, log) : authorityAt(call, workspace, given, log),
+  const { target, state } = await withLogs(
+    call,
+    workspace,
+    ({ log }) =>
+      given === null && !readsCloud ? readTargetState(call, log) : authorityAt(call, workspace, given, log),
+    { readsAgain: true },
   );
   return { workspace, given, target, state: withEphemeralStacks(state, workspace.config) };
 }

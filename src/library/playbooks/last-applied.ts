@@ -4,8 +4,8 @@ import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve } from 'node:path';
 import { failure, shortList } from '../../core/diagnostics.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
-import { jsonEquals } from '../../core/values/value.ts';
-import { type HasHistory, type NewestFirstReader, readNewestFirst } from '../../eventlog/history.ts';
+import { jsonEquals, once } from '../../core/values/value.ts';
+import type { LogState } from '../../eventlog/event-log.ts';
 import { timeOf } from '../../eventlog/rows/row-order.ts';
 import { loadPlan, loadSharedPlan, type StoredPlan } from '../../plan/store/plan-store.ts';
 import { realPathOf } from '../../playbook/files/confinement.ts';
@@ -60,7 +60,7 @@ export async function withLastApplied(
   const found =
     selected !== null && listed.length > 0
       ? await inStack({ ...call, flags: { ...call.flags, stack } })
-      : joined(call, stack, await lastApplies(call, workspace, target, claims));
+      : joined(call, stack, await lastApplies(call, workspace, { target, state }, claims));
   const { sets, workloads } = found.flags;
   const values = [...sets.map((set) => `--set ${setKey(set)}`), ...workloads.map((path) => `--workload ${path}`)];
   const withValues = values.length === 0 ? '' : `, with ${values.join(', ')}`;
@@ -69,23 +69,34 @@ export async function withLastApplied(
 }
 
 /** For each playbook that has one of the claims, its newest apply. */
-async function lastApplies(call: Call, workspace: Workspace, target: string, claims: readonly Owned[]) {
+async function lastApplies(
+  call: Call,
+  workspace: Workspace,
+  { target, state }: { readonly target: string; readonly state: LogState },
+  claims: readonly Owned[],
+) {
   const log = await openLogEarly(call, workspace, workspace.eventlog);
   const { folder, config } = workspace;
   await folder.check();
-  const storedPlan = async (digest: string) =>
-    (await loadPlan(folder.plans, digest)) ??
-    ('plans' in log ? loadSharedPlan(log.plans, dirname(folder.root), digest, call.host.now()) : null);
+  const storedPlan = once(
+    async (digest: string) =>
+      (await loadPlan(folder.plans, digest)) ??
+      ('plans' in log ? loadSharedPlan(log.plans, dirname(folder.root), digest, call.host.now()) : null),
+  );
 
   const sought = new Set(claims.flatMap(({ playbook }) => playbook ?? []));
   const applies: EarlierApply[] = [];
   const stack = claims[0]?.stack ?? '';
-  const logged = await loggedApplies(log, target, stack);
+  const logged = loggedApplies(state, stack);
   const idle = [...sought].flatMap((name) => {
     const apply = idleApplyOf(folder, [target, stack, name]);
     return apply === null ? [] : { ...apply, names: new Set([name]) };
   });
-  for (const { digest, names } of newestFirst(idle, logged)) {
+  const candidates = newestFirst(idle, logged);
+  // Fetched together. An error counts only if the loop gets to its plan.
+  const newest = [...sought].flatMap((name) => candidates.find(({ names }) => names.has(name)) ?? []);
+  await Promise.allSettled(newest.map(({ digest }) => storedPlan(digest)));
+  for (const { digest, names } of candidates) {
     const own = [...names].filter((name) => sought.has(name));
     if (own.length === 0) continue;
     const stored = await storedPlan(digest);
@@ -108,8 +119,6 @@ async function playbookNames({ host }: Call, paths: readonly string[]): Promise<
   return (await readPlaybookFiles(host.cwd, paths)).flatMap(({ text }) => playbookNameIn(text ?? '') ?? []);
 }
 
-const DIGEST = /^[0-9a-f]{64}$/;
-
 /** An apply with the names of its playbooks. */
 type NamedApply = TimedApply & { readonly names: Set<string> };
 
@@ -123,24 +132,15 @@ function newestFirst(idle: readonly NamedApply[], logged: readonly NamedApply[])
   return all;
 }
 
-/** The stack's applies, newest first, each with the playbooks whose steps wrote a fact. */
-async function loggedApplies(log: HasHistory, target: string, ofStack: string): Promise<readonly NamedApply[]> {
-  const start = () => {
-    const byDigest = new Map<string, NamedApply>();
-    const reader: NewestFirstReader = {
-      wants: (head) => head.resource()?.stack === ofStack,
-      add: ({ entry }) => {
-        if (entry.item.kind !== 'fact' || entry.target !== target) return;
-        const { stack, digest = '', playbook, forgotten } = entry.item.fact;
-        if (stack !== ofStack || playbook === undefined || forgotten || !DIGEST.test(digest)) return;
-        const apply = byDigest.get(digest) ?? { digest, at: timeOf(entry.recordedAt) ?? 0, names: new Set<string>() };
-        apply.names.add(playbook);
-        byDigest.set(digest, apply);
-      },
-    };
-    return { ...reader, byDigest };
-  };
-  return [...(await readNewestFirst(log, start)).byDigest.values()];
+/** The stack's last applies, newest first, each with the playbooks whose steps wrote a fact. */
+function loggedApplies({ lastApplies = [] }: LogState, ofStack: string): readonly NamedApply[] {
+  const byDigest = new Map<string, NamedApply>();
+  for (const { digest, playbook, recordedAt } of lastApplies.filter(({ stack }) => stack === ofStack).reverse()) {
+    const apply = byDigest.get(digest) ?? { digest, at: timeOf(recordedAt) ?? 0, names: new Set<string>() };
+    apply.names.add(playbook);
+    byDigest.set(digest, apply);
+  }
+  return [...byDigest.values()];
 }
 
 /** The call's own `--set` and `--workload` take the place of the stored ones. */

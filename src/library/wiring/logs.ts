@@ -26,11 +26,15 @@ export interface OpenedLogs {
   readonly shared: SharedLog | null;
 }
 
-/** Opens the main log and those of `--read-eventlog`, runs `body`, and closes them. */
+/**
+ * Opens the main log and those of `--read-eventlog`, runs `body`, and closes them. With `readsAgain`, a shared main log
+ * stays open until the call ends, so that it is fetched once.
+ */
 export async function withLogs<T>(
   call: Call,
   workspace: Workspace,
   body: (logs: OpenedLogs) => Promise<T>,
+  { readsAgain = false } = {},
 ): Promise<T> {
   const { standInLog } = call;
   if (standInLog !== undefined) return body({ log: standInLog, parts: [standInLog], chained: null, shared: null });
@@ -41,16 +45,19 @@ export async function withLogs<T>(
     await checkExists(call, workspace, source, log);
     return log;
   };
+  let kept: AnyLog | undefined;
   try {
     const others: AnyLog[] = [];
     for (const source of workspace.readEventlogs) others.push(await open(source));
     const main = await open(workspace.eventlog);
+    if (readsAgain && 'plans' in main) kept = main;
     const combined =
       others.length === 0 ? main : (await import('../../eventlog/fold/combine-logs.ts')).combineLogs(main, others);
     const log = tellingNames(call, workspace, combined);
     return await body({ log, parts, chained: 'walk' in main ? main : null, shared: 'plans' in main ? main : null });
   } finally {
-    for (const part of parts) if ('close' in part) await part.close();
+    if (kept !== undefined) call.earlyLogs.keep(workspace.eventlog, kept);
+    for (const part of parts) if (part !== kept && 'close' in part) await part.close();
   }
 }
 
@@ -147,7 +154,7 @@ async function isMissing(path: string): Promise<boolean> {
 }
 
 type AnyLog = JsonlLog | StreamLog | SharedLog | InspectableLog;
-type LogCall = Pick<Call, 'host' | 'flags' | 'catalogues'> & Partial<Pick<Call, 'deadline'>>;
+type LogCall = Pick<Call, 'host' | 'flags' | 'catalogues' | 'signIns'> & Partial<Pick<Call, 'deadline'>>;
 
 async function openLog(call: LogCall, { folder }: Workspace, source: LogSource): Promise<AnyLog> {
   const { host, flags, deadline } = call;

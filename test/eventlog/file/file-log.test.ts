@@ -41,7 +41,9 @@ test('the newest rows come in their stored order, and not from a log whose end i
 test('reading backwards gives the wanted rows newest first, and passes over a torn last line', async () => {
   const { path, log } = await threeRows();
   await appendFile(path, '{"global_sequence":4,"ty');
-  const read = await projectsOf((add) => log.backwards({ wants: ({ sequence }) => sequence !== 2, add }));
+  const read = await projectsOf((add) =>
+    log.backwards({ hasEnoughAfter: () => false, wants: ({ sequence }) => sequence !== 2, add }),
+  );
   expect(read).toEqual({ result: true, projects: 'ca' });
 });
 
@@ -50,7 +52,7 @@ test.each<[string, (lines: string[]) => string[]]>([
   ["another tool's row", (lines) => [...lines, foreignRow('d')]],
 ])('reading backwards gives up on %s', async (_, edit) => {
   const { log } = await threeRows(edit);
-  expect(await log.backwards({ wants: () => true, add: () => undefined })).toBe(false);
+  expect(await log.backwards({ hasEnoughAfter: () => false, wants: () => true, add: () => undefined })).toBe(false);
 });
 
 test('a walk finds a head, counts unsealed rows, and names the first bad line', async () => {

@@ -49,6 +49,7 @@ export const stacksOf = ({ model }: LogState) => [...model.owned.values()].map((
 export const seenBy = (state: LogState) => ({
   ...plain(state.model),
   marks: new Map(state.marks),
+  applies: state.lastApplies,
   open: state.openIntents,
   targets: state.targets,
   head: state.head,

@@ -8,7 +8,7 @@ import { context } from './facts.ts';
 export const TTL_MS = 600_000;
 
 /** A store in memory. Its clock and the machines' wall clock move only when a test moves them. */
-export function memoryBucket() {
+export function memoryBucket(pageSize = 7) {
   const objects = new Map<string, { bytes: Buffer; at: number }>();
   const clocks = { store: 0, wall: Date.UTC(2026, 0, 1) };
   const gets: string[] = [];
@@ -27,8 +27,10 @@ export function memoryBucket() {
       const names = [...objects.keys()]
         .sort()
         .filter((name) => name.startsWith(prefix) && name > (token ?? after ?? ''));
-      const items = names.slice(0, 7).map((name) => ({ name, ageMs: clocks.store - Number(objects.get(name)?.at) }));
-      return { items, next: names[6] ?? null };
+      const items = names
+        .slice(0, pageSize)
+        .map((name) => ({ name, ageMs: clocks.store - Number(objects.get(name)?.at) }));
+      return { items, next: names[pageSize - 1] ?? null };
     },
     close: async () => undefined,
   };
