@@ -16,6 +16,7 @@ export function pollLimits(step: Pick<Step, 'poll' | 'timeoutMs'>, spec: ActionS
     maxAttempts: poll.maxAttempts ?? usual.maxAttempts,
     intervalMs: poll.intervalMs ?? usual.intervalMs,
     maxWaitSecs: poll.maxWaitSecs ?? usual.maxWaitSecs,
+    ...(usual === long && (poll.maxAttempts ?? poll.intervalMs) === undefined && { isPrompt: true }),
   };
 }
 

@@ -28,3 +28,8 @@ export function backoff(earlier: number, random: () => number, curve = HTTP_RETR
 export function steadyBackoff(earlier: number, { firstMs, longestMs, growth = 2 }: BackoffCurve): number {
   return Math.min(longestMs, firstMs * growth ** earlier);
 }
+
+/** The longest pause in a wait that has lasted `elapsedMs`: a tenth of that, from 1 to 10 seconds. */
+export function promptPause(elapsedMs: number): number {
+  return Math.min(10_000, Math.max(1000, elapsedMs / 10));
+}

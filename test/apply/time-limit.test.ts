@@ -52,3 +52,9 @@ test("gives a folder the long wait too, but under exec NoETL's short one", () =>
   expect(pollLimits(UNSTATED, action, 'exec')).toEqual(DEFAULT_POLL);
   expect(pollLimits(UNSTATED, declared(network).action, 'exec')).toEqual(poll);
 });
+
+test("polls promptly unless the step's own poll sets a pace or counts attempts", () => {
+  const polls = [{}, { maxWaitSecs: 60 }, { intervalMs: 10_000 }, { maxAttempts: 30 }];
+  const limits = polls.map((poll) => pollLimits({ ...UNSTATED, poll }, declared(network).action, 'plan'));
+  expect(limits.map(({ isPrompt }) => isPrompt === true)).toEqual([true, true, false, false]);
+});

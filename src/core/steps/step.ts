@@ -58,6 +58,8 @@ export interface PollSpec {
   readonly maxAttempts: number;
   readonly intervalMs: number;
   readonly maxWaitSecs: number;
+  /** The step sets no pace, and polls are not counted, so the pauses may be as short as `promptPause`. */
+  readonly isPrompt?: boolean;
 }
 
 export const MODIFIER_KEYS: readonly string[] = [
@@ -185,7 +187,7 @@ export interface Step {
   readonly guard: GuardSpec | null;
   readonly endpoint: EndpointSpec | null;
   /** The polling limits that the playbook sets. The defaults for the other limits depend on the action. */
-  readonly poll: { readonly [Limit in keyof PollSpec]?: number | undefined };
+  readonly poll: { readonly [Limit in Exclude<keyof PollSpec, 'isPrompt'>]?: number | undefined };
   readonly timeoutMs: number | null;
   readonly until?: Until;
   readonly protect: boolean | null;

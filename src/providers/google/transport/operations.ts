@@ -1,5 +1,5 @@
 import { type Hint, hintOf } from '../../../core/advice.ts';
-import { type BackoffCurve, backoff } from '../../../core/backoff.ts';
+import { type BackoffCurve, backoff, promptPause } from '../../../core/backoff.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { pollUntil } from '../../../core/poll-until.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
@@ -92,13 +92,18 @@ export function pauseBefore(attempt: number, { intervalMs }: PollSpec, timing: T
  */
 async function pollUntilDone(name: string, polling: Polling, expiredAfter: number): Promise<Sent> {
   const { poll, timing, signal } = polling;
-  const deadline = timing.now() + poll.maxWaitSecs * 1000;
+  const startedAt = timing.now();
+  const deadline = startedAt + poll.maxWaitSecs * 1000;
   const leftMs = () => deadline - timing.now();
-  function* pauses(): Iterable<number> {
-    for (let attempt = 1; attempt <= poll.maxAttempts && leftMs() > 0; attempt += 1)
-      yield Math.min(leftMs(), pauseBefore(attempt, poll, timing));
-  }
   const inARow = { notFound: 0, failed: 0 };
+  function* pauses(): Iterable<number> {
+    for (let attempt = 1; attempt <= poll.maxAttempts && leftMs() > 0; attempt += 1) {
+      // Failed polls are counted, so haste among them would end the wait sooner.
+      const isPrompt = poll.isPrompt && inARow.failed === 0;
+      const intervalMs = isPrompt ? promptPause(timing.now() - startedAt) : poll.intervalMs;
+      yield Math.min(leftMs(), pauseBefore(attempt, { ...poll, intervalMs }, timing));
+    }
+  }
   const look = async (attempt: number): Promise<Sent | null> => {
     // The write's own response was the first look.
     if (attempt === 0) return null;

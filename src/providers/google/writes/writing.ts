@@ -94,6 +94,7 @@ function pollingOf(writing: Writing, batch: Batch, service: string, read: Pollin
     maxAttempts: Math.max(...batch.map((operation) => operation.poll.maxAttempts)),
     intervalMs: Math.min(...batch.map((operation) => operation.poll.intervalMs)),
     maxWaitSecs: Math.max(...batch.map(longestWaitSecs)),
+    isPrompt: batch.every((operation) => operation.poll.isPrompt),
   };
   const onOperation = (name: string, attempt: number) => {
     for (const { declaration } of batch) hooks.onOperation(declaration.address, name, attempt);

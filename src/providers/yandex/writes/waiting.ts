@@ -1,4 +1,4 @@
-import { steadyBackoff } from '../../../core/backoff.ts';
+import { promptPause, steadyBackoff } from '../../../core/backoff.ts';
 import type { Waiting } from '../../../core/poll-until.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
 import { whileIdle } from '../../kit/idle.ts';
@@ -22,17 +22,18 @@ export class Pauses {
     this.#sleep = sleep;
   }
 
-  /** The waits of one poll. All polls of the write share the limits. */
-  get waiting(): Waiting {
+  /** The waits of one poll. All polls of the write share the limits. Failed looks are counted, so they get no haste. */
+  waiting(isFailing = () => false): Waiting {
     const { stop } = this.#hooks;
     const sleep = (ms: number) => whileIdle(this.#hooks, () => this.#sleep(ms, stop).catch(() => undefined));
-    return { pauses: this.#lengths(), sleep, signal: stop };
+    return { pauses: this.#lengths(isFailing), sleep, signal: stop };
   }
 
-  *#lengths(): Iterable<number> {
-    const { maxAttempts, intervalMs, maxWaitSecs } = this.#limits;
+  *#lengths(isFailing: () => boolean): Iterable<number> {
+    const { maxAttempts, intervalMs, maxWaitSecs, isPrompt } = this.#limits;
     for (;;) {
-      const grown = steadyBackoff(this.attempts, { firstMs: FIRST_PAUSE_MS, longestMs: intervalMs });
+      const longestMs = isPrompt && !isFailing() ? promptPause(this.#sleptMs) : intervalMs;
+      const grown = steadyBackoff(this.attempts, { firstMs: FIRST_PAUSE_MS, longestMs });
       const leftMs = maxWaitSecs * 1000 - this.#sleptMs;
       this.attempts += 1;
       if (this.attempts >= maxAttempts || leftMs <= 0 || this.#hooks.stop?.aborted) return;

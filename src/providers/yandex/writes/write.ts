@@ -257,7 +257,7 @@ export class Write {
       return found;
     };
     const last = await pollUntil(
-      this.#pauses.waiting,
+      this.#pauses.waiting(() => unread > 0),
       look,
       (found) => found?.state === 'succeeded' || unread >= MOST_UNREAD_POLLS,
     );
@@ -274,7 +274,7 @@ export class Write {
       this.#hooks.onProgress?.(this.operation.declaration.address, `${busy}; waiting`);
       return { live, busy };
     };
-    const { live, busy } = await pollUntil(this.#pauses.waiting, look, (seen) => seen.busy === null);
+    const { live, busy } = await pollUntil(this.#pauses.waiting(), look, (seen) => seen.busy === null);
     if (busy === null) return live;
     throw failure('STALE', `${busy}, and takes one operation at a time.`, 'Apply again when that has ended.');
   }

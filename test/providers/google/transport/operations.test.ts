@@ -256,3 +256,19 @@ describe('an operation of an earlier run', () => {
     expect(await resume('operations/noop.DONE_OPERATION', DONE)).toEqual({ kind: 'ok', body: null });
   });
 });
+
+describe('a step that sets no pace', () => {
+  const LONG: PollSpec = { maxAttempts: Number.POSITIVE_INFINITY, intervalMs: 10_000, maxWaitSecs: 7200 };
+
+  it('pauses for a tenth of the time so far, from 1 to 10 s', async () => {
+    const { slept } = await run({ name: NAME }, [...Array(40).fill(PENDING), DONE], { ...LONG, isPrompt: true });
+    expect([...slept.slice(0, 4), slept.at(-1)]).toEqual([500, 750, 1000, 1000, 10_000]);
+    expect(slept[20]).toBeCloseTo(slept.slice(0, 20).reduce((sum, ms) => sum + ms) / 10, 0);
+  });
+
+  it('bears failing polls as long as any other', async () => {
+    const failing = Array(30).fill(json(404, {}));
+    const { slept } = await run({ name: NAME }, failing, { ...LONG, isPrompt: true });
+    expect(slept).toEqual((await run({ name: NAME }, failing, LONG)).slept);
+  });
+});
