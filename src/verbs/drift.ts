@@ -21,8 +21,9 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
   const { state, stack, options } = request;
   const subjects = await findSubjects(request, sessions);
   const { selected, total, ownership, playbooks, located } = subjects;
-  const results = await checkResults(request, subjects, sessions);
-  const checks = await checkSubjects(request, subjects, results.stale);
+  const checkingResults = checkResults(request, subjects, sessions);
+  const stale = checkingResults.then((found) => found.stale);
+  const [results, checks] = await Promise.all([checkingResults, checkSubjects(request, subjects, stale)]);
   const resolved = new Map([...located, ...checks.flatMap((check) => (check.resolved ? [check.resolved] : []))]);
   const left = await findUndeclared(request, ownership, { playbooks, resolved, options });
   const stacks = stacksOfPlaybooks(playbooks, options);

@@ -92,8 +92,9 @@ export class LiveSteps {
     const { access, ownership, sessionOf, hiddenIsAbsent, peers } = this.#request;
     const run = new StepRun(item, ownership);
     const pending = new Set(hiddenIsAbsent ? await this.#missingNeeds(item) : []);
-    for (const address of new Set(referencesIn(run.desired).map((ref) => ref.address))) {
-      const seen = await this.readReferred(address);
+    const referred = [...new Set(referencesIn(run.desired).map((ref) => ref.address))];
+    const reads = referred.map(async (address) => ({ address, seen: await this.readReferred(address) }));
+    for (const { address, seen } of await Promise.all(reads)) {
       if (seen?.kind === 'absent' || (seen?.kind === 'not_visible' && hiddenIsAbsent)) pending.add(address);
       else if (seen !== null && 'why' in seen) return { kind: 'unreadable', why: seen.why };
     }

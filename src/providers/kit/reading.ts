@@ -30,6 +30,12 @@ export async function discovery<T>(work: () => Promise<T>): Promise<Discovery<T>
   }
 }
 
+/** Like `Promise.all`, but all reads end first, and the error is that of the first in the list, not of the fastest. */
+export async function together<const Reads extends readonly unknown[]>(reads: Reads) {
+  await Promise.allSettled(reads);
+  return await Promise.all(reads);
+}
+
 export function unknownKind(kind: string, kinds: readonly string[]): Diagnostic {
   const detail = `There is no kind ${JSON.stringify(kind.slice(0, 60))}; the kinds are ${kinds.join(', ')}.`;
   return diagnostic('UNSUPPORTED', detail, { retryable: false, hint: namesWithWord(kind, kinds) });

@@ -2,6 +2,7 @@
 import { causeOf, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { listAt, mapAt } from '../../core/values/value.ts';
+import { together } from '../kit/reading.ts';
 import type { Target } from '../lifecycle-provider.ts';
 import { kindOf, LISTED_KINDS } from './actions.ts';
 import { childrenOfDeleted } from './children/observe.ts';
@@ -42,12 +43,12 @@ export async function usersOf(
     definition.isUsedByIp ? addressIdOf(other, [live]) !== '' : other.uses.includes(live.id);
   const users: Live[] = [];
   const problems: Diagnostic[] = [];
-  for (const kind of searchedKinds(definition, declared).filter((other) => canUse(other, definition))) {
-    const lists = folders.map(async (reads) => ({ reads, ...(await listOrCause(reads, kind)) }));
-    for (const { reads, found, cutOff } of await Promise.all(lists)) {
-      if (cutOff !== null) problems.push(usersUnknown(live, reads, cutOff));
-      users.push(...found.filter((other) => other.id !== live.id && isUser(other)));
-    }
+  const lists = searchedKinds(definition, declared)
+    .filter((kind) => canUse(kind, definition))
+    .flatMap((kind) => folders.map(async (reads) => ({ reads, ...(await listOrCause(reads, kind)) })));
+  for (const { reads, found, cutOff } of await Promise.all(lists)) {
+    if (cutOff !== null) problems.push(usersUnknown(live, reads, cutOff));
+    users.push(...found.filter((other) => other.id !== live.id && isUser(other)));
   }
   const others = users.filter(({ madeFor }) => madeFor?.id !== live.id);
   const responsible = await Promise.all(others.map((user) => responsibleFor(user, live, folders)));
@@ -91,14 +92,11 @@ async function foreignUsersIn(reads: Reads, kind: KindDefinition, live: Live, ta
   // `usersOf` has reported the lists that it reads too, and the users that they show.
   let problem = canUse(kind, kindOf(live.kind)) ? null : cutOff;
   const users: Diagnostic[] = [];
-  for (const listed of found.filter((one) => isStrangers(one, target) && !one.uses.includes(live.id))) {
-    try {
-      const user = await reads.whole(kind, listed);
-      if (isStrangers(user, target) && kind.furtherUses?.ids(user.fields).includes(live.id))
-        users.push(usedBy(user, live));
-    } catch (error) {
-      problem ??= causeOf(error);
-    }
+  const strangers = found.filter((one) => isStrangers(one, target) && !one.uses.includes(live.id));
+  for (const read of await Promise.allSettled(strangers.map((listed) => reads.whole(kind, listed)))) {
+    if (read.status === 'rejected') problem ??= causeOf(read.reason);
+    else if (isStrangers(read.value, target) && kind.furtherUses?.ids(read.value.fields).includes(live.id))
+      users.push(usedBy(read.value, live));
   }
   return problem === null ? users : [...users, { ...usersUnknown(live, reads, problem), severity: 'warning' as const }];
 }
@@ -109,16 +107,11 @@ function ifElsewhere(folderId: string, deleted: Live): string {
 
 export async function deletionBlockers(live: Live, target: Target, reads: Reads): Promise<readonly Diagnostic[]> {
   const { declaration } = target;
-  const { users, problems } = await usersOf(
-    live,
-    readsOfStack(reads, target),
-    listAt(declaration.options, 'declared_kinds'),
-  );
-  const blockers = [
-    ...(await (kindOf(live.kind).scope === 'cloud'
-      ? folderContents(reads.yc, live.id)
-      : childrenOfDeleted(live, reads))),
-  ];
+  const [{ users, problems }, contents] = await together([
+    usersOf(live, readsOfStack(reads, target), listAt(declaration.options, 'declared_kinds')),
+    kindOf(live.kind).scope === 'cloud' ? folderContents(reads.yc, live.id) : childrenOfDeleted(live, reads),
+  ]);
+  const blockers = [...contents];
   if (standingOf(live.labels, ownerOf(declaration)) !== 'ours') {
     const detail = `The ${live.kind} ${live.id} lacks the ownership labels of this step.`;
     const hint = 'Apply its ensure step under enforce first: that adds the labels.';
@@ -146,10 +139,16 @@ async function neighboursOf(kinds: readonly string[], target: Target, reads: Rea
 async function neighboursIn(reads: Reads, kinds: readonly string[], { declaration, logged }: Target) {
   const owned = [...(logged?.owned.values() ?? [])].filter(({ urn }) => isInFolder(urn, reads));
   const known = [...listAt(declaration.options, 'declared_kinds'), ...owned.map(({ resourceType }) => resourceType)];
-  const found: Live[] = [];
-  for (const kind of kinds.filter((one) => known.includes(one)).map(kindOf))
-    for (const listed of (await reads.list(kind)).found) found.push(await reads.whole(kind, listed));
-  return found;
+  const wholesOf = async (kind: KindDefinition) =>
+    together((await reads.list(kind)).found.map((listed) => reads.whole(kind, listed)));
+  return (
+    await together(
+      kinds
+        .filter((one) => known.includes(one))
+        .map(kindOf)
+        .map(wholesOf),
+    )
+  ).flat();
 }
 
 function isInFolder(urn: string, { yc }: Reads): boolean {

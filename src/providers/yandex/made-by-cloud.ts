@@ -5,9 +5,9 @@ import { listOrCause, type Reads } from './yc/reads.ts';
 
 /** Takes the mark off each resource whose owner the folder's list does not show. */
 export async function withCheckedMarks(reads: Reads, lives: readonly Live[]): Promise<readonly Live[]> {
-  const owners = new Set<string>();
-  for (const kind of new Set(lives.flatMap(({ madeFor }) => madeFor?.kind ?? [])))
-    for (const { id } of (await listOrCause(reads, kindOf(kind))).found) owners.add(id);
+  const kinds = new Set(lives.flatMap(({ madeFor }) => madeFor?.kind ?? []));
+  const lists = await Promise.all([...kinds].map((kind) => listOrCause(reads, kindOf(kind))));
+  const owners = new Set(lists.flatMap(({ found }) => found.map(({ id }) => id)));
   return lives.map((live) =>
     live.madeFor === undefined || owners.has(live.madeFor.id)
       ? live

@@ -61,10 +61,7 @@ export const account = z.object({
 
 async function findAuthors(yc: Yc, questions: readonly AuthorQuestion[]): Promise<readonly AuthorAnswer[]> {
   const nameOf = once((id: string) => accountName(yc, id));
-  const answers: AuthorAnswer[] = [];
-  // One at a time, because each read is a process.
-  for (const question of questions) answers.push(await authorsOf(yc, question, nameOf));
-  return answers;
+  return await Promise.all(questions.map((question) => authorsOf(yc, question, nameOf)));
 }
 
 async function authorsOf(

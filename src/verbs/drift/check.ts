@@ -44,7 +44,7 @@ interface Surroundings {
   /** The declarations of all the resources that the run reads. */
   readonly peers: readonly Declaration[];
   /** By URN. */
-  readonly stale: ReadonlyMap<string, readonly StaleResult[]>;
+  readonly stale: Promise<ReadonlyMap<string, readonly StaleResult[]>>;
   /** The checks of the resources that come earlier in the report. */
   earlier(): Promise<readonly Check[]>;
 }
@@ -55,13 +55,13 @@ interface Surroundings {
  */
 const LANES = 1000;
 
-/** The checks are in the order of the `selected` subjects. */
-export function checkSubjects(
+/** The checks are in the order of the `selected` subjects. Their reads don't wait for the `staleResults`. */
+export async function checkSubjects(
   request: CheckRequest,
   { selected, ownership }: Pick<Subjects, 'selected' | 'ownership'>,
-  staleResults: readonly StaleResult[] = [],
+  staleResults: Promise<readonly StaleResult[]> = Promise.resolve([]),
 ): Promise<readonly Check[]> {
-  const stale = groupBy(staleResults, ({ urn }) => urn);
+  const stale = staleResults.then((found) => groupBy(found, ({ urn }) => urn));
   const peers = selected.flatMap(({ declaration }) => declaration ?? []);
   const running: Promise<Check>[] = [];
   const laneSize = Math.ceil(selected.length / LANES);
@@ -71,7 +71,8 @@ export function checkSubjects(
     const before = at % laneSize === 0 ? undefined : running.at(-1);
     running.push(before?.then(check) ?? check());
   }
-  return Promise.all(running);
+  const [checks] = await Promise.all([Promise.all(running), stale]);
+  return checks;
 }
 
 /** Reads one resource, and compares it with its expected values. */
@@ -85,7 +86,7 @@ async function checkSubject(request: CheckRequest, subject: Subject, around: Sur
   const unmanaged = await withoutRepeats(undeclared.changes, around);
   const isOwnedElsewhere = owned === null && around.ownership.withId(id).some((one) => isOfStack(request, one));
   const ownedLive = owned === null ? null : live;
-  const stale = around.stale.get(urn) ?? [];
+  const stale = (await around.stale).get(urn) ?? [];
   const words = subject.declaration?.action.words;
   return {
     violations: isOwnedElsewhere || policies === undefined ? [] : await violationsOf(policies, subject, seen),

@@ -57,7 +57,7 @@ test.each([
   await planAndApply(googleSite(cloud, 'playbook.yaml'));
 
   expect((await within(cloud, 4, 'plan', 'playbook.yaml', '--detailed-exitcode')).sent).toBe(job.requests);
-  await within(cloud, 4, 'drift', 'playbook.yaml');
+  await within(cloud, 2, 'drift', 'playbook.yaml');
   await within(cloud, 4, 'adopt', 'playbook.yaml');
   cloud.writeText('playbook.yaml', playbook.replace('container/hello', 'container/hello:2'));
   const plan = await within(cloud, 4, 'plan', 'playbook.yaml', '--format', 'json');

@@ -13,6 +13,7 @@ import {
   textAt,
 } from '../../../core/values/value.ts';
 import { changeOfFields } from '../../kit/change.ts';
+import { together } from '../../kit/reading.ts';
 import type { OperationFinding, Target } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS } from '../actions.ts';
 import { undeclaredOf } from '../compare.ts';
@@ -39,15 +40,28 @@ export type ChildTarget = Pick<
 /** Finds the child by the id in the log, else in the declared parent. Null if it is absent. */
 export async function findChild(definition: ChildKind, target: ChildTarget, reads: Reads): Promise<Child | null> {
   const logged = parseChildId(definition, target.resourceId);
+  const [parent, key] = [declaredParent(definition, target.desired), declaredKey(definition, target.desired)];
+  if (parent !== null && key !== null && (logged?.parent ?? parent).id === parent.id)
+    await readWithItems(definition, parent, target, reads);
   const former = logged && (await readParent(logged.parent, reads));
   if (logged !== null && former !== null && !isBeingReplaced(former, logged.parent, target)) {
     const found = await inParent(definition, target, reads, logged);
     if (found !== null) return found;
   }
-  const [parent, key] = [declaredParent(definition, target.desired), declaredKey(definition, target.desired)];
   const live = parent !== null && isId(parent.id) ? await readParent(parent, reads) : null;
   if (parent === null || live === null || key === null) return null;
   return await inParent(definition, target, reads, { parent, key });
+}
+
+/**
+ * Reads a parent and its items at once, if the parent's step tells their folder. `reads` keeps the responses and the
+ * errors for the caller, who needs the items only if the parent exists.
+ */
+async function readWithItems(definition: ChildKind, parent: Parent, { declaration }: ChildTarget, reads: Reads) {
+  const hasStep = textAt(mapAt(declaration.options, 'dependencies'), parent.field) !== '';
+  if (!hasStep || !isId(parent.id) || parent.kind.scope === 'cloud') return;
+  const inFolder = reads.inFolder(folderOfField(declaration, parent.field));
+  await Promise.allSettled([readParent(parent, reads), inFolder.items(definition, parent)]);
 }
 
 /** The step still names the parent's step, whose id this plan does not know yet. */
@@ -213,23 +227,21 @@ export async function findCreatedChild(
 
 /** The children that would go with a deleted parent. The engine drops those that the plan deletes first. */
 export async function childrenOfDeleted(live: Live, reads: Reads, kinds = CHILD_KINDS): Promise<readonly Diagnostic[]> {
-  const found: Diagnostic[] = [];
-  for (const definition of kinds) {
+  const found = kinds.map(async (definition) => {
     const severity = definition.child.inDeletedParent;
     const place = parentsOf(definition).find(({ kind }) => kind.kind === live.kind);
-    if (severity === undefined || place === undefined) continue;
+    if (severity === undefined || place === undefined) return [];
     const parent = { ...place, id: live.id };
-    for (const { key } of (await reads.items(definition, parent)).filter(({ isBuiltIn }) => !isBuiltIn)) {
+    const items = (await reads.items(definition, parent)).filter(({ isBuiltIn }) => !isBuiltIn);
+    return items.map(({ key }) => {
       const fields = { severity, resourceId: childId(parent, key) };
-      found.push(
-        severity === 'error'
-          ? diagnostic('CONFLICT', `It contains the ${definition.noun} ${key}.`, {
-              ...fields,
-              hint: 'Delete that first.',
-            })
-          : diagnostic('CONTENTS_GO', `Deleting it also deletes the ${definition.noun} ${key}.`, fields),
-      );
-    }
-  }
-  return found;
+      return severity === 'error'
+        ? diagnostic('CONFLICT', `It contains the ${definition.noun} ${key}.`, {
+            ...fields,
+            hint: 'Delete that first.',
+          })
+        : diagnostic('CONTENTS_GO', `Deleting it also deletes the ${definition.noun} ${key}.`, fields);
+    });
+  });
+  return (await together(found)).flat();
 }

@@ -1,5 +1,5 @@
 import { sha256Hex } from '../../../core/values/value.ts';
-import { discovery } from '../../kit/reading.ts';
+import { discovery, together } from '../../kit/reading.ts';
 import { BASIC_KINDS, kindOf, kindsNamed } from '../actions.ts';
 import { type ChildKind, isChild, isIssued } from '../children/child.ts';
 import { childId, parentsOf } from '../children/identity.ts';
@@ -28,8 +28,7 @@ const isListable = (kind: KindDefinition) => !isIssued(kind) || kind.child?.isAd
 /** The kinds that `--kind` names. Throws ReadFailed if one can't be read. */
 export async function surveyNamed(reads: Reads, names: readonly string[] | undefined): Promise<Survey> {
   const kinds = kindsNamed(names);
-  const lives: Live[] = [];
-  for (const kind of kinds.filter(isListable)) lives.push(...(await livesOf(reads, kind)));
+  const lives = (await together(kinds.filter(isListable).map((kind) => livesOf(reads, kind)))).flat();
   const unlisted = kinds.filter((kind) => !isListable(kind)).map(({ plural }) => plural);
   const rest = names === undefined ? OTHER_KINDS : names.includes('all') ? UNKNOWN_KINDS : 'all other kinds';
   return { lives: withBuiltInParts(await withCheckedMarks(reads, lives)), notSearched: [...unlisted, rest] };
@@ -37,21 +36,24 @@ export async function surveyNamed(reads: Reads, names: readonly string[] | undef
 
 /** Every kind but grants. A profile may have no rights in a service, so only a basic kind's failure throws ReadFailed. */
 export async function surveyReadable(reads: Reads): Promise<Survey> {
-  const lives = [...(await listAll(reads, BASIC_KINDS))];
   const others = kindsNamed(['all']).filter(({ isListedByDefault }) => !isListedByDefault);
-  const notSearched: string[] = [];
-  for (const kind of others) {
-    if (kind.isGrant || !isListable(kind)) notSearched.push(kind.plural);
-    else {
-      const listed = await discovery(() => livesOf(reads, kind));
-      if (listed.kind === 'failed') notSearched.push(`${kind.plural} (${listed.why.code})`);
-      else lives.push(...listed.found);
-    }
-  }
+  const [basic, surveys] = await together([
+    listAll(reads, BASIC_KINDS),
+    together(others.map((kind) => surveyIfReadable(reads, kind))),
+  ]);
+  const lives = [...basic, ...surveys.flatMap((survey) => survey.lives)];
+  const notSearched = surveys.flatMap((survey) => survey.notSearched);
   return {
     lives: withBuiltInParts(await withCheckedMarks(reads, lives)),
     notSearched: [...notSearched, UNKNOWN_KINDS],
   };
+}
+
+async function surveyIfReadable(reads: Reads, kind: KindDefinition): Promise<Survey> {
+  if (kind.isGrant || !isListable(kind)) return { lives: [], notSearched: [kind.plural] };
+  const listed = await discovery(() => livesOf(reads, kind));
+  if (listed.kind === 'failed') return { lives: [], notSearched: [`${kind.plural} (${listed.why.code})`] };
+  return { lives: listed.found, notSearched: [] };
 }
 
 /** A node's boot disk has no mark of its own. */
@@ -67,23 +69,26 @@ export function wholeLives(reads: Reads, lives: readonly Live[]): Promise<readon
 
 async function livesOf(reads: Reads, definition: KindDefinition): Promise<readonly Live[]> {
   if (!isChild(definition)) return await listAll(reads, [definition]);
-  const { folderId } = reads.yc.settings;
-  const children: Live[] = [];
   // The grants on the cloud are not in the folder, and take more rights to list.
-  for (const place of parentsOf(definition).filter(({ kind }) => kind !== CLOUD_KIND)) {
-    const owners: readonly Pick<Live, 'id' | 'name' | 'madeFor'>[] =
-      place.kind.scope === 'cloud'
-        ? [{ id: folderId, name: 'here' }]
-        : await withCheckedMarks(reads, await listAll(reads, [place.kind]));
-    for (const { id, name, madeFor } of owners) {
-      const parent = { ...place, id };
-      for (const item of await reads.items(definition, parent)) {
-        const isBuiltIn = item.isBuiltIn || (madeFor !== undefined && item.isUsualInBuiltInParent === true);
-        children.push(asLive(definition, { ...item, isBuiltIn }, { parent, name, folderId }));
-      }
-    }
-  }
-  return children;
+  const places = parentsOf(definition).filter(({ kind }) => kind !== CLOUD_KIND);
+  return (await together(places.map((place) => childrenIn(reads, definition, place)))).flat();
+}
+
+/** The children of all the folder's parents of one kind. */
+async function childrenIn(reads: Reads, definition: ChildKind, place: Omit<Parent, 'id'>): Promise<readonly Live[]> {
+  const { folderId } = reads.yc.settings;
+  const owners: readonly Pick<Live, 'id' | 'name' | 'madeFor'>[] =
+    place.kind.scope === 'cloud'
+      ? [{ id: folderId, name: 'here' }]
+      : await withCheckedMarks(reads, await listAll(reads, [place.kind]));
+  const children = owners.map(async ({ id, name, madeFor }) => {
+    const parent = { ...place, id };
+    return (await reads.items(definition, parent)).map((item) => {
+      const isBuiltIn = item.isBuiltIn || (madeFor !== undefined && item.isUsualInBuiltInParent === true);
+      return asLive(definition, { ...item, isBuiltIn }, { parent, name, folderId });
+    });
+  });
+  return (await together(children)).flat();
 }
 
 interface Holder {

@@ -1,5 +1,6 @@
 import { blockedFailure, type Diagnostic, diagnostic, failure } from '../../../core/diagnostics.ts';
 import { displayObject, mapAt, textAt } from '../../../core/values/value.ts';
+import { together } from '../../kit/reading.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
 import { compare, undeclaredOf } from '../compare.ts';
 import { folderOfField } from '../folders.ts';
@@ -98,29 +99,45 @@ async function sendAndRead(write: Write, words: Words, find: () => Promise<Live 
 /** Each dependency that a step makes must be ours, in its step's folder, in the same zone, and ready. Returns the reserved IP address, if any. */
 export async function checkDependencies(write: Write): Promise<string> {
   const { declaration, desired } = write.operation;
-  let publicAddress = '';
-  for (const { kind, field, required, takesId } of write.definition.dependencies) {
+  const needed = write.definition.dependencies.flatMap(({ kind, field, required, takesId }): Needed | [] => {
     const id = textAt(desired, field);
     const logicalId = textAt(mapAt(declaration.options, 'dependencies'), field);
-    const isLeftOut = id === '' && !required;
-    const isGivenById = takesId && logicalId === '';
-    if (isGivenById && livesThrough(write.definition, field)) await readOne(write.yc, kind, id);
-    if (isLeftOut || isGivenById) continue;
-    const live = await readUsable(write, kind, { id, logicalId, folderId: folderOfField(declaration, field) });
-    if (kind.isUsedByIp) publicAddress = onlyAddressOf(live);
+    const subject = `The ${kind.noun} ${id} that it needs`;
+    if (takesId && logicalId === '')
+      return livesThrough(write.definition, field)
+        ? { kind, subject, logicalId: null, read: () => readOne(write.yc, kind, id) }
+        : [];
+    const yc = inFolder(write.yc, folderOfField(declaration, field));
+    return id === '' && !required ? [] : { kind, subject, logicalId, read: () => readOne(yc, kind, id, { subject }) };
+  });
+  const seen = await together(needed.map(({ read }) => read()));
+  let publicAddress = '';
+  for (const [index, { logicalId, ...one }] of needed.entries()) {
+    if (logicalId === null) continue;
+    // A wait for this or an earlier dependency outdates the first read.
+    const read = async () => (write.hasWaited ? undefined : seen[index]) ?? (await one.read());
+    const live = await readUsable(write, { ...one, read }, logicalId);
+    if (one.kind.isUsedByIp) publicAddress = onlyAddressOf(live);
   }
   return publicAddress;
 }
 
+/** A dependency of a new resource. */
+interface Needed {
+  readonly kind: KindDefinition;
+  readonly subject: string;
+  /** Null if it is given by its id, and only has to exist. */
+  readonly logicalId: string | null;
+  read(): Promise<Live>;
+}
+
 async function readUsable(
   write: Write,
-  kind: KindDefinition,
-  { id, logicalId, folderId }: Record<'id' | 'logicalId' | 'folderId', string>,
+  { kind, subject, read }: Omit<Needed, 'logicalId'>,
+  logicalId: string,
 ): Promise<Live> {
-  const { yc, owner } = write;
+  const { owner } = write;
   const { desired } = write.operation;
-  const subject = `The ${kind.noun} ${id} that it needs`;
-  const read = () => readOne(inFolder(yc, folderId), kind, id, { subject });
   // A read may still show a status in progress after the operation has returned a ready resource.
   const live = await (kind.readyStatus === undefined ? read() : write.whenIdle(read));
   if (standingOf(live.labels, { ...owner, logicalId }) !== 'ours')

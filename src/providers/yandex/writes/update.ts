@@ -13,7 +13,7 @@ import { resourceOf } from '../results.ts';
 import { specOf } from '../spec.ts';
 import { readinessOf } from '../statuses.ts';
 import { completionWords, setAfterCreate, updateWords } from '../yc/commands.ts';
-import { readWhole } from '../yc/reads.ts';
+import { readWhole, readWritten } from '../yc/reads.ts';
 import { isAboutRule, isSameCommand } from '../yc/rule-commands.ts';
 import type { Write } from './write.ts';
 
@@ -53,7 +53,9 @@ export async function update(write: Write): Promise<WriteResult> {
       throw error;
     }
   });
-  const after = definition.answersWithResource ? await write.confirm(read(), UNREADABLE) : answered;
+  const after = definition.answersWithResource
+    ? await write.confirm(readWritten(yc, definition, id), UNREADABLE)
+    : answered;
   const differing = Object.keys(seen(after).change.diff);
   const unchanged = differing.filter((field) => isPlanned(planned.change, field));
   if (unchanged.length > 0) throw write.uncertain(`a read does not show the change of ${unchanged.join(', ')} yet.`);
@@ -158,7 +160,7 @@ async function sendOne(write: Write, words: Words, id: string): Promise<Live> {
     return answer;
   }
   await write.send(words);
-  return await write.confirm(readWhole(write.yc, write.definition, id), UNREADABLE);
+  return await write.confirm(readWritten(write.yc, write.definition, id), UNREADABLE);
 }
 
 function setsLabels(words: Words): boolean {

@@ -3,7 +3,7 @@ import { type Code, causeOf, type Diagnostic, diagnostic } from '../../../core/d
 import { byId } from '../../../core/documents/inventory.ts';
 import { isJsonObject, once, textAt, type ValueObject } from '../../../core/values/value.ts';
 import type { CommandResult, CommandRunner } from '../../command-runner.ts';
-import { ReadFailed } from '../../kit/reading.ts';
+import { ReadFailed, together } from '../../kit/reading.ts';
 import type { Tape } from '../../tape.ts';
 import type { ChildKind } from '../children/child.ts';
 import { isId } from '../inputs/formats.ts';
@@ -174,15 +174,30 @@ export async function readWhole(yc: Yc, definition: KindDefinition, value: strin
   return await withDetails(yc, definition, await readOne(yc, definition, value));
 }
 
-async function withDetails(yc: Yc, { details, noun }: KindDefinition, live: Live): Promise<Live> {
-  if (details === undefined) return live;
-  const subject = `The details of the ${noun} ${live.id}`;
+/**
+ * `readWhole` in one round trip, for a resource that this run has just written. Before a write, the details must be
+ * newer than the status that shows the resource idle.
+ */
+export async function readWritten(yc: Yc, definition: KindDefinition, value: string): Promise<Live> {
+  const [live, addDetails] = await together([readOne(yc, definition, value), readDetails(yc, definition, value)]);
+  return addDetails(live);
+}
+
+async function withDetails(yc: Yc, definition: KindDefinition, live: Live): Promise<Live> {
+  return (await readDetails(yc, definition, live.id))(live);
+}
+
+async function readDetails(yc: Yc, { details, noun }: KindDefinition, value: string): Promise<(live: Live) => Live> {
+  if (details === undefined) return (live) => live;
+  const subject = `The details of the ${noun} ${value}`;
   const limit = details.isSingle ? [] : ['--limit', String(API_LIMIT)];
-  const words = [...details.words(live.id), ...limit];
+  const words = [...details.words(value), ...limit];
   const rows = (await readDocument(yc, words, subject)) ?? [];
-  const more = details.read(rows, live.folderId);
-  if (more === null) throw badAnswer({ subject, words }, 'the response is no list of the known shape.');
-  return { ...live, ...more, fields: { ...live.fields, ...more.fields } };
+  return (live) => {
+    const more = details.read(rows, live.folderId);
+    if (more === null) throw badAnswer({ subject, words }, 'the response is no list of the known shape.');
+    return { ...live, ...more, fields: { ...live.fields, ...more.fields } };
+  };
 }
 
 /** All children of a kind in one parent. Whether `yc` wraps the rows in an object is not known. */
@@ -333,14 +348,15 @@ export function listOrCause({ list }: Reads, kind: KindDefinition): ReturnType<R
 
 /** Every resource of these kinds. A list that is cut off is an error. */
 export async function listAll(reads: Reads, kinds: readonly KindDefinition[]): Promise<readonly Live[]> {
-  const all: Live[] = [];
-  for (const definition of kinds) {
+  const lists = kinds.map(async (definition) => {
     await requireVersion(reads, definition, {});
     const { found, cutOff } = await reads.list(definition);
     if (cutOff !== null) throw new ReadFailed(cutOff);
-    for (const live of found) all.push(definition.getFlags === undefined ? live : await reads.get(definition, live.id));
-  }
-  return all;
+    return definition.getFlags === undefined
+      ? found
+      : await together(found.map((live) => reads.get(definition, live.id)));
+  });
+  return (await together(lists)).flat();
 }
 
 /** Throws ReadFailed if `yc` is too old for the kind and these values. */
