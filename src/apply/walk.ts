@@ -54,8 +54,7 @@ class Walker {
   readonly #waiting: Map<string, number>;
   #ready: StepRun[];
   readonly #queue: WriteQueue;
-  /** The running work, by batch key or else by step address. Two writes with the same batch key never run at once. */
-  readonly #active = new Map<string, Promise<void>>();
+  readonly #active = new Set<Promise<void>>();
   /**
    * Maps a step without work to its failed dependency. The step keeps its own outcome, but that failure blocks the
    * steps with work that depend on it.
@@ -93,7 +92,7 @@ class Walker {
       }
     } finally {
       // Even after an unexpected exception, wait for the running writes, so that their outcomes reach the log.
-      await Promise.all(this.#active.values());
+      await Promise.all(this.#active);
     }
   }
 
@@ -163,17 +162,17 @@ class Walker {
 
   #startWrites(): void {
     for (;;) {
-      const write = this.#queue.take((lock) => this.#active.has(lock));
+      const write = this.#queue.take();
       if (write === null) return;
-      const { lock, lanes, runs } = write;
+      const { lanes, runs } = write;
       const writing = this.#inSlots(lanes, (execution) => writeBatch(execution, runs));
-      this.#start(lock, runs, writing);
+      this.#start(runs, writing, () => this.#queue.end(write));
     }
   }
 
   #startRead(run: StepRun): void {
     const reading = this.#inSlots([], (execution) => readStep(execution, run));
-    this.#start(run.address, [run], reading);
+    this.#start([run], reading);
   }
 
   /** Gives the work hooks through which its pauses free the slots that it holds. */
@@ -182,23 +181,24 @@ class Walker {
     return execution.slots.run(lanes, (idle) => work({ ...execution, hooks: { ...execution.hooks, idle } }));
   }
 
-  #start(lock: string, runs: readonly StepRun[], work: Promise<void>): void {
+  #start(runs: readonly StepRun[], work: Promise<void>, unlock?: () => void): void {
     const settled = work.then(
       () => this.#release(runs),
       (bug: unknown) => void this.#bugs.push(bug),
     );
     const freed = settled.then(() => {
-      this.#active.delete(lock);
+      unlock?.();
+      this.#active.delete(freed);
       this.#wake();
     });
-    this.#active.set(lock, freed);
+    this.#active.add(freed);
   }
 
   #release(runs: readonly StepRun[]): void {
     const execution = this.#execution;
     // A step that only waits for its resource holds neither a slot nor the lock of its batch.
     const unready = new Set(runs.filter((run) => execution.unready.has(run)));
-    for (const run of unready) this.#start(`ready ${run.address}`, [run], endWhenReady(execution, run));
+    for (const run of unready) this.#start([run], endWhenReady(execution, run));
     this.#countDown(runs.flatMap((run) => (unready.has(run) ? [] : this.#takeDependants(run))));
   }
 

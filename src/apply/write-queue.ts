@@ -10,13 +10,14 @@ const DEFAULT_WIDTH = 10;
 
 /** Steps that go to the provider together. */
 export interface QueuedWrite {
-  /** Writes with the same lock never overlap. */
+  /** Writes with the same lock never overlap, unless each takes only parts of it, and no part is in both. */
   readonly lock: string;
+  readonly parts: readonly string[] | null;
   readonly lanes: readonly Lane[];
   readonly runs: StepRun[];
 }
 
-/** The writes that wait for the same lanes, by `batchOf`, oldest first. */
+/** The writes that wait for the same lanes, by `batchOf` and parts, oldest first. */
 interface Line {
   readonly lanes: readonly Lane[];
   readonly writes: Map<string, QueuedWrite>;
@@ -27,8 +28,10 @@ export class WriteQueue {
   readonly #execution: Execution;
   /** By the names of their lanes. */
   readonly #lines = new Map<string, Line>();
-  /** By `batchOf`. */
+  /** By `batchOf` and parts. */
   readonly #writes = new Map<string, QueuedWrite>();
+  /** By lock. */
+  readonly #running = new Map<string, readonly QueuedWrite[]>();
 
   constructor(execution: Execution) {
     this.#execution = execution;
@@ -39,17 +42,19 @@ export class WriteQueue {
    * it.
    */
   add(run: StepRun): void {
-    const key = batchOf(run);
-    (this.#writes.get(key) ?? this.#open(key, run)).runs.push(run);
+    const parts = lockedParts(this.#execution, run);
+    const key = [batchOf(run), ...(parts ?? [])].join(' ');
+    (this.#writes.get(key) ?? this.#open(key, run, parts)).runs.push(run);
   }
 
   /**
    * Removes and returns the next write that may start, or null if none may. Its limits must have a free slot, and
-   * `isLocked` must be false for its `lock`. The writes whose limits have the fewest slots taken go first, so that one
+   * its lock must be free; it holds that until `end`.
+   * The writes whose limits have the fewest slots taken go first, so that one
    * API does not take every slot while steps of other APIs wait. A batch of slow writes (`waitsLong`) is handed out
    * step by step.
    */
-  take(isLocked: (lock: string) => boolean): QueuedWrite | null {
+  take(): QueuedWrite | null {
     const { slots } = this.#execution;
     if (!slots.hasRoom()) return null;
     let best: { name: string; line: Line; key: string; write: QueuedWrite; taken: number } | null = null;
@@ -57,7 +62,7 @@ export class WriteQueue {
       const taken = slots.takenIn(line.lanes);
       if ((best !== null && taken >= best.taken) || !slots.hasRoom(line.lanes)) continue;
       for (const [key, write] of line.writes) {
-        if (isLocked(write.lock)) continue;
+        if (this.#isLocked(write)) continue;
         best = { name, line, key, write, taken };
         break;
       }
@@ -72,14 +77,26 @@ export class WriteQueue {
       line.writes.delete(key);
     }
     if (line.writes.size === 0) this.#lines.delete(name);
-    return { ...write, runs };
+    const started = { ...write, runs };
+    this.#running.set(write.lock, [...(this.#running.get(write.lock) ?? []), started]);
+    return started;
   }
 
-  #open(key: string, first: StepRun): QueuedWrite {
+  end(write: QueuedWrite): void {
+    this.#running.set(write.lock, this.#running.get(write.lock)?.filter((other) => other !== write) ?? []);
+  }
+
+  #isLocked({ lock, parts }: QueuedWrite): boolean {
+    const collides = ({ parts: held }: QueuedWrite) =>
+      parts === null || held === null || parts.some((part) => held.includes(part));
+    return this.#running.get(lock)?.some(collides) ?? false;
+  }
+
+  #open(key: string, first: StepRun, parts: QueuedWrite['parts']): QueuedWrite {
     const lanes = lanesOf(this.#execution, first);
     const name = JSON.stringify(lanes.map((lane) => lane.name));
     const line = this.#lines.get(name) ?? { lanes, writes: new Map() };
-    const write = { lock: first.item.declaration.batchKey ?? key, lanes, runs: [] };
+    const write = { lock: first.item.declaration.batchKey ?? key, parts, lanes, runs: [] };
     this.#lines.set(name, line);
     line.writes.set(key, write);
     this.#writes.set(key, write);
@@ -97,6 +114,12 @@ function lanesOf(execution: Execution, run: StepRun): readonly Lane[] {
   if (execution.settings.parallelism !== null || provider === null) return [];
   const own = provider.lanesOf?.({ ...run.target, desired: knownValues(execution, run) });
   return own ?? [{ name: provider.identity.providerId, width: () => DEFAULT_WIDTH }];
+}
+
+function lockedParts(execution: Execution, run: StepRun): QueuedWrite['parts'] {
+  if (run.item.declaration.batchKey === null) return null;
+  const step = { ...run.target, desired: knownValues(execution, run) };
+  return run.provider?.lockedParts?.(step, run.live?.resource ?? null) ?? null;
 }
 
 /**

@@ -341,6 +341,11 @@ export interface LifecycleProvider extends CloudProvider {
   /** The lanes in which a step's write needs a slot. Without this method, all of the provider's writes share one lane. */
   lanesOf?(step: PlacedStep): readonly Lane[];
   /**
+   * Narrows the lock of a step's `batchKey`: writes may overlap if they have no part in common. Null: the whole lock.
+   * `live` is the resource as it was read, or null.
+   */
+  lockedParts?(step: PlacedStep, live: Json): readonly string[] | null;
+  /**
    * The provider awaits `beforeSend` before each request, so a run that is killed during the preceding reads leaves no
    * open intent.
    */

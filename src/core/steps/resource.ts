@@ -192,7 +192,7 @@ export interface Declaration {
    * bucket.
    */
   readonly isDisposable?: true;
-  /** Writes with the same key, such as `iam:organizations/1`, never run at the same time, and may share one request. */
+  /** Writes with the same key, such as `iam:organizations/1`, share a lock, and may share one request. */
   readonly batchKey: string | null;
 }
 

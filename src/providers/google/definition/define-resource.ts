@@ -272,6 +272,8 @@ export interface ResourceDefinition extends ReadDefinition {
   readonly additions?: Additions | undefined;
   /** Steps with the same key are written together, and never at the same time as other steps with that key. */
   readonly batchKey?: (desired: ValueObject) => string | null;
+  /** Narrows that lock: writes may overlap if they have no part in common. Null: the whole lock. */
+  readonly lockedParts?: (desired: ValueObject, live: JsonObject) => readonly string[] | null;
   /** The maximum number of steps in one request. Default: no limit. */
   readonly batchLimit?: (change: WriteChange) => number;
   /** A writer from `writes/`, or the kind's own. Default: `requests` are sent one by one. */

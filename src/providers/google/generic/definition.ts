@@ -1,7 +1,7 @@
 import { textsIn } from '../../../core/paths.ts';
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
 import { nearest } from '../../../core/text/nearest.ts';
-import { isKnown, omit, onceWeakly, textAt, type ValueObject } from '../../../core/values/value.ts';
+import { displayObject, isKnown, omit, onceWeakly, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { type DangerRules, protects } from '../../kit/dangers.ts';
 import { projectUrn } from '../names.ts';
 import { nameForms } from '../tables/name-forms.ts';
@@ -161,6 +161,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
     requests: (context) => plannedRequests(of(context.desired), context),
     additions: rules.requests.additions,
     batchKey: (desired) => lockOf(of(desired)),
+    lockedParts: (desired, live) => rules.lock?.parts?.(displayObject(desired), live) ?? null,
     batchLimit: () => 1,
     write: async (operation, writing) => {
       const { applyChange } = await import('./write/write.ts');

@@ -1,11 +1,12 @@
 import { hintOf } from '../../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { append } from '../../../core/graph.ts';
-import { isJsonObject, textAt } from '../../../core/values/value.ts';
+import { isJsonObject, type Json, objectOf, textAt } from '../../../core/values/value.ts';
 import { KeyedMutex } from '../../kit/keyed-mutex.ts';
 import { ALL_CAPABILITIES } from '../../kit/reading.ts';
 import type {
   LifecycleProvider,
+  PlacedStep,
   ProviderIdentity,
   ProviderStatus,
   WaitingStep,
@@ -71,6 +72,7 @@ export function createGoogleProvider(client: GoogleClient, options: GoogleProvid
     write: (operations, hooks) => write(operations, { ...shared, hooks }, mutex),
     isCaller: (member) => isCaller(member, options),
     lanesOf: (step) => lanesOf(step, client),
+    lockedParts,
     checkSecrets: async (operation, hooks) => {
       const opened = await openSecrets(operation, writingOf([operation], { ...shared, hooks }));
       return opened.kind === 'failed' ? opened.why : null;
@@ -125,6 +127,10 @@ function writingOf(steps: readonly WaitingStep[], run: Run): Writing {
   return { ...run, patience: new StepPatience(steps, project ?? '', { ...run, agentOf }) };
 }
 
+function lockedParts({ declaration, desired }: PlacedStep, live: Json): readonly string[] | null {
+  return kindOf(declaration).lockedParts?.(desired, objectOf(live)) ?? null;
+}
+
 async function write(
   operations: readonly WriteOperation[],
   run: Run,
@@ -132,8 +138,10 @@ async function write(
 ): Promise<readonly WriteResult[]> {
   const batches = new Map<string, WriteOperation[]>();
   for (const operation of operations) {
-    const { declaration, desired } = operation;
-    append(batches, kindOf(declaration).batchKey?.(desired) ?? declaration.address, operation);
+    const { declaration, desired, observation } = operation;
+    const key = kindOf(declaration).batchKey?.(desired) ?? declaration.address;
+    // The engine keeps writes apart whose parts differ but overlap.
+    append(batches, [key, ...(lockedParts(operation, observation?.resource ?? null) ?? [])].join(' '), operation);
   }
   const written = await Promise.all(
     [...batches].map(([key, batch]) => mutex.runExclusive(key, {}, () => writeBatch(batch, run))),

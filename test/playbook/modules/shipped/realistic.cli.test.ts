@@ -80,7 +80,9 @@ it("applies the modules in one run, within a new account's quotas", SLOW, async 
 it('applies the landing zone in one run, and the modules in one run under its policies', SLOW, async () => {
   const cloud = await openRealisticCloud({ holdsPolls: true });
   cloud.useFixture('landing-zone');
+  const start = cloud.clock.now();
   await applyInOneRun(cloud, '--all');
+  expect(cloud.clock.now() - start).toBeLessThanOrEqual(530_000);
   expect(cloud.writes).not.toEqual([]);
 
   // The landing zone has linked the five projects that a new account may have.

@@ -560,6 +560,8 @@ interface Lock {
   readonly per: string;
   /** The last word of another kind of this service, whose lock this kind shares. */
   readonly with?: string;
+  /** The parts of the lock that a write takes. Null, as by default: all of it. */
+  readonly parts?: (desired: JsonObject, live: JsonObject) => readonly string[] | null;
 }
 
 /** The facts about a kind that Google's discovery documents leave out. */

@@ -1,6 +1,7 @@
 import { objectOf } from '../../../../core/values/value.ts';
 import { type Completion, refine } from '../../generic/model/refine.ts';
 import { withNetworkPath } from './network.ts';
+import { lockedNetworks } from './network-lock.ts';
 
 /** Terraform's provider always spells these defaults out, so that is the request which is tested against Google. */
 const withoutCustomRoutes: Completion = (request) => {
@@ -41,7 +42,7 @@ export const refinement = refine('compute.networks.peerings', {
     complete: { create: withoutCustomRoutes },
   },
   // A peering locks both of its networks, and a route can't change meanwhile.
-  lock: { per: 'run' },
+  lock: { per: 'run', parts: lockedNetworks },
   permissions: {
     create: ['compute.networks.addPeering'],
     update: ['compute.networks.updatePeering'],

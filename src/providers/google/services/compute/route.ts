@@ -1,5 +1,6 @@
 import { refine } from '../../generic/model/refine.ts';
 import { withNetworkPath } from './network.ts';
+import { lockedNetworks } from './network-lock.ts';
 
 const INTERNET = 'default-internet-gateway';
 
@@ -19,6 +20,6 @@ export const refinement = refine('compute.routes', {
   },
   changes: { knownInDepth: true },
   lists: { sets: ['tags'] },
-  lock: { per: 'run', with: 'peerings' },
+  lock: { per: 'run', with: 'peerings', parts: lockedNetworks },
   replacement: { needs: ['network', 'destRange'] },
 });

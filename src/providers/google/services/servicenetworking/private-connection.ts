@@ -23,6 +23,7 @@ import { ABSENT, afterFailedRead, found, isInsidePending, placeUnknown } from '.
 import type { ListAnswer, Reads } from '../../reads/reads.ts';
 import { encodeName, lastId, projectOf, relativeName } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
+import { lockedNetworks } from '../compute/network-lock.ts';
 
 export const TYPE = 'servicenetworking.services.connections';
 export const URN = 'google:servicenetworking:services.connections:';
@@ -110,6 +111,7 @@ export const kind: ResourceDefinition = {
   additions: { force: 'which removes a range even if an instance has an address in it' },
   // Google changes one peering of a network at a time.
   batchKey: () => 'compute:peerings',
+  lockedParts: (desired) => lockedNetworks(displayObject(desired)),
   batchLimit: () => 1,
   write,
 };
