@@ -30,6 +30,7 @@ import { shortForm } from './support/short-form.mjs';
 import { slowApply } from './support/slow-apply.mjs';
 import { startUp } from './support/start-up.mjs';
 import { manyStates } from './support/states.mjs';
+import { team } from './support/team.mjs';
 import {
   createThreeHundred,
   rateLimited,
@@ -57,6 +58,7 @@ const MAIN_SUITES = {
 
 const SUITES = {
   ...MAIN_SUITES,
+  team,
   doubling,
   terraform,
   'terraform-folders': terraformFolders,

@@ -67,7 +67,7 @@ function withStack({ folder, cli, baseline }, { title, fixture, selection }, bod
   });
 }
 
-function copyPlaybooks(from, to, endpoint) {
+export function copyPlaybooks(from, to, endpoint) {
   cpSync(from, to, { recursive: true });
   for (const name of readdirSync(from).filter((one) => one.endsWith('.yaml'))) {
     const playbook = parseDocument(readFileSync(join(from, name), 'utf8'));
