@@ -19,6 +19,8 @@ export interface HistoryRow {
   /** The run that wrote the row, and its user. Other tools' rows may lack both. */
   readonly executionId: number | null;
   readonly actor: string | null;
+  /** The fact is known to begin its stack's claim, so a search for earlier values would find none. */
+  readonly beginsClaim?: boolean;
 }
 
 /** Lets a reader skip infra's plain facts without parsing them. All other rows are always delivered. */
@@ -62,7 +64,7 @@ export async function readNewestFirst<Reader extends NewestFirstReader>(
   return reader;
 }
 
-export function historyRow(line: number, { json, entry }: ParsedRow): HistoryRow {
+export function historyRow(line: number, { json, entry }: ParsedRow, beginsClaim = false): HistoryRow {
   const { execution_id: id, actor } = isLosslessObject(json) ? json : {};
   const user = isLosslessObject(actor) ? actor['user'] : null;
   return {
@@ -73,6 +75,7 @@ export function historyRow(line: number, { json, entry }: ParsedRow): HistoryRow
       return shownRow(json, entry);
     },
     entry,
+    ...(beginsClaim && { beginsClaim }),
   };
 }
 

@@ -132,7 +132,7 @@ class RunReader implements NewestFirstReader {
     const replacement = kind === 'delete' ? run.created.get(claimKey(fact)) : undefined;
     if (replacement !== undefined)
       this.#undiffed.set(claimKey(fact), { change: replacement, target, isReplacement: true });
-    else if (fact.verb !== 'delete' || change.step === null)
+    else if ((fact.verb !== 'delete' && !row.beginsClaim) || change.step === null)
       this.#undiffed.set(earlierClaimKey(fact), { change, target });
   }
 

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import { causeOf, type Diagnostic, failure } from '../../core/diagnostics.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
+import { once } from '../../core/values/value.ts';
 import type {
   DeletionTarget,
   Follower,
@@ -24,6 +25,7 @@ import { emptyChain } from '../rows/chain.ts';
 import { bytesOf, type Line, type LogFile, linesIn } from '../rows/lines.ts';
 import { type ParsedRow, parseRows, type ReadOptions } from '../rows/read-log.ts';
 import { headOf } from '../rows/row-head.ts';
+import { timeOf } from '../rows/row-order.ts';
 import type { ObjectStore } from '../stores/object-store.ts';
 import { RetryingStore } from '../stores/retrying-store.ts';
 import { writeCheckpointIfDue } from './checkpoints.ts';
@@ -129,6 +131,8 @@ export class SharedLog extends FileLog<SharedLogOptions> implements InspectableL
 
   /** Gives up at a row that infra did not write, or that is broken or out of order. */
   override async backwards(taker: NewestFirstReader): Promise<boolean> {
+    const replica = await this.#reader.load();
+    const stateOf = once((target: string) => replica.stateOf(target));
     let newer = Number.POSITIVE_INFINITY;
     for await (const bytes of this.#reader.newestFirst()) {
       if (bytes === null) return false;
@@ -138,7 +142,7 @@ export class SharedLog extends FileLog<SharedLogOptions> implements InspectableL
         newer = head.sequence;
         const rows = taker.wants(head) ? this.#validRows(line) : [];
         if (rows === null) return false;
-        for (const row of rows) taker.add(historyRow(0, row));
+        for (const row of rows) taker.add(historyRow(0, row, beginsClaim(row, stateOf)));
         if (taker.hasEnoughAfter(head)) return true;
       }
     }
@@ -320,6 +324,20 @@ export class SharedLog extends FileLog<SharedLogOptions> implements InspectableL
     this.#copy = copy;
     return copy;
   }
+}
+
+/** For a resource that existed before its stack owned it. Of a create, the intent tells the same. */
+function beginsClaim(
+  { entry: { item, target, recordedAt } }: ParsedRow,
+  stateOf: (target: string) => LogState,
+): boolean {
+  if (item.kind !== 'fact' || target === null) return false;
+  const { urn, origin, renamed_from } = item.fact;
+  if ((origin !== 'adopted' && origin !== 'found') || renamed_from !== undefined) return false;
+  const mark = stateOf(target).marks?.get(urn);
+  // Among several stacks, the time starts anew whenever another one writes.
+  const hadOneStack = mark?.contested.length === 0 && mark.left.length === 0;
+  return hadOneStack && mark.ownedSince !== null && mark.ownedSince === timeOf(recordedAt);
 }
 
 function isDelete({ intent }: OpenIntent): boolean {

@@ -52,6 +52,19 @@ test('history goes back as far as an earlier value lies', async () => {
   expect(await runsOf(open(), 1)).toMatchObject([{ changes: [{ fields: [{ before: 1, after: 34 }] }] }]);
 });
 
+test('an adoption has earlier values only if the stack owned the resource before', async () => {
+  const { open, log, gets, clocks } = await oldLog();
+  const adopt = async (run: number, name: string) => {
+    clocks.wall += 1000;
+    const fields = { verb: 'adopt', outcome: 'adopted', origin: 'adopted', step: name, desired: { run } } as const;
+    await log.append(context({ execution_id: run }), [factRow(name, fields)]);
+    return (await runsOf(open(), 1))[0]?.changes[0]?.fields;
+  };
+  expect(await adopt(34, 'new')).toEqual([]);
+  expect(gets).not.toContain(segmentName(127));
+  expect(await adopt(35, 'rare')).toMatchObject([{ before: 1, after: 35 }]);
+});
+
 test('history has all of a run that began before the runs of another stack', async () => {
   const log = memoryBucket().open();
   await update(log, 1, 'slow', digestOf(1), 'data');
