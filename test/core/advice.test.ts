@@ -9,11 +9,14 @@ import {
   hintText,
   infra,
   joinHints,
+  mention,
   onRealCloud,
   PLAYBOOK,
   quoteArgument,
   reword,
+  sentence,
 } from '../../src/core/advice.ts';
+import { detailOf, diagnostic } from '../../src/core/diagnostics.ts';
 
 const RECOVER = advice`Then run ${infra('recover')}.`;
 
@@ -55,4 +58,21 @@ test('a reworded infra command becomes text, and any other command stays one', (
 test('a hint is passed on with its commands, unless its text was replaced', () => {
   expect(hintOf(hinted(RECOVER))).toEqual(RECOVER);
   expect(hintOf({ ...hinted(RECOVER), ...hinted('Wait.') })).toBe('Wait.');
+});
+
+const BUCKET = 'google:storage:buckets:b/acme logs';
+
+test('a sentence has a resource as data, and is a plain string without one', () => {
+  expect(sentence`See ${mention('db')}.`).toBe('See db.');
+  const text = sentence`See ${mention(BUCKET, { note: 'stack prod' })}.`;
+  expect(text).toEqual(['See ', { urn: BUCKET, note: 'stack prod' }, '.']);
+  expect(hintText(text)).toBe(`See ${BUCKET} (stack prod).`);
+});
+
+test("a diagnostic's copy keeps its resources among added words, and never gets a hidden secret back", () => {
+  const found = diagnostic('IN_USE', sentence`${mention(BUCKET)} has hunter2.`);
+  const longer = detailOf({ ...found, detail: `Not undone: ${found.detail}` });
+  expect(longer).toContainEqual({ urn: BUCKET });
+  expect(hintText(longer)).toBe(`Not undone: ${BUCKET} has hunter2.`);
+  expect(detailOf({ ...found, detail: `${BUCKET} has ***.` })).toBe(`${BUCKET} has ***.`);
 });

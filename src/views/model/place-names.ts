@@ -1,5 +1,6 @@
 // Puts the name of each folder and project after its id: `folders/1012 (dev)`. It never stands inside a value.
 import { type Hint, hintText, mapTexts } from '../../core/advice.ts';
+import type { FieldDetails } from '../../core/changes/change.ts';
 import { type Diagnostic, detailed, detailOf } from '../../core/diagnostics.ts';
 import { isUrn } from '../../core/steps/address.ts';
 import { escapeText } from '../text.ts';
@@ -71,13 +72,16 @@ export function titledProse(prose: Hint, places: PlaceNames, values: unknown, { 
 }
 
 function freeTexts(value: unknown): readonly string[] {
-  if (typeof value === 'string') return IDENTIFIER.test(value) ? [] : [value];
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(freeTexts) : [];
+  // In a sentence, the last dot of a DNS name would pass for a full stop.
+  if (typeof value === 'string') return IDENTIFIER.test(value) && !/[.:]$/.test(value) ? [] : [value];
+  return typeof value === 'object' && value !== null ? Object.entries(value).flat().flatMap(freeTexts) : [];
 }
 
+const WITH_VALUES = ['input', 'desired', 'actual', 'recorded', 'diff', 'leaves', 'dropped'] as const;
+
 /** All that a sentence about this step or resource could quote. */
-export function valuesOf(item: Partial<Record<'input' | 'desired' | 'actual' | 'recorded' | 'diff', unknown>>) {
-  return [item.input, item.desired, item.actual, item.recorded, item.diff];
+export function valuesOf(item: Partial<Record<(typeof WITH_VALUES)[number], unknown>> & FieldDetails) {
+  return [...WITH_VALUES.map((key) => item[key]), item.unmanaged_fields?.map(({ before, actual }) => [before, actual])];
 }
 
 export function titledDiagnostics(
