@@ -358,6 +358,7 @@ function changeOf(
     danger: gravest?.kind ?? null,
     wasSet: remembered !== null,
     why: gravest === undefined ? null : described(gravest).text,
+    ...(gravest && 'subject' in gravest && { whyParts: { subject: gravest.subject, gist: gravest.gist } }),
   };
 }
 

@@ -2,6 +2,7 @@ import type { Diagnostic } from '../diagnostics.ts';
 import type { FieldMemory, Spelling } from '../log/facts.ts';
 import type { Json, JsonObject } from '../values/value.ts';
 import type { Danger, DangerKind } from './dangers.ts';
+import type { DangerWords } from './field-dangers.ts';
 
 export interface FieldDiff {
   readonly desired: Json;
@@ -56,6 +57,8 @@ export interface UnmanagedField {
   readonly wasSet: boolean;
   /** The danger in words. The text is not yet escaped for output. */
   readonly why: string | null;
+  /** The parts of `why`. */
+  readonly whyParts?: Omit<DangerWords, 'text'> | undefined;
   /**
    * Only for a machine's SSH keys, where `before` and `actual` are numbers of keys: how many of the live keys are new.
    */

@@ -1,5 +1,5 @@
 import type { JsonObject } from '../values/value.ts';
-import type { FieldDanger, FieldGrant } from './field-dangers.ts';
+import type { DangerWords, FieldDanger, FieldGrant } from './field-dangers.ts';
 
 /**
  * The kinds of danger, gravest first. The names must not change: JSON output, SARIF and users' policies rely on them.
@@ -34,11 +34,10 @@ export type Danger =
   | { readonly kind: 'data-loss' | 'replacement' | 'deletion'; readonly contents: string }
   | { readonly kind: 'public-access' | 'role-gained' | 'role-lost'; readonly grant: FieldGrant };
 
-export interface DescribedDanger {
+export interface DescribedDanger extends DangerWords {
   readonly kind: DangerKind;
   /** The path of the dangerous field. Null if the danger concerns the whole resource. */
   readonly path: string | null;
-  readonly text: string;
   readonly isRelative?: true;
   /** The step's diff says all of it, so a report for people does not repeat it. */
   readonly isInDiff?: true;

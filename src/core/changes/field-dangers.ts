@@ -11,13 +11,25 @@ export type FieldDangerKind =
   | 'role-gained'
   | 'role-lost';
 
+/** A danger in words, with the parts that a short report needs. They are not yet escaped for output. */
+export interface DangerWords {
+  readonly text: string;
+  /** The field with which the text starts. The rest says what happens to its value. */
+  readonly subject?: string | undefined;
+  /** What a plan says in place of the text if the step's entry has the values. */
+  readonly gist?: string | undefined;
+}
+
+/** `ofField('sourceRanges', 'gains "0.0.0.0/0"')`. */
+export function ofField(subject: string, news: string): DangerWords {
+  return { text: `${subject} ${news}`, subject };
+}
+
 /** A dangerous change of one field, as the rules of the resource's kind describe it. */
-export interface FieldDanger {
+export interface FieldDanger extends DangerWords {
   readonly kind: FieldDangerKind;
   /** The field's dotted path, without list positions. */
   readonly path: string;
-  /** The danger in words. The text is not yet escaped for output. */
-  readonly text: string;
   /**
    * The value is dangerous only in comparison with the earlier value, as with an allow list that grew. So it is not
    * reported where the earlier value is unknown.

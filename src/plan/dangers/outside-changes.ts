@@ -51,14 +51,14 @@ interface Located {
 export function outsideChanges(step: Step, context: OutsideContext): readonly Danger[] {
   const { change, recorded, present, reverted = [] } = step;
   const wasApplied = isJsonObject(recorded);
-  if (change === 'undelete') return wasApplied ? [undone(null, 'it was deleted outside, and is restored')] : [];
+  if (change === 'undelete') return wasApplied ? [undone('it was deleted outside, and is restored')] : [];
   if (change === 'create')
-    return wasApplied && present === false ? [undone(null, 'it was removed outside, and comes back')] : [];
+    return wasApplied && present === false ? [undone('it was removed outside, and comes back')] : [];
   if (!['update', 'move', 'replace'].includes(change)) return [];
   const writes = differencesOf(step).filter(({ path, desired }) => !isModifier(path) && !isHidden(desired));
   if (!wasApplied) {
     const losses = context.isSettingOfParent ? [] : writes.filter(losesValue);
-    return losses.map((write) => overwritten(write, '; no apply has written the live value'));
+    return losses.map((write) => overwritten(write, 'no apply has written the live value'));
   }
   const outside = changesByOthers(recorded, context);
   return writes
@@ -139,12 +139,15 @@ function losesValue(write: Difference): boolean {
   return located(write).isOfLive && !isEmptyMark(write.actual) && !jsonEquals(write.actual, {});
 }
 
-function overwritten({ path, actual, desired }: Difference, note = ''): Danger {
-  return undone(path, `${path}: ${text(actual, '(not set)')} → ${text(desired, '(removed)')}${note}`);
+function overwritten({ path, actual, desired }: Difference, note?: string): Danger {
+  const change = `${path}: ${text(actual, '(not set)')} → ${text(desired, '(removed)')}`;
+  const words =
+    note === undefined ? { text: change, gist: path } : { text: `${change}; ${note}`, gist: `${path} (${note})` };
+  return { kind: 'outside-change', path, ...words };
 }
 
-function undone(path: string | null, text: string): Danger {
-  return { kind: 'outside-change', path, text };
+function undone(text: string): Danger {
+  return { kind: 'outside-change', path: null, text };
 }
 
 function text(value: Json, none: string): string {

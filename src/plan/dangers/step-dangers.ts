@@ -74,8 +74,8 @@ export function stepDangers(step: Step, context: DangerContext): readonly Danger
 }
 
 export function unmanagedDangers(fields: FieldDetails['unmanaged_fields'] = []): readonly DescribedDanger[] {
-  const dangers = fields.flatMap(({ path, danger: kind, why }) =>
-    kind === null ? [] : { kind, path, text: why ?? path },
+  const dangers = fields.flatMap(({ path, danger: kind, why, whyParts }) =>
+    kind === null ? [] : { kind, path, text: why ?? path, ...whyParts },
   );
   // Several fields of one new rule, such as a firewall rule's ports and ranges, have the same text. They count as one
   // danger.

@@ -1,5 +1,5 @@
 import type { Sides } from '../../core/changes/dangers.ts';
-import type { FieldDanger, FieldDangerKind } from '../../core/changes/field-dangers.ts';
+import { type DangerWords, type FieldDanger, type FieldDangerKind, ofField } from '../../core/changes/field-dangers.ts';
 import { valueAt } from '../../core/paths.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
 import { parseCidr } from '../../core/values/cidr.ts';
@@ -15,6 +15,11 @@ interface Occurrence {
   readonly holders: readonly JsonObject[];
 }
 
+/** Use `ofField` for a text that starts with its field, so that a short report can leave the values out. */
+export type Finding = DangerWords | string;
+
+const wordsOf = (found: Finding): DangerWords => (typeof found === 'string' ? { text: found } : found);
+
 export interface DangerRule {
   readonly kind: FieldDangerKind;
   /** The rule judges only updates, and not a resource that is created or deleted. */
@@ -26,7 +31,7 @@ export interface DangerRule {
   /** The rule's dangers are relative to an earlier value: without a baseline, drift does not warn of them. */
   readonly isRelative?: true;
   /** Describes each danger that `after` has and `before` has not. `sides` has the whole resource. */
-  find(path: string, before: readonly Occurrence[], after: readonly Occurrence[], sides: Sides): readonly string[];
+  find(path: string, before: readonly Occurrence[], after: readonly Occurrence[], sides: Sides): readonly Finding[];
 }
 
 /** By the field's dotted path, without list positions. */
@@ -41,8 +46,8 @@ export function fieldDangers(rules: DangerRules, before: JsonObject, after: Json
       .flat()
       .filter(({ needsBothSides }) => hasBothSides || !needsBothSides)
       .flatMap(({ kind, isRelative, find }) => {
-        const texts = find(path, occurrences(before, keys), occurrences(after, keys), [before, after]);
-        return texts.map((text) => ({ kind, path, text, ...(isRelative && { isRelative }) }));
+        const findings = find(path, occurrences(before, keys), occurrences(after, keys), [before, after]);
+        return findings.map((one) => ({ kind, path, ...wordsOf(one), ...(isRelative && { isRelative }) }));
       });
   });
   return [...new Map(found.map((danger) => [danger.text, danger])).values()];
@@ -64,7 +69,7 @@ function occurrences(value: Json, keys: readonly string[], holders: readonly Jso
  * `isWithin` finds that the earlier dangerous values already let in as much.
  */
 function opening(
-  describe: (path: string, found: Occurrence) => string | null,
+  describe: (path: string, found: Occurrence) => Finding | null,
   isWithin: (found: Occurrence, open: readonly Occurrence[]) => boolean = () => false,
 ): DangerRule {
   return {
@@ -72,9 +77,9 @@ function opening(
     needsBothSides: false,
     find: (path, before, after) => {
       const open = before.filter((found) => describe(path, found) !== null);
-      const known = new Set(open.map((found) => describe(path, found)));
+      const known = new Set(open.flatMap((found) => describe(path, found) ?? []).map((one) => wordsOf(one).text));
       const wider = after.filter((found) => !isWithin(found, open));
-      return wider.flatMap((found) => describe(path, found) ?? []).filter((text) => !known.has(text));
+      return wider.flatMap((found) => describe(path, found) ?? []).filter((one) => !known.has(wordsOf(one).text));
     },
   };
 }
@@ -82,7 +87,7 @@ function opening(
 /** These values let everybody in, each further than the one before. */
 export function opensWith(...values: readonly Json[]): DangerRule {
   const rule = opening(
-    (path, { value }) => (values.includes(value) ? `${path} ${inlineValue(value)}` : null),
+    (path, { value }) => (values.includes(value) ? ofField(path, inlineValue(value)) : null),
     ({ value }, open) => open.some((known) => values.indexOf(known.value) > values.indexOf(value)),
   );
   return { ...rule, hasChoices: true };
@@ -110,7 +115,7 @@ export function opensToInternet(rule: AddressRule = {}): DangerRule {
     if (!isInternet(found.value) || found.holders.some(letsNothingIn)) return null;
     const fields = ruleOf(found);
     const named = ports.flatMap((key) => (fields[key] == null ? [] : `${key} ${inlineValue(fields[key])}`));
-    return [`${path} ${inlineValue(found.value)}`, ...named].join(', ');
+    return ofField(path, [inlineValue(found.value), ...named].join(', '));
   };
   return opening(describe, (found, open) => {
     const wider = open.filter(({ value }) => containsRange(value, found.value)).map((one) => portsIn(ruleOf(one)));
@@ -130,7 +135,9 @@ export function stopsAt(...stopped: readonly Json[]): DangerRule {
     needsBothSides: true,
     find: (path, before, after) => {
       const stop = after.find(isStopped);
-      return stop === undefined || before.some(isStopped) ? [] : [`${path} becomes ${stop.value}, which stops it`];
+      return stop === undefined || before.some(isStopped)
+        ? []
+        : [ofField(path, `becomes ${stop.value}, which stops it`)];
     },
   };
 }
@@ -138,7 +145,7 @@ export function stopsAt(...stopped: readonly Json[]): DangerRule {
 /** APIs encode large numbers, and some flags, as strings. */
 const isSet = (value: Json) => ![false, 'false', 0, '0', '0s', ''].some((off) => off === value);
 
-function losing(kind: FieldDangerKind, values: readonly Json[], describe: (path: string) => string): DangerRule {
+function losing(kind: FieldDangerKind, values: readonly Json[], describe: (path: string) => Finding): DangerRule {
   const isOn = (value: Json) => (values.length === 0 ? isSet(value) : values.includes(value));
   const isOnIn = (side: readonly Occurrence[]) => side.some(({ value }) => isOn(value));
   return {
@@ -152,20 +159,24 @@ function losing(kind: FieldDangerKind, values: readonly Json[], describe: (path:
 /** The field turns on deletion protection, backups, encryption or logging: with these values, or else with any. */
 export function protects(...values: readonly Json[]): DangerRule {
   const [only] = values.length === 1 ? values : [];
-  return losing('protection-off', values, (path) => `${path}${only ? ` ${only}` : ''} is turned off`);
+  return losing('protection-off', values, (path) => ofField(path, only ? `${only} is turned off` : 'is turned off'));
 }
 
 /** The field's `true` disables a resource that protects, such as a sink for audit logs. */
 export const turnsOff: DangerRule = {
   kind: 'protection-off',
   needsBothSides: true,
-  find: (path, [before], [after]) => (after?.value === true && before?.value !== true ? [`${path} becomes true`] : []),
+  find: (path, [before], [after]) =>
+    after?.value === true && before?.value !== true ? [ofField(path, 'becomes true')] : [],
 };
 
 /** The field keeps the public out: with these values, or else with any. */
 export function restricts(...values: readonly Json[]): DangerRule {
-  const describe = (path: string) =>
-    values.length === 1 ? `${path.replace(/.*\./, '')} is no longer ${values[0]}` : `${path} no longer limits access`;
+  const describe = (path: string) => {
+    if (values.length === 1) return ofField(path.replace(/.*\./, ''), `is no longer ${values[0]}`);
+    const words = ofField(path, 'no longer limits access');
+    return { ...words, gist: words.text };
+  };
   return losing('public-access', values, describe);
 }
 
@@ -181,7 +192,7 @@ export function exemptsBeyond(
     find: (path, before, after) =>
       valuesIn(after)
         .filter((value) => !valuesIn(before).some((known) => jsonEquals(known, value) || covers(known, value)))
-        .map((value) => `${path} gains ${inlineValue(value)}`),
+        .map((value) => ofField(path, `gains ${inlineValue(value)}`)),
   };
 }
 
@@ -193,7 +204,7 @@ export const protectsEach: DangerRule = {
   needsBothSides: true,
   find: (path, before, after) => {
     const lost = before.filter(({ value }) => !after.some((kept) => jsonEquals(kept.value, value)));
-    return lost.length === 0 ? [] : [`${path} loses ${lost.map(({ value }) => inlineValue(value)).join(', ')}`];
+    return lost.length === 0 ? [] : [ofField(path, `loses ${lost.map(({ value }) => inlineValue(value)).join(', ')}`)];
   },
 };
 
@@ -235,7 +246,7 @@ export const expiresAfter: DangerRule = {
       before !== undefined &&
       isSet(before.value) &&
       (before.value === after.value || amountOf(after.value) >= amountOf(before.value));
-    return isNoEarlier ? [] : [`${path} becomes ${inlineValue(after.value)}, which deletes data`];
+    return isNoEarlier ? [] : [ofField(path, `becomes ${inlineValue(after.value)}, which deletes data`)];
   },
 };
 
@@ -249,7 +260,7 @@ export const keepsFor: DangerRule = {
   find: (path, before, after, sides) => {
     if (!before.some(({ value }) => isSet(value))) return [];
     return after.length === 0
-      ? [`${path} is cleared, which may delete data`]
+      ? [ofField(path, 'is cleared, which may delete data')]
       : expiresAfter.find(path, before, after, sides);
   },
 };
@@ -277,6 +288,6 @@ export function deletesData(deletingIn: (value: Json) => readonly Json[]): Dange
     find: (path, before, after) =>
       rulesIn(after)
         .filter((rule) => !rulesIn(before).some((known) => selectsNoMore(known, rule)))
-        .map((rule) => `${path} gains ${inlineValue(rule)}, which deletes data`),
+        .map((rule) => ofField(path, `gains ${inlineValue(rule)}, which deletes data`)),
   };
 }

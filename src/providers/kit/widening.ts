@@ -1,12 +1,12 @@
 // The rules for edits that widen who may do what without adding a grant. Narrowing is no danger.
-import type { FieldDangerKind } from '../../core/changes/field-dangers.ts';
+import { type FieldDangerKind, ofField } from '../../core/changes/field-dangers.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
 import { type Json, type JsonObject, jsonEquals } from '../../core/values/value.ts';
-import type { DangerRule } from './dangers.ts';
+import type { DangerRule, Finding } from './dangers.ts';
 import { amountOf, implies } from './narrowing.ts';
 
 /** Gets the field's values before and after an update, and describes each way in which access widens. */
-type Compare = (path: string, had: readonly Json[], has: readonly Json[]) => readonly string[];
+type Compare = (path: string, had: readonly Json[], has: readonly Json[]) => readonly Finding[];
 
 export function widening(compare: Compare, kind: FieldDangerKind = 'role-gained'): DangerRule {
   return {
@@ -24,7 +24,7 @@ const isGiven = (value: Json) => value !== '';
 
 /** Judges the whole resource, also when it comes or goes: `had` is empty for a create, and `has` for a delete. */
 export function wideningOfWhole(
-  compare: (had: JsonObject, has: JsonObject) => readonly string[],
+  compare: (had: JsonObject, has: JsonObject) => readonly Finding[],
   kind: FieldDangerKind = 'role-gained',
 ): DangerRule {
   return { kind, needsBothSides: false, isRelative: true, find: (_, __, ___, sides) => compare(...sides) };
@@ -42,7 +42,7 @@ type Covers = (known: Json, value: Json) => boolean;
 
 export function gainedIn(path: string, had: readonly Json[], has: readonly Json[], covers: Covers = jsonEquals) {
   const gained = has.filter((value) => !had.some((known) => covers(known, value)));
-  return gained.length === 0 ? [] : [`${path} gains ${gained.map(inlineValue).join(', ')}`];
+  return gained.length === 0 ? [] : [ofField(path, `gains ${gained.map(inlineValue).join(', ')}`)];
 }
 
 /** Each element lets somebody in, or lets them do something. `covers`: an old element includes the new one. */
@@ -54,14 +54,14 @@ export function allowsEach(covers?: Covers): DangerRule {
 export function allowsOnly(covers?: Covers): DangerRule {
   return widening((path, had, has) => {
     if (had.length === 0) return [];
-    return has.length === 0 ? [`${path} no longer limits access`] : gainedIn(path, had, has, covers);
+    return has.length === 0 ? [ofField(path, 'no longer limits access')] : gainedIn(path, had, has, covers);
   });
 }
 
 /** The field's `true` lets more in. */
 export function allowsIfOn(kind?: FieldDangerKind): DangerRule {
   return widening(
-    (path, had, has) => (has.includes(true) && !had.includes(true) ? [`${path} becomes true`] : []),
+    (path, had, has) => (has.includes(true) && !had.includes(true) ? [ofField(path, 'becomes true')] : []),
     kind,
   );
 }
@@ -70,25 +70,25 @@ export function allowsIfOn(kind?: FieldDangerKind): DangerRule {
 export function loosens(kind: FieldDangerKind, values: readonly Json[], unset: Json = null): DangerRule {
   return widening((path, [had = unset], [has = unset]) => {
     const isLooser = values.includes(had) && values.indexOf(has) > values.indexOf(had);
-    return isLooser ? [`${path} goes from ${inlineValue(had)} to ${inlineValue(has)}`] : [];
+    return isLooser ? [ofField(path, `goes from ${inlineValue(had)} to ${inlineValue(has)}`)] : [];
   }, kind);
 }
 
 /** Access lasts this long, or until this time. */
 export const allowsFor = widening((path, [had = null], [has = null]) =>
-  amountOf(has) > amountOf(had) ? [`${path} grows to ${inlineValue(has)}`] : [],
+  amountOf(has) > amountOf(had) ? [ofField(path, `grows to ${inlineValue(has)}`)] : [],
 );
 
 /** The field names who is trusted: an issuer, a key, an account. Its value may be long, and the diff shows it. */
 export const trusts = widening((path, had, has) =>
-  has.some((value) => !had.some((known) => jsonEquals(known, value))) ? [`${path} trusts something new`] : [],
+  has.some((value) => !had.some((known) => jsonEquals(known, value))) ? [ofField(path, 'trusts something new')] : [],
 );
 
 /** The field is a condition in CEL that callers must meet. */
 export const admitsIf = widening((path, [had], [has]) =>
   had === undefined || has === undefined || implies(String(has), String(had))
     ? []
-    : [`${path} changes, and may let more in: ${inlineValue(has)}`],
+    : [ofField(path, `changes, and may let more in: ${inlineValue(has)}`)],
 );
 
 /** Whoever controls the workload acts with the roles of this account. `hasDefault`: without one, the cloud picks one. */

@@ -45,6 +45,7 @@ export function withoutSensitive(entry: DriftEntry, sensitive: readonly string[]
         : {
             ...one,
             why: one.why && UNSHOWN,
+            whyParts: undefined,
             ...(isHidden(one.path) && {
               path: shownPath(one.path, sensitive),
               before: REDACTED,
@@ -55,7 +56,7 @@ export function withoutSensitive(entry: DriftEntry, sensitive: readonly string[]
     ),
     dangers: (entry.dangers ?? []).map((danger) => {
       const path = danger.path && shownPath(danger.path, sensitive);
-      return { ...danger, path, text: path ? `${path}: ${UNSHOWN}` : UNSHOWN };
+      return { ...danger, subject: undefined, gist: undefined, path, text: path ? `${path}: ${UNSHOWN}` : UNSHOWN };
     }),
   };
 }

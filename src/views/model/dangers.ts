@@ -85,14 +85,12 @@ export function withoutValuesIn<Step extends PlanStep>(
 /** Null if the danger's text repeats no values of the step's entry. */
 function shortWords({ change, diff, unmanaged_fields = [] }: PlanStep, danger: Danger): string | null {
   if (!('text' in danger) || danger.path === null) return null;
-  const { kind, path, text } = danger;
-  if (kind === 'outside-change') return path + (/; no apply [^;]*$/.exec(text)?.[0].replace(/^; (.*)/, ' ($1)') ?? '');
+  const { kind, path, subject, gist = null } = danger;
+  if (kind === 'outside-change') return gist;
   const shown = [...Object.keys(diff), ...unmanaged_fields.map((field) => field.path)];
   if (change !== 'create' && !shown.some((field) => isRelated(field, path))) return null;
-  if ((kind === 'public-access' || kind === 'data-expiry') && text.startsWith(`${path} `))
-    return text.startsWith(`${path} no longer `) ? text : path;
-  // As in `it lets requests through the perimeter: { … }`.
-  return /^([^[{:]*): [[{].*[\]}]$/.exec(text)?.[1] ?? null;
+  const isToldByField = (kind === 'public-access' || kind === 'data-expiry') && subject === path;
+  return gist ?? (isToldByField ? path : null);
 }
 
 /** The URNs and the full names of the resources that have a line under "Data lost". */
@@ -178,10 +176,9 @@ export function driftDangerLines(report: DriftReport, now: number, names?: Resou
 }
 
 /** A text that starts with its field goes on with values. Any other says what happened, as who gained a role. */
-function withoutValues({ path, text }: DescribedDanger): string {
-  const [field = ''] = text.split(' ', 1);
+function withoutValues({ path, text, subject }: DescribedDanger): string {
   const outermost = (key: string) => key.split(/[.[]/, 1).join('');
-  return path !== null && outermost(field) === outermost(path) ? field : text;
+  return path !== null && subject !== undefined && outermost(subject) === outermost(path) ? subject : text;
 }
 
 /** `quoted` has the details of the warnings that the danger repeats, with their resources as data. */

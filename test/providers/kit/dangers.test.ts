@@ -152,6 +152,7 @@ it('reports only openings for a create, and nothing for a delete', () => {
       kind: 'public-access',
       path: 'settings.ipConfiguration.ipv4Enabled',
       text: 'settings.ipConfiguration.ipv4Enabled true',
+      subject: 'settings.ipConfiguration.ipv4Enabled',
     },
   ]);
   expect(told('sqladmin.instances', fields, {})).toEqual([]);

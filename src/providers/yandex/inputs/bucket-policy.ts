@@ -1,5 +1,6 @@
 // The dangers of a bucket's policy, which has the form of Amazon S3's.
 
+import { ofField } from '../../../core/changes/field-dangers.ts';
 import { scalarTextsIn } from '../../../core/paths.ts';
 import { inlineValue } from '../../../core/text/inline-value.ts';
 import { matchesPattern } from '../../../core/text/pattern.ts';
@@ -39,19 +40,21 @@ const OPENS: DangerRule = {
     const [had = [], has = []] = [before, after].map((side) => side.map(({ value }) => value));
     return beyond('Allow', has, had)
       .filter(isForAll)
-      .map((statement) => `policy allows everybody ${actionsOf(statement)}`);
+      .map((statement) => ofField('policy', `allows everybody ${actionsOf(statement)}`));
   },
 };
 
 const ALLOWS = widening((_, had, has) =>
   beyond('Allow', has, had)
     .filter((statement) => !isForAll(statement))
-    .map((statement) => `policy allows ${principalsOf(statement)} ${actionsOf(statement)}`),
+    .map((statement) => ofField('policy', `allows ${principalsOf(statement)} ${actionsOf(statement)}`)),
 );
 
 const DENIES = widening(
   (_, had, has) =>
-    beyond('Deny', had, has).map((rule) => `policy no longer always denies ${principalsOf(rule)} ${actionsOf(rule)}`),
+    beyond('Deny', had, has).map((rule) =>
+      ofField('policy', `no longer always denies ${principalsOf(rule)} ${actionsOf(rule)}`),
+    ),
   'protection-off',
 );
 

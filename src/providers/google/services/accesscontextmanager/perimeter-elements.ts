@@ -374,7 +374,8 @@ function ruleKind(list: keyof typeof SIDES, direction: string, example: JsonObje
   const crosses = wideningOfWhole((had, has) => {
     if (!isEnforced(has) || (!isEmptySide(had) && letsNoMoreThrough(had, has))) return [];
     const rule = inlineValue(omit(has, ['perimeter', 'config', 'title']));
-    return [`it lets ${isEmptySide(had) ? 'requests' : 'more requests'} through the perimeter: ${rule}`];
+    const gist = `it lets ${isEmptySide(had) ? 'requests' : 'more requests'} through the perimeter`;
+    return [{ text: `${gist}: ${rule}`, gist }];
   }, 'protection-off');
   const fields = sides.map((side) => sideField(list, side));
   return elementKind(list, TITLE_FIELD, fields, {

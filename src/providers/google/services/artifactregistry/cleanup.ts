@@ -1,5 +1,6 @@
 // The dangers of a repository's cleanup policies. A version that a KEEP rule matches is spared by every DELETE rule.
 
+import { ofField } from '../../../../core/changes/field-dangers.ts';
 import { type Json, type JsonObject, jsonEquals, objectOf, omit } from '../../../../core/values/value.ts';
 import { deletesData } from '../../../kit/dangers.ts';
 import { selectsNoMore } from '../../../kit/narrowing.ts';
@@ -22,7 +23,7 @@ const KEEPS = widening((path, [had], [has]) => {
   const isKept = (rule: JsonObject) => staying.some((other) => jsonEquals(other, rule) || keepsAsMuch(other, rule));
   return rulesIn(had, 'KEEP')
     .filter(([, rule]) => !isKept(rule))
-    .map(([id]) => `${path}.${id} no longer keeps some versions, so the cleanup may delete them`);
+    .map(([id]) => ofField(`${path}.${id}`, 'no longer keeps some versions, so the cleanup may delete them'));
 }, 'data-expiry');
 
 export const CLEANUP_DANGERS = [deletesData((policies) => rulesIn(policies, 'DELETE').map(([, rule]) => rule)), KEEPS];

@@ -1,3 +1,4 @@
+import { ofField } from '../../../../core/changes/field-dangers.ts';
 import { inlineValue } from '../../../../core/text/inline-value.ts';
 import { objectOf } from '../../../../core/values/value.ts';
 import { type DangerRules, protects, restricts, withDefault } from '../../../kit/dangers.ts';
@@ -30,7 +31,7 @@ const pool = refine('iam.workloadIdentityPools', {
 const NEW_MAPPING = widening((path, [had], [has]) =>
   Object.entries(objectOf(has))
     .filter(([attribute, source]) => source !== objectOf(had)[attribute])
-    .map(([attribute, source]) => `${path} takes ${attribute} from ${inlineValue(source)}`),
+    .map(([attribute, source]) => ofField(path, `takes ${attribute} from ${inlineValue(source)}`)),
 );
 
 const WITHOUT_CONDITION = wideningOfWhole((had, has) =>

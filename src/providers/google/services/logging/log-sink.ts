@@ -1,3 +1,4 @@
+import { ofField } from '../../../../core/changes/field-dangers.ts';
 import { valueAt } from '../../../../core/paths.ts';
 import { inlineValue } from '../../../../core/text/inline-value.ts';
 import { type Json, type JsonObject, objectOf, omit, textAt } from '../../../../core/values/value.ts';
@@ -42,7 +43,9 @@ function matchesAsMuch(wide: string, narrow: string): boolean {
 
 const FILTERS = widening((path, [had = ''], [has = '']) => {
   const [before = '', after = ''] = [had, has].map((filter) => String(filter).trim().replace(/\s+/g, ' '));
-  return matchesAsMuch(after, before) ? [] : [`${path} becomes ${inlineValue(has)}, which may export fewer logs`];
+  return matchesAsMuch(after, before)
+    ? []
+    : [ofField(path, `becomes ${inlineValue(has)}, which may export fewer logs`)];
 }, 'protection-off');
 
 export const refinement = refine('logging.sinks', {

@@ -1,3 +1,4 @@
+import { ofField } from '../../../../core/changes/field-dangers.ts';
 import { type Json, objectOf } from '../../../../core/values/value.ts';
 import { type DangerRule, turnsOff } from '../../../kit/dangers.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
@@ -16,7 +17,7 @@ const SWITCHED_OFF: DangerRule = {
   kind: 'protection-off',
   needsBothSides: true,
   find: (path, [before], [after]) =>
-    after?.value === false && before?.value !== false ? [`${path} is turned off`] : [],
+    after?.value === false && before?.value !== false ? [ofField(path, 'is turned off')] : [],
 };
 
 const alertPolicy = refine('monitoring.alertPolicies', {

@@ -1,5 +1,8 @@
 // The ways in which an organisation policy comes to allow more.
+
+import { ofField } from '../../../../core/changes/field-dangers.ts';
 import { type JsonObject, jsonEquals, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import type { Finding } from '../../../kit/dangers.ts';
 import { implies } from '../../../kit/narrowing.ts';
 import { gainedIn, isEmptySide, wideningOfWhole } from '../../../kit/widening.ts';
 
@@ -22,12 +25,12 @@ function around(rule: Rule, others: readonly Rule[]): readonly Rule[] {
 }
 
 /** Describes the limits of this old rule that the new rules lack. */
-function lostLimits(rule: Rule, has: readonly Rule[]): readonly string[] {
+function lostLimits(rule: Rule, has: readonly Rule[]): readonly Finding[] {
   const successors = around(rule, has);
   const strictest = successors.find(({ flag }) => flag !== null);
   if (strictest !== undefined)
     return rule.flag === null || jsonEquals(rule.parameters, strictest.parameters) ? [] : ['its parameters change'];
-  if (rule.flag !== null) return [`spec.rules.${rule.flag} is turned off`];
+  if (rule.flag !== null) return [ofField(`spec.rules.${rule.flag}`, 'is turned off')];
   const freed = rule.denied.filter((value) => !successors.some(({ denied }) => denied.includes(value)));
   const isUnlisted = rule.allowed.length > 0 && successors.every(({ allowed }) => allowed.length === 0);
   return [
@@ -39,7 +42,7 @@ function lostLimits(rule: Rule, has: readonly Rule[]): readonly string[] {
 /**
  * Describes what this new rule allows beyond the old ones. A rule without limits also overrides an inherited policy.
  */
-function newAllowances(rule: Rule, had: readonly Rule[]): readonly string[] {
+function newAllowances(rule: Rule, had: readonly Rule[]): readonly Finding[] {
   const former = around(rule, had);
   if (former.some(({ limits }) => !limits)) return [];
   if (!rule.limits) return [`it lifts the constraint${rule.condition === '' ? '' : ` when ${rule.condition}`}`];
@@ -49,7 +52,7 @@ function newAllowances(rule: Rule, had: readonly Rule[]): readonly string[] {
 }
 
 /** Without inheritance the parent's denied values no longer hold. With it, its allowed values join the policy's own. */
-function changedInheritance(had: JsonObject, has: JsonObject): readonly string[] {
+function changedInheritance(had: JsonObject, has: JsonObject): readonly Finding[] {
   const [before, after] = [had, has].map(({ spec }) => objectOf(spec)['inheritFromParent'] === true);
   if (isEmptySide(had) || before === after || rulesOf(has).some(({ flag }) => flag !== null)) return [];
   if (before) return ["its parent's rules no longer apply"];
