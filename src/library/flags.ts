@@ -153,7 +153,7 @@ const COMMON_FLAGS = {
   grants: toggle('--grants', 'also list IAM grants on your resources that no stack owns, such as those made by hand'),
   strict: toggle(
     '--strict',
-    "also exit with 2 for a harmless change to a field that you don't declare, or for a stack that is missing from infra.yaml",
+    "also exit with 2 for a harmless or unsure change to a field that you don't declare, or for a stack that is missing from infra.yaml",
   ),
   who: toggle('--who', "say who made each change, from Google's audit logs or Yandex's operations"),
   unmanaged: toggle('--unmanaged', 'also list the live resources that no stack owns'),

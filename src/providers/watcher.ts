@@ -71,13 +71,24 @@ export const IGNORED = 'resources that infra.yaml ignores';
 export const LEFT_OUT_MEMBERS = 'grants that --leave-out names';
 
 export function uncoveredGrant(
-  { urn, desired, isPublic, membership }: LiveGrant,
+  { urn, desired, isPublic, administers, membership }: LiveGrant,
   stack: string,
   holder: string | null,
 ): UncoveredGrant {
   const [resource, role, member] = [textAt(desired, 'resource'), textAt(desired, 'role'), textAt(desired, 'member')];
   const condition = isJsonObject(desired['condition']) ? desired['condition'] : null;
-  return { resource, role, member, condition, urn, stack, isPublic, holder, ...(membership && { membership }) };
+  return {
+    resource,
+    role,
+    member,
+    condition,
+    urn,
+    stack,
+    isPublic,
+    administers,
+    holder,
+    ...(membership && { membership }),
+  };
 }
 
 /** Splits unrecorded grants into the findings, and those that have a reason to be left out. */

@@ -1,4 +1,4 @@
-// Writes short/documented-defaults.json: the defaults that Google's descriptions state without a condition.
+// Writes tables/documented-defaults.json: the defaults that Google's descriptions state without a condition.
 //   node scripts/tables/api-tables/defaults.mjs <folder of discovery documents>
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { documentNames, readDocument } from '../discovery-documents.mjs';
@@ -8,7 +8,7 @@ import { shortTypeName, Types } from './fields.mjs';
 
 const USAGE = 'node scripts/tables/api-tables/defaults.mjs <folder of discovery documents>';
 const GOOGLE = new URL('../../../src/providers/google/', import.meta.url);
-const OUT = new URL('short/documented-defaults.json', GOOGLE);
+const OUT = new URL('tables/documented-defaults.json', GOOGLE);
 const readJson = (path) => JSON.parse(readFileSync(path, 'utf8'));
 
 /** Other wordings, each rewritten to one that `statedDefault` reads. */

@@ -6,6 +6,7 @@ import type { UnmanagedField } from './change.ts';
 import { type Danger, type DangerCatalogue, type DangerKind, dangersBetween, described, ranked } from './dangers.ts';
 import type { Omission } from './omissions.ts';
 import type { FormerValue, Undo } from './reverts.ts';
+import { type ValueChange, verdictOfField } from './verdict.ts';
 
 // Baselines let `drift` notice changes in fields that no step declares. For each such settable field, a fact remembers
 // a mark: the value, with its free strings replaced by fingerprints. docs/reference/drift.md has the rules.
@@ -66,13 +67,25 @@ export interface FoundFields {
   readonly lateFields?: readonly string[];
   /** The `lateFields` that no step can declare. An unrecorded one is worth naming only while it has a value. */
   readonly withoutInput?: readonly string[];
-  /** The top-level fields in which a switch that is not set may be on. So `false` is no empty value there. */
-  readonly onUnlessSet?: readonly string[];
+  /** Whether the switch at these keys may be on while it is not set. Then `false` is no empty value. */
+  isOnUnlessSet?(keys: Keys): boolean;
+}
+
+/** A field that differs from its baseline. A string of which only a fingerprint is known stays one. */
+export interface ChangedField {
+  readonly keys: Keys;
+  /** Null if the field had no value. */
+  readonly before: Json;
+  readonly after: Json;
+  /** The live resource with the baseline's values. */
+  readonly former: JsonObject;
 }
 
 export interface UndeclaredFields extends FoundFields {
   /** For `--revert`. */
   readonly undo: Undo;
+  /** The values that have changed in the field, for its verdict. */
+  valueChangesOf(field: ChangedField): readonly ValueChange[];
 }
 
 /** Finds the live fields that `desired` does not declare. `desired` comes from a step or from a fact. */
@@ -137,8 +150,13 @@ function unrecordedSettings(baseline: Baseline, now: FoundFields): readonly Sett
 /** Describes each value that the baseline has never recorded, as if somebody had just set it. */
 export function unrecordedValues(baseline: Baseline, now: UndeclaredFields, judge: Judge): readonly UnmanagedField[] {
   return unrecordedSettings(baseline, now).map((setting) =>
-    changeOf(setting, null, now, { ...judge, counts: countsIfUndeclared }),
+    asUnrecorded(changeOf(setting, null, now, { ...judge, counts: countsIfUndeclared })),
   );
+}
+
+/** Nobody can tell whether such a value is new. */
+function asUnrecorded(change: Described): UnmanagedField {
+  return { ...change, verdict: change.danger === null ? 'unsure' : 'drift' };
 }
 
 /** A resource type with its provider's catalogue, whose rules say which changes of such a resource are dangerous. */
@@ -149,8 +167,8 @@ export interface Judge {
 
 /**
  * The fields that no step declares, and whose live values in `now` differ from the `baseline`, including the fields
- * that were set or cleared since. Harmless changes are returned too: `counts` only selects which dangers a change may
- * be labelled with. Empty values, such as null, false and 0, all count as equal.
+ * that were set or cleared since. Each has its verdict: `counts` only selects which dangers a change may be labelled
+ * with. Empty values, such as null, false and 0, all count as equal.
  */
 export function changesSince(
   baseline: Baseline,
@@ -158,6 +176,23 @@ export function changesSince(
   judge: Judge,
   counts = countsIfUndeclared,
 ): readonly UnmanagedField[] {
+  const differing = differingSettings(baseline, now);
+  const former = differing
+    .filter(({ setting }) => !setting.isKeyRing)
+    .reduce((fields, { setting, before }) => withValue(fields, setting.keys, before), now.live);
+  return differing.flatMap(({ setting, remembered, before }): UnmanagedField | [] => {
+    const { keys, mark, value, isKeyRing, isDeployedCode } = setting;
+    if (isKeyRing) return remembered === null ? [] : { ...changeOfKeys(setting, remembered), verdict: 'drift' };
+    if (isDeployedCode) return remembered === null ? [] : { ...changeOfCode(setting), verdict: 'drift' };
+    const change = changeOf(setting, remembered, now, { ...judge, counts });
+    const values = now.valueChangesOf({ keys, before, after: restored(mark, value), former });
+    const verdict = verdictOfField(values, change.danger !== null);
+    return verdict === null ? [] : { ...change, verdict };
+  });
+}
+
+/** The recorded fields whose marks differ from the baseline's. */
+function differingSettings(baseline: Baseline, now: UndeclaredFields) {
   const live = new Set(now.settings.map(({ path }) => path));
   const gone = Object.keys(baseline).flatMap((path): Setting[] => {
     const keys = live.has(path) || path === RECORDED || path === UNRECORDED ? null : watchedKeys(now, path);
@@ -167,12 +202,9 @@ export function changesSince(
   return [...now.settings, ...gone].flatMap((setting) => {
     const remembered = withoutMarks(markAt(baseline, setting.path), setting.ofOthers);
     if (isInFields(setting.path, unrecorded)) return [];
-    const falseCounts = now.onUnlessSet?.some((field) => isAtOrBelow(setting.path, field));
-    const isSwitched = falseCounts && (remembered === false) !== (setting.mark === false);
+    const isSwitched = (remembered === false) !== (setting.mark === false) && now.isOnUnlessSet?.(setting.keys);
     if (isSame(remembered, setting.mark) && !isSwitched) return [];
-    if (setting.isKeyRing) return remembered === null ? [] : changeOfKeys(setting, remembered);
-    if (setting.isDeployedCode) return remembered === null ? [] : changeOfCode(setting);
-    return changeOf(setting, remembered, now, { ...judge, counts });
+    return { setting, remembered, before: restored(remembered, setting.value) };
   });
 }
 
@@ -183,7 +215,7 @@ export function changesSince(
 export function unrecordedKeys(baseline: Baseline, { settings }: UndeclaredFields): readonly UnmanagedField[] {
   return settings
     .filter(({ isKeyRing, path, value }) => isKeyRing && value !== 0 && markAt(baseline, path) === null)
-    .map((setting) => changeOfKeys(setting, null));
+    .map((setting) => asUnrecorded(changeOfKeys(setting, null)));
 }
 
 /** The parts of the resource that a comparison with this baseline can't check, such as secret values. */
@@ -208,7 +240,9 @@ export function omissionsOf(baseline: Baseline, now: UndeclaredFields): readonly
  */
 export function dangerousValues(now: UndeclaredFields, judge: Judge): readonly UnmanagedField[] {
   const counts = (danger: Danger) => countsIfUndeclared(danger) && !described(danger).isRelative;
-  return changesSince({}, { ...now, lateFields: [] }, judge, counts).filter(({ danger }) => danger !== null);
+  // A value is no less dangerous for being a default.
+  const values = { ...now, lateFields: [], valueChangesOf: () => [{}] };
+  return changesSince({}, values, judge, counts).filter(({ danger }) => danger !== null);
 }
 
 /**
@@ -255,6 +289,13 @@ export function undoOfChanges(
   const known = fields.filter(({ remembered }) => remembered === 'value');
   const staying = [...others, ...unknown.map(({ path }) => path)];
   return { known, unknown, undone: now.undo(known, { staying, remembered: Object.keys(baseline) }) };
+}
+
+/** Why a field whose former value is not known can't be put back. */
+export function whyUnknown({ remembered }: { readonly remembered: string }): string {
+  return remembered === 'name'
+    ? 'The baseline has only its name, because the value may be a secret.'
+    : 'The baseline has only a fingerprint of its former value.';
 }
 
 /**
@@ -335,6 +376,8 @@ function countsIfUndeclared(danger: Danger): boolean {
   return UNDECLARED_DANGERS.includes(danger.kind) || (danger.kind === 'role-gained' && !isOfPolicy);
 }
 
+type Described = Omit<UnmanagedField, 'verdict'>;
+
 /**
  * Describes the change of one undeclared field. To judge its danger, the live resource is compared with a copy in which
  * this field has its `remembered` value.
@@ -344,7 +387,7 @@ function changeOf(
   remembered: Json,
   { live }: UndeclaredFields,
   judge: Judge & { readonly counts: typeof countsIfUndeclared },
-): UnmanagedField {
+): Described {
   const { path, keys, value } = setting;
   const undone = withValue(live, keys, restored(remembered, value));
   const dangers = dangersBetween(judge.catalogue, judge.resourceType, [undone, live]);
@@ -362,11 +405,11 @@ function changeOf(
   };
 }
 
-function changeOfCode({ path, value }: Setting): UnmanagedField {
+function changeOfCode({ path, value }: Setting): Described {
   return { path, before: null, actual: value, danger: 'new-code', wasSet: true, why: 'somebody has deployed it again' };
 }
 
-function changeOfKeys({ path, keys, value, mark, of }: Setting, remembered: Json): UnmanagedField {
+function changeOfKeys({ path, keys, value, mark, of }: Setting, remembered: Json): Described {
   const known = listOf(remembered);
   const gained = listOf(mark).filter((key) => !known.includes(key)).length;
   // A project's keys are at no place of a machine.

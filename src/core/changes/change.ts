@@ -3,6 +3,7 @@ import type { FieldMemory, Spelling } from '../log/facts.ts';
 import type { Json, JsonObject } from '../values/value.ts';
 import type { Danger, DangerKind } from './dangers.ts';
 import type { DangerWords } from './field-dangers.ts';
+import type { FieldVerdict } from './verdict.ts';
 
 export interface FieldDiff {
   readonly desired: Json;
@@ -53,6 +54,7 @@ export interface UnmanagedField {
   readonly before: Json;
   readonly actual: Json;
   readonly danger: DangerKind | null;
+  readonly verdict: FieldVerdict;
   /** The field had a value in the baseline. Like `why`, this is not part of the JSON. */
   readonly wasSet: boolean;
   /** The danger in words. The text is not yet escaped for output. */

@@ -43,3 +43,6 @@ export const OUTCOMES = [
 export const VERDICTS = ['in_sync', 'missing', 'modified', 'untracked', 'not_managed', 'unchecked'] as const;
 
 export const OUTPUT_CHANGES = ['publish', 'update', 'withdraw'] as const;
+
+/** What the change of an undeclared field is. Only `drift` counts without `--strict`. */
+export const FIELD_VERDICTS = ['drift', 'harmless', 'unsure'] as const;

@@ -1,6 +1,7 @@
 import type { Hint, Hinted } from '../advice.ts';
 import type { FieldDetails, UnmanagedField } from '../changes/change.ts';
 import type { DescribedDanger } from '../changes/dangers.ts';
+import type { Irreversible } from '../changes/reverts.ts';
 import type { Code, Diagnostic, SourcePosition } from '../diagnostics.ts';
 import type { ProviderFact } from '../log/facts.ts';
 import { forbids } from '../policies/findings.ts';
@@ -36,8 +37,8 @@ export interface DriftEntry extends Omit<Printed<typeof drifted>, 'unmanaged_fie
   readonly isEnforced?: boolean | undefined;
   /** A field or an output was written with another step's result, which has changed since. Not part of the JSON. */
   readonly hasStaleResult?: boolean;
-  /** The paths of the `unmanaged_fields` that `--revert` can't put back. Not part of the JSON. */
-  readonly irreversible?: readonly string[];
+  /** The `unmanaged_fields` that `--revert` can't put back. Not part of the JSON. */
+  readonly irreversible?: readonly Irreversible[];
   /** The pipeline that has deployed it since its state was written, if nothing else differs. Not part of the JSON. */
   readonly deployedBy?: string;
   /** Set for a finding beside a Terraform state. Not part of the JSON. */
@@ -91,11 +92,13 @@ export type OrphanEntry = Printed<typeof orphan>;
 /** A live IAM grant that no stack owns, on a resource that a stack manages. */
 export interface UncoveredGrant extends Omit<Printed<typeof grant>, 'group'> {
   readonly condition: JsonObject | null;
-  /** The URN that the grant would have if a step declared it. This key and the next four are not part of the JSON. */
+  /** The URN that the grant would have if a step declared it. This key and the next five are not part of the JSON. */
   readonly urn: string;
   readonly stack: string;
   /** The member stands for everybody, as `allUsers` does. */
   readonly isPublic: boolean;
+  /** The role lets its member decide who has access, as an owner's does. */
+  readonly administers?: boolean | undefined;
   /** The URN of the resource that the grant is on, if the stack owns that resource. */
   readonly holder: string | null;
   /** The connection settings, such as a Yandex folder, with which a provider can reach the grant's resource. */

@@ -22,9 +22,7 @@ export interface StoredFields {
   /** Whether the element may be a copy of a resource that Terraform has destroyed since its last refresh. */
   mayBeStaleCopy(path: string): boolean;
   stateOf(setting: Setting, now: FoundFields): Stored;
-  /** Whether the field is a list that decides who gets access, so that its first entry is drift as any later one is. */
-  isAccessList(path: string, live: Json): boolean;
-  /** Whether this value of the state is a default that means the same as no live value. */
+  /** Whether this value of the state means the same as no live value. */
   mayBeLeftOut(path: string, value: Json): boolean;
   /** The pipeline whose new deploy explains all these differing paths of the `live` resource, or null. */
   deployerOf(paths: readonly string[], live: Json): string | null;

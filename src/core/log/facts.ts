@@ -173,7 +173,7 @@ export type OpenChange = {
  */
 export type Baseline = Readonly<Record<string, Json>>;
 
-/** Under this key, a baseline that dates from release 0.4.0 or 0.5.0 lists top-level fields that it has never recorded. */
+/** Under this key, a baseline that dates from an earlier release lists the fields that it has never recorded. */
 export const UNRECORDED = '@unrecorded';
 
 /**

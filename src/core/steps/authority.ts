@@ -58,6 +58,8 @@ export interface LiveGrant {
   /** The grant's `resource`, `role`, `member` and `condition`, as a step would declare them. */
   readonly desired: JsonObject;
   readonly isPublic: boolean;
+  /** The role lets its member decide who has access, as an owner's does. */
+  readonly administers?: boolean | undefined;
   /**
    * If the cloud itself manages this grant, the name of its class, such as "grants of Google's service agents". An
    * authoritative step never removes such a grant. Null for an ordinary grant.

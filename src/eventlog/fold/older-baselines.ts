@@ -4,6 +4,7 @@
 import { isAtOrBelow } from '../../core/changes/baseline.ts';
 import { type Baseline, type FieldMemory, type ProviderFact, UNRECORDED } from '../../core/log/facts.ts';
 import { listOf } from '../../core/values/value.ts';
+import LATE_FIELDS from './late-fields.json' with { type: 'json' };
 
 type FieldsByKind = ReadonlyMap<string, readonly string[]>;
 
@@ -27,19 +28,40 @@ const MISSING_BY_VERSION: ReadonlyMap<string, FieldsByKind> = new Map([
   ['0.5.0', MISSING_IN_0_5],
 ]);
 
+/** By Google's kind, the fields that each release began to watch. scripts/tables/late-fields.mjs generates them. */
+const LATE_IN_GOOGLE: ReadonlyMap<string, Readonly<Record<string, readonly string[]>>> = new Map(
+  Object.entries(LATE_FIELDS),
+);
+
+const URN_STARTS = ['yandex:', ...[...LATE_IN_GOOGLE.keys()].map((kind) => `google:${kind.replace('.', ':')}:`)];
+
+/** Whether some release left a field of this resource's kind out of its baselines. */
+export function mayLackFields(urn: string): boolean {
+  return URN_STARTS.some((start) => urn.startsWith(start));
+}
+
+function missingIn(version: string, { provider, resource_type: kind }: ProviderFact): readonly string[] {
+  if (provider === 'yandex') return MISSING_BY_VERSION.get(version)?.get(kind) ?? [];
+  const late = LATE_IN_GOOGLE.get(kind);
+  if (late === undefined || version === '') return [];
+  const isLater = (release: string) => release.localeCompare(version, 'en', { numeric: true }) > 0;
+  return Object.entries(late).flatMap(([release, fields]) => (isLater(release) ? fields : []));
+}
+
 /**
  * Notes in the fact's baseline which fields were never recorded: by the `version` that wrote the fact, or by the
  * `earlier` baseline that the fact carries on.
  */
 export function withUnrecordedFields(fact: ProviderFact, version = '', earlier: Baseline = {}): ProviderFact {
-  const { provider, resource_type: kind, memory } = fact;
-  if (provider !== 'yandex' || memory?.baseline === undefined) return fact;
-  const missing = MISSING_BY_VERSION.get(version)?.get(kind) ?? takenForChanges(earlier, memory);
-  if (missing.length === 0) return fact;
+  const { memory } = fact;
+  if (memory?.baseline === undefined) return fact;
+  const [unwatched, carried] = [missingIn(version, fact), takenForChanges(earlier, memory)];
+  if (unwatched.length + carried.length === 0) return fact;
+  const missing = [...new Set([...listOf(memory.baseline[UNRECORDED]), ...unwatched, ...carried])];
   return { ...fact, memory: { ...memory, baseline: { ...memory.baseline, [UNRECORDED]: missing } } };
 }
 
-/** Releases up to 0.7.0 took the value of an unrecorded field for somebody's change, and so did not record it either. */
+/** Releases up to 0.9.0 took the value of an unrecorded field for somebody's change, and so did not record it either. */
 function takenForChanges(earlier: Baseline, { open_changes: changes = [] }: FieldMemory): readonly string[] {
   const undeclared = changes.filter(({ mark }) => mark !== null);
   return listOf(earlier[UNRECORDED])

@@ -4,6 +4,7 @@ import type { StackRow } from '../../core/log/stack-rows.ts';
 import { hideSecretPlaces } from '../../core/secrets/secret-places.ts';
 import { isJsonObject, type Json, listOf, mapMembers, objectOf } from '../../core/values/value.ts';
 import { type IntentBody, OPERATIONS, type RowItem, STATUSES } from '../event-log.ts';
+import { mayLackFields } from '../fold/older-baselines.ts';
 import { endsWithSeal, SEAL_BYTES } from './chain.ts';
 import type { Line } from './lines.ts';
 import {
@@ -246,7 +247,7 @@ export function scanFact(line: Line): ScannedFact | null {
   const { 1: sequence, 2: recordedAt = '', 3: target = '', 4: urn = '', 5: stack = '' } = found;
   const { 6: id, 7: digest, 8: credential, 9: playbook } = found;
   // The baseline of such a fact depends on the fact before it; see fold/older-baselines.ts.
-  if (urn.startsWith('yandex:') && text.includes('"open_changes"')) return null;
+  if (mayLackFields(urn) && text.includes('"open_changes"')) return null;
   const fields = (id === undefined ? 0 : 1) | (credential === undefined ? 0 : 2);
   // The row ends with its hash: <64 hex digits>"}
   const key = text.slice(-66, -2);

@@ -1,6 +1,6 @@
 // `--revert`: plans a step again, as if it also declared the baseline's value of each changed undeclared field.
 
-import { dangerousValues, isRelated, undoOfChanges } from '../../core/changes/baseline.ts';
+import { dangerousValues, isRelated, undoOfChanges, whyUnknown } from '../../core/changes/baseline.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
 import type { FormerValue, Irreversible, Reversal } from '../../core/changes/reverts.ts';
 import { type Diagnostic, diagnostic, isError, shortList } from '../../core/diagnostics.ts';
@@ -156,13 +156,9 @@ function notReverted({ paths, why }: Irreversible, hint = BY_HAND): Diagnostic {
 }
 
 function toDeclare({ path, value, remembered }: ReturnType<typeof undoOfChanges>['unknown'][number]): Diagnostic {
-  const why =
-    remembered === 'name'
-      ? 'The baseline has only its name, because the value may be a secret.'
-      : 'The baseline has only a fingerprint of its former value.';
   const hint =
     remembered === 'matched fingerprint'
       ? `Declare ${path}: ${canonicalJson(value)} in the step's input, and apply. That value has the baseline's fingerprint.`
       : `Declare ${path} with its former value in the step's input, and apply.`;
-  return notReverted({ paths: [path], why }, hint);
+  return notReverted({ paths: [path], why: whyUnknown({ remembered }) }, hint);
 }

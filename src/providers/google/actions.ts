@@ -3,6 +3,7 @@
 import type { ActionSpec, Declaration } from '../../core/steps/resource.ts';
 import type { StepKind } from '../../core/steps/step.ts';
 import { inputKeysOf } from '../kit/inputs.ts';
+import type { DefaultsByKind } from './definition/default-values.ts';
 import type { ActionDefinition, ReadDefinition, ResourceDefinition } from './definition/define-resource.ts';
 import type { Successors } from './definition/successors.ts';
 import { GenericKinds } from './generic/definition.ts';
@@ -21,6 +22,7 @@ interface ServiceFile {
   readonly refinement?: Refinement | Refinement[];
   readonly successors?: Successors;
   readonly shortForms?: ShortForms;
+  readonly defaults?: DefaultsByKind;
 }
 
 // The bundler finds the files. The excluded ones load only when they are needed.
@@ -29,6 +31,7 @@ const FOLDER_FILES = Object.values(
   import.meta.glob(
     [
       './services/*/*.ts',
+      './services/defaults.ts',
       './services/short-forms.ts',
       '!**/terraform.ts',
       '!**/terraform-*.ts',
@@ -64,6 +67,7 @@ export const RULE_BOOK = new RuleBook(
   FILES.flatMap(({ refinement }) => refinement ?? []),
   FILES.flatMap(({ service }) => service ?? []),
   Object.assign({}, ...FILES.map(({ shortForms }) => shortForms)),
+  Object.assign({}, ...FILES.map(({ defaults }) => defaults)),
 );
 export const GENERIC_KINDS = new GenericKinds(RULE_BOOK);
 export const SUCCESSORS = new Map(FILES.flatMap(({ successors = {} }) => Object.entries(successors)));

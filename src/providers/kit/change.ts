@@ -1,8 +1,15 @@
-import { asSet, type FindUndeclared, markOfText, type Setting } from '../../core/changes/baseline.ts';
+import {
+  asSet,
+  type ChangedField,
+  type FindUndeclared,
+  markOfText,
+  type Setting,
+} from '../../core/changes/baseline.ts';
 import type { Change, Diff, FieldDiff } from '../../core/changes/change.ts';
 import { type DangerCatalogue, dangersBetween } from '../../core/changes/dangers.ts';
 import { comparableSides, diffFields, withDiff } from '../../core/changes/diff.ts';
 import { labelRemoval, type Undo } from '../../core/changes/reverts.ts';
+import type { ValueChange } from '../../core/changes/verdict.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import type {
@@ -70,16 +77,27 @@ export function diffToWrite({ declaration, desired, observation }: ChangeContext
   return Object.entries(diff).some(wasUnknown) ? diffFields(desired, normalized, declaration.fields) : diff;
 }
 
+/** Not `node_labels`, by which Kubernetes selects nodes. */
+const DESCRIBING = /^((machine_)?labels|labels_of_routes|(\w+_)?description|display_name)$/;
+
 /**
  * Finds the undeclared fields of a kind with a rule for each field. `live` has its settable fields without secrets, and
  * `choices` are the keys of its enums. The maps `labels` and `keyed` are watched key by key, and any other declared
- * field is compared whole.
+ * field is compared whole. A field that `hasDefault` is null in `live` while it has that value.
  */
 export function undeclaredAmong(
   live: JsonObject,
   choices: readonly string[] = [],
   keyed: readonly string[] = [],
+  hasDefault: (key: string) => boolean = () => false,
 ): FindUndeclared {
+  const valueChangesOf = ({ keys, before, after }: ChangedField): readonly ValueChange[] => [
+    {
+      onlyDescribes: DESCRIBING.test(keys[0] ?? ''),
+      isFirstEnumOrNumber: before === null && (typeof after === 'number' || choices.includes(keys.join('.'))),
+      hasKnownDefault: hasDefault(keys[0] ?? ''),
+    },
+  ];
   const markOf = (value: Json, key: string): Json => {
     if (Array.isArray(value)) return asSet(value.map((item: Json) => markOf(item, key)));
     if (isJsonObject(value)) return mapMembers(value, markOf);
@@ -98,7 +116,7 @@ export function undeclaredAmong(
       if (isJsonObject(value)) return Object.entries(value).flatMap(([key, item]) => settingsAt(item, [...keys, key]));
       return [{ path, keys, value, mark: markOf(value, path) }];
     };
-    return { live, settings: settingsAt(live, []), skipped, elements: new Map(), omitted: [], undo };
+    return { live, settings: settingsAt(live, []), skipped, elements: new Map(), omitted: [], undo, valueChangesOf };
   };
 }
 

@@ -180,11 +180,13 @@ export function undeclaredOf(
       ...watched?.(objectOf(desired)),
     };
     const watchedFields = { ...Object.fromEntries(values), ...others };
+    const fieldAt = (key?: string) => settable.find((field) => fieldKey(field) === key);
+    const hasDefault = (key: string) => key in others || fieldAt(key)?.usual !== undefined;
     return {
-      ...undeclaredAmong(watchedFields, choices, keyed)(desired),
+      ...undeclaredAmong(watchedFields, choices, keyed, hasDefault)(desired),
       lateFields: [...settable.filter(({ isLate }) => isLate).map(fieldKey), ...Object.keys(watchedSettings)],
       withoutInput: Object.keys(watchedSettings),
-      onUnlessSet: settable.filter(({ isOnUnlessSet }) => isOnUnlessSet).map(fieldKey),
+      isOnUnlessSet: ([key]) => fieldAt(key)?.isOnUnlessSet === true,
       undo: undoOf(all, watchedFields),
       omitted: unwatchedParts(live, objectOf(desired)),
       ...(live.isMetadataPresumed && { presumed: ['metadata'] }),

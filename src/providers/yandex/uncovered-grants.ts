@@ -15,6 +15,8 @@ import { isId } from './inputs/formats.ts';
 import type { Parent } from './model.ts';
 import { openReads, type Reads, type Yc } from './yc/reads.ts';
 
+const ADMINISTRATOR = /^((iam|resource-manager|organization-manager)\.)?admin$|\.owner$/;
+
 interface Policy {
   readonly parent: Parent;
   readonly stack: string;
@@ -85,7 +87,8 @@ async function liveGrants(policy: Policy, reads: Reads, covered: ReadonlySet<str
       const [role, member] = [textAt(fields, 'role'), textAt(fields, 'subject')];
       const urn = `yandex:iam:grant:${childId(parent, key)}`;
       const settings = { folder_id: reads.yc.settings.folderId };
-      return { resource, role, member, condition: null, urn, stack, holder, settings, isPublic: isEverybody(member) };
+      const reach = { isPublic: isEverybody(member), administers: ADMINISTRATOR.test(role) };
+      return { resource, role, member, condition: null, urn, stack, holder, settings, ...reach };
     });
   return { grants, searched: [{ name: resource }], diagnostics: [] };
 }

@@ -147,9 +147,7 @@ function compare(
   const { urn, stack, desired, owned, expected } = subject;
   const fields = subject.declaration?.fields ?? {};
   const ofDeclared = driftVerdict(owned && desired, seen, fields);
-  const counted = unmanaged.filter(
-    ({ danger, path, actual }) => danger !== null || request.strict === true || expected.isAccessList(path, actual),
-  );
+  const counted = unmanaged.filter(({ verdict }) => verdict === 'drift' || request.strict === true);
   const fault = faultOf(seen);
   const reasons = [...(fault === null ? [] : [fault]), ...stale.map(({ why }) => why)];
   const drift = ofDeclared === 'in_sync' && (counted.length > 0 || reasons.length > 0) ? 'modified' : ofDeclared;

@@ -1,6 +1,7 @@
 import type { Judge, UndeclaredFields } from '../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../core/changes/change.ts';
 import type { Omission } from '../../core/changes/omissions.ts';
+import type { Irreversible } from '../../core/changes/reverts.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { DriftEntry } from '../../core/documents/reports.ts';
 import type { Observation, PresentObservation } from '../../core/steps/resource.ts';
@@ -14,7 +15,6 @@ export interface Expectation {
   withoutNoise(read: Observation): { readonly seen: Observation; readonly unsure: readonly Omission[] };
   /** Compares the undeclared fields with the baseline. */
   undeclaredDrift(now: UndeclaredFields, judge: Judge): UndeclaredDrift;
-  isAccessList(path: string, live: Json): boolean;
   /** The entry as it is reported if a pipeline's deploy explains all its changes. Otherwise it stays as it is. */
   asDeploy(entry: DriftEntry, live: Json): DriftEntry;
   /** The warnings of a read that the resource's owner can act on. */
@@ -24,8 +24,8 @@ export interface Expectation {
 /** The result of comparing the undeclared fields of a resource with its baseline. */
 export interface UndeclaredDrift {
   readonly changes: readonly UnmanagedField[];
-  /** The paths of the `changes` that `--revert` can't put back. */
-  readonly irreversible: readonly string[];
+  /** The `changes` that `--revert` can't put back. */
+  readonly irreversible: readonly Irreversible[];
   readonly lacksBaseline: boolean;
   readonly omitted: readonly Omission[];
   readonly warnings: readonly Diagnostic[];

@@ -7,6 +7,7 @@ import {
   omissionsOf,
   type UndeclaredFields,
   undoOfChanges,
+  whyUnknown,
 } from '../../core/changes/baseline.ts';
 import { diagnostic } from '../../core/diagnostics.ts';
 import type { Baseline } from '../../core/log/facts.ts';
@@ -35,7 +36,6 @@ export function expectationOfLog(owned: Owned | null, declaredBy: Step | undefin
       );
       return { ...NO_UNDECLARED_DRIFT, omitted: now.omitted, lacksBaseline: true, warnings };
     },
-    isAccessList: () => false,
     // A playbook leaves a field to a pipeline through `create_only`.
     asDeploy: (entry) => entry,
     remarksOn: (seen) => remarksForPlaybook(seen, owned, declaredBy),
@@ -46,8 +46,8 @@ function driftSince(baseline: Baseline, now: UndeclaredFields, judge: Judge): Un
   const changes = changesSince(baseline, now, judge);
   const { unknown, undone } = undoOfChanges(baseline, now, changes, []);
   const irreversible = [
-    ...unknown.map(({ path }) => path),
-    ...undone.flatMap((one) => ('why' in one ? one.paths : [])),
+    ...unknown.map((field) => ({ paths: [field.path], why: whyUnknown(field) })),
+    ...undone.filter((one) => 'why' in one),
   ];
   return { ...NO_UNDECLARED_DRIFT, omitted: omissionsOf(baseline, now), changes, irreversible };
 }

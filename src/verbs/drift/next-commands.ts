@@ -26,7 +26,7 @@ function notUndone(
     fields: planned
       .filter(({ urn }) => undone.has(urn))
       .flatMap(({ irreversible = [], ignored_fields }) =>
-        irreversible.filter((path) => !Object.hasOwn(ignored_fields, path)),
+        irreversible.flatMap(({ paths }) => paths).filter((path) => !Object.hasOwn(ignored_fields, path)),
       ).length,
     others: findings.length - planned.length,
     violations: violations.filter((one) => forbids(one) && !undone.has(one.urn ?? '')).length,

@@ -9,7 +9,7 @@ import type { ClaimsRequest, ReportRequest } from '../watching/owned.ts';
 export interface CheckRequest extends ClaimsRequest, Ignores, Pick<EnginePorts, 'policies'> {
   /** Null: every stack. */
   readonly stack: string | null;
-  /** A harmless change of an undeclared field is drift too. */
+  /** A harmless or unsure change of an undeclared field is drift too. */
   readonly strict?: boolean;
   onResult?(entry: DriftEntry): void;
 }

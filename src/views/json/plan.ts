@@ -64,7 +64,7 @@ function leafDocument({ field, path, desired, actual, changeable }: Leaf) {
 }
 
 export function unmanagedFields(fields: readonly UnmanagedField[]) {
-  return fields.map(({ path, before, actual, danger }) => ({ path, before, actual, danger }));
+  return fields.map(({ path, before, actual, danger, verdict }) => ({ path, before, actual, danger, verdict }));
 }
 
 export function appliedStepDocument(step: AppliedStep): Printed<typeof appliedStep> {

@@ -40,14 +40,14 @@ function holderEntry({ holder, stack }: UncoveredGrant, resource: string, names:
   return holder === null ? plain : namedEntry(names, { urn: holder, stack }, plain);
 }
 
-export function publicGrantLines(
+export function dangerousGrantLines(
   grants: readonly UncoveredGrant[],
   now: number,
   names?: ResourceNames,
   places?: PlaceNames,
 ): readonly DangerLine[] {
   return grants
-    .filter(({ isPublic }) => isPublic)
+    .filter(({ isPublic, administers }) => isPublic || administers)
     .map((grant) => {
       const [member, role] = [escapeText(grant.member), escapeText(grant.role)];
       const { name, text: words } = holderEntry(grant, grant.resource, names);
@@ -55,6 +55,15 @@ export function publicGrantLines(
       const holder = grant.holder === null ? undefined : names?.of(grant.holder, grant.stack);
       const text = `${member} has ${role}${holder ? ` on ${holder.titledWords(places)}` : ''}${author}`;
       const grantedOn = words || name;
-      return { kind: 'public-access', name, text, grantedOn, parts: [member, role, `on ${grantedOn}`], source: null };
+      const kind = grant.isPublic ? 'public-access' : 'role-gained';
+      return {
+        kind,
+        isSubtle: !grant.isPublic,
+        name,
+        text,
+        grantedOn,
+        parts: [member, role, `on ${grantedOn}`],
+        source: null,
+      };
     });
 }

@@ -30,7 +30,16 @@ function undeclared(live: JsonObject, more: Partial<UndeclaredFields> = {}): Und
     value,
     mark: typeof value === 'string' ? markOfText(value, false) : value,
   }));
-  return { live, settings, skipped: new Set(), elements: new Map(), omitted: [], undo: () => [], ...more };
+  return {
+    live,
+    settings,
+    skipped: new Set(),
+    elements: new Map(),
+    omitted: [],
+    undo: () => [],
+    valueChangesOf: () => [{}],
+    ...more,
+  };
 }
 
 const changedPaths = (baseline: Baseline, now: UndeclaredFields) =>
@@ -54,7 +63,7 @@ test('a field that was edited, set or cleared has changed', () => {
 test('empty values are all equal, except false for a switch that is on unless it is set', () => {
   const live = { logging: false, count: 0 };
   expect(changedPaths({}, undeclared(live))).toEqual([]);
-  expect(changedPaths({}, undeclared(live, { onUnlessSet: ['logging'] }))).toEqual(['logging']);
+  expect(changedPaths({}, undeclared(live, { isOnUnlessSet: ([key]) => key === 'logging' }))).toEqual(['logging']);
 });
 
 test('a field that the step declares by now does not count as cleared', () => {

@@ -252,7 +252,7 @@ it('says that an undeclared payload has changed, and never shows or stores it', 
   write([job({ description: 'Ticks' }), google('read', 'cloudscheduler.jobs.describe', { name: JOB.name })]);
   const drift = await watchedJson('drift', 'playbook.yaml');
   expect(drift.resources[0].unmanaged_fields).toEqual([
-    { path: 'httpTarget.body', before: null, actual: REDACTED, danger: null },
+    { path: 'httpTarget.body', before: null, actual: REDACTED, danger: null, verdict: 'drift' },
   ]);
   const texts = [(await run('drift', 'playbook.yaml', '-v')).text, (await run('adopt', 'playbook.yaml', '-v')).text];
   const shown = [...texts, JSON.stringify([drift, await applyWatched()]), everythingIn(join(cloud.folder, '.infra'))];

@@ -17,7 +17,16 @@ test.each([
   expect(unrecorded({ resource_type }, version)).toEqual(fields);
 });
 
-test("Google's facts, and those without a baseline, get no such note", () => {
+test.each([
+  ['0.3.0', ['state']],
+  ['0.5.0', ['state']],
+  ['0.6.0', undefined],
+  ['0.10.0', undefined],
+])("a baseline that %s wrote of Google's queue never recorded %j", (version, fields) => {
+  expect(unrecorded({ provider: 'google', resource_type: 'cloudtasks.queues' }, version)).toEqual(fields);
+});
+
+test('other kinds, and facts without a baseline, get no such note', () => {
   expect(unrecorded({ resource_type: 'storage_bucket', provider: 'google' }, '0.3.0')).toBeUndefined();
   expect(unrecorded({ resource_type: 'storage_bucket', memory: {} }, '0.3.0')).toBeUndefined();
 });

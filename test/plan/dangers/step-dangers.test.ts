@@ -69,6 +69,7 @@ test('undeclared fields with one reason are one danger, and a harmless field is 
     before: null,
     actual: 1,
     danger,
+    verdict: 'drift' as const,
     why: 'open',
     wasSet: false,
   });

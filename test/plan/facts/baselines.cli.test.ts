@@ -41,7 +41,7 @@ test("adopt's digest covers the changes that it accepts", async () => {
   // The range is known by its fingerprint, so another one beside it opens nothing new.
   await patchFirewall(cloud, { sourceRanges: ['10.0.0.0/8', '0.0.0.0/0'] });
   expect(await driftWithFields(cloud)).toMatchObject({
-    code: 0,
+    code: 2,
     fields: [{ path: 'sourceRanges', before: null, danger: null }],
   });
   expect(cloud.readText('.infra/eventlog.jsonl')).not.toContain('0.0.0.0/0');

@@ -14,7 +14,13 @@ export const bucket = google('files', 'storage.buckets.ensure', { name: 'acme-fi
 export const patchFirewall = (cloud: Cloud, body: object) =>
   byHand(cloud, 'ann', `PATCH compute compute/v1/${FIREWALL}`, body);
 export const open = (cloud: Cloud) => patchFirewall(cloud, { sourceRanges: ['0.0.0.0/0'] });
-export const OPENED = { path: 'sourceRanges', before: null, actual: ['0.0.0.0/0'], danger: 'public-access' };
+export const OPENED = {
+  path: 'sourceRanges',
+  before: null,
+  actual: ['0.0.0.0/0'],
+  danger: 'public-access',
+  verdict: 'drift',
+};
 
 export async function driftWithFields(cloud: Cloud, flags = '') {
   const { code, resources, ...rest } = await cloud.report(`drift playbook.yaml ${flags}`.trim());

@@ -85,6 +85,13 @@ export async function settled(cloud: YcCloud, ...flags: readonly string[]): Prom
   expectExit(await cloud.run(['drift', '--credential', 'sandbox']), 0);
 }
 
+/** Applies, and checks that only drift finds something afterwards: a setting that somebody has changed by hand. */
+export async function appliedBesideDrift(cloud: YcCloud): Promise<void> {
+  await cloud.applied();
+  expect(await changes(cloud)).toEqual({});
+  expectExit(await cloud.run(['drift', '--credential', 'sandbox']), 2);
+}
+
 export async function openServices(steps: Steps, knobs: FakeYcKnobs = {}): Promise<YcCloud> {
   const cloud = await openYcWithKnobs(knobs);
   declareServices(cloud, steps);

@@ -31,15 +31,56 @@ test('a dangerous change is drift, and leads every format with its author', asyn
 test('a harmless change is shown, counts only with --strict, and makes no record', async () => {
   const cloud = await withFirewall();
   const { digest } = (await cloud.plan()).plan;
-  await patchFirewall(cloud, { priority: 900, description: 'mine' });
-  const fields = expect.arrayContaining([
-    { path: 'priority', before: 1000, actual: 900, danger: null },
-    { path: 'description', before: null, actual: 'mine', danger: null },
-  ]);
+  await patchFirewall(cloud, { description: 'mine' });
+  const fields = [{ path: 'description', before: null, actual: 'mine', danger: null, verdict: 'harmless' }];
   expect(await driftWithFields(cloud)).toMatchObject({ code: 0, verdicts: ['in_sync'], fields });
-  expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toContain('priority: 1000 → 900');
+  expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toContain('description: (not set) → mine');
   expect(await driftWithFields(cloud, '--strict')).toMatchObject({ code: 2, verdicts: ['modified'], fields });
   expect((await cloud.plan()).plan).toMatchObject({ digest, steps: [{ change: 'none', record: null }] });
+});
+
+test('a disabled account is drift, of which no plan warns, and --revert ends it', async () => {
+  const cloud = await openShop([
+    google('app', 'iam.serviceAccounts.ensure', { project: 'acme-shop', account_id: 'shop-app' }),
+  ]);
+  await byHand(
+    cloud,
+    'ann',
+    `POST iam v1/${SHOP}/serviceAccounts/shop-app@acme-shop.iam.gserviceaccount.com:disable`,
+    {},
+  );
+  expect(await driftWithFields(cloud)).toMatchObject({ code: 2, fields: [{ path: 'disabled', verdict: 'drift' }] });
+  expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none', diagnostics: [] }]);
+  await cloud.applied('--revert');
+  expect(await driftWithFields(cloud, '--strict')).toMatchObject({ code: 0, fields: [] });
+});
+
+test('an unsure change counts only with --strict, and gets no all-clear', async () => {
+  const cloud = await withFirewall();
+  await patchFirewall(cloud, { logConfig: { metadata: 'EXCLUDE_ALL_METADATA' } });
+  expect(await driftWithFields(cloud)).toMatchObject({ code: 0, fields: [{ verdict: 'unsure' }] });
+  const { stdout } = await cloud.run(['drift', 'playbook.yaml']);
+  expect(stdout).toContain('Unsure: 1 in sync, 1 with unsure changes.');
+  expect(stdout).not.toMatch(/No drift|harmless/);
+  expect((await driftWithFields(cloud, '--strict')).code).toBe(2);
+});
+
+test("the report says why --revert can't put a field back", async () => {
+  const cloud = await withFirewall();
+  await patchFirewall(cloud, { targetTags: ['web'] });
+  await adopt(cloud);
+  await patchFirewall(cloud, { targetTags: ['db'] });
+  expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toContain(
+    "--revert can't put back targetTags. The baseline has only a fingerprint",
+  );
+});
+
+test('an owner that no stack has granted is among the dangers', async () => {
+  const cloud = await openShop([google('shop', 'cloudresourcemanager.projects.ensure', { project_id: 'acme-shop' })]);
+  const bindings = ['owner', 'viewer'].map((role) => ({ role: `roles/${role}`, members: ['user:eve@other.example'] }));
+  await byHand(cloud, 'ann', `POST cloudresourcemanager v3/${SHOP}:setIamPolicy`, { policy: { bindings } });
+  const { stdout } = await cloud.run(['drift', 'playbook.yaml', '--grants']);
+  expect(stdout).toMatch(/Roles gained \(1\):\n.*eve@other.example has roles\/owner/);
 });
 
 test('a guard that is turned off or removed, and a rule that deletes data, are dangerous', async () => {
@@ -49,7 +90,7 @@ test('a guard that is turned off or removed, and a rule that deletes data, are d
     logging: { logBucket: 'acme-audit' },
     iamConfiguration: { publicAccessPrevention: 'enforced' },
   });
-  expect((await driftWithFields(cloud)).code).toBe(0);
+  expect((await driftWithFields(cloud)).fields).toMatchObject([{ danger: null }, { danger: null }, { danger: null }]);
   await adopt(cloud);
   await patchBucket(cloud, {
     versioning: { enabled: false },
@@ -77,7 +118,7 @@ test('ignore names a path, or the object that has it', async () => {
   ignoring('logConfig');
   expect((await driftWithFields(cloud)).code).toBe(2);
   ignoring('sourceRanges');
-  expect([(await driftWithFields(cloud)).code, (await driftWithFields(cloud, '--strict')).code]).toEqual([0, 2]);
+  expect((await driftWithFields(cloud)).code).toBe(2);
   ignoring('sourceRanges', 'logConfig');
   expect(await driftWithFields(cloud, '--strict')).toMatchObject({ code: 0, summary: { ignored: 1 } });
 });
@@ -130,7 +171,7 @@ test("a project's undeclared name and labels are watched", async () => {
     labels: { team: 'web' },
   });
   expect((await driftWithFields(cloud)).fields).toEqual([
-    { path: 'labels.team', before: null, actual: 'web', danger: null },
+    { path: 'labels.team', before: null, actual: 'web', danger: null, verdict: 'harmless' },
   ]);
 });
 
@@ -142,11 +183,14 @@ test("Yandex's undeclared fields are watched too", async () => {
   };
   expect(await cloud.report('drift playbook.yaml --strict')).toMatchObject({ code: 0, summary: { no_baseline: 0 } });
   await cloud.yc(...'vpc address update --name ip --deletion-protection=true'.split(' '));
-  expect(await changes()).toEqual([0, { path: 'deletion_protection', before: false, actual: true, danger: null }]);
+  expect(await changes()).toEqual([
+    2,
+    { path: 'deletion_protection', before: false, actual: true, danger: null, verdict: 'drift' },
+  ]);
   await cloud.report(`adopt playbook.yaml --confirm ${(await cloud.report('adopt playbook.yaml')).digest}`);
   await cloud.yc(...'vpc address update --name ip --deletion-protection=false'.split(' '));
   expect(await changes()).toEqual([
     2,
-    { path: 'deletion_protection', before: true, actual: false, danger: 'protection-off' },
+    { path: 'deletion_protection', before: true, actual: false, danger: 'protection-off', verdict: 'drift' },
   ]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { grantsSection, publicGrantLines } from '../../../src/views/model/grants.ts';
+import { dangerousGrantLines, grantsSection } from '../../../src/views/model/grants.ts';
 import type { ResourceNames } from '../../../src/views/model/view.ts';
 import { uncoveredGrant } from '../support/reports.ts';
 
@@ -38,7 +38,7 @@ test("beside Terraform, a grant is on a state's resource, or is not in its bindi
 
 test('only a grant to everybody is a danger', () => {
   const grants = [uncoveredGrant(), uncoveredGrant({ member: 'allUsers', isPublic: true, holder: 'urn' })];
-  expect(publicGrantLines(grants, 0, NAMES)).toMatchObject([
+  expect(dangerousGrantLines(grants, 0, NAMES)).toMatchObject([
     { kind: 'public-access', name: 'web', text: 'allUsers has roles/viewer on project "acme-web"' },
   ]);
 });

@@ -2,7 +2,7 @@
 import * as z from 'zod/mini';
 import { DANGER_KINDS } from '../../changes/dangers.ts';
 import type { ProviderFact } from '../../log/facts.ts';
-import { CHANGES, FORMAT_VERSION, OUTCOMES, OUTPUT_CHANGES, SUMMARY_KEYS, VERDICTS } from '../enums.ts';
+import { CHANGES, FIELD_VERDICTS, FORMAT_VERSION, OUTCOMES, OUTPUT_CHANGES, SUMMARY_KEYS, VERDICTS } from '../enums.ts';
 import { EDIT_OBSTACLES } from '../playbook-edit.ts';
 import {
   count,
@@ -30,6 +30,7 @@ export const unmanagedFields = listOf({
   before: json,
   actual: json,
   danger: z.nullable(z.enum(DANGER_KINDS)),
+  verdict: z.enum(FIELD_VERDICTS),
 });
 export const diff = z.record(text, z.object({ desired: json, actual: json }));
 

@@ -39,8 +39,6 @@ export interface TypeRule {
   readonly mayMirror?: RegExp;
   /** For `drift`: by the path of a field, the older fields in which Google repeats it. */
   readonly olderForms?: Readonly<Record<string, readonly string[]>>;
-  /** For `drift`: the paths of lists that decide who gets access, and that are neither dangerous nor restricting. */
-  readonly accessLists?: readonly string[];
   /** For `drift`: the part of another resource that this one decides, from this one's input. */
   readonly governs?: (input: JsonObject) => Governed;
   /** For `drift`: the fields that the state is sure of, and that a playbook does not need. */
@@ -50,7 +48,9 @@ export interface TypeRule {
   /** Moves a part of the finished step into a step of its own. The main step comes first. */
   readonly split?: (step: TranslatedStep) => readonly TranslatedStep[];
   /** By the field's path: the value that Terraform's provider stores if Google returns none. */
-  readonly assumed?: Readonly<Record<string, string>>;
+  readonly assumed?: JsonObject;
+  /** The paths of fields that a state may have as empty although Google returns a value. */
+  readonly unread?: readonly string[];
   /** For a kind whose code Google copies: takes from the attributes what tells a later deployment. */
   readonly deployedCode?: (values: JsonObject) => HasNewCode;
   /** The type needs a live import, because its attributes differ too much from the API's fields. */
@@ -114,7 +114,7 @@ export interface Joining {
 }
 
 /**
- * Server-side defaults: values that a user may set, and that Google returns even if nobody did. A path also matches at
+ * Values that a user may set, and that Google picks for each resource if nobody did. A path also matches at
  * the end of a longer one. With a leading dot it matches only at the top.
  */
 interface Unasked {
@@ -122,26 +122,6 @@ interface Unasked {
   readonly chosen?: string;
   /** Like `chosen`, where a plan accepts Google's later moves. So a step needs no `create_only` for them. */
   readonly moved?: string;
-  readonly defaults?: Readonly<Record<string, Json | RegExp>>;
-}
-
-/** A default, a pattern of defaults, or a test that also sees the object around the value and the whole resource. */
-export type DefaultValue =
-  | Json
-  | RegExp
-  | ((value: Json, around: { readonly holder: JsonObject; readonly resource: JsonObject }) => boolean);
-
-/** For a field that stays, although another source gives it a default. */
-export const NEVER: DefaultValue = () => false;
-
-/**
- * The defaults that only `import --short` leaves out, beside `Unasked` and those that Google's descriptions state
- * plainly. They come before both, and paths match as in `Unasked`. Take each from Google's documents or responses.
- */
-export interface Defaults {
-  /** The paths at which `false`, `0` or `{}` is the default, separated by white space. */
-  readonly zeros?: string;
-  readonly values?: Readonly<Record<string, DefaultValue>>;
 }
 
 /** A resource that a live import has read. */
@@ -179,14 +159,12 @@ export interface TerraformRules {
   readonly links?: { readonly root: string; readonly version: string; readonly neededIn: string };
   /** Rewrites an id that has a form of its own as a resource name. It is tried on the ids of every type. */
   readonly idAsName?: (id: string) => string;
-  /** The server-side defaults, by the service's name and by kind. */
+  /** The values that Google picks, by the service's name and by kind. */
   readonly unasked?: Readonly<Record<string, Unasked>>;
   /** The domain of the hosts whose names the service makes of a project and a region. */
   readonly derivedDomain?: string;
   /** By kind: the noun in the name of a step, where that of plans is long or says too little. */
   readonly nouns?: Readonly<Record<string, string>>;
-  /** By the service's name and by kind. */
-  readonly defaults?: Readonly<Record<string, Defaults>>;
   /**
    * Fields with presence whose zero is Google's default, is invalid, or is sent only beside a `send_*_if_zero`.
    * The pattern matches `path=value`.
@@ -199,8 +177,6 @@ export interface TerraformRules {
    * API.
    */
   readonly restricting?: RegExp;
-  /** The service's API table does not mark every field that has presence. */
-  readonly hidesPresence?: true;
   /** The result field that has the resource's full name: in all kinds, or in the listed ones. */
   readonly nameResult?: {
     readonly field: string;
@@ -235,8 +211,6 @@ export const CONTAINERS = {
   project: 'projects/{project}',
   billing_account: 'billingAccounts/{billing_account_id|billing_account}',
 };
-
-export const DEFAULT_ACCOUNT = /^\d+-compute@developer\.gserviceaccount\.com$/;
 
 export const named = (kind: string, name: string, more: TypeRule = {}): TypeRule => ({
   kind,

@@ -1,49 +1,33 @@
 // Leaves out the values that Google gives a resource unasked. A default of Terraform's provider alone stays.
 
-import { hasPath, mapLeaves } from '../../../core/paths.ts';
+import { hasPath } from '../../../core/paths.ts';
 import {
   displayObject,
   isKnown,
   isMap,
   type Json,
-  type JsonObject,
   jsonEquals,
   mapAt,
   omit,
-  once,
   textAt,
   type Value,
   type ValueObject,
 } from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
-import type { DefaultValue } from '../definition/terraform-rules.ts';
+import type { Around } from '../definition/default-values.ts';
 import { parseStep } from '../generic/input/parse.ts';
 import type { Collection } from '../generic/model/collections.ts';
+import { isUnasked } from '../generic/model/defaults.ts';
 import type { Field } from '../generic/model/field.ts';
-import { isAt } from '../generic/model/reported.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { relativeName } from '../tables/names.ts';
 import { terraformRulesOf } from '../terraform/types.ts';
 import { isLeftToGoogle } from '../terraform/unasked.ts';
-import DOCUMENTED from './documented-defaults.json' with { type: 'json' };
 import { inputOf } from './tools.ts';
 
 /** A reader wants to see these, whatever their value: where a resource is, and whether a feature is on. */
 const ALWAYS_WRITTEN = /(^|\.)(location|(\w+R|r)egion|useLegacySql)$/;
 const SWITCH = /\.enabled?$/;
-const ZEROS: readonly Json[] = [false, 0, '0', '', {}];
-
-/** The rows of a service and of one of its kinds. The first row for a field counts. */
-const rowsOf = once(({ service, kind }: Collection): readonly (readonly [string, DefaultValue])[] => {
-  const { defaults = {}, unasked = {} } = terraformRulesOf(service);
-  const keys = [`${service}.${kind}`, service];
-  const isZero = (value: Json) => ZEROS.some((zero) => jsonEquals(zero, value));
-  return [
-    ...keys.flatMap((key) => Object.entries(defaults[key]?.values ?? {})),
-    ...keys.flatMap((key) => defaults[key]?.zeros?.split(/\s+/).map((path) => [path, isZero] as const) ?? []),
-    ...keys.flatMap((key) => Object.entries(unasked[key]?.defaults ?? {})),
-  ];
-});
 
 /**
  * The step without defaults, and with its other values as people spell them. With `reserved`, the addresses that other
@@ -68,7 +52,7 @@ export function withoutDefaults(tool: ValueObject, reserved: ReadonlyMap<string,
     const isLeftOut = (value: Value, inner: Field) =>
       isKnown(value) &&
       !identifying.includes(inner.path.replace(/\..*/, '')) &&
-      (isPicked?.(value, inner) || isDefault(value, inner, collection, { holder, resource: shown }));
+      (isPicked?.(value, inner) || goesWithoutSaying(value, inner, { holder, resource: shown }));
     const kept = Object.entries(members).flatMap(([key, member]) => {
       const inner = field.at(key);
       if (field.type === 'object' && isLeftOut(member, inner)) return [];
@@ -96,26 +80,11 @@ function isEmptied(long: Value, short: Value): boolean {
   return isMap(long) && isMap(short) && Object.keys(short).length === 0 && Object.keys(long).length > 0;
 }
 
-function isDefault(
-  value: Json,
-  field: Field,
-  collection: Collection,
-  around: { readonly holder: JsonObject; readonly resource: JsonObject },
-): boolean {
+function goesWithoutSaying(value: Json, field: Field, around: Around): boolean {
   const isSwitchedOn = value === true && SWITCH.test(field.path);
   if (ALWAYS_WRITTEN.test(field.path) || isSwitchedOn || field.isIn('keepFalse')) return false;
   if (field.type === 'map' && jsonEquals(value, {})) return true;
-  const [, usual = documented(field, collection)] = rowsOf(collection).find(([path]) => isAt(field, path)) ?? [];
-  if (typeof usual === 'function') return usual(value, around);
-  if (usual instanceof RegExp) return usual.test(String(value));
-  if (usual === undefined) return field.type === 'enum' && /_UNSPECIFIED$/.test(String(value));
-  // A 64-bit number may be a string.
-  return jsonEquals(mapLeaves(usual, String), mapLeaves(value, String));
-}
-
-function documented(field: Field, { service, version }: Collection): Json | undefined {
-  const byApi: Readonly<Record<string, JsonObject>> = DOCUMENTED;
-  return byApi[`${service}.${version}`]?.[field.names.member];
+  return isUnasked(value, field, around);
 }
 
 /** Google returns a number of 64 bits as a string, and the name of another resource as a link. */

@@ -247,8 +247,7 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
   /** Whether the provider sends this zero, and Google can tell it from no value. */
   function isSentByProvider(block: Block, field: Field, path: Path): boolean {
     if ((path.length === 1 ? attributes.values : block)[`send_${path.at(-1)}_if_zero`] === true) return true;
-    const mayDiffer =
-      field.hasPresence || (path.length > 1 && terraformRulesOf(located.collection.service).hidesPresence === true);
+    const mayDiffer = field.hasPresence || (path.length > 1 && field.rules.service.hidesPresence === true);
     return mayDiffer && hasTrait('sentWhenZero', type, path);
   }
 

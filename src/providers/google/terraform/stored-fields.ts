@@ -1,24 +1,33 @@
 // A state's values of the fields that its step does not declare. Its empty and default values are drift's baseline.
-import { type FoundFields, isAtOrBelow, isRelated, type Setting } from '../../../core/changes/baseline.ts';
+import { type FoundFields, isAtOrBelow, isEmptyMark, isRelated, type Setting } from '../../../core/changes/baseline.ts';
 import type { Stored, StoredFields } from '../../../core/documents/terraform-records.ts';
 import { eachLeaf, memberAt, valueAt, withoutPositions, withValue } from '../../../core/paths.ts';
-import { type Json, type JsonObject, jsonEquals, listOf, objectOf, once, textAt } from '../../../core/values/value.ts';
+import {
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  jsonEquals,
+  listOf,
+  objectOf,
+  once,
+  textAt,
+} from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
+import type { Around } from '../definition/default-values.ts';
 import { isGeneratedLabel } from '../definition/generated-labels.ts';
 import type { StoredAs, TranslatedStep } from '../definition/terraform-attributes.ts';
 import type { HasNewCode, TypeRule } from '../definition/terraform-rules.ts';
 import { LOGIN_ITEMS, markOfKeys } from '../generic/merge/login-keys.ts';
+import { hasDefault, isDefault, mayHaveBecomeZero } from '../generic/model/defaults.ts';
 import { Field } from '../generic/model/field.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { isPipelineLabel, pipelineSince } from '../inventory/deploys.ts';
 import { without } from '../inventory/reported.ts';
 import { hasProjectKeys, projectKeysIn } from '../services/compute/terraform-projects.ts';
-import { argumentsOf } from './definitions.ts';
-import { restrictingFields } from './fields.ts';
 import type { Compared } from './references.ts';
 import { typeOf } from './translate.ts';
 import { TYPES } from './types.ts';
-import { isUnaskedIn } from './unasked.ts';
+import { isUnaskedIn, traitOfField } from './unasked.ts';
 import { wordsOf } from './unread.ts';
 
 const NONE: readonly string[] = [];
@@ -31,7 +40,7 @@ interface Knowledge extends Pick<StoredFields, 'sensitive' | 'unreturned'> {
   /** Null for a kind with inputs of its own. */
   readonly root: Field | null;
   readonly name: string;
-  readonly isUnasked: (value: Json, field: Field) => boolean;
+  readonly isUnasked: ReturnType<typeof isUnaskedIn>;
   /** By the field's path without list positions. */
   readonly fields: ReadonlyMap<string, StoredAs>;
   readonly assumed: NonNullable<TypeRule['assumed']>;
@@ -43,6 +52,8 @@ interface Knowledge extends Pick<StoredFields, 'sensitive' | 'unreturned'> {
   readonly lostScalars: readonly string[];
   /** The labels and annotations that Terraform saw at its last read, also those that it does not manage. */
   readonly seenLabels: JsonObject;
+  /** The scalars in the taints that it saw, of which it manages only the configured ones. */
+  readonly seenTaints: readonly string[];
   /** The labels of the resource and of its revisions, in the API's form. */
   readonly pipelineMarks: JsonObject;
   readonly hasNewCode: HasNewCode | undefined;
@@ -76,6 +87,7 @@ export function storedFieldsOf(
     lostWords: lost.flatMap(wordsInPath),
     lostScalars: lost.length === 0 ? NONE : scalarsIn(values, (path) => lost.some((outer) => isAtOrBelow(path, outer))),
     seenLabels: { ...objectOf(values['effective_annotations']), ...objectOf(values['effective_labels']) },
+    seenTaints: 'node_config' in values ? scalarsIn(values, (path) => path.includes('.effective_taints.')) : NONE,
     pipelineMarks: root?.rules.deploys === undefined ? NOTHING : pipelineMarksIn(values),
     hasNewCode: deployedCode?.(values),
   });
@@ -158,34 +170,49 @@ class StateFields implements StoredFields {
     if (this.#isSeenLabel(setting) || this.#isInName(setting) || this.#isRepeat(setting, now)) return 'usual';
     const storedAs = this.#storedAs(setting);
     if (storedAs === 'unsure') return this.#amongLost(setting);
-    // A state also has `false` and `0` for attributes that Terraform never reads.
-    if (this.#isDefault(setting, now)) return storedAs === 'zero' ? 'unknown' : 'usual';
-    if (storedAs !== undefined) return { mark: null };
+    if (isEmptyMark(setting.mark) || this.#isSeenTaint(setting)) return 'usual';
+    const along = this.#valuesAlong(setting, now);
+    const isUnasked = along.some((one) => this.#known.isUnasked(...one) || isDefault(...one));
+    if (storedAs !== undefined) {
+      if (storedAs === 'empty' && along.slice(0, -1).some((one) => isDefault(...one))) return 'usual';
+      // A create sets values that Terraform never reads. But it does read a switch, so that one was off.
+      const isOfCreate = isUnasked && setting.value !== true && !along.slice(-1).some((one) => isDefault(...one));
+      if (isOfCreate) return storedAs === 'zero' ? 'unknown' : 'usual';
+      if (!this.#mayBeUnread(setting, now)) return { mark: null };
+      return isUnasked ? 'usual' : 'unknown';
+    }
+    if (isUnasked) return 'usual';
     const isNamedAlike = wordsInPath(withoutPositions(setting.path)).some((word) => lostWords.includes(word));
     return isNamedAlike ? this.#amongLost(setting) : 'unknown';
   }
 
-  isAccessList(path: string, live: Json): boolean {
-    const { type, root } = this.#known;
-    if (root === null || !Array.isArray(live)) return false;
-    // Only some items of a list with switches, such as a machine's metadata, are about access.
-    const opening = Object.entries(root.rules.dangers ?? {}).flatMap(([field, own]) => {
-      const rules = [own].flat();
-      return rules.some(({ kind }) => kind === 'public-access') && !rules.some(({ switches }) => switches) ? field : [];
-    });
-    const attributes = argumentsOf(type).map(({ name }) => name);
-    const lists = [...opening, ...restrictingFields(type, root, attributes), ...(TYPES.get(type)?.accessLists ?? [])];
-    return lists.some((field) => isRelated(field, withoutPositions(path)));
-  }
-
   mayBeLeftOut(path: string, value: Json): boolean {
-    const { root, assumed, isUnasked } = this.#known;
-    // Google leaves out `false` and `0`, so no other switch or amount equals an absent one.
-    if (root === null || typeof value !== 'string' || /^\d/.test(value)) return false;
+    const { root } = this.#known;
+    // An element counts even if all its members are empty.
+    if (root === null || path.endsWith(']')) return false;
     const field = withoutPositions(path)
       .split('.')
       .reduce((outer, key) => (outer.type === 'list' ? outer.item : outer).at(key), root);
-    return assumed[field.path] === value || isUnasked(value, field);
+    return this.#equalsAbsence(value, field);
+  }
+
+  /** Whether Terraform's next read would store this value again for a field that Google leaves out. */
+  #equalsAbsence(value: Json, field: Field): boolean {
+    const { type, assumed, isUnasked } = this.#known;
+    if (field.isEntry || field.isIn('keepFalse')) return false;
+    if (assumed[field.path] === value) return true;
+    if (isJsonObject(value)) {
+      const members = Object.entries(value);
+      // An empty object may turn a feature on.
+      if (members.length === 0) return !field.hasPresence && (field.type === 'map' || isDefault(value, field));
+      return members.every(([key, member]) => this.#equalsAbsence(member, field.at(key)));
+    }
+    if (isEmptyMark(value)) return !hasDefault(field) || isDefault(value, field);
+    if (mayHaveBecomeZero(value, field)) return false;
+    if (hasDefault(field)) return isDefault(value, field);
+    // The provider's read fills in its own default of an enum.
+    if (field.type === 'enum' && traitOfField('preset', type, field) === value) return true;
+    return typeof value === 'string' && !/^\d/.test(value) && isUnasked(value, field);
   }
 
   deployerOf(paths: readonly string[], live: Json): string | null {
@@ -231,15 +258,30 @@ class StateFields implements StoredFields {
     return all.find(([field, as]) => (as === 'entries' ? isEntryOf(field, setting) : isAtOrBelow(path, field)))?.[1];
   }
 
-  /** A default may be a whole block, such as a container's probe. */
-  #isDefault({ keys }: Setting, { live }: FoundFields): boolean {
-    const { root, isUnasked } = this.#known;
-    if (root === null) return false;
-    let field = root;
-    return keys.some((key, depth) => {
-      field = field.type === 'list' ? field.item : field.at(key);
-      return isUnasked(memberAt(live, keys.slice(0, depth + 1)) ?? null, field);
+  /** The live objects around the setting, and at last its own value. A whole object may be a default. */
+  #valuesAlong({ keys }: Setting, { live }: FoundFields): readonly (readonly [Json, Field, Around])[] {
+    const { root } = this.#known;
+    if (root === null) return [];
+    return keys.map((_, depth) => {
+      const [own, holder] = [keys.slice(0, depth + 1), objectOf(memberAt(live, keys.slice(0, depth)))];
+      return [memberAt(live, own) ?? null, root.atKeys(own), { holder, resource: live }];
     });
+  }
+
+  /** The provider's read skips secrets, some arguments of a create, and the settings of a feature that is off. */
+  #mayBeUnread({ keys }: Setting, { live }: FoundFields): boolean {
+    const { root, type, fields } = this.#known;
+    if (root === null) return false;
+    const [field, outer] = [root.atKeys(keys), keys.slice(0, -1)];
+    const { enable, enabled = enable } = objectOf(memberAt(live, outer));
+    const isOff = enabled === false && fields.get(root.atKeys(outer).path) === 'empty';
+    const isOfCreate = (field.isFixed || field.mayBeFixed) && traitOfField('mayBeComputed', type, field) !== undefined;
+    const isListed = TYPES.get(type)?.unread?.includes(field.path) === true;
+    return isOff || isOfCreate || isListed || field.isSecret || field.isIn('notReturned');
+  }
+
+  #isSeenTaint({ keys, value }: Setting): boolean {
+    return keys.at(-1) === 'taints' && scalarsIn(value).every((scalar) => this.#known.seenTaints.includes(scalar));
   }
 }
 

@@ -1,13 +1,7 @@
-import {
-  isJsonObject,
-  type Json,
-  type JsonObject,
-  jsonEquals,
-  objectOf,
-  once,
-  onceWeakly,
-} from '../../../core/values/value.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf, once, onceWeakly } from '../../../core/values/value.ts';
+import type { Around } from '../definition/default-values.ts';
 import type { Collection } from '../generic/model/collections.ts';
+import { isUnasked, needsHolder } from '../generic/model/defaults.ts';
 import { Field } from '../generic/model/field.ts';
 import { isAt, isReported } from '../generic/model/reported.ts';
 import { without } from '../inventory/reported.ts';
@@ -22,14 +16,8 @@ const rulesOf = onceWeakly(({ service, kind }: Collection) => {
   const rows = [service, `${service}.${kind}`].flatMap((key) => terraformRulesOf(service).unasked?.[key] ?? []);
   const chosen = rows.flatMap((row) => row.chosen?.split(/\s+/) ?? []);
   const moved = rows.flatMap((row) => row.moved?.split(/\s+/) ?? []);
-  const defaults = rows.flatMap((row) => Object.entries(row.defaults ?? {}));
-  const isDefault = (value: Json, field: Field) =>
-    defaults.some(
-      ([path, usual]) =>
-        isAt(field, path) && (usual instanceof RegExp ? usual.test(String(value)) : jsonEquals(usual, value)),
-    );
   const isMoved = (field: Field) => moved.some((path) => isAt(field, path));
-  return { isChosen: (field: Field) => isMoved(field) || chosen.some((path) => isAt(field, path)), isMoved, isDefault };
+  return { isChosen: (field: Field) => isMoved(field) || chosen.some((path) => isAt(field, path)), isMoved };
 });
 
 interface Declared {
@@ -61,15 +49,21 @@ export function isLeftToGoogle(collection: Collection, { live, reserved }: Omit<
  * offline step has the field too.
  */
 export function declaredOfLive(type: string, collection: Collection, sides: LiveFields): JsonObject {
-  const { isDefault } = rulesOf(collection);
   const [isGoogles, isDocumented] = [isLeftToGoogle(collection, sides), isDocumentedDefault(type)];
+  const around = { holder: {}, resource: sides.live };
   const stored = new Set(pathsIn(sides.offline));
+  const isUsual = (value: Json, field: Field) => isUnasked(value, field, around);
   const fields = without(
     sides.live,
     Field.of(collection),
-    (value, field) => !stored.has(field.path) && (isGoogles(value, field) || isDefault(value, field)),
+    (value, field) =>
+      !stored.has(field.path) && (isGoogles(value, field) || (!needsHolder(field) && isUsual(value, field))),
   );
-  return withoutDefaults(fields, collection, (value, field) => !stored.has(field.path) && isDocumented(value, field));
+  return withoutDefaults(
+    fields,
+    collection,
+    (value, field) => !stored.has(field.path) && (isUsual(value, field) || isDocumented(value, field)),
+  );
 }
 
 /** The paths of a live step that a create needs, and that Google manages afterwards. */
@@ -93,17 +87,23 @@ function pathsIn(value: Json, prefix = ''): string[] {
 }
 
 /** Whether a resource of this type may get the value as a server-side default. */
-export function isUnaskedIn(type: string, collection: Collection): (value: Json, field: Field) => boolean {
+export function isUnaskedIn(
+  type: string,
+  collection: Collection,
+): (value: Json, field: Field, around?: Around) => boolean {
   return unaskedTests(collection)(type);
 }
 
 /** `drift` keeps such a test for each resource, so all of a type share one. */
 const unaskedTests = onceWeakly((collection: Collection) =>
   once((type: string) => {
-    const { isChosen, isDefault } = rulesOf(collection);
+    const { isChosen } = rulesOf(collection);
     const isDocumented = isDocumentedDefault(type);
-    return (value: Json, field: Field) =>
-      isChosen(field) || isDefault(value, field) || isDocumented(value, field) || /UNSPECIFIED$/.test(String(value));
+    return (value: Json, field: Field, around?: Around) =>
+      isChosen(field) ||
+      isUnasked(value, field, around) ||
+      isDocumented(value, field) ||
+      /UNSPECIFIED$/.test(String(value));
   }),
 );
 
@@ -121,6 +121,11 @@ export function meansFalse(type: string): (field: Field) => boolean {
   const nested = [...traitsOf('sentWhenZero', type).keys()].filter((path) => path.includes('.'));
   const meant = new Set([...traitsOf('meantWhenZero', type).keys(), ...nested].map(plain));
   return (field) => meant.has(plain(field.path));
+}
+
+/** A trait of the attribute that is named like the field. */
+export function traitOfField(trait: 'preset' | 'mayBeComputed', type: string, field: Field): string | undefined {
+  return [...traitsOf(trait, type)].find(([path]) => plain(path) === plain(field.path))?.[1];
 }
 
 const isDocumentedDefault = once((type: string): ((value: Json, field: Field) => boolean) => {

@@ -9,7 +9,7 @@ import { discovery } from '../../kit/reading.ts';
 import type { Target } from '../../lifecycle-provider.ts';
 import { EVERYBODY } from '../iam/field-grants.ts';
 import { isSameProject, KEPT, whyKept } from '../iam/kept-grants.ts';
-import { type Grant, grantKey, hasGrant, listedGrantsOf } from '../iam/policy.ts';
+import { administersAccess, type Grant, grantKey, hasGrant, listedGrantsOf } from '../iam/policy.ts';
 import { grantsInField, policyResource, readPolicy } from '../iam/requests.ts';
 import { isNamedLikeAgent } from '../iam/service-agents.ts';
 import { idOf } from '../names.ts';
@@ -85,6 +85,7 @@ export async function liveGrantsIn(
       aliases: [...ofNames, ...ofMember],
       desired,
       isPublic: EVERYBODY.includes(member),
+      administers: administersAccess(role),
       kept,
       isFinding: kept === KEPT.authorized,
       isLikeAgent: kept === null && isNamedLikeAgent(member),

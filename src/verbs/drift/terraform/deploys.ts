@@ -4,6 +4,8 @@ import type { DriftEntry } from '../../../core/documents/reports.ts';
 import type { StoredFields } from '../../../core/documents/terraform-records.ts';
 import type { Json } from '../../../core/values/value.ts';
 
+const HARMLESS = { verdict: 'harmless' } as const;
+
 /**
  * A state does not hold `ignore_changes`. So the changes of a pipeline's deploy are shown as those of undeclared fields
  * are, and count only with `--strict`. Any other entry is returned as it is.
@@ -16,14 +18,24 @@ export function asDeploy(entry: DriftEntry, stored: StoredFields, live: Json, is
     actual,
     wasSet: desired !== null,
   }));
-  const changes = [...declared, ...entry.unmanaged_fields].map((one) => ({ ...one, danger: null, why: null }));
+  const changes = [...declared, ...entry.unmanaged_fields].map((one) => ({
+    ...one,
+    danger: null,
+    why: null,
+    ...HARMLESS,
+  }));
   const isIgnored = (path: string) => Object.keys(entry.ignored_fields).some((field) => isAtOrBelow(path, field));
   const deployedBy = stored.deployerOf(
     changes.map(({ path }) => path).filter((path) => !isIgnored(path)),
     live,
   );
   if (deployedBy === null) return entry;
-  if (isStrict) return { ...entry, deployedBy };
+  if (isStrict)
+    return {
+      ...entry,
+      deployedBy,
+      unmanaged_fields: entry.unmanaged_fields.map((one) => (one.danger === null ? { ...one, ...HARMLESS } : one)),
+    };
   return {
     ...entry,
     deployedBy,

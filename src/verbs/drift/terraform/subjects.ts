@@ -64,7 +64,6 @@ function expectationOfState(
       ...NO_UNDECLARED_DRIFT,
       ...changesSinceState(stored, { ...now, ...withoutInherited(now) }, judge),
     }),
-    isAccessList: (path, live) => stored.isAccessList(path, live),
     asDeploy: (entry, live) => asDeploy(entry, stored, live, isStrict),
     remarksOn: remarksForTerraform,
   };
@@ -80,7 +79,6 @@ function expectationOfExistence(desired: JsonObject): Expectation {
       unsure: [],
     }),
     undeclaredDrift: () => NO_UNDECLARED_DRIFT,
-    isAccessList: () => false,
     asDeploy: (entry) => entry,
     remarksOn: () => [],
   };

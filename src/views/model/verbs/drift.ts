@@ -1,6 +1,6 @@
 import { ranked } from '../../../core/changes/dangers.ts';
 import { LEFT_OUT } from '../../../core/changes/omissions.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, shortList } from '../../../core/diagnostics.ts';
 import { VERDICTS } from '../../../core/documents/enums.ts';
 import { countEach, type Verdict } from '../../../core/documents/plan.ts';
 import {
@@ -18,7 +18,7 @@ import { authorTexts } from '../authors.ts';
 import { notQuotedBy } from '../danger-kinds.ts';
 import { driftDangerLines } from '../dangers.ts';
 import { diffDetails, spellingCount, spellingDetails, unmanagedDetails } from '../diff.ts';
-import { grantsSection, publicGrantLines } from '../grants.ts';
+import { dangerousGrantLines, grantsSection } from '../grants.ts';
 import { namedEntry } from '../names.ts';
 import { urnResource } from '../resources.ts';
 import { stackLine, stacksOf } from '../stacks.ts';
@@ -30,7 +30,7 @@ import { type Detail, type Entry, entry, type Ink, list, type Status, type View,
 import { exemptSection, violationsSection } from '../violations.ts';
 import { targetWords } from '../words.ts';
 
-type Group = Verdict | 'ignored' | 'dangerous' | 'deploy' | 'unmanaged_fields';
+type Group = Verdict | 'ignored' | 'dangerous' | 'deploy' | 'unsure' | 'unmanaged_fields';
 
 /** Most urgent first. */
 const GROUPS: readonly (readonly [Group, string, Ink])[] = [
@@ -41,6 +41,7 @@ const GROUPS: readonly (readonly [Group, string, Ink])[] = [
   ['untracked', 'Untracked: declared and live, but not owned', 'change'],
   ['not_managed', 'Not managed: declared, neither live nor owned', 'info'],
   ['deploy', 'Deployed by a pipeline: this counts only with --strict', 'info'],
+  ['unsure', 'Unsure: somebody set it, or the cloud began to return it. This counts only with --strict', 'warning'],
   ['unmanaged_fields', 'Changed, but not declared: this counts only with --strict', 'info'],
   ['ignored', 'Ignored', 'dim'],
   ['in_sync', 'In sync', 'add'],
@@ -68,7 +69,7 @@ export function driftView(report: DriftReport, detail: Detail, now = 0): View {
   const verdict = verdictOf(report);
   const dangers = ranked([
     ...driftDangerLines(report, now, names),
-    ...publicGrantLines(report.grants ?? [], now, names, report.place_names),
+    ...dangerousGrantLines(report.grants ?? [], now, names, report.place_names),
   ]);
   const ofStacks = stacks === null ? '' : ` of ${stacks.noun} ${stacks.names}`;
   return view({
@@ -150,6 +151,7 @@ function leftOutSentence({ leftOut = [] }: DriftReport, verbose: boolean): strin
 function verdictOf(report: DriftReport): string {
   if (hasDrift(report)) return 'Drift';
   if (report.resources.length === 0) return 'Nothing compared';
+  if (report.resources.some((item) => groupOf(item) === 'unsure')) return 'Unsure';
   if (report.resources.some((item) => groupOf(item) === 'deploy')) return 'Deployed';
   const gaps = toldGaps(driftGaps(report));
   if (gaps.length === 0) return 'No drift';
@@ -168,14 +170,16 @@ function groupOf({ ignored, drift, dangers = [], unmanaged_fields, ignored_field
   if (ignored !== null) return 'ignored';
   if (deployedBy !== undefined && drift === 'in_sync') return 'deploy';
   if (dangers.some(({ kind }) => kind !== 'dropped-field')) return 'dangerous';
-  const hasNews = unmanaged_fields.some(({ path }) => !Object.hasOwn(ignored_fields, path));
-  return drift === 'in_sync' && hasNews ? 'unmanaged_fields' : drift;
+  const news = unmanaged_fields.filter(({ path }) => !Object.hasOwn(ignored_fields, path));
+  if (drift !== 'in_sync' || news.length === 0) return drift;
+  return news.some(({ verdict }) => verdict === 'unsure') ? 'unsure' : 'unmanaged_fields';
 }
 
 const HARMLESS: Partial<Readonly<Record<Group, Status>>> = {
   in_sync: 'ok',
   ignored: 'skipped',
   deploy: 'changes',
+  unsure: 'changes',
   unmanaged_fields: 'changes',
 };
 
@@ -196,7 +200,7 @@ function resourceEntry(
   return entry(escapeText(item.urn), {
     text: report.states ? (terraform ? `(${placeWords(terraform)})` : '') : ofStack,
     status: HARMLESS[groupOf(item)] ?? 'deviates',
-    rule: groupOf(item) === 'dangerous' ? item.drift : groupOf(item),
+    rule: ruleOf(item),
     details: [
       ...diffDetails(item, 'drift', places),
       ...unmanagedDetails(item, places, terraform && (groupOf(item) === 'deploy' ? 'deployed' : 'not in the state')),
@@ -207,12 +211,28 @@ function resourceEntry(
       ...(item.why === null ? [] : [item.why]),
       ...restorable,
       ...deployed,
+      ...irreversibleTexts(item),
       ...ignoredTexts(item),
       ...terraformRemarks(terraform),
     ].map(escapeText),
     source: item.source ?? null,
     resource: item.urn,
     about: item,
+  });
+}
+
+/** SARIF's rules, whose names must not change. */
+function ruleOf(item: DriftEntry): string {
+  const group = groupOf(item);
+  if (group === 'dangerous') return item.drift;
+  return group === 'unsure' ? 'unmanaged_fields' : group;
+}
+
+function irreversibleTexts({ drift, ignored, irreversible = [], ignored_fields }: DriftEntry): readonly string[] {
+  if (drift !== 'modified' || ignored !== null) return [];
+  return [...groupBy(irreversible, ({ why }) => why)].flatMap(([why, fields]) => {
+    const open = fields.flatMap(({ paths }) => paths).filter((path) => !Object.hasOwn(ignored_fields, path));
+    return open.length === 0 ? [] : `--revert can't put back ${shortList(open)}. ${why}`;
   });
 }
 
@@ -235,6 +255,7 @@ function driftCounts(report: DriftReport): string {
     ignored,
     'no longer declared': undeclared.length,
     'deployed by a pipeline': resources.filter((item) => groupOf(item) === 'deploy').length,
+    'with unsure changes': resources.filter((item) => groupOf(item) === 'unsure').length,
     'with harmless undeclared changes': resources.filter((item) => groupOf(item) === 'unmanaged_fields').length,
     'with dropped fields': withDropped,
     'not known to be ready': new Set(unready.map(({ urn }) => urn)).size,

@@ -1,4 +1,5 @@
 import type { Hint } from '../../../core/advice.ts';
+import { ranked } from '../../../core/changes/dangers.ts';
 import type { Gap } from '../../../core/documents/gaps.ts';
 import {
   type OrphanEntry,
@@ -9,7 +10,7 @@ import {
 import { count, escapeHint, escapeText } from '../../text.ts';
 import { gapText, verdictLine } from '../all-clear.ts';
 import { authorTexts } from '../authors.ts';
-import { grantsSection, publicGrantLines } from '../grants.ts';
+import { dangerousGrantLines, grantsSection } from '../grants.ts';
 import { namedEntry, namedText, nameOf } from '../names.ts';
 import { urnResource } from '../resources.ts';
 import { stackLine, stacksOf } from '../stacks.ts';
@@ -42,7 +43,7 @@ export function orphansView(
     headline: hasNoStack(report)
       ? [headlineOf(report), ` beside ${states}`]
       : [headlineOf(report), ` in ${noun} `, { code: names }],
-    dangers: publicGrantLines(grants, now, steps),
+    dangers: ranked(dangerousGrantLines(grants, now, steps)),
     sections: [
       list(
         'Owned, and declared by no playbook',

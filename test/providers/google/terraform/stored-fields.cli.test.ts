@@ -175,3 +175,34 @@ describe('deploys', () => {
     expect(JSON.stringify(report.resources[0].unmanaged_fields)).toContain('buildConfig.source.storageSource');
   });
 });
+
+describe("what Terraform's next read would store", () => {
+  async function verdictOf(type: string, attributes: object, path: string, body: object) {
+    const cloud = await withState(stored(`${type}.one`, { project: 'acme-shop', name: 'one', ...attributes }));
+    cloud.emulator.addFault({ method: 'GET', path, action: { kind: 'respond', status: 200, body } });
+    return (await reportBeside(cloud, DRIFT)).resources[0].drift;
+  }
+
+  test.each([
+    [{ retain_backups_on_delete: false, edition: 'ENTERPRISE' }, {}, 'in_sync'],
+    [{ retain_backups_on_delete: true }, {}, 'modified'],
+    [{ edition: 'ENTERPRISE_PLUS' }, {}, 'modified'],
+    [{ disk_autoresize: false }, {}, 'modified'],
+    [{ activation_policy: '' }, { activationPolicy: 'ALWAYS' }, 'in_sync'],
+    [{ activation_policy: '' }, { activationPolicy: 'NEVER' }, 'modified'],
+  ])('a database with %j in the state and %j in the cloud is %s', async (had, has, verdict) => {
+    const attributes = { id: 'one', settings: [{ tier: 'db-g1-small', ...had }] };
+    const body = { name: 'one', state: 'RUNNABLE', settings: { tier: 'db-g1-small', ...has } };
+    expect(await verdictOf('sql_database_instance', attributes, `/v1/${SHOP}/instances/one`, body)).toBe(verdict);
+  });
+
+  test.each([
+    ['10', 'in_sync'],
+    ['20', 'modified'],
+  ])("a template that has its disk's size of %s in one field is %s", async (diskSizeGb, verdict) => {
+    const id = `${SHOP}/global/instanceTemplates/one`;
+    const attributes = { id, disk: [{ boot: true, disk_size_gb: 10 }] };
+    const body = { name: 'one', properties: { disks: [{ boot: true, initializeParams: { diskSizeGb } }] } };
+    expect(await verdictOf('compute_instance_template', attributes, `/compute/v1/${id}`, body)).toBe(verdict);
+  });
+});

@@ -4,6 +4,7 @@ import { type JsonObject, objectAt, objectsAt } from '../../../../src/emulator/j
 import type { YcCloud } from '../../../support/cloud/yandex.ts';
 import { driftOfLog, inConsole, NETWORK, planned } from '../../../support/yandex-services/documented.ts';
 import {
+  appliedBesideDrift,
   changes,
   declareServices,
   EDITS,
@@ -63,7 +64,7 @@ test.each([
   expect(await driftOfLog(cloud, '--strict')).toMatchObject({ code: 2, stdout: expect.stringContaining('mounts') });
   declareServices(cloud, edited(steps, { app: edit }));
   expect((await cloud.plan()).stdout).toContain('type=object-storage');
-  await settled(cloud);
+  await appliedBesideDrift(cloud);
   expect(theOne(cloud, words).parts['deployments']).toHaveLength(2);
   expect(deployed(cloud, words)).toMatchObject(settings);
 });
@@ -113,7 +114,7 @@ test("a balancer's update keeps the timing of its health checks", async () => {
   const cloud = await openServices(steps);
   inConsole(cloud, words, ({ row }) => Object.assign(checksOf(row)[0] ?? {}, tuning));
   declareServices(cloud, edited(steps, EDITS));
-  await settled(cloud);
+  await appliedBesideDrift(cloud);
   expect(checksOf(theOne(cloud, words).row)).toEqual([{ ...tuning, http_options: { port: '80', path: '/healthz' } }]);
 });
 

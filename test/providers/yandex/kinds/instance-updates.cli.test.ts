@@ -5,6 +5,7 @@ import type { YcCloud } from '../../../support/cloud/yandex.ts';
 import { unexplainedFlags } from '../../../support/yandex-services/added-flags.ts';
 import { NETWORK, planned } from '../../../support/yandex-services/documented.ts';
 import {
+  appliedBesideDrift,
   census,
   changes,
   declareServices,
@@ -113,7 +114,7 @@ test("drift reports a change of a machine's metadata options, also after an upda
   const machine = ['compute', 'instance', 'update', '--id', machineOf(cloud)?.id ?? ''];
   await cloud.yc(...machine, '--metadata-options', 'aws-v1-http-token=enabled');
   declareServices(cloud, edited(MACHINE, { machine: { description: 'Web' } }));
-  await settled(cloud);
+  await appliedBesideDrift(cloud);
   expect(await strictDrift(cloud)).toEqual({
     code: 2,
     stdout: expect.stringContaining('"metadata_options.aws_v1_http_token"'),

@@ -4,6 +4,7 @@ import { copying } from '../../../support/cloud/shared-set-up.ts';
 import type { YcCloud } from '../../../support/cloud/yandex.ts';
 import { driftOfLog, NETWORK, planned } from '../../../support/yandex-services/documented.ts';
 import {
+  appliedBesideDrift,
   changes,
   declareServices,
   EVERYTHING,
@@ -11,7 +12,6 @@ import {
   only,
   openServices,
   openYcWithKnobs,
-  settled,
   theOne,
 } from '../../../support/yandex-services/steps.ts';
 import { BARE, namesOf, openPostgres, PG_CLUSTER, POSTGRES } from '../support/postgresql.ts';
@@ -57,7 +57,7 @@ test('a disk that autoscaling has grown blocks nothing, and can grow further', a
     [{ description: 'Shop', disk_size_gib: 40 }, 40],
   ] as const) {
     declareServices(cloud, edited(DATABASE, { pg: input }));
-    await settled(cloud);
+    await appliedBesideDrift(cloud);
     expect(theOne(cloud, 'managed-postgresql cluster').row).toMatchObject({
       config: { resources: { disk_size: String(size * 2 ** 30) } },
     });

@@ -13,6 +13,7 @@ import {
 } from '../../../../src/core/values/value.ts';
 import type { WorldState } from '../../../../src/emulator/google/world/state.ts';
 import { GENERIC_KINDS } from '../../../../src/providers/google/actions.ts';
+import { isDefault } from '../../../../src/providers/google/generic/model/defaults.ts';
 import type { Field } from '../../../../src/providers/google/generic/model/field.ts';
 import { isReported } from '../../../../src/providers/google/generic/model/reported.ts';
 import { Resource } from '../../../../src/providers/google/generic/model/resource.ts';
@@ -170,11 +171,14 @@ function isExcepted(field: Field): boolean {
 }
 
 function otherValue(field: Field, live: Json | undefined): Json | undefined {
-  if (field.type === 'boolean') return live !== true;
-  if (field.type === 'integer' || field.type === 'number') return Number(live ?? 0) + 7;
+  if (field.type === 'boolean') return !(live ?? isDefault(true, field));
+  if (field.type === 'integer' || field.type === 'number') return Number(live ?? 0) + 13;
   if (field.type === 'int64') return String(Number(live ?? 0) + 7);
   if (field.type === 'duration') return `${Number.parseFloat(String(live ?? 0)) + 7}s`;
-  if (field.type === 'enum') return field.values.findLast((value) => ![live, '', field.zero].includes(value));
+  if (field.type === 'enum')
+    return field.values.findLast(
+      (value) => ![live, '', field.zero].includes(value) && !(live === undefined && isDefault(value, field)),
+    );
   if (field.type === 'bytes') return btoa(`by-hand-${String(live).length}`);
   return field.type === 'text' ? `by-hand-${String(live).length}` : undefined;
 }

@@ -57,7 +57,7 @@ test('a change in both forms is reported once, and one in the older form alone t
 test.each([
   [true, true, 0],
   [true, false, 2],
-  [false, true, 0],
+  [false, true, 2],
 ])("a machine's deletion protection of %s in the state and %s in the cloud exits with %i", async (had, has, code) => {
   const found = await driftOf('machine', { deletion_protection: had }, { deletionProtection: has });
   expect(found.code).toBe(code);

@@ -72,7 +72,7 @@ describe('fields', () => {
       Public access (1):
         google:compute:firewalls:projects/acme-shop/global/firewalls/ssh: sourceRanges
 
-      Drift: 1 in sync, 1 missing, 1 modified. Not checked: 2 unsure fields, and others' grants (--grants).
+      Drift: 1 in sync, 1 missing, 1 modified. Not checked: 1 unsure field, and others' grants (--grants).
       infra can't see a change that Terraform has since refreshed into its state.
       To undo the changes, run this in the folder of the state's configuration:
         terraform plan -target=google_compute_firewall.ssh -target=google_pubsub_topic.gone

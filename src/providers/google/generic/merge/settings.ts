@@ -29,6 +29,7 @@ import {
   onceWeakly,
 } from '../../../../core/values/value.ts';
 import { hasChoices } from '../../../kit/dangers.ts';
+import { isDefault } from '../model/defaults.ts';
 import type { Field } from '../model/field.ts';
 import type { GuardingList } from '../model/guarding-lists.ts';
 import { isReported } from '../model/reported.ts';
@@ -39,6 +40,7 @@ import { idOf, keyOf, pairRest, pairSurely } from './pairing.ts';
 import { isAbsent, isGuard } from './scalars.ts';
 import { withSwitches } from './switches.ts';
 import { undoOf } from './undo.ts';
+import { valueChangesOf } from './value-changes.ts';
 
 /** The fields that identify the resource. `kind` only names its type. */
 const IDENTITY = /^(name|parent|id|selfLink(WithId)?)$|(^|\.)kind$/;
@@ -58,21 +60,20 @@ export function undeclaredFields(
   desired: Json,
   inherited: readonly Setting[],
 ): UndeclaredFields {
-  const walk = new SettingsWalk(
-    input,
-    namesOnly(input.live, concealed),
-    listOf(memberOf(desired, '@create_only')).map(String),
-  );
+  const createOnly = listOf(memberOf(desired, '@create_only')).map(String);
+  const walk = new SettingsWalk(input, namesOnly(input.live, concealed), createOnly);
   walk.visit({ field: input.schema, path: '', keys: [] }, objectOf(desired));
   const { live, settings, skipped, elements, declaredKeys, omitted } = walk;
   // The fingerprint is kept, so drift reports that a payload has changed without showing it.
   const shown = settings.map((one) => ({ ...one, value: withoutPayloads(one.value, one.keys.join('.')) }));
   const found = withLoginKeys(withSwitches({ live, settings: shown, skipped, elements, omitted }, input), input);
+  const isWatched = (field: Field) => isSetting(field) && !isMoved(field) && !createOnly.includes(field.path);
   return {
     undo: undoOf(input, desired, { declaredKeys, ...found }),
     ...found,
     settings: [...found.settings, ...inherited],
-    onUnlessSet: input.schema.rules.compare.onUnlessSet ?? [],
+    isOnUnlessSet: (keys) => isDefault(true, input.schema.atKeys(keys)),
+    valueChangesOf: (field) => valueChangesOf(field, input, { createOnly, isWatched }),
   };
 }
 

@@ -147,7 +147,7 @@ class Undoing {
       .filter((one) => isAtOrBelow(path, one))
       .sort((a, b) => b.length - a.length);
     const [live = [], declared = []] = [elements.get(element), declaredKeys.get(element)];
-    const field = live.reduce((outer, key) => (outer.type === 'list' ? outer.item : outer.at(key)), this.#input.schema);
+    const field = this.#input.schema.atKeys(live);
     const places: FieldPlace[] = [];
     let outer: FieldPlace = { path: element, field, live, declared };
     for (const key of liveKeys?.slice(live.length) ?? path.slice(element.length).split('.').filter(Boolean)) {

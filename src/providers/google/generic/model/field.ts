@@ -71,7 +71,7 @@ export class Field {
   /** Dotted, without list positions; '' for the resource itself. */
   readonly path: string;
   readonly rules: Rules;
-  readonly #collection: Collection;
+  readonly collection: Collection;
   /** The notation after the type's sign: the element of a list, the name of an object's type, an enum's values. */
   readonly #detail: string;
   readonly #flags: string;
@@ -102,7 +102,7 @@ export class Field {
     this.path = path;
     this.names = names;
     this.rules = collection.rules;
-    this.#collection = collection;
+    this.collection = collection;
     this.#detail = type.slice(1);
     this.#flags = type === '-' ? type : flags;
     this.#listedBy = rulesByPath(this.rules).get(path) ?? [];
@@ -114,7 +114,7 @@ export class Field {
 
   /** Google's documents call a few fields output only that Terraform's provider sends. A step may declare those. */
   get isDeclarable(): boolean {
-    return !this.isOutputOnly || this.#collection.facts.input?.includes(this.names.shape) === true;
+    return !this.isOutputOnly || this.collection.facts.input?.includes(this.names.shape) === true;
   }
 
   get isRequired(): boolean {
@@ -130,7 +130,7 @@ export class Field {
     this.#isSecret ??=
       this.refusesLiteral ||
       this.#flags.includes('%') ||
-      this.#collection.facts.sensitive.has(this.names.member) ||
+      this.collection.facts.sensitive.has(this.names.member) ||
       this.isIn('mayBeLiteral');
     return this.#isSecret;
   }
@@ -152,7 +152,7 @@ export class Field {
 
   /** Whether the field is a list that no get returns. Its elements come and go whole, and are never edited. */
   get isOfMembers(): boolean {
-    return this.#collection.members?.[this.path] !== undefined;
+    return this.collection.members?.[this.path] !== undefined;
   }
 
   get isOrdered(): boolean {
@@ -182,7 +182,7 @@ export class Field {
     const { path, rules } = this;
     if (this.isFixed || this.isUncertain) return false;
     if (this.hasOwnMethod || (rules.changes.knownInDepth === true && this.#isUpdatedByProvider)) return true;
-    const listed = this.#collection.update === undefined ? [] : (this.#listedPaths ?? ['labels']);
+    const listed = this.collection.update === undefined ? [] : (this.#listedPaths ?? ['labels']);
     return [...listed, ...changeableByRule(rules)].some((other) => isWithin(path, other));
   }
 
@@ -196,7 +196,7 @@ export class Field {
    * contradicts that.
    */
   get mayBeFixed(): boolean {
-    const marked = this.#collection.facts.immutable?.find((path) => isWithin(this.names.shape, path));
+    const marked = this.collection.facts.immutable?.find((path) => isWithin(this.names.shape, path));
     if (marked === undefined) return false;
     const allowed = [...this.#writtenByMethods, ...(this.#listedPaths ?? []), ...changeableByRule(this.rules)];
     // A method that updates a whole object may still not change a member that the provider calls immutable.
@@ -206,7 +206,7 @@ export class Field {
   /** An object or list counts if the provider updates one of its members. */
   get #isUpdatedByProvider(): boolean {
     const { shape } = this.names;
-    return this.#collection.facts.updatable?.some((path) => isWithin(shape, path) || isWithin(path, shape)) === true;
+    return this.collection.facts.updatable?.some((path) => isWithin(shape, path) || isWithin(path, shape)) === true;
   }
 
   /** Whether the update method's list of accepted fields lacks this one. Such lists go out of date. */
@@ -221,7 +221,7 @@ export class Field {
   }
 
   get #writtenByMethods(): readonly string[] {
-    const { own = {}, lists, rules } = this.#collection;
+    const { own = {}, lists, rules } = this.collection;
     return [
       ...Object.values(own).flatMap(({ sets }) => sets ?? []),
       ...Object.keys({ ...lists, ...rules.update.methods, ...rules.update.calls }),
@@ -230,7 +230,7 @@ export class Field {
   }
 
   get #listedPaths(): readonly string[] | undefined {
-    return this.#collection.update?.takes?.split(' ');
+    return this.collection.update?.takes?.split(' ');
   }
 
   /** The members of this object that can't be set together with `key`. */
@@ -265,7 +265,7 @@ export class Field {
 
   /** An object's type, unique among all tables. */
   get typeName(): string {
-    return `${this.#collection.service}.${this.#collection.version}.${this.#detail}`;
+    return `${this.collection.service}.${this.collection.version}.${this.#detail}`;
   }
 
   get keys(): readonly string[] {
@@ -282,7 +282,7 @@ export class Field {
 
   /** The field that describes a list's elements. */
   get item(): Field {
-    this.#item ??= new Field(this.#collection, this.type === 'list' ? this.#detail : '?', this.path, this.names);
+    this.#item ??= new Field(this.collection, this.type === 'list' ? this.#detail : '?', this.path, this.names);
     return this.#item;
   }
 
@@ -293,7 +293,7 @@ export class Field {
     const path = this.path === '' ? key : `${this.path}.${key}`;
     const isKnown = Object.hasOwn(this.#notations, key);
     const notation = (isKnown ? this.#notations[key] : this.type === 'map' && this.#entry) || '?';
-    const member = new Field(this.#collection, notation, path, this.#namesOf(key));
+    const member = new Field(this.collection, notation, path, this.#namesOf(key));
     this.#memberFields ??= new Map();
     if (isKnown || this.#memberFields.size < MOST_MEMBERS) this.#memberFields.set(key, member);
     return member;
@@ -308,6 +308,11 @@ export class Field {
   /** Like `at`, for a dotted path. */
   atPath(path: string): Field {
     return path.split('.').reduce<Field>((field, key) => field.at(key), this);
+  }
+
+  /** The field to which these keys of a value lead. They include list positions. */
+  atKeys(keys: readonly string[]): Field {
+    return keys.reduce<Field>((field, key) => (field.type === 'list' ? field.item : field.at(key)), this);
   }
 
   #namesOf(key: string): FactNames {
@@ -332,7 +337,7 @@ export class Field {
 
   get #notations(): Readonly<Record<string, string>> {
     if (this.type !== 'object') return {};
-    this.#members ??= this.path === '' ? topLevelFields(this.#collection) : this.#collection.api.types[this.#detail];
+    this.#members ??= this.path === '' ? topLevelFields(this.collection) : this.collection.api.types[this.#detail];
     return this.#members ?? {};
   }
 }

@@ -9,6 +9,7 @@ import type { DangerRules } from '../../../kit/dangers.ts';
 import type { EditEffect } from '../../../kit/effects.ts';
 import type { LinkProblem } from '../../../kit/inputs.ts';
 import type { Additions } from '../../definition/additions.ts';
+import type { Defaults } from '../../definition/default-values.ts';
 import type { Assess, OrderRules, Permissions, ResourceDefinition, Writer } from '../../definition/define-resource.ts';
 import type { AccessRule } from '../../iam/access-effect.ts';
 import type { GrantFields } from '../../iam/field-grants.ts';
@@ -238,6 +239,8 @@ export type SharedLists = ByPath<
 
 /** How a list's elements are matched. */
 interface ListRules {
+  /** The lists of a schema's columns, to which the programs that write rows may add. */
+  readonly columns?: Paths;
   /** Lists in which a repeated element counts once. Order is ignored in other lists too. */
   readonly sets?: Paths;
   /** Lists whose order is their meaning. A keyed list can be ordered too. */
@@ -581,8 +584,8 @@ export interface Rules {
   readonly dangers?: DangerRules;
   /** The edits that are not simply in effect once Google has stored them. */
   readonly effects?: readonly EditEffect[];
-  /** The fields that a deploy sets: the image or code, and those that send requests to a revision. */
-  readonly deploys?: { readonly code: Paths; readonly routing?: Paths };
+  /** The fields that a deploy sets: the image or code, those that send requests to a revision, and others beside them. */
+  readonly deploys?: { readonly code: Paths; readonly routing?: Paths; readonly beside?: Paths };
   /** The fields that give roles, which a plan lists as gained or lost. */
   readonly grants?: GrantFields;
   /** For a kind whose resources can be given roles. */
@@ -614,6 +617,8 @@ export interface Rules {
   readonly service: ServiceRules;
   /** From `services/short-forms.ts`. */
   readonly shortForm: ShortFormRules;
+  /** From `services/defaults.ts`: the kind's entry, and then its service's. */
+  readonly defaults: readonly Defaults[];
 }
 
 /** The rules of a kind that no file refines. */
@@ -635,6 +640,7 @@ export const NO_RULES: Rules = {
   import: {},
   service: {},
   shortForm: {},
+  defaults: [],
 };
 
 export interface Refinement extends Rules {
@@ -643,7 +649,7 @@ export interface Refinement extends Rules {
 }
 
 /** A kind's rules as a person writes them: only the groups that it needs. */
-export type KindRules = Partial<Omit<Rules, 'service' | 'shortForm'>>;
+export type KindRules = Partial<Omit<Rules, 'service' | 'shortForm' | 'defaults'>>;
 
 /** A file in `services/` exports the result as `refinement`. */
 export function refine(kind: string, rules: KindRules): Refinement {

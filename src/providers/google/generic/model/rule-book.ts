@@ -1,4 +1,5 @@
 import { once } from '../../../../core/values/value.ts';
+import type { DefaultsByKind } from '../../definition/default-values.ts';
 import { NO_RULES, type Refinement, type Rules, type ShortFormRules } from './refine.ts';
 import type { Service, ServiceRules } from './service-rules.ts';
 import { SpelledNames } from './spelled-names.ts';
@@ -11,10 +12,17 @@ export class RuleBook {
   readonly services: readonly Service[];
   readonly spelledNames: SpelledNames;
   readonly #shortForms: ShortForms;
+  readonly #defaults: DefaultsByKind;
   readonly #byKind: ReadonlyMap<string, Refinement>;
   readonly #byService: ReadonlyMap<string, Service>;
 
-  constructor(refinements: readonly Refinement[], services: readonly Service[], shortForms: ShortForms = {}) {
+  constructor(
+    refinements: readonly Refinement[],
+    services: readonly Service[],
+    shortForms: ShortForms = {},
+    defaults: DefaultsByKind = {},
+  ) {
+    this.#defaults = defaults;
     this.#shortForms = shortForms;
     this.refinements = refinements;
     this.services = services;
@@ -29,6 +37,7 @@ export class RuleBook {
       ...(this.#byKind.get(kind) ?? NO_RULES),
       service: this.ofService(kind.replace(/\..*/, '')),
       shortForm: this.#shortFormOf(kind),
+      defaults: [kind, kind.replace(/\..*/, '')].flatMap((key) => this.#defaults[key] ?? []),
     }),
   );
 

@@ -84,6 +84,8 @@ export interface ServiceRules {
   readonly hasNumericIds?: boolean;
   /** The API's enums are sorted by name, so the first value is not the default. */
   readonly hasSortedEnums?: boolean;
+  /** Its responses have `false` and `0` also in fields that its API table does not mark as having presence. */
+  readonly hidesPresence?: true;
   /** `aggregated/<collection>` lists all regions and zones. */
   readonly hasAggregatedLists?: boolean;
   /** The links to dependent resources that a live resource lists. They forbid its replacement. */

@@ -161,7 +161,7 @@ const table = refine('bigquery.datasets.tables', {
     setsLater: setAfterViewCreate,
   },
   update: { refusal: whyColumnsAreRefused },
-  lists: { derived: partitionColumns },
+  lists: { derived: partitionColumns, columns: COLUMN_LISTS },
   requests: {
     additions: { schema: null },
     complete: { update: withColumnsInPlace },

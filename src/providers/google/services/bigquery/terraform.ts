@@ -21,8 +21,6 @@ export const terraform: TerraformRules = {
     },
   },
   writtenTypes: { bigquery_dataset_access: ACCESS_ENTRY },
-  defaults: { bigquery: { zeros: 'policyTags isCaseInsensitive' } },
-  unasked: { bigquery: { defaults: { maxTimeTravelHours: '168' } } },
   nouns: { 'bigquery.datasets.authorizations': 'reader' },
   sameAsNoValue: 'all',
   meantWhenZero: (path) => /(^|\.)useLegacySql$/.test(path),

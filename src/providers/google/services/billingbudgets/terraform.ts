@@ -6,6 +6,4 @@ export const terraform: TerraformRules = {
       reshape: { amount: (amount) => (amount['last_period_amount'] === true ? { last_period_amount: [{}] } : amount) },
     }),
   },
-  defaults: { billingbudgets: { values: { spendBasis: 'CURRENT_SPEND', calendarPeriod: 'MONTH' } } },
-  unasked: { billingbudgets: { defaults: { creditTypesTreatment: 'INCLUDE_ALL_CREDITS' } } },
 };

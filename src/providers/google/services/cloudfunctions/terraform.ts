@@ -1,7 +1,7 @@
 import { valueAt } from '../../../../core/paths.ts';
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import { type Attribute, type Block, blockOf, isEmpty, Withheld } from '../../definition/terraform-attributes.ts';
-import { DEFAULT_ACCOUNT, type HasNewCode, type TerraformRules } from '../../definition/terraform-rules.ts';
+import type { HasNewCode, TerraformRules } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
   prefixes: ['cloudfunctions2'],
@@ -25,12 +25,7 @@ export const terraform: TerraformRules = {
   shortNames: [[/^cloudfunctions.functions:eventTrigger.resource$/, null]],
   addresses: (one) => [[String(blockOf(one['service_config'])?.['uri']), 'serviceConfig.uri']],
   derivedDomain: 'cloudfunctions.net',
-  unasked: {
-    cloudfunctions: {
-      chosen: 'eventTrigger.triggerRegion sourceUploadUrl storageSource.generation',
-      defaults: { serviceAccountEmail: DEFAULT_ACCOUNT },
-    },
-  },
+  unasked: { cloudfunctions: { chosen: 'eventTrigger.triggerRegion sourceUploadUrl storageSource.generation' } },
   nameResult: { field: 'name' },
 };
 

@@ -7,6 +7,4 @@ export const terraform: TerraformRules = {
       alsoCompared: ({ paused, state }) => (paused === false || state === 'ENABLED' ? { state: 'ENABLED' } : {}),
     },
   },
-  defaults: { cloudscheduler: { values: { timeZone: 'Etc/UTC', 'httpTarget.httpMethod': 'POST' } } },
-  unasked: { cloudscheduler: { defaults: { '.state': 'ENABLED', 'headers.User-Agent': 'Google-Cloud-Scheduler' } } },
 };

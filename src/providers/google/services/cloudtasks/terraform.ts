@@ -6,7 +6,6 @@ export const terraform: TerraformRules = {
       reshape: { '': ({ desired_state: state, ...queue }) => ({ ...queue, state: state === 'PAUSED' ? state : null }) },
     },
   },
-  unasked: { cloudtasks: { defaults: { '.state': 'RUNNING' } } },
   nameResult: { field: 'name' },
   sameAsNoValue: /=0$/,
 };

@@ -9,6 +9,7 @@ import { copiesObjectsOnce } from '../storage/object-sources.ts';
 import { liveUsers, usersAmong } from './users.ts';
 
 export const service = describeService('compute', {
+  hidesPresence: true,
   product: 'Compute Engine',
   valueForms: { 'vmStartSchedule.schedule': CRON, 'vmStopSchedule.schedule': CRON, timeZone: TIME_ZONE },
   stableResults: { address: ['address'], IPAddress: ['IPAddress'], gatewayAddress: [], instanceGroup: [] },

@@ -1,4 +1,5 @@
 import { shortList } from '../../../../core/diagnostics.ts';
+import { valueAt } from '../../../../core/paths.ts';
 import {
   isMap,
   type Json,
@@ -327,10 +328,22 @@ const machine = refine('compute.instances', {
   },
 });
 
+/** Terraform sends a disk's size in two fields. Other tools send one, and Google returns only what it was sent. */
+const sizeInOtherField: Same = (declared, live, resource) =>
+  live === undefined &&
+  listOf(valueAt(resource, 'properties.disks')).some(
+    (disk) => String(valueAt(disk, 'diskSizeGb') ?? valueAt(disk, 'initializeParams.diskSizeGb')) === String(declared),
+  );
+
 const template = refine('compute.instanceTemplates', {
   changes: { knownInDepth: true, fixed: ['properties', 'description', 'sourceInstance', 'sourceInstanceParams'] },
   compare: {
-    same: { 'properties.serviceAccounts.email': defaultAccount, 'properties.minCpuPlatform': anyCpuPlatform },
+    same: {
+      'properties.serviceAccounts.email': defaultAccount,
+      'properties.minCpuPlatform': anyCpuPlatform,
+      'properties.disks.diskSizeGb': sizeInOtherField,
+      'properties.disks.initializeParams.diskSizeGb': sizeInOtherField,
+    },
   },
   lists: { ordered: within('properties', ORDERED), sets: within('properties', SETS) },
   requests: {

@@ -170,7 +170,7 @@ async function observe(target: Target, reads: Reads, secret = knownSecret(target
   const live = liveValue(metadata.value, desired);
   // Beside Terraform, SSH keys have no declared value. They are compared as a machine's are, also if the item is gone.
   if (desired['value'] === null) {
-    const undeclared = () => ({ ...asKeyRing(String(live ?? '')), undo: () => [] });
+    const undeclared = () => ({ ...asKeyRing(String(live ?? '')), undo: () => [], valueChangesOf: () => [{}] });
     return found(target, {}, { id: nameOf(desired), actual: displayObject(desired), undeclared });
   }
   if (live === undefined) return ABSENT;

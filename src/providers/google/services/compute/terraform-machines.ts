@@ -60,8 +60,6 @@ export const MACHINE: TypeRule = {
     disks: ({ disk_encryption_key_sha256: _sum, ...disk }) => withFeatures(disk),
   },
   implied: ['network_interface.subnetwork_project'],
-  // Firewall rules select machines by their tags.
-  accessLists: ['tags.items'],
   replacesOn: { metadata_startup_script: 'metadata.items[startup-script]' },
   ownInput: (input, instances, own) => withoutEphemeralAddresses(withOneBootSource(input, instances), instances, own),
   explained: {

@@ -11,7 +11,6 @@ import {
   withoutUsual,
 } from '../../definition/terraform-rules.ts';
 import { lastId } from '../../tables/names.ts';
-import { COMPUTE_DEFAULTS } from './defaults.ts';
 import { MACHINE, TEMPLATE, withDisksAsCreated, withoutEphemeralAddresses } from './terraform-machines.ts';
 import { PROJECT_TYPES } from './terraform-projects.ts';
 
@@ -84,16 +83,6 @@ const FIREWALL_POLICIES = {
   compute: 'locations/global',
   compute_network: 'projects/{project}/global',
   compute_region_network: 'projects/{project}/regions/{region}',
-};
-
-const MACHINE_DEFAULTS = {
-  automaticRestart: true,
-  onHostMaintenance: 'MIGRATE',
-  provisioningModel: 'STANDARD',
-  'disks.mode': 'READ_WRITE',
-  'disks.type': 'PERSISTENT',
-  'disks.interface': 'SCSI',
-  deviceName: /^persistent-disk-\d+$/,
 };
 
 const BOOT_DISK = { block: 'boot_disk', kind: 'compute.disks', id: 'source' };
@@ -272,38 +261,11 @@ export const terraform: TerraformRules = {
     compute_router_nat_address: { holder: 'compute_router_nat', fields: ['natIps', 'drainNatIps'] },
     compute_network_peering_routes_config: { holder: 'compute_network_peering', fields: PEERING_ROUTES },
   },
-  defaults: COMPUTE_DEFAULTS,
   unasked: {
-    compute: {
-      defaults: { networkTier: 'PREMIUM', stackType: 'IPV4_ONLY', logConfig: {}, iap: {} },
-    },
-    'compute.addresses': { chosen: '.address', defaults: { addressType: 'EXTERNAL' } },
-    'compute.backendServices': {
-      defaults: { '.port': 80, '.timeoutSec': 30, sessionAffinity: 'NONE', affinityCookieTtlSec: 0 },
-    },
-    'compute.disks': { defaults: { physicalBlockSizeBytes: '4096' } },
-    'compute.firewalls': { defaults: { priority: 1000, direction: 'INGRESS' } },
+    'compute.addresses': { chosen: '.address' },
     'compute.forwardingRules': { chosen: '.IPAddress' },
-    'compute.healthChecks': {
-      defaults: { checkIntervalSec: 5, timeoutSec: 5, healthyThreshold: 2, unhealthyThreshold: 2, proxyHeader: 'NONE' },
-    },
-    'compute.instances': {
-      chosen: 'networkIP natIP externalIpv6 ipv6Address disks.guestOsFeatures',
-      moved: '.status',
-      defaults: MACHINE_DEFAULTS,
-    },
-    'compute.instanceTemplates': { defaults: MACHINE_DEFAULTS },
-    'compute.networks': {
-      defaults: {
-        routingMode: 'REGIONAL',
-        bgpBestPathSelectionMode: 'LEGACY',
-        networkFirewallPolicyEnforcementOrder: 'AFTER_CLASSIC_FIREWALL',
-      },
-    },
-    'compute.routes': { defaults: { priority: 1000 } },
-    'compute.subnetworks': { defaults: { purpose: 'PRIVATE', privateIpv6GoogleAccess: 'DISABLE_GOOGLE_ACCESS' } },
+    'compute.instances': { chosen: 'networkIP natIP externalIpv6 ipv6Address disks.guestOsFeatures', moved: '.status' },
   },
-  hidesPresence: true,
   nameResult: { field: 'selfLink', kinds: /^compute\.\w+$/, isForOwnApi: true },
   ownParts: {
     'compute.forwardingRules': withBareAddress('IPAddress'),

@@ -13,7 +13,6 @@ import {
 } from '../../definition/terraform-attributes.ts';
 import { keyedBy, type LiveRead, named, type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
 import { isZone } from '../../tables/names.ts';
-import { CONTAINER_DEFAULTS } from './defaults.ts';
 import { NEWER_FORMS } from './imported.ts';
 import { isManagedPool } from './managed-pools.ts';
 
@@ -69,9 +68,6 @@ const NODE_SHAPES = {
   autoscaling: (limits: Block): Block => ({ enabled: true, ...limits }),
 };
 
-const EMPTY_IN_GKE =
-  'legacyAbac networkConfig autopilot autoscaling binaryAuthorization window networkPolicy pubsub variantConfig masterAuth';
-
 export const terraform: TerraformRules = {
   inner: { container_cluster: { block: 'node_pool', kind: 'container.clusters.nodePools', id: 'name' } },
   types: {
@@ -79,6 +75,9 @@ export const terraform: TerraformRules = {
       rename: CLUSTER_NAMES,
       prepare: withAuthorizationBlock,
       olderForms: NEWER_FORMS,
+      assumed: { 'ipAllocationPolicy.useRoutes': true, [`${IP_ENDPOINTS}.enablePublicEndpoint`]: true },
+      // The provider reads these from `networkConfig`, and from a pool's instance groups.
+      unread: ['network', 'subnetwork', 'nodePools.initialNodeCount'],
       reshape: {
         ...NODE_SHAPES,
         '': (cluster, stored) => withEndpoints(withNetworking(withNodes(withoutFillers(cluster, stored), stored))),
@@ -116,6 +115,7 @@ export const terraform: TerraformRules = {
     container_node_pool: named('container.clusters.nodePools', `${CLUSTERS}/{cluster}/nodePools/{name}`, {
       rename: NODE_NAMES,
       prepare: inItsCluster,
+      unread: ['initialNodeCount'],
       governs: ({ name }) => {
         const [cluster = '', pool] = String(name).split('/nodePools/');
         return { name: cluster, path: `nodePools[${pool}]` };
@@ -129,25 +129,7 @@ export const terraform: TerraformRules = {
     container_engine_versions:
       "no step reads GKE's versions. Declare a prefix such as 1.34, or take a version from GKE's release notes",
   },
-  defaults: CONTAINER_DEFAULTS,
-  unasked: {
-    container: {
-      chosen: '.clusterIpv4Cidr',
-      moved: '.initialClusterVersion .version nodePools.version',
-      defaults: {
-        ...Object.fromEntries(EMPTY_IN_GKE.split(' ').map((path) => [path, {}])),
-        'config.diskSizeGb': 100,
-        'config.diskType': 'pd-balanced',
-        imageType: 'COS_CONTAINERD',
-        serviceAccount: 'default',
-        management: { autoUpgrade: true, autoRepair: true },
-        defaultMaxPodsConstraint: { maxPodsPerNode: '110' },
-        clusterSecondaryRangeName: /^gke-.+-pods-\w{8}$/,
-        servicesSecondaryRangeName: /^gke-.+-services-\w{8}$/,
-        podRange: /^gke-.+-pods-\w{8}$/,
-      },
-    },
-  },
+  unasked: { container: { chosen: '.clusterIpv4Cidr', moved: '.initialClusterVersion .version nodePools.version' } },
   ownParts: { 'container.clusters': ownCluster },
   sameAsNoValue:
     /=0$|\.(flexStart|singleProcessOomKill|respectPdb\w+|disableL4Lb\w+|enable(Cilium\w+|Fqdn)NetworkPolicy)=false$/,

@@ -7,6 +7,7 @@ import { checkRecordNames, checkZoneName } from './final-dots.ts';
 import { isSameTxt, withQuotedTxt } from './txt-values.ts';
 
 export const service = describeService('dns', {
+  hidesPresence: true,
   product: 'Cloud DNS',
   stableResults: { nameServers: [] },
   idForms: { managedZones: hostLabel(63) },

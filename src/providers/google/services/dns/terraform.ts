@@ -11,6 +11,4 @@ export const terraform: TerraformRules = {
       { rename: { wrr: 'wrr.items', geo: 'geo.items', enable_geo_fencing: 'geo.enableFencing' } },
     ),
   },
-  unasked: { dns: { defaults: { visibility: 'public', privateVisibilityConfig: {} } } },
-  hidesPresence: true,
 };

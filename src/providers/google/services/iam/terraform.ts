@@ -26,11 +26,6 @@ export const terraform: TerraformRules = {
   },
   restricting: /^attribute_condition$/,
   // The addresses of Google's own accounts start with a project's number.
-  defaults: {
-    'iam.serviceAccounts': {
-      values: { accountId: (id, { resource }) => String(resource['name']).includes(`/${id}@`) },
-    },
-  },
   givenIds: /(?<=serviceAccount:(?:service-)?)\d+\b/,
   nouns: {
     'iam.auditConfigs': 'audit',

@@ -23,21 +23,6 @@ export const terraform: TerraformRules = {
       explained: { notes: ["Its uptime_check_id is resource.name | split('/') | last."] },
     },
   },
-  defaults: {
-    'monitoring.uptimeCheckConfigs': {
-      values: {
-        period: '60s',
-        checkerType: 'STATIC_IP_CHECKERS',
-        requestMethod: 'GET',
-        'contentMatchers.matcher': 'CONTAINS_STRING',
-      },
-    },
-  },
-  unasked: {
-    monitoring: {
-      defaults: { '.enabled': true },
-    },
-  },
   sameAsNoValue: 'all',
   nouns: { 'monitoring.services.serviceLevelObjectives': 'slo' },
 };

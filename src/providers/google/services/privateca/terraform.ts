@@ -18,7 +18,8 @@ export const terraform: TerraformRules = {
 };
 
 /** Terraform enables a new authority, unless it is told otherwise. Google leaves it staged. */
-function withState({ desired_state: state, ...authority }: Block, { type }: Block): Block {
+function withState({ desired_state: desired, ...authority }: Block, { type, state: stored }: Block): Block {
+  const state = desired || stored;
   const isStaged = state === 'STAGED' || (type === 'SUBORDINATE' && state !== 'DISABLED');
   return { ...authority, state: isStaged ? null : state || 'ENABLED' };
 }

@@ -8,22 +8,6 @@ export const terraform: TerraformRules = {
   parts: {
     redis_cluster_user_created_connections: { holder: 'redis_cluster', fields: ['clusterEndpoints'] },
   },
-  defaults: {
-    'redis.clusters': {
-      zeros: 'zoneDistributionConfig',
-      values: { authorizationMode: 'AUTH_MODE_DISABLED', transitEncryptionMode: 'TRANSIT_ENCRYPTION_MODE_DISABLED' },
-    },
-  },
-  unasked: {
-    redis: {
-      chosen: 'locationId alternativeLocationId reservedIpRange',
-      defaults: {
-        connectMode: 'DIRECT_PEERING',
-        transitEncryptionMode: 'DISABLED',
-        readReplicasMode: 'READ_REPLICAS_DISABLED',
-        persistenceConfig: { persistenceMode: 'DISABLED' },
-      },
-    },
-  },
+  unasked: { redis: { chosen: 'locationId alternativeLocationId reservedIpRange' } },
   nouns: { 'redis.instances': 'redis' },
 };

@@ -1,10 +1,21 @@
 import { valueAt } from '../../../../core/paths.ts';
 import { type JsonObject, jsonEquals, listOf } from '../../../../core/values/value.ts';
-import type { Defaults } from '../../definition/terraform-rules.ts';
+import { DEFAULT_ACCOUNT, type DefaultsByKind } from '../../definition/default-values.ts';
 
 const containersOf = (service: JsonObject) => listOf(valueAt(service, 'template.containers'));
 
-export const RUN_DEFAULTS: Readonly<Record<string, Defaults>> = {
+export const RUN_DEFAULTS: DefaultsByKind = {
+  run: {
+    values: {
+      launchStage: 'GA',
+      ingress: 'INGRESS_TRAFFIC_ALL',
+      traffic: [{ type: 'TRAFFIC_TARGET_ALLOCATION_TYPE_LATEST', percent: 100 }],
+      serviceAccount: DEFAULT_ACCOUNT,
+      '.template.timeout': '300s',
+      'ports.name': 'http1',
+      resources: { cpuIdle: true, limits: { cpu: '1000m', memory: '512Mi' } },
+    },
+  },
   'run.services': {
     zeros: 'scaling minInstanceCount',
     values: {
@@ -12,7 +23,7 @@ export const RUN_DEFAULTS: Readonly<Record<string, Defaults>> = {
       ports: (value, { resource }) =>
         containersOf(resource).length === 1 && jsonEquals(value, [{ name: 'http1', containerPort: 8080 }]),
       startupProbe: (value, { holder }) => {
-        const port = valueAt(listOf(holder['ports'])[0], 'containerPort') ?? null;
+        const port = valueAt(listOf(holder['ports'])[0], 'containerPort') ?? 8080;
         return jsonEquals(value, { timeoutSeconds: 240, periodSeconds: 240, failureThreshold: 1, tcpSocket: { port } });
       },
       // The default depends on the number of CPUs.

@@ -87,6 +87,7 @@ const runService = refine('run.services', {
   deploys: {
     code: [...serviceRules.deploys.code, 'template.containers.sourceCode', 'buildConfig'],
     routing: ['traffic'],
+    beside: within('template.containers', ['name', 'baseImageUri']),
   },
   copies: copiesObjects(`template.${SOURCE_CODE}`),
   choices: {

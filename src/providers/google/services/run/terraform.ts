@@ -7,8 +7,7 @@ import {
   isEmpty,
   mapBlocks,
 } from '../../definition/terraform-attributes.ts';
-import { DEFAULT_ACCOUNT, named, type TerraformRules } from '../../definition/terraform-rules.ts';
-import { RUN_DEFAULTS } from './defaults.ts';
+import { named, type TerraformRules } from '../../definition/terraform-rules.ts';
 
 const CONTAINER = 'template.spec.containers';
 
@@ -62,26 +61,7 @@ export const terraform: TerraformRules = {
   },
   // API version 1 has its own form of names.
   idAsName: (id) => id.replace(/^(locations\/[^/]+)\/namespaces(\/[^/]+)/, 'projects$2/$1'),
-  defaults: RUN_DEFAULTS,
-  unasked: {
-    run: {
-      chosen: '.client .clientVersion template.revision',
-      defaults: {
-        launchStage: 'GA',
-        ingress: 'INGRESS_TRAFFIC_ALL',
-        traffic: [{ type: 'TRAFFIC_TARGET_ALLOCATION_TYPE_LATEST', percent: 100 }],
-        serviceAccount: DEFAULT_ACCOUNT,
-        '.template.timeout': '300s',
-        '.template.template.timeout': '600s',
-        maxInstanceRequestConcurrency: 80,
-        maxRetries: 3,
-        taskCount: 1,
-        'ports.name': 'http1',
-        resources: { cpuIdle: true, limits: { cpu: '1000m', memory: '512Mi' } },
-        startupProbe: { timeoutSeconds: 240, periodSeconds: 240, failureThreshold: 1, tcpSocket: { port: 8080 } },
-      },
-    },
-  },
+  unasked: { run: { chosen: '.client .clientVersion template.revision' } },
   nameResult: { field: 'name' },
   sameAsNoValue: /(gpuZonalRedundancyDisabled|useDefault|manualInstanceCount)=/,
   meantWhenZero: (path, block) => path.endsWith('manualInstanceCount') && block['scaling_mode'] === 'MANUAL',

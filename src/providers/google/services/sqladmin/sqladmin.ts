@@ -25,6 +25,7 @@ import {
 import { asUserUpdate, OF_CHANGED_FIELDS } from './user-update.ts';
 
 export const service = describeService('sqladmin', {
+  hidesPresence: true,
   product: 'Cloud SQL',
   idForms: {
     instances: {

@@ -1,8 +1,6 @@
-import { valueAt } from '../../../../core/paths.ts';
 import { objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';
 import { type Block, blocksOf, itemsOf, type TranslatedStep } from '../../definition/terraform-attributes.ts';
-import type { DefaultValue } from '../../definition/terraform-rules.ts';
 import { named, type TerraformRules } from '../../definition/terraform-rules.ts';
 import { DR_PART } from './dr-replica.ts';
 
@@ -52,10 +50,6 @@ function withOwnDrStep(instance: TranslatedStep): readonly TranslatedStep[] {
   ];
 }
 
-/** Enterprise Plus turns these features on by default. */
-const isOffInEnterprise: DefaultValue = (value, { resource }) =>
-  value === false && valueAt(resource, 'settings.edition') === 'ENTERPRISE';
-
 export const terraform: TerraformRules = {
   prefixes: ['sql'],
   types: {
@@ -63,7 +57,6 @@ export const terraform: TerraformRules = {
       kind: 'sqladmin.instances',
       prepare: withoutKnownReplicas,
       split: withOwnDrStep,
-      assumed: { 'settings.edition': 'ENTERPRISE' },
       filledFrom: ['clone', 'restore_backup_context', 'point_in_time_restore_context'],
       implied: ['settings.read_pool_auto_scale_config'],
       reshape: {
@@ -84,39 +77,7 @@ export const terraform: TerraformRules = {
     }),
     sql_ssl_cert: { holdsSecret: true },
   },
-  defaults: {
-    'sqladmin.instances': {
-      zeros: `replicationCluster dataCacheConfig enableDataplexIntegration retainBackupsOnDelete
-        enablePrivatePathForGoogleCloudServices`,
-      values: {
-        sslMode: 'ALLOW_UNENCRYPTED_AND_ENCRYPTED',
-        dataCacheEnabled: isOffInEnterprise,
-        binaryLogEnabled: isOffInEnterprise,
-        pointInTimeRecoveryEnabled: isOffInEnterprise,
-      },
-    },
-  },
-  unasked: {
-    sqladmin: {
-      chosen: 'locationPreference',
-      defaults: {
-        instanceType: 'CLOUD_SQL_INSTANCE',
-        activationPolicy: 'ALWAYS',
-        availabilityType: 'ZONAL',
-        dataDiskType: 'PD_SSD',
-        pricingPlan: 'PER_USE',
-        replicationType: 'SYNCHRONOUS',
-        storageAutoResize: true,
-        storageAutoResizeLimit: '0',
-        connectorEnforcement: 'NOT_REQUIRED',
-        deletionProtectionEnabled: false,
-        requireSsl: false,
-        charset: 'UTF8',
-        collation: 'en_US.UTF8',
-      },
-    },
-  },
-  hidesPresence: true,
+  unasked: { sqladmin: { chosen: 'locationPreference' } },
   sameAsNoValue: 'all',
   addresses: (instance) => [
     ...blocksOf(instance['ip_address']).map(

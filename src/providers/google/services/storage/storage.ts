@@ -9,6 +9,7 @@ const BUCKET_NAME: IdForm = {
 };
 
 export const service = describeService('storage', {
+  hidesPresence: true,
   product: 'Cloud Storage',
   idForms: { buckets: BUCKET_NAME },
   wholeLists: {

@@ -47,29 +47,7 @@ export const terraform: TerraformRules = {
   parts: {
     storage_default_object_acl: { holder: 'storage_bucket', fields: ['defaultObjectAcl'] },
   },
-  defaults: {
-    'storage.buckets': {
-      zeros: `versioning versioning.enabled hierarchicalNamespace.enabled iamConfiguration uniformBucketLevelAccess.enabled
-        softDeletePolicy defaultEventBasedHold`,
-    },
-  },
-  unasked: {
-    'storage.buckets': {
-      defaults: {
-        '.storageClass': 'STANDARD',
-        rpo: 'DEFAULT',
-        lifecycle: {},
-        uniformBucketLevelAccess: {},
-        hierarchicalNamespace: {},
-        publicAccessPrevention: 'inherited',
-        'softDeletePolicy.retentionDurationSeconds': '604800',
-      },
-    },
-    'storage.buckets.objects': {
-      chosen: '.storageClass',
-    },
-  },
-  hidesPresence: true,
+  unasked: { 'storage.buckets.objects': { chosen: '.storageClass' } },
   nameResult: { field: 'name', kinds: /^storage\.buckets$/ },
   sameAsNoValue: 'all',
   meantWhenZero: (path) => /(^|\.)retentionDurationSeconds$/.test(path),

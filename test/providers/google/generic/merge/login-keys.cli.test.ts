@@ -51,7 +51,7 @@ test.each([
   expect(await strictDrift(cloud)).toMatchObject(gained(0, 1, path));
 });
 
-test('an exchanged key is dangerous, a removed one harmless, and another order no change', async () => {
+test('an exchanged key is dangerous, a removed one only drift, and another order no change', async () => {
   const cloud = await standing();
   await setMetadata(cloud, { 'ssh-keys': `${ADA}\n${EVE}` });
   await adopt(cloud);
@@ -61,7 +61,9 @@ test('an exchanged key is dangerous, a removed one harmless, and another order n
   expect(await strictDrift(cloud)).toMatchObject(gained(2, 2));
   expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toContain('1 key added, 1 removed');
   await setMetadata(cloud, {});
-  expect((await strictDrift(cloud)).fields).toEqual([{ path: KEYS, before: 2, actual: 0, danger: null }]);
+  expect((await strictDrift(cloud)).fields).toEqual([
+    { path: KEYS, before: 2, actual: 0, danger: null, verdict: 'drift' },
+  ]);
 });
 
 test("the keys of Google's logins are counted, and one with a distant end spoils the all-clear", async () => {
@@ -98,7 +100,9 @@ test('a baseline from before keys were watched raises no alarm, and names them u
   await applySteps(cloud, [machine({ labels: { team: 'web' } })]);
   expect(await strictDrift(cloud)).toMatchObject(unknown);
   const { steps } = await adopt(cloud, '--baseline');
-  expect(steps[0].unmanaged_fields).toEqual([{ path: KEYS, before: null, actual: 1, danger: 'public-access' }]);
+  expect(steps[0].unmanaged_fields).toEqual([
+    { path: KEYS, before: null, actual: 1, danger: 'public-access', verdict: 'drift' },
+  ]);
   expect(await strictDrift(cloud)).toMatchObject(QUIET);
   await setMetadata(cloud, { 'ssh-keys': `${ADA}\n${EVE}` });
   expect(await strictDrift(cloud)).toMatchObject(gained(1, 2));
