@@ -38,6 +38,16 @@ interface FinishedCommand {
   readonly isHarmless: boolean;
   /** Of an `infra` command that has the run's flags: its words, so that a report can put a step in place of a URN. */
   readonly command?: Command;
+  readonly enabling?: Enabling;
+}
+
+/** A command that enables APIs, in parts, so that a report can join those for one project. */
+interface Enabling {
+  /** As the cloud names it. The command may have another name for it. */
+  readonly project: string;
+  readonly before: string;
+  readonly apis: readonly string[];
+  readonly after: string;
 }
 
 /** A resource in a sentence. */
@@ -72,6 +82,16 @@ export function infra(verb: SuggestedVerb, ...words: readonly Word[]): Advice {
 /** Suggests a command or console page of the real cloud. A run on the emulator leaves this suggestion out. */
 export function onRealCloud(text: string): Advice {
   return [{ text, isHarmless: false }];
+}
+
+export function enablingApis(enabling: Enabling): Advice {
+  return [{ text: [enabling.before, ...enabling.apis, enabling.after].join(' '), isHarmless: false, enabling }];
+}
+
+/** Undefined unless the whole hint is from `enablingApis`. */
+export function enablingIn(item: Hinted): Enabling | undefined {
+  const [only, ...others] = [hintOf(item) ?? []].flat();
+  return others.length === 0 && typeof only === 'object' && 'text' in only ? only.enabling : undefined;
 }
 
 /** Suggests a `gcloud` or `yc` command that only reads or signs in. A run on the emulator shows it too. */

@@ -31,6 +31,8 @@ export interface Listener {
   stream(event: StreamEvent): void;
   /** A remark for a person who watches the run. */
   note(text: string): void;
+  /** For progress: the number of findings that wait for an author has changed by so many. */
+  readonly awaitAuthors: (change: number) => void;
   /** A warning that can't wait for the result. */
   warnNow(diagnostic: Diagnostic): void;
 }

@@ -14,12 +14,24 @@ export type Finding =
   /** `inheritsFrom` has the cloud ids of other resources whose changed fields the finding shows. */
   | ({ readonly about: 'resource'; readonly inheritsFrom?: readonly string[] } & Identified)
   | { readonly about: 'grant'; readonly resource: string; readonly role: string; readonly member: string }
-  | { readonly about: 'unmanaged'; readonly type: string; readonly id: string; readonly scope: string };
+  | {
+      readonly about: 'unmanaged';
+      readonly type: string;
+      readonly id: string;
+      readonly scope: string;
+      /** Milliseconds since the epoch, if the resource says so. */
+      readonly createdAt?: number | undefined;
+    };
+
+/** A finding shows only its newest changes. */
+export const MOST_AUTHORS = 5;
 
 export interface AuthorQuestion {
   readonly finding: Finding;
   /** Only later changes count, in milliseconds since the epoch. Null: all. */
   readonly since: number | null;
+  /** Whether a change at this time counts. Default: every change after `since` does. */
+  readonly counts?: (time: number) => boolean;
 }
 
 /** The changes in any order, or why those of `place` can't be read. */
@@ -59,8 +71,8 @@ export interface GrantsQuery {
 export interface Watcher {
   /** The role that lets a caller see who changed a resource. */
   readonly historyRole: string;
-  /** Returns the results in the order of the questions. */
-  findAuthors(questions: readonly AuthorQuestion[]): Promise<readonly AuthorAnswer[]>;
+  /** Returns the results in the order of the questions. Calls `onAnswer` whenever it has one more. */
+  findAuthors(questions: readonly AuthorQuestion[], onAnswer: () => void): Promise<readonly AuthorAnswer[]>;
   findUnmanaged(place: SearchPlace, query: UnmanagedQuery): Promise<UnmanagedSearch>;
   /** An unreadable policy is reported, and the others are still checked. */
   findGrants(query: GrantsQuery): Promise<FoundGrants>;

@@ -42,8 +42,8 @@ test('a hint that names `infra emulator reset` or `infra explain` is written wit
   expect(found.map(({ path }) => path)).toEqual(['providers/google/describe/explain.ts']);
 });
 
-/** A call of `onRealCloud` or `harmless`, up to the end of its first text. */
-const AS_DATA = /\b(onRealCloud|harmless)\(\s*(?:commandLine\()?(['"`])(.*?)\2/g;
+/** A call of `onRealCloud`, `harmless` or `enablingApis`, up to the end of its first text. */
+const AS_DATA = /\b(onRealCloud|harmless|enablingApis)\(\s*(?:commandLine\(|\{\s*before: )?(['"`])(.*?)\2/g;
 const CLOUD_COMMAND = new RegExp(
   [
     String.raw`\bgcloud (?!login\b|first\b)[a-z$]\S*`,

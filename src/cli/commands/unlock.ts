@@ -38,7 +38,7 @@ function callerWithoutProgress(host: Host): Caller {
   const ignore = (): void => {};
   return {
     host,
-    listener: { isStreaming: false, emit: ignore, stream: ignore, note: ignore, warnNow: ignore },
+    listener: { isStreaming: false, emit: ignore, stream: ignore, note: ignore, awaitAuthors: ignore, warnNow: ignore },
     listenForInterrupts: (awaitsSteps) => listenForInterrupts(host, awaitsSteps),
   };
 }

@@ -47,6 +47,7 @@ export async function liveProgress({ host: outer, flags }: Invocation, activity:
         isFailure || (flags.verbose && event.type === 'operation') ? progressLine(event, flags, activity.nameOf) : null;
       if (line !== null) log.progress(event, line);
     },
+    awaitAuthors: (change) => activity.awaitAuthors(change),
     unseen: (view) => {
       if (finished.size > 0) host.stderr.write('\n');
       return withoutSteps(view, finished);

@@ -111,6 +111,8 @@ export class Output implements Listener {
     this.log.note(text);
   }
 
+  readonly awaitAuthors = (change: number): void => this.progress.awaitAuthors(change);
+
   /** Prints a warning that can't wait for the result, also under `--quiet`. */
   warnNow(diagnostic: Diagnostic): void {
     this.#earlyWarnings.push(diagnostic);

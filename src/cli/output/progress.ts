@@ -38,6 +38,10 @@ export async function openProgress(invocation: Invocation, command: string, isSt
       log.progress(event, event.type === 'step_outcome' ? line + activity.tally : line);
       heartbeat.refresh();
     },
+    awaitAuthors: (change) => {
+      activity.awaitAuthors(change);
+      if (change > 0) log.note(activity.title);
+    },
     unseen: (view) => view,
     stop: () => clearInterval(heartbeat),
   };

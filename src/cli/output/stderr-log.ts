@@ -22,6 +22,8 @@ export interface Progress {
   readonly host: Host;
   readonly log: StderrLog;
   show(event: EngineEvent): void;
+  /** The number of findings that wait for an author has changed by so many. */
+  awaitAuthors(change: number): void;
   /** The part of a report that the same terminal has not shown yet. */
   unseen(view: View): View;
   stop(): void;

@@ -43,6 +43,8 @@ export class EventFeed implements Listener {
   /** Notes are for a person at a terminal. */
   note(): void {}
 
+  awaitAuthors(): void {}
+
   warnNow(warning: Diagnostic): void {
     this.#warnings.push(warning);
     this.stream({ type: 'diagnostic', diagnostic: warning });

@@ -14,6 +14,7 @@ import type { DriftRequest } from '../../verbs/drift/request.ts';
 import { withGrantViolations } from '../../verbs/drift/violations.ts';
 import { findDrift } from '../../verbs/drift.ts';
 import { withDriftAuthors } from '../../verbs/watching/authors.ts';
+import { withOneEnableCommand } from '../../verbs/watching/disabled-apis.ts';
 import { joinDrift } from '../../verbs/watching/join-reports.ts';
 import { refuseUnknown, unlistedStacks } from '../../verbs/watching/owned.ts';
 import { withGrants, withoutGrants } from '../../verbs/watching/unmanaged.ts';
@@ -109,7 +110,7 @@ export async function drift(given: Call): Promise<DriftResult> {
     ...found,
     gaps: [...unlisted, ...(found.gaps ?? [])],
     place_names: placeNames(state.model.owned.values(), providers),
-    diagnostics: [...notices, ...completeHints({ ...call, loaded }, found.diagnostics)],
+    diagnostics: [...notices, ...completeHints({ ...call, loaded }, withOneEnableCommand(found.diagnostics))],
   };
   listener.names?.addSteps(report.resources.flatMap(declaredStep));
   streamRest(call, report, flags.who ? report.resources : []);
@@ -169,10 +170,10 @@ async function withPublishedNeeds(call: Call, loaded: LoadedPlaybook, log: Drift
   }
 }
 
-async function checkDrift({ flags }: Call, request: DriftRequest, sessions: Sessions): Promise<DriftReport> {
+async function checkDrift({ flags, listener }: Call, request: DriftRequest, sessions: Sessions): Promise<DriftReport> {
   const compared = await withUnallowedGrants(request, await findDrift(request, sessions), sessions);
   const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
   const report = flags.grants ? await withGrants(request, compared, leaveOut) : withoutGrants(request, compared);
   const judged = await withGrantViolations(request, report);
-  return flags.who ? withDriftAuthors(request, judged) : judged;
+  return flags.who ? withDriftAuthors(request, judged, listener.awaitAuthors) : judged;
 }

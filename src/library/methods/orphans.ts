@@ -7,6 +7,7 @@ import { jsonEquals } from '../../core/values/value.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { type FoundOrphans, findOrphans, type OrphansRequest } from '../../verbs/orphans.ts';
 import { withOrphanAuthors } from '../../verbs/watching/authors.ts';
+import { withOneEnableCommand } from '../../verbs/watching/disabled-apis.ts';
 import { joinOrphans } from '../../verbs/watching/join-reports.ts';
 import { refuseUnknown, unlistedStacks } from '../../verbs/watching/owned.ts';
 import { withoutSecrets } from '../../verbs/watching/state-secrets.ts';
@@ -94,7 +95,7 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
       };
       // One search for unmanaged resources covers all the stacks.
       const found = await checkOrphans(
-        { ...flags, unmanaged: flags.unmanaged && index === 0 },
+        { ...call, flags: { ...flags, unmanaged: flags.unmanaged && index === 0 } },
         request,
         terraform?.model,
       );
@@ -112,7 +113,7 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
     const joined = stacks ? joinOrphans(stacks.toSorted(), found.report, rest) : found.report;
     const remarks = completeHints(
       run,
-      [joined, cleanUp, removal].flatMap((part) => part?.diagnostics ?? []),
+      withOneEnableCommand([joined, cleanUp, removal].flatMap((part) => part?.diagnostics ?? [])),
     );
     const diagnostics = [...playbooks.flatMap(({ notices }) => notices), ...(terraform?.skipped ?? []), ...remarks];
     const unlisted = flags.all ? unlistedStacks(state.model, stacks ?? []) : [];
@@ -147,7 +148,11 @@ async function openByStack(call: Call) {
 
 type StackCheck = Omit<OrphansRequest, 'grants'> & UnmanagedRequest;
 
-async function checkOrphans(flags: Flags, request: StackCheck, ofStates?: OwnershipModel): Promise<FoundOrphans> {
+async function checkOrphans(
+  { flags, listener }: Call,
+  request: StackCheck,
+  ofStates?: OwnershipModel,
+): Promise<FoundOrphans> {
   const search = flags.unmanaged ? await findUnmanaged(request) : null;
   const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
   const grants: OrphansRequest['grants'] = (mine, all) =>
@@ -160,7 +165,8 @@ async function checkOrphans(flags: Flags, request: StackCheck, ofStates?: Owners
   const diagnostics = [...found.report.diagnostics, ...(search?.diagnostics ?? [])];
   const gaps = [...(found.report.gaps ?? []), ...(search?.gaps ?? [])];
   const report = { ...found.report, unmanaged: search?.unmanaged, gaps, diagnostics };
-  const authored = flags.who && (await withOrphanAuthors(request, report, search?.inquiries ?? new Map()));
+  const authored =
+    flags.who && (await withOrphanAuthors(request, report, search?.inquiries ?? new Map(), listener.awaitAuthors));
   return { ...found, report: { ...report, ...authored, stack: report.stack } };
 }
 

@@ -39,7 +39,14 @@ export async function validate(given: Call): Promise<{ readonly report: Validate
     ...given,
     flags: { ...given.flags, offline: true, emulator: false },
     standInLog: skippedLog('', 'validate'),
-    listener: { isStreaming: false, emit() {}, stream() {}, note() {}, warnNow: (found) => listener.warnNow(found) },
+    listener: {
+      isStreaming: false,
+      emit() {},
+      stream() {},
+      note() {},
+      awaitAuthors() {},
+      warnNow: (found) => listener.warnNow(found),
+    },
   });
   const diagnostics = distinct(results.flatMap((result) => result.diagnostics));
   if (diagnostics.some(isError))

@@ -76,7 +76,10 @@ export async function presentSteps(
 /** The playbooks only lend their steps' names, which is not worth a remark. */
 function quietly(call: Call): Call {
   const ignore = () => {};
-  return { ...call, listener: { isStreaming: false, emit: ignore, stream: ignore, note: ignore, warnNow: ignore } };
+  return {
+    ...call,
+    listener: { isStreaming: false, emit: ignore, stream: ignore, note: ignore, awaitAuthors: ignore, warnNow: ignore },
+  };
 }
 
 /** The error for a word for which `claimsNamed` finds nothing. */

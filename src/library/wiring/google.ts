@@ -66,7 +66,7 @@ export function googleCloud(context: CloudContext): GoogleCloud {
       const opened = await connect(request);
       if (opened.kind === 'unusable') return opened;
       const { createGoogleReader } = await import('../../providers/google/live/reader.ts');
-      const options = { authenticationSource: opened.about.authenticationSource, scopeId, signal: context.signal };
+      const options = { ...opened.about, scopeId, signal: context.signal };
       return { kind: 'open', provider: createGoogleReader(opened.client, options) };
     },
     checkLocally: async (declaration) =>

@@ -35,7 +35,7 @@ export const MADE_BY_CLOUD = [BUILT_IN, DEFAULTS];
 export function yandexWatcher(yc: Yc): Watcher {
   return {
     historyRole: 'auditor',
-    findAuthors: (questions) => findAuthors(yc, questions),
+    findAuthors: (questions, onAnswer) => findAuthors(yc, questions, onAnswer),
     // The provider is opened on one folder, whichever way the place is given.
     findUnmanaged: (_place, query) => findUnmanaged(yc, query),
     findGrants: (query) => findUncoveredGrants(yc, query),
@@ -59,9 +59,13 @@ export const account = z.object({
   saml_user_account: z.optional(z.object({ name_id: z.string() })),
 });
 
-async function findAuthors(yc: Yc, questions: readonly AuthorQuestion[]): Promise<readonly AuthorAnswer[]> {
+async function findAuthors(
+  yc: Yc,
+  questions: readonly AuthorQuestion[],
+  onAnswer: () => void,
+): Promise<readonly AuthorAnswer[]> {
   const nameOf = once((id: string) => accountName(yc, id));
-  return await Promise.all(questions.map((question) => authorsOf(yc, question, nameOf)));
+  return await Promise.all(questions.map((question) => authorsOf(yc, question, nameOf).finally(onAnswer)));
 }
 
 async function authorsOf(

@@ -15,6 +15,7 @@ import type { Ownership } from '../../ownership/identity.ts';
 import { droppedFields, unmanagedDangers } from '../../plan/dangers/step-dangers.ts';
 import type { Resolved } from '../../plan/declarations.ts';
 import { ignoredOf, ignoresOf } from '../../plan/ignores.ts';
+import { disabledApiWarning } from '../watching/disabled-apis.ts';
 import { NO_UNDECLARED_DRIFT } from './expectation.ts';
 import { faultOf } from './remarks.ts';
 import type { CheckRequest } from './request.ts';
@@ -102,6 +103,7 @@ async function checkSubject(request: CheckRequest, subject: Subject, around: Sur
     resource: live?.resource ?? null,
     remarks: [
       ...(live ? expected.remarksOn(live) : []).map((remark) => ({ ...remark, urn, address: step })),
+      ...('why' in seen ? disabledApiWarning(seen.why) : []),
       ...undeclared.warnings,
       ...uncomparedSecrets(urn, desired, seen),
     ],

@@ -1,7 +1,7 @@
 import { hintOf } from '../../core/advice.ts';
 import { isAtOrBelow } from '../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../core/changes/change.ts';
-import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import { type Code, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../../core/documents/reports.ts';
 import type { Author, Authored } from '../../core/documents/watching.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
@@ -11,17 +11,24 @@ import { Ownership } from '../../ownership/identity.ts';
 import { type OpenedReader, openReader, unknownKind } from '../../ownership/readers.ts';
 import { withEarlyReads } from '../../plan/decide/early-reads.ts';
 import { declaredResources } from '../../plan/decide/live-steps.ts';
-import type { AuthorAnswer, AuthorQuestion, Watcher } from '../../providers/watcher.ts';
+import { type AuthorAnswer, type AuthorQuestion, MOST_AUTHORS, type Watcher } from '../../providers/watcher.ts';
 import type { CheckRequest, DriftRequest } from '../drift/request.ts';
 import type { ClaimsRequest } from './owned.ts';
 
-const MOST_AUTHORS = 5;
+/** No role helps a search that ended for one of these causes. */
+const NOT_OF_ACCESS: readonly string[] = [
+  'API_DISABLED',
+  'INCOMPLETE_INVENTORY',
+  'THROTTLED',
+  'TIMEOUT',
+] satisfies Code[];
+
+/** Is told by how much the number of findings that wait for an author has changed. */
+type OnWaiting = (change: number) => void;
 
 /** A query for a change's author, and the provider to send it to. */
 export interface Inquiry extends AuthorQuestion {
   readonly reader: Promise<OpenedReader>;
-  /** Whether a change at this time counts. Default: every change after `since` does. */
-  readonly counts?: (time: number) => boolean;
 }
 
 type Inquiries = ReadonlyMap<Authored, Inquiry>;
@@ -30,6 +37,7 @@ type Inquiries = ReadonlyMap<Authored, Inquiry>;
 export async function withDriftAuthors(
   request: CheckRequest | DriftRequest,
   report: DriftReport,
+  onWaiting: OnWaiting,
 ): Promise<DriftReport> {
   const ownership = new Ownership(request.catalogues, request.state.model);
   const untracked = report.resources.some(({ drift }) => drift === 'untracked');
@@ -55,6 +63,7 @@ export async function withDriftAuthors(
   };
   const { authored, warnings } = await ask(
     new Map([...inquiries(report.resources, inquiryOf), ...aboutGrants(request, report.grants ?? [])]),
+    onWaiting,
   );
   return {
     ...report,
@@ -69,11 +78,13 @@ export async function withOrphanAuthors(
   request: ClaimsRequest,
   report: OrphansReport,
   ofUnmanaged: Inquiries,
+  onWaiting: OnWaiting,
 ): Promise<OrphansReport> {
   const ownership = new Ownership(request.catalogues, request.state.model);
   const ofOrphans = inquiries(report.orphans, ({ urn }) => aboutOwned(request, ownership, urn));
   const { authored, warnings } = await ask(
     new Map([...ofOrphans, ...aboutGrants(request, report.grants), ...ofUnmanaged]),
+    onWaiting,
   );
   const { unmanaged } = report;
   return {
@@ -140,7 +151,13 @@ function aboutGrants(request: ClaimsRequest, grants: readonly UncoveredGrant[]):
 }
 
 /** Sends all questions for one provider at once, so that it can share its queries. */
-async function ask(asked: Inquiries) {
+async function ask(asked: Inquiries, onWaiting: OnWaiting) {
+  let waiting = asked.size;
+  const onAnswer = () => {
+    waiting -= 1;
+    onWaiting(-1);
+  };
+  onWaiting(waiting);
   const opened = await Promise.all(
     [...asked].map(async ([subject, inquiry]) => {
       const reader = await inquiry.reader;
@@ -148,7 +165,10 @@ async function ask(asked: Inquiries) {
     }),
   );
   const groups = [...groupBy(opened, ({ watcher }) => watcher)].map(async ([watcher, group]) => {
-    const answers = await watcher?.findAuthors(group.map(({ inquiry }) => inquiry));
+    const answers = await watcher?.findAuthors(
+      group.map(({ inquiry }) => inquiry),
+      onAnswer,
+    );
     return group.map(({ subject, inquiry, reader }, at) => ({
       subject,
       inquiry,
@@ -157,6 +177,7 @@ async function ask(asked: Inquiries) {
     }));
   });
   const answered = (await Promise.all(groups)).flat();
+  onWaiting(-waiting);
   const authors = new Map(
     answered.map(({ subject, inquiry, answer }) => [
       subject,
@@ -188,7 +209,12 @@ function unreadWarning(
   answered: readonly { readonly watcher: Watcher | undefined; readonly answer: AuthorAnswer }[],
 ): readonly Diagnostic[] {
   const unread = answered.flatMap(({ watcher, answer }) =>
-    answer.kind === 'unread' ? { ...answer, role: answer.hasNoHistory ? undefined : watcher?.historyRole } : [],
+    answer.kind === 'unread'
+      ? {
+          ...answer,
+          role: answer.hasNoHistory || NOT_OF_ACCESS.includes(answer.why.code) ? undefined : watcher?.historyRole,
+        }
+      : [],
   );
   const failed = unread.find(({ hasNoHistory }) => !hasNoHistory);
   const causes = [...(failed === undefined ? [] : [failed]), ...unread.filter(({ hasNoHistory }) => hasNoHistory)];

@@ -2,7 +2,7 @@ import type { EngineEvent } from '../../core/documents/events.ts';
 import { isPending } from '../../core/documents/plan.ts';
 import { formerAddresses } from '../model/undeclared.ts';
 import { verbOf } from '../model/words.ts';
-import { columnWidth, displayWidth, escapeText, pad, truncate } from '../text.ts';
+import { columnWidth, count, displayWidth, escapeText, pad, truncate } from '../text.ts';
 import { paint, type Style } from './style.ts';
 
 interface RunningStep {
@@ -23,6 +23,7 @@ export class Activity {
   /** The steps that the phase counts. */
   #total = 0;
   #done = 0;
+  #awaitedAuthors = 0;
   /** The planned steps that an apply has yet to finish, by address. */
   readonly #pending = new Set<string>();
   /** By address, oldest first. */
@@ -89,6 +90,16 @@ export class Activity {
     this.#done = 0;
   }
 
+  awaitAuthors(change: number): void {
+    this.#awaitedAuthors += change;
+  }
+
+  /** The phase, and what it waits for. */
+  get title(): string {
+    if (this.#awaitedAuthors === 0) return this.#phase;
+    return `${this.#phase}: ${count(this.#awaitedAuthors, 'finding waits', 'findings wait')} for an author`;
+  }
+
   /** ` (12/34)`, or nothing in a phase without steps. */
   get tally(): string {
     return this.#total === 0 ? '' : ` (${this.#done}/${this.#total})`;
@@ -100,7 +111,7 @@ export class Activity {
     const named = running.slice(0, NAMED_IN_HEARTBEAT).map(({ name, since }) => `${name} (${elapsed(now - since)})`);
     const more = running.length > named.length ? ` and ${running.length - named.length} more` : '';
     const steps = named.length === 0 ? '' : `: ${named.join(', ')}${more}`;
-    return `${this.#phase}${this.tally}, still running after ${elapsed(now - this.#startedAt)}${steps}`;
+    return `${this.title}${this.tally}, still running after ${elapsed(now - this.#startedAt)}${steps}`;
   }
 
   /** The running steps, then the total. At most `rows` lines, each narrower than the window. */
@@ -118,7 +129,7 @@ export class Activity {
     const more = running.length > listed.length ? [`    … and ${running.length - listed.length} more`] : [];
     const spinner = SPINNER[Math.floor(now / FRAME_MS) % SPINNER.length];
     const ending = `${this.tally}, ${elapsed(now - this.#startedAt)}`;
-    const total = `${truncate(`${spinner} ${this.#phase}`, width - displayWidth(ending))}${ending}`;
+    const total = `${truncate(`${spinner} ${this.title}`, width - displayWidth(ending))}${ending}`;
     return [...steps, ...more, paint(style, 'bold', total)].slice(-rows);
   }
 }

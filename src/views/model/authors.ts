@@ -37,8 +37,11 @@ export function authorTexts(
   if (changed_by === undefined) return [];
   if (changed_by === null) return ["by whom is unknown: the cloud's log can't be read"];
   if (changed_by.length === 0) return [`the cloud's log has no change of it${SINCE[since]}`];
-  return changed_by.map((author) => {
-    const mark = since === 'month' && author.tool === 'Terraform' ? ", Terraform's own write" : '';
+  // Terraform's last write tells how old the state is. Its earlier ones explain no finding.
+  const [last, ...earlier] = changed_by.filter(({ tool }) => since === 'month' && tool === 'Terraform');
+  const shown = changed_by.filter((author) => !earlier.includes(author));
+  return shown.map((author) => {
+    const mark = author === last ? ", Terraform's own write" : '';
     return escapeText(`${byWhom(author, now, places)} (${author.method})${mark}`);
   });
 }

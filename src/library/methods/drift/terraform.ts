@@ -6,6 +6,7 @@ import { claimsOf } from '../../../verbs/drift/terraform/claims.ts';
 import { findTerraformDrift, TerraformClaims, withGrantPlaces } from '../../../verbs/drift/terraform.ts';
 import { withGrantViolations } from '../../../verbs/drift/violations.ts';
 import { withDriftAuthors } from '../../../verbs/watching/authors.ts';
+import { withOneEnableCommand } from '../../../verbs/watching/disabled-apis.ts';
 import { withoutSecrets } from '../../../verbs/watching/state-secrets.ts';
 import { withGrants, withoutGrants } from '../../../verbs/watching/unmanaged.ts';
 import { flagWords, STACKS_FLAGS } from '../../flags.ts';
@@ -71,7 +72,7 @@ export async function driftFromTerraform(call: Call) {
       ...notices,
       ...skipped,
       ...failures,
-      ...completeHints(call, found.diagnostics),
+      ...completeHints(call, withOneEnableCommand(found.diagnostics)),
     ];
     const secrets = taken.flatMap((state) => state.secrets);
     const failed = failures.length > 0 && { error: true as const };
@@ -97,12 +98,16 @@ function checkUsage({ command, flags, playbooks, listener }: Call): void {
     listener.warnNow(warning);
 }
 
-async function checkStates({ flags }: Call, request: CheckRequest, claims: TerraformClaims): Promise<DriftReport> {
+async function checkStates(
+  { flags, listener }: Call,
+  request: CheckRequest,
+  claims: TerraformClaims,
+): Promise<DriftReport> {
   const compared = await findTerraformDrift(request, claims);
   const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
   const report = flags.grants
     ? withGrantPlaces(await withGrants(request, compared, leaveOut), compared, claims)
     : withoutGrants(request, compared);
   const judged = await withGrantViolations(request, report);
-  return flags.who ? withDriftAuthors(request, judged) : judged;
+  return flags.who ? withDriftAuthors(request, judged, listener.awaitAuthors) : judged;
 }

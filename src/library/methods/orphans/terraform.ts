@@ -5,6 +5,7 @@ import { gapsOf, namedGap } from '../../../core/documents/gaps.ts';
 import type { FoundGrants, OrphansReport } from '../../../core/documents/reports.ts';
 import { stacksOf } from '../../../core/log/fold.ts';
 import { withOrphanAuthors } from '../../../verbs/watching/authors.ts';
+import { withOneEnableCommand } from '../../../verbs/watching/disabled-apis.ts';
 import { logGaps } from '../../../verbs/watching/owned.ts';
 import { withoutSecrets } from '../../../verbs/watching/state-secrets.ts';
 import {
@@ -93,10 +94,13 @@ export async function besideTerraform(call: Call, from: UnmanagedRequest['from']
         ...others.diagnostics,
       ],
     };
-    return withoutSecrets(flags.who ? await withOrphanAuthors(request, found, inquiries) : found, secrets);
+    return withoutSecrets(
+      flags.who ? await withOrphanAuthors(request, found, inquiries, listener.awaitAuthors) : found,
+      secrets,
+    );
   });
   return {
-    report: { ...report, diagnostics: completeHints(call, report.diagnostics) },
+    report: { ...report, diagnostics: completeHints(call, withOneEnableCommand(report.diagnostics)) },
     owned: ownedResources(catalogues, state.model),
   };
 }

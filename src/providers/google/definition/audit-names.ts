@@ -29,6 +29,8 @@ export interface Asset {
   readonly attributes: JsonObject;
   /** `attributes` come from the service's own API. */
   readonly isRead: boolean;
+  /** Milliseconds since the epoch, if a search or a survey has shown it. */
+  readonly createdAt?: number | undefined;
   /** The fields of its parent, if a list has shown them. */
   readonly parent?: JsonObject;
   /** The project, folder or organisation that it belongs to. */
@@ -51,8 +53,12 @@ export interface AuditNames {
   readonly loggedAs?: string;
   /** The names of the resources that an entry changes. Default: its `resourceName`. */
   readonly namesIn?: (entry: AuditEntry) => readonly string[];
-  /** Every entry's `resourceName` has the resource's id, so a query can ask for that. */
-  readonly logsIds?: boolean;
+  /** Matches the resources whose id is in the `resourceName` of all their entries, so that a query can ask for it. */
+  readonly logsIds?: RegExp;
+  /** A collection that programs write all day. A query leaves out its resources, except those that it is about. */
+  readonly busyCollection?: string;
+  /** Whether an entry of a method such as `create` changes an existing resource after all. */
+  readonly isEdit?: (payload: JsonObject) => boolean;
   /** Matches the resources whose audit entries have no known form. Finding no entry for one proves nothing. */
   readonly untraced?: RegExp;
   /** Methods that are logged as admin activity, and change nothing. */

@@ -108,7 +108,11 @@ export function given<T>(answer: Answer<T>, what: Hint): T {
 }
 
 /** Maps several items at a time and keeps their order. After a failure no further item is started. */
-export async function mapSome<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<readonly R[]> {
+export async function mapSome<T, R>(
+  items: readonly T[],
+  work: (item: T) => Promise<R>,
+  atOnce = AT_ONCE,
+): Promise<readonly R[]> {
   const results: R[] = [];
   // A loop that throws closes the generator for the other workers too.
   const entries = (function* () {
@@ -117,7 +121,7 @@ export async function mapSome<T, R>(items: readonly T[], work: (item: T) => Prom
   const worker = async (): Promise<void> => {
     for (const [index, item] of entries) results[index] = await work(item);
   };
-  await Promise.all(Array.from({ length: Math.min(AT_ONCE, items.length) }, worker));
+  await Promise.all(Array.from({ length: Math.min(atOnce, items.length) }, worker));
   return results;
 }
 

@@ -14,17 +14,17 @@ import {
   type Survey,
 } from '../definition/listing.ts';
 import type { ApiKind, Collection } from '../generic/model/collections.ts';
-import { listRequest } from '../generic/model/requests.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { withMembers } from '../generic/read/members.ts';
 import { isGone, listResources } from '../generic/read/observe.ts';
 import { HIERARCHY, idOf } from '../names.ts';
-import { type Answer, type FailedRead, isApiOff, type ListAnswer, type Reads } from '../reads/reads.ts';
+import { type Answer, type FailedRead, isApiOff, type ListAnswer } from '../reads/reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
 import { mainName } from '../tables/name-forms.ts';
-import { idsIn, kindsOfPath, lastId, relativeName } from '../tables/names.ts';
+import { idsIn, kindsOfPath } from '../tables/names.ts';
+import { inAllLocations, type PlacedList } from './all-locations.ts';
 import { builtInOrigin } from './origins.ts';
-import { causeOfRefusal, type RefusedList } from './refused-lists.ts';
+import { isMadeWithoutApi, type RefusedList, refusedList } from './refused-lists.ts';
 import { plainAsset } from './surroundings.ts';
 
 /** A live resource of a generic kind. */
@@ -53,14 +53,6 @@ const ASK_ALL_UP_TO = 100;
 const LOCATION = /\/(?:locations|regions|zones)\/\*$/;
 
 const SKIPPED_APIS = 'the kinds of an API that is off in a project (--kind lists them there too)';
-/** With these statuses, an API says that it has no such list. */
-const NO_LIST: readonly (number | null)[] = [400, 404, 501];
-
-/** `place` is set if the list covers only one location of its parent. */
-interface PlacedList {
-  readonly place?: string;
-  readonly answer: ListAnswer;
-}
 
 /** Finds the resources of generic kinds in a scope. A refused list becomes a warning, and its kind is not searched. */
 export class GenericFinder implements Finder {
@@ -100,7 +92,7 @@ export class GenericFinder implements Finder {
 
   accept<T>(answer: Answer<T>, kind: string, place: string): T | null {
     if (answer.kind === 'ok') return answer.value;
-    if (answer.status === 404 || isApiOff(answer)) return null;
+    if (answer.status === 404 || (isApiOff(answer) && !isMadeWithoutApi(kind))) return null;
     if (!isRefused(answer)) return given(answer, `The ${kind} of ${place}`);
     this.#refuse(kind, place, answer);
     return null;
@@ -124,7 +116,7 @@ export class GenericFinder implements Finder {
   }
 
   #refuse(kind: string, place: string, read: Pick<FailedRead, 'why' | 'refusal'>): void {
-    this.#refused.push({ kind, place, ...causeOfRefusal(read, this.#survey.withId) });
+    this.#refused.push(refusedList(kind, place, read, this.#survey));
     this.#incomplete.add(kind);
   }
 
@@ -195,6 +187,7 @@ export class GenericFinder implements Finder {
     const lists: readonly PlacedList[] = LOCATION.test(collection.parentPattern)
       ? await inAllLocations(asked, reads)
       : [{ answer: await listResources(asked, reads) }];
+    if (await this.#isUnused(collection, home, lists)) return [];
     const items = lists.flatMap(({ answer, place = parent }) => {
       if (answer.kind === 'ok' && answer.unreachable?.length)
         this.#refuse(kind, place, {
@@ -208,6 +201,16 @@ export class GenericFinder implements Finder {
     return collection.members === undefined
       ? withDistinctNames(found)
       : mapSome(found, (one) => this.#withMembers(one));
+  }
+
+  /** Whether the caller's project lacks an API that the searched project lacks too. Enabling it would show nothing. */
+  async #isUnused({ service }: Collection, home: string, [first]: readonly PlacedList[]): Promise<boolean> {
+    const [api, { reads }] = [`${service}.googleapis.com`, this.#survey];
+    const isLacking = first?.answer.kind === 'failed' && isApiUnusable(first.answer) && !isApiOff(first.answer);
+    if (!isLacking || reads.callersProject === null || isMadeWithoutApi(api) || !home.startsWith('projects/'))
+      return false;
+    const enabled = await enabledServices(idOf(home), reads);
+    return enabled.kind === 'ok' && !enabled.value.has(api);
   }
 
   /** If their list is refused, the resource stays without its members, and a warning says so. */
@@ -259,27 +262,4 @@ function listIn(collection: Collection, parent: string): Resource {
   const option = ['project', 'projectId', 'parentId'].find((key) => list?.options?.[key]);
   if (option === undefined) return new Resource(collection, { parent });
   return new Resource(collection, { '@options': { [option]: option === 'parentId' ? parent : idOf(parent) } });
-}
-
-/** Most APIs without aggregated lists take `-` for all locations; the rest is asked location by location. */
-async function inAllLocations(list: Resource, reads: Reads): Promise<readonly PlacedList[]> {
-  const request = listRequest(list);
-  const { word, pattern, rules } = list.collection;
-  const inOne = async (location: string): Promise<PlacedList> => {
-    const place = list.parent.replace(/-$/, location);
-    return { place, answer: await listResources(new Resource(list.collection, { parent: place }), reads) };
-  };
-  if (rules.import.locations !== undefined) return mapSome(rules.import.locations, inOne);
-  if (rules.service.hasAggregatedLists) {
-    const path = request.path.replace(/\w+\/-\//, 'aggregated/');
-    const all = await reads.list({ ...request, path }, `items.*.${word}`);
-    const fits = (item: JsonObject) => idsIn(relativeName(textAt(item, 'selfLink')), pattern) !== null;
-    return [{ answer: all.kind === 'ok' ? { ...all, value: all.value.filter(fits) } : all }];
-  }
-  const { answer } = await inOne('-');
-  if (answer.kind === 'ok' || !NO_LIST.includes(answer.status)) return [{ answer }];
-  const locations = await reads.list({ ...request, query: {}, path: request.path.replace(/\/-\/.*/, '') }, 'locations');
-  if (locations.kind === 'failed')
-    return [{ answer: locations.isErrorPage || NO_LIST.includes(locations.status) ? answer : locations }];
-  return mapSome(locations.value, (location) => inOne(lastId(textAt(location, 'name'))));
 }

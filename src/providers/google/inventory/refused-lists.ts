@@ -1,9 +1,13 @@
 // The lists that Google has refused, as one warning for each cause.
-import { hintOf, hintText, onRealCloud } from '../../../core/advice.ts';
+
+import { hintOf } from '../../../core/advice.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import { compareText, groupBy } from '../../../core/graph.ts';
+import type { Survey } from '../definition/listing.ts';
+import { idOf } from '../names.ts';
 import type { FailedRead } from '../reads/reads.ts';
-import { SEARCH_NEEDS } from '../services/cloudasset/cloudasset.ts';
+import { MADE_WITHOUT_API, SEARCH_NEEDS } from '../services/cloudasset/cloudasset.ts';
+import { ownerOf, projectOf } from '../tables/names.ts';
 import { consumerOf, deniedPermission } from '../transport/failure-details.ts';
 import { enableCommand } from '../transport/gcloud-command.ts';
 
@@ -16,29 +20,51 @@ export interface RefusedList {
   readonly cause: string;
   /** The permission that the caller lacks, if Google names it. */
   readonly permission?: string | undefined;
-  /** The API that is off, and the project in which to enable it. */
-  readonly disabled?: { readonly api: string; readonly project: string } | undefined;
+  readonly disabled?: DisabledApi | undefined;
 }
 
-/** `withId` turns `projects/NUMBER` into `projects/ID`, where it knows the project. */
-export function causeOfRefusal(
+interface DisabledApi {
+  readonly api: string;
+  /** The project that lacks it, as Google names it. */
+  readonly consumer: string;
+  /** That project's id, where the search knows it. */
+  readonly project: string;
+  /** Whether that is the caller's own project. A refusal that names the searched project may not tell. */
+  readonly isCallers: 'surely' | 'likely' | 'unknown';
+}
+
+/** Takes a kind, or the host of its API. */
+export function isMadeWithoutApi(kind: string): boolean {
+  return MADE_WITHOUT_API.test(kind);
+}
+
+export function refusedList(
+  kind: string | null,
+  place: string,
   { why, refusal }: Pick<FailedRead, 'why' | 'refusal'>,
-  withId: (name: string) => string,
-) {
-  if (refusal === undefined) return { why, cause: why.code };
+  { withId, reads }: Pick<Survey, 'withId' | 'reads'>,
+): RefusedList {
+  const list = { kind, place, why };
+  if (refusal === undefined) return { ...list, cause: why.code };
   if (why.code === 'NOT_VISIBLE' || why.code === 'PERMISSION_DENIED') {
     const permission = deniedPermission(refusal);
-    if (permission !== undefined) return { why, cause: 'a permission', permission };
+    if (permission !== undefined) return { ...list, cause: 'a permission', permission };
   }
   const [api, consumer] = [refusal.metadata['service'], consumerOf({ ...refusal, quotaProject: null })];
   if (why.code !== 'API_DISABLED' || api === undefined || consumer === undefined)
-    return { why, cause: `${why.code} ${refusal.reason}` };
-  const project = withId(`projects/${consumer}`).replace('projects/', '');
-  return { why, cause: 'an API', disabled: { api, project } };
+    return { ...list, cause: `${why.code} ${refusal.reason}` };
+  const project = idOf(withId(`projects/${consumer}`));
+  const isOfQuota = kind === null || refusal.concerns === 'quota project';
+  const isSure = project === reads.callersProject || (isOfQuota && project !== projectOf(withId(place)));
+  const isCallers = isSure ? 'surely' : isOfQuota ? 'likely' : 'unknown';
+  return { ...list, cause: 'an API', disabled: { api, consumer, project, isCallers } };
 }
 
 export function refusalWarnings(refused: readonly RefusedList[]): readonly Diagnostic[] {
-  const sorted = refused.toSorted((a, b) => compareText(a.kind ?? '', b.kind ?? '') || compareText(a.place, b.place));
+  const callers = callersProject(refused.flatMap(({ disabled }) => disabled ?? []));
+  // An API that only a searched project lacks has no remedy. The report still names its kinds as not searched.
+  const told = refused.filter(({ disabled }) => disabled?.isCallers !== 'unknown' || disabled.consumer === callers);
+  const sorted = told.toSorted((a, b) => compareText(a.kind ?? '', b.kind ?? '') || compareText(a.place, b.place));
   return [...groupBy(sorted, ({ cause }) => cause).values()].flatMap((group) => {
     const [searches, lists] = [group.filter(({ kind }) => kind === null), group.filter(({ kind }) => kind !== null)];
     const reason = reasonOf(group);
@@ -58,21 +84,9 @@ function reasonOf(group: readonly RefusedList[]): Diagnostic | null {
   const [first] = group;
   if (first === undefined) return null;
   const warning = { severity: 'warning' } as const;
-  const byProject = [
-    ...groupBy(
-      group.flatMap(({ disabled }) => disabled ?? []),
-      ({ project }) => project,
-    ),
-  ].map(([project, own]) => ({ project, apis: distinct(own.map(({ api }) => api)).sort(compareText) }));
+  const disabled = group.flatMap((one) => one.disabled ?? []);
+  if (disabled.length > 0) return disabledWarning(disabled, first.why);
   const permissions = distinct(group.flatMap(({ permission }) => permission ?? []));
-  if (byProject.length > 0) {
-    const apis = distinct(byProject.flatMap((one) => one.apis));
-    const projects = `${byProject.length === 1 ? 'project' : 'projects'} ${shortList(byProject.map(({ project }) => project))}`;
-    const isOne = apis.length === 1 && byProject.length === 1;
-    const detail = `${shortList(apis)} ${apis.length === 1 ? 'is' : 'are'} disabled in the ${projects}.`;
-    const hint = onRealCloud(byProject.map((one) => hintText(enableCommand(one.apis, one.project))).join(' && '));
-    return diagnostic('API_DISABLED', isOne ? first.why.detail : detail, { ...warning, hint });
-  }
   if (permissions.length <= 1) return { ...first.why, ...warning };
   const hint = 'Ask for roles with these permissions. roles/viewer and roles/iam.securityReviewer have most.';
   return diagnostic(
@@ -82,8 +96,36 @@ function reasonOf(group: readonly RefusedList[]): Diagnostic | null {
   );
 }
 
+/** As Google names it. A caller has one project, so several that are only likely tell nothing. */
+function callersProject(all: readonly DisabledApi[]): string | undefined {
+  const which = (how: DisabledApi['isCallers']) =>
+    distinct(all.filter(({ isCallers }) => isCallers === how).map(({ consumer }) => consumer)).sort(compareText);
+  return which('surely')[0] ?? (which('likely').length === 1 ? which('likely')[0] : undefined);
+}
+
+/** Its command is only for the caller's own project. A searched project should not get an API that it does not use. */
+function disabledWarning(all: readonly DisabledApi[], first: Diagnostic): Diagnostic {
+  const projects = [...groupBy(all, ({ consumer }) => consumer)].map(([consumer, own]) => ({
+    consumer,
+    id: own.find(({ project }) => project !== consumer)?.project ?? consumer,
+    apis: distinct(own.map(({ api }) => api)),
+  }));
+  const named = callersProject(all);
+  const callers = projects.find(({ consumer }) => consumer === named);
+  const sentences = [...groupBy(projects, (one) => one === callers).values()].map((some) => {
+    const apis = distinct(some.flatMap((one) => one.apis));
+    const where = `${some.length === 1 ? 'project' : 'projects'} ${shortList(some.map(({ id }) => id))}`;
+    return `${shortList(apis)} ${apis.length === 1 ? 'is' : 'are'} disabled in the ${where}.`;
+  });
+  const isOne = projects.length === 1 && callers?.apis.length === 1;
+  return diagnostic('API_DISABLED', isOne ? first.detail : sentences.join(' '), {
+    severity: 'warning',
+    hint: callers === undefined ? null : enableCommand(callers.apis, callers.consumer, callers.id),
+  });
+}
+
 function placesOf(lists: readonly RefusedList[]): string {
-  const [first = '', ...others] = distinct(lists.map(({ place }) => place));
+  const [first = '', ...others] = distinct(lists.map(({ place, disabled }) => (disabled && ownerOf(place)) || place));
   return others.length === 0 ? first : `${first} and ${others.length} more`;
 }
 

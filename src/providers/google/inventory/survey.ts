@@ -9,9 +9,8 @@ import { KEPT, whyKept } from '../iam/kept-grants.ts';
 import { memberMatcher } from '../iam/members.ts';
 import { idOf } from '../names.ts';
 import { isActive } from '../reads/observing.ts';
-import type { Reads } from '../reads/reads.ts';
+import { type Answer, mapAnswer, type Reads } from '../reads/reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
-import { projectOf } from '../tables/names.ts';
 import { isNumber } from '../transport/failure-details.ts';
 
 type Tree = Pick<Survey, 'folders' | 'projects' | 'refusedProject'>;
@@ -107,15 +106,21 @@ async function readTree(scope: string, reads: Reads): Promise<Tree> {
 async function readProject(projectId: string, reads: Reads): Promise<Tree> {
   const read = await reads.project(projectId);
   if (read.kind === 'failed' && isApiUnusable(read) && !isNumber(projectId)) {
-    const enabled = await enabledServices(projectId, reads);
-    if (enabled.kind === 'failed' && enabled.why.code === 'API_DISABLED')
-      return { folders: [], projects: [{ projectId, state: 'ACTIVE' }], refusedProject: read };
-    const [api = {}] = enabled.kind === 'ok' ? enabled.value.values() : [];
-    const number = projectOf(textAt(api, 'name'));
-    const project = { projectId, name: `projects/${number}`, state: 'ACTIVE' };
-    if (isNumber(number)) return { folders: [], projects: [project], refusedProject: read };
+    const name = await nameByNumber(projectId, reads);
+    if (name.kind === 'ok' ? name.value !== '' : name.why.code === 'API_DISABLED') {
+      const project = { projectId, ...(name.kind === 'ok' && { name: name.value }), state: 'ACTIVE' };
+      return { folders: [], projects: [project], refusedProject: read };
+    }
   }
   return { folders: [], projects: [given(read, `projects/${projectId}`)] };
+}
+
+/** `projects/NUMBER`, without a call to Resource Manager; '' for a project that has no API enabled. */
+export async function nameByNumber(projectId: string, reads: Reads): Promise<Answer<string>> {
+  return mapAnswer(await enabledServices(projectId, reads), (enabled) => {
+    const [api = {}] = enabled.values();
+    return PROJECT_BY_NUMBER.exec(textAt(api, 'name'))?.[0] ?? '';
+  });
 }
 
 async function readChildren(parent: string, reads: Reads) {

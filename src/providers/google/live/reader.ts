@@ -4,11 +4,13 @@ import type { InventoryProvider } from '../../lifecycle-provider.ts';
 import { discoverer } from '../inventory/inventory.ts';
 import { Reads } from '../reads/reads.ts';
 import type { GoogleClient } from '../transport/client.ts';
+import { projectOfAccount } from '../transport/quota-project.ts';
 import { googleWatcher } from '../watching/watcher.ts';
 import { createGoogleProvider, type GoogleProviderOptions } from './provider.ts';
 import { openGoogleSession } from './session.ts';
 
-export interface GoogleReaderOptions extends Pick<GoogleProviderOptions, 'authenticationSource' | 'scopeId'> {
+export interface GoogleReaderOptions
+  extends Pick<GoogleProviderOptions, 'authenticationSource' | 'scopeId' | 'quotaProject' | 'account'> {
   readonly signal?: AbortSignal;
 }
 
@@ -19,7 +21,8 @@ const READING_POST = /^[^?#]+[:/](?:getIamPolicy|testIamPermissions|list[A-Z]\w+
 export function createGoogleReader(client: GoogleClient, options: GoogleReaderOptions = {}): InventoryProvider {
   const readOnly = readOnlyClient(client);
   const seenPlaces = new Map<string, string>();
-  const open = () => new Reads(readOnly, { looksAtProjects: true, signal: options.signal, seenPlaces });
+  const callersProject = options.quotaProject ?? projectOfAccount(options.account);
+  const open = () => new Reads(readOnly, { looksAtProjects: true, signal: options.signal, seenPlaces, callersProject });
   const { identity, checkAvailability, checkAuthentication, close } = createGoogleProvider(readOnly, options);
   return {
     identity,

@@ -11,7 +11,7 @@ import type { Reads } from '../reads/reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
 import { isNumber } from '../transport/failure-details.ts';
 import { enableCommand } from '../transport/gcloud-command.ts';
-import { type Quota, quotaProjectFor } from '../transport/quota-project.ts';
+import { projectOfAccount, type Quota, quotaProjectFor } from '../transport/quota-project.ts';
 import { containerName, isContainer, isKnownName } from './places.ts';
 import { preflightRulesOf } from './service-rules.ts';
 
@@ -55,9 +55,9 @@ export class Apis {
   readonly #enables: ReadonlyMap<string, readonly PlannedStep[]>;
 
   constructor(context: ApiContext) {
-    const { account = '', plan } = context;
+    const { account, plan } = context;
     this.#context = context;
-    this.#projectOfAccount = /@([a-z][a-z\d-]+)\.iam\.gserviceaccount\.com$/.exec(account)?.[1] ?? null;
+    this.#projectOfAccount = projectOfAccount(account);
     this.#newProjects = new Set(plan.filter((one) => one.change === 'create' && isContainer(one)).map(containerName));
     this.#enables = groupBy(plan.filter(isEnable), projectOf);
   }

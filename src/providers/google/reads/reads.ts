@@ -40,6 +40,7 @@ interface ReadOptions {
   /** Lets `isBeingDeleted` send a request of its own. */
   readonly looksAtProjects?: boolean;
   readonly caller?: string | undefined;
+  readonly callersProject?: string | null;
   /** Gets the name of each folder and project that a response has, by its id. */
   readonly seenPlaces?: Map<string, string>;
 }
@@ -65,6 +66,11 @@ export class Reads {
   /** The address of the service account that reads, if it is known. */
   get caller(): string | undefined {
     return this.#options.caller;
+  }
+
+  /** The quota project, or else the calling service account's. Null if the credential does not tell. */
+  get callersProject(): string | null {
+    return this.#options.callersProject ?? null;
   }
 
   /** Runs `read` once for a key. Start the key with a word that no other caller uses. */

@@ -1,4 +1,4 @@
-import { type Advice, harmless, onRealCloud } from '../../../core/advice.ts';
+import { type Advice, enablingApis, harmless, onRealCloud } from '../../../core/advice.ts';
 import { HIERARCHY } from '../names.ts';
 
 /** The ids that are safe in a printed command. */
@@ -38,9 +38,18 @@ export const SIGN_IN = harmless('gcloud auth application-default login');
 export const SET_QUOTA_PROJECT = harmless('gcloud auth application-default set-quota-project PROJECT_ID');
 export const LIST_OPEN_ACCOUNTS = harmless('gcloud billing accounts list --filter=open=true');
 
-export function enableCommand(apis: readonly (string | undefined)[], project: string | undefined): Advice {
-  const names = apis.map((api) => safeId('service', api)).join(' ');
-  return onRealCloud(`gcloud services enable ${names} --project=${safeId('project', project)}`);
+/** `project` is as Google has named it, which is mostly by number. */
+export function enableCommand(
+  apis: readonly (string | undefined)[],
+  project: string | undefined,
+  id = project,
+): Advice {
+  return enablingApis({
+    before: 'gcloud services enable',
+    apis: apis.map((api) => safeId('service', api)),
+    after: `--project=${safeId('project', id)}`,
+    project: project ?? '',
+  });
 }
 
 export function linkCommand(project: string | undefined): Advice {

@@ -11,3 +11,8 @@ export interface Quota {
 export function quotaProjectFor({ quotaProject, quotaExempt }: Quota, service: GoogleService): string | null {
   return quotaExempt?.has(apiAt(service)) ? null : quotaProject;
 }
+
+/** Without a quota project, Google counts a service account's client-based calls against the account's own project. */
+export function projectOfAccount(account = ''): string | null {
+  return /@([a-z][a-z\d-]+)\.iam\.gserviceaccount\.com$/.exec(account)?.[1] ?? null;
+}

@@ -2,7 +2,7 @@ import { type BackoffCurve, backoff } from '../../../core/backoff.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { isTimeUp, type Unanswered } from '../../../http/client.ts';
 import type { ApiCall, ApiFailure, ApiResult } from './client.ts';
-import { isActivationBusy, isAllocationQuota, isZeroQuota } from './failure-details.ts';
+import { isActivationBusy, isAllocationQuota, isZeroQuota, quotaOf } from './failure-details.ts';
 
 /** The outcome of sending a call once. */
 export type Attempt =
@@ -12,8 +12,8 @@ export type Attempt =
   | { readonly kind: 'withheld'; readonly why: Diagnostic };
 
 const MAX_TRIES = 6;
-/** Folder creates and moves have a quota of six a minute. */
-const FOLDER_FLOOR_MS = 10_000;
+/** For the small quotas: six folder creates and moves a minute, and 60 pages of the audit log. */
+const SMALL_QUOTA_FLOOR_MS = 10_000;
 const WHILE_BUSY: BackoffCurve = { firstMs: 10_000, longestMs: 60_000, shortestMs: 5_000 };
 
 /** Decides when one call is sent again, and what its overall result is. */
@@ -47,7 +47,8 @@ export class Retries {
     if (isQuotaUsedUp(failure)) return null;
     // No count of attempts bounds this: `Stall` ends the wait when the API makes no progress.
     if (isRateLimit(failure)) {
-      const floor = isFolderQuota(this.#call) ? FOLDER_FLOOR_MS : 0;
+      const isLogQuota = this.#call.path.endsWith('entries:list') && /minute/i.test(quotaOf(failure));
+      const floor = isFolderQuota(this.#call) || isLogQuota ? SMALL_QUOTA_FLOOR_MS : 0;
       return Math.max(retryDelayMs, floor, backoff(waits.rateLimit++, this.#random));
     }
     // One retry, at once: the client refreshes the token first.

@@ -4,8 +4,9 @@ import { CURATED, GENERIC_KINDS, RESOURCES } from '../actions.ts';
 import type { Asset } from '../definition/audit-names.ts';
 import { given, type Survey } from '../definition/listing.ts';
 import { assetOfFound, type Found, GenericFinder, isRefused } from '../inventory/generic-finder.ts';
-import { causeOfRefusal, type RefusedList } from '../inventory/refused-lists.ts';
+import { type RefusedList, refusedList } from '../inventory/refused-lists.ts';
 import { plainAsset } from '../inventory/surroundings.ts';
+import { creationTimeIn } from '../reads/creation-time.ts';
 import type { FailedRead } from '../reads/reads.ts';
 import {
   ALWAYS_LISTED,
@@ -80,6 +81,7 @@ function assetOf(result: JsonObject, scope: string, withId: (name: string) => st
     labels: objectOf(result['labels'] ?? NOTHING),
     attributes: objectOf(result['additionalAttributes'] ?? NOTHING),
     isRead: false,
+    createdAt: creationTimeIn(result),
     home: ownerOf(name) || withId(above),
   };
 }
@@ -91,7 +93,7 @@ async function withoutSearch(scope: string, survey: Survey, search: FailedRead):
   return {
     assets: [...containers, ...listed.assets],
     notSearched: [...listed.notSearched, ...unlisted, 'the kinds that infra does not know in depth'],
-    refused: [{ kind: null, place: scope, ...causeOfRefusal(search, survey.withId) }, ...listed.refused],
+    refused: [refusedList(null, scope, search, survey), ...listed.refused],
   };
 }
 

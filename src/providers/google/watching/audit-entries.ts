@@ -18,12 +18,16 @@ export interface Logged {
   readonly tool: Author['tool'];
   /** The operation's id, which its first and last entry share; '' without an operation. */
   readonly operation: string;
+  /** False for the later entries of an operation, which may lack the caller. */
+  readonly isFirst: boolean;
+  readonly isCreate: boolean;
   /** The request failed, or was a dry run. */
   readonly isVoid: boolean;
   /** For a write of a policy: the grants that changed, as `role member`. Null: the entry does not tell. */
   readonly grants: readonly string[] | null;
 }
 
+const CREATE = /(^|\.)((create|insert)$|(Create|Insert)[A-Z])/;
 const POLICY_WRITE = /setIam(Policy|Permissions)$/i;
 /** Terraform and gcloud may mention other programs, so the first match counts. */
 const TOOLS: readonly (readonly [RegExp, Author['tool']])[] = [
@@ -44,7 +48,7 @@ export function readEntry(entry: JsonObject, scope: string): Logged | null {
   const payload = objectOf(entry['protoPayload']);
   const host = textAt(payload, 'serviceName').replace(/\.googleapis\.com$/, '');
   const service = [...AUDIT_NAMES].find(([, { loggedAs }]) => loggedAs === host)?.[0] ?? host;
-  const { namesIn = usualNames, harmlessMethods = [] } = auditNamesOf(service);
+  const { namesIn = usualNames, harmlessMethods = [], isEdit } = auditNamesOf(service);
   const method = textAt(payload, 'methodName');
   const at = Date.parse(textAt(entry, 'timestamp'));
   if (!isActivityOf(scope, textAt(entry, 'logName')) || harmlessMethods.includes(method) || Number.isNaN(at))
@@ -54,6 +58,7 @@ export function readEntry(entry: JsonObject, scope: string): Logged | null {
   const agent = textAt(objectOf(payload['requestMetadata']), 'callerSuppliedUserAgent');
   const { validateOnly, validate_only, dryRun } = objectOf(payload['request']);
   const { code = 0 } = objectOf(payload['status']);
+  const operation = objectOf(entry['operation']);
   return {
     service,
     names: namesIn({ method, name, project: '-', labels, payload }).map(comparable),
@@ -61,7 +66,9 @@ export function readEntry(entry: JsonObject, scope: string): Logged | null {
     at,
     caller: callerOf(objectOf(payload['authenticationInfo'])),
     tool: TOOLS.find(([pattern]) => pattern.test(agent))?.[1] ?? null,
-    operation: textAt(objectOf(entry['operation']), 'id'),
+    operation: textAt(operation, 'id'),
+    isFirst: textAt(operation, 'id') === '' || operation['first'] === true,
+    isCreate: CREATE.test(method) && isEdit?.(payload) !== true,
     isVoid: code !== 0 || [validateOnly, validate_only, dryRun].includes(true),
     grants: changedGrants(payload),
   };
@@ -124,6 +131,7 @@ function joined(first: Logged, last: Logged): Logged {
     names: [...new Set([...first.names, ...last.names])],
     caller: first.caller ?? last.caller,
     tool: first.tool ?? last.tool,
+    isFirst: first.isFirst || last.isFirst,
     isVoid: first.isVoid || last.isVoid,
   };
 }

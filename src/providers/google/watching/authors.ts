@@ -1,30 +1,28 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
-import type { Author } from '../../../core/documents/watching.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { textAt } from '../../../core/values/value.ts';
-import type { AuthorAnswer, AuthorQuestion } from '../../watcher.ts';
+import type { AuthorAnswer, AuthorQuestion, Finding } from '../../watcher.ts';
 import { mapSome } from '../definition/listing.ts';
 import { lookUp } from '../generic/read/observe.ts';
 import { resourceNamed } from '../inventory/surroundings.ts';
 import { idOf } from '../names.ts';
 import { type Reads, valueOr } from '../reads/reads.ts';
-import { readActivity, type Wanted } from '../services/logging/activity-log.ts';
-import { lastId, ownerOf } from '../tables/names.ts';
-import { explains, joinOperations, type Logged, readEntry } from './audit-entries.ts';
+import { ownerOf } from '../tables/names.ts';
+import { type Asked, type History, LogSearch } from './log-search.ts';
 import { auditNamesOf } from './services.ts';
 import { type Subject, subjectOf } from './subjects.ts';
 
-interface Asked extends AuthorQuestion {
-  readonly subject: Subject;
-}
+/** Enough to use up the log's quota. More would only be refused together. */
+const LOGS_AT_ONCE = 10;
 
 const NO_LOG = diagnostic('UNSUPPORTED', "infra can't tell which project's log has its changes.");
 const UNTRACED = diagnostic('UNSUPPORTED', "infra can't recognise the log's entries for this kind.");
 
-/** Asks the Admin Activity log of each project, folder or organisation once. */
+/** Searches the Admin Activity log of each project, folder or organisation, for all its findings at once. */
 export async function findAuthors(
   questions: readonly AuthorQuestion[],
   open: () => Reads,
+  onAnswer: () => void,
 ): Promise<readonly AuthorAnswer[]> {
   const asked = questions.flatMap((question) => {
     const subject = subjectOf(question.finding);
@@ -33,14 +31,13 @@ export async function findAuthors(
   const reads = open();
   const homes = await mapSome(asked, async (one) => [one, await homeOf(one.subject, reads)] as const);
   const byHome = [...groupBy(homes, ([, home]) => home)].filter(([home]) => home !== '');
-  const answered = await mapSome(byHome, ([home, group]) =>
-    askLog(
-      home,
-      group.map(([one]) => one),
-      open,
-    ),
-  );
-  const answers = new Map(answered.flat());
+  const answers = new Map<Finding, AuthorAnswer>();
+  const searchIn = (home: string) =>
+    new LogSearch(home, open, (one, history) => {
+      answers.set(one.finding, answerOf(one, history, home));
+      onAnswer();
+    });
+  await mapSome(byHome, ([home, group]) => searchIn(home).run(group.map(([one]) => one)), LOGS_AT_ONCE);
   return questions.map(({ finding }) => {
     const place =
       finding.about === 'resource' ? finding.urn : finding.about === 'grant' ? finding.resource : finding.id;
@@ -64,42 +61,14 @@ async function liveHome({ service, names, loggedUnder }: Subject, reads: Reads):
   return field === undefined ? ownerOf(textAt(live.live.body, 'parent')) : `projects/${live.live.body[field]}`;
 }
 
-async function askLog(scope: string, asked: readonly Asked[], open: () => Reads) {
-  const times = asked.map(({ since }) => since);
-  const since = times.reduce((a, b) => (a === null || b === null ? null : Math.min(a, b)));
-  const wanted = [...groupBy(asked, ({ subject }) => subject.service)].map(([service, group]) =>
-    wantedOf(service, group),
+function answerOf({ subject }: Asked, { changes, why }: History, scope: string): AuthorAnswer {
+  const authors = changes.flatMap(({ caller, at, method, tool }) =>
+    caller === null ? [] : { ...caller, time: new Date(at).toISOString(), method, tool },
   );
-  const entries: Logged[] = [];
-  const why = await readActivity({ scope, since, wanted }, open, (entry) => {
-    const logged = readEntry(entry, scope);
-    if (logged !== null) entries.push(logged);
-  });
-  const changes = groupBy(joinOperations(entries), ({ service }) => service);
-  return asked.map((one): readonly [AuthorQuestion['finding'], AuthorAnswer] => {
-    const authors = authorsOf(one, changes.get(one.subject.service) ?? []);
-    const { untraced } = auditNamesOf(one.subject.service);
-    const place = one.subject.names.find((name) => untraced?.test(name));
-    if (authors.length === 0 && place !== undefined)
-      return [one.finding, { kind: 'unread', place, why: UNTRACED, hasNoHistory: true }];
-    // The newest entries come first, so a search that ended early may still have found the author.
-    const isUnread = why !== null && authors.length === 0;
-    return [one.finding, isUnread ? { kind: 'unread', place: scope, why } : { kind: 'read', authors }];
-  });
-}
-
-function wantedOf(service: string, asked: readonly Asked[]): Wanted {
-  const { loggedAs = service, logsIds = false, harmlessMethods = [] } = auditNamesOf(service);
-  const names = asked.flatMap(({ subject }) => [...subject.names, ...subject.loggedUnder]);
-  const isNarrow = logsIds && names.every((name) => name !== ownerOf(name));
-  const texts = isNarrow ? [...new Set(names.map(lastId))] : [];
-  return { serviceName: `${loggedAs}.googleapis.com`, nameHas: texts, exceptMethods: harmlessMethods };
-}
-
-function authorsOf({ subject, since }: Asked, changes: readonly Logged[]): readonly Author[] {
-  return changes
-    .filter((change) => (since === null || change.at > since) && explains(change, subject))
-    .flatMap(({ caller, at, method, tool }) =>
-      caller === null ? [] : { ...caller, time: new Date(at).toISOString(), method, tool },
-    );
+  // The newest entries come first, so a search that ended early may still have found the author.
+  if (authors.length > 0) return { kind: 'read', authors };
+  const { untraced } = auditNamesOf(subject.service);
+  const place = subject.names.find((name) => untraced?.test(name));
+  if (place !== undefined) return { kind: 'unread', place, why: UNTRACED, hasNoHistory: true };
+  return why === null ? { kind: 'read', authors } : { kind: 'unread', place: scope, why };
 }

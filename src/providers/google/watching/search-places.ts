@@ -1,12 +1,15 @@
 import type { UnmanagedQuery } from '../../../core/documents/inventory.ts';
+import { compareText } from '../../../core/graph.ts';
 import { textAt } from '../../../core/values/value.ts';
 import { discovery } from '../../kit/reading.ts';
 import { failedSearch, IGNORED, joinSearches, type SearchPlace, type UnmanagedSearch } from '../../watcher.ts';
-import { mapSome } from '../definition/listing.ts';
-import { type RefusedList, refusalWarnings } from '../inventory/refused-lists.ts';
-import { parseScope, surveyOf } from '../inventory/survey.ts';
+import { isApiUnusable, mapSome } from '../definition/listing.ts';
+import { type RefusedList, refusalWarnings, refusedList } from '../inventory/refused-lists.ts';
+import { nameByNumber, parseScope, surveyOf } from '../inventory/survey.ts';
 import { idOf } from '../names.ts';
+import { creationTimeIn } from '../reads/creation-time.ts';
 import { type Reads, valueOr } from '../reads/reads.ts';
+import { isNumber } from '../transport/failure-details.ts';
 import { addedEntries } from './added-entries.ts';
 import { subjectOfFact } from './subjects.ts';
 import { searchScope, type Unmanaged } from './unmanaged.ts';
@@ -15,8 +18,9 @@ type Around = Extract<SearchPlace, { around: unknown }>;
 
 /** Searches one scope, or each project that holds one of the resources. Throws DiagnosticError for a malformed scope. */
 export async function findUnmanaged(place: SearchPlace, query: UnmanagedQuery, reads: Reads): Promise<UnmanagedSearch> {
-  const scopes = 'scope' in place ? [parseScope(place.scope)] : await projectsAround(place, reads);
-  const refusedLists: RefusedList[] = [];
+  const { scopes, doubtful } =
+    'scope' in place ? { scopes: [parseScope(place.scope)], doubtful: [] } : await projectsAround(place, reads);
+  const refusedLists = [...doubtful];
   const searches = await mapSome(scopes, async (scope): Promise<UnmanagedSearch> => {
     const search = await discovery(async () => searchScope(scope, await surveyOf(scope, reads, null), query));
     if (search.kind === 'failed') return failedSearch(scope, search.why);
@@ -26,14 +30,16 @@ export async function findUnmanaged(place: SearchPlace, query: UnmanagedQuery, r
   });
   const above = 'around' in place ? [await searchAboveProjects(place, query, reads)] : [];
   const all = joinSearches([...searches, ...above]);
-  const joined = { ...all, diagnostics: [...refusalWarnings(refusedLists), ...all.diagnostics] };
+  const notSearched = [...all.notSearched, ...doubtful.map((one) => `${one.place}, unless it is a searched project`)];
+  const joined = { ...all, notSearched, diagnostics: [...refusalWarnings(refusedLists), ...all.diagnostics] };
   return scopes.length > 0
     ? joined
     : { ...joined, notSearched: ['Google, where nothing is owned in a project (--from names a scope)'] };
 }
 
-function entryOf({ urn, name, kind, asset }: Unmanaged) {
-  const finding = { about: 'unmanaged', type: asset.service, id: asset.name, scope: asset.home } as const;
+function entryOf({ urn, name, kind, asset, live }: Unmanaged) {
+  const createdAt = creationTimeIn(live?.body ?? null) ?? asset.createdAt;
+  const finding = { about: 'unmanaged', type: asset.service, id: asset.name, scope: asset.home, createdAt } as const;
   return { urn, name, kind, finding };
 }
 
@@ -56,14 +62,31 @@ async function searchAboveProjects(
   };
 }
 
-/** By id, and without those pending deletion. */
-async function projectsAround({ around, homes: further = [] }: Around, reads: Reads): Promise<readonly string[]> {
+interface Projects {
+  /** By id where it is known, and without those pending deletion. */
+  readonly scopes: readonly string[];
+  /** The numbers that may stand for one of `scopes`. Neither Resource Manager nor Service Usage can tell. */
+  readonly doubtful: readonly RefusedList[];
+}
+
+async function projectsAround({ around, homes: further = [] }: Around, reads: Reads): Promise<Projects> {
   const homes = new Set(
     [...around.map((one) => subjectOfFact(one)?.home ?? ''), ...further].filter((home) => home.startsWith('projects/')),
   );
-  const projects = await mapSome([...homes], async (home) => {
-    const project = valueOr(await reads.project(idOf(home)), {});
-    return project['state'] === 'DELETE_REQUESTED' ? [] : `projects/${textAt(project, 'projectId') || idOf(home)}`;
+  const ids = new Set<string>();
+  const numbers: RefusedList[] = [];
+  await mapSome([...homes], async (home) => {
+    const read = await reads.project(idOf(home));
+    const project = valueOr(read, {});
+    if (read.kind === 'failed' && isApiUnusable(read) && isNumber(idOf(home)))
+      numbers.push(refusedList('project', home, read, { reads, withId: (name) => name }));
+    else if (project['state'] !== 'DELETE_REQUESTED') ids.add(textAt(project, 'projectId') || idOf(home));
   });
-  return [...new Set(projects.flat())].sort();
+  const known = await mapSome(numbers.length === 0 ? [] : [...ids], async (id) =>
+    valueOr(await nameByNumber(id, reads), ''),
+  );
+  const unmatched = numbers.filter(({ place }) => !known.includes(place)).sort((a, b) => compareText(a.place, b.place));
+  const scopes = [...ids].map((id) => `projects/${id}`).sort();
+  if (known.includes('')) return { scopes, doubtful: unmatched };
+  return { scopes: [...scopes, ...unmatched.map(({ place }) => place)], doubtful: [] };
 }

@@ -19,6 +19,7 @@ import type { RefusedList } from '../inventory/refused-lists.ts';
 import type { SearchQuery } from '../inventory/selection.ts';
 import { liveSurroundings, plainAsset, resourceNamed } from '../inventory/surroundings.ts';
 import { idOf, projectUrn } from '../names.ts';
+import { creationTimeIn } from '../reads/creation-time.ts';
 import type { Answer } from '../reads/reads.ts';
 import { parentNameOf, projectOf } from '../tables/names.ts';
 import { addedEntries } from './added-entries.ts';
@@ -174,11 +175,13 @@ class Sorter {
   }
 
   /** The survey has read the folders and projects already. */
-  #container(asset: Asset): Verdict {
-    const { name } = asset;
-    const { folders, projectIds: ids } = this.#survey;
-    if (ids.includes(idOf(name))) return { urn: projectUrn(idOf(name)), name, kind: 'project', asset };
+  #container(seen: Asset): Verdict {
+    const { name } = seen;
+    const { folders, projects, projectIds: ids } = this.#survey;
     const folder = folders.find((one) => one['name'] === name);
+    const live = folder ?? projects.find(({ projectId }) => projectId === idOf(name));
+    const asset = { ...seen, createdAt: creationTimeIn(live ?? null) };
+    if (ids.includes(idOf(name))) return { urn: projectUrn(idOf(name)), name, kind: 'project', asset };
     if (folder === undefined) return null;
     const desired = { parent: textAt(folder, 'parent'), display_name: textAt(folder, 'displayName') };
     const urn = definitionOf('folder', '')?.urn(desired) ?? null;

@@ -6,7 +6,7 @@ import { LOG_READER_ROLE } from '../services/logging/activity-log.ts';
 export function googleWatcher(open: () => Reads): Watcher {
   return {
     historyRole: LOG_READER_ROLE,
-    findAuthors: async (questions) => (await import('./authors.ts')).findAuthors(questions, open),
+    findAuthors: async (questions, onAnswer) => (await import('./authors.ts')).findAuthors(questions, open, onAnswer),
     findUnmanaged: async (place, query) => (await import('./search-places.ts')).findUnmanaged(place, query, open()),
     findGrants: async (query) => (await import('./uncovered-grants.ts')).findUncoveredGrants(query, open()),
   };

@@ -321,19 +321,21 @@ describe('states', () => {
   });
 });
 
-test("--who searches 30 days, and marks Terraform's own writes", async () => {
+test("--who searches 30 days, and shows only the last of Terraform's own writes", async () => {
   const cloud = await withState(firewall());
   const headers = {
     authorization: 'Bearer bob',
     'user-agent': 'Terraform/1.11.4 terraform-provider-google/7.33.0',
     'x-forwarded-host': 'compute.googleapis.com',
   };
-  await fetch(`${cloud.emulator.url}/compute/v1/${FIREWALL}`, { method: 'PATCH', headers, body: '{"priority":1000}' });
+  for (const body of ['{"priority":900}', '{"priority":1000}'])
+    await fetch(`${cloud.emulator.url}/compute/v1/${FIREWALL}`, { method: 'PATCH', headers, body });
   await editFirewall(cloud, { sourceRanges: ['0.0.0.0/0'] });
   const { stdout } = await beside(cloud, `${DRIFT} --who`);
   expect(stdout).toMatch(
     /by ann@acme.example in the console.*\n.*by bob@acme.example with Terraform.*Terraform's own write/,
   );
+  expect(stdout.match(/with Terraform/g)).toHaveLength(1);
   const argv = [...`${DRIFT} --who --credential reader --endpoint`.split(' '), cloud.emulator.url];
   const now = () => Date.now() + 31 * 24 * 60 * 60 * 1000;
   const later = await runInfra(argv, { cwd: cloud.folder, home: cloud.folder, env: cloud.env(), now });

@@ -88,6 +88,8 @@ export interface ServiceRules {
   readonly hidesPresence?: true;
   /** `aggregated/<collection>` lists all regions and zones. */
   readonly hasAggregatedLists?: boolean;
+  /** The list of a project's locations, if the API version of the resources has none. */
+  readonly locationsList?: { readonly service: string; readonly path: string; readonly member: string };
   /** The links to dependent resources that a live resource lists. They forbid its replacement. */
   readonly liveUsers?: (kind: string, live: JsonObject) => readonly Json[];
 }

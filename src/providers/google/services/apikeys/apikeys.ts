@@ -4,6 +4,7 @@ import { allowsOnly } from '../../../kit/widening.ts';
 import { refine } from '../../generic/model/refine.ts';
 
 export const refinement = refine('apikeys.keys', {
+  import: { locations: ['global'] },
   dangers: {
     'restrictions.apiTargets': allowsOnly(selectsNoMore),
     'restrictions.serverKeyRestrictions.allowedIps': allowsOnly(selectsNoMore),

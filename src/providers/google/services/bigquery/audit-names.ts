@@ -3,6 +3,9 @@ import type { AuditEntry, AuditNames } from '../../definition/audit-names.ts';
 
 export const auditNames: AuditNames = {
   namesIn,
+  busyCollection: 'tables',
+  // A job is logged as InsertJob, whatever it does to its table.
+  isEdit: ({ metadata }) => Object.keys(objectOf(metadata)).some((key) => /(Change|Deletion)$/.test(key)),
   rolesInFields: /./,
 };
 

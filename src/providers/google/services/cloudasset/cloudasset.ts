@@ -66,3 +66,7 @@ export const ALWAYS_LISTED: readonly string[] = [
   'iam.serviceAccounts.keys',
   'compute.networks.peerings',
 ];
+
+/** Matches the kinds, and their APIs, that a project may have while the API is off there. The console makes them so. */
+export const MADE_WITHOUT_API =
+  /^(apikeys|cloudresourcemanager|essentialcontacts|iam|logging|orgpolicy|sqladmin|storage)\./;

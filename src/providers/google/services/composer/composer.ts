@@ -8,6 +8,7 @@ import { CRON } from '../../generic/model/value-forms.ts';
 
 export const service = describeService('composer', {
   product: 'Cloud Composer',
+  locationsList: { service: 'compute', path: 'compute/v1/projects/*/regions', member: 'items' },
   valueForms: { snapshotCreationSchedule: CRON },
   idForms: { environments: hostLabel(64) },
 });

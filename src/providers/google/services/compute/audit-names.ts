@@ -1,3 +1,3 @@
 import type { AuditNames } from '../../definition/audit-names.ts';
 
-export const auditNames: AuditNames = { logsIds: true };
+export const auditNames: AuditNames = { logsIds: /./ };

@@ -7,7 +7,7 @@ const withLocations = (name: string) => mainName('container', name);
 
 export const auditNames: AuditNames = {
   namesIn: ({ name }) => [withLocations(name)],
-  logsIds: true,
+  logsIds: /./,
   nameOfAsset: ({ name }) => withLocations(name),
   isPartOf: (name, cluster) => {
     const id = lastId(name);

@@ -6,6 +6,7 @@ const RECORD = /^(projects\/[^/]+)(?:\/locations\/[^/]+)?\/managedZones\/([^/]+)
 
 export const auditNames: AuditNames = {
   namesIn,
+  isEdit: ({ request }) => listOf(objectOf(objectOf(request)['change'])['deletions']).length > 0,
   nameOfAsset,
   contents: ['dns.managedZones.changes'],
 };

@@ -7,4 +7,5 @@ export const auditNames: AuditNames = {
     const isUnderTopic = method.endsWith('.CreateSubscription') && name.includes('/topics/');
     return [isUnderTopic ? textAt(objectOf(payload['request']), 'name') : name];
   },
+  logsIds: /\/topics\//,
 };

@@ -7,5 +7,5 @@ export const auditNames: AuditNames = {
     const region = textAt(labels, 'location') || textAt(objectOf(payload['request']), 'region');
     return [name.replace(/^namespaces\/[^/]+/, `projects/${project}/locations/${region}`)];
   },
-  logsIds: true,
+  logsIds: /./,
 };

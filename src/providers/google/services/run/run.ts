@@ -13,6 +13,7 @@ import { PINNABLE_REVISIONS, starvedRevision } from './revisions.ts';
 
 export const service = describeService('run', {
   product: 'Cloud Run',
+  locationsList: { service: 'run', path: 'v1/projects/*/locations', member: 'locations' },
   valueForms: { 'limits.cpu': PROCESSORS, 'limits.memory': MEMORY, sizeLimit: MEMORY },
   idForms: { services: { ...hostLabel(49), older: hostLabel(63).pattern }, jobs: hostLabel(63) },
   stableResults: { uri: ['defaultUriDisabled'], urls: ['defaultUriDisabled'] },

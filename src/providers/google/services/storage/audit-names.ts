@@ -4,7 +4,7 @@ import { grantOfAcl } from './acl.ts';
 
 export const auditNames: AuditNames = {
   namesIn: ({ name }) => [name.replace(/^projects\/_\/buckets\//, 'b/').replace(/^(b\/[^/]+)\/objects\//, '$1/o/')],
-  logsIds: true,
+  logsIds: /./,
   rolesInFields: /^roles\/storage\.legacy/,
   nameOfAsset: ({ name, type }) => (type.endsWith('/Bucket') ? `b/${name}` : name),
   contents: ['storage.buckets.objects'],

@@ -5,17 +5,14 @@ import { readsFrom } from '../support/reads.ts';
 
 const RUN = { serviceName: 'run', nameHas: [], exceptMethods: [] };
 
-async function search(query: Partial<ActivityQuery>, pageAt: (index: number) => JsonObject | number = () => ({})) {
+async function search(query: Partial<ActivityQuery>) {
   const bodies: JsonObject[] = [];
-  const entries: JsonObject[] = [];
-  const reads = readsFrom(({ body }) => pageAt(bodies.push(objectOf(body)) - 1));
-  const whole = { scope: 'projects/shop', since: null, wanted: [RUN], ...query };
-  const stop = await readActivity(
-    whole,
-    () => reads,
-    (entry) => entries.push(entry),
-  );
-  return { stop, bodies, entries, filter: bodies[0]?.['filter'] };
+  const reads = readsFrom(({ body }) => {
+    bodies.push(objectOf(body));
+    return {};
+  });
+  await readActivity({ scope: 'projects/shop', since: null, until: null, wanted: [RUN], ...query }, '', reads);
+  return { bodies, filter: bodies[0]?.['filter'] };
 }
 
 test("asks the scope's Admin Activity log for the wanted entries, newest first", async () => {
@@ -38,15 +35,9 @@ test('asks for all names where the filter would be too long for Google', async (
   expect(filter).toBe((await search({})).filter);
 });
 
-test('goes on after an empty page that has a token', async () => {
-  const pages = [{ entries: [{ n: 1 }], nextPageToken: 'a' }, { nextPageToken: 'b' }, { entries: [{ n: 2 }] }];
-  const { stop, bodies, entries } = await search({}, (index) => pages[index] ?? 400);
-  expect([stop, entries]).toEqual([null, [{ n: 1 }, { n: 2 }]]);
-  expect(bodies.map(({ pageToken }) => pageToken)).toEqual([undefined, 'a', 'b']);
-});
-
-test('says why it stopped: at a refusal, or after 30 pages', async () => {
-  expect((await search({}, () => 403)).stop?.code).toBe('PERMISSION_DENIED');
-  const endless = await search({}, (index) => ({ nextPageToken: `t${index}` }));
-  expect([endless.stop?.code, endless.bodies.length]).toEqual(['INCOMPLETE_INVENTORY', 30]);
+test('includes the whole of its last millisecond, and the wanted names of a busy collection', async () => {
+  const wanted = [{ ...RUN, nameHas: ['/tables/a'], nameLacks: '/tables/' }];
+  const { filter } = await search({ until: Date.UTC(2026, 0), wanted });
+  expect(filter).toContain('timestamp<"2026-01-01T00:00:00.001Z"');
+  expect(filter).toContain('(protoPayload.resourceName:("/tables/a") OR NOT protoPayload.resourceName:"/tables/")');
 });

@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest';
+import { disable } from '../../support/cloud/responses.ts';
+import { rewinding } from '../../support/cloud/shared-set-up.ts';
+import { reportBeside, stateOf, stored } from '../../support/scenes/terraform-states.ts';
+import { byHand, FIREWALL, openShop, SHOP } from '../../support/scenes/watching.ts';
+
+const shop = rewinding(() => openShop());
+const hints = ({ diagnostics }: { diagnostics: { hint: string | null }[] }) =>
+  diagnostics.flatMap(({ hint }) => hint?.replaceAll('.googleapis.com', '') ?? []);
+
+test("drift prints one command for all APIs that its reads and --who lack in the caller's project", async () => {
+  const cloud = await shop();
+  await byHand(cloud, 'ann', `PATCH compute compute/v1/${FIREWALL}`, { sourceRanges: ['0.0.0.0/0'] });
+  for (const [api, path] of Object.entries({ secretmanager: '/secrets', storage: '^/storage' }))
+    disable(cloud, path, `${api}.googleapis.com`, 'acme-ci');
+  disable(cloud, 'entries:list', 'logging.googleapis.com', 'acme-ci', 'POST');
+  expect(hints(await cloud.report('drift playbook.yaml --who'))).toEqual([
+    'gcloud services enable secretmanager storage logging --project=acme-ci',
+  ]);
+});
+
+test('a search names the kinds that exist without their API, and advises no API for the searched project', async () => {
+  const cloud = await shop();
+  disable(cloud, 'global/keys', 'apikeys.googleapis.com', 'acme-shop');
+  disable(cloud, '/environments', 'composer.googleapis.com', 'acme-shop');
+  expect(hints(await cloud.report('orphans playbook.yaml --unmanaged'))).toEqual([]);
+  disable(cloud, 'searchAll', 'cloudasset.googleapis.com', 'acme-ci');
+  const report = await cloud.report('orphans playbook.yaml --unmanaged');
+  expect(hints(report)).toEqual(['gcloud services enable cloudasset --project=acme-ci']);
+  expect(report.not_searched).toContain('apikeys.keys');
+  expect(report.not_searched).not.toContain('composer.environments');
+});
+
+test("without Resource Manager, a searched project's number is no second project", async () => {
+  const cloud = await shop();
+  await byHand(cloud, 'ann', `POST serviceusage v1/${SHOP}/services/pubsub.googleapis.com:enable`);
+  const [number] = Object.keys(cloud.state.projects);
+  const version = (project = number) => {
+    const id = `${project}/secrets/key/versions/1`;
+    cloud.writeText('tf.json', stateOf([stored('secret_manager_secret_version.key', { id, name: id })]));
+    return reportBeside(cloud, 'orphans --unmanaged --from-terraform tf.json');
+  };
+  disable(cloud, '^/v3/projects/[^/]+$', 'cloudresourcemanager.googleapis.com', 'acme-ci');
+  expect(await version()).toMatchObject({ diagnostics: [] });
+  expect(await version('projects/42')).toMatchObject({ diagnostics: [{ severity: 'error' }] });
+  disable(cloud, '^/v1/projects/[^/]+/services', 'serviceusage.googleapis.com', 'acme-ci');
+  expect(await version()).toMatchObject({
+    diagnostics: [{ severity: 'warning', hint: expect.stringContaining('enable cloudresourcemanager') }],
+    not_searched: expect.arrayContaining([`${number}, unless it is a searched project`]),
+  });
+});
