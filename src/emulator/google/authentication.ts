@@ -26,9 +26,19 @@ const NEEDS_QUOTA_PROJECT =
 /** Google's "Quota project overview" gives it as an API that always counts a call against the resource's project. */
 const RESOURCE_BASED = 'compute.googleapis.com';
 
+/** The APIs that must be on in the caller's project, and need not be on in the resource's. A new project lacks them. */
+export const CLIENT_BASED =
+  /^(accesscontextmanager|apikeys|billingbudgets|cloudasset|cloudbilling|cloudidentity|cloudresourcemanager|essentialcontacts|iam|orgpolicy|sqladmin)$/;
+
 export interface Authority {
   readonly world: World;
   readonly tokens: Readonly<Record<string, Principal>> | undefined;
+}
+
+export interface Authenticated {
+  readonly principal: Principal;
+  /** The project that the call is counted against, if the request or the caller decides that. */
+  readonly quotaProject?: string | undefined;
 }
 
 /** Finds the principal of the bearer token, and checks the quota project if the request names one. */
@@ -37,14 +47,14 @@ export function authenticate(
   { world, tokens }: Authority,
   service: string,
   rpc: string,
-): Principal {
+): Authenticated {
   const api = `${service}.googleapis.com`;
   const unauthenticated = (reason: string) =>
     new ApiError('UNAUTHENTICATED', UNAUTHENTICATED, [errorInfo(reason, DOMAIN, { service: api, method: rpc })]);
   const token = /^Bearer\s+(\S+)\s*$/i.exec(request.headers.authorization ?? '')?.[1];
   // Clients send no token to STORAGE_EMULATOR_HOST.
   const isOpen = OBJECTS_PATH.test(request.path) || (request.method === 'GET' && BUCKET_PATH.test(request.path));
-  if (token === undefined && tokens === undefined && isOpen) return ALL_POWERFUL;
+  if (token === undefined && tokens === undefined && isOpen) return { principal: ALL_POWERFUL };
   if (token === undefined) throw unauthenticated('CREDENTIALS_MISSING');
   const principal = tokens === undefined ? ALL_POWERFUL : ownEntry(tokens, token);
   if (principal === undefined) throw unauthenticated('ACCESS_TOKEN_EXPIRED');
@@ -53,12 +63,12 @@ export function authenticate(
   const quotaProject = sent ?? ownQuotaProject({ world, principal }, service, request.path);
   if (quotaProject) checkQuotaProject({ world, principal }, String(quotaProject), api);
   else if (principal.login === true && NEEDS_QUOTA_PROJECT.test(service)) throw noQuotaProject(api);
-  return principal;
+  return { principal, quotaProject: quotaProject?.toString() };
 }
 
-/** Without the header, Cloud SQL's calls and Service Networking's polls count against a service account's project. */
+/** Without the header, client-based calls and Service Networking's polls count against a service account's project. */
 function ownQuotaProject({ world, principal }: Caller, service: string, path: string): string | undefined {
-  const isCounted = service === 'sqladmin' || (service === 'servicenetworking' && path.includes('/operations/'));
+  const isCounted = CLIENT_BASED.test(service) || (service === 'servicenetworking' && path.includes('/operations/'));
   if (!world.knobs.realistic || !isCounted) return undefined;
   return world.findProject(/^serviceAccount:.+@([^.]+)\.iam\./.exec(principal.name)?.[1] ?? '')?.projectId;
 }

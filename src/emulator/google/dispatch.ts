@@ -6,6 +6,7 @@ import { LIEN_APIS } from './crm/liens.ts';
 import { ORGANIZATION_APIS } from './crm/organizations.ts';
 import { PROJECT_APIS } from './crm/projects.ts';
 import { OPERATION_APIS } from './operations.ts';
+import { LOG_PATH } from './realistic/slow-log.ts';
 import { SERVICE_USAGE_API } from './serviceusage/services.ts';
 import { isServed } from './store/coverage.ts';
 import { parsePath, type StoreRequest, unknownHost } from './store/request.ts';
@@ -80,9 +81,8 @@ function isPretty({ query }: HttpRequest): boolean {
 /** The audit log and the asset search. Undefined for any other request. */
 function callWatching(request: HttpRequest, context: Context): Json | undefined {
   const { method, path, query } = request;
-  const callerOf = (service: string) => ({ ...context, principal: authenticate(request, context, service, method) });
-  if (method === 'POST' && path === '/v2/entries:list')
-    return listEntries(callerOf('logging'), parseBody(request.bodyText));
+  const callerOf = (service: string) => ({ ...context, ...authenticate(request, context, service, method) });
+  if (method === 'POST' && path === LOG_PATH) return listEntries(callerOf('logging'), parseBody(request.bodyText));
   const scope = /^\/v1\/(\w+\/[^/]+):searchAllResources$/.exec(path)?.[1];
   if (method !== 'GET' || scope === undefined) return undefined;
   return searchAssets(callerOf('cloudasset'), decodeSegment(scope), flatQuery(query));
@@ -100,7 +100,7 @@ function callRoute(request: HttpRequest, context: Context): Json | undefined {
   if (match === undefined) return undefined;
   const { api, name, id, childId } = match;
   const { rpc, accepts, handle } = match.route;
-  const principal = authenticate(request, context, api.service, `${api.rpcService}.${rpc}`);
+  const { principal } = authenticate(request, context, api.service, `${api.rpcService}.${rpc}`);
   const query = decodeQuery(accepts.query ?? [], request.query);
   const body = accepts.body ? decodeMessage(accepts.body, parseBody(request.bodyText), accepts.bodyField) : {};
   const hasPrefix = prefix !== undefined;
@@ -119,12 +119,12 @@ function callStore(request: HttpRequest, context: Context, host?: string): Json 
   const service = host ?? world.state.operations[parsed.name]?.service ?? serviceOfPath(parsed);
   if (service === undefined || (prefix !== undefined && prefix !== service)) return undefined;
   const { method, upload, headers } = request;
-  const principal = authenticate(request, context, service, method);
+  const caller = authenticate(request, context, service, method);
   const query = flatQuery(request.query);
   const body = parseBody(request.bodyText);
   return serveStored({
     world,
-    principal,
+    ...caller,
     service,
     method,
     query,

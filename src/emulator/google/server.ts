@@ -7,6 +7,7 @@ import { arm, cannedAnswer, dueActions } from './faults.ts';
 import { msUntilDone } from './operations.ts';
 import type { EmulatorKnobs, EmulatorSeed, Fault, Principal, RecordedRequest } from './options.ts';
 import { answerDelayMs } from './realistic/org-policies.ts';
+import { logDelayMs } from './realistic/slow-log.ts';
 import { recordOf } from './request-log.ts';
 import { type Answer, type HttpRequest, htmlAnswer, readRequest, send, sendTruncated } from './wire/http.ts';
 import { type Clock, SYSTEM_CLOCK } from './world/clock.ts';
@@ -91,7 +92,7 @@ export async function startGoogleEmulator(options: GoogleEmulatorOptions): Promi
     const lroErrorAfter = action?.kind === 'lroErrorAfter' ? action.error : undefined;
     const handle = () => dispatch(request, { world, tokens, lroError, lroErrorAfter });
     const answer = action?.kind === 'respond' ? cannedAnswer(action) : exchange(request, handle);
-    await wait(answerDelayMs(world, request, answer));
+    await wait(answerDelayMs(world, request, answer) + logDelayMs(world, request, answer));
     if (action?.kind === 'hangAfter') return;
     if (action?.kind === 'resetAfter') return void response.destroy();
     record.status = answer.status;

@@ -1,5 +1,6 @@
-import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
 import { ACCOUNT, ACCOUNT_ID } from '../../support/cloud/google.ts';
 import { digestIn } from '../../support/program/quoted-output.ts';
 import { PERSON, signIn } from '../../support/scenes/personal-login.ts';
@@ -71,6 +72,103 @@ test("with only the roles that it names, the README's two lines beside Terraform
   expect(await run(drift)).toMatchObject(found(/team: shop → data\s+by colleague@example.com/));
   expect(await run(orphans)).toMatchObject(found(/orders-copy\s+by colleague@example.com/));
   expect(writes()).toEqual([]);
+});
+
+describe('in a company that has enabled only the APIs that it uses', () => {
+  const REGION = 'locations/europe-west1';
+  const apis = (names: string) => names.split(' ').map((name) => `${name}.googleapis.com`);
+  const USED = {
+    'acme-shop': apis('artifactregistry cloudkms cloudscheduler composer compute pubsub run'),
+    'acme-data': apis('pubsub redis'),
+  };
+  /** The first five have no list of all locations. The console has made the last two without their APIs. */
+  const MADE_BY_HAND = Object.entries({
+    run: `${REGION}/jobs/nightly`,
+    artifactregistry: 'locations/europe/repositories/images',
+    cloudkms: 'locations/global/keyRings/signing',
+    cloudscheduler: `${REGION}/jobs/wake-up`,
+    composer: `${REGION}/environments/airflow`,
+    apikeys: 'locations/global/keys/maps',
+    sqladmin: 'instances/ledger',
+  }).map(([service, name]) => [service, `projects/acme-shop/${name}`] as const);
+  const ids = MADE_BY_HAND.map(([, name]) => name.replace(/.*\//, ''));
+  const FIELDS: Record<string, object> = {
+    run: { template: { template: { containers: [{ image: 'job' }] } } },
+    sqladmin: {
+      name: 'ledger',
+      region: 'europe-west1',
+      databaseVersion: 'POSTGRES_16',
+      settings: { tier: 'db-f1-micro' },
+    },
+    artifactregistry: { format: 'DOCKER' },
+  };
+  const company = {
+    ...seed,
+    projects: Object.entries(USED).map(([projectId, services]) => ({ ...seed.projects[0], projectId, services })),
+    policies: Object.keys(USED).map((id) => ({ resource: `projects/${id}`, policy: { bindings } })),
+    resources: Object.fromEntries(
+      [...MADE_BY_HAND, ['redis', `projects/acme-data/${REGION}/instances/cache`] as const].map(([service, name]) => [
+        `//${service}/${name}`,
+        { name, createTime: new Date().toISOString(), ...FIELDS[service] },
+      ]),
+    ),
+  };
+  const enableCommands = (output: string) =>
+    output
+      .replace(/ \\\n +/g, ' ')
+      .replaceAll('.googleapis.com', '')
+      .match(/gcloud services enable .*/g);
+
+  test('the lines beside Terraform find everything after the one command that they print', async () => {
+    const { cloud, run, enableAsTold } = await signIn({ seed: company, quotaProject: 'acme-shop', permissions: [] });
+    const topics = Object.keys(USED).map((project) => `projects/${project}/topics/orders`);
+    const state = stateOf(
+      topics.map((id, at) => stored(`pubsub_topic.orders_${at}`, { id, name: 'orders', labels: { team: 'shop' } })),
+    );
+    const storage = (method: string, path: string, body: object) => cloud.outOfBand(method, path, body, 'storage');
+    await storage('POST', '/storage/v1/b?project=acme-shop', { name: 'acme-tfstate' });
+    await storage('PUT', '/storage/v1/b/acme-tfstate/iam', { bindings: bindingsIn(WITH_TERRAFORM) });
+    await storage(
+      'POST',
+      '/upload/storage/v1/b/acme-tfstate/o?uploadType=media&name=default.tfstate',
+      JSON.parse(state),
+    );
+    for (const name of topics) await cloud.outOfBand('PUT', `/v1/${name}`, { labels: { team: 'data' } }, 'pubsub');
+    cloud.clock.advance(600_000);
+    const [drift = '', orphans = ''] = commandsIn(WITH_TERRAFORM);
+    const first = [await run(drift), await run(orphans)].map(({ stdout }) => stdout).join('');
+    expect(first.match(/team: shop → data\s+by colleague/g)).toHaveLength(2);
+    expect(ids.filter((id) => !first.includes(`/${id}`))).toEqual(['maps', 'ledger']);
+    expect(first).toMatch(/Not (checked|searched).*apikeys\.keys.*redis\.instances.*sqladmin\.instances/s);
+    expect(enableCommands(first)).toEqual([
+      'gcloud services enable cloudasset apikeys essentialcontacts orgpolicy redis sqladmin --project=acme-shop',
+    ]);
+
+    await enableAsTold(first);
+    const { unmanaged, diagnostics } = JSON.parse((await run(`${orphans} --format json`)).stdout);
+    const found = unmanaged.map(({ name }: { name: string }) => name.replace(/.*\//, ''));
+    expect(found.sort()).toEqual([...ids, 'acme-tfstate', 'cache', ...Object.keys(USED)].sort());
+    expect(diagnostics).toEqual([]);
+  });
+
+  test('the lines for a project made by hand own everything after the one command that they print', async () => {
+    const { cloud, run, enableAsTold } = await signIn({ seed: company, quotaProject: 'acme-shop', permissions: [] });
+    const { stdout, stderr } = await run(COMMANDS[0] ?? '');
+    expect(enableCommands(stdout + stderr)).toEqual([
+      'gcloud services enable cloudasset apikeys essentialcontacts orgpolicy sqladmin --project=acme-shop',
+    ]);
+    await enableAsTold(stdout + stderr);
+    rmSync(join(cloud.folder, 'shop.yaml'));
+    let output = '';
+    for (const command of COMMANDS) {
+      const ended = await run(command.replace('DIGEST', digestIn(output)));
+      output = ended.stdout + ended.stderr;
+      expect([ended.code, enableCommands(output)], output).toEqual([0, null]);
+    }
+    for (const id of ids) expect(cloud.readText('shop.yaml')).toMatch(new RegExp(`^[^#]*name: \\S*${id}`, 'm'));
+    // Composer keeps a cluster and a bucket of its own.
+    expect(output).toMatch(/: \d+ in sync. Not checked: resources that Google manages/);
+  });
 });
 
 test("on a terminal, the README's import prints the command for the APIs whose lists were refused", async () => {

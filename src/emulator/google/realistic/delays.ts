@@ -55,6 +55,8 @@ export const LAG = {
   sessions: (database: string) => `sessions ${database}`,
   /** Google keeps a subnet or a network's connection for a resource that has left it. */
   held: (name: string) => `held ${name}`,
+  /** One of a minute's calls of the audit log is spent. */
+  logCall: (consumer: string, slot: number) => `logCall ${consumer} ${slot}`,
   orgPolicies: (parent: string) => `orgPolicies ${parent}`,
 };
 

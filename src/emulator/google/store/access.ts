@@ -1,6 +1,6 @@
 import { isList, type Json, nonEmpty, ownEntry, stringAt } from '../../json.ts';
 import { checkTested, holds } from '../access.ts';
-import { serviceDisabled } from '../authentication.ts';
+import { CLIENT_BASED, serviceDisabled } from '../authentication.ts';
 import { isLagging, LAG } from '../realistic/delays.ts';
 import { ApiError } from '../wire/errors.ts';
 import { isEnabled } from '../world/state.ts';
@@ -88,6 +88,7 @@ export function checkAccess(request: StoreRequest): void {
   if (lacking !== undefined) throw denied(lacking, path);
   const api = `${service}.googleapis.com`;
   if (!world.knobs.strictResources || project === undefined || ALWAYS_ON.test(service)) return;
+  if (request.quotaProject !== undefined && CLIENT_BASED.test(service)) return;
   if (!isEnabled(project, api) || isLagging(world, LAG.api(project, api)))
     throw serviceDisabled(ownerNumber(world, path), api);
 }

@@ -96,6 +96,7 @@ export interface StoreRequest
   extends ResourcePath,
     Pick<Call<JsonObject>, 'world' | 'principal' | 'body' | 'lroError'> {
   readonly service: string;
+  readonly quotaProject?: string | undefined;
   readonly habits: Habits;
   readonly method: string;
   /** An injected fault: this write is made, and its operation ends with this error. */

@@ -4,6 +4,7 @@ import { startAccountLags } from '../realistic/accounts.ts';
 import { checkRequest } from '../realistic/checks.ts';
 import { checkPublicAccess } from '../realistic/constraints.ts';
 import { isLagging, LAG } from '../realistic/delays.ts';
+import { checkWildcard, listLocations } from '../realistic/wildcards.ts';
 import { withDeltas } from '../watching/writes.ts';
 import { ApiError } from '../wire/errors.ts';
 import { checkAccess, testPermissions } from './access.ts';
@@ -58,9 +59,10 @@ export function serveStored(asked: Omit<StoreRequest, 'habits'>): Json {
   const repeated = answerRepeat(request);
   if (repeated !== undefined) return repeated;
   checkRequest(request);
+  checkWildcard(request);
   if (asked.ifMatch !== undefined && asked.ifMatch !== read(request)['etag'])
     throw new ApiError('CONDITION_NOT_MET', 'Precondition check failed.');
-  const intercepted = request.habits.intercept?.(request);
+  const intercepted = listLocations(request) ?? request.habits.intercept?.(request);
   if (intercepted !== undefined) return intercepted;
   const called = verb ?? (id === undefined ? ON_COLLECTION : ON_RESOURCE)[method];
   if (called === undefined) throw notEmulated(`${method} on ${asked.name} of ${service}`);

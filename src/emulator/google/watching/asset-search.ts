@@ -1,10 +1,11 @@
 import { createHash } from 'node:crypto';
 import { type Json, type JsonObject, nonEmpty, ownEntry } from '../../json.ts';
 import { type Caller, holds } from '../access.ts';
+import { type Authenticated, serviceDisabled } from '../authentication.ts';
 import { withNumber } from '../store/request.ts';
 import { ApiError, invalidArgument } from '../wire/errors.ts';
 import { page } from '../wire/paging.ts';
-import { isActive } from '../world/state.ts';
+import { isActive, isEnabled, numberOf } from '../world/state.ts';
 import type { World } from '../world/world.ts';
 import { collectionIn, typeWord, withZones } from './names.ts';
 import { containerOf } from './writes.ts';
@@ -12,6 +13,7 @@ import { containerOf } from './writes.ts';
 const LARGEST_PAGE = 500;
 /** The search shows a deleted resource for this long. */
 const LINGERS_MS = 300_000;
+const API = 'cloudasset.googleapis.com';
 const CRM = 'cloudresourcemanager.googleapis.com';
 
 /** By `service.collection`. */
@@ -30,7 +32,7 @@ interface Asset extends JsonObject {
 
 /** `searchAllResources` of Cloud Asset Inventory. It takes no query. */
 export function searchAssets(
-  caller: Caller,
+  caller: Caller & Authenticated,
   written: string,
   query: Readonly<Record<string, string | undefined>>,
 ): Json {
@@ -38,6 +40,9 @@ export function searchAssets(
   const scope = world.canonicalName(written);
   if (!world.exists(scope) || !holds(caller, scope, 'cloudasset.assets.searchAllResources'))
     throw new ApiError('PERMISSION_DENIED', 'The caller does not have permission');
+  // A plain token has no project, so the searched one stands in for it.
+  const consumer = world.knobs.realistic && caller.quotaProject === undefined ? world.projectNamed(scope) : undefined;
+  if (consumer !== undefined && !isEnabled(consumer, API)) throw serviceDisabled(numberOf(consumer), API);
   if (query['query'] || query['assetTypes']) throw invalidArgument('The emulator searches without a query or types.');
   const isInside = (container: string) => world.lineage(container).includes(scope);
   const stored = laggingResources(world).filter(({ service, name, container }) => {

@@ -1,5 +1,7 @@
 import { type Json, type JsonObject, nonEmpty, numberAt, ownEntry, stringAt, stringsAt } from '../../json.ts';
 import { type Caller, holds } from '../access.ts';
+import type { Authenticated } from '../authentication.ts';
+import { countLogCall, slowPage } from '../realistic/slow-log.ts';
 import { withNumber } from '../store/request.ts';
 import { ApiError, invalidArgument } from '../wire/errors.ts';
 import { page } from '../wire/paging.ts';
@@ -81,7 +83,7 @@ const SPELLINGS: Readonly<Record<string, Spell>> = {
 };
 
 /** `entries:list` of Cloud Logging, for the Admin Activity log. */
-export function listEntries(caller: Caller, body: JsonObject): Json {
+export function listEntries(caller: Caller & Authenticated, body: JsonObject): Json {
   const { world } = caller;
   const scopes = stringsAt(body, 'resourceNames').map((name) => world.canonicalName(name));
   const filter = stringAt(body, 'filter') ?? '';
@@ -91,14 +93,19 @@ export function listEntries(caller: Caller, body: JsonObject): Json {
   if (size < 0 || size > LIMITS.largestPage) throw invalidArgument('The page size must be at most 1000.');
   if (!scopes.every((scope) => world.exists(scope) && holds(caller, scope, 'logging.logEntries.list')))
     throw new ApiError('PERMISSION_DENIED', 'Permission denied for all log views.');
+  if (world.knobs.realistic) countLogCall(world, caller.quotaProject ?? caller.principal.name);
   const entries = Object.entries(world.state.writes)
     .filter(([, write]) => scopes.includes(write.container))
     .flatMap(([key, write]) => entriesOf(Number(key.slice(1)), write, world))
     .filter(parseFilter(filter));
   const sign = /desc$/.test(stringAt(body, 'orderBy') ?? '') ? -1 : 1;
   const keyOf = ({ insertId }: JsonObject) => String(5e12 + sign * Number(insertId));
-  const listing = { items: entries, keyOf, scope: [...scopes, filter] };
-  const { items, nextPageToken } = page(listing, world.forcedPageSize ?? size, stringAt(body, 'pageToken'));
+  const pageOf = (items: readonly JsonObject[], token: string) =>
+    page({ items, keyOf, scope: [...scopes, filter] }, world.forcedPageSize ?? size, token);
+  const pageToken = stringAt(body, 'pageToken') ?? '';
+  const { items, nextPageToken } = world.knobs.realistic
+    ? slowPage(world, { entries, filter, isDescending: sign < 0, pageToken }, pageOf)
+    : pageOf(entries, pageToken);
   return { entries: nonEmpty(items), nextPageToken };
 }
 

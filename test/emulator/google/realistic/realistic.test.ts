@@ -168,12 +168,15 @@ describe('a Cloud SQL instance', () => {
 
   it("needs its API in the project of the caller's account", async () => {
     const tokens = {
-      admin: { name: 'serviceAccount:ci@acme-admin.iam.gserviceaccount.com', permissions: '*' as const },
+      ci: { name: 'serviceAccount:ci@acme-admin.iam.gserviceaccount.com', permissions: '*' as const },
+      admin: { name: 'user:ann@example.com', permissions: '*' as const },
     };
     const { call, finish } = await startRealistic({ tokens });
     const { response } = await finish('POST cloudresourcemanager v3/projects', { projectId: 'acme-admin' });
     const number = response.name.split('/')[1];
-    expect(await call(`GET sqladmin ${SQL}`)).toMatchObject(refused(403, `has not been used in project ${number}`));
+    expect(await call(`GET sqladmin ${SQL}`, undefined, 'ci')).toMatchObject(
+      refused(403, `has not been used in project ${number}`),
+    );
   });
 
   it('takes no edit, and tells nothing of its users and databases, while it is stopped', async () => {
