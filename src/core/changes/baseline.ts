@@ -371,7 +371,7 @@ const UNDECLARED_DANGERS: readonly DangerKind[] = ['data-expiry', 'public-access
  * `protection-off` and `role-gained`, and no other kind. A `role-gained` that is a grant to a named member is left out
  * too, because `--grants` reports it.
  */
-function countsIfUndeclared(danger: Danger): boolean {
+export function countsIfUndeclared(danger: Danger): boolean {
   const isOfPolicy = 'grant' in danger && danger.grant.isMembership !== true;
   return UNDECLARED_DANGERS.includes(danger.kind) || (danger.kind === 'role-gained' && !isOfPolicy);
 }

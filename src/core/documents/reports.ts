@@ -46,6 +46,10 @@ export interface DriftEntry extends Omit<Printed<typeof drifted>, 'unmanaged_fie
 }
 
 export interface TerraformRemedies {
+  /** The resources that write a changed list of this one. An undo must apply them too. */
+  readonly parts: readonly TerraformPlace[];
+  /** Such a list has an entry that none of them has. */
+  readonly hasStranger: boolean;
   /** The entries of `ignore` that cover the finding, and no other resource. */
   readonly ignores: readonly { readonly urn: string; readonly field?: string }[];
 }

@@ -34,6 +34,34 @@ export interface Governed {
   readonly path: string;
 }
 
+/** A list that resources of their own may write, so that its parent's state has only a copy of it. */
+export interface ParentList {
+  readonly path: string;
+  /** Tells the elements apart. `parent` is the name of their resource. */
+  keyOf(element: Json, parent: string): string;
+  /** The keys of parts that decide many elements, such as all members of this element's role. */
+  groupsOf?(element: Json, parent: string): readonly string[];
+  /** Whether the element is the parent's own intent, as a boot disk is. */
+  isOwn?(element: Json): boolean;
+  /** Whether the cloud adds the element by itself. `copy` has the stored elements that no part has. */
+  isDefault?(element: Json, copy: readonly Json[]): boolean;
+  /** How the element lets everybody in, where the kind's dangers don't say so. */
+  opens?(element: Json): string | null;
+  /** For elements that can change under one key: whether the live one still has the stored values. */
+  isUnchanged?(live: Json, stored: Json): boolean;
+}
+
+/** A resource that writes elements of a `ParentList`. The parent may be in another state. */
+export interface ListPart {
+  readonly address: string;
+  readonly type: string;
+  readonly parent: string;
+  readonly path: string;
+  readonly keys: readonly string[];
+  /** The elements to compare with the parent. None if the part is compared by itself, or not at all. */
+  readonly elements: readonly Json[];
+}
+
 /** One resource of a state. It keeps the whole state in memory. */
 export interface RecordedResource {
   readonly type: string;
@@ -59,11 +87,13 @@ export interface RecordedStep extends LiteralStep, RecordedResource {
   /** Terraform's attributes that have a value, and that the conversion could not carry. */
   readonly unconverted: readonly string[];
   readonly stored: StoredFields;
+  readonly lists: readonly ParentList[];
 }
 
 export interface StateRecords {
   readonly steps: readonly RecordedStep[];
   readonly governed: readonly Governed[];
+  readonly parts: readonly ListPart[];
   /** The resources that have no step. */
   readonly unconverted: readonly RecordedResource[];
   readonly foreign: readonly string[];

@@ -18,6 +18,7 @@ import { reviewManaged } from './managed.ts';
 import { reportOf } from './report.ts';
 import type { CheckRequest } from './request.ts';
 import type { Claim, Exclusive, StateClaims } from './terraform/claims.ts';
+import { withListParts } from './terraform/lists.ts';
 import { remediesOf } from './terraform/remedies.ts';
 import { findStateSubjects } from './terraform/subjects.ts';
 
@@ -35,7 +36,8 @@ export class TerraformClaims {
   /** By the URN of a live grant: the binding or policy that allows no such member. */
   readonly #forbiddenBy = new Map<string, Exclusive>();
 
-  constructor(states: readonly StateClaims[], catalogues: CheckRequest['catalogues']) {
+  constructor(separate: readonly StateClaims[], catalogues: CheckRequest['catalogues']) {
+    const states = withListParts(separate);
     const all = states.flatMap(({ claims }) => claims).sort((a, b) => detailOf(b) - detailOf(a));
     this.states = states;
     this.#locked = new Set(states.filter(({ isLocked }) => isLocked).map(({ name }) => name));
@@ -118,7 +120,7 @@ async function compareClaims(request: CheckRequest, claims: TerraformClaims): Pr
   const entries = selected.flatMap(({ claim }, at) => {
     const entry = checks[at]?.entry;
     if (!entry) return [];
-    const remedies = remediesOf(entry, claims.soleNameOf(claim));
+    const remedies = remediesOf(entry, claim, claims.soleNameOf(claim), request.strict === true);
     return { ...entry, terraform: claims.placeOf(entry.urn, claim), remedies };
   });
   const resources = [...groupBy(entries, ({ urn }) => ownership.keyOf(urn)).values()].flatMap(

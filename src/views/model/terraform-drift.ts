@@ -38,10 +38,15 @@ export function terraformClosing(report: DriftReport, verbose = false): readonly
   const strangers = grants.some(({ isExtraMember }) => !isExtraMember)
     ? ['Terraform leaves a grant alone that no binding or policy covers. Revoke it, or add an _iam_member for it.']
     : [];
-  const byState = [...groupBy(places, ({ state }) => state)];
+  const entries = changed.some(({ remedies }) => remedies?.hasStranger)
+    ? ['Terraform leaves an entry of a list alone that none of its resources has. Remove it, or add a resource for it.']
+    : [];
+  const parts = changed.flatMap(({ remedies }) => remedies?.parts ?? []);
+  const byState = [...groupBy([...places, ...parts], ({ state }) => state)];
   return [
     limit,
     ...strangers,
+    ...entries,
     ...byState.flatMap(([state, own]) => commandLines(state, own, report)),
     ...ignoreLines(report, verbose),
   ];

@@ -1,4 +1,4 @@
-import type { Governed } from '../../../core/documents/terraform-records.ts';
+import type { Governed, ListPart, ParentList } from '../../../core/documents/terraform-records.ts';
 import { type Json, type JsonObject, mapMembers } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
 import type { Reads } from '../reads/reads.ts';
@@ -102,6 +102,19 @@ export interface WrittenType {
   readonly refresh?: (stored: Attributes, reads: Reads) => Promise<Block>;
 }
 
+/** How a type writes its parent's list. The functions throw Untranslatable. */
+export type ListWriter =
+  /** The attributes of a parent that has only this part. The part is compared with its parent. */
+  | { readonly asParent: (part: Attributes) => Block }
+  /** For a type that is compared by itself. */
+  | { readonly keysOf: (part: JsonObject) => Pick<ListPart, 'parent' | 'keys'> };
+
+export interface ParentListRule extends ParentList {
+  /** The types of the parent. `asParent` gives the attributes of the first. */
+  readonly parents: readonly [string, ...string[]];
+  readonly writers: Readonly<Record<string, ListWriter>>;
+}
+
 /** How a type's resources join their holder's step: see `terraform/joining.ts`. */
 export interface Joining {
   /** The holder's type, and the part's attribute that names the holder. */
@@ -149,6 +162,8 @@ export interface TerraformRules {
   /** For a type whose blocks are resources of their own in Google's API: their kind, and the attribute with each one's id or link. */
   readonly inner?: Readonly<Record<string, { readonly block: string; readonly kind: string; readonly id: string }>>;
   readonly joinings?: Readonly<Record<string, Joining>>;
+  /** For `drift`. */
+  readonly parentLists?: readonly ParentListRule[];
   readonly writtenTypes?: Readonly<Record<string, WrittenType>>;
   /**
    * The collection, within the resource's project, of a name that Terraform lets people shorten. The patterns match

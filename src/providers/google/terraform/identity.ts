@@ -7,6 +7,8 @@ import { markedIn } from '../../kit/terraform/sensitive.ts';
 import { Attributes, type TranslatedStep, unlessUntranslatable } from '../definition/terraform-attributes.ts';
 import { claimOf } from './claims.ts';
 import { joiningOf } from './joining.ts';
+import { snakeCase } from './locate.ts';
+import { collectionOf } from './stored-fields.ts';
 import { typeOf } from './translate.ts';
 import { WRITTEN_TYPES } from './types.ts';
 
@@ -23,7 +25,9 @@ function identify(instance: Instance): ReturnType<RecordedResource['identify']> 
   const { action, input, tool: modifiers = {} } = step;
   const marked = markedIn(instance.values, instance.sensitive).map(({ text }) => text);
   const isUsed = (secret: string) =>
-    textsIn(input).some((text) => (secret.length < SHORTEST_SECRET ? text.split(/[/@:.]/) : text).includes(secret));
+    textsIn([input, modifiers]).some((text) =>
+      (secret.length < SHORTEST_SECRET ? text.split(/[/@:.]/) : text).includes(secret),
+    );
   const secrets = marked.filter(isUsed);
   if (secrets.some(({ length }) => length < SHORTEST_SECRET)) return null;
   return {
@@ -42,9 +46,15 @@ function bareStepOf(instance: Instance): TranslatedStep | null {
     return unlessUntranslatable(() => written.bareStep?.(new Attributes(instance.values)) ?? null);
   const [own] = joiningOf(instance) === undefined ? claimOf(instance, [instance]).owned : [];
   if (own === undefined) return null;
-  const { name = '', '@version': version, '@options': options } = objectOf(own.lastDesired);
-  const tool = { ...(version && { version }), ...(options && { options }) };
-  return { action: `${own.resourceType}.ensure`, input: { name }, tool };
+  const { name = '', '@version': version } = objectOf(own.lastDesired);
+  const step = { action: `${own.resourceType}.ensure`, input: { name }, tool: { ...(version && { version }) } };
+  const { get, create } = collectionOf(step) ?? {};
+  const required = Object.entries({ ...create?.options, ...get?.options }).filter(([, type]) => type.endsWith('*'));
+  const options = required.flatMap(([key]) => {
+    const value = instance.values[key === 'projectId' ? 'project' : snakeCase(key)];
+    return value ? [[key, value]] : [];
+  });
+  return options.length === 0 ? step : { ...step, tool: { ...step.tool, options: Object.fromEntries(options) } };
 }
 
 /** The cloud id of a project, a folder or a secret's version. */

@@ -15,6 +15,7 @@ import { Resource } from '../generic/model/resource.ts';
 import { isGrantAction } from '../services/iam/terraform-grants.ts';
 import { cloudIdOf, recordedResource } from './identity.ts';
 import { joiningOf } from './joining.ts';
+import { listPartsIn, listsOf, withListsUnshared } from './list-parts.ts';
 import type { Compared, Translated } from './references.ts';
 import { withSensitiveDangers } from './sensitive-dangers.ts';
 import { isGeneric } from './steps.ts';
@@ -39,12 +40,17 @@ export function googleRecords(state: TerraformDocument): StateRecords {
     drafted.has(joiningOf(instance) === undefined ? instance : (joins.holderOf(instance) ?? instance)) ||
     (attributes.omissions.length > 0 && attributes.omissions.every(({ why }) => why === WHY.repeated));
   const current = all.filter(({ instance }) => !leaving.has(instance) && isGoogleResource(instance));
+  const parts = listPartsIn(inOrder, joins, withSecretsHidden);
+  const withParent = new Set(parts.flatMap(({ address, elements }) => (elements.length > 0 ? address : [])));
   return {
+    parts,
     steps: all.flatMap((one) => comparedSteps(one).map((step) => recordOf(step, one, !leaving.has(one.instance)))),
     governed: all.flatMap(
       ({ instance, steps: [main] }) => (main && TYPES.get(typeOf(instance))?.governs?.(main.input)) ?? [],
     ),
-    unconverted: current.filter((one) => !isConverted(one)).map(({ instance }) => recordedResource(instance)),
+    unconverted: current
+      .filter((one) => !isConverted(one) && !withParent.has(one.instance.address))
+      .map(({ instance }) => recordedResource(instance)),
     foreign: instances.filter((one) => !one.isData && !isGoogleResource(one)).map(({ type }) => type),
     leaving: [...leaving].filter(isGoogleResource).map(({ address }) => address),
     secrets: [...secrets.texts, ...opened.flatMap(formsOf)],
@@ -70,8 +76,9 @@ function recordOf(whole: TranslatedStep, resource: Compared, isCompared: boolean
   const lost = [...new Set([...lostPaths, ...mirrored.map(([attribute]) => attribute)])];
   const isMain = draft.suffix === undefined;
   const { step, stored, inBaseline } = storedFieldsOf(withGivenName(draft, instance), resource, lost);
+  const lists = isMain ? listsOf(typeOf(instance)) : [];
   const { tool = {} } = withUnenforcedKeys({
-    ...step,
+    ...withListsUnshared(step, lists),
     createOnly: [...(step.createOnly ?? []), ...attributes.partial],
   });
   // A member that was lost would count as an extra one.
@@ -87,6 +94,7 @@ function recordOf(whole: TranslatedStep, resource: Compared, isCompared: boolean
     isCompared,
     unconverted: isMain ? lost : [],
     stored,
+    lists,
   };
 }
 

@@ -24,6 +24,8 @@ export const INSTEAD: ReadonlyMap<string, string> = new Map(ALL.flatMap(({ inste
 
 export const PARTS = new Map(ALL.flatMap(({ parts = {} }) => Object.entries(parts)));
 
+export const PARENT_LISTS = ALL.flatMap(({ parentLists = [] }) => parentLists);
+
 export const INNER = new Map(ALL.flatMap(({ inner = {} }) => Object.entries(inner)));
 
 export const JOININGS = new Map(ALL.flatMap(({ joinings = {} }) => Object.entries(joinings)));

@@ -113,7 +113,7 @@ function haveSameValues(stored: Json, shown: Json): boolean {
 }
 
 /** Whether the response has each stored value that is neither a zero nor a secret. */
-function isShownIn(shown: Json, stored: Json): boolean {
+export function isShownIn(shown: Json, stored: Json): boolean {
   const theirs = pairsIn(shown);
   return [...pairsIn(mapLeaves(stored, (leaf) => (leaf && !isHidden(leaf) ? leaf : [])) as Json)].every((pair) =>
     theirs.has(pair),

@@ -3,6 +3,7 @@ import { isError } from '../../../core/diagnostics.ts';
 import type { TerraformPlace } from '../../../core/documents/reports.ts';
 import type {
   LiteralStep,
+  ParentList,
   RecordedResource,
   StateRecords,
   StoredFields,
@@ -12,7 +13,7 @@ import type { Owned } from '../../../core/log/fold.ts';
 import type { ProviderCatalogue } from '../../../core/steps/catalogue.ts';
 import type { Declaration } from '../../../core/steps/resource.ts';
 import { BLANK_STEP, type Step } from '../../../core/steps/step.ts';
-import { displayObject, type JsonObject, omit } from '../../../core/values/value.ts';
+import { displayObject, type Json, type JsonObject, omit } from '../../../core/values/value.ts';
 
 /** One state's claim on one resource or grant. */
 export interface Claim {
@@ -21,6 +22,20 @@ export interface Claim {
   readonly isCompared: boolean;
   /** Null if only the resource's existence is checked. */
   readonly stored: StoredFields | null;
+  readonly lists: readonly ParentList[];
+  /** Those of the `lists` for which any state has a part. */
+  readonly written: readonly WrittenList[];
+}
+
+export interface WrittenList {
+  readonly path: string;
+  /** The parts that are compared with the parent. */
+  readonly parts: readonly TerraformPlace[];
+  keyOf(element: Json): string;
+  /** Whether the element is a part's, the parent's own, or a default. */
+  isExpected(element: Json): boolean;
+  opens(element: Json): string | null;
+  mayBeInCopy(element: Json): boolean;
 }
 
 /** An `_iam_binding` or `_iam_policy`: no other member may have the role, or any role if that is null. */
@@ -56,7 +71,7 @@ export function claimsOf(
   const [claims, exclusives, refused]: [Claim[], Exclusive[], RecordedResource[]] = [[], [], []];
   const unconvertedFields: UnconvertedField[] = [];
   for (const step of steps) {
-    const { address, isCompared, stored } = step;
+    const { address, isCompared, stored, lists } = step;
     const place = { state: name, address };
     const { declarations, withheld, isWhole } = declare(step, catalogue);
     if (isCompared && !isWhole) refused.push(step);
@@ -66,7 +81,8 @@ export function claimsOf(
       const { urn, authority, desired } = declaration;
       if (authority && isCompared)
         exclusives.push({ place, provider: catalogue.provider, role: authority.role, desired: displayObject(desired) });
-      if (urn !== null) claims.push({ owned: ownedOf(urn, declaration, step), place, isCompared, stored });
+      if (urn !== null)
+        claims.push({ owned: ownedOf(urn, declaration, step), place, isCompared, stored, lists, written: [] });
     }
   }
   const unconverted = [...records.unconverted, ...refused];
@@ -87,7 +103,7 @@ function claimOfExistence(state: string, step: LiteralStep, catalogue: ProviderC
   const { declaration } = link(step, step.input, catalogue);
   if (!declaration?.urn) return [];
   const owned = ownedOf(declaration.urn, declaration, step);
-  return { owned, place: { state, address: step.address }, isCompared: true, stored: null };
+  return { owned, place: { state, address: step.address }, isCompared: true, stored: null, lists: [], written: [] };
 }
 
 /** A step with several members becomes one declaration for each. A field that a plan would refuse is `withheld`. */

@@ -5,6 +5,7 @@ import type { Omission } from '../../../core/changes/omissions.ts';
 import type { StoredFields } from '../../../core/documents/terraform-records.ts';
 import type { Observation, PresentObservation } from '../../../core/steps/resource.ts';
 import { type Json, objectOf, omit } from '../../../core/values/value.ts';
+import type { Claim } from './claims.ts';
 
 /**
  * Terraform stores some defaults that the cloud leaves out, and copies of parts that it may have destroyed since.
@@ -13,12 +14,16 @@ import { type Json, objectOf, omit } from '../../../core/values/value.ts';
 export function againstState(
   read: Observation,
   desired: Json,
-  stored: StoredFields,
+  { stored, lists, written }: Claim & { readonly stored: StoredFields },
   governed: readonly string[],
 ): { readonly seen: Observation; readonly unsure: readonly Omission[] } {
   if (read.kind !== 'present') return { seen: read, unsure: [] };
   const isOwn = ({ path }: { readonly path: string }) => !governed.some((outer) => isAtOrBelow(path, outer));
-  const own = read.change.leaves.filter(isOwn);
+  // Terraform keeps its own order of such a list. A default that is gone was nobody's intent.
+  const isNoiseOfList = ({ path, elements }: Leaf) =>
+    (lists.some((list) => list.path === path) && elements?.added.length === 0 && elements.removed.length === 0) ||
+    written.some((list) => list.parts.length === 0 && isAtOrBelow(path, list.path));
+  const own = read.change.leaves.filter((leaf) => isOwn(leaf) && !isNoiseOfList(leaf));
   const gone = own.filter(({ actual, path }) => actual === null && stored.mayBeStaleCopy(path));
   const leaves = own.filter(
     (leaf) => leaf.actual !== null || !(gone.includes(leaf) || stored.mayBeLeftOut(leaf.path, leaf.desired)),

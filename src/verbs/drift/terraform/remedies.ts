@@ -1,13 +1,28 @@
-import { isAtOrBelow } from '../../../core/changes/baseline.ts';
+import { isAtOrBelow, isRelated } from '../../../core/changes/baseline.ts';
+import type { UnmanagedField } from '../../../core/changes/change.ts';
 import { differencesOf } from '../../../core/changes/differences.ts';
 import type { DriftEntry, TerraformRemedies } from '../../../core/documents/reports.ts';
+import type { Claim } from './claims.ts';
 
 /** Undefined unless somebody has changed or deleted the resource. `name` is its address or its URN. */
-export function remediesOf(entry: DriftEntry, name: string): TerraformRemedies | undefined {
+export function remediesOf(
+  entry: DriftEntry,
+  { written }: Claim,
+  name: string,
+  isStrict: boolean,
+): TerraformRemedies | undefined {
   const { drift, ignored, ignored_fields, unmanaged_fields, why } = entry;
   if (ignored !== null || (drift !== 'missing' && drift !== 'modified')) return undefined;
-  const changes = [...differencesOf(entry), ...unmanaged_fields];
-  const paths = new Set([...changes.map(({ path }) => path), ...(why === null ? [] : ['state'])]);
+  const declared = differencesOf(entry);
+  const counted = unmanaged_fields.filter(({ verdict }) => isStrict || verdict === 'drift');
+  const paths = new Set([...[...declared, ...counted].map(({ path }) => path), ...(why === null ? [] : ['state'])]);
   const fields = [...paths].filter((path) => !Object.keys(ignored_fields).some((field) => isAtOrBelow(path, field)));
-  return { ignores: drift === 'missing' ? [{ urn: name }] : fields.map((field) => ({ urn: name, field })) };
+  const differs = (list: string) => drift === 'missing' || declared.some(({ path }) => isRelated(path, list));
+  const isElement = ({ path }: UnmanagedField) =>
+    path.endsWith(']') && written.some((list) => isAtOrBelow(path, list.path));
+  return {
+    parts: written.flatMap(({ path, parts }) => (differs(path) ? parts : [])),
+    hasStranger: counted.some(isElement),
+    ignores: drift === 'missing' ? [{ urn: name }] : fields.map((field) => ({ urn: name, field })),
+  };
 }

@@ -15,6 +15,7 @@ import { changesSinceState } from './baseline.ts';
 import type { Claim, StateClaims } from './claims.ts';
 import { asDeploy } from './deploys.ts';
 import { againstState } from './differences.ts';
+import { strangersIn } from './lists.ts';
 
 interface StateSubject extends Subject {
   readonly claim: Claim;
@@ -36,7 +37,7 @@ export async function findStateSubjects(request: CheckRequest, { states, compare
     const resource = ownedResource(request, claimed, claim.owned, sessions);
     const paths = governed.get(textAt(objectOf(claim.owned.lastDesired), 'name'))?.map(({ path }) => path) ?? [];
     const expected = claim.stored
-      ? expectationOfState(claim.stored, resource.desired, paths, request.strict === true)
+      ? expectationOfState({ ...claim, stored: claim.stored }, resource.desired, paths, request.strict === true)
       : expectationOfExistence(objectOf(resource.desired));
     return { ...resource, claim, expected };
   });
@@ -52,18 +53,25 @@ export async function findStateSubjects(request: CheckRequest, { states, compare
 
 /** Other resources of the states decide the `governed` paths. */
 function expectationOfState(
-  stored: StoredFields,
+  claim: Claim & { readonly stored: StoredFields },
   desired: Json,
   governed: readonly string[],
   isStrict: boolean,
 ): Expectation {
+  const { stored, written } = claim;
   return {
     sensitive: stored.sensitive,
-    withoutNoise: (read) => againstState(read, desired, stored, governed),
-    undeclaredDrift: (now, judge) => ({
-      ...NO_UNDECLARED_DRIFT,
-      ...changesSinceState(stored, { ...now, ...withoutInherited(now) }, judge),
-    }),
+    withoutNoise: (read) => againstState(read, desired, claim, governed),
+    undeclaredDrift: (now, judge) => {
+      const { changes, omitted } = changesSinceState(stored, { ...now, ...withoutInherited(now) }, judge);
+      return {
+        ...NO_UNDECLARED_DRIFT,
+        changes: [...changes, ...written.flatMap((list) => strangersIn(now.live, list, judge))],
+        omitted: omitted.filter(
+          ({ reason, path }) => reason !== 'shared_elements' || !written.some((list) => list.path === path),
+        ),
+      };
+    },
     asDeploy: (entry, live) => asDeploy(entry, stored, live, isStrict),
     remarksOn: remarksForTerraform,
   };

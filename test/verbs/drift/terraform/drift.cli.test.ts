@@ -318,6 +318,10 @@ describe('states', () => {
       endpoint: cloud.emulator.url,
     });
     expect(report.resources).toEqual(resources);
+    cloud.writeText('all/new.tfstate', stateOf([firewall()]));
+    cloud.writeText('all/old.tfstate', '{"version":3,"modules":[]}');
+    const partial = infra.drift({ fromTerraform: ['all'], credential: 'reader', endpoint: cloud.emulator.url });
+    await expect(partial).rejects.toMatchObject({ exitCode: 3, diagnostics: [{ code: 'FILE_UNREADABLE' }] });
   });
 });
 

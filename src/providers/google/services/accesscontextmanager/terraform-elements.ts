@@ -1,6 +1,16 @@
 // Terraform's six types for one project, network or rule of a perimeter.
-import { valueAt } from '../../../../core/paths.ts';
-import { type Json, type JsonObject, listOf, mapMembers, objectOf, textAt } from '../../../../core/values/value.ts';
+import { fingerprint } from '../../../../core/changes/baseline.ts';
+import { mapLeaves, valueAt } from '../../../../core/paths.ts';
+import {
+  canonicalJson,
+  type Json,
+  type JsonObject,
+  listOf,
+  mapMembers,
+  objectOf,
+  omit,
+  textAt,
+} from '../../../../core/values/value.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';
 import { answered, gone } from '../../definition/terraform-answers.ts';
 import {
@@ -11,9 +21,9 @@ import {
   isEmpty,
   whole,
 } from '../../definition/terraform-attributes.ts';
-import type { WrittenType } from '../../definition/terraform-rules.ts';
+import type { ListWriter, ParentListRule, WrittenType } from '../../definition/terraform-rules.ts';
 import { nameSegments } from '../../names.ts';
-import { CONFIGS, keyOf, type List, PERIMETER } from './perimeter-lists.ts';
+import { CONFIGS, keyOf, type List, PERIMETER, plainRule } from './perimeter-lists.ts';
 
 interface Attributed {
   readonly list: List;
@@ -76,6 +86,54 @@ function writtenType({ list, holder, key, sides, config }: (typeof ELEMENTS)[num
 }
 
 export const ELEMENT_TYPES = Object.fromEntries(ELEMENTS.map((element) => [element.type, writtenType(element)]));
+
+const keyOfValues = (element: Json) => fingerprint(canonicalJson(plainRule(element)));
+/** Older rules have no title. */
+const keyInList = (element: Json) => keyOf(element) || keyOfValues(element);
+
+function listWriter({ holder, key, sides }: Omit<Attributed, 'list'>): ListWriter {
+  const ruleOf = (part: JsonObject) =>
+    Object.fromEntries(sides.map((side) => [camelCase(side), fieldsOf(blocksOf(part[side])[0] ?? {})]));
+  return {
+    keysOf: (part) => ({ parent: textAt(part, holder), keys: [textAt(part, key) || keyOfValues(ruleOf(part))] }),
+  };
+}
+
+/** Despite their names, these two add a project to a perimeter. */
+const OLDER_WRITERS = Object.fromEntries(
+  ['egress_policy', 'ingress_policy'].map((noun) => [
+    `access_context_manager_${noun}`,
+    listWriter({ holder: `${noun}_name`, key: 'resource', sides: [] }),
+  ]),
+);
+
+export const PARENT_LISTS: readonly ParentListRule[] = [
+  ...ELEMENTS.map((element): ParentListRule => {
+    const path = `${element.config}.${element.list}`;
+    const writers = { [element.type]: listWriter(element), ...(path === 'status.resources' && OLDER_WRITERS) };
+    return { parents: ['access_context_manager_service_perimeter'], path, keyOf: keyInList, writers };
+  }),
+  {
+    parents: ['access_context_manager_access_level'],
+    path: 'basic.conditions',
+    // Google leaves out each `false`.
+    keyOf: (condition) => keyOfValues(mapLeaves(condition, (leaf) => leaf || null) as Json),
+    writers: {
+      access_context_manager_access_level_condition: {
+        asParent: (part) => ({
+          name: part.need('access_level'),
+          basic: [
+            {
+              conditions: [
+                omit(part.values, ['id', 'access_level', 'access_policy_id', 'deletion_policy', 'timeouts']),
+              ],
+            },
+          ],
+        }),
+      },
+    },
+  },
+];
 
 /** The perimeter's input without the elements that become separate steps. */
 export function withoutElements(input: JsonObject, instances: readonly Instance[]): JsonObject {

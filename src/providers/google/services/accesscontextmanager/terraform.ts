@@ -1,5 +1,5 @@
 import { addedToBy, named, type TerraformRules, within } from '../../definition/terraform-rules.ts';
-import { ELEMENT_TYPES, withoutElements } from './terraform-elements.ts';
+import { ELEMENT_TYPES, PARENT_LISTS, withoutElements } from './terraform-elements.ts';
 
 const ACCESS = 'accesscontextmanager.accessPolicies';
 const PROJECT = { holder: 'access_context_manager_service_perimeter', fields: ['status.resources'] };
@@ -17,6 +17,7 @@ export const terraform: TerraformRules = {
       },
     ),
   },
+  parentLists: PARENT_LISTS,
   writtenTypes: ELEMENT_TYPES,
   // Despite their names, these two add a project to a perimeter.
   parts: { access_context_manager_egress_policy: PROJECT, access_context_manager_ingress_policy: PROJECT },

@@ -49,7 +49,7 @@ export const ACCESS_ENTRY: WrittenType = {
   notes: ['A view, routine or dataset takes google.bigquery.datasets.authorizations.ensure, and its name as reader.'],
 };
 
-function entryStep(attributes: Attributes): TranslatedStep {
+export function entryStep(attributes: Attributes): TranslatedStep {
   const resource = HOST + attributes.fill('projects/{project}/datasets/{dataset_id}');
   const [key, field] = Object.entries(MEMBERS).find(([one]) => attributes.has(one)) ?? [];
   if (key === undefined || field === undefined) return authorizationStep(resource, attributes);

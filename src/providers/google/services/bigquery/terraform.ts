@@ -1,6 +1,7 @@
 import { type Attribute, type Block, isEmpty, parsed } from '../../definition/terraform-attributes.ts';
 import { named, type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
 import { ACCESS_ENTRY, hasSharedAccess, withOwnAccess } from './terraform-access.ts';
+import { ACCESS_LIST } from './terraform-lists.ts';
 
 export const terraform: TerraformRules = {
   types: {
@@ -20,6 +21,7 @@ export const terraform: TerraformRules = {
       implied: ['external_data_configuration.autodetect'],
     },
   },
+  parentLists: [ACCESS_LIST],
   writtenTypes: { bigquery_dataset_access: ACCESS_ENTRY },
   nouns: { 'bigquery.datasets.authorizations': 'reader' },
   sameAsNoValue: 'all',

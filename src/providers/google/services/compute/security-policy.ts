@@ -7,7 +7,7 @@ import { DENIES_BY_PRIORITY, OPEN_SOURCES } from './traffic-rules.ts';
 import { usersAmong } from './users.ts';
 
 const DEFAULT_PRIORITY = 2_147_483_647;
-const isDefaultRule = (rule: Json) => Number(objectOf(rule)['priority']) === DEFAULT_PRIORITY;
+export const isDefaultRule = (rule: Json) => Number(objectOf(rule)['priority']) === DEFAULT_PRIORITY;
 
 export const refinement = refine('compute.securityPolicies', {
   changes: {

@@ -2,7 +2,6 @@ import { type JsonObject, omit } from '../../../../core/values/value.ts';
 import { type Attribute, type Block, blocksOf, isEmpty, itemsOf } from '../../definition/terraform-attributes.ts';
 import {
   addedToBy,
-  type Joining,
   keyedBy,
   named,
   type TerraformRules,
@@ -11,6 +10,7 @@ import {
   withoutUsual,
 } from '../../definition/terraform-rules.ts';
 import { lastId } from '../../tables/names.ts';
+import { JOININGS, PARENT_LISTS } from './terraform-lists.ts';
 import { MACHINE, TEMPLATE, withDisksAsCreated, withoutEphemeralAddresses } from './terraform-machines.ts';
 import { PROJECT_TYPES } from './terraform-projects.ts';
 
@@ -108,14 +108,6 @@ const listsEndpoint =
 
 const listsRule = 'list the rule under rules in the google.compute.securityPolicies.ensure step. An import does so';
 
-const ruleOfPolicy = (holder: string, list: string): Joining => ({
-  holder,
-  holderIn: 'security_policy',
-  list,
-  key: 'priority',
-  blockOf: (rule) => omit(rule, ['id', 'project', 'region', 'security_policy', 'deletion_policy', 'timeouts']),
-});
-
 export const terraform: TerraformRules = {
   // Cloud DNS takes only the URL of a network.
   links: { root: 'https://www.googleapis.com/compute/', version: 'v1', neededIn: 'networkUrl' },
@@ -142,22 +134,8 @@ export const terraform: TerraformRules = {
     compute_network_firewall_policy_with_rules: POLICY_RULES,
     compute_region_network_firewall_policy_with_rules: POLICY_RULES,
   },
-  joinings: {
-    compute_security_policy_rule: ruleOfPolicy('compute_security_policy', 'rule'),
-    compute_region_security_policy_rule: ruleOfPolicy('compute_region_security_policy', 'rules'),
-    compute_attached_disk: {
-      holder: 'compute_instance',
-      holderIn: 'instance',
-      list: 'attached_disk',
-      key: 'source',
-      blockOf: ({ disk = null, device_name = null, mode = null, interface: bus = null }) => ({
-        source: disk,
-        device_name,
-        mode,
-        interface: bus,
-      }),
-    },
-  },
+  joinings: JOININGS,
+  parentLists: PARENT_LISTS,
   types: {
     ...withRegionalTwins(ALSO_REGIONAL),
     ...Object.fromEntries(firewallPolicyTypes()),

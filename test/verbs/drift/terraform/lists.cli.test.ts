@@ -1,0 +1,214 @@
+import { describe, expect, test } from 'vitest';
+import { openCloudInside } from '../../../support/cloud/google.ts';
+import { gapsOf, membersOf } from '../../../support/scenes/terraform-shop.ts';
+import { beside, reportBeside, stateOf, stored } from '../../../support/scenes/terraform-states.ts';
+
+const project = 'acme-shop';
+const [SHOP, zone, region] = [`projects/${project}`, 'europe-west1-b', 'europe-west1'];
+const [ZONE, REGION] = [`${SHOP}/zones/${zone}`, `${SHOP}/regions/${region}`];
+const link = (name: string) => `https://www.googleapis.com/compute/v1/${name}`;
+const DRIFT = 'drift --from-terraform tf';
+
+/** A list with an element for each id. */
+interface Scene {
+  live(ids: readonly number[]): Record<string, object>;
+  parent(ids: readonly number[]): object;
+  part(id: number): object;
+}
+
+/** The element with this id lets everybody in. */
+const PUBLIC = 9;
+const DEFAULT_RULE = 2147483647;
+const ranges = (id: number) => [id >= PUBLIC ? '*' : `10.0.${id}.0/24`];
+const action = (id: number) => (id === PUBLIC ? 'allow' : 'deny(403)');
+const rule = (id: number) => ({
+  priority: id,
+  action: action(id),
+  preview: false,
+  match: [{ config: [{ src_ip_ranges: ranges(id) }] }],
+});
+const POLICY = `${SHOP}/global/securityPolicies/waf`;
+const policy: Scene = {
+  live: (ids) => ({
+    [`compute/${POLICY}`]: {
+      rules: [...ids, DEFAULT_RULE].map((id) => ({ ...rule(id), match: { config: { srcIpRanges: ranges(id) } } })),
+    },
+  }),
+  parent: (ids) =>
+    stored('compute_security_policy.waf', { id: POLICY, name: 'waf', rule: [...ids, DEFAULT_RULE].map(rule) }),
+  part: (id) => stored(`compute_security_policy_rule.r${id}`, { ...rule(id), project, security_policy: 'waf' }),
+};
+
+const access = (ids: readonly number[], group: string, user: string) => [
+  { role: 'OWNER', [group]: 'projectOwners' },
+  { role: 'OWNER', [user]: 'terraform@acme-shop.iam.gserviceaccount.com' },
+  ...ids.map((id) => ({
+    role: 'READER',
+    ...(id === PUBLIC ? { [group]: 'allAuthenticatedUsers' } : { [user]: `u${id}@acme.example` }),
+  })),
+];
+const SALES = { project, dataset_id: 'sales' };
+const VIEWER = { ...SALES, role: 'roles/bigquery.dataViewer', condition: [] };
+const dataset: Scene = {
+  live: (ids) => ({
+    [`bigquery/${SHOP}/datasets/sales`]: { etag: 'a', access: access(ids, 'specialGroup', 'userByEmail') },
+  }),
+  parent: (ids) =>
+    stored('bigquery_dataset.sales', { ...SALES, access: access(ids, 'special_group', 'user_by_email') }),
+  part: (id) =>
+    id === 1
+      ? stored('bigquery_dataset_iam_member.a', { ...VIEWER, member: 'user:U1@acme.example' })
+      : stored('bigquery_dataset_access.b', { ...VIEWER, user_by_email: `u${id}@acme.example` }),
+};
+
+const disk = (id: number) => ({ source: link(`${ZONE}/disks/d${id}`), mode: 'READ_WRITE' });
+const machine: Scene = {
+  live: (ids) => ({
+    [`compute/${ZONE}/instances/vm`]: {
+      status: 'RUNNING',
+      disks: [0, ...ids].map((id) => ({ ...disk(id), deviceName: `d${id}`, boot: id === 0 })),
+    },
+  }),
+  parent: (ids) =>
+    stored('compute_instance.vm', {
+      id: `${ZONE}/instances/vm`,
+      name: 'vm',
+      boot_disk: [disk(0)],
+      attached_disk: ids.map(disk),
+    }),
+  part: (id) =>
+    stored(`compute_attached_disk.d${id}`, {
+      project,
+      zone,
+      instance: `${ZONE}/instances/vm`,
+      disk: `${ZONE}/disks/d${id}`,
+      device_name: `d${id}`,
+    }),
+};
+
+const links = (collection: string, ids: readonly number[]) => ids.map((id) => link(`${collection}/x${id}`));
+const schedules: Scene = {
+  live: (ids) => ({
+    [`compute/${ZONE}/disks/d`]: { status: 'READY', resourcePolicies: links(`${REGION}/resourcePolicies`, ids) },
+  }),
+  parent: (ids) =>
+    stored('compute_disk.d', {
+      id: `${ZONE}/disks/d`,
+      name: 'd',
+      resource_policies: links(`${REGION}/resourcePolicies`, ids),
+    }),
+  part: (id) => stored(`compute_disk_resource_policy_attachment.x${id}`, { project, zone, disk: 'd', name: `x${id}` }),
+};
+
+const group: Scene = {
+  live: (ids) => ({
+    [`compute/${ZONE}/instanceGroups/g`]: { size: ids.length },
+    [`compute/${ZONE}/instanceGroups/g/listInstances`]: {
+      items: links(`${ZONE}/instances`, ids).map((instance) => ({ instance })),
+    },
+  }),
+  parent: (ids) =>
+    stored('compute_instance_group.g', {
+      id: `${ZONE}/instanceGroups/g`,
+      name: 'g',
+      instances: links(`${ZONE}/instances`, ids),
+    }),
+  part: (id) =>
+    stored(`compute_instance_group_membership.x${id}`, { project, zone, instance_group: 'g', instance: `x${id}` }),
+};
+
+const natOf = (ids: readonly number[]) => ({
+  project,
+  region,
+  router: 'r',
+  nat_ips: links(`${REGION}/addresses`, ids),
+});
+const nat: Scene = {
+  live: (ids) => ({ [`compute/${REGION}/routers/r`]: { nats: [{ name: 'n', natIps: natOf(ids).nat_ips }] } }),
+  parent: (ids) => stored('compute_router_nat.n', { ...natOf(ids), name: 'n' }),
+  part: (id) => stored(`compute_router_nat_address.x${id}`, { ...natOf([id]), router_nat: 'n' }),
+};
+
+const [PERIMETER, LEVEL] = ['accessPolicies/1/servicePerimeters/data', 'accessPolicies/1/accessLevels/office'];
+const status = (ids: readonly number[]) => ({ resources: ids.map((id) => `projects/${id}`) });
+const perimeter: Scene = {
+  live: (ids) => ({ [`accesscontextmanager/${PERIMETER}`]: { name: PERIMETER, status: status(ids) } }),
+  parent: (ids) => stored('access_context_manager_service_perimeter.data', { name: PERIMETER, status: [status(ids)] }),
+  part: (id) =>
+    stored(`access_context_manager_service_perimeter_resource.p${id}`, {
+      perimeter_name: PERIMETER,
+      resource: `projects/${id}`,
+    }),
+};
+
+const condition = (id: number) => ({ ip_subnetworks: ranges(id), negate: false, members: [] });
+const level: Scene = {
+  live: (ids) => ({
+    [`accesscontextmanager/${LEVEL}`]: {
+      name: LEVEL,
+      basic: { conditions: ids.map((id) => ({ ipSubnetworks: ranges(id) })) },
+    },
+  }),
+  parent: (ids) =>
+    stored('access_context_manager_access_level.office', { name: LEVEL, basic: [{ conditions: ids.map(condition) }] }),
+  part: (id) =>
+    stored(`access_context_manager_access_level_condition.c${id}`, { access_level: LEVEL, ...condition(id) }),
+};
+
+/** Part 1 is in the parent's state, and the other parts are in a second one. */
+async function cloudOf(scene: Scene, { live = [1, 2], copy = [1, 2], parts = [1, 2] }) {
+  const cloud = await openCloudInside({ seed: { projects: [{ projectId: project }] } });
+  for (const [name, body] of Object.entries(scene.live(live))) {
+    const action = { kind: 'respond', status: 200, body: { name: name.split('/').at(-1), ...body } } as const;
+    cloud.emulator.addFault({ path: `${name.replace(/^\w+/, '')}([?]|$)`, action });
+  }
+  cloud.writeText('tf/a.tfstate', stateOf([scene.parent(copy), ...parts.filter((id) => id === 1).map(scene.part)]));
+  cloud.writeText('tf/b.tfstate', stateOf(parts.filter((id) => id !== 1).map(scene.part)));
+  return cloud;
+}
+
+async function check(scene: Scene, lists: Parameters<typeof cloudOf>[1], line = DRIFT) {
+  const report = await reportBeside(await cloudOf(scene, lists), line);
+  const fields: { verdict: string }[] = report.resources.flatMap(({ unmanaged_fields = [] }) => unmanaged_fields);
+  expect(report.summary.unchecked).toBe(0);
+  expect(gapsOf(report)).not.toHaveProperty('unconverted_resources');
+  return { code: report.code, verdicts: fields.map(({ verdict }) => verdict), members: membersOf(report) };
+}
+
+describe.each(Object.entries({ policy, dataset, machine, schedules, group, nat, perimeter, level }))(
+  '%s',
+  (_, scene) => {
+    test.each([
+      ['an old copy and another order are no change', { live: [2, 1], copy: [1, 3] }, 0, []],
+      ['a part that is gone is drift', { live: [1], copy: [1] }, 2, []],
+      ['an entry made by hand is drift', { live: [1, 2, 3] }, 2, ['drift']],
+      ['a live entry of the copy is unsure', { live: [2, 3], copy: [3], parts: [2] }, 0, ['unsure']],
+    ])('%s', async (_, lists, code, verdicts) => {
+      expect(await check(scene, lists)).toMatchObject({ code, verdicts });
+    });
+  },
+);
+
+test.each(Object.entries({ policy, dataset }))('a public %s is still drift after a refresh', async (_, scene) => {
+  const all = [1, 2, PUBLIC];
+  expect(await check(scene, { live: all, copy: all })).toMatchObject({ code: 2, verdicts: ['drift'] });
+});
+
+test("--grants reports a grant that only the copy has, but not the dataset's creator", async () => {
+  const found = await check(dataset, { live: [1, 2, 3], copy: [1, 2, 3] }, `${DRIFT} --grants`);
+  expect(found).toMatchObject({ code: 2, members: ['user:u3@acme.example'] });
+});
+
+test("without parts, the copy is the parent's intent, in any order", async () => {
+  expect((await check(machine, { live: [2, 1], parts: [] })).code).toBe(0);
+  expect((await check(machine, { live: [1], parts: [] })).code).toBe(2);
+});
+
+test('the undo of a lost rule applies its own resource, and the printed entries cover an added one', async () => {
+  const cloud = await cloudOf(policy, { live: [1, PUBLIC] });
+  const { stdout } = await beside(cloud, DRIFT);
+  expect(stdout).toContain('terraform plan -target=google_compute_security_policy_rule.r2');
+  expect(stdout).toContain('Remove it, or add a resource for it');
+  cloud.writeText('infra.yaml', stdout.slice(stdout.indexOf('\nignore:\n')));
+  expect((await beside(cloud, DRIFT)).code).toBe(0);
+});
