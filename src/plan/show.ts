@@ -9,6 +9,7 @@ import type { Step } from '../core/steps/step.ts';
 import { display, displayObject, isKnown, type JsonObject, objectOf, referencesIn } from '../core/values/value.ts';
 import { hasOtherId } from '../ownership/identity.ts';
 import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
+import { startsEmpty } from './decide/former-resource.ts';
 import { ownDigest } from './digest/entries.ts';
 import { changesToAccept } from './facts/baselines.ts';
 import { newestEntry, ownEntry } from './facts/log-entries.ts';
@@ -86,6 +87,7 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
     catalogue,
     change: live?.change ?? null,
     hasData: traits !== null && (holdsData || traits.losesData || traits.takesContents),
+    startsEmpty: startsEmpty(run),
     followsReplacement: dependencies.some((other) => other.change === 'replace'),
     gainsNothing: observation?.kind === 'absent' && observation.gainsNothing === true,
     changedUndeclared: () => changesToAccept(run, newestEntry(run)),

@@ -6,6 +6,7 @@ import type { DangerWords, FieldDanger, FieldGrant } from './field-dangers.ts';
  */
 export const DANGER_KINDS = [
   'data-loss',
+  'starts-empty',
   'replacement',
   'deletion',
   'other-stack',

@@ -22,6 +22,8 @@ export type ShownHold =
       readonly keeper?: string | undefined;
       /** A group's old machines use the resource until a person updates them. */
       readonly awaitsRollout?: true;
+      /** The stack did not make the resource. */
+      readonly isFound?: true;
     };
 
 /** Why a step is not planned at all. */
@@ -54,5 +56,11 @@ export function shownHold(hold: Hold): ShownHold {
   if (hold.reason !== 'retained') return hold;
   const { why, ...rest } = hold;
   const awaitsRollout = mentions(why, 'update_not_rolled_out');
-  return { ...rest, text: phraseSentence(why), keeper: keeperIn(why), ...(awaitsRollout && { awaitsRollout }) };
+  return {
+    ...rest,
+    text: phraseSentence(why),
+    keeper: keeperIn(why),
+    ...(awaitsRollout && { awaitsRollout }),
+    ...(why.key === 'found' && { isFound: true }),
+  };
 }

@@ -88,7 +88,7 @@ export function emptyChain(head: string | null): ChainReport {
 export function brokenChain(bad: NonNullable<ChainReport['firstBad']>, log: string): Diagnostic {
   const row = bad.sequence === null ? '' : ` (row ${bad.sequence})`;
   return diagnostic('CHAIN_BROKEN', `Line ${bad.line}${row} of ${log} does not fit: ${bad.why}.`, {
-    hint: advice`restore the log from a backup, and check it with the last log row that an apply printed: \`${infra('log verify', '--head', { placeholder: '<sequence>:<hash>' })}\``,
+    hint: advice`restore the log from a backup, and check it with the last log row that an apply printed with -v or as JSON: \`${infra('log verify', '--head', { placeholder: '<sequence>:<hash>' })}\``,
   });
 }
 

@@ -2,7 +2,7 @@
 
 import { joinHints, quoteArgument, sentence } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, isError, resourceList } from '../../core/diagnostics.ts';
-import type { Owned } from '../../core/log/fold.ts';
+import { isMade, type Owned } from '../../core/log/fold.ts';
 import { phraseSentence } from '../../core/steps/phrases.ts';
 import { failureOf } from '../../core/steps/readiness.ts';
 import { displayObject, type Json, jsonEquals, objectOf, referencesIn } from '../../core/values/value.ts';
@@ -99,22 +99,24 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
   const detail = sentence`A replacement deletes the resource, but destroy would keep it: ${text}.`;
   // A reason hides those after it, so its hint names their remedies too.
   const lifting = hasProtect(run) ? ` In that apply, also give ${quoteArgument(address)} protect: false.` : '';
+  const flags = `--replace ${quoteArgument(address)}${isMade(owned) ? '' : ' --include-found'}`;
+  const then = ` Only then can ${flags} delete it and create it again.`;
   if (reason.hint !== undefined) {
-    const hint = joinHints([reason.hint, reason.kind === 'protected' ? lifting : ''], '');
+    const hint = joinHints([reason.hint, reason.kind === 'protected' ? lifting + then : ''], '');
     return [diagnostic(reason.kind === 'declared' ? 'OTHER_PLAYBOOK' : 'PROTECTED', detail, { hint })];
   }
   if (reason.kind === 'shared') {
-    const flags = coOwnersOf(ownership, owned).map(({ stack }) => `--take-over ${quoteArgument(stack)}`);
-    const hint = `Apply with ${flags.join(' ')} --target ${quoteArgument(address)} first, with the step's fields as they are live.${lifting} Then replace it.`;
+    const takeOvers = coOwnersOf(ownership, owned).map(({ stack }) => `--take-over ${quoteArgument(stack)}`);
+    const hint = `Apply with ${takeOvers.join(' ')} --target ${quoteArgument(address)} first, with the step's fields as they are live.${lifting}${then}`;
     return [diagnostic('NOT_OURS', detail, { hint })];
   }
   if (reason.kind === 'found') {
-    const hint = `The stack only found it. To delete it all the same, plan with --replace ${quoteArgument(address)} --include-found.`;
+    const hint = `The stack only found it. To delete it all the same, plan with ${flags}.`;
     return [diagnostic('NOT_OURS', detail, { hint })];
   }
   if (reason.kind === 'needed')
     return [diagnostic('NOT_REPLACEABLE', detail, { hint: sentence`It is ${text}. ${renameHint(run)}` })];
-  const hint = `Apply protect: false to ${quoteArgument(address)} first, with its fields as they are live. Then replace it.`;
+  const hint = `Apply protect: false to ${quoteArgument(address)} first, with its fields as they are live.${then}`;
   const container = ' Its container needs no change, and stays protected.';
   return [diagnostic('PROTECTED', detail, { hint: reason.kind === 'contained' ? hint + container : hint })];
 }

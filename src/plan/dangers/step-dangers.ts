@@ -24,6 +24,8 @@ export interface DangerContext extends OutsideContext {
   readonly change: Pick<Change, 'dangers' | 'normalized' | 'since'> | null;
   /** The step deletes or replaces a resource that holds data, or whose deletion also deletes its contents. */
   readonly hasData: boolean;
+  /** The step's former resource holds data, which the new one does not get. */
+  readonly startsEmpty?: boolean;
   /** The step adds a grant, but the live policy already gives the member that access. */
   readonly gainsNothing?: boolean;
   /** For a membership: its group, by its address if the playbook or the log has that. */
@@ -47,6 +49,11 @@ const BY_CODE: ReadonlyMap<string, DangerKind> = new Map<Code, DangerKind>([
   ['GRANTS_LOST', 'role-lost'],
 ]);
 
+const STARTS_EMPTY: Danger = {
+  kind: 'starts-empty',
+  path: null,
+  text: "gets none of the data of the step's old resource",
+};
 const LIFTED: Danger = { kind: 'protection-off', path: 'protect', text: 'protect: false lets infra delete it' };
 
 /**
@@ -62,6 +69,7 @@ export function stepDangers(step: Step, context: DangerContext): readonly Danger
   const isUnfinished = context.catalogue.leftByRuns?.some((field) => field in step.diff) === true;
   return ranked([
     ...removalDangers(step, context),
+    ...(context.startsEmpty ? [STARTS_EMPTY] : []),
     ...otherStackDangers(context),
     ...warningDangers(step),
     ...lifted,

@@ -54,10 +54,10 @@ function meansAnother(run: StepRun, last: Owned): boolean {
   return !entriesOfStep(run).some(({ urn }) => urn === last.urn);
 }
 
-/** The step's former resource, if that holds data and the step creates the new one without a source. */
-export function dataLeftBehind({ former, change, item, desired, ownership }: PlannedStep): Owned | null {
-  if (former === null || change !== 'create') return null;
+/** Whether the step's former resource holds data, and the step creates the new one without a source. */
+export function startsEmpty({ former, change, item, desired, ownership }: PlannedStep): boolean {
+  if (former === null || change !== 'create') return false;
   const old = ownership.catalogueOf(former.urn)?.dataStateOf?.(former.resourceType, objectOf(former.lastDesired));
   const hasData = (ownership.holdsData(former) || ownership.hasTrait(former, 'losesData')) && !old?.storesNothing;
-  return hasData && !item.catalogue.namesSource?.(displayObject(desired)) ? former : null;
+  return hasData && !item.catalogue.namesSource?.(displayObject(desired));
 }

@@ -1,4 +1,4 @@
-// `plan --brief`. Values, notes and outputs are left out; no change, danger, warning, error or failed read is.
+// `plan --brief`. Values, most notes and outputs are left out; no change, danger, warning, error or failed read is.
 import { differencesOf } from '../../core/changes/differences.ts';
 import { type Diagnostic, shortList } from '../../core/diagnostics.ts';
 import { namedText } from '../model/names.ts';
@@ -21,9 +21,18 @@ export function briefPlan(plan: View, names: Detail['names']): View {
   return {
     ...plan,
     sections: sections.filter(({ title, entries }) => title !== OUTPUTS && entries.length > 0),
-    diagnostics: [...plan.diagnostics.filter(({ severity }) => severity !== 'note'), ...stepDiagnostics(steps)],
+    diagnostics: [
+      ...plan.diagnostics.filter((one) => one.severity !== 'note' || isToldNote(one)),
+      ...stepDiagnostics(steps),
+      ...steps.flatMap(({ step }) => step.diagnostics.filter(isToldNote)),
+    ],
     dangers: plan.dangers.map((danger) => ({ ...danger, name: labelOf(danger.name) })),
   };
+}
+
+/** Without these notes, the rows would mislead. */
+function isToldNote({ code }: Diagnostic): boolean {
+  return code === 'SKIPPED_BUT_OWNED' || code === 'OTHER_RESOURCE';
 }
 
 function rowOf({ step, act, text, sign, ink }: StepEntry, name: string, names: Detail['names']): Entry {

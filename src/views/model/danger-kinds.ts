@@ -9,6 +9,7 @@ import { groupBy } from '../../core/graph.ts';
  */
 export const DANGERS = {
   'data-loss': { title: 'Data lost', isKept: true, isPlain: false },
+  'starts-empty': { title: 'Starts empty', isKept: true, isPlain: false },
   replacement: { title: 'Replacements', isKept: true, isPlain: true },
   deletion: { title: 'Deletions', isKept: true, isPlain: true },
   'other-stack': { title: 'Resources of other stacks', isKept: true, isPlain: false },

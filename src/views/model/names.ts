@@ -154,9 +154,14 @@ export function namedText(hint: Hint, names: ResourceNames | undefined): string 
 
 function namedHint(hint: Hint, names: ResourceNames): Hint {
   if (typeof hint === 'string') return hint;
+  const lookOf = ({ urn }: Mention) => `${names.of(urn)?.step} ${names.of(urn)?.words}`;
+  const mentioned = hint.filter(isMention);
+  // A step's old and new resource may differ only in a place that their words leave out.
+  const isAmbiguous = (one: Mention) =>
+    mentioned.length === 2 && mentioned.some((other) => other.urn !== one.urn && lookOf(other) === lookOf(one));
   const parts = hint.map((part): Hint => {
     if (typeof part === 'string') return part;
-    if (isMention(part)) return namedMention(part, names);
+    if (isMention(part)) return isAmbiguous(part) ? hintText([part]) : namedMention(part, names);
     const command = commandIn(part);
     return (command && namedCommand(command, names)) ?? [part];
   });

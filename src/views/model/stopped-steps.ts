@@ -112,8 +112,19 @@ const HOLD_REMEDIES: Readonly<Partial<Record<Hold['reason'], string>>> = {
 /** Says how to lift the holds that a key of the playbook causes. */
 export function holdRemedies(steps: readonly PlanStep[]): readonly string[] {
   const held = steps.filter(isHeldChange);
+  // A prune has a hint of its own, and its former step may now mean another resource.
+  const ofSteps = held.filter(({ address }) => !isUrn(address));
   const reasons = new Set(held.flatMap(({ hold }) => hold?.reason ?? []));
-  return [...[...reasons].flatMap((reason) => HOLD_REMEDIES[reason] ?? []), ...protectionRemedy(held)];
+  return [
+    ...[...reasons].flatMap((reason) => HOLD_REMEDIES[reason] ?? []),
+    ...protectionRemedy(ofSteps),
+    ...foundRemedy(ofSteps),
+  ];
+}
+
+function foundRemedy(held: readonly PlanStep[]): readonly string[] {
+  const hasFound = held.some(({ hold }) => hold?.reason === 'retained' && hold.isFound);
+  return hasFound ? ['To delete a resource that the stack only found, pass --include-found.'] : [];
 }
 
 function protectionRemedy(held: readonly PlanStep[]): readonly string[] {

@@ -70,7 +70,11 @@ function wayOut(left: readonly UndeclaredEntry[], verb: string, forget: string):
 function wayToEnd(left: readonly UndeclaredEntry[], verb: string, forget: string): string {
   const managed = left.filter(({ managed_by }) => managed_by !== undefined);
   const adopted = left.filter((item) => item.adopted);
-  if (adopted.length === 0) return `${verb} with --prune to delete them.`;
+  const kept = left.filter((item) => item.protected);
+  if (adopted.length === 0 && kept.length === left.length)
+    return `They are protected. ${verb} with --prune to see how to delete each.`;
+  if (adopted.length === 0)
+    return `${verb} with --prune to delete them${kept.length === 0 ? '' : ', except the protected ones'}.`;
   if (managed.length === left.length) return 'Other resources manage them, so give them up with infra forget.';
   if (adopted.length === left.length && managed.length === 0)
     return `It adopted them: ${forget} gives one up, and leaves it in the cloud. ${verb} with --prune to delete them.`;
@@ -79,15 +83,19 @@ function wayToEnd(left: readonly UndeclaredEntry[], verb: string, forget: string
   return `Give the managed ones up with infra forget first. ${verb} with --prune to delete the rest.`;
 }
 
-/** See `View.labels`. */
+/** See `View.labels`. A held resource is marked if its step now has another, so that no advice seems to be about that. */
 export function formerAddresses({
   undeclared,
   stacks,
-}: Pick<Plan, 'undeclared' | 'stacks'>): ReadonlyMap<string, string> {
-  const prefixOf = (stack: string) => (stacks.length > 1 ? stackPrefix(stack) : '');
-  return new Map(
-    undeclared.flatMap(({ urn, stack, step }) => (step ? [[escapeText(urn), escapeText(prefixOf(stack) + step)]] : [])),
-  );
+  steps = [],
+}: Pick<Plan, 'undeclared' | 'stacks'> & Partial<Pick<Plan, 'steps'>>): ReadonlyMap<string, string> {
+  const byAddress = new Map(undeclared.length === 0 ? [] : steps.map((step) => [step.address, step]));
+  const labelOf = ({ urn, stack, step }: UndeclaredEntry) => {
+    const [local, prefixed] = [step ?? '', stackPrefix(stack) + step];
+    const isOld = byAddress.get(urn)?.held != null && (byAddress.has(local) || byAddress.has(prefixed));
+    return `${stacks.length > 1 ? prefixed : local}${isOld ? ' (old)' : ''}`;
+  };
+  return new Map(undeclared.flatMap((item) => (item.step ? [[escapeText(item.urn), escapeText(labelOf(item))]] : [])));
 }
 
 /** The steps as a short report names them: a prune step has the address that once declared its resource. */

@@ -20,8 +20,8 @@ it('names the owned resources of skipped steps, and warns of a grant', async () 
     { address: 'orders', severity: 'note', detail: expect.stringMatching(/topics\/orders.*enabled: false/) },
   ]);
   expect(await found('--target', 'other')).toEqual([]);
-  for (const format of ['human', 'markdown', 'html', 'sarif', 'junit', 'github', 'ndjson']) {
-    const { stdout, stderr } = await cloud.run(['plan', 'playbook.yaml', '--format', format]);
+  for (const format of ['human', 'human --brief', 'markdown', 'html', 'sarif', 'junit', 'github', 'ndjson']) {
+    const { stdout, stderr } = await cloud.run(['plan', 'playbook.yaml', '--format', ...format.split(' ')]);
     expect(stdout + stderr, format).toMatch(/topics\/orders/);
   }
 

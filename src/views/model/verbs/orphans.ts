@@ -161,6 +161,7 @@ function orphanCount(report: OrphansReport): string {
   const { orphans, diagnostics } = report;
   if (orphans.length > 0) return count(orphans.length, 'orphan');
   if (diagnostics.some(({ code }) => code === 'OTHER_TARGET')) return 'Nothing to check at this target';
+  if (diagnostics.some(({ code }) => code === 'OPEN_INTENT')) return 'An unfinished create may have left an orphan';
   if (hasNoStack(report))
     return orphansGaps(report).length === 0 ? 'Nothing is unmanaged' : 'Nothing unmanaged among what was checked';
   return orphansGaps(report).length === 0 ? 'No orphans' : 'Nothing orphaned among what was checked';

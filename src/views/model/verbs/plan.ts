@@ -234,6 +234,11 @@ function idleVerdict(plan: Plan): Verdict | string {
   const doubts = nonZero(omit(countDoubts(plan.steps), [NO_MEMBER])).join(', ');
   const leftAlone = leftAloneText(plan);
   if (doubts !== '') return `An apply would change nothing. See the warnings above: ${doubts}.${leftAlone}`;
+  if (
+    plan.command !== 'destroy' &&
+    plan.diagnostics.some(({ code, severity }) => code === 'OPEN_INTENT' && severity === 'warning')
+  )
+    return `No step needs a change, but an earlier run left a request unfinished. See above.${leftAlone}`;
   const { nothing, partly } = verbWording(plan);
   const allClear = { whole: nothing(escapeText(playbookPaths(plan))), partial: partly };
   return heldDestroyLine(plan) ?? leftoverLine(plan) ?? (leftAlone === '' ? allClear : `Nothing to do.${leftAlone}`);
@@ -266,6 +271,7 @@ function leftAloneText(plan: Plan): string {
     const { length } = all.filter(({ code }) => code === wanted);
     return length === 0 ? [] : count(length, ...words);
   });
+  if (all.some(({ code }) => code === 'SKIPPED_BUT_OWNED')) named.push('the resources of skipped steps');
   return named.length === 0 ? '' : ` Left alone: ${named.join(', ')}.`;
 }
 
