@@ -149,7 +149,9 @@ export class Output implements Listener {
     if (format !== 'human' || isPlaybook || !(host.stdout.isTTY || host.areStreamsMerged)) {
       const repeated = format === 'human' && !('error' in report) ? ['warning'] : ['warning', 'error'];
       const all = [report, ...(report.steps ?? [])].flatMap(({ diagnostics }) => diagnostics);
-      const problems = all.filter(({ severity }) => repeated.includes(severity));
+      // A picture has no place for this note, which every format must give.
+      const isUntold = (code: string) => code === 'SKIPPED_BUT_OWNED' && PICTURE_FORMATS.some((one) => one === format);
+      const problems = all.filter(({ severity, code }) => repeated.includes(severity) || isUntold(code));
       this.#logDiagnostics(problems);
     }
     await this.writeFiles((wanted) => this.#render(result, wanted));

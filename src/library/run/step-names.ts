@@ -32,6 +32,8 @@ export class StepNames implements KnownSteps {
   /** By URN. */
   readonly #declared = new Map<string, DeclaredStep[]>();
   readonly #facts = new Map<string, Logged>();
+  /** The addresses of the steps without a URN. Such a step may get another resource than the log has for it. */
+  readonly #unnamed = new Set<string>();
   /** By the name of the outermost step. */
   #namesakes: ReadonlyMap<string, readonly StepUrn[]> | null = null;
 
@@ -46,6 +48,7 @@ export class StepNames implements KnownSteps {
 
   addSteps(steps: readonly DeclaredStep[]): void {
     for (const step of steps) {
+      if (step.urn === null) this.#unnamed.add(step.address);
       // The address of a prune is the URN.
       if (step.urn === null || isUrn(step.address)) continue;
       const known = this.#declared.get(step.urn);
@@ -101,6 +104,7 @@ export class StepNames implements KnownSteps {
     const isRenamed = declared.some(({ address }) => ![step, stackPrefix(owner) + step].includes(address));
     const isShared = claims.some((other) => other.stack !== owner || other.step !== step);
     if (isUrn(step) || step.startsWith('-') || isRenamed || isShared || (stack ?? owner) !== owner) return urn;
+    if (verb === 'forget' && (this.#unnamed.has(step) || this.#unnamed.has(stackPrefix(owner) + step))) return urn;
     const others = this.#stepsLike(step).filter((one) => one.urn !== urn && one.stack === (stack ?? one.stack));
     // `why` takes a word with a colon for a member.
     const words = verb === 'why' || owner === UNSCOPED ? [step] : [step, stackPrefix(owner) + step];

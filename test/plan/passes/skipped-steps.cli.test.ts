@@ -20,7 +20,7 @@ it('names the owned resources of skipped steps, and warns of a grant', async () 
     { address: 'orders', severity: 'note', detail: expect.stringMatching(/topics\/orders.*enabled: false/) },
   ]);
   expect(await found('--target', 'other')).toEqual([]);
-  for (const format of ['human', 'human --brief', 'markdown', 'html', 'sarif', 'junit', 'github', 'ndjson']) {
+  for (const format of ['human', 'human --brief', 'markdown', 'html', 'sarif', 'junit', 'github', 'ndjson', 'dot']) {
     const { stdout, stderr } = await cloud.run(['plan', 'playbook.yaml', '--format', ...format.split(' ')]);
     expect(stdout + stderr, format).toMatch(/topics\/orders/);
   }
