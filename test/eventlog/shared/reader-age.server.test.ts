@@ -35,7 +35,6 @@ test('PostgreSQL reads no more rows for a daily job after 5,000 applies than aft
       return (await rowsRead()) - before;
     },
   });
-  console.log(young, old);
   expect(Object.keys(old)).toHaveLength(6);
   for (const [job, rows] of Object.entries(old)) {
     expect(rows, job).toBeGreaterThan(0);
