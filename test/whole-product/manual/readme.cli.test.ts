@@ -1,9 +1,12 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { TOKEN } from '../../support/cloud/google.ts';
+import { openRealisticCloud } from '../../support/cloud/realistic.ts';
 import { infraInside } from '../../support/program/cli-host.ts';
-import { ROOT } from '../../support/program/cli-process.ts';
+import { expectExit, ROOT } from '../../support/program/cli-process.ts';
 import { expectQuoted } from '../../support/program/quoted-output.ts';
+import { byHand } from '../../support/scenes/watching.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const README = readFileSync(join(ROOT, 'README.md'), 'utf8');
@@ -16,4 +19,26 @@ test('the README quotes the plan of its service as the program prints it', async
   const { code, stdout } = await infraInside(command.split(' '), { cwd });
   expect(code).toBe(0);
   expectQuoted(stdout, quote);
+});
+
+test("drift names who has disabled the service's account, and its undo enables it", async () => {
+  const tokens = {
+    [TOKEN]: { name: 'user:ci@acme.example', permissions: '*' },
+    ann: { name: 'user:ann@acme.example', permissions: '*' },
+  } as const;
+  const cloud = await openRealisticCloud({ tokens, knobs: { diskQuotaGb: 1000 } });
+  cloud.useFixture('small-service');
+  const { steps } = await cloud.applied();
+  const email = steps.find(({ address }) => address === 'app/account')?.urn?.match(/[\w-]+@.*/)?.[0];
+  cloud.clock.advance(600_000);
+  await byHand(cloud, 'ann', `POST iam v1/projects/acme-shop/serviceAccounts/${email}:disable`);
+  cloud.clock.advance(600_000);
+
+  const drift = await cloud.run(['drift', 'playbook.yaml', '--who']);
+  expectExit(drift, 2);
+  expect(drift.stdout).toMatch(/disabled.*ann@acme\.example/s);
+
+  const undo = /^ +infra (plan .*)$/m.exec(drift.stdout)?.[1] ?? expect.unreachable(drift.stdout);
+  expectExit(await cloud.run(['apply', '--confirm', (await cloud.json(undo)).digest]), 0);
+  expectExit(await cloud.run(['drift', 'playbook.yaml', '--strict']), 0);
 });
