@@ -1,5 +1,6 @@
 // Plans an edit of each field in the provider's facts, and an empty value for each field of the API tables. Replays
-// recorded traffic of Google's APIs, checks yc's command lines, and loads Google's policies; see docs/maintainers/checks.md.
+// recorded traffic of Google's APIs, checks yc's command lines, loads Google's policies, and measures drift's verdicts.
+// See docs/maintainers/checks.md.
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -18,20 +19,18 @@ const checksAll = given !== undefined && prefixes.length === 0;
 const checksFacts = prefixes.length === 0 || prefixes.includes('facts');
 const checksEmpty = prefixes.length === 0 || prefixes.includes('empty');
 const ycReference = join(root, 'reference/examples/yc-commands.json');
-const checksYc = checksAll ? existsSync(ycReference) : prefixes.includes('yc');
-if (checksYc && !existsSync(ycReference)) refuse(`There is no ${ycReference}.`);
 const policies = join(root, 'policies');
-const checksPolicies = checksAll ? isFolder(policies) : prefixes.includes('policies');
-if (checksPolicies && !isFolder(policies)) refuse(`There is no ${policies}.`);
-const google = prefixes.filter((prefix) => !['yc', 'policies', 'facts', 'empty'].includes(prefix));
+const verdicts = join(root, 'verdicts/run.mjs');
+const google = prefixes.filter((prefix) => !['yc', 'policies', 'verdicts', 'facts', 'empty'].includes(prefix));
 const chosen = checksAll ? recordings : [...new Set(google.flatMap(startingWith))];
 const services = values.service ?? [];
 const isChecked = {
   'provider-facts': checksFacts,
   'empty-values': checksEmpty,
   recordings: chosen.length > 0,
-  policies: checksPolicies,
-  'yc-commands': checksYc,
+  policies: checksOptional('policies', policies),
+  'yc-commands': checksOptional('yc', ycReference),
+  verdicts: checksOptional('verdicts', verdicts),
 };
 
 // Only the gate asks for a sample.
@@ -44,7 +43,7 @@ await startVitest('test', [], {
   include: Object.keys(isChecked)
     .filter((name) => isChecked[name])
     .map((name) => `test/whole-product/conformance/${name}.replay.ts`),
-  provide: { facts: { recordings, services }, services, recordings: chosen, policies, ycReference },
+  provide: { facts: { recordings, services }, services, recordings: chosen, policies, ycReference, verdicts },
   reporters: values.report === undefined ? ['dot'] : ['dot', ['json', { outputFile: values.report }]],
 });
 
@@ -55,6 +54,12 @@ function commandLine() {
   } catch (error) {
     return refuse(error.message);
   }
+}
+
+/** A run of everything does without a part that the folder lacks. */
+function checksOptional(word, path) {
+  if (!prefixes.includes(word)) return checksAll && existsSync(path);
+  return existsSync(path) || refuse(`There is no ${path}.`);
 }
 
 function recordingsIn(folder) {
@@ -76,7 +81,7 @@ function isFolder(path) {
 
 function refuse(reason) {
   console.error(
-    `${reason}\nUsage: npm run conformance -- [<folder> [facts | empty | yc | policies | <start of a kind's name>...]] [--service <name>] [--report <file>]`,
+    `${reason}\nUsage: npm run conformance -- [<folder> [facts | empty | yc | policies | verdicts | <start of a kind's name>...]] [--service <name>] [--report <file>]`,
   );
   process.exit(2);
 }
