@@ -14,7 +14,7 @@ export const FLAG_GROUPS: Readonly<Record<string, readonly FlagName[]>> = {
     'provider', 'from', 'folder', 'kinds', 'leaveOut', 'fromTerraform', 'live', 'short',
     'project', 'ci', 'previews', 'repositoryId', 'parent', 'billingAccount', 'location', 'branch', 'source', 'issuer', 'yes', 'name',
     'rollbackInterrupted', 'abandon', 'since', 'until', 'limit', 'head', 'at', 'force',
-    'port', 'state', 'seed', 'latencyMs', 'realistic', 'services', 'apiVersion', 'check', 'full',
+    'port', 'state', 'seed', 'latencyMs', 'realistic', 'services', 'apiVersion', 'docs', 'check', 'full',
   ],
   [SELECTING]: ['stacks', 'workloads', 'steps', 'excludes', 'replaces', 'revert', 'reconcile'],
   Checks: ['preflight', 'policies', 'rulesFrom', 'guardOrg', 'untrusted', 'maxAgeMs'],

@@ -255,6 +255,7 @@ export const FLAGS = {
   latencyMs: single('--latency <ms>', 'wait this long before each response', wholeNumber(0, 60_000)),
   realistic: toggle('--realistic', "with Google's delays, quotas and organisation policies"),
   services: repeated('--service <service>', 'also describe every kind of this Google API (repeatable)'),
+  docs: toggle('--docs', "add Google's description of each field; downloads the API's public discovery document"),
   apiVersion: single('--api-version <version>', 'the API version of a kind (default: the newest stable one)'),
   check: toggle('--check', 'write nothing; list the files that would change, and exit 2 if there are any'),
   full: toggle('--full', 'the long tour: first also build an organisation, a web service and a Yandex gateway'),

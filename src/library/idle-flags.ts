@@ -72,7 +72,7 @@ export const IDLE_FLAGS: readonly Idle[] = [
   [['ci'], ['confirm'], subcommand('orphans')],
   [['ci'], ['confirm'], subcommand('preview')],
   [['ci'], ['confirm'], subcommand('destroy')],
-  [['explain'], ['apiVersion'], FOR_A_CODE],
+  [['explain'], ['apiVersion', 'docs'], FOR_A_CODE],
 ];
 
 export function idleFlags(verb: string, line: CommandLine): readonly Diagnostic[] {

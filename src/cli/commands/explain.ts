@@ -1,7 +1,7 @@
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { ANSWER_FLAGS, parseFormat } from '../formats.ts';
-import { printAnswer } from '../output/answer.ts';
+import { docsRequest, printAnswer } from '../output/answer.ts';
 import { answerOn } from './explain/answers.ts';
 
 export const command: CommandSpec = {
@@ -11,7 +11,7 @@ export const command: CommandSpec = {
       'an error code, a module, a policy, a service, kind or field of Google or Yandex, or a type of Terraform',
     ],
   ],
-  flags: ['apiVersion', ...ANSWER_FLAGS],
+  flags: ['apiVersion', 'docs', ...ANSWER_FLAGS],
   examples: [
     'infra explain DIGEST_STALE',
     'infra explain infra/postgres',
@@ -32,6 +32,6 @@ async function explain(invocation: Invocation): Promise<ExitCode> {
   const { format, apiVersion } = invocation.flags;
   const [subject = ''] = invocation.operands;
   parseFormat(format);
-  printAnswer(invocation, 'explain', await answerOn(invocation.host.cwd, subject, apiVersion));
+  printAnswer(invocation, 'explain', await answerOn(invocation.host.cwd, subject, apiVersion, docsRequest(invocation)));
   return EXIT.done;
 }

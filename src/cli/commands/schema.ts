@@ -3,11 +3,13 @@ import { RESULT_SCHEMAS } from '../../core/documents/schemas/results.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { reworded } from '../../library/flags.ts';
+import type { DocsRequest } from '../../library/wiring/descriptions.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
+import { docsRequest } from '../output/answer.ts';
 import { convert, schemaText } from './schema/convert.ts';
 import { configSchemaText, playbookSchemaText } from './schema/playbook.ts';
 
-const SUBJECTS = new Map<string, (services: readonly string[]) => string | Promise<string>>([
+const SUBJECTS = new Map<string, (services: readonly string[], docs?: DocsRequest) => string | Promise<string>>([
   ['playbook', playbookSchemaText],
   ['config', configSchemaText],
   ['policy', async () => (await import('./schema/policy.ts')).policySchemaText()],
@@ -21,6 +23,7 @@ export const command: CommandSpec = {
   operands: [[`<${SCHEMA_NAMES.join('|')}>`, 'the file or output to describe']],
   flags: [
     'services',
+    'docs',
     { ...reworded('format', 'the output format'), unset: 'json', choices: ['json'] },
     reworded('color', 'no colour'),
   ],
@@ -32,14 +35,15 @@ export const command: CommandSpec = {
   run: printSchema,
 };
 
-async function printSchema({ host, operands: [subject = ''], flags }: Invocation): Promise<ExitCode> {
+async function printSchema(invocation: Invocation): Promise<ExitCode> {
+  const { host, operands, flags } = invocation;
   const services = flags.services.flatMap((names) => names.split(','));
-  host.stdout.write(await schemaOf(subject, services));
+  host.stdout.write(await schemaOf(operands[0] ?? '', services, docsRequest(invocation)));
   return EXIT.done;
 }
 
 /** The text of a JSON Schema. `services` are the Google services that the playbook's schema describes in full. */
-async function schemaOf(subject: string, services: readonly string[]): Promise<string> {
+async function schemaOf(subject: string, services: readonly string[], docs?: DocsRequest): Promise<string> {
   const textOf = SUBJECTS.get(subject);
   if (textOf === undefined)
     throw failure(
@@ -47,11 +51,11 @@ async function schemaOf(subject: string, services: readonly string[]): Promise<s
       `infra schema ${subject}: the schemas are ${SCHEMA_NAMES.join(', ')}.`,
       didYouMean(subject, SCHEMA_NAMES),
     );
-  if (subject !== 'playbook' && services.length > 0)
+  if (subject !== 'playbook' && (services.length > 0 || docs))
     throw failure(
       'USAGE',
-      `--service has no meaning for infra schema ${subject}.`,
+      `${docs ? '--docs' : '--service'} has no meaning for infra schema ${subject}.`,
       'use it with infra schema playbook',
     );
-  return textOf(services);
+  return textOf(services, docs);
 }

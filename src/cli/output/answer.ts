@@ -1,4 +1,6 @@
 import { FORMAT_VERSION } from '../../core/documents/enums.ts';
+import type { DocsRequest } from '../../library/wiring/descriptions.ts';
+import { renderDiagnostics } from '../../views/human/diagnostics.ts';
 import { fitted } from '../../views/human/fit.ts';
 import { jsonLine, renderJson } from '../../views/json/render.ts';
 import type { Invocation } from '../command.ts';
@@ -21,4 +23,11 @@ export function printAnswer({ host, flags }: Invocation, command: string, { text
       flags.format === 'json' ? renderJson(document) : fitted(text, styleOf(host.stdout, host.env, flags)),
     );
   }
+}
+
+/** Undefined without `--docs`. A failed download is a warning on stderr, so that stdout stays one document. */
+export function docsRequest({ host, flags }: Invocation): DocsRequest | undefined {
+  if (!flags.docs) return undefined;
+  const style = styleOf(host.stderr, host.env, flags);
+  return { host, warn: (warning) => host.stderr.write(renderDiagnostics([warning], style, { isCounted: false })) };
 }

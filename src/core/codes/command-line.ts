@@ -80,4 +80,8 @@ export const COMMAND_LINE = {
     'The recording lacks a response',
     '`--replay` plans from the cloud responses that `--record` saved, and this plan needs one that was not saved. The playbook, the flags or the version of infra differ from those of the recorded plan.',
   ),
+  DOCS_UNAVAILABLE: warn(
+    "Google's descriptions of fields could not be downloaded",
+    "`--docs` needs each API's public discovery document. The command has printed everything else.",
+  ),
 } as const satisfies Record<string, CodeEntry>;

@@ -264,7 +264,13 @@ export interface Explanation {
   readonly name: string;
   /** The explanation's lists, by heading: `actions`, `names`, `versions`, `options`, `kinds`. */
   readonly facts: Readonly<Record<string, readonly string[]>>;
-  readonly fields: readonly { readonly name: string; readonly type: string; readonly traits: readonly string[] }[];
+  readonly fields: readonly {
+    readonly name: string;
+    readonly type: string;
+    readonly traits: readonly string[];
+    /** Google's own words, with `--docs`. */
+    readonly description?: string | undefined;
+  }[];
   /** An input of the kind's main action. It needs no key such as `project`. */
   readonly example: JsonObject | null;
   /** The step of that input, with its project and place as keys, after the steps that it refers to. */

@@ -1,4 +1,5 @@
 import { homedir, hostname, userInfo } from 'node:os';
+import { isAbsolute, join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { debuglog } from 'node:util';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
@@ -51,6 +52,12 @@ function userName(): string {
     // A container's numeric user without an entry in the user database.
     return process.env['USER'] ?? `uid-${process.getuid?.() ?? 'unknown'}`;
   }
+}
+
+/** The XDG specification says to ignore a relative XDG_CACHE_HOME. */
+export function cacheFolder({ env, home }: Pick<System, 'env' | 'home'>): string {
+  const base = env['XDG_CACHE_HOME'];
+  return join(base !== undefined && isAbsolute(base) ? base : join(home, '.cache'), 'infra');
 }
 
 /** NODE_DEBUG sections that print headers, bodies or a child's environment. */

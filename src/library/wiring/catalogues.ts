@@ -11,8 +11,10 @@ import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import type { ProviderSchema } from '../../core/values/json-schema.ts';
 import { isJsonObject, type Json } from '../../core/values/value.ts';
 import { googleCatalogue } from '../../providers/google/catalogue.ts';
+import type { Describe } from '../../providers/google/describe/descriptions.ts';
 import type { LiveImport, TerraformDocument } from '../../providers/kit/terraform/document.ts';
 import type { StateVersion, TerraformState } from '../../providers/kit/terraform/state.ts';
+import type { DocsRequest } from './descriptions.ts';
 
 export type { StateVersion, TerraformState };
 
@@ -44,8 +46,13 @@ function withoutMasked(desired: Json): Json {
   return Object.fromEntries(Object.entries(desired).filter(([, value]) => value !== '<masked>'));
 }
 
-export async function explainGoogle(name: string, version: string): Promise<Explanation> {
-  return (await import('../../providers/google/describe/explain.ts')).explain(name, version);
+export async function explainGoogle(name: string, version: string, docs?: DocsRequest): Promise<Explanation> {
+  const { explain } = await import('../../providers/google/describe/explain.ts');
+  return withDocs(docs, (describe) => explain(name, version, describe));
+}
+
+async function withDocs<T>(docs: DocsRequest | undefined, build: (describe?: Describe) => T): Promise<T> {
+  return docs ? (await import('./descriptions.ts')).withDescriptions(docs, build) : build();
 }
 
 export async function explainYandex(name: string): Promise<Explanation> {
@@ -129,10 +136,13 @@ export async function policyCatalogues(types: readonly string[]): Promise<Readon
   return catalogues.set('yandex', (await import('../../providers/yandex/policies.ts')).yandexPolicies);
 }
 
-export async function providerSchemas(services: readonly string[]): Promise<readonly ProviderSchema[]> {
+export async function providerSchemas(
+  services: readonly string[],
+  docs?: DocsRequest,
+): Promise<readonly ProviderSchema[]> {
   const { googleSchema } = await import('../../providers/google/describe/json-schema.ts');
   const { yandexSchema } = await import('../../providers/yandex/json-schema.ts');
-  return [googleSchema(services), yandexSchema()];
+  return [await withDocs(docs, (describe) => googleSchema(services, describe)), yandexSchema()];
 }
 
 export async function googleNames() {

@@ -1,5 +1,5 @@
 import { lstat } from 'node:fs/promises';
-import { dirname, isAbsolute, join } from 'node:path';
+import { dirname } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { type JsonlLog, openJsonlLog } from '../../eventlog/file/jsonl-file.ts';
@@ -10,7 +10,7 @@ import type { SharedLog } from '../../eventlog/shared/shared-log.ts';
 import { skippedLog } from '../../eventlog/stand-in-logs.ts';
 import type { Call } from '../run/call.ts';
 import { hidingVariables } from '../run/secret-variables.ts';
-import type { System } from '../system/system.ts';
+import { cacheFolder } from '../system/system.ts';
 import { AGENT, VERSION } from '../version.ts';
 import { infraFolder } from '../workspace/infra-folder.ts';
 import type { LogSource, Workspace } from '../workspace/workspace.ts';
@@ -182,10 +182,4 @@ async function openLog(call: LogCall, { folder }: Workspace, source: LogSource):
     now: () => new Date(host.now()),
     cache: { folder: cacheFolder(host), version: VERSION },
   });
-}
-
-/** The XDG specification says to ignore a relative XDG_CACHE_HOME. */
-function cacheFolder({ env, home }: Pick<System, 'env' | 'home'>): string {
-  const base = env['XDG_CACHE_HOME'];
-  return join(base !== undefined && isAbsolute(base) ? base : join(home, '.cache'), 'infra');
 }

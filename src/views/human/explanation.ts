@@ -1,5 +1,5 @@
 import type { Explanation } from '../../core/documents/reports.ts';
-import { wrap } from '../text.ts';
+import { escapeText, wrap } from '../text.ts';
 
 type FieldRow = Explanation['fields'][number];
 
@@ -23,8 +23,12 @@ const HEADINGS: Readonly<Record<string, string>> = {
 /** Lists of names that a first step does not need. */
 const AFTER_FIELDS = ['short_references', 'options', 'immutable_fields', 'limits'];
 
-export function fieldInWords({ name, type, traits }: FieldRow): FieldRow {
-  return { name, type: type.replace(/(^|of )text$/, '$1string'), traits: traits.map((one) => TRAIT_WORDS[one] ?? one) };
+export function fieldInWords({ type, traits, ...row }: FieldRow): FieldRow {
+  return {
+    ...row,
+    type: type.replace(/(^|of )text$/, '$1string'),
+    traits: traits.map((one) => TRAIT_WORDS[one] ?? one),
+  };
 }
 
 export function isResult({ traits }: FieldRow): boolean {
@@ -45,9 +49,16 @@ function folded(text: string): string {
 function table(fields: readonly FieldRow[]): string[] {
   const shown = fields.map(fieldInWords).map((one) => ({ ...one, type: folded(one.type) }));
   const width = (column: 'name' | 'type') => Math.max(...shown.map((field) => field[column].length));
-  return shown.map(({ name, type, traits }) =>
+  return shown.flatMap(({ name, type, traits, description }) => [
     `  ${name.padEnd(width('name'))}  ${type.padEnd(width('type'))}  ${traits.map(folded).join(', ')}`.trimEnd(),
-  );
+    ...descriptionLines(description),
+  ]);
+}
+
+/** A description is downloaded, so it may hold a terminal's or a runner's commands. */
+function descriptionLines(description = ''): string[] {
+  const text = escapeText(description.replace(/\s+/g, ' '));
+  return text === '' ? [] : wrap(text, MAX_LINE - 6).map((line) => `      ${escapeText(line)}`);
 }
 
 function section(heading: string, lines: readonly string[]): string {
@@ -64,14 +75,16 @@ function fieldSections(subject: string, fields: readonly FieldRow[]): string[] {
   if (fields.length === 1 && first !== undefined && subject.endsWith(`.${first.name.replace(/.*\./, '')}`))
     return [section('Field:', table(fields)), section('Values:', wrappedList(enumsOf(first)))];
   const inputs = fields.filter((field) => !isResult(field));
-  const results = fields
-    .filter(isResult)
-    .map(({ name, traits }) => (traits.includes('secret') ? `${name} (secret)` : name));
+  const results = fields.filter(isResult);
+  const resultName = ({ name, traits }: FieldRow) => (traits.includes('secret') ? `${name} (secret)` : name);
+  const resultLines = results.some(({ description }) => description !== undefined)
+    ? results.flatMap((field) => [`  ${resultName(field)}`, ...descriptionLines(field.description)])
+    : wrappedList(results.map(resultName));
   const hasMore = inputs.some((field) => field.type.endsWith('object') || enumsOf(field).length > 0);
   return [
     section('Inputs:', table(inputs)),
     hasMore ? `For an object's fields, or all values of an enum: infra explain ${subject}.<field>` : '',
-    section('Results, set by Google:', wrappedList(results)),
+    section('Results, set by Google:', resultLines),
   ];
 }
 

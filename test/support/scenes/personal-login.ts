@@ -86,7 +86,7 @@ export async function signIn({ seed, quotaProject, permissions = '*' }: Person) 
 }
 
 /** Returns the proxy's URL. */
-async function playGoogle(emulator: string, calls: SentCall[]): Promise<string> {
+export async function playGoogle(emulator: string, calls: SentCall[]): Promise<string> {
   // NODE_EXTRA_CA_CERTS is read only when a process starts.
   const { createSecureContext } = tls;
   const trust = vi.spyOn(tls, 'createSecureContext');

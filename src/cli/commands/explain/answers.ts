@@ -9,6 +9,7 @@ import { didYouMean, namesWithWord } from '../../../core/text/nearest.ts';
 import { scalarText } from '../../../core/values/value.ts';
 import { EXIT } from '../../../library/exit-codes.ts';
 import { packageRoot } from '../../../library/system/package-root.ts';
+import type { DocsRequest } from '../../../library/wiring/descriptions.ts';
 import type { ModuleDescription } from '../../../playbook/modules/describe.ts';
 import { explanationText } from '../../../views/human/explanation.ts';
 import { terraformWordsText } from '../../../views/human/terraform-words.ts';
@@ -18,7 +19,7 @@ const REASONS = Object.entries(BLOCK_REASONS).map(([reason, texts]) => ({ reason
 
 const modules = () => import('../../../playbook/modules/describe.ts');
 
-export async function answerOn(cwd: string, subject: string, version: string | null) {
+export async function answerOn(cwd: string, subject: string, version: string | null, docs?: DocsRequest) {
   if (subject === 'infra' || subject === 'infra/') return listModules();
   if (/^infra\/(?!baseline$)[^/.]*$/.test(subject)) return explainModule((await modules()).describeShipped(subject));
   const reason = REASONS.find((one) => one.reason === subject);
@@ -30,7 +31,7 @@ export async function answerOn(cwd: string, subject: string, version: string | n
   if (terraformTypeOf(subject) !== null && !isCode(subject)) return explainType(subject);
   if (isForeignType(subject)) throw foreignType(subject);
   const isKind = subject === 'google' || subject === 'yandex' || subject.includes('.');
-  if (isKind) return explainKind(subject, version);
+  if (isKind) return explainKind(subject, version, docs);
   if (isCode(subject)) return explainCode(subject.toUpperCase());
   throw await unknownWord(subject);
 }
@@ -96,12 +97,12 @@ function explainModule(module: ModuleDescription) {
   return { text: block(lines.map(escapeText)), keys: module };
 }
 
-async function explainKind(name: string, version: string | null) {
+async function explainKind(name: string, version: string | null, docs?: DocsRequest) {
   const { explainGoogle, explainYandex } = await import('../../../library/wiring/catalogues.ts');
   const { stringify } = await import('yaml');
   const { facts, ...kind } = await (/^yandex\b/.test(name)
     ? explainYandex(name)
-    : explainGoogle(name.replace(/^(?!google\b)/, 'google.'), version ?? ''));
+    : explainGoogle(name.replace(/^(?!google\b)/, 'google.'), version ?? '', docs));
   const stepsYaml = stringify(kind.example_steps, { lineWidth: 0, aliasDuplicateObjects: false });
   return { text: explanationText({ ...kind, facts }, stepsYaml), keys: { ...kind, ...facts } };
 }

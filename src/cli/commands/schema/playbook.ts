@@ -1,4 +1,5 @@
 // The JSON Schemas of the files that people write. They come from the key tables and from the providers' inputs.
+
 import { PLACE_KEYS } from '../../../core/steps/common-keys.ts';
 import {
   type ActionSchema,
@@ -10,6 +11,7 @@ import {
 } from '../../../core/values/json-schema.ts';
 import { omit } from '../../../core/values/value.ts';
 import { providerSchemas } from '../../../library/wiring/catalogues.ts';
+import type { DocsRequest } from '../../../library/wiring/descriptions.ts';
 import { CALLER_KEYS } from '../../../playbook/config/caller.ts';
 import { PROJECT_KEYS, REFUSED_DEFAULTS } from '../../../playbook/config/project.ts';
 import { USE_KEYS } from '../../../playbook/modules/use-step.ts';
@@ -45,8 +47,8 @@ const YANDEX_HAS_NO_PLACE = when(has('action', { type: 'string', pattern: '^yand
 });
 
 /** `services` are the Google services to describe beside the curated kinds. */
-export async function playbookSchemaText(services: readonly string[] = []): Promise<string> {
-  const providers = await providerSchemas(services);
+export async function playbookSchemaText(services: readonly string[] = [], docs?: DocsRequest): Promise<string> {
+  const providers = await providerSchemas(services, docs);
   const toolKeys = providers.flatMap((provider) => Object.entries(provider.toolKeys));
   const nested: Schemas = {
     ...Object.fromEntries(toolKeys.map(([key, schema]) => [key, orTemplate(schema)])),

@@ -14,9 +14,11 @@ import { namingOf } from '../generic/model/name-templates.ts';
 import { BOOKKEEPING, isReported, TOP_IDS, TOP_TIMES } from '../generic/model/reported.ts';
 import { showPattern } from '../tables/names.ts';
 import { documentationOf, serviceNames } from '../tables/tables.ts';
+import { type Describe, describeInput } from './descriptions.ts';
 import EXAMPLES_TEXT from './examples.yaml?raw';
 import { immutableInputs, immutablePaths, isImmutable } from './immutable-fields.ts';
 import { limitsOf } from './limits.ts';
+import { referencePagesOf } from './reference-pages.ts';
 import { keysOf, referredBy, shortExample, shortInputsOf, shortStep, withKeyTraits } from './short-form.ts';
 
 const IN_DEPTH = 'This kind is known in depth: infra has rules for its immutable fields and normalised values.';
@@ -33,7 +35,7 @@ const CONTENT_ROWS = [
 const examples = examplesIn(EXAMPLES_TEXT);
 
 /** Explains `google`, a service, a kind, one of its actions, or a field below it: `google.storage.buckets.lifecycle`. */
-export function explain(name: string, version = ''): Explanation {
+export function explain(name: string, version = '', describe?: Describe): Explanation {
   const words = name.split('.').slice(1);
   const [service] = words;
   if (service === undefined)
@@ -45,14 +47,14 @@ export function explain(name: string, version = ''): Explanation {
     const facts = { kinds, documentation: documentationOf(service), ...knowledgeBelow(name) };
     return { name, facts, fields: [], ...NO_EXAMPLE };
   }
-  if (ACTIONS.has(name) || builtIn.includes(name)) return explainBuiltIn(name);
-  const input = explainBuiltInInput(name);
+  if (ACTIONS.has(name) || builtIn.includes(name)) return explainBuiltIn(name, describe);
+  const input = explainBuiltInInput(name, describe);
   if (input !== null) return input;
   for (let length = words.length; length > 1; length -= 1) {
     const definition = GENERIC_KINDS.named(words.slice(0, length).join('.'));
     if (definition === null) continue;
     const isAction = definition.actions.some((action) => `google.${action.name}` === name);
-    return explainGeneric(definition, isAction ? [] : words.slice(length), version);
+    return explainGeneric(definition, isAction ? [] : words.slice(length), version, describe);
   }
   throw unknown(`There is no kind ${name}. \`infra explain google.${service}\` lists them.`, name, kinds);
 }
@@ -83,15 +85,17 @@ function actionsNamed(name: string): { actions: GoogleAction[]; main: GoogleActi
 }
 
 /** Null unless `name` is a path below an input of a hand-written kind. */
-function explainBuiltInInput(name: string): Explanation | null {
+function explainBuiltInInput(name: string, describe?: Describe): Explanation | null {
   const words = name.split('.');
   for (let length = words.length - 1; length > 2; length -= 1) {
     const [owner, path] = [words.slice(0, length).join('.'), words.slice(length)];
     const inputs = actionsNamed(owner).main?.action.input ?? [];
     if (!inputs.some(({ key }) => key === path[0])) continue;
     const input = inputAt(owner, inputs, path);
-    const rows = (membersOf(input) ?? [input]).map((one) => inputRow(one));
-    return { name, facts: {}, fields: inOrderOfUse(rows, explainBuiltIn(owner).example, path), ...NO_EXAMPLE };
+    const { example, fields } = explainBuiltIn(owner, describe);
+    const description = fields.find((field) => field.name === path.join('.'))?.description;
+    const rows = membersOf(input)?.map((one) => inputRow(one)) ?? [{ ...inputRow(input), description }];
+    return { name, facts: {}, fields: inOrderOfUse(rows, example, path), ...NO_EXAMPLE };
   }
   return null;
 }
@@ -120,12 +124,16 @@ function exampleFor(action: string, own: JsonObject | undefined) {
   return { example: shortExample(action, input), example_steps: [...needed, shortStep(action, input)] };
 }
 
-function explainBuiltIn(name: string): Explanation {
+function explainBuiltIn(name: string, describe?: Describe): Explanation {
   const { actions, main } = actionsNamed(name);
   if (main === undefined) throw new TypeError(`${name} is not written by hand`);
   const { definition } = main;
   const immutable = main.spec.kind === 'ensure' ? immutableInputs(main) : [];
-  const inputs = main.action.input.map((input) => inputRow(input, immutable));
+  const inputs = main.action.input.map((input) => ({
+    ...inputRow(input, immutable),
+    description: describe && describeInput(describe, main.spec.name, input.key),
+  }));
+  const collections = GENERIC_KINDS.byAction(main.spec.name)?.api.collections() ?? [];
   const fields = [...inputs.map(withKeyTraits(main.spec.name)), ...listRows(main)];
   // The API tables may add reads to a kind that is written by hand.
   const reads = main.spec.generic ? GENERIC_KINDS.byAction(main.spec.name)?.actions : undefined;
@@ -136,7 +144,8 @@ function explainBuiltIn(name: string): Explanation {
     keys: keysOf(main.spec.name),
     ...(notes === undefined ? {} : { notes: [notes] }),
     immutable_fields: immutable,
-    limits: limitsOf(GENERIC_KINDS.byAction(main.spec.name)?.api.collections() ?? [], main.resource?.coversMethods),
+    limits: limitsOf(collections, main.resource?.coversMethods),
+    reference: referencePagesOf(collections),
     documentation: documentationOf(name.split('.')[1] ?? ''),
     knowledge: [IN_DEPTH, NOT_RUN_LIVE],
   };
@@ -148,20 +157,23 @@ function explainGeneric(
   { api, actions, notes }: GenericDefinition,
   path: readonly string[],
   version: string,
+  describe?: Describe,
 ): Explanation {
   const collections = api.collections(version).filter(({ kind }) => `${api.service}.${kind}` === api.name);
   const collection = collections.find(({ type }) => type !== undefined) ?? api.collections(version)[0];
   if (collection === undefined)
     throw unknown(`google.${api.name} has the versions ${api.versions.join(', ')}.`, version, api.versions);
   let field = new Field(collection);
+  let description: string | undefined;
   for (const key of path) {
     const holder = field.innermost;
     if (!holder.keys.includes(key))
       throw unknown(`google.${api.name} has no field "${path.join('.')}".`, key, holder.keys);
     field = holder.at(key);
+    description = describe?.(holder, key);
   }
   const object = field.innermost;
-  const members = object.keys.filter((key) => path.length > 0 || key !== 'name').map((key) => object.at(key));
+  const members = object.keys.filter((key) => path.length > 0 || key !== 'name');
   const main = `google.${(actions.find(({ kind }) => kind === 'ensure') ?? actions[0])?.name}`;
   const withKeys = withKeyTraits(main);
   const fieldRow = (one: Field) => {
@@ -169,11 +181,13 @@ function explainGeneric(
     const short = referred.length === 0 ? [] : [`takes a short name of ${referred.join(' or ')}`];
     return withKeys({ name: one.path, type: typeOf(one), traits: [...traitsOf(one, collection, api), ...short] });
   };
+  const memberRow = (key: string) => ({ ...fieldRow(object.at(key)), description: describe?.(object, key) });
   const takesFile = path.length === 0 && actions.some((action) => action.fileInputs !== undefined);
   const example = exampleFor(`google.${api.name}.ensure`, api.rules.example);
-  const fields = inOrderOfUse([...(takesFile ? CONTENT_ROWS : []), ...members.map(fieldRow)], example.example, path);
+  const fields = inOrderOfUse([...(takesFile ? CONTENT_ROWS : []), ...members.map(memberRow)], example.example, path);
   const name = ['google', api.name, ...path].join('.');
-  if (path.length > 0) return { name, facts: {}, fields: [fieldRow(field), ...fields], ...NO_EXAMPLE };
+  if (path.length > 0)
+    return { name, facts: {}, fields: [{ ...fieldRow(field), description }, ...fields], ...NO_EXAMPLE };
   const inUse = collections.filter((one) => one.version === collection.version);
   const facts = {
     actions: actions.map((action) => `google.${action.name}`),
@@ -192,6 +206,7 @@ function explainGeneric(
     options: inUse.flatMap((one) => [...optionsOf(one).keys()]).sort(),
     immutable_fields: collection.type === undefined ? [] : immutablePaths(collection),
     limits: limitsOf(collections, api.rules.coversMethods),
+    reference: referencePagesOf(inUse),
     documentation: documentationOf(api.service),
     knowledge: [collection.rules.changes.knownInDepth ? IN_DEPTH : BY_GENERAL_RULES, NOT_RUN_LIVE],
   };

@@ -1,4 +1,5 @@
 // Google's part of the playbook's JSON Schema. Written kinds give their zod schemas, and generic kinds their tables.
+
 import { advice, finished } from '../../../core/advice.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import { didYouMean } from '../../../core/text/nearest.ts';
@@ -23,18 +24,19 @@ import { namingOf } from '../generic/model/name-templates.ts';
 import type { Rules } from '../generic/model/refine.ts';
 import { kindsOfPath } from '../tables/names.ts';
 import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
+import { type Describe, describeInput } from './descriptions.ts';
 import { keysByInput, referredBy } from './short-form.ts';
 
 const VERB = '(ensure|delete|describe|list)';
 
 /** Describes the written and the refined kinds, and every kind of `services`. */
-export function googleSchema(services: readonly string[]): ProviderSchema {
+export function googleSchema(services: readonly string[], describe?: Describe): ProviderSchema {
   const refined = GENERIC_KINDS.refinements.filter(describesFields).map(({ kind }) => kind);
   const names = new Set([...refined, ...services.flatMap((service) => GENERIC_KINDS.kindsOf(knownService(service)))]);
   const kinds = [...names].sort().flatMap((name) => GENERIC_KINDS.named(name) ?? []);
-  const types = new ApiTypes();
+  const types = new ApiTypes(describe);
   const generic = kinds.flatMap((kind) => genericActions(kind, types)).filter(({ name }) => !ACTIONS.has(name));
-  const actions = [...[...ACTIONS.values()].map(writtenAction), ...generic];
+  const actions = [...[...ACTIONS.values()].map((action) => writtenAction(action, describe)), ...generic];
   return { actions, otherActions: otherActions(actions), toolKeys: {}, definitions: types.definitions };
 }
 
@@ -73,7 +75,14 @@ function otherActions(actions: readonly ActionSchema[]): string[] {
 
 const fromKey = (key: string) => `Default: the key \`${key}\`.`;
 
-function writtenAction({ spec, action: { input, expand } }: GoogleAction): ActionSchema {
+/** Adds a sentence to the schema's description. Google's own often begin with our "Required." */
+function withSentence(schema: JsonSchema, sentence: string | undefined): JsonSchema {
+  if (sentence === undefined) return schema;
+  const own = String(schema['description'] ?? '');
+  return described(omit(schema, ['description']), sentence.startsWith(own) ? sentence : `${own} ${sentence}`);
+}
+
+function writtenAction({ spec, action: { input, expand } }: GoogleAction, describe?: Describe): ActionSchema {
   const names = [ref('text'), listOf(ref('text'))];
   const lists = {
     description: expand?.description,
@@ -82,6 +91,8 @@ function writtenAction({ spec, action: { input, expand } }: GoogleAction): Actio
   const expanded = Object.fromEntries((expand?.keys ?? []).map((key) => [key, lists]));
   const properties: Record<string, JsonSchema> = { ...propertiesOf(input), ...expanded };
   for (const [name, key] of keysByInput(spec.name)) properties[name] = described(ref('text'), fromKey(key));
+  for (const [name, schema] of Object.entries(properties))
+    properties[name] = withSentence(schema, describe && describeInput(describe, spec.name, name));
   return { name: spec.name, input: closedObject(properties) };
 }
 
@@ -101,17 +112,15 @@ function genericActions({ api, actions }: GenericDefinition, types: ApiTypes): A
     const owners = resources.filter(({ writableKeys }) => writableKeys.includes(key));
     const schemas = owners.map((resource) => types.member(resource.at(key)));
     const distinct = [...new Map(schemas.map((schema) => [JSON.stringify(schema), schema])).values()];
-    return distinct.length > 1 ? anyOf(...distinct) : (distinct[0] ?? ref('text'));
+    const schema = distinct.length > 1 ? anyOf(...distinct) : (distinct[0] ?? ref('text'));
+    return withSentence(schema, owners[0] && types.describe?.(owners[0], key));
   };
   const given = keysByInput(`google.${(actions.find(({ kind }) => kind === 'ensure') ?? actions[0])?.name}`);
   const memberOf = (key: string): [string, JsonSchema] => {
     const [schema, commonKey, referred] = [schemaOf(key), given.get(key), referredBy(api, key)];
     if (commonKey !== undefined) return [key, described(ref('text'), fromKey(commonKey))];
     if (referred.length === 0) return [key, schema];
-    const description = [schema['description'] ?? [], `Takes a short name of ${referred.join(' or ')}.`]
-      .flat()
-      .join(' ');
-    return [key, described(omit(schema, ['description']), description)];
+    return [key, withSentence(schema, `Takes a short name of ${referred.join(' or ')}.`)];
   };
   const input = types.define(`google.${api.name}`, () => closedObject(Object.fromEntries([...keys].map(memberOf))));
   const ofList = ['parent', ...namingOf(api).inputs, ...Object.keys(api.rules.naming.context ?? {})];
@@ -122,6 +131,11 @@ function genericActions({ api, actions }: GenericDefinition, types: ApiTypes): A
 /** Defines each type of the API tables once. Types may contain themselves. */
 class ApiTypes {
   readonly definitions: Record<string, JsonSchema> = {};
+  readonly describe: Describe | undefined;
+
+  constructor(describe: Describe | undefined) {
+    this.describe = describe;
+  }
 
   define(name: string, build: () => JsonSchema): JsonSchema {
     if (!Object.hasOwn(this.definitions, name)) {
@@ -166,7 +180,8 @@ class ApiTypes {
   }
 
   #object(field: Field): JsonSchema {
-    return closedObject(Object.fromEntries(field.writableKeys.map((key) => [key, this.member(field.at(key))])));
+    const schemaOf = (key: string) => withSentence(this.member(field.at(key)), this.describe?.(field, key));
+    return closedObject(Object.fromEntries(field.writableKeys.map((key) => [key, schemaOf(key)])));
   }
 
   #choice({ values }: Field): JsonSchema {

@@ -44,6 +44,8 @@ interface Payloads {
 export interface Conventions {
   /** The API serves a location only on that location's host. `*` is the location. */
   readonly regionalHost?: string;
+  /** The API's discovery document is on Google's common host, and not on its own. */
+  readonly hasCentralDiscovery?: true;
   /** Matches the API's self links up to the version. A resource's full name is the API's host followed by the rest. */
   readonly selfLink?: RegExp;
   /** Normalises the API's other forms of a full name to the one that URNs have. Leaves any other string alone. */

@@ -9,6 +9,7 @@ export function hasOldMachines({ status }: JsonObject): boolean {
 
 export const conventions: Conventions = {
   reservedAddresses: ['compute.addresses', 'compute.globalAddresses'],
+  hasCentralDiscovery: true,
   selfLink: /^https:\/\/\w+\.googleapis\.com\/compute\/\w+\//,
   userFields: ['users', 'usedBy', 'subnetworks', 'peerings'],
   addressFields: ['IPAddress'],
