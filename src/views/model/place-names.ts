@@ -3,6 +3,7 @@ import { type Hint, hintText, mapTexts } from '../../core/advice.ts';
 import type { FieldDetails } from '../../core/changes/change.ts';
 import { type Diagnostic, detailed, detailOf } from '../../core/diagnostics.ts';
 import { isUrn } from '../../core/steps/address.ts';
+import { onceWeakly } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
 
 /** By id. */
@@ -18,9 +19,12 @@ const ID = /(?<![\w.-])\w+\/\d+(?![\w-])|(?<![\d/])\d{10,13}(?!\d)|(?<![\w.-])[a
 /** An id, a resource's name, a member or a URL. Any other value is a text, such as a filter. */
 const IDENTIFIER = /^[\w./:@*%+-]+$/;
 
+const isEmpty = onceWeakly((places: object) => Object.keys(places).length === 0);
+
 /** The titles for the values of one line. `said` gives that line without them, so that no name is repeated. */
 export function titlesIn(places: PlaceNames, said: () => string): TitleOf {
-  return places === undefined ? NO_TITLE : (value) => (IDENTIFIER.test(value) ? titleAfter(value, places, said) : '');
+  if (places === undefined || isEmpty(places)) return NO_TITLE;
+  return (value) => (IDENTIFIER.test(value) ? titleAfter(value, places, said) : '');
 }
 
 /** Makes a line with `build`, which puts `titleOf(value)` after each of its values. `beside` is printed near it. */
