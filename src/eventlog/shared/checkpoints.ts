@@ -7,11 +7,10 @@ import type { Lease } from '../leases/lease.ts';
 import type { Listed } from '../stores/object-store.ts';
 import type { RetryingStore } from '../stores/retrying-store.ts';
 import type { Replica, Snapshot } from './replica.ts';
-import { BATCH, twelveDigits } from './segments.ts';
+import { twelveDigits } from './segments.ts';
 
 const FOLDER = `checkpoints/${CHECKPOINT_FORMAT}/`;
-/** A reader gets a shorter tail in one round trip. */
-const DUE = { segments: BATCH, bytes: 4 << 20 };
+const DUE = { segments: 100, bytes: 4 << 20 };
 /** After this many damaged checkpoints, a reader starts at the first segment. */
 const MOST_TRIED = 5;
 const MOST_BYTES = 500 << 20;

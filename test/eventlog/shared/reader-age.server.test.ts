@@ -21,7 +21,7 @@ test('PostgreSQL reads no more rows for a daily job after 5,000 applies than aft
   /** A real log has an older checkpoint every few applies. Readers list them, and fetch only the newest. */
   const withOlderCheckpoints = (objects: Objects): Objects => {
     const segments = [...objects.keys()].slice(0, -10).map((name) => Number(/\d+/.exec(name)));
-    const older = segments.filter((segment) => segment % 32 === 0).map(checkpointName);
+    const older = segments.filter((segment) => segment % 100 === 0).map(checkpointName);
     return new Map([...objects, ...older.map((name) => [name, Buffer.alloc(0)] as const)]);
   };
   const [young = {}, old = {}] = await costsByAge({

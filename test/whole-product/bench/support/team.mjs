@@ -12,7 +12,7 @@ import { NO_SLOWER } from './report.mjs';
 const LATENCY_MS = 50;
 const APPLIES = 500;
 /** The real applies at the log's end. The first writes a checkpoint, so the tail is as long as on an average day. */
-const LAST_APPLIES = 5;
+const LAST_APPLIES = 13;
 const ROUNDS = 3;
 const READS = [
   'plan playbook.yaml',
