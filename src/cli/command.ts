@@ -1,6 +1,9 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
+import type { KnownFindings } from '../core/news/findings.ts';
+import type { Night } from '../core/news/night.ts';
 import type { ExitCode } from '../library/exit-codes.ts';
 import type { FlagList, Flags } from '../library/flags.ts';
+import type { View } from '../views/model/view.ts';
 import type { Host } from './host/host.ts';
 
 /** Each file in `commands/` exports one of these as `command`. */
@@ -21,6 +24,20 @@ export interface Invocation {
   readonly flags: Flags;
   /** About flags without effect. They are already on stderr. */
   readonly flagWarnings: readonly Diagnostic[];
+  readonly watch?: Watch | undefined;
   /** Runs another command line. */
-  runOther(argv: readonly string[], host: Host): Promise<ExitCode>;
+  runOther(argv: readonly string[], host: Host, watch?: Watch): Promise<ExitCode>;
+}
+
+/** Joins a nightly job of `infra ci` to the `drift` or `orphans` that it runs. */
+export interface Watch {
+  readonly known: KnownFindings;
+  /** Not called if the command ends without a report. */
+  take(report: NightReport): void;
+}
+
+export interface NightReport {
+  readonly night: Night;
+  readonly whole: View;
+  readonly news: View;
 }

@@ -2,7 +2,7 @@ import { Argument, Command, CommanderError } from 'commander';
 import { EXIT, type ExitCode } from '../library/exit-codes.ts';
 import { idleFlags, withoutRefused } from '../library/idle-flags.ts';
 import { VERSION } from '../library/version.ts';
-import type { CommandSpec, Verb } from './command.ts';
+import type { CommandSpec, Verb, Watch } from './command.ts';
 import type { Host } from './host/host.ts';
 import { reportFailure } from './output/failure.ts';
 import { addFlags, readFlags, watchRepeats } from './parse-flags.ts';
@@ -61,7 +61,7 @@ const ABOUT =
 const EXAMPLES = ['infra plan org.yaml', 'infra apply org.yaml --confirm <digest>', 'infra plan org.yaml --emulator'];
 
 /** Runs one command line, given without the program's name. Never throws. */
-export async function runCli(given: readonly string[], host: Host): Promise<ExitCode> {
+export async function runCli(given: readonly string[], host: Host, watch?: Watch): Promise<ExitCode> {
   const argv = given[0] === 'help' ? [...given.slice(1), '--help'] : given;
   const verb = VERBS.find(([name]) => name === argv.find((word) => !word.startsWith('-')))?.[0];
   const program = rootCommand(host);
@@ -92,7 +92,7 @@ export async function runCli(given: readonly string[], host: Host): Promise<Exit
           const { openStderrLog } = await import('./output/stderr-log.ts');
           (await openStderrLog(host, flags)).diagnostics(flagWarnings);
         }
-        code = await command.run({ host, operands, flags, flagWarnings, runOther: runCli });
+        code = await command.run({ host, operands, flags, flagWarnings, watch, runOther: runCli });
       });
     }
     await program.parseAsync(argv, { from: 'user' });

@@ -46,6 +46,7 @@ export function calling<Name extends MethodName>(
       host,
       listener: output,
       prompter,
+      known: invocation.watch?.known,
       listenForInterrupts: (awaitsSteps, waitingFor) => {
         const interrupts = listenForInterrupts(host, awaitsSteps, waitingFor);
         listening.push(interrupts);

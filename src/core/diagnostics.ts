@@ -57,6 +57,8 @@ export interface Diagnostic extends Hinted {
    * For an obstacle to a step: the obstacle's cloud id, because another step may know the obstacle under another URN.
    */
   readonly resourceId?: string | undefined;
+  /** The resource whose grants could not be read. */
+  readonly grantsOn?: string | undefined;
   /** For a warning among a delete's obstacles: released plans lack it, so the dependencies that it adds are soft. */
   readonly isSoft?: boolean;
   /**

@@ -52,6 +52,9 @@ export interface Forge {
   addComment(pullRequest: number, body: string): Promise<void>;
   editComment(pullRequest: number, id: number, body: string): Promise<void>;
   ownOpenIssues(): Promise<readonly Post[]>;
+  /** Only the newest. */
+  ownClosedIssues(): Promise<readonly Post[]>;
+  commentOnIssue(id: number, body: string): Promise<void>;
   openIssue(title: string, body: string): Promise<void>;
   editIssue(id: number, body: string): Promise<void>;
   closeIssue(id: number): Promise<void>;

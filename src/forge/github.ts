@@ -56,10 +56,9 @@ export async function openGithub(env: Environment, http: HttpClient, clock: Cloc
     },
     addComment: (number, body) => api.write('POST', `/issues/${number}/comments`, { body }),
     editComment: (_number, id, body) => api.write('PATCH', `/issues/comments/${id}`, { body }),
-    ownOpenIssues: async () => {
-      const listed = await api.list('/issues', { state: 'open', creator: BOT });
-      return listed.filter((item) => isOwn(item) && !('pull_request' in item)).map((issue) => postOf(issue, 'number'));
-    },
+    ownOpenIssues: async () => ownIssues(await api.list('/issues', { state: 'open', creator: BOT })),
+    ownClosedIssues: async () => ownIssues(await api.glance('/issues', { state: 'closed', creator: BOT })),
+    commentOnIssue: (id, body) => api.write('POST', `/issues/${id}/comments`, { body }),
     openIssue: (title, body) => api.write('POST', '/issues', { title, body }),
     editIssue: (id, body) => api.write('PATCH', `/issues/${id}`, { body }),
     closeIssue: (id) => api.write('PATCH', `/issues/${id}`, { state: 'closed' }),
@@ -76,6 +75,10 @@ async function readEvent(path: string): Promise<JsonObject> {
 
 function pullRequestOf(pull: JsonObject): PullRequest {
   return { number: Number(pull['number']), head: textAt(mapAt(pull, 'head'), 'sha') };
+}
+
+function ownIssues(listed: readonly JsonObject[]): readonly Post[] {
+  return listed.filter((item) => isOwn(item) && !('pull_request' in item)).map((issue) => postOf(issue, 'number'));
 }
 
 function isOwn(post: JsonObject): boolean {

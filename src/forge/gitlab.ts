@@ -32,6 +32,7 @@ export async function openGitlab(env: Environment, http: HttpClient, clock: Cloc
   const commit = requireVariable(env, 'CI_COMMIT_SHA');
   const self = await api.get('/user');
   const isOwn = (post: JsonObject) => mapAt(post, 'author')['id'] === self['id'];
+  const ownIssues = (all: readonly JsonObject[]) => all.filter(isOwn).map((one) => postOf(one, 'iid', 'description'));
   const notes = (number: number) => `${project}/merge_requests/${number}/notes`;
   return {
     actor: env['GITLAB_USER_LOGIN'] || textAt(self, 'username'),
@@ -61,10 +62,11 @@ export async function openGitlab(env: Environment, http: HttpClient, clock: Cloc
     writtenAt: (number, comment) => writtenAt(api, `${notes(number)}/${comment.id}`, comment),
     addComment: (number, body) => api.write('POST', notes(number), { body: inert(body) }),
     editComment: (number, id, body) => api.write('PUT', `${notes(number)}/${id}`, { body: inert(body) }),
-    ownOpenIssues: async () => {
-      const issues = await api.list(`${project}/issues`, { state: 'opened', scope: 'created_by_me' });
-      return issues.filter(isOwn).map((issue) => postOf(issue, 'iid', 'description'));
-    },
+    ownOpenIssues: async () =>
+      ownIssues(await api.list(`${project}/issues`, { state: 'opened', scope: 'created_by_me' })),
+    ownClosedIssues: async () =>
+      ownIssues(await api.glance(`${project}/issues`, { state: 'closed', scope: 'created_by_me' })),
+    commentOnIssue: (id, body) => api.write('POST', `${project}/issues/${id}/notes`, { body: inert(body) }),
     openIssue: (title, body) => api.write('POST', `${project}/issues`, { title, description: inert(body) }),
     editIssue: (id, body) => api.write('PUT', `${project}/issues/${id}`, { description: inert(body) }),
     closeIssue: (id) => api.write('PUT', `${project}/issues/${id}`, { state_event: 'close' }),

@@ -3,6 +3,7 @@
 import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
 import type { Difference, EngineEvent, StreamEvent } from '../core/documents/events.ts';
 import type { Plan } from '../core/documents/plan.ts';
+import type { KnownFindings } from '../core/news/findings.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, type SignalName } from './exit-codes.ts';
 import type { StepNames } from './run/step-names.ts';
 import type { System } from './system/system.ts';
@@ -12,6 +13,8 @@ export interface Caller {
   readonly listener: Listener;
   /** A caller without a prompter is never asked anything. */
   readonly prompter?: Prompter;
+  /** The findings that `drift` or `orphans` has reported before. `--known` sets them too. */
+  readonly known?: KnownFindings | undefined;
   /**
    * With `awaitsSteps`, an interrupted run waits for its running steps, which `waitingFor` lists. Otherwise it just
    * ends. The caller stops listening once it has shown the result, so that a signal can't cut off an apply's report.

@@ -156,6 +156,10 @@ const COMMON_FLAGS = {
     "also exit with 2 for a harmless or unsure change to a field that you don't declare, or for a stack that is missing from infra.yaml",
   ),
   who: toggle('--who', "say who made each change, from Google's audit logs or Yandex's operations"),
+  known: single(
+    '--known <file>',
+    "an earlier JSON report of this command: its findings are only counted, and don't decide the exit code",
+  ),
   unmanaged: toggle('--unmanaged', 'also list the live resources that no stack owns'),
   planDestroy: single('--plan-destroy <file>', 'write a playbook that would delete the orphans, to be reviewed'),
 };
@@ -338,6 +342,7 @@ const EXCLUDES_STATES = reworded(
 /** The flags that `drift` and `orphans` share. */
 const WATCH_FLAGS = [
   'who',
+  'known',
   'grants',
   reworded(
     'leaveOut',

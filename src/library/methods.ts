@@ -81,7 +81,9 @@ export async function callMethod<Name extends MethodName>(
     signIns: new Map(),
   };
   try {
-    return await method(call, options);
+    if (flags.known === null) return await method(call, options);
+    const { readKnown } = await import('./run/known-report.ts');
+    return await method({ ...call, known: await readKnown(call, flags.known) }, options);
   } catch (error) {
     throw await forCaller(call, error);
   } finally {

@@ -110,10 +110,11 @@ export function leftOutGrants(all: readonly UncoveredGrant[], reasonOf: (grant: 
   return { grants: groups.get(null) ?? [], leftOut };
 }
 
-/** The search of a scope that can't be read. */
-export function failedSearch(scope: string, why: Diagnostic): UnmanagedSearch {
+/** The search of a scope that can't be read. `place` is the `home` of its resources, if they have only one. */
+export function failedSearch(scope: string, why: Diagnostic, place: string | null = null): UnmanagedSearch {
   const diagnostics = [{ ...why, severity: 'error' as const }];
-  return { resources: [], managed: 0, leftOut: [], notSearched: [scope], diagnostics };
+  const failedLists = [{ kind: 'everything', place, why: why.detail }];
+  return { resources: [], managed: 0, leftOut: [], notSearched: [scope], failedLists, diagnostics };
 }
 
 /** An error where the stack manages access. Elsewhere the caller may well lack the permission. `urn` is null unless the resource is owned. */
@@ -125,10 +126,8 @@ export function uncheckedGrants(
 ): FoundGrants {
   const detail = `The grants on ${resource} are unchecked: ${why.detail}`;
   const warning = diagnostic('GRANTS_UNCHECKED', detail, { urn, hint: hintOf(why) });
-  return {
-    grants: [],
-    diagnostics: [isRequired ? { ...why, severity: 'error', detail, urn: urn ?? why.urn } : warning],
-  };
+  const problem: Diagnostic = isRequired ? { ...why, severity: 'error', detail, urn: urn ?? why.urn } : warning;
+  return { grants: [], diagnostics: [{ ...problem, grantsOn: resource }] };
 }
 
 export function joinSearches(searches: readonly UnmanagedSearch[]): UnmanagedSearch {
@@ -142,6 +141,7 @@ export function joinSearches(searches: readonly UnmanagedSearch[]): UnmanagedSea
     leftOut: [...leftOut].map(([why, groups]) => ({ why, what: groups.flatMap(({ what }) => what) })),
     leftOutPolicies: searches.flatMap(({ leftOutPolicies = [] }) => leftOutPolicies),
     notSearched: [...new Set(searches.flatMap(({ notSearched }) => notSearched))],
+    failedLists: searches.flatMap(({ failedLists = [] }) => failedLists),
     diagnostics: searches.flatMap(({ diagnostics }) => diagnostics),
   };
 }

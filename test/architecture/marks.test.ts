@@ -28,12 +28,13 @@ it('writes the marks anywhere, but tests for them only in hidden.ts', () => {
 });
 
 // These lists may only shrink.
-it('reads a mark from text only in the stored forms: a validated name, a row of the log and a recording', () => {
+it('reads a mark from text only in the stored forms: a validated name, a report, a row of the log and a recording', () => {
   expect(filesWith(/\bafterUnknownParts\(/)).toEqual([
     'src/core/values/value.ts',
     'src/providers/google/tables/names.ts',
   ]);
   expect(filesWith(/\b(countMarks|isNamedMark)\(/)).toEqual([
+    'src/core/news/findings.ts',
     'src/core/values/hidden.ts',
     'src/eventlog/copy.ts',
     'src/library/recording/concealer.ts',

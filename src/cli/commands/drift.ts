@@ -1,9 +1,12 @@
+import { nightOfDrift } from '../../core/news/night.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../../library/exit-codes.ts';
 import { METHOD_FLAGS } from '../../library/flags.ts';
 import type { ResultOf } from '../../library/methods.ts';
 import { driftDocument } from '../../views/json/reports.ts';
+import { foldedDriftView, newDriftView } from '../../views/model/news.ts';
 import { withOwned } from '../../views/model/resources.ts';
 import { driftView, withWaysOut } from '../../views/model/verbs/drift.ts';
+import type { Detail } from '../../views/model/view.ts';
 import type { CommandSpec } from '../command.ts';
 import { OUTPUT_FLAGS } from '../formats.ts';
 import { asPlaybooks, calling, type MethodRun } from '../run-method.ts';
@@ -22,6 +25,7 @@ export const command: CommandSpec = {
     'infra drift --stack prod --credential reader --format json',
     'infra drift org.yaml --grants --who',
     'infra drift org.yaml --strict',
+    'infra drift org.yaml --known yesterday.json --out today.json',
     'infra drift --from-terraform gs://acme-tfstate/ --credential gcp_adc --who',
     'infra drift org.yaml --out markdown=drift.md',
   ],
@@ -30,12 +34,17 @@ export const command: CommandSpec = {
 
 async function show(
   { report, owned, next, hasFindings }: ResultOf<'drift'>,
-  { output, host }: MethodRun,
+  { output, host, flags, watch }: MethodRun,
 ): Promise<ExitCode> {
-  await output.result(report, {
-    view: (detail) =>
-      withOwned(withWaysOut(driftView(report, detail, host.now()), next), owned.model, owned.dependencies),
-    json: () => driftDocument(report),
+  const viewOf = flags.known === null ? driftView : foldedDriftView;
+  const view = (detail: Detail) =>
+    withOwned(withWaysOut(viewOf(report, detail, host.now()), next), owned.model, owned.dependencies);
+  await output.result(report, { view, json: () => driftDocument(report) });
+  const news = (detail: Detail) => newDriftView(report, flags.strict, detail, host.now());
+  watch?.take({
+    night: nightOfDrift(report, flags.strict),
+    whole: output.viewIn('markdown', { view, diagnostics: report.diagnostics }),
+    news: output.viewIn('markdown', { view: news, diagnostics: [] }),
   });
   return strongest([exitOfDiagnostics(report.diagnostics), hasFindings ? EXIT.pending : EXIT.done]);
 }

@@ -1,9 +1,14 @@
+import { hasOrphans } from '../../core/documents/reports.ts';
+import { orphansWithoutKnown } from '../../core/news/known.ts';
+import { nightOfOrphans } from '../../core/news/night.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../../library/exit-codes.ts';
 import { METHOD_FLAGS } from '../../library/flags.ts';
 import type { ResultOf } from '../../library/methods.ts';
 import { orphansDocument } from '../../views/json/reports.ts';
+import { foldedOrphansView, newOrphansView } from '../../views/model/news.ts';
 import { withOwned } from '../../views/model/resources.ts';
 import { orphansView } from '../../views/model/verbs/orphans.ts';
+import type { Detail } from '../../views/model/view.ts';
 import type { CommandSpec } from '../command.ts';
 import { OUTPUT_FLAGS } from '../formats.ts';
 import { asPlaybooks, calling, type MethodRun } from '../run-method.ts';
@@ -21,14 +26,24 @@ export const command: CommandSpec = {
   run: calling('orphans', asPlaybooks, show),
 };
 
-async function show({ report, removal, owned }: ResultOf<'orphans'>, { output, host }: MethodRun): Promise<ExitCode> {
-  await output.result(report, {
-    view: ({ verbose, names }) =>
-      withOwned(orphansView(report, removal, { verbose, names, now: host.now() }), owned.model, owned.dependencies),
-    json: () => orphansDocument(report),
+async function show(
+  { report, removal, owned }: ResultOf<'orphans'>,
+  { output, host, flags, watch }: MethodRun,
+): Promise<ExitCode> {
+  const now = host.now();
+  const view = (detail: Detail) => {
+    const shown =
+      flags.known === null
+        ? orphansView(report, removal, { ...detail, now })
+        : foldedOrphansView(report, removal, detail, now);
+    return withOwned(shown, owned.model, owned.dependencies);
+  };
+  await output.result(report, { view, json: () => orphansDocument(report) });
+  watch?.take({
+    night: nightOfOrphans(report),
+    whole: output.viewIn('markdown', { view, diagnostics: report.diagnostics }),
+    news: output.viewIn('markdown', { view: (detail) => newOrphansView(report, detail, now), diagnostics: [] }),
   });
-  const hasFindings = [report.orphans, report.grants, report.unmanaged?.resources ?? []].some(
-    ({ length }) => length > 0,
-  );
+  const hasFindings = hasOrphans(orphansWithoutKnown(report));
   return strongest([exitOfDiagnostics(report.diagnostics), hasFindings ? EXIT.pending : EXIT.done]);
 }

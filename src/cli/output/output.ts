@@ -30,7 +30,8 @@ import type { Progress, StderrLog } from './stderr-log.ts';
 type ViewOf = (detail: Detail) => View;
 
 /** A result in each form. `human` is for plain text, such as a playbook. NDJSON is written as events. */
-type Renderers = { json(): object } & ({ readonly view: ViewOf } | { human(options: HumanOptions): string });
+type Renderers = { json(): object } & Viewed;
+type Viewed = { readonly view: ViewOf } | { human(options: HumanOptions): string };
 
 type Diagnosed = { readonly diagnostics: readonly Diagnostic[]; readonly steps?: readonly Diagnosed[] };
 
@@ -198,19 +199,25 @@ export class Output implements Listener {
   async #render(result: Result, format: Format, stream = FILE): Promise<string> {
     if (format === 'json') return renderJson(withDiagnostics(result.json(), this.#earlyWarnings));
     if (format === 'ndjson') return this.#lines?.join('') ?? '';
-    const options = this.#optionsFor(format === 'human' ? stream : FILE);
     if (format === 'human') {
+      const options = this.#optionsFor(stream);
       if ('human' in result) return result.human(options);
       return renderText(stream.isTTY ? this.#unseen(result.view(options)) : result.view(options), options);
     }
+    const { renderForPipeline } = await import('./pipeline-formats.ts');
+    return renderForPipeline(format, this.viewIn(format, result), this.#settings);
+  }
+
+  /** The result as a format other than text and JSON shows it. */
+  viewIn(format: Format, result: Viewed & Diagnosed): View {
+    const options = this.#optionsFor(FILE);
     const names = WITH_URNS.includes(format) ? undefined : this.#shownNames;
     const detail = { ...options, names, color: false, verbose: options.verbose || WITH_UNCHANGED.includes(format) };
     const view = 'view' in result ? result.view(detail) : verbatimView(result.human(detail));
     // These formats are read without stderr, so they carry its warnings too.
     const diagnostics = [...notQuotedBy(result.diagnostics, view.dangers), ...this.#earlyWarnings];
-    const { renderForPipeline } = await import('./pipeline-formats.ts');
     const shown = names?.showsUrns === false ? saidOnce(view) : view;
-    return renderForPipeline(format, withStepNames({ ...shown, diagnostics }, names), this.#settings);
+    return withStepNames({ ...shown, diagnostics }, names);
   }
 
   /** The part of a report that the terminal does not show yet. */

@@ -26,6 +26,8 @@ export interface Setting {
    * none. So a baseline that lacks this path has never recorded the keys; it does not say that there were none.
    */
   readonly isKeyRing?: boolean;
+  /** By the mark of each key: the fingerprint that a report may show. */
+  readonly shownKeys?: ReadonlyMap<Json, string>;
   /** For keys that the machine inherits: the cloud id of the project's item, as in `Omission.of`. */
   readonly of?: string;
   /**
@@ -409,9 +411,10 @@ function changeOfCode({ path, value }: Setting): Described {
   return { path, before: null, actual: value, danger: 'new-code', wasSet: true, why: 'somebody has deployed it again' };
 }
 
-function changeOfKeys({ path, keys, value, mark, of }: Setting, remembered: Json): Described {
+function changeOfKeys({ path, keys, value, mark, of, shownKeys }: Setting, remembered: Json): Described {
   const known = listOf(remembered);
-  const gained = listOf(mark).filter((key) => !known.includes(key)).length;
+  const added = listOf(mark).filter((key) => !known.includes(key));
+  const gained = added.length;
   // A project's keys are at no place of a machine.
   const holder = keys.length > 0 ? 'the machine' : 'each machine of the project';
   return {
@@ -422,6 +425,7 @@ function changeOfKeys({ path, keys, value, mark, of }: Setting, remembered: Json
     wasSet: remembered !== null,
     why: gained === 0 ? null : `${holder} has ${gained === 1 ? 'a new SSH key' : `${gained} new SSH keys`}`,
     newKeys: gained,
+    ...(gained > 0 && { added_keys: added.map((key) => shownKeys?.get(key) ?? REDACTED).sort() }),
     ...(of !== undefined && { of }),
   };
 }

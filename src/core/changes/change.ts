@@ -65,6 +65,8 @@ export interface UnmanagedField {
    * Only for a machine's SSH keys, where `before` and `actual` are numbers of keys: how many of the live keys are new.
    */
   readonly newKeys?: number;
+  /** Their fingerprints, sorted. */
+  readonly added_keys?: readonly string[];
   /** The cloud id of another resource that has the field, such as the project's item for keys that a machine inherits. */
   readonly of?: string;
 }

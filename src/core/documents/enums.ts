@@ -46,3 +46,5 @@ export const OUTPUT_CHANGES = ['publish', 'update', 'withdraw'] as const;
 
 /** What the change of an undeclared field is. Only `drift` counts without `--strict`. */
 export const FIELD_VERDICTS = ['drift', 'harmless', 'unsure'] as const;
+
+export const AUTHOR_TOOLS = ['console', 'gcloud', 'Terraform', 'Google', 'infra'] as const;

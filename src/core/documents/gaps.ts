@@ -37,6 +37,7 @@ export const GAP_REASONS = [
   'skipped_states',
   'deploys',
   'sensitive_values',
+  'known_hidden',
   'unsure_fields',
   'unconverted_fields',
   'unconverted_resources',

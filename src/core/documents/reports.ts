@@ -41,6 +41,10 @@ export interface DriftEntry extends Omit<Printed<typeof drifted>, 'unmanaged_fie
   readonly irreversible?: readonly Irreversible[];
   /** The pipeline that has deployed it since its state was written, if nothing else differs. Not part of the JSON. */
   readonly deployedBy?: string;
+  /** The fields of such a deploy, if others differ too. They are never news. Not part of the JSON. */
+  readonly deployedPaths?: readonly string[];
+  /** The changed fields that an earlier report had. The JSON marks each. */
+  readonly knownPaths?: readonly string[];
   /** Set for a finding beside a Terraform state. Not part of the JSON. */
   readonly remedies?: TerraformRemedies | undefined;
 }
@@ -149,6 +153,10 @@ export interface OrphansReport
   readonly grants: readonly UncoveredGrant[];
   /** The live resources that no stack owns. Present only under `--unmanaged`. */
   readonly unmanaged?: UnmanagedReport | undefined;
+}
+
+export function hasOrphans({ orphans, grants, unmanaged }: OrphansReport): boolean {
+  return [orphans, grants, unmanaged?.resources ?? []].some(({ length }) => length > 0);
 }
 
 export function driftGaps({ gaps = [], summary, diagnostics }: DriftReport): readonly Gap[] {

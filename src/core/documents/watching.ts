@@ -1,5 +1,5 @@
 import type { LeftOut } from './inventory.ts';
-import type { Printed } from './schemas/parts.ts';
+import type { KNOWN, Printed } from './schemas/parts.ts';
 import type { AUTHORED, author, unmanaged } from './schemas/reports.ts';
 
 /** Who changed a resource, when and how, from one entry of the cloud's audit log. Nothing else of the entry is kept. */
@@ -8,8 +8,23 @@ export type Author = Printed<typeof author>;
 /** A finding to which `--who` adds the authors of the change. */
 export type Authored = Printed<typeof AUTHORED>;
 
+/** A finding that an earlier report may have had. */
+export type Known = Printed<typeof KNOWN>;
+
 /** A live resource that no stack owns. `urn` and `kind` are null if `infra` has no kind for such a resource. */
-export type UnmanagedEntry = Printed<typeof unmanaged>;
+export interface UnmanagedEntry extends Printed<typeof unmanaged> {
+  /** Its project or folder. Not part of the JSON. */
+  readonly home?: string;
+}
+
+export interface FailedList {
+  /** A kind, `assets` for the cloud's index of all kinds, or `everything` for a whole search. */
+  readonly kind: string;
+  /** The `home` of the resources that it would have had. Null if they may be anywhere. */
+  readonly place: string | null;
+  /** Null if people need not hear of it. */
+  readonly why: string | null;
+}
 
 /** The result of `orphans --unmanaged`. */
 export interface UnmanagedReport {
@@ -19,6 +34,8 @@ export interface UnmanagedReport {
   readonly leftOut: readonly LeftOut[];
   /** The kinds and places that were not searched, and may have more unmanaged resources. */
   readonly notSearched: readonly string[];
+  /** Not part of the JSON. */
+  readonly failedLists?: readonly FailedList[];
 }
 
 /**

@@ -2,6 +2,7 @@ import type { Advice } from '../../core/advice.ts';
 import { DiagnosticError } from '../../core/diagnostics.ts';
 import { type DriftEntry, type DriftReport, driftGaps, hasDrift } from '../../core/documents/reports.ts';
 import { stackName } from '../../core/log/fold.ts';
+import { driftWithoutKnown, markKnownDrift } from '../../core/news/known.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { objectOf } from '../../core/values/value.ts';
 import { overtakenClaims } from '../../ownership/claims.ts';
@@ -75,6 +76,7 @@ export async function drift(given: Call): Promise<DriftResult> {
     named.length > 0 ? named : [...state.model.owned.values(), ...steps].map((one) => stackName(one.stack));
   const opened = await openPolicies(call, workspace.config, [...new Set(stacks)]);
   const selection = { targets: flags.targets, excludes: flags.excludes };
+  const isStreamedLast = flags.who || call.known !== undefined;
   const knownWords = new Set<string>();
   const [sessionOf, providers] = [readSessions(), new Set<Parameters<Sessions>[0]>()];
   const sessions: Sessions = (provider) => {
@@ -94,7 +96,7 @@ export async function drift(given: Call): Promise<DriftResult> {
       ignores: workspace.config.ignore,
       now: host.now(),
       onResult: (resource: DriftEntry) => {
-        if (!flags.who) listener.stream({ type: 'drift_result', resource });
+        if (!isStreamedLast) listener.stream({ type: 'drift_result', resource });
       },
     };
     return Promise.all(checks.map((own) => checkDrift(call, { ...shared, ...own }, sessions)));
@@ -113,15 +115,16 @@ export async function drift(given: Call): Promise<DriftResult> {
     diagnostics: [...notices, ...completeHints({ ...call, loaded }, withOneEnableCommand(found.diagnostics))],
   };
   listener.names?.addSteps(report.resources.flatMap(declaredStep));
-  streamRest(call, report, flags.who ? report.resources : []);
-  const commands = nextCommands(report, flags.targets);
+  streamRest(call, report, isStreamedLast ? report.resources : []);
+  const open = flags.known === null ? report : driftWithoutKnown(report);
+  const commands = nextCommands(open, flags.targets);
   const typed = (command: Advice) => completeCommands({ ...call, loaded }, command);
   const next = commands && { ...commands, undo: typed(commands.undo), accept: typed(commands.accept) };
   return {
     report,
     owned: ownedResources(catalogues, state.model),
     next,
-    hasFindings: hasDrift(report) || (flags.strict && unlisted.length > 0),
+    hasFindings: hasDrift(open) || (flags.strict && unlisted.length > 0),
   };
 }
 
@@ -133,7 +136,7 @@ function declaredStep({ step, urn, stack, desired, actual }: DriftEntry): readon
 async function besideTerraform(call: Call): Promise<DriftResult> {
   const { report, owned } = await (await import('./drift/terraform.ts')).driftFromTerraform(call);
   streamRest(call, report, report.resources);
-  return { report, owned, next: null, hasFindings: hasDrift(report) };
+  return { report, owned, next: null, hasFindings: hasDrift(driftWithoutKnown(report)) };
 }
 
 /** `resources` are the entries that were not streamed while they were read. */
@@ -170,10 +173,15 @@ async function withPublishedNeeds(call: Call, loaded: LoadedPlaybook, log: Drift
   }
 }
 
-async function checkDrift({ flags, listener }: Call, request: DriftRequest, sessions: Sessions): Promise<DriftReport> {
+async function checkDrift(
+  { flags, listener, known }: Call,
+  request: DriftRequest,
+  sessions: Sessions,
+): Promise<DriftReport> {
   const compared = await withUnallowedGrants(request, await findDrift(request, sessions), sessions);
   const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
   const report = flags.grants ? await withGrants(request, compared, leaveOut) : withoutGrants(request, compared);
   const judged = await withGrantViolations(request, report);
-  return flags.who ? withDriftAuthors(request, judged, listener.awaitAuthors) : judged;
+  const marked = known ? markKnownDrift(judged, known, flags.strict) : judged;
+  return flags.who ? withDriftAuthors(request, marked, listener.awaitAuthors) : marked;
 }

@@ -3,6 +3,7 @@ import { type Diagnostic, DiagnosticError, diagnosticsOf, failure } from '../../
 import { type OrphansReport, orphansGaps } from '../../core/documents/reports.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import type { OwnershipModel } from '../../core/log/fold.ts';
+import { markKnownOrphans } from '../../core/news/known.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { type FoundOrphans, findOrphans, type OrphansRequest } from '../../verbs/orphans.ts';
@@ -97,7 +98,7 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
       const found = await checkOrphans(
         { ...call, flags: { ...flags, unmanaged: flags.unmanaged && index === 0 } },
         request,
-        terraform?.model,
+        terraform,
       );
       const elsewhere = await ownedAtOtherTargets(log, state, { stack, target: authority.target });
       return { ...found, report: { ...found.report, diagnostics: [...found.report.diagnostics, ...elsewhere] } };
@@ -149,9 +150,9 @@ async function openByStack(call: Call) {
 type StackCheck = Omit<OrphansRequest, 'grants'> & UnmanagedRequest;
 
 async function checkOrphans(
-  { flags, listener }: Call,
+  { flags, listener, known }: Call,
   request: StackCheck,
-  ofStates?: OwnershipModel,
+  states: { readonly model: OwnershipModel | undefined; readonly secrets: readonly string[] } | null,
 ): Promise<FoundOrphans> {
   const search = flags.unmanaged ? await findUnmanaged(request) : null;
   const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
@@ -159,15 +160,20 @@ async function checkOrphans(
     findGrants(
       request,
       request.stack,
-      withForeignOwner({ mine, all, leaveOut, leftOutPolicies: search?.leftOutPolicies }, ofStates, flags.unmanaged),
+      withForeignOwner(
+        { mine, all, leaveOut, leftOutPolicies: search?.leftOutPolicies },
+        states?.model,
+        flags.unmanaged,
+      ),
     );
   const found = await findOrphans({ ...request, grants: flags.grants ? grants : null });
   const diagnostics = [...found.report.diagnostics, ...(search?.diagnostics ?? [])];
   const gaps = [...(found.report.gaps ?? []), ...(search?.gaps ?? [])];
-  const report = { ...found.report, unmanaged: search?.unmanaged, gaps, diagnostics };
+  const whole = { ...found.report, unmanaged: search?.unmanaged, gaps, diagnostics };
+  const report = known ? markKnownOrphans(whole, known, withoutSecrets(whole, states?.secrets ?? [])) : whole;
   const authored =
     flags.who && (await withOrphanAuthors(request, report, search?.inquiries ?? new Map(), listener.awaitAuthors));
-  return { ...found, report: { ...report, ...authored, stack: report.stack } };
+  return { ...found, report: { ...report, ...authored, stack: whole.stack } };
 }
 
 /** No scope of Google's looks like the id of a Yandex folder. */

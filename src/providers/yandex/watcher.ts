@@ -153,13 +153,14 @@ async function accountName(yc: Yc, id: string): Promise<string> {
 async function findUnmanaged(yc: Yc, query: UnmanagedQuery): Promise<UnmanagedSearch> {
   const { folderId: scope } = yc.settings;
   const listed = await discovery(() => surveyReadable(openReads(yc)));
-  if (listed.kind === 'failed') return failedSearch(scope, listed.why);
+  if (listed.kind === 'failed') return failedSearch(scope, listed.why, scope);
   const { unmanaged, managed, leftOut } = sortByOwner(listed.found.lives, query);
   const resources = unmanaged.map((live) => {
     const finding = { about: 'unmanaged', type: live.kind, id: live.id, scope } as const;
-    return { urn: urnOf(live), name: live.name || live.id, kind: live.kind, finding };
+    return { urn: urnOf(live), name: live.name || live.id, kind: live.kind, home: scope, finding };
   });
-  return { resources, managed, leftOut, notSearched: listed.found.notSearched, diagnostics: [] };
+  const failedLists = (listed.found.failedLists ?? []).map((list) => ({ ...list, place: scope }));
+  return { resources, managed, leftOut, notSearched: listed.found.notSearched, failedLists, diagnostics: [] };
 }
 
 /** Without ownership labels a resource has no project, stack or logical id, so its cloud id stands for them. */

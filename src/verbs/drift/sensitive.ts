@@ -37,6 +37,7 @@ export function withoutSensitive(entry: DriftEntry, sensitive: readonly string[]
     diff: Object.fromEntries(sides),
     leaves: leaves && [...new Map(leaves.map((leaf) => [leaf.path, leaf])).values()],
     dropped: undefined,
+    ...(entry.deployedPaths && { deployedPaths: entry.deployedPaths.filter((path) => !isHidden(path)) }),
     spellings: undefined,
     // SSH keys are only counted.
     unmanaged_fields: entry.unmanaged_fields.map((one) =>

@@ -3,7 +3,7 @@ import { isAtOrBelow } from '../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../core/changes/change.ts';
 import { type Code, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../../core/documents/reports.ts';
-import type { Author, Authored } from '../../core/documents/watching.ts';
+import type { Author, Authored, Known } from '../../core/documents/watching.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
 import type { OpenChange } from '../../core/log/facts.ts';
 import { displayObject, jsonEquals } from '../../core/values/value.ts';
@@ -40,7 +40,7 @@ export async function withDriftAuthors(
   onWaiting: OnWaiting,
 ): Promise<DriftReport> {
   const ownership = new Ownership(request.catalogues, request.state.model);
-  const untracked = report.resources.some(({ drift }) => drift === 'untracked');
+  const untracked = report.resources.some(({ drift, known }) => drift === 'untracked' && !known);
   const declared =
     'playbook' in request && request.playbook !== null && untracked
       ? declaredResources(request, ownership, await withEarlyReads(request, ownership, request.playbook))
@@ -83,7 +83,11 @@ export async function withOrphanAuthors(
   const ownership = new Ownership(request.catalogues, request.state.model);
   const ofOrphans = inquiries(report.orphans, ({ urn }) => aboutOwned(request, ownership, urn));
   const { authored, warnings } = await ask(
-    new Map([...ofOrphans, ...aboutGrants(request, report.grants), ...ofUnmanaged]),
+    new Map([
+      ...ofOrphans,
+      ...aboutGrants(request, report.grants),
+      ...inquiries(report.unmanaged?.resources ?? [], (one) => ofUnmanaged.get(one) ?? null),
+    ]),
     onWaiting,
   );
   const { unmanaged } = report;
@@ -96,10 +100,14 @@ export async function withOrphanAuthors(
   };
 }
 
-function inquiries<T extends Authored>(findings: readonly T[], inquiryOf: (finding: T) => Inquiry | null): Inquiries {
+/** A known finding costs no search. */
+function inquiries<T extends Authored & Known>(
+  findings: readonly T[],
+  inquiryOf: (finding: T) => Inquiry | null,
+): Inquiries {
   return new Map(
     findings.flatMap((finding) => {
-      const inquiry = inquiryOf(finding);
+      const inquiry = finding.known ? null : inquiryOf(finding);
       return inquiry === null ? [] : [[finding, inquiry] as const];
     }),
   );

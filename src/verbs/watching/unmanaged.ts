@@ -230,7 +230,9 @@ export async function withGrants(
     ),
   );
   const asWarning = (why: Diagnostic) =>
-    isError(why) ? diagnostic('GRANTS_UNCHECKED', why.detail, { urn: why.urn, hint: hintOf(why) }) : why;
+    isError(why)
+      ? { ...diagnostic('GRANTS_UNCHECKED', why.detail, { urn: why.urn, hint: hintOf(why) }), grantsOn: why.grantsOn }
+      : why;
   return withFoundGrants(
     request,
     withExemptions(

@@ -64,7 +64,14 @@ function leafDocument({ field, path, desired, actual, changeable }: Leaf) {
 }
 
 export function unmanagedFields(fields: readonly UnmanagedField[]) {
-  return fields.map(({ path, before, actual, danger, verdict }) => ({ path, before, actual, danger, verdict }));
+  return fields.map(({ path, before, actual, danger, verdict, added_keys }) => ({
+    path,
+    before,
+    actual,
+    danger,
+    verdict,
+    ...(added_keys && { added_keys }),
+  }));
 }
 
 export function appliedStepDocument(step: AppliedStep): Printed<typeof appliedStep> {

@@ -23,7 +23,7 @@ import {
 } from '../../core/documents/reports.ts';
 import type { Printed } from '../../core/documents/schemas/parts.ts';
 import type { drifted, grant, Report, request } from '../../core/documents/schemas/reports.ts';
-import type { Authored, SearchCoverage, UnmanagedEntry } from '../../core/documents/watching.ts';
+import type { Authored, Known, SearchCoverage, UnmanagedEntry } from '../../core/documents/watching.ts';
 import type { Forgotten, ForgottenWhole } from '../model/verbs/forget.ts';
 import type { ImportReport } from '../model/verbs/import.ts';
 import type { CopiedLog, VerifyReport } from '../model/verbs/log.ts';
@@ -55,6 +55,9 @@ export function driftDocument(report: DriftReport): Report<'drift'> {
 
 function driftEntryDocument(entry: DriftEntry): Printed<typeof drifted> {
   const { urn, stack, drift, fields, diff, desired, actual, why, ignored, ignored_fields, purge_time } = entry;
+  const marked = <Field extends { readonly path: string }>(field: Field) =>
+    entry.knownPaths?.includes(field.path) ? { ...field, known: true as const } : field;
+  const details = fieldDetails(entry);
   return {
     urn,
     stack,
@@ -67,16 +70,17 @@ function driftEntryDocument(entry: DriftEntry): Printed<typeof drifted> {
     ignored,
     ignored_fields,
     purge_time,
-    ...fieldDetails(entry),
-    unmanaged_fields: unmanagedFields(entry.unmanaged_fields),
+    ...details,
+    ...(entry.knownPaths && { leaves: details.leaves.map(marked) }),
+    unmanaged_fields: unmanagedFields(entry.unmanaged_fields).map(marked),
     ...(entry.terraform && { terraform: entry.terraform }),
-    ...authorsOf(entry),
+    ...findingKeys(entry),
   };
 }
 
-function authorsOf({ changed_by: authors }: Authored): Authored {
-  if (authors === undefined) return {};
-  return { changed_by: authors?.map(({ who, via, time, method, tool }) => ({ who, via, time, method, tool })) ?? null };
+function findingKeys({ changed_by: authors, known }: Authored & Known): Authored & Known {
+  const changed_by = authors?.map(({ who, via, time, method, tool }) => ({ who, via, time, method, tool })) ?? null;
+  return { ...(authors !== undefined && { changed_by }), ...(known && { known }) };
 }
 
 export function grantDocument(found: UncoveredGrant): Printed<typeof grant> {
@@ -88,13 +92,13 @@ export function grantDocument(found: UncoveredGrant): Printed<typeof grant> {
     condition,
     ...(membership && { group: membership.group }),
     ...(terraform && { terraform }),
-    ...authorsOf(found),
+    ...findingKeys(found),
   };
 }
 
 export function unmanagedDocument(entry: UnmanagedEntry): UnmanagedEntry {
   const { urn, name, kind } = entry;
-  return { urn, name, kind, ...authorsOf(entry) };
+  return { urn, name, kind, ...findingKeys(entry) };
 }
 
 export function searchedKeys(search: SearchCoverage) {
@@ -134,7 +138,7 @@ function orphanDocument(entry: OrphanEntry): OrphanEntry {
     last_execution_id,
     since,
     protected: entry.protected,
-    ...authorsOf(entry),
+    ...findingKeys(entry),
   };
 }
 

@@ -33,15 +33,15 @@ interface Fitted {
 }
 
 /** Joins the parts. If they are too long, each gets its shortest form first, and then the longest that has room. */
-export function joinWithinLimit(parts: readonly Part[]): string {
+export function joinWithinLimit(parts: readonly Part[], limit = LIMIT): string {
   const whole = parts.map((part) => textOf(part, part.lines)).join('');
-  if (sizeOf(whole) <= LIMIT) return `${whole.trimEnd()}\n`;
+  if (sizeOf(whole) <= limit) return `${whole.trimEnd()}\n`;
   const fitted = parts.map((part): Fitted => ({ part, forms: [part.lines, ...part.shorter()], text: '', missing: 0 }));
   // Short parts first, so that a thousand deletions don't push out one public grant.
   const byPriority = fitted.toSorted(
     ({ part: a }, { part: b }) => a.priority - b.priority || a.lines.length - b.lines.length,
   );
-  let room = LIMIT - NOTICE_ROOM;
+  let room = limit - NOTICE_ROOM;
   for (const item of byPriority) {
     const roomForLines = room - sizeOf(textOf(item.part, ['']));
     const shortest = shortestForm(item, roomForLines);

@@ -43,21 +43,25 @@ const clipped: Clip = (text) => truncate(text, CLIPPED_WIDTH);
 const joined = (lines: readonly string[]) => lines.join('\n');
 
 /** The verdict and the dangers first. Long details are folded. */
-export function renderMarkdown(report: View, { command }: { readonly command: string }): string {
+export function renderMarkdown(
+  report: View,
+  { command, room }: { readonly command: string; readonly room?: number },
+): string {
   const view = withSharedNotesOnce(report);
   const stepErrors = view.sections.flatMap(({ entries }) =>
     entries.flatMap((item) => item.diagnostics.filter(isError)),
   );
   const errors = [...view.diagnostics.filter(isError), ...stepErrors];
   const remarks = view.diagnostics.filter((item) => !isError(item));
-  return joinWithinLimit([
+  const parts = [
     prose('Title', PRIORITY.verdict, (clip) => headLines(view, command, clip)),
     ...dangerParts(view.dangers),
     prose('Errors', PRIORITY.problems, (clip) => diagnosticItems(errors, clip)),
     ...view.sections.map(sectionPart),
     prose('Warnings', PRIORITY.remarks, (clip) => diagnosticItems(remarks, clip)),
     closingPart(view.closing.filter((line) => line !== '')),
-  ]);
+  ];
+  return joinWithinLimit(parts, room);
 }
 
 function prose(name: string, priority: number, linesOf: (clip: Clip) => readonly string[]): Part {
@@ -164,7 +168,7 @@ function sectionPart(section: Section): Part {
   };
 }
 
-type Body = Pick<Part, 'lines' | 'shorter' | 'frame'>;
+type Body = Pick<Part, 'lines' | 'shorter' | 'abbreviated' | 'frame'>;
 
 /** Laid out as on a terminal, with every entry listed. */
 function listingBody(section: Section): Body {
@@ -219,11 +223,41 @@ function tableBody(section: EntrySection): Body {
             .join('<br>'),
         ];
   const rowsOf = ({ entries }: EntrySection) => entries.map((item) => row([code(item.name), ...cellsOf(item)]));
+  const table = (lines: readonly string[]) => joined([row(columns), row(columns.map(() => '---')), ...lines]);
+  const { entries } = section;
+  if (entries.some(({ author }) => author === undefined)) {
+    const names = () => entries.map(({ name }) => row([code(clipped(name))]));
+    return { lines: rowsOf(section), shorter: () => [rowsOf(withFewDetails(section)), names()], frame: table };
+  }
+  // The short forms of findings are preformatted. Their lines are indented, and a table's rows are not.
+  const listed = (lines: readonly string[]) => lines.map((line) => preformatted(` ${line}`.trimEnd()));
   return {
     lines: rowsOf(section),
-    shorter: () => [rowsOf(withFewDetails(section)), section.entries.map(({ name }) => row([code(clipped(name))]))],
-    frame: (lines) => joined([row(columns), row(columns.map(() => '---')), ...lines]),
+    shorter: () => [
+      rowsOf(withFewDetails(section)),
+      listed(entries.map((item) => `${clipped(entryHead(item))} ${item.author}`)),
+      listed(byAuthor(entries, (heads) => heads)),
+    ],
+    abbreviated: () => listed(byAuthor(entries, byFolder)),
+    frame: (lines) => (lines[0]?.startsWith(' ') ? `<pre>\n${joined(lines)}\n</pre>` : table(lines)),
   };
+}
+
+function byAuthor(entries: readonly Entry[], linesOf: (heads: readonly string[]) => readonly string[]) {
+  const groups = groupBy(entries, ({ author }) => author);
+  return [...groups].flatMap(([author, own]) => {
+    const lines = linesOf(own.map((item) => clipped(entryHead(item))));
+    return !author && groups.size === 1
+      ? lines
+      : [`${author || 'without an author'}:`, ...lines.map((line) => ` ${line}`)];
+  });
+}
+
+/** Names the shared start of paths once. */
+function byFolder(heads: readonly string[]): readonly string[] {
+  return [...groupBy(heads, (head) => /^\S*\//.exec(head)?.[0] ?? '')].flatMap(([start, own]) =>
+    start === '' || own.length === 1 ? own : [start, ...own.map((head) => ` ${head.slice(start.length)}`)],
+  );
 }
 
 const MARKS = { error: '❌', warning: '⚠️', note: 'ℹ️' } as const;

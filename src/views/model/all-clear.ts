@@ -53,6 +53,8 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[
   excluded_states: (number, names) => `${count(number, 'state')} that --exclude left out (${shortList(names)})`,
   skipped_states: (number, names) => `${count(number, 'skipped state')} (${shortList(names)})`,
   sensitive_values: (number) => count(number, 'sensitive value'),
+  known_hidden: (number, names) =>
+    `${count(number, 'known finding')} with a hidden value, where a further change can't be seen (${shortList(names)})`,
   deploys: (number) => `whether Terraform ignores ${count(number, 'deploy')} (--strict counts deploys as drift)`,
   unsure_fields: (number, names) =>
     `${count(number, 'live field')} whose value in Terraform's state is not sure (${names.join(', ')})`,

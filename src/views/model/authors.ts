@@ -46,6 +46,11 @@ export function authorTexts(
   });
 }
 
+export function briefAuthor({ changed_by }: Authored): string {
+  const who = changed_by?.[0]?.who;
+  return who === undefined ? '' : `by ${escapeText(who)}`;
+}
+
 /** Continues a danger's line. The cloud's log does not say which of several people changed which field. */
 export function lastAuthorText({ changed_by }: Authored, now: number, places?: PlaceNames): string {
   const [newest, ...earlier] = changed_by ?? [];

@@ -1,6 +1,6 @@
 import type { UncoveredGrant } from '../../core/documents/reports.ts';
 import { escapeText } from '../text.ts';
-import { authorTexts, lastAuthorText } from './authors.ts';
+import { authorTexts, briefAuthor, lastAuthorText } from './authors.ts';
 import type { DangerLine } from './danger-kinds.ts';
 import { namedEntry } from './names.ts';
 import type { PlaceNames } from './place-names.ts';
@@ -25,6 +25,7 @@ export function grantsSection(
     return entry(holder.name, {
       status: 'deviates',
       rule: 'unrecorded-grant',
+      author: briefAuthor(grant),
       text: holder.text === '' ? text : `${holder.text}: ${text}`,
       details: [...holder.details, ...place, ...authorTexts(grant, now, isBesideTerraform ? 'month' : since, places)],
       remarks: terraformRemarks(terraform).map(escapeText),

@@ -1,7 +1,7 @@
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import type { UnmanagedReport } from '../../core/documents/watching.ts';
 import { count, escapeText } from '../text.ts';
-import { authorTexts } from './authors.ts';
+import { authorTexts, briefAuthor } from './authors.ts';
 import { type EntrySection, entry, list } from './view.ts';
 
 /** The findings, and under `-v` the resources that were left out. */
@@ -15,6 +15,7 @@ export function unmanagedSections(
     return entry(escapeText(urn ?? name), {
       status: 'deviates',
       rule: 'unmanaged',
+      author: briefAuthor(resource),
       text,
       details: authorTexts(resource, now, 'ever'),
     });

@@ -82,6 +82,8 @@ export interface Entry {
   readonly resource?: string | undefined;
   /** Its resource, whose name may be all that tells its error from those of other entries. */
   readonly about?: { readonly urn: string | null; readonly desired: Json } | undefined;
+  /** Set for a finding: its last author in few words, or empty. A report that is cut keeps it. */
+  readonly author?: string | undefined;
   /** A sentence after the diagnostics. */
   readonly sequel?: Hint | undefined;
   /** Set if a short report may count it among the other steps of its module, as in "<tally> 5 resources". */

@@ -56,6 +56,8 @@ export class FakeForge {
   readonly kind: ForgeKind;
   readonly pulls: Pull[] = [];
   readonly issues: Post[] = [];
+  /** The comments on all issues. */
+  readonly issueComments: Post[] = [];
   readonly requests: string[] = [];
   readonly faults: Fault[] = [];
   /** How many answers of each list still lack a merge. */
@@ -156,8 +158,12 @@ export class FakeForge {
     this.requests.push(route);
     const fault = this.faults[0]?.method === method ? this.faults.shift() : undefined;
     if (fault !== undefined) return fault;
+    if ((fields['body']?.length ?? 0) > 65_536 && this.kind === 'github') return { status: 422 };
     const routes = this.kind === 'github' ? this.#github() : this.#gitlab();
-    const body = routes[route]?.(path.match(/c*\d+/g)?.at(-1) ?? '', fields);
+    const body = routes[route]?.(path.match(/c*\d+/g)?.at(-1) ?? '', {
+      ...Object.fromEntries(searchParams),
+      ...fields,
+    });
     if (body === undefined) return { status: 404 };
     const [size, page] = [Number(searchParams.get('per_page') ?? 20), Number(searchParams.get('page') ?? 1)];
     return { status: 200, body: Array.isArray(body) ? body.slice((page - 1) * size, page * size) : body };
@@ -184,10 +190,13 @@ export class FakeForge {
         this.#comments(id).map((post) => ({ ...shown(post), id: post.id, node_id: `IC_${post.id}` })),
       'POST /graphql': (_id, fields) =>
         this.#graphql(fields, ({ createdAt, edit }) => ({ node: { createdAt, lastEditedAt: edit?.at ?? null } })),
-      'POST ~/issues/#/comments': (id, { body }) => this.post(this.#comments(id), body),
+      'POST ~/issues/#/comments': (id, { body }) =>
+        this.post(this.#isIssue(id) ? this.issueComments : this.#comments(id), body),
       'PATCH ~/issues/comments/#': (id, { body }) => this.#edit(id, body),
-      'GET ~/issues': () =>
-        this.issues.filter((post) => post.isOpen).map((post) => ({ ...shown(post), number: post.id })),
+      'GET ~/issues': (_id, { state }) =>
+        this.issues
+          .filter((post) => post.isOpen !== (state === 'closed'))
+          .map((post) => ({ ...shown(post), number: post.id })),
       'POST ~/issues': (_id, { body }) => this.post(this.issues, body),
       'PATCH ~/issues/#': (id, { body, state }) => this.#edit(id, body, state === 'closed'),
     };
@@ -216,10 +225,15 @@ export class FakeForge {
       'GET ~/merge_requests/#/notes': (id) => this.#comments(id).map(note),
       'POST ~/merge_requests/#/notes': (id, { body }) => this.post(this.#comments(id), body),
       'PUT ~/merge_requests/#/notes/#': (id, { body }) => this.#edit(id, body),
-      'GET ~/issues': () => this.issues.filter((post) => post.isOpen).map(issue),
+      'GET ~/issues': (_id, { state }) => this.issues.filter((post) => post.isOpen !== (state === 'closed')).map(issue),
       'POST ~/issues': (_id, { description }) => this.post(this.issues, description),
+      'POST ~/issues/#/notes': (id, { body }) => (this.#isIssue(id) ? this.post(this.issueComments, body) : undefined),
       'PUT ~/issues/#': (id, { description, state_event }) => this.#edit(id, description, state_event === 'close'),
     };
+  }
+
+  #isIssue(id: string): boolean {
+    return this.issues.some((one) => one.id === Number(id)) && Number(id) > this.pulls.length;
   }
 
   #comments(number: string): Post[] {
@@ -233,7 +247,10 @@ export class FakeForge {
   #edit(id: string, body: string | undefined, closes = false, by: string | null = BOT): object | undefined {
     const post = this.#find(id);
     const at = this.now();
-    return post && Object.assign(post, { body: body ?? post.body, isOpen: !closes, updatedAt: at, edit: { at, by } });
+    return (
+      post &&
+      Object.assign(post, { body: body ?? post.body, isOpen: post.isOpen && !closes, updatedAt: at, edit: { at, by } })
+    );
   }
 }
 

@@ -3,13 +3,13 @@ import type { Forge } from '../../../forge/forge.ts';
 import type { ExitCode } from '../../../library/exit-codes.ts';
 import { type Flags, METHOD_FLAGS } from '../../../library/flags.ts';
 import type { System } from '../../../library/system/system.ts';
-import type { Invocation } from '../../command.ts';
+import type { Invocation, Watch } from '../../command.ts';
 import { addFlags, readFlags } from '../../parse-flags.ts';
 
 /** The job's log, and the program that writes to it. */
 export interface JobRunner {
   /** Runs a command line of infra, which prints as usual. */
-  run(argv: readonly string[], env: System['env']): Promise<ExitCode>;
+  run(argv: readonly string[], env: System['env'], watch?: Watch): Promise<ExitCode>;
   /** A line for the person who reads the log. */
   say(line: string): void;
   /** Workflow commands for GitHub's runner. */

@@ -3,7 +3,6 @@ import { advice, finished } from '../../../core/advice.ts';
 import { blockedFailure, failure, shortList } from '../../../core/diagnostics.ts';
 import { isUrn } from '../../../core/steps/address.ts';
 import { type JsonObject, listAt, mapAt, objectOf, textAt } from '../../../core/values/value.ts';
-import { DRIFT, type Subject, trackFindings, UNOWNED } from '../../../forge/findings-issue.ts';
 import type { Clock } from '../../../forge/forge.ts';
 import { openGithub } from '../../../forge/github.ts';
 import { openGitlab } from '../../../forge/gitlab.ts';
@@ -11,13 +10,13 @@ import { publishPlan, requireSameInQueue, reviewedDigest } from '../../../forge/
 import { HttpClient } from '../../../http/client.ts';
 import { readProxy } from '../../../http/proxy.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
-import { withGapTexts } from '../../../views/model/all-clear.ts';
 import { count, escapeText } from '../../../views/text.ts';
 import { earlierChange } from './earlier-jobs.ts';
 import type { Job, JobRequest } from './job.ts';
 import { requireStacksInMatrix } from './matrix.ts';
+import { drift, orphans } from './nightly.ts';
 import { applyPreview, destroyPreview } from './previews.ts';
-import { runVerb, type VerbResult } from './run-verb.ts';
+import { isComplete, runVerb, type VerbResult } from './run-verb.ts';
 
 const JOBS: Readonly<Record<string, (job: Job) => Promise<ExitCode>>> = {
   plan,
@@ -114,33 +113,4 @@ function exitOfHeldApply({ runner }: Job, json: JsonObject): ExitCode {
 
 function deferredIn(json: JsonObject): readonly string[] {
   return listAt(json, 'deferred').map((entry) => textAt(objectOf(entry), 'stack'));
-}
-
-/** Drift and unrecorded grants go into the issue. The job fails only if the check did, and then the issue stays as it is. */
-async function drift(job: Job): Promise<ExitCode> {
-  const result = await runVerb(job, 'drift', job.words.includes('--grants') ? job.words : ['--grants', ...job.words]);
-  if (!isComplete(result.code)) return result.code;
-  if (listAt(result.json, 'resources').length === 0)
-    throw failure('USAGE', 'The drift check found no resource to compare.', "give --stack the playbook's own stack");
-  return reportInIssue(job, DRIFT, result);
-}
-
-/** As for drift, the job fails only if the search did. */
-async function orphans(job: Job): Promise<ExitCode> {
-  const result = await runVerb(job, 'orphans', job.words);
-  return isComplete(result.code) ? reportInIssue(job, UNOWNED, result) : result.code;
-}
-
-async function reportInIssue(job: Job, subject: Subject, { code, markdown, json }: VerbResult): Promise<ExitCode> {
-  const done = await trackFindings(job.forge, subject, job.name, code === EXIT.pending ? markdown : null);
-  const gaps = listAt(json, 'not_checked')
-    .map((gap) => objectOf(gap))
-    .filter((gap) => gap['routine'] !== true)
-    .map((gap) => textAt(gap, 'text'));
-  job.runner.say(withGapTexts(done, gaps));
-  return EXIT.done;
-}
-
-function isComplete(code: ExitCode): boolean {
-  return code === EXIT.done || code === EXIT.pending;
 }

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { type JsonObject, objectOf, omit, scalarText, textAt } from '../../../core/values/value.ts';
 import type { ShownPlan } from '../../../forge/plan-comment.ts';
 import { prepareSignIn } from '../../../forge/sign-in.ts';
-import type { ExitCode } from '../../../library/exit-codes.ts';
+import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
+import type { Watch } from '../../command.ts';
 import type { JobRequest } from './job.ts';
 
 export interface VerbResult extends ShownPlan {
@@ -16,9 +17,14 @@ export interface VerbResult extends ShownPlan {
 const JOB_TOKENS = ['GITHUB_TOKEN', 'ACTIONS_ID_TOKEN_REQUEST_TOKEN', 'GITLAB_TOKEN', 'GITLAB_ID_TOKEN'];
 
 /** Runs the command, and shows its result in the job's summary, annotations and outputs. */
-export async function runVerb(job: JobRequest, verb: string, words: readonly string[]): Promise<VerbResult> {
+export async function runVerb(
+  job: JobRequest,
+  verb: string,
+  words: readonly string[],
+  watch?: Watch,
+): Promise<VerbResult> {
   const { env } = job.host;
-  const { annotations, ...result } = await runUnshown(job, verb, words);
+  const { annotations, ...result } = await runUnshown(job, verb, words, watch);
   const record = recordOf(result.json);
   if (record !== null) job.runner.say(record);
   if (env['GITHUB_ACTIONS']) job.runner.annotate(annotations);
@@ -40,6 +46,7 @@ export async function runUnshown(
   { host, runner }: JobRequest,
   verb: string,
   words: readonly string[],
+  watch?: Watch,
 ): Promise<VerbResult & { readonly annotations: string }> {
   const { env } = host;
   // GitHub empties RUNNER_TEMP even after a job that was killed.
@@ -48,7 +55,7 @@ export async function runUnshown(
   try {
     const signIn = words.includes('--untrusted') ? {} : await prepareSignIn(env, folder);
     const outs = ['markdown', 'json', 'github'].flatMap((format) => ['--out', `${format}=${join(folder, format)}`]);
-    const code = await runner.run([verb, ...outs, ...words], { ...omit(env, JOB_TOKENS), ...signIn });
+    const code = await runner.run([verb, ...outs, ...words], { ...omit(env, JOB_TOKENS), ...signIn }, watch);
     const markdown = (await read('markdown')) || `infra ${verb} failed. The job's log says why.\n`;
     const json = objectOf(JSON.parse((await read('json')) || '{}'));
     const digest = textAt(json, 'digest') || null;
@@ -56,4 +63,8 @@ export async function runUnshown(
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
+}
+
+export function isComplete(code: ExitCode): boolean {
+  return code === EXIT.done || code === EXIT.pending;
 }

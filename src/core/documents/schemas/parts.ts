@@ -48,3 +48,8 @@ export const SEARCHED = {
   left_out: z.optional(listOf({ reason: text, count })),
   not_searched: z.optional(texts),
 };
+
+export const KNOWN = {
+  /** The report of `--known` has this finding too. On a resource: it has all of the resource's findings. */
+  known: z.optional(z.literal(true)),
+};

@@ -11,6 +11,7 @@ import {
   digest,
   executionId,
   json,
+  KNOWN,
   listOf,
   maybeText,
   named,
@@ -31,6 +32,9 @@ export const unmanagedFields = listOf({
   actual: json,
   danger: z.nullable(z.enum(DANGER_KINDS)),
   verdict: z.enum(FIELD_VERDICTS),
+  /** The fingerprints of the added public SSH keys, as `ssh-keygen -l` prints them. */
+  added_keys: z.optional(texts),
+  ...KNOWN,
 });
 export const diff = z.record(text, z.object({ desired: json, actual: json }));
 

@@ -2,7 +2,7 @@
 
 import * as z from 'zod/mini';
 import type { ExactJson } from '../../values/value.ts';
-import { VERDICTS } from '../enums.ts';
+import { AUTHOR_TOOLS, VERDICTS } from '../enums.ts';
 import type { Printed } from './parts.ts';
 import {
   count,
@@ -10,6 +10,7 @@ import {
   digest,
   executionId,
   json,
+  KNOWN,
   listOf,
   maybeText,
   named,
@@ -38,7 +39,7 @@ export const author = named('author', {
   time: text,
   method: text,
   /** The tool that made the change, according to the request itself. The cloud does not verify it. */
-  tool: z.nullable(z.enum(['console', 'gcloud', 'Terraform', 'Google', 'infra'])),
+  tool: z.nullable(z.enum(AUTHOR_TOOLS)),
 });
 export const AUTHORED = {
   /** The changes, newest first. Null if the cloud's audit log can't be read. Missing without `--who`. */
@@ -52,7 +53,7 @@ export const inTerraform = named('inTerraform', {
   /** Set if a lock file lies beside one of the states, so that Terraform may be running. */
   locked: z.optional(z.boolean()),
 });
-export const orphan = named('orphan', { ...ORPHAN_KEYS, ...AUTHORED });
+export const orphan = named('orphan', { ...ORPHAN_KEYS, ...AUTHORED, ...KNOWN });
 export const grant = named('grant', {
   resource: text,
   role: text,
@@ -62,6 +63,7 @@ export const grant = named('grant', {
   /** Under `--from-terraform`: the binding or policy that the grant breaks, or else the resource that it is on. */
   terraform: z.optional(inTerraform),
   ...AUTHORED,
+  ...KNOWN,
 });
 export const access = named('access', {
   role: text,
@@ -77,7 +79,7 @@ export const access = named('access', {
   step: maybeText,
   urn: maybeText,
 });
-export const unmanaged = named('unmanaged', { urn: maybeText, name: text, kind: maybeText, ...AUTHORED });
+export const unmanaged = named('unmanaged', { urn: maybeText, name: text, kind: maybeText, ...AUTHORED, ...KNOWN });
 const OWNED_KEYS = { ...ORPHAN_KEYS, provider: text, resource_id: maybeText };
 /** Releases up to 0.7.0 did not print `step` and `stacks`. */
 export const owned = named('owned', { ...OWNED_KEYS, step: z.optional(maybeText), stacks: z.optional(texts) });
@@ -134,6 +136,7 @@ export const drifted = named('drifted', {
   /** Under `--from-terraform`: the state that the resource was compared with, and its address there. */
   terraform: z.optional(inTerraform),
   ...AUTHORED,
+  ...KNOWN,
 });
 export const violation = named('violation', {
   urn: text,
@@ -145,6 +148,7 @@ export const violation = named('violation', {
   severity: z.enum(['error', 'warning']),
   why: maybeText,
   exempted: maybeText,
+  ...KNOWN,
 });
 export const discovered = named('discovered', {
   provider_id: text,

@@ -1,6 +1,8 @@
 // `drift --from-terraform`: it opens no playbook and no log.
+
 import { DiagnosticError, diagnosticsOf, failure } from '../../../core/diagnostics.ts';
 import type { DriftReport } from '../../../core/documents/reports.ts';
+import { markKnownDrift } from '../../../core/news/known.ts';
 import type { CheckRequest } from '../../../verbs/drift/request.ts';
 import { claimsOf } from '../../../verbs/drift/terraform/claims.ts';
 import { findTerraformDrift, TerraformClaims, withGrantPlaces } from '../../../verbs/drift/terraform.ts';
@@ -99,7 +101,7 @@ function checkUsage({ command, flags, playbooks, listener }: Call): void {
 }
 
 async function checkStates(
-  { flags, listener }: Call,
+  { flags, listener, known }: Call,
   request: CheckRequest,
   claims: TerraformClaims,
 ): Promise<DriftReport> {
@@ -109,5 +111,7 @@ async function checkStates(
     ? withGrantPlaces(await withGrants(request, compared, leaveOut), compared, claims)
     : withoutGrants(request, compared);
   const judged = await withGrantViolations(request, report);
-  return flags.who ? withDriftAuthors(request, judged, listener.awaitAuthors) : judged;
+  const secrets = claims.states.flatMap((state) => state.secrets);
+  const marked = known ? markKnownDrift(judged, known, flags.strict, withoutSecrets(judged, secrets)) : judged;
+  return flags.who ? withDriftAuthors(request, marked, listener.awaitAuthors) : marked;
 }

@@ -1,9 +1,11 @@
 // `orphans --unmanaged --from-terraform` without a playbook: only the search for what no state and no stack owns.
+
 import { type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../../../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../../../core/documents/enums.ts';
 import { gapsOf, namedGap } from '../../../core/documents/gaps.ts';
 import type { FoundGrants, OrphansReport } from '../../../core/documents/reports.ts';
 import { stacksOf } from '../../../core/log/fold.ts';
+import { markKnownOrphans } from '../../../core/news/known.ts';
 import { withOrphanAuthors } from '../../../verbs/watching/authors.ts';
 import { withOneEnableCommand } from '../../../verbs/watching/disabled-apis.ts';
 import { logGaps } from '../../../verbs/watching/owned.ts';
@@ -94,8 +96,9 @@ export async function besideTerraform(call: Call, from: UnmanagedRequest['from']
         ...others.diagnostics,
       ],
     };
+    const marked = call.known ? markKnownOrphans(found, call.known, withoutSecrets(found, secrets)) : found;
     return withoutSecrets(
-      flags.who ? await withOrphanAuthors(request, found, inquiries, listener.awaitAuthors) : found,
+      flags.who ? await withOrphanAuthors(request, marked, inquiries, listener.awaitAuthors) : marked,
       secrets,
     );
   });

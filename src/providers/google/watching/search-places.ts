@@ -1,4 +1,5 @@
 import type { UnmanagedQuery } from '../../../core/documents/inventory.ts';
+import type { FailedList } from '../../../core/documents/watching.ts';
 import { compareText } from '../../../core/graph.ts';
 import { textAt } from '../../../core/values/value.ts';
 import { discovery } from '../../kit/reading.ts';
@@ -9,6 +10,7 @@ import { nameByNumber, parseScope, surveyOf } from '../inventory/survey.ts';
 import { idOf } from '../names.ts';
 import { creationTimeIn } from '../reads/creation-time.ts';
 import { type Reads, valueOr } from '../reads/reads.ts';
+import { ownerOf } from '../tables/names.ts';
 import { isNumber } from '../transport/failure-details.ts';
 import { addedEntries } from './added-entries.ts';
 import { subjectOfFact } from './subjects.ts';
@@ -23,7 +25,7 @@ export async function findUnmanaged(place: SearchPlace, query: UnmanagedQuery, r
   const refusedLists = [...doubtful];
   const searches = await mapSome(scopes, async (scope): Promise<UnmanagedSearch> => {
     const search = await discovery(async () => searchScope(scope, await surveyOf(scope, reads, null), query));
-    if (search.kind === 'failed') return failedSearch(scope, search.why);
+    if (search.kind === 'failed') return failedSearch(scope, search.why, homeOf(scope));
     const { warnings, refused, ...found } = search.found;
     refusedLists.push(...refused);
     return { ...found, resources: found.resources.map(entryOf), diagnostics: warnings };
@@ -31,16 +33,33 @@ export async function findUnmanaged(place: SearchPlace, query: UnmanagedQuery, r
   const above = 'around' in place ? [await searchAboveProjects(place, query, reads)] : [];
   const all = joinSearches([...searches, ...above]);
   const notSearched = [...all.notSearched, ...doubtful.map((one) => `${one.place}, unless it is a searched project`)];
-  const joined = { ...all, notSearched, diagnostics: [...refusalWarnings(refusedLists), ...all.diagnostics] };
+  const failedLists = [...(all.failedLists ?? []), ...refusedLists.map(failedList)];
+  const joined = {
+    ...all,
+    notSearched,
+    failedLists,
+    diagnostics: [...refusalWarnings(refusedLists), ...all.diagnostics],
+  };
   return scopes.length > 0
     ? joined
     : { ...joined, notSearched: ['Google, where nothing is owned in a project (--from names a scope)'] };
 }
 
+/** An API that a searched project does not use is nothing to tell. */
+function failedList({ kind, place, why, disabled }: RefusedList): FailedList {
+  return { kind: kind ?? 'assets', place: homeOf(place), why: disabled?.isCallers === 'unknown' ? null : why.detail };
+}
+
+/** Null unless the place lies in one project whose id is known. */
+function homeOf(place: string): string | null {
+  const owner = ownerOf(place);
+  return owner.startsWith('projects/') && !isNumber(idOf(owner)) ? owner : null;
+}
+
 function entryOf({ urn, name, kind, asset, live }: Unmanaged) {
   const createdAt = creationTimeIn(live?.body ?? null) ?? asset.createdAt;
   const finding = { about: 'unmanaged', type: asset.service, id: asset.name, scope: asset.home, createdAt } as const;
-  return { urn, name, kind, finding };
+  return { urn, name, kind, home: asset.home, finding };
 }
 
 /** The stack's folders and organisations are not searched, but the lists of its resources there are. */

@@ -1,3 +1,4 @@
+import type { FailedList } from '../../../core/documents/watching.ts';
 import { sha256Hex } from '../../../core/values/value.ts';
 import { discovery, together } from '../../kit/reading.ts';
 import { BASIC_KINDS, kindOf, kindsNamed } from '../actions.ts';
@@ -20,6 +21,7 @@ const OTHER_KINDS = 'all kinds but networks, subnets, security groups, addresses
 export interface Survey {
   readonly lives: readonly Live[];
   readonly notSearched: readonly string[];
+  readonly failedLists?: readonly Omit<FailedList, 'place'>[];
 }
 
 /** A version can't be declared without making a new one, so none is listed. */
@@ -46,13 +48,19 @@ export async function surveyReadable(reads: Reads): Promise<Survey> {
   return {
     lives: withBuiltInParts(await withCheckedMarks(reads, lives)),
     notSearched: [...notSearched, UNKNOWN_KINDS],
+    failedLists: surveys.flatMap(({ failedLists = [] }) => failedLists),
   };
 }
 
 async function surveyIfReadable(reads: Reads, kind: KindDefinition): Promise<Survey> {
   if (kind.isGrant || !isListable(kind)) return { lives: [], notSearched: [kind.plural] };
   const listed = await discovery(() => livesOf(reads, kind));
-  if (listed.kind === 'failed') return { lives: [], notSearched: [`${kind.plural} (${listed.why.code})`] };
+  if (listed.kind === 'failed')
+    return {
+      lives: [],
+      notSearched: [`${kind.plural} (${listed.why.code})`],
+      failedLists: [{ kind: kind.kind, why: listed.why.detail }],
+    };
   return { lives: listed.found, notSearched: [] };
 }
 

@@ -8,7 +8,7 @@ const HARMLESS = { verdict: 'harmless' } as const;
 
 /**
  * A state does not hold `ignore_changes`. So the changes of a pipeline's deploy are shown as those of undeclared fields
- * are, and count only with `--strict`. Any other entry is returned as it is.
+ * are, and count only with `--strict`. Any other entry keeps its verdict.
  */
 export function asDeploy(entry: DriftEntry, stored: StoredFields, live: Json, isStrict: boolean): DriftEntry {
   if (entry.drift !== 'modified' || entry.ignored !== null) return entry;
@@ -25,11 +25,12 @@ export function asDeploy(entry: DriftEntry, stored: StoredFields, live: Json, is
     ...HARMLESS,
   }));
   const isIgnored = (path: string) => Object.keys(entry.ignored_fields).some((field) => isAtOrBelow(path, field));
-  const deployedBy = stored.deployerOf(
-    changes.map(({ path }) => path).filter((path) => !isIgnored(path)),
-    live,
-  );
-  if (deployedBy === null) return entry;
+  const paths = changes.map(({ path }) => path).filter((path) => !isIgnored(path));
+  const deployedBy = stored.deployerOf(paths, live);
+  if (deployedBy === null) {
+    const deployedPaths = isStrict ? [] : paths.filter((path) => stored.deployerOf([path], live) !== null);
+    return deployedPaths.length === 0 ? entry : { ...entry, deployedPaths };
+  }
   if (isStrict)
     return {
       ...entry,

@@ -14,7 +14,7 @@ import { groupBy } from '../../../core/graph.ts';
 import { pendingWords } from '../../../core/steps/readiness.ts';
 import { count, escapeText, nonZero } from '../../text.ts';
 import { toldGaps, verdictLine } from '../all-clear.ts';
-import { authorTexts } from '../authors.ts';
+import { authorTexts, briefAuthor } from '../authors.ts';
 import { notQuotedBy } from '../danger-kinds.ts';
 import { driftDangerLines } from '../dangers.ts';
 import { diffDetails, spellingCount, spellingDetails, unmanagedDetails } from '../diff.ts';
@@ -218,6 +218,7 @@ function resourceEntry(
     source: item.source ?? null,
     resource: item.urn,
     about: item,
+    author: briefAuthor(item),
   });
 }
 
@@ -242,7 +243,7 @@ function ignoredTexts({ drift, ignored, ignored_fields }: DriftEntry): readonly 
 }
 
 /** `2 in sync, 1 missing`. */
-function driftCounts(report: DriftReport): string {
+export function driftCounts(report: DriftReport): string {
   const { summary, undeclared, resources, grants = [], violations = [] } = report;
   const urns = new Set(resources.map(({ urn }) => urn));
   const unready = report.diagnostics.filter((one) => pendingWords(one) !== undefined && urns.has(one.urn ?? ''));

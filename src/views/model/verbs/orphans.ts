@@ -9,7 +9,7 @@ import {
 } from '../../../core/documents/reports.ts';
 import { count, escapeHint, escapeText } from '../../text.ts';
 import { gapText, verdictLine } from '../all-clear.ts';
-import { authorTexts } from '../authors.ts';
+import { authorTexts, briefAuthor } from '../authors.ts';
 import { dangerousGrantLines, grantsSection } from '../grants.ts';
 import { namedEntry, namedText, nameOf } from '../names.ts';
 import { urnResource } from '../resources.ts';
@@ -94,7 +94,7 @@ const KIND = /^\w+(\.\w+)+$/;
 const FEWEST_KINDS_COUNTED = 3;
 
 /** Counts the kinds that no search covers. A list that failed has a warning, and then every kind is named. */
-function shortGaps(report: OrphansReport): readonly Gap[] {
+export function shortGaps(report: OrphansReport): readonly Gap[] {
   const gaps = orphansGaps(report);
   if (report.diagnostics.some(({ severity }) => severity !== 'note')) return gaps;
   return gaps.map((gap) => {
@@ -110,7 +110,13 @@ function orphanEntry(orphan: OrphanEntry, now: number, hasRun: boolean): Entry {
   const run = hasRun ? [`run ${orphan.last_execution_id}`] : [];
   const facts = [...since, ...run, ...(orphan.protected ? ['protected'] : [])];
   const details = [escapeText(facts.join(', ')), ...authorTexts(orphan, now, 'fact')].filter(Boolean);
-  return entry(escapeText(orphan.urn), { status: 'deviates', rule: 'orphan', details, resource: orphan.urn });
+  return entry(escapeText(orphan.urn), {
+    status: 'deviates',
+    rule: 'orphan',
+    details,
+    author: briefAuthor(orphan),
+    resource: orphan.urn,
+  });
 }
 
 function conflictEntry({ urn, stacks }: OrphansReport['conflicts'][number], names: ResourceNames | undefined): Entry {

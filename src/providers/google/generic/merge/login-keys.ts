@@ -1,4 +1,5 @@
 // The metadata items that let people into a machine. No key, user or comment leaves this file.
+import { createHash } from 'node:crypto';
 import { asSet, type FoundFields, fingerprint, isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import type { Omission } from '../../../../core/changes/omissions.ts';
 import { valueAt, withValue } from '../../../../core/paths.ts';
@@ -15,6 +16,7 @@ export const LOGIN_ITEMS: readonly string[] = [...SSH_ITEMS, WINDOWS_ITEM];
 
 /** `USER:TYPE KEY google-ssh {"userName":…,"expireOn":…}` */
 const EXPIRING = /^\S+\s+\S+\s+google-ssh\s+(\{.*\})$/;
+const PUBLIC_KEY = /(?:^|[:\s])(?:ssh|ecdsa|sk)-[\w@.-]+\s+(\S+)/;
 
 /** Adds a machine's permanent SSH keys to the fields, and reports the temporary keys of logins as left out. */
 export function withLoginKeys(fields: FoundFields, { schema, live }: MergeInput): FoundFields {
@@ -30,8 +32,16 @@ export function withLoginKeys(fields: FoundFields, { schema, live }: MergeInput)
   const settings = watched
     .filter(({ name }) => name !== WINDOWS_ITEM)
     .map(({ path, keys }) => {
-      const mark = markOfKeys(keys.map(({ line }) => line).join('\n'));
-      return { path, keys: list.split('.'), value: listOf(mark).length, mark, isKeyRing: true };
+      const value = keys.map(({ line }) => line).join('\n');
+      const mark = markOfKeys(value);
+      return {
+        path,
+        keys: list.split('.'),
+        value: listOf(mark).length,
+        mark,
+        isKeyRing: true,
+        shownKeys: shownKeysOf(value),
+      };
     });
   const logins = watched.flatMap(({ name, path, keys }) =>
     keys.flatMap(({ expiresAt }): Omission | [] => {
@@ -48,7 +58,7 @@ export function asKeyRing(value: string): FoundFields {
   const expiries = linesOf(value).flatMap((line) => expiryOf(line) ?? []);
   return {
     live: {},
-    settings: [{ path, keys: [], value: listOf(mark).length, mark, isKeyRing: true }],
+    settings: [{ path, keys: [], value: listOf(mark).length, mark, isKeyRing: true, shownKeys: shownKeysOf(value) }],
     skipped: new Set(),
     elements: new Map(),
     omitted: expiries.map((expiresAt) => ({ reason: 'login_keys', path, expiresAt })),
@@ -59,6 +69,19 @@ export function asKeyRing(value: string): FoundFields {
 export function markOfKeys(value: string): Json {
   const marks = new Set(linesOf(value).flatMap((line) => (expiryOf(line) === null ? markOf(line) : [])));
   return marks.size === 0 ? 0 : asSet([...marks]);
+}
+
+/** OpenSSH's fingerprint of each public key, by its mark. Any other line may be a secret, and gets none. */
+export function shownKeysOf(value: string): ReadonlyMap<Json, string> {
+  const pairs = linesOf(value).flatMap((line) => {
+    const key = PUBLIC_KEY.exec(line)?.[1];
+    if (key === undefined) return [];
+    const bytes = Buffer.from(key, 'base64');
+    // Decoding drops a part of a malformed key.
+    const hash = createHash('sha256').update(bytes.toString('base64') === key ? bytes : key);
+    return [[markOf(line), `SHA256:${hash.digest('base64').replace('=', '')}`] as const];
+  });
+  return new Map(pairs);
 }
 
 /**

@@ -3,7 +3,7 @@ import type { Setting } from '../../../../core/changes/baseline.ts';
 import { type Json, listOf, textAt } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import type { Reads } from '../../reads/reads.ts';
-import { markOfKeys, SSH_ITEMS } from '../merge/login-keys.ts';
+import { markOfKeys, SSH_ITEMS, shownKeysOf } from '../merge/login-keys.ts';
 import type { Resource } from '../model/resource.ts';
 
 /**
@@ -29,6 +29,14 @@ export async function keysOfProject(
     const mark: Json | undefined = items === null ? baseline?.[path] : markOfKeys(textAt(item, 'value'));
     if (mark === undefined) return [];
     const of = `projects/${project}/metadata/${name}`;
-    return { path, keys: [], value: listOf(mark).length, mark, isKeyRing: true, of };
+    return {
+      path,
+      keys: [],
+      value: listOf(mark).length,
+      mark,
+      isKeyRing: true,
+      shownKeys: shownKeysOf(textAt(item, 'value')),
+      of,
+    };
   });
 }

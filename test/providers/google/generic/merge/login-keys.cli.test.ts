@@ -101,7 +101,14 @@ test('a baseline from before keys were watched raises no alarm, and names them u
   expect(await strictDrift(cloud)).toMatchObject(unknown);
   const { steps } = await adopt(cloud, '--baseline');
   expect(steps[0].unmanaged_fields).toEqual([
-    { path: KEYS, before: null, actual: 1, danger: 'public-access', verdict: 'drift' },
+    {
+      path: KEYS,
+      before: null,
+      actual: 1,
+      added_keys: [expect.stringMatching(/^SHA256:/)],
+      danger: 'public-access',
+      verdict: 'drift',
+    },
   ]);
   expect(await strictDrift(cloud)).toMatchObject(QUIET);
   await setMetadata(cloud, { 'ssh-keys': `${ADA}\n${EVE}` });

@@ -1,0 +1,44 @@
+// `ci drift` and `ci orphans`. Findings go into the issue, so the job fails only if its check did.
+import { failure } from '../../../core/diagnostics.ts';
+import { listAt, objectOf, textAt } from '../../../core/values/value.ts';
+import { DRIFT, FindingsIssue, type Subject, UNOWNED } from '../../../forge/findings-issue.ts';
+import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
+import { renderMarkdown } from '../../../views/markdown/render.ts';
+import { withGapTexts } from '../../../views/model/all-clear.ts';
+import { commentView, issueView } from '../../../views/model/news.ts';
+import type { NightReport } from '../../command.ts';
+import type { Job } from './job.ts';
+import { isComplete, runVerb } from './run-verb.ts';
+
+export function drift(job: Job): Promise<ExitCode> {
+  return check(job, DRIFT, job.words.includes('--grants') ? job.words : ['--grants', ...job.words]);
+}
+
+export function orphans(job: Job): Promise<ExitCode> {
+  return check(job, UNOWNED, job.words);
+}
+
+async function check(job: Job, subject: Subject, words: readonly string[]): Promise<ExitCode> {
+  const { command } = subject;
+  if (words.some((word) => /^--known(=|$)/.test(word)))
+    throw failure('USAGE', `infra ci ${command} keeps the known findings in its issue.`, 'leave --known out');
+  const issue = await FindingsIssue.find(job.forge, subject, job.name);
+  const reports: NightReport[] = [];
+  const { code, json } = await runVerb(job, command, words, { known: issue.known, take: (one) => reports.push(one) });
+  const [report] = reports;
+  if (report === undefined) return code;
+  if (subject === DRIFT && isComplete(code) && listAt(json, 'resources').length === 0)
+    throw failure('USAGE', 'The drift check found no resource to compare.', "give --stack the playbook's own stack");
+  const done = await issue.track({
+    ...report.night,
+    failsJob: !isComplete(code),
+    body: (unchecked, room) => renderMarkdown(issueView(report.whole, unchecked), { command, room }),
+    comment: (failures) => renderMarkdown(commentView(report.news, failures), { command }),
+  });
+  const gaps = listAt(json, 'not_checked')
+    .map((gap) => objectOf(gap))
+    .filter((gap) => gap['routine'] !== true)
+    .map((gap) => textAt(gap, 'text'));
+  job.runner.say(withGapTexts(done, gaps));
+  return isComplete(code) ? EXIT.done : code;
+}

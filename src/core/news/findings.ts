@@ -1,0 +1,85 @@
+// The findings of `drift` and `orphans`. Each is recognised only by values that the report's JSON shows.
+import { isAtOrBelow } from '../changes/baseline.ts';
+import type { Differing } from '../changes/change.ts';
+import { differencesOf } from '../changes/differences.ts';
+import type { DriftEntry, OrphanEntry, UncoveredGrant } from '../documents/reports.ts';
+import type { Author, UnmanagedEntry } from '../documents/watching.ts';
+import { forbids, type Violation } from '../policies/findings.ts';
+import { countMarks } from '../values/hidden.ts';
+import { canonicalJson, type Json, sha256Hex } from '../values/value.ts';
+
+export interface Finding {
+  readonly hash: string;
+  /** Set for a changed field. */
+  readonly path?: string;
+  /** The live value is hidden, so a further change leaves the hash as it is. */
+  readonly isHidden?: boolean;
+}
+
+/** The hashes of earlier findings, each with its last author if that was kept. */
+export type KnownFindings = ReadonlyMap<string, Author | null>;
+
+/** Issues keep these hashes. Hashing other values would make each old finding news once more. */
+export function shortHash(...values: readonly Json[]): string {
+  return sha256Hex(canonicalJson(values)).slice(0, 12);
+}
+
+interface ShownEntry
+  extends Differing,
+    Pick<DriftEntry, 'urn' | 'drift' | 'why' | 'ignored' | 'ignored_fields' | 'deployedPaths'> {
+  readonly unmanaged_fields: readonly {
+    readonly path: string;
+    readonly before: Json;
+    readonly actual: Json;
+    readonly danger?: string | null | undefined;
+    readonly verdict?: string | undefined;
+    readonly added_keys?: readonly string[] | undefined;
+  }[];
+}
+
+/** A failed read is no finding, so it never becomes known. */
+export function findingsOfEntry(entry: ShownEntry, isStrict: boolean): readonly Finding[] {
+  const { urn, drift, why, ignored, ignored_fields, deployedPaths = [] } = entry;
+  if (ignored !== null || drift === 'in_sync' || drift === 'unchecked') return [];
+  const ofResource = { hash: shortHash(drift, urn, drift === 'modified' || drift === 'untracked' ? why : null) };
+  if (drift !== 'modified') return [ofResource];
+  const excused = [...Object.keys(ignored_fields), ...deployedPaths];
+  const changes: ShownEntry['unmanaged_fields'] = [
+    ...differencesOf(entry).map(({ path, desired, actual }) => ({ path, before: desired, actual })),
+    ...entry.unmanaged_fields.filter(({ verdict }) => isStrict || verdict === 'drift'),
+  ];
+  const fields = changes
+    .filter(({ path }) => !excused.some((outer) => isAtOrBelow(path, outer)))
+    .map(({ path, before, actual, danger = null, added_keys = [] }) => {
+      const isHidden = countMarks(canonicalJson([actual, added_keys])) > 0;
+      // A hidden value that turns dangerous shows only by its danger.
+      return { hash: shortHash('field', urn, path, before, actual, added_keys, isHidden && danger), path, isHidden };
+    });
+  return why === null && fields.length > 0 ? fields : [...fields, ofResource];
+}
+
+type ShownGrant = Pick<UncoveredGrant, 'resource' | 'role' | 'member'> & { readonly condition: Json };
+
+export function findingsOfGrant({ resource, role, member, condition }: ShownGrant): readonly Finding[] {
+  return whole('grant', resource, role, member, condition);
+}
+
+export function findingsOfViolation(
+  violation: Pick<Violation, 'urn' | 'policy' | 'severity' | 'why' | 'exempted'>,
+): readonly Finding[] {
+  return forbids(violation)
+    ? whole(violation.why === null ? 'violated' : 'undecided', violation.urn, violation.policy)
+    : [];
+}
+
+export function findingsOfOrphan({ urn, stack }: Pick<OrphanEntry, 'urn' | 'stack'>): readonly Finding[] {
+  return whole('orphan', urn, stack);
+}
+
+export function findingsOfUnmanaged({ urn, name }: UnmanagedEntry): readonly Finding[] {
+  return whole('unmanaged', urn, name);
+}
+
+function whole(...values: readonly Json[]): readonly Finding[] {
+  return [{ hash: shortHash(...values), isHidden: countMarks(canonicalJson(values)) > 0 }];
+}

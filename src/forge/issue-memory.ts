@@ -1,0 +1,67 @@
+// What a nightly job keeps for its next run, in a hidden comment at the end of its issue.
+import { deflateSync, inflateSync } from 'node:zlib';
+import * as z from 'zod/mini';
+import { AUTHOR_TOOLS } from '../core/documents/enums.ts';
+import type { TrackedFinding } from '../core/news/night.ts';
+
+export interface Memory {
+  readonly findings: readonly TrackedFinding[];
+  /** By the hash of each read that failed in the last run: whether people have been told. */
+  readonly failures: Readonly<Record<string, boolean>>;
+}
+
+const word = z.string();
+const author = z.object({
+  who: word,
+  via: z.nullable(word),
+  time: word,
+  method: word,
+  tool: z.nullable(z.enum(AUTHOR_TOOLS)),
+});
+const finding = z.object({
+  hash: word,
+  name: z.optional(word),
+  author: z.optional(author),
+  reads: z.optional(z.array(word)),
+});
+const stored = z.object({ findings: z.array(finding), failures: z.record(word, z.boolean()) });
+
+const LINE = /\s*<!-- infra findings: ([\w+/=]*) -->/;
+const MOST_INFLATED = 64 * 1024 * 1024;
+/** In characters. Details must leave room for the report, and hashes only for its start. */
+const [DETAILS_ROOM, HASHES_ROOM] = [24_000, 52_000];
+
+/** Null if the issue has none, or somebody has damaged it. All findings are then news. */
+export function memoryIn(body: string): Memory | null {
+  try {
+    const packed = Buffer.from(LINE.exec(body)?.[1] ?? '', 'base64');
+    return stored.parse(JSON.parse(inflateSync(packed, { maxOutputLength: MOST_INFLATED }).toString()));
+  } catch {
+    return null;
+  }
+}
+
+export function withoutMemory(body: string): string {
+  return body.replace(LINE, '');
+}
+
+/** Many findings lose their names first, then their authors, then their reads. `forgotten` ones have no room at all. */
+export function memoryText({ findings, failures }: Memory): { readonly text: string; readonly forgotten: number } {
+  const packed = (kept: readonly TrackedFinding[], failed = failures) =>
+    `\n\n<!-- infra findings: ${deflateSync(JSON.stringify({ findings: kept, failures: failed }), { level: 9 }).toString('base64')} -->`;
+  const forms = [
+    findings,
+    findings.map(({ hash, author, reads }) => ({ hash, author, reads })),
+    findings.map(({ hash, reads }) => ({ hash, reads })),
+  ];
+  for (const form of forms) {
+    const text = packed(form);
+    if (text.length <= DETAILS_ROOM) return { text, forgotten: 0 };
+  }
+  const hashes = findings.map(({ hash }) => ({ hash }));
+  const failed = Object.entries(failures);
+  for (let most = hashes.length + failed.length; ; most = Math.floor(most * 0.95)) {
+    const text = packed(hashes.slice(0, most), Object.fromEntries(failed.slice(0, Math.max(0, most - hashes.length))));
+    if (text.length <= HASHES_ROOM) return { text, forgotten: Math.max(0, hashes.length - most) };
+  }
+}

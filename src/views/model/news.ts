@@ -1,0 +1,92 @@
+// The reports of `--known`, and the comments and issues of the nightly jobs.
+import { isError } from '../../core/diagnostics.ts';
+import {
+  type DriftReport,
+  driftGaps,
+  hasDrift,
+  hasOrphans,
+  type OrphansReport,
+  orphansGaps,
+} from '../../core/documents/reports.ts';
+import { countKnown, driftWithoutKnown, onlyNewDrift, orphansWithoutKnown } from '../../core/news/known.ts';
+import type { FailedRead, TrackedFinding } from '../../core/news/night.ts';
+import { count, escapeText } from '../text.ts';
+import { verdictLine } from './all-clear.ts';
+import { driftCounts, driftView } from './verbs/drift.ts';
+import { orphansView, shortGaps, type WrittenRemoval } from './verbs/orphans.ts';
+import { type Detail, entry, list, type View, view } from './view.ts';
+
+/** The known findings are only counted. */
+export function foldedDriftView(report: DriftReport, detail: Detail, now: number): View {
+  const whole = driftView(report, detail, now);
+  if (report.resources.length === 0 && !hasDrift(report)) return whole;
+  const rest = driftWithoutKnown(report);
+  const read = rest.resources.filter(({ drift }) => drift !== 'unchecked');
+  const hasFailed = read.length < rest.resources.length || report.diagnostics.some(isError);
+  const verdict = hasDrift({ ...rest, resources: read }) ? 'New drift' : nothingNew(hasFailed);
+  const counts = [driftCounts(rest), knownWords(countKnown(report.resources, report.grants, report.violations))];
+  return {
+    ...driftView({ ...rest, stacks: stacksWith(rest, rest.resources) }, detail, now),
+    title: whole.title,
+    headline: [verdict],
+    summary: verdictLine(`${verdict}: ${counts.filter(Boolean).join(', ')}.`, driftGaps(report), detail),
+  };
+}
+
+export function foldedOrphansView(
+  report: OrphansReport,
+  removal: WrittenRemoval | null,
+  detail: Detail,
+  now: number,
+): View {
+  const rest = orphansWithoutKnown(report);
+  const { orphans, grants, unmanaged } = rest;
+  const verdict = hasOrphans(rest)
+    ? count(orphans.length + grants.length + (unmanaged?.resources.length ?? 0), 'new finding')
+    : nothingNew(report.diagnostics.some(isError));
+  const known = knownWords(countKnown(report.orphans, report.grants, report.unmanaged?.resources));
+  const gaps = detail.verbose ? orphansGaps(report) : shortGaps(report);
+  return {
+    ...orphansView({ ...rest, stacks: stacksWith(rest, orphans) }, removal, { ...detail, now }),
+    title: orphansView(rest, null).title,
+    headline: [verdict],
+    summary: verdictLine(`${verdict}${hasOrphans(rest) ? ',' : ':'} ${known}.`, gaps, detail),
+  };
+}
+
+const knownWords = (known: number) => count(known, 'known finding');
+const nothingNew = (hasFailed: boolean) => (hasFailed ? 'Nothing new among what was checked' : 'Nothing new');
+
+/** The line of a stack whose findings are all known would read as an all-clear. */
+function stacksWith({ stacks }: Pick<DriftReport, 'stacks'>, items: readonly { readonly stack: string }[]) {
+  return stacks?.filter((name) => items.some(({ stack }) => stack === name));
+}
+
+export function newDriftView(report: DriftReport, isStrict: boolean, detail: Detail, now: number): View {
+  return driftView(onlyNewDrift(report, isStrict), detail, now);
+}
+
+export function newOrphansView(report: OrphansReport, detail: Detail, now: number): View {
+  const news = { ...orphansWithoutKnown(report), conflicts: [], aliases: [] };
+  return orphansView(news, null, { ...detail, verbose: false, now });
+}
+
+/** A night's comment. The issue has the rest, and the commands. */
+export function commentView({ dangers, sections }: View, failures: readonly FailedRead[]): View {
+  const unread = failures.map(({ read, why }) => entry(escapeText(read), { remarks: [escapeText(why ?? '')] }));
+  return view({
+    headline: ['New since the last check'],
+    dangers: dangers.filter(({ kind }) => kind !== 'dropped-field'),
+    sections: [...sections, list('Could not be checked twice in a row', 'warning', unread)],
+  });
+}
+
+/** Adds the earlier findings that a failed read hides. */
+export function issueView(report: View, unchecked: readonly TrackedFinding[]): View {
+  const entries = unchecked.map(({ hash, name = `the finding ${hash}`, author }) => {
+    const by = author === undefined ? '' : `by ${escapeText(author.who)}`;
+    return entry(escapeText(name), { author: by, details: by === '' ? [] : [by] });
+  });
+  const earlier = list('Found earlier, and could not be checked this time', 'warning', entries);
+  return view({ ...report, sections: [...report.sections, earlier] });
+}

@@ -1,0 +1,116 @@
+import { writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect, test } from 'vitest';
+import { openInstance } from '../../../src/library/instance.ts';
+import { rewinding } from '../../support/cloud/shared-set-up.ts';
+import { fakeHost } from '../../support/program/cli-host.ts';
+import {
+  DRIFT,
+  editFirewall,
+  firewall,
+  KEY,
+  openStoredShop,
+  sensitive,
+  setPolicy,
+} from '../../support/scenes/terraform-shop.ts';
+import { beside, stateOf } from '../../support/scenes/terraform-states.ts';
+import { byHand, machine, openShop, SHOP, sent, setMetadata } from '../../support/scenes/watching.ts';
+
+const shop = rewinding(openStoredShop);
+const KNOWN = ['--known', 'old.json'];
+const SAVE = ['--out', 'old.json'];
+const OPEN = { sourceRanges: ['0.0.0.0/0'] };
+
+test('known findings are counted, marked in JSON and in the library, and cost no search', async () => {
+  const cloud = await shop();
+  await editFirewall(cloud, OPEN);
+  await setPolicy(cloud, { role: 'roles/viewer', members: ['user:eve@acme.example'] });
+  await cloud.drift('--grants', ...SAVE);
+  const { code, stdout } = await cloud.drift('--grants', ...KNOWN, ...SAVE);
+  expect(code).toBe(0);
+  expect(stdout).toMatch(/Nothing new: .* \d known findings/);
+  expect(stdout).not.toMatch(/No drift|0\.0\.0\.0|eve@|To undo/);
+  writeFileSync(join(cloud.folder, 'old.json'), `\ufeff${cloud.readText('old.json')}`, 'utf16le');
+  const report = await cloud.report('drift playbook.yaml --grants --who', ...KNOWN);
+  const marked = expect.objectContaining({ drift: 'modified', known: true });
+  expect(report.resources).toContainEqual(marked);
+  expect([report.code, report.grants[0].known, sent(cloud, 'entries:list')]).toEqual([0, true, 0]);
+  const infra = await openInstance(fakeHost({ cwd: cloud.folder, env: cloud.env() }), {});
+  expect((await infra.drift({ playbooks: ['playbook.yaml'], known: 'old.json' })).resources).toContainEqual(marked);
+});
+
+test('a harmless change is no news, another field is, and so is a further change', async () => {
+  const cloud = await shop();
+  await editFirewall(cloud, OPEN);
+  await cloud.drift(...SAVE);
+  await editFirewall(cloud, { description: 'mine' });
+  expect((await cloud.drift(...KNOWN)).code).toBe(0);
+  expect((await cloud.drift(...KNOWN, '--strict')).code).toBe(2);
+  await editFirewall(cloud, { priority: 7 });
+  const { code, stdout } = await cloud.drift(...KNOWN, ...SAVE);
+  expect([code, stdout]).toEqual([2, expect.stringMatching(/priority.*New drift.*1 known finding/s)]);
+  expect(stdout).not.toContain('sourceRanges');
+  await editFirewall(cloud, { priority: 8 });
+  expect((await cloud.drift(...KNOWN)).code).toBe(2);
+});
+
+test('a failed read never becomes known', async () => {
+  const cloud = await shop();
+  cloud.deny('firewalls');
+  await cloud.drift(...SAVE);
+  expect(await cloud.drift(...KNOWN)).toMatchObject({ code: 2, stdout: expect.stringContaining('1 unchecked') });
+});
+
+test('an added SSH key that is exchanged for another is new', async () => {
+  const cloud = await openShop([machine()]);
+  const github = 'AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl';
+  await setMetadata(cloud, { 'ssh-keys': `${KEY}\neve:ssh-ed25519 ${github} eve` });
+  await cloud.drift(...SAVE);
+  expect(cloud.readText('old.json')).toContain('SHA256:+DiY3wvvV6TuJJhbpZisF/zLDA0zPMSvHdkr4UvCOqU');
+  expect((await cloud.drift(...KNOWN)).code).toBe(0);
+  await setMetadata(cloud, { 'ssh-keys': `${KEY}\neve:ssh-ed25519 BBBB eve` });
+  expect((await cloud.drift(...KNOWN)).code).toBe(2);
+});
+
+test("a further change of a hidden value can't be seen, and the report says so", async () => {
+  const cloud = await shop();
+  cloud.writeText('tf.json', stateOf([firewall({ description: 'private-note' }, sensitive('description'))]));
+  await editFirewall(cloud, { description: 'second-note' });
+  expect((await beside(cloud, `${DRIFT} --out old.json`)).code).toBe(2);
+  await editFirewall(cloud, { description: 'third-note' });
+  const { code, stdout } = await beside(cloud, `${DRIFT} --known old.json`);
+  expect([code, stdout.replace(/\s+/g, ' ')]).toEqual([0, expect.stringContaining("a further change can't be seen")]);
+  expect(stdout).not.toContain('-note');
+});
+
+test('orphans lists only the new resources', async () => {
+  const cloud = await shop();
+  const orphans = (...flags: string[]) => cloud.run(['orphans', 'playbook.yaml', '--unmanaged', '--who', ...flags]);
+  await byHand(cloud, 'ann', `PUT pubsub v1/${SHOP}/topics/first`);
+  await orphans(...SAVE);
+  expect(await orphans(...KNOWN)).toMatchObject({ code: 0, stdout: expect.stringContaining('Nothing new') });
+  await byHand(cloud, 'bob', `PUT pubsub v1/${SHOP}/topics/second`);
+  const { code, stdout } = await orphans(...KNOWN);
+  expect([code, stdout]).toEqual([2, expect.stringMatching(/second.*by bob.*1 new finding/s)]);
+  expect(stdout).not.toContain('topics/first');
+});
+
+test.each(['0.1.0/json/drift-later', '0.9.0/short/json/drift-terraform'])('the report %s opens', async (name) => {
+  const ended = await (await shop()).drift('--known', resolve(`fixtures/released/${name}.json`));
+  expect(ended).toMatchObject({ code: 0, stdout: expect.stringContaining('Nothing new') });
+});
+
+test.each([
+  [null, 'does not exist'],
+  ['', 'is empty'],
+  ['{"command": "drift", "resour', 'is no JSON report of drift'],
+  ['{"command": "orphans", "orphans": []}', 'is no JSON report of drift'],
+  ['{"command": "drift", "resources": [null]}', 'is no JSON report of drift'],
+  ['{"command": "drift", "error": true}', 'has only the error of a failed run'],
+])('the file %j is one error, before any request', async (text, problem) => {
+  const cloud = await shop();
+  if (text !== null) cloud.writeText('old.json', text);
+  const report = await cloud.report('drift playbook.yaml', ...KNOWN);
+  expect(report).toMatchObject({ code: 3, diagnostics: [{ detail: `--known old.json ${problem}.` }] });
+  expect(cloud.requests).toEqual([]);
+});
