@@ -45,11 +45,11 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   [/with (--replace) '?([^\s'.]+)/, applyWith],
   [/plan with --replace\./, replace],
   [/(--take-over) (dev|prod|pr1)/, applyWith],
-  [/apply protect: false first if it holds data|This status is final/, releaseAndReplace],
-  [/stack "(\w+)" owns it, .* Replace it in that stack/, replaceThere],
-  [/Pass --include-found to replace it/, (block) => replace(block, '--include-found')],
+  [/Apply protect: false to \S+ first|This status is final/, releaseAndReplace],
+  [/Replace it in stack (\w+)/, replaceThere],
+  [/--replace \S+ --include-found/, (block) => replace(block, '--include-found')],
   [/protect: false/, setting('protect', false)],
-  [/Delete the resource, or|Mend it with the cloud's own tools/, deleteHandMade],
+  [/Delete the resource[,.]|Mend it with the cloud's own tools/, deleteHandMade],
   [
     /Keep the live value/,
     (block) => keepLiveValues(block, (path) => block.error.detail.includes(path.replace(/\.id$/, ''))),
@@ -86,7 +86,7 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   ],
   [/--stack (\w+).* If its step is gone, add --prune/, pruneThere],
   [/Point (\S+) elsewhere or remove it.*--stack (\w+)/, removeThere],
-  [/--replace/, renameIfAdvised],
+  [/--replace|it can't be replaced/, renameIfAdvised],
   [/Give the resource another name and apply that/, declareSuccessor],
 ];
 
