@@ -22,6 +22,8 @@ const stepsByUrn = onceWeakly(({ declared }: Prepared) =>
 );
 
 export function noteFormerResource(context: PlanContext, run: StepRun): void {
+  // The first diagnostic of an undecided step counts as the reason why it was not read.
+  if (run.change === 'unknown' && run.diagnostics.length === 0) return;
   run.former = run.kind === 'ensure' && isConverging(context.prepared) ? formerOf(context, run) : null;
   if (run.former === null) return;
   run.note(
