@@ -199,7 +199,9 @@ function curatedKind(kind, showPattern) {
       ),
       'Its full name, built from your inputs': quoted(name),
       Keys: keysText(code.keysOf(`google.${type}.ensure`, api.collections()[0])),
-      'Fields that take a short name': quoted(Object.keys(api.rules.shortForm.references ?? {})),
+      'Fields that take a short name': quoted(
+        Object.entries(api.rules.references).flatMap(([path, { bareId }]) => (bareId === 'completed' ? path : [])),
+      ),
       'Forms of `name`':
         name.length + key.length === 0 && quoted(api.collections().map(({ pattern }) => showPattern(pattern))),
       'Google chooses its name, so `infra` recognises it by': quoted(key),

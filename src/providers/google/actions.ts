@@ -10,6 +10,7 @@ import { GenericKinds } from './generic/definition.ts';
 import { type Refinement, refine } from './generic/model/refine.ts';
 import { RuleBook, type ShortForms } from './generic/model/rule-book.ts';
 import { describeService, type Service } from './generic/model/service-rules.ts';
+import { REFERENCES } from './services/references.ts';
 import { SMALL_SERVICES, type SmallService } from './services/small-services.ts';
 import { planWordsFor } from './words.ts';
 
@@ -68,6 +69,7 @@ export const RULE_BOOK = new RuleBook(
   FILES.flatMap(({ service }) => service ?? []),
   Object.assign({}, ...FILES.map(({ shortForms }) => shortForms)),
   Object.assign({}, ...FILES.map(({ defaults }) => defaults)),
+  REFERENCES,
 );
 export const GENERIC_KINDS = new GenericKinds(RULE_BOOK);
 export const SUCCESSORS = new Map(FILES.flatMap(({ successors = {} }) => Object.entries(successors)));

@@ -165,11 +165,6 @@ export interface TerraformRules {
   /** For `drift`. */
   readonly parentLists?: readonly ParentListRule[];
   readonly writtenTypes?: Readonly<Record<string, WrittenType>>;
-  /**
-   * The collection, within the resource's project, of a name that Terraform lets people shorten. The patterns match
-   * `service.kind:path`. `{scope}` is the resource's own zone or region, or `global`. Null: only Google can tell.
-   */
-  readonly shortNames?: readonly (readonly [field: RegExp, collection: string | null])[];
   /** Terraform stores references to its resources as links. Fields take the relative name, except `neededIn`. */
   readonly links?: { readonly root: string; readonly version: string; readonly neededIn: string };
   /** Rewrites an id that has a form of its own as a resource name. It is tried on the ids of every type. */

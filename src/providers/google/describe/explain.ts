@@ -11,6 +11,7 @@ import { optionsOf } from '../generic/input/parse.ts';
 import { type ApiKind, type Collection, mayOmitName } from '../generic/model/collections.ts';
 import { Field } from '../generic/model/field.ts';
 import { namingOf } from '../generic/model/name-templates.ts';
+import { completedFields } from '../generic/model/references.ts';
 import { BOOKKEEPING, isReported, TOP_IDS, TOP_TIMES } from '../generic/model/reported.ts';
 import { showPattern } from '../tables/names.ts';
 import { documentationOf, serviceNames } from '../tables/tables.ts';
@@ -19,7 +20,7 @@ import EXAMPLES_TEXT from './examples.yaml?raw';
 import { immutableInputs, immutablePaths, isImmutable } from './immutable-fields.ts';
 import { limitsOf } from './limits.ts';
 import { referencePagesOf } from './reference-pages.ts';
-import { keysOf, referredBy, shortExample, shortInputsOf, shortStep, withKeyTraits } from './short-form.ts';
+import { keysOf, referenceTrait, shortExample, shortInputsOf, shortStep, withKeyTraits } from './short-form.ts';
 
 const IN_DEPTH = 'This kind is known in depth: infra has rules for its immutable fields and normalised values.';
 const BY_GENERAL_RULES =
@@ -177,8 +178,7 @@ function explainGeneric(
   const main = `google.${(actions.find(({ kind }) => kind === 'ensure') ?? actions[0])?.name}`;
   const withKeys = withKeyTraits(main);
   const fieldRow = (one: Field) => {
-    const referred = referredBy(api, one.path);
-    const short = referred.length === 0 ? [] : [`takes a short name of ${referred.join(' or ')}`];
+    const short = [referenceTrait(api, one.path) ?? []].flat();
     return withKeys({ name: one.path, type: typeOf(one), traits: [...traitsOf(one, collection, api), ...short] });
   };
   const memberRow = (key: string) => ({ ...fieldRow(object.at(key)), description: describe?.(object, key) });
@@ -194,7 +194,7 @@ function explainGeneric(
     names: collections.map(({ pattern }) => showPattern(pattern)),
     short_inputs: shortInputsOf(api),
     keys: keysOf(main, collection),
-    short_references: Object.keys(api.rules.shortForm.references ?? {}),
+    short_references: completedFields(api.rules.references),
     found_by:
       mayOmitName(collection) && collection.create?.carries === undefined
         ? (api.rules.naming.foundBy ??

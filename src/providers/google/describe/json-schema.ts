@@ -25,7 +25,7 @@ import type { Rules } from '../generic/model/refine.ts';
 import { kindsOfPath } from '../tables/names.ts';
 import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
 import { type Describe, describeInput } from './descriptions.ts';
-import { keysByInput, referredBy } from './short-form.ts';
+import { keysByInput, referenceTrait } from './short-form.ts';
 
 const VERB = '(ensure|delete|describe|list)';
 
@@ -117,10 +117,10 @@ function genericActions({ api, actions }: GenericDefinition, types: ApiTypes): A
   };
   const given = keysByInput(`google.${(actions.find(({ kind }) => kind === 'ensure') ?? actions[0])?.name}`);
   const memberOf = (key: string): [string, JsonSchema] => {
-    const [schema, commonKey, referred] = [schemaOf(key), given.get(key), referredBy(api, key)];
+    const [schema, commonKey, referred] = [schemaOf(key), given.get(key), referenceTrait(api, key)];
     if (commonKey !== undefined) return [key, described(ref('text'), fromKey(commonKey))];
-    if (referred.length === 0) return [key, schema];
-    return [key, withSentence(schema, `Takes a short name of ${referred.join(' or ')}.`)];
+    if (referred === null) return [key, schema];
+    return [key, withSentence(schema, `${referred.charAt(0).toUpperCase()}${referred.slice(1)}.`)];
   };
   const input = types.define(`google.${api.name}`, () => closedObject(Object.fromEntries([...keys].map(memberOf))));
   const ofList = ['parent', ...namingOf(api).inputs, ...Object.keys(api.rules.naming.context ?? {})];

@@ -8,6 +8,7 @@ import { actionNamed, GENERIC_KINDS } from '../actions.ts';
 import { labelsFieldOf } from '../generic/input/complete.ts';
 import type { ApiKind, Collection } from '../generic/model/collections.ts';
 import { type NameTemplate, namingOf } from '../generic/model/name-templates.ts';
+import { referenceAt } from '../generic/model/references.ts';
 import { underCommonKeys } from '../short/common-keys.ts';
 import { shortTool } from '../short/inputs.ts';
 import { keysUsedBy } from '../short/meaning.ts';
@@ -62,11 +63,14 @@ function idInputsOf(templates: readonly NameTemplate[]): string[] {
   return (template?.pieces ?? []).filter(({ sort }) => sort === 'holder' || sort === 'name').map(({ key }) => key);
 }
 
-/** The kinds that the short name in a field can mean, by their collections. None if the field takes no short name. */
-export function referredBy({ rules }: ApiKind, path: string): string[] {
-  const { references = {} } = rules.shortForm;
-  const targets = Object.hasOwn(references, path) ? [references[path] ?? []].flat() : [];
-  return targets.map((target) => /(\w+)(?:\/\{name\})?$/.exec(target)?.[1] ?? target);
+/** Says which kinds a field names, by their collections. Null if the field is no reference. */
+export function referenceTrait({ rules }: ApiKind, path: string): string | null {
+  const reference = referenceAt(rules.references, path);
+  if (reference === undefined) return null;
+  const kinds = reference.to.map((target) => /(\w+)(?:\/\{name\})?$/.exec(target)?.[1] ?? target).join(' or ');
+  if (reference.bareId === 'completed') return `takes a short name of ${kinds}`;
+  if (reference.bareId === 'refused') return `refers to ${kinds} but takes no short name`;
+  return reference.meaning === undefined ? `refers to ${kinds}` : `takes an id of ${kinds}`;
 }
 
 /** The example with short names. It needs no key. */

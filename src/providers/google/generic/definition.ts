@@ -15,9 +15,11 @@ import { writtenAs } from './input/parse.ts';
 import { asKey, takingLogicalIds } from './keys/key-kind.ts';
 import { actionsOf, fieldRules } from './kind-actions.ts';
 import { ApiKind, kindNames } from './model/collections.ts';
+import { referringValues } from './model/references.ts';
 import { type BuiltKind, type Refinement, type Rules, usualPermissions } from './model/refine.ts';
 import { MODIFIER, Resource } from './model/resource.ts';
 import type { RuleBook } from './model/rule-book.ts';
+import { meaningOfId } from './model/spelled-names.ts';
 import { findResource, resourceOf } from './model/step-resource.ts';
 import { assessCreate, assessDelete, assessUpdate } from './read/assess.ts';
 import { find, observe } from './read/observe.ts';
@@ -132,6 +134,9 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       ]),
       uses: onceWeakly((desired) => [
         ...book.spelledNames.in(omit(desired, ['name', 'labels']), of(desired).collectionName),
+        ...referringValues(rules.references, desired).flatMap(
+          (one) => meaningOfId(one, of(desired).collectionName) ?? [],
+        ),
         ...(rules.order?.uses?.(desired) ?? []),
       ]),
     },

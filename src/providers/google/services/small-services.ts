@@ -453,12 +453,6 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   pubsublite: {
     product: 'Pub/Sub Lite',
     regionalHost: '*-pubsublite',
-    terraform: {
-      shortNames: [
-        [/^pubsublite.*:topic$/, '{scope}/topics'],
-        [/^pubsublite.*throughputReservation$/, '{region}/reservations'],
-      ],
-    },
   },
   securesourcemanager: {
     product: 'Secure Source Manager',

@@ -1,8 +1,11 @@
 import { LATE } from '../definition/terraform-attributes.ts';
+import { fullName, targetOf } from '../generic/input/short-references.ts';
+import { withProject } from '../generic/input/spelling.ts';
 import type { Field } from '../generic/model/field.ts';
-import { placeOf, projectOf, regionOf, relativeName } from '../tables/names.ts';
+import { isPath, referenceAt } from '../generic/model/references.ts';
+import { relativeName } from '../tables/names.ts';
 import { folded, type Located } from './locate.ts';
-import { LINKS, SHORT_NAMES } from './types.ts';
+import { LINKS } from './types.ts';
 
 const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400 };
 
@@ -11,7 +14,7 @@ export function normalised(value: string, field: Field, located: Located): strin
   if (field.type === 'enum') return field.values.find((one) => folded(one) === folded(value)) ?? value;
   if (field.type === 'duration') return inSeconds(value);
   const isLink = LINKS.some(({ start }) => value.startsWith(start));
-  const name = expanded(isLink ? relativeName(value) : value, field, located);
+  const name = asPath(isLink ? relativeName(value) : value, field, located);
   const needed = LINKS.find(({ neededIn }) => field.path.endsWith(neededIn));
   return name !== null && needed !== undefined ? needed.start + relativeName(name) : name;
 }
@@ -25,14 +28,13 @@ function inSeconds(duration: string): string {
   return `${parts.reduce((sum, part) => sum + part)}s`;
 }
 
-function expanded(value: string, field: Field, { api, input }: Located): string | null {
-  if (value.includes(LATE) || /(^|\/)(projects|global|regions|zones)\//.test(value)) return value;
-  const [, collection] = SHORT_NAMES.find(([pattern]) => pattern.test(`${api.name}:${field.path}`)) ?? [];
-  if (collection === undefined) return value;
+function asPath(value: string, field: Field, { api, input }: Located): string | null {
+  const reference = referenceAt(api.rules.references, field.path);
+  if (reference === undefined || value === '' || value.includes(LATE) || isPath(value)) return value;
+  const { to, bareId, inTerraform = bareId === 'completed' && to.length === 1 ? to[0] : undefined } = reference;
+  if (inTerraform === undefined) return value;
+  if (inTerraform === null || value.includes('/')) return null;
   const own = input['name'] ?? input['parent'] ?? '';
-  const scope = placeOf(own) || 'global';
-  const lacksPlace = projectOf(own) === '' || (scope === 'global' && collection?.includes('{region}'));
-  if (collection === null || lacksPlace || value.includes('/')) return null;
-  const region = regionOf(scope.replace(/^zones/, 'regions'));
-  return `projects/${projectOf(own)}/${collection.replace('{scope}', scope).replace('{region}', region)}/${value}`;
+  const name = fullName(targetOf(api, inTerraform), value, own) ?? value;
+  return /\{\w+\}/.test(name) ? null : withProject(name, own);
 }

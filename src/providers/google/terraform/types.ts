@@ -42,8 +42,6 @@ export const LINKS = ALL.flatMap(({ links }) => links ?? []).map((one) => ({
 
 export const IDS_AS_NAMES = ALL.flatMap(({ idAsName }) => idAsName ?? []);
 
-export const SHORT_NAMES = ALL.flatMap(({ shortNames = [] }) => shortNames);
-
 export const RESTRICTING = ALL.flatMap(({ restricting }) => restricting ?? []);
 
 export const GIVEN_IDS = ALL.flatMap(({ givenIds }) => givenIds ?? []);

@@ -1,31 +1,14 @@
 // Completes the short names in the fields that refer to other resources, such as `network: web`.
 
+import { withValue } from '../../../../core/paths.ts';
 import type { PlaceKey } from '../../../../core/steps/common-keys.ts';
-import { isMap, isUnknown, onceWeakly, textAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
-import { type InputPath, problem } from '../../../kit/inputs.ts';
+import { isUnknown, textAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
+import { problem } from '../../../kit/inputs.ts';
 import { type InputCompletion, stepNamedBy } from '../../definition/place-keys.ts';
 import { isZone, lastId, placeOf, projectOf, regionOf, relativeName } from '../../tables/names.ts';
 import type { ApiKind } from '../model/collections.ts';
 import { type NameTemplate, namingOf, placedIn, templateOf } from '../model/name-templates.ts';
-
-/** The fields that take a short name, as a tree. A leaf has the kinds or templates that the name can mean. */
-interface Fields {
-  readonly members: Map<string, Fields>;
-  targets?: readonly string[];
-}
-
-const fieldsOf = onceWeakly((kind: ApiKind): Fields => {
-  const root: Fields = { members: new Map() };
-  for (const [path, targets] of Object.entries(kind.rules.shortForm.references ?? {})) {
-    const leaf = path.split('.').reduce<Fields>((outer, key) => {
-      const inner = outer.members.get(key) ?? { members: new Map() };
-      outer.members.set(key, inner);
-      return inner;
-    }, root);
-    leaf.targets = [targets].flat();
-  }
-  return root;
-});
+import { type Referring, referringValues } from '../model/references.ts';
 
 interface Referrer {
   readonly kind: ApiKind;
@@ -38,37 +21,29 @@ interface Referrer {
 
 export function withFullReferences(input: ValueObject, referrer: Referrer): ValueObject {
   const own = textAt(input, 'name') || textAt(input, 'parent');
-  const fields = fieldsOf(referrer.kind);
-  if (own === '' || fields.members.size === 0) return input;
-  const visit = (value: Value, { members, targets }: Fields, path: InputPath): Value => {
-    if (Array.isArray(value))
-      return value.map((item, index) =>
-        visit(item, { members, ...(targets && { targets }) }, [...path, String(index)]),
-      );
-    if (targets !== undefined) return completed(value, targets, path, relativeName(own), referrer);
-    if (!isMap(value)) return value;
-    const inner = [...members].filter(([key]) => key in value);
-    if (inner.length === 0) return value;
-    const entries = inner.map(([key, below]) => [key, visit(value[key] ?? null, below, [...path, key])]);
-    return { ...value, ...Object.fromEntries(entries) };
-  };
-  return visit(input, fields, []) as ValueObject;
+  if (own === '') return input;
+  let result = input;
+  for (const one of referringValues(referrer.kind.rules.references, input)) {
+    const value = one.reference.bareId === 'completed' ? completed(one, relativeName(own), referrer) : one.value;
+    if (value !== one.value) result = withValue(result, one.path, value);
+  }
+  return result;
 }
 
 /** An id, or the collection and the id. An IP address is none. */
 const SHORT_NAME = /^(?:(\w+)\/)?([a-z][\w.@~+%-]*|\*)$/i;
 
-function completed(value: Value, targets: readonly string[], path: InputPath, own: string, referrer: Referrer): Value {
-  const { kind, completion } = referrer;
+function completed({ value, reference, path }: Referring, own: string, referrer: Referrer): Value {
+  const { kind, completion, isShort } = referrer;
   const from = referrer.checksResults ? stepNamedBy(value) : undefined;
   const text = from === undefined ? value : '*';
   const [, word, id] = (typeof text === 'string' && SHORT_NAME.exec(text)) || [];
-  const key = path.findLast((one) => !/^\d+$/.test(one)) ?? '';
-  if (id === undefined || kind.rules.shortForm.sentAsWritten?.[key]?.includes(String(text))) return value;
-  const meant = targets.map((target) => targetOf(kind, target)).filter((one) => (word ?? one.word) === one.word);
+  if (id === undefined || reference.keywords?.includes(String(text))) return value;
+  const meant = reference.to.map((target) => targetOf(kind, target)).filter((one) => (word ?? one.word) === one.word);
   const [target] = meant;
   // A result may also be a full name, which needs neither a kind nor a place.
   if (target === undefined || (from !== undefined && meant.length > 1)) return value;
+  const key = path.findLast((one) => !/^\d+$/.test(one)) ?? '';
   const field = `"${path.join('.')}"`;
   if (meant.length > 1) {
     const detail = `The short name "${id}" in ${field} could mean one of several kinds: ${meant.map((one) => one.word).join(', ')}.`;
@@ -76,34 +51,49 @@ function completed(value: Value, targets: readonly string[], path: InputPath, ow
     completion.problems.push(problem(path, detail, 'INVALID_VALUE', hint));
     return value;
   }
-  const template = inOwnPlace(target.templates, own);
-  const given = target.kind?.rules.service.fullNames?.[target.word]?.(id);
-  if (given === null && id.includes('@')) return value;
-  const name =
-    given ??
-    template?.text.replace(/\{(\w+)\}/g, (all, piece) =>
-      piece === 'name' ? id : (pieceFor(piece, own, referrer) ?? all),
-    );
+  const name = fullName(target, id, own, (piece) => (isShort ? completion.take(piece, null) : undefined));
   if (name === undefined || (from !== undefined && name.includes('{'))) return value;
   if (name.includes('{')) {
     const detail = `The short name "${id}" in ${field} needs a ${/\{(\w+)/.exec(name)?.[1]}, and the step's own name has none.`;
     completion.problems.push(problem(path, detail, 'MISSING_KEY', `write ${key}: ${name}`));
     return value;
   }
-  if (target.kind !== null && given == null)
+  if (target.kind !== null && !id.includes('@'))
     completion.shortNames.push({ path, name, service: target.kind.service, from });
-  return isUnknown(value) ? value : (kind.rules.shortForm.referenceBase ?? '') + name;
+  return isUnknown(value) ? value : (reference.base ?? '') + name;
 }
 
-function targetOf(referrer: ApiKind, target: string) {
+/** `target` is one of a row's `to`. */
+export function targetOf(referrer: ApiKind, target: string) {
   const kind = target.includes('/') ? null : referrer.other(target);
   const templates = kind === null ? target.split(' ').map(templateOf) : namingOf(kind).ofNames;
   const ofProjects = templates.filter(({ owner }) => owner?.word === 'projects');
   return { kind, templates: kind === null ? templates : ofProjects, word: templates[0]?.segments.at(-2) ?? '' };
 }
 
+/**
+ * The name of `id` in the project and place of the resource `own`. A piece that neither `own` nor `fromKeys` gives stays
+ * in braces. Undefined for an e-mail address that does not tell its project.
+ */
+export function fullName(
+  target: ReturnType<typeof targetOf>,
+  id: string,
+  own: string,
+  fromKeys?: (key: PlaceKey) => Value | undefined,
+): string | undefined {
+  const given = target.kind?.rules.service.fullNames?.[target.word]?.(id);
+  if (given !== undefined && id.includes('@')) return given ?? undefined;
+  return inOwnPlace(target.templates, own)?.text.replace(/\{(\w+)\}/g, (all, piece: string) => {
+    if (piece === 'name') return id;
+    if (piece === 'place') return placeOf(own) || all;
+    const key = piece === 'project' || piece === 'zone' ? piece : 'region';
+    const value = pieceOf(own, key) ?? fromKeys?.(key);
+    return typeof value === 'string' ? value : all;
+  });
+}
+
 /** The region or zone of a resource in a project. */
-function placeIn(name: string): string | undefined {
+export function placeIn(name: string): string | undefined {
   const id = lastId(placeOf(name));
   return projectOf(name) === '' || id === '' || id === 'global' ? undefined : id;
 }
@@ -115,14 +105,9 @@ function inOwnPlace(templates: readonly NameTemplate[], own: string): NameTempla
   return placedIn(templates, words, (template) => template.place);
 }
 
-function pieceFor(piece: string, own: string, { completion, isShort }: Referrer): string | undefined {
+function pieceOf(own: string, key: PlaceKey): string | undefined {
+  if (key === 'project') return projectOf(own) || undefined;
   const place = placeIn(own);
-  const key: PlaceKey = piece === 'project' || piece === 'zone' ? piece : 'region';
-  const ofOwn = {
-    project: projectOf(own) || undefined,
-    region: place && regionOf(place),
-    zone: place !== undefined && isZone(place) ? place : undefined,
-  }[key];
-  const ofKey = ofOwn === undefined && isShort ? completion.take(key, null) : undefined;
-  return ofOwn ?? (typeof ofKey === 'string' ? ofKey : undefined);
+  if (key === 'region') return place && regionOf(place);
+  return place !== undefined && isZone(place) ? place : undefined;
 }

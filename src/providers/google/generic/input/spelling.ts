@@ -6,6 +6,7 @@ import type { WrittenInput } from '../../../../core/steps/common-keys.ts';
 import { type Json, omit, textAt } from '../../../../core/values/value.ts';
 import { projectOf, relativeName } from '../../tables/names.ts';
 import type { ApiKind } from '../model/collections.ts';
+import { referenceAt } from '../model/references.ts';
 import { completeInput } from './complete.ts';
 
 /** The id of a name or link, and then its collection and id. None for any other text. */
@@ -24,7 +25,7 @@ const withoutPositions = (keys: Keys) => keys.filter((key) => !/^\d+$/.test(key)
 
 /** `value` is for the field at `path`, as plans print it. A field that the step writes in full by choice stays so. */
 export function withShortReferences(kind: ApiKind, step: WrittenInput, path: string, value: Json): Spelled {
-  const { references = {} } = kind.rules.shortForm;
+  const isCompleted = (field: Keys) => referenceAt(kind.rules.references, field.join('.'))?.bareId === 'completed';
   const shortOf = (field: Keys, text: string): Spelled | undefined =>
     shortSpellings(text).flatMap((written) => {
       const input = withValue(omit(step.input, field.slice(0, 1)), field, written);
@@ -44,7 +45,7 @@ export function withShortReferences(kind: ApiKind, step: WrittenInput, path: str
   const inForm = (form: keyof Spelled) =>
     mapLeaves(value, (leaf, keys) => {
       const field = [...outer, ...withoutPositions(keys)];
-      if (typeof leaf !== 'string' || !Object.hasOwn(references, field.join('.')) || prefersFull(field)) return leaf;
+      if (typeof leaf !== 'string' || !isCompleted(field) || prefersFull(field)) return leaf;
       return shortOf(field, leaf)?.[form] ?? leaf;
     }) as Json;
   return { written: inForm('written'), declared: inForm('declared') };

@@ -19,6 +19,7 @@ import type { ApiRequest } from '../../transport/client.ts';
 import type { CallsFor, MemberClash, PartCalls } from './calls.ts';
 import type { GuardingList } from './guarding-lists.ts';
 import type { IssuedSecret } from './issued-secret.ts';
+import type { References } from './references.ts';
 import type { RefusedDelete } from './refused-delete.ts';
 import type { ServiceRules } from './service-rules.ts';
 
@@ -121,12 +122,6 @@ export interface ShortFormRules {
   readonly locationOf?: (input: ValueObject) => 'region' | 'global' | undefined;
   /** A field that places the resource, and that a step with a short name must have. The key `region` gives `region`. */
   readonly placeField?: 'region' | 'location';
-  /** The fields that take a short name, each with the kinds that it can mean, or with templates between spaces. */
-  readonly references?: ByPath<string | readonly string[]>;
-  /** By a field's own name: the short values that Google takes as they are. */
-  readonly sentAsWritten?: ByPath<readonly string[]>;
-  /** The start of a link, if those fields take no relative name. */
-  readonly referenceBase?: string;
   /** Releases took a short name with all its pieces in the input, and such a step keeps its meaning. */
   readonly wasShort?: boolean;
   /** The field for the key `labels`. Default: `userLabels`, `resourceLabels` or `labels`. */
@@ -619,6 +614,8 @@ export interface Rules {
   readonly shortForm: ShortFormRules;
   /** From `services/defaults.ts`: the kind's entry, and then its service's. */
   readonly defaults: readonly Defaults[];
+  /** From `services/references.ts`. */
+  readonly references: References;
 }
 
 /** The rules of a kind that no file refines. */
@@ -641,6 +638,7 @@ export const NO_RULES: Rules = {
   service: {},
   shortForm: {},
   defaults: [],
+  references: {},
 };
 
 export interface Refinement extends Rules {
@@ -649,7 +647,7 @@ export interface Refinement extends Rules {
 }
 
 /** A kind's rules as a person writes them: only the groups that it needs. */
-export type KindRules = Partial<Omit<Rules, 'service' | 'shortForm' | 'defaults'>>;
+export type KindRules = Partial<Omit<Rules, 'service' | 'shortForm' | 'defaults' | 'references'>>;
 
 /** A file in `services/` exports the result as `refinement`. */
 export function refine(kind: string, rules: KindRules): Refinement {

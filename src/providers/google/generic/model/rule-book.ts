@@ -1,5 +1,6 @@
 import { once } from '../../../../core/values/value.ts';
 import type { DefaultsByKind } from '../../definition/default-values.ts';
+import type { ReferenceTable } from './references.ts';
 import { NO_RULES, type Refinement, type Rules, type ShortFormRules } from './refine.ts';
 import type { Service, ServiceRules } from './service-rules.ts';
 import { SpelledNames } from './spelled-names.ts';
@@ -13,6 +14,7 @@ export class RuleBook {
   readonly spelledNames: SpelledNames;
   readonly #shortForms: ShortForms;
   readonly #defaults: DefaultsByKind;
+  readonly #references: ReferenceTable['byKind'];
   readonly #byKind: ReadonlyMap<string, Refinement>;
   readonly #byService: ReadonlyMap<string, Service>;
 
@@ -21,12 +23,17 @@ export class RuleBook {
     services: readonly Service[],
     shortForms: ShortForms = {},
     defaults: DefaultsByKind = {},
+    references: ReferenceTable = { byKind: {}, byFieldName: [] },
   ) {
+    this.#references = references.byKind;
     this.#defaults = defaults;
     this.#shortForms = shortForms;
     this.refinements = refinements;
     this.services = services;
-    this.spelledNames = new SpelledNames(services.flatMap(({ referredTo }) => referredTo ?? []));
+    this.spelledNames = new SpelledNames(
+      services.flatMap(({ referredTo }) => referredTo ?? []),
+      references.byFieldName,
+    );
     this.#byKind = new Map(refinements.map((one) => [one.kind, one]));
     this.#byService = new Map(services.map((one) => [one.name, one]));
   }
@@ -38,6 +45,7 @@ export class RuleBook {
       service: this.ofService(kind.replace(/\..*/, '')),
       shortForm: this.#shortFormOf(kind),
       defaults: [kind, kind.replace(/\..*/, '')].flatMap((key) => this.#defaults[key] ?? []),
+      references: this.#references[kind] ?? NO_RULES.references,
     }),
   );
 

@@ -1,5 +1,5 @@
 import type { Json, JsonObject } from '../../../../core/values/value.ts';
-import type { References } from './spelled-names.ts';
+import type { Spellings } from './spelled-names.ts';
 import type { ValueForm } from './value-forms.ts';
 
 /**
@@ -59,7 +59,7 @@ export interface ServiceRules {
   /** Its own locations that look like a slip in a region's name. */
   readonly otherPlaces?: readonly string[];
   /** The ways in which fields of any kind refer to its resources, other than by their names. */
-  readonly referredTo?: References;
+  readonly referredTo?: Spellings;
   /** By collection: what follows a short id in a name. */
   readonly idSuffixes?: Readonly<Record<string, string>>;
   /** By collection: the full name for an id that has its own project in it, such as an e-mail address. Else null. */

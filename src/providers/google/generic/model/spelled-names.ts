@@ -1,5 +1,6 @@
-import { isMap, textAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
-import { locationIn, projectOf, regionOf, relativeName } from '../../tables/names.ts';
+import { isMap, isUnknown, textAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
+import { locationIn, placeOf, projectOf, regionOf, relativeName } from '../../tables/names.ts';
+import type { ReferenceTable, Referring } from './references.ts';
 
 // Many fields refer to a resource by something other than its name. In the templates, `{project}`, `{region}`
 // and `{zone}` are those of the resource that refers. A name that no step declares has no effect.
@@ -7,11 +8,9 @@ import { locationIn, projectOf, regionOf, relativeName } from '../../tables/name
 type TextSpelling = readonly [text: RegExp, ...templates: string[]];
 
 /** The ways in which fields refer to one service's resources. */
-export interface References {
+export interface Spellings {
   /** Forms of reference that mean the same in every field. */
   readonly byText?: readonly TextSpelling[];
-  /** Fields that take a bare id, by the end of their path. */
-  readonly byField?: readonly (readonly [path: RegExp, collection: string])[];
   /** Objects that name a resource by several members, keyed by a member that only such an object has. */
   readonly byMembers?: Readonly<Record<string, string>>;
   /** Fields whose string is a program, such as a query. */
@@ -19,6 +18,9 @@ export interface References {
 }
 
 const WITHOUT_PROJECT: TextSpelling = [/^(?:zones|regions|locations)\/.+/, 'projects/{project}/$&'];
+
+/** An id, perhaps after its project and a colon. */
+const BARE_ID = /^(?:([\w-]+):)?([\w-]+)$/;
 
 type NameParts = Readonly<Record<string, string>>;
 
@@ -29,12 +31,12 @@ export class SpelledNames {
   readonly #byMembers;
   readonly #inCode;
 
-  constructor(all: readonly References[]) {
+  constructor(all: readonly Spellings[], byFieldName: ReferenceTable['byFieldName']) {
     this.#byText = [WITHOUT_PROJECT, ...all.flatMap(({ byText = [] }) => byText)].map(([pattern, ...templates]) => ({
       pattern,
       templates,
     }));
-    this.#byField = all.flatMap(({ byField = [] }) => byField);
+    this.#byField = byFieldName;
     this.#byMembers = all.flatMap(({ byMembers = {} }) => Object.entries(byMembers));
     this.#inCode = all.flatMap(({ inCode }) => inCode ?? []);
   }
@@ -48,7 +50,7 @@ export class SpelledNames {
     if (typeof value === 'string') return this.#templatesOf(value, path).map((template) => filled(template, outer));
     if (Array.isArray(value)) return value.flatMap((item) => this.#namesIn(item, path, outer));
     if (!isMap(value)) return [];
-    const place = placeOf(value, outer);
+    const place = partsWithin(value, outer);
     const whole = this.#byMembers.filter(([member]) => member in value);
     return [
       ...whole.map(([, template]) => filled(template, { ...value, ...place })),
@@ -59,9 +61,9 @@ export class SpelledNames {
   #templatesOf(text: string, path: string): readonly string[] {
     const code = this.#inCode.find(({ fields }) => fields.test(path));
     if (code !== undefined) return code.namesIn(text);
-    const [, project = '{project}', id] = /^(?:([\w-]+):)?([\w-]+)$/.exec(text) ?? [];
-    const collections = id === undefined ? [] : this.#byField.filter(([field]) => field.test(path));
-    if (collections.length > 0) return collections.map(([, collection]) => `projects/${project}/${collection}/${id}`);
+    const [, project = '{project}', id] = BARE_ID.exec(text) ?? [];
+    const meaning = id && this.#byField.find(([field]) => field.test(path))?.[1].meaning;
+    if (id && meaning) return [meaning.replace('{project}', project).replace('{name}', id)];
     const name = relativeName(text);
     const names: string[] = [];
     for (const { pattern, templates } of this.#byText) {
@@ -73,8 +75,28 @@ export class SpelledNames {
   }
 }
 
+const NETWORK_FIELDS = ['network', 'authorizedNetwork', 'privateNetwork'];
+
+/** The name that Google takes a bare id for, in the resource `own`. Null if it is no id, or a piece is unknown. */
+export function meaningOfId({ value, reference, around }: Referring, own: string): string | null {
+  const { meaning, followsNetwork } = reference;
+  if (meaning === undefined || typeof value !== 'string') return null;
+  // Outside of projects an id may have any sign, as a bucket's object does.
+  const [, givenProject, id] = meaning.startsWith('projects/') ? (BARE_ID.exec(value) ?? []) : ['', undefined, value];
+  if (id === undefined) return null;
+  const beside = (keys: readonly string[]) =>
+    around.flatMap((object) => keys.flatMap((key) => object[key] ?? [])).at(-1);
+  const network = followsNetwork ? beside(NETWORK_FIELDS) : undefined;
+  const ofNetwork = isUnknown(network) ? network : projectOf(relativeName(String(network ?? '')));
+  const project = givenProject ?? beside(['projectId']) ?? (ofNetwork || projectOf(own));
+  const zone = beside(['location', 'region']) ?? locationIn(own);
+  const region = typeof zone === 'string' ? regionOf(zone) : zone;
+  const name = filled(meaning, { ...around.at(-1), project, zone, region, place: placeOf(own), name: id });
+  return name.split('/').includes('') ? null : name;
+}
+
 /** An object may name the project or region of the ids in it. */
-function placeOf(object: ValueObject, outer: NameParts): NameParts {
+function partsWithin(object: ValueObject, outer: NameParts): NameParts {
   const projectId = textAt(object, 'projectId');
   const zone = textAt(object, 'region') || textAt(object, 'location') || textAt(outer, 'zone');
   const project = /^[a-z]/.test(projectId) ? projectId : textAt(outer, 'project');

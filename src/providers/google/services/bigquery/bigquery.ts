@@ -30,7 +30,6 @@ export const service = describeService('bigquery', {
         'projects/$1/datasets/$2/tables/$3',
       ],
     ],
-    byField: [[/\.(datasetId|destinationDatasetId)$/, 'datasets']],
     byMembers: {
       tableId: 'projects/{project}/datasets/{datasetId}/tables/{tableId}',
       routineId: 'projects/{project}/datasets/{datasetId}/routines/{routineId}',

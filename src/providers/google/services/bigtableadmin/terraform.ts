@@ -30,7 +30,6 @@ export const terraform: TerraformRules = {
   },
   inner: { bigtable_instance: { block: 'cluster', kind: 'bigtableadmin.instances.clusters', id: 'cluster_id' } },
   parts: { bigtable_gc_policy: { holder: 'bigtable_table', fields: ['columnFamilies.{column_family}.gcRule'] } },
-  shortNames: [[/^bigtableadmin.instances:clusters\..*\.location$/, 'locations']],
 };
 
 /** A state has the current size of an autoscaled cluster, which a create may not give. */

@@ -13,7 +13,6 @@ export const service = describeService('cloudfunctions', {
   valueForms: { availableCpu: PROCESSORS, availableMemory: MEMORY },
   stableResults: { url: [], 'serviceConfig.uri': [], 'serviceConfig.service': [] },
   agent: /gcf-admin-robot/,
-  referredTo: { byField: [[/\.cloudFunction\.function$/, 'locations/{region}/functions']] },
 });
 
 const CLOSED = ['ALLOW_INTERNAL_ONLY', 'ALLOW_INTERNAL_AND_GCLB'];

@@ -22,7 +22,6 @@ export const terraform: TerraformRules = {
     },
   },
   // The collection depends on the event's type.
-  shortNames: [[/^cloudfunctions.functions:eventTrigger.resource$/, null]],
   addresses: (one) => [[String(blockOf(one['service_config'])?.['uri']), 'serviceConfig.uri']],
   derivedDomain: 'cloudfunctions.net',
   unasked: { cloudfunctions: { chosen: 'eventTrigger.triggerRegion sourceUploadUrl storageSource.generation' } },

@@ -47,14 +47,6 @@ export const service = describeService('compute', {
       [/^((?:zones|regions)\/[^/]+)\/instanceGroups\/(.+)/, 'projects/{project}/$1/instanceGroupManagers/$2'],
       [/^(projects\/.+\/)?instanceGroups\/(.+)/, '$1instanceGroupManagers/$2'],
     ],
-    byField: [
-      [/\.(network|authorizedNetwork|privateNetwork)$/, 'global/networks'],
-      [/\.(subnetwork|subnet\.name)$/, 'regions/{region}/subnetworks'],
-      [/\.(allocatedIpRange|reservedIpRange)$/, 'global/addresses'],
-      [/\.networkEndpoints\.instance$/, 'zones/{zone}/instances'],
-      [/\.IPAddress$/, 'global/addresses'],
-      [/\.IPAddress$/, 'regions/{region}/addresses'],
-    ],
   },
 });
 

@@ -52,7 +52,6 @@ export const service = describeService('container', {
     'conditions',
   ],
   agent: /@cloudservices\./,
-  referredTo: { byField: [[/\.gke\.cluster$/, 'locations/{zone}/clusters']] },
 });
 
 /** Google resolves `latest`, `-`, `1.34` and `1.34.1` to a full version, such as `1.34.1-gke.100`. */

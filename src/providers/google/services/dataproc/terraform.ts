@@ -32,11 +32,6 @@ export const terraform: TerraformRules = {
       },
     },
   },
-  shortNames: [
-    [/^dataproc.*\.networkUri$/, 'global/networks'],
-    [/^dataproc.*\.subnetworkUri$/, '{region}/subnetworks'],
-    [/^dataproc.*\.zoneUri$/, 'zones'],
-  ],
   sameAsNoValue: /=0$/,
 };
 

@@ -14,7 +14,6 @@ export const service = describeService('pubsub', {
   product: 'Pub/Sub',
   idForms: { topics: ID, subscriptions: ID },
   wholeLists: { version: 'v1', page: PAGE_SIZE, kinds: ['subscriptions', 'topics'] },
-  referredTo: { byField: [[/\.(topic|topicName|pubsubTopic)$/, 'topics']] },
 });
 
 const topic = refine('pubsub.topics', {

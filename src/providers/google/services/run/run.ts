@@ -26,7 +26,6 @@ export const service = describeService('run', {
       // A method's URL, as a Scheduler job calls it.
       [/^(projects\/.+)(?::run|\/executions)$/, '$1'],
     ],
-    byField: [[/\.cloudRun\.service$/, 'locations/{region}/services']],
   },
 });
 

@@ -9,6 +9,5 @@ export const service = describeService('secretmanager', {
       [/^(projects\/.+\/secrets\/[^/]+)(?:\/versions\/.+)?/, '$1'],
       [/^projects\/\d+\/(secrets\/[^/]+).*/, 'projects/{project}/$1'],
     ],
-    byField: [[/\.secret$/, 'secrets']],
   },
 });

@@ -9,7 +9,6 @@ export const terraform: TerraformRules = {
     }),
     spanner_instance: { rename: { num_nodes: 'nodeCount' } },
   },
-  shortNames: [[/^spanner.instances:config$/, 'instanceConfigs']],
   sameAsNoValue: 'all',
   nouns: { 'spanner.instances': 'spanner instance' },
 };

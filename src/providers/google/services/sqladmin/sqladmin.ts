@@ -65,7 +65,6 @@ export const service = describeService('sqladmin', {
       // A connection name, also inside a socket's path or a database URL.
       [/(?<![\w-])([a-z][\w-]+):[a-z]+-[a-z]+\d+:([a-z][\w-]*)/, 'projects/$1/instances/$2'],
     ],
-    byField: [[/\.masterInstanceName$/, 'instances']],
   },
 });
 

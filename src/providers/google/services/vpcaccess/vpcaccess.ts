@@ -4,7 +4,6 @@ import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('vpcaccess', {
   product: 'Serverless VPC Access',
-  referredTo: { byField: [[/\.(vpcAccess\.connector|vpcConnector)$/, 'locations/{region}/connectors']] },
 });
 
 const LIMITS = ['minInstances', 'maxInstances'];

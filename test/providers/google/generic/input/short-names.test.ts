@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
-import { GENERIC_KINDS } from '../../../../../src/providers/google/actions.ts';
+import { ACTIONS, GENERIC_KINDS } from '../../../../../src/providers/google/actions.ts';
 import { googleCatalogue } from '../../../../../src/providers/google/catalogue.ts';
 import { mayOmitName } from '../../../../../src/providers/google/generic/model/collections.ts';
 import { Field } from '../../../../../src/providers/google/generic/model/field.ts';
 import { namingOf } from '../../../../../src/providers/google/generic/model/name-templates.ts';
+import { REFERENCES } from '../../../../../src/providers/google/services/references.ts';
 import { shortForms } from '../../../../../src/providers/google/services/short-forms.ts';
 import { serviceNames } from '../../../../../src/providers/google/tables/tables.ts';
 import { linked, stepOf } from '../../support/steps.ts';
@@ -115,23 +116,26 @@ it('every kind has the same URN and requests in the short and the long form', ()
   expect(compared).toBeGreaterThan(2000);
 });
 
-it('the table of short forms names only kinds and fields that exist', () => {
+it('the tables of short forms and references name only kinds and fields that exist', () => {
   const kindOf = (name: string) => GENERIC_KINDS.named(name)?.api;
-  const wrong = Object.entries(shortForms).flatMap(([name, { references = {}, labels }]) => {
+  const wrong = Object.keys({ ...shortForms, ...REFERENCES.byKind }).flatMap((name) => {
+    const [references, labels] = [REFERENCES.byKind[name] ?? {}, shortForms[name]?.labels];
     const kind = kindOf(name);
+    const inputs = ACTIONS.get(`google.${name}.ensure`)?.spec.inputKeys;
+    if (inputs !== undefined) return Object.keys(references).filter((key) => !inputs.includes(key));
     if (kind === undefined) return serviceNames().includes(name) ? [] : [name];
     const typesAt = (path: string) =>
       kind.collections().map((one) => path.split('.').reduce((field, key) => field.innermost.at(key), Field.of(one)));
     const isText = (path: string) => typesAt(path).some((field) => field.innermost.type === 'text');
-    const isNamed = (target: string) => {
+    const isNamed = (target: string, isCompleted: boolean) => {
       const other = kindOf(target);
-      return target.includes('/') || (other !== undefined && namingOf(other).ofNames.length > 0);
+      return target.includes('/') || (other !== undefined && (!isCompleted || namingOf(other).ofNames.length > 0));
     };
     return [
       ...[...Object.keys(references), ...(labels ? [labels] : [])].filter((path) => !isText(path)),
-      ...Object.values(references)
-        .flat()
-        .filter((target) => !isNamed(target)),
+      ...Object.values(references).flatMap(({ to, bareId }) =>
+        to.filter((target) => !isNamed(target, bareId === 'completed')),
+      ),
     ].map((one) => `${name}: ${one}`);
   });
   expect(wrong).toEqual([]);

@@ -1,0 +1,100 @@
+// A row of the table of references, `services/references.ts`, and the ways to find a kind's rows in a value.
+
+import type { Keys } from '../../../../core/paths.ts';
+import { isMap, onceWeakly, type Value, type ValueObject } from '../../../../core/values/value.ts';
+
+export interface Reference {
+  /** The kinds that the field can name. Google's own resources, such as machine types, have templates between spaces. */
+  readonly to: readonly string[];
+  /**
+   * What becomes of a bare id:
+   * - `completed`: Google takes only a path, so infra makes one in the step's own project and place.
+   * - `refused`: Google takes no id, and the id is not enough for a path. The plan warns.
+   * - `sent`: Google takes it, or may. Completing it would change the digest of a working playbook.
+   */
+  readonly bareId: 'completed' | 'refused' | 'sent';
+  /** For `sent`: the name that Google takes the id for. */
+  readonly meaning?: string;
+  /** That name is in the project of the network beside the field, which with a Shared VPC is not the step's own. */
+  readonly followsNetwork?: boolean;
+  /** For `refused`: what to write instead. */
+  readonly instead?: (written: string) => string;
+  /** For `completed`: the short values that Google takes as they are. */
+  readonly keywords?: readonly string[];
+  /** For `completed`: the start of a link, if the field takes no relative name. */
+  readonly base?: string;
+  /**
+   * The kind that a bare id means in a Terraform state. Null: only Google can tell. By default, the import completes an
+   * id if a playbook's would be.
+   */
+  readonly inTerraform?: string | null;
+  /** The resource must be in the region of the one that names it, and in its zone if both are zonal. */
+  readonly isLocal?: boolean;
+}
+
+/** By a field's path without list positions. `*` stands for the keys of a map. */
+export type References = Readonly<Record<string, Reference>>;
+
+export interface ReferenceTable {
+  readonly byKind: Readonly<Record<string, References>>;
+  /** Guesses for any kind, by the end of a field's path. They only order steps, where a wrong one does no harm. */
+  readonly byFieldName: readonly (readonly [path: RegExp, reference: Reference])[];
+}
+
+interface Tree {
+  readonly members: Map<string, Tree>;
+  reference?: Reference;
+}
+
+const treeOf = onceWeakly((references: References): Tree => {
+  const root: Tree = { members: new Map() };
+  for (const [path, reference] of Object.entries(references)) {
+    const leaf = path.split('.').reduce<Tree>((outer, key) => {
+      const inner = outer.members.get(key) ?? { members: new Map() };
+      outer.members.set(key, inner);
+      return inner;
+    }, root);
+    leaf.reference = reference;
+  }
+  return root;
+});
+
+const memberOf = (tree: Tree | undefined, key: string) => tree?.members.get(key) ?? tree?.members.get('*');
+
+export function referenceAt(references: References, path: string): Reference | undefined {
+  return path.split('.').reduce(memberOf, treeOf(references))?.reference;
+}
+
+/** The paths of the fields in which infra completes a short name. */
+export function completedFields(references: References): string[] {
+  return Object.keys(references).filter((path) => references[path]?.bareId === 'completed');
+}
+
+/** A value in a field that has a row. */
+export interface Referring {
+  readonly path: Keys;
+  readonly value: Value;
+  readonly reference: Reference;
+  /** The objects around the value, the outermost first. */
+  readonly around: readonly ValueObject[];
+}
+
+export function referringValues(references: References, fields: ValueObject): Referring[] {
+  const found: Referring[] = [];
+  const visit = (value: Value, tree: Tree, path: Keys, around: readonly ValueObject[]): void => {
+    if (Array.isArray(value)) for (const [at, item] of value.entries()) visit(item, tree, [...path, `${at}`], around);
+    else if (tree.reference !== undefined) found.push({ path, value, reference: tree.reference, around });
+    else if (isMap(value))
+      for (const key in value) {
+        const inner = memberOf(tree, key);
+        if (inner !== undefined) visit(value[key] ?? null, inner, [...path, key], [...around, value]);
+      }
+  };
+  visit(fields, treeOf(references), [], []);
+  return found;
+}
+
+/** Whether a text is a link, a relative name, or one of Compute's partial names such as `global/networks/web`. */
+export function isPath(text: string): boolean {
+  return /(?:^|\/)(?:projects|global|regions|zones|locations|accessPolicies)\//.test(text);
+}
