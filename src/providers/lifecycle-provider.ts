@@ -16,6 +16,7 @@ import type { Secret } from '../core/secrets/secret.ts';
 import type { AccessFinding, AccessQuery } from '../core/steps/access.ts';
 import type { PolicyQuery, PolicySurvey } from '../core/steps/authority.ts';
 import type { CreationMark } from '../core/steps/creation-mark.ts';
+import type { UndeclaredReference } from '../core/steps/name-checks.ts';
 import type { Readiness } from '../core/steps/readiness.ts';
 import type {
   ChangeContext,
@@ -155,6 +156,8 @@ export interface ReadSession {
   /** Says what a write would meet. It shares the reads of an `observe` that got the same `target`. */
   assess(write: Write, target: Target): Promise<Assessment | Unreadable>;
   read(declaration: Declaration, desired: ValueObject): Promise<ReadResult>;
+  /** True only if the cloud says that the resource does not exist. Each is read once. */
+  isMissing?(reference: UndeclaredReference): Promise<boolean>;
   /** The policy that an authoritative step covers. Only for clouds whose grants take that input. */
   surveyPolicy?(target: Target, query: PolicyQuery): Promise<PolicySurvey>;
   /** Judges the policies as they would be after all of a plan's writes. Only for clouds that can lock one out. */

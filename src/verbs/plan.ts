@@ -18,6 +18,7 @@ import { unansweredClaims, withUnanswered } from '../plan/deletion/unanswered-cl
 import { guardPlan, newPlaces } from '../plan/guard.ts';
 import { earlierRequest, runningNotes } from '../plan/intents/messages.ts';
 import { checkApis } from '../plan/missing-apis.ts';
+import { withNameWarnings } from '../plan/name-checks.ts';
 import type { PlanRun } from '../plan/plan-run.ts';
 import { runPlan } from '../plan/planner.ts';
 import { type EnginePorts, type PlanRequest, type PlanResult, readLog } from '../plan/ports.ts';
@@ -73,7 +74,7 @@ async function planForReview(planning: Planning, verb: PlanVerb, hasPreflight = 
   throwErrors(ofApis);
   const plan = {
     ...planned.plan,
-    steps: apis.steps,
+    steps: await withNameWarnings(planning, planned, apis.steps),
     diagnostics: [...planned.plan.diagnostics, ...warnings, ...ofApis],
   };
   emitSummary(planning.ports, plan);

@@ -131,6 +131,18 @@ export const GOOGLE = {
     'Google may refuse this value',
     'The step sets a field to a value that Google accepts only in some cases, or does not document.',
   ),
+  REFERENCE_NOT_FOUND: warn(
+    'A reference leads to no known resource',
+    "The step names a resource that no step declares and no stack owns. A live plan has found that it does not exist. Offline, the warning is only for a step's name in place of its resource's.",
+  ),
+  REFERENCE_INCOMPLETE: warn(
+    'Google takes no such short name here',
+    "The value is too short for Google, and does not say enough for infra to complete it. An example is Terraform's spelling of an image, `debian-cloud/debian-12`.",
+  ),
+  PLACE_MISMATCH: warn(
+    "The resource can't work in this place",
+    'Google has such a resource only in a region, or it needs a subnet, an address or a disk in its own region or zone. infra never changes a place by itself.',
+  ),
   OPEN_TO_EVERYBODY: warn(
     'The firewall rule is open to everybody',
     'The ingress rule declares no source, so Google gives it 0.0.0.0/0.',

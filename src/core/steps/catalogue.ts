@@ -4,6 +4,7 @@ import type { Diagnostic } from '../diagnostics.ts';
 import type { UncoveredGrant } from '../documents/reports.ts';
 import type { Json, JsonObject, Value, ValueObject } from '../values/value.ts';
 import type { UsedKeys, WrittenInput } from './common-keys.ts';
+import type { NameFindings, NamingStep } from './name-checks.ts';
 import type {
   ActionSpec,
   ChangeContext,
@@ -232,6 +233,8 @@ export interface PlanCatalogue extends DangerCatalogue {
   stoppedBy?(resourceType: string): StoppedBy | undefined;
   /** A live value of the field at `path`, with its references as short as the step would write them. */
   spelledFor?(step: Step, path: string, value: Json): Spelled | undefined;
+  /** Checks the references and places in the writes among all of a run's steps. */
+  checkNames?(steps: readonly NamingStep[]): NameFindings;
   /** The fields that a step may declare instead of `field`, such as the other members of a "one of" group. */
   alternativesTo?(resourceType: string, field: string): readonly string[];
   /** How the provider reaches its cloud, `rest` or `yc`. Plans and results print it under the JSON key `backend`. */

@@ -7,10 +7,10 @@ import type { DefaultsByKind } from './definition/default-values.ts';
 import type { ActionDefinition, ReadDefinition, ResourceDefinition } from './definition/define-resource.ts';
 import type { Successors } from './definition/successors.ts';
 import { GenericKinds } from './generic/definition.ts';
+import type { ReferenceTable } from './generic/model/references.ts';
 import { type Refinement, refine } from './generic/model/refine.ts';
 import { RuleBook, type ShortForms } from './generic/model/rule-book.ts';
 import { describeService, type Service } from './generic/model/service-rules.ts';
-import { REFERENCES } from './services/references.ts';
 import { SMALL_SERVICES, type SmallService } from './services/small-services.ts';
 import { planWordsFor } from './words.ts';
 
@@ -23,6 +23,7 @@ interface ServiceFile {
   readonly refinement?: Refinement | Refinement[];
   readonly successors?: Successors;
   readonly shortForms?: ShortForms;
+  readonly references?: ReferenceTable;
   readonly defaults?: DefaultsByKind;
 }
 
@@ -34,6 +35,7 @@ const FOLDER_FILES = Object.values(
       './services/*/*.ts',
       './services/defaults.ts',
       './services/short-forms.ts',
+      './services/references.ts',
       '!**/terraform.ts',
       '!**/terraform-*.ts',
       '!**/preflight.ts',
@@ -69,7 +71,7 @@ export const RULE_BOOK = new RuleBook(
   FILES.flatMap(({ service }) => service ?? []),
   Object.assign({}, ...FILES.map(({ shortForms }) => shortForms)),
   Object.assign({}, ...FILES.map(({ defaults }) => defaults)),
-  REFERENCES,
+  FILES.find(({ references }) => references)?.references,
 );
 export const GENERIC_KINDS = new GenericKinds(RULE_BOOK);
 export const SUCCESSORS = new Map(FILES.flatMap(({ successors = {} }) => Object.entries(successors)));

@@ -55,3 +55,8 @@ export function complaintsOf(plan: PlanDocument): string[] {
     .filter(({ severity }) => severity === 'warning' || severity === 'error')
     .map(({ code, detail }) => `${code}: ${detail}`);
 }
+
+/** The warnings of references and places. */
+export function nameWarningsOf(plan: PlanDocument): string[] {
+  return complaintsOf(plan).filter((one) => /^(REFERENCE_|PLACE_MISMATCH)/.test(one));
+}

@@ -2,8 +2,10 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { complaintsOf, emulatedFolder } from '../../support/cloud/emulated-life.ts';
-import { ACCOUNT, expectExit, ORG } from '../../support/cloud/google.ts';
+import { eachLeaf, type Keys, withValue } from '../../../src/core/paths.ts';
+import type { PlanDocument } from '../../support/cloud/contract.ts';
+import { complaintsOf, emulatedFolder, nameWarningsOf } from '../../support/cloud/emulated-life.ts';
+import { ACCOUNT, expectExit, ORG, openCloudInside } from '../../support/cloud/google.ts';
 import { yamlText } from '../../support/cloud/playbooks.ts';
 import { openRealisticCloud } from '../../support/cloud/realistic.ts';
 import { infraInside } from '../../support/program/cli-host.ts';
@@ -85,6 +87,56 @@ test.each(RECIPES.filter(({ page }) => page === 'google.md'))(
     await applyInOneRun(cloud);
   },
 );
+
+/** The inputs that have the id of another step's resource. They are found by their values, and not by infra's table. */
+function shortReferences({ steps }: PlanDocument) {
+  const idOf = ({ desired }: (typeof steps)[number]) => String(Object(desired).name ?? '').replace(/.*\//, '');
+  const found = new Map<string, { step: string; keys: Keys; id: string; text: string }>();
+  for (const one of steps) {
+    const ids = steps.filter((other) => other.step !== one.step).map(idOf);
+    eachLeaf(Object(one.input), (leaf, keys) => {
+      const id = String(leaf).replace('gs://', '');
+      const isReference =
+        ids.includes(id) &&
+        !id.includes('@') &&
+        !/^(name|account_id|entryPoint|mainPageSuffix)$/.test(keys.at(-1) ?? '');
+      if (isReference) found.set(`${one.step} ${keys}`, { step: one.step, keys, id, text: String(leaf) });
+    });
+  }
+  return [...found.values()];
+}
+
+test("a plan names each misspelt short reference of Google's recipes, with the right name", SLOW, async () => {
+  let count = 0;
+  for (const { text, files } of RECIPES.filter(({ page }) => page === 'google.md').slice(1)) {
+    const cloud = await openCloudInside({
+      seed: { projects: [{ projectId: 'acme-shop', parent: ORG, billingAccountName: ACCOUNT }] },
+    });
+    const playbook = withDefaults(text.replace(/data: "{{ env\.\w+ }}"/, 'generate: {}'), cloud.defaults);
+    for (const file of files) cloud.writeText(file.name, file.text);
+    cloud.writeText('playbook.yaml', yamlText(playbook));
+    await cloud.applied('--target', 'apis');
+    const { plan } = await cloud.plan();
+    expect.soft(nameWarningsOf(plan)).toEqual([]);
+    for (const { step, keys, id, text: right } of shortReferences(plan)) {
+      const at = playbook.workflow.findIndex((one: { step: string }) => one.step === step);
+      cloud.writeText(
+        'playbook.yaml',
+        yamlText(withValue(playbook, ['workflow', `${at}`, 'input', ...keys], `${right}x`)),
+      );
+      const misspelt = await cloud.plan();
+      expectExit(misspelt, 0);
+      const said = misspelt.plan.steps.find((one) => one.step === step)?.diagnostics ?? [];
+      const named = {
+        detail: expect.stringContaining(`${id}x`),
+        hint: expect.stringContaining(`did you mean "${id}"`),
+      };
+      expect.soft(said, `${step} ${keys}`).toContainEqual(expect.objectContaining(named));
+      count += 1;
+    }
+  }
+  expect(count).toBeGreaterThanOrEqual(32);
+});
 
 test("a third party's key is rotated by its variable and its revision", async () => {
   const text = RECIPES.find(({ task }) => task?.startsWith('Rotate'))?.text ?? '';

@@ -7,6 +7,7 @@ import { kindOf, type StoreRequest, stored, storedBelow } from '../store/request
 import { ApiError, OperationFailure } from '../wire/errors.ts';
 import { checkAccounts, checkAccountVisible } from './accounts.ts';
 import { checkAgent } from './agents.ts';
+import { checkComputeReferences } from './compute-references.ts';
 import { checkConstraints } from './constraints.ts';
 import { checkDiskQuota } from './disk-quota.ts';
 import { takeTurnAtPolicies } from './org-policies.ts';
@@ -27,6 +28,7 @@ export function checkResource(resource: JsonObject, request: StoreRequest): void
   if (!request.world.knobs.realistic) return;
   checkStop(resource, stored(request));
   checkInvokerSwitch(resource, request);
+  checkComputeReferences(resource, request);
   checkAccounts(resource, request);
   checkConstraints(resource, request);
   checkAgent(resource, request);

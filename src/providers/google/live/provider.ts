@@ -28,6 +28,7 @@ import { openSecrets } from '../writes/secrets.ts';
 import { patientReads } from '../writes/writing.ts';
 import { writePolicy } from './iam-write.ts';
 import { lanesOf } from './lanes.ts';
+import { missingReferences } from './missing-references.ts';
 import { readingAhead } from './read-ahead.ts';
 import { openGoogleSession } from './session.ts';
 import { SingleWrite } from './single-write.ts';
@@ -65,7 +66,8 @@ export function createGoogleProvider(client: GoogleClient, options: GoogleProvid
     checkAuthentication: () => checkStatus(client, identity),
     openSession: () => {
       const { taking, ahead } = readingAhead(client, options.account);
-      return { ...openGoogleSession(new Reads(trials.noting(taking), { caller: options.account, seenPlaces })), ahead };
+      const reads = new Reads(trials.noting(taking), { caller: options.account, seenPlaces });
+      return { ...openGoogleSession(reads), ahead, isMissing: missingReferences(reads, client) };
     },
     seenPlaces,
     openPatientSession: (step, hooks) => openGoogleSession(patientReads(writingOf([step], { ...shared, hooks }))),

@@ -18,9 +18,9 @@ const completedByTerraform = (reference: Reference): Reference => ({
 });
 const unclearInTerraform = (reference: Reference): Reference => ({ ...reference, inTerraform: null });
 
-const below = (prefixes: string | readonly string[], references: References): References =>
+const below = (prefixes: string | readonly string[], rows: References): References =>
   Object.fromEntries(
-    [prefixes].flat().flatMap((prefix) => Object.entries(references).map(([path, one]) => [`${prefix}.${path}`, one])),
+    [prefixes].flat().flatMap((prefix) => Object.entries(rows).map(([path, one]) => [`${prefix}.${path}`, one])),
   );
 
 const NETWORK = completed('compute.networks');
@@ -72,7 +72,8 @@ const ZONE = completed('projects/{project}/zones/{name}');
 /** Google takes `zones/<zone>` too, which this leaves as it is. */
 const PARTIAL_ZONE = completed('zones/{name}');
 const DISK_TYPE = completed('zones/{zone}/diskTypes/{name} regions/{region}/diskTypes/{name}');
-const DISK_SOURCES = { sourceImage: IMAGE, sourceSnapshot: completed('compute.snapshots') };
+const SNAPSHOT = { ...completed('compute.snapshots'), inTerraform: 'global/snapshots/{name}' };
+const DISK_SOURCES = { sourceImage: IMAGE, sourceSnapshot: SNAPSHOT };
 const DISK_AS_WRITTEN = unclearInTerraform(sent('compute.disks'));
 const RESOURCE_POLICY = completed('compute.resourcePolicies');
 const MACHINE = unclearInTerraform(completed('compute.instances'));
@@ -249,6 +250,7 @@ const byKind: ReferenceTable['byKind'] = {
     securityPolicy: SECURITY_POLICY,
     edgeSecurityPolicy: SECURITY_POLICY,
   },
+  'compute.dhcpOptionsConfigs': { 'associations.*.network': completedByTerraform(NETWORK_ID) },
   'compute.disks': {
     type: DISK_TYPE,
     replicaZones: ZONE,
@@ -387,6 +389,7 @@ const byKind: ReferenceTable['byKind'] = {
   'dns.managedZones.rrsets': ROUTING_POLICY,
   'dns.policies': { 'networks.networkUrl': NETWORK_LINK },
   'dns.responsePolicies': { 'networks.networkUrl': NETWORK_LINK },
+  'dns.responsePolicies.rules': below('localData.localDatas', ROUTING_POLICY),
   'eventarc.triggers': {
     serviceAccount: ACCOUNT,
     channel: sent('eventarc.channels'),
@@ -472,4 +475,4 @@ const byFieldName: ReferenceTable['byFieldName'] = [
   [/\.secret$/, SECRET_ID],
 ];
 
-export const REFERENCES: ReferenceTable = { byKind, byFieldName };
+export const references: ReferenceTable = { byKind, byFieldName };

@@ -20,6 +20,9 @@ export type Verb = 'ensure' | 'delete' | 'describe' | 'list';
 
 type Text = string | Unknown;
 
+/** A template with a filter has no parts, so its text must tell: `web-{{ ... | hash }}`. */
+const STARTS_AN_ID = /^[\w.-]+\{\{[^/]*$/;
+
 /** Null if the value can't be part of a name. */
 export function pieceOf(value: Value | undefined): Text | null {
   if (isUnknown(value)) return value;
@@ -110,7 +113,7 @@ class NameBuilder {
     if (this.#kind.rules.naming.context !== undefined) return !String(display(name)).includes('/');
     if (hasSlash(name)) return false;
     const [first] = name.parts?.filter((part) => part !== '') ?? [];
-    if (this.#hasOwnPiece() || typeof first === 'string') return true;
+    if (this.#hasOwnPiece() || typeof first === 'string' || STARTS_AN_ID.test(name.template?.text ?? '')) return true;
     if (this.#verb === 'ensure' && shortIdOf(name) !== null) return true;
     const hasAllPieces = this.#naming.ofNames.some(
       ({ pieces }) => pieces.length > 1 && pieces.every((one) => this.#isGiven(one)),

@@ -24,7 +24,7 @@ export interface Reference {
   /** For `completed`: the start of a link, if the field takes no relative name. */
   readonly base?: string;
   /**
-   * The kind that a bare id means in a Terraform state. Null: only Google can tell. By default, the import completes an
+   * What a bare id means in a Terraform state. Null: only Google can tell. By default, the import completes an
    * id if a playbook's would be.
    */
   readonly inTerraform?: string | null;

@@ -388,6 +388,8 @@ interface CreateRules {
   readonly refusal?: (fields: JsonObject, name: string) => Refusal | null;
   /** Like `refusal`, but the plan only warns. */
   readonly doubt?: (fields: JsonObject) => Refusal | null;
+  /** The words for this sort of the kind, if it exists only in regions. The plan warns of any other place. */
+  readonly onlyRegional?: (desired: ValueObject) => string | null;
   /** A field whose resources name this one too, so that they can exist only after it. */
   readonly backLink?: BackLink;
   /** The fields that Google refuses in the create of this resource. An update sets them afterwards. */

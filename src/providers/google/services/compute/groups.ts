@@ -44,6 +44,12 @@ function warnOfFullNames(group: ValueObject): LinkProblem[] {
 const hasOneTarget = ({ networkEndpointType: type }: ValueObject) =>
   type === 'SERVERLESS' || type === 'PRIVATE_SERVICE_CONNECT';
 
+function onlyRegional(group: ValueObject): string | null {
+  if (group['networkEndpointType'] === 'PRIVATE_SERVICE_CONNECT') return 'a Private Service Connect endpoint group';
+  const hasTarget = [...Object.keys(SERVERLESS_TARGETS), 'appEngine'].some((key) => group[key] != null);
+  return hasTarget || hasOneTarget(group) ? 'a serverless endpoint group' : null;
+}
+
 function refuseEndpoints(group: ValueObject): LinkProblem[] {
   if (!hasOneTarget(group) || group['networkEndpoints'] == null) return [];
   const detail = `A group of the type ${group['networkEndpointType']} takes no endpoints.`;
@@ -69,6 +75,7 @@ const endpointsClash: MemberClash = (going, coming, group) => {
 
 const endpointGroup = refine('compute.networkEndpointGroups', {
   order: { passesCallsOn: true },
+  create: { onlyRegional },
   input: { normalize: withPorts, check: (group) => [...warnOfFullNames(group), ...refuseEndpoints(group)] },
   changes: { knownInDepth: true },
   // Google takes a machine's id or its link.

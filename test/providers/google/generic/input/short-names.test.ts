@@ -4,7 +4,7 @@ import { googleCatalogue } from '../../../../../src/providers/google/catalogue.t
 import { mayOmitName } from '../../../../../src/providers/google/generic/model/collections.ts';
 import { Field } from '../../../../../src/providers/google/generic/model/field.ts';
 import { namingOf } from '../../../../../src/providers/google/generic/model/name-templates.ts';
-import { REFERENCES } from '../../../../../src/providers/google/services/references.ts';
+import { references as table } from '../../../../../src/providers/google/services/references.ts';
 import { shortForms } from '../../../../../src/providers/google/services/short-forms.ts';
 import { serviceNames } from '../../../../../src/providers/google/tables/tables.ts';
 import { linked, stepOf } from '../../support/steps.ts';
@@ -118,8 +118,8 @@ it('every kind has the same URN and requests in the short and the long form', ()
 
 it('the tables of short forms and references name only kinds and fields that exist', () => {
   const kindOf = (name: string) => GENERIC_KINDS.named(name)?.api;
-  const wrong = Object.keys({ ...shortForms, ...REFERENCES.byKind }).flatMap((name) => {
-    const [references, labels] = [REFERENCES.byKind[name] ?? {}, shortForms[name]?.labels];
+  const wrong = Object.keys({ ...shortForms, ...table.byKind }).flatMap((name) => {
+    const [references, labels] = [table.byKind[name] ?? {}, shortForms[name]?.labels];
     const kind = kindOf(name);
     const inputs = ACTIONS.get(`google.${name}.ensure`)?.spec.inputKeys;
     if (inputs !== undefined) return Object.keys(references).filter((key) => !inputs.includes(key));

@@ -1,0 +1,38 @@
+// What a provider needs and says when it checks that the names in a plan's writes fit together.
+
+import type { Diagnostic } from '../diagnostics.ts';
+import type { ValueObject } from '../values/value.ts';
+import type { ActionSpec, PresentObservation } from './resource.ts';
+import type { Step } from './step.ts';
+
+/** A step of the run's playbooks, selected or not. */
+export interface NamingStep {
+  readonly step: Step;
+  readonly spec: ActionSpec;
+  /** With the results that the plan knows. */
+  readonly desired: ValueObject;
+  readonly live: PresentObservation | null;
+  /** Null if it sends neither. A step that is planned offline counts as a create. */
+  readonly write: 'create' | 'update' | null;
+}
+
+/** A write's new reference to a resource that no step declares, and that no pending write makes by itself. */
+export interface UndeclaredReference {
+  readonly address: string;
+  readonly resourceType: string;
+  readonly name: string;
+  readonly urn: string;
+  /** The place that a guard would check for the resource. */
+  readonly place: string;
+  /** It is written as the name of a step of that kind. */
+  readonly isStepName: boolean;
+  /** Whether it is like the name of a declared resource or of its step. */
+  isNear(): boolean;
+  warning(knowledge: 'missing' | 'unread'): Diagnostic;
+}
+
+export interface NameFindings {
+  /** The findings that need no read. Each has its step's address. */
+  readonly warnings: readonly Diagnostic[];
+  readonly undeclared: readonly UndeclaredReference[];
+}

@@ -1,0 +1,88 @@
+// Warns of the names in a plan's writes that lead nowhere. It runs on the finished plan and only for a review, so it
+// changes no decision and no digest, and an apply sends no request for it.
+
+import type { Diagnostic } from '../core/diagnostics.ts';
+import { hasPendingWrite, type PlanStep } from '../core/documents/plan.ts';
+import { groupBy } from '../core/graph.ts';
+import type { NamingStep, UndeclaredReference } from '../core/steps/name-checks.ts';
+import { once } from '../core/values/value.ts';
+import type { Planning } from './context.ts';
+import { existingPlaces } from './guard.ts';
+import type { PlanRun } from './plan-run.ts';
+import { isConverging } from './prepare/prepare.ts';
+import type { StepRun } from './step-run.ts';
+
+/** Returns the `shown` steps with their warnings. The steps' events are out already, so each warning gets its own. */
+export async function withNameWarnings(
+  planning: Planning,
+  planned: PlanRun,
+  shown: readonly PlanStep[],
+): Promise<readonly PlanStep[]> {
+  const warnings = isConverging(planning.prepared) ? await nameWarnings(planning, planned) : [];
+  if (warnings.length === 0) return shown;
+  for (const diagnostic of warnings) planning.ports.emit({ type: 'diagnostic', diagnostic });
+  const byStep = groupBy(warnings, ({ address }) => address);
+  return shown.map((step) => {
+    const own = byStep.get(step.address);
+    return own === undefined ? step : { ...step, diagnostics: [...step.diagnostics, ...own] };
+  });
+}
+
+async function nameWarnings(planning: Planning, planned: PlanRun): Promise<readonly Diagnostic[]> {
+  const { steps } = planned;
+  const writing = [...steps.values()].filter((run) => writeOf(run) !== null);
+  const findings = [...new Set(writing.map(({ item }) => item.catalogue))].flatMap((catalogue) => {
+    const items = [...planning.prepared.declared.values()].filter((item) => item.catalogue === catalogue);
+    const named = items.map(({ step, spec, declaration }): NamingStep => {
+      const run = steps.get(step.address);
+      return { step, spec, desired: (run ?? declaration).desired, live: run?.live ?? null, write: writeOf(run) };
+    });
+    return catalogue.checkNames?.(named) ?? [];
+  });
+  const undeclared = findings.flatMap((one) => one.undeclared);
+  const missing = undeclared.length === 0 ? [] : await Promise.all(undeclared.map(judgeOf(planning, planned, writing)));
+  const warnings = [...findings.flatMap((one) => one.warnings), ...missing.flat()];
+  return warnings.map((one) => steps.get(one.address ?? '')?.locate(one) ?? one);
+}
+
+function writeOf(run: StepRun | undefined): NamingStep['write'] {
+  if (run?.kind !== 'ensure') return null;
+  if (run.provider === null) return 'create';
+  if (!hasPendingWrite(run)) return null;
+  return run.write === 'create' ? 'create' : 'update';
+}
+
+/** Returns a function that gives an undeclared reference its warning, if it deserves one. */
+function judgeOf({ ownership, prepared }: Planning, { steps, sessionOf }: PlanRun, writing: readonly StepRun[]) {
+  const creates = writing.filter(({ change }) => change === 'create');
+  const created = new Set(creates.map(({ item, desired }) => item.catalogue.createdPlace?.(item.declaration, desired)));
+  const guardOf = ({ item }: StepRun) => JSON.stringify(item.step.guard);
+  const placesUnder = once(
+    (guard) =>
+      new Set(writing.filter((run) => guardOf(run) === guard).flatMap((run) => existingPlaces(run, new Map()))),
+  );
+
+  async function isMissing(run: StepRun, reference: UndeclaredReference): Promise<boolean> {
+    const [{ guard }, { place }] = [run.item.step, reference];
+    // The emulator lacks all that was made outside infra.
+    if (run.provider === null || (prepared.options.emulator && !reference.isNear())) return false;
+    // A new place has only what the cloud puts there itself, and can't be read yet.
+    if (created.has(place)) return reference.isNear();
+    const session = sessionOf(run.provider);
+    // The guard has checked the places of the writes. To check another, it would have to read outside of them.
+    const isCleared =
+      guard === null ||
+      (placesUnder(guardOf(run)).has(place) && (await session.checkGuard(guard, [place])).length === 0);
+    return isCleared && (await session.isMissing?.(reference)) === true;
+  }
+
+  return async (reference: UndeclaredReference): Promise<readonly Diagnostic[]> => {
+    const run = steps.get(reference.address);
+    const isOwned =
+      ownership.entryOf(reference.urn) !== null ||
+      ownership.withId(reference.name).some(({ resourceType }) => resourceType === reference.resourceType);
+    if (run === undefined || isOwned) return [];
+    if (run.provider === null && reference.isStepName) return [reference.warning('unread')];
+    return (await isMissing(run, reference)) ? [reference.warning('missing')] : [];
+  };
+}

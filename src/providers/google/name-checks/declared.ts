@@ -1,0 +1,122 @@
+// The resources that a run's steps declare, and the one that a wrong name probably means.
+
+import { groupBy } from '../../../core/graph.ts';
+import type { NamingStep } from '../../../core/steps/name-checks.ts';
+import { editDistance, nearest } from '../../../core/text/nearest.ts';
+import { isKnown, isUnknown, lazily, objectOf, once, textAt } from '../../../core/values/value.ts';
+import { BY_PRODUCTS } from '../services/by-products.ts';
+import { mainName } from '../tables/name-forms.ts';
+import { afterProject, lastId, projectOf } from '../tables/names.ts';
+
+/** Each search compares with all names of the kind, and a plan may have thousands of both. */
+const MOST_COMPARISONS = 100_000;
+
+/** '' while it is unknown. */
+export function nameOf({ desired, live }: NamingStep): string {
+  return textAt(desired, 'name') || (live?.id ?? '');
+}
+
+/** The part of a name that people choose: the last id, without the domain of an account. */
+export function shortNameOf(name: string): string {
+  return lastId(name).replace(/@.*/, '');
+}
+
+/** No number is looked up for a warning, so a number may stand for any project. */
+function mayShareProject(one: string, other: string): boolean {
+  const projects = [projectOf(one), projectOf(other)];
+  return projects[0] === projects[1] || projects.some((project) => /^\d+$/.test(project));
+}
+
+export function mayBeSame(one: string, other: string): boolean {
+  return afterProject(one) === afterProject(other) && mayShareProject(one, other);
+}
+
+export interface Suggestion {
+  readonly meant: NamingStep;
+  /** Unless it is near, it is only the least different. */
+  readonly isNear: boolean;
+}
+
+export class DeclaredNames {
+  readonly #byKind;
+  readonly #byAddress;
+  #comparisons = 0;
+
+  constructor(steps: readonly NamingStep[]) {
+    const declaring = () => steps.filter(({ spec }) => spec.kind === 'ensure');
+    this.#byKind = lazily(() => groupBy(declaring(), ({ spec }) => spec.resourceType));
+    this.#byAddress = lazily(() => new Map(steps.map((one) => [one.step.address, one])));
+  }
+
+  readonly #ofKind = once((kind) => {
+    const all = this.#byKind().get(kind) ?? [];
+    const named = all.filter((one) => nameOf(one) !== '');
+    const service = kind.replace(/\..*/, '');
+    const keyOf = (name: string) => afterProject(mainName(service, name));
+    const byName = groupBy(named.map(nameOf), keyOf);
+    return {
+      named,
+      namesLike: (name: string) => byName.get(keyOf(name)) ?? [],
+      byStepName: lazily(() => groupBy(named, ({ step }) => lastId(step.name))),
+      lateEndings: [...new Set(all.filter(({ desired }) => !isKnown(desired['name'] ?? null)).map(knownEnding))],
+    };
+  });
+
+  readonly #byProducts = once((kind) =>
+    Object.entries(BY_PRODUCTS[kind] ?? {}).flatMap(([maker, namesOf]) =>
+      (this.#byKind().get(maker) ?? []).flatMap(({ write, desired }) => (write === null ? [] : namesOf(desired))),
+    ),
+  );
+
+  at(address: string): NamingStep | undefined {
+    return this.#byAddress().get(address);
+  }
+
+  /** The declared address that reserves an IP address. */
+  readonly byIpAddress = lazily(() => {
+    const ipOf = ({ desired, live }: NamingStep) =>
+      textAt(desired, 'address') || textAt(objectOf(live?.resource), 'address');
+    return groupBy(this.#ofKind('compute.addresses').named, ipOf);
+  });
+
+  /** Whether a step declares the resource, may turn out to, or makes it by itself. */
+  covers(kind: string, name: string): boolean {
+    const { namesLike, lateEndings } = this.#ofKind(kind);
+    return (
+      namesLike(name).some((other) => mayShareProject(name, other)) ||
+      lateEndings.some((ending) => name.endsWith(ending)) ||
+      this.#byProducts(kind).some((pattern) => pattern.test(name))
+    );
+  }
+
+  stepCalled(kind: string, name: string): NamingStep | undefined {
+    const steps = this.#ofKind(kind).byStepName().get(shortNameOf(name));
+    return steps?.find((one) => mayShareProject(name, nameOf(one))) ?? steps?.[0];
+  }
+
+  /** By kind, and then by the wrong name. Null if the run declares nothing of that kind. */
+  readonly suggestionFor = once((kind) => once((name) => this.#suggest(this.#ofKind(kind).named, name)));
+
+  #suggest(all: readonly NamingStep[], name: string): Suggestion | null {
+    this.#comparisons += all.length;
+    if (this.#comparisons > MOST_COMPARISONS) return null;
+    const wanted = shortNameOf(name);
+    const idOf = (one: NamingStep) => shortNameOf(nameOf(one));
+    const inProject = all.filter((one) => mayShareProject(name, nameOf(one)));
+    for (const wordOf of [idOf, ({ step }: NamingStep) => lastId(step.name)]) {
+      const word = nearest(wanted, inProject.map(wordOf));
+      const meant = inProject.find((one) => wordOf(one) === word);
+      if (meant !== undefined) return { meant, isNear: true };
+    }
+    const [least] = all
+      .map((meant) => ({ meant, edits: editDistance(wanted, idOf(meant)) }))
+      .sort((a, b) => a.edits - b.edits);
+    return least === undefined ? null : { meant: least.meant, isNear: false };
+  }
+}
+
+/** The end of a name that waits for a result. */
+function knownEnding({ desired: { name } }: NamingStep): string {
+  const last = isUnknown(name) ? name.parts?.at(-1) : undefined;
+  return typeof last === 'string' ? last : '';
+}

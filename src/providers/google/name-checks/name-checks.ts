@@ -1,0 +1,89 @@
+// Checks that the names in a plan's writes fit together. It sends no request: the engine decides what is read.
+
+import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { type Keys, memberAt } from '../../../core/paths.ts';
+import type { NameFindings, NamingStep, UndeclaredReference } from '../../../core/steps/name-checks.ts';
+import type { InputProblem } from '../../../core/steps/resource.ts';
+import { stepDiagnostic } from '../../kit/linking.ts';
+import { GENERIC_KINDS } from '../actions.ts';
+import { isPath, type Referring } from '../generic/model/references.ts';
+import { lastId, parentNameOf } from '../tables/names.ts';
+import { DeclaredNames, nameOf, shortNameOf } from './declared.ts';
+import { elsewhere, notAPath, outsideRegion } from './misfits.ts';
+import { canBeMissing, type NamedResource, namesIn, newReferences, ownNameOf, parentOf } from './named-resources.ts';
+
+interface Named extends NamedResource {
+  /** The input that names it. */
+  readonly path: Keys;
+}
+
+export function checkNames(steps: readonly NamingStep[]): NameFindings {
+  const declared = new DeclaredNames(steps);
+  const warnings: Diagnostic[] = [];
+  const undeclared: UndeclaredReference[] = [];
+  for (const step of steps) {
+    if (step.write === null) continue;
+    const warn = (problem: InputProblem | null) => problem && warnings.push(stepDiagnostic(step.step, problem));
+    warn(outsideRegion(step));
+    const named = undeclaredParent(step, declared);
+    for (const referring of newReferences(step)) {
+      const misfit = notAPath(step, referring, declared) ?? elsewhere(step, referring, declared);
+      if (misfit === null) named.push(...undeclaredIn(step, referring, declared));
+      else warn(misfit);
+    }
+    for (const one of named) undeclared.push(asReference(step, one, declared));
+  }
+  return { warnings, undeclared };
+}
+
+function undeclaredParent(step: NamingStep, declared: DeclaredNames): Named[] {
+  const parent = parentOf(step);
+  if (parent === undefined || declared.covers(parent.kind, parent.name)) return [];
+  const { input } = step.step;
+  const isParent = (key: string) => key !== 'name' && shortNameOf(String(input[key])) === shortNameOf(parent.name);
+  return [{ ...parent, path: [Object.keys(input).find(isParent) ?? 'name'] }];
+}
+
+function undeclaredIn(step: NamingStep, referring: Referring, declared: DeclaredNames): readonly Named[] {
+  const { path, reference } = referring;
+  const kinds = reference.to.filter((target) => !target.includes('/'));
+  const candidates = namesIn(referring, ownNameOf(step)).flatMap((name) => kinds.map((kind) => ({ kind, name, path })));
+  if (candidates.some(({ kind, name }) => declared.covers(kind, name))) return [];
+  return candidates.filter(canBeMissing).slice(0, 1);
+}
+
+function asReference(referrer: NamingStep, { kind, name, path }: Named, declared: DeclaredNames): UndeclaredReference {
+  const { step } = referrer;
+  const written = memberAt(step.input, path);
+  const isShort = typeof written === 'string' && !isPath(written);
+  const called = isShort ? declared.stepCalled(kind, name) : undefined;
+  const suggestion = () => {
+    const found = called === undefined ? declared.suggestionFor(kind)(name) : { meant: called, isNear: true };
+    // A replica's name is like its primary's.
+    return found?.meant === referrer ? null : found;
+  };
+  const hint = () => {
+    const { meant, isNear } = suggestion() ?? {};
+    if (meant === undefined) return 'correct the name, or add a step for that resource';
+    const full = nameOf(meant);
+    const isBeside = isShort && parentNameOf(full) === parentNameOf(name) && written.endsWith(lastId(name));
+    const right = isBeside ? written.slice(0, -lastId(name).length) + lastId(full) : full;
+    const ofStep = `"${right}", which step "${meant.step.address}" declares`;
+    return isNear ? `did you mean ${ofStep}?` : `correct the name, or add a step for it; the nearest is ${ofStep}`;
+  };
+  return {
+    address: step.address,
+    resourceType: kind,
+    name,
+    urn: GENERIC_KINDS.named(kind)?.urn({ name }) ?? '',
+    place: name.split('/', 2).join('/'),
+    isStepName: called !== undefined && called !== referrer,
+    isNear: () => suggestion()?.isNear === true,
+    warning: (knowledge) => {
+      const which = knowledge === 'missing' ? 'does not exist and has no step' : 'no step declares';
+      const why = called === undefined ? '' : " A short name is a resource's name, and not a step's.";
+      const detail = `"${path.join('.')}" means ${name}, which ${which}.${why}`;
+      return stepDiagnostic(step, { code: 'REFERENCE_NOT_FOUND', path, detail, hint: hint() });
+    },
+  };
+}

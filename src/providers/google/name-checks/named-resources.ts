@@ -1,0 +1,96 @@
+// The resources that a step's write names anew: in the fields of the table of references, and as its parent.
+
+import { scalarTextsIn } from '../../../core/paths.ts';
+import type { NamingStep } from '../../../core/steps/name-checks.ts';
+import { isHidden } from '../../../core/values/hidden.ts';
+import { isUnknown, objectOf, once, textAt } from '../../../core/values/value.ts';
+import { actionNamed, GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
+import { withProject } from '../generic/input/spelling.ts';
+import { isPath, type Referring, referringValues } from '../generic/model/references.ts';
+import { meaningOfId } from '../generic/model/spelled-names.ts';
+import { lastId, relativeName } from '../tables/names.ts';
+import { mayBeSame } from './declared.ts';
+
+export interface NamedResource {
+  readonly kind: string;
+  readonly name: string;
+}
+
+/** The name that gives a step's project and place; '' while it is unknown. */
+export function ownNameOf({ desired, spec }: NamingStep): string {
+  if (spec.generic !== undefined) return textAt(desired, 'name') || textAt(desired, 'parent');
+  return actionNamed(spec.name)?.resource?.order.parent?.(desired) ?? '';
+}
+
+/** The references that the write adds or changes. */
+export function newReferences(step: NamingStep): readonly Referring[] {
+  const { spec, desired, live, write } = step;
+  const { references } = RULE_BOOK.ofKind(spec.resourceType);
+  const all = referringValues(references, desired).filter(({ value }) => !isHidden(value));
+  if (write === 'create' || live === null || all.length === 0) return all;
+  const own = ownNameOf(step);
+  const { leaves, diff } = live.change;
+  const sent = new Set(leaves.flatMap((leaf) => scalarTextsIn(leaf.desired)).map(lastId));
+  const before = referringValues(references, objectOf(live.resource)).flatMap((one) => namesIn(one, own));
+  return all.filter((one) => {
+    if (!((one.path[0] ?? '') in diff)) return false;
+    const isLive = namesIn(one, own).some((name) => before.some((old) => mayBeSame(name, old)));
+    return isUnknown(one.value) || (sent.has(lastId(String(one.value))) && !isLive);
+  });
+}
+
+/** Default accounts and service agents are Google's own, and appear when they are first needed. */
+const OWN_ACCOUNT = /^(?!service-(?:org-|folder-)?\d+@)[a-z][\w-]*@(?!gcp-sa-)([\w-]+)\.iam\.gserviceaccount\.com$/;
+
+/** The relative names that a value may stand for, in the resource `own`. */
+export function namesIn(referring: Referring, own: string): readonly string[] {
+  const { value, reference } = referring;
+  if (typeof value !== 'string') return [];
+  if (reference.to.includes('iam.serviceAccounts')) {
+    const [email, project] = OWN_ACCOUNT.exec(lastId(value)) ?? [];
+    return email === undefined ? [] : [`projects/${project}/serviceAccounts/${email}`];
+  }
+  const meaning = meaningOfId(referring, own);
+  if (meaning !== null) return [meaning];
+  if (value.startsWith('projects/')) return [value];
+  // A log sink's destination starts with a bare host.
+  const name = relativeName(value).replace(/^(\w+)\.googleapis\.com\//, (_, api) => (api === 'storage' ? 'b/' : ''));
+  if (isPath(name) || name.startsWith('b/')) return [withProject(name, own)];
+  return reference.bareId === 'sent' ? RULE_BOOK.spelledNames.in({ value }, own) : [];
+}
+
+/** Whether a 404 for such a name means that somebody has yet to create the resource. */
+export function canBeMissing({ kind, name }: NamedResource): boolean {
+  const api = GENERIC_KINDS.named(kind)?.api;
+  const collection = api?.byName(name, '', false);
+  const isBuiltIn = api?.rules.naming.singleton?.(name) === true || name.split('/').includes('-');
+  return collection?.get !== undefined && collection.create !== undefined && !isBuiltIn;
+}
+
+/** The kinds that hold this one, the innermost first. */
+const holdersOf = once((kind): readonly string[] => {
+  const outer = kind.replace(/\.?\w+$/, '');
+  return outer.includes('.') ? [outer, ...holdersOf(outer)] : [];
+});
+
+/** The resource that a new one is created in. */
+export function parentOf(step: NamingStep): NamedResource | undefined {
+  const holders = holdersOf(step.spec.resourceType);
+  if (holders.length === 0 || step.live !== null) return undefined;
+  const segments = ownNameOf(step).split('/');
+  for (const kind of holders) {
+    const lengths = lengthsOf(kind).filter((length) => length <= segments.length);
+    const found = lengths.map((length) => ({ kind, name: segments.slice(0, length).join('/') })).find(canBeMissing);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+/** The numbers of segments that the names of a kind can have. */
+const lengthsOf = once((kind) => [
+  ...new Set(
+    GENERIC_KINDS.named(kind)
+      ?.api.collections()
+      .map(({ pattern }) => pattern.split('/').length),
+  ),
+]);

@@ -1,0 +1,241 @@
+import { describe, expect, test } from 'vitest';
+import { complaintsOf, emulatedFolder } from '../../../support/cloud/emulated-life.ts';
+import { ACCOUNT, type Cloud, expectExit, ORG } from '../../../support/cloud/google.ts';
+import { enable, google, playbookText, project, type Step } from '../../../support/cloud/playbooks.ts';
+import { openRealisticCloud } from '../../../support/cloud/realistic.ts';
+import { FOREIGN_PROJECT, openProject, openProjectWith, PROJECT } from '../../../support/cloud/resources.ts';
+
+const KEYS = { project: 'acme-logs', region: 'europe-west1', zone: 'europe-west1-b' };
+const IMAGE = 'projects/debian-cloud/global/images/family/debian-12';
+
+const ensure = (step: string, kind: string, input: object = {}) =>
+  google(step, `${kind}.ensure`, { name: step, ...input });
+const VPC = ensure('vpc', 'compute.networks', { name: 'main' });
+const API = enable('api', { service_name: 'compute.googleapis.com' });
+const subnet = (network: string, more = {}) =>
+  ensure('apps', 'compute.subnetworks', { network, ipCidrRange: '10.0.0.0/24', ...more });
+const router = (network: string) => ensure('edge', 'compute.routers', { network });
+const machine = (nic: object, sourceImage = IMAGE, more = {}) =>
+  ensure('jump', 'compute.instances', {
+    machineType: 'e2-micro',
+    disks: [{ initializeParams: { sourceImage } }],
+    networkInterfaces: [nic],
+    ...more,
+  });
+const runningAs = (email: string) => machine({ network: 'main' }, IMAGE, { serviceAccounts: [{ email }] });
+const service = (template: object) =>
+  ensure('web', 'run.services', { template: { containers: [{ image: 'nginx' }], ...template } });
+
+async function warningsOf(cloud: Cloud, steps: readonly Step[], defaults = {}, ...flags: string[]) {
+  cloud.declare(steps, { ...KEYS, ...defaults });
+  cloud.resetRequests();
+  const planned = await cloud.plan(...flags);
+  expectExit(planned, 0);
+  return planned.plan.steps
+    .flatMap(({ diagnostics }) => diagnostics)
+    .filter(({ code }) => /^(REFERENCE|PLACE)_/.test(code))
+    .map(({ address, detail, hint }) => `${address}: ${detail} ${hint}`);
+}
+
+const readsOf = (cloud: Cloud, text: string) =>
+  cloud.emulator.requests.filter(({ path }) => path.includes(text)).length;
+const one = (text: string) => [expect.stringContaining(text)];
+
+describe('an undeclared reference', () => {
+  test('is read once, and each of its steps is warned with the right name', async () => {
+    const cloud = await openProject();
+    expect(
+      await warningsOf(cloud, [VPC, subnet('vpc'), router(`${PROJECT}/global/networks/vpc`)]),
+    ).toMatchInlineSnapshot(`
+      [
+        "apps: "network" means projects/acme-logs/global/networks/vpc, which does not exist and has no step. A short name is a resource's name, and not a step's. did you mean "main", which step "vpc" declares?",
+        "edge: "network" means projects/acme-logs/global/networks/vpc, which does not exist and has no step. did you mean "projects/acme-logs/global/networks/main", which step "vpc" declares?",
+      ]
+    `);
+    expect(readsOf(cloud, 'networks/vpc')).toBe(1);
+    expect((await cloud.run(['plan', 'playbook.yaml', '--format', 'ndjson'])).stdout).toContain('REFERENCE_NOT_FOUND');
+  });
+
+  test('is not read by an apply, a clean plan or an update of another field', async () => {
+    const cloud = await openProject();
+    cloud.declare([subnet('gone')], KEYS);
+    const { plan } = await cloud.plan();
+    cloud.resetRequests();
+    expectExit(await cloud.apply(plan.digest), 0);
+    await cloud.plan();
+    expect(readsOf(cloud, 'networks/gone')).toBe(0);
+    expect(await warningsOf(cloud, [subnet('gone', { privateIpGoogleAccess: true })])).toEqual([]);
+    expect(readsOf(cloud, 'networks/gone')).toBe(0);
+  });
+
+  test('is checked if an update adds it to a list', async () => {
+    const secret = (...topics: string[]) =>
+      ensure('key', 'secretmanager.secrets', {
+        replication: { automatic: {} },
+        topics: topics.map((name) => ({ name })),
+      });
+    const cloud = await openProjectWith([secret('old')], KEYS);
+    expect(await warningsOf(cloud, [secret('new', 'old')])).toEqual(one('topics/new'));
+  });
+
+  test('gives no warning if it exists, or if the read is refused', async () => {
+    const cloud = await openProject();
+    await cloud.outOfBand('POST', `/compute/v1/${PROJECT}/global/networks`, { name: 'vpc' });
+    cloud.deny('networks/mian');
+    expect(await warningsOf(cloud, [VPC, subnet('vpc'), router('mian')])).toEqual([]);
+    expect([readsOf(cloud, 'networks/vpc'), readsOf(cloud, 'networks/mian')]).toEqual([1, 1]);
+  });
+
+  test('is not read if the log owns it', async () => {
+    const cloud = await openProjectWith([VPC], { ...KEYS, stack: 'network' });
+    expect(await warningsOf(cloud, [subnet('main')])).toEqual([]);
+    expect(readsOf(cloud, 'networks/main')).toBe(0);
+  });
+
+  test('is not read outside a guard', async () => {
+    const cloud = await openProject();
+    const steps = [subnet(`${FOREIGN_PROJECT}/global/networks/theirs`), router('ours')];
+    expect(await warningsOf(cloud, steps, { guard: { require_org: '123456789012' } })).toEqual(one('networks/ours'));
+    expect(readsOf(cloud, FOREIGN_PROJECT)).toBe(0);
+  });
+
+  test('shares the read of a parent that the step has sent already', async () => {
+    const cloud = await openProject();
+    const nat = ensure('nat', 'compute.routers.nats', { router: 'egde', natIpAllocateOption: 'AUTO_ONLY' });
+    expect(await warningsOf(cloud, [VPC, router('main'), nat])).toEqual(one('did you mean "edge"'));
+    expect(readsOf(cloud, 'routers/egde')).toBe(1);
+  });
+
+  test.each<[string, Step[]]>([
+    ['the nearest is "main"', [VPC, subnet('backbone')]],
+    ['serviceAccounts/nobody@', [VPC, runningAs('nobody@acme-logs.iam.gserviceaccount.com')]],
+    [
+      'instances/orders',
+      [
+        service({
+          volumes: [{ name: 'cloudsql', cloudSqlInstance: { instances: ['acme-logs:europe-west1:orders'] } }],
+        }),
+      ],
+    ],
+    ['b/archive', [ensure('audit', 'logging.sinks', { destination: 'storage.googleapis.com/archive' })]],
+    ['subnetworks/main', [VPC, machine({ subnetwork: 'main' })]],
+    ['did you mean "main"', [VPC, ensure('apps', 'container.clusters', { network: 'mian', initialNodeCount: 1 })]],
+  ])('is found in each spelling: %s', async (text, steps) => {
+    expect(await warningsOf(await openProject(), steps)).toEqual(one(text));
+  });
+
+  test.each<[string, Step[]]>([
+    [
+      'an automatic subnet',
+      [ensure('main', 'compute.networks', { autoCreateSubnetworks: true }), machine({ subnetwork: 'main' })],
+    ],
+    ['a boot disk', [VPC, machine({ network: 'main' }), ensure('copy', 'compute.disks', { sourceDisk: 'jump' })]],
+    ['a default account', [VPC, runningAs('123-compute@developer.gserviceaccount.com')]],
+    ['the default network of a new API', [API, router('default')]],
+    [
+      "a secret under its project's number",
+      [
+        ensure('key', 'secretmanager.secrets', { replication: { automatic: {} } }),
+        service({ volumes: [{ name: 'key', secret: { secret: 'projects/123/secrets/key' } }] }),
+      ],
+    ],
+    [
+      "a range in a Shared VPC's host",
+      [
+        ensure('host', 'compute.networks', { project: 'their-project' }),
+        ensure('range', 'compute.addresses', { project: 'their-project' }),
+        ensure('cache', 'redis.instances', {
+          tier: 'BASIC',
+          memorySizeGb: 1,
+          authorizedNetwork: `${FOREIGN_PROJECT}/global/networks/host`,
+          reservedIpRange: 'range',
+        }),
+      ],
+    ],
+  ])('is none: %s', async (_, steps) => {
+    expect(await warningsOf(await openProject(), steps)).toEqual([]);
+  });
+
+  test('in a new project is warned of only if a name is near', async () => {
+    const steps = [project('project', { project_id: 'acme-new', parent: ORG }), VPC, subnet('mian'), router('default')];
+    expect(await warningsOf(await openProject(), steps, { project: 'acme-new' })).toEqual(one('networks/mian'));
+  });
+
+  test('under --emulator is warned of only if a name is near', async () => {
+    const folder = emulatedFolder();
+    const defaults = { ...KEYS, stack: 's', reconcile: 'enforce', auth: { type: 'gcp_adc' } };
+    folder.write(playbookText({ defaults, steps: [VPC, subnet('vpcs'), router('backbone')] }));
+    expect(complaintsOf(await folder.plan())).toEqual(one('networks/vpcs'));
+  });
+
+  test('is warned of by validate only if it is the name of a step of that kind', async () => {
+    const cloud = await openProject();
+    cloud.declare([VPC, subnet('vpc'), router('apps'), machine({ network: 'mian' })], KEYS);
+    const ended = await cloud.run(['validate', 'playbook.yaml', '--format', 'json']);
+    expectExit(ended, 0);
+    expect(JSON.parse(ended.stdout).diagnostics).toMatchObject([
+      { address: 'apps', code: 'REFERENCE_NOT_FOUND', severity: 'warning' },
+    ]);
+    expect(cloud.emulator.requests).toEqual([]);
+  });
+});
+
+const withAddress = machine({ network: 'main', accessConfigs: [{ natIP: '{{ steps.ip.resource.address }}' }] });
+const group = (more = {}) =>
+  ensure('neg', 'compute.networkEndpointGroups', {
+    networkEndpointType: 'SERVERLESS',
+    cloudRun: { urlMask: '<service>' },
+    ...more,
+  });
+
+test.each<[string, string, Step[]]>([
+  ['did you mean "main"', 'not found', [subnet('vpc')]],
+  ['only in a region, and this one is global', 'only allowed in regional scope', [group()]],
+  [`write ${IMAGE}`, 'URL is malformed', [machine({ network: 'main' }, 'debian-cloud/debian-12')]],
+  ['write a full name', 'URL is malformed', [router('acme-logs/main')]],
+  [
+    'write region: europe-west1 in the input of step "ip"',
+    'not found in region',
+    [ensure('ip', 'compute.addresses'), withAddress],
+  ],
+  [
+    'which is in us-east1',
+    'scope of the instance',
+    [subnet('main', { region: 'us-east1' }), machine({ subnetwork: '{{ steps.apps.resource.selfLink }}' })],
+  ],
+])('the plan says %s, and the realistic emulator refuses the request', async (warning, refusal, steps) => {
+  const cloud = await openRealisticCloud({
+    seed: { projects: [{ projectId: 'acme-logs', parent: ORG, billingAccountName: ACCOUNT }] },
+  });
+  const poll = { interval_ms: 10_000 };
+  cloud.declare([API, VPC], { ...KEYS, poll });
+  await cloud.applied();
+  expect(await warningsOf(cloud, [API, VPC, ...steps], { poll })).toEqual(one(warning));
+  const applied = await cloud.converge();
+  expect(applied.code).not.toBe(0);
+  expect(applied.stdout).toContain(refusal);
+});
+
+test('places that fit give no warning, and neither does a step that writes nothing', async () => {
+  const region = { region: KEYS.region };
+  expect(
+    await warningsOf(await openProject(), [VPC, group(region), ensure('ip', 'compute.addresses', region), withAddress]),
+  ).toEqual([]);
+  expect(await warningsOf(await openProjectWith([group()], KEYS), [group()])).toEqual([]);
+});
+
+test("a DNS policy's short network becomes a link, and orders its step", async () => {
+  const cloud = await openProject();
+  cloud.declare([VPC, ensure('inbound', 'dns.policies', { networks: [{ networkUrl: 'main' }] })], KEYS);
+  const networks = [{ networkUrl: `https://www.googleapis.com/compute/v1/${PROJECT}/global/networks/main` }];
+  expect((await cloud.plan()).plan.steps[1]).toMatchObject({ depends_on: ['vpc'], desired: { networks } });
+});
+
+test('a short name may end in a filtered result', async () => {
+  const cloud = await openProjectWith([VPC], KEYS);
+  cloud.declare([VPC, ensure('topic', 'pubsub.topics', { name: 't-{{ steps.vpc.resource.name | upper }}' })], KEYS);
+  expect((await cloud.plan()).plan.steps[1]).toMatchObject({
+    change: 'create',
+    desired: { name: `${PROJECT}/topics/t-MAIN` },
+  });
+});
