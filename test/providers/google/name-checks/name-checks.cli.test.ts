@@ -86,6 +86,16 @@ describe('an undeclared reference', () => {
     expect([readsOf(cloud, 'networks/vpc'), readsOf(cloud, 'networks/mian')]).toEqual([1, 1]);
   });
 
+  test.each([
+    [503, { error: { code: 503, status: 'UNAVAILABLE', message: 'later' } }],
+    [404, '<html>No route</html>'],
+  ])('gives no warning, and is not read again, after a doubtful %i', async (status, body) => {
+    const cloud = await openProject();
+    cloud.emulator.addFault({ path: 'networks/vpc', action: { kind: 'respond', status, body } });
+    expect(await warningsOf(cloud, [VPC, subnet('vpc')])).toEqual([]);
+    expect(readsOf(cloud, 'networks/vpc')).toBe(1);
+  });
+
   test('is not read if the log owns it', async () => {
     const cloud = await openProjectWith([VPC], { ...KEYS, stack: 'network' });
     expect(await warningsOf(cloud, [subnet('main')])).toEqual([]);

@@ -125,8 +125,14 @@ it('the tables of short forms and references name only kinds and fields that exi
     if (inputs !== undefined) return Object.keys(references).filter((key) => !inputs.includes(key));
     if (kind === undefined) return serviceNames().includes(name) ? [] : [name];
     const typesAt = (path: string) =>
-      kind.collections().map((one) => path.split('.').reduce((field, key) => field.innermost.at(key), Field.of(one)));
-    const isText = (path: string) => typesAt(path).some((field) => field.innermost.type === 'text');
+      kind.collections().map((one) =>
+        path
+          .replaceAll('.*', '')
+          .split('.')
+          .reduce((field, key) => field.innermost.at(key), Field.of(one)),
+      );
+    const isText = (path: string) =>
+      typesAt(path).some((field) => field.innermost.type === 'text' || field.hasOwnMethod);
     const isNamed = (target: string, isCompleted: boolean) => {
       const other = kindOf(target);
       return target.includes('/') || (other !== undefined && (!isCompleted || namingOf(other).ofNames.length > 0));
