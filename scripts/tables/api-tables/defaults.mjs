@@ -37,11 +37,26 @@ const CONTRADICTED = [
   'ObservabilityInstanceConfig.queryPlansPerMinute',
 ];
 
+const STANDS_FOR =
+  /(?:default(?:s|ed)? (?:to|as)(?: using)?|default(?: is|:)|(?:same|treated|considered) as|equivalent to) `?(\w+)`?(?: mode| only)?\.?$/i;
+
+/** The value that an enum's `*_UNSPECIFIED` stands for, if its description names no other and no condition. */
+function meantByUnspecified({ enum: values = [], enumDescriptions = [] }) {
+  const text = (enumDescriptions[values.findIndex((one) => one.endsWith('_UNSPECIFIED'))] ?? '').replace(/\s+/g, ' ');
+  const named = values.filter((one) => !one.endsWith('_UNSPECIFIED') && text.split(/\W+/).includes(one));
+  const [, meant] = STANDS_FOR.exec(text) ?? [];
+  return named.length === 1 && named[0] === meant && !/\b(otherwise|unless|for|currently)\b/i.test(text)
+    ? meant
+    : undefined;
+}
+
 /** The stated default, if it is a value of a field with this notation. */
-function defaultOf(name, { description = '' }, notation) {
+function defaultOf(name, property, notation) {
+  const { description = '' } = property;
   const [type, flags = ''] = notation.split('~');
   const text = WORDINGS.reduce((so, [wording, usual]) => so.replace(wording, usual), description.replace(/\s+/g, ' '));
-  const stated = statedDefault(text);
+  // A member of a `oneof` means something by being there.
+  const stated = statedDefault(text) ?? (/\d/.test(flags) ? undefined : meantByUnspecified(property));
   if (stated === undefined || flags.includes('*')) return undefined;
   const isInSeconds = text.includes(`${stated} seconds`);
   if (type === 'D') return isInSeconds ? `${stated}s` : /^\d+s$/.exec(stated)?.[0];

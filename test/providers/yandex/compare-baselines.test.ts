@@ -63,3 +63,15 @@ test('an unrecorded setting without an input is named only while it has a value'
   expect([changesSince({}, locked, judge), pathsOf(omissionsOf({}, locked))]).toEqual([[], ['object_lock.status']]);
   expect(pathsOf(changesSince(baselineOf(bucket(null)), locked, judge))).toEqual(['object_lock.status']);
 });
+
+test.each<[JsonObject, string]>([
+  [{ description: 'Shop' }, 'harmless'],
+  [{ core_fraction: 50 }, 'unsure'],
+  [{ preemptible: true }, 'drift'],
+  [{ node_labels: { role: 'db' } }, 'drift'],
+])("a node group's first %j is %s", (fields, verdict) => {
+  const resourceType = 'kubernetes_node_group';
+  const group = (live: JsonObject) => undeclaredOf({ kind: resourceType, fields: live, labels: {} })({});
+  const baseline = baselineOf(group(Object.fromEntries(Object.keys(fields).map((key) => [key, '']))));
+  expect(changesSince(baseline, group(fields), { ...judge, resourceType })).toMatchObject([{ verdict }]);
+});

@@ -2,13 +2,18 @@ import type { Cloud } from '../cloud/google.ts';
 import { google } from '../cloud/playbooks.ts';
 import { byHand, FIREWALL } from './watching.ts';
 
-export const ssh = (more: object = {}) =>
-  google('ssh', 'compute.firewalls.ensure', {
-    name: FIREWALL,
-    allowed: [{ IPProtocol: 'tcp', ports: ['22'] }],
-    sourceTags: ['bastion'],
-    ...more,
-  });
+export const ssh = (more: object = {}, tool = {}) =>
+  google(
+    'ssh',
+    'compute.firewalls.ensure',
+    {
+      name: FIREWALL,
+      allowed: [{ IPProtocol: 'tcp', ports: ['22'] }],
+      sourceTags: ['bastion'],
+      ...more,
+    },
+    tool,
+  );
 export const bucket = google('files', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-shop' });
 
 export const patchFirewall = (cloud: Cloud, body: object) =>

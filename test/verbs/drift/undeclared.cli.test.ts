@@ -63,6 +63,19 @@ test('an unsure change counts only with --strict, and gets no all-clear', async 
   expect(stdout).toContain('Unsure: 1 in sync, 1 with unsure changes.');
   expect(stdout).not.toMatch(/No drift|harmless/);
   expect((await driftWithFields(cloud, '--strict')).code).toBe(2);
+  await patchFirewall(cloud, { priority: 900 });
+  cloud.writeText('infra.yaml', JSON.stringify({ ignore: [{ urn: '*', field: 'priority', reason: 'agreed' }] }));
+  expect(await cloud.run(['drift', 'playbook.yaml'])).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('Unsure: '),
+  });
+});
+
+test('create_only leaves an undeclared field to another tool', async () => {
+  const cloud = await withFirewall();
+  await patchFirewall(cloud, { priority: 900 });
+  await applySteps(cloud, [ssh({}, { create_only: ['priority'] })]);
+  expect(await driftWithFields(cloud, '--strict')).toMatchObject({ code: 0, fields: [] });
 });
 
 test("the report says why --revert can't put a field back", async () => {

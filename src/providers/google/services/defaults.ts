@@ -32,7 +32,6 @@ export const defaults: DefaultsByKind = {
     values: {
       '.state': 'ENABLED',
       timeZone: 'Etc/UTC',
-      'httpTarget.httpMethod': 'POST',
       'headers.User-Agent': /^(Google-Cloud-Scheduler$|AppEngine-Google;)/,
       'headers.Content-Type': 'application/octet-stream',
     },

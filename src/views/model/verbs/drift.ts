@@ -151,7 +151,7 @@ function leftOutSentence({ leftOut = [] }: DriftReport, verbose: boolean): strin
 function verdictOf(report: DriftReport): string {
   if (hasDrift(report)) return 'Drift';
   if (report.resources.length === 0) return 'Nothing compared';
-  if (report.resources.some((item) => groupOf(item) === 'unsure')) return 'Unsure';
+  if (report.resources.some(isUnsure)) return 'Unsure';
   if (report.resources.some((item) => groupOf(item) === 'deploy')) return 'Deployed';
   const gaps = toldGaps(driftGaps(report));
   if (gaps.length === 0) return 'No drift';
@@ -164,6 +164,12 @@ function summaryOf(report: DriftReport): string {
   return isLeftOut || report.states
     ? 'Nothing was compared.'
     : 'Nothing is owned here, so there is nothing to compare.';
+}
+
+/** Also a resource whose drift is ignored field by field may have another field that is unsure. */
+function isUnsure({ ignored, ignored_fields, unmanaged_fields }: DriftEntry): boolean {
+  if (ignored !== null && Object.keys(ignored_fields).length === 0) return false;
+  return unmanaged_fields.some(({ path, verdict }) => verdict === 'unsure' && !Object.hasOwn(ignored_fields, path));
 }
 
 function groupOf({ ignored, drift, dangers = [], unmanaged_fields, ignored_fields, deployedBy }: DriftEntry): Group {

@@ -135,7 +135,7 @@ const DESCRIPTION = /(^|\.)(description|displayName|friendlyName)$|^title$/;
 const LABEL =
   /^(?:(?:.*\.)?(?:user|resource)Labels|(?:(?:.*\.)?(?:template|metadata|properties)\.)?(?:labels|annotations))\.(.+)$/;
 /** Google acts on the labels and annotations with these keys. */
-const ACTING_KEY = /^goog-|(googleapis\.com|knative\.dev)\//;
+const ACTING_KEY = /^goog-|(googleapis\.com|^autoscaling\.knative\.dev)\//;
 
 function onlyDescribes({ field, outer }: Pair, resource: JsonObject): boolean {
   const [, key] = LABEL.exec(field.path) ?? [];

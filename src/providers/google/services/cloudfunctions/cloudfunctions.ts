@@ -55,7 +55,16 @@ export const refinement = refine('cloudfunctions.functions', {
   },
   update: { derived: { 'serviceConfig.availableCpu': CPU } },
   copies: copiesObjects('buildConfig.source.storageSource', 'sourceArchiveUrl'),
-  deploys: { code: ['buildConfig.source', 'sourceArchiveUrl', 'sourceRepository', 'sourceUploadUrl'] },
+  deploys: {
+    code: ['buildConfig.source', 'sourceArchiveUrl', 'sourceRepository', 'sourceUploadUrl'],
+    beside: [
+      'sourceToken',
+      'buildConfig.sourceToken',
+      'buildConfig.dockerRepository',
+      'serviceConfig.allTrafficOnLatestRevision',
+      'serviceConfig.environmentVariables.LOG_EXECUTION_ID',
+    ],
+  },
   lists: { sets: ['eventTrigger.eventFilters'], keyed: { 'eventTrigger.eventFilters': 'attribute' } },
   health: {
     // Google's name for a failed deployment, after which the function may or may not serve.
