@@ -73,14 +73,21 @@ test('an added SSH key that is exchanged for another is new', async () => {
 });
 
 test("a further change of a hidden value can't be seen, and the report says so", async () => {
-  const cloud = await shop();
-  cloud.writeText('tf.json', stateOf([firewall({ description: 'private-note' }, sensitive('description'))]));
-  await editFirewall(cloud, { description: 'second-note' });
-  expect((await beside(cloud, `${DRIFT} --out old.json`)).code).toBe(2);
-  await editFirewall(cloud, { description: 'third-note' });
-  const { code, stdout } = await beside(cloud, `${DRIFT} --known old.json`);
+  const cloud = await openShop([machine()]);
+  await setMetadata(cloud, { 'startup-script': 'echo first' });
+  expect((await cloud.drift(...SAVE)).code).toBe(2);
+  await setMetadata(cloud, { 'startup-script': 'echo second' });
+  const { code, stdout } = await cloud.drift(...KNOWN);
   expect([code, stdout.replace(/\s+/g, ' ')]).toEqual([0, expect.stringContaining("a further change can't be seen")]);
-  expect(stdout).not.toContain('-note');
+});
+
+test("a finding with a state's secret is compared as the JSON shows it", async () => {
+  const cloud = await shop();
+  cloud.writeText('tf.json', stateOf([firewall({}, sensitive('source_ranges'))]));
+  await editFirewall(cloud, { sourceRanges: ['10.0.0.0/8', '192.168.0.0/16'] });
+  expect((await beside(cloud, `${DRIFT} --out old.json`)).code).toBe(2);
+  expect(cloud.readText('old.json')).not.toContain('10.0.0.0');
+  expect((await beside(cloud, `${DRIFT} --known old.json`)).code).toBe(0);
 });
 
 test('orphans lists only the new resources', async () => {
