@@ -44,6 +44,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
 const COMPOSITION = [
   'src/library/wiring/assumed-places.ts',
   'src/library/wiring/catalogues.ts',
+  'src/library/wiring/descriptions.ts',
   'src/library/wiring/places.ts',
   'src/library/wiring/providers.ts',
   'src/library/wiring/google.ts',
