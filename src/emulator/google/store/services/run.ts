@@ -125,7 +125,8 @@ const DOMAIN_MAPPINGS: Habits = {
  * template is merged, so that a script can play an edit by hand.
  */
 function updateWhole(request: StoreRequest): Json {
-  return update(isStrict(request) && 'template' in request.body ? { ...request, method: 'PUT' } : request);
+  const isWhole = (isStrict(request) || request.collection === 'jobs') && 'template' in request.body;
+  return update(isWhole ? { ...request, method: 'PUT' } : request);
 }
 
 export const CLOUD_RUN: Host = {
