@@ -29,6 +29,12 @@ const MAX_ALIAS_NODES = 200_000;
 const TOO_DEEP = `The text nests deeper than ${MAX_DEPTH} levels.`;
 const TOO_MANY = `The text has more than ${MAX_LEXEMES} tokens in one piece. Write the workflow in block style, one step an entry.`;
 
+/** A value such as a schedule or a wildcard, whose star no anchor's name follows. */
+const STAR_VALUE = /\*(?<=(?:^|[:-] |[[,]) *\*)(?![\w-])/;
+/** The minutes, hours and days of a cron line. */
+const SCHEDULE = /^\d[\d/,-]* [\d*][\d*/,-]* [\d*?]/;
+const MOST_COMMAS = 60;
+
 const OPTIONS = { uniqueKeys: false, version: '1.2', merge: false, prettyErrors: false, logLevel: 'silent' } as const;
 const TAG_PREFIX = 'tag:yaml.org,2002:';
 const JSON_TAGS = ['str', 'int', 'float', 'bool', 'null', 'map', 'seq'].map((name) => TAG_PREFIX + name);
@@ -112,7 +118,15 @@ export class FullReader {
       return this.#invalid(detail, this.#at(offset), 'put the value in quotes');
     const start = text.lastIndexOf('\n', offset - 1) + 1;
     const [line = ''] = text.slice(start).split('\n', 1);
-    const column = line.replace(/"[^"]*"?|'[^']*'?/g, (quoted) => ' '.repeat(quoted.length)).search(/\{\{ *\w/);
+    const unquoted = line.replace(/"[^"]*"?|'[^']*'?/g, (quoted) => ' '.repeat(quoted.length));
+    const star = unquoted.search(STAR_VALUE);
+    if (star !== -1)
+      return this.#invalid(
+        'This value is not quoted, so YAML reads its * as an alias.',
+        this.#at(start + star),
+        quoteHint('*'),
+      );
+    const column = unquoted.search(/\{\{ *\w/);
     return column === -1 ? this.#invalid(detail, this.#at(offset)) : this.#unquotedTemplate(this.#at(start + column));
   }
 
@@ -142,8 +156,12 @@ export class FullReader {
     const values: TreeNode[] = [];
     for (const [index, pair] of pairs.entries()) {
       const before = pairs[index - 1];
-      if (pair.value === null && before !== undefined && hasPlainSecret(before, pairs)) {
-        this.#splitSecret(this.#at(before.value.range?.[0]));
+      if (
+        pair.value === null &&
+        hasPlainValue(before) &&
+        (hasSecret(before, pairs) || startsSchedule(before.value, pairs.slice(index, index + MOST_COMMAS)))
+      ) {
+        this.#splitValue(this.#at(before.value.range?.[0]));
         break;
       }
       const keyPlace = isScalar(pair.key) ? this.#at(pair.key.range?.[0]) : place;
@@ -198,8 +216,8 @@ export class FullReader {
     return this.#invalid(detail, place, 'put the whole value in quotes: "{{ workload.name }}"');
   }
 
-  /** The rest of the secret would be a key, which later errors would quote. */
-  #splitSecret(place: SourceLocation): null {
+  /** The rest of the value would be a key, which later errors would quote. */
+  #splitValue(place: SourceLocation): null {
     const detail = 'This value is not quoted, so YAML ends it at its first comma.';
     return this.#invalid(detail, place, 'put the whole value in quotes');
   }
@@ -211,9 +229,17 @@ export class FullReader {
   }
 }
 
-function hasPlainSecret(pair: Pair, siblings: readonly Pair[]): pair is Pair & { readonly value: Scalar } {
-  const { key, value } = pair;
-  return isScalar(key) && isScalar(value) && value.type === 'PLAIN' && takesSecret(String(key.value), siblings);
+function hasPlainValue(pair: Pair | undefined): pair is Pair & { readonly value: Scalar } {
+  return isScalar(pair?.value) && pair.value.type === 'PLAIN';
+}
+
+function hasSecret({ key }: Pair, siblings: readonly Pair[]): boolean {
+  return isScalar(key) && takesSecret(String(key.value), siblings);
+}
+
+/** As in `{ schedule: 0 6,18 * * * }`. */
+function startsSchedule(value: Scalar, later: readonly Pair[]): boolean {
+  return SCHEDULE.test([value.source, ...later.map(({ key }) => (isScalar(key) ? key.source : ''))].join());
 }
 
 /** As in `{ password:hunter2 }`. Plans and errors quote keys. */

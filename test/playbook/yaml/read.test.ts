@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { Findings } from '../../../src/playbook/yaml/findings.ts';
+import { readYaml } from '../../../src/playbook/yaml/read.ts';
 import { error, errors, inputOf, playbook, projectStep } from '../support.ts';
 
 describe('YAML is never guessed:', () => {
@@ -78,4 +80,18 @@ describe('YAML is never guessed:', () => {
     expect(await errors('a: 1\na: 2\nb: &x 1\nb: *y\n')).toHaveLength(3);
     expect(await error(playbook(projectStep('{ note: 1, note: 2 }')))).toContain('DUPLICATE_KEY');
   });
+});
+
+it.each([
+  'a: */5 * * * *',
+  'a: * * * * *',
+  'a: { b: */5 * * * *, c: d }',
+  'a: [*]',
+  'a:\n  - *',
+  'a: { b: 0,15,30 6 * * *, c: d }',
+  'a: { b: 0 6 * * 1,3 }',
+])('%j gets one error, with the hint to quote it', (line) => {
+  const findings = new Findings();
+  readYaml(`${line}\n`, 'a.yaml', findings);
+  expect(findings.list()).toMatchObject([{ code: 'YAML_INVALID', hint: expect.stringContaining('in quotes') }]);
 });
