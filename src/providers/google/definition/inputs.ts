@@ -56,7 +56,14 @@ export function projectIdIn(values: ValueObject): string {
 
 export function serviceNameFormat(name: string): FormatProblem | null {
   if (/^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)+$/.test(name)) return null;
-  return { detail: `"${name}" is not a service name; expected a DNS name such as run.googleapis.com.` };
+  const detail = `"${name}" is not a service name; expected a DNS name such as run.googleapis.com.`;
+  const full = fullServiceName(name);
+  return full === name ? { detail } : { detail, hint: `Write ${full}.` };
+}
+
+/** `run` is short for `run.googleapis.com`. */
+export function fullServiceName(name: string): string {
+  return /^[a-z][a-z0-9-]*$/.test(name) ? `${name}.googleapis.com` : name;
 }
 
 export const BILLING_ACCOUNT = {

@@ -14,6 +14,7 @@ import {
   badList,
   checkNames,
   elementKey,
+  fullServiceName,
   identityField,
   projectIdField,
   projectIdIn,
@@ -38,7 +39,7 @@ const fromInput = ({ project_id = '', service_name = '' }: ValueObject) => ({ pr
 export const SERVICE_LISTS: ListInputs = {
   keys: ['services'],
   description:
-    'To name several APIs, list them under `services` instead of `service_name`. `infra` makes one step for each API.',
+    'To name several APIs, list them under `services` instead of `service_name`. `infra` makes one step for each API. In that list, `run` is short for `run.googleapis.com`.',
   split: ({ services, ...rest }) => {
     if (services === undefined) return null;
     const path = ['services'];
@@ -48,7 +49,8 @@ export const SERVICE_LISTS: ListInputs = {
     const hint = 'services: [dns.googleapis.com]';
     if (!Array.isArray(names))
       return badList(path, '"services" must be a list that is known before anything runs.', hint);
-    const distinct = new Map(names.map((name: Value) => [elementKey(name), name]));
+    const full = names.map((name: Value) => (typeof name === 'string' ? fullServiceName(name) : name));
+    const distinct = new Map(full.map((name) => [elementKey(name), name]));
     const parts = [...distinct].map(([key, name]) => ({ keys: [key], input: { ...rest, service_name: name } }));
     return checkNames(names, path) ?? { parts, writtenAs: { service_name: 'services' } };
   },
