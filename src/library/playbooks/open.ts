@@ -15,6 +15,7 @@ import {
 import { secretPlaceText } from '../../playbook/files/storable.ts';
 import { writtenTokens } from '../../playbook/secrets/tokens.ts';
 import { type Flags, flagWords } from '../flags.ts';
+import { missingPlaybookHint } from '../hints/missing-playbook.ts';
 import { applyCommandFor, asPlanned } from '../hints/next-command.ts';
 import type { Call, VerbName } from '../run/call.ts';
 import type { System } from '../system/system.ts';
@@ -41,8 +42,7 @@ export async function openPlaybook(
   const { host, flags } = call;
   const files = await readPlaybookFiles(host.cwd, paths, call.playbookTexts);
   const [first, ...others] = files.map(({ path }) => path);
-  if (first === undefined)
-    throw failure('USAGE', 'No playbook is given.', 'name its file, or list it under stacks in infra.yaml');
+  if (first === undefined) throw failure('USAGE', 'No playbook is given.', await missingPlaybookHint(call));
   const read = await sharedConfiguration(call, first, others);
   await warnOfUnusedConfigs(call, read, files);
   // An untrusted playbook gets neither environment variables nor credentials.

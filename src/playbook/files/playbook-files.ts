@@ -1,7 +1,7 @@
 // The files of a run: read from disk, parsed, and stored with a plan unless they hold a secret.
 import { realpath } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { failure } from '../../core/diagnostics.ts';
+import { DiagnosticError, failure } from '../../core/diagnostics.ts';
 import type { Playbook } from '../../core/steps/step.ts';
 import { decodeText } from '../../core/text/text-encoding.ts';
 import { sha256Hex } from '../../core/values/value.ts';
@@ -148,4 +148,14 @@ function hiddenSet(set: string): string {
 /** Whether a stored `--set` has lost its value. */
 export function isHiddenSet(set: string): boolean {
   return set === hiddenSet(set);
+}
+
+/** Null where `readNonEmptyFile` refuses the file. */
+export async function textIfReadable(fullPath: string): Promise<string | null> {
+  try {
+    return (await readNonEmptyFile(fullPath, fullPath)).text;
+  } catch (error) {
+    if (error instanceof DiagnosticError) return null;
+    throw error;
+  }
 }
