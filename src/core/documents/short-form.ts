@@ -42,11 +42,17 @@ export interface Shortened<Step> {
 export type Shortener = <Step extends LongStep>(
   steps: readonly Step[],
   source: 'scope' | 'terraform',
-  defaultInputs: readonly string[],
+  inherited: Inherited,
 ) => Shortened<Step>;
 
-export interface ShortForm {
+export interface ShortForm extends Inherited {
   readonly shorten: Shortener;
+}
+
+/** What infra.yaml gives to an imported playbook. */
+export interface Inherited {
+  /** The variables of the stack's files. They beat the playbook's own. */
+  readonly stackVariables: ValueObject;
   /** The stack of a run without `--stack`, from infra.yaml. */
   readonly usualStack: string | null;
   /** The inputs that `defaults.input` of infra.yaml gives to every step. They beat the playbook's keys. */

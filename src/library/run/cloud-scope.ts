@@ -1,6 +1,6 @@
 import { type Diagnostic, DiagnosticError, diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
 import type { ForeignClaims, UnmanagedQuery } from '../../core/documents/inventory.ts';
-import type { ShortForm } from '../../core/documents/short-form.ts';
+import type { Inherited } from '../../core/documents/short-form.ts';
 import type { OwnershipModel } from '../../core/log/fold.ts';
 import type { Json } from '../../core/values/value.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
@@ -23,8 +23,7 @@ interface OpenedScope extends OwnAuthority {
   readonly reader: InventoryProvider;
   readonly kinds: readonly string[] | undefined;
   readonly stack: string | null;
-  /** What infra.yaml gives to a playbook. */
-  readonly inherited: Omit<ShortForm, 'shorten'>;
+  readonly inherited: Inherited;
   /** `defaults.identity` of infra.yaml, if it is a literal. */
   readonly identity: Json;
   /** Set under `--unmanaged`. */
@@ -62,7 +61,7 @@ export async function withScope<T>(call: Call, body: (scope: OpenedScope) => Pro
       reader: opened.provider,
       kinds,
       stack: flags.stack ?? workspace.config.stack,
-      inherited: inheritedFrom(workspace.config),
+      inherited: await inheritedFrom(workspace.config),
       identity,
       unmanaged: model && unmanagedQuery(model, provider, owners),
       ofStates: claims

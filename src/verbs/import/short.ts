@@ -68,7 +68,7 @@ export async function shortPlaybook(
     return { ...draft, tool: { action: draft.action, ...draft.tool, input } };
   });
   const textOf = (long: typeof steps) => {
-    const short = form.shorten(long, 'scope', form.defaultInputs);
+    const short = form.shorten(long, 'scope', form);
     const names = nameSteps(
       short.steps.map(({ key, names, words }) => ({ key, names: [...(words ? titledNames(words) : []), ...names] })),
     );

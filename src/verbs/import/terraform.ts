@@ -61,7 +61,7 @@ export async function importTerraform(request: TerraformImport): Promise<Terrafo
   );
   const standing = (resource: TerraformResource) => standingOf(resource, holds, partial);
   const handOver = handOverOf([...resources, ...request.foreign], standing);
-  const short = request.short?.shorten(steps, 'terraform', request.short.defaultInputs);
+  const short = request.short?.shorten(steps, 'terraform', request.short);
   const named = short === undefined ? steps : shortSteps(short);
   const written = inReadingOrder(named, order.needs);
   const textWith = (loops: Layout['loops']) =>

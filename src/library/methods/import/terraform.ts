@@ -57,7 +57,7 @@ export async function fromTerraform(call: Call, file: string): Promise<ImportRep
     foreign: await foreignResources(document, [...catalogues.keys()]),
     catalogues,
     stack,
-    short: flags.short ? { shorten: await shortener(), ...inheritedFrom(config) } : undefined,
+    short: flags.short ? { shorten: await shortener(), ...(await inheritedFrom(config)) } : undefined,
     completeCommands: flags.emulator ? (line) => completeCommands(call, line) : undefined,
   });
   const origin = { path, resources, held, partial, removed, unmanaged };

@@ -4,7 +4,15 @@ import type { LongStep } from '../../../core/documents/short-form.ts';
 import { expression } from '../../../core/documents/translation.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { isSecretField } from '../../../core/secrets/secret-places.ts';
-import { isMap, isUnknown, mapAt, textAt, unknownOf, type Value } from '../../../core/values/value.ts';
+import {
+  isMap,
+  isUnknown,
+  mapAt,
+  textAt,
+  unknownOf,
+  type Value,
+  type ValueObject,
+} from '../../../core/values/value.ts';
 import { containsRange } from '../../kit/narrowing.ts';
 import { BUCKETS } from '../services/storage/terraform.ts';
 import { regionOf } from '../tables/names.ts';
@@ -68,7 +76,10 @@ const ZONE_IN_NAME = new RegExp(`(?:^|\\b(?:zones|locations)/)(${REGION}-[a-z])(
 const MULTI_REGION = /^(us|eu|europe|asia)$/i;
 
 /** The variables of these steps, and the ids of other people's projects, inside which no variable is meant. */
-export function environmentOf(steps: readonly LongStep[]): { variables: Variable[]; others: string[] } {
+export function environmentOf(
+  steps: readonly LongStep[],
+  ofStack: ValueObject,
+): { variables: Variable[]; others: string[] } {
   const texts = steps.flatMap(({ tool }) =>
     textsOf({ input: tool['input'] ?? null, options: tool['options'] ?? null }),
   );
@@ -81,7 +92,7 @@ export function environmentOf(steps: readonly LongStep[]): { variables: Variable
   const variables = [
     ...projects,
     ...numbered('project_number', numbers, () => true),
-    ...placesOf(texts, ids),
+    ...placesOf(texts, ids, ofStack),
     ...bucketsOf(steps, [...ids]),
     ...numbered('service_url', found(HASHED_URL), () => true),
     ...numbered(
@@ -92,8 +103,17 @@ export function environmentOf(steps: readonly LongStep[]): { variables: Variable
     ...numbered('folder', folders, ({ before, key }) => before.endsWith('folders/') || key === 'folder'),
     ...numbered('organization', found(/\borganizations\/(\d{6,})\b/g), () => true),
     ...numbered('billing_account', found(/(?:^|billingAccounts\/)((?:[\dA-F]{6}-){2}[\dA-F]{6})\b/g), () => true),
-  ];
+  ].map((one) => ({ ...one, name: freeName(one.name, one.value, ofStack) }));
   return { variables, others: found(PROJECT_OF_OTHERS).filter((id) => !ids.has(id)) };
+}
+
+/**
+ * A name to which the stack's files give no other value: that would point the steps at other resources. No other
+ * variable's name has two underscores in a row.
+ */
+export function freeName(name: string, value: string, ofStack: ValueObject): string {
+  const isFree = !Object.hasOwn(ofStack, name) || String(ofStack[name]) === value;
+  return isFree ? name : freeName(`${name}__imported`, value, ofStack);
 }
 
 function textsOf(value: Value, key = ''): Text[] {
@@ -178,7 +198,7 @@ function isInAddress({ before, after, key }: Mention): boolean {
   return /^[\w-]*[.@][A-Za-z]/.test(after) || /@[\w.-]*$/.test(before);
 }
 
-function placesOf(texts: readonly Text[], projects: ReadonlySet<string>): Variable[] {
+function placesOf(texts: readonly Text[], projects: ReadonlySet<string>, ofStack: ValueObject): Variable[] {
   const isMeant = (mention: Mention) => {
     const [, registry] = /^-\w+\.pkg\.dev\/([^/]+)/.exec(mention.after) ?? [];
     return registry === undefined ? !isInAddress(mention) : projects.has(registry);
@@ -188,7 +208,8 @@ function placesOf(texts: readonly Text[], projects: ReadonlySet<string>): Variab
   // Not every region has a zone with the same letter.
   const zones = numbered('zone', matchesIn(texts, ZONE_IN_NAME), isMeant).map((zone) => {
     const region = regions.find(({ value }) => value === regionOf(zone.value));
-    return { ...zone, definition: unknownOf([expression(`workload.${region?.name}`), zone.value.slice(-2)]) };
+    const name = region && freeName(region.name, region.value, ofStack);
+    return { ...zone, definition: unknownOf([expression(`workload.${name}`), zone.value.slice(-2)]) };
   });
   const wide = texts.flatMap(({ text, key }) =>
     key === 'location' ? text : (/\blocations\/(\w+)\//.exec(text)?.[1] ?? []),

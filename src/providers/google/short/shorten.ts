@@ -1,4 +1,4 @@
-import type { LongStep, Shortened } from '../../../core/documents/short-form.ts';
+import type { Inherited, LongStep, Shortened } from '../../../core/documents/short-form.ts';
 import { LABEL_FIELDS } from '../../../core/steps/common-keys.ts';
 import { isUnknown, omit, textAt, unknownOf, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { BUCKETS } from '../services/storage/terraform.ts';
@@ -15,11 +15,11 @@ const isGoogle = ({ tool }: LongStep) => textAt(tool, 'action').startsWith('goog
 export function shortenSteps<Step extends LongStep>(
   all: readonly Step[],
   source: 'scope' | 'terraform',
-  defaultInputs: readonly string[],
+  { defaultInputs, stackVariables }: Inherited,
 ): Shortened<Step> {
   const reserved = source === 'scope' ? reservedAddresses(all) : null;
   const plain = all.map((step) => (isGoogle(step) ? { ...step, tool: withoutDefaults(step.tool, reserved) } : step));
-  const variables = new Variables(plain.filter(isGoogle), reserved ?? new Map());
+  const variables = new Variables(plain.filter(isGoogle), reserved ?? new Map(), stackVariables);
   const withoutValues = (text: string) => variables.withoutValues(text);
   const grouped = source === 'scope' ? withGroupedGrants(plain, withoutValues) : plain;
   const ofGoogle = new Map(grouped.filter(isGoogle).map(({ key, tool }) => [key, tool]));

@@ -12,7 +12,7 @@ import {
   type Value,
   type ValueObject,
 } from '../../../core/values/value.ts';
-import { environmentOf, type Mention, type Variable } from './environment.ts';
+import { environmentOf, freeName, type Mention, type Variable } from './environment.ts';
 import { inputOf, kindOf } from './tools.ts';
 
 type Part = string | Reference;
@@ -44,9 +44,11 @@ export class Variables {
   readonly #used = new Set<string>();
   /** The decoded texts of the fields in Base64 that have a variable. */
   readonly #texts = new Map<string, Value>();
+  readonly #ofStack: ValueObject;
 
-  constructor(steps: readonly LongStep[], reserved: ReadonlyMap<string, string>) {
-    const { variables, others } = environmentOf(steps);
+  constructor(steps: readonly LongStep[], reserved: ReadonlyMap<string, string>, ofStack: ValueObject) {
+    this.#ofStack = ofStack;
+    const { variables, others } = environmentOf(steps, ofStack);
     this.#variables = variables;
     for (const id of others) this.#byValue.set(id, { part: id, word: id, isMeant: () => true });
     for (const { key, given = {} } of steps)
@@ -186,7 +188,7 @@ export class Variables {
     const text = Buffer.from(value, 'base64').toString();
     const parts = Buffer.from(text).toString('base64') === value ? this.#partsOf(text, '', null) : [];
     if (parts.every((part) => typeof part === 'string')) return null;
-    const name = this.#texts.has(key) ? `${key}_${this.#texts.size + 1}` : key;
+    const name = freeName(this.#texts.has(key) ? `${key}_${this.#texts.size + 1}` : key, text, this.#ofStack);
     this.#texts.set(name, this.#using(parts));
     return unknownOf([expression(`workload.${name} | b64encode`)]);
   }
