@@ -2,7 +2,7 @@
 import type { Hint } from '../../core/advice.ts';
 import type { Leaf } from '../../core/changes/change.ts';
 import { type Code, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
-import { withoutPositions } from '../../core/paths.ts';
+import { valueAt, withoutPositions } from '../../core/paths.ts';
 import type { JsonObject } from '../../core/values/value.ts';
 
 /** `code` is the plan's warning, and `trait` the words of `explain`. An effect without a code needs no warning. */
@@ -17,6 +17,8 @@ const SORTS = {
   'new parts': { code: 'NOT_IN_EFFECT', trait: 'leaves existing parts as they are' },
   /** The field is only a default for new contents, so it is fully in effect. */
   default: { code: null, trait: 'holds for new contents only' },
+  /** Such a default, whose former value still acts on the existing contents: they expire, or need the old key. */
+  'lasting default': { code: 'NOT_IN_EFFECT', trait: 'holds for new contents only' },
   irreversible: { code: 'IRREVERSIBLE', trait: "can't be undone" },
 } as const satisfies Record<string, { code: Code | null; trait: string }>;
 
@@ -39,6 +41,12 @@ export interface EditEffect {
   readonly holdsFor?: (edit: EditedValue, resource: UpdateSides) => boolean;
 }
 
+/** The fields that name the key with which new contents are encrypted. */
+export function defaultKey(...fields: readonly string[]): EditEffect {
+  const consequence = 'holds for new contents only: the existing ones still need the former key';
+  return { sort: 'lasting default', fields, consequence, hint: 'Keep that key enabled while they exist.' };
+}
+
 /** One warning for each effect that these edits have. It names fields, and never their values. */
 export function effectWarnings(
   effects: readonly EditEffect[],
@@ -47,7 +55,9 @@ export function effectWarnings(
 ): Diagnostic[] {
   return effects.flatMap((effect) => {
     const { code, trait } = SORTS[effect.sort];
-    const causes = edits.filter((edit) => covers(effect, edit.path) && effect.holdsFor?.(edit, resource) !== false);
+    const causes = edits.filter(
+      (edit) => isCause(effect, edit, resource) && effect.holdsFor?.(edit, resource) !== false,
+    );
     if (code === null || causes.length === 0) return [];
     const paths = [...new Set(causes.map(({ path }) => path))];
     const detail = `The change of ${shortList(paths)} ${effect.consequence ?? trait}.`;
@@ -61,6 +71,13 @@ export function effectTraits(effects: readonly EditEffect[], path: string): stri
     .filter((effect) => covers(effect, path))
     .map(({ sort, holdsFor }) => `a change ${SORTS[sort].trait}${holdsFor === undefined ? '' : ' in some cases'}`);
   return [...new Set(traits)];
+}
+
+/** A lasting default must have had a value. It also ends if the object around it is cleared. */
+function isCause(effect: EditEffect, { path, actual }: EditedValue, { before }: UpdateSides): boolean {
+  if (effect.sort !== 'lasting default') return covers(effect, path);
+  if (covers(effect, path)) return Boolean(actual);
+  return effect.fields.some((field) => field.startsWith(`${path}.`) && Boolean(valueAt(before, field)));
 }
 
 function covers({ fields }: EditEffect, path: string): boolean {

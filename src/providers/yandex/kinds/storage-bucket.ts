@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { creationMark } from '../../../core/steps/creation-mark.ts';
 import { textAt } from '../../../core/values/value.ts';
 import { opensWith, protects } from '../../kit/dangers.ts';
+import { defaultKey } from '../../kit/effects.ts';
 import { choiceField, numberField } from '../../kit/inputs.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import { BUCKET_SETTINGS, liveSettings, SETTING_DANGERS } from '../inputs/bucket-settings.ts';
@@ -116,7 +117,8 @@ export const storageBucket = defineKind({
   // Recorded, so that a bucket that somebody opens shows as drift.
   defaults: () => ({ public_read: false, public_list: false }),
   effects: [
-    { sort: 'default', fields: ['default_storage_class', 'kms_key_id'] },
+    { sort: 'default', fields: ['default_storage_class'] },
+    defaultKey('kms_key_id'),
     {
       sort: 'irreversible',
       fields: ['versioning'],

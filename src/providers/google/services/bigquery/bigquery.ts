@@ -1,6 +1,7 @@
 import { valueAt } from '../../../../core/paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { expiresAfter, keepsFor, protects, withDefault } from '../../../kit/dangers.ts';
+import { defaultKey } from '../../../kit/effects.ts';
 import { admitsIf, allowsEach, guardsUntilDeleted } from '../../../kit/widening.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
 import { type Completion, ignoreCase, refine, type Same, type SharedLists } from '../../generic/model/refine.ts';
@@ -60,15 +61,19 @@ const dataset = refine('bigquery.datasets', {
   accessEffect,
   effects: [
     {
-      sort: 'default',
-      fields: [
-        'defaultTableExpirationMs',
-        'defaultPartitionExpirationMs',
-        'defaultEncryptionConfiguration',
-        'defaultCollation',
-        'defaultRoundingMode',
-      ],
+      sort: 'lasting default',
+      fields: ['defaultTableExpirationMs'],
+      consequence: 'holds for new tables only: the existing ones still expire as before',
+      hint: 'To keep a table, declare expirationTime: null in its step.',
     },
+    {
+      sort: 'lasting default',
+      fields: ['defaultPartitionExpirationMs'],
+      consequence: 'holds for new tables only: the partitions of existing ones still expire as before',
+      hint: "Declare timePartitioning.expirationMs in each table's step.",
+    },
+    defaultKey('defaultEncryptionConfiguration'),
+    { sort: 'default', fields: ['defaultCollation', 'defaultRoundingMode'] },
   ],
   traits: listingAccess('access', HOST, grantOfEntry),
   dangers: {

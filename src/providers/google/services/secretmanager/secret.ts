@@ -1,5 +1,6 @@
 import { displayObject, type JsonObject, jsonEquals, objectOf, omit } from '../../../../core/values/value.ts';
 import { expiresAfter, protects } from '../../../kit/dangers.ts';
+import { defaultKey } from '../../../kit/effects.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import { rotated } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
@@ -17,14 +18,11 @@ export const refinement = refine('secretmanager.secrets', {
     locations: [],
   },
   effects: [
-    {
-      sort: 'default',
-      fields: [
-        'customerManagedEncryption',
-        'replication.automatic.customerManagedEncryption',
-        'replication.userManaged.replicas.customerManagedEncryption',
-      ],
-    },
+    defaultKey(
+      'customerManagedEncryption',
+      'replication.automatic.customerManagedEncryption',
+      'replication.userManaged.replicas.customerManagedEncryption',
+    ),
   ],
   dangers: {
     expireTime: expiresAfter,

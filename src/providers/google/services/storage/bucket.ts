@@ -10,6 +10,7 @@ import {
   restricts,
   withDefault,
 } from '../../../kit/dangers.ts';
+import { defaultKey } from '../../../kit/effects.ts';
 import { type Completion, ignoreCase, type Refusal, refine } from '../../generic/model/refine.ts';
 import { occupantNamed } from '../../generic/model/refused-delete.ts';
 import type { Live } from '../../generic/model/requests.ts';
@@ -41,7 +42,16 @@ export const refinement = refine('storage.buckets', {
     fixed: ['location', 'hierarchicalNamespace', 'customPlacementConfig', 'objectRetention'],
     canUpdateTo: { retentionPolicy: respectsLock },
   },
-  effects: [{ sort: 'default', fields: ['storageClass', 'encryption', 'defaultEventBasedHold'] }],
+  effects: [
+    { sort: 'default', fields: ['storageClass', 'encryption'] },
+    defaultKey('encryption.defaultKmsKeyName'),
+    {
+      sort: 'lasting default',
+      fields: ['defaultEventBasedHold'],
+      consequence: 'holds for new objects only: the existing ones keep their holds',
+      hint: 'Release the hold of each object that may be deleted.',
+    },
+  ],
   compare: {
     // A condition that the step does not name changes which objects a rule deletes.
     exact: ['lifecycle.rule.condition'],
