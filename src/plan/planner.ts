@@ -4,6 +4,7 @@ import { PlanDraft } from './draft.ts';
 import { refuseLockouts, revokeAfterGains } from './passes/access.ts';
 import { warnOfEarlierEnvironments } from './passes/earlier-environments.ts';
 import { warnOfManagers } from './passes/managed-claims.ts';
+import { warnOfMissedVersions } from './passes/missed-versions.ts';
 import {
   awaitDeletedUsers,
   awaitUpdatedUsers,
@@ -90,6 +91,7 @@ const PASSES: readonly Pass[] = [
   // No decision and no order changes any more.
   nameRemainingUsers,
   warnOfManagers,
+  warnOfMissedVersions,
   nameResourcesOfSkipped,
   warnOfEarlierEnvironments,
   announceReviewedSteps,

@@ -34,6 +34,15 @@ import type { Succession } from './succession.ts';
  */
 export interface ProviderCatalogue extends ActionCatalogue, OwnershipCatalogue, PlanCatalogue, ApplyCatalogue {}
 
+/**
+ * Whether a resource keeps running with a secret's older version, because it reads the latest only when it starts.
+ * `written` are the fields that the plan updates.
+ */
+export type MissesVersion = (
+  version: ValueObject,
+  resource: { readonly type: string; readonly desired: ValueObject; readonly written: readonly string[] },
+) => boolean;
+
 /** What a run knows of a resource besides its fact. */
 export interface LiveState {
   /** The resource's live fields, if it was read. */
@@ -215,6 +224,8 @@ export interface OwnershipCatalogue extends Pick<DangerCatalogue, 'grantsIn'> {
 
 /** The part of a provider's catalogue that the planner uses: it checks inputs, and lists the requests of a change. */
 export interface PlanCatalogue extends DangerCatalogue {
+  /** Only for the kind of a secret's version. */
+  missesVersion?(resourceType: string): MissesVersion | undefined;
   /**
    * The step's desired values with the cloud's deletion protection turned off. Null if the step does not turn it on.
    */

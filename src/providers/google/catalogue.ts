@@ -112,6 +112,7 @@ export const googleCatalogue: ProviderCatalogue = {
   },
   namesOf: (resource, idOf) => fullNames(knownOf(resource), idOf),
   hasLiveNames: (resourceType) => addressFields(resourceType).length > 0,
+  missesVersion: (resourceType) => kindOfType(resourceType)?.missesVersion,
   liveValues: (seen, side) => withoutUsers(settableValues(seen, side)),
   scopeOf: (grant) => {
     const { resource, desired } = readFact(grant);

@@ -1,7 +1,7 @@
 import type { FindUndeclared } from '../../../core/changes/baseline.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { Waiting } from '../../../core/poll-until.ts';
-import type { OwnershipCatalogue, StoppedBy } from '../../../core/steps/catalogue.ts';
+import type { MissesVersion, OwnershipCatalogue, StoppedBy } from '../../../core/steps/catalogue.ts';
 import type { WrittenInput } from '../../../core/steps/common-keys.ts';
 import type {
   ActionSpec,
@@ -244,6 +244,7 @@ export interface ResourceDefinition extends ReadDefinition {
   readonly containers: (urn: string, desired: JsonObject) => readonly string[];
   /** A step that gives no `name` may have a `logical_id`, in which its URN then ends. */
   readonly takesLogicalId?: true;
+  readonly missesVersion?: MissesVersion;
   /** The step that deletes a recorded resource. Default: the delete action, with the recorded fields as its input. */
   readonly removal?: (desired: JsonObject, urn: string) => Partial<RemovalStep>;
   /** Whether Google has no way to delete the resource. Default: false. */

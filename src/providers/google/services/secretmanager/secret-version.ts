@@ -41,6 +41,7 @@ import { hostOf } from '../../tables/conventions.ts';
 import { encodeName, projectOf, relativeName } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { done } from '../../writes/results.ts';
+import { missesVersion } from './latest-readers.ts';
 
 const TYPE = 'secretmanager.secrets.versions';
 const URN = 'google:secretmanager:secrets.versions:';
@@ -119,6 +120,7 @@ export const kind: ResourceDefinition = {
   containers: (_urn, desired) => [secretOf(desired), projectUrn(projectOf(secretOf(desired)))],
   removal: (desired) => ({ input: { secret: secretOf(desired) } }),
   observe,
+  missesVersion,
   requests: (context) => [context.change === 'delete' ? disabling(context) : addition(context.desired, REDACTED)],
   write: async (operation, writing) => {
     const { withOpenSecrets } = await import('../../writes/secrets.ts');
