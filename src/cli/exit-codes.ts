@@ -106,7 +106,7 @@ function exitOfStep(step: AppliedStep, signal: SignalName | null): ExitCode {
       return strongest([EXIT.refused, exitOfDiagnostics(uncertain, signal)]);
     }
     case 'held':
-      return step.change === 'read' ? EXIT.done : EXIT.pending;
+      return step.change === 'read' || step.hold?.reason === 'excluded' ? EXIT.done : EXIT.pending;
     case 'changed':
     case 'noop':
     case 'deleted':

@@ -2,10 +2,12 @@ import type { SourcePosition } from '../core/diagnostics.ts';
 import type { PlanStep } from '../core/documents/plan.ts';
 import { namesNobody } from '../core/steps/authority.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
+import type { Hold } from '../core/steps/hold.ts';
 import type { Playbook } from '../core/steps/step.ts';
 import { type Json, referencesIn } from '../core/values/value.ts';
 import type { PreparedStep } from '../plan/prepare/link.ts';
 import type { Prepared } from '../plan/prepare/prepare.ts';
+import { isNamed } from '../plan/prepare/selection.ts';
 import { placeOfField } from '../playbook/edit/input-edits.ts';
 
 /**
@@ -21,13 +23,20 @@ export function intendAdopt(base: Prepared): Prepared {
   const steps = new Map<string, PreparedStep>();
   const skipped = [...base.skipped];
   for (const [address, item] of base.steps) {
-    const held = item.step.dryRun === true || base.options.reconcile === 'report' ? item.held : null;
+    const held = holdOf(item, base);
     const reconcile = item.spec.kind === 'ensure' ? 'adopt' : null;
     const why = { reason: 'not_adoptable', namesNobody: namesNobody(item.declaration) } as const;
     if (!isRunning(address)) skipped.push({ step: item.step, why });
     else steps.set(address, { ...item, reconcile, held, dependsOn: item.dependsOn.filter(isRunning) });
   }
   return { ...base, steps, order: base.order.filter(isRunning), skipped };
+}
+
+/** An excluded step is only here because a target depends on it. It is read for its result, and nothing is accepted. */
+function holdOf(item: PreparedStep, { options }: Prepared): Hold | null {
+  if (item.step.dryRun === true || options.reconcile === 'report') return item.held;
+  const isExcluded = item.spec.kind === 'ensure' && options.excludes.some((word) => isNamed(item, word));
+  return isExcluded ? { reason: 'excluded' } : null;
 }
 
 /** A line of the playbook that differs from the adopted value. */

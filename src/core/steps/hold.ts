@@ -3,7 +3,7 @@
 import { type Hint, hintText } from '../advice.ts';
 import { keeperIn, mentions, type Phrase, phrase, phraseSentence } from './phrases.ts';
 
-type PlainHold = { readonly reason: 'dry_run' | 'report' | 'adopt' | 'no_auth' | 'protected' };
+type PlainHold = { readonly reason: 'dry_run' | 'report' | 'adopt' | 'excluded' | 'no_auth' | 'protected' };
 
 /** Why a step's change is shown but not made, although the step is not blocked. */
 export type Hold =

@@ -14,6 +14,7 @@ const SHOWN = {
   dry_run: () => 'dry_run',
   report: () => 'reconcile is report',
   adopt: () => 'reconcile is adopt',
+  excluded: () => 'left out by --exclude',
   no_auth: () => 'no auth',
   protected: () => 'protected',
 

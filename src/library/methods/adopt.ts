@@ -35,7 +35,9 @@ export async function adopt(call: Call): Promise<AdoptResult> {
 }
 
 function differingLines({ loaded, catalogues }: PlaybookRun, { steps }: Plan | ApplyReport): readonly AcceptedLine[] {
-  const adopted = steps.filter((step) => ('outcome' in step ? step.outcome === 'adopted' : step.change === 'adopt'));
+  const adopted = steps.filter(
+    (step) => step.held === null && ('outcome' in step ? step.outcome === 'adopted' : step.change === 'adopt'),
+  );
   return acceptedLines(loaded.playbook, adopted, catalogues);
 }
 

@@ -8,6 +8,7 @@ const FROZEN: Wording = Object.freeze({
   dry_run: () => 'dry_run',
   report: () => 'reconcile is report',
   adopt: () => 'reconcile is adopt',
+  excluded: () => 'left out by --exclude',
   no_auth: () => 'no auth',
   protected: () => 'protected',
 

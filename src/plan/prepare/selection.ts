@@ -13,10 +13,11 @@ type Selectable = StepNode & { readonly playbook: string; readonly declaration?:
 
 /**
  * The addresses of the steps that `--target` and `--exclude` select. Without `--target`, it starts from all steps, and
- * `--exclude` always wins. Say that a machine depends on a network:
+ * `--exclude` wins. Say that a machine depends on a network:
  * - Under `destroy`, targeting the network selects the machine too, and excluding the machine excludes the network.
  * - Under every other command, targeting the machine selects the network too, and excluding the network excludes the
  *   machine.
+ * - Under `adopt`, a target stays although a dependency is excluded. `intendAdopt` holds that dependency.
  * The grants on a resource that `--replace` names count as targets too, if there is any `--target`.
  */
 export function selectSteps({ verb, options }: LinkRequest, steps: readonly Selectable[]): ReadonlySet<string> {
@@ -36,8 +37,10 @@ export function selectSteps({ verb, options }: LinkRequest, steps: readonly Sele
     .map(({ step }) => step.address);
   const wanted = targets.length === 0 ? new Set(edges.keys()) : closureOf([...named(targets), ...grants], edges);
   if (excludes.length === 0) return wanted;
-  const excluded = closureOf(named(excludes), reversed(edges));
-  return new Set([...wanted].filter((address) => !excluded.has(address)));
+  const unwanted = new Set(named(excludes));
+  const excluded = closureOf([...unwanted], reversed(edges));
+  const kept = closureOf(verb === 'adopt' ? named(targets).filter((address) => !unwanted.has(address)) : [], edges);
+  return new Set([...wanted].filter((address) => kept.has(address) || !excluded.has(address)));
 }
 
 export function unknownTargets(steps: readonly Selectable[], words: readonly string[]): readonly Diagnostic[] {

@@ -13,6 +13,7 @@ const RELEASED: Record<keyof Wording, readonly [words: string, ...parts: Phrase[
   dry_run: ['dry_run'],
   report: ['reconcile is report'],
   adopt: ['reconcile is adopt'],
+  excluded: ['left out by --exclude'],
   no_auth: ['no auth'],
   protected: ['protected'],
   held: ['held: WHY', 'WHY'],
