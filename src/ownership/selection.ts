@@ -55,6 +55,15 @@ export function stepsNamed(steps: readonly StepUrn[], word: string): readonly St
   return steps.filter((step) => innerAddresses(step.address).some((inner) => isMeant(step, inner)));
 }
 
+/** A name that several stacks have means the step of infra.yaml's default stack, if that is one of them. */
+export function preferringStack<Entry extends Pick<Owned, 'stack'>>(
+  named: readonly Entry[],
+  usual: string | null,
+): readonly Entry[] {
+  const own = named.filter(({ stack }) => stack === usual);
+  return own.length > 0 ? own : named;
+}
+
 const LISTED = 10;
 
 /** The last of the entries that `word` names. Throws DiagnosticError if they are of several resources. */

@@ -59,7 +59,7 @@ function withRunFlags(run: HintContext, hint: Hint, address: string | null = nul
 
 /** `adopt` takes one stack at a time, and that stack's own addresses. */
 function forOneStack({ flags }: HintContext, command: Command, address: string | null): Command {
-  if (command.verb !== 'adopt' || !hasSeveralStacks(flags)) return command;
+  if (command.verb !== 'adopt' || !hasSeveralStacks(flags) || command.words.includes('--stack')) return command;
   const stack = address === null || isUrn(address) ? undefined : address.split(':')[0];
   const own = command.words.map((word) => (typeof word === 'string' ? (withinStack(word, stack) ?? word) : word));
   return { ...command, words: [...own, '--stack', stack ?? { placeholder: '<stack>' }] };

@@ -8,6 +8,7 @@ import { objectOf } from '../../core/values/value.ts';
 import { overtakenClaims } from '../../ownership/claims.ts';
 import { placeNames } from '../../ownership/place-names.ts';
 import { readSessions, type Sessions } from '../../ownership/readers.ts';
+import { stacksOfPlaybooks } from '../../plan/declarations.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { withUnallowedGrants } from '../../verbs/drift/authority.ts';
 import { nextCommands } from '../../verbs/drift/next-commands.ts';
@@ -37,7 +38,7 @@ import type { DeclaredStep } from '../run/step-names.ts';
 import { requireSomeLog, withLogs } from '../wiring/logs.ts';
 import { withReaders } from '../wiring/providers.ts';
 import { authorityOf } from '../workspace/authority.ts';
-import { withEphemeralStacks } from '../workspace/configuration.ts';
+import { listsPlaybooks, selectStack, withEphemeralStacks } from '../workspace/configuration.ts';
 import { type LoadedPlaybook, openWorkspace } from '../workspace/workspace.ts';
 
 interface DriftResult {
@@ -117,9 +118,14 @@ export async function drift(given: Call): Promise<DriftResult> {
   listener.names?.addSteps(report.resources.flatMap(declaredStep));
   streamRest(call, report, isStreamedLast ? report.resources : []);
   const open = flags.known === null ? report : driftWithoutKnown(report);
-  const commands = nextCommands(open, flags.targets);
+  const commands = nextCommands(open, {
+    targets: flags.targets,
+    stacks: isOfStacks ? new Set(named) : loaded ? stacksOfPlaybooks([loaded.playbook], loaded.options) : new Set(),
+    isOfStacks,
+    isListed: (stack) => listsPlaybooks(selectStack(workspace.config, stack)),
+  });
   const typed = (command: Advice) => completeCommands({ ...call, loaded }, command);
-  const next = commands && { ...commands, undo: typed(commands.undo), accept: typed(commands.accept) };
+  const next = commands && { ...commands, undo: commands.undo.map(typed), accept: commands.accept.map(typed) };
   return {
     report,
     owned: ownedResources(catalogues, state.model),

@@ -4,7 +4,7 @@ import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { isUrn } from '../../core/steps/address.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { Ownership } from '../../ownership/identity.ts';
-import { soleResource, stepsNamed } from '../../ownership/selection.ts';
+import { preferringStack, soleResource, stepsNamed } from '../../ownership/selection.ts';
 import { forget as forgetResource, forgetStack } from '../../verbs/forget.ts';
 import type { Forgotten, ForgottenWhole } from '../../views/model/verbs/forget.ts';
 import { shellCommand } from '../../views/shell.ts';
@@ -78,8 +78,13 @@ async function claimToEnd(call: Call, { config }: Workspace, state: LogState, wo
   // A confirmed command may be run again, and its step then has no claim left.
   const forgottenBefore = async () =>
     (confirm === null ? [] : await state.factsOf(confirm)).find(({ forgotten }) => forgotten);
-  const named = soleResource(claims, word) ?? soleResource(interrupted, word) ?? (await forgottenBefore());
+  const usual = stack ?? config.stack;
+  const named =
+    soleResource(preferringStack(claims, usual), word) ??
+    soleResource(preferringStack(interrupted, usual), word) ??
+    (await forgottenBefore());
   if (named === undefined) throw unknownResource(call, ownership, word, 'NOT_OURS');
   const isShared = claimsOn(model.owned.get(named.urn)).length > 1;
-  return { urn: named.urn, stack: stack ?? (isShared ? named.stack : null) };
+  const isInOthers = claims.some((claim) => claim.stack !== named.stack);
+  return { urn: named.urn, stack: stack ?? (isShared || isInOthers ? named.stack : null) };
 }

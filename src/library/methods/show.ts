@@ -4,7 +4,7 @@ import { isUrn } from '../../core/steps/address.ts';
 import { type JsonObject, objectOf } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { Ownership } from '../../ownership/identity.ts';
-import { soleResource } from '../../ownership/selection.ts';
+import { preferringStack, soleResource } from '../../ownership/selection.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { listOwned, ownedEntry } from '../../verbs/log.ts';
 import { readLiveValues } from '../../verbs/show.ts';
@@ -72,8 +72,10 @@ async function everyResource(call: Call, { workspace, given, state, target }: Lo
 async function oneResource(call: Call, logged: Logged, subject: string) {
   const { workspace, state } = logged;
   const ownership = new Ownership(call.catalogues, state.model);
-  const claimIn = async (playbooks: LoadedPlaybook | null) =>
-    soleResource(await claimsNamed(call, workspace.config, ownership, subject, playbooks), subject);
+  const claimIn = async (playbooks: LoadedPlaybook | null) => {
+    const claims = await claimsNamed(call, workspace.config, ownership, subject, playbooks);
+    return soleResource(isUrn(subject) ? claims : preferringStack(claims, workspace.config.stack), subject);
+  };
   const known = await claimIn(logged.given);
   const given = logged.given ?? (known || isUrn(subject) ? null : await openForStepNames(call, workspace));
   const claim = known ?? (await claimIn(given));

@@ -5,7 +5,7 @@ import type { ProviderFact } from '../../core/log/facts.ts';
 import { type HasHistory, historyOf } from '../../eventlog/history.ts';
 import { Ownership } from '../../ownership/identity.ts';
 import { placeNames } from '../../ownership/place-names.ts';
-import { type StepUrn, stepsNamed } from '../../ownership/selection.ts';
+import { preferringStack, type StepUrn, stepsNamed } from '../../ownership/selection.ts';
 import type { WhyReport } from '../../views/model/verbs/why.ts';
 import { completeCommands } from '../hints/next-command.ts';
 import { requireKnownStack } from '../playbooks/stacks.ts';
@@ -73,7 +73,7 @@ async function findSteps(call: Call, { workspace, logs, owners }: StepSources, n
   const { config } = workspace;
   const logged = await loggedSteps(logs, call.flags.stack);
   const known = stepsNamed([...logged, ...(await declaredSteps(call, config, owners))], name);
-  if (known.length > 0) return known;
+  if (known.length > 0) return preferringStack(known, config.stack);
   const applied = await (await import('../playbooks/for-reading.ts')).openForStepNames(call, workspace);
   return applied === null ? [] : stepsNamed(await declaredSteps(call, config, owners, applied), name);
 }

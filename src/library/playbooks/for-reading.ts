@@ -5,7 +5,7 @@ import { entryOfStack } from '../../playbook/config/stacks.ts';
 import { hasSeveralStacks } from '../flags.ts';
 import type { Call } from '../run/call.ts';
 import { targetOf } from '../workspace/authority.ts';
-import { type Configuration, readConfiguration, stackNames } from '../workspace/configuration.ts';
+import { type Configuration, listsPlaybooks, readConfiguration, stackNames } from '../workspace/configuration.ts';
 import { hasLogOnStdin, type LoadedPlaybook, type Workspace } from '../workspace/workspace.ts';
 import { openPlaybook } from './open.ts';
 import { loadWhatLoads } from './stack-source.ts';
@@ -35,7 +35,7 @@ export async function openIfFound(given: Call): Promise<Opened> {
   const isAskedFor = config === null || (given.flags.stack !== null && stackNames(config).length > 0);
   const call = isAskedFor ? await inStack(given) : given;
   if (config === null || call.playbooks.length > 0) return { call, loaded: await openPlaybook(call) };
-  const isListed = config.playbooks.length > 0 && (config.selected !== null || stackNames(config).length === 0);
+  const isListed = listsPlaybooks(config);
   const opened = await orWarn(call, isListed ? openFound(inStack(call)) : openForAuth(call, config));
   // Without --stack, the call still covers every stack of the log.
   return { call: isListed ? call : (opened?.call ?? call), loaded: opened?.loaded ?? null };

@@ -120,6 +120,11 @@ export function selectStack(config: Omit<Configuration, 'selected' | 'playbooks'
   return { ...config, selected, playbooks: selected?.playbooks ?? config.project?.playbooks ?? [] };
 }
 
+/** Whether infra.yaml has the playbooks of the selected stack. */
+export function listsPlaybooks(config: Configuration): boolean {
+  return config.playbooks.length > 0 && (config.selected !== null || stackNames(config).length === 0);
+}
+
 export function settingsOfStack({ project }: Pick<Configuration, 'project'>, stack: string): StackSettings | null {
   return project && entryOfStack(project.stacks, stack);
 }

@@ -98,8 +98,8 @@ export function driftView(report: DriftReport, detail: Detail, now = 0): View {
 }
 
 export interface WaysOut {
-  readonly undo: string;
-  readonly accept: string;
+  readonly undo: readonly string[];
+  readonly accept: readonly string[];
   readonly notUndone: NotUndone;
 }
 
@@ -109,8 +109,7 @@ export function withWaysOut(shown: View, next: WaysOut | null): View {
   return withClosing(shown, [
     ...notUndoneLines(next.notUndone),
     'To undo the changes, or to accept them:',
-    { command: next.undo },
-    { command: next.accept },
+    ...[...next.undo, ...next.accept].map((command) => ({ command })),
   ]);
 }
 
