@@ -54,3 +54,16 @@ test('the flag needs --unmanaged, and a credential', async () => {
   bare.writeText('tf.json', stateOf([topic('plain')]));
   expect(codesOf((await bare.fail(ORPHANS.split(' '))).failure.diagnostics)).toEqual(['AUTH_REQUIRED']);
 });
+
+test('a state owns its log metric whose id has a slash', async () => {
+  const cloud = await shop();
+  for (const name of ['shop/errors', 'shop/visits'])
+    await byHand(cloud, 'ann', `POST logging v2/${SHOP}/metrics`, { name, filter: 'severity>=ERROR' });
+  const metric = stored('logging_metric.errors', { id: 'shop/errors', name: 'shop/errors', project: 'acme-shop' });
+  cloud.writeText('metrics.json', stateOf([metric]));
+  expect(ids(await reportBeside(cloud, `${ORPHANS} --from-terraform metrics.json`))).toEqual([
+    'visits',
+    'read',
+    'stray',
+  ]);
+});
