@@ -7,7 +7,7 @@ export const PIPELINE_FORMATS = ['markdown', 'github', 'sarif', 'junit'] as cons
 export const PICTURE_FORMATS = ['html', 'dot', 'mermaid'] as const;
 /** The formats that are rendered from a view alone. */
 export type ViewFormat = (typeof PIPELINE_FORMATS | typeof PICTURE_FORMATS)[number];
-export type Format = 'human' | 'json' | 'ndjson' | ViewFormat;
+export type Format = 'human' | 'json' | 'ndjson' | 'terraform' | ViewFormat;
 const FORMATS: readonly Format[] = ['human', 'json', 'ndjson'];
 /** For commands that report. */
 const REPORT_FORMATS: readonly Format[] = [...FORMATS, ...PIPELINE_FORMATS, 'html'];
@@ -19,6 +19,7 @@ const OWN_FORMATS: Readonly<Record<string, readonly Format[]>> = {
   apply: PLAN_FORMATS,
   adopt: PLAN_FORMATS,
   destroy: PLAN_FORMATS,
+  orphans: [...REPORT_FORMATS, 'terraform'],
   graph: ['dot', 'mermaid', 'json', 'html'],
   exec: FORMATS,
   console: FORMATS,
@@ -32,8 +33,8 @@ export function formatsOf(command: string): readonly Format[] {
 export function parseFormat(value: string, formats = FORMATS): Format {
   const known = formats.find((format) => format === value);
   if (known !== undefined) return known;
-  const isOfOtherVerb = PLAN_FORMATS.some((format) => format === value);
-  const hint = isOfOtherVerb ? `infra plan has ${value}; this command does not` : didYouMean(value, formats);
+  const other = Object.keys(OWN_FORMATS).find((verb) => formatsOf(verb).some((format) => format === value));
+  const hint = other ? `infra ${other} has ${value}; this command does not` : didYouMean(value, formats);
   throw failure('USAGE', `--format ${value}: the formats are ${formats.join(', ')}.`, hint);
 }
 
@@ -47,5 +48,6 @@ function flagsChoosing(formats: readonly Format[]): FlagList {
 export const OUTPUT_FLAGS = flagsChoosing(REPORT_FORMATS);
 /** For plan, apply, adopt and destroy. */
 export const PLAN_OUTPUT_FLAGS = flagsChoosing(PLAN_FORMATS);
+export const ORPHANS_OUTPUT_FLAGS = flagsChoosing(formatsOf('orphans'));
 /** For commands that make no report. */
 export const ANSWER_FLAGS = flagsChoosing(FORMATS);

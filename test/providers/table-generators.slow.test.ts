@@ -48,6 +48,7 @@ test.each([
   ['role-tables.mjs absent abc', 'is not a folder'],
   ['role-tables.mjs one-role abc', 'would have 1 entries'],
   ['yandex-rules.mjs one-proto abc', 'has no message'],
+  ['terraform/import-ids.mjs empty', 'is not a folder'],
   ['terraform/arguments.mjs', 'An argument is missing'],
   ['terraform/arguments.mjs schema.json no-products empty', 'products has none of the files'],
   ['terraform/traits.mjs', 'An argument is missing'],

@@ -4,23 +4,25 @@ import { nightOfOrphans } from '../../core/news/night.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../../library/exit-codes.ts';
 import { METHOD_FLAGS } from '../../library/flags.ts';
 import type { ResultOf } from '../../library/methods.ts';
+import { importTargets } from '../../library/wiring/catalogues.ts';
 import { orphansDocument } from '../../views/json/reports.ts';
 import { foldedOrphansView, newOrphansView } from '../../views/model/news.ts';
 import { withOwned } from '../../views/model/resources.ts';
 import { orphansView } from '../../views/model/verbs/orphans.ts';
 import type { Detail } from '../../views/model/view.ts';
 import type { CommandSpec } from '../command.ts';
-import { OUTPUT_FLAGS } from '../formats.ts';
+import { ORPHANS_OUTPUT_FLAGS } from '../formats.ts';
 import { asPlaybooks, calling, type MethodRun } from '../run-method.ts';
 
 export const command: CommandSpec = {
   operands: [['[playbook...]', "the stack's playbooks (default: playbooks in infra.yaml, else the last applied)"]],
-  flags: [...METHOD_FLAGS.orphans, ...OUTPUT_FLAGS, 'out'],
+  flags: [...METHOD_FLAGS.orphans, ...ORPHANS_OUTPUT_FLAGS, 'out'],
   examples: [
     'infra orphans',
     'infra orphans org.yaml teams/*.yaml --stack prod --grants',
     'infra orphans --unmanaged --who',
     'infra orphans --unmanaged --from-terraform gs://acme-tfstate/ --credential gcp_adc --who',
+    'infra orphans --unmanaged --from-terraform states/ --credential gcp_adc --out imports.tf',
     'infra orphans --plan-destroy clean-up.yaml',
   ],
   run: calling('orphans', asPlaybooks, show),
@@ -38,7 +40,11 @@ async function show(
         : foldedOrphansView(report, removal, detail, now);
     return withOwned(shown, owned.model, owned.dependencies);
   };
-  await output.result(report, { view, json: () => orphansDocument(report) });
+  const terraform = async () => {
+    const { renderImportBlocks } = await import('../../views/terraform/import-blocks.ts');
+    return renderImportBlocks(report, await importTargets());
+  };
+  await output.result(report, { view, terraform, json: () => orphansDocument(report) });
   watch?.take({
     night: nightOfOrphans(report),
     whole: output.viewIn('markdown', { view, diagnostics: report.diagnostics }),

@@ -19,6 +19,7 @@ const ENDINGS = {
   '.dot': 'dot',
   '.gv': 'dot',
   '.mmd': 'mermaid',
+  '.tf': 'terraform',
 } as const;
 
 /** Reads `--out json=plan.json` or `--out plan.json`. A file whose name holds `=` needs its format in front. */

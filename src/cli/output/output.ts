@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { type Diagnostic, diagnostic, messageOf } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, failure, messageOf } from '../../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../../core/documents/enums.ts';
 import type { Difference, EngineEvent, StreamEvent } from '../../core/documents/events.ts';
 import type { Listener } from '../../library/caller.ts';
@@ -30,7 +30,7 @@ import type { Progress, StderrLog } from './stderr-log.ts';
 type ViewOf = (detail: Detail) => View;
 
 /** A result in each form. `human` is for plain text, such as a playbook. NDJSON is written as events. */
-type Renderers = { json(): object } & Viewed;
+type Renderers = { json(): object; terraform?(): Promise<string> } & Viewed;
 type Viewed = { readonly view: ViewOf } | { human(options: HumanOptions): string };
 
 type Diagnosed = { readonly diagnostics: readonly Diagnostic[]; readonly steps?: readonly Diagnosed[] };
@@ -55,6 +55,8 @@ export async function openOutput(invocation: Invocation, command: string): Promi
   const asked = given === 'human' ? (formats[0] ?? given) : given;
   // `exec` prints its own JSON lines in every format.
   const format = command === 'exec' && asked === 'ndjson' ? 'human' : asked;
+  if (!flags.unmanaged && [format, ...files.map((file) => file.format)].includes('terraform'))
+    throw failure('USAGE', "Terraform's import blocks are written only for unmanaged resources.", 'add --unmanaged');
   const isPlaybook = command === 'import';
   for (const { path } of files) {
     if (isPlaybook) await refuseExisting(host.cwd, path, '--out');
@@ -203,6 +205,11 @@ export class Output implements Listener {
       const options = this.#optionsFor(stream);
       if ('human' in result) return result.human(options);
       return renderText(stream.isTTY ? this.#unseen(result.view(options)) : result.view(options), options);
+    }
+    if (format === 'terraform') {
+      // A failure becomes comments, because Terraform reads every file of its folder.
+      const { hclComments } = await import('../../views/terraform/hcl.ts');
+      return result.terraform?.() ?? hclComments((await this.#render(result, 'human')).trimEnd().split('\n'));
     }
     const { renderForPipeline } = await import('./pipeline-formats.ts');
     return renderForPipeline(format, this.viewIn(format, result), this.#settings);

@@ -15,6 +15,17 @@ export type Known = Printed<typeof KNOWN>;
 export interface UnmanagedEntry extends Printed<typeof unmanaged> {
   /** Its project or folder. Not part of the JSON. */
   readonly home?: string;
+  /** Missing if the resource was not read. Not part of the JSON. */
+  readonly variant?: Readonly<Partial<Record<(typeof VARIANT_FIELDS)[number], string>>> | undefined;
+}
+
+/** The live fields that decide a resource's type or id in Terraform, where its kind and name don't. */
+export const VARIANT_FIELDS = ['type', 'instanceType', 'environment', 'runtime', 'name', 'host'] as const;
+
+/** The type and the id by which Terraform imports a resource. */
+export interface ImportTarget {
+  readonly type: string;
+  readonly id: string;
 }
 
 export interface FailedList {

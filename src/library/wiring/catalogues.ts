@@ -110,6 +110,10 @@ export async function foreignClaims(document: TerraformDocument): Promise<Readon
   );
 }
 
+export async function importTargets() {
+  return (await import('../../providers/google/terraform/import-targets.ts')).importTargetOf;
+}
+
 export async function foreignResources(
   document: TerraformDocument,
   providers: readonly string[],

@@ -61,7 +61,8 @@ async function formatFlags([verb, , load]: (typeof VERBS)[number]): Promise<read
   expect(formats).not.toEqual([]);
   if (flag('out') === undefined || ['exec', 'import'].includes(verb))
     return formats.map((one) => [...loud, '--format', one]);
-  return [[...loud, ...formats.flatMap((one) => ['--out', `${one}=report.${one}`])]];
+  const outFlags = (one: string) => ['--out', `${one}=report.${one}`, ...(one === 'terraform' ? ['--unmanaged'] : [])];
+  return [[...loud, ...formats.flatMap(outFlags)]];
 }
 
 describe.each([GOOGLE, YANDEX])('on $cloud', (project) => {

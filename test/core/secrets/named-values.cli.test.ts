@@ -75,7 +75,7 @@ async function leaksOfReports({ run, leaks }: Watched) {
   ];
   for (const [index, [verb = '', ...more]] of verbs.entries()) {
     const files = formatsOf(verb)
-      .filter((format) => !['human', 'ndjson', 'github'].includes(format))
+      .filter((format) => !['human', 'ndjson', 'github', 'terraform'].includes(format))
       .flatMap((format) => ['--out', `${format}=${verb}-${index}.${format}`]);
     const ended = await run(verb, 'playbook.yaml', '-v', ...more, ...files);
     expect(ended.text).not.toMatch(/USAGE|a bug in infra/);

@@ -1,4 +1,5 @@
 import type { Governed, ListPart, ParentList } from '../../../core/documents/terraform-records.ts';
+import type { ImportTarget, UnmanagedEntry } from '../../../core/documents/watching.ts';
 import { type Json, type JsonObject, mapMembers } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
 import type { Reads } from '../reads/reads.ts';
@@ -146,6 +147,11 @@ export interface LiveRead {
   readonly reads: Reads;
 }
 
+/** Gives the type, without its `google_` prefix, and the id of an `import` block. Null if either is not sure. */
+export type ImportRule = (
+  resource: Pick<UnmanagedEntry, 'name' | 'variant'> & { readonly project: string },
+) => ImportTarget | null;
+
 /** `services/<service>/terraform.ts` exports these as `terraform`. They load only with the importer. */
 export interface TerraformRules {
   /** The prefixes of the service's Terraform types, if they differ from the API's name. */
@@ -161,6 +167,8 @@ export interface TerraformRules {
   readonly parts?: Readonly<Record<string, { readonly holder: string; readonly fields: readonly string[] }>>;
   /** For a type whose blocks are resources of their own in Google's API: their kind, and the attribute with each one's id or link. */
   readonly inner?: Readonly<Record<string, { readonly block: string; readonly kind: string; readonly id: string }>>;
+  /** By kind, where it has several types, or `terraform/import-ids.json` does not show that the id is its name. */
+  readonly imports?: Readonly<Record<string, ImportRule>>;
   readonly joinings?: Readonly<Record<string, Joining>>;
   /** For `drift`. */
   readonly parentLists?: readonly ParentListRule[];
@@ -238,6 +246,18 @@ export function inEachContainer(
   typesIn: (word: string, parent: string) => Record<string, TypeRule>,
 ): Record<string, TypeRule> {
   return Object.assign({}, ...Object.entries(CONTAINERS).map(([word, parent]) => typesIn(word, parent)));
+}
+
+export function importedByName(type: string): ImportRule {
+  return ({ name }) => ({ type, id: name });
+}
+
+/** For a kind that has a type for each of `CONTAINERS`. */
+export function importedByContainer(typeIn: (word: string) => string): ImportRule {
+  return ({ name }) => {
+    const [word] = Object.entries(CONTAINERS).find(([, parent]) => name.startsWith(parent.replace(/\{.*/, ''))) ?? [];
+    return word === undefined ? null : { type: typeIn(word), id: name };
+  };
 }
 
 /** An `addedTo` for fields that are shared if the state has any resource of such a type. */

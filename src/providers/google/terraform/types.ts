@@ -28,6 +28,8 @@ export const PARENT_LISTS = ALL.flatMap(({ parentLists = [] }) => parentLists);
 
 export const INNER = new Map(ALL.flatMap(({ inner = {} }) => Object.entries(inner)));
 
+export const IMPORTS = new Map(ALL.flatMap(({ imports = {} }) => Object.entries(imports)));
+
 export const JOININGS = new Map(ALL.flatMap(({ joinings = {} }) => Object.entries(joinings)));
 
 /** By the type prefixes that are not the name of their API. */

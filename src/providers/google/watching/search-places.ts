@@ -1,5 +1,6 @@
 import type { UnmanagedQuery } from '../../../core/documents/inventory.ts';
 import type { FailedList } from '../../../core/documents/watching.ts';
+import { VARIANT_FIELDS } from '../../../core/documents/watching.ts';
 import { compareText } from '../../../core/graph.ts';
 import { textAt } from '../../../core/values/value.ts';
 import { discovery } from '../../kit/reading.ts';
@@ -59,7 +60,8 @@ function homeOf(place: string): string | null {
 function entryOf({ urn, name, kind, asset, live }: Unmanaged) {
   const createdAt = creationTimeIn(live?.body ?? null) ?? asset.createdAt;
   const finding = { about: 'unmanaged', type: asset.service, id: asset.name, scope: asset.home, createdAt } as const;
-  return { urn, name, kind, home: asset.home, finding };
+  const variant = live && Object.fromEntries(VARIANT_FIELDS.map((key) => [key, textAt(live.body, key)]));
+  return { urn, name, kind, variant, home: asset.home, finding };
 }
 
 /** The stack's folders and organisations are not searched, but the lists of its resources there are. */

@@ -1,4 +1,5 @@
 import { addedToBy, named, type TerraformRules, within } from '../../definition/terraform-rules.ts';
+import { lastId } from '../../tables/names.ts';
 import { ELEMENT_TYPES, PARENT_LISTS, withoutElements } from './terraform-elements.ts';
 
 const ACCESS = 'accesscontextmanager.accessPolicies';
@@ -23,4 +24,7 @@ export const terraform: TerraformRules = {
   parts: { access_context_manager_egress_policy: PROJECT, access_context_manager_ingress_policy: PROJECT },
   restricting: /^(spec|status|basic)$/,
   givenIds: /\baccessPolicies\/\d+\b/,
+  imports: {
+    [ACCESS]: ({ name }) => ({ type: 'access_context_manager_access_policy', id: lastId(name) }),
+  },
 };

@@ -26,6 +26,14 @@ export const terraform: TerraformRules = {
   derivedDomain: 'cloudfunctions.net',
   unasked: { cloudfunctions: { chosen: 'eventTrigger.triggerRegion sourceUploadUrl storageSource.generation' } },
   nameResult: { field: 'name' },
+  imports: {
+    'cloudfunctions.functions': ({ name, variant }) => {
+      if (variant === undefined) return null;
+      // Only the API's first version has the runtime at the top.
+      const isFirstGeneration = variant.environment === 'GEN_1' || Boolean(variant.runtime);
+      return { type: isFirstGeneration ? 'cloudfunctions_function' : 'cloudfunctions2_function', id: name };
+    },
+  },
 };
 
 /** Each deployment has a build of its own. Google mostly shows its own copy of the archive, and a state the original. */

@@ -1,8 +1,11 @@
-import type { TerraformRules } from '../../definition/terraform-rules.ts';
+import { importedByName, type TerraformRules } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
   prefixes: ['kms'],
   unasked: { cloudkms: { chosen: 'nextRotationTime' } },
   nameResult: { field: 'name' },
   nouns: { 'cloudkms.keyRings.cryptoKeys': 'key' },
+  imports: {
+    'cloudkms.keyRings.cryptoKeys': importedByName('kms_crypto_key'),
+  },
 };

@@ -2,9 +2,9 @@ import { type JsonObject, objectOf, textAt } from '../../../../core/values/value
 import { isGeneratedLabel } from '../../definition/generated-labels.ts';
 import { answered, gone } from '../../definition/terraform-answers.ts';
 import { type Attributes, isBlock, type TranslatedStep, Withheld } from '../../definition/terraform-attributes.ts';
-import { plainSteps, type TerraformRules, within } from '../../definition/terraform-rules.ts';
+import { importedByName, plainSteps, type TerraformRules, within } from '../../definition/terraform-rules.ts';
 import { idOf } from '../../names.ts';
-import { bareProject, encodeName } from '../../tables/names.ts';
+import { bareProject, encodeName, lastId } from '../../tables/names.ts';
 import { billingAccount } from '../cloudbilling/terraform.ts';
 
 const TAG_BINDING = within('cloudresourcemanager.tagBindings', '{parent}', {
@@ -75,6 +75,15 @@ export const terraform: TerraformRules = {
     },
   },
   givenIds: /\b(?:folders|tagKeys|tagValues)\/\d+\b|(?<=projects\/)\d+\b/,
+  imports: {
+    folder: importedByName('folder'),
+    project: importedByName('project'),
+    // The binding of a regional resource has another type, whose id needs the location.
+    'cloudresourcemanager.tagBindings': ({ name }) =>
+      name.includes('%2Fcloudresourcemanager.') ? { type: 'tags_tag_binding', id: name } : null,
+    'cloudresourcemanager.liens': ({ name, project }) =>
+      project === '' ? null : { type: 'resource_manager_lien', id: `${project}/${lastId(name)}` },
+  },
 };
 
 function projectSteps(attributes: Attributes): TranslatedStep[] {

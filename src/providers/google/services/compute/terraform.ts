@@ -10,6 +10,7 @@ import {
   withoutUsual,
 } from '../../definition/terraform-rules.ts';
 import { lastId } from '../../tables/names.ts';
+import { IMPORTS } from './terraform-imports.ts';
 import { JOININGS, PARENT_LISTS } from './terraform-lists.ts';
 import { MACHINE, TEMPLATE, withDisksAsCreated, withoutEphemeralAddresses } from './terraform-machines.ts';
 import { PROJECT_TYPES } from './terraform-projects.ts';
@@ -225,6 +226,7 @@ export const terraform: TerraformRules = {
     'compute.instanceGroupManagers': 'instance group',
     'compute.routers.nats': 'nat',
   },
+  imports: IMPORTS,
 };
 
 function withRegionalTwins(rules: Readonly<Record<string, TypeRule>>): Record<string, TypeRule> {

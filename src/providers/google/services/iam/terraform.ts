@@ -1,6 +1,6 @@
 import { type JsonObject, textAt } from '../../../../core/values/value.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';
-import { named, type TerraformRules } from '../../definition/terraform-rules.ts';
+import { importedByContainer, named, type TerraformRules } from '../../definition/terraform-rules.ts';
 import { lastId } from '../../tables/names.ts';
 
 const POOL = 'projects/{project}/locations/global/workloadIdentityPools/{workload_identity_pool_id}';
@@ -31,6 +31,9 @@ export const terraform: TerraformRules = {
     'iam.auditConfigs': 'audit',
     'iam.workloadIdentityPools': 'identity pool',
     'iam.workloadIdentityPools.providers': 'identity provider',
+  },
+  imports: {
+    'iam.roles': importedByContainer((word) => `${word}_iam_custom_role`),
   },
 };
 

@@ -1,4 +1,4 @@
-import { inEachContainer, named, type TerraformRules } from '../../definition/terraform-rules.ts';
+import { importedByContainer, inEachContainer, named, type TerraformRules } from '../../definition/terraform-rules.ts';
 
 const WRITER = { attribute: 'writer_identity', field: 'writerIdentity' };
 
@@ -24,4 +24,13 @@ export const terraform: TerraformRules = {
     })),
   },
   namedWithHost: ['destination'],
+  imports: {
+    'logging.sinks': importedByContainer((word) => `logging_${word}_sink`),
+    'logging.exclusions': importedByContainer((word) => `logging_${word}_exclusion`),
+    'logging.buckets': importedByContainer((word) => `logging_${word}_bucket_config`),
+    'logging.metrics': ({ name, project }) => {
+      const metric = name.split('/').slice(3).join('/');
+      return /[ %]/.test(metric) ? null : { type: 'logging_metric', id: `${project} ${metric}` };
+    },
+  },
 };

@@ -1,4 +1,4 @@
-import { type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
+import { importedByName, type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
   types: {
@@ -25,4 +25,11 @@ export const terraform: TerraformRules = {
   },
   sameAsNoValue: 'all',
   nouns: { 'monitoring.services.serviceLevelObjectives': 'slo' },
+  imports: {
+    'monitoring.dashboards': importedByName('monitoring_dashboard'),
+    'monitoring.uptimeCheckConfigs': ({ name, project }) => ({
+      type: 'monitoring_uptime_check_config',
+      id: `${project} ${name}`,
+    }),
+  },
 };

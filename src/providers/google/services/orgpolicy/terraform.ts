@@ -1,5 +1,5 @@
 import { type Attribute, type Block, blocksOf, isEmpty, whole } from '../../definition/terraform-attributes.ts';
-import { inEachContainer, named, type TerraformRules } from '../../definition/terraform-rules.ts';
+import { importedByName, inEachContainer, named, type TerraformRules } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
   types: {
@@ -15,6 +15,9 @@ export const terraform: TerraformRules = {
   },
   sameAsNoValue: 'all',
   nouns: { 'orgpolicy.policies': 'org policy' },
+  imports: {
+    'orgpolicy.policies': importedByName('org_policy_policy'),
+  },
 };
 
 /** Terraform has "TRUE", "FALSE" and "" for these flags. Only `enforce` means something when it is false. */

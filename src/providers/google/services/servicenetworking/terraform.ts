@@ -24,6 +24,12 @@ export const terraform: TerraformRules = {
     },
   },
   nouns: { 'servicenetworking.connections': 'connection' },
+  imports: {
+    'servicenetworking.services.connections': ({ name }) => ({
+      type: 'service_networking_connection',
+      id: name.replace(/\/connections\/(?=[^/]+$)/, ':'),
+    }),
+  },
 };
 
 function connectionStep(attributes: Attributes): TranslatedStep {

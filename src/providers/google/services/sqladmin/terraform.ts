@@ -86,4 +86,17 @@ export const terraform: TerraformRules = {
     [String(instance['psc_service_attachment_link']), 'pscServiceAttachmentLink'],
   ],
   nouns: { 'sqladmin.instances': 'sql instance', 'sqladmin.instances.users': 'sql user' },
+  imports: {
+    'sqladmin.instances': ({ name, variant }) => {
+      if (variant === undefined) return null;
+      const isExternal = variant.instanceType === 'ON_PREMISES_INSTANCE';
+      return { type: isExternal ? 'sql_source_representation_instance' : 'sql_database_instance', id: name };
+    },
+    'sqladmin.instances.users': ({ name, project, variant }) => {
+      // The provider would take the start of a name with a slash for a host.
+      if (!variant?.name || variant.name.includes('/')) return null;
+      const instance = name.split('/')[3];
+      return { type: 'sql_user', id: [project, instance, variant.host, variant.name].filter(Boolean).join('/') };
+    },
+  },
 };

@@ -1,5 +1,6 @@
 import { type Block, isEmpty } from '../../definition/terraform-attributes.ts';
 import { named, type TerraformRules, type TypeRule, within } from '../../definition/terraform-rules.ts';
+import { lastId } from '../../tables/names.ts';
 
 /** An entry repeats its bucket. */
 const ACL: TypeRule = { reshape: { '': (entry, { bucket = null }) => ({ ...entry, bucket }) } };
@@ -53,6 +54,13 @@ export const terraform: TerraformRules = {
   meantWhenZero: (path) => /(^|\.)retentionDurationSeconds$/.test(path),
   namePrefix: { prefix: 'b/', leftOutIn: /bucket(Name)?$/i },
   nouns: { 'storage.buckets.objects': 'object' },
+  imports: {
+    // Without the project, the provider would record its own default project.
+    'storage.buckets': ({ name, project }) => ({
+      type: 'storage_bucket',
+      id: [project, lastId(name)].filter(Boolean).join('/'),
+    }),
+  },
 };
 
 /** Older providers call it `bucket_policy_only`. */

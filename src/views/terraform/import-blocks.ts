@@ -1,0 +1,58 @@
+import { createHash } from 'node:crypto';
+import { isError } from '../../core/diagnostics.ts';
+import { type OrphansReport, orphansGaps, whyTerraformMayOwn } from '../../core/documents/reports.ts';
+import type { ImportTarget, UnmanagedEntry } from '../../core/documents/watching.ts';
+import { compareText } from '../../core/graph.ts';
+import { REDACTED } from '../../core/values/hidden.ts';
+import { gapText, toldGaps } from '../model/all-clear.ts';
+import { count } from '../text.ts';
+import { hclComments, hclString } from './hcl.ts';
+
+const LONGEST_WORDS = 48;
+const HASH_DIGITS = 8;
+const NEXT_STEP = 'Delete the blocks that you do not want, then run: terraform plan -generate-config-out=generated.tf';
+
+/** An `import` block or a comment for each unmanaged resource. */
+export function renderImportBlocks(
+  report: OrphansReport,
+  targetOf: (resource: UnmanagedEntry) => ImportTarget | null,
+): string {
+  const blocks = new Set<string>();
+  const unsure: string[] = [];
+  for (const resource of report.unmanaged?.resources ?? []) {
+    const { name, kind } = resource;
+    const target = targetOf(resource);
+    if (target !== null && !target.id.includes(REDACTED)) blocks.add(importBlock(target, name));
+    else unsure.push(`No sure type and id: ${name}${kind === null ? '' : ` (${kind})`}`);
+  }
+  const doubts = whyTerraformMayOwn(report);
+  const otherGaps = toldGaps(orphansGaps(report)).filter((gap) => !doubts.includes(gap));
+  const paragraphs = [
+    hclComments(doubts.map((gap) => `Warning: Terraform may own some of these resources already: ${gapText(gap)}.`)),
+    hclComments(report.diagnostics.filter(isError).map(({ detail, code }) => `Error: ${detail} [${code}]`)),
+    hclComments([
+      `infra orphans found ${count(blocks.size + unsure.length, 'unmanaged resource')}.`,
+      ...(blocks.size === 0 ? [] : [NEXT_STEP]),
+    ]),
+    ...[...blocks].sort(compareText),
+    hclComments(unsure.sort(compareText)),
+    hclComments(otherGaps.map((gap) => `Not checked: ${gapText(gap)}.`)),
+  ];
+  return paragraphs.filter(Boolean).join('\n');
+}
+
+function importBlock({ type, id }: ImportTarget, name: string): string {
+  return `import {\n  to = ${type}.${labelOf(name, id)}\n  id = ${hclString(id)}\n}\n`;
+}
+
+/** Every label has the hash, so that it stays when a namesake appears, and differs from the user's own labels. */
+function labelOf(name: string, id: string): string {
+  const ownName = name.slice(name.lastIndexOf('/') + 1).replace(/@.*/s, '');
+  const words =
+    ownName
+      .toLowerCase()
+      .slice(0, LONGEST_WORDS)
+      .match(/[a-z\d]+/g) ?? [];
+  const hash = createHash('sha256').update(id).digest('hex').slice(0, HASH_DIGITS);
+  return [...words, hash].join('_').replace(/^\d/, '_$&');
+}
