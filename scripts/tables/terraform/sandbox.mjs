@@ -19,6 +19,7 @@ const BASES = {
   billing: 'billingbudgets/v1',
   cloud_run_v2: 'run/v2',
   cloud_tasks: 'cloudtasks/v2',
+  cloudfunctions2: 'cloudfunctions/v2',
   compute: 'compute/compute/v1',
   core_billing: 'cloudbilling/v1',
   dns: 'dns/dns/v1',
