@@ -29,11 +29,11 @@ async function apply(log: SharedLog, run: number, name = 'web', digest = digestO
   await held.release();
 }
 
-/** The newest checkpoint covers 128 of the 132 segments. Only the first run has written `rare`. */
+/** The newest checkpoint covers 100 of the 104 segments. Only the first run has written `rare`. */
 async function oldLog() {
   const bucket = memoryBucket();
   const log = bucket.open();
-  for (let run = 1; run <= 33; run += 1) await apply(log, run, run === 1 ? 'rare' : 'web');
+  for (let run = 1; run <= 26; run += 1) await apply(log, run, run === 1 ? 'rare' : 'web');
   bucket.gets.length = 0;
   return { ...bucket, log };
 }
@@ -41,7 +41,7 @@ async function oldLog() {
 test('the newest runs take one batch of older segments, and equal those of a full pass', async () => {
   const { open, gets } = await oldLog();
   const newest = await runsOf(open(), 5);
-  expect(gets.filter((name) => name.startsWith('log/')).sort()[0]).toBe(segmentName(96));
+  expect(gets.filter((name) => name.startsWith('log/')).sort()[0]).toBe(segmentName(68));
   const whole = open();
   expect(newest).toEqual((await runsOf({ history: (onRow) => whole.history(onRow) }, null)).slice(0, 5));
 });
@@ -61,7 +61,7 @@ test('an adoption has earlier values only if the stack owned the resource before
     return (await runsOf(open(), 1))[0]?.changes[0]?.fields;
   };
   expect(await adopt(34, 'new')).toEqual([]);
-  expect(gets).not.toContain(segmentName(127));
+  expect(gets).not.toContain(segmentName(99));
   expect(await adopt(35, 'rare')).toMatchObject([{ before: 1, after: 35 }]);
 });
 
@@ -89,7 +89,7 @@ test.each<[string, (text: string) => string | null]>([
   ['without its last row', (text) => text.replace(/.*\n$/, '')],
 ])('a segment that is %s breaks the chain for each reader that fetches it', async (_, damage) => {
   const { open, put, objects, bytesOf } = await oldLog();
-  for (const name of [126, 127, 128].map(segmentName)) {
+  for (const name of [98, 99, 100].map(segmentName)) {
     const whole = bytesOf(name);
     const damaged = damage(String(whole));
     if (damaged === null) objects.delete(name);
@@ -97,7 +97,7 @@ test.each<[string, (text: string) => string | null]>([
     await expect(runsOf(open(), 5), name).rejects.toThrow('CHAIN_BROKEN');
     const facts = open()
       .read('cloud')
-      .then((state) => state.factsOf(digestOf(32)));
+      .then((state) => state.factsOf(digestOf(25)));
     await expect(facts, name).rejects.toThrow('CHAIN_BROKEN');
     put(name, whole);
   }
@@ -116,8 +116,8 @@ test('the facts of a plan include those of a run that resumed it, and begin anew
   const { open, log } = await oldLog();
   const runs = async () => (await (await open().read('cloud')).factsOf(digestOf(2))).map((fact) => fact.execution_id);
   await update(log, 34, 'rest', digestOf(2));
-  for (let run = 35; run < 45; run += 1) await apply(log, run);
+  for (let run = 35; run < 60; run += 1) await apply(log, run);
   expect(await runs()).toEqual([2, 34]);
-  await apply(log, 45, 'web', digestOf(2));
-  expect(await runs()).toEqual([45]);
+  await apply(log, 60, 'web', digestOf(2));
+  expect(await runs()).toEqual([60]);
 });
