@@ -1,6 +1,7 @@
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import { once } from '../../core/values/value.ts';
+import { ConcurrencyLimit } from '../../providers/kit/concurrency-limit.ts';
 import { KeyedMutex } from '../../providers/kit/keyed-mutex.ts';
 import type { OpenedProvider, ProviderRequest } from '../../providers/lifecycle-provider.ts';
 import type { OpenYandexRequest, ProgramCheck } from '../../providers/yandex/open.ts';
@@ -17,6 +18,9 @@ export interface YandexCloud extends Cloud {
   checkYc(): Promise<ProgramCheck>;
   findMovedTrees(request: ProviderRequest): Promise<CommandTrees | null>;
 }
+
+/** Each read is a process, and a search asks all folders together. */
+const READS_AT_ONCE = 32;
 
 /** The fake accepts any profile. */
 const EMULATOR_AUTH = { type: 'yc_profile', credential: null, scopes: [], token: null, tokenEnv: null };
@@ -37,6 +41,7 @@ export function yandexCloud(context: CloudContext): YandexCloud {
   });
   const program = { executable, environment: call.host.env, runnerOf: call.host.runnerOf, signal };
   const mutex = new KeyedMutex();
+  const allReads = new ConcurrencyLimit(() => READS_AT_ONCE);
   const requestOf = ({ auth, settings = null }: ProviderRequest): OpenYandexRequest => ({
     ...program,
     auth: emulator || tape?.isReplay ? EMULATOR_AUTH : auth,
@@ -48,6 +53,7 @@ export function yandexCloud(context: CloudContext): YandexCloud {
     tape,
     sleep: call.host.timing?.sleep,
     mutex,
+    allReads,
   });
   const opened = new Map<string, Promise<OpenedProvider>>();
   return {

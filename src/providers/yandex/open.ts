@@ -2,6 +2,7 @@ import type { Code } from '../../core/diagnostics.ts';
 import type { AuthSpec } from '../../core/steps/step.ts';
 import type { JsonObject } from '../../core/values/value.ts';
 import type { CommandRunner, Program } from '../command-runner.ts';
+import { ConcurrencyLimit } from '../kit/concurrency-limit.ts';
 import type { InventoryProvider, LifecycleProvider } from '../lifecycle-provider.ts';
 import { checkVersion, createYandexProvider, createYandexReader, type YandexOptions } from './provider.ts';
 import type { UserDataPlace } from './user-data/file.ts';
@@ -32,6 +33,8 @@ export interface OpenYandexRequest {
   readonly signal: AbortSignal;
   /** Refuses every command that could write. */
   readonly readOnly: boolean;
+  /** Bounds the reads of all folders together. */
+  readonly allReads: ConcurrencyLimit;
   readonly fence?: YandexOptions['fence'];
   readonly tape?: YandexOptions['tape'];
   readonly sleep?: YandexOptions['sleep'];
@@ -42,6 +45,7 @@ type ProgramRequest = Pick<OpenYandexRequest, 'executable' | 'runnerOf' | 'envir
 type Opened<Provider> = { readonly kind: 'open'; readonly provider: Provider } | Unusable;
 export type ProgramCheck = { readonly kind: 'checked'; readonly errorCode: Code | null } | Unusable;
 
+const READS_IN_A_FOLDER = 8;
 const DEFAULT_PROFILE = 'default';
 const PROFILE = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,99}$/;
 
@@ -73,7 +77,8 @@ async function open<T>(request: OpenYandexRequest, providerOf: (options: YandexO
     return unusable('INVALID_VALUE', problems.map(({ detail }) => `settings: ${detail}`).join(' '));
   const found = await findRunner(request);
   if ('why' in found) return found;
-  const runner = fewReadsAtOnce(request.readOnly ? readOnlyRunner(found) : found);
+  const shared = fewReadsAtOnce(request.readOnly ? readOnlyRunner(found) : found, request.allReads);
+  const runner = fewReadsAtOnce(shared, new ConcurrencyLimit(() => READS_IN_A_FOLDER));
   const { userData, fence, tape, sleep, mutex } = request;
   return { kind: 'open', provider: providerOf({ runner, settings, profile, userData, fence, tape, sleep, mutex }) };
 }

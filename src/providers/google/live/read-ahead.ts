@@ -1,10 +1,10 @@
 import { once } from '../../../core/values/value.ts';
+import { ConcurrencyLimit } from '../../kit/concurrency-limit.ts';
 import { EarlyAnswers } from '../../kit/early-answers.ts';
 import type { AheadReader } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
 import { Reads } from '../reads/reads.ts';
 import { type ApiCall, type ApiResult, apiAt, type GoogleClient, MOST_AT_ONCE } from '../transport/client.ts';
-import { ConcurrencyLimit } from '../transport/throttle.ts';
 import { openGoogleSession } from './session.ts';
 
 /** A reader ahead, and the client with which one session takes its responses. */

@@ -8,6 +8,7 @@ import type { EndpointSpec } from '../../../core/steps/step.ts';
 import { once } from '../../../core/values/value.ts';
 import { INTERRUPTED, isTimeUp, type Limits } from '../../../http/client.ts';
 import type { HttpProxy } from '../../../http/proxy.ts';
+import { ConcurrencyLimit } from '../../kit/concurrency-limit.ts';
 import type { TokenSource } from './auth.ts';
 import { CallBudget } from './call-budget.ts';
 import {
@@ -28,7 +29,7 @@ import { ProjectNumbers } from './project-numbers.ts';
 import { type Quota, quotaProjectFor } from './quota-project.ts';
 import { type Attempt, isFolderQuota, isRateLimit, Retries, retryAfterMs } from './retry.ts';
 import { Stall } from './stall.ts';
-import { ConcurrencyLimit, Throttle } from './throttle.ts';
+import { Throttle } from './throttle.ts';
 import { SYSTEM_TIMING, type Timing } from './timing.ts';
 
 export interface GoogleClientOptions extends Quota {

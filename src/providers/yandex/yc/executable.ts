@@ -4,6 +4,7 @@ import { delimiter, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { type Code, diagnostic } from '../../../core/diagnostics.ts';
 import { lazily } from '../../../core/values/value.ts';
 import { CommandResult, type CommandRunner } from '../../command-runner.ts';
+import type { ConcurrencyLimit } from '../../kit/concurrency-limit.ts';
 import type { OpenedProvider } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS, LISTED_KINDS } from '../actions.ts';
 import { parentsOf } from '../children/identity.ts';
@@ -139,23 +140,16 @@ function isRead(command: readonly string[]): boolean {
   return declaredReads().some((words) => words.every((word, index) => command[index] === word));
 }
 
-const READS_AT_ONCE = 8;
-
 /** A plan asks for the parts of all its resources together, and each read is a process. */
-export function fewReadsAtOnce(runner: CommandRunner): CommandRunner {
-  const waiting: (() => void)[] = [];
-  let running = 0;
+export function fewReadsAtOnce(runner: CommandRunner, limit: ConcurrencyLimit): CommandRunner {
   return {
     async run(...call) {
       if (!isRead(call[0])) return await runner.run(...call);
-      if (running < READS_AT_ONCE) running += 1;
-      else await new Promise<void>((resolve) => waiting.push(resolve));
+      await limit.enter();
       try {
         return await runner.run(...call);
       } finally {
-        const next = waiting.shift();
-        if (next === undefined) running -= 1;
-        else next();
+        limit.leave();
       }
     },
   };

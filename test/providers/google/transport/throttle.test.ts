@@ -1,6 +1,7 @@
 import { getEventListeners } from 'node:events';
 import { describe, expect, it } from 'vitest';
-import { ConcurrencyLimit, Throttle } from '../../../../src/providers/google/transport/throttle.ts';
+import { Throttle } from '../../../../src/providers/google/transport/throttle.ts';
+import { ConcurrencyLimit } from '../../../../src/providers/kit/concurrency-limit.ts';
 import { clientFor, type FakeTiming, fakeTiming, ok, READ, refuse, serve } from './loopback.ts';
 
 /** Sends requests one after the other, each with an immediate answer. */

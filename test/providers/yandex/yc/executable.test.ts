@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Program } from '../../../../src/providers/command-runner.ts';
+import { ConcurrencyLimit } from '../../../../src/providers/kit/concurrency-limit.ts';
 import { openYandex } from '../../../../src/providers/yandex/open.ts';
 import { type ExecutableRequest, resolveExecutable } from '../../../../src/providers/yandex/yc/executable.ts';
 import { FOLDER } from '../support/steps.ts';
@@ -125,6 +126,7 @@ describe('opening', () => {
       credentials: {},
       executable: () => resolveExecutable(request()),
       readOnly: false,
+      allReads: new ConcurrencyLimit(() => 1),
       environment: {},
       runnerOf: () => ({ run: () => Promise.reject(new Error('nothing is to be run')) }),
       userData: { folder: null, allowed: [], uid: null, tempFolder: tmpdir() },
