@@ -173,13 +173,14 @@ function secretsOf(instances: readonly Instance[], others: readonly Json[]) {
   const all = new Set([...others.filter((one) => typeof one === 'string'), ...marks.map(({ text }) => text)]);
   const long = [...all].filter((secret) => secret.length >= SHORTEST && !names.has(secret));
   const unlikeTheirNames = long.filter((secret) => !marks.some(({ name, text }) => text === secret && name === secret));
+  const redact = textHider(long, SHORTEST);
   return {
     areIn(value: string, instance: Instance): boolean {
       const isSegment = (secret: string) => !names.has(secret) && `/${value}/`.includes(`/${secret}/`);
-      return long.some((secret) => value.includes(secret)) || own.get(instance)?.some(isSegment) === true;
+      return redact(value) !== value || own.get(instance)?.some(isSegment) === true;
     },
     texts: [...long, ...secretParts(others, instances)],
-    redact: textHider(long, SHORTEST),
+    redact,
     /** For keys, and comments that name them. Hiding the word `password` there would give away such a password. */
     redactNames: textHider(unlikeTheirNames, SHORTEST),
   };

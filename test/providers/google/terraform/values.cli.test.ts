@@ -41,6 +41,27 @@ test('an unmarked copy of a sensitive value is not written', async () => {
   expect(inputs['b']?.['labels']).toEqual({ copy: '{{ env.B_COPY_SECRET_VALUE }}', team: 'web' });
 });
 
+test('nor is its copy in a URL, in JSON or in base64', async () => {
+  const password = 'p&"/canary-password';
+  const annotations = {
+    link: `https://acme.example/?p=${encodeURIComponent(password)}`,
+    json: JSON.stringify({ p: password }),
+    bytes: Buffer.from(password).toString('base64'),
+  };
+  const secret = { project, secret_id: 'b', replication: [{ auto: [{}] }], annotations };
+  const { inputs } = await translate(
+    state(
+      resource('sql_user.a', { password }, { sensitive_values: { password: true } }),
+      resource('secret_manager_secret.b', secret),
+    ),
+  );
+  expect(inputs['b']?.['annotations']).toEqual({
+    link: '{{ env.B_LINK_SECRET_VALUE }}',
+    json: '{{ env.B_JSON_SECRET_VALUE }}',
+    bytes: '{{ env.B_BYTES_SECRET_VALUE }}',
+  });
+});
+
 describe('a plan', () => {
   const account = resource('service_account.ci', { project, account_id: 'deployer' });
 
