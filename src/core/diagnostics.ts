@@ -250,7 +250,8 @@ export function onePerCause(found: readonly Diagnostic[]): readonly Diagnostic[]
     const [first] = same;
     const addresses = [...new Set(same.flatMap(({ address }) => address ?? []))];
     if (first === undefined || addresses.length < 2) return same.slice(0, 1);
-    return [{ ...first, address: null, urn: null, detail: `${first.detail} This affects ${shortList(addresses)}.` }];
+    const detail = sentence`${detailOf(first)} This affects ${resourceList(addresses)}.`;
+    return [{ ...first, address: null, urn: null, ...detailed(detail) }];
   });
 }
 

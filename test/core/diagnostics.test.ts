@@ -4,6 +4,7 @@ import {
   CODES,
   causeOf,
   DiagnosticError,
+  detailOf,
   detailWithUses,
   diagnostic,
   diagnosticsOf,
@@ -84,6 +85,13 @@ test('diagnostics that differ only in their step become one, which lists the ste
     diagnostic('GUARD', 'Same. This affects a, b.'),
     of('c', 'Own.'),
   ]);
+});
+
+test('the prunes among those steps stay resources, so that a report can name them', () => {
+  const urn = 'google:storage:buckets:b/acme-logs';
+  const merged = onePerCause(['a', urn].map((address) => diagnostic('GUARD', 'Same.', { address })));
+  expect(merged).toMatchObject([{ detail: `Same. This affects a, ${urn}.` }]);
+  expect(merged.flatMap(detailOf)).toContainEqual({ urn });
 });
 
 test('a list names ten, and counts the rest', () => {
