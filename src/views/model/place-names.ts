@@ -19,12 +19,15 @@ const ID = /(?<![\w.-])\w+\/\d+(?![\w-])|(?<![\d/])\d{10,13}(?!\d)|(?<![\w.-])[a
 /** An id, a resource's name, a member or a URL. Any other value is a text, such as a filter. */
 const IDENTIFIER = /^[\w./:@*%+-]+$/;
 
+/** The address of a page or a file. Unlike a link into the cloud's API, it is no resource's name. */
+const OTHER_URL = /^\w+:\/\/(?![\w.-]+\.googleapis\.com\/)/;
+
 const isEmpty = onceWeakly((places: object) => Object.keys(places).length === 0);
 
 /** The titles for the values of one line. `said` gives that line without them, so that no name is repeated. */
 export function titlesIn(places: PlaceNames, said: () => string): TitleOf {
   if (places === undefined || isEmpty(places)) return NO_TITLE;
-  return (value) => (IDENTIFIER.test(value) ? titleAfter(value, places, said) : '');
+  return (value) => (IDENTIFIER.test(value) && !OTHER_URL.test(value) ? titleAfter(value, places, said) : '');
 }
 
 /** Makes a line with `build`, which puts `titleOf(value)` after each of its values. `beside` is printed near it. */
@@ -68,7 +71,7 @@ export function titledProse(prose: Hint, places: PlaceNames, values: unknown, { 
   const withTitle = (word: string, at: number, text: string) => {
     const clause = () => `${text.slice(0, at).split(': ').at(-1)}${text.slice(at).split(': ', 1)}`;
     const bare = word.replace(/^[(["'`]+|"$/g, '');
-    const isId = IDENTIFIER.test(bare.replace(/['`]$/, ''));
+    const isId = IDENTIFIER.test(bare.replace(/['`]$/, '')) && !OTHER_URL.test(bare);
     const isSafe = isId && !idsIn(bare, places).some(({ key }) => inValues.has(key));
     return isSafe ? word + titleAfter(bare, places, byClause ? clause : () => whole) : word;
   };
