@@ -4,6 +4,7 @@ import type { Differing, FieldDetails } from '../../core/changes/change.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
 import { type Diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { Spelling } from '../../core/log/facts.ts';
+import { withoutPositions } from '../../core/paths.ts';
 import { SOURCES } from '../../core/secrets/secret-sources.ts';
 import { isLongText } from '../../core/text/inline-value.ts';
 import type { Json } from '../../core/values/value.ts';
@@ -51,7 +52,7 @@ export function diffDetails(differing: Shown, style: DiffStyle, places?: PlaceNa
       : { ...changeDetail(name, before ?? '(not set)', after ?? '(removed)', remark), path };
   });
   if (doubted.length < 2) return details;
-  const fields = new Set(doubted.map(({ path }) => fieldName(path.replace(/\[.*?\]/g, ''))));
+  const fields = new Set(doubted.map(({ path }) => fieldName(withoutPositions(path))));
   return [...details, `(Google may refuse the change of ${shortList([...fields])})`];
 }
 
