@@ -10,7 +10,8 @@ const ELSEWHERE = { project: 'acme-elsewhere', region: 'asia-east1', zone: 'asia
 
 test('the released playbooks have the same digests with the keys of place in their defaults, and without', async () => {
   const root = temporaryFolder();
-  const isInput = (path: string) => !/\/(json|stored|program)$/.test(path);
+  // The short form needs its own keys.
+  const isInput = (path: string) => !/\/(json|stored|program|short)$/.test(path);
   cpSync(join(ROOT, 'fixtures/released'), root, { recursive: true, filter: isInput });
   const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.yaml'));
   const byText = new Map(files.map((file) => [readFileSync(join(root, file), 'utf8'), join(root, file)]));
