@@ -11,6 +11,7 @@ export const defaults: DefaultsByKind = {
   ...CONTAINER_DEFAULTS,
   ...RUN_DEFAULTS,
   ...SQL_DEFAULTS,
+  alloydb: { values: { activationPolicy: 'ALWAYS' } },
   artifactregistry: { values: { '.mode': 'STANDARD_REPOSITORY' } },
   bigquery: {
     zeros: 'policyTags isCaseInsensitive',
@@ -22,6 +23,7 @@ export const defaults: DefaultsByKind = {
   },
   cloudfunctions: { zeros: 'minInstanceCount minInstances', values: { serviceAccountEmail: DEFAULT_ACCOUNT } },
   cloudkms: {
+    zeros: 'rotationPeriod',
     values: {
       versionTemplate: { algorithm: 'GOOGLE_SYMMETRIC_ENCRYPTION', protectionLevel: 'SOFTWARE' },
       destroyScheduledDuration: '2592000s',
@@ -36,7 +38,7 @@ export const defaults: DefaultsByKind = {
       'headers.Content-Type': 'application/octet-stream',
     },
   },
-  cloudtasks: { values: { '.state': 'RUNNING' } },
+  cloudtasks: { zeros: 'samplingRatio', values: { '.state': 'RUNNING' } },
   dns: { zeros: 'privateVisibilityConfig', values: { visibility: 'public' } },
   'iam.serviceAccounts': {
     ofCreate: { accountId: (id, { resource }) => String(resource['name']).includes(`/${id}@`) },
@@ -76,7 +78,7 @@ export const defaults: DefaultsByKind = {
   },
   'storage.buckets': {
     zeros: `versioning versioning.enabled hierarchicalNamespace hierarchicalNamespace.enabled iamConfiguration lifecycle
-      uniformBucketLevelAccess uniformBucketLevelAccess.enabled softDeletePolicy defaultEventBasedHold`,
+      uniformBucketLevelAccess uniformBucketLevelAccess.enabled softDeletePolicy defaultEventBasedHold retentionPeriod`,
     values: {
       '.storageClass': 'STANDARD',
       rpo: 'DEFAULT',

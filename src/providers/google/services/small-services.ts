@@ -349,6 +349,8 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   memcache: {
     product: 'Memorystore for Memcached',
+    reported: ['instanceMessages'],
+    setByRollouts: /^maintenanceVersion$/,
     idForms: { instances: hostLabel(40) },
     kinds: { instances: { deletion: { holdsData: true } } },
   },

@@ -49,7 +49,7 @@ export function valueChangesOf(
     onlyDescribes: onlyDescribes(pair, objectOf(live)),
     isOfDeploy: deployed.some((path) => isAtOrBelow(pair.field.path, path)),
     addsColumn: pair.before === null && isColumns(pair.field),
-    isFirstEnumOrNumber: pair.before === null && isEnumOrNumber(pair.field),
+    isFirstEnumOrNumber: pair.before === null && isEnumOrNumber(pair.field) && !isInNewEntry(pair),
     // A value that equals a default which does not hold here tells nothing.
     hasKnownDefault: hasDefault(pair.field) && !isDefault(pair.after, pair.field),
   }));
@@ -152,7 +152,11 @@ function isColumns({ rules, path }: Field): boolean {
 
 const ENUMS_AND_NUMBERS: readonly Field['type'][] = ['enum', 'integer', 'int64', 'number', 'duration'];
 
+function isEnumOrNumber({ type, rules, path }: Field): boolean {
+  return ENUMS_AND_NUMBERS.includes(type) || (type === 'text' && hasChoices(rules.dangers, path));
+}
+
 /** The cloud adds no entry to a user's map. */
-function isEnumOrNumber({ type, rules, path, isEntry }: Field): boolean {
-  return !isEntry && (ENUMS_AND_NUMBERS.includes(type) || (type === 'text' && hasChoices(rules.dangers, path)));
+function isInNewEntry(pair: Pair): boolean {
+  return outwards(pair).some(({ field, before }) => field.isEntry && isBlank(before));
 }

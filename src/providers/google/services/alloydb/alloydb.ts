@@ -73,6 +73,8 @@ const instance = refine('alloydb.clusters.instances', {
   coversMethods: { createsecondary: 'google.alloydb.clusters.instances' },
   requests: { complete: { create: secondaryIf(isSecondaryInstance) } },
   changes: { knownInDepth: true, fixed: ['instanceType', 'networkConfig.allocatedIpRangeOverride'] },
+  // A step declares the size unless an autoscaler sets it.
+  compare: { unwatched: ['readPoolConfig.nodeCount'] },
   update: { derived: MACHINE_SIZE },
   effects: [
     {

@@ -40,7 +40,11 @@ export const refinement = [
       },
     },
   }),
-  refine('bigtableadmin.instances.clusters', { deletion: { holdsData: true, refused: { contents: ['backups'] } } }),
+  refine('bigtableadmin.instances.clusters', {
+    // A step declares the size unless an autoscaler sets it.
+    compare: { unwatched: ['serveNodes'] },
+    deletion: { holdsData: true, refused: { contents: ['backups'] } },
+  }),
   refine('bigtableadmin.instances.clusters.backups', { deletion: { holdsData: true } }),
   refine('bigtableadmin.instances.logicalViews', { deletion: { guard: 'deletionProtection' } }),
   refine('bigtableadmin.instances.materializedViews', { deletion: { guard: 'deletionProtection' } }),

@@ -95,6 +95,8 @@ export const refinement = [
     deletion: { refused: { users: usersAmong(['targetHttpsProxies', 'targetSslProxies']) } },
   }),
   refine('compute.targetPools', {
+    // A managed group adds and removes its machines.
+    compare: { unwatched: ['instances'] },
     update: { clashingMembers: { healthChecks: ONE_AT_A_TIME } },
     deletion: { refused: { users: usersAmong(['forwardingRules']) } },
   }),

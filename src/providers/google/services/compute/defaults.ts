@@ -3,7 +3,7 @@ import { type Defaults, type DefaultsByKind, NEVER } from '../../definition/defa
 
 const MACHINE: Defaults = {
   zeros: `scheduling preemptible tags metadata canIpForward deletionProtection startRestricted displayDevice enableDisplay
-    advancedMachineFeatures confidentialInstanceConfig enableConfidentialCompute`,
+    advancedMachineFeatures confidentialInstanceConfig enableConfidentialCompute maxRunDuration.seconds`,
   values: {
     automaticRestart: true,
     onHostMaintenance: 'MIGRATE',

@@ -14,7 +14,8 @@ export const CONTAINER_DEFAULTS: DefaultsByKind = {
   // The nodes of a pool, or of a cluster that declares its pools itself.
   container: {
     zeros: `windowsNodeConfig queuedProvisioning config.loggingConfig advancedMachineFeatures .config networkConfig
-      legacyAbac autopilot autoscaling binaryAuthorization window networkPolicy pubsub variantConfig masterAuth`,
+      legacyAbac autopilot autoscaling binaryAuthorization window networkPolicy pubsub variantConfig masterAuth
+      minNodeCount totalMinNodeCount`,
     values: {
       'variantConfig.variant': 'DEFAULT',
       'upgradeSettings.strategy': 'SURGE',

@@ -19,6 +19,7 @@ export const RUN_DEFAULTS: DefaultsByKind = {
   'run.services': {
     zeros: 'scaling minInstanceCount',
     values: {
+      scalingMode: 'AUTOMATIC',
       // Among several containers, the one with a port gets the requests.
       ports: (value, { resource }) =>
         containersOf(resource).length === 1 && jsonEquals(value, [{ name: 'http1', containerPort: 8080 }]),
@@ -32,5 +33,5 @@ export const RUN_DEFAULTS: DefaultsByKind = {
         containersOf(resource).every((one) => /^(1|1000m)$/.test(String(valueAt(one, 'resources.limits.cpu') ?? 1))),
     },
   },
-  'run.jobs': { values: { resources: { limits: { cpu: '1000m', memory: '512Mi' } } } },
+  'run.jobs': { zeros: 'parallelism', values: { resources: { limits: { cpu: '1000m', memory: '512Mi' } } } },
 };

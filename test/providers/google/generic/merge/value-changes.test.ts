@@ -13,6 +13,16 @@ const NAMES = {
   'cloudscheduler.jobs': 'projects/acme-shop/locations/us-east1/jobs/tick',
   'monitoring.notificationChannels': 'projects/acme-shop/notificationChannels/1',
   'bigquery.datasets.tables': 'projects/acme-shop/datasets/shop/tables/orders',
+  'alloydb.clusters.instances': 'projects/acme-shop/locations/us-east1/clusters/main/instances/reads',
+  'bigtableadmin.instances.clusters': 'projects/acme-shop/instances/events/clusters/east',
+  'bigtableadmin.instances.tables': 'projects/acme-shop/instances/events/tables/clicks',
+  'cloudkms.keyRings.cryptoKeys': 'projects/acme-shop/locations/us-east1/keyRings/shop/cryptoKeys/data',
+  'cloudtasks.queues': 'projects/acme-shop/locations/us-east1/queues/mail',
+  'compute.instances': 'projects/acme-shop/zones/us-east1-b/instances/web',
+  'compute.targetPools': 'projects/acme-shop/regions/us-east1/targetPools/web',
+  'memcache.instances': 'projects/acme-shop/locations/us-east1/instances/cache',
+  'run.jobs': 'projects/acme-shop/locations/us-east1/jobs/report',
+  'storage.buckets': 'b/acme-files',
 };
 type Kind = keyof typeof NAMES;
 
@@ -66,6 +76,30 @@ test.each<[Kind, JsonObject, JsonObject, gained: string, lost: string]>([
   ['bigquery.datasets.tables', columns(ID), columns({ ...ID, description: 'Key' }), 'harmless', 'harmless'],
 ])('%s from %j to %j is %s, and back %s', async (kind, before, after, gained, lost) => {
   expect([await verdictOf(kind, before, after), await verdictOf(kind, after, before)]).toEqual([gained, lost]);
+});
+
+test.each<[Kind, JsonObject]>([
+  ['run.services', { scaling: { scalingMode: 'MANUAL', manualInstanceCount: 0 } }],
+  ['run.jobs', { template: { parallelism: 1 } }],
+  ['alloydb.clusters.instances', { activationPolicy: 'NEVER' }],
+  ['compute.instances', { scheduling: { maxRunDuration: { seconds: '3600' } } }],
+  ['storage.buckets', { retentionPolicy: { retentionPeriod: '86400' } }],
+  ['cloudkms.keyRings.cryptoKeys', { rotationPeriod: '86400s' }],
+  ['cloudtasks.queues', { stackdriverLoggingConfig: { samplingRatio: 1 } }],
+  ['container.clusters.nodePools', { autoscaling: { minNodeCount: 5 } }],
+  ['bigtableadmin.instances.tables', { columnFamilies: { raw: { gcRule: { maxNumVersions: 1 } } } }],
+])('only a person gives %s a first %j, so it is drift', async (kind, after) => {
+  expect(await verdictOf(kind, {}, after)).toBe('drift');
+});
+
+test.each<[Kind, JsonObject, JsonObject]>([
+  ['compute.targetPools', {}, { instances: ['projects/acme-shop/zones/us-east1-b/instances/web-x7k2'] }],
+  ['bigtableadmin.instances.clusters', { serveNodes: 1 }, { serveNodes: 3 }],
+  ['alloydb.clusters.instances', { readPoolConfig: { nodeCount: 1 } }, { readPoolConfig: { nodeCount: 3 } }],
+  ['memcache.instances', { maintenanceVersion: '20250101_00_00' }, { maintenanceVersion: '20250601_00_00' }],
+  ['memcache.instances', {}, { instanceMessages: [{ code: 'ZONE_DISTRIBUTION_UNBALANCED' }] }],
+])('Google itself moves %s from %j to %j, so it is no change', async (kind, before, after) => {
+  expect(await verdictOf(kind, before, after)).toBe('no change');
 });
 
 test("a deploy's fields are harmless only if the step leaves its image to deploys", async () => {
