@@ -63,6 +63,7 @@ test.each([
 test.each([
   ['pubsub.topics', 'pubsub/docs/reference/rest/v1/projects.topics'],
   ['compute.backendServices', 'compute/docs/reference/rest/v1/regionBackendServices'],
+  ['compute.routers.nats', 'compute/docs/reference/rest/v1/routers'],
   ['storage.buckets', 'storage/docs/json_api/v1/buckets'],
   ['cloudresourcemanager.folders', 'resource-manager/reference/rest/v3/folders'],
 ])('without the flag, explain %s links to its own page, and downloads nothing', async (kind, page) => {

@@ -20,8 +20,9 @@ export function usualPage(path: string): string {
 
 /** The collections' own pages in Google's REST reference. None for a service whose reference is at no known place. */
 export function referencePagesOf(collections: readonly Collection[]): string[] {
-  const links = collections.flatMap(({ service, version, base, pattern }) => {
-    const [reference, path] = [REFERENCES[service], base + pattern];
+  const links = collections.flatMap(({ service, version, base, pattern, parentPattern, rules }) => {
+    // A part, such as a router's NAT, is described on the page of its holder.
+    const [reference, path] = [REFERENCES[service], base + (rules.naming.part ? parentPattern : pattern)];
     return reference ? `${reference.root}/${version}/${reference.pages[path] ?? usualPage(path)}` : [];
   });
   return [...new Set(links)];
