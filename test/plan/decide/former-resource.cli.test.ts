@@ -36,6 +36,21 @@ it('shows old and new at each step that a region moves, until that is applied', 
   expect(await moved()).toEqual([]);
 });
 
+it.each([
+  ['projects/debian-cloud/global/images/family/debian-12', true],
+  ['projects/acme-logs/global/images/last-night', false],
+])('a moved machine that boots from %s starts empty: %s', async (sourceImage, isEmpty) => {
+  const machine = google('wiki', 'compute.instances.ensure', {
+    name: 'wiki',
+    machineType: 'e2-micro',
+    disks: [{ boot: true, autoDelete: true, initializeParams: { sourceImage } }],
+    networkInterfaces: [{ network: 'default' }],
+  });
+  const cloud = await openProjectWith([machine], at('europe-west1'));
+  cloud.declare([machine], at('europe-west4'));
+  expect(stepAt((await cloud.plan()).plan, 'wiki').dangers.includes('starts-empty')).toBe(isEmpty);
+});
+
 it('takes no shifted element of a loop for another resource', async () => {
   const loop = (...ids: string[]) => [
     google(

@@ -11,8 +11,13 @@ export const GUARD_IS_ON: readonly Json[] = [true, 'true', 'DELETE_PROTECTION_EN
 const SOURCE =
   /^(source(Snapshot|InstantSnapshot|Image|MachineImage|Disk|Instance|StorageObject|Backup|Table|Dataset)|(gcs|managedBackup)Source|restoreParameters|rawDisk|masterInstanceName|primary(Cluster|ClusterName|Instance)|asyncPrimaryDisk)$/;
 
+/** The projects of Google's public images have names such as `debian-cloud`. */
+const PUBLIC_IMAGE = /projects\/[\w-]+-cloud\/global\/images\//;
+
 export function namesSource(value: Json): boolean {
   if (typeof value !== 'object' || value === null) return false;
+  // Every machine boots from something, and a plain operating system brings no data.
+  if (PUBLIC_IMAGE.test(String(valueAt(value, 'initializeParams.sourceImage')))) return false;
   return Object.entries(value).some(([key, inner]) => (SOURCE.test(key) ? Boolean(inner) : namesSource(inner)));
 }
 
