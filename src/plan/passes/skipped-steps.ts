@@ -1,7 +1,7 @@
 // A step that `when` skips still declares its resource. Whoever switches a step off may expect the opposite.
 
-import { advice, infra, SOME_URN, sentence } from '../../core/advice.ts';
-import { type Diagnostic, diagnostic, resourceList } from '../../core/diagnostics.ts';
+import { advice, infra, joinHints, mention, SOME_URN, sentence } from '../../core/advice.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import type { Step } from '../../core/steps/step.ts';
@@ -34,7 +34,7 @@ export function nameResourcesOfSkipped({ context, undeclared, own, diagnostics }
     if (step !== undefined) diagnostics.push(...stillOwned(ownership, step, owned));
 }
 
-/** Each grant has a warning of its own, so that no list cuts one off. */
+/** Each grant has a warning of its own. */
 function stillOwned(ownership: Ownership, step: Step, claims: readonly Owned[]): readonly Diagnostic[] {
   const givesAccess = (claim: Owned) => ownership.hasTrait(claim, 'isGrant') || ownership.hasTrait(claim, 'membership');
   return [...groupBy(claims, (claim) => (givesAccess(claim) ? claim : null))].map(([grant, group]) => {
@@ -42,7 +42,10 @@ function stillOwned(ownership: Ownership, step: Step, claims: readonly Owned[]):
     const [urn = null, it] = urns.length === 1 ? [urns[0], 'it'] : [null, 'them'];
     const effect = grant === null ? '' : ', which stays in effect';
     const unless = group.some((claim) => ownership.isProtected(claim)) ? ', once you have applied protect: false' : '';
-    const detail = sentence`The stack still owns ${resourceList(urns)}${effect}. \`enabled: false\` in place of \`when\` would let pruning delete ${it}${unless}.`;
+    const detail = sentence`The stack still owns ${joinHints(
+      urns.map((one) => mention(one)),
+      ', ',
+    )}${effect}. \`enabled: false\` in place of \`when\` would let pruning delete ${it}${unless}.`;
     return diagnostic('SKIPPED_BUT_OWNED', detail, {
       severity: grant === null ? 'note' : 'warning',
       address: step.address,

@@ -28,3 +28,12 @@ it('names the owned resources of skipped steps, and warns of a grant', async () 
   cloud.declare([...skipped, topic('instead', 'orders')]);
   expect(await found()).toMatchObject([{ address: 'agency' }]);
 });
+
+it('leaves out no resource of a long loop', async () => {
+  const ids = [...'abcdefghijkl'].map((letter) => `topic-${letter}`);
+  const all = { ...topic('all', '{{ iter.id }}'), loop: { in: ids, iterator: 'id' } };
+  const cloud = await openProjectWith([all]);
+  cloud.declare([{ ...all, when: '{{ false }}' }, topic('other')]);
+  const note = (await cloud.plan()).plan.diagnostics.find(({ code }) => code === 'SKIPPED_BUT_OWNED');
+  expect(note?.detail.match(/topic-\w/g)).toEqual(ids);
+});
