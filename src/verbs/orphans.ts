@@ -11,10 +11,11 @@ import {
   type StackConflict,
 } from '../core/log/fold.ts';
 import { withoutMovedValues } from '../core/secrets/moved-values.ts';
+import { isGeneratedName } from '../core/steps/generated-names.ts';
 import { isUnreadAddress } from '../core/steps/needs.ts';
 import { phrase } from '../core/steps/phrases.ts';
 import type { Declaration } from '../core/steps/resource.ts';
-import type { Playbook } from '../core/steps/step.ts';
+import { type Playbook, playbooksIn } from '../core/steps/step.ts';
 import { displayObject, isKnown } from '../core/values/value.ts';
 import type { Marks } from '../eventlog/event-log.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
@@ -118,6 +119,7 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
       ...state.diagnostics,
       ...notice,
       ...unfinishedCreates(request, declared),
+      ...ofOtherRepositories(request, orphans),
       ...forgetAdvice(managers),
       ...(found?.diagnostics ?? []),
     ],
@@ -148,6 +150,18 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
     read,
     logGap: logGapIn(state.diagnostics),
   };
+}
+
+/** `init` gives each repository the same stacks, so on a shared log one's resources look like another's orphans. */
+function ofOtherRepositories({ playbooks }: OrphansRequest, orphans: readonly Owned[]): readonly Diagnostic[] {
+  const given = playbooks.flatMap(playbooksIn).map(({ name }) => name);
+  const others = new Set(orphans.flatMap(({ playbook }) => playbook ?? []).filter((name) => !given.includes(name)));
+  if (![...given, ...others].some(isGeneratedName)) return [];
+  return [...others].map((name) =>
+    diagnostic('NO_PLAYBOOK', `Another repository on this log may own the orphans from the playbook "${name}".`, {
+      hint: "If it does, leave them alone, and give this repository's stacks other names.",
+    }),
+  );
 }
 
 /** An interrupted create may have left a resource that the log does not own yet. */

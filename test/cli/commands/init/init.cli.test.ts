@@ -5,7 +5,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { FORGES } from '../../../support/ci/forge.ts';
 import { edit, initialised, planAndApply, succeed } from '../../../support/ci/repository.ts';
-import { runInfra } from '../../../support/program/cli-host.ts';
+import { infraInside, runInfra } from '../../../support/program/cli-host.ts';
 import { environment } from '../../../support/program/cli-process.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
@@ -58,6 +58,11 @@ test('a second repository on the same log is led to no delete, even with a step 
   const text = await succeed('plan --all --emulator', { cwd });
   expect(text).toMatch(/Another repository.* 0 to delete/s);
   expect(text).not.toMatch(/orphans|destroy/);
+  const orphansIn = async (folder: string) =>
+    (await infraInside(['orphans', '--stack', 'prod', '--emulator'], { cwd: folder })).stdout;
+  expect(await orphansIn(cwd)).toContain('Another repository');
+  edit(other, 'playbook.yaml', /worker-/, 'packer-');
+  expect(await orphansIn(other)).toMatch(/^(?!.*Another repository).*1 orphan/s);
 });
 
 test("prod's plan warns of a new API that dev enables first, unless one plan has both", async () => {
