@@ -36,11 +36,12 @@ export function notAPath(
   { value, reference, path }: Referring,
   declared: DeclaredNames,
 ): InputProblem | null {
-  const { bareId, keywords, instead, to } = reference;
+  const { bareId, keywords, instead, takes, to } = reference;
   // A short name is completed once the step's own name is known.
   if (bareId === 'sent' || (bareId === 'completed' && ownNameOf(step) === '')) return null;
   const text = bareId === 'refused' ? (idFromStep(value, declared) ?? value) : value;
-  if (typeof text !== 'string' || isPath(text) || NO_NAME.test(text) || keywords?.includes(text)) return null;
+  if (typeof text !== 'string' || NO_NAME.test(text) || keywords?.includes(text)) return null;
+  if (takes?.test(text) ?? isPath(text)) return null;
   const form = showPattern(collectionsOf(to[0])[0]?.pattern ?? to[0]?.split(' ')[0] ?? '');
   const detail = `"${path.join('.')}" is ${JSON.stringify(text)}, which Google does not take and infra can't complete.`;
   return {

@@ -52,6 +52,14 @@ function undeclaredIn(step: NamingStep, referring: Referring, declared: Declared
   return candidates.filter(canBeMissing).slice(0, 1);
 }
 
+/** The name `right` in the form in which the step wrote the name `wrong`, since the field may take no other. */
+function spelledLike(written: string, wrong: string, right: string): string {
+  if (written.endsWith(wrong)) return written.slice(0, -wrong.length) + right;
+  const isBeside = parentNameOf(right) === parentNameOf(wrong) && written.endsWith(lastId(wrong));
+  if (isBeside) return written.slice(0, -lastId(wrong).length) + lastId(right);
+  return lastId(right).includes('@') && !isPath(written) ? lastId(right) : right;
+}
+
 function asReference(referrer: NamingStep, { kind, name, path }: Named, declared: DeclaredNames): UndeclaredReference {
   const { step } = referrer;
   const written = memberAt(step.input, path);
@@ -65,9 +73,7 @@ function asReference(referrer: NamingStep, { kind, name, path }: Named, declared
   const hint = () => {
     const { meant, isNear } = suggestion() ?? {};
     if (meant === undefined) return 'correct the name, or add a step for that resource';
-    const full = nameOf(meant);
-    const isBeside = isShort && parentNameOf(full) === parentNameOf(name) && written.endsWith(lastId(name));
-    const right = isBeside ? written.slice(0, -lastId(name).length) + lastId(full) : full;
+    const right = typeof written === 'string' ? spelledLike(written, name, nameOf(meant)) : nameOf(meant);
     const ofStep = `"${right}", which step "${meant.step.address}" declares`;
     return isNear ? `did you mean ${ofStep}?` : `correct the name, or add a step for it; the nearest is ${ofStep}`;
   };

@@ -8,7 +8,7 @@ import { actionNamed, GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
 import { withProject } from '../generic/input/spelling.ts';
 import { isPath, type Referring, referringValues } from '../generic/model/references.ts';
 import { meaningOfId } from '../generic/model/spelled-names.ts';
-import { lastId, relativeName } from '../tables/names.ts';
+import { lastId, projectOf, relativeName } from '../tables/names.ts';
 import { mayBeSame } from './declared.ts';
 
 export interface NamedResource {
@@ -47,7 +47,9 @@ export function namesIn(referring: Referring, own: string): readonly string[] {
   const { value, reference } = referring;
   if (typeof value !== 'string') return [];
   if (reference.to.includes('iam.serviceAccounts')) {
-    const [email, project] = OWN_ACCOUNT.exec(lastId(value)) ?? [];
+    const isId = /^[\w-]+$/.test(value) && value !== 'default';
+    const address = isId ? `${value}@${projectOf(own)}.iam.gserviceaccount.com` : lastId(value);
+    const [email, project] = OWN_ACCOUNT.exec(address) ?? [];
     return email === undefined ? [] : [`projects/${project}/serviceAccounts/${email}`];
   }
   const meaning = meaningOfId(referring, own);

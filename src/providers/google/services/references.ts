@@ -37,6 +37,7 @@ const RANGE_ID = { ...sent('compute.addresses', 'global/addresses'), followsNetw
 const CONNECTOR_ID = sent('vpcaccess.connectors', 'locations/{region}/connectors');
 
 const ACCOUNT = sent('iam.serviceAccounts');
+const EMAIL = { ...refused('iam.serviceAccounts', '"{{ steps.<account>.resource.email }}"'), takes: /@|^default$/ };
 const KEY = refused(
   'cloudkms.keyRings.cryptoKeys',
   'projects/<project>/locations/<location>/keyRings/<key ring>/cryptoKeys/<key>',
@@ -90,7 +91,7 @@ const OF_MACHINE_AND_TEMPLATE = {
     networkIP: local(sent('compute.addresses')),
     'accessConfigs.natIP': local(refused('compute.addresses', '"{{ steps.<address>.resource.address }}"')),
   }),
-  'serviceAccounts.email': ACCOUNT,
+  'serviceAccounts.email': EMAIL,
 };
 
 const HEALTH_CHECK = unclearInTerraform(completed('compute.healthChecks'));
@@ -134,7 +135,7 @@ const ROUTER_INTERFACE = {
 };
 const POLICY_RULE = {
   targetResources: refused('compute.networks', '"{{ steps.<network>.resource.selfLink }}"'),
-  targetServiceAccounts: ACCOUNT,
+  targetServiceAccounts: EMAIL,
 };
 const ROUTING_POLICY = below(
   [
@@ -158,7 +159,7 @@ const REVISION = {
   ...below('vpcAccess.networkInterfaces', IN_NETWORK_BY_ID),
 };
 const FUNCTION_RUNTIME = {
-  serviceAccountEmail: ACCOUNT,
+  serviceAccountEmail: EMAIL,
   vpcConnector: CONNECTOR_ID,
   ...below(['secretEnvironmentVariables', 'secretVolumes'], { secret: SECRET_ID }),
 };
@@ -221,14 +222,14 @@ const byKind: ReferenceTable['byKind'] = {
     }),
     ...below('eventTrigger', {
       pubsubTopic: TOPIC,
-      serviceAccountEmail: ACCOUNT,
+      serviceAccountEmail: EMAIL,
       resource: { to: ['pubsub.topics', 'storage.buckets'], bareId: 'sent', inTerraform: null },
     }),
     ...below('serviceConfig', { ...FUNCTION_RUNTIME, ...below('directVpcNetworkInterface', IN_NETWORK_BY_ID) }),
   },
   'cloudscheduler.jobs': {
     'pubsubTarget.topicName': TOPIC,
-    ...below(['httpTarget.oauthToken', 'httpTarget.oidcToken'], { serviceAccountEmail: ACCOUNT }),
+    ...below(['httpTarget.oauthToken', 'httpTarget.oidcToken'], { serviceAccountEmail: EMAIL }),
   },
   'composer.environments': {
     ...below('config.nodeConfig', {
@@ -265,7 +266,7 @@ const byKind: ReferenceTable['byKind'] = {
   'compute.firewallPolicies': below('rules', POLICY_RULE),
   'compute.firewallPolicies.associations': { attachmentTarget: sent('compute.networks') },
   'compute.firewallPolicies.rules': POLICY_RULE,
-  'compute.firewalls': { network: NETWORK, sourceServiceAccounts: ACCOUNT, targetServiceAccounts: ACCOUNT },
+  'compute.firewalls': { network: NETWORK, sourceServiceAccounts: EMAIL, targetServiceAccounts: EMAIL },
   'compute.forwardingRules': {
     ...IN_NETWORK,
     IPAddress: local(sent('compute.addresses', '{place}/addresses')),
@@ -410,7 +411,13 @@ const byKind: ReferenceTable['byKind'] = {
   'firestore.databases': below('cmekConfig', ENCRYPTED),
   'logging.buckets': below('cmekSettings', ENCRYPTED),
   'logging.sinks': {
-    destination: { to: ['storage.buckets', 'bigquery.datasets', 'pubsub.topics', 'logging.buckets'], bareId: 'sent' },
+    destination: {
+      to: ['storage.buckets', 'bigquery.datasets', 'pubsub.topics', 'logging.buckets'],
+      bareId: 'refused',
+      takes: /\.googleapis\.com\//,
+      instead: () =>
+        "the API's host first: storage.googleapis.com/<bucket>, or pubsub.googleapis.com/projects/<project>/topics/<topic>",
+    },
   },
   'managedidentities.peerings': AUTHORIZED_NETWORK,
   'memcache.instances': AUTHORIZED_NETWORK,
@@ -424,7 +431,7 @@ const byKind: ReferenceTable['byKind'] = {
     'deadLetterPolicy.deadLetterTopic': TOPIC,
     'bigqueryConfig.table': sent('bigquery.datasets.tables'),
     'cloudStorageConfig.bucket': BUCKET_ID,
-    ...below(['bigqueryConfig', 'cloudStorageConfig', 'pushConfig.oidcToken'], { serviceAccountEmail: ACCOUNT }),
+    ...below(['bigqueryConfig', 'cloudStorageConfig', 'pushConfig.oidcToken'], { serviceAccountEmail: EMAIL }),
   },
   'pubsub.topics': {
     ...ENCRYPTED,

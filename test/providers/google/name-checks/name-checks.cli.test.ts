@@ -11,6 +11,7 @@ const IMAGE = 'projects/debian-cloud/global/images/family/debian-12';
 const ensure = (step: string, kind: string, input: object = {}) =>
   google(step, `${kind}.ensure`, { name: step, ...input });
 const VPC = ensure('vpc', 'compute.networks', { name: 'main' });
+const WORKER = ensure('robot', 'iam.serviceAccounts', { name: 'worker' });
 const API = enable('api', { service_name: 'compute.googleapis.com' });
 const subnet = (network: string, more = {}) =>
   ensure('apps', 'compute.subnetworks', { network, ipCidrRange: '10.0.0.0/24', ...more });
@@ -128,6 +129,23 @@ describe('an undeclared reference', () => {
       ],
     ],
     ['b/archive', [ensure('audit', 'logging.sinks', { destination: 'storage.googleapis.com/archive' })]],
+    ['did you mean "worker@acme-logs.iam.gserviceaccount.com"', [WORKER, service({ serviceAccount: 'robot' })]],
+    [
+      `did you mean "pubsub.googleapis.com/${PROJECT}/topics/logs"`,
+      [
+        ensure('logs', 'pubsub.topics'),
+        ensure('audit', 'logging.sinks', { destination: `pubsub.googleapis.com/${PROJECT}/topics/lgos` }),
+      ],
+    ],
+    [
+      `did you mean "https://www.googleapis.com/compute/v1/${PROJECT}/global/networks/main"`,
+      [
+        VPC,
+        ensure('inbound', 'dns.policies', {
+          networks: [{ networkUrl: `https://www.googleapis.com/compute/v1/${PROJECT}/global/networks/mian` }],
+        }),
+      ],
+    ],
     ['subnetworks/main', [VPC, machine({ subnetwork: 'main' })]],
     ['did you mean "main"', [VPC, ensure('apps', 'container.clusters', { network: 'mian', initialNodeCount: 1 })]],
   ])('is found in each spelling: %s', async (text, steps) => {
@@ -141,6 +159,8 @@ describe('an undeclared reference', () => {
     ],
     ['a boot disk', [VPC, machine({ network: 'main' }), ensure('copy', 'compute.disks', { sourceDisk: 'jump' })]],
     ['a default account', [VPC, runningAs('123-compute@developer.gserviceaccount.com')]],
+    ['the keyword for a default account', [VPC, runningAs('default')]],
+    ["a declared account's id, which Cloud Run may take", [WORKER, service({ serviceAccount: 'worker' })]],
     ['the default network of a new API', [API, router('default')]],
     [
       "a secret under its project's number",
@@ -224,6 +244,14 @@ test.each<[string, string, Step[]]>([
   const applied = await cloud.converge();
   expect(applied.code).not.toBe(0);
   expect(applied.stdout).toContain(refusal);
+});
+
+test.each<[string, Step]>([
+  ['resource.email', runningAs('worker')],
+  ['storage.googleapis.com/<bucket>', ensure('audit', 'logging.sinks', { destination: 'archive' })],
+  ["the API's host", ensure('audit', 'logging.sinks', { destination: `${PROJECT}/topics/logs` })],
+])('a value that is too short for Google leads to %s', async (form, step) => {
+  expect(await warningsOf(await openProject(), [VPC, WORKER, step])).toEqual(one(form));
 });
 
 test('places that fit give no warning, and neither does a step that writes nothing', async () => {

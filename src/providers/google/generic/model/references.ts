@@ -17,6 +17,8 @@ export interface Reference {
   readonly meaning?: string;
   /** That name is in the project of the network beside the field, which with a Shared VPC is not the step's own. */
   readonly followsNetwork?: boolean;
+  /** For `refused`: the values that Google takes, if those are no paths. */
+  readonly takes?: RegExp;
   /** For `refused`: what to write instead. */
   readonly instead?: (written: string) => string;
   /** For `completed`: the short values that Google takes as they are. */
