@@ -22,7 +22,13 @@ export async function ownTarball(root: string): Promise<Buffer> {
   if (!paths.includes('dist/entry.cjs'))
     throw failure('USAGE', `${root} has no built program to put into the repository.`, 'run npm run build there');
   // The bundle holds the dependencies, and the scripts need the sources.
-  const installable = omit(manifest, ['scripts', 'dependencies', 'devDependencies', 'inlinedDependencies']);
+  const installable = omit(manifest, [
+    'scripts',
+    'allowScripts',
+    'dependencies',
+    'devDependencies',
+    'inlinedDependencies',
+  ]);
   const entries = [entry('package.json', Buffer.from(`${JSON.stringify(installable, null, 2)}\n`))];
   for (const path of paths) entries.push(entry(path, await readFile(join(root, path))));
   return promisify(gzip)(Buffer.concat([...entries, Buffer.alloc(2 * BLOCK)]));
