@@ -287,7 +287,10 @@ const byKind: ReferenceTable['byKind'] = {
     'distributionPolicy.zones.zone': PARTIAL_ZONE,
     'instanceFlexibilityPolicy.instanceSelections.*.disks.initializeParams.sourceImage': IMAGE,
   },
-  'compute.instanceGroups': { instances: local(MACHINE) },
+  'compute.instanceGroups': {
+    instances: local(MACHINE),
+    network: completedByTerraform(refused('compute.networks', 'projects/<project>/global/networks/<network>')),
+  },
   'compute.instances': {
     machineType: completed('zones/{zone}/machineTypes/{name}'),
     'guestAccelerators.acceleratorType': completed('zones/{zone}/acceleratorTypes/{name}'),

@@ -131,8 +131,9 @@ it('the tables of short forms and references name only kinds and fields that exi
           .split('.')
           .reduce((field, key) => field.innermost.at(key), Field.of(one)),
       );
-    const isText = (path: string) =>
-      typesAt(path).some((field) => field.innermost.type === 'text' || field.hasOwnMethod);
+    // The API tables have no type for these.
+    const isUntyped = (field: Field) => field.hasOwnMethod || (field.isOutputOnly && field.isDeclarable);
+    const isText = (path: string) => typesAt(path).some((field) => field.innermost.type === 'text' || isUntyped(field));
     const isNamed = (target: string, isCompleted: boolean) => {
       const other = kindOf(target);
       return target.includes('/') || (other !== undefined && (!isCompleted || namingOf(other).ofNames.length > 0));
