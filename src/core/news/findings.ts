@@ -76,8 +76,9 @@ export function findingsOfOrphan({ urn, stack }: Pick<OrphanEntry, 'urn' | 'stac
   return whole('orphan', urn, stack);
 }
 
-export function findingsOfUnmanaged({ urn, name }: UnmanagedEntry): readonly Finding[] {
-  return whole('unmanaged', urn, name);
+/** A path identifies its resource. The URN may have a display name, which people change and a failed read hides. */
+export function findingsOfUnmanaged({ urn, kind, name }: UnmanagedEntry): readonly Finding[] {
+  return whole('unmanaged', name.includes('/') ? kind : urn, name);
 }
 
 function whole(...values: readonly Json[]): readonly Finding[] {

@@ -102,6 +102,21 @@ test('orphans lists only the new resources', async () => {
   expect(stdout).not.toContain('topics/first');
 });
 
+test.each([
+  ['notificationChannels', `monitoring v3/${SHOP}`, { type: 'email', displayName: 'Ops' }],
+  ['managedZones', `dns dns/v1/${SHOP}`, { name: 'shop', dnsName: 'shop.example.', description: 'Shop' }],
+])('a failed read of %s makes no news', async (collection, parent, body) => {
+  const cloud = await shop();
+  const orphans = (...flags: string[]) => cloud.run(['orphans', 'playbook.yaml', '--unmanaged', ...flags]);
+  await byHand(cloud, 'ann', `POST ${parent}/${collection}`, body);
+  await orphans(...SAVE);
+  cloud.deny(collection);
+  expect(await orphans(...KNOWN)).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/PARTIAL_SEARCH.*Nothing new/s),
+  });
+});
+
 test.each(['0.1.0/json/drift-later', '0.9.0/short/json/drift-terraform'])('the report %s opens', async (name) => {
   const ended = await (await shop()).drift('--known', resolve(`fixtures/released/${name}.json`));
   expect(ended).toMatchObject({ code: 0, stdout: expect.stringContaining('Nothing new') });

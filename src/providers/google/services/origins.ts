@@ -2,7 +2,7 @@
 // resources in many APIs, so the table goes by manager. inventory/origins.ts judges by it.
 
 import { listOf, objectOf, textAt } from '../../../core/values/value.ts';
-import type { Asset } from '../definition/audit-names.ts';
+import { type Asset, collectionOf } from '../definition/audit-names.ts';
 import { type Mark, named, type Origin, type Surroundings } from '../definition/origins.ts';
 import { PUBLIC_MEMBERS } from '../iam/members.ts';
 import { isBuiltInRule } from './compute/firewall-policy.ts';
@@ -370,6 +370,7 @@ const DEFAULTS: readonly Origin[] = [
         parent: ({ dnsName }, { name }) => name.endsWith(`/${dnsName}/NS`),
         isBuiltIn: true,
       },
+      { name: named('dns', `rrsets/${ID}/NS`), confirm: isBesideSoa },
       ofSqlEngine('POSTGRES', '(databases|users)/postgres'),
       ofSqlEngine('MYSQL', 'databases/(mysql|sys|(information|performance)_schema)'),
       ofSqlEngine('MYSQL', `users/(root|mysql\\.\\w+)(@${ID})?`),
@@ -405,4 +406,10 @@ async function isPublic(asset: Asset, around: Surroundings): Promise<boolean> {
   const { bindings } = await around.policyOf(asset);
   const members = listOf(bindings).flatMap((binding) => listOf(objectOf(binding)['members']));
   return PUBLIC_MEMBERS.some((everybody) => members.includes(everybody));
+}
+
+/** Only a zone's own name has an SOA record. An asset search shows that even if the zone can't be read. */
+function isBesideSoa(record: Asset, around: Surroundings): boolean {
+  const soa = record.name.replace(/NS$/, 'SOA');
+  return around.siblings(record, collectionOf(soa)).some(({ name }) => name === soa);
 }
