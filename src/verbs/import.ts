@@ -19,6 +19,7 @@ import { onlyResource } from './import/one-resource.ts';
 import { sectionsOf } from './import/sections.ts';
 import { shortPlaybook } from './import/short.ts';
 import type { InventoryRequest } from './inventory.ts';
+import { withOneEnableCommand } from './watching/disabled-apis.ts';
 import { draftsWithoutSecrets, withoutSecrets } from './watching/state-secrets.ts';
 
 export interface ImportRequest extends InventoryRequest {
@@ -77,7 +78,8 @@ export async function runImport(request: ImportRequest): Promise<ImportResult> {
   const drafted = { ...chosen, found: draftsWithoutSecrets(chosen.found, secrets) };
   const { provider, scope, steps, leftOut } = drafted.found;
   const { notSearched = [] } = drafted;
-  const warnings = [...withoutSecrets(drafted.warnings ?? [], secrets), ...(request.ofStates?.warnings ?? [])];
+  const ofSearch = withOneEnableCommand(drafted.warnings ?? []);
+  const warnings = [...withoutSecrets(ofSearch, secrets), ...(request.ofStates?.warnings ?? [])];
   if (steps.length === 0) throw new DiagnosticError([nothingIn(drafted.found, request, drafted), ...warnings]);
   const hasShortSteps = unmanaged !== undefined;
   const gaps = [...partialListLines(notSearched), ...warnings.map(({ detail }) => detail)];

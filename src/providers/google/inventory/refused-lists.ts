@@ -79,6 +79,12 @@ export function refusalWarnings(refused: readonly RefusedList[]): readonly Diagn
   });
 }
 
+/** For refusals by APIs that are off: the command for all that the caller's own project lacks, if there are any. */
+export function enablingHint(refused: readonly RefusedList[]) {
+  const reason = reasonOf(refused);
+  return reason && hintOf(reason);
+}
+
 /** Quotes Google if all refusals have the same words. Several APIs or permissions are only named. */
 function reasonOf(group: readonly RefusedList[]): Diagnostic | null {
   const [first] = group;

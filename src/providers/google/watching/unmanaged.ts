@@ -15,12 +15,12 @@ import { policyResource } from '../iam/requests.ts';
 import type { Found } from '../inventory/generic-finder.ts';
 import { importedFields, withoutName } from '../inventory/generic-steps.ts';
 import { hasSensitivePolicy, originOf } from '../inventory/origins.ts';
-import type { RefusedList } from '../inventory/refused-lists.ts';
+import { enablingHint, type RefusedList, refusedList } from '../inventory/refused-lists.ts';
 import type { SearchQuery } from '../inventory/selection.ts';
 import { liveSurroundings, plainAsset, resourceNamed } from '../inventory/surroundings.ts';
 import { idOf, projectUrn } from '../names.ts';
 import { creationTimeIn } from '../reads/creation-time.ts';
-import type { Answer } from '../reads/reads.ts';
+import type { Answer, FailedRead } from '../reads/reads.ts';
 import { parentNameOf, projectOf } from '../tables/names.ts';
 import { addedEntries } from './added-entries.ts';
 import { assetsOf, type SeenAsset } from './assets.ts';
@@ -106,7 +106,7 @@ class Sorter {
   readonly #owned: OwnedIndex;
   readonly #deletedProjects: ReadonlySet<string>;
   readonly around: Surroundings;
-  readonly #unread = new Map<string, Diagnostic>();
+  readonly #unread = new Map<string, Pick<FailedRead, 'why' | 'refusal'>>();
 
   constructor(survey: Survey, owned: OwnedIndex, { selection }: SearchQuery, assets: ReadonlyMap<string, SeenAsset>) {
     this.#survey = survey;
@@ -117,18 +117,23 @@ class Sorter {
     const placeOf = ({ service, home }: Asset, collection: string) => `${service} ${home} ${collection}`;
     const byPlace = groupBy(assets.values(), (asset) => placeOf(asset, collectionOf(asset.name)));
     this.around = {
-      ...liveSurroundings(survey.reads, ({ why }, _kind, name) => this.#unread.set(name, why)),
+      ...liveSurroundings(survey.reads, (read, _kind, name) => this.#unread.set(name, read)),
       declaresList: ({ service, name }) => selection === 'all' || owned.hasSiblingOf(service, name),
       siblings: (asset, collection) => byPlace.get(placeOf(asset, collection)) ?? [],
     };
   }
 
   get warnings(): readonly Diagnostic[] {
-    const names = [...this.#unread.keys()].sort(compareText);
-    const why = this.#unread.get(names[0] ?? '');
-    if (why === undefined) return [];
-    const detail = `The inventory has ${shortList(names)}, which can't be read and may be gone already: ${why.detail}`;
-    return [diagnostic('PARTIAL_SEARCH', detail, { hint: hintOf(why) })];
+    const unread = [...this.#unread]
+      .sort(([a], [b]) => compareText(a, b))
+      .map(([name, read]) => refusedList(collectionOf(name), name, read, this.#survey));
+    return [...groupBy(unread, ({ disabled }) => disabled !== undefined)].flatMap(([isApiOff, group]) => {
+      const why = group[0]?.why;
+      if (why === undefined) return [];
+      const names = shortList(group.map(({ place }) => place));
+      const detail = `The inventory has ${names}, which can't be read and may be gone already: ${why.detail}`;
+      return diagnostic('PARTIAL_SEARCH', detail, { hint: isApiOff ? enablingHint(group) : hintOf(why) });
+    });
   }
 
   async verdictOn(asset: SeenAsset): Promise<Verdict> {
@@ -148,7 +153,7 @@ class Sorter {
     if (read.kind === 'found')
       return this.#afterRead(asset, { name, body: read.live.body, list: resource, above: {}, home });
     if (read.kind !== 'failed') return null;
-    this.#unread.set(name, read.why);
+    this.#unread.set(name, read);
     return { urn: resource.urn, name, kind: `${service}.${resource.collection.kind}`, asset };
   }
 
@@ -166,7 +171,7 @@ class Sorter {
 
   #writtenOut(asset: Asset, read: Answer<readonly LiveAsset[]>): Verdict {
     if (read.kind === 'failed') {
-      this.#unread.set(asset.name, read.why);
+      this.#unread.set(asset.name, read);
       return { urn: null, name: `//${asset.service}.googleapis.com/${asset.name}`, kind: null, asset };
     }
     const stranger = read.value.find(({ name }) => !this.#owned.has(asset.service, name));

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { omit } from '../../../../src/core/values/value.ts';
 import { codesOf } from '../../../support/cloud/google.ts';
 import { google } from '../../../support/cloud/playbooks.ts';
+import { disable } from '../../../support/cloud/responses.ts';
 import { adopt, rewriteMemory } from '../../../support/scenes/watching.ts';
 import { become, discover, findings, firstRun, importWith, openOn } from './support/lived-in/first-run.ts';
 import { addCluster } from './support/lived-in/kubernetes.ts';
@@ -167,4 +168,24 @@ test("if no API tells the project's number, a resource that is named by it still
   expect(claimed.filter((key) => key.includes('/secrets/'))).toEqual([...project.resources.keys()]);
   expect(imported.diagnostics).toMatchObject([{ code: 'API_DISABLED', hint: expect.stringContaining('990011223344') }]);
   expect((await findings(cloud)).join()).not.toContain('secrets');
+});
+
+test("one command has the APIs of all unread resources, if the caller's own project lacks them", async () => {
+  const project = new Project();
+  const names = {
+    cloudtasks: `${LOCATION}/queues/mail`,
+    workflows: `${LOCATION}/workflows/sync`,
+    monitoring: `${PROJECT}/dashboards/1`,
+  };
+  for (const [api, name] of Object.entries({ ...names, pubsub: `${PROJECT}/topics/orders` }))
+    project.add('person', api, name, { name });
+  const cloud = await openOn(project);
+  disable(cloud, '/dashboards', 'monitoring.googleapis.com', NUMBER);
+  for (const [api, path] of Object.entries({ cloudtasks: '/queues', workflows: '/workflows', iam: '/serviceAccounts' }))
+    disable(cloud, path, `${api}.googleapis.com`, '990011223344');
+  const { diagnostics } = await importWith(cloud, '--kind all');
+  const commands = JSON.stringify(diagnostics)
+    .replaceAll('.googleapis.com', '')
+    .match(/gcloud services enable [^"]+/g);
+  expect(commands).toEqual(['gcloud services enable iam cloudtasks workflows --project=990011223344']);
 });
