@@ -2,6 +2,7 @@
 import { deflateSync, inflateSync } from 'node:zlib';
 import * as z from 'zod/mini';
 import { AUTHOR_TOOLS } from '../core/documents/enums.ts';
+import { compareText } from '../core/graph.ts';
 import type { TrackedFinding } from '../core/news/night.ts';
 
 export interface Memory {
@@ -45,16 +46,11 @@ export function withoutMemory(body: string): string {
   return body.replace(LINE, '');
 }
 
-/** Many findings lose their names first, then their authors, then their reads. `forgotten` ones have no room at all. */
+/** Many findings lose their names first, then their oldest authors, then their reads. `forgotten` ones have no room at all. */
 export function memoryText({ findings, failures }: Memory): { readonly text: string; readonly forgotten: number } {
   const packed = (kept: readonly TrackedFinding[], failed = failures) =>
     `\n\n<!-- infra findings: ${deflateSync(JSON.stringify({ findings: kept, failures: failed }), { level: 9 }).toString('base64')} -->`;
-  const forms = [
-    findings,
-    findings.map(({ hash, author, reads }) => ({ hash, author, reads })),
-    findings.map(({ hash, reads }) => ({ hash, reads })),
-  ];
-  for (const form of forms) {
+  for (const form of shorterForms(findings)) {
     const text = packed(form);
     if (text.length <= DETAILS_ROOM) return { text, forgotten: 0 };
   }
@@ -63,5 +59,18 @@ export function memoryText({ findings, failures }: Memory): { readonly text: str
   for (let most = hashes.length + failed.length; ; most = Math.floor(most * 0.95)) {
     const text = packed(hashes.slice(0, most), Object.fromEntries(failed.slice(0, Math.max(0, most - hashes.length))));
     if (text.length <= HASHES_ROOM) return { text, forgotten: Math.max(0, hashes.length - most) };
+  }
+}
+
+function* shorterForms(findings: readonly TrackedFinding[]): Generator<readonly TrackedFinding[]> {
+  yield findings;
+  const newest = findings.toSorted((a, b) => compareText(b.author?.time ?? '', a.author?.time ?? ''));
+  for (let tenths = 10; tenths >= 0; tenths--) {
+    const authored = new Set(newest.slice(0, (newest.length * tenths) / 10));
+    yield findings.map((one) => ({
+      hash: one.hash,
+      author: authored.has(one) ? one.author : undefined,
+      reads: one.reads,
+    }));
   }
 }

@@ -22,3 +22,13 @@ test.each([
   expect(forgotten > 0).toBe(isCut);
   expect(memoryIn(text)?.findings).toHaveLength(length - forgotten);
 });
+
+test('without room for all authors, the newest stay', () => {
+  const findings = memoryOf(1000).findings.map((one, at) => {
+    const time = new Date(at * 31_415_927).toISOString();
+    return { ...one, author: { who: shortHash('who', at), via: null, time, method: 'insert', tool: null } };
+  });
+  const kept = memoryIn(memoryText({ findings, failures: {} }).text)?.findings.map(({ author }) => author);
+  expect(kept?.[0]).toBeUndefined();
+  expect(kept?.slice(700)).toEqual(findings.slice(700).map(({ author }) => author));
+});
