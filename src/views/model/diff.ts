@@ -17,7 +17,7 @@ import {
   type ValueLine,
   valueLineText,
 } from './details.ts';
-import type { PlaceNames } from './place-names.ts';
+import { type PlaceNames, titledWords } from './place-names.ts';
 import { fieldName, indented, isNested, sourcesByPlace, titledValue, valueLines, valueText } from './values.ts';
 
 /** `change`: `live → declared`. `drift`: `last applied → live`. `compare`: `declared x, live y`. */
@@ -43,7 +43,7 @@ export function diffDetails(differing: Shown, style: DiffStyle, places?: PlaceNa
     const [from, to] = style === 'change' ? [actual, desired] : [desired, actual];
     if (path === SOURCES) return changedSources(from, to);
     const changed = style !== 'compare' || [from, to].some(holdsLongText) ? changedLines(from, to, places) : [];
-    const name = fieldName(path);
+    const name = titledPath(path, places);
     const legend = style === 'compare' ? ' - declared, + live' : '';
     if (changed.length > 0) return { ...changeInLines(name, changed, legend + remark), path };
     const [before, after] = sideTexts(name, [from ?? undefined, to ?? undefined], places);
@@ -64,7 +64,7 @@ export function unmanagedDetails(
 ): readonly EntryDetail[] {
   return fields.map(({ path, before, actual, wasSet, danger, newKeys = 0 }) => {
     const remark = `  (${sort}${danger === null ? '' : `; dangerous: ${danger}`})`;
-    const name = fieldName(path);
+    const name = titledPath(path, places);
     const isBeforeKnown = before !== null || !wasSet;
     if (isBeforeKnown && [before, actual].some(holdsLongText))
       return { ...changeInLines(name, changedLines(before, actual, places), remark), path };
@@ -75,6 +75,11 @@ export function unmanagedDetails(
     const [from, to = '(removed)'] = sideTexts(name, [before ?? undefined, actual ?? undefined], places);
     return { ...changeDetail(name, from ?? (wasSet ? '(another value)' : '(not set)'), to, remark), path };
   });
+}
+
+/** A list's element may be named by an id: `target_groups[enp5p9l2jjtg9mcr91dm].port (of web)`. */
+function titledPath(path: string, places: PlaceNames): string {
+  return titledWords([path], fieldName, places);
 }
 
 function holdsLongText(value: Json): boolean {
