@@ -18,7 +18,7 @@ import type { PlanResult } from './ports.ts';
 import { showOutputs } from './prepare/outputs.ts';
 import type { Prepared } from './prepare/prepare.ts';
 import { type PlannedOutput, planOutputs, showOutputChange } from './publishing.ts';
-import { showSkipped } from './show.ts';
+import { showSkipped, withLateWarnings } from './show.ts';
 import type { StepRun } from './step-run.ts';
 
 /** A plan, together with the planned steps and the read sessions that `apply` needs to carry it out. */
@@ -49,7 +49,10 @@ export function finishPlan(draft: PlanDraft, verb: PlanVerb): PlanRun {
   const order = orderOf(runs.map(({ item }) => item));
   const inOrder = draft.isReordered ? order.flatMap((address) => byAddress.get(address) ?? []) : runs;
   const steps = [
-    ...inOrder.flatMap((run) => shown.get(run) ?? []),
+    ...inOrder.flatMap((run) => {
+      const step = shown.get(run);
+      return step ? withLateWarnings(step, run) : [];
+    }),
     ...skipped.map(({ step, why }) => showSkipped(step, why, ports.catalogues)),
   ];
   const { outputs, known, warnings } = showOutputs(prepared, byAddress);

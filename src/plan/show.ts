@@ -9,7 +9,7 @@ import type { Step } from '../core/steps/step.ts';
 import { display, displayObject, isKnown, type JsonObject, objectOf, referencesIn } from '../core/values/value.ts';
 import { hasOtherId } from '../ownership/identity.ts';
 import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
-import { startsEmpty } from './decide/former-resource.ts';
+import { formerResourceNote, startsEmpty } from './decide/former-resource.ts';
 import { ownDigest } from './digest/entries.ts';
 import { changesToAccept } from './facts/baselines.ts';
 import { newestEntry, ownEntry } from './facts/log-entries.ts';
@@ -61,7 +61,7 @@ export function showStep(run: PlannedStep): PlanStep {
     hold: run.held && shownHold(run.held),
     drift: isReport ? driftVerdict(recorded, observation, item.declaration.fields) : null,
     preflight: null,
-    diagnostics: withRequestNotes(run),
+    diagnostics: withClosingNotes(run),
     resource_id: live?.id ?? null,
     state: live?.state ?? null,
     kind: item.spec.resourceType,
@@ -166,9 +166,15 @@ export function showSkipped(step: Step, why: Skip, catalogues: Catalogues): Plan
   };
 }
 
+/** A pass may warn of a step that has been shown. Only a step without closing notes shares its run's own list. */
+export function withLateWarnings(shown: PlanStep, run: PlannedStep): PlanStep {
+  return shown.diagnostics === run.diagnostics ? shown : { ...shown, diagnostics: withClosingNotes(run) };
+}
+
 /** Several requests of a step may have the same option. */
-function withRequestNotes(run: PlannedStep): readonly Diagnostic[] {
-  const notes = [...(run.deletion?.requests ?? []), ...run.requests].flatMap(({ notes = [] }) => notes);
+function withClosingNotes(run: PlannedStep): readonly Diagnostic[] {
+  const ofRequests = [...(run.deletion?.requests ?? []), ...run.requests].flatMap(({ notes = [] }) => notes);
+  const notes = [...ofRequests, ...formerResourceNote(run)];
   if (notes.length === 0) return run.diagnostics;
   const { address, source } = run.item.step;
   const located = notes.map((note) => [note.detail, { ...note, address, urn: run.urn, source }] as const);

@@ -7,7 +7,7 @@ import { predecessorsInTheWay } from '../apply/predecessors.ts';
 import { changedNeeds, Publishing } from '../apply/publish.ts';
 import { rollBack } from '../apply/rollback.ts';
 import { walk } from '../apply/walk.ts';
-import { hasErrors } from '../core/diagnostics.ts';
+import { type Diagnostic, hasErrors } from '../core/diagnostics.ts';
 import { type AppliedStep, type ApplyReport, type PlanStep, summarizeOutcomes } from '../core/documents/plan.ts';
 import { UNSCOPED } from '../core/log/facts.ts';
 import { stackName } from '../core/log/fold.ts';
@@ -181,6 +181,7 @@ function recordedBy({ provider_fact: fact }: AppliedStep) {
 /** `urn` stands in for a URN that the plan did not know yet. */
 function showApplied(shown: PlanStep, end: StepEnd, urn: string | null): AppliedStep {
   const resource = end.resource ?? null;
+  const isOnlyForPlan = (one: Diagnostic) => one.code === 'OTHER_RESOURCE' || (end.isReadAnew && isAboutReadiness(one));
   return {
     ...shown,
     urn: shown.urn ?? urn,
@@ -190,6 +191,6 @@ function showApplied(shown: PlanStep, end: StepEnd, urn: string | null): Applied
     provider_fact: end.fact ?? null,
     operation: end.operation ?? null,
     duration_ms: end.durationMs ?? 0,
-    diagnostics: [...shown.diagnostics.filter((one) => !(end.isReadAnew && isAboutReadiness(one))), ...end.diagnostics],
+    diagnostics: [...shown.diagnostics.filter((one) => !isOnlyForPlan(one)), ...end.diagnostics],
   };
 }

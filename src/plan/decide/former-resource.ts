@@ -1,7 +1,7 @@
 // One edited name or key of place makes a step mean another resource. The plan would show only a plain create.
 
 import { mention, sentence } from '../../core/advice.ts';
-import { diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { localAddress } from '../../core/steps/step.ts';
@@ -25,13 +25,13 @@ export function noteFormerResource(context: PlanContext, run: StepRun): void {
   // The first diagnostic of an undecided step counts as the reason why it was not read.
   if (run.change === 'unknown' && run.diagnostics.length === 0) return;
   run.former = run.kind === 'ensure' && isConverging(context.prepared) ? formerOf(context, run) : null;
-  if (run.former === null) return;
-  run.note(
-    diagnostic(
-      'OTHER_RESOURCE',
-      sentence`${mention(run.former.urn)} → ${run.urn === null ? 'one that the apply names' : mention(run.urn)}`,
-    ),
-  );
+}
+
+/** Shows old → new. It follows the step's other diagnostics, because scripts take the first for the step's trouble. */
+export function formerResourceNote({ former, urn }: PlannedStep): readonly Diagnostic[] {
+  if (former === null) return [];
+  const detail = sentence`${mention(former.urn)} → ${urn === null ? 'one that the apply names' : mention(urn)}`;
+  return [diagnostic('OTHER_RESOURCE', detail)];
 }
 
 function formerOf({ ownership, prepared, marks }: PlanContext, run: StepRun): Owned | null {

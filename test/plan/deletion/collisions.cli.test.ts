@@ -25,13 +25,13 @@ describe('records that cannot exist together', () => {
   it('are swapped by a delete and then a create, which resumes', async () => {
     const cloud = await editedTo(CNAME);
     expect(stepAt((await cloud.plan()).plan, 'www').diagnostics).toMatchObject([
-      { code: 'OTHER_RESOURCE' },
       { code: 'CONFLICT' },
+      { code: 'OTHER_RESOURCE' },
     ]);
     cloud.emulator.addFault({ method: 'POST', nth: 1, action: REFUSE });
     const { report } = await cloud.converge('--prune');
     expect(report.steps.map(({ outcome }) => outcome)).toEqual(['noop', 'deleted', 'failed']);
-    expect(stepAt(report, 'www').diagnostics[1]?.code).toBe('DELETES_FIRST');
+    expect(stepAt(report, 'www').diagnostics[0]?.code).toBe('DELETES_FIRST');
     expectExit(await cloud.apply(report.digest, '--prune'), 0);
     expect(methodsOf(cloud)).toEqual(['DELETE', 'POST', 'POST']);
   });
