@@ -29,6 +29,8 @@ const SURFACE = [
   // The providers' offline knowledge, for `explain`, `schema`, `completion` and the pictures.
   'wiring/catalogues.ts',
   'wiring/places.ts',
+  // Google's descriptions of fields, for `--docs`.
+  'wiring/descriptions.ts',
   // Starting an emulator, for `emulator` and `demo`.
   'emulators/google.ts',
   'emulators/yc.ts',

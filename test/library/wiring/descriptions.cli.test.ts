@@ -89,7 +89,7 @@ test.each([
   expect(await run('explain google.pubsub.topics --docs')).toMatchObject({
     code: 0,
     stdout,
-    stderr: expect.stringContaining(cause),
+    stderr: expect.stringMatching(new RegExp(`DOCS_UNAVAILABLE.*${cause}`, 's')),
   });
 });
 
