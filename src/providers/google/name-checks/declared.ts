@@ -5,6 +5,7 @@ import type { NamingStep } from '../../../core/steps/name-checks.ts';
 import { editDistance, nearest } from '../../../core/text/nearest.ts';
 import { isKnown, isUnknown, lazily, objectOf, once, textAt } from '../../../core/values/value.ts';
 import { BY_PRODUCTS } from '../services/by-products.ts';
+import { CONVENTIONS } from '../tables/conventions.ts';
 import { mainName } from '../tables/name-forms.ts';
 import { afterProject, lastId, projectOf } from '../tables/names.ts';
 
@@ -76,7 +77,11 @@ export class DeclaredNames {
   readonly byIpAddress = lazily(() => {
     const ipOf = ({ desired, live }: NamingStep) =>
       textAt(desired, 'address') || textAt(objectOf(live?.resource), 'address');
-    return groupBy(this.#ofKind('compute.addresses').named, ipOf);
+    const kinds = CONVENTIONS.flatMap(({ reservedAddresses = [] }) => reservedAddresses);
+    return groupBy(
+      kinds.flatMap((kind) => this.#ofKind(kind).named),
+      ipOf,
+    );
   });
 
   /** Whether a step declares the resource, may turn out to, or makes it by itself. */

@@ -8,7 +8,8 @@ import { actionNamed, GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
 import { withProject } from '../generic/input/spelling.ts';
 import { isPath, type Referring, referringValues } from '../generic/model/references.ts';
 import { meaningOfId } from '../generic/model/spelled-names.ts';
-import { lastId, projectOf, relativeName } from '../tables/names.ts';
+import { unusualNames } from '../services/references.ts';
+import { lastId, relativeName } from '../tables/names.ts';
 import { mayBeSame } from './declared.ts';
 
 export interface NamedResource {
@@ -39,24 +40,17 @@ export function newReferences(step: NamingStep): readonly Referring[] {
   });
 }
 
-/** Default accounts and service agents are Google's own, and appear when they are first needed. */
-const OWN_ACCOUNT = /^(?!service-(?:org-|folder-)?\d+@)[a-z][\w-]*@(?!gcp-sa-)([\w-]+)\.iam\.gserviceaccount\.com$/;
-
 /** The relative names that a value may stand for, in the resource `own`. */
 export function namesIn(referring: Referring, own: string): readonly string[] {
   const { value, reference } = referring;
   if (typeof value !== 'string') return [];
-  if (reference.to.includes('iam.serviceAccounts')) {
-    const isId = /^[\w-]+$/.test(value) && value !== 'default';
-    const address = isId ? `${value}@${projectOf(own)}.iam.gserviceaccount.com` : lastId(value);
-    const [email, project] = OWN_ACCOUNT.exec(address) ?? [];
-    return email === undefined ? [] : [`projects/${project}/serviceAccounts/${email}`];
-  }
+  const unusual = unusualNames(value, reference, own);
+  if (unusual !== null) return unusual;
   const meaning = meaningOfId(referring, own);
   if (meaning !== null) return [meaning];
   if (value.startsWith('projects/')) return [value];
   // A log sink's destination starts with a bare host.
-  const name = relativeName(value).replace(/^(\w+)\.googleapis\.com\//, (_, api) => (api === 'storage' ? 'b/' : ''));
+  const name = relativeName(value).replace(/^\w+\.googleapis\.com\//, '');
   if (isPath(name) || name.startsWith('b/')) return [withProject(name, own)];
   return reference.bareId === 'sent' ? RULE_BOOK.spelledNames.in({ value }, own) : [];
 }

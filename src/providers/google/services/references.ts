@@ -2,6 +2,7 @@
 // plan's checks of names all read this table. Make a row `completed` only if Google surely refuses a bare id there.
 
 import type { Reference, References, ReferenceTable } from '../generic/model/references.ts';
+import { lastId, projectOf } from '../tables/names.ts';
 
 const completed = (...to: string[]): Reference => ({ to, bareId: 'completed' });
 const refused = (kind: string, form: string): Reference => ({ to: [kind], bareId: 'refused', instead: () => form });
@@ -486,3 +487,18 @@ const byFieldName: ReferenceTable['byFieldName'] = [
 ];
 
 export const references: ReferenceTable = { byKind, byFieldName };
+
+/** Default accounts and service agents are Google's own, and appear when they are first needed. */
+const OWN_ACCOUNT = /^(?!service-(?:org-|folder-)?\d+@)[a-z][\w-]*@(?!gcp-sa-)([\w-]+)\.iam\.gserviceaccount\.com$/;
+
+/** The relative names behind an account's address and a sink's bucket, which are no paths. Null for other values. */
+export function unusualNames(value: string, reference: Reference, own: string): readonly string[] | null {
+  if (reference.to.includes('iam.serviceAccounts')) {
+    const isId = /^[\w-]+$/.test(value) && value !== 'default';
+    const address = isId ? `${value}@${projectOf(own)}.iam.gserviceaccount.com` : lastId(value);
+    const [email, project] = OWN_ACCOUNT.exec(address) ?? [];
+    return email === undefined ? [] : [`projects/${project}/serviceAccounts/${email}`];
+  }
+  const bucket = /^storage\.googleapis\.com\/(.+)/.exec(value)?.[1];
+  return bucket === undefined ? null : [`b/${bucket}`];
+}
