@@ -38,5 +38,6 @@ it('reads a mark from text only in the stored forms: a validated name, a report,
     'src/core/values/hidden.ts',
     'src/eventlog/copy.ts',
     'src/library/recording/concealer.ts',
+    'src/views/terraform/import-blocks.ts',
   ]);
 });

@@ -3,7 +3,7 @@ import { isError } from '../../core/diagnostics.ts';
 import { type OrphansReport, orphansGaps, whyTerraformMayOwn } from '../../core/documents/reports.ts';
 import type { ImportTarget, UnmanagedEntry } from '../../core/documents/watching.ts';
 import { compareText } from '../../core/graph.ts';
-import { REDACTED } from '../../core/values/hidden.ts';
+import { countMarks } from '../../core/values/hidden.ts';
 import { gapText, toldGaps } from '../model/all-clear.ts';
 import { count } from '../text.ts';
 import { hclComments, hclString } from './hcl.ts';
@@ -22,7 +22,7 @@ export function renderImportBlocks(
   for (const resource of report.unmanaged?.resources ?? []) {
     const { name, kind } = resource;
     const target = targetOf(resource);
-    if (target !== null && !target.id.includes(REDACTED)) blocks.add(importBlock(target, name));
+    if (target !== null && countMarks(target.id) === 0) blocks.add(importBlock(target, name));
     else unsure.push(`No sure type and id: ${name}${kind === null ? '' : ` (${kind})`}`);
   }
   const doubts = whyTerraformMayOwn(report);

@@ -23,7 +23,13 @@ const driftEntry = z.strictObject({
   ignored: z.string().nullable(),
   ignored_fields: z.record(z.string(), z.string()),
   unmanaged_fields: z.array(
-    z.strictObject({ path: z.string(), before: z.unknown(), actual: z.unknown(), danger: z.string().nullable() }),
+    z.strictObject({
+      path: z.string(),
+      before: z.unknown(),
+      actual: z.unknown(),
+      danger: z.string().nullable(),
+      verdict: z.enum(['drift', 'harmless', 'unsure']),
+    }),
   ),
   purge_time: z.string().nullable(),
   dropped: z.array(z.object({ path: z.string(), actual: z.unknown() })),

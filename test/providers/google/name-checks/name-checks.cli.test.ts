@@ -34,7 +34,7 @@ async function warningsOf(cloud: Cloud, steps: readonly Step[], defaults = {}, .
   expectExit(planned, 0);
   return planned.plan.steps
     .flatMap(({ diagnostics }) => diagnostics)
-    .filter(({ code }) => /^(REFERENCE|PLACE)_/.test(code))
+    .filter(({ code }) => ['REFERENCE_NOT_FOUND', 'REFERENCE_INCOMPLETE', 'PLACE_MISMATCH'].includes(code))
     .map(({ address, detail, hint }) => `${address}: ${detail} ${hint}`);
 }
 

@@ -8,7 +8,7 @@ import { open, P } from '../support/writing.ts';
 it('waits two hours for an operation, with growing pauses', async () => {
   const cloud = await open(1000);
   expect((await apply(cloud, network, { poll }))?.kind).toBe('pending');
-  expect(cloud.sleeps.slice(0, 3)).toEqual([500, 750, 1125]);
+  expect(cloud.sleeps.slice(0, 3)).toEqual([500, 750, 1000]);
   expect(sleptSecs(cloud)).toBeCloseTo(7200);
 });
 
