@@ -170,9 +170,10 @@ export interface Judge {
 /**
  * The fields that no step declares, and whose live values in `now` differ from the `baseline`, including the fields
  * that were set or cleared since. Each has its verdict: `counts` only selects which dangers a change may be labelled
- * with. Empty values, such as null, false and 0, all count as equal.
+ * with. Empty values, such as null, false and 0, all count as equal. Plans and facts go by this list, so that their
+ * digests don't depend on the table of defaults.
  */
-export function changesSince(
+export function differencesSince(
   baseline: Baseline,
   now: UndeclaredFields,
   judge: Judge,
@@ -189,8 +190,14 @@ export function changesSince(
     const change = changeOf(setting, remembered, now, { ...judge, counts });
     const values = now.valueChangesOf({ keys, before, after: restored(mark, value), former });
     const verdict = verdictOfField(values, change.danger !== null);
-    return verdict === null ? [] : { ...change, verdict };
+    if (verdict !== null) return { ...change, verdict };
+    return { ...change, verdict: 'harmless', isNoChange: true };
   });
+}
+
+/** The differences that `drift` reports. */
+export function changesSince(baseline: Baseline, now: UndeclaredFields, judge: Judge): readonly UnmanagedField[] {
+  return differencesSince(baseline, now, judge).filter(({ isNoChange }) => !isNoChange);
 }
 
 /** The recorded fields whose marks differ from the baseline's. */
@@ -244,7 +251,7 @@ export function dangerousValues(now: UndeclaredFields, judge: Judge): readonly U
   const counts = (danger: Danger) => countsIfUndeclared(danger) && !described(danger).isRelative;
   // A value is no less dangerous for being a default.
   const values = { ...now, lateFields: [], valueChangesOf: () => [{}] };
-  return changesSince({}, values, judge, counts).filter(({ danger }) => danger !== null);
+  return differencesSince({}, values, judge, counts).filter(({ danger }) => danger !== null);
 }
 
 /**

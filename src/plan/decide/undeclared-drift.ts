@@ -1,7 +1,7 @@
 // A plan's view of the undeclared fields that have changed since the baseline. It needs no read beyond the step's own.
 
 import { advice, infra, PLAYBOOK } from '../../core/advice.ts';
-import { changesSince, isRelated, type UndeclaredFields } from '../../core/changes/baseline.ts';
+import { differencesSince, isRelated, type UndeclaredFields } from '../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../core/changes/change.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
@@ -19,7 +19,7 @@ export interface UndeclaredDrift {
   readonly baseline: Baseline;
   /** The live fields that the step does not declare. */
   readonly now: UndeclaredFields;
-  /** The changes that `drift` reports, and that no step or `ignore` accounts for. Never empty. */
+  /** The differences from the baseline that no step or `ignore` accounts for. Never empty. */
   readonly open: readonly UnmanagedField[];
   /** The paths of the other changes. */
   readonly others: readonly string[];
@@ -34,7 +34,7 @@ export function undeclaredDriftOf({ prepared, ports }: PlanContext, run: Decided
   const baseline = entry?.memory?.baseline;
   if (entry === null || baseline === undefined || namesakeOf(entry, live) !== null) return null;
   const { undeclared } = live;
-  const changesIn = (fields: UndeclaredFields, since = baseline) => changesSince(since, fields, judgeOf(run));
+  const changesIn = (fields: UndeclaredFields, since = baseline) => differencesSince(since, fields, judgeOf(run));
   const reported = changesIn(undeclared(entry.lastDesired));
   if (reported.length === 0) return null;
 

@@ -1,7 +1,7 @@
 import {
   baselineOf,
-  changesSince,
   dangerousValues,
+  differencesSince,
   type FindUndeclared,
   isAtOrBelow,
   type Judge,
@@ -59,7 +59,7 @@ export function withCarriedBaseline(
   if (baseline === undefined) return withBaseline(fact, withoutAccepting(unrecorded, {}, now));
   // As with a first baseline, only an adoption records a dangerous value.
   const dangerous = unrecordedValues(baseline, found, judge).filter(({ danger }) => danger !== null);
-  const unaccepted = [...changesSince(baseline, found, judge), ...dangerous];
+  const unaccepted = [...differencesSince(baseline, found, judge), ...dangerous];
   const pending = [...unaccepted.map(({ path }) => path), ...unrecorded];
   const read = written === undefined ? now : seen(fact.desired);
   const carried =
@@ -139,7 +139,7 @@ export function baselineAfter(write: Write, earlier: Baseline, pending: readonly
   const before = withoutAccepting(pending, earlier, write.before);
   const isEdited = (path: string) => write.fields.some((field) => isAtOrBelow(path, field));
   // Any update of a function may deploy its code again.
-  const meanwhile = changesSince(before, write.after, judge).filter(
+  const meanwhile = differencesSince(before, write.after, judge).filter(
     ({ path, danger }) => danger !== null && danger !== 'new-code' && !isEdited(path),
   );
   return withoutAccepting([...pending, ...meanwhile.map(({ path }) => path)], before, write.after);
@@ -153,7 +153,7 @@ export function changesToAccept(run: ObservedStep, earlier: Owned | null): reado
   const [seen, baseline] = [run.live?.undeclared, earlier?.memory?.baseline];
   if (seen === undefined || earlier === null || baseline === undefined) return [];
   const now = seen(earlier.lastDesired);
-  const changes = changesSince(baseline, now, judgeOf(run));
+  const changes = differencesSince(baseline, now, judgeOf(run));
   // Values that the baseline never recorded are no reason to adopt. But an adoption would record them, so they are
   // listed with the real changes.
   return changes.length === 0 ? [] : [...changes, ...neverRecorded(run, baseline, now)];
@@ -172,7 +172,7 @@ export function valuesToAccept(run: ObservedStep, { memory }: Owned): readonly U
   const unrecorded = neverRecorded(run, memory.baseline, now);
   // Completing the baseline also accepts the changes since the earlier baseline, so the reviewer must see those changes
   // too.
-  return unrecorded.length === 0 ? null : [...changesSince(memory.baseline, now, judgeOf(run)), ...unrecorded];
+  return unrecorded.length === 0 ? null : [...differencesSince(memory.baseline, now, judgeOf(run)), ...unrecorded];
 }
 
 function neverRecorded(run: ObservedStep, baseline: Baseline, now: UndeclaredFields): readonly UnmanagedField[] {

@@ -1,8 +1,8 @@
 // The expectation of a resource that the log owns, or that a playbook declares.
 import { advice, infra, PLAYBOOK } from '../../core/advice.ts';
 import {
-  changesSince,
   dangerousValues,
+  differencesSince,
   type Judge,
   omissionsOf,
   type UndeclaredFields,
@@ -43,11 +43,15 @@ export function expectationOfLog(owned: Owned | null, declaredBy: Step | undefin
 }
 
 function driftSince(baseline: Baseline, now: UndeclaredFields, judge: Judge): UndeclaredDrift {
-  const changes = changesSince(baseline, now, judge);
-  const { unknown, undone } = undoOfChanges(baseline, now, changes, []);
+  const differences = differencesSince(baseline, now, judge);
+  const changes = differences.filter(({ isNoChange }) => !isNoChange);
+  const isChanged = (path: string) => changes.some((change) => change.path === path);
+  const { unknown, undone } = undoOfChanges(baseline, now, differences, []);
   const irreversible = [
     ...unknown.map((field) => ({ paths: [field.path], why: whyUnknown(field) })),
     ...undone.filter((one) => 'why' in one),
-  ];
+  ]
+    .map(({ paths, why }) => ({ paths: paths.filter(isChanged), why }))
+    .filter(({ paths }) => paths.length > 0);
   return { ...NO_UNDECLARED_DRIFT, omitted: omissionsOf(baseline, now), changes, irreversible };
 }
