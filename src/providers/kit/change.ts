@@ -12,6 +12,7 @@ import { labelRemoval, type Undo } from '../../core/changes/reverts.ts';
 import type { ValueChange } from '../../core/changes/verdict.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
+import type { Keys } from '../../core/paths.ts';
 import type {
   ChangeContext,
   Declaration,
@@ -83,19 +84,20 @@ const DESCRIBING = /^((machine_)?labels|labels_of_routes|(\w+_)?description|disp
 /**
  * Finds the undeclared fields of a kind with a rule for each field. `live` has its settable fields without secrets, and
  * `choices` are the keys of its enums. The maps `labels` and `keyed` are watched key by key, and any other declared
- * field is compared whole. A field that `hasDefault` is null in `live` while it has that value.
+ * field is compared whole. `defaultAt` gives what a field means while it has no value in `live`, if that is known.
  */
 export function undeclaredAmong(
   live: JsonObject,
   choices: readonly string[] = [],
   keyed: readonly string[] = [],
-  hasDefault: (key: string) => boolean = () => false,
+  defaultAt: (keys: Keys) => Json | undefined = () => undefined,
 ): FindUndeclared {
   const valueChangesOf = ({ keys, before, after }: ChangedField): readonly ValueChange[] => [
     {
+      isDefault: (before === null || after === null) && jsonEquals(before ?? after, defaultAt(keys)),
       onlyDescribes: DESCRIBING.test(keys[0] ?? ''),
       isFirstEnumOrNumber: before === null && (typeof after === 'number' || choices.includes(keys.join('.'))),
-      hasKnownDefault: hasDefault(keys[0] ?? ''),
+      hasKnownDefault: defaultAt(keys) !== undefined,
     },
   ];
   const markOf = (value: Json, key: string): Json => {

@@ -25,7 +25,7 @@ import { changeOfFields, undeclaredAmong } from '../kit/change.ts';
 import type { Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
 import { isReservedLabel, unsendableLabels } from './inputs/labels.ts';
-import { fieldKey, isUsual } from './kind.ts';
+import { fieldKey, isUsual, usualAt } from './kind.ts';
 import { type Live, SPEC_LABEL } from './live.ts';
 import type { Field } from './model.ts';
 import { managedLabels, NONCE_LABEL } from './ownership.ts';
@@ -181,9 +181,9 @@ export function undeclaredOf(
     };
     const watchedFields = { ...Object.fromEntries(values), ...others };
     const fieldAt = (key?: string) => settable.find((field) => fieldKey(field) === key);
-    const hasDefault = (key: string) => key in others || fieldAt(key)?.usual !== undefined;
+    const defaultAt = ([key = '', ...inner]: Keys) => (key in others ? null : usualAt(fieldAt(key), inner));
     return {
-      ...undeclaredAmong(watchedFields, choices, keyed, hasDefault)(desired),
+      ...undeclaredAmong(watchedFields, choices, keyed, defaultAt)(desired),
       lateFields: [...settable.filter(({ isLate }) => isLate).map(fieldKey), ...Object.keys(watchedSettings)],
       withoutInput: Object.keys(watchedSettings),
       isOnUnlessSet: ([key]) => fieldAt(key)?.isOnUnlessSet === true,

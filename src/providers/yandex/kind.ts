@@ -1,8 +1,10 @@
 import { UNKNOWN_STATUS } from '../../core/documents/inventory.ts';
+import { type Keys, memberAt } from '../../core/paths.ts';
 import { SOURCES } from '../../core/secrets/secret-sources.ts';
 import type { FieldRule, InputProblem } from '../../core/steps/resource.ts';
 import {
   display,
+  type Json,
   type JsonObject,
   jsonEquals,
   listAt,
@@ -119,6 +121,11 @@ export function fieldKey({ input, needs }: Field): string {
 /** Whether the field has the cloud's default among these live values. */
 export function isUsual(field: Field, live: JsonObject): boolean {
   return field.usual !== undefined && jsonEquals(field.usual, live[fieldKey(field)]);
+}
+
+/** A member of the field's usual value. Undefined if the field has no such value. */
+export function usualAt(field: Field | undefined, keys: Keys): Json | undefined {
+  return field?.usual === undefined ? undefined : (memberAt(field.usual, keys) ?? null);
 }
 
 /** A kind with labels. `children/child.ts` defines the others. */

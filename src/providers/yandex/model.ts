@@ -46,7 +46,7 @@ export interface Field {
   readonly onlyIfSet?: true;
   /** See `FoundFields.lateFields`. */
   readonly isLate?: true;
-  /** See `FoundFields.onUnlessSet`. */
+  /** See `FoundFields.isOnUnlessSet`. */
   readonly isOnUnlessSet?: true;
   /** A step that drops the input counts as declaring `usual` from then on. */
   readonly isResetIfDropped?: true;

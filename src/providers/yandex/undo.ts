@@ -52,7 +52,7 @@ function asWhole(
 ): Reversal | Irreversible {
   const [key, paths] = [fieldKey(field), pathsOf(formers)];
   const restored = formers.reduce((values, { keys, value }) => withValue(values, keys, value), live)[key] ?? null;
-  const value = withoutUnset(restored) ?? field.usual ?? emptyLike(live[key] ?? null);
+  const value = withUsual(withoutUnset(restored), field) ?? emptyLike(live[key] ?? null);
   if (holdsHidden(value))
     return { paths, why: `${key} can only be written whole, and its other values may be secrets.` };
   if (accepts(field, value)) return { paths, within: key, sets: { keys: [key], value } };
@@ -62,6 +62,11 @@ function asWhole(
     paths,
     why: withoutUnset(restored) === null ? NOT_UNSET : `The input ${key} does not take the former value.`,
   };
+}
+
+/** A baseline lacks a field that has its usual value, and an update needs each of its members. */
+function withUsual(value: Json, { usual = null }: Field): Json {
+  return isJsonObject(value) && isJsonObject(usual) ? { ...usual, ...value } : (value ?? usual);
 }
 
 /** Null for an object that has no member left. */

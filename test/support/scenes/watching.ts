@@ -101,7 +101,7 @@ export function sent(cloud: Cloud, ending: string): number {
 }
 
 /** Plans and applies with `--revert`, and returns the plan. */
-export async function revert(cloud: Cloud, flags = '') {
+export async function revert(cloud: Pick<Cloud, 'report'>, flags = '') {
   const planned = await cloud.report(`plan playbook.yaml --revert ${flags}`.trim());
   const applied = await cloud.report(`apply playbook.yaml --revert --confirm ${planned.digest} ${flags}`.trim());
   expect(applied.code, JSON.stringify(applied)).toBe(0);
@@ -109,7 +109,7 @@ export async function revert(cloud: Cloud, flags = '') {
 }
 
 /** The paths of the undeclared fields that `drift` reports, sorted. */
-export async function unmanagedPaths(cloud: Cloud): Promise<readonly string[]> {
+export async function unmanagedPaths(cloud: Pick<Cloud, 'report'>): Promise<readonly string[]> {
   const { resources } = await cloud.report('drift playbook.yaml');
   const fields = resources.flatMap((one: { unmanaged_fields: object[] }) => one.unmanaged_fields);
   return fields.map(({ path }: { path: string }) => path).toSorted();
