@@ -54,6 +54,8 @@ export interface TerraformRemedies {
   readonly parts: readonly TerraformPlace[];
   /** Such a list has an entry that none of them has. */
   readonly hasStranger: boolean;
+  /** The lists without parts that have become shorter. A state does not say whether they once had parts. */
+  readonly shrunkLists: readonly string[];
   /** The entries of `ignore` that cover the finding, and no other resource. */
   readonly ignores: readonly { readonly urn: string; readonly field?: string }[];
 }

@@ -26,6 +26,12 @@ export function terraformRemarks(terraform: InTerraform | undefined): readonly s
   ];
 }
 
+export function oldCopyRemarks(remedies: TerraformRemedies | undefined): readonly string[] {
+  return (remedies?.shrunkLists ?? []).map(
+    (path) => `If Terraform has destroyed the last resource that wrote ${path}, the state only needs a refresh.`,
+  );
+}
+
 /** The limit of the comparison, and the ways to undo, accept or ignore its findings. */
 export function terraformClosing(report: DriftReport, verbose = false): readonly Line[] {
   const { states, resources, grants = [] } = report;

@@ -75,6 +75,7 @@ export function strangersIn(live: JsonObject, list: WrittenList, { catalogue, re
       const text = list.opens(element);
       const opening: readonly Danger[] = text === null ? [] : [{ kind: 'public-access', path: list.path, text }];
       const [gravest] = ranked([...dangers.filter(countsIfUndeclared), ...opening]);
+      const mayBeInCopy = list.mayBeInCopy(element);
       return {
         path: `${list.path}[${list.keyOf(element)}]`,
         before: null,
@@ -82,7 +83,8 @@ export function strangersIn(live: JsonObject, list: WrittenList, { catalogue, re
         wasSet: false,
         danger: gravest?.kind ?? null,
         why: gravest === undefined ? null : described(gravest).text,
-        verdict: gravest === undefined && list.mayBeInCopy(element) ? 'unsure' : 'drift',
+        verdict: gravest === undefined && mayBeInCopy ? 'unsure' : 'drift',
+        mayBeInCopy,
       };
     });
 }

@@ -2,12 +2,15 @@ import { isAtOrBelow, isRelated } from '../../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../../core/changes/change.ts';
 import { differencesOf } from '../../../core/changes/differences.ts';
 import type { DriftEntry, TerraformRemedies } from '../../../core/documents/reports.ts';
+import type { ParentList } from '../../../core/documents/terraform-records.ts';
+import { valueAt } from '../../../core/paths.ts';
+import { listOf, objectOf } from '../../../core/values/value.ts';
 import type { Claim } from './claims.ts';
 
 /** Undefined unless somebody has changed or deleted the resource. `name` is its address or its URN. */
 export function remediesOf(
   entry: DriftEntry,
-  { written }: Claim,
+  { lists, written }: Claim,
   name: string,
   isStrict: boolean,
 ): TerraformRemedies | undefined {
@@ -20,9 +23,15 @@ export function remediesOf(
   const differs = (list: string) => drift === 'missing' || declared.some(({ path }) => isRelated(path, list));
   const isElement = ({ path }: UnmanagedField) =>
     path.endsWith(']') && written.some((list) => isAtOrBelow(path, list.path));
+  const shrunk = lists.filter((list) => !written.some(({ path }) => path === list.path) && hasShrunk(entry, list));
   return {
+    shrunkLists: shrunk.map(({ path }) => path).filter((path) => fields.some((field) => isRelated(field, path))),
     parts: written.flatMap(({ path, parts }) => (differs(path) ? parts : [])),
     hasStranger: counted.some(isElement),
     ignores: drift === 'missing' ? [{ urn: name }] : fields.map((field) => ({ urn: name, field })),
   };
+}
+
+function hasShrunk({ desired, actual }: DriftEntry, { path }: ParentList): boolean {
+  return listOf(valueAt(objectOf(actual), path)).length < listOf(valueAt(objectOf(desired), path)).length;
 }

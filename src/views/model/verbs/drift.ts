@@ -23,7 +23,7 @@ import { namedEntry } from '../names.ts';
 import { urnResource } from '../resources.ts';
 import { stackLine, stacksOf } from '../stacks.ts';
 import { violationLines } from '../stopped-steps.ts';
-import { placeWords, statesWords, terraformClosing, terraformRemarks } from '../terraform-drift.ts';
+import { oldCopyRemarks, placeWords, statesWords, terraformClosing, terraformRemarks } from '../terraform-drift.ts';
 import { undeclaredSection } from '../undeclared.ts';
 import { leftOutSections } from '../unmanaged.ts';
 import { type Detail, type Entry, entry, type Ink, list, type Status, type View, view, withClosing } from '../view.ts';
@@ -201,6 +201,7 @@ function resourceEntry(
       ? []
       : [`Deployed by ${deployedBy}. A state does not say whether ignore_changes covers that.`];
   const ofStack = report.stack === null ? `(stack ${escapeText(item.stack)})` : '';
+  const sort = terraform && (groupOf(item) === 'deploy' ? 'deployed' : 'not in the state');
   const since = item.drift === 'untracked' ? 'ever' : 'fact';
   return entry(escapeText(item.urn), {
     text: report.states ? (terraform ? `(${placeWords(terraform)})` : '') : ofStack,
@@ -208,7 +209,13 @@ function resourceEntry(
     rule: ruleOf(item),
     details: [
       ...diffDetails(item, 'drift', places),
-      ...unmanagedDetails(item, places, terraform && (groupOf(item) === 'deploy' ? 'deployed' : 'not in the state')),
+      ...item.unmanaged_fields.flatMap((field) =>
+        unmanagedDetails(
+          { unmanaged_fields: [field] },
+          places,
+          field.mayBeInCopy ? 'has no resource of its own' : sort,
+        ),
+      ),
       ...(verbose ? spellingDetails(item.spellings, places) : []),
       ...authorTexts(item, now, report.states ? 'month' : since, places),
     ],
@@ -218,6 +225,7 @@ function resourceEntry(
       ...deployed,
       ...irreversibleTexts(item),
       ...ignoredTexts(item),
+      ...oldCopyRemarks(item.remedies),
       ...terraformRemarks(terraform),
     ].map(escapeText),
     source: item.source ?? null,

@@ -8,6 +8,7 @@ const [SHOP, zone, region] = [`projects/${project}`, 'europe-west1-b', 'europe-w
 const [ZONE, REGION] = [`${SHOP}/zones/${zone}`, `${SHOP}/regions/${region}`];
 const link = (name: string) => `https://www.googleapis.com/compute/v1/${name}`;
 const DRIFT = 'drift --from-terraform tf';
+const OLD_COPY = 'If Terraform has destroyed the last resource';
 
 /** A list with an element for each id. */
 interface Scene {
@@ -186,6 +187,11 @@ describe.each(Object.entries({ policy, dataset, machine, schedules, group, nat, 
     ])('%s', async (_, lists, code, verdicts) => {
       expect(await check(scene, lists)).toMatchObject({ code, verdicts });
     });
+
+    test('without parts, a lost entry is drift, and the report says that the copy may be old', async () => {
+      const lost = await beside(await cloudOf(scene, { live: [], copy: [1], parts: [] }), DRIFT);
+      expect(lost).toMatchObject({ code: 2, stdout: expect.stringContaining(OLD_COPY) });
+    });
   },
 );
 
@@ -211,4 +217,15 @@ test('the undo of a lost rule applies its own resource, and the printed entries 
   expect(stdout).toContain('Remove it, or add a resource for it');
   cloud.writeText('infra.yaml', stdout.slice(stdout.indexOf('\nignore:\n')));
   expect((await beside(cloud, DRIFT)).code).toBe(0);
+});
+
+test.each([{ live: [1] }, { live: [1, 2, 3], parts: [] }])('no old copy explains %j', async (lists) => {
+  const found = await beside(await cloudOf(policy, lists), DRIFT);
+  expect(found).toMatchObject({ code: 2, stdout: expect.not.stringContaining(OLD_COPY) });
+});
+
+test('only an entry that the copy lacks is "not in the state"', async () => {
+  const { stdout } = await beside(await cloudOf(schedules, { live: [1, 2, 3, 4], copy: [3] }), DRIFT);
+  expect(stdout).toMatch(/x3\s+\(has no resource of its own\)/);
+  expect(stdout).toMatch(/x4\s+\(not in the state\)/);
 });
