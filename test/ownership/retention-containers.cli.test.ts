@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { hintText } from '../../src/core/advice.ts';
 import { foldFacts } from '../../src/core/log/fold.ts';
 import { Ownership } from '../../src/ownership/identity.ts';
 import { UseGraph } from '../../src/ownership/uses.ts';
@@ -133,7 +134,7 @@ it('a resource with an invalid name is left out, except at an endpoint that allo
       endpointOf: () => (isFree ? { crm: 'http://127.0.0.1:1/v3', billing: null, serviceusage: null } : null),
     });
   expect((await removal(false)).steps).toEqual([]);
-  expect((await removal(false)).kept).toEqual([
+  expect((await removal(false)).kept.map(({ urn, why }) => ({ urn, why: hintText(why) }))).toEqual([
     { urn: inner, why: expect.stringContaining('display name') },
     { urn: URN.team, why: expect.stringContaining('and may lie in it') },
   ]);

@@ -43,7 +43,8 @@ export function mayLackFields(urn: string): boolean {
 function missingIn(version: string, { provider, resource_type: kind }: ProviderFact): readonly string[] {
   if (provider === 'yandex') return MISSING_BY_VERSION.get(version)?.get(kind) ?? [];
   const late = LATE_IN_GOOGLE.get(kind);
-  if (late === undefined || version === '') return [];
+  const isRelease = /^[\d.]+$/.test(version);
+  if (late === undefined || !isRelease) return [];
   const isLater = (release: string) => release.localeCompare(version, 'en', { numeric: true }) > 0;
   return Object.entries(late).flatMap(([release, fields]) => (isLater(release) ? fields : []));
 }

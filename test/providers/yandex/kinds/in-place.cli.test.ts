@@ -165,7 +165,12 @@ const EDITS: Readonly<Record<string, readonly object[]>> = {
   nodes: each({
     ...{ memory_gib: 8, cores: 4, core_fraction: 50, platform_id: 'standard-v2', preemptible: true },
     ...{ disk_size_gib: 64, disk_type_id: 'network-ssd', fixed_size: 2, container_runtime: 'docker' },
-  }).concat({ node_taints: ['a=b:NoSchedule', 'c=:NoExecute'] }, { node_taints: [] }),
+  }).concat(
+    { node_taints: ['a=b:NoSchedule', 'c=:NoExecute'] },
+    { node_taints: [] },
+    { nat: false },
+    { security_group_dependency: 'admins' },
+  ),
   pool: [
     ...each({ auto_scale: { min: 0, max: 3, initial: 1 }, version: '1.33', deploy_policy: { max_expansion: 1 } }),
     ...each({ maintenance_policy: { auto_repair: false }, node_name: 'pool-{instance.index}' }),

@@ -49,7 +49,10 @@ it('uploads text only when its checksum differs, and keeps undeclared fields', a
     cacheControl: 'no-cache',
     metadata: { by: 'hand' },
   });
-  expect(await deviations(cloud)).toEqual([]);
+  const { resources } = await cloud.report('drift playbook.yaml');
+  expect(resources.filter(({ drift }: { drift: string }) => drift !== 'in_sync')).toMatchObject([
+    { fields: [], unmanaged_fields: [{ path: 'metadata.by' }] },
+  ]);
   expect(await apply({ cacheControl: 'no-cache' })).toEqual([]);
   expect(String(await download(cloud))).toBe('Tschüss');
 });
