@@ -62,6 +62,12 @@ const lazily = (modules) => ({
   },
 });
 
+/** Saves 3 ms and more: commander, the git index check and `main` import them at the top, and may never call them. */
+const lazyInProgram = lazily({
+  'node:child_process': ['spawn', 'spawnSync', 'execFile'],
+  'node:v8': ['setFlagsFromString'],
+});
+
 /** Saves 8 ms on each start of the fake `yc`. */
 const lazyInFakeYc = lazily({
   'node:child_process': ['spawn'],
@@ -165,7 +171,7 @@ async function bundle() {
         ],
       },
     },
-    Object.entries(ON_DEMAND).map(onDemand),
+    [lazyInProgram, ...Object.entries(ON_DEMAND).map(onDemand)],
   );
   for (const name of Object.keys(ON_DEMAND)) await write({ [name]: `\0whole:${name}` }, {}, [wholePackage]);
   // On its own, so that it shares nothing with the chunks and `--version` loads none of them.
