@@ -13,6 +13,7 @@ import { viteImportGlobPlugin } from 'rolldown/experimental';
 import { billOfMaterials } from './bill-of-materials.mjs';
 import { bundledPackages } from './bundled-packages.mjs';
 import { isDistFresh } from './fresh-build.mjs';
+import { plainExports } from './plain-exports.mjs';
 import { rawImports } from './raw-imports.mjs';
 import { replacing } from './replacing.mjs';
 import { secondCopies } from './second-copies.mjs';
@@ -170,8 +171,11 @@ async function bundle() {
           { name: 'policy', test: POLICY_CODE },
         ],
       },
+      // This chunk has over 1,000 exports. V8 needs quadratic time to define them on an ordinary object, but it keeps an
+      // object without a prototype as a hash table.
+      intro: ({ name }) => (name === 'workflow' ? 'module.exports = exports = Object.create(null);' : ''),
     },
-    [lazyInProgram, ...Object.entries(ON_DEMAND).map(onDemand)],
+    [lazyInProgram, plainExports, ...Object.entries(ON_DEMAND).map(onDemand)],
   );
   for (const name of Object.keys(ON_DEMAND)) await write({ [name]: `\0whole:${name}` }, {}, [wholePackage]);
   // On its own, so that it shares nothing with the chunks and `--version` loads none of them.
