@@ -108,7 +108,10 @@ export async function openPostgres(
     },
     warnings: () => (warning === null ? [] : [warning]),
     async close() {
-      await Promise.race([pool.end(), pause(GOODBYE_MS, undefined, { ref: false })]);
+      // The timer must keep the process alive: if the pool never ends, Node would exit before the report is printed.
+      const ended = new AbortController();
+      await Promise.race([pool.end(), pause(GOODBYE_MS, undefined, { signal: ended.signal })]);
+      ended.abort();
       disconnect();
     },
   };

@@ -175,7 +175,8 @@ describe.each([
     expect(resumed).toMatchObject({ code: 0, text: expect.stringContaining('LEASE_EXPIRED') });
     cloud.resetRequests();
     child.kill('SIGCONT');
-    expect((await ended).stdout).toContain('LEASE_LOST');
+    const { code, stdout, stderr } = await ended;
+    expect(stdout, `exit ${code}: ${stderr}`).toContain('LEASE_LOST');
     expect(topicWrites(cloud)).toEqual([]);
     expect((await machine(cloud, log).run('log', 'verify')).json).toMatchObject({ ok: true, head: resumed.json.head });
   });
