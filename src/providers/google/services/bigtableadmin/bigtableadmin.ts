@@ -41,6 +41,7 @@ export const refinement = [
     },
   }),
   refine('bigtableadmin.instances.clusters', {
+    input: { staysUntyped: true },
     // A step declares the size unless an autoscaler sets it.
     compare: { unwatched: ['serveNodes'] },
     deletion: { holdsData: true, refused: { contents: ['backups'] } },
