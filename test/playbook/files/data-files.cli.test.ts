@@ -105,7 +105,7 @@ test.each([
   [PARENT + PARENT, '2:1 DUPLICATE_KEY'],
   [`${PARENT}labels:\n  a: ok\n  b: Not OK`, '4:6 INVALID_VALUE'],
   [`${PARENT}protect: maybe`, '2:10 INVALID_VALUE'],
-  [`${PARENT}apis:\n  - run.googleapis.com\n  - run`, '4:5 INVALID_VALUE'],
+  [`${PARENT}apis:\n  - run.googleapis.com\n  - Cloud Run`, '4:5 INVALID_VALUE'],
   [`${PARENT}apis: run.googleapis.com`, '2:7 TEMPLATE_INVALID'],
   [`${PARENT}iam:\n  user:a@acme.example: [roles/viewer, viewer]`, '3:39 INVALID_VALUE'],
   [`${PARENT}iam:\n  a@acme.example: [roles/viewer]`, '3:3 INVALID_VALUE'],
