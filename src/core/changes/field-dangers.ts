@@ -16,7 +16,7 @@ export interface DangerWords {
   readonly text: string;
   /** The field with which the text starts. The rest says what happens to its value. */
   readonly subject?: string | undefined;
-  /** What a plan says in place of the text if the step's entry has the values. */
+  /** A plan's wording in place of the text, if the step's entry has the values. */
   readonly gist?: string | undefined;
 }
 

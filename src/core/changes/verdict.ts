@@ -3,7 +3,7 @@ import type { FIELD_VERDICTS } from '../documents/enums.ts';
 
 export type FieldVerdict = (typeof FIELD_VERDICTS)[number];
 
-/** What a provider knows of one changed value. Whatever it leaves unsaid counts towards drift. */
+/** A provider's facts about one changed value. Whatever it leaves unsaid counts towards drift. */
 export interface ValueChange {
   /** The change is from no value to the one that an absent field means, or back. */
   readonly isDefault?: boolean;

@@ -44,7 +44,7 @@ export const VERDICTS = ['in_sync', 'missing', 'modified', 'untracked', 'not_man
 
 export const OUTPUT_CHANGES = ['publish', 'update', 'withdraw'] as const;
 
-/** What the change of an undeclared field is. Only `drift` counts without `--strict`. */
+/** The verdicts on a changed undeclared field. Only `drift` counts without `--strict`. */
 export const FIELD_VERDICTS = ['drift', 'harmless', 'unsure'] as const;
 
 export const AUTHOR_TOOLS = ['console', 'gcloud', 'Terraform', 'Google', 'infra'] as const;

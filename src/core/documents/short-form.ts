@@ -49,7 +49,7 @@ export interface ShortForm extends Inherited {
   readonly shorten: Shortener;
 }
 
-/** What infra.yaml gives to an imported playbook. */
+/** The values that infra.yaml gives to an imported playbook. */
 export interface Inherited {
   /** The variables of the stack's files. They beat the playbook's own. */
   readonly stackVariables: ValueObject;

@@ -7,7 +7,7 @@ import type { DriftEntry } from '../../core/documents/reports.ts';
 import type { Observation, PresentObservation } from '../../core/steps/resource.ts';
 import type { Json } from '../../core/values/value.ts';
 
-/** What a log or a Terraform state expects of one resource, beside its declared values. */
+/** The baseline and redaction of one resource, from a log or from a Terraform state. */
 export interface Expectation {
   /** The paths, without list positions, whose values no report may show. */
   readonly sensitive: readonly string[];

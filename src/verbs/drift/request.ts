@@ -5,7 +5,7 @@ import type { Ignores } from '../../plan/ignores.ts';
 import type { EnginePorts, VerbOptions } from '../../plan/ports.ts';
 import type { ClaimsRequest, ReportRequest } from '../watching/owned.ts';
 
-/** What a drift check needs, whether a log or Terraform's states say what to expect. */
+/** The request of a drift check, against a log or against Terraform's states. */
 export interface CheckRequest extends ClaimsRequest, Ignores, Pick<EnginePorts, 'policies'> {
   /** Null: every stack. */
   readonly stack: string | null;

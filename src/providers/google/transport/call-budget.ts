@@ -15,7 +15,7 @@ export interface SentAttempt {
   readonly delayMs: number | null;
 }
 
-/** What the calls to one API share. */
+/** The state that the calls to one API share. */
 interface Shared {
   readonly throttle: Throttle;
   readonly stall: Stall;

@@ -56,7 +56,7 @@ export interface GoogleClientOptions extends Quota {
   readonly onWait?: (service: string, ms: number, quota: string | null) => void;
 }
 
-/** What decides when, and how often, one call is sent. */
+/** The limits that decide when, and how often, one call is sent. */
 interface Pacing {
   readonly throttle: Throttle;
   readonly retries: Retries;

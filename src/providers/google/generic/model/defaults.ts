@@ -33,7 +33,7 @@ const entryOf = onceWeakly((field: Field) => {
   };
 });
 
-/** What the field's absence from a response means. Undefined if that is not known. */
+/** The value that the field's absence from a response means. Undefined if that is not known. */
 function defaultOf(field: Field): DefaultValue | undefined {
   const { listed, documented } = entryOf(field);
   return listed ?? (field.zero || documented);
