@@ -79,6 +79,14 @@ const lazyInFakeYc = lazily({
 /** One character beyond Latin-1 doubles the memory that V8 needs for a source file, and slows parsing. */
 const MINIFY = { compress: true, mangle: true, codegen: { removeWhitespace: true, asciiOnly: true } };
 
+/** The minifier can't escape the text of a tagged template, because its tag may read the raw form. */
+function requireLatin1({ fileName, code }) {
+  const index = code.search(/[\u0100-\uffff]/);
+  if (index === -1) return;
+  const around = code.slice(Math.max(0, index - 40), index + 40);
+  throw new Error(`${fileName} has "${code[index]}", which slows each start. Write it as a \\u escape in: ${around}`);
+}
+
 /**
  * Ordinary playbooks don't need these packages, but synchronous code may call them at any time. So each is a file of its
  * own, which the first use of an export loads. A package's entries share their modules, so they share that file.
@@ -224,7 +232,10 @@ async function write(input, output, plugins) {
     ...output,
   });
   await build.close();
-  for (const file of files) if (file.type === 'chunk') bundled.push(...file.moduleIds);
+  for (const chunk of files.filter(({ type }) => type === 'chunk')) {
+    requireLatin1(chunk);
+    bundled.push(...chunk.moduleIds);
+  }
 }
 
 /** The first command that loads a chunk decides which of its functions are cached. A failure only costs speed. */

@@ -30,7 +30,7 @@ export function noteFormerResource(context: PlanContext, run: StepRun): void {
 /** Shows old → new. It follows the step's other diagnostics, because scripts take the first for the step's trouble. */
 export function formerResourceNote({ former, urn }: PlannedStep): readonly Diagnostic[] {
   if (former === null) return [];
-  const detail = sentence`${mention(former.urn)} → ${urn === null ? 'one that the apply names' : mention(urn)}`;
+  const detail = sentence`${mention(former.urn)} \u2192 ${urn === null ? 'one that the apply names' : mention(urn)}`;
   return [diagnostic('OTHER_RESOURCE', detail)];
 }
 
