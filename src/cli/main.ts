@@ -21,6 +21,8 @@ export async function main(): Promise<void> {
   };
   process.on('uncaughtException', crash);
   process.on('unhandledRejection', crash);
+  // Node ends with exit 0 when nothing is left to wait for, and a script would take that for an all-clear.
+  process.once('beforeExit', () => crash(new Error('the command stopped before it had a result')));
   deferOptimisingHttpParser();
   const leak = silenceDebugging(process.env);
   await end(

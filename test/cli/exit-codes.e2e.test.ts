@@ -5,6 +5,8 @@ import { expect, it, vi } from 'vitest';
 import { codesOf, expectExit, ORG, openCloud, openCloudInside, stepAt } from '../support/cloud/google.ts';
 import { folder, google, grant, project } from '../support/cloud/playbooks.ts';
 import { builtCli } from '../support/program/built-cli.ts';
+import { infra } from '../support/program/cli-process.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 import { heldClock, interrupt } from '../support/time-limits.ts';
 
 const SHARED = folder('shared', { parent: ORG, display_name: '00-shared' });
@@ -308,4 +310,14 @@ it.concurrent('precedence: an uncertain write outranks a refused grant', async (
   const applied = await cloud.apply(plan.digest);
   expectExit(applied, 5);
   expect(stepAt(applied.report, 'team').outcome).toBe('changed');
+});
+
+it.concurrent('exit 1: a command that waits for something that can never happen gives no all-clear', async () => {
+  const cwd = temporaryFolder();
+  const stall = join(cwd, 'stall.cjs');
+  writeFileSync(stall, "const fs = require('node:fs/promises'); fs.stat = fs.lstat = () => new Promise(() => {});");
+  const env = { NODE_OPTIONS: `--require ${stall}` };
+  const { code, stdout } = await infra(['drift', '--format', 'json'], { cwd, env });
+  expect(code).toBe(1);
+  expect(JSON.parse(stdout).diagnostics).toMatchObject([{ code: 'BUG' }]);
 });
