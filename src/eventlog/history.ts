@@ -3,10 +3,11 @@ import type { ProviderFact } from '../core/log/facts.ts';
 import { hideSecretPlaces } from '../core/secrets/secret-places.ts';
 import { type ExactJson, isJsonObject, type Json, objectOf } from '../core/values/value.ts';
 import type { EventLog, LogState } from './event-log.ts';
+import type { Line } from './rows/lines.ts';
 import { isLosslessObject, withoutSecrets } from './rows/lossless.ts';
 import type { Entry } from './rows/own-rows.ts';
 import type { ParsedRow } from './rows/read-log.ts';
-import type { RowHead } from './rows/row-head.ts';
+import { headOf, type RowHead } from './rows/row-head.ts';
 import { sortByRank, sortRows, timeOf } from './rows/row-order.ts';
 
 /** A row for display. */
@@ -47,6 +48,23 @@ export interface NewestFirstReader {
   add(row: HistoryRow): void;
   /** Hears of every row that a shortcut passes, wanted or not. True: no older row can matter. */
   hasEnoughAfter(head: RowHead): boolean;
+}
+
+/**
+ * Returns a function that takes a log's lines, newest first, and gives their rows to the reader. A line is `unfit` if
+ * infra did not write it, if it is out of order, or if `rowsOf` returns null for it.
+ */
+export function lineFeeder(reader: NewestFirstReader, rowsOf: (line: Line) => readonly HistoryRow[] | null) {
+  let newer = Number.POSITIVE_INFINITY;
+  return (line: Line): 'more' | 'enough' | 'unfit' => {
+    const head = headOf(line);
+    if (head === null || head.sequence >= newer) return 'unfit';
+    newer = head.sequence;
+    const rows = reader.wants(head) ? rowsOf(line) : [];
+    if (rows === null) return 'unfit';
+    for (const row of rows) reader.add(row);
+    return reader.hasEnoughAfter(head) ? 'enough' : 'more';
+  };
 }
 
 /** Gives a log's rows to a reader that `start` makes, newest first, and returns that reader. */

@@ -5,6 +5,7 @@ import { type FoldOptions, LogFold } from '../fold/fold-log.ts';
 import {
   type HistoryRow,
   historyRow,
+  lineFeeder,
   type NewestFirstReader,
   type OnRow,
   type WantsUrn,
@@ -126,26 +127,14 @@ export abstract class FileLog<Options extends FileLogOptions> {
     return this.withFile(true, async (file) => {
       if (isDocument(file)) return false;
       const reader = new RowReader(file, this.options);
-      let newer = Number.POSITIVE_INFINITY;
-      let checked = 0;
       try {
-        for (const line of linesFromEnd(file)) {
-          const head = headOf(line);
-          if (head === null && !line.terminated && reader.parse(line).length === 0) continue;
-          if (head === null || head.sequence >= newer) return false;
-          newer = head.sequence;
-          if (taker.wants(head)) for (const row of reader.parse(line)) taker.add(historyRow(line.number, row));
-          checked += 1;
-          if (taker.hasEnoughAfter(head) && checked >= LEAST_CHECKED_ROWS) break;
-          if (newer % ROWS_IN_A_TURN === 0) await nextTurn();
-        }
+        if (!(await feedFromEnd(file, reader, taker))) return false;
       } catch (error) {
         if (error instanceof UnreadableLog) return false;
         throw error;
       }
-      const hasRows = Number.isFinite(newer);
-      if (hasRows) for (const item of reader.diagnostics()) warn?.(item);
-      return hasRows;
+      for (const item of reader.diagnostics()) warn?.(item);
+      return true;
     });
   }
 
@@ -168,6 +157,22 @@ export abstract class FileLog<Options extends FileLogOptions> {
       return rows.length === 0 || reader.hasReplies || hasWarnings ? null : rows.slice(0, limit).reverse();
     });
   }
+}
+
+/** False if a line is unfit, or if the file has no row. */
+async function feedFromEnd(file: LogFile, reader: RowReader, taker: NewestFirstReader): Promise<boolean> {
+  const feed = lineFeeder(taker, (line) => reader.parse(line).map((row) => historyRow(line.number, row)));
+  let checked = 0;
+  for (const line of linesFromEnd(file)) {
+    const isTorn = !line.terminated && headOf(line) === null && reader.parse(line).length === 0;
+    if (isTorn) continue;
+    const outcome = feed(line);
+    if (outcome === 'unfit') return false;
+    checked += 1;
+    if (outcome === 'enough' && checked >= LEAST_CHECKED_ROWS) break;
+    if (checked % ROWS_IN_A_TURN === 0) await nextTurn();
+  }
+  return checked > 0;
 }
 
 /** `<sequence>:<hash>` of a log's last row; null for a log without rows, and for a document, which has no chain. */

@@ -17,14 +17,13 @@ import type {
 } from '../event-log.ts';
 import { type CheckedLog, FileLog } from '../file/file-log.ts';
 import { spool } from '../file/spool.ts';
-import { type HistoryRow, historyRow, type InspectableLog, type NewestFirstReader } from '../history.ts';
+import { type HistoryRow, historyRow, type InspectableLog, lineFeeder, type NewestFirstReader } from '../history.ts';
 import { HeldLease, type Moment } from '../leases/held-lease.ts';
 import { type Lease, leaseBroken, leaseHeld, leaseRow } from '../leases/lease.ts';
 import { hasOtherRows } from '../problems.ts';
 import { emptyChain } from '../rows/chain.ts';
 import { bytesOf, type Line, type LogFile, linesIn } from '../rows/lines.ts';
 import { type ParsedRow, parseRows, type ReadOptions } from '../rows/read-log.ts';
-import { headOf } from '../rows/row-head.ts';
 import { timeOf } from '../rows/row-order.ts';
 import type { ObjectStore } from '../stores/object-store.ts';
 import { RetryingStore } from '../stores/retrying-store.ts';
@@ -133,17 +132,14 @@ export class SharedLog extends FileLog<SharedLogOptions> implements InspectableL
   override async backwards(taker: NewestFirstReader): Promise<boolean> {
     const replica = await this.#reader.load();
     const stateOf = once((target: string) => replica.stateOf(target));
-    let newer = Number.POSITIVE_INFINITY;
+    const rowsOf = (line: Line) =>
+      this.#validRows(line)?.map((row) => historyRow(0, row, beginsClaim(row, stateOf))) ?? null;
+    const feed = lineFeeder(taker, rowsOf);
     for await (const bytes of this.#reader.newestFirst()) {
       if (bytes === null) return false;
       for (const line of linesIn(bytes).toReversed()) {
-        const head = headOf(line);
-        if (head === null || head.sequence >= newer) return false;
-        newer = head.sequence;
-        const rows = taker.wants(head) ? this.#validRows(line) : [];
-        if (rows === null) return false;
-        for (const row of rows) taker.add(historyRow(0, row, beginsClaim(row, stateOf)));
-        if (taker.hasEnoughAfter(head)) return true;
+        const outcome = feed(line);
+        if (outcome !== 'more') return outcome === 'enough';
       }
     }
     return true;
