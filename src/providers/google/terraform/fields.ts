@@ -169,13 +169,10 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
   }
 
   function ofAttribute(block: Block, parent: Field, path: Path): JsonObject {
-    const key = path.at(-1) ?? '';
-    const value = block[key] ?? null;
+    const value = block[path.at(-1) ?? ''] ?? null;
     const keys = fieldOf(type, parent, path);
     if (keys === null) {
-      if (path.length === 1 && (repeatsName(key, value, located.input) || isPreset(type, path, value))) return {};
-      const isMeantZero = isZero(value) && hasTrait('meantWhenZero', type, path);
-      attributes.omitUnmatched(key, isMeantZero ? String(value) : value, path.join('.'));
+      omitUnmatched(value, path);
       return {};
     }
     const field = keys.reduce((outer, one) => outer.at(one), parent);
@@ -183,19 +180,28 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
       if (isEmpty(value)) attributes.note(field.path, isZero(value) ? 'zero' : 'empty');
       return {};
     }
+    const converted = ofDeclared(value, field, path);
+    return converted === null ? {} : objectOf(keys.reduceRight<Json>((inner, one) => ({ [one]: inner }), converted));
+  }
+
+  /** An attribute without a field is no loss if it repeats the name, or has the provider's default. */
+  function omitUnmatched(value: Attribute, path: Path): void {
+    const key = path.at(-1) ?? '';
+    if (path.length === 1 && (repeatsName(key, value, located.input) || isPreset(type, path, value))) return;
+    const isMeantZero = isZero(value) && hasTrait('meantWhenZero', type, path);
+    attributes.omitUnmatched(key, isMeantZero ? String(value) : value, path.join('.'));
+  }
+
+  /** Converts the value, and notes for `drift` how much of the field it can compare. */
+  function ofDeclared(value: Attribute, field: Field, path: Path): Json {
     const before = attributes.omissions.length;
     const converted = jsonIn(value, field) ?? convert(value, field, path);
     const isLost = (one: Omitted) => one.why !== WHY.short && one.path === path.join('.');
     if (attributes.omissions.slice(before).some(isLost)) attributes.note(field.path, 'unsure');
     else if (field.type === 'map' || field.type === 'list') attributes.note(field.path, 'entries');
-    if (
-      attributes.isForComparison &&
-      converted !== null &&
-      field.innermost.type !== 'object' &&
-      isUnreturned(root, field.path)
-    )
-      attributes.unreturned.add(field.path);
-    return converted === null ? {} : objectOf(keys.reduceRight<Json>((inner, one) => ({ [one]: inner }), converted));
+    const isComparedValue = attributes.isForComparison && converted !== null && field.innermost.type !== 'object';
+    if (isComparedValue && isUnreturned(root, field.path)) attributes.unreturned.add(field.path);
+    return converted;
   }
 
   function isDeclared(block: Block, value: Attribute, field: Field, parent: Field, path: Path): boolean {

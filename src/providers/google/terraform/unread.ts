@@ -62,20 +62,30 @@ export function withUnread(root: Versions, isUnasked: (value: Json, field: Field
     return { ...live, ...Object.fromEntries(members) };
   }
 
+  /** For a stored field that the live step lacks. */
   function restored(place: Versions): Json | undefined {
-    const { stored, shown, field } = place;
-    if (shown !== undefined && field.isOutputOnly) return shown;
-    if (shown !== undefined && isJsonObject(stored)) return restoredObject(place);
+    return place.shown === undefined ? restoredUnshown(place) : restoredShown(place, place.shown);
+  }
+
+  function restoredShown(place: Versions, shown: Json): Json | undefined {
+    const { stored, field } = place;
+    if (field.isOutputOnly) return shown;
+    if (isJsonObject(stored)) return restoredObject(place);
     // The live step lacks a list of parts, such as a policy's rules. Google adds elements of its own to that list.
-    if (shown !== undefined && listOf(stored).some(isJsonObject))
-      return isShownIn(shown, stored) ? stored : named(field);
-    if (shown !== undefined) return haveSameValues(stored, shown) ? stored : undefined;
+    if (listOf(stored).some(isJsonObject)) return isShownIn(shown, stored) ? stored : named(field);
+    return haveSameValues(stored, shown) ? stored : undefined;
+  }
+
+  function restoredUnshown(place: Versions): Json | undefined {
+    const { stored, field } = place;
     if (field.isEntry || stored === true) return named(field);
     if (isHidden(stored)) return stored;
+    const isZero = isNothing(stored, field);
+    if (!isZero && isUnasked(stored, field)) return forCreate(place);
+    if (isJsonObject(stored)) return restoredObject(place);
+    if (!isZero) return named(field);
     // Google leaves out zeros, unless it tells them from no value.
-    if (!isJsonObject(stored) && isNothing(stored, field)) return field.hasPresence ? forCreate(place) : stored;
-    if (!isNothing(stored, field) && isUnasked(stored, field)) return forCreate(place);
-    return isJsonObject(stored) ? restoredObject(place) : named(field);
+    return field.hasPresence ? forCreate(place) : stored;
   }
 
   /** An object comes back with the members that do, unless Google lacks the object and some of its values. */
