@@ -67,7 +67,7 @@ export interface Infra {
   close(): Promise<void>;
 }
 
-/** The command line would have printed only this error. */
+/** The command line would have failed with this error. */
 export declare class InfraError extends Error {
   private constructor();
   readonly diagnostics: Diagnostic[];
@@ -75,6 +75,8 @@ export declare class InfraError extends Error {
   readonly differences: Difference[];
   /** The exit code of the command line. */
   readonly exitCode: number;
+  /** If drift could not read one of several Terraform states: its report of the others. */
+  readonly report?: DriftReport;
 }
 
 /** The facts in rows of NoETL's event-log tier, as NoETL wrote them. Throws a SyntaxError if a payload is not JSON. */

@@ -2,7 +2,7 @@
 
 import { realpath, stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import type { Infra } from '@stateless-infra/infra';
+import type { DriftReport, Infra } from '@stateless-infra/infra';
 import { DiagnosticError, diagnostic, failure, messageOf } from '../core/diagnostics.ts';
 import type { StreamEvent } from '../core/documents/events.ts';
 import { omit } from '../core/values/value.ts';
@@ -121,8 +121,10 @@ async function call<Name extends MethodName>(instance: Instance, name: Name, giv
   const document = detached(withDiagnostics(json, await listener.end(events)));
   abort.requireWholeResult();
   if (ended instanceof MethodFailure) throw new InfraError(document as FailureDocument, ended.exitCode);
-  if ('error' in ended.report)
-    throw new InfraError(document as FailureDocument, exitOfDiagnostics(ended.report.diagnostics));
+  if ('error' in ended.report) {
+    const partial = name === 'drift' && { report: document as DriftReport };
+    throw new InfraError({ ...(document as FailureDocument), ...partial }, exitOfDiagnostics(ended.report.diagnostics));
+  }
   return document;
 }
 

@@ -1,4 +1,4 @@
-import type { Diagnostic, Difference, InfraError as Promised } from '@stateless-infra/infra';
+import type { Diagnostic, Difference, DriftReport, InfraError as Promised } from '@stateless-infra/infra';
 import type { ExitCode } from '../exit-codes.ts';
 import { nameSourceInStack } from '../system/source-stack.ts';
 
@@ -6,6 +6,7 @@ import { nameSourceInStack } from '../system/source-stack.ts';
 export interface FailureDocument {
   readonly diagnostics: Diagnostic[];
   readonly differences?: Difference[];
+  readonly report?: DriftReport;
 }
 
 export class InfraError extends Error implements Promised {
@@ -15,13 +16,15 @@ export class InfraError extends Error implements Promised {
   readonly diagnostics: Diagnostic[];
   readonly differences: Difference[];
   readonly exitCode: number;
+  declare readonly report?: DriftReport;
 
-  constructor({ diagnostics, differences = [] }: FailureDocument, exitCode: ExitCode, options?: ErrorOptions) {
+  constructor({ diagnostics, differences = [], report }: FailureDocument, exitCode: ExitCode, options?: ErrorOptions) {
     const errors = diagnostics.filter(({ severity }) => severity === 'error');
     super(errors.map(lineOf).join('\n'), options);
     this.diagnostics = diagnostics;
     this.differences = differences;
     this.exitCode = exitCode;
+    if (report !== undefined) this.report = report;
     nameSourceInStack(this);
     if (this.cause instanceof Error) nameSourceInStack(this.cause);
   }

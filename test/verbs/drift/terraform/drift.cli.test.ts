@@ -321,7 +321,11 @@ describe('states', () => {
     cloud.writeText('all/new.tfstate', stateOf([firewall()]));
     cloud.writeText('all/old.tfstate', '{"version":3,"modules":[]}');
     const partial = infra.drift({ fromTerraform: ['all'], credential: 'reader', endpoint: cloud.emulator.url });
-    await expect(partial).rejects.toMatchObject({ exitCode: 3, diagnostics: [{ code: 'FILE_UNREADABLE' }] });
+    await expect(partial).rejects.toMatchObject({
+      exitCode: 3,
+      diagnostics: [{ code: 'FILE_UNREADABLE' }],
+      report: { states: ['all/new.tfstate'], summary: { in_sync: 1 } },
+    });
   });
 });
 
