@@ -11,15 +11,20 @@ export interface Ignores {
   readonly now: number;
   /** Beside Terraform's states: the addresses that they have for the resource. */
   addressesOf?(urn: string): readonly string[];
+  /** Beside them too: how the report shows a URN, an address or a path. A pasted entry has that form. */
+  readonly shown?: { name(name: string): string; path(urn: string, path: string): string };
 }
 
 /** The entries that name the resource. The address of a block or a module stands for all its instances. */
-export function ignoresOf({ ignores, addressesOf }: Ignores, urn: string): readonly DriftIgnore[] {
+export function ignoresOf({ ignores, addressesOf, shown }: Ignores, urn: string): readonly DriftIgnore[] {
   if (ignores.length === 0) return ignores;
   const addresses = addressesOf?.(urn) ?? [];
   const isAddress = (word: string) =>
     addresses.some((address) => matchesPattern(word, address) || (word.includes('.') && isAtOrBelow(address, word)));
-  return ignores.filter((ignore) => matchesPattern(ignore.urn, urn) || isAddress(ignore.urn));
+  const pasted = shown ? [urn, ...addresses].map(shown.name) : [];
+  return ignores.filter(
+    (ignore) => matchesPattern(ignore.urn, urn) || pasted.includes(ignore.urn) || isAddress(ignore.urn),
+  );
 }
 
 /** The reasons that infra.yaml gives for ignoring a deviation. A failed read is never ignored. */
@@ -36,7 +41,9 @@ export function ignoredOf(
   const whole = valid.find(({ field }) => field === null);
   if (whole !== undefined || drift !== 'modified') return { ignored: whole?.reason ?? null, ignored_fields: {} };
   const used = differing.flatMap((field) => {
-    const ignore = valid.find((one) => one.field !== null && isAtOrBelow(field, one.field));
+    const isBelow = (outer: string) =>
+      [field, request.shown?.path(urn, field) ?? field].some((form) => isAtOrBelow(form, outer));
+    const ignore = valid.find((one) => one.field !== null && isBelow(one.field));
     return ignore === undefined ? [] : { field, reason: ignore.reason };
   });
   const isCovered = used.length > 0 && used.length === differing.length;

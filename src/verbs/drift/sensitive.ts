@@ -35,6 +35,9 @@ export function withoutSensitive(entry: DriftEntry, sensitive: readonly string[]
     desired: hide(entry.desired),
     actual: hide(entry.actual),
     diff: Object.fromEntries(sides),
+    ignored_fields: Object.fromEntries(
+      Object.entries(entry.ignored_fields).map(([path, reason]) => [shownPath(path, sensitive), reason]),
+    ),
     leaves: leaves && [...new Map(leaves.map((leaf) => [leaf.path, leaf])).values()],
     dropped: undefined,
     ...(entry.deployedPaths && { deployedPaths: entry.deployedPaths.filter((path) => !isHidden(path)) }),

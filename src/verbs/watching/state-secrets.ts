@@ -1,6 +1,8 @@
 // Keeps the secrets of Terraform's states out of what is read from the cloud beside them.
+
 import type { DraftedScope } from '../../core/documents/inventory.ts';
 import { textHider } from '../../core/secrets/text-hider.ts';
+import { REDACTED } from '../../core/values/hidden.ts';
 
 const SHORTEST = 4;
 
@@ -20,7 +22,17 @@ const OWN_WORDS: ReadonlySet<string> = new Set([
   'states',
 ]);
 /** Below these keys, all is the cloud's or the state's. */
-const VALUES: ReadonlySet<string> = new Set(['desired', 'actual', 'before', 'diff', 'condition']);
+const VALUES: ReadonlySet<string> = new Set(['desired', 'actual', 'before', 'diff', 'condition', 'ignored_fields']);
+
+/** A short secret is part of many words by chance. So it is hidden only as a whole text, a name's segment, or in quotes. */
+export function secretHider(secrets: readonly string[]): (text: string) => string {
+  const hide = textHider(secrets, SHORTEST);
+  const short = [...new Set(secrets)].filter(({ length }) => length > 0 && length < SHORTEST);
+  if (short.length === 0) return hide;
+  const any = short.map((secret) => secret.replace(/\W/g, '\\$&')).join('|');
+  const alone = new RegExp(String.raw`^(${any})(?=$|[/@])|(?<=[/:@'"])(${any})(?![\w-])`, 'g');
+  return (text) => hide(text).replace(alone, REDACTED);
+}
 
 /**
  * The conversion hides a secret where the state has it. The cloud may have a copy anywhere else, and a range or a
@@ -28,7 +40,7 @@ const VALUES: ReadonlySet<string> = new Set(['desired', 'actual', 'before', 'dif
  */
 export function withoutSecrets<Report>(report: Report, secrets: readonly string[]): Report {
   if (secrets.length === 0) return report;
-  const hide = textHider(secrets, SHORTEST);
+  const hide = secretHider(secrets);
   const walk = (value: unknown, isValue: boolean): unknown => {
     if (typeof value === 'string') return hide(value);
     if (Array.isArray(value)) return value.map((item) => walk(item, isValue));
