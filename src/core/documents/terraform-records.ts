@@ -1,5 +1,7 @@
 // The records that `drift --from-terraform` keeps of a state. They are compared with the cloud as a log's facts are.
+
 import type { FoundFields, Setting } from '../changes/baseline.ts';
+import type { Identified } from '../steps/resource.ts';
 import type { Json, JsonObject } from '../values/value.ts';
 
 /** A state's word on a live field that the conversion does not declare. */
@@ -19,8 +21,6 @@ export interface StoredFields {
   readonly sensitive: readonly string[];
   /** The paths of the state's values that no read returns. */
   readonly unreturned: readonly string[];
-  /** Whether the element may be a copy of a resource that Terraform has destroyed since its last refresh. */
-  mayBeStaleCopy(path: string): boolean;
   stateOf(setting: Setting, now: FoundFields): Stored;
   /** Whether this value of the state means the same as no live value. */
   mayBeLeftOut(path: string, value: Json): boolean;
@@ -37,6 +37,8 @@ export interface Governed {
 /** A list that resources of their own may write, so that its parent's state has only a copy of it. */
 export interface ParentList {
   readonly path: string;
+  /** Whether the parent's own configuration writes the list. Missing if the parent's values don't tell. */
+  readonly isInline?: boolean;
   /** Tells the elements apart. `parent` is the name of their resource. */
   keyOf(element: Json, parent: string): string;
   /** The keys of parts that decide many elements, such as all members of this element's role. */
@@ -54,28 +56,44 @@ export interface ParentList {
 /** A resource that writes elements of a `ParentList`. The parent may be in another state. */
 export interface ListPart {
   readonly address: string;
-  readonly type: string;
   readonly parent: string;
   readonly path: string;
   readonly keys: readonly string[];
-  /** The elements to compare with the parent. None if the part is compared by itself, or not at all. */
+  /** Whether a read of the parent checks the part. Otherwise it is checked by itself, or is about to be destroyed. */
+  readonly isCheckedInParent: boolean;
+  /** The elements to compare in that read. Without any, only the `keys` are looked for. */
   readonly elements: readonly Json[];
+}
+
+/** As much of a resource as it takes to find it. */
+export interface Identity {
+  readonly address: string;
+  readonly steps: readonly LiteralStep[];
+  /** Finds the resource if a plan would refuse the steps, because a create needs more than a read does. */
+  readonly named: Identified | null;
+  /** The resource is a part or setting of the one that is found. */
+  readonly isOfParent: boolean;
+  /** The sensitive texts in the steps. */
+  readonly secrets: readonly string[];
 }
 
 /** One resource of a state. It keeps the whole state in memory. */
 export interface RecordedResource {
   readonly type: string;
-  /** A step that only finds the resource, with the sensitive texts in it. Null if the state does not identify it. */
-  identify(): (LiteralStep & Pick<StateRecords, 'secrets'>) | null;
+  /** Null if the state does not identify it. */
+  identify(): Identity | null;
 }
+
+/** The parent of some `ListPart`, as far as the part tells. */
+export interface ParentOfPart extends Identity, Pick<RecordedStep, 'stored' | 'lists'> {}
 
 export interface LiteralStep {
   readonly address: string;
   readonly action: string;
   readonly input: JsonObject;
   readonly modifiers: JsonObject;
-  /** The required inputs that only `stored` compares. The claim has null for them. */
-  readonly inBaseline?: readonly string[];
+  /** Replaces or adds desired values, where no input can say what the state does. */
+  readonly overrides?: JsonObject;
   /** The cloud id, for a resource whose input does not have it. */
   readonly resourceId: string | null;
 }
@@ -94,6 +112,7 @@ export interface StateRecords {
   readonly steps: readonly RecordedStep[];
   readonly governed: readonly Governed[];
   readonly parts: readonly ListPart[];
+  readonly parents: readonly ParentOfPart[];
   /** The resources that have no step. */
   readonly unconverted: readonly RecordedResource[];
   readonly foreign: readonly string[];

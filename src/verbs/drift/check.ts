@@ -80,11 +80,11 @@ export async function checkSubjects(
 async function checkSubject(request: CheckRequest, subject: Subject, around: Surroundings): Promise<Check> {
   const { urn, step, owned, desired, declaredBy, expected, isEnforced } = subject;
   const { policies } = request;
-  const { seen, unsure } = expected.withoutNoise(await subject.observe(around.peers));
+  const { seen, unsure, changes = [] } = expected.withoutNoise(await subject.observe(around.peers));
   const live = seen.kind === 'present' ? seen : null;
   const id = live?.id ?? null;
   const undeclared = undeclaredDrift(request, subject, live);
-  const unmanaged = await withoutRepeats(undeclared.changes, around);
+  const unmanaged = await withoutRepeats([...changes, ...undeclared.changes], around);
   const isOwnedElsewhere = owned === null && around.ownership.withId(id).some((one) => isOfStack(request, one));
   const ownedLive = owned === null ? null : live;
   const stale = (await around.stale).get(urn) ?? [];

@@ -12,7 +12,12 @@ export interface Expectation {
   /** The paths, without list positions, whose values no report may show. */
   readonly sensitive: readonly string[];
   /** Takes the differences that are nobody's change out of a read. `unsure` is what that leaves unchecked. */
-  withoutNoise(read: Observation): { readonly seen: Observation; readonly unsure: readonly Omission[] };
+  withoutNoise(read: Observation): {
+    readonly seen: Observation;
+    readonly unsure: readonly Omission[];
+    /** The differences that were taken out, and have a verdict of their own. */
+    readonly changes?: readonly UnmanagedField[];
+  };
   /** Compares the undeclared fields with the baseline. */
   undeclaredDrift(now: UndeclaredFields, judge: Judge): UndeclaredDrift;
   /** The entry as it is reported if a pipeline's deploy explains all its changes. Otherwise it stays as it is. */

@@ -12,13 +12,14 @@ import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
 import { canonicalJson, type Json, jsonEquals, objectOf, textAt } from '../../core/values/value.ts';
 import { Ownership } from '../../ownership/identity.ts';
 import { isNameOf, isSelected, isTargeted } from '../../ownership/selection.ts';
+import { type Ignores, ignoredOf } from '../../plan/ignores.ts';
 import { withFoundGrants } from '../watching/unmanaged.ts';
 import { checkSubjects } from './check.ts';
 import { reviewManaged } from './managed.ts';
 import { reportOf } from './report.ts';
 import type { CheckRequest } from './request.ts';
 import type { Claim, Exclusive, StateClaims } from './terraform/claims.ts';
-import { withListParts } from './terraform/lists.ts';
+import { atChangedPart, withListParts } from './terraform/lists.ts';
 import { remediesOf } from './terraform/remedies.ts';
 import { findStateSubjects } from './terraform/subjects.ts';
 
@@ -36,8 +37,11 @@ export class TerraformClaims {
   /** By the URN of a live grant: the binding or policy that allows no such member. */
   readonly #forbiddenBy = new Map<string, Exclusive>();
 
-  constructor(separate: readonly StateClaims[], catalogues: CheckRequest['catalogues']) {
-    const states = withListParts(separate);
+  constructor(separate: readonly StateClaims[], catalogues: CheckRequest['catalogues'], ignores?: Ignores) {
+    const isIgnored = (address: string) =>
+      ignores !== undefined &&
+      ignoredOf({ ...ignores, addressesOf: () => [address] }, '', 'missing', []).ignored !== null;
+    const states = withListParts(separate, isIgnored);
     const all = states.flatMap(({ claims }) => claims).sort((a, b) => detailOf(b) - detailOf(a));
     this.states = states;
     this.#locked = new Set(states.filter(({ isLocked }) => isLocked).map(({ name }) => name));
@@ -48,8 +52,13 @@ export class TerraformClaims {
       ({ place }) => place.address,
     );
     const groups = [...this.#byKey.values()];
-    this.model = modelOf(groups.flatMap(([first]) => first?.owned ?? []));
+    this.model = modelOf(groups.flatMap((same) => same.find(({ isOfParent }) => !isOfParent)?.owned ?? []));
     this.compared = groups.flatMap(distinctClaims).filter(({ isCompared }) => isCompared);
+  }
+
+  /** Also has the parents that are only read for their parts. */
+  get modelWithParents(): OwnershipModel {
+    return this.#ownership.model;
   }
 
   keyOf(urn: string): string {
@@ -64,7 +73,9 @@ export class TerraformClaims {
 
   /** Where Terraform has the resource. `first` is the claim that it was compared with. */
   placeOf(urn: string, first?: Claim): InTerraform | undefined {
-    const claims = (this.#byKey.get(this.keyOf(urn)) ?? []).filter(({ isCompared }) => isCompared);
+    const claims = (this.#byKey.get(this.keyOf(urn)) ?? []).filter(
+      ({ isCompared, isOfParent }) => isCompared && !isOfParent,
+    );
     const [main, ...others] = [...new Set([first ?? [], claims].flat())].map(({ place }) => place);
     return main && { ...main, ...(others.length > 0 && { also_in: others }), ...this.lockOf([main, ...others]) };
   }
@@ -74,13 +85,18 @@ export class TerraformClaims {
     return claims.map(({ place }) => place.address);
   }
 
+  sensitivePathsOf(urn: string): readonly string[] {
+    return (this.#byKey.get(this.keyOf(urn)) ?? []).flatMap(({ stored }) => stored?.sensitive ?? []);
+  }
+
   /** Gives the grant the address of its binding or policy, for `ignore`. */
   noteExtraMember({ urn }: UncoveredGrant, exclusive: Exclusive): void {
     this.#forbiddenBy.set(urn, exclusive);
   }
 
   /** The address, unless it also stands for other members, or for a resource of another workspace. Then the URN. */
-  soleNameOf({ place: { address }, owned: { urn } }: Claim): string {
+  soleNameOf({ place: { address }, owned: { urn }, isOfParent }: Claim): string {
+    if (isOfParent) return urn;
     return this.#byAddress.get(address)?.every((one) => 'owned' in one && one.owned.urn === urn) ? address : urn;
   }
 
@@ -121,7 +137,8 @@ async function compareClaims(request: CheckRequest, claims: TerraformClaims): Pr
     const entry = checks[at]?.entry;
     if (!entry) return [];
     const remedies = remediesOf(entry, claim, claims.soleNameOf(claim), request.strict === true);
-    return { ...entry, terraform: claims.placeOf(entry.urn, claim), remedies };
+    const reported = claim.isOfParent ? atChangedPart(claim, entry) : claim;
+    return { ...entry, terraform: claims.placeOf(entry.urn, reported), remedies };
   });
   const resources = [...groupBy(entries, ({ urn }) => ownership.keyOf(urn)).values()].flatMap(
     (same) => same.toSorted((a, b) => weightOf(b) - weightOf(a))[0] ?? [],

@@ -1,6 +1,14 @@
 // The words of a drift report that compares with Terraform's states.
-import type { DriftReport, InTerraform, TerraformPlace, TerraformRemedies } from '../../core/documents/reports.ts';
+
+import type {
+  DriftEntry,
+  DriftReport,
+  InTerraform,
+  TerraformPlace,
+  TerraformRemedies,
+} from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
+import { withoutPositions } from '../../core/paths.ts';
 import { shellCommand, shellQuote } from '../shell.ts';
 import { count, escapeText } from '../text.ts';
 import type { Line } from './view.ts';
@@ -26,8 +34,11 @@ export function terraformRemarks(terraform: InTerraform | undefined): readonly s
   ];
 }
 
-export function oldCopyRemarks(remedies: TerraformRemedies | undefined): readonly string[] {
-  return (remedies?.shrunkLists ?? []).map(
+export function oldCopyRemarks({ remedies, unmanaged_fields }: DriftEntry): readonly string[] {
+  const lost = unmanaged_fields.flatMap(({ path, actual, mayBeInCopy }) =>
+    mayBeInCopy && actual === null ? withoutPositions(path) : [],
+  );
+  return [...new Set([...(remedies?.shrunkLists ?? []), ...lost])].map(
     (path) => `If Terraform has destroyed the last resource that wrote ${path}, the state only needs a refresh.`,
   );
 }

@@ -3,13 +3,15 @@
 import { DiagnosticError, diagnosticsOf, failure } from '../../../core/diagnostics.ts';
 import type { DriftReport } from '../../../core/documents/reports.ts';
 import { markKnownDrift } from '../../../core/news/known.ts';
+import { lazily } from '../../../core/values/value.ts';
 import type { CheckRequest } from '../../../verbs/drift/request.ts';
+import { shownPath } from '../../../verbs/drift/sensitive.ts';
 import { claimsOf } from '../../../verbs/drift/terraform/claims.ts';
 import { findTerraformDrift, TerraformClaims, withGrantPlaces } from '../../../verbs/drift/terraform.ts';
 import { withGrantViolations } from '../../../verbs/drift/violations.ts';
 import { withDriftAuthors } from '../../../verbs/watching/authors.ts';
 import { withOneEnableCommand } from '../../../verbs/watching/disabled-apis.ts';
-import { withoutSecrets } from '../../../verbs/watching/state-secrets.ts';
+import { secretHider, withoutSecrets } from '../../../verbs/watching/state-secrets.ts';
 import { withGrants, withoutGrants } from '../../../verbs/watching/unmanaged.ts';
 import { flagWords, STACKS_FLAGS } from '../../flags.ts';
 import { completeHints } from '../../hints/next-command.ts';
@@ -43,8 +45,11 @@ export async function driftFromTerraform(call: Call) {
       readers,
       async ({ document, ...state }) => claimsOf(state, await terraformRecords(document), google),
     );
-    const claims = new TerraformClaims(taken, catalogues);
-    if (own.auth === null && !flags.emulator && !flags.offline && claims.model.owned.size > 0)
+    const ignores = { ignores: workspace.config.ignore, now: host.now() };
+    const claims = new TerraformClaims(taken, catalogues, ignores);
+    const secrets = taken.flatMap((state) => state.secrets);
+    const hide = lazily(() => secretHider(secrets));
+    if (own.auth === null && !flags.emulator && !flags.offline && claims.modelWithParents.owned.size > 0)
       throw new DiagnosticError([
         ...failures,
         unloaded ?? noAuth(call.command, 'google', 'or list a playbook with an auth in infra.yaml'),
@@ -60,9 +65,12 @@ export async function driftFromTerraform(call: Call) {
       stack: null,
       policies,
       strict: flags.strict,
-      ignores: workspace.config.ignore,
+      ...ignores,
       addressesOf: (urn) => claims.addressesOf(urn),
-      now: host.now(),
+      shown: {
+        name: (name) => hide()(name),
+        path: (urn, path) => hide()(shownPath(path, claims.sensitivePathsOf(urn))),
+      },
       historySince: host.now() - HISTORY_MS,
     };
     // An unknown --target may be in a state that was not read.
@@ -76,7 +84,6 @@ export async function driftFromTerraform(call: Call) {
       ...failures,
       ...completeHints(call, withOneEnableCommand(found.diagnostics)),
     ];
-    const secrets = taken.flatMap((state) => state.secrets);
     const failed = failures.length > 0 && { error: true as const };
     const report = withoutSecrets(
       { ...found, ...failed, gaps: [...gaps, ...(found.gaps ?? [])], diagnostics },
@@ -113,5 +120,7 @@ async function checkStates(
   const judged = await withGrantViolations(request, report);
   const secrets = claims.states.flatMap((state) => state.secrets);
   const marked = known ? markKnownDrift(judged, known, flags.strict, withoutSecrets(judged, secrets)) : judged;
-  return flags.who ? withDriftAuthors(request, marked, listener.awaitAuthors) : marked;
+  return flags.who
+    ? withDriftAuthors({ ...request, state: { model: claims.modelWithParents } }, marked, listener.awaitAuthors)
+    : marked;
 }

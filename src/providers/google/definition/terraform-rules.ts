@@ -34,10 +34,6 @@ export interface TypeRule {
   readonly addedTo?: (own: Instance, instances: readonly Instance[]) => readonly string[];
   /** Removes from the step's input the values that Google, or other resources of the state, have added. */
   readonly ownInput?: (input: JsonObject, instances: readonly Instance[], own: Instance) => JsonObject;
-  /** For `drift`: the attributes that only copy other resources as of the last refresh, each with its field. */
-  readonly mirrors?: (values: JsonObject) => Readonly<Record<string, string>>;
-  /** For `drift`: matches the paths of elements that may be such copies. One that is gone is counted, and no finding. */
-  readonly mayMirror?: RegExp;
   /** For `drift`: by the path of a field, the older fields in which Google repeats it. */
   readonly olderForms?: Readonly<Record<string, readonly string[]>>;
   /** For `drift`: the part of another resource that this one decides, from this one's input. */
@@ -85,8 +81,10 @@ export interface WrittenType {
   readonly steps: (attributes: Attributes) => TranslatedStep[];
   /** The resource's name, if a search for unmanaged resources can find it. */
   readonly nameOf?: (attributes: Attributes) => string;
-  /** For `drift`, if `steps` fails: a step with no more values than it takes to find the resource. */
+  /** For `drift`, if `steps` may fail without any sensitive value: a step with no more values than it takes to find the resource. */
   readonly bareStep?: (attributes: Attributes) => TranslatedStep;
+  /** For `drift`: the desired values that the state is sure of, and that no input takes. */
+  readonly alsoCompared?: TypeRule['alsoCompared'];
   /** For `drift`: adds steps for what the resource rules out by not having it. */
   readonly withImplied?: (steps: readonly TranslatedStep[]) => readonly TranslatedStep[];
   /** The resource consists only of its secret, so it can't be imported without that. */
@@ -107,13 +105,22 @@ export interface WrittenType {
 export type ListWriter =
   /** The attributes of a parent that has only this part. The part is compared with its parent. */
   | { readonly asParent: (part: Attributes) => Block }
-  /** For a type that is compared by itself. */
+  /** For a type that is compared by itself, or only looked for. */
   | { readonly keysOf: (part: JsonObject) => Pick<ListPart, 'parent' | 'keys'> };
 
 export interface ParentListRule extends ParentList {
   /** The types of the parent. `asParent` gives the attributes of the first. */
   readonly parents: readonly [string, ...string[]];
   readonly writers: Readonly<Record<string, ListWriter>>;
+  /** The rules that follow from one parent's attributes. */
+  readonly ofParent?: (values: JsonObject) => Pick<ParentList, 'isOwn' | 'isInline'>;
+}
+
+interface PartRule {
+  readonly holder: string;
+  readonly fields: readonly string[];
+  /** For `drift`, unless the part writes one of `parentLists`: the holder's id, as a template over the part's attributes. */
+  readonly holderId?: string;
 }
 
 /** How a type's resources join their holder's step: see `terraform/joining.ts`. */
@@ -164,7 +171,7 @@ export interface TerraformRules {
    * For a type without an action: the type whose fields contain it, where the two types' names don't show that. The
    * fields are dotted paths, in which `{attribute}` stands for a value of the part.
    */
-  readonly parts?: Readonly<Record<string, { readonly holder: string; readonly fields: readonly string[] }>>;
+  readonly parts?: Readonly<Record<string, PartRule>>;
   /** For a type whose blocks are resources of their own in Google's API: their kind, and the attribute with each one's id or link. */
   readonly inner?: Readonly<Record<string, { readonly block: string; readonly kind: string; readonly id: string }>>;
   /** By kind, where it has several types, or `terraform/import-ids.json` does not show that the id is its name. */

@@ -36,7 +36,15 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   analyticshub: { product: 'BigQuery Sharing' },
   apigee: {
     product: 'Apigee',
-    terraform: { parts: { apigee_addons_config: { holder: 'apigee_organization', fields: ['addonsConfig'] } } },
+    terraform: {
+      parts: {
+        apigee_addons_config: {
+          holder: 'apigee_organization',
+          fields: ['addonsConfig'],
+          holderId: 'organizations/{org}',
+        },
+      },
+    },
     reported: ['metaData'],
     projectCollection: 'organizations',
     kinds: {
@@ -119,7 +127,17 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     // A transfer has the state of its last run.
     kinds: { transferConfigs: { health: { states: { PENDING: 'ready', FAILED: 'ready', CANCELLED: 'ready' } } } },
   },
-  ces: { terraform: { parts: { ces_app_root_agent_association: { holder: 'ces_app', fields: ['rootAgent'] } } } },
+  ces: {
+    terraform: {
+      parts: {
+        ces_app_root_agent_association: {
+          holder: 'ces_app',
+          fields: ['rootAgent'],
+          holderId: 'projects/{project}/locations/{location}/apps/{app_id}',
+        },
+      },
+    },
+  },
   chronicle: {
     product: 'Google SecOps',
     regionalHost: '*-chronicle',
@@ -260,7 +278,11 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     product: 'Document AI',
     terraform: {
       parts: {
-        document_ai_processor_default_version: { holder: 'document_ai_processor', fields: ['defaultProcessorVersion'] },
+        document_ai_processor_default_version: {
+          holder: 'document_ai_processor',
+          fields: ['defaultProcessorVersion'],
+          holderId: '{processor}',
+        },
       },
     },
     regionalHost: '*-documentai',
@@ -285,7 +307,15 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     },
   },
   gkehub: {
-    terraform: { parts: { gke_hub_feature_membership: { holder: 'gke_hub_feature', fields: ['membershipSpecs'] } } },
+    terraform: {
+      parts: {
+        gke_hub_feature_membership: {
+          holder: 'gke_hub_feature',
+          fields: ['membershipSpecs'],
+          holderId: 'projects/{project}/locations/{location}/features/{feature}',
+        },
+      },
+    },
     product: 'GKE Hub',
     kinds: { memberships: { deletion: { refused: unlessForced('bindings', 'rbacrolebindings') } } },
   },
@@ -487,7 +517,17 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     },
   },
   siteVerification: {
-    terraform: { parts: { site_verification_owner: { holder: 'site_verification_web_resource', fields: ['owners'] } } },
+    terraform: {
+      // The id is an encoded URL. A name keeps only its slashes encoded.
+      idAsName: (id) => (id.startsWith('webResource/') ? id.replaceAll('%3A', ':') : id),
+      parts: {
+        site_verification_owner: {
+          holder: 'site_verification_web_resource',
+          fields: ['owners'],
+          holderId: 'webResource/{web_resource_id}',
+        },
+      },
+    },
   },
   storagebatchoperations: {
     product: 'Storage Batch Operations',

@@ -1,24 +1,43 @@
 // For `drift`: the resources of a state that write elements of a parent's list.
+
 import { isAtOrBelow } from '../../../core/changes/baseline.ts';
-import type { ListPart, ParentList } from '../../../core/documents/terraform-records.ts';
+import type { ListPart, ParentList, ParentOfPart } from '../../../core/documents/terraform-records.ts';
 import { valueAt } from '../../../core/paths.ts';
-import { listOf, once, textAt } from '../../../core/values/value.ts';
-import { Configuration } from '../../kit/terraform/configuration.ts';
-import type { Instance, TerraformDocument } from '../../kit/terraform/document.ts';
-import { type TranslatedStep, unlessUntranslatable } from '../definition/terraform-attributes.ts';
+import { jsonEquals, listOf, once, textAt } from '../../../core/values/value.ts';
+import type { Configuration } from '../../kit/terraform/configuration.ts';
+import type { Instance } from '../../kit/terraform/document.ts';
+import { Attributes, type TranslatedStep, unlessUntranslatable } from '../definition/terraform-attributes.ts';
 import type { ListWriter, ParentListRule } from '../definition/terraform-rules.ts';
 import { genericStep } from './fields.ts';
-import type { Joins } from './joining.ts';
+import { clearAttributesOf, identify, identifyParent, parentOf } from './identity.ts';
+import { withSecretsHidden } from './steps.ts';
+import { storedFieldsOf } from './stored-fields.ts';
 import { isGoogleResource, typeOf } from './translate.ts';
 import { PARENT_LISTS } from './types.ts';
 import { isShownIn } from './unread.ts';
-import { attributesOf } from './values.ts';
+import { attributesOf, type ValueSources } from './values.ts';
 
-export const listsOf = once((type: string): readonly ParentList[] =>
+const listsOfType = once((type: string): readonly ParentListRule[] =>
   PARENT_LISTS.filter(({ parents }) => parents.includes(type)).map((list) =>
     Object.values(list.writers).some((writer) => 'asParent' in writer) ? { ...list, isUnchanged: isShownIn } : list,
   ),
 );
+
+/** A parent that depends on the resource of an element names it in its own configuration. */
+export function listsOf(
+  parent: Instance,
+  { input }: TranslatedStep,
+  configuration: Configuration,
+): readonly ParentList[] {
+  const isDependency = (name: string) =>
+    configuration.dependenciesOf(parent).some((block) => block.some(({ values }) => values['name'] === name));
+  return listsOfType(typeOf(parent)).map((list) => {
+    const own = { ...list, ...list.ofParent?.(parent.values) };
+    const others = listOf(valueAt(input, list.path)).filter((element) => !own.isOwn?.(element));
+    const isNamed = others.some((element) => isDependency(list.keyOf(element, textAt(input, 'name'))));
+    return isNamed ? { isInline: true, ...own } : own;
+  });
+}
 
 const writtenBy = once((type: string) =>
   PARENT_LISTS.flatMap((list) =>
@@ -35,27 +54,49 @@ export function withListsUnshared(step: TranslatedStep, lists: readonly ParentLi
   return { ...step, shared: step.shared?.filter((path) => !hasList(path)) ?? [] };
 }
 
-/** `hide` takes the secrets out of a step. */
-export function listPartsIn(
-  document: TerraformDocument,
-  joins: Joins,
-  hide: (step: TranslatedStep) => TranslatedStep,
-): readonly ListPart[] {
-  const sources = { document, joins, configuration: new Configuration(document), referenceTo: () => null };
-  return document.instances.filter(isGoogleResource).flatMap((instance) =>
-    writtenBy(typeOf(instance)).flatMap(({ list, writer }) => {
-      const written = unlessUntranslatable(() => elementsOf(instance, list, writer));
-      return written ? { ...written, address: instance.address, type: instance.type, path: list.path } : [];
-    }),
-  );
+type Sources = Omit<ValueSources, 'referenceTo'>;
 
-  function elementsOf(instance: Instance, list: ParentListRule, writer: ListWriter) {
-    if ('keysOf' in writer) return { ...writer.keysOf(instance.values), elements: [] };
-    const part = attributesOf(instance, sources);
+interface Writing {
+  readonly list: ParentListRule;
+  readonly writer: ListWriter;
+}
+
+/** The `drafted` resources have steps of their own. */
+export function listPartsIn(sources: Sources, drafted: ReadonlySet<Instance>, leaving: ReadonlySet<Instance>) {
+  const [parts, parents]: [ListPart[], ParentOfPart[]] = [[], []];
+  for (const instance of sources.document.instances.filter(isGoogleResource))
+    for (const writing of writtenBy(typeOf(instance))) {
+      const { list, writer } = writing;
+      const written = unlessUntranslatable(() => elementsOf(instance, writing, sources));
+      if (written === null) continue;
+      const isCheckedAlone = drafted.has(instance) || ('keysOf' in writer && identify(instance) !== null);
+      const isCheckedInParent = !isCheckedAlone && !leaving.has(instance);
+      const elements = isCheckedInParent ? written.elements : [];
+      parts.push({ ...written, address: instance.address, path: list.path, isCheckedInParent, elements });
+      if (isCheckedInParent) parents.push(...parentOfPart(instance, list.parents[0], written.parent));
+    }
+  return { parts, parents };
+}
+
+/** A part has no elements if its parent's name or its key is sensitive. Throws Untranslatable. */
+function elementsOf(instance: Instance, { list, writer }: Writing, sources: Sources) {
+  if ('keysOf' in writer) return { ...writer.keysOf(instance.values), elements: [] };
+  const convert = (part: Attributes) => {
     part.isForComparison = true;
-    const { input } = hide(genericStep(list.parents[0], part.with(writer.asParent(part))));
+    const { input } = withSecretsHidden(genericStep(list.parents[0], part.with(writer.asParent(part))));
     const [parent, elements] = [textAt(input, 'name'), listOf(valueAt(input, list.path))];
-    const isLeaving = instance.isTainted || document.deposed.some(({ values }) => values === instance.values);
-    return { parent, keys: elements.map((one) => list.keyOf(one, parent)), elements: isLeaving ? [] : elements };
-  }
+    return { parent, keys: elements.map((one) => list.keyOf(one, parent)), elements };
+  };
+  const clear = convert(clearAttributesOf(instance));
+  const shown = unlessUntranslatable(() => convert(attributesOf(instance, { ...sources, referenceTo: () => null })));
+  return shown?.parent === clear.parent && jsonEquals(shown.keys, clear.keys) ? shown : { ...clear, elements: [] };
+}
+
+function parentOfPart(part: Instance, type: string, name: string): readonly ParentOfPart[] {
+  const instance = parentOf(part, type, name);
+  const identity = identifyParent(part, instance);
+  if (!identity?.named) return [];
+  const step = { action: `${identity.named.resourceType}.ensure`, input: { name } };
+  const { stored } = storedFieldsOf(step, { instance, attributes: new Attributes({}), position: 0, steps: [step] }, []);
+  return [{ ...identity, stored, lists: listsOfType(type) }];
 }

@@ -171,6 +171,11 @@ function nameIn(id: string): string {
   return IDS_AS_NAMES.reduce((name, idAsName) => idAsName(name), relativeName(id));
 }
 
+/** Only a service's own `idAsName` knows which escapes belong to the name. */
+function isEncoded(id: string): boolean {
+  return id.includes('%') && nameIn(id) === relativeName(id);
+}
+
 /** A type such as `compute_network_peering_routes_config` has the id of the resource that it is a setting of. */
 function isSettingOf(collection: Collection, name: string, type: string, { values }: Attributes): boolean {
   const isOwnName = lastId(String(values['name'])) === lastId(name);
@@ -181,7 +186,7 @@ function byId(type: string, attributes: Attributes): Located | null {
   const ids = ['id', 'self_link', 'name'].map((key) => attributes.values[key]).filter((id) => typeof id === 'string');
   const fitting = (id: string, kinds: readonly ApiKind[]) =>
     candidatesOf(type, kinds)
-      .filter(({ collection }) => !id.includes('%') && idsIn(nameIn(id), collection.pattern) !== null)
+      .filter(({ collection }) => !isEncoded(id) && idsIn(nameIn(id), collection.pattern) !== null)
       .map((candidate) => ({ ...candidate, input: { name: nameIn(id) } }));
   const ofAnyKind = (id: string) =>
     fitting(id, kindsNaming(id, type)).filter(

@@ -1,24 +1,24 @@
 // The import's conversion of a state, for `drift`. No playbook is written, so names stay literal and secrets hidden.
+
 import type { RecordedStep, StateRecords } from '../../../core/documents/terraform-records.ts';
-import { mapLeaves, textsIn } from '../../../core/paths.ts';
-import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
+import { textsIn } from '../../../core/paths.ts';
 import { AUTHORITATIVE } from '../../../core/steps/authority.ts';
 import { MODIFIER_KEYS } from '../../../core/steps/step.ts';
 import { parseCidr } from '../../../core/values/cidr.ts';
-import { REDACTED } from '../../../core/values/hidden.ts';
-import { type Json, objectOf, omit, textAt } from '../../../core/values/value.ts';
+import { type Json, omit, textAt } from '../../../core/values/value.ts';
+import { Configuration } from '../../kit/terraform/configuration.ts';
 import type { Instance, TerraformDocument } from '../../kit/terraform/document.ts';
 import { memberOrNull } from '../../kit/terraform/json.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { type TranslatedStep, WHY } from '../definition/terraform-attributes.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { isGrantAction } from '../services/iam/terraform-grants.ts';
-import { cloudIdOf, recordedResource } from './identity.ts';
+import { cloudIdOf, overridesOf, recordedResource } from './identity.ts';
 import { joiningOf } from './joining.ts';
 import { listPartsIn, listsOf, withListsUnshared } from './list-parts.ts';
 import type { Compared, Translated } from './references.ts';
 import { withSensitiveDangers } from './sensitive-dangers.ts';
-import { isGeneric } from './steps.ts';
+import { isGeneric, withSecretsHidden } from './steps.ts';
 import { storedFieldsOf } from './stored-fields.ts';
 import { draftAll, isGoogleResource, typeOf, withUnenforcedKeys } from './translate.ts';
 import { TYPES, WRITTEN_TYPES } from './types.ts';
@@ -33,18 +33,22 @@ export function googleRecords(state: TerraformDocument): StateRecords {
   // A grant belongs to the first resource that makes it.
   const ordered = [...instances.filter((one) => !leaving.has(one)), ...leaving];
   const [inOrder, variables] = [{ ...document, instances: ordered }, { fill: withSecretsHidden }];
-  const { all: hidden, joins } = draftAll(inOrder, variables, { isForComparison: true });
+  const configuration = new Configuration(inOrder);
+  const { all: hidden, joins } = draftAll(inOrder, variables, { configuration, isForComparison: true });
   const all = withSensitiveDangers(hidden, inOrder, variables);
   const drafted = new Set(all.filter(({ steps }) => steps.length > 0).map(({ instance }) => instance));
   const isConverted = ({ instance, attributes }: Translated) =>
     drafted.has(joiningOf(instance) === undefined ? instance : (joins.holderOf(instance) ?? instance)) ||
     (attributes.omissions.length > 0 && attributes.omissions.every(({ why }) => why === WHY.repeated));
   const current = all.filter(({ instance }) => !leaving.has(instance) && isGoogleResource(instance));
-  const parts = listPartsIn(inOrder, joins, withSecretsHidden);
+  const { parts, parents } = listPartsIn({ document: inOrder, joins, configuration }, drafted, leaving);
   const withParent = new Set(parts.flatMap(({ address, elements }) => (elements.length > 0 ? address : [])));
   return {
     parts,
-    steps: all.flatMap((one) => comparedSteps(one).map((step) => recordOf(step, one, !leaving.has(one.instance)))),
+    parents,
+    steps: all.flatMap((one) =>
+      comparedSteps(one).map((step) => recordOf(step, one, !leaving.has(one.instance), configuration)),
+    ),
     governed: all.flatMap(
       ({ instance, steps: [main] }) => (main && TYPES.get(typeOf(instance))?.governs?.(main.input)) ?? [],
     ),
@@ -61,22 +65,20 @@ function comparedSteps({ instance, steps }: Translated): readonly TranslatedStep
   return WRITTEN_TYPES.get(typeOf(instance))?.withImplied?.(steps) ?? steps;
 }
 
-function recordOf(whole: TranslatedStep, resource: Compared, isCompared: boolean): RecordedStep {
+function recordOf(
+  whole: TranslatedStep,
+  resource: Compared,
+  isCompared: boolean,
+  configuration: Configuration,
+): RecordedStep {
   const { instance, attributes } = resource;
   const rule = TYPES.get(typeOf(instance));
   const losses = attributes.omissions.filter(({ why }) => !COMPARED_ANYWAY.includes(why));
-  const mirrors = rule?.mirrors?.(instance.values) ?? {};
-  const mirrored = Object.entries(mirrors).filter(([, field]) => field in whole.input);
-  for (const [, field] of mirrored) attributes.note(field, 'unsure');
-  const draft = {
-    ...whole,
-    input: { ...rule?.alsoCompared?.(instance.values), ...omit(whole.input, Object.values(mirrors)) },
-  };
-  const lostPaths = losses.map(({ path }) => path);
-  const lost = [...new Set([...lostPaths, ...mirrored.map(([attribute]) => attribute)])];
+  const draft = { ...whole, input: { ...rule?.alsoCompared?.(instance.values), ...whole.input } };
+  const lost = [...new Set(losses.map(({ path }) => path))];
   const isMain = draft.suffix === undefined;
   const { step, stored, inBaseline } = storedFieldsOf(withGivenName(draft, instance), resource, lost);
-  const lists = isMain ? listsOf(typeOf(instance)) : [];
+  const lists = isMain ? listsOf(instance, step, configuration) : [];
   const { tool = {} } = withUnenforcedKeys({
     ...withListsUnshared(step, lists),
     createOnly: [...(step.createOnly ?? []), ...attributes.partial],
@@ -89,7 +91,7 @@ function recordOf(whole: TranslatedStep, resource: Compared, isCompared: boolean
     action: `google.${step.action}`,
     input,
     modifiers: Object.fromEntries(Object.entries(tool).filter(([key]) => MODIFIER_KEYS.includes(key))),
-    inBaseline,
+    overrides: { ...overridesOf(instance), ...Object.fromEntries(inBaseline.map((key) => [key, null])) },
     resourceId: isMain ? cloudIdOf(instance) : null,
     isCompared,
     unconverted: isMain ? lost : [],
@@ -111,13 +113,6 @@ function withGivenName(step: TranslatedStep, instance: Instance): TranslatedStep
   return isFound
     ? { ...step, input: { name, ...(found.schema.has('parent') ? input : omit(input, ['parent'])) } }
     : step;
-}
-
-/** The comparison takes a hidden value for unchanged, and hides the live one in its place. */
-function withSecretsHidden(step: TranslatedStep): TranslatedStep {
-  if (isGrantAction(step.action)) return step;
-  const input = mapLeaves(step.input, (leaf, keys) => (isHeldBack(leaf, step.input, keys) ? REDACTED : leaf));
-  return { ...step, input: objectOf(input) };
 }
 
 const MEMBER = /^(user|group|serviceAccount|domain|principal(Set)?):\S{4,}$/;

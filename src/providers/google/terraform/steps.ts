@@ -1,6 +1,10 @@
+import { mapLeaves } from '../../../core/paths.ts';
+import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
+import { REDACTED } from '../../../core/values/hidden.ts';
+import { objectOf } from '../../../core/values/value.ts';
 import type { Attributes, TranslatedStep } from '../definition/terraform-attributes.ts';
 import { policyResource } from '../iam/requests.ts';
-import { type Claim, containerOfGrants, IAM_TYPE, iamSteps } from '../services/iam/terraform-grants.ts';
+import { type Claim, containerOfGrants, IAM_TYPE, iamSteps, isGrantAction } from '../services/iam/terraform-grants.ts';
 import { accounted } from './accounting.ts';
 import { genericStep } from './fields.ts';
 import { grantedName, kindsOf, repeatsName } from './locate.ts';
@@ -43,4 +47,11 @@ export function grantedResource(holder: string, attributes: Attributes): string 
   if (container !== undefined) return attributes.fill(container.name);
   const name = grantedName(holder, attributes);
   return policyResource(`//${kindsOf(holder)[0]?.service}.googleapis.com/${name}`);
+}
+
+/** The comparison takes a hidden value for unchanged, and hides the live one in its place. */
+export function withSecretsHidden(step: TranslatedStep): TranslatedStep {
+  if (isGrantAction(step.action)) return step;
+  const input = mapLeaves(step.input, (leaf, keys) => (isHeldBack(leaf, step.input, keys) ? REDACTED : leaf));
+  return { ...step, input: objectOf(input) };
 }

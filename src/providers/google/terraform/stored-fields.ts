@@ -36,7 +36,6 @@ const LABELS = /(^|\.)(labels|userLabels|resourceLabels|annotations)$/;
 
 interface Knowledge extends Pick<StoredFields, 'sensitive' | 'unreturned'> {
   readonly type: string;
-  readonly mayMirror: RegExp | undefined;
   /** Null for a kind with inputs of its own. */
   readonly root: Field | null;
   readonly name: string;
@@ -66,7 +65,7 @@ export function storedFieldsOf(
   lost: readonly string[],
 ) {
   const [type, { values }] = [typeOf(instance), instance];
-  const { assumed = NOTHING, deployedCode, mayMirror } = TYPES.get(type) ?? {};
+  const { assumed = NOTHING, deployedCode } = TYPES.get(type) ?? {};
   const collection = collectionOf(draft);
   const root = collection ? Field.of(collection) : null;
   // Google's rollouts change these, and a state has them whether or not anybody has set them.
@@ -76,7 +75,6 @@ export function storedFieldsOf(
   const stored = new StateFields({
     type,
     root,
-    mayMirror,
     sensitive,
     unreturned: draft.suffix === undefined && attributes.unreturned.size > 0 ? [...attributes.unreturned] : NONE,
     name: textAt(input, 'name'),
@@ -152,10 +150,6 @@ class StateFields implements StoredFields {
 
   get unreturned(): readonly string[] {
     return this.#known.unreturned;
-  }
-
-  mayBeStaleCopy(path: string): boolean {
-    return this.#known.mayMirror?.test(path) === true;
   }
 
   stateOf(setting: Setting, now: FoundFields): Stored {

@@ -1,7 +1,9 @@
-// Turns the steps of a converted state into claims like those of a log, so that `drift` compares them as ever.
+// Turns the steps of a converted state into its claims on resources and grants.
 import { isError } from '../../../core/diagnostics.ts';
 import type { TerraformPlace } from '../../../core/documents/reports.ts';
 import type {
+  Identity,
+  ListPart,
   LiteralStep,
   ParentList,
   RecordedResource,
@@ -20,6 +22,8 @@ export interface Claim {
   readonly owned: Owned;
   readonly place: TerraformPlace;
   readonly isCompared: boolean;
+  /** The state has only a part or setting of the resource, so it does not own it. */
+  readonly isOfParent?: boolean;
   /** Null if only the resource's existence is checked. */
   readonly stored: StoredFields | null;
   readonly lists: readonly ParentList[];
@@ -27,10 +31,14 @@ export interface Claim {
   readonly written: readonly WrittenList[];
 }
 
+export type PlacedPart = ListPart & TerraformPlace;
+
 export interface WrittenList {
   readonly path: string;
-  /** The parts that are compared with the parent. */
-  readonly parts: readonly TerraformPlace[];
+  /** The parts that are checked in the parent. */
+  readonly parts: readonly PlacedPart[];
+  /** Whether the parent's desired list has more than the cloud's defaults. */
+  readonly hasIntent: boolean;
   keyOf(element: Json): string;
   /** Whether the element is a part's, the parent's own, or a default. */
   isExpected(element: Json): boolean;
@@ -52,7 +60,7 @@ interface UnconvertedField {
   readonly name: string;
 }
 
-export interface StateClaims extends Omit<StateRecords, 'steps' | 'unconverted'> {
+export interface StateClaims extends Omit<StateRecords, 'steps' | 'unconverted' | 'parents'> {
   readonly name: string;
   readonly isLocked: boolean;
   readonly claims: readonly Claim[];
@@ -65,7 +73,7 @@ export interface StateClaims extends Omit<StateRecords, 'steps' | 'unconverted'>
 
 export function claimsOf(
   { name, isLocked }: Pick<StateClaims, 'name' | 'isLocked'>,
-  { steps, ...records }: StateRecords,
+  { steps, parents, ...records }: StateRecords,
   catalogue: ProviderCatalogue,
 ): StateClaims {
   const [claims, exclusives, refused]: [Claim[], Exclusive[], RecordedResource[]] = [[], [], []];
@@ -87,23 +95,39 @@ export function claimsOf(
   }
   const unconverted = [...records.unconverted, ...refused];
   const identified = unconverted.flatMap((resource) => resource.identify() ?? []);
+  const keyOf = ({ place, owned }: Claim) => `${place.address} ${owned.urn}`;
+  const compared = new Set(identified.length === 0 ? [] : claims.filter(({ isCompared }) => isCompared).map(keyOf));
+  const ofExistence = identified.flatMap((identity) => claimsOfExistence(name, identity, catalogue));
+  const ofParents = [...new Map(parents.map((parent) => [parent.named?.urn, parent])).values()].flatMap(
+    ({ stored, lists, ...parent }) =>
+      claimsOfExistence(name, parent, catalogue).map((claim) => ({ ...claim, stored, lists })),
+  );
   return {
     ...records,
     name,
     isLocked,
-    claims: [...claims, ...identified.flatMap((step) => claimOfExistence(name, step, catalogue))],
+    claims: [...claims, ...ofExistence.filter((claim) => !compared.has(keyOf(claim))), ...ofParents],
     exclusives,
     unconvertedFields,
     unconverted: unconverted.map(({ type }) => type),
-    secrets: [records, ...identified].flatMap(({ secrets }) => secrets),
+    secrets: [records, ...identified, ...parents].flatMap(({ secrets }) => secrets),
   };
 }
 
-function claimOfExistence(state: string, step: LiteralStep, catalogue: ProviderCatalogue): Claim | [] {
-  const { declaration } = link(step, step.input, catalogue);
-  if (!declaration?.urn) return [];
-  const owned = ownedOf(declaration.urn, declaration, step);
-  return { owned, place: { state, address: step.address }, isCompared: true, stored: null, lists: [], written: [] };
+function claimsOfExistence(
+  state: string,
+  { address, steps, named, isOfParent }: Identity,
+  catalogue: ProviderCatalogue,
+): readonly Claim[] {
+  const claim = { place: { state, address }, isCompared: true, isOfParent, stored: null, lists: [], written: [] };
+  return steps.flatMap((step) => {
+    const { declarations, withheld, isWhole } = declare(step, catalogue);
+    const isRefused = named !== null && (!isWhole || withheld.length > 0);
+    const found = isRefused
+      ? [catalogue.declarationOf(named.resourceType, named.urn, named.lastDesired)]
+      : declarations;
+    return found.flatMap((one) => (one?.urn ? { ...claim, owned: ownedOf(one.urn, one, step) } : []));
+  });
 }
 
 /** A step with several members becomes one declaration for each. A field that a plan would refuse is `withheld`. */
@@ -155,7 +179,7 @@ function link({ address, action, modifiers }: LiteralStep, input: Step['input'],
 function ownedOf(
   urn: string,
   { action, desired }: Declaration,
-  { address, resourceId, inBaseline = [] }: LiteralStep,
+  { address, resourceId, overrides }: LiteralStep,
 ): Owned {
   const { provider, service, resourceType } = action;
   return {
@@ -165,7 +189,7 @@ function ownedOf(
     service,
     resourceType,
     resourceId,
-    lastDesired: { ...displayObject(desired), ...Object.fromEntries(inBaseline.map((key) => [key, null])) },
+    lastDesired: { ...displayObject(desired), ...overrides },
     lastExecutionId: 0,
     origin: null,
     began: 'noop',

@@ -1,11 +1,14 @@
 // Takes out of a read the differences from a state that are nobody's change.
-import { isAtOrBelow } from '../../../core/changes/baseline.ts';
+
+import { isAtOrBelow, type Judge } from '../../../core/changes/baseline.ts';
 import type { Leaf } from '../../../core/changes/change.ts';
 import type { Omission } from '../../../core/changes/omissions.ts';
 import type { StoredFields } from '../../../core/documents/terraform-records.ts';
 import type { Observation, PresentObservation } from '../../../core/steps/resource.ts';
 import { type Json, objectOf, omit } from '../../../core/values/value.ts';
+import type { Expectation } from '../expectation.ts';
 import type { Claim } from './claims.ts';
+import { unsureLosses } from './last-parts.ts';
 
 /**
  * Terraform stores some defaults that the cloud leaves out, and copies of parts that it may have destroyed since.
@@ -14,30 +17,29 @@ import type { Claim } from './claims.ts';
 export function againstState(
   read: Observation,
   desired: Json,
-  { stored, lists, written }: Claim & { readonly stored: StoredFields },
+  claim: Claim & { readonly stored: StoredFields },
   governed: readonly string[],
-): { readonly seen: Observation; readonly unsure: readonly Omission[] } {
+  judge: Judge,
+): ReturnType<Expectation['withoutNoise']> {
   if (read.kind !== 'present') return { seen: read, unsure: [] };
+  const { stored, lists, written } = claim;
+  const { changes, leaves: replaced } = unsureLosses(read, claim, judge);
   const isOwn = ({ path }: { readonly path: string }) => !governed.some((outer) => isAtOrBelow(path, outer));
   // Terraform keeps its own order of such a list. A default that is gone was nobody's intent.
   const isNoiseOfList = ({ path, elements }: Leaf) =>
     (lists.some((list) => list.path === path) && elements?.added.length === 0 && elements.removed.length === 0) ||
-    written.some((list) => list.parts.length === 0 && isAtOrBelow(path, list.path));
-  const own = read.change.leaves.filter((leaf) => isOwn(leaf) && !isNoiseOfList(leaf));
-  const gone = own.filter(({ actual, path }) => actual === null && stored.mayBeStaleCopy(path));
-  const leaves = own.filter(
-    (leaf) => leaf.actual !== null || !(gone.includes(leaf) || stored.mayBeLeftOut(leaf.path, leaf.desired)),
-  );
-  const paths = [...gone.map(({ path }) => path), ...stored.unreturned];
-  const unsure = paths.map((path): Omission => ({ reason: 'unsure_fields', path }));
+    written.some((list) => !list.hasIntent && isAtOrBelow(path, list.path));
+  const own = read.change.leaves.filter((leaf) => isOwn(leaf) && !isNoiseOfList(leaf) && !replaced.includes(leaf));
+  const leaves = own.filter((leaf) => leaf.actual !== null || !stored.mayBeLeftOut(leaf.path, leaf.desired));
+  const unsure = stored.unreturned.map((path): Omission => ({ reason: 'unsure_fields', path }));
   const seen = withOnly(leaves, read, desired);
   const { undeclared } = seen;
-  if (governed.length === 0 || undeclared === undefined) return { seen, unsure };
+  if (governed.length === 0 || undeclared === undefined) return { seen, unsure, changes };
   const ownFields: typeof undeclared = (declared) => {
     const all = undeclared(declared);
     return { ...all, settings: all.settings.filter(isOwn), omitted: all.omitted.filter(isOwn) };
   };
-  return { seen: { ...seen, undeclared: ownFields }, unsure };
+  return { seen: { ...seen, undeclared: ownFields }, unsure, changes };
 }
 
 function withOnly(leaves: readonly Leaf[], seen: PresentObservation, desired: Json): PresentObservation {

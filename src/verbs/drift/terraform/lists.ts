@@ -1,35 +1,84 @@
 // Where resources of their own write a parent's list, the parent's copy of it is no intent. The live list is compared
 // with the parts of all states.
-import { countsIfUndeclared, type Judge } from '../../../core/changes/baseline.ts';
+import { countsIfUndeclared, isAtOrBelow, type Judge } from '../../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../../core/changes/change.ts';
 import { type Danger, dangersBetween, described, ranked } from '../../../core/changes/dangers.ts';
-import type { TerraformPlace } from '../../../core/documents/reports.ts';
-import type { ListPart, ParentList } from '../../../core/documents/terraform-records.ts';
+import type { DriftEntry } from '../../../core/documents/reports.ts';
+import type { ParentList } from '../../../core/documents/terraform-records.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { valueAt, withValue } from '../../../core/paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
-import type { Claim, StateClaims, WrittenList } from './claims.ts';
+import type { Claim, PlacedPart, StateClaims, WrittenList } from './claims.ts';
 
-type PlacedPart = ListPart & TerraformPlace;
+export const nameOf = ({ owned }: Claim) => textAt(objectOf(owned.lastDesired), 'name');
 
-const nameOf = ({ owned }: Claim) => textAt(objectOf(owned.lastDesired), 'name');
-
-/** Gives each parent its parts. A part whose parent no state has can't be compared. */
-export function withListParts(states: readonly StateClaims[]): readonly StateClaims[] {
-  const parts = states.flatMap(({ name, parts }) => parts.map((part) => ({ ...part, state: name })));
-  if (parts.length === 0) return states;
+/**
+ * Gives each parent its parts. A parent that no state has is read for them alone. A part that `isIgnored` by its address
+ * is not checked.
+ */
+export function withListParts(
+  states: readonly StateClaims[],
+  isIgnored: (address: string) => boolean,
+): readonly StateClaims[] {
+  const parts = states.flatMap(({ name, parts }) =>
+    parts.map((part) => ({
+      ...part,
+      state: name,
+      isCheckedInParent: part.isCheckedInParent && !isIgnored(part.address),
+    })),
+  );
   const byParent = groupBy(parts, ({ parent }) => parent);
-  const parents = new Set(states.flatMap(({ claims }) => claims.filter(({ lists }) => lists.length > 0).map(nameOf)));
-  return states.map((state) => {
-    const alone = state.parts.filter(({ parent, elements }) => elements.length > 0 && !parents.has(parent));
-    return {
-      ...state,
-      claims: state.claims.map((claim) =>
-        claim.lists.reduce((parent, list) => withParts(parent, list, byParent.get(nameOf(claim)) ?? []), claim),
-      ),
-      unconverted: [...state.unconverted, ...new Map(alone.map(({ address, type }) => [address, type])).values()],
-    };
-  });
+  const claims = states.flatMap((state) => state.claims);
+  const wanted = new Set(claims.filter(({ isOfParent }) => isOfParent).map(nameOf));
+  const inStates = groupBy(
+    claims.filter((one) => one.isCompared && !one.isOfParent && wanted.has(nameOf(one))),
+    nameOf,
+  );
+  const completed = (claim: Claim): Claim | [] => {
+    const whole = claim.lists.reduce(
+      (parent, list) => withParts(parent, list, byParent.get(nameOf(claim)) ?? []),
+      claim,
+    );
+    if (!claim.isOfParent) return whole;
+    const isReadAnyway = inStates.get(nameOf(claim))?.some(({ lists }) => lists.length >= claim.lists.length);
+    const first = claim.lists.length === 0 ? claim.place : whole.written.flatMap((list) => list.parts)[0];
+    return isReadAnyway || first === undefined ? [] : placedAt(first, whole);
+  };
+  return states.map((state) => ({ ...state, claims: state.claims.flatMap(completed) }));
+}
+
+function placedAt({ state, address }: Claim['place'], claim: Claim): Claim {
+  return { ...claim, place: { state, address }, owned: { ...claim.owned, step: address } };
+}
+
+/** A finding in a parent that no state has is reported at the part that it is about. */
+export function atChangedPart(claim: Claim, { actual, leaves = [], unmanaged_fields }: DriftEntry): Claim {
+  const paths = [...leaves, ...unmanaged_fields].map(({ path }) => path);
+  const isChanged = (part: PlacedPart, list: WrittenList) =>
+    (part.elements.length > 0 && isLost(part, list, objectOf(actual))) ||
+    [...part.keys, part.address].some((key) => paths.some((path) => isAtOrBelow(path, `${list.path}[${key}]`)));
+  const [changed] = claim.written.flatMap((list) => list.parts.filter((part) => isChanged(part, list)));
+  return changed ? placedAt(changed, claim) : claim;
+}
+
+function isLost({ keys }: PlacedPart, { path, keyOf }: WrittenList, live: JsonObject): boolean {
+  const liveKeys = listOf(valueAt(live, path)).map(keyOf);
+  return keys.some((key) => !liveKeys.includes(key));
+}
+
+/** Of the parts whose values can't be compared, those that are gone. A key may be sensitive, so the path has the address. */
+export function lostPartsIn(live: JsonObject, list: WrittenList): UnmanagedField[] {
+  return list.parts
+    .filter((part) => part.elements.length === 0 && isLost(part, list, live))
+    .map(({ address }) => ({
+      path: `${list.path}[${address}]`,
+      before: null,
+      actual: null,
+      wasSet: true,
+      danger: null,
+      why: null,
+      verdict: 'drift',
+    }));
 }
 
 /** The parts take the place of the copy. The list becomes shared, so that only `strangersIn` judges other elements. */
@@ -45,9 +94,12 @@ function withParts(claim: Claim, list: ParentList, ofParent: readonly PlacedPart
   const copy = listOf(valueAt(desired, path)).filter((element) => !isOfPart(element));
   const needsNoPart = (element: Json) => list.isOwn?.(element) === true || list.isDefault?.(element, copy) === true;
   const isCopyPartial = listOf(desired['@create_only']).includes(path);
+  const checked = parts.filter(({ isCheckedInParent }) => isCheckedInParent);
+  const ofParts = new Map(checked.flatMap(({ elements }) => elements).map((element) => [keyOf(element), element]));
   const written: WrittenList = {
     path,
-    parts: parts.filter(({ elements }) => elements.length > 0).map(({ state, address }) => ({ state, address })),
+    parts: checked,
+    hasIntent: ofParts.size > 0 || copy.some((element) => list.isOwn?.(element)),
     keyOf,
     isExpected: (element) => isOfPart(element) || needsNoPart(element),
     opens: (element) => list.opens?.(element) ?? null,
@@ -55,7 +107,6 @@ function withParts(claim: Claim, list: ParentList, ofParent: readonly PlacedPart
       isCopyPartial ||
       copy.some((stored) => keyOf(stored) === keyOf(live) && list.isUnchanged?.(live, stored) !== false),
   };
-  const ofParts = new Map(parts.flatMap(({ elements }) => elements).map((element) => [keyOf(element), element]));
   const lastDesired = {
     ...withValue(desired, path.split('.'), [...copy.filter(needsNoPart), ...ofParts.values()]),
     '@shared_lists': [...new Set([...listOf(desired['@shared_lists']), path])],

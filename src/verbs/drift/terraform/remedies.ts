@@ -20,13 +20,19 @@ export function remediesOf(
   const counted = unmanaged_fields.filter(({ verdict }) => isStrict || verdict === 'drift');
   const paths = new Set([...[...declared, ...counted].map(({ path }) => path), ...(why === null ? [] : ['state'])]);
   const fields = [...paths].filter((path) => !Object.keys(ignored_fields).some((field) => isAtOrBelow(path, field)));
-  const differs = (list: string) => drift === 'missing' || declared.some(({ path }) => isRelated(path, list));
-  const isElement = ({ path }: UnmanagedField) =>
-    path.endsWith(']') && written.some((list) => isAtOrBelow(path, list.path));
-  const shrunk = lists.filter((list) => !written.some(({ path }) => path === list.path) && hasShrunk(entry, list));
+  const removed = counted.filter(({ actual }) => actual === null);
+  const differs = (list: string) =>
+    drift === 'missing' || [...declared, ...removed].some(({ path }) => isRelated(path, list));
+  const isElement = ({ path, actual }: UnmanagedField) =>
+    actual !== null && path.endsWith(']') && written.some((list) => isAtOrBelow(path, list.path));
+  const shrunk = lists.filter(
+    (list) => !list.isInline && !written.some(({ path }) => path === list.path) && hasShrunk(entry, list),
+  );
   return {
     shrunkLists: shrunk.map(({ path }) => path).filter((path) => fields.some((field) => isRelated(field, path))),
-    parts: written.flatMap(({ path, parts }) => (differs(path) ? parts : [])),
+    parts: written
+      .flatMap(({ path, parts }) => (differs(path) ? parts : []))
+      .map(({ state, address }) => ({ state, address })),
     hasStranger: counted.some(isElement),
     ignores: drift === 'missing' ? [{ urn: name }] : fields.map((field) => ({ urn: name, field })),
   };

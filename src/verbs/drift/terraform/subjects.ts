@@ -3,7 +3,7 @@ import type { FoundFields } from '../../../core/changes/baseline.ts';
 import type { Omission } from '../../../core/changes/omissions.ts';
 import type { StoredFields } from '../../../core/documents/terraform-records.ts';
 import { groupBy } from '../../../core/graph.ts';
-import { type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
+import { type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
 import { Ownership } from '../../../ownership/identity.ts';
 import { byUrn } from '../../../ownership/orphans.ts';
 import { readSessions } from '../../../ownership/readers.ts';
@@ -15,7 +15,7 @@ import { changesSinceState } from './baseline.ts';
 import type { Claim, StateClaims } from './claims.ts';
 import { asDeploy } from './deploys.ts';
 import { againstState } from './differences.ts';
-import { strangersIn } from './lists.ts';
+import { lostPartsIn, nameOf, strangersIn } from './lists.ts';
 
 interface StateSubject extends Subject {
   readonly claim: Claim;
@@ -35,9 +35,9 @@ export async function findStateSubjects(request: CheckRequest, { states, compare
   );
   const all = compared.map((claim): StateSubject => {
     const resource = ownedResource(request, claimed, claim.owned, sessions);
-    const paths = governed.get(textAt(objectOf(claim.owned.lastDesired), 'name'))?.map(({ path }) => path) ?? [];
+    const paths = governed.get(nameOf(claim))?.map(({ path }) => path) ?? [];
     const expected = claim.stored
-      ? expectationOfState({ ...claim, stored: claim.stored }, resource.desired, paths, request.strict === true)
+      ? expectationOfState({ ...claim, stored: claim.stored }, resource.desired, paths, request)
       : expectationOfExistence(objectOf(resource.desired));
     return { ...resource, claim, expected };
   });
@@ -56,23 +56,28 @@ function expectationOfState(
   claim: Claim & { readonly stored: StoredFields },
   desired: Json,
   governed: readonly string[],
-  isStrict: boolean,
+  { catalogues, strict = false }: CheckRequest,
 ): Expectation {
-  const { stored, written } = claim;
+  const { stored, written, owned } = claim;
+  const catalogue = catalogues.get(owned.provider);
+  if (catalogue === undefined) throw new TypeError(`no catalogue of ${owned.provider}`);
   return {
     sensitive: stored.sensitive,
-    withoutNoise: (read) => againstState(read, desired, claim, governed),
+    withoutNoise: (read) =>
+      againstState(read, desired, claim, governed, { catalogue, resourceType: owned.resourceType }),
     undeclaredDrift: (now, judge) => {
+      const lost = written.flatMap((list) => lostPartsIn(now.live, list));
+      if (claim.isOfParent) return { ...NO_UNDECLARED_DRIFT, changes: lost };
       const { changes, omitted } = changesSinceState(stored, { ...now, ...withoutInherited(now) }, judge);
       return {
         ...NO_UNDECLARED_DRIFT,
-        changes: [...changes, ...written.flatMap((list) => strangersIn(now.live, list, judge))],
+        changes: [...changes, ...lost, ...written.flatMap((list) => strangersIn(now.live, list, judge))],
         omitted: omitted.filter(
           ({ reason, path }) => reason !== 'shared_elements' || !written.some((list) => list.path === path),
         ),
       };
     },
-    asDeploy: (entry, live) => asDeploy(entry, stored, live, isStrict),
+    asDeploy: (entry, live) => asDeploy(entry, stored, live, strict),
     remarksOn: remarksForTerraform,
   };
 }

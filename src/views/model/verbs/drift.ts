@@ -225,7 +225,7 @@ function resourceEntry(
       ...deployed,
       ...irreversibleTexts(item),
       ...ignoredTexts(item),
-      ...oldCopyRemarks(item.remedies),
+      ...oldCopyRemarks(item),
       ...terraformRemarks(terraform),
     ].map(escapeText),
     source: item.source ?? null,

@@ -42,17 +42,20 @@ test("Terraform's edit of a pool in another state is no finding, and an edit of 
   expect(await driftOf([[cluster.block]], edit('system'))).toMatchObject({ code: 2 });
 });
 
-test.each([[['workers']], [['system', 'workers']]])('the copies of destroyed pools are counted: %j', async (names) => {
-  const { code, unsure } = await driftOf([[refreshed().cluster.block]], (resources) => {
-    for (const name of names) delete resources[`${POOLS}/${name}`];
-  });
-  expect([code, unsure]).toEqual([0, expect.stringContaining('nodePools')]);
+test.each([
+  ['workers', { fields: [], unmanaged_fields: [{ path: 'nodePools[workers]', verdict: 'unsure' }] }],
+  ['system', { fields: ['nodePools'], unmanaged_fields: [] }],
+])("only the cluster's first pool is surely its own: %s is gone", async (name, entry) => {
+  const { resources } = await driftOf([[refreshed().cluster.block]], (all) => delete all[`${POOLS}/${name}`]);
+  expect(resources).toMatchObject([entry]);
 });
 
-test('the default pool is missed', async () => {
-  const { block, values } = inFixture('container_cluster');
-  values.node_pool.push({ ...values.node_pool[0], name: 'default-pool' });
-  expect(await driftOf([[block]], () => {})).toMatchObject({ code: 2 });
+test('the default pool is missed, also beside a pool that is a resource', async () => {
+  const { cluster, pool } = refreshed();
+  cluster.values.initial_node_count = 1;
+  cluster.values.node_pool[0].name = 'default-pool';
+  const { resources } = await driftOf([[cluster.block, pool.block]], (all) => delete all[`${POOLS}/system`]);
+  expect(resources).toMatchObject([{ drift: 'in_sync' }, { fields: ['nodePools'] }]);
 });
 
 test("a group's size is no finding if a state has its autoscaler", async () => {

@@ -144,13 +144,12 @@ test("Google's week is no finding, and each of twenty changes by people is one, 
   expect([codes, changes.length, findings.length], findings.join('\n')).toEqual([[2, 2], 20, 20]);
 });
 
-test("a cluster's copy of a pool that Terraform has since destroyed is no finding, and is counted", async () => {
+test("a cluster's copy of a pool that Terraform has since destroyed is no finding", async () => {
   const cloud = await openBackOffice();
   const state = JSON.parse(String(fixture('back-office/terraform.tfstate')));
   const cluster = state.resources.find(({ type }: JsonObject) => type === 'google_container_cluster').instances[0];
   const pools = [...cluster.attributes.node_pool, { ...cluster.attributes.node_pool[0], name: 'earlier' }];
-  Object.assign(cluster.attributes, { remove_default_node_pool: true, node_pool: pools });
+  Object.assign(cluster.attributes, { node_pool: pools });
   cloud.writeText('tf.json', JSON.stringify(state));
-  const { code, not_checked } = await reportBeside(cloud, 'drift --from-terraform tf.json --strict');
-  expect([code, JSON.stringify(not_checked)]).toEqual([0, expect.stringContaining('unconverted_fields')]);
+  expect(await reportBeside(cloud, 'drift --from-terraform tf.json --strict')).toMatchObject({ code: 0 });
 });

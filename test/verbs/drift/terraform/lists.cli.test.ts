@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { openCloudInside } from '../../../support/cloud/google.ts';
-import { gapsOf, membersOf } from '../../../support/scenes/terraform-shop.ts';
+import { gapsOf, membersOf, sensitive } from '../../../support/scenes/terraform-shop.ts';
 import { beside, reportBeside, stateOf, stored } from '../../../support/scenes/terraform-states.ts';
 
 const project = 'acme-shop';
@@ -13,8 +13,8 @@ const OLD_COPY = 'If Terraform has destroyed the last resource';
 /** A list with an element for each id. */
 interface Scene {
   live(ids: readonly number[]): Record<string, object>;
-  parent(ids: readonly number[]): object;
-  part(id: number): object;
+  parent(ids: readonly number[]): ReturnType<typeof stored>;
+  part(id: number): ReturnType<typeof stored>;
 }
 
 /** The element with this id lets everybody in. */
@@ -156,6 +156,78 @@ const level: Scene = {
     stored(`access_context_manager_access_level_condition.c${id}`, { access_level: LEVEL, ...condition(id) }),
 };
 
+const untitled: Scene = {
+  live: (ids) => ({
+    [`accesscontextmanager/${PERIMETER}`]: {
+      name: PERIMETER,
+      spec: { egressPolicies: ids.map((id) => ({ egressTo: status([id]) })) },
+    },
+  }),
+  parent: () => stored('access_context_manager_service_perimeter.data', { name: PERIMETER }),
+  part: (id) =>
+    stored(`access_context_manager_service_perimeter_dry_run_egress_policy.p${id}`, {
+      perimeter: PERIMETER,
+      egress_to: [status([id])],
+    }),
+};
+
+const CLUSTER = `${SHOP}/locations/${zone}/clusters/c`;
+const pool = (id: number) => ({ name: `p${id}` });
+const IN_ZONE = { project, location: zone };
+const cluster: Scene = {
+  live: (ids) => ({
+    [`container/${CLUSTER}`]: {
+      status: 'RUNNING',
+      nodePools: [...ids.map(pool), { name: 'nap-e2', autoscaling: { autoprovisioned: true } }],
+    },
+    ...Object.fromEntries(ids.map((id) => [`container/${CLUSTER}/nodePools/p${id}`, { status: 'RUNNING' }])),
+  }),
+  parent: (ids) =>
+    stored('container_cluster.c', {
+      ...IN_ZONE,
+      id: CLUSTER,
+      name: 'c',
+      remove_default_node_pool: true,
+      node_pool: ids.map(pool),
+    }),
+  part: (id) =>
+    stored(`container_node_pool.p${id}`, { ...IN_ZONE, ...pool(id), id: `${CLUSTER}/nodePools/p${id}`, cluster: 'c' }),
+};
+
+const port = (id: number) => ({ name: `p${id}`, port: 80 + id });
+const ports: Scene = {
+  live: (ids) => ({ ...group.live([]), [`compute/${ZONE}/instanceGroups/g`]: { namedPorts: ids.map(port) } }),
+  parent: (ids) =>
+    stored('compute_instance_group.g', { id: `${ZONE}/instanceGroups/g`, name: 'g', named_port: ids.map(port) }),
+  part: (id) => stored(`compute_instance_group_named_port.p${id}`, { project, zone, group: 'g', ...port(id) }),
+};
+
+const ENDPOINTS = `${ZONE}/networkEndpointGroups/g`;
+const endpoints: Scene = {
+  live: (ids) => ({
+    [`compute/${ENDPOINTS}`]: { size: ids.length },
+    [`compute/${ENDPOINTS}/listNetworkEndpoints`]: {
+      items: ids.map((id) => ({ networkEndpoint: { instance: 'vm', ipAddress: `10.0.0.${id}`, port: 80 } })),
+    },
+  }),
+  parent: () => stored('compute_network_endpoint_group.g', { id: ENDPOINTS, name: 'g' }),
+  part: (id) => {
+    const place = { project, zone, network_endpoint_group: 'g' };
+    const endpoint = { instance: 'vm', ip_address: `10.0.0.${id}`, port: 80 };
+    return id === 1
+      ? stored('compute_network_endpoint.a', { ...place, ...endpoint })
+      : stored('compute_network_endpoints.b', { ...place, network_endpoints: [endpoint] });
+  },
+};
+
+const WITH_COPY = { policy, dataset, machine, schedules, group, nat, perimeter, level, cluster, ports };
+const withoutParent = (scene: Scene): Scene => ({ ...scene, parent: () => stored('project.this', {}, {}, 'data') });
+
+/** Adds to the attributes and the other keys of a resource's instance. */
+function amended(resource: ReturnType<typeof stored>, values: object, more: object = {}) {
+  return { ...resource, instances: [{ attributes: { ...resource.instances[0]?.attributes, ...values }, ...more }] };
+}
+
 /** Part 1 is in the parent's state, and the other parts are in a second one. */
 async function cloudOf(scene: Scene, { live = [1, 2], copy = [1, 2], parts = [1, 2] }) {
   const cloud = await openCloudInside({ seed: { projects: [{ projectId: project }] } });
@@ -176,24 +248,107 @@ async function check(scene: Scene, lists: Parameters<typeof cloudOf>[1], line = 
   return { code: report.code, verdicts: fields.map(({ verdict }) => verdict), members: membersOf(report) };
 }
 
-describe.each(Object.entries({ policy, dataset, machine, schedules, group, nat, perimeter, level }))(
-  '%s',
-  (_, scene) => {
-    test.each([
-      ['an old copy and another order are no change', { live: [2, 1], copy: [1, 3] }, 0, []],
-      ['a part that is gone is drift', { live: [1], copy: [1] }, 2, []],
-      ['an entry made by hand is drift', { live: [1, 2, 3] }, 2, ['drift']],
-      ['a live entry of the copy is unsure', { live: [2, 3], copy: [3], parts: [2] }, 0, ['unsure']],
-    ])('%s', async (_, lists, code, verdicts) => {
-      expect(await check(scene, lists)).toMatchObject({ code, verdicts });
-    });
+describe.each(Object.entries(WITH_COPY))('%s', (_, scene) => {
+  test.each([
+    ['an old copy and another order are no change', { live: [2, 1], copy: [1, 3] }, 0, []],
+    ['a part that is gone is drift', { live: [1], copy: [1] }, 2, []],
+    ['an entry made by hand is drift', { live: [1, 2, 3] }, 2, ['drift']],
+    ['a live entry of the copy is unsure', { live: [2, 3], copy: [3], parts: [2] }, 0, ['unsure']],
+  ])('%s', async (_, lists, code, verdicts) => {
+    expect(await check(scene, lists)).toMatchObject({ code, verdicts });
+  });
+});
 
-    test('without parts, a lost entry is drift, and the report says that the copy may be old', async () => {
-      const lost = await beside(await cloudOf(scene, { live: [], copy: [1], parts: [] }), DRIFT);
-      expect(lost).toMatchObject({ code: 2, stdout: expect.stringContaining(OLD_COPY) });
-    });
-  },
-);
+test("a group's endpoints are compared with their resources", async () => {
+  expect(await check(endpoints, {})).toMatchObject({ code: 0, verdicts: [] });
+  expect(await check(endpoints, { live: [1, 2, 3] })).toMatchObject({ code: 2, verdicts: ['drift'] });
+});
+
+describe('a part whose parent is in no state', () => {
+  test.each(Object.entries({ ...WITH_COPY, endpoints, untitled }))('is looked for: %s', async (_, scene) => {
+    const reportOf = async (live: number[]) =>
+      reportBeside(await cloudOf(withoutParent(scene), { live }), `${DRIFT} --strict`);
+    expect(await reportOf([3, 2, 1])).toMatchObject({ code: 0 });
+    const { code, resources } = await reportOf([1]);
+    expect([code, resources.filter(({ drift = '' }) => drift !== 'in_sync')]).toMatchObject([
+      2,
+      [{ terraform: { state: 'tf/b.tfstate' } }],
+    ]);
+  });
+
+  test('is missing with its parent, and the printed entry covers that', async () => {
+    const cloud = await cloudOf({ ...withoutParent(policy), live: () => ({}) }, {});
+    expect(await reportBeside(cloud, DRIFT)).toMatchObject({ code: 2, summary: { missing: 1 } });
+    const { stdout } = await beside(cloud, DRIFT);
+    cloud.writeText('infra.yaml', stdout.slice(stdout.indexOf('\nignore:\n')));
+    expect((await beside(cloud, DRIFT)).code).toBe(0);
+  });
+
+  test('is looked for under a sensitive name, which stays hidden', async () => {
+    const part = (id: number) => amended(policy.part(id), {}, sensitive('security_policy'));
+    const scene = { ...withoutParent(policy), part };
+    expect((await beside(await cloudOf(scene, {}), DRIFT)).code).toBe(0);
+    const lost = await beside(await cloudOf(scene, { live: [1] }), `${DRIFT} -v`);
+    expect(lost).toMatchObject({ code: 2, stdout: expect.not.stringContaining('waf') });
+  });
+});
+
+test.each([
+  ['r2', 0],
+  ['r1', 2],
+])('with the address of %s under ignore, the loss of rule 2 exits with %d', async (name, code) => {
+  for (const scene of [policy, withoutParent(policy)]) {
+    const cloud = await cloudOf(scene, { live: [1] });
+    cloud.writeText('infra.yaml', `ignore: [{ urn: google_compute_security_policy_rule.${name}, reason: known }]`);
+    expect((await beside(cloud, DRIFT)).code).toBe(code);
+  }
+});
+
+describe('without parts, the loss of the last entry', () => {
+  const LAST = { live: [], copy: [1], parts: [] };
+  const groups = (key: string) => [
+    { role: 'WRITER', [key]: 'projectWriters' },
+    { role: 'READER', [key]: 'projectReaders' },
+  ];
+  const datasetWithDefaults: Scene = {
+    ...dataset,
+    live: (ids) => ({
+      [`bigquery/${SHOP}/datasets/sales`]: {
+        access: [...groups('specialGroup'), ...access(ids, 'specialGroup', 'userByEmail')],
+      },
+    }),
+    parent: (ids) =>
+      amended(dataset.parent([]), {
+        access: [...groups('special_group'), ...access(ids, 'special_group', 'user_by_email')],
+      }),
+  };
+
+  test.each(Object.entries({ datasetWithDefaults, machine, group, cluster }))(
+    'is unsure if a part may have written it: %s',
+    async (_, scene) => {
+      expect(await check(scene, LAST)).toMatchObject({ code: 0, verdicts: ['unsure'] });
+      expect((await check(scene, LAST, `${DRIFT} --strict`)).code).toBe(2);
+      const { stdout } = await beside(await cloudOf(scene, LAST), DRIFT);
+      expect(stdout).toContain(OLD_COPY);
+      expect(stdout).not.toContain('No drift');
+    },
+  );
+
+  test.each(Object.entries({ policy, perimeter, dataset, nat, ports }))(
+    'is drift if it is dangerous, or the list is inline: %s',
+    async (_, scene) => {
+      expect(await check(scene, LAST)).toMatchObject({ code: 2, verdicts: [] });
+    },
+  );
+
+  test('is drift if the parent depends on the resource that it names', async () => {
+    const cloud = await cloudOf(machine, LAST);
+    const parent = amended(machine.parent([1]), {}, { dependencies: ['google_compute_disk.data'] });
+    const data = stored('compute_disk.data', { id: `${ZONE}/disks/d1`, name: 'd1' });
+    cloud.writeText('tf/a.tfstate', stateOf([parent, data]));
+    expect((await beside(cloud, `${DRIFT} --target google_compute_instance.vm`)).code).toBe(2);
+  });
+});
 
 test.each(Object.entries({ policy, dataset }))('a public %s is still drift after a refresh', async (_, scene) => {
   const all = [1, 2, PUBLIC];

@@ -8,6 +8,7 @@ import {
   firewall,
   grant,
   openStoredShop,
+  sensitive,
   service,
   setPolicy,
   topic,
@@ -70,4 +71,31 @@ test('an address that two workspaces have is not offered', async () => {
   for (const id of ['dev', 'prod'])
     cloud.writeText(`tf/${id}.tfstate`, stateOf([stored('pubsub_topic.main', { id: `${SHOP}/topics/${id}` })]));
   expect(entriesIn(await beside(cloud, 'drift --from-terraform tf'))).toContain(`topics:${SHOP}/topics/dev'`);
+});
+
+test('a printed entry with a redacted part matches, and covers nothing that is shown in clear', async () => {
+  const cloud = await shop();
+  const members = { ...grant('binding', { role, members: [ANN] }).instances[0], ...sensitive('members') };
+  const readers = { ...grant('binding', {}), instances: [members] };
+  cloud.writeText('tf.json', stateOf([readers]));
+  await setPolicy(cloud, { role: 'roles/viewer', members: [BOB] });
+  const entries = entriesIn(await beside(cloud, DRIFT));
+  expect(entries).toContain('***redacted***');
+  cloud.writeText('infra.yaml', entries);
+  expect((await beside(cloud, DRIFT)).code).toBe(0);
+  await setPolicy(cloud, { role, members: [BOB] });
+  expect((await beside(cloud, DRIFT)).code).toBe(2);
+});
+
+test('a printed field with a redacted part matches, and stays hidden', async () => {
+  const cloud = await shop();
+  const outputs = { key: { value: 'canary-protocol', sensitive: true } };
+  cloud.writeText('tf.json', JSON.stringify({ ...JSON.parse(stateOf([service({ labels: {} })])), outputs }));
+  const path = `/v2/${SHOP}/locations/europe-west1/services/web?updateMask=labels`;
+  await cloud.outOfBand('PATCH', path, { labels: { 'canary-protocol': 'a' } }, 'run');
+  const entries = entriesIn(await beside(cloud, `${DRIFT} --strict`));
+  expect(entries).toContain("field: 'labels.***redacted***'");
+  cloud.writeText('infra.yaml', entries);
+  const report = await reportBeside(cloud, `${DRIFT} --strict`);
+  expect([report.code, JSON.stringify(report)]).toEqual([0, expect.not.stringContaining('canary')]);
 });

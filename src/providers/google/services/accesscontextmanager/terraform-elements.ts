@@ -116,6 +116,8 @@ export const PARENT_LISTS: readonly ParentListRule[] = [
   {
     parents: ['access_context_manager_access_level'],
     path: 'basic.conditions',
+    // A level needs one condition of its own, so a remaining one says nothing about the others.
+    isInline: false,
     // Google leaves out each `false`.
     keyOf: (condition) => keyOfValues(mapLeaves(condition, (leaf) => leaf || null) as Json),
     writers: {

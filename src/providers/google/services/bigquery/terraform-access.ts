@@ -86,8 +86,12 @@ function writersOf({ values: own }: Instance, instances: readonly Instance[]): I
  * others if other resources write it, or if it still has BigQuery's default entries.
  */
 export function hasSharedAccess(dataset: Instance, instances: readonly Instance[]): boolean {
-  const groups = objectsIn(dataset.values['access']).map((entry) => textAt(entry, 'special_group'));
-  return new Set(groups.filter(isDefaultGroup)).size === 3 || writersOf(dataset, instances).length > 0;
+  return hasDefaultAccess(dataset.values) || writersOf(dataset, instances).length > 0;
+}
+
+export function hasDefaultAccess({ access }: JsonObject): boolean {
+  const groups = objectsIn(access).map((entry) => textAt(entry, 'special_group'));
+  return new Set(groups.filter(isDefaultGroup)).size === 3;
 }
 
 /**

@@ -4,7 +4,7 @@ import { Attributes } from '../../definition/terraform-attributes.ts';
 import type { ListWriter, ParentListRule } from '../../definition/terraform-rules.ts';
 import { isExportAccount, isServiceAgent } from '../../iam/service-agents.ts';
 import { authorizedIn, authorizingEntry, grantOfEntry, HOST, iamRole, memberOn } from './dataset-access.ts';
-import { entryStep } from './terraform-access.ts';
+import { entryStep, hasDefaultAccess } from './terraform-access.ts';
 
 const EVERY_ROLE = '*';
 const DEFAULT_ROLES: Readonly<Record<string, string>> = {
@@ -23,6 +23,7 @@ export const ACCESS_LIST: ParentListRule = {
     return grant === null ? [] : [EVERY_ROLE, roleKey({ ...grant })];
   },
   isDefault,
+  ofParent: (dataset) => ({ isInline: !hasDefaultAccess(dataset) }),
   writers: {
     bigquery_dataset_iam_policy: writer(() => EVERY_ROLE),
     bigquery_dataset_iam_binding: writer(roleKey),

@@ -29,7 +29,13 @@ export const terraform: TerraformRules = {
     },
   },
   inner: { bigtable_instance: { block: 'cluster', kind: 'bigtableadmin.instances.clusters', id: 'cluster_id' } },
-  parts: { bigtable_gc_policy: { holder: 'bigtable_table', fields: ['columnFamilies.{column_family}.gcRule'] } },
+  parts: {
+    bigtable_gc_policy: {
+      holder: 'bigtable_table',
+      fields: ['columnFamilies.{column_family}.gcRule'],
+      holderId: 'projects/{project}/instances/{instance_name}/tables/{table}',
+    },
+  },
 };
 
 /** A state has the current size of an autoscaled cluster, which a create may not give. */

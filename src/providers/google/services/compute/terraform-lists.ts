@@ -49,11 +49,15 @@ function allowsEverybody(rule: Json): string | null {
   return isOpen ? `rule ${priority} allows every address` : null;
 }
 
+const deniesByDefault = (rule: Json) => isDefaultRule(rule) && memberOf(rule, 'action') !== 'allow';
+
 const rules = (type: keyof typeof JOININGS, place: string): ParentListRule => ({
   parents: [JOININGS[type].holder],
   path: 'rules',
   keyOf: (rule) => String(memberOf(rule, 'priority') ?? 0),
   isOwn: isDefaultRule,
+  // Without any `rule` block, the default rule is Google's, which allows.
+  ofParent: (policy) => (listOf(policy[JOININGS[type].list]).some(deniesByDefault) ? { isInline: true } : {}),
   opens: allowsEverybody,
   writers: { [type]: joining(JOININGS[type], `${place}/securityPolicies/{security_policy}`) },
 });
@@ -66,6 +70,27 @@ const resourcePolicies = (type: string, parents: ParentListRule['parents'], pare
 });
 
 const asNat = (part: Attributes) => ({ ...omit(part.values, ['id', 'router_nat']), name: part.need('router_nat') });
+
+function keyOfEndpoint(endpoint: Json): string {
+  const { fqdn, ipAddress, instance, port } = objectOf(endpoint);
+  return `${fqdn || ipAddress || byName(instance)}:${port ?? 0}`;
+}
+
+/** `noun` is the type of one endpoint, without `compute_`. */
+function endpoints(noun: string, place: string): ParentListRule {
+  const asParent = (part: Attributes) => {
+    const { fqdn = null, ip_address = null, instance = null, port = null, network_endpoints: all } = part.values;
+    return {
+      id: part.fill(`${place}/networkEndpointGroups/{${noun}_group}`),
+      network_endpoints: all === undefined ? [{ fqdn, ip_address, instance: ip_address ? null : instance, port }] : all,
+    };
+  };
+  const writers = {
+    [`compute_${noun}`]: { asParent },
+    ...(place === ZONE && { compute_network_endpoints: { asParent } }),
+  };
+  return { parents: [`compute_${noun}_group`], path: 'networkEndpoints', keyOf: keyOfEndpoint, writers };
+}
 
 export const PARENT_LISTS: readonly ParentListRule[] = [
   rules('compute_security_policy_rule', 'projects/{project}/global'),
@@ -93,11 +118,30 @@ export const PARENT_LISTS: readonly ParentListRule[] = [
       },
     },
   },
+  {
+    parents: ['compute_instance_group'],
+    path: 'namedPorts',
+    // The part is meant for groups that Terraform does not manage, such as GKE's.
+    isInline: true,
+    keyOf: (port) => `${memberOf(port, 'name')}:${memberOf(port, 'port')}`,
+    writers: {
+      compute_instance_group_named_port: {
+        asParent: (part) => ({
+          id: part.fill(`${ZONE}/instanceGroups/{group}`),
+          named_port: [{ name: part.need('name'), port: part.take('port') }],
+        }),
+      },
+    },
+  },
+  endpoints('network_endpoint', ZONE),
+  endpoints('region_network_endpoint', REGION),
+  endpoints('global_network_endpoint', 'projects/{project}/global'),
   ...['natIps', 'drainNatIps'].map(
     (path): ParentListRule => ({
       parents: ['compute_router_nat'],
       path,
       keyOf: byName,
+      ofParent: (nat) => ({ isInline: listOf(nat['initial_nat_ips']).length === 0 }),
       writers: { compute_router_nat_address: { asParent: asNat } },
     }),
   ),

@@ -204,7 +204,11 @@ export const terraform: TerraformRules = {
     compute_resource_policy_attachment: { holder: 'compute_instance', fields: ['resourcePolicies'] },
     compute_instance_group_membership: { holder: 'compute_instance_group', fields: ['instances'] },
     compute_router_nat_address: { holder: 'compute_router_nat', fields: ['natIps', 'drainNatIps'] },
-    compute_network_peering_routes_config: { holder: 'compute_network_peering', fields: PEERING_ROUTES },
+    compute_network_peering_routes_config: {
+      holder: 'compute_network_peering',
+      fields: PEERING_ROUTES,
+      holderId: 'projects/{project}/global/networks/{network}/peerings/{peering}',
+    },
   },
   unasked: {
     'compute.addresses': { chosen: '.address' },

@@ -15,6 +15,7 @@ import { keyedBy, type LiveRead, named, type TerraformRules, withoutUsual } from
 import { isZone } from '../../tables/names.ts';
 import { NEWER_FORMS } from './imported.ts';
 import { isManagedPool } from './managed-pools.ts';
+import { POOL_LIST } from './terraform-lists.ts';
 
 const CLUSTERS = 'projects/{project}/locations/{location}/clusters';
 
@@ -70,6 +71,7 @@ const NODE_SHAPES = {
 
 export const terraform: TerraformRules = {
   inner: { container_cluster: { block: 'node_pool', kind: 'container.clusters.nodePools', id: 'name' } },
+  parentLists: [POOL_LIST],
   types: {
     container_cluster: named('container.clusters', `${CLUSTERS}/{name}`, {
       rename: CLUSTER_NAMES,
@@ -100,10 +102,6 @@ export const terraform: TerraformRules = {
         'node_pool.name_prefix',
       ],
       ownInput: withOwnPools,
-      // The pools of such a cluster are resources of their own, which Terraform writes after it has read the cluster.
-      mirrors: (cluster) => (cluster['remove_default_node_pool'] === true ? { node_pool: 'nodePools' } : {}),
-      // Any other cluster's state does not say which pools are its own, apart from the one that GKE makes with it.
-      mayMirror: /^nodePools(\[(?!default-pool\])[^\]]*\])?$/,
       explained: {
         keys: {
           node_config: 'input.nodeConfig',
@@ -116,10 +114,6 @@ export const terraform: TerraformRules = {
       rename: NODE_NAMES,
       prepare: inItsCluster,
       unread: ['initialNodeCount'],
-      governs: ({ name }) => {
-        const [cluster = '', pool] = String(name).split('/nodePools/');
-        return { name: cluster, path: `nodePools[${pool}]` };
-      },
       explained: { notes: ['autoscaling needs enabled: true, which Terraform adds by itself.'] },
       reshape: { ...NODE_SHAPES, '': withCount },
       implied: ['initial_node_count'],

@@ -12,7 +12,11 @@ export const terraform: TerraformRules = {
     },
   },
   parts: {
-    memorystore_instance_desired_user_created_endpoints: { holder: 'memorystore_instance', fields: ['endpoints'] },
+    memorystore_instance_desired_user_created_endpoints: {
+      holder: 'memorystore_instance',
+      fields: ['endpoints'],
+      holderId: 'projects/{project}/locations/{region}/instances/{name}',
+    },
   },
 };
 

@@ -6,7 +6,11 @@ export const terraform: TerraformRules = {
     redis_cluster: { reshape: { '': withoutUsual('deletion_protection_enabled', false) } },
   },
   parts: {
-    redis_cluster_user_created_connections: { holder: 'redis_cluster', fields: ['clusterEndpoints'] },
+    redis_cluster_user_created_connections: {
+      holder: 'redis_cluster',
+      fields: ['clusterEndpoints'],
+      holderId: 'projects/{project}/locations/{region}/clusters/{name}',
+    },
   },
   unasked: { redis: { chosen: 'locationId alternativeLocationId reservedIpRange' } },
   nouns: { 'redis.instances': 'redis' },

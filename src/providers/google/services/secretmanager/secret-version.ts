@@ -209,9 +209,16 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
   const versions = listed.value.map((answer) => versionOf(secret, answer)).sort((a, b) => b.number - a.number);
   const own = versions.find(({ number }) => number === numberOf(target.resourceId));
   if (target.purpose === 'delete') return own !== undefined && isEnabled(own) ? inUse(own, target) : ABSENT;
+  if ('enabled' in target.desired && target.resourceId !== null) return ofTerraform(own, target);
   const usable = usableVersions(versions, target);
   if (usable.length === 0) return ABSENT;
   return chooseVersion(own, usable.find(isEnabled), target);
+}
+
+/** A Terraform state means exactly the version with its id, and may have it as disabled. */
+function ofTerraform(own: Version | undefined, target: Target): Observation {
+  if (own === undefined || own.state === 'DESTROYED') return ABSENT;
+  return isEnabled(own) || target.desired['enabled'] === false ? inUse(own, target) : ABSENT;
 }
 
 /** A step that is declared again after its delete starts afresh, and never falls back to an older password. */

@@ -5,6 +5,8 @@ import { named, type TerraformRules, type WrittenType } from '../../definition/t
 const VERSION: WrittenType = {
   steps: versionSteps,
   nameOf: (attributes) => attributes.need('id', 'name'),
+  bareStep: versionStep,
+  alsoCompared: ({ enabled }) => ({ enabled: enabled !== false }),
   needsSecret: true,
   implied: ['secret_data', 'secret_data_wo_version'],
 };
@@ -24,7 +26,11 @@ export const terraform: TerraformRules = {
 
 function versionSteps(attributes: Attributes): TranslatedStep[] {
   if (attributes.take('enabled') === false) throw new Untranslatable(WHY.secret, 'a step has only an enabled version');
+  return [versionStep(attributes)];
+}
+
+function versionStep(attributes: Attributes): TranslatedStep {
   const secret = attributes.fill('projects/{project}/secrets/{secret|id}').replace(/\/versions\/\d+$/, '');
   attributes.ignore('name', 'secret_data', 'secret_data_wo_version');
-  return [{ action: 'secretmanager.secrets.versions.ensure', input: { secret, data: REDACTED } }];
+  return { action: 'secretmanager.secrets.versions.ensure', input: { secret, data: REDACTED } };
 }

@@ -46,7 +46,7 @@ export const terraform: TerraformRules = {
   },
   idAsName: (id) => id.replace(/^[^/]+\/notificationConfigs\/\d+$/, 'b/$&'),
   parts: {
-    storage_default_object_acl: { holder: 'storage_bucket', fields: ['defaultObjectAcl'] },
+    storage_default_object_acl: { holder: 'storage_bucket', fields: ['defaultObjectAcl'], holderId: 'b/{bucket}' },
   },
   unasked: { 'storage.buckets.objects': { chosen: '.storageClass' } },
   nameResult: { field: 'name', kinds: /^storage\.buckets$/ },
