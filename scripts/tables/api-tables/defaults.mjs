@@ -3,8 +3,8 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { documentNames, readDocument } from '../discovery-documents.mjs';
 import { commandLine, refuseLossIn } from '../inputs.mjs';
-import { statedDefault } from '../terraform/documented-defaults.mjs';
 import { shortTypeName, Types } from './fields.mjs';
+import { statedDefault } from './stated-default.mjs';
 
 const USAGE = 'node scripts/tables/api-tables/defaults.mjs <folder of discovery documents>';
 const GOOGLE = new URL('../../../src/providers/google/', import.meta.url);

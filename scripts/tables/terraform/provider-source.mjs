@@ -23,7 +23,7 @@ function readYaml(...path) {
 /**
  * Gives `factsOf(type, path)`. Each fact may be missing:
  * `usual` is the provider's own default, `sendsZero` whether it sends `0` and `false` (`maySendZero`: under some condition),
- * `field` the API's path from the attribute's block, `mapKey` the attribute that holds a map's keys, and `service` the API.
+ * `field` the API's path from the attribute's block, and `mapKey` the attribute that holds a map's keys.
  * `isRewritten`: the provider's own code may change a generated attribute on its way.
  */
 export function readSource(checkout) {
@@ -69,11 +69,11 @@ export function* handwrittenResources(checkout) {
 }
 
 function* generatedTypes(checkout) {
-  for (const { type, service, resource } of generatedResources(checkout)) {
+  for (const { type, resource } of generatedResources(checkout)) {
     const encoder = join(checkout, 'mmv1', resource.custom_code?.encoder ?? 'none');
     const properties = [resource.virtual_fields, resource.parameters, resource.properties].flatMap((all) => all ?? []);
     const facts = new Map(propertyFacts(properties, { encoder: existsSync(encoder) ? read(encoder) : '' }));
-    yield [folded(type), (path) => ({ ...facts.get(path.join('.')), service })];
+    yield [folded(type), (path) => facts.get(path.join('.')) ?? {}];
   }
 }
 
@@ -110,7 +110,6 @@ function* handwrittenTypes(checkout) {
       sendsZero: always.has(path.at(-1)),
       maySendZero: later.has(path.at(-1)),
       field: fields.get(path.join('.')),
-      service: meta.api_service_name?.split('.')[0],
     });
     yield [folded(meta.resource), factsAt];
   }

@@ -1,24 +1,20 @@
 // Writes what the importer needs to know of the provider, and a state does not say. See fixtures.mjs for PREFIX.
 // SOURCE is GoogleCloudPlatform/magic-modules at ccdb3b28f, of the week of the provider's release.
-// DOCUMENTS is the folder of Google's discovery documents: see docs/maintainers/api-tables.md.
-//   node scripts/tables/terraform/traits.mjs PREFIX SOURCE DOCUMENTS
+//   node scripts/tables/terraform/traits.mjs PREFIX SOURCE
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { commandLine, refuseLossIn } from '../inputs.mjs';
-import { documentedDefaults, statedDefault } from './documented-defaults.mjs';
 import { folded, readSource } from './provider-source.mjs';
 import { withSandbox } from './sandbox.mjs';
 
-const USAGE =
-  'node scripts/tables/terraform/traits.mjs <Terraform prefix> <checkout of magic-modules> <folder of discovery documents>';
+const USAGE = 'node scripts/tables/terraform/traits.mjs <Terraform prefix> <checkout of magic-modules>';
 const FILE = new URL('../../../src/providers/google/terraform/traits.json', import.meta.url);
 /** The importer knows these by their names. */
 const COMMON = /^(id|name|etag|self_link|effective_\w+|terraform_labels|(creat|updat)\w+_time(stamp)?)$/;
 const ON_BY_DEFAULT = /default\w*( value)?( is| to|:)?( set to)? \W?(true|enabled)|(true|enabled)\W? by default/i;
 
-const [prefix, source, documents] = commandLine(USAGE, { least: 3 }).positionals.map((path) => resolve(path));
+const [prefix, source] = commandLine(USAGE, { least: 2 }).positionals.map((path) => resolve(path));
 const factsOf = readSource(source);
-const googleDefaultsOf = documentedDefaults(documents);
 
 const canBeZero = (one) => (one.required || one.optional) && ['bool', 'number'].includes(one.type) && !one.hasZeroFlag;
 
@@ -34,7 +30,6 @@ const TRAITS = {
   field: (one) => (one.required || one.optional) && isRenamed(one) && one.field,
   mapKey: ({ mapKey }) => mapKey,
   preset: ({ usual, key }) => key !== 'deletion_policy' && /^[\w./-]+$/.test(usual || '') && String(usual),
-  usual: (one) => one.optional && one.key !== 'deletion_policy' && usualOf(one),
 };
 
 /** An unset attribute would not be zero in a state, or the zero is what Google returns in place of its own default. */
@@ -52,15 +47,6 @@ function isSentWhenZero({ sendsZero, maySendZero, computed, isNested }) {
 function isRenamed({ key, field, isNested }) {
   if (field === undefined || (!isNested && ['id', 'name'].includes(field))) return false;
   return ![folded(key), `${folded(key)}s`].includes(folded(field));
-}
-
-/** Google's default, if it is not zero. The provider's own counts only where Google documents the same one. */
-function usualOf({ type, computed, description, usual, service, field, key }) {
-  // The provider leaves a computed attribute to Google, so a default that it describes is Google's.
-  const value = String(usual ?? (computed && statedDefault(description)) ?? '');
-  if (typeof type !== 'string' || !/^(?!0$|false$)[\w./-]+$/.test(value)) return false;
-  const documented = googleDefaultsOf(service, field ?? key);
-  return documented.every((one) => one === value) && (usual === undefined || documented.length > 0) && value;
 }
 
 function* attributesIn(type, { attributes = {}, block_types: blocks = {} }, outer = []) {
