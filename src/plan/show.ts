@@ -90,7 +90,7 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
     startsEmpty: startsEmpty(run),
     followsReplacement: dependencies.some((other) => other.change === 'replace'),
     gainsNothing: observation?.kind === 'absent' && observation.gainsNothing === true,
-    changedUndeclared: () => changesToAccept(run, newestEntry(run)),
+    changedUndeclared: () => changesToAccept(run, newestEntry(run)).filter(({ isOfPresence }) => !isOfPresence),
     isSettingOfParent: catalogue.traitsOf(spec.resourceType).isSettingOfParent === true,
     otherStacks: reachedStacks(run),
     group: groupOf(run),

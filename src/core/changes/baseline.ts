@@ -1,5 +1,5 @@
 import { type Baseline, UNRECORDED } from '../log/facts.ts';
-import { type Keys, mapLeaves, textsIn, withValue } from '../paths.ts';
+import { type Keys, mapLeaves, memberAt, textsIn, withValue } from '../paths.ts';
 import { holdsHiddenSetting, REDACTED } from '../values/hidden.ts';
 import { canonicalJson, type Json, type JsonObject, listOf, omit, sha256Hex } from '../values/value.ts';
 import type { UnmanagedField } from './change.ts';
@@ -60,6 +60,8 @@ export interface FoundFields {
   readonly elements: ReadonlyMap<string, Keys>;
   /** The settable parts of the live resource that are not compared, each with the reason. */
   readonly omitted: readonly Omission[];
+  /** The fields that the cloud may move by itself in this resource. A baseline has them, but `drift` leaves them out. */
+  readonly moved?: readonly Omission[];
   /** The paths that were not read. They are assumed to be unchanged since the baseline. */
   readonly presumed?: readonly string[];
   /**
@@ -69,8 +71,10 @@ export interface FoundFields {
   readonly lateFields?: readonly string[];
   /** The `lateFields` that no step can declare. An unrecorded one is worth naming only while it has a value. */
   readonly withoutInput?: readonly string[];
-  /** Whether the switch at these keys may be on while it is not set. Then `false` is no empty value. */
-  isOnUnlessSet?(keys: Keys): boolean;
+  /** The top-level fields in which a switch that is not set may be on. So `false` is no empty value there. */
+  readonly onUnlessSet?: readonly string[];
+  /** Whether this empty value means something else than no value, as `0` does where the default is 3. */
+  differsFromUnset?(keys: Keys, empty: Json): boolean;
 }
 
 /** A field that differs from its baseline. A string of which only a fingerprint is known stays one. */
@@ -95,6 +99,11 @@ export type FindUndeclared = (desired: Json) => UndeclaredFields;
 
 /** The mark of a secret value. A baseline remembers only that the field had a value, and nothing about the value. */
 export const PRESENT = '*';
+/**
+ * The mark of an object that has no value inside, and means something by being there. Among a baseline's unrecorded
+ * fields, it stands for all such objects.
+ */
+export const EMPTY_OBJECT = '{}';
 const FINGERPRINT = /^#[\da-f]{8}$/;
 
 export function fingerprint(text: string): string {
@@ -129,7 +138,17 @@ export function baselineOf({ settings, lateFields = [] }: UndeclaredFields): Bas
 /** The top-level fields that the baseline has never recorded. */
 function unrecordedFields(baseline: Baseline, { lateFields = [] }: FoundFields): readonly string[] {
   const late = lateFields.filter((field) => !listOf(baseline[RECORDED]).includes(field));
-  return [...late, ...listOf(baseline[UNRECORDED]).map(String)];
+  return [...late, ...listOf(baseline[UNRECORDED]).map(String)].filter((field) => field !== EMPTY_OBJECT);
+}
+
+/** Whether the setting is an empty object of which the baseline has no trace. */
+function isNewObject(baseline: Baseline, { path, mark }: Setting): boolean {
+  if (mark !== EMPTY_OBJECT) return false;
+  return !Object.entries(baseline).some(([inner, value]) => isAtOrBelow(inner, path) && !isEmptyMark(value));
+}
+
+function isUnrecordedObject(baseline: Baseline, setting: Setting): boolean {
+  return isNewObject(baseline, setting) && listOf(baseline[UNRECORDED]).includes(EMPTY_OBJECT);
 }
 
 function isInFields(path: string, fields: readonly string[]): boolean {
@@ -143,7 +162,9 @@ function isInFields(path: string, fields: readonly string[]): boolean {
 function unrecordedSettings(baseline: Baseline, now: FoundFields): readonly Setting[] {
   const fields = unrecordedFields(baseline, now);
   const isUnrecorded = (path: string) => !now.skipped.has(path) && isInFields(path, fields);
-  const set = now.settings.filter(({ path, mark }) => !isEmptyMark(mark) && isUnrecorded(path));
+  const set = now.settings.filter(
+    (one) => (!isEmptyMark(one.mark) && isUnrecorded(one.path)) || isUnrecordedObject(baseline, one),
+  );
   const isEmpty = (field: string) => !set.some(({ path }) => isAtOrBelow(path, field));
   const empty = fields.filter((field) => isUnrecorded(field) && isEmpty(field) && !now.withoutInput?.includes(field));
   return [...set, ...empty.map((path) => ({ path, keys: [path], value: now.live[path] ?? null, mark: null }))];
@@ -170,8 +191,8 @@ export interface Judge {
 /**
  * The fields that no step declares, and whose live values in `now` differ from the `baseline`, including the fields
  * that were set or cleared since. Each has its verdict: `counts` only selects which dangers a change may be labelled
- * with. Empty values, such as null, false and 0, all count as equal. Plans and facts go by this list, so that their
- * digests don't depend on the table of defaults.
+ * with. `adopt`, `--revert` and facts go by this list. It keeps the differences that are no change, because released
+ * digests cover them.
  */
 export function differencesSince(
   baseline: Baseline,
@@ -188,11 +209,17 @@ export function differencesSince(
     if (isKeyRing) return remembered === null ? [] : { ...changeOfKeys(setting, remembered), verdict: 'drift' };
     if (isDeployedCode) return remembered === null ? [] : { ...changeOfCode(setting), verdict: 'drift' };
     const change = changeOf(setting, remembered, now, { ...judge, counts });
-    const values = now.valueChangesOf({ keys, before, after: restored(mark, value), former });
+    const values = isMovedByCloud(setting.path, now)
+      ? [{ isMovedByCloud: true }]
+      : now.valueChangesOf({ keys, before, after: restored(mark, value), former });
     const verdict = verdictOfField(values, change.danger !== null);
     if (verdict !== null) return { ...change, verdict };
-    return { ...change, verdict: 'harmless', isNoChange: true };
+    return change.isOfPresence ? [] : { ...change, verdict: 'harmless', isNoChange: true };
   });
+}
+
+export function isMovedByCloud(path: string, { moved = [] }: FoundFields): boolean {
+  return moved.some((field) => isAtOrBelow(path, field.path));
 }
 
 /** The differences that `drift` reports. */
@@ -211,10 +238,27 @@ function differingSettings(baseline: Baseline, now: UndeclaredFields) {
   return [...now.settings, ...gone].flatMap((setting) => {
     const remembered = withoutMarks(markAt(baseline, setting.path), setting.ofOthers);
     if (isInFields(setting.path, unrecorded)) return [];
-    const isSwitched = (remembered === false) !== (setting.mark === false) && now.isOnUnlessSet?.(setting.keys);
-    if (isSame(remembered, setting.mark) && !isSwitched) return [];
+    if (!differsInValue(remembered, setting, now) && !differsInPresence(baseline, setting, now)) return [];
     return { setting, remembered, before: restored(remembered, setting.value) };
   });
+}
+
+/** Empty values, such as null, false, 0 and an empty object, all count as equal. */
+function differsInValue(remembered: Json, { path, mark }: Setting, { onUnlessSet = [] }: FoundFields): boolean {
+  if (remembered === EMPTY_OBJECT || mark === EMPTY_OBJECT) return false;
+  const isSwitched = (remembered === false) !== (mark === false) && isInFields(path, onUnlessSet);
+  return isSwitched || !isSame(remembered, mark);
+}
+
+/** Whether an empty value with a meaning has come or gone. An object that gains or loses its members has done neither. */
+function differsInPresence(baseline: Baseline, setting: Setting, now: FoundFields): boolean {
+  const { path, keys, mark } = setting;
+  const remembered = markAt(baseline, path);
+  if ((remembered === null) === (mark === null)) return false;
+  if (mark === EMPTY_OBJECT) return isNewObject(baseline, setting) && !isUnrecordedObject(baseline, setting);
+  if (remembered === EMPTY_OBJECT)
+    return memberAt(now.live, keys) == null && !now.settings.some((inner) => isAtOrBelow(inner.path, path));
+  return isEmptyMark(remembered ?? mark) && now.differsFromUnset?.(keys, remembered ?? mark) === true;
 }
 
 /**
@@ -235,6 +279,7 @@ export function omissionsOf(baseline: Baseline, now: UndeclaredFields): readonly
   const unrecordedCode = read.filter(({ isDeployedCode, path }) => isDeployedCode && markAt(baseline, path) === null);
   return [
     ...now.omitted,
+    ...(now.moved ?? []).filter(({ path }) => read.some((one) => isAtOrBelow(one.path, path))),
     ...unrecordedCode.map(({ path }) => ({ reason: 'unrecorded_code', path }) as const),
     ...read.filter(hasHiddenValue).map(({ path }) => ({ reason: 'undeclared_values', path }) as const),
     ...unrecordedKeys(baseline, now).map(({ path, of }) => ({ reason: 'unrecorded_keys', path, of }) as const),
@@ -251,7 +296,9 @@ export function dangerousValues(now: UndeclaredFields, judge: Judge): readonly U
   const counts = (danger: Danger) => countsIfUndeclared(danger) && !described(danger).isRelative;
   // A value is no less dangerous for being a default.
   const values = { ...now, lateFields: [], valueChangesOf: () => [{}] };
-  return differencesSince({}, values, judge, counts).filter(({ danger }) => danger !== null);
+  return differencesSince({}, values, judge, counts).filter(
+    ({ danger, isOfPresence }) => danger !== null && !isOfPresence,
+  );
 }
 
 /**
@@ -394,14 +441,15 @@ type Described = Omit<UnmanagedField, 'verdict'>;
 function changeOf(
   setting: Setting,
   remembered: Json,
-  { live }: UndeclaredFields,
+  now: UndeclaredFields,
   judge: Judge & { readonly counts: typeof countsIfUndeclared },
 ): Described {
   const { path, keys, value } = setting;
-  const undone = withValue(live, keys, restored(remembered, value));
-  const dangers = dangersBetween(judge.catalogue, judge.resourceType, [undone, live]);
+  const undone = withValue(now.live, keys, restored(remembered, value));
+  const dangers = dangersBetween(judge.catalogue, judge.resourceType, [undone, now.live]);
   const text = remembered === null || setting.mark === null ? setting.weakens : null;
   const ofEntry: readonly Danger[] = text ? [{ kind: 'protection-off', path, text, isRelative: true }] : [];
+  const isOfPresence = remembered !== setting.mark && !differsInValue(remembered, setting, now);
   const [gravest] = ranked([...dangers, ...ofEntry].filter(judge.counts));
   return {
     path,
@@ -409,6 +457,7 @@ function changeOf(
     actual: value,
     danger: gravest?.kind ?? null,
     wasSet: remembered !== null,
+    ...(isOfPresence && { isOfPresence }),
     why: gravest === undefined ? null : described(gravest).text,
     ...(gravest && 'subject' in gravest && { whyParts: { subject: gravest.subject, gist: gravest.gist } }),
   };
@@ -443,6 +492,7 @@ function changeOfKeys({ path, keys, value, mark, of, shownKeys }: Setting, remem
  * secret, becomes `***redacted***`.
  */
 function restored(mark: Json, live: Json): Json {
+  if (mark === EMPTY_OBJECT) return {};
   const known = new Map<unknown, string>(textsIn(live).map((text) => [fingerprint(text), text]));
   return mapLeaves(mark, (leaf) => (leaf === PRESENT ? REDACTED : (known.get(leaf) ?? leaf))) as Json;
 }

@@ -1,52 +1,19 @@
-// A baseline leaves out empty values, so it can't show whether a field was empty or was never read. For the fields
-// below, only the version in its row tells.
+// A baseline leaves out empty values, so it can't show whether a field was empty or was never read. For a field that
+// a later release began to watch, only the version in its row tells.
 
-import { isAtOrBelow } from '../../core/changes/baseline.ts';
+import { EMPTY_OBJECT, isAtOrBelow } from '../../core/changes/baseline.ts';
+import { unwatchedFields } from '../../core/changes/late-fields.ts';
 import { type Baseline, type FieldMemory, type ProviderFact, UNRECORDED } from '../../core/log/facts.ts';
 import { listOf } from '../../core/values/value.ts';
-import LATE_FIELDS from './late-fields.json' with { type: 'json' };
 
-type FieldsByKind = ReadonlyMap<string, readonly string[]>;
+let urnStarts: readonly string[] | undefined;
 
-const OF_DEPLOYMENTS = ['log_options', 'mounts', 'metadata_options', 'async_invocation_config'];
-
-const MISSING_IN_0_4: FieldsByKind = new Map([
-  ['kubernetes_cluster', ['maintenance_policy', 'master_logging']],
-  ['kubernetes_node_group', ['container_runtime', 'deploy_policy', 'maintenance_policy']],
-  ['network_balancer', ['health_checks']],
-  ['route_table', ['labels_of_routes']],
-  ['serverless_container', [...OF_DEPLOYMENTS, 'task_mode', 'scaling_policy', 'revision_description', 'working_dir']],
-  ['serverless_function', [...OF_DEPLOYMENTS, 'named_service_accounts', 'tmpfs_size', 'version_description']],
-  ['storage_bucket', ['public_config_read']],
-]);
-
-const MISSING_IN_0_5: FieldsByKind = new Map([['serverless_api_gateway', ['domains']]]);
-
-/** Yandex's fields that a release did not record, and the next one did. Release 0.4.0 wrote its version as 0.3.0. */
-const MISSING_BY_VERSION: ReadonlyMap<string, FieldsByKind> = new Map([
-  ['0.3.0', MISSING_IN_0_4],
-  ['0.5.0', MISSING_IN_0_5],
-]);
-
-/** By Google's kind, the fields that each release began to watch. scripts/tables/late-fields.mjs generates them. */
-const LATE_IN_GOOGLE: ReadonlyMap<string, Readonly<Record<string, readonly string[]>>> = new Map(
-  Object.entries(LATE_FIELDS),
-);
-
-const URN_STARTS = ['yandex:', ...[...LATE_IN_GOOGLE.keys()].map((kind) => `google:${kind.replace('.', ':')}:`)];
-
-/** Whether some release left a field of this resource's kind out of its baselines. */
+/** Whether a release may have taken an unrecorded field of this resource for a change. None did so with an empty object. */
 export function mayLackFields(urn: string): boolean {
-  return URN_STARTS.some((start) => urn.startsWith(start));
-}
-
-function missingIn(version: string, { provider, resource_type: kind }: ProviderFact): readonly string[] {
-  if (provider === 'yandex') return MISSING_BY_VERSION.get(version)?.get(kind) ?? [];
-  const late = LATE_IN_GOOGLE.get(kind);
-  const isRelease = /^[\d.]+$/.test(version);
-  if (late === undefined || !isRelease) return [];
-  const isLater = (release: string) => release.localeCompare(version, 'en', { numeric: true }) > 0;
-  return Object.entries(late).flatMap(([release, fields]) => (isLater(release) ? fields : []));
+  urnStarts ??= [...unwatchedFields('google')('0.0.0')]
+    .filter(([, fields]) => fields.some((field) => field !== EMPTY_OBJECT))
+    .map(([kind]) => `google:${kind.replace('.', ':')}:`);
+  return urn.startsWith('yandex:') || urnStarts.some((start) => urn.startsWith(start));
 }
 
 /**
@@ -56,7 +23,8 @@ function missingIn(version: string, { provider, resource_type: kind }: ProviderF
 export function withUnrecordedFields(fact: ProviderFact, version = '', earlier: Baseline = {}): ProviderFact {
   const { memory } = fact;
   if (memory?.baseline === undefined) return fact;
-  const [unwatched, carried] = [missingIn(version, fact), takenForChanges(earlier, memory)];
+  const unwatched = unwatchedFields(fact.provider)(version).get(fact.resource_type) ?? [];
+  const carried = takenForChanges(earlier, memory);
   if (unwatched.length + carried.length === 0) return fact;
   const missing = [...new Set([...listOf(memory.baseline[UNRECORDED]), ...unwatched, ...carried])];
   return { ...fact, memory: { ...memory, baseline: { ...memory.baseline, [UNRECORDED]: missing } } };

@@ -65,8 +65,8 @@ export function dangerousDrift(run: DecidedStep, drift: UndeclaredDrift, wasTrie
   const hint = wasTried
     ? advice`To accept it: ${accept}`
     : advice`Undo it with \`${undo}\`, or accept it with \`${accept}\`.`;
-  return drift.open.flatMap(({ path, danger, why }) => {
-    if (danger === null || Object.hasOwn(reverted, path)) return [];
+  return drift.open.flatMap(({ path, danger, why, isOfPresence }) => {
+    if (danger === null || isOfPresence || Object.hasOwn(reverted, path)) return [];
     const detail = `${path} is not declared, and has changed since the last apply (${danger}): ${why}.`;
     return diagnostic('DANGEROUS_DRIFT', detail, { hint });
   });

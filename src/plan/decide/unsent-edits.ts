@@ -119,7 +119,7 @@ function byFieldRules(
   // `labels`, because the update removes that key.
   if (edit.after !== null || rule === 'merged' || touches(edit, differencesOf(change))) return null;
   const found = undeclared?.(displayObject(run.desired));
-  if (edit.before === false && found?.isOnUnlessSet?.([field])) return LEFT_AS_IT_IS;
+  if (edit.before === false && found?.onUnlessSet?.includes(field)) return LEFT_AS_IT_IS;
   // `before` may have only the declared keys of a map.
   const setting = found?.settings.find(({ path }) => path === edit.field);
   const isEmptyAnyway = field in change.before && !(memberAt(change.before, edit.keys) ?? setting?.value);

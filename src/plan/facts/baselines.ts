@@ -4,6 +4,7 @@ import {
   differencesSince,
   type FindUndeclared,
   isAtOrBelow,
+  isMovedByCloud,
   type Judge,
   PRESENT,
   type UndeclaredFields,
@@ -58,8 +59,12 @@ export function withCarriedBaseline(
   const unrecorded = unrecordedKeys(baseline ?? {}, found).map(({ path }) => path);
   if (baseline === undefined) return withBaseline(fact, withoutAccepting(unrecorded, {}, now));
   // As with a first baseline, only an adoption records a dangerous value.
-  const dangerous = unrecordedValues(baseline, found, judge).filter(({ danger }) => danger !== null);
-  const unaccepted = [...differencesSince(baseline, found, judge), ...dangerous];
+  const dangerous = unrecordedValues(baseline, found, judge).filter(
+    ({ danger, isOfPresence }) => danger !== null && !isOfPresence,
+  );
+  // A move by the cloud is accepted, or it would turn into drift when a step turns the autoscaler off.
+  const changed = differencesSince(baseline, found, judge).filter(({ path }) => !isMovedByCloud(path, found));
+  const unaccepted = [...changed, ...dangerous];
   const pending = [...unaccepted.map(({ path }) => path), ...unrecorded];
   const read = written === undefined ? now : seen(fact.desired);
   const carried =
@@ -155,8 +160,9 @@ export function changesToAccept(run: ObservedStep, earlier: Owned | null): reado
   const now = seen(earlier.lastDesired);
   const changes = differencesSince(baseline, now, judgeOf(run));
   // Values that the baseline never recorded are no reason to adopt. But an adoption would record them, so they are
-  // listed with the real changes.
-  return changes.length === 0 ? [] : [...changes, ...neverRecorded(run, baseline, now)];
+  // listed with the real changes. Released digests cover that list, and it has no empty object.
+  if (changes.length === 0) return [];
+  return [...changes, ...neverRecorded(run, baseline, now).filter(({ isOfPresence }) => !isOfPresence)];
 }
 
 /**

@@ -1,8 +1,9 @@
 // Compares a live resource with its step.
 
-import type { FindUndeclared } from '../../core/changes/baseline.ts';
+import { type FindUndeclared, isEmptyMark } from '../../core/changes/baseline.ts';
 import type { Diff } from '../../core/changes/change.ts';
 import { droppedKeys } from '../../core/changes/diff.ts';
+import { listedLateFields } from '../../core/changes/late-fields.ts';
 import type { Omission } from '../../core/changes/omissions.ts';
 import { type Diagnostic, diagnostic, isError } from '../../core/diagnostics.ts';
 import { type Keys, mapLeaves, memberAt } from '../../core/paths.ts';
@@ -154,6 +155,7 @@ export function undeclaredOf(
   watched?: (desired: JsonObject) => JsonObject,
 ): FindUndeclared {
   const { kind, fields, labels, metadata, watchedSettings = {} } = live;
+  const late = listedLateFields('yandex', kind);
   return (desired) => {
     const all = kindOf(kind).fields;
     // A list of ids shows the same as the field of one id, so only one of them is watched.
@@ -184,14 +186,22 @@ export function undeclaredOf(
     const defaultAt = ([key = '', ...inner]: Keys) => (key in others ? null : usualAt(fieldAt(key), inner));
     return {
       ...undeclaredAmong(watchedFields, choices, keyed, defaultAt)(desired),
-      lateFields: [...settable.filter(({ isLate }) => isLate).map(fieldKey), ...Object.keys(watchedSettings)],
+      lateFields: Object.keys(watchedFields).filter((key) => late.includes(key)),
       withoutInput: Object.keys(watchedSettings),
-      isOnUnlessSet: ([key]) => fieldAt(key)?.isOnUnlessSet === true,
+      onUnlessSet: settable.filter(({ isOnUnlessSet }) => isOnUnlessSet).map(fieldKey),
+      differsFromUnset: (keys) => !isEmptyMark(defaultAt(keys) ?? null),
+      moved: upgradedVersion(fields),
       undo: undoOf(all, watchedFields),
       omitted: unwatchedParts(live, objectOf(desired)),
       ...(live.isMetadataPresumed && { presumed: ['metadata'] }),
     };
   };
+}
+
+/** The cloud leaves a Kubernetes version whose support has ended, unless automatic upgrades are off. */
+function upgradedVersion(fields: JsonObject): readonly Omission[] {
+  const upgradesItself = objectOf(fields['maintenance_policy'])['auto_upgrade'] === true;
+  return upgradesItself ? [{ reason: 'upgraded_versions', path: 'version' }] : [];
 }
 
 function unwatchedParts(

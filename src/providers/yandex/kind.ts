@@ -58,11 +58,6 @@ export function added(field: Field): Field {
   return { ...field, onlyIfSet: true, isUnspecified: true };
 }
 
-/** Like `added`, for a field that the baselines of earlier releases lack. */
-export function addedLate(field: Field): Field {
-  return { ...added(field), isLate: true };
-}
-
 /** The input `<name>_dependency`, which gives the field `<name>_id`. */
 export function dependency(
   name: string,

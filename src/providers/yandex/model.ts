@@ -44,9 +44,7 @@ export interface Field {
   };
   /** The live value is reported only to steps that set the field. A new field needs this to keep older digests. */
   readonly onlyIfSet?: true;
-  /** See `FoundFields.lateFields`. */
-  readonly isLate?: true;
-  /** See `FoundFields.isOnUnlessSet`. */
+  /** See `FoundFields.onUnlessSet`. */
   readonly isOnUnlessSet?: true;
   /** A step that drops the input counts as declaring `usual` from then on. */
   readonly isResetIfDropped?: true;

@@ -63,7 +63,7 @@ test('a field that was edited, set or cleared has changed', () => {
 test('empty values are all equal, except false for a switch that is on unless it is set', () => {
   const live = { logging: false, count: 0 };
   expect(changedPaths({}, undeclared(live))).toEqual([]);
-  expect(changedPaths({}, undeclared(live, { isOnUnlessSet: ([key]) => key === 'logging' }))).toEqual(['logging']);
+  expect(changedPaths({}, undeclared(live, { onUnlessSet: ['logging'] }))).toEqual(['logging']);
 });
 
 test('a field that the step declares by now does not count as cleared', () => {

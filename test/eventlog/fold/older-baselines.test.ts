@@ -18,9 +18,10 @@ test.each([
 });
 
 test.each([
-  ['0.3.0', ['state']],
-  ['0.5.0', ['state']],
-  ['0.6.0', undefined],
+  ['0.3.0', ['state', '{}']],
+  ['0.5.0', ['state', '{}']],
+  ['0.6.0', ['{}']],
+  ['0.9.0', ['{}']],
   ['0.10.0', undefined],
 ])("a baseline that %s wrote of Google's queue never recorded %j", (version, fields) => {
   expect(unrecorded({ provider: 'google', resource_type: 'cloudtasks.queues' }, version)).toEqual(fields);

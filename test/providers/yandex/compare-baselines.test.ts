@@ -3,7 +3,9 @@ import { expect, test } from 'vitest';
 import {
   baselineOf,
   changesSince,
+  differencesSince,
   omissionsOf,
+  undoOfChanges,
   unrecordedValues,
   withoutAccepting,
 } from '../../../src/core/changes/baseline.ts';
@@ -74,4 +76,28 @@ test.each<[JsonObject, string]>([
   const group = (live: JsonObject) => undeclaredOf({ kind: resourceType, fields: live, labels: {} })({});
   const baseline = baselineOf(group(Object.fromEntries(Object.keys(fields).map((key) => [key, '']))));
   expect(changesSince(baseline, group(fields), { ...judge, resourceType })).toMatchObject([{ verdict }]);
+});
+
+const ofGroup = { ...judge, resourceType: 'kubernetes_node_group' };
+const nodeGroup = (fields: JsonObject) => undeclaredOf({ kind: ofGroup.resourceType, fields, labels: {} })({});
+
+test.each([
+  { upgrades: true, changed: [], leftOut: ['version'] },
+  { upgrades: false, changed: ['version'], leftOut: [] },
+])('with auto_upgrade: $upgrades, a new version changes $changed', ({ upgrades, changed, leftOut }) => {
+  const at = (version: string) => nodeGroup({ version, maintenance_policy: { auto_upgrade: upgrades } });
+  const [baseline, now] = [baselineOf(at('1.30')), at('1.31')];
+  expect(pathsOf(changesSince(baseline, now, ofGroup))).toEqual(changed);
+  expect(pathsOf(omissionsOf(baseline, now))).toEqual(leftOut);
+  // An adoption covers it either way, as in released digests.
+  expect(pathsOf(differencesSince(baseline, now, ofGroup))).toEqual(['version']);
+});
+
+test('a 0 in place of a default is a change, and its undo brings the default back', () => {
+  const usual = { max_expansion: 3, max_unavailable: 0 };
+  const baseline = baselineOf(nodeGroup({ deploy_policy: usual }));
+  const now = nodeGroup({ deploy_policy: { max_expansion: 0, max_unavailable: 1 } });
+  const changes = changesSince(baseline, now, ofGroup);
+  expect(changes).toMatchObject([{ path: 'deploy_policy.max_expansion', verdict: 'drift' }, { verdict: 'drift' }]);
+  expect(undoOfChanges(baseline, now, changes, []).undone).toMatchObject([{ sets: { value: usual } }]);
 });

@@ -12,7 +12,9 @@ export const defaults: DefaultsByKind = {
   ...RUN_DEFAULTS,
   ...SQL_DEFAULTS,
   alloydb: { values: { activationPolicy: 'ALWAYS' } },
-  artifactregistry: { values: { '.mode': 'STANDARD_REPOSITORY' } },
+  analyticshub: { zeros: 'defaultExchangeConfig' },
+  appengine: { values: { servingStatus: 'SERVING' } },
+  artifactregistry: { zeros: 'dockerConfig mavenConfig', values: { '.mode': 'STANDARD_REPOSITORY' } },
   bigquery: {
     zeros: 'policyTags isCaseInsensitive',
     values: { maxTimeTravelHours: '168', storageBillingModel: 'LOGICAL', 'fields.mode': 'NULLABLE' },
@@ -21,7 +23,10 @@ export const defaults: DefaultsByKind = {
   billingbudgets: {
     values: { spendBasis: 'CURRENT_SPEND', calendarPeriod: 'MONTH', creditTypesTreatment: 'INCLUDE_ALL_CREDITS' },
   },
-  cloudfunctions: { zeros: 'minInstanceCount minInstances', values: { serviceAccountEmail: DEFAULT_ACCOUNT } },
+  cloudfunctions: {
+    zeros: 'minInstanceCount minInstances automaticUpdatePolicy',
+    values: { serviceAccountEmail: DEFAULT_ACCOUNT },
+  },
   cloudkms: {
     zeros: 'rotationPeriod',
     values: {
@@ -39,10 +44,15 @@ export const defaults: DefaultsByKind = {
     },
   },
   cloudtasks: { zeros: 'samplingRatio', values: { '.state': 'RUNNING' } },
+  datastream: { zeros: 'bigqueryDestinationConfig.merge' },
+  discoveryengine: { zeros: 'defaultParsingConfig.digitalParsingConfig' },
   dns: { zeros: 'privateVisibilityConfig', values: { visibility: 'public' } },
+  firestore: { values: { ttlConfig: NEVER } },
+  gkemulticloud: { values: { cpuCfsQuota: true, cpuManagerPolicy: 'none' } },
   'iam.serviceAccounts': {
     ofCreate: { accountId: (id, { resource }) => String(resource['name']).includes(`/${id}@`) },
   },
+  memorystore: { values: { 'zoneDistributionConfig.mode': 'MULTI_ZONE' } },
   monitoring: { values: { '.enabled': true } },
   'monitoring.uptimeCheckConfigs': {
     values: {
@@ -54,8 +64,13 @@ export const defaults: DefaultsByKind = {
   },
   'privateca.caPools.certificateAuthorities': { ofCreate: { '.state': 'STAGED' } },
   'pubsub.subscriptions': {
-    zeros: 'pushConfig',
-    values: { ackDeadlineSeconds: 10, messageRetentionDuration: '604800s' },
+    zeros: 'pushConfig pubsubWrapper textConfig',
+    values: {
+      ackDeadlineSeconds: 10,
+      messageRetentionDuration: '604800s',
+      expirationPolicy: NEVER,
+      retryPolicy: NEVER,
+    },
     // A policy without a `ttl` never expires.
     ofCreate: { expirationPolicy: { ttl: '2678400s' } },
   },
@@ -87,4 +102,6 @@ export const defaults: DefaultsByKind = {
     },
     ofCreate: { 'softDeletePolicy.retentionDurationSeconds': '604800' },
   },
+  transcoder: { values: { segmentDuration: /^6(\.0)?s$/ } },
+  vpcaccess: { ofCreate: { maxThroughput: 300 } },
 };

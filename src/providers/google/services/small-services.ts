@@ -223,7 +223,12 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   datafusion: {
     product: 'Data Fusion',
-    kinds: { instances: { deletion: { holdsData: true, refused: unlessForced('dnsPeerings') } } },
+    kinds: {
+      instances: {
+        compare: { movedWhile: { patchRevision: true } },
+        deletion: { holdsData: true, refused: unlessForced('dnsPeerings') },
+      },
+    },
     successors: {
       instances: clashing({
         reason: "An instance's range can't overlap another range of its network.",
@@ -382,7 +387,12 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     reported: ['instanceMessages'],
     setByRollouts: /^maintenanceVersion$/,
     idForms: { instances: hostLabel(40) },
-    kinds: { instances: { deletion: { holdsData: true } } },
+    kinds: {
+      instances: {
+        compare: { movedWhile: { instanceMessages: true, maintenanceVersion: true } },
+        deletion: { holdsData: true },
+      },
+    },
   },
   metastore: {
     terraform: { types: { dataproc_metastore_service: { version: 'v1' } } },

@@ -36,7 +36,7 @@ import { grantedResource, isGeneric } from './steps.ts';
 import { hasTrait } from './traits.ts';
 import { googleTranslator, isGoogleResource, type LiveResource, typeOf } from './translate.ts';
 import { TYPES, terraformRulesOf, WRITTEN_TYPES } from './types.ts';
-import { chosenPaths, declaredOfLive, isUnaskedIn, meansFalse } from './unasked.ts';
+import { chosenPaths, declaredOfLive, mayBeUnasked, meansFalse } from './unasked.ts';
 import { unconverted, withUnread } from './unread.ts';
 import { attributesOf, type ValueSources } from './values.ts';
 import { leafName } from './variables.ts';
@@ -95,10 +95,10 @@ class LiveReader {
     const { version, ownInputs = [] } = TYPES.get(type) ?? {};
     const storedFields = omit(offline.input, [...Object.keys(located.input), ...ownInputs]);
     const reserved = this.#declared;
-    const declared = declaredOfLive(type, collection, { live: own, offline: storedFields, reserved });
+    const declared = declaredOfLive(collection, { live: own, offline: storedFields, reserved });
     const { fields, missing, unshown } = withUnread(
       { live: declared, stored: storedFields, shown: body, field: asked.schema },
-      isUnaskedIn(type, collection),
+      mayBeUnasked,
     );
     const { input: desired, ...given } = identified(located, { name, fields }, stored);
     const { input, modifiers } = writtenAs(withStoredParent(desired, type, stored));

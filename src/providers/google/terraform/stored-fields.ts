@@ -18,7 +18,7 @@ import { isGeneratedLabel } from '../definition/generated-labels.ts';
 import type { StoredAs, TranslatedStep } from '../definition/terraform-attributes.ts';
 import type { HasNewCode, TypeRule } from '../definition/terraform-rules.ts';
 import { LOGIN_ITEMS, markOfKeys } from '../generic/merge/login-keys.ts';
-import { hasDefault, isDefault, mayHaveBecomeZero } from '../generic/model/defaults.ts';
+import { hasDefault, isDefault, isMeantWhenEmpty, mayHaveBecomeZero } from '../generic/model/defaults.ts';
 import { Field } from '../generic/model/field.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { isPipelineLabel, pipelineSince } from '../inventory/deploys.ts';
@@ -27,7 +27,7 @@ import { hasProjectKeys, projectKeysIn } from '../services/compute/terraform-pro
 import type { Compared } from './references.ts';
 import { typeOf } from './translate.ts';
 import { TYPES } from './types.ts';
-import { isUnaskedIn, traitOfField } from './unasked.ts';
+import { mayBeUnasked, traitOfField } from './unasked.ts';
 import { wordsOf } from './unread.ts';
 
 const NONE: readonly string[] = [];
@@ -39,7 +39,6 @@ interface Knowledge extends Pick<StoredFields, 'sensitive' | 'unreturned'> {
   /** Null for a kind with inputs of its own. */
   readonly root: Field | null;
   readonly name: string;
-  readonly isUnasked: ReturnType<typeof isUnaskedIn>;
   /** By the field's path without list positions. */
   readonly fields: ReadonlyMap<string, StoredAs>;
   readonly assumed: NonNullable<TypeRule['assumed']>;
@@ -78,7 +77,6 @@ export function storedFieldsOf(
     sensitive,
     unreturned: draft.suffix === undefined && attributes.unreturned.size > 0 ? [...attributes.unreturned] : NONE,
     name: textAt(input, 'name'),
-    isUnasked: collection ? isUnaskedIn(type, collection) : isNever,
     fields: sharedFields(JSON.stringify(draft.suffix === undefined ? [...attributes.fields] : [])),
     assumed,
     marks: hasProjectKeys(draft) ? { value: projectKeysIn(values, draft) } : keyRings,
@@ -110,7 +108,6 @@ function pipelineMarksIn(values: JsonObject): JsonObject {
 }
 
 const wordsInPath = (path: string) => path.split('.').slice(-2).flatMap(wordsOf);
-const isNever = () => false;
 
 /** The values other than zeros at the wanted paths. The API may have a full name for a short one, and capitals. */
 function scalarsIn(value: Json, isWanted: (path: string) => boolean = () => true): readonly string[] {
@@ -137,6 +134,10 @@ function withoutLogins(input: JsonObject, root: Field | null, { metadata }: Json
   return { input: items ? withValue(input, list.split('.'), kept) : input, keyRings: Object.fromEntries(rings) };
 }
 
+type LiveValue = readonly [Json, Field, Around];
+
+const isUsualValue = (one: LiveValue) => mayBeUnasked(...one) || isDefault(...one);
+
 class StateFields implements StoredFields {
   readonly #known: Knowledge;
 
@@ -153,30 +154,43 @@ class StateFields implements StoredFields {
   }
 
   stateOf(setting: Setting, now: FoundFields): Stored {
-    const { lostWords, marks, hasNewCode } = this.#known;
+    const { marks } = this.#known;
     if (Object.hasOwn(marks, setting.path)) return { mark: marks[setting.path] ?? null };
     // A machine's state does not have the keys that it inherits from its project.
     if (setting.isKeyRing) return 'unsure';
-    if (setting.isDeployedCode) {
-      const isNew = hasNewCode?.(now.live) ?? null;
-      return isNew === null ? 'unsure' : { mark: isNew ? 'earlier code' : setting.mark };
-    }
+    if (setting.isDeployedCode) return this.#stateOfCode(setting, now);
     if (this.#isSeenLabel(setting) || this.#isInName(setting) || this.#isRepeat(setting, now)) return 'usual';
     const storedAs = this.#storedAs(setting);
     if (storedAs === 'unsure') return this.#amongLost(setting);
     if (isEmptyMark(setting.mark) || this.#isSeenTaint(setting)) return 'usual';
+    return storedAs === undefined ? this.#stateOfUnmapped(setting, now) : this.#stateOfEmpty(storedAs, setting, now);
+  }
+
+  #stateOfCode({ mark }: Setting, { live }: FoundFields): Stored {
+    const isNew = this.#known.hasNewCode?.(live) ?? null;
+    return isNew === null ? 'unsure' : { mark: isNew ? 'earlier code' : mark };
+  }
+
+  /** For a live value whose attribute is empty in the state. It is a first value, unless Terraform may not read it. */
+  #stateOfEmpty(storedAs: StoredAs, setting: Setting, now: FoundFields): Stored {
     const along = this.#valuesAlong(setting, now);
-    const isUnasked = along.some((one) => this.#known.isUnasked(...one) || isDefault(...one));
-    if (storedAs !== undefined) {
-      if (storedAs === 'empty' && along.slice(0, -1).some((one) => isDefault(...one))) return 'usual';
-      // A create sets values that Terraform never reads. But it does read a switch, so that one was off.
-      const isOfCreate = isUnasked && setting.value !== true && !along.slice(-1).some((one) => isDefault(...one));
-      if (isOfCreate) return storedAs === 'zero' ? 'unknown' : 'usual';
-      if (!this.#mayBeUnread(setting, now)) return { mark: null };
-      return isUnasked ? 'usual' : 'unknown';
-    }
-    if (isUnasked) return 'usual';
-    const isNamedAlike = wordsInPath(withoutPositions(setting.path)).some((word) => lostWords.includes(word));
+    const isInDefaultObject = along.slice(0, -1).some((one) => isDefault(...one));
+    if (storedAs === 'empty' && isInDefaultObject) return 'usual';
+    const isUsual = along.some(isUsualValue);
+    const isOwnDefault = along.slice(-1).some((one) => isDefault(...one));
+    // A create sets values that Terraform never reads. But it does read a switch, so that one was off.
+    const isOfCreate = isUsual && !isOwnDefault && setting.value !== true;
+    if (isOfCreate) return storedAs === 'zero' ? 'unknown' : 'usual';
+    if (!this.#mayBeUnread(setting, now)) return { mark: null };
+    return isUsual ? 'usual' : 'unknown';
+  }
+
+  /** For a live value whose field matches no attribute. One that the conversion has left out may still have it. */
+  #stateOfUnmapped(setting: Setting, now: FoundFields): Stored {
+    if (this.#valuesAlong(setting, now).some(isUsualValue)) return 'usual';
+    const isNamedAlike = wordsInPath(withoutPositions(setting.path)).some((word) =>
+      this.#known.lostWords.includes(word),
+    );
     return isNamedAlike ? this.#amongLost(setting) : 'unknown';
   }
 
@@ -192,9 +206,8 @@ class StateFields implements StoredFields {
 
   /** Whether Terraform's next read would store this value again for a field that Google leaves out. */
   #equalsAbsence(value: Json, field: Field): boolean {
-    const { type, assumed, isUnasked } = this.#known;
-    if (field.isEntry || field.isIn('keepFalse')) return false;
-    if (assumed[field.path] === value) return true;
+    if (field.isEntry || field.isIn('keepFalse') || isMeantWhenEmpty(field)) return false;
+    if (this.#isFilledInByRead(value, field)) return true;
     if (isJsonObject(value)) {
       const members = Object.entries(value);
       // An empty object may turn a feature on.
@@ -202,11 +215,14 @@ class StateFields implements StoredFields {
       return members.every(([key, member]) => this.#equalsAbsence(member, field.at(key)));
     }
     if (isEmptyMark(value)) return !hasDefault(field) || isDefault(value, field);
-    if (mayHaveBecomeZero(value, field)) return false;
-    if (hasDefault(field)) return isDefault(value, field);
-    // The provider's read fills in its own default of an enum.
-    if (field.type === 'enum' && traitOfField('preset', type, field) === value) return true;
-    return typeof value === 'string' && !/^\d/.test(value) && isUnasked(value, field);
+    return !mayHaveBecomeZero(value, field) && isDefault(value, field);
+  }
+
+  /** Whether the provider's read stores this value for an absent field. That says nothing of what the absence means. */
+  #isFilledInByRead(value: Json, field: Field): boolean {
+    const { type, assumed } = this.#known;
+    if (assumed[field.path] === value) return true;
+    return field.type === 'enum' && !hasDefault(field) && traitOfField('preset', type, field) === value;
   }
 
   deployerOf(paths: readonly string[], live: Json): string | null {
@@ -253,7 +269,7 @@ class StateFields implements StoredFields {
   }
 
   /** The live objects around the setting, and at last its own value. A whole object may be a default. */
-  #valuesAlong({ keys }: Setting, { live }: FoundFields): readonly (readonly [Json, Field, Around])[] {
+  #valuesAlong({ keys }: Setting, { live }: FoundFields): readonly LiveValue[] {
     const { root } = this.#known;
     if (root === null) return [];
     return keys.map((_, depth) => {
@@ -271,7 +287,9 @@ class StateFields implements StoredFields {
     const isOff = enabled === false && fields.get(root.atKeys(outer).path) === 'empty';
     const isOfCreate = (field.isFixed || field.mayBeFixed) && traitOfField('mayBeComputed', type, field) !== undefined;
     const isListed = TYPES.get(type)?.unread?.includes(field.path) === true;
-    return isOff || isOfCreate || isListed || field.isSecret || field.isIn('notReturned');
+    // Google returns an object of secrets as an empty one.
+    const hasUnreturnedMember = field.keys.some((key) => field.at(key).isWriteOnly);
+    return isOff || isOfCreate || isListed || hasUnreturnedMember || field.isSecret || field.isIn('notReturned');
   }
 
   #isSeenTaint({ keys, value }: Setting): boolean {

@@ -1,4 +1,4 @@
-import { isJsonObject, type Json, type JsonObject, objectOf, once, onceWeakly } from '../../../core/values/value.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf, onceWeakly } from '../../../core/values/value.ts';
 import type { Around } from '../definition/default-values.ts';
 import type { Collection } from '../generic/model/collections.ts';
 import { isUnasked, needsHolder } from '../generic/model/defaults.ts';
@@ -48,8 +48,8 @@ export function isLeftToGoogle(collection: Collection, { live, reserved }: Omit<
  * The part of a live resource that a person would declare: no default and none of Google's usual choices, unless the
  * offline step has the field too.
  */
-export function declaredOfLive(type: string, collection: Collection, sides: LiveFields): JsonObject {
-  const [isGoogles, isDocumented] = [isLeftToGoogle(collection, sides), isDocumentedDefault(type)];
+export function declaredOfLive(collection: Collection, sides: LiveFields): JsonObject {
+  const isGoogles = isLeftToGoogle(collection, sides);
   const around = { holder: {}, resource: sides.live };
   const stored = new Set(pathsIn(sides.offline));
   const isUsual = (value: Json, field: Field) => isUnasked(value, field, around);
@@ -59,11 +59,7 @@ export function declaredOfLive(type: string, collection: Collection, sides: Live
     (value, field) =>
       !stored.has(field.path) && (isGoogles(value, field) || (!needsHolder(field) && isUsual(value, field))),
   );
-  return withoutDefaults(
-    fields,
-    collection,
-    (value, field) => !stored.has(field.path) && (isUsual(value, field) || isDocumented(value, field)),
-  );
+  return withoutDefaults(fields, collection, (value, field) => !stored.has(field.path) && isUsual(value, field));
 }
 
 /** The paths of a live step that a create needs, and that Google manages afterwards. */
@@ -86,26 +82,12 @@ function pathsIn(value: Json, prefix = ''): string[] {
   ]);
 }
 
-/** Whether a resource of this type may get the value as a server-side default. */
-export function isUnaskedIn(
-  type: string,
-  collection: Collection,
-): (value: Json, field: Field, around?: Around) => boolean {
-  return unaskedTests(collection)(type);
+/** Whether a create without the field may give this value: one that Google picks, or one of the table of defaults. */
+export function mayBeUnasked(value: Json, field: Field, around?: Around): boolean {
+  return (
+    rulesOf(field.collection).isChosen(field) || isUnasked(value, field, around) || /UNSPECIFIED$/.test(String(value))
+  );
 }
-
-/** `drift` keeps such a test for each resource, so all of a type share one. */
-const unaskedTests = onceWeakly((collection: Collection) =>
-  once((type: string) => {
-    const { isChosen } = rulesOf(collection);
-    const isDocumented = isDocumentedDefault(type);
-    return (value: Json, field: Field, around?: Around) =>
-      isChosen(field) ||
-      isUnasked(value, field, around) ||
-      isDocumented(value, field) ||
-      /UNSPECIFIED$/.test(String(value));
-  }),
-);
 
 /** The end of an attribute's or a field's path, in a form that both share. */
 function plain(path: string): string {
@@ -127,16 +109,6 @@ export function meansFalse(type: string): (field: Field) => boolean {
 export function traitOfField(trait: 'preset' | 'mayBeComputed', type: string, field: Field): string | undefined {
   return [...traitsOf(trait, type)].find(([path]) => plain(path) === plain(field.path))?.[1];
 }
-
-const isDocumentedDefault = once((type: string): ((value: Json, field: Field) => boolean) => {
-  const defaults = new Map([...traitsOf('usual', type)].map(([path, usual]) => [plain(path), usual]));
-  return (value, field) => {
-    // Without presence, Google reads no value as `false`, whatever its documents say.
-    if (typeof value === 'object' || field.isRequired || (value === true && !field.hasPresence)) return false;
-    const usual = defaults.get(plain(field.path));
-    return typeof value === 'number' ? Number(usual) === value : usual === String(value);
-  };
-});
 
 /** An object that has no other member keeps its defaults, because its presence may have a meaning. */
 function withoutDefaults(fields: Json, collection: Collection, isDefault: (value: Json, field: Field) => boolean) {

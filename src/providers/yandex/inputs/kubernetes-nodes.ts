@@ -10,7 +10,7 @@ import {
   type ValueObject,
 } from '../../../core/values/value.ts';
 import { choiceField, type InputPath, mapField, problem, type Reading, scalar, textField } from '../../kit/inputs.ts';
-import { addedLate } from '../kind.ts';
+import { added } from '../kind.ts';
 import type { Field, Words } from '../model.ts';
 import { freeText, listOf, word } from '../yc/answers.ts';
 import { listArgument, pairsArgument } from '../yc/flag-values.ts';
@@ -98,7 +98,7 @@ const FIELDS: readonly Field[] = [
   },
 ];
 
-export const NODE_FIELDS = FIELDS.map(addedLate);
+export const NODE_FIELDS = FIELDS.map(added);
 
 /** `update` would replace all metadata, and has no documented way to remove the last label. */
 export function nodeCommands(start: Words, { id, desired, changed, actual }: Update): readonly Words[] {

@@ -3,7 +3,7 @@
 import * as z from 'zod/mini';
 import { type JsonObject, mapAt, objectOf } from '../../../core/values/value.ts';
 import { accepted, booleanField, choiceField, numberField, objectField, rejected } from '../../kit/inputs.ts';
-import { addedLate } from '../kind.ts';
+import { added } from '../kind.ts';
 import type { Field } from '../model.ts';
 import { bool, int, word } from '../yc/answers.ts';
 import { properties } from '../yc/flag-values.ts';
@@ -89,7 +89,7 @@ const FIELDS: readonly Field[] = [
   },
 ];
 
-export const SERVICE_FIELDS = FIELDS.map(addedLate);
+export const SERVICE_FIELDS = FIELDS.map(added);
 
 export const serviceConfigRow = {
   access: z.optional(

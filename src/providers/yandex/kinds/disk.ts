@@ -4,7 +4,7 @@ import { booleanField, choiceField, numberField, problem, textField } from '../.
 import { idRule, slugRule } from '../inputs/formats.ts';
 import { computeName } from '../inputs/names.ts';
 import { checkDiskStep, STEPPED_TYPES } from '../inputs/platforms.ts';
-import { added, addedLate, DESCRIPTION, defineKind, ZONE } from '../kind.ts';
+import { added, DESCRIPTION, defineKind, ZONE } from '../kind.ts';
 import type { Words } from '../model.ts';
 import { base, GIB, id, int, listOf, statusOf, word } from '../yc/answers.ts';
 
@@ -50,8 +50,8 @@ export const disk = defineKind({
     // A blank disk must be declared as such, so that a forgotten image is an error.
     added({ input: booleanField('blank'), change: 'replace' }),
     added(DESCRIPTION),
-    addedLate({ input: textField('snapshot_id', { rule: idRule }), change: 'replace', flag: '--source-snapshot-id' }),
-    addedLate({
+    added({ input: textField('snapshot_id', { rule: idRule }), change: 'replace', flag: '--source-snapshot-id' }),
+    added({
       input: numberField('block_size_kib', { min: USUAL_BLOCK, max: 128 }),
       change: 'replace',
       usual: USUAL_BLOCK,

@@ -16,7 +16,7 @@ import {
   masterMaintenanceRow,
   minorOf,
 } from '../inputs/kubernetes.ts';
-import { addedLate, DESCRIPTION, defineKind, liveReferences, reference, references } from '../kind.ts';
+import { added, DESCRIPTION, defineKind, liveReferences, reference, references } from '../kind.ts';
 import type { Words } from '../model.ts';
 import { anyBase, freeText, id, int, listOf, statusOf, word } from '../yc/answers.ts';
 import { properties, repeated } from '../yc/flag-values.ts';
@@ -118,13 +118,13 @@ export const kubernetesCluster = defineKind({
     },
     maintenancePolicy('auto_upgrade'),
     MASTER_LOGGING,
-    addedLate({
+    added({
       input: numberField('node_ipv4_cidr_mask_size', { min: 24, max: 28 }),
       change: 'replace',
       usual: USUAL_MASK,
       flag: '--node-ipv4-mask-size',
     }),
-    addedLate({
+    added({
       input: choiceField('network_policy_provider', ['calico', 'cilium'], { normalize: (name) => name.toLowerCase() }),
       change: 'replace',
       flag: (provider) => [provider === 'cilium' ? '--cilium' : '--enable-network-policy'],

@@ -21,7 +21,7 @@ import {
   runtimeValues,
   variables,
 } from '../inputs/serverless.ts';
-import { addedLate, defineKind, descriptionUpTo } from '../kind.ts';
+import { added, defineKind, descriptionUpTo } from '../kind.ts';
 import type { Live } from '../live.ts';
 import type { Words } from '../model.ts';
 import { anyBase, freeText, int, listOf, statusOf, word } from '../yc/answers.ts';
@@ -81,7 +81,7 @@ export const serverlessFunction = defineKind({
     SOURCE,
     { input: archiveField(), change: null },
     ...runtimeFields(serviceAccount, network),
-    addedLate({ input: setField(textField('tags', { rule: tagRule }), { min: 0, max: 100 }), change: 'deploy' }),
+    added({ input: setField(textField('tags', { rule: tagRule }), { min: 0, max: 100 }), change: 'deploy' }),
   ],
   // Recorded, so that a move between a local archive and a bucket is a change.
   defaults: () => ({ ...RUNTIME_DEFAULTS, package_bucket_name: '', package_object_name: '' }),

@@ -5,7 +5,7 @@ import { listField, objectField, textField } from '../../kit/inputs.ts';
 import type { Update } from '../inputs/changes.ts';
 import { domainRule, ipv4Network, ipv4Rule, subnetCidrRule } from '../inputs/formats.ts';
 import { vpcName } from '../inputs/names.ts';
-import { added, addedLate, DESCRIPTION, defineKind, reference, ZONE } from '../kind.ts';
+import { added, DESCRIPTION, defineKind, reference, ZONE } from '../kind.ts';
 import type { Live } from '../live.ts';
 import type { Words } from '../model.ts';
 import { base, freeText, id, listOf, word } from '../yc/answers.ts';
@@ -54,7 +54,7 @@ export const subnet = defineKind({
       ...reference('route_table', routeTable, 'in place', { flag: '--route-table-id', mayBeEmpty: true }),
       updateFlag: (tableId) => (tableId === '' ? [DETACH] : ['--route-table-id', tableId]),
     }),
-    addedLate({
+    added({
       input: DHCP_OPTIONS,
       change: 'in place',
       // No document says how `yc` removes an option.

@@ -1,6 +1,8 @@
 import {
   asSet,
+  EMPTY_OBJECT,
   isAtOrBelow,
+  isEmptyMark,
   markOfText,
   PRESENT,
   type Setting,
@@ -29,7 +31,7 @@ import {
   onceWeakly,
 } from '../../../../core/values/value.ts';
 import { hasChoices } from '../../../kit/dangers.ts';
-import { isDefault } from '../model/defaults.ts';
+import { differsFromUnset, isMeantWhenEmpty } from '../model/defaults.ts';
 import type { Field } from '../model/field.ts';
 import type { GuardingList } from '../model/guarding-lists.ts';
 import { isReported } from '../model/reported.ts';
@@ -72,9 +74,16 @@ export function undeclaredFields(
     undo: undoOf(input, desired, { declaredKeys, ...found }),
     ...found,
     settings: [...found.settings, ...inherited],
-    isOnUnlessSet: (keys) => isDefault(true, input.schema.atKeys(keys)),
+    moved: movedFields(input),
+    differsFromUnset: (keys, empty) => differsFromUnset(empty, input.schema.atKeys(keys)),
     valueChangesOf: (field) => valueChangesOf(field, input, { createOnly, isWatched }),
   };
+}
+
+function movedFields({ schema, live }: MergeInput): readonly Omission[] {
+  return Object.entries(schema.rules.compare.movedWhile ?? {}).flatMap(([path, holds]) =>
+    holds === true || holds(objectOf(live)) ? { reason: 'moved_fields', path } : [],
+  );
 }
 
 /** The live resource with only the names of its variables and options: `--port=***redacted***`. */
@@ -111,9 +120,9 @@ class SettingsWalk {
     if (declared !== undefined && isCopyOfCode(node.field)) this.#deployedCode(node, live);
     if (node.path !== '' && !this.#watches(node, live, declared)) this.skipped.add(node.path);
     else if (Array.isArray(declared)) this.#declaredList(node, declared);
-    else if (isJsonObject(declared) || (declared === undefined && isJsonObject(live)))
-      this.#members(node, objectOf(declared), objectOf(live));
+    else if (isJsonObject(declared)) this.#members(node, declared, objectOf(live));
     else if (declared !== undefined) this.skipped.add(node.path);
+    else if (isJsonObject(live)) this.#undeclaredObject(node, live);
     else if (this.#guarding(node) !== undefined) this.#entries(node, [...listOf(live).keys()]);
     else if (Array.isArray(live) && this.#holdsNames(node)) this.#names(node, [...live.keys()]);
     else if (live != null) this.#value(node, live);
@@ -161,6 +170,16 @@ class SettingsWalk {
     const guarding = node.path === '' ? emptyGuardingLists(node.field) : {};
     for (const { key, field, path } of this.#knownMembers(node, { ...guarding, ...live }, declared))
       this.visit({ field, path, keys: [...node.keys, key] }, memberOf(declared, key));
+  }
+
+  /** An object gets a setting of its own only while no member shows that it is there. */
+  #undeclaredObject(node: Node, live: Record<string, Json>): void {
+    const { field, path, keys } = node;
+    const first = this.settings.length;
+    this.#members(node, {}, live);
+    if (!this.settings.slice(first).every(({ mark }) => isEmptyMark(mark))) return;
+    if (this.#createOnly.some((inner) => isAtOrBelow(inner, field.path))) return;
+    if (isMeantWhenEmpty(field)) this.settings.push({ path, keys, value: {}, mark: EMPTY_OBJECT });
   }
 
   /** The comparison of the declared fields reports the elements that come or go, unless the list is shared. */
@@ -297,11 +316,20 @@ function emptyGuardingLists(schema: Field): Record<string, Json> {
   return Object.fromEntries(lists.map((list) => [list, []]));
 }
 
+/** A baseline has such a field, even if imports leave it out. */
+const isLeftToVerdict = ({ rules, path }: Field) => rules.compare.movedWhile?.[path] !== undefined;
+
 /** Whether people set the field: it is not output only, not part of the resource's identity, and not an etag. */
 const isSetting = onceWeakly((field: Field) => {
   const isTimestamp = field.type === 'time' && !CHOSEN_TIME.test(field.path);
   const isIdentity = !field.isEntry && IDENTITY.test(field.path);
-  return isSentBack(field) && !isGuard(field) && !isReported(field) && !isTimestamp && !isIdentity;
+  return (
+    isSentBack(field) &&
+    !isGuard(field) &&
+    (!isReported(field) || isLeftToVerdict(field)) &&
+    !isTimestamp &&
+    !isIdentity
+  );
 });
 
 const isMoved = onceWeakly(
@@ -309,7 +337,7 @@ const isMoved = onceWeakly(
     field.rules.compare.movedByGoogle?.[field.path] !== undefined ||
     field.rules.compare.unwatched?.includes(field.path) ||
     field.rules.import.omits?.includes(field.path) ||
-    field.rules.service.setByRollouts?.test(field.path) ||
+    (field.rules.service.setByRollouts?.test(field.path) && !isLeftToVerdict(field)) ||
     field.isIn('serverRewritten'),
 );
 

@@ -2,7 +2,7 @@
 import { fingerprint, isEmptyMark } from '../../../../core/changes/baseline.ts';
 import { mapLeaves } from '../../../../core/paths.ts';
 import { type Json, type JsonObject, jsonEquals, onceWeakly } from '../../../../core/values/value.ts';
-import type { Around, DefaultValue } from '../../definition/default-values.ts';
+import { type Around, type DefaultValue, NEVER } from '../../definition/default-values.ts';
 import DOCUMENTED from '../../tables/documented-defaults.json' with { type: 'json' };
 import type { Field } from './field.ts';
 import type { Rules } from './refine.ts';
@@ -70,10 +70,31 @@ export function needsHolder(field: Field): boolean {
   return (listed ?? ofCreate) === undefined && !/(^|_)(DISABLED|NONE|OFF|DEFAULT)$/.test(String(documented));
 }
 
+function omitsZero(field: Field): boolean {
+  return !field.hasPresence && !field.rules.service.hidesPresence && !field.isIn('onUnlessSet');
+}
+
 /** Whether the absence of this `true` or number may stand for a `false` or `0` that Google omits. */
 export function mayHaveBecomeZero(value: Json, field: Field): boolean {
-  const omitsZero = !field.hasPresence && !field.rules.service.hidesPresence && !field.isIn('onUnlessSet');
-  return omitsZero && (value === true || typeof value === 'number' || field.type === 'int64');
+  return omitsZero(field) && (value === true || typeof value === 'number' || field.type === 'int64');
+}
+
+/** Whether a response without the field means something else than this `false`, `0` or empty string. */
+export function differsFromUnset(empty: Json, field: Field): boolean {
+  if (empty === false) return isDefault(true, field);
+  // Google returns each label, but may omit another map's empty entry.
+  if (empty === '') return field.path.startsWith('labels.');
+  return !omitsZero(field) && hasDefault(field) && !isDefault(empty, field);
+}
+
+/**
+ * Whether somebody chooses something with an empty object here: it is one of several alternatives, a map's entry, or a
+ * switch that has no members. Google adds and omits other empty objects freely.
+ */
+export function isMeantWhenEmpty(field: Field): boolean {
+  if (field.type !== 'object' || field.isFixed) return false;
+  const isSwitch = field.keys.length === 0 || field.isIn('keepFalse') || defaultOf(field) === NEVER;
+  return (field.isAlternative || field.isEntry || isSwitch) && !isDefault({}, field);
 }
 
 /** Whether a resource gets this value if its create request has none. */

@@ -244,6 +244,11 @@ export class Field {
     return member.#alternatives;
   }
 
+  /** Whether the field is one of several in a `oneof` group. */
+  get isAlternative(): boolean {
+    return this.#oneof !== '';
+  }
+
   /** The number of the field's `oneof` group in its object; '' without one. */
   get #oneof(): string {
     return this.#flags.replace(/\D/g, '');

@@ -201,6 +201,8 @@ interface CompareRules {
   readonly commands?: ByPath<(resource: JsonObject) => boolean>;
   /** Undeclared fields that Google or other resources change, so baselines leave them out. */
   readonly unwatched?: Paths;
+  /** Undeclared fields that Google moves in such a live resource. Only `drift` leaves them out, so no digest changes. */
+  readonly movedWhile?: ByPath<true | ((live: JsonObject) => boolean)>;
   /**
    * The settings of other resources that can override this one's, for `drift` to name as not checked. `entries` has the
    * steps of list elements.

@@ -43,7 +43,7 @@ export const refinement = [
   refine('bigtableadmin.instances.clusters', {
     input: { staysUntyped: true },
     // A step declares the size unless an autoscaler sets it.
-    compare: { unwatched: ['serveNodes'] },
+    compare: { movedWhile: { serveNodes: ({ clusterConfig }) => 'clusterAutoscalingConfig' in Object(clusterConfig) } },
     deletion: { holdsData: true, refused: { contents: ['backups'] } },
   }),
   refine('bigtableadmin.instances.clusters.backups', { deletion: { holdsData: true } }),

@@ -96,7 +96,7 @@ export const refinement = [
   }),
   refine('compute.targetPools', {
     // A managed group adds and removes its machines.
-    compare: { unwatched: ['instances'] },
+    compare: { movedWhile: { instances: true } },
     update: { clashingMembers: { healthChecks: ONE_AT_A_TIME } },
     deletion: { refused: { users: usersAmong(['forwardingRules']) } },
   }),

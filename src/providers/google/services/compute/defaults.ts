@@ -37,6 +37,7 @@ export const COMPUTE_DEFAULTS: DefaultsByKind = {
   'compute.backendServices': {
     zeros: 'affinityCookieTtlSec',
     values: { 'backends.capacityScaler': 1, portName: 'http' },
+    ofCreate: { '.protocol': 'HTTP' },
   },
   'compute.disks': { values: { physicalBlockSizeBytes: '4096' } },
   'compute.healthChecks': { values: { requestPath: '/' }, ofCreate: { port: NEVER } },

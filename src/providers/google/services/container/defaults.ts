@@ -15,7 +15,7 @@ export const CONTAINER_DEFAULTS: DefaultsByKind = {
   container: {
     zeros: `windowsNodeConfig queuedProvisioning config.loggingConfig advancedMachineFeatures .config networkConfig
       legacyAbac autopilot autoscaling binaryAuthorization window networkPolicy pubsub variantConfig masterAuth
-      minNodeCount totalMinNodeCount`,
+      minNodeCount totalMinNodeCount secondaryBootDiskUpdateStrategy`,
     values: {
       'variantConfig.variant': 'DEFAULT',
       'upgradeSettings.strategy': 'SURGE',

@@ -20,6 +20,9 @@ const NAMES = {
   'cloudtasks.queues': 'projects/acme-shop/locations/us-east1/queues/mail',
   'compute.instances': 'projects/acme-shop/zones/us-east1-b/instances/web',
   'compute.targetPools': 'projects/acme-shop/regions/us-east1/targetPools/web',
+  'cloudfunctions.functions': 'projects/acme-shop/locations/us-east1/functions/resize',
+  'datafusion.instances': 'projects/acme-shop/locations/us-east1/instances/etl',
+  'logging.sinks': 'projects/acme-shop/sinks/audit',
   'memcache.instances': 'projects/acme-shop/locations/us-east1/instances/cache',
   'run.jobs': 'projects/acme-shop/locations/us-east1/jobs/report',
   'storage.buckets': 'b/acme-files',
@@ -43,6 +46,8 @@ const [ID, NOTE] = [
   { name: 'id', type: 'INTEGER' },
   { name: 'note', type: 'STRING' },
 ];
+const push = (fields: JsonObject) => ({ pushConfig: { pushEndpoint: 'https://acme.example', ...fields } });
+const AUTOSCALED = { clusterConfig: { clusterAutoscalingConfig: { autoscalingLimits: { maxServeNodes: 5 } } } };
 const PROBE = { timeoutSeconds: 240, periodSeconds: 240, failureThreshold: 1, tcpSocket: { port: 8080 } };
 
 test.each<[Kind, JsonObject, JsonObject, gained: string, lost: string]>([
@@ -52,6 +57,32 @@ test.each<[Kind, JsonObject, JsonObject, gained: string, lost: string]>([
   ['sqladmin.instances', sql({}), sql({ activationPolicy: 'NEVER' }), 'drift', 'drift'],
   ['sqladmin.instances', sql({}), sql({ dataDiskProvisionedIops: '4000' }), 'unsure', 'drift'],
   ['sqladmin.instances', sql({}), sql({ userLabels: { team: 'shop' } }), 'harmless', 'harmless'],
+  ['sqladmin.instances', sql({}), sql({ replicationLagMaxSeconds: 0 }), 'drift', 'drift'],
+  ['bigtableadmin.instances.clusters', { serveNodes: 1 }, { serveNodes: 3 }, 'drift', 'drift'],
+  ['storage.buckets', {}, { labels: { legacy: '' } }, 'harmless', 'harmless'],
+  ['pubsub.subscriptions', push({}), push({ noWrapper: {} }), 'drift', 'drift'],
+  ['pubsub.subscriptions', push({}), push({ noWrapper: { writeMetadata: false } }), 'drift', 'drift'],
+  [
+    'pubsub.subscriptions',
+    push({ noWrapper: {} }),
+    push({ noWrapper: { writeMetadata: false } }),
+    'no change',
+    'no change',
+  ],
+  ['pubsub.subscriptions', push({}), push({ pubsubWrapper: {} }), 'no change', 'no change'],
+  ['pubsub.subscriptions', {}, { pushConfig: {} }, 'no change', 'no change'],
+  ['pubsub.subscriptions', {}, { expirationPolicy: {} }, 'drift', 'drift'],
+  ['cloudfunctions.functions', {}, { buildConfig: { automaticUpdatePolicy: {} } }, 'no change', 'no change'],
+  [
+    'cloudfunctions.functions',
+    {},
+    { buildConfig: { onDeployUpdatePolicy: { runtimeVersion: '7' } } },
+    'drift',
+    'drift',
+  ],
+  ['bigtableadmin.instances.tables', {}, { columnFamilies: { raw: {} } }, 'drift', 'drift'],
+  ['container.clusters', {}, { legacyAbac: {}, userManagedKeysConfig: {} }, 'no change', 'no change'],
+  ['logging.sinks', {}, { bigqueryOptions: {} }, 'no change', 'no change'],
   ['cloudscheduler.jobs', {}, { timeZone: 'Etc/UTC' }, 'no change', 'no change'],
   ['container.clusters', {}, { shieldedNodes: { enabled: true } }, 'drift', 'drift'],
   ['container.clusters', {}, { databaseEncryption: { state: 'DECRYPTED' } }, 'no change', 'no change'],
@@ -63,6 +94,7 @@ test.each<[Kind, JsonObject, JsonObject, gained: string, lost: string]>([
   ['run.services', {}, { template: { scaling: { minInstanceCount: 2 } } }, 'drift', 'drift'],
   ['run.services', container({}), container({ startupProbe: PROBE }), 'no change', 'no change'],
   ['run.services', container({}), container({ livenessProbe: { httpGet: { path: '/' } } }), 'drift', 'drift'],
+  ['run.services', container({ args: ['--a', '--b'] }), container({ args: ['--b', '--a'] }), 'drift', 'drift'],
   ['bigquery.datasets.tables', {}, columns(ID), 'harmless', 'drift'],
   ['bigquery.datasets.tables', columns(ID), columns(NOTE, ID), 'harmless', 'drift'],
   [
@@ -94,7 +126,8 @@ test.each<[Kind, JsonObject]>([
 
 test.each<[Kind, JsonObject, JsonObject]>([
   ['compute.targetPools', {}, { instances: ['projects/acme-shop/zones/us-east1-b/instances/web-x7k2'] }],
-  ['bigtableadmin.instances.clusters', { serveNodes: 1 }, { serveNodes: 3 }],
+  ['bigtableadmin.instances.clusters', { ...AUTOSCALED, serveNodes: 1 }, { ...AUTOSCALED, serveNodes: 3 }],
+  ['datafusion.instances', { patchRevision: '6.10.1.1' }, { patchRevision: '6.10.1.2' }],
   ['alloydb.clusters.instances', { readPoolConfig: { nodeCount: 1 } }, { readPoolConfig: { nodeCount: 3 } }],
   ['memcache.instances', { maintenanceVersion: '20250101_00_00' }, { maintenanceVersion: '20250601_00_00' }],
   ['memcache.instances', {}, { instanceMessages: [{ code: 'ZONE_DISTRIBUTION_UNBALANCED' }] }],
