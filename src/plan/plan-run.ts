@@ -18,7 +18,7 @@ import type { PlanResult } from './ports.ts';
 import { showOutputs } from './prepare/outputs.ts';
 import type { Prepared } from './prepare/prepare.ts';
 import { type PlannedOutput, planOutputs, showOutputChange } from './publishing.ts';
-import { showSkipped, withLateWarnings } from './show.ts';
+import { shownDiagnostics, showSkipped } from './show.ts';
 import type { StepRun } from './step-run.ts';
 
 /** A plan, together with the planned steps and the read sessions that `apply` needs to carry it out. */
@@ -51,7 +51,8 @@ export function finishPlan(draft: PlanDraft, verb: PlanVerb): PlanRun {
   const steps = [
     ...inOrder.flatMap((run) => {
       const step = shown.get(run);
-      return step ? withLateWarnings(step, run) : [];
+      // A pass may warn of a step that has been shown.
+      return step ? { ...step, diagnostics: shownDiagnostics(run) } : [];
     }),
     ...skipped.map(({ step, why }) => showSkipped(step, why, ports.catalogues)),
   ];

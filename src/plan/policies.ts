@@ -1,7 +1,7 @@
 // Checks a step against the user's policies. Each step is checked when it is planned, and again just before its write.
 import { dangerNames, dangersBetween } from '../core/changes/dangers.ts';
 import type { Diagnostic } from '../core/diagnostics.ts';
-import { type ChangeKind, goesWithContainer } from '../core/documents/plan.ts';
+import { type ChangeKind, goesWithContainer, type PlanStep } from '../core/documents/plan.ts';
 import {
   findingDiagnostic,
   isPolicyError,
@@ -9,9 +9,10 @@ import {
   type Policies,
   type PolicyFinding,
   type PolicySubject,
+  STEP_WARNINGS,
 } from '../core/policies/findings.ts';
 import { displayObject, isKnown, objectOf } from '../core/values/value.ts';
-import { showStep } from './show.ts';
+import { shownDiagnostics, showStep } from './show.ts';
 import type { StepRun } from './step-run.ts';
 
 const METHODS: Readonly<Record<ChangeKind, readonly Method[]>> = {
@@ -70,6 +71,13 @@ export function forbiddenWrite(policies: Policies | undefined, run: StepRun): re
   return found.filter(isPolicyError).map((one) => run.locate(one));
 }
 
+/** The planned step for the apply's report, with the warnings that `forbiddenWrite` has added since. */
+export function withPolicyWarnings(shown: PlanStep, { diagnostics }: StepRun): PlanStep {
+  const isNew = (one: Diagnostic) => !shown.diagnostics.some((known) => keyOf(known) === keyOf(one));
+  const late = diagnostics.filter((one) => one.code.startsWith('POLICY_') && isNew(one));
+  return late.length === 0 ? shown : { ...shown, diagnostics: [...shown.diagnostics, ...late] };
+}
+
 /**
  * The policy error, if any, that forbids a rollback to delete a resource that a failed or interrupted run has created.
  */
@@ -122,7 +130,23 @@ function subjectOf(run: StepRun): PolicySubject {
       : [];
     return dangerNames([...showStep(run).dangers, ...late]);
   };
-  return { declaration, desired, live, address, stack, urn, change, methods, isUnread: change === 'unknown', dangers };
+  const warnings = () =>
+    shownDiagnostics(run)
+      .map(({ code }) => code)
+      .filter((code) => STEP_WARNINGS.includes(code));
+  return {
+    declaration,
+    desired,
+    live,
+    address,
+    stack,
+    urn,
+    change,
+    methods,
+    isUnread: change === 'unknown',
+    dangers,
+    warnings,
+  };
 }
 
 function distinct(found: readonly Diagnostic[]): readonly Diagnostic[] {

@@ -61,7 +61,7 @@ export function showStep(run: PlannedStep): PlanStep {
     hold: run.held && shownHold(run.held),
     drift: isReport ? driftVerdict(recorded, observation, item.declaration.fields) : null,
     preflight: null,
-    diagnostics: withClosingNotes(run),
+    diagnostics: shownDiagnostics(run),
     resource_id: live?.id ?? null,
     state: live?.state ?? null,
     kind: item.spec.resourceType,
@@ -166,17 +166,12 @@ export function showSkipped(step: Step, why: Skip, catalogues: Catalogues): Plan
   };
 }
 
-/** A pass may warn of a step that has been shown. Only a step without closing notes shares its run's own list. */
-export function withLateWarnings(shown: PlanStep, run: PlannedStep): PlanStep {
-  return shown.diagnostics === run.diagnostics ? shown : { ...shown, diagnostics: withClosingNotes(run) };
-}
-
-/** Several requests of a step may have the same option. */
-function withClosingNotes(run: PlannedStep): readonly Diagnostic[] {
+/** The step's own diagnostics, its notes and its warnings of names. Several requests may have the same note. */
+export function shownDiagnostics(run: PlannedStep): readonly Diagnostic[] {
   const ofRequests = [...(run.deletion?.requests ?? []), ...run.requests].flatMap(({ notes = [] }) => notes);
   const notes = [...ofRequests, ...formerResourceNote(run)];
-  if (notes.length === 0) return run.diagnostics;
+  if (notes.length === 0) return run.diagnostics.concat(run.nameWarnings);
   const { address, source } = run.item.step;
   const located = notes.map((note) => [note.detail, { ...note, address, urn: run.urn, source }] as const);
-  return [...run.diagnostics, ...new Map(located).values()];
+  return [...run.diagnostics, ...new Map(located).values(), ...run.nameWarnings];
 }

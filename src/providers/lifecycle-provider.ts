@@ -156,8 +156,8 @@ export interface ReadSession {
   /** Says what a write would meet. It shares the reads of an `observe` that got the same `target`. */
   assess(write: Write, target: Target): Promise<Assessment | Unreadable>;
   read(declaration: Declaration, desired: ValueObject): Promise<ReadResult>;
-  /** True only if the cloud says that the resource does not exist. Each is read once. */
-  isMissing?(reference: UndeclaredReference): Promise<boolean>;
+  /** True only if the cloud says that the resource does not exist, and `unknown` if the one read fails. */
+  isMissing?(reference: UndeclaredReference): Promise<boolean | 'unknown'>;
   /** The policy that an authoritative step covers. Only for clouds whose grants take that input. */
   surveyPolicy?(target: Target, query: PolicyQuery): Promise<PolicySurvey>;
   /** Judges the policies as they would be after all of a plan's writes. Only for clouds that can lock one out. */

@@ -23,6 +23,7 @@ import { planAsConfirmed } from '../plan/digest/older-plans.ts';
 import { newPlaces } from '../plan/guard.ts';
 import { staysOpen } from '../plan/intents/unanswered-creates.ts';
 import { checkApis } from '../plan/missing-apis.ts';
+import { withPolicyWarnings } from '../plan/policies.ts';
 import type { ApplyRequest, ApplyResult, EnginePorts } from '../plan/ports.ts';
 import { showOutputs } from '../plan/prepare/outputs.ts';
 import { checkLocally, type Prepared, prunesUndeclared } from '../plan/prepare/prepare.ts';
@@ -123,7 +124,7 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
     for (const found of end.diagnostics) ports.emit({ type: 'diagnostic', diagnostic: { ...found, address } });
     const asPlanned = shown.get(address);
     if (asPlanned === undefined) return;
-    const step = showApplied(withKnownValues(asPlanned, run, results), end, urn);
+    const step = showApplied(withKnownValues(withPolicyWarnings(asPlanned, run), run, results), end, urn);
     outcomes.set(address, step);
     ports.emit({ type: 'step_outcome', step });
   };

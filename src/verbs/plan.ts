@@ -18,7 +18,7 @@ import { unansweredClaims, withUnanswered } from '../plan/deletion/unanswered-cl
 import { guardPlan, newPlaces } from '../plan/guard.ts';
 import { earlierRequest, runningNotes } from '../plan/intents/messages.ts';
 import { checkApis } from '../plan/missing-apis.ts';
-import { withNameWarnings } from '../plan/name-checks.ts';
+import { withNameChecks } from '../plan/name-checks.ts';
 import type { PlanRun } from '../plan/plan-run.ts';
 import { runPlan } from '../plan/planner.ts';
 import { type EnginePorts, type PlanRequest, type PlanResult, readLog } from '../plan/ports.ts';
@@ -72,11 +72,11 @@ async function planForReview(planning: Planning, verb: PlanVerb, hasPreflight = 
   // The preflight gives the same findings step by step, beside its others.
   const ofApis = hasPreflight ? [] : apis.diagnostics;
   throwErrors(ofApis);
-  const plan = {
-    ...planned.plan,
-    steps: await withNameWarnings(planning, planned, apis.steps),
-    diagnostics: [...planned.plan.diagnostics, ...warnings, ...ofApis],
-  };
+  const diagnostics = [...planned.plan.diagnostics, ...warnings, ...ofApis];
+  const plan = await withNameChecks(planning, {
+    ...planned,
+    plan: { ...planned.plan, steps: apis.steps, diagnostics },
+  });
   emitSummary(planning.ports, plan);
   return { ...planned, plan };
 }

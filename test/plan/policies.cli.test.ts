@@ -235,3 +235,15 @@ it("repeats the caller's policies in the hint of a rollback", async () => {
   const { stdout } = await cloud.converge('--policy', 'keep.yaml');
   expect(stdout).toMatch(/infra recover --rollback[^,]* --policy keep.yaml/);
 });
+
+it("an apply's report has a warning that only a late value gives, also at a step with a note", async () => {
+  const cloud = await openEmptyShop();
+  const description = '{{ steps.first.resource.creationTimestamp }}';
+  cloud.declare([ensure('first', 'compute.networks', {}), ensure('second', 'compute.networks', { description })]);
+  setPolicies(cloud, [
+    policy('terse', 'google.compute.networks', 'size(resource.description) > 5', { severity: 'warning' }),
+  ]);
+  const { report } = await cloud.converge();
+  const codes = stepAt(report, 'second').diagnostics.map(({ code }) => code);
+  expect(codes).toEqual(['POLICY_DEFERRED', 'REQUEST_OPTION', 'POLICY_VIOLATED']);
+});

@@ -10,6 +10,7 @@ export const GAP_REASONS = [
   'unread_results',
   'unread_members',
   'unread_policies',
+  'unread_references',
   'unsearched_grants',
   'unread_assets',
   'unidentified_types',

@@ -14,6 +14,8 @@ export interface NamingStep {
   readonly live: PresentObservation | null;
   /** Null if it sends neither. A step that is planned offline counts as a create. */
   readonly write: 'create' | 'update' | null;
+  /** Its own read has found that the resource which would hold it is missing, and it has that warning. */
+  readonly lacksHolder: boolean;
 }
 
 /** A write's new reference to a resource that no step declares, and that no pending write makes by itself. */

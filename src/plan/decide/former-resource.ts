@@ -21,10 +21,11 @@ const stepsByUrn = onceWeakly(({ declared }: Prepared) =>
   groupBy([...declared.values()], ({ declaration }) => declaration.urn),
 );
 
-export function noteFormerResource(context: PlanContext, run: StepRun): void {
+/** The resource that the step applied last, if it now means another. */
+export function findFormerResource(context: PlanContext, run: StepRun): Owned | null {
   // The first diagnostic of an undecided step counts as the reason why it was not read.
-  if (run.change === 'unknown' && run.diagnostics.length === 0) return;
-  run.former = run.kind === 'ensure' && isConverging(context.prepared) ? formerOf(context, run) : null;
+  if (run.change === 'unknown' && run.diagnostics.length === 0) return null;
+  return run.kind === 'ensure' && isConverging(context.prepared) ? formerOf(context, run) : null;
 }
 
 /** Shows old → new. It follows the step's other diagnostics, because scripts take the first for the step's trouble. */

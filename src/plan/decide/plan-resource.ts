@@ -6,7 +6,7 @@ import { doneBeforeEdit } from '../intents/settlement.ts';
 import { moveNotes, remarking } from '../moved-steps.ts';
 import type { PreparedStep } from '../prepare/link.ts';
 import { type Settlement, StepRun } from '../step-run.ts';
-import { noteFormerResource } from './former-resource.ts';
+import { findFormerResource } from './former-resource.ts';
 import { noteLateWarnings } from './late-results.ts';
 import { renamingInPlace } from './new-titles.ts';
 import { planStep } from './plan-step.ts';
@@ -28,7 +28,7 @@ export async function planResource(context: PlanContext, item: PreparedStep): Pr
   run = await renamingInPlace(context, run, (renaming) => planPastInterruption(context, renaming));
   run = await withUndeclaredDrift(context, run);
   noteLateWarnings(run);
-  noteFormerResource(context, run);
+  run.former = findFormerResource(context, run);
   adviseOnBlockingUsers(context, run);
   await withdrawRefusedOffers(context, run);
   for (const note of moveNotes(run, context.prepared.options)) run.note(note);

@@ -41,6 +41,7 @@ import { complete, defer, validateResolved } from './link/late-inputs.ts';
 import { link } from './link/link.ts';
 import { SPEC_LABEL } from './live.ts';
 import type { KindDefinition, Words } from './model.ts';
+import { checkNames } from './name-checks.ts';
 import { NONCE_LABEL, ownerOf, ownerOfUrn, ownerOptions, ownershipLabels } from './ownership.ts';
 import { resultShape } from './results.ts';
 import { specLabel, withSpec } from './spec.ts';
@@ -125,6 +126,7 @@ export const yandexCatalogue: ProviderCatalogue = {
   complete,
   defer,
   checkGuard: checkGuardOffline,
+  checkNames,
   placesOf,
   dangersOf: (resourceType, before, after) => fieldDangers(findKind(resourceType)?.dangers ?? {}, before, after),
   grantsIn: (resourceType, fields) => (findKind(resourceType)?.isGrant ? grantsOf(fields) : []),

@@ -1,4 +1,5 @@
 // A step's own resource lies in the step's folder. The resources that it uses, and its users, may lie in others.
+import { causeOf } from '../../core/diagnostics.ts';
 import type { Declaration } from '../../core/steps/resource.ts';
 import { mapAt, textAt, type ValueObject } from '../../core/values/value.ts';
 import type { Target } from '../lifecycle-provider.ts';
@@ -42,6 +43,16 @@ export async function getUsed(kind: KindDefinition, id: string, reads: Reads): P
     const actual = error instanceof YcError ? error.failure.folderId : undefined;
     return actual === undefined ? Promise.reject(error) : getIn(actual);
   });
+}
+
+/** One read. `yc` finds an id in any folder, and a response from another one shows that the resource exists. */
+export async function isMissing(kind: KindDefinition, id: string, reads: Reads): Promise<boolean | 'unknown'> {
+  if (id === reads.yc.settings.folderId) return false;
+  try {
+    return (await reads.get(kind, id).catch(nullIfGone)) === null;
+  } catch (error) {
+    return causeOf(error).code === 'SCOPE_MISMATCH' ? false : 'unknown';
+  }
 }
 
 /** Like `getUsed`, but shares the list of the step's own folder. In another folder the profile may not list. */

@@ -1,24 +1,18 @@
 // Checks a write against the live resources that its step names by literal ids. link/neighbours.ts has the same rules
 // for declared resources. Only the stack's folders are listed, so an id leads to no read outside them.
+
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { isMap, listAt, textAt, type Value, type ValueObject } from '../../core/values/value.ts';
+import { textAt, type ValueObject } from '../../core/values/value.ts';
 import type { Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
-import { isId } from './inputs/formats.ts';
 import { fieldKey, peerKind } from './kind.ts';
 import { CLUSTER_RANGE_KEYS, misplacement } from './link/neighbours.ts';
 import type { Live } from './live.ts';
 import type { KindDefinition } from './model.ts';
+import { idsIn } from './name-checks.ts';
 import { isStrangers } from './ownership.ts';
 
 type List = (kind: KindDefinition) => Promise<readonly Live[]>;
-
-interface Named {
-  readonly kind: KindDefinition;
-  readonly id: string;
-  /** The step's values, or the item of a list that has the id. */
-  readonly holder: ValueObject;
-}
 
 /** `live` is null for a create. */
 export async function checkLiveNeighbours(target: Target, live: Live | null, list: List): Promise<Diagnostic | null> {
@@ -42,17 +36,8 @@ export async function checkLiveNeighbours(target: Target, live: Live | null, lis
 }
 
 /** The known ids in these values, of the resources that lie in a zone or a network. */
-function namedIn(definition: KindDefinition, values: ValueObject): readonly Named[] {
-  const named = (kind: KindDefinition | null, id: Value | undefined, holder = values): Named[] =>
-    kind !== null && typeof id === 'string' && isId(id) && hasPlace(kind) ? [{ kind, id, holder }] : [];
-  const { dependencies, fields, peers } = definition;
-  const ofFields = dependencies.flatMap(({ kind, field }) => {
-    const lists = fields.filter(({ isListOf }) => isListOf === field).flatMap((one) => listAt(values, fieldKey(one)));
-    return [values[field], ...lists].flatMap((id) => named(kind, id));
-  });
-  if (peers === undefined) return ofFields;
-  const items = listAt(values, peers.list).filter(isMap);
-  return [...ofFields, ...items.flatMap((item) => named(peerKind(definition), item[peers.field], item))];
+function namedIn(definition: KindDefinition, values: ValueObject) {
+  return idsIn(definition, values).filter(({ kind }) => hasPlace(kind));
 }
 
 function hasPlace({ fields }: KindDefinition): boolean {

@@ -16,7 +16,7 @@ import { isChild } from './children/child.ts';
 import { observeChild } from './children/observe.ts';
 import { compare } from './compare.ts';
 import { addressIdOf } from './deletion.ts';
-import { getUsed, readsOfStep } from './folders.ts';
+import { getUsed, isMissing, readsOfStep } from './folders.ts';
 import { checkGuard } from './guard.ts';
 import { isId } from './inputs/formats.ts';
 import { leavesOf } from './leaves.ts';
@@ -53,6 +53,7 @@ export function openSession(yc: Yc): ReadSession {
         (resource) => ({ kind: 'done', resource }),
         (error: unknown) => ({ kind: 'failed', why: about(declaration, causeOf(error)) }),
       ),
+    isMissing: ({ resourceType, name }) => isMissing(kindOf(resourceType), name, reads),
     checkGuard: (guard, places) => checkGuard(guard, places, reads),
   };
 }

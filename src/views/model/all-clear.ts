@@ -18,6 +18,8 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[
     `the results of other steps in ${count(number, 'resource or output', 'resources or outputs')}`,
   unread_members: (number) => `${count(number, 'list')} of members that no step declares, such as a group's machines`,
   unread_policies: (number) => `the grants of ${count(number, 'resource')} whose policy could not be read`,
+  unread_references: (number, names) =>
+    `${count(number, 'reference')} whose resource could not be read (${shortList(names)})`,
   unsearched_grants: (number) => `the grants on ${count(number, 'Yandex resource')} that no iam.grant step can name`,
   unread_assets: () => 'the resources that the search could not read',
   unidentified_types: (number, names) =>

@@ -5,7 +5,7 @@ import type { JsonObject } from '../../../core/values/value.ts';
 import { effectTraits } from '../../kit/effects.ts';
 import { examplesIn, inOrderOfUse, inputAt, membersOf, NO_EXAMPLE, rowOf } from '../../kit/explaining.ts';
 import type { InputField } from '../../kit/inputs.ts';
-import { ACTIONS, GENERIC_KINDS, type GoogleAction } from '../actions.ts';
+import { ACTIONS, GENERIC_KINDS, type GoogleAction, RULE_BOOK } from '../actions.ts';
 import type { GenericDefinition } from '../generic/definition.ts';
 import { optionsOf } from '../generic/input/parse.ts';
 import { type ApiKind, type Collection, mayOmitName } from '../generic/model/collections.ts';
@@ -19,7 +19,7 @@ import { type Describe, describeInput } from './descriptions.ts';
 import EXAMPLES_TEXT from './examples.yaml?raw';
 import { immutableInputs, immutablePaths, isImmutable } from './immutable-fields.ts';
 import { limitsOf } from './limits.ts';
-import { referencePagesOf } from './reference-pages.ts';
+import { handWrittenPagesOf, referencePagesOf } from './reference-pages.ts';
 import { keysOf, referenceTrait, shortExample, shortInputsOf, shortStep, withKeyTraits } from './short-form.ts';
 
 const IN_DEPTH = 'This kind is known in depth: infra has rules for its immutable fields and normalised values.';
@@ -130,10 +130,12 @@ function explainBuiltIn(name: string, describe?: Describe): Explanation {
   if (main === undefined) throw new TypeError(`${name} is not written by hand`);
   const { definition } = main;
   const immutable = main.spec.kind === 'ensure' ? immutableInputs(main) : [];
-  const inputs = main.action.input.map((input) => ({
-    ...inputRow(input, immutable),
-    description: describe && describeInput(describe, main.spec.name, input.key),
-  }));
+  const rules = RULE_BOOK.ofKind(definition.type);
+  const inputs = main.action.input.map((input) => {
+    const row = inputRow(input, immutable);
+    const traits = row.traits.concat(referenceTrait({ rules }, input.key) ?? []);
+    return { ...row, traits, description: describe && describeInput(describe, main.spec.name, input.key) };
+  });
   const collections = GENERIC_KINDS.byAction(main.spec.name)?.api.collections() ?? [];
   const fields = [...inputs.map(withKeyTraits(main.spec.name)), ...listRows(main)];
   // The API tables may add reads to a kind that is written by hand.
@@ -146,7 +148,7 @@ function explainBuiltIn(name: string, describe?: Describe): Explanation {
     ...(notes === undefined ? {} : { notes: [notes] }),
     immutable_fields: immutable,
     limits: limitsOf(collections, main.resource?.coversMethods),
-    reference: referencePagesOf(collections),
+    reference: [...referencePagesOf(collections), ...handWrittenPagesOf(definition.type)],
     documentation: documentationOf(name.split('.')[1] ?? ''),
     knowledge: [IN_DEPTH, NOT_RUN_LIVE],
   };

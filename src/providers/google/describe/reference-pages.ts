@@ -1,4 +1,5 @@
 import type { Collection } from '../generic/model/collections.ts';
+import { HAND_WRITTEN_PAGES } from '../services/reference-pages.ts';
 import TABLE from '../tables/reference-pages.json' with { type: 'json' };
 
 interface Reference {
@@ -26,4 +27,9 @@ export function referencePagesOf(collections: readonly Collection[]): string[] {
     return reference ? `${reference.root}/${version}/${reference.pages[path] ?? usualPage(path)}` : [];
   });
   return [...new Set(links)];
+}
+
+export function handWrittenPagesOf(resourceType: string): string[] {
+  const [service, page] = HAND_WRITTEN_PAGES[resourceType] ?? [];
+  return service === undefined ? [] : [`${REFERENCES[service]?.root}/${page}`];
 }

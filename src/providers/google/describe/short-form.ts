@@ -64,10 +64,11 @@ function idInputsOf(templates: readonly NameTemplate[]): string[] {
 }
 
 /** Says which kinds a field names, by their collections. Null if the field is no reference. */
-export function referenceTrait({ rules }: ApiKind, path: string): string | null {
+export function referenceTrait({ rules }: Pick<ApiKind, 'rules'>, path: string): string | null {
   const reference = referenceAt(rules.references, path);
   if (reference === undefined) return null;
   const kinds = reference.to.map((target) => /(\w+)(?:\/\{name\})?$/.exec(target)?.[1] ?? target).join(' or ');
+  if (reference.takesOthers) return `may refer to ${kinds}`;
   if (reference.bareId === 'completed') return `takes a short name of ${kinds}`;
   if (reference.bareId === 'refused') return `refers to ${kinds} but takes no short name`;
   return reference.meaning === undefined ? `refers to ${kinds}` : `takes an id of ${kinds}`;

@@ -23,6 +23,7 @@ export function missingReferences(reads: Reads, client: GoogleClient): NonNullab
     const unrepeated = { ...request, hasFallback: true };
     const earlier = [request, unrepeated].find((one) => reads.isCached(JSON.stringify(one)));
     const answer = await (earlier === undefined ? aside().get(unrepeated) : reads.get(earlier));
-    return answer.kind === 'failed' && answer.status === 404;
+    if (answer.kind !== 'failed') return false;
+    return answer.status === 404 ? true : 'unknown';
   };
 }

@@ -2,8 +2,9 @@
 
 import { groupBy } from '../../../core/graph.ts';
 import type { NamingStep } from '../../../core/steps/name-checks.ts';
-import { editDistance, nearest } from '../../../core/text/nearest.ts';
 import { isKnown, isUnknown, lazily, objectOf, once, textAt } from '../../../core/values/value.ts';
+import { nearestDeclared, type Suggestion } from '../../kit/nearest-declared.ts';
+import { actionNamed } from '../actions.ts';
 import { BY_PRODUCTS } from '../services/by-products.ts';
 import { CONVENTIONS } from '../tables/conventions.ts';
 import { mainName } from '../tables/name-forms.ts';
@@ -32,20 +33,16 @@ export function mayBeSame(one: string, other: string): boolean {
   return afterProject(one) === afterProject(other) && mayShareProject(one, other);
 }
 
-export interface Suggestion {
-  readonly meant: NamingStep;
-  /** Unless it is near, it is only the least different. */
-  readonly isNear: boolean;
-}
-
 export class DeclaredNames {
   readonly #byKind;
   readonly #byAddress;
+  readonly #projects;
   #comparisons = 0;
 
   constructor(steps: readonly NamingStep[]) {
     const declaring = () => steps.filter(({ spec }) => spec.kind === 'ensure');
     this.#byKind = lazily(() => groupBy(declaring(), ({ spec }) => spec.resourceType));
+    this.#projects = lazily(() => new Set(steps.flatMap(projectsOf)));
     this.#byAddress = lazily(() => new Map(steps.map((one) => [one.step.address, one])));
   }
 
@@ -53,7 +50,9 @@ export class DeclaredNames {
     const all = this.#byKind().get(kind) ?? [];
     const named = all.filter((one) => nameOf(one) !== '');
     const service = kind.replace(/\..*/, '');
-    const keyOf = (name: string) => afterProject(mainName(service, name));
+    // `US` and `us` are one location.
+    const keyOf = (name: string) =>
+      afterProject(mainName(service, name)).replace(/^\/locations\/[A-Z]+/, (place) => place.toLowerCase());
     const byName = groupBy(named.map(nameOf), keyOf);
     return {
       named,
@@ -71,6 +70,11 @@ export class DeclaredNames {
 
   at(address: string): NamingStep | undefined {
     return this.#byAddress().get(address);
+  }
+
+  /** Whether the resource is in a project that no step of the run works in. */
+  isStrangers(name: string): boolean {
+    return projectOf(name) !== '' && !this.#projects().has(projectOf(name));
   }
 
   /** The declared address that reserves an IP address. */
@@ -102,22 +106,21 @@ export class DeclaredNames {
   /** By kind, and then by the wrong name. Null if the run declares nothing of that kind. */
   readonly suggestionFor = once((kind) => once((name) => this.#suggest(this.#ofKind(kind).named, name)));
 
-  #suggest(all: readonly NamingStep[], name: string): Suggestion | null {
+  #suggest(all: readonly NamingStep[], name: string): Suggestion<NamingStep> | null {
     this.#comparisons += all.length;
     if (this.#comparisons > MOST_COMPARISONS) return null;
     const wanted = shortNameOf(name);
     const idOf = (one: NamingStep) => shortNameOf(nameOf(one));
     const inProject = all.filter((one) => mayShareProject(name, nameOf(one)));
-    for (const wordOf of [idOf, ({ step }: NamingStep) => lastId(step.name)]) {
-      const word = nearest(wanted, inProject.map(wordOf));
-      const meant = inProject.find((one) => wordOf(one) === word);
-      if (meant !== undefined) return { meant, isNear: true };
-    }
-    const [least] = all
-      .map((meant) => ({ meant, edits: editDistance(wanted, idOf(meant)) }))
-      .sort((a, b) => a.edits - b.edits);
-    return least === undefined ? null : { meant: least.meant, isNear: false };
+    const found = nearestDeclared(wanted, inProject, [idOf, ({ step }) => lastId(step.name)]);
+    if (found?.isNear) return found;
+    const anywhere = nearestDeclared(wanted, all, [idOf]);
+    return anywhere && { ...anywhere, isNear: false };
   }
+}
+
+function projectsOf({ spec, desired, step }: NamingStep): readonly unknown[] {
+  return [actionNamed(spec.name)?.resource?.order.project?.(desired), step.commonKeys?.project];
 }
 
 /** The end of a name that waits for a result. */

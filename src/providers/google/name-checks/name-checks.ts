@@ -5,6 +5,7 @@ import { type Keys, memberAt } from '../../../core/paths.ts';
 import type { NameFindings, NamingStep, UndeclaredReference } from '../../../core/steps/name-checks.ts';
 import type { InputProblem } from '../../../core/steps/resource.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
+import { suggestionHint } from '../../kit/nearest-declared.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { isPath, type Referring } from '../generic/model/references.ts';
 import { lastId, parentNameOf } from '../tables/names.ts';
@@ -46,37 +47,42 @@ function undeclaredParent(step: NamingStep, declared: DeclaredNames): Named[] {
 
 function undeclaredIn(step: NamingStep, referring: Referring, declared: DeclaredNames): readonly Named[] {
   const { path, reference } = referring;
+  const names = namesIn(referring, ownNameOf(step)).filter(
+    (name) => !(reference.takesOthers && declared.isStrangers(name)),
+  );
   const kinds = reference.to.filter((target) => !target.includes('/'));
-  const candidates = namesIn(referring, ownNameOf(step)).flatMap((name) => kinds.map((kind) => ({ kind, name, path })));
+  const candidates = names.flatMap((name) => kinds.map((kind) => ({ kind, name, path })));
   if (candidates.some(({ kind, name }) => declared.covers(kind, name))) return [];
   return candidates.filter(canBeMissing).slice(0, 1);
 }
 
 /** The name `right` in the form in which the step wrote the name `wrong`, since the field may take no other. */
 function spelledLike(written: string, wrong: string, right: string): string {
-  if (written.endsWith(wrong)) return written.slice(0, -wrong.length) + right;
-  const isBeside = parentNameOf(right) === parentNameOf(wrong) && written.endsWith(lastId(wrong));
-  if (isBeside) return written.slice(0, -lastId(wrong).length) + lastId(right);
+  const swapped = (old: string, next: string) => {
+    const at = `${written}/`.lastIndexOf(`${old}/`);
+    return at < 0 ? null : written.slice(0, at) + next + written.slice(at + old.length);
+  };
+  const isSameForm = parentNameOf(right) === parentNameOf(wrong) || written.startsWith('serviceAccount:');
+  const respelled = swapped(wrong, right) ?? (isSameForm ? swapped(lastId(wrong), lastId(right)) : null);
+  if (respelled !== null) return respelled;
   return lastId(right).includes('@') && !isPath(written) ? lastId(right) : right;
 }
 
 function asReference(referrer: NamingStep, { kind, name, path }: Named, declared: DeclaredNames): UndeclaredReference {
   const { step } = referrer;
   const written = memberAt(step.input, path);
-  const isShort = typeof written === 'string' && !isPath(written);
+  const isShort = typeof written === 'string' && !isPath(written) && !/^(?:\w+:|organizations\/)/.test(written);
   const called = isShort ? declared.stepCalled(kind, name) : undefined;
   const suggestion = () => {
     const found = called === undefined ? declared.suggestionFor(kind)(name) : { meant: called, isNear: true };
     // A replica's name is like its primary's.
     return found?.meant === referrer ? null : found;
   };
-  const hint = () => {
-    const { meant, isNear } = suggestion() ?? {};
-    if (meant === undefined) return 'correct the name, or add a step for that resource';
-    const right = typeof written === 'string' ? spelledLike(written, name, nameOf(meant)) : nameOf(meant);
-    const ofStep = `"${right}", which step "${meant.step.address}" declares`;
-    return isNear ? `did you mean ${ofStep}?` : `correct the name, or add a step for it; the nearest is ${ofStep}`;
-  };
+  const hint = () =>
+    suggestionHint(suggestion(), (meant) => {
+      const right = typeof written === 'string' ? spelledLike(written, name, nameOf(meant)) : nameOf(meant);
+      return `"${right}", which step "${meant.step.address}" declares`;
+    });
   return {
     address: step.address,
     resourceType: kind,

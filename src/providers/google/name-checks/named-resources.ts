@@ -8,7 +8,6 @@ import { actionNamed, GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
 import { withProject } from '../generic/input/spelling.ts';
 import { isPath, type Referring, referringValues } from '../generic/model/references.ts';
 import { meaningOfId } from '../generic/model/spelled-names.ts';
-import { unusualNames } from '../services/references.ts';
 import { lastId, relativeName } from '../tables/names.ts';
 import { mayBeSame } from './declared.ts';
 
@@ -44,12 +43,14 @@ export function newReferences(step: NamingStep): readonly Referring[] {
 export function namesIn(referring: Referring, own: string): readonly string[] {
   const { value, reference } = referring;
   if (typeof value !== 'string') return [];
-  const unusual = unusualNames(value, reference, own);
-  if (unusual !== null) return unusual;
+  if (reference.nameIn !== undefined) {
+    const name = reference.nameIn(value, own);
+    return name === null ? [] : [name];
+  }
   const meaning = meaningOfId(referring, own);
   if (meaning !== null) return [meaning];
   if (value.startsWith('projects/')) return [value];
-  // A log sink's destination starts with a bare host.
+  // An internal range's link starts with a bare host.
   const name = relativeName(value).replace(/^\w+\.googleapis\.com\//, '');
   if (isPath(name) || name.startsWith('b/')) return [withProject(name, own)];
   return reference.bareId === 'sent' ? RULE_BOOK.spelledNames.in({ value }, own) : [];
@@ -72,7 +73,7 @@ const holdersOf = once((kind): readonly string[] => {
 /** The resource that a new one is created in. */
 export function parentOf(step: NamingStep): NamedResource | undefined {
   const holders = holdersOf(step.spec.resourceType);
-  if (holders.length === 0 || step.live !== null) return undefined;
+  if (holders.length === 0 || step.live !== null || step.lacksHolder) return undefined;
   const segments = ownNameOf(step).split('/');
   for (const kind of holders) {
     const lengths = lengthsOf(kind).filter((length) => length <= segments.length);

@@ -1,11 +1,20 @@
 // The fields that name other resources. Short names, the order of steps, the import from Terraform, `explain` and the
 // plan's checks of names all read this table. Make a row `completed` only if Google surely refuses a bare id there.
+// A kind's rows are a function, so that a run makes only those of the kinds that it uses.
 
 import type { Reference, References, ReferenceTable } from '../generic/model/references.ts';
-import { lastId, projectOf } from '../tables/names.ts';
+import {
+  accountName,
+  bucketName,
+  customRoleName,
+  destinationName,
+  memberName,
+  withoutVersion,
+} from './referred-names.ts';
 
 const completed = (...to: string[]): Reference => ({ to, bareId: 'completed' });
 const refused = (kind: string, form: string): Reference => ({ to: [kind], bareId: 'refused', instead: () => form });
+const fullOnly = (...to: string[]): Reference => ({ to, bareId: 'refused' });
 /** `collection` is where in the project Google looks for a bare id. Without it, only full names are followed. */
 const sent = (kind: string, collection?: string): Reference => ({
   to: [kind],
@@ -25,6 +34,7 @@ const below = (prefixes: string | readonly string[], rows: References): Referenc
   );
 
 const NETWORK = completed('compute.networks');
+const PARTIAL_NETWORK = { ...NETWORK, withoutKeys: 'global/networks/{name}' };
 const NETWORK_ID = sent('compute.networks', 'global/networks');
 const NETWORK_LINK = { ...NETWORK, base: 'https://www.googleapis.com/compute/v1/' };
 const SUBNET = local(completed('compute.subnetworks'));
@@ -37,12 +47,25 @@ const ADDRESS = local(completed('compute.addresses'));
 const RANGE_ID = { ...sent('compute.addresses', 'global/addresses'), followsNetwork: true };
 const CONNECTOR_ID = sent('vpcaccess.connectors', 'locations/{region}/connectors');
 
-const ACCOUNT = sent('iam.serviceAccounts');
-const EMAIL = { ...refused('iam.serviceAccounts', '"{{ steps.<account>.resource.email }}"'), takes: /@|^default$/ };
-const KEY = refused(
-  'cloudkms.keyRings.cryptoKeys',
-  'projects/<project>/locations/<location>/keyRings/<key ring>/cryptoKeys/<key>',
-);
+const ACCOUNT = { ...sent('iam.serviceAccounts'), nameIn: accountName };
+const ACCOUNT_NAME = { ...completed('iam.serviceAccounts'), nameIn: accountName };
+const EMAIL = {
+  ...refused('iam.serviceAccounts', '"{{ steps.<account>.resource.email }}"'),
+  takes: /@|^default$/,
+  nameIn: accountName,
+};
+const MEMBER = { ...ACCOUNT, nameIn: memberName, takesOthers: true };
+const ROLE = { ...sent('iam.roles'), nameIn: customRoleName, takesOthers: true };
+const KEY_FORM = 'projects/<project>/locations/<location>/keyRings/<key ring>/cryptoKeys/<key>';
+const KEY = { ...refused('cloudkms.keyRings.cryptoKeys', KEY_FORM), nameIn: withoutVersion };
+const KEY_VERSION = { ...KEY, instead: () => `${KEY_FORM}/cryptoKeyVersions/<version>` };
+const SECRET_VERSION = {
+  ...refused('secretmanager.secrets', 'projects/<project>/secrets/<secret>/versions/<version>'),
+  nameIn: withoutVersion,
+};
+const CA_POOL = fullOnly('privateca.caPools');
+const BUCKET_URL = { ...sent('storage.buckets'), nameIn: bucketName, takesOthers: true };
+const CONNECTION = sent('bigqueryconnection.connections');
 const ENCRYPTED = { kmsKeyName: KEY };
 const SECRET_ID = sent('secretmanager.secrets', 'secrets');
 const TOPIC = completed('pubsub.topics');
@@ -59,6 +82,14 @@ const ACCESS_LEVEL = refused(
   'accesscontextmanager.accessPolicies.accessLevels',
   'accessPolicies/<policy>/accessLevels/<level>',
 );
+
+const perimeterSources = () => ({
+  identities: MEMBER,
+  ...below('sources', {
+    accessLevel: { ...ACCESS_LEVEL, keywords: ['*'] },
+    'pscEndpoint.forwardingRule': sent('compute.forwardingRules'),
+  }),
+});
 
 /** Terraform asks Google whether `debian-cloud/debian-12` is an image or a family. */
 function imagePaths(written: string): string {
@@ -82,18 +113,37 @@ const MACHINE = unclearInTerraform(completed('compute.instances'));
 const MACHINE_ID = unclearInTerraform(sent('compute.instances', 'zones/{zone}/instances'));
 const MACHINE_AS_WRITTEN = unclearInTerraform(sent('compute.instances'));
 const TEMPLATE = unclearInTerraform(completed('compute.instanceTemplates'));
-const OF_MACHINE_AND_TEMPLATE = {
-  ...below('disks.initializeParams', DISK_SOURCES),
-  ...below('disks.diskEncryptionKey', ENCRYPTED),
+const IP_COLLECTION = fullOnly('compute.publicDelegatedPrefixes', 'networkconnectivity.internalRanges');
+const encryptionKeys = (...fields: string[]) => below(fields, { ...ENCRYPTED, kmsKeyServiceAccount: ACCOUNT });
+const attachedDisk = () => ({
+  ...encryptionKeys('diskEncryptionKey'),
+  ...below('initializeParams', {
+    ...DISK_SOURCES,
+    ...encryptionKeys('sourceImageEncryptionKey', 'sourceSnapshotEncryptionKey'),
+    storagePool: sent('compute.storagePools'),
+    licenses: sent('compute.licenses'),
+  }),
+});
+/** A template has no zone, so it takes the ids of types, disks and policies. */
+const diskOfTemplate = () => ({
+  ...attachedDisk(),
+  source: sent('compute.disks'),
+  'initializeParams.resourcePolicies': sent('compute.resourcePolicies'),
+});
+const ofMachineAndTemplate = () => ({
   ...below('networkInterfaces', {
     network: { ...NETWORK, keywords: ['default'] },
     subnetwork: SUBNET,
     networkAttachment: NETWORK_ATTACHMENT,
     networkIP: local(sent('compute.addresses')),
+    ...below(['accessConfigs', 'ipv6AccessConfigs'], {
+      ipCollection: IP_COLLECTION,
+      securityPolicy: fullOnly('compute.securityPolicies'),
+    }),
     'accessConfigs.natIP': local(refused('compute.addresses', '"{{ steps.<address>.resource.address }}"')),
   }),
   'serviceAccounts.email': EMAIL,
-};
+});
 
 const HEALTH_CHECK = unclearInTerraform(completed('compute.healthChecks'));
 const SECURITY_POLICY = completed('compute.securityPolicies');
@@ -101,24 +151,32 @@ const BACKEND_SERVICE = completed('compute.backendServices');
 const BACKEND = completedByTerraform(completed('compute.backendServices', 'compute.backendBuckets'));
 const ERROR_PAGES = { errorService: completed('compute.backendBuckets') };
 const URL_MAP = completed('compute.urlMaps');
-const TLS = {
+const tls = () => ({
   sslCertificates: completed('compute.sslCertificates'),
   sslPolicy: completed('compute.sslPolicies'),
   certificateMap: refused(
     'certificatemanager.certificateMaps',
     '//certificatemanager.googleapis.com/projects/<project>/locations/global/certificateMaps/<map>',
   ),
-};
-const ROUTE_ACTION = below(['requestMirrorPolicy', 'weightedBackendServices'], { backendService: BACKEND_SERVICE });
-const DEFAULT_ROUTE = {
+});
+const routeAction = () =>
+  below(['requestMirrorPolicy', 'weightedBackendServices'], { backendService: BACKEND_SERVICE });
+const defaultRoute = () => ({
   defaultService: BACKEND,
-  ...below('defaultRouteAction', ROUTE_ACTION),
+  ...below('defaultRouteAction', routeAction()),
   ...below('defaultCustomErrorResponsePolicy', ERROR_PAGES),
-};
-const PROXIES = ['Http', 'Https', 'Ssl', 'Tcp', 'Grpc'].map((protocol) => `compute.target${protocol}Proxies`);
+});
+const proxies = () => ['Http', 'Https', 'Ssl', 'Tcp', 'Grpc'].map((protocol) => `compute.target${protocol}Proxies`);
 
+const rangeSources = () => ({
+  ipCollection: IP_COLLECTION,
+  reservedInternalRange: refused(
+    'networkconnectivity.internalRanges',
+    'networkconnectivity.googleapis.com/projects/<project>/locations/global/internalRanges/<range>',
+  ),
+});
 const ROUTER = completed('compute.routers');
-const NAT = {
+const nat = () => ({
   natIps: ADDRESS,
   drainNatIps: ADDRESS,
   ...below(['subnetworks', 'nat64Subnetworks'], { name: SUBNET }),
@@ -128,57 +186,113 @@ const NAT = {
     sourceNatActiveRanges: SUBNET,
     sourceNatDrainRanges: SUBNET,
   }),
-};
-const ROUTER_INTERFACE = {
+});
+const routerInterface = () => ({
   subnetwork: SUBNET,
   linkedVpnTunnel: completed('compute.vpnTunnels'),
   linkedInterconnectAttachment: completed('compute.interconnectAttachments'),
-};
-const POLICY_RULE = {
+});
+const policyRule = () => ({
   targetResources: refused('compute.networks', '"{{ steps.<network>.resource.selfLink }}"'),
   targetServiceAccounts: EMAIL,
-};
-const ROUTING_POLICY = below(
-  [
-    'routingPolicy.geo.items.healthCheckedTargets',
-    'routingPolicy.wrr.items.healthCheckedTargets',
-    'routingPolicy.primaryBackup.backupGeoTargets.items.healthCheckedTargets',
-    'routingPolicy.primaryBackup.primaryTargets',
-  ],
-  { 'internalLoadBalancers.networkUrl': NETWORK_LINK },
-);
+});
+const routingPolicy = () =>
+  below(
+    [
+      'routingPolicy.geo.items.healthCheckedTargets',
+      'routingPolicy.wrr.items.healthCheckedTargets',
+      'routingPolicy.primaryBackup.backupGeoTargets.items.healthCheckedTargets',
+      'routingPolicy.primaryBackup.primaryTargets',
+    ],
+    { 'internalLoadBalancers.networkUrl': NETWORK_LINK },
+  );
 
 const NODES = { serviceAccount: ACCOUNT, bootDiskKmsKey: KEY };
-const REVISION = {
+const containerd = () =>
+  below('containerdConfig', {
+    'privateRegistryAccessConfig.certificateAuthorityDomainConfig.gcpSecretManagerCertificateConfig.secretUri':
+      SECRET_VERSION,
+    ...below(
+      'registryHosts.hosts',
+      below(['ca', 'client.cert', 'client.key'], { gcpSecretManagerSecretUri: SECRET_VERSION }),
+    ),
+  });
+const nodeConfig = () => ({
+  ...NODES,
+  ...containerd(),
+  ...below('linuxNodeConfig.customNodeInit.initScript', {
+    gcpSecretManagerSecretUri: SECRET_VERSION,
+    gcsUri: BUCKET_URL,
+  }),
+  'secondaryBootDisks.diskImage': sent('compute.images'),
+  nodeGroup: sent('compute.nodeGroups'),
+  storagePools: sent('compute.storagePools'),
+});
+const nodePool = () => ({
+  ...below('config', nodeConfig()),
+  ...below(['networkConfig', 'networkConfig.additionalNodeNetworkConfigs'], IN_NETWORK_AS_WRITTEN),
+  ...below('networkConfig.additionalPodNetworkConfigs', {
+    subnetwork: sent('compute.subnetworks'),
+    networkAttachment: NETWORK_ATTACHMENT,
+  }),
+  'placementPolicy.policyName': sent('compute.resourcePolicies', 'regions/{region}/resourcePolicies'),
+});
+const inference = () =>
+  below('messageTransforms.aiInference', { endpoint: fullOnly('aiplatform.endpoints'), serviceAccountEmail: EMAIL });
+const revision = () => ({
   serviceAccount: ACCOUNT,
   encryptionKey: KEY,
-  'containers.env.valueSource.secretKeyRef.secret': SECRET_ID,
+  ...below(['containers.env', 'containers.buildConfig.environmentVariables', 'sandboxes.templates.env'], {
+    'valueSource.secretKeyRef.secret': SECRET_ID,
+  }),
+  ...below('containers.buildConfig', {
+    serviceAccount: ACCOUNT,
+    'workerConfiguration.cloudBuildWorkerConfiguration.workerPool': sent('cloudbuild.workerPools'),
+  }),
+  ...below('containers.sourceCode.cloudStorageSource', OBJECT),
   'volumes.secret.secret': SECRET_ID,
   'volumes.gcs.bucket': BUCKET_ID,
   'volumes.cloudSqlInstance.instances': sent('sqladmin.instances'),
   'vpcAccess.connector': CONNECTOR_ID,
   ...below('vpcAccess.networkInterfaces', IN_NETWORK_BY_ID),
-};
-const FUNCTION_RUNTIME = {
+});
+const functionRuntime = () => ({
   serviceAccountEmail: EMAIL,
   vpcConnector: CONNECTOR_ID,
   ...below(['secretEnvironmentVariables', 'secretVolumes'], { secret: SECRET_ID }),
-};
-const AUTHORIZED_NETWORK = { authorizedNetwork: completedByTerraform(NETWORK_ID) };
-const DATAPROC_NETWORK = {
+});
+const authorizedNetwork = () => ({ authorizedNetwork: completedByTerraform(NETWORK_ID) });
+const dataprocNetwork = () => ({
   networkUri: completedByTerraform(NETWORK_ID),
   subnetworkUri: completedByTerraform(SUBNET_ID),
-};
-const DATAPROC_SERVERLESS = below('environmentConfig.executionConfig', DATAPROC_NETWORK);
-const DATAPROC_CLUSTER = below('config.gceClusterConfig', {
-  ...DATAPROC_NETWORK,
-  zoneUri: completedByTerraform({ ...ZONE, bareId: 'sent' }),
 });
+const dataprocServerless = () => below('environmentConfig.executionConfig', dataprocNetwork());
+const dataprocCluster = () =>
+  below('config.gceClusterConfig', {
+    ...dataprocNetwork(),
+    zoneUri: completedByTerraform({ ...ZONE, bareId: 'sent' }),
+  });
 
 const byKind: ReferenceTable['byKind'] = {
-  'accesscontextmanager.accessPolicies.accessLevels': { 'basic.conditions.requiredAccessLevels': ACCESS_LEVEL },
-  'accesscontextmanager.accessPolicies.servicePerimeters': below(['spec', 'status'], { accessLevels: ACCESS_LEVEL }),
-  'alloydb.clusters': {
+  'accesscontextmanager.accessPolicies.accessLevels': () => ({
+    'basic.conditions.requiredAccessLevels': ACCESS_LEVEL,
+    ...below('basic.conditions', {
+      members: MEMBER,
+      'vpcNetworkSources.vpcSubnetwork.network': refused(
+        'compute.networks',
+        '//compute.googleapis.com/projects/<project>/global/networks/<network>',
+      ),
+    }),
+  }),
+  'accesscontextmanager.accessPolicies.servicePerimeters': () =>
+    below(['spec', 'status'], {
+      accessLevels: ACCESS_LEVEL,
+      ...below(['egressPolicies.egressFrom', 'ingressPolicies.ingressFrom'], perimeterSources()),
+    }),
+  'accesscontextmanager.accessPolicies.servicePerimeters.egressPolicies': () => below('egressFrom', perimeterSources()),
+  'accesscontextmanager.accessPolicies.servicePerimeters.ingressPolicies': () =>
+    below('ingressFrom', perimeterSources()),
+  'alloydb.clusters': () => ({
     network: NETWORK,
     ...below('networkConfig', { network: NETWORK, allocatedIpRange: RANGE_ID }),
     ...below(
@@ -189,35 +303,71 @@ const byKind: ReferenceTable['byKind'] = {
       'alloydb.clusters',
       'projects/<project>/locations/<region>/clusters/<cluster>',
     ),
-  },
-  'alloydb.clusters.instances': below('pscInstanceConfig', {
-    'pscAutoConnections.consumerNetwork': sent('compute.networks'),
-    'pscInterfaceConfigs.networkAttachmentResource': NETWORK_ATTACHMENT,
   }),
-  'apigee.organizations': { authorizedNetwork: unclearInTerraform(sent('compute.networks')) },
-  'artifactregistry.repositories': {
+  'alloydb.clusters.instances': () => ({
+    ...below('pscInstanceConfig', {
+      'pscAutoConnections.consumerNetwork': sent('compute.networks'),
+      'pscInterfaceConfigs.networkAttachmentResource': NETWORK_ATTACHMENT,
+    }),
+    'networkConfig.allocatedIpRangeOverride': sent('compute.addresses'),
+  }),
+  'apigee.organizations': () => ({ authorizedNetwork: unclearInTerraform(sent('compute.networks')) }),
+  'artifactregistry.repositories': () => ({
     ...ENCRYPTED,
     'virtualRepositoryConfig.upstreamPolicies.repository': completed('artifactregistry.repositories'),
-  },
-  'bigquery.datasets': {
+    'remoteRepositoryConfig.upstreamCredentials.usernamePasswordCredentials.passwordSecretVersion': SECRET_VERSION,
+    'remoteRepositoryConfig.commonRepository.uri': { ...sent('artifactregistry.repositories'), takesOthers: true },
+  }),
+  auditConfigs: () => ({ 'auditLogConfigs.exemptedMembers': MEMBER }),
+  'bigquery.datasets': () => ({
     ...below('defaultEncryptionConfiguration', ENCRYPTED),
     ...below('access.view', TABLE),
-    ...below(['access.dataset.dataset', 'access.routine'], { datasetId: DATASET_ID }),
-  },
-  'bigquery.datasets.tables': {
+    ...below(['access.dataset.dataset', 'access.routine', 'linkedDatasetSource.sourceDataset'], {
+      datasetId: DATASET_ID,
+    }),
+    ...below('access', {
+      userByEmail: MEMBER,
+      iamMember: MEMBER,
+      role: ROLE,
+      'routine.routineId': sent('bigquery.datasets.routines', 'datasets/{datasetId}/routines'),
+    }),
+    'externalDatasetReference.connection': CONNECTION,
+    'externalCatalogDatasetOptions.defaultStorageLocationUri': BUCKET_URL,
+    'replicas.replicaOptions.defaultKmsKeyName': KEY,
+  }),
+  'bigquery.datasets.authorizations': () => ({
+    reader: { to: ['bigquery.datasets', 'bigquery.datasets.tables', 'bigquery.datasets.routines'], bareId: 'sent' },
+  }),
+  'bigquery.datasets.tables': () => ({
     ...below('encryptionConfiguration', ENCRYPTED),
     ...below('tableConstraints.foreignKeys.referencedTable', TABLE),
-  },
-  'bigtableadmin.instances': {
+    ...below('tableReplicationInfo.sourceTable', TABLE),
+    ...below('biglakeConfiguration', { connectionId: CONNECTION, storageUri: BUCKET_URL }),
+    ...below('externalCatalogTableOptions', { connectionId: CONNECTION, 'storageDescriptor.locationUri': BUCKET_URL }),
+    ...below('externalDataConfiguration', {
+      connectionId: CONNECTION,
+      sourceUris: BUCKET_URL,
+      referenceFileSchemaUri: BUCKET_URL,
+      'hivePartitioningOptions.sourceUriPrefix': BUCKET_URL,
+    }),
+    ...below(['schema.fields', 'externalDataConfiguration.schema.fields'], {
+      'policyTags.names': fullOnly('datacatalog.taxonomies.policyTags'),
+      ...below(['dataPolicies', 'dataPolicyList.dataPolicies'], { name: sent('bigquerydatapolicy.dataPolicies') }),
+    }),
+    'view.userDefinedFunctionResources.resourceUri': BUCKET_URL,
+  }),
+  'bigtableadmin.instances': () => ({
     'clusters.*.location': completedByTerraform(sent('projects/{project}/locations/{name}')),
-  },
-  'billingbudgets.budgets': below('notificationsRule', { pubsubTopic: TOPIC, monitoringNotificationChannels: CHANNEL }),
-  'cloudfunctions.functions': {
+  }),
+  'billingbudgets.budgets': () =>
+    below('notificationsRule', { pubsubTopic: TOPIC, monitoringNotificationChannels: CHANNEL }),
+  binding: () => ({ member: MEMBER, role: ROLE }),
+  'cloudfunctions.functions': () => ({
     ...ENCRYPTED,
-    ...FUNCTION_RUNTIME,
+    ...functionRuntime(),
     ...below('buildConfig', {
       dockerRepository: completed('artifactregistry.repositories'),
-      serviceAccount: completed('iam.serviceAccounts'),
+      serviceAccount: ACCOUNT_NAME,
       workerPool: completed('cloudbuild.workerPools'),
       ...below('source.storageSource', OBJECT),
     }),
@@ -226,13 +376,27 @@ const byKind: ReferenceTable['byKind'] = {
       serviceAccountEmail: EMAIL,
       resource: { to: ['pubsub.topics', 'storage.buckets'], bareId: 'sent', inTerraform: null },
     }),
-    ...below('serviceConfig', { ...FUNCTION_RUNTIME, ...below('directVpcNetworkInterface', IN_NETWORK_BY_ID) }),
-  },
-  'cloudscheduler.jobs': {
+    ...below('serviceConfig', { ...functionRuntime(), ...below('directVpcNetworkInterface', IN_NETWORK_BY_ID) }),
+    'eventTrigger.channel': sent('eventarc.channels'),
+    buildServiceAccount: ACCOUNT,
+    buildWorkerPool: fullOnly('cloudbuild.workerPools'),
+    dockerRepository: fullOnly('artifactregistry.repositories'),
+    network: NETWORK_ID,
+    sourceArchiveUrl: BUCKET_URL,
+  }),
+  'cloudidentity.groups.memberships': () => ({ 'preferredMemberKey.id': MEMBER }),
+  'cloudkms.keyRings.cryptoKeys': () => ({ cryptoKeyBackend: fullOnly('cloudkms.ekmConnections') }),
+  'cloudresourcemanager.tagBindings': () => ({
+    tagValue: {
+      ...sent('cloudresourcemanager.tagValues'),
+      nameIn: (value) => /^tagValues\/\d+$/.exec(value)?.[0] ?? null,
+    },
+  }),
+  'cloudscheduler.jobs': () => ({
     'pubsubTarget.topicName': TOPIC,
     ...below(['httpTarget.oauthToken', 'httpTarget.oidcToken'], { serviceAccountEmail: EMAIL }),
-  },
-  'composer.environments': {
+  }),
+  'composer.environments': () => ({
     ...below('config.nodeConfig', {
       ...IN_NETWORK,
       serviceAccount: ACCOUNT,
@@ -240,59 +404,83 @@ const byKind: ReferenceTable['byKind'] = {
     }),
     ...below('config.encryptionConfig', ENCRYPTED),
     'storageConfig.bucket': BUCKET_ID,
-  },
-  'compute.addresses': IN_NETWORK,
-  'compute.autoscalers': { target: local(completed('compute.instanceGroupManagers')) },
-  'compute.backendBuckets': { bucketName: BUCKET_ID, edgeSecurityPolicy: SECURITY_POLICY },
-  'compute.backendServices': {
+    'config.privateEnvironmentConfig.cloudComposerConnectionSubnetwork': sent('compute.subnetworks'),
+    'config.recoveryConfig.scheduledSnapshotsConfig.snapshotLocation': BUCKET_URL,
+    'config.softwareConfig.airflowRbacConfig.bindings.members': MEMBER,
+  }),
+  'compute.addresses': () => ({
+    network: PARTIAL_NETWORK,
+    subnetwork: SUBNET,
+    ipCollection: IP_COLLECTION,
+    networkAttachment: NETWORK_ATTACHMENT,
+  }),
+  'compute.autoscalers': () => ({ target: local(completed('compute.instanceGroupManagers')) }),
+  'compute.backendBuckets': () => ({ bucketName: BUCKET_ID, edgeSecurityPolicy: SECURITY_POLICY }),
+  'compute.backendServices': () => ({
     network: NETWORK,
     healthChecks: HEALTH_CHECK,
     'backends.group': completed('compute.instanceGroups', 'compute.networkEndpointGroups'),
     'haPolicy.leader.networkEndpoint.instance': MACHINE_AS_WRITTEN,
     securityPolicy: SECURITY_POLICY,
     edgeSecurityPolicy: SECURITY_POLICY,
-  },
-  'compute.dhcpOptionsConfigs': { 'associations.*.network': completedByTerraform(NETWORK_ID) },
-  'compute.disks': {
+    'haPolicy.leader.backendGroup': fullOnly('compute.networkEndpointGroups'),
+    'securitySettings.clientTlsPolicy': fullOnly('networksecurity.clientTlsPolicies'),
+    'tlsSettings.authenticationConfig': fullOnly('networksecurity.backendAuthenticationConfigs'),
+    serviceBindings: fullOnly('networkservices.serviceBindings'),
+    serviceLbPolicy: fullOnly('networkservices.serviceLbPolicies'),
+  }),
+  'compute.dhcpOptionsConfigs': () => ({ 'associations.*.network': completedByTerraform(NETWORK_ID) }),
+  'compute.disks': () => ({
     type: DISK_TYPE,
     replicaZones: ZONE,
     sourceDisk: unclearInTerraform(completed('compute.disks')),
     resourcePolicies: RESOURCE_POLICY,
     ...DISK_SOURCES,
-    ...below('diskEncryptionKey', ENCRYPTED),
+    ...encryptionKeys(
+      'diskEncryptionKey',
+      'sourceImageEncryptionKey',
+      'sourceMachineImageEncryptionKey',
+      'sourceSnapshotEncryptionKey',
+    ),
     'asyncPrimaryDisk.disk': refused('compute.disks', 'projects/<project>/zones/<zone>/disks/<disk>'),
     sourceInstantSnapshot: completed('compute.instantSnapshots'),
     storagePool: completed('compute.storagePools'),
-  },
-  'compute.firewallPolicies': below('rules', POLICY_RULE),
-  'compute.firewallPolicies.associations': { attachmentTarget: sent('compute.networks') },
-  'compute.firewallPolicies.rules': POLICY_RULE,
-  'compute.firewalls': { network: NETWORK, sourceServiceAccounts: EMAIL, targetServiceAccounts: EMAIL },
-  'compute.forwardingRules': {
+    sourceMachineImage: completed('compute.machineImages'),
+    sourceStorageObject: BUCKET_URL,
+    licenses: sent('compute.licenses'),
+  }),
+  'compute.firewallPolicies': () => below('rules', policyRule()),
+  'compute.firewallPolicies.associations': () => ({ attachmentTarget: sent('compute.networks') }),
+  'compute.firewallPolicies.rules': policyRule,
+  'compute.firewalls': () => ({ network: PARTIAL_NETWORK, sourceServiceAccounts: EMAIL, targetServiceAccounts: EMAIL }),
+  'compute.forwardingRules': () => ({
     ...IN_NETWORK,
     IPAddress: local(sent('compute.addresses', '{place}/addresses')),
     backendService: BACKEND_SERVICE,
     target: {
-      ...completed(...PROXIES, 'compute.targetPools', 'compute.targetInstances', 'compute.targetVpnGateways'),
+      ...completed(...proxies(), 'compute.targetPools', 'compute.targetInstances', 'compute.targetVpnGateways'),
       // Bundles of Google's APIs, for Private Service Connect.
       keywords: ['all-apis', 'vpc-sc'],
     },
-  },
-  'compute.healthCheckServices': { healthChecks: HEALTH_CHECK },
-  'compute.images': { ...DISK_SOURCES, sourceDisk: DISK_AS_WRITTEN },
-  'compute.instanceGroupManagers': {
+    IPAddresses: local(sent('compute.addresses')),
+    ipCollection: IP_COLLECTION,
+  }),
+  'compute.healthCheckServices': () => ({ healthChecks: HEALTH_CHECK }),
+  'compute.images': () => ({ ...DISK_SOURCES, sourceDisk: DISK_AS_WRITTEN }),
+  'compute.instanceGroupManagers': () => ({
     instanceTemplate: TEMPLATE,
     'versions.instanceTemplate': TEMPLATE,
     'autoHealingPolicies.healthCheck': HEALTH_CHECK,
     targetPools: completed('compute.targetPools'),
     'distributionPolicy.zones.zone': PARTIAL_ZONE,
-    'instanceFlexibilityPolicy.instanceSelections.*.disks.initializeParams.sourceImage': IMAGE,
-  },
-  'compute.instanceGroups': {
+    ...below('instanceFlexibilityPolicy.instanceSelections.*.disks', diskOfTemplate()),
+    'resourcePolicies.workloadPolicy': RESOURCE_POLICY,
+  }),
+  'compute.instanceGroups': () => ({
     instances: local(MACHINE),
     network: completedByTerraform(refused('compute.networks', 'projects/<project>/global/networks/<network>')),
-  },
-  'compute.instances': {
+  }),
+  'compute.instances': () => ({
     machineType: completed('zones/{zone}/machineTypes/{name}'),
     'guestAccelerators.acceleratorType': completed('zones/{zone}/acceleratorTypes/{name}'),
     'disks.source': local(completed('compute.disks')),
@@ -303,99 +491,151 @@ const byKind: ReferenceTable['byKind'] = {
     }),
     resourcePolicies: RESOURCE_POLICY,
     sourceMachineImage: completed('compute.machineImages'),
-    ...OF_MACHINE_AND_TEMPLATE,
-  },
-  // A template has no zone, so it takes the ids of types, disks and policies.
-  'compute.instanceTemplates': below('properties', {
-    ...OF_MACHINE_AND_TEMPLATE,
-    'disks.source': sent('compute.disks'),
+    ...ofMachineAndTemplate(),
+    ...below('disks', attachedDisk()),
+    ...encryptionKeys('instanceEncryptionKey', 'sourceMachineImageEncryptionKey'),
   }),
-  'compute.instantSnapshots': { sourceDisk: DISK_AS_WRITTEN },
-  'compute.interconnectAttachments': { router: ROUTER, 'l2Forwarding.network': NETWORK },
-  'compute.machineImages': { 'sourceDiskEncryptionKeys.sourceDisk': DISK_AS_WRITTEN },
-  'compute.networkEdgeSecurityServices': { securityPolicy: SECURITY_POLICY },
-  'compute.networkEndpointGroups': {
+  'compute.instanceTemplates': () => ({
+    ...below('properties', {
+      ...ofMachineAndTemplate(),
+      ...below('disks', diskOfTemplate()),
+      resourcePolicies: sent('compute.resourcePolicies'),
+    }),
+    sourceInstance: fullOnly('compute.instances'),
+    'sourceInstanceParams.diskConfigs.customImage': sent('compute.images'),
+  }),
+  'compute.instantSnapshots': () => ({ sourceDisk: DISK_AS_WRITTEN }),
+  'compute.interconnectAttachments': () => ({ router: ROUTER, 'l2Forwarding.network': NETWORK }),
+  'compute.machineImages': () => ({ 'sourceDiskEncryptionKeys.sourceDisk': DISK_AS_WRITTEN }),
+  'compute.networkEdgeSecurityServices': () => ({ securityPolicy: SECURITY_POLICY }),
+  'compute.networkEndpointGroups': () => ({
     ...IN_NETWORK,
     'cloudRun.service': RUN_SERVICE_ID,
     'cloudFunction.function': FUNCTION_ID,
     'networkEndpoints.instance': MACHINE_ID,
-  },
-  'compute.networks.peerings': { network: NETWORK },
-  'compute.nodeGroups': { nodeTemplate: completed('compute.nodeTemplates') },
-  'compute.routers': { network: NETWORK, ...below('interfaces', ROUTER_INTERFACE), ...below('nats', NAT) },
-  'compute.routers.bgpPeers': { routerApplianceInstance: sent('compute.instances') },
-  'compute.routers.interfaces': ROUTER_INTERFACE,
-  'compute.routers.nats': NAT,
-  'compute.routes': {
-    network: NETWORK,
+    pscTargetService: { ...sent('compute.serviceAttachments'), takesOthers: true },
+  }),
+  'compute.networks': () => ({ networkProfile: completed('projects/{project}/global/networkProfiles/{name}') }),
+  'compute.networks.peerings': () => ({ network: PARTIAL_NETWORK }),
+  'compute.nodeGroups': () => ({ nodeTemplate: completed('compute.nodeTemplates') }),
+  'compute.routers': () => ({
+    network: PARTIAL_NETWORK,
+    ...below('interfaces', routerInterface()),
+    ...below('nats', nat()),
+    'bgpPeers.routerApplianceInstance': sent('compute.instances'),
+    nccGateway: fullOnly('networkconnectivity.spokes'),
+  }),
+  'compute.routers.bgpPeers': () => ({ routerApplianceInstance: sent('compute.instances') }),
+  'compute.routers.interfaces': routerInterface,
+  'compute.routers.nats': nat,
+  'compute.routes': () => ({
+    network: PARTIAL_NETWORK,
     nextHopInstance: MACHINE,
     nextHopVpnTunnel: unclearInTerraform(completed('compute.vpnTunnels')),
-    nextHopGateway: completed('global/gateways/{name}'),
+    nextHopGateway: { ...completed('global/gateways/{name}'), withoutKeys: 'global/gateways/{name}' },
     nextHopIlb: refused('compute.forwardingRules', 'regions/<region>/forwardingRules/<rule>, or an IP address'),
-  },
-  'compute.serviceAttachments': { natSubnets: SUBNET, 'consumerAcceptLists.networkUrl': NETWORK_LINK },
-  'compute.snapshots': { sourceDisk: DISK_AS_WRITTEN },
-  'compute.subnetworks': { network: NETWORK },
-  'compute.targetGrpcProxies': { urlMap: URL_MAP },
-  'compute.targetHttpProxies': { urlMap: URL_MAP },
-  'compute.targetHttpsProxies': { urlMap: URL_MAP, ...TLS },
-  'compute.targetInstances': { instance: MACHINE, network: NETWORK },
-  'compute.targetPools': {
+    nextHopNetwork: NETWORK,
+  }),
+  'compute.serviceAttachments': () => ({ natSubnets: SUBNET, 'consumerAcceptLists.networkUrl': NETWORK_LINK }),
+  'compute.snapshots': () => ({ sourceDisk: DISK_AS_WRITTEN }),
+  'compute.subnetworks': () => ({
+    network: PARTIAL_NETWORK,
+    ...rangeSources(),
+    ...below('secondaryIpRanges', rangeSources()),
+  }),
+  'compute.targetGrpcProxies': () => ({ urlMap: URL_MAP }),
+  'compute.targetHttpProxies': () => ({ urlMap: URL_MAP }),
+  'compute.targetHttpsProxies': () => ({
+    urlMap: URL_MAP,
+    ...tls(),
+    authorizationPolicy: fullOnly('networksecurity.authorizationPolicies'),
+    serverTlsPolicy: fullOnly('networksecurity.serverTlsPolicies'),
+  }),
+  'compute.targetInstances': () => ({ instance: MACHINE, network: NETWORK }),
+  'compute.targetPools': () => ({
     healthChecks: completed('compute.httpHealthChecks'),
     instances: MACHINE_AS_WRITTEN,
     securityPolicy: SECURITY_POLICY,
-  },
-  'compute.targetSslProxies': { service: BACKEND_SERVICE, ...TLS },
-  'compute.targetTcpProxies': { service: BACKEND_SERVICE },
-  'compute.targetVpnGateways': { network: NETWORK },
-  'compute.urlMaps': {
-    ...DEFAULT_ROUTE,
-    ...below('pathMatchers', DEFAULT_ROUTE),
+  }),
+  'compute.targetSslProxies': () => ({ service: BACKEND_SERVICE, ...tls() }),
+  'compute.targetTcpProxies': () => ({ service: BACKEND_SERVICE }),
+  'compute.targetVpnGateways': () => ({ network: NETWORK }),
+  'compute.urlMaps': () => ({
+    ...defaultRoute(),
+    ...below('pathMatchers', defaultRoute()),
     ...below(['pathMatchers.pathRules', 'pathMatchers.routeRules'], {
       service: BACKEND,
-      ...below('routeAction', ROUTE_ACTION),
+      ...below('routeAction', routeAction()),
       ...below('customErrorResponsePolicy', ERROR_PAGES),
     }),
     'tests.service': BACKEND,
-  },
-  'compute.vpnGateways': { network: NETWORK },
-  'compute.vpnTunnels': {
+  }),
+  'compute.vpnGateways': () => ({ network: NETWORK }),
+  'compute.vpnTunnels': () => ({
     router: ROUTER,
     vpnGateway: completed('compute.vpnGateways'),
     peerGcpGateway: completed('compute.vpnGateways'),
     targetVpnGateway: completed('compute.targetVpnGateways'),
     peerExternalGateway: completed('compute.externalVpnGateways'),
-  },
-  'container.clusters': {
+  }),
+  'container.clusters': () => ({
     network: NETWORK_ID,
     subnetwork: local(SUBNET_ID),
-    ...below(['nodeConfig', 'nodePools.config', 'autoscaling.autoprovisioningNodePoolDefaults'], NODES),
+    ...below('nodeConfig', nodeConfig()),
+    ...below('nodePools', nodePool()),
+    ...below('nodePoolDefaults.nodeConfigDefaults', containerd()),
+    ...below('autoscaling.autoprovisioningNodePoolDefaults', NODES),
     'databaseEncryption.keyName': KEY,
     'notificationConfig.pubsub.topic': TOPIC,
     'resourceUsageExportConfig.bigqueryDestination.datasetId': DATASET_ID,
-  },
-  'container.clusters.nodePools': {
-    ...below('config', NODES),
-    ...below('networkConfig.additionalNodeNetworkConfigs', IN_NETWORK_AS_WRITTEN),
-  },
-  'datamigration.connectionProfiles': { 'cloudsql.settings.ipConfig.privateNetwork': completedByTerraform(NETWORK_ID) },
-  'dataproc.batches': DATAPROC_SERVERLESS,
-  'dataproc.clusters': DATAPROC_CLUSTER,
-  'dataproc.sessions': DATAPROC_SERVERLESS,
-  'dataproc.sessionTemplates': DATAPROC_SERVERLESS,
-  'dataproc.workflowTemplates': below('placement.managedCluster', DATAPROC_CLUSTER),
-  'dns.managedZones': {
+    ...below(['privateClusterConfig', 'controlPlaneEndpointsConfig.ipEndpointsConfig'], {
+      privateEndpointSubnetwork: local(SUBNET_ID),
+    }),
+    'autoscaling.autoprovisioningRestrictionConfig.authorizedServiceAccounts': MEMBER,
+    ...below('addonsConfig.wizSensorConfig', {
+      apiKeySecretUri: SECRET_VERSION,
+      proxySecretUri: SECRET_VERSION,
+      registrySecretUri: SECRET_VERSION,
+    }),
+    ...below('userManagedKeysConfig', {
+      aggregationCa: CA_POOL,
+      clusterCa: CA_POOL,
+      etcdApiCa: CA_POOL,
+      etcdPeerCa: CA_POOL,
+      controlPlaneDiskEncryptionKey: KEY,
+      gkeopsEtcdBackupEncryptionKey: KEY,
+      serviceAccountSigningKeys: KEY_VERSION,
+      serviceAccountVerificationKeys: KEY_VERSION,
+    }),
+  }),
+  'container.clusters.nodePools': nodePool,
+  'datamigration.connectionProfiles': () => ({
+    'cloudsql.settings.ipConfig.privateNetwork': completedByTerraform(NETWORK_ID),
+  }),
+  'dataproc.batches': dataprocServerless,
+  'dataproc.clusters': dataprocCluster,
+  'dataproc.sessions': dataprocServerless,
+  'dataproc.sessionTemplates': dataprocServerless,
+  'dataproc.workflowTemplates': () => below('placement.managedCluster', dataprocCluster()),
+  'dns.managedZones': () => ({
     ...below(['privateVisibilityConfig.networks', 'peeringConfig.targetNetwork'], { networkUrl: NETWORK_LINK }),
     'privateVisibilityConfig.gkeClusters.gkeClusterName': refused(
       'container.clusters',
       'projects/<project>/locations/<location>/clusters/<cluster>',
     ),
-  },
-  'dns.managedZones.rrsets': ROUTING_POLICY,
-  'dns.policies': { 'networks.networkUrl': NETWORK_LINK },
-  'dns.responsePolicies': { 'networks.networkUrl': NETWORK_LINK },
-  'dns.responsePolicies.rules': below('localData.localDatas', ROUTING_POLICY),
-  'eventarc.triggers': {
+    'serviceDirectoryConfig.namespace.namespaceUrl': refused(
+      'servicedirectory.namespaces',
+      'https://servicedirectory.googleapis.com/v1/projects/<project>/locations/<region>/namespaces/<namespace>',
+    ),
+  }),
+  'dns.managedZones.rrsets': () => ({
+    ...routingPolicy(),
+    'routingPolicy.healthCheck': refused('compute.healthChecks', '"{{ steps.<health check>.resource.selfLink }}"'),
+  }),
+  'dns.policies': () => ({ 'networks.networkUrl': NETWORK_LINK }),
+  'dns.responsePolicies': () => ({ 'networks.networkUrl': NETWORK_LINK }),
+  'dns.responsePolicies.rules': () => below('localData.localDatas', routingPolicy()),
+  'eventarc.triggers': () => ({
     serviceAccount: ACCOUNT,
     channel: sent('eventarc.channels'),
     'transport.pubsub.topic': TOPIC,
@@ -406,71 +646,125 @@ const byKind: ReferenceTable['byKind'] = {
       'gke.cluster': CLUSTER_ID,
       'networkConfig.networkAttachment': NETWORK_ATTACHMENT,
     }),
-  },
-  'file.instances': {
+  }),
+  'file.instances': () => ({
     ...ENCRYPTED,
     ...below('networks', { network: NETWORK_ID, reservedIpRange: RANGE_ID }),
     'fileShares.sourceBackup': refused('file.backups', 'projects/<project>/locations/<region>/backups/<backup>'),
-  },
-  'firestore.databases': below('cmekConfig', ENCRYPTED),
-  'logging.buckets': below('cmekSettings', ENCRYPTED),
-  'logging.sinks': {
+    'fileShares.nfsExportOptions.network': sent('compute.networks'),
+    'fileShares.sourceBackupdrBackup': fullOnly('backupdr.backupVaults.dataSources.backups'),
+    'replication.replicas.peerInstance': fullOnly('file.instances'),
+  }),
+  'firestore.databases': () => below('cmekConfig', ENCRYPTED),
+  'iam.workloadIdentityPools': () => ({ 'inlineCertificateIssuanceConfig.caPools.*': CA_POOL }),
+  'iam.workloadIdentityPools.providers': () => ({ actorProviders: sent('iam.workloadIdentityPools.providers') }),
+  'logging.buckets': () => below('cmekSettings', ENCRYPTED),
+  'logging.sinks': () => ({
     destination: {
       to: ['storage.buckets', 'bigquery.datasets', 'pubsub.topics', 'logging.buckets'],
       bareId: 'refused',
+      nameIn: destinationName,
       takes: /\.googleapis\.com\//,
       instead: () =>
         "the API's host first: storage.googleapis.com/<bucket>, or pubsub.googleapis.com/projects/<project>/topics/<topic>",
     },
-  },
-  'managedidentities.peerings': AUTHORIZED_NETWORK,
-  'memcache.instances': AUTHORIZED_NETWORK,
-  'monitoring.alertPolicies': {
+  }),
+  'managedidentities.peerings': authorizedNetwork,
+  'memcache.instances': authorizedNetwork,
+  'monitoring.alertPolicies': () => ({
     notificationChannels: CHANNEL,
     'alertStrategy.notificationChannelStrategy.notificationChannelNames': CHANNEL,
-  },
-  'monitoring.uptimeCheckConfigs': { 'syntheticMonitor.cloudFunctionV2.name': sent('cloudfunctions.functions') },
-  'pubsub.subscriptions': {
-    topic: TOPIC,
+  }),
+  'monitoring.uptimeCheckConfigs': () => ({
+    'syntheticMonitor.cloudFunctionV2.name': sent('cloudfunctions.functions'),
+    'resourceGroup.groupId': sent('monitoring.groups', 'groups'),
+    'internalCheckers.network': sent('compute.networks'),
+  }),
+  'pubsub.subscriptions': () => ({
+    topic: { ...TOPIC, withoutKeys: 'projects/{project}/topics/{name}' },
     'deadLetterPolicy.deadLetterTopic': TOPIC,
     'bigqueryConfig.table': sent('bigquery.datasets.tables'),
     'cloudStorageConfig.bucket': BUCKET_ID,
-    ...below(['bigqueryConfig', 'cloudStorageConfig', 'pushConfig.oidcToken'], { serviceAccountEmail: EMAIL }),
-  },
-  'pubsub.topics': {
+    ...below(['bigqueryConfig', 'bigtableConfig', 'cloudStorageConfig', 'pushConfig.oidcToken'], {
+      serviceAccountEmail: EMAIL,
+    }),
+    'bigtableConfig.table': fullOnly('bigtableadmin.instances.tables'),
+    ...inference(),
+  }),
+  'pubsub.topics': () => ({
     ...ENCRYPTED,
     'schemaSettings.schema': completed('pubsub.schemas'),
     'ingestionDataSourceSettings.cloudStorage.bucket': BUCKET_ID,
-  },
-  'pubsublite.admin.subscriptions': { topic: completedByTerraform(sent('projects/{project}/{place}/topics/{name}')) },
-  'pubsublite.admin.topics': {
+    ...below(
+      'ingestionDataSourceSettings',
+      below(['awsKinesis', 'awsMsk', 'azureEventHubs', 'confluentCloud'], { gcpServiceAccount: EMAIL }),
+    ),
+    ...inference(),
+  }),
+  'pubsublite.admin.subscriptions': () => ({
+    topic: completedByTerraform(sent('projects/{project}/{place}/topics/{name}')),
+  }),
+  'pubsublite.admin.topics': () => ({
     'reservationConfig.throughputReservation': completedByTerraform(sent('pubsublite.admin.reservations')),
-  },
-  'redis.instances': { ...AUTHORIZED_NETWORK, reservedIpRange: RANGE_ID, customerManagedKey: KEY },
-  'run.jobs': below('template.template', REVISION),
-  'run.services': below('template', REVISION),
-  'secretmanager.secrets': {
+  }),
+  'redis.instances': () => ({
+    ...authorizedNetwork(),
+    reservedIpRange: RANGE_ID,
+    customerManagedKey: KEY,
+    secondaryIpRange: { ...RANGE_ID, keywords: ['auto'] },
+  }),
+  'run.jobs': () => below('template.template', revision()),
+  'run.services': () => ({
+    ...below('template', revision()),
+    ...below('buildConfig', {
+      serviceAccount: ACCOUNT,
+      workerPool: fullOnly('cloudbuild.workerPools'),
+      sourceLocation: BUCKET_URL,
+    }),
+    'template.serviceMesh.mesh': fullOnly('networkservices.meshes'),
+    ...below('spec.template.spec', {
+      serviceAccountName: ACCOUNT,
+      // A bare name may be an alias from an annotation.
+      'volumes.secret.secretName': sent('secretmanager.secrets'),
+      ...below(['containers', 'sandboxes.templates'], {
+        'env.valueFrom.secretKeyRef.name': sent('secretmanager.secrets'),
+      }),
+    }),
+  }),
+  'secretmanager.secrets': () => ({
     'topics.name': TOPIC,
     'customerManagedEncryption.kmsKeyName': KEY,
     ...below(['replication.automatic', 'replication.userManaged.replicas'], {
       'customerManagedEncryption.kmsKeyName': KEY,
     }),
-  },
-  // This hand-written kind completes its network itself.
-  'servicenetworking.services.connections': { network: NETWORK_ID, reservedPeeringRanges: RANGE_ID },
-  'spanner.instances': { config: completed('projects/{project}/instanceConfigs/{name}') },
-  'spanner.instances.databases': below('encryptionConfig', { ...ENCRYPTED, kmsKeyNames: KEY }),
-  'sqladmin.instances': {
+  }),
+  'servicenetworking.services.connections': () => ({ network: NETWORK_ID, reservedPeeringRanges: RANGE_ID }),
+  'spanner.instances': () => ({ config: completed('projects/{project}/instanceConfigs/{name}') }),
+  'spanner.instances.databases': () => below('encryptionConfig', { ...ENCRYPTED, kmsKeyNames: KEY }),
+  'sqladmin.instances': () => ({
     masterInstanceName: SQL_INSTANCE_ID,
     ...below('diskEncryptionConfiguration', ENCRYPTED),
-    ...below('settings.ipConfiguration', { privateNetwork: NETWORK, allocatedIpRange: RANGE_ID }),
-  },
-  'storage.buckets': {
+    ...below('settings.ipConfiguration', {
+      privateNetwork: NETWORK,
+      allocatedIpRange: RANGE_ID,
+      serverCaPool: CA_POOL,
+      'pscConfig.networkAttachmentUri': NETWORK_ATTACHMENT,
+      'pscConfig.pscAutoConnections.consumerNetwork': fullOnly('compute.networks'),
+    }),
+    'settings.activeDirectoryConfig.adminCredentialSecretName': sent('secretmanager.secrets'),
+    'settings.sqlServerAuditConfig.bucket': BUCKET_URL,
+    ...below(['onPremisesConfiguration', 'replicaConfiguration.mysqlReplicaConfiguration'], {
+      dumpFilePath: BUCKET_URL,
+    }),
+    'onPremisesConfiguration.sourceInstance.name': sent('sqladmin.instances'),
+    'replicationCluster.failoverDrReplicaName': sent('sqladmin.instances'),
+  }),
+  'storage.buckets': () => ({
     'encryption.defaultKmsKeyName': KEY,
     'logging.logBucket': BUCKET_ID,
     'ipFilter.vpcNetworkSources.network': sent('compute.networks'),
-  },
-  'vpcaccess.connectors': { network: NETWORK_ID, 'subnet.name': SUBNET_ID },
+  }),
+  'vpcaccess.connectors': () => ({ network: NETWORK_ID, 'subnet.name': SUBNET_ID }),
 };
 
 const byFieldName: ReferenceTable['byFieldName'] = [
@@ -487,18 +781,3 @@ const byFieldName: ReferenceTable['byFieldName'] = [
 ];
 
 export const references: ReferenceTable = { byKind, byFieldName };
-
-/** Default accounts and service agents are Google's own, and appear when they are first needed. */
-const OWN_ACCOUNT = /^(?!service-(?:org-|folder-)?\d+@)[a-z][\w-]*@(?!gcp-sa-)([\w-]+)\.iam\.gserviceaccount\.com$/;
-
-/** The relative names behind an account's address and a sink's bucket, which are no paths. Null for other values. */
-export function unusualNames(value: string, reference: Reference, own: string): readonly string[] | null {
-  if (reference.to.includes('iam.serviceAccounts')) {
-    const isId = /^[\w-]+$/.test(value) && value !== 'default';
-    const address = isId ? `${value}@${projectOf(own)}.iam.gserviceaccount.com` : lastId(value);
-    const [email, project] = OWN_ACCOUNT.exec(address) ?? [];
-    return email === undefined ? [] : [`projects/${project}/serviceAccounts/${email}`];
-  }
-  const bucket = /^storage\.googleapis\.com\/(.+)/.exec(value)?.[1];
-  return bucket === undefined ? null : [`b/${bucket}`];
-}

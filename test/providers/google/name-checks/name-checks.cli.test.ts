@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { complaintsOf, emulatedFolder } from '../../../support/cloud/emulated-life.ts';
-import { ACCOUNT, type Cloud, expectExit, ORG } from '../../../support/cloud/google.ts';
+import { ACCOUNT, type Cloud, expectExit, ORG, stepAt } from '../../../support/cloud/google.ts';
 import { enable, google, playbookText, project, type Step } from '../../../support/cloud/playbooks.ts';
 import { openRealisticCloud } from '../../../support/cloud/realistic.ts';
 import { FOREIGN_PROJECT, openProject, openProjectWith, PROJECT } from '../../../support/cloud/resources.ts';
@@ -26,6 +26,19 @@ const machine = (nic: object, sourceImage = IMAGE, more = {}) =>
 const runningAs = (email: string) => machine({ network: 'main' }, IMAGE, { serviceAccounts: [{ email }] });
 const service = (template: object) =>
   ensure('web', 'run.services', { template: { containers: [{ image: 'nginx' }], ...template } });
+const grantTo = (member: string, role = 'roles/logging.viewer') =>
+  google('grant', 'iam.bindings.ensure', { resource: PROJECT, role, member });
+const account = (id: string, project = 'acme-logs') => `serviceAccount:${id}@${project}.iam.gserviceaccount.com`;
+const SECRET = ensure('key', 'secretmanager.secrets', { name: 'password', replication: { automatic: {} } });
+const mirror = (secret: string) =>
+  ensure('mirror', 'artifactregistry.repositories', {
+    format: 'DOCKER',
+    remoteRepositoryConfig: {
+      upstreamCredentials: {
+        usernamePasswordCredentials: { passwordSecretVersion: `${PROJECT}/secrets/${secret}/versions/latest` },
+      },
+    },
+  });
 
 async function warningsOf(cloud: Cloud, steps: readonly Step[], defaults = {}, ...flags: string[]) {
   cloud.declare(steps, { ...KEYS, ...defaults });
@@ -97,6 +110,50 @@ describe('an undeclared reference', () => {
     expect(readsOf(cloud, 'networks/vpc')).toBe(1);
   });
 
+  test('stands under "Not checked" if its read fails', async () => {
+    const cloud = await openProject();
+    cloud.deny('networks/mian');
+    cloud.declare([subnet('mian'), router('mian')], KEYS);
+    const { code, stdout } = await cloud.run(['plan', 'playbook.yaml']);
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/Not checked.*1 reference.*networks\/mian/s);
+  });
+
+  test.each<[string, object]>([
+    ['secretmanager.secrets.versions', { secret: 'pasword', generate: { length: 32 } }],
+    [
+      'iam.bindings',
+      {
+        resource: `//secretmanager.googleapis.com/${PROJECT}/secrets/key`,
+        role: 'roles/secretmanager.viewer',
+        member: 'group:ops@acme.example',
+      },
+    ],
+  ])('has one read and one warning if it holds the %s', async (kind, input) => {
+    const cloud = await openProject();
+    cloud.declare([SECRET, google('it', `${kind}.ensure`, { ...input })], KEYS);
+    expect(stepAt((await cloud.plan()).plan, 'it').diagnostics).toMatchObject([
+      { code: 'NOT_FOUND', hint: expect.stringContaining('did you mean "password"') },
+    ]);
+    expect(readsOf(cloud, 'secrets/pasword') + readsOf(cloud, 'secrets/key')).toBe(1);
+  });
+
+  test.each([
+    account('service-123', 'gcp-sa-pubsub'),
+    account('service-123', 'compute-system'),
+    account('bq-123', 'bigquery-encryption'),
+    account('theirs', 'their-project'),
+    account('Worker'),
+    'serviceAccount:123-compute@developer.gserviceaccount.com',
+    'serviceAccount:acme-logs@appspot.gserviceaccount.com',
+    'serviceAccount:acme-logs.svc.id.goog[shop/web]',
+    'user:ann@acme.example',
+  ])('is not read for a grant to %s', async (member) => {
+    const cloud = await openProject();
+    expect(await warningsOf(cloud, [WORKER, grantTo(member)])).toEqual([]);
+    expect(readsOf(cloud, 'serviceAccounts/')).toBe(readsOf(cloud, 'serviceAccounts/worker'));
+  });
+
   test('is not read if the log owns it', async () => {
     const cloud = await openProjectWith([VPC], { ...KEYS, stack: 'network' });
     expect(await warningsOf(cloud, [subnet('main')])).toEqual([]);
@@ -146,6 +203,20 @@ describe('an undeclared reference', () => {
         }),
       ],
     ],
+    [`did you mean "${account('worker')}"`, [WORKER, grantTo(account('wroker'))]],
+    [`${PROJECT}/roles/deployer`, [grantTo('user:ann@acme.example', `${PROJECT}/roles/deployer`)]],
+    [`did you mean "${PROJECT}/secrets/password/versions/latest"`, [SECRET, mirror('pasword')]],
+    [
+      'did you mean "gs://images/disk.tar.gz"',
+      [
+        ensure('images', 'storage.buckets', { location: 'EU' }),
+        ensure('boot', 'compute.disks', { sourceStorageObject: 'gs://imgaes/disk.tar.gz' }),
+      ],
+    ],
+    [
+      '"nextHopNetwork" means',
+      [VPC, ensure('out', 'compute.routes', { network: 'main', destRange: '10.0.0.0/8', nextHopNetwork: 'mian' })],
+    ],
     ['subnetworks/main', [VPC, machine({ subnetwork: 'main' })]],
     ['did you mean "main"', [VPC, ensure('apps', 'container.clusters', { network: 'mian', initialNodeCount: 1 })]],
   ])('is found in each spelling: %s', async (text, steps) => {
@@ -158,6 +229,7 @@ describe('an undeclared reference', () => {
       [ensure('main', 'compute.networks', { autoCreateSubnetworks: true }), machine({ subnetwork: 'main' })],
     ],
     ['a boot disk', [VPC, machine({ network: 'main' }), ensure('copy', 'compute.disks', { sourceDisk: 'jump' })]],
+    ['the latest version of a declared secret', [SECRET, mirror('password')]],
     ['a default account', [VPC, runningAs('123-compute@developer.gserviceaccount.com')]],
     ['the keyword for a default account', [VPC, runningAs('default')]],
     ["a declared account's id, which Cloud Run may take", [WORKER, service({ serviceAccount: 'worker' })]],
@@ -276,4 +348,13 @@ test('a short name may end in a filtered result', async () => {
     change: 'create',
     desired: { name: `${PROJECT}/topics/t-MAIN` },
   });
+});
+
+test.each([
+  [`${PROJECT}/regions/europe-west1/routers/edge`, 'global/networks/main'],
+  ['edge', `${PROJECT}/global/networks/main`],
+])('a router named %s sends its short network as the releases did', async (name, network) => {
+  const cloud = await openProject();
+  cloud.declare([ensure('edge', 'compute.routers', { name, network: 'main' })], KEYS);
+  expect((await cloud.plan()).plan.steps[0]).toMatchObject({ desired: { network } });
 });

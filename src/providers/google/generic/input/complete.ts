@@ -18,14 +18,7 @@ export function completeInput(kind: ApiKind, verb: Verb, step: WrittenInput) {
   if (completion.problems.length > 0) return { input: named, completion };
   const placed = withPlaceFields(kind, verb, { ...step, input: named }, isShort, completion);
   const { normalize = (input: ValueObject) => input } = kind.rules.input;
-  if (verb !== 'ensure') return { input: normalize(placed), completion };
-  // `normalize` completes a few references in its own way. A step that needs no key keeps those values.
-  const isReleased = completion.used.size === 0 && kind.rules.input.normalize !== undefined;
-  const referrer = { kind, completion, isShort, checksResults: !isReleased };
-  const input = isReleased
-    ? withFullReferences(normalize(placed), referrer)
-    : normalize(withFullReferences(placed, referrer));
-  return { input, completion };
+  return { input: normalize(withFullReferences(placed, { kind, verb, completion, isShort })), completion };
 }
 
 /** The places that are no piece of the name: a bucket's project, a tag key's parent, a Cloud SQL instance's region. */

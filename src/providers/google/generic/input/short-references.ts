@@ -2,40 +2,57 @@
 
 import { withValue } from '../../../../core/paths.ts';
 import type { PlaceKey } from '../../../../core/steps/common-keys.ts';
-import { isUnknown, textAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
+import { isUnknown, onceWeakly, textAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { problem } from '../../../kit/inputs.ts';
 import { type InputCompletion, stepNamedBy } from '../../definition/place-keys.ts';
 import { isZone, lastId, placeOf, projectOf, regionOf, relativeName } from '../../tables/names.ts';
 import type { ApiKind } from '../model/collections.ts';
 import { type NameTemplate, namingOf, placedIn, templateOf } from '../model/name-templates.ts';
-import { type Referring, referringValues } from '../model/references.ts';
+import { type References, type Referring, referringValues } from '../model/references.ts';
+import type { Verb } from './short-name.ts';
 
 interface Referrer {
   readonly kind: ApiKind;
+  readonly verb: Verb;
   readonly completion: InputCompletion;
   /** The keys may give the pieces that the step's own name lacks. */
   readonly isShort: boolean;
-  /** Checks the short names in other steps' results too. They are completed only once they are known. */
-  readonly checksResults: boolean;
 }
 
+const hasKeylessForms = onceWeakly((references: References) =>
+  Object.values(references).some((one) => one.withoutKeys),
+);
+
 export function withFullReferences(input: ValueObject, referrer: Referrer): ValueObject {
-  const own = textAt(input, 'name') || textAt(input, 'parent');
-  if (own === '') return input;
+  const { references } = referrer.kind.rules;
+  const own = relativeName(textAt(input, 'name') || textAt(input, 'parent'));
+  const isPlaced = own !== '' && referrer.verb === 'ensure';
+  const isKeyless = !isPlaced || (referrer.completion.used.size === 0 && hasKeylessForms(references));
+  const fullValue = (one: Referring): Value => {
+    if (!isKeyless) return completed(one, own, referrer);
+    return keylessName(one, own) ?? (isPlaced && !isUnknown(one.value) ? completed(one, own, referrer) : one.value);
+  };
   let result = input;
-  for (const one of referringValues(referrer.kind.rules.references, input)) {
-    const value = one.reference.bareId === 'completed' ? completed(one, relativeName(own), referrer) : one.value;
+  for (const one of referringValues(references, input)) {
+    const value = one.reference.bareId === 'completed' ? fullValue(one) : one.value;
     if (value !== one.value) result = withValue(result, one.path, value);
   }
   return result;
 }
 
+function keylessName({ value, reference: { withoutKeys } }: Referring, own: string): string | undefined {
+  if (withoutKeys === undefined || typeof value !== 'string' || SHORT_NAME.exec(value)?.[2] !== value) return undefined;
+  const name = withoutKeys.replace('{project}', projectOf(own)).replace('{name}', value);
+  return name.includes('//') ? undefined : name;
+}
+
 /** An id, or the collection and the id. An IP address is none. */
 const SHORT_NAME = /^(?:(\w+)\/)?([a-z][\w.@~+%-]*|\*)$/i;
 
+/** A short name in another step's result is only checked. It is completed once it is known. */
 function completed({ value, reference, path }: Referring, own: string, referrer: Referrer): Value {
   const { kind, completion, isShort } = referrer;
-  const from = referrer.checksResults ? stepNamedBy(value) : undefined;
+  const from = stepNamedBy(value);
   const text = from === undefined ? value : '*';
   const [, word, id] = (typeof text === 'string' && SHORT_NAME.exec(text)) || [];
   if (id === undefined || reference.keywords?.includes(String(text))) return value;

@@ -21,8 +21,17 @@ export interface Reference {
   readonly takes?: RegExp;
   /** For `refused`: what to write instead. */
   readonly instead?: (written: string) => string;
-  /** For `completed`: the short values that Google takes as they are. */
+  /** The short values that Google takes as they are, and that name no resource. */
   readonly keywords?: readonly string[];
+  /**
+   * For `completed`: the name in a step that takes nothing from the keys of place, also in a delete. The digests of
+   * released plans have this spelling, and such a step's references are not held against other steps' places.
+   */
+  readonly withoutKeys?: string;
+  /** The relative name behind a value that is no plain path, in the resource `own`. Null if there is none to check. */
+  readonly nameIn?: (value: string, own: string) => string | null;
+  /** The field takes other things too, and often a stranger's resource. A project that the run lacks is not checked. */
+  readonly takesOthers?: boolean;
   /** For `completed`: the start of a link, if the field takes no relative name. */
   readonly base?: string;
   /**
@@ -38,7 +47,8 @@ export interface Reference {
 export type References = Readonly<Record<string, Reference>>;
 
 export interface ReferenceTable {
-  readonly byKind: Readonly<Record<string, References>>;
+  /** By the type that facts have. */
+  readonly byKind: Readonly<Record<string, () => References>>;
   /** Guesses for any kind, by the end of a field's path. They only order steps, where a wrong one does no harm. */
   readonly byFieldName: readonly (readonly [path: RegExp, reference: Reference])[];
 }

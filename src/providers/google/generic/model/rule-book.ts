@@ -1,4 +1,4 @@
-import { once } from '../../../../core/values/value.ts';
+import { lazily, once } from '../../../../core/values/value.ts';
 import type { DefaultsByKind } from '../../definition/default-values.ts';
 import type { ReferenceTable } from './references.ts';
 import { NO_RULES, type Refinement, type Rules, type ShortFormRules } from './refine.ts';
@@ -39,15 +39,18 @@ export class RuleBook {
   }
 
   /** By the action without `google.` and the verb: `pubsub.topics`. */
-  readonly ofKind = once(
-    (kind): Rules => ({
+  readonly ofKind = once((kind): Rules => {
+    const references = lazily(() => this.#references[kind]?.() ?? NO_RULES.references);
+    return {
       ...(this.#byKind.get(kind) ?? NO_RULES),
       service: this.ofService(kind.replace(/\..*/, '')),
       shortForm: this.#shortFormOf(kind),
       defaults: [kind, kind.replace(/\..*/, '')].flatMap((key) => this.#defaults[key] ?? []),
-      references: this.#references[kind] ?? NO_RULES.references,
-    }),
-  );
+      get references() {
+        return references();
+      },
+    };
+  });
 
   #shortFormOf(kind: string): ShortFormRules {
     const outer = kind.includes('.') ? this.#shortFormOf(kind.replace(/\.[^.]*$/, '')) : {};

@@ -79,8 +79,8 @@ const NETWORK_FIELDS = ['network', 'authorizedNetwork', 'privateNetwork'];
 
 /** The name that Google takes a bare id for, in the resource `own`. Null if it is no id, or a piece is unknown. */
 export function meaningOfId({ value, reference, around }: Referring, own: string): string | null {
-  const { meaning, followsNetwork } = reference;
-  if (meaning === undefined || typeof value !== 'string') return null;
+  const { meaning, followsNetwork, keywords } = reference;
+  if (meaning === undefined || typeof value !== 'string' || keywords?.includes(value)) return null;
   // Outside of projects an id may have any sign, as a bucket's object does.
   const [, givenProject, id] = meaning.startsWith('projects/') ? (BARE_ID.exec(value) ?? []) : ['', undefined, value];
   if (id === undefined) return null;

@@ -49,6 +49,7 @@ import { Field } from '../../generic/model/field.ts';
 import { NO_RULES } from '../../generic/model/refine.ts';
 import { numberedName } from '../../generic/read/lookups.ts';
 import { nameSegments, projectUrn } from '../../names.ts';
+import { missingHolder } from '../../reads/missing-holder.ts';
 import { ABSENT, found, invisible, isInsidePending, placeUnknown, unreadable } from '../../reads/observing.ts';
 import type { Answer, Reads } from '../../reads/reads.ts';
 import { valueOr } from '../../reads/reads.ts';
@@ -222,8 +223,7 @@ class Element {
     if (late !== undefined) return placeUnknown(target, late);
     const perimeter = await readPerimeter(desired, reads);
     if (perimeter.kind === 'failed' && perimeter.status !== 404) return unreadable(perimeter, target);
-    if (perimeter.kind === 'failed')
-      return { kind: 'absent', warnings: pending.size > 0 ? [] : [noPerimeter(desired)] };
+    if (perimeter.kind === 'failed') return { kind: 'absent', warnings: pending.size > 0 ? [] : [noPerimeter(target)] };
     const key = await liveKey(desired, target.resourceId, reads);
     if (key.kind === 'failed') return pending.size > 0 ? ABSENT : invisible(key, target, projectOf(desired));
     const live = this.#elementsIn(perimeter.value, desired).find((one) => keyOf(one) === key.value);
@@ -339,9 +339,9 @@ async function liveKey(desired: ValueObject, id: string | null | undefined, read
   return numbered === undefined ? await numberedName(resource, reads) : { kind: 'ok', value: numbered };
 }
 
-function noPerimeter(desired: ValueObject): Diagnostic {
-  const hint = 'Correct "perimeter", or apply the stack that makes it first.';
-  return diagnostic('NOT_FOUND', `${perimeterOf(desired)} does not exist.`, { severity: 'warning', hint });
+function noPerimeter(target: Target): Diagnostic {
+  const name = perimeterOf(target.desired);
+  return missingHolder(name, `${name} does not exist. If another stack makes it, apply that stack first.`, target);
 }
 
 /** A project's step declares its id, so the element has its URN before the project has a number. */

@@ -1,11 +1,9 @@
 import { unansweredDefault, withFields } from '../../generic/model/common-rules.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
-import { withNetworkPath } from './network.ts';
 import { COMPUTE_LINKS } from './users.ts';
 
 export const refinement = refine('compute.addresses', {
   example: { project: 'acme-net', region: 'europe-west1', name: 'egress', labels: { team: 'net' } },
-  input: { normalize: withNetworkPath },
   requests: {
     additions: { networkTier: null },
     complete: {

@@ -12,7 +12,7 @@ import { type LinkProblem, problem } from '../../../kit/inputs.ts';
 import { containsPorts, containsRange } from '../../../kit/narrowing.ts';
 import { gainedIn, wideningOfWhole } from '../../../kit/widening.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
-import { warnIfLogsStayOff, withNetworkPath, withoutIdleLogs } from './network.ts';
+import { warnIfLogsStayOff, withoutIdleLogs } from './network.ts';
 import { DENIES, hasNoSource, isOpen, lacks, OPEN_SOURCES, portsIn, protocolName, SOURCES } from './traffic-rules.ts';
 
 export const sameProtocol: Same = (declared, live) => protocolName(String(declared)) === protocolName(String(live));
@@ -78,7 +78,7 @@ export const refinement = refine('compute.firewalls', {
     allowed: [{ IPProtocol: 'tcp', ports: ['22'] }],
   },
   import: { reshape: withoutIdleLogs },
-  input: { normalize: withNetworkPath, check: (rule) => [...warnIfOpen(rule), ...warnIfLogsStayOff(rule)] },
+  input: { check: (rule) => [...warnIfOpen(rule), ...warnIfLogsStayOff(rule)] },
   changes: {
     knownInDepth: true,
     changeable: ['logConfig'],

@@ -69,12 +69,6 @@ export const refinement = refine('compute.networks', {
   },
 });
 
-/** Compute refuses a network's bare name, so `network: shared` becomes the network in the resource's own project. */
-export function withNetworkPath(input: ValueObject): ValueObject {
-  const network = textAt(input, 'network');
-  return /^[a-z][\w-]*$/.test(network) ? { ...input, network: `global/networks/${network}` } : input;
-}
-
 export const withoutIdleLogs = (fields: JsonObject) => withoutIdleBlock(fields, 'logConfig', 'enable');
 
 /** Terraform's `log_config` has no switch, so a block that is copied from there looks complete and logs nothing. */

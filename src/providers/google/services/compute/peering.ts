@@ -1,6 +1,5 @@
 import { objectOf } from '../../../../core/values/value.ts';
 import { type Completion, refine } from '../../generic/model/refine.ts';
-import { withNetworkPath } from './network.ts';
 import { lockedNetworks } from './network-lock.ts';
 
 /** Terraform's provider always spells these defaults out, so that is the request which is tested against Google. */
@@ -34,7 +33,6 @@ export const refinement = refine('compute.networks.peerings', {
       },
     },
   },
-  input: { normalize: withNetworkPath },
   changes: { knownInDepth: true, fixed: ['network'] },
   requests: {
     additions: { exchangeSubnetRoutes: null, networkPeering: null },

@@ -10,7 +10,6 @@ import {
 import { protects } from '../../../kit/dangers.ts';
 import { unless } from '../../generic/model/common-rules.ts';
 import { type KindRules, refine } from '../../generic/model/refine.ts';
-import { withNetworkPath } from './network.ts';
 import { LINKED_INTERFACES, withOwnLists } from './router-lists.ts';
 import { usersAmong } from './users.ts';
 
@@ -19,7 +18,6 @@ const namesPolicy = (peer: Json) =>
 
 const router = refine('compute.routers', {
   example: { project: 'acme-net', region: 'europe-west1', name: 'egress', network: 'shared' },
-  input: { normalize: withNetworkPath },
   changes: {
     knownInDepth: true,
     changeable: ['bgpPeers', 'interfaces', 'nats'],

@@ -1,7 +1,7 @@
 import { protects } from '../../../kit/dangers.ts';
 import { containsRange } from '../../../kit/narrowing.ts';
 import { refine } from '../../generic/model/refine.ts';
-import { warnIfLogsStayOff, withNetworkPath, withoutIdleLogs } from './network.ts';
+import { warnIfLogsStayOff, withoutIdleLogs } from './network.ts';
 import { usersAmong } from './users.ts';
 
 export const refinement = refine('compute.subnetworks', {
@@ -14,7 +14,7 @@ export const refinement = refine('compute.subnetworks', {
     ipCidrRange: '10.0.0.0/24',
     privateIpGoogleAccess: true,
   },
-  input: { normalize: withNetworkPath, check: warnIfLogsStayOff },
+  input: { check: warnIfLogsStayOff },
   changes: {
     knownInDepth: true,
     changeable: ['logConfig', 'enableFlowLogs'],

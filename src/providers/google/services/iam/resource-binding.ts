@@ -1,6 +1,5 @@
 import { diagnostic } from '../../../../core/diagnostics.ts';
 import type { Observation } from '../../../../core/steps/resource.ts';
-import { didYouMean } from '../../../../core/text/nearest.ts';
 import { isUnknown, omit, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { type LinkProblem, textField } from '../../../kit/inputs.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
@@ -8,9 +7,9 @@ import type { ResourceDefinition } from '../../definition/define-resource.ts';
 import { grantProblems, removalProblems } from '../../definition/grant-inputs.ts';
 import { linkResource } from '../../definition/policy-entry.ts';
 import { policyResource, readPolicy, splitFullName, takesGrants } from '../../iam/requests.ts';
+import { missingHolder } from '../../reads/missing-holder.ts';
 import { ABSENT, isInsidePending, knownPlace, placeUnknown, unreadable } from '../../reads/observing.ts';
 import type { Reads } from '../../reads/reads.ts';
-import { lastId, parentNameOf } from '../../tables/names.ts';
 import { isDefaultGroup, memberOn } from '../bigquery/dataset-access.ts';
 import { defineBinding, limitsOf } from '../cloudresourcemanager/binding.ts';
 
@@ -95,15 +94,5 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
   const policy = CONTAINER.test(resource) || isInsidePending(target) ? null : await readPolicy(resource, reads);
   if (policy?.kind !== 'failed' || policy.status !== 404) return grant.observe(target, reads);
   const detail = `${resource} does not exist, so Google will refuse the grant unless the resource is created first.`;
-  return {
-    kind: 'absent',
-    warnings: [diagnostic('NOT_FOUND', detail, { severity: 'warning', hint: nearestDeclared(resource, target) })],
-  };
-}
-
-function nearestDeclared(resource: string, { peers = [] }: Target): string | null {
-  const { service, name = '' } = splitFullName(resource) ?? {};
-  const names = peers.flatMap(({ action, desired }) => (action.service === service ? textAt(desired, 'name') : []));
-  const siblings = names.filter((other) => other !== name && parentNameOf(other) === parentNameOf(name));
-  return didYouMean(lastId(name), siblings.map(lastId));
+  return { kind: 'absent', warnings: [missingHolder(splitFullName(resource)?.name ?? resource, detail, target)] };
 }

@@ -1,9 +1,7 @@
-import { textAt } from '../../../../core/values/value.ts';
 import { expiresAfter, keepsFor, protects, withDefault } from '../../../kit/dangers.ts';
 import { runsAs } from '../../../kit/widening.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService, type IdForm, PAGE_SIZE } from '../../generic/model/service-rules.ts';
-import { projectOf } from '../../tables/names.ts';
 
 const ID: IdForm = {
   pattern: /^(?!goog)[A-Za-z][\w.~+%-]{0,254}$/,
@@ -28,16 +26,6 @@ const topic = refine('pubsub.topics', {
 const subscription = refine('pubsub.subscriptions', {
   coversMethods: { modifyPushConfig: 'pushConfig' },
   example: { project: 'acme-logs', name: 'siem', topic: 'projects/acme-logs/topics/audit', expirationPolicy: {} },
-  input: {
-    // Google refuses a topic's bare name.
-    normalize: (input) => {
-      const project = projectOf(textAt(input, 'name'));
-      const id = textAt(input, 'topic');
-      return project !== '' && /^[a-z][^/]*$/i.test(id)
-        ? { ...input, topic: `projects/${project}/topics/${id}` }
-        : input;
-    },
-  },
   changes: { knownInDepth: true, fixed: ['topic', 'filter', 'enableMessageOrdering'] },
   compare: {
     // An empty policy means "never expires", and Google's default is 31 days.

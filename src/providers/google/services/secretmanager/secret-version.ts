@@ -35,6 +35,7 @@ import { apiAction, linkName } from '../../definition/api-action.ts';
 import { type ResourceDefinition, resultShape, type Writing } from '../../definition/define-resource.ts';
 import { projectField } from '../../definition/inputs.ts';
 import { CHOSEN, projectUrn } from '../../names.ts';
+import { missingHolder } from '../../reads/missing-holder.ts';
 import { ABSENT, afterFailedRead, found, isInsidePending, placeUnknown } from '../../reads/observing.ts';
 import type { Reads } from '../../reads/reads.ts';
 import { hostOf } from '../../tables/conventions.ts';
@@ -204,7 +205,7 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
     return afterFailedRead(listed, target, reads, projectOf(secret));
   if (listed.kind === 'failed') {
     const detail = `${secret} does not exist, so Google will refuse the version unless the secret is created first.`;
-    return { kind: 'absent', warnings: [diagnostic('NOT_FOUND', detail, { severity: 'warning' })] };
+    return { kind: 'absent', warnings: [missingHolder(secret, detail, target)] };
   }
   const versions = listed.value.map((answer) => versionOf(secret, answer)).sort((a, b) => b.number - a.number);
   const own = versions.find(({ number }) => number === numberOf(target.resourceId));

@@ -119,10 +119,12 @@ it('every kind has the same URN and requests in the short and the long form', ()
 it('the tables of short forms and references name only kinds and fields that exist', () => {
   const kindOf = (name: string) => GENERIC_KINDS.named(name)?.api;
   const wrong = Object.keys({ ...shortForms, ...table.byKind }).flatMap((name) => {
-    const [references, labels] = [table.byKind[name] ?? {}, shortForms[name]?.labels];
+    const [references, labels] = [table.byKind[name]?.() ?? {}, shortForms[name]?.labels];
     const kind = kindOf(name);
-    const inputs = ACTIONS.get(`google.${name}.ensure`)?.spec.inputKeys;
-    if (inputs !== undefined) return Object.keys(references).filter((key) => !inputs.includes(key));
+    const inputs = [...ACTIONS.values()].find(({ spec }) => spec.resourceType === name && spec.kind === 'ensure')?.spec
+      .inputKeys;
+    if (inputs !== undefined)
+      return Object.keys(references).filter((path) => !inputs.includes(path.replace(/\..*/, '')));
     if (kind === undefined) return serviceNames().includes(name) ? [] : [name];
     const typesAt = (path: string) =>
       kind.collections().map((one) =>

@@ -1,0 +1,23 @@
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import type { Declaration } from '../../../core/steps/resource.ts';
+import { textAt } from '../../../core/values/value.ts';
+import { nearestDeclared, suggestionHint } from '../../kit/nearest-declared.ts';
+import type { Target } from '../../lifecycle-provider.ts';
+import { lastId } from '../tables/names.ts';
+
+/** The warning of a step whose own read has shown that the resource `name`, which would hold its entry, is missing. */
+export function missingHolder(name: string, detail: string, { peers = [] }: Target): Diagnostic {
+  const idOf = ({ desired }: Declaration) => lastId(textAt(desired, 'name'));
+  const collection = name.slice(0, -lastId(name).length);
+  const siblings = peers.filter((one) => one.desired['name'] === collection + idOf(one) && idOf(one) !== lastId(name));
+  // All accounts of a project have the same domain.
+  const withoutDomain = (id: string) => id.replace(/@.*/, '');
+  const found = nearestDeclared(withoutDomain(lastId(name)), siblings, [
+    (one) => withoutDomain(idOf(one)),
+    ({ address }) => lastId(address),
+  ]);
+  return diagnostic('NOT_FOUND', detail, {
+    severity: 'warning',
+    hint: suggestionHint(found, (one) => `"${idOf(one)}"`),
+  });
+}
