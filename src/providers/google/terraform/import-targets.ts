@@ -18,7 +18,10 @@ export function importTargetOf({ urn, kind, name, home = '', variant }: Unmanage
   return target && { ...target, type: `google_${target.type}` };
 }
 
-/** import-ids.json has each type that can be imported, without a form if its importer is written by hand. */
+/**
+ * No state shows whether a type can be imported, or by which id. import-ids.json has `true` for an importer that takes
+ * each name of its type, the forms for one that takes others, and no form for one that is written by hand.
+ */
 const importersOf = once((service: string) =>
   Object.entries(IMPORT_IDS)
     .filter(
@@ -26,7 +29,10 @@ const importersOf = once((service: string) =>
     )
     .map(([type, idForms]) => ({
       type,
-      idForms: idForms.match(/\S+/g)?.map(expressionOf),
+      idForms:
+        typeof idForms === 'string'
+          ? idForms.match(/\S+/g)?.map(expressionOf)
+          : collectionsOf(type).map(({ collection }) => expressionOf(collection.pattern)),
       collections: collectionsOf(type),
     })),
 );
