@@ -48,6 +48,10 @@ interface Enabling {
   readonly before: string;
   readonly apis: readonly string[];
   readonly after: string;
+  /** The command has the project's id, which people know better than its number. */
+  readonly hasId: boolean;
+  /** The number of APIs that one call may enable. */
+  readonly most: number;
 }
 
 /** A resource in a sentence. */
@@ -85,7 +89,11 @@ export function onRealCloud(text: string): Advice {
 }
 
 export function enablingApis(enabling: Enabling): Advice {
-  return [{ text: [enabling.before, ...enabling.apis, enabling.after].join(' '), isHarmless: false, enabling }];
+  const { before, apis, after, most } = enabling;
+  const calls = apis.flatMap((_, at) =>
+    at % most === 0 ? [before, ...apis.slice(at, at + most), after].join(' ') : [],
+  );
+  return [{ text: calls.join(' && '), isHarmless: false, enabling }];
 }
 
 /** Undefined unless the whole hint is from `enablingApis`. */

@@ -74,6 +74,8 @@ export interface Watcher {
   /** Returns the results in the order of the questions. Calls `onAnswer` whenever it has one more. */
   findAuthors(questions: readonly AuthorQuestion[], onAnswer: () => void): Promise<readonly AuthorAnswer[]>;
   findUnmanaged(place: SearchPlace, query: UnmanagedQuery): Promise<UnmanagedSearch>;
+  /** With a few reads: the warnings of disabled APIs that a search around these resources would give. */
+  trySearch?(around: readonly Identified[]): Promise<readonly Diagnostic[]>;
   /** An unreadable policy is reported, and the others are still checked. */
   findGrants(query: GrantsQuery): Promise<FoundGrants>;
 }

@@ -1,11 +1,12 @@
 import { writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
+import { enablingIn } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, failure, messageOf } from '../../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../../core/documents/enums.ts';
 import type { Difference, EngineEvent, StreamEvent } from '../../core/documents/events.ts';
 import type { Listener } from '../../library/caller.ts';
 import { StepNames } from '../../library/run/step-names.ts';
-import { checkWritable, refuseExisting, writeNew } from '../../library/system/new-files.ts';
+import { checkWritable, isSameFile, refuseExisting, replaceFile, writeNew } from '../../library/system/new-files.ts';
 import { VERSION } from '../../library/version.ts';
 import { renderRefusal } from '../../views/human/diagnostics.ts';
 import { renderText } from '../../views/human/render.ts';
@@ -24,6 +25,7 @@ import type { Invocation } from '../command.ts';
 import { type Format, formatsOf, PICTURE_FORMATS, parseFormat } from '../formats.ts';
 import { type StreamTraits, styleOf } from '../host/host.ts';
 import { type OutputFile, parseOut } from './files.ts';
+import { isReplaceable, sealed } from './partial-import.ts';
 import { openProgress } from './progress.ts';
 import type { Progress, StderrLog } from './stderr-log.ts';
 
@@ -51,7 +53,9 @@ export async function openOutput(invocation: Invocation, command: string): Promi
   const formats = formatsOf(command);
   // `human` stands for the command's default, which is DOT for `graph`.
   const given = flags.format === 'human' ? 'human' : parseFormat(flags.format, formats);
-  const files = flags.out.map((value) => parseOut(value, given, formats));
+  // Without --unmanaged, scripts rely on a text report in a .tf file.
+  const byEnding = formats.filter((one) => one !== 'terraform' || flags.unmanaged);
+  const files = flags.out.map((value) => parseOut(value, given, value.startsWith('terraform=') ? formats : byEnding));
   const asked = given === 'human' ? (formats[0] ?? given) : given;
   // `exec` prints its own JSON lines in every format.
   const format = command === 'exec' && asked === 'ndjson' ? 'human' : asked;
@@ -59,7 +63,7 @@ export async function openOutput(invocation: Invocation, command: string): Promi
     throw failure('USAGE', "Terraform's import blocks are written only for unmanaged resources.", 'add --unmanaged');
   const isPlaybook = command === 'import';
   for (const { path } of files) {
-    if (isPlaybook) await refuseExisting(host.cwd, path, '--out');
+    if (isPlaybook && !(await isReplaceable(path, invocation))) await refuseExisting(host.cwd, path, '--out');
     await checkWritable(resolve(host.cwd, path), `--out ${path}`);
   }
   const progress = await openProgress(invocation, command, format === 'ndjson' || command === 'exec');
@@ -157,7 +161,11 @@ export class Output implements Listener {
       const problems = all.filter(({ severity, code }) => repeated.includes(severity) || isUntold(code));
       this.#logDiagnostics(problems);
     }
-    await this.writeFiles((wanted) => this.#render(result, wanted));
+    const lacksApis = isPlaybook && report.diagnostics.some(enablingIn);
+    await this.writeFiles(async (wanted) => {
+      const text = await this.#render(result, wanted);
+      return lacksApis && wanted === 'human' ? sealed(text, this.#settings) : text;
+    });
   }
 
   /** The reasons go to stderr in every format. */
@@ -174,18 +182,23 @@ export class Output implements Listener {
     if (format !== 'human' && format !== 'ndjson') host.stdout.write(await this.#render(result, format));
     if (flags.logFormat === 'json') this.log.diagnostics(reasons);
     else host.stderr.write(await this.#render(result, 'human', host.stderr));
-    // A failed import writes no playbook file, which would block the next attempt.
-    await this.writeFiles((wanted) => (isPlaybook && wanted === 'human' ? null : this.#render(result, wanted)));
+    await this.writeFiles(async (wanted, path) => {
+      // An error in place of the playbook, or of the known report, would block the next attempt.
+      const isKnown = flags.known !== null && (await isSameFile(host.cwd, path, flags.known));
+      return isKnown || (isPlaybook && wanted === 'human') ? null : this.#render(result, wanted);
+    });
   }
 
   /** Writes the `--out` files, skipping those without content. A failure is printed, not thrown: the run's changes remain. */
-  async writeFiles(render: (format: Format) => Promise<string> | string | null): Promise<void> {
+  async writeFiles(render: (format: Format, path: string) => Promise<string | null> | string | null): Promise<void> {
     const { host, files, isPlaybook } = this.#settings;
     for (const { format, path } of files) {
-      const text = await render(format);
+      const text = await render(format, path);
       if (text === null) continue;
       try {
-        await (isPlaybook ? writeNew(host.cwd, path, '--out', text) : writeFile(resolve(host.cwd, path), text));
+        if (!isPlaybook) await writeFile(resolve(host.cwd, path), text);
+        else if (await isReplaceable(path, this.#settings)) await replaceFile(resolve(host.cwd, path), text);
+        else await writeNew(host.cwd, path, '--out', text);
       } catch (error) {
         this.hasUnwrittenFile = true;
         const detail = `The result can't be written to ${path}: ${messageOf(error)}.`;

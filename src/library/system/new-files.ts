@@ -27,6 +27,11 @@ export async function checkReplaceable(path: string, given: string): Promise<voi
   }
 }
 
+export async function isSameFile(cwd: string, one: string, other: string): Promise<boolean> {
+  const real = (file: string) => realpath(resolve(cwd, file)).catch(() => resolve(cwd, file));
+  return (await real(one)) === (await real(other));
+}
+
 function temporaryBeside(path: string): string {
   return `${path}.${randomUUID()}.tmp`;
 }

@@ -1,13 +1,33 @@
 import { enablingApis, enablingIn, hinted, hintOf } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
+import type { CheckRequest } from '../drift/request.ts';
 
 const UNREAD = "Some resources can't be read until their APIs are enabled.";
+const OF_SEARCH = 'The command also enables the APIs that orphans --unmanaged needs.';
 
 /** A resource's entry has only the words of its failed read. This warning carries the remedy, if an API is off. */
 export function disabledApiWarning(why: Diagnostic): readonly Diagnostic[] {
   if (enablingIn(why) === undefined) return [];
   return [diagnostic('API_DISABLED', UNREAD, { severity: 'warning', hint: hintOf(why) })];
+}
+
+/** `orphans --unmanaged` usually follows. If the user must enable APIs anyway, one command should serve both. */
+export async function withApisOfSearch(
+  { readers, authOf, state }: CheckRequest,
+  provider: string,
+  diagnostics: readonly Diagnostic[],
+): Promise<readonly Diagnostic[]> {
+  const advised = diagnostics.flatMap((one) => enablingIn(one) ?? []);
+  if (advised.length === 0) return diagnostics;
+  const reader = await readers.open({ provider, settings: null, ...authOf('', provider) });
+  const watcher = reader.kind === 'open' ? reader.provider.watcher : undefined;
+  const warnings = (await watcher?.trySearch?.([...state.model.owned.values()])) ?? [];
+  const further = warnings.filter((one) => advised.some(({ project }) => project === enablingIn(one)?.project));
+  return [
+    ...diagnostics,
+    ...further.map((one) => diagnostic('API_DISABLED', OF_SEARCH, { severity: 'note', hint: hintOf(one) })),
+  ];
 }
 
 /** Reads, searches and audit logs may each lack APIs in a project. The first to say so gets one command for all. */
@@ -18,7 +38,8 @@ export function withOneEnableCommand(diagnostics: readonly Diagnostic[]): readon
     if (own === undefined) return one;
     const group = byProject.get(own.project) ?? [];
     if (one !== group[0]) return one.detail === UNREAD ? [] : { ...one, hint: null, advice: undefined };
-    const apis = [...new Set(group.flatMap((other) => enablingIn(other)?.apis ?? []))];
-    return { ...one, ...hinted(enablingApis({ ...own, apis })) };
+    const commands = group.flatMap((other) => enablingIn(other) ?? []);
+    const apis = [...new Set(commands.flatMap((command) => command.apis))];
+    return { ...one, ...hinted(enablingApis({ ...(commands.find(({ hasId }) => hasId) ?? own), apis })) };
   });
 }

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { hintText } from '../../../src/core/advice.ts';
+import { enableCommand } from '../../../src/providers/google/transport/gcloud-command.ts';
 import { disable } from '../../support/cloud/responses.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
 import { reportBeside, stateOf, stored } from '../../support/scenes/terraform-states.ts';
@@ -24,6 +26,7 @@ test('a search names the kinds that exist without their API, and advises no API 
   disable(cloud, 'global/keys', 'apikeys.googleapis.com', 'acme-shop');
   disable(cloud, '/environments', 'composer.googleapis.com', 'acme-shop');
   expect(hints(await cloud.report('orphans playbook.yaml --unmanaged'))).toEqual([]);
+  expect((await cloud.run(['orphans', 'playbook.yaml', '--unmanaged'])).stdout).toMatch(/Not checked.*apikeys\.keys/s);
   disable(cloud, 'searchAll', 'cloudasset.googleapis.com', 'acme-ci');
   const report = await cloud.report('orphans playbook.yaml --unmanaged');
   expect(hints(report)).toEqual(['gcloud services enable cloudasset --project=acme-ci']);
@@ -48,4 +51,11 @@ test("without Resource Manager, a searched project's number is no second project
     diagnostics: [{ severity: 'warning', hint: expect.stringContaining('enable cloudresourcemanager') }],
     not_searched: expect.arrayContaining([`${number}, unless it is a searched project`]),
   });
+});
+
+test('no call of gcloud gets more than the 20 APIs that Google enables at once', () => {
+  const apis = Array.from({ length: 21 }, (_, at) => `api${at}`);
+  expect(hintText(enableCommand(apis, 'ci'))).toMatch(
+    / api19 --project=ci && gcloud services enable api20 --project=ci$/,
+  );
 });

@@ -1,5 +1,4 @@
-import { readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { ACCOUNT, ACCOUNT_ID } from '../../support/cloud/google.ts';
 import { digestIn } from '../../support/program/quoted-output.ts';
@@ -79,7 +78,7 @@ describe('in a company that has enabled only the APIs that it uses', () => {
   const apis = (names: string) => names.split(' ').map((name) => `${name}.googleapis.com`);
   const USED = {
     'acme-shop': apis('artifactregistry cloudkms cloudscheduler composer compute pubsub run'),
-    'acme-data': apis('pubsub redis'),
+    'acme-data': apis('pubsub redis workflows'),
   };
   /** The first five have no list of all locations. The console has made the last two without their APIs. */
   const MADE_BY_HAND = Object.entries({
@@ -91,6 +90,11 @@ describe('in a company that has enabled only the APIs that it uses', () => {
     apikeys: 'locations/global/keys/maps',
     sqladmin: 'instances/ledger',
   }).map(([service, name]) => [service, `projects/acme-shop/${name}`] as const);
+  /** The quota project uses neither API. Only Cloud Asset Inventory finds the workflow. */
+  const ELSEWHERE = Object.entries({
+    redis: `projects/acme-data/${REGION}/instances/cache`,
+    workflows: `projects/acme-data/${REGION}/workflows/mail`,
+  });
   const ids = MADE_BY_HAND.map(([, name]) => name.replace(/.*\//, ''));
   const FIELDS: Record<string, object> = {
     run: { template: { template: { containers: [{ image: 'job' }] } } },
@@ -107,7 +111,7 @@ describe('in a company that has enabled only the APIs that it uses', () => {
     projects: Object.entries(USED).map(([projectId, services]) => ({ ...seed.projects[0], projectId, services })),
     policies: Object.keys(USED).map((id) => ({ resource: `projects/${id}`, policy: { bindings } })),
     resources: Object.fromEntries(
-      [...MADE_BY_HAND, ['redis', `projects/acme-data/${REGION}/instances/cache`] as const].map(([service, name]) => [
+      [...MADE_BY_HAND, ...ELSEWHERE].map(([service, name]) => [
         `//${service}/${name}`,
         { name, createTime: new Date().toISOString(), ...FIELDS[service] },
       ]),
@@ -119,12 +123,14 @@ describe('in a company that has enabled only the APIs that it uses', () => {
       .replaceAll('.googleapis.com', '')
       .match(/gcloud services enable .*/g);
 
-  test('the lines beside Terraform find everything after the one command that they print', async () => {
-    const { cloud, run, enableAsTold } = await signIn({ seed: company, quotaProject: 'acme-shop', permissions: [] });
+  async function withState(...further: ReturnType<typeof stored>[]) {
+    const person = await signIn({ seed: company, quotaProject: 'acme-shop', permissions: [] });
+    const { cloud } = person;
     const topics = Object.keys(USED).map((project) => `projects/${project}/topics/orders`);
-    const state = stateOf(
-      topics.map((id, at) => stored(`pubsub_topic.orders_${at}`, { id, name: 'orders', labels: { team: 'shop' } })),
-    );
+    const state = stateOf([
+      ...further,
+      ...topics.map((id, at) => stored(`pubsub_topic.orders_${at}`, { id, name: 'orders', labels: { team: 'shop' } })),
+    ]);
     const storage = (method: string, path: string, body: object) => cloud.outOfBand(method, path, body, 'storage');
     await storage('POST', '/storage/v1/b?project=acme-shop', { name: 'acme-tfstate' });
     await storage('PUT', '/storage/v1/b/acme-tfstate/iam', { bindings: bindingsIn(WITH_TERRAFORM) });
@@ -135,19 +141,42 @@ describe('in a company that has enabled only the APIs that it uses', () => {
     );
     for (const name of topics) await cloud.outOfBand('PUT', `/v1/${name}`, { labels: { team: 'data' } }, 'pubsub');
     cloud.clock.advance(600_000);
-    const [drift = '', orphans = ''] = commandsIn(WITH_TERRAFORM);
+    return person;
+  }
+  const [drift = '', orphans = ''] = commandsIn(WITH_TERRAFORM);
+
+  test("drift's command enables the APIs of both lines beside Terraform, and no unused one", async () => {
+    const ledger = { id: 'ledger', name: 'ledger', project: 'acme-shop', region: 'europe-west1' };
+    const { run, enableAsTold, writes } = await withState(stored('sql_database_instance.ledger', ledger));
+    const { code, stdout } = await run(drift);
+    expect([code, enableCommands(stdout)]).toEqual([
+      2,
+      [
+        'gcloud services enable sqladmin cloudasset apikeys essentialcontacts orgpolicy redis workflows --project=acme-shop',
+      ],
+    ]);
+    await enableAsTold(stdout);
+    const both = [await run(drift), await run(orphans)].map((ended) => ended.stdout + ended.stderr).join('');
+    expect(both).not.toMatch(/gcloud|warning|unchecked/);
+    const unmanaged = [...ids.filter((id) => id !== 'ledger'), 'cache', 'mail'];
+    expect(unmanaged.filter((id) => !both.includes(`/${id}`))).toEqual([]);
+    expect(writes()).toEqual([]);
+  });
+
+  test('the lines beside Terraform find everything after the one command that they print', async () => {
+    const { run, enableAsTold } = await withState();
     const first = [await run(drift), await run(orphans)].map(({ stdout }) => stdout).join('');
     expect(first.match(/team: shop → data\s+by colleague/g)).toHaveLength(2);
     expect(ids.filter((id) => !first.includes(`/${id}`))).toEqual(['maps', 'ledger']);
     expect(first).toMatch(/Not (checked|searched).*apikeys\.keys.*redis\.instances.*sqladmin\.instances/s);
     expect(enableCommands(first)).toEqual([
-      'gcloud services enable cloudasset apikeys essentialcontacts orgpolicy redis sqladmin --project=acme-shop',
+      'gcloud services enable cloudasset apikeys essentialcontacts orgpolicy redis sqladmin workflows --project=acme-shop',
     ]);
 
     await enableAsTold(first);
     const { unmanaged, diagnostics } = JSON.parse((await run(`${orphans} --format json`)).stdout);
     const found = unmanaged.map(({ name }: { name: string }) => name.replace(/.*\//, ''));
-    expect(found.sort()).toEqual([...ids, 'acme-tfstate', 'cache', ...Object.keys(USED)].sort());
+    expect(found.sort()).toEqual([...ids, 'acme-tfstate', 'cache', 'mail', ...Object.keys(USED)].sort());
     expect(diagnostics).toEqual([]);
   });
 
@@ -158,7 +187,15 @@ describe('in a company that has enabled only the APIs that it uses', () => {
       'gcloud services enable cloudasset apikeys essentialcontacts orgpolicy sqladmin --project=acme-shop',
     ]);
     await enableAsTold(stdout + stderr);
-    rmSync(join(cloud.folder, 'shop.yaml'));
+    const [first = ''] = COMMANDS;
+    const refused = { code: 3, stderr: expect.stringContaining('already exists') };
+    expect(await run(first.replace('acme-shop', 'acme-data'))).toMatchObject(refused);
+    const partial = cloud.readText('shop.yaml');
+    for (const edited of [partial.replace('enforce', 'report'), `${partial}# Mine\n`]) {
+      cloud.writeText('shop.yaml', edited);
+      expect(await run(first)).toMatchObject(refused);
+    }
+    cloud.writeText('shop.yaml', partial);
     let output = '';
     for (const command of COMMANDS) {
       const ended = await run(command.replace('DIGEST', digestIn(output)));
@@ -166,6 +203,7 @@ describe('in a company that has enabled only the APIs that it uses', () => {
       expect([ended.code, enableCommands(output)], output).toEqual([0, null]);
     }
     for (const id of ids) expect(cloud.readText('shop.yaml')).toMatch(new RegExp(`^[^#]*name: \\S*${id}`, 'm'));
+    expect(await run(first)).toMatchObject(refused);
     // Composer keeps a cluster and a bucket of its own.
     expect(output).toMatch(/: \d+ in sync. Not checked: resources that Google manages/);
   });

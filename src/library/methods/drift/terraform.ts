@@ -10,7 +10,7 @@ import { claimsOf } from '../../../verbs/drift/terraform/claims.ts';
 import { findTerraformDrift, TerraformClaims, withGrantPlaces } from '../../../verbs/drift/terraform.ts';
 import { withGrantViolations } from '../../../verbs/drift/violations.ts';
 import { withDriftAuthors } from '../../../verbs/watching/authors.ts';
-import { withOneEnableCommand } from '../../../verbs/watching/disabled-apis.ts';
+import { withApisOfSearch, withOneEnableCommand } from '../../../verbs/watching/disabled-apis.ts';
 import { secretHider, withoutSecrets } from '../../../verbs/watching/state-secrets.ts';
 import { withGrants, withoutGrants } from '../../../verbs/watching/unmanaged.ts';
 import { flagWords, STACKS_FLAGS } from '../../flags.ts';
@@ -82,7 +82,7 @@ export async function driftFromTerraform(call: Call) {
       ...notices,
       ...skipped,
       ...failures,
-      ...completeHints(call, withOneEnableCommand(found.diagnostics)),
+      ...completeHints(call, withOneEnableCommand(await withApisOfSearch(request, 'google', found.diagnostics))),
     ];
     const failed = failures.length > 0 && { error: true as const };
     const report = withoutSecrets(

@@ -6,6 +6,7 @@ import { listResources } from '../generic/read/observe.ts';
 import { nameSegments } from '../names.ts';
 import { isApiOff, type ListAnswer, type Reads } from '../reads/reads.ts';
 import { idsIn, lastId, ownerOf, relativeName } from '../tables/names.ts';
+import { deniedPermission } from '../transport/failure-details.ts';
 
 /** `place` is set if the list covers only one location of its parent. */
 export interface PlacedList {
@@ -22,8 +23,9 @@ export async function inAllLocations(list: Resource, reads: Reads): Promise<read
   };
   if (rules.import.locations !== undefined) return mapSome(rules.import.locations, inOne);
   if (rules.service.hasAggregatedLists) return [{ answer: await aggregated(list, reads) }];
-  const { answer } = await inOne('-');
-  if (!isNoSuchList(answer)) return [{ answer }];
+  const { answer: ofAll } = await inOne('-');
+  if (!isNoSuchList(ofAll) && !deniesWildcard(ofAll)) return [{ answer: ofAll }];
+  const answer = withoutAbsence(ofAll);
   const locations = await locationsOf(list, reads);
   if (locations.kind === 'failed') {
     // The locations may be another API's. That it is off says nothing about these resources.
@@ -38,6 +40,17 @@ export async function inAllLocations(list: Resource, reads: Reads): Promise<read
 
 function isNoSuchList(answer: ListAnswer): boolean {
   return answer.kind === 'failed' && [400, 404, 501].includes(answer.status ?? 0);
+}
+
+/** Google denies a location that it does not know, and then names no permission. */
+function deniesWildcard(answer: ListAnswer): boolean {
+  const refusal = answer.kind === 'failed' ? answer.refusal : undefined;
+  return refusal?.status === 403 && /\blocations?\W+-/i.test(refusal.message) && !deniedPermission(refusal);
+}
+
+/** For a list whose path names no parent, such as that of groups or of `-`. Its 404 can't mean that one is absent. */
+export function withoutAbsence(answer: ListAnswer): ListAnswer {
+  return answer.kind === 'failed' && answer.status === 404 ? { ...answer, status: null } : answer;
 }
 
 /** A service may not be offered in each of Google's regions. */

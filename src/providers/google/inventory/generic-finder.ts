@@ -18,11 +18,11 @@ import { Resource } from '../generic/model/resource.ts';
 import { withMembers } from '../generic/read/members.ts';
 import { isGone, listResources } from '../generic/read/observe.ts';
 import { HIERARCHY, idOf } from '../names.ts';
-import { type Answer, type FailedRead, isApiOff, type ListAnswer } from '../reads/reads.ts';
+import { type Answer, type FailedRead, isApiOff } from '../reads/reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
 import { mainName } from '../tables/name-forms.ts';
 import { idsIn, kindsOfPath } from '../tables/names.ts';
-import { inAllLocations, type PlacedList } from './all-locations.ts';
+import { inAllLocations, type PlacedList, withoutAbsence } from './all-locations.ts';
 import { builtInOrigin } from './origins.ts';
 import { isMadeWithoutApi, type RefusedList, refusedList } from './refused-lists.ts';
 import { plainAsset } from './surroundings.ts';
@@ -235,11 +235,6 @@ function kindOf({ service, kind }: Collection): string {
   return `${service}.${kind}`;
 }
 
-/** For a list whose path names no resource, such as that of groups. Its 404 can't mean that a parent is absent. */
-function withoutAbsence(answer: ListAnswer): ListAnswer {
-  return answer.kind === 'failed' && answer.status === 404 ? { ...answer, status: null } : answer;
-}
-
 /** Unlike an outage or a damaged response, a refusal would recur, so the listing goes on without that kind. */
 export function isRefused({ refusal, why, isErrorPage }: FailedRead): boolean {
   const status = why.code === 'THROTTLED' ? null : refusal?.status;
@@ -254,7 +249,7 @@ export function listable(api: ApiKind): readonly Collection[] {
   return all.filter((collection) => collection.version === version);
 }
 
-function listIn(collection: Collection, parent: string): Resource {
+export function listIn(collection: Collection, parent: string): Resource {
   const { parentPattern, list } = collection;
   const location =
     LOCATION.exec(parentPattern)?.[0].replace('*', '-') ?? /\/locations\/global$/.exec(parentPattern)?.[0] ?? '';

@@ -48,6 +48,8 @@ export function enableCommand(
     before: 'gcloud services enable',
     apis: apis.map((api) => safeId('service', api)),
     after: `--project=${safeId('project', id)}`,
+    hasId: !PATTERNS.number.test(id ?? ''),
+    most: 20,
     project: project ?? '',
   });
 }

@@ -2,7 +2,7 @@ import { compareText, groupBy } from '../../../core/graph.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import { CURATED, GENERIC_KINDS, RESOURCES } from '../actions.ts';
 import type { Asset } from '../definition/audit-names.ts';
-import { given, type Survey } from '../definition/listing.ts';
+import { given, mapSome, type Survey } from '../definition/listing.ts';
 import { assetOfFound, type Found, GenericFinder, isRefused } from '../inventory/generic-finder.ts';
 import { type RefusedList, refusedList } from '../inventory/refused-lists.ts';
 import { plainAsset } from '../inventory/surroundings.ts';
@@ -16,6 +16,7 @@ import {
   SEARCHED_KINDS,
 } from '../services/cloudasset/cloudasset.ts';
 import { ownerOf } from '../tables/names.ts';
+import { ifDisabled, lackedByResources, PROJECTS_ASKED } from './lacking-apis.ts';
 import { auditNamesOf, isContents, serviceOfContainer } from './services.ts';
 
 /** `listed` is set if the service's own list returned the asset, which is then known to be live. */
@@ -44,6 +45,12 @@ const LISTED_BESIDE_SEARCH = LISTED_WITHOUT_SEARCH.filter(
   (kind) => !SEARCHED_KINDS.includes(kind) || INDEXED_LATE.test(kind),
 );
 
+const ONLY_BY_SEARCH = [
+  'regional secrets',
+  'leftovers of an API that a project has turned off',
+  'the kinds that infra does not know in depth',
+];
+
 /** The scope's assets by one search and some lists, or else by lists alone. Throws ReadFailed. */
 export async function assetsOf(scope: string, survey: Survey): Promise<ScopeAssets> {
   const found: Asset[] = [];
@@ -58,6 +65,16 @@ export async function assetsOf(scope: string, survey: Survey): Promise<ScopeAsse
     notSearched: [...listed.notSearched, ...uncovered, 'any other kind that Cloud Asset Inventory lacks'],
     refused: listed.refused,
   };
+}
+
+/** The refusals by disabled APIs that a search of these projects would meet. */
+export async function lackedBySearch(surveys: readonly Survey[]): Promise<readonly RefusedList[]> {
+  const ofProjects = await mapSome(surveys.slice(0, PROJECTS_ASKED), async (survey) => {
+    const [scope = ''] = survey.containers;
+    const { value: page } = await assetPages(scope, survey.reads).next();
+    return [...ifDisabled(null, scope, page, survey), ...ifDisabled('project', scope, survey.refusedProject, survey)];
+  });
+  return [...ofProjects.flat(), ...(await lackedByResources(surveys, []))];
 }
 
 function withApiNames(found: readonly Asset[]): readonly Asset[] {
@@ -90,10 +107,13 @@ async function withoutSearch(scope: string, survey: Survey, search: FailedRead):
   const listed = await listedAssets(LISTED_WITHOUT_SEARCH, survey);
   const containers = survey.containers.map((name) => plainAsset(serviceOfContainer(name), name, name, NOTHING));
   const unlisted = kindsBesides(scope, ['folder', 'project', ...IN_DEPTH]);
+  // Once it is enabled, the search finds further kinds, and each finding is read through its own API.
+  const mayLackMore = search.why.code === 'API_DISABLED' && survey.reads.callersProject !== null;
+  const further = mayLackMore ? await lackedByResources([survey], LISTED_WITHOUT_SEARCH) : [];
   return {
     assets: [...containers, ...listed.assets],
-    notSearched: [...listed.notSearched, ...unlisted, 'the kinds that infra does not know in depth'],
-    refused: [refusedList(null, scope, search, survey), ...listed.refused],
+    notSearched: [...listed.notSearched, ...unlisted, ...ONLY_BY_SEARCH],
+    refused: [refusedList(null, scope, search, survey), ...listed.refused, ...further],
   };
 }
 

@@ -1,3 +1,4 @@
+import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { UnmanagedQuery } from '../../../core/documents/inventory.ts';
 import type { FailedList } from '../../../core/documents/watching.ts';
 import { VARIANT_FIELDS } from '../../../core/documents/watching.ts';
@@ -14,6 +15,7 @@ import { type Reads, valueOr } from '../reads/reads.ts';
 import { ownerOf } from '../tables/names.ts';
 import { isNumber } from '../transport/failure-details.ts';
 import { addedEntries } from './added-entries.ts';
+import { lackedBySearch } from './assets.ts';
 import { subjectOfFact } from './subjects.ts';
 import { searchScope, type Unmanaged } from './unmanaged.ts';
 
@@ -44,6 +46,12 @@ export async function findUnmanaged(place: SearchPlace, query: UnmanagedQuery, r
   return scopes.length > 0
     ? joined
     : { ...joined, notSearched: ['Google, where nothing is owned in a project (--from names a scope)'] };
+}
+
+export async function trySearch(around: Around['around'], reads: Reads): Promise<readonly Diagnostic[]> {
+  const { scopes } = await projectsAround({ around }, reads);
+  const surveys = await mapSome(scopes, (scope) => discovery(() => surveyOf(scope, reads, null)));
+  return refusalWarnings(await lackedBySearch(surveys.flatMap((one) => (one.kind === 'failed' ? [] : one.found))));
 }
 
 /** An API that a searched project does not use is nothing to tell. */

@@ -8,6 +8,7 @@ export function googleWatcher(open: () => Reads): Watcher {
     historyRole: LOG_READER_ROLE,
     findAuthors: async (questions, onAnswer) => (await import('./authors.ts')).findAuthors(questions, open, onAnswer),
     findUnmanaged: async (place, query) => (await import('./search-places.ts')).findUnmanaged(place, query, open()),
+    trySearch: async (around) => (await import('./search-places.ts')).trySearch(around, open()),
     findGrants: async (query) => (await import('./uncovered-grants.ts')).findUncoveredGrants(query, open()),
   };
 }

@@ -93,10 +93,11 @@ function hasNoStack(report: OrphansReport): boolean {
 const KIND = /^\w+(\.\w+)+$/;
 const FEWEST_KINDS_COUNTED = 3;
 
-/** Counts the kinds that no search covers. A list that failed has a warning, and then every kind is named. */
+/** Counts the kinds that no search covers. After a failed list or a warning, every kind is named. */
 export function shortGaps(report: OrphansReport): readonly Gap[] {
   const gaps = orphansGaps(report);
-  if (report.diagnostics.some(({ severity }) => severity !== 'note')) return gaps;
+  if (report.unmanaged?.failedLists?.length || report.diagnostics.some(({ severity }) => severity !== 'note'))
+    return gaps;
   return gaps.map((gap) => {
     const { reason, names = [] } = gap;
     const kinds = names.filter((name) => KIND.test(name));

@@ -97,6 +97,18 @@ describe('an inventory and an import', () => {
     });
   });
 
+  it.each([400, 403, 404, 501])('ask each location if the wildcard gets a %i, or else name the kind', async (code) => {
+    const cloud = await open();
+    const message = "Permission denied on 'locations/-' (or it may not exist).";
+    respond(cloud, '/locations/-/queues', code, { error: { code, message } });
+    expect((await list(cloud, 'inventory --kind cloudtasks.queues')).not_searched).toContain('cloudtasks.queues');
+    respond(cloud, '/locations$', 200, { locations: [{ name: `${PROJECT}/locations/europe-west1` }] });
+    expect(await list(cloud, 'inventory --kind cloudtasks.queues')).toMatchObject({
+      resources: [{ name: 'mail' }],
+      diagnostics: [],
+    });
+  });
+
   it('name a location that Google could not reach', async () => {
     const cloud = await open();
     respond(cloud, '/locations/-/queues', 200, { unreachable: ['us-east1'] });
