@@ -53,6 +53,12 @@ export class ForgeApi {
     throw this.#failed(`GET ${path}`, 'the response is not a JSON object');
   }
 
+  /** Null if it does not exist. */
+  async find(path: string): Promise<JsonObject | null> {
+    const answer = await this.#optional({ method: 'GET', url: this.#settings.base + path });
+    return answer === null ? null : objectOf(answer);
+  }
+
   async list(path: string, filter: Filter = {}): Promise<readonly JsonObject[]> {
     const items: JsonObject[] = [];
     for (let page = 1; page <= MOST_PAGES; page++) {
@@ -82,6 +88,10 @@ export class ForgeApi {
 
   async write(method: 'POST' | 'PUT' | 'PATCH', path: string, body: JsonObject): Promise<void> {
     await this.#send({ method, url: this.#settings.base + path, body, isCreate: method === 'POST' });
+  }
+
+  async delete(path: string): Promise<void> {
+    await this.#optional({ method: 'DELETE', url: this.#settings.base + path });
   }
 
   #pageCall(path: string, filter: Filter, page: number): Call {

@@ -31,6 +31,14 @@ export interface MergedPullRequest extends PullRequest {
   readonly mergedAt: number;
 }
 
+/** A label of the repository, as a place for a short text. No change of it notifies anybody. */
+export interface Label {
+  /** Empty if the label does not exist, or can't be read. */
+  readonly text: string;
+  /** An empty text deletes the label. False if the forge has not taken the text. */
+  write(text: string): Promise<boolean>;
+}
+
 /** GitHub or GitLab, as the running job sees it. "Own" posts are those of the job's account. */
 export interface Forge {
   /** Who started the job. */
@@ -58,6 +66,7 @@ export interface Forge {
   openIssue(title: string, body: string): Promise<void>;
   editIssue(id: number, body: string): Promise<void>;
   closeIssue(id: number): Promise<void>;
+  label(name: string): Promise<Label>;
 }
 
 export function requireVariable(env: Environment, name: string, hint = 'see docs/ci.md'): string {

@@ -4,6 +4,7 @@ import { type JsonObject, mapAt, objectOf, textAt } from '../core/values/value.t
 import type { HttpClient } from '../http/client.ts';
 import { ForgeApi } from './api.ts';
 import { type Clock, type Environment, type Forge, type Post, type PullRequest, requireVariable } from './forge.ts';
+import { openLabel } from './label.ts';
 
 /** The author of everything that a job's own token writes. */
 const BOT = 'github-actions[bot]';
@@ -62,6 +63,7 @@ export async function openGithub(env: Environment, http: HttpClient, clock: Cloc
     openIssue: (title, body) => api.write('POST', '/issues', { title, body }),
     editIssue: (id, body) => api.write('PATCH', `/issues/${id}`, { body }),
     closeIssue: (id) => api.write('PATCH', `/issues/${id}`, { state: 'closed' }),
+    label: (name) => openLabel(api, '/labels', name, 'ededed'),
   };
 }
 

@@ -10,6 +10,7 @@ import {
   type PullRequest,
   requireVariable,
 } from './forge.ts';
+import { openLabel } from './label.ts';
 
 /** A job's own token can't write comments or issues. */
 const TOKEN_HINT =
@@ -70,6 +71,7 @@ export async function openGitlab(env: Environment, http: HttpClient, clock: Cloc
     openIssue: (title, body) => api.write('POST', `${project}/issues`, { title, description: inert(body) }),
     editIssue: (id, body) => api.write('PUT', `${project}/issues/${id}`, { description: inert(body) }),
     closeIssue: (id) => api.write('PUT', `${project}/issues/${id}`, { state_event: 'close' }),
+    label: (name) => openLabel(api, `${project}/labels`, name, '#ededed'),
   };
 }
 

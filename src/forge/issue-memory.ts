@@ -3,7 +3,7 @@ import { deflateSync, inflateSync } from 'node:zlib';
 import * as z from 'zod/mini';
 import { AUTHOR_TOOLS } from '../core/documents/enums.ts';
 import { compareText } from '../core/graph.ts';
-import type { TrackedFinding } from '../core/news/night.ts';
+import type { TrackedFinding } from '../core/news/findings.ts';
 
 export interface Memory {
   readonly findings: readonly TrackedFinding[];
@@ -29,8 +29,8 @@ const stored = z.object({ findings: z.array(finding), failures: z.record(word, z
 
 const LINE = /\s*<!-- infra findings: ([\w+/=]*) -->/;
 const MOST_INFLATED = 64 * 1024 * 1024;
-/** In characters. Details must leave room for the report, and hashes only for its start. */
-const [DETAILS_ROOM, HASHES_ROOM] = [24_000, 52_000];
+/** In characters. Names and details must leave room for the report, and hashes only for its start. */
+const [NAMES_ROOM, DETAILS_ROOM, HASHES_ROOM] = [10_000, 24_000, 52_000];
 
 /** Null if the issue has none, or somebody has damaged it. All findings are then news. */
 export function memoryIn(body: string): Memory | null {
@@ -50,6 +50,8 @@ export function withoutMemory(body: string): string {
 export function memoryText({ findings, failures }: Memory): { readonly text: string; readonly forgotten: number } {
   const packed = (kept: readonly TrackedFinding[], failed = failures) =>
     `\n\n<!-- infra findings: ${deflateSync(JSON.stringify({ findings: kept, failures: failed }), { level: 9 }).toString('base64')} -->`;
+  const whole = packed(findings);
+  if (whole.length <= NAMES_ROOM) return { text: whole, forgotten: 0 };
   for (const form of shorterForms(findings)) {
     const text = packed(form);
     if (text.length <= DETAILS_ROOM) return { text, forgotten: 0 };
@@ -63,7 +65,6 @@ export function memoryText({ findings, failures }: Memory): { readonly text: str
 }
 
 function* shorterForms(findings: readonly TrackedFinding[]): Generator<readonly TrackedFinding[]> {
-  yield findings;
   const newest = findings.toSorted((a, b) => compareText(b.author?.time ?? '', a.author?.time ?? ''));
   for (let tenths = 10; tenths >= 0; tenths--) {
     const authored = new Set(newest.slice(0, (newest.length * tenths) / 10));

@@ -9,9 +9,10 @@ import type { LiveMembership } from '../steps/authority.ts';
 import type { PlaceKey } from '../steps/common-keys.ts';
 import type { WriteChange } from '../steps/resource.ts';
 import type { ExactJson, JsonObject } from '../values/value.ts';
+import { VERDICTS } from './enums.ts';
 import { type Gap, type GapReason, gapsOf, namedGap } from './gaps.ts';
 import type { LeftOut } from './inventory.ts';
-import type { PlanStep, Verdict } from './plan.ts';
+import { countEach, type PlanStep, type Verdict } from './plan.ts';
 import type { Printed, SEARCHED } from './schemas/parts.ts';
 import type { drifted, grant, inTerraform, orphan, owned, Report, request } from './schemas/reports.ts';
 import type { UnmanagedReport } from './watching.ts';
@@ -64,6 +65,11 @@ export interface TerraformRemedies {
 export type NotUndone = Readonly<Record<'grants' | 'unenforced' | 'fields' | 'others' | 'violations', number>>;
 
 export type DriftSummary = Readonly<Record<Verdict | 'ignored' | 'no_baseline', number>>;
+
+export function countVerdicts(resources: readonly DriftEntry[]): Omit<DriftSummary, 'no_baseline'> {
+  const verdicts = resources.map(({ ignored, drift }) => (ignored === null ? drift : 'ignored'));
+  return countEach([...VERDICTS, 'ignored'], verdicts);
+}
 
 export interface DriftReport
   extends SharedKeys<Report<'drift'>, 'summary' | 'not_checked' | 'left_out' | 'resources' | 'grants'> {

@@ -2,10 +2,8 @@
 import { isRelated } from '../changes/baseline.ts';
 import type { DescribedDanger } from '../changes/dangers.ts';
 import { differencesOf } from '../changes/differences.ts';
-import { VERDICTS } from '../documents/enums.ts';
 import { type Gap, namedGap } from '../documents/gaps.ts';
-import { countEach } from '../documents/plan.ts';
-import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../documents/reports.ts';
+import { countVerdicts, type DriftEntry, type DriftReport, type OrphansReport } from '../documents/reports.ts';
 import { withoutPositions } from '../paths.ts';
 import {
   type Finding,
@@ -15,6 +13,7 @@ import {
   findingsOfUnmanaged,
   findingsOfViolation,
   type KnownFindings,
+  type ShownGrant,
 } from './findings.ts';
 
 /** `shown` is the same report without its secrets, if it still has any. */
@@ -51,7 +50,7 @@ export function markKnownOrphans(report: OrphansReport, known: KnownFindings, sh
 
 const urnOf = ({ urn }: { readonly urn: string }) => urn;
 
-export function grantName({ resource, role, member }: UncoveredGrant): string {
+export function grantName({ resource, role, member }: ShownGrant): string {
   return `${role} to ${member} on ${resource}`;
 }
 
@@ -84,7 +83,9 @@ class Marker {
         this.#hidden.push(path === undefined ? nameOf(printed) : `${path} of ${nameOf(printed)}`);
       const knownPaths = old.flatMap(({ path }) => path ?? []);
       if (old.length < findings.length) return { ...item, knownPaths };
-      const authors = new Map(old.flatMap(({ hash }) => this.#known.get(hash) ?? []).map((one) => [one.time, one]));
+      const authors = new Map(
+        old.flatMap(({ hash }) => this.#known.get(hash)?.author ?? []).map((one) => [one.time, one]),
+      );
       const changed_by = [...authors.values()].sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
       return {
         ...item,
@@ -142,8 +143,7 @@ export function orphansWithoutKnown(report: OrphansReport): OrphansReport {
 }
 
 function withEntries(report: DriftReport, resources: readonly DriftEntry[]): DriftReport {
-  const verdicts = resources.map(({ ignored, drift }) => (ignored === null ? drift : 'ignored'));
-  return { ...report, resources, summary: { ...report.summary, ...countEach([...VERDICTS, 'ignored'], verdicts) } };
+  return { ...report, resources, summary: { ...report.summary, ...countVerdicts(resources) } };
 }
 
 function withoutFields(entry: DriftEntry, paths: readonly string[]): DriftEntry {

@@ -1,9 +1,8 @@
 import { LEFT_OUT, type Omission } from '../../core/changes/omissions.ts';
-import { FORMAT_VERSION, VERDICTS } from '../../core/documents/enums.ts';
+import { FORMAT_VERSION } from '../../core/documents/enums.ts';
 import { type Gap, type GapReason, gapsOf } from '../../core/documents/gaps.ts';
 import type { LeftOut } from '../../core/documents/inventory.ts';
-import { countEach } from '../../core/documents/plan.ts';
-import type { DriftEntry, DriftReport } from '../../core/documents/reports.ts';
+import { countVerdicts, type DriftEntry, type DriftReport } from '../../core/documents/reports.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
 import { secretsGap } from '../../core/secrets/uncompared.ts';
 import type { Check } from './check.ts';
@@ -25,7 +24,6 @@ export function reportOf(
   resources: readonly DriftEntry[],
   { unselected_resources = 0, unread_results = 0 },
 ): DriftReport & { readonly gaps: readonly Gap[] } {
-  const verdicts = resources.map(({ ignored, drift }) => (ignored === null ? drift : 'ignored'));
   const { gaps, leftOut } = countOmissions(
     checks.flatMap(({ omissions }) => omissions),
     request.now,
@@ -39,7 +37,7 @@ export function reportOf(
     undeclared: [],
     violations: request.policies && checks.flatMap(({ violations }) => violations),
     summary: {
-      ...countEach([...VERDICTS, 'ignored'], verdicts),
+      ...countVerdicts(resources),
       no_baseline: checks.filter(({ lacksBaseline }) => lacksBaseline).length,
     },
     gaps: [

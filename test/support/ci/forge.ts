@@ -58,6 +58,8 @@ export class FakeForge {
   readonly issues: Post[] = [];
   /** The comments on all issues. */
   readonly issueComments: Post[] = [];
+  /** The description of each label, by its name. Null: the forge has no such endpoints. */
+  labels: Map<string, string> | null = new Map();
   readonly requests: string[] = [];
   readonly faults: Fault[] = [];
   /** How many answers of each list still lack a merge. */
@@ -158,6 +160,7 @@ export class FakeForge {
     this.requests.push(route);
     const fault = this.faults[0]?.method === method ? this.faults.shift() : undefined;
     if (fault !== undefined) return fault;
+    if (path.startsWith('~/labels')) return this.#label(method, path.split('/')[2], fields);
     if ((fields['body']?.length ?? 0) > 65_536 && this.kind === 'github') return { status: 422 };
     const routes = this.kind === 'github' ? this.#github() : this.#gitlab();
     const body = routes[route]?.(path.match(/c*\d+/g)?.at(-1) ?? '', {
@@ -167,6 +170,18 @@ export class FakeForge {
     if (body === undefined) return { status: 404 };
     const [size, page] = [Number(searchParams.get('per_page') ?? 20), Number(searchParams.get('page') ?? 1)];
     return { status: 200, body: Array.isArray(body) ? body.slice((page - 1) * size, page * size) : body };
+  }
+
+  #label(method: string, named: string | undefined, { name = '', color = '', description = '' }: Fields): Answer {
+    const { labels } = this;
+    if (labels === null || (named !== undefined && !labels.has(named))) return { status: 404 };
+    const shown = (one: string) => ({ name: one, description: labels.get(one) });
+    if (method === 'GET') return { status: 200, body: named ? shown(named) : [...labels.keys()].map(shown) };
+    if (method === 'DELETE') return { status: labels.delete(named ?? '') ? 204 : 404 };
+    const hasColor = (this.kind === 'github' ? /^[\da-f]{6}$/ : /^#[\da-f]{6}$/).test(color);
+    if (!hasColor || labels.has(name) || name.length > 50 || description.length > 100) return { status: 422 };
+    labels.set(name, description);
+    return { status: 201, body: shown(name) };
   }
 
   #merged(list: keyof FakeForge['lag'], commit?: string): readonly Pull[] {

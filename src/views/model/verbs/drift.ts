@@ -1,9 +1,9 @@
 import { ranked } from '../../../core/changes/dangers.ts';
 import { LEFT_OUT } from '../../../core/changes/omissions.ts';
 import { type Diagnostic, shortList } from '../../../core/diagnostics.ts';
-import { VERDICTS } from '../../../core/documents/enums.ts';
-import { countEach, type Verdict } from '../../../core/documents/plan.ts';
+import type { Verdict } from '../../../core/documents/plan.ts';
 import {
+  countVerdicts,
   type DriftEntry,
   type DriftReport,
   driftGaps,
@@ -127,8 +127,7 @@ function notUndoneLines({ grants, unenforced, fields, others, violations }: NotU
 function ofStack(report: DriftReport, name: string): DriftReport {
   const isOwn = ({ stack }: { readonly stack: string }) => stack === name;
   const resources = report.resources.filter(isOwn);
-  const verdicts = resources.map(({ ignored, drift }) => (ignored === null ? drift : 'ignored'));
-  const summary = { ...report.summary, ...countEach([...VERDICTS, 'ignored'], verdicts) };
+  const summary = { ...report.summary, ...countVerdicts(resources) };
   const [grants, violations] = [report.grants?.filter(isOwn), report.violations?.filter(isOwn)];
   return { ...report, resources, summary, grants, violations, undeclared: report.undeclared.filter(isOwn) };
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { shortHash } from '../../../../src/core/news/findings.ts';
 import { FORGES } from '../../../support/ci/forge.ts';
 import { openNights, readable } from '../../../support/ci/nights.ts';
 import { rewinding } from '../../../support/cloud/shared-set-up.ts';
@@ -101,18 +102,47 @@ test('a failed read is news once, on its second night, and keeps only its own fi
   expect(await night()).toEqual(telling(/labels\.team/));
 });
 
-test.each(FORGES)('on %s, a closed issue remembers a failed read', async (kind) => {
+test.each([
+  ['github', 'firewalls'],
+  ['gitlab', 'firewalls'],
+  ['github', 'acme-files/iam'],
+  ['gitlab', 'a state'],
+] as const)('on %s without an open issue, a failed read of %s is news on its second night', async (kind, read) => {
   const cloud = await shop();
   const { forge, night } = await openNights(kind, cloud);
-  const counts = [];
-  for (const fails of [true, true, false, true, false, true, true, true]) {
+  const state = cloud.readText('tf/app.tfstate');
+  let told = '';
+  for (const fails of [...'x-xxx-x-xx'].map((sign) => sign === 'x')) {
     cloud.emulator.clearFaults();
-    if (fails) cloud.deny('firewalls');
-    counts.push((await night()).told.length);
+    if (read === 'a state') cloud.writeText('tf/app.tfstate', fails ? '{' : state);
+    else if (fails) cloud.deny(read);
+    told += (await night()).told.length;
   }
-  // Before the first issue, the job has no place to remember anything.
-  expect(counts).toEqual([1, 0, 0, 0, 0, 0, 1, 0]);
-  expect(forge.issues).toMatchObject([{ isOpen: false }, { isOpen: true }]);
+  expect(told).toBe('0001000001');
+  expect([forge.issues, forge.labels?.size]).toMatchObject([[{ isOpen: false }, { isOpen: true }], 0]);
+});
+
+test.each(['has no labels', 'refuses a label'])('a forge that %s hears of a failed read at once', async (how) => {
+  const cloud = await shop();
+  const { forge, night } = await openNights('github', cloud);
+  if (how === 'has no labels') forge.labels = null;
+  else forge.faults.push({ method: 'POST', status: 403 });
+  expect(await night()).toEqual(QUIET);
+  cloud.deny('firewalls');
+  expect([await night(), await night()]).toEqual([telling(/firewalls\/ssh/), QUIET]);
+  expect(forge.requests.includes('POST ~/labels')).toBe(forge.labels !== null);
+});
+
+test('an issue lists 500 long names with their author', async () => {
+  const cloud = await shop();
+  const { forge, night } = await openNights('github', cloud);
+  const ids = Array.from({ length: 500 }, (_, at) => `${'orders-'.repeat(10)}${shortHash(at)}${shortHash(-at)}`);
+  for (const id of ids) await cloud.outOfBand('PUT', `/v1/${SHOP}/topics/${id}`, {}, 'pubsub');
+  cloud.deny('searchAllResources');
+  await night('orphans');
+  expect(await night('orphans')).toEqual(QUIET);
+  const body = readable(forge.issues[0]?.body);
+  expect([...ids, 'by someone@'].filter((words) => !body.includes(words)).length).toBe(0);
 });
 
 test('an unread policy keeps the issue of its grant open', async () => {
