@@ -26,7 +26,10 @@ export interface Setting {
    * none. So a baseline that lacks this path has never recorded the keys; it does not say that there were none.
    */
   readonly isKeyRing?: boolean;
-  /** By the mark of each key: the fingerprint that a report may show. */
+  /**
+   * By the mark of each key: the fingerprint that a report may show. Without `isKeyRing`, a baseline may have only the
+   * number of the keys.
+   */
   readonly shownKeys?: ReadonlyMap<Json, string>;
   /** For keys that the machine inherits: the cloud id of the project's item, as in `Omission.of`. */
   readonly of?: string;
@@ -235,12 +238,23 @@ function differingSettings(baseline: Baseline, now: UndeclaredFields) {
     return keys === null ? [] : [{ path, keys, value: null, mark: null }];
   });
   const unrecorded = unrecordedFields(baseline, now);
-  return [...now.settings, ...gone].flatMap((setting) => {
+  return [...now.settings.map((one) => asRecordedIn(baseline, one)), ...gone].flatMap((setting) => {
     const remembered = withoutMarks(markAt(baseline, setting.path), setting.ofOthers);
     if (isInFields(setting.path, unrecorded)) return [];
     if (!differsInValue(remembered, setting, now) && !differsInPresence(baseline, setting, now)) return [];
     return { setting, remembered, before: restored(remembered, setting.value) };
   });
+}
+
+/** SSH keys are compared one by one if the baseline has them so, and otherwise by their number. */
+function asRecordedIn(baseline: Baseline, setting: Setting): Setting {
+  if (setting.shownKeys === undefined) return setting;
+  return isOnlyCounted(baseline, setting) ? { ...setting, mark: setting.value } : { ...setting, isKeyRing: true };
+}
+
+function isOnlyCounted(baseline: Baseline, { path, shownKeys, isKeyRing }: Setting): boolean {
+  const remembered = markAt(baseline, path);
+  return shownKeys !== undefined && !isKeyRing && remembered !== 0 && !Array.isArray(remembered);
 }
 
 /** Empty values, such as null, false, 0 and an empty object, all count as equal. */
@@ -276,12 +290,13 @@ export function omissionsOf(baseline: Baseline, now: UndeclaredFields): readonly
   const hasHiddenValue = ({ value, mark }: Setting) =>
     holdsHiddenSetting(value) && !textsIn(mark).every((text) => FINGERPRINT.test(text));
   const read = now.settings.filter(({ path }) => !now.presumed?.some((outer) => isAtOrBelow(path, outer)));
+  const uncompared = read.filter((one) => hasHiddenValue(one) || (one.value !== 0 && isOnlyCounted(baseline, one)));
   const unrecordedCode = read.filter(({ isDeployedCode, path }) => isDeployedCode && markAt(baseline, path) === null);
   return [
     ...now.omitted,
     ...(now.moved ?? []).filter(({ path }) => read.some((one) => isAtOrBelow(one.path, path))),
     ...unrecordedCode.map(({ path }) => ({ reason: 'unrecorded_code', path }) as const),
-    ...read.filter(hasHiddenValue).map(({ path }) => ({ reason: 'undeclared_values', path }) as const),
+    ...uncompared.map(({ path }) => ({ reason: 'undeclared_values', path }) as const),
     ...unrecordedKeys(baseline, now).map(({ path, of }) => ({ reason: 'unrecorded_keys', path, of }) as const),
     ...unrecordedSettings(baseline, now).map(({ path }) => ({ reason: 'unrecorded_fields', path }) as const),
   ];

@@ -28,6 +28,7 @@ import { kindOf } from './actions.ts';
 import { isReservedLabel, unsendableLabels } from './inputs/labels.ts';
 import { fieldKey, isUsual, usualAt } from './kind.ts';
 import { type Live, SPEC_LABEL } from './live.ts';
+import { withKeyRing } from './metadata.ts';
 import type { Field } from './model.ts';
 import { managedLabels, NONCE_LABEL } from './ownership.ts';
 import { specDigest, specOf } from './spec.ts';
@@ -185,7 +186,7 @@ export function undeclaredOf(
     const fieldAt = (key?: string) => settable.find((field) => fieldKey(field) === key);
     const defaultAt = ([key = '', ...inner]: Keys) => (key in others ? null : usualAt(fieldAt(key), inner));
     return {
-      ...undeclaredAmong(watchedFields, choices, keyed, defaultAt)(desired),
+      ...withKeyRing(undeclaredAmong(watchedFields, choices, keyed, defaultAt)(desired)),
       lateFields: Object.keys(watchedFields).filter((key) => late.includes(key)),
       withoutInput: Object.keys(watchedSettings),
       onUnlessSet: settable.filter(({ isOnUnlessSet }) => isOnUnlessSet).map(fieldKey),
@@ -204,16 +205,9 @@ function upgradedVersion(fields: JsonObject): readonly Omission[] {
   return upgradesItself ? [{ reason: 'upgraded_versions', path: 'version' }] : [];
 }
 
-function unwatchedParts(
-  { kind, metadata, isMetadataPresumed }: Pick<Live, 'kind' | 'metadata' | 'isMetadataPresumed'>,
-  desired: JsonObject,
-): readonly Omission[] {
+function unwatchedParts({ kind }: Pick<Live, 'kind'>, desired: JsonObject): readonly Omission[] {
   const assigned = kindOf(kind).assignedInputs?.(desired) ?? [];
-  const parts = assigned.map((path): Omission => ({ reason: 'assigned_values', path }));
-  // The baseline has only the number of SSH keys, so a replaced key goes unnoticed.
-  if (metadata?.['ssh-keys'] && !isMetadataPresumed)
-    parts.push({ reason: 'undeclared_values', path: 'metadata.ssh-keys' });
-  return parts;
+  return assigned.map((path) => ({ reason: 'assigned_values', path }));
 }
 
 /** These fields are not marked `fixed`, so that no plan suggests a replacement where another value will do. */

@@ -1,11 +1,12 @@
 // A machine's metadata, for its baseline. No value leaves this file.
 import * as z from 'zod/mini';
-import { PRESENT } from '../../core/changes/baseline.ts';
+import { asSet, fingerprint, PRESENT, type UndeclaredFields } from '../../core/changes/baseline.ts';
 import { diagnostic } from '../../core/diagnostics.ts';
 import type { Baseline } from '../../core/log/facts.ts';
 import { REDACTED } from '../../core/values/hidden.ts';
-import type { JsonObject, ValueObject } from '../../core/values/value.ts';
+import { type JsonObject, listAt, objectOf, type ValueObject } from '../../core/values/value.ts';
 import { discovery } from '../kit/reading.ts';
+import { sshFingerprint } from '../kit/ssh-keys.ts';
 import type { Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
 import { sendsUserData } from './kind.ts';
@@ -19,22 +20,54 @@ const PREFIX = 'metadata.';
 
 export const fullView = z.object({ id: z.string(), metadata: z._default(z.record(z.string(), z.string()), {}) });
 
-/** The names of the items, the number of SSH keys, and whether the serial console is on. */
+/** The names of the items, a fingerprint of each SSH key, and whether the serial console is on. */
 function outlineOf(metadata: Readonly<Record<string, string>>): JsonObject {
   return {
     ...Object.fromEntries(Object.keys(metadata).map((name) => [name, REDACTED])),
-    [SSH_KEYS]: (metadata[SSH_KEYS] ?? '').split('\n').filter((line) => line.trim() !== '').length,
+    [SSH_KEYS]: (metadata[SSH_KEYS] ?? '')
+      .split('\n')
+      .filter((line) => line.trim() !== '')
+      .map((line) => sshFingerprint(line) ?? fingerprint(line.trim())),
     [SERIAL_PORT]: /^\s*(1|true)\s*$/i.test(metadata[SERIAL_PORT] ?? ''),
   };
 }
 
-/** The outline of a machine that this step has created. */
-export function sentMetadata(desired: ValueObject): JsonObject {
+/** Only the number of keys: a step's key may have been edited since the machine was created. */
+function declaredMetadata(desired: ValueObject): JsonObject {
   const hasKey = 'ssh_public_key' in desired || 'ssh_public_keys' in desired;
-  return outlineOf({ ...(hasKey && { [SSH_KEYS]: 'key' }), ...(sendsUserData(desired) && { 'user-data': '' }) });
+  return { ...outlineOf(sendsUserData(desired) ? { 'user-data': '' } : {}), [SSH_KEYS]: Number(hasKey) };
 }
 
-function rememberedMetadata(baseline: Baseline): JsonObject {
+/** The outline of a machine that this step has just created. */
+export function sentMetadata(desired: ValueObject): JsonObject {
+  const key = desired['ssh_public_key'] ?? listAt(desired, 'ssh_public_keys')[0];
+  const sent = typeof key === 'string' ? sshFingerprint(key) : null;
+  return { ...declaredMetadata(desired), ...(sent !== null && { [SSH_KEYS]: [sent] }) };
+}
+
+/** Reports and rules get the number of an outline's SSH keys, and the baseline a mark for each. */
+export function withKeyRing(fields: UndeclaredFields): UndeclaredFields {
+  const metadata = objectOf(fields.live['metadata']);
+  const listed = metadata[SSH_KEYS];
+  if (!Array.isArray(listed)) return fields;
+  const [path, keys] = [PREFIX + SSH_KEYS, listed.map(String)];
+  const isShown = (key: string) => key.startsWith('SHA256:');
+  const ring = {
+    path,
+    keys: path.split('.'),
+    value: keys.length,
+    mark: keys.length === 0 ? 0 : asSet(keys.map((key) => (isShown(key) ? fingerprint(key) : key))),
+    shownKeys: new Map(keys.filter(isShown).map((key) => [fingerprint(key), key])),
+  };
+  const { settings } = fields;
+  return {
+    ...fields,
+    live: { ...fields.live, metadata: { ...metadata, [SSH_KEYS]: keys.length } },
+    settings: keys.length === 0 ? [...settings, ring] : settings.map((one) => (one.path === path ? ring : one)),
+  };
+}
+
+export function rememberedMetadata(baseline: Baseline): JsonObject {
   const marks = Object.entries(baseline).filter(([path]) => path.startsWith(PREFIX));
   return Object.fromEntries(
     marks.map(([path, mark]) => [path.slice(PREFIX.length), mark === PRESENT ? REDACTED : mark]),
@@ -48,7 +81,7 @@ function rememberedMetadata(baseline: Baseline): JsonObject {
 export async function withMetadata(live: Live, { desired, history, checksUndeclared }: Target, yc: Yc): Promise<Live> {
   const [definition, { id }] = [kindOf(live.kind), live];
   const baseline = history?.memory?.baseline;
-  const metadata = baseline === undefined ? sentMetadata(desired) : rememberedMetadata(baseline);
+  const metadata = baseline === undefined ? declaredMetadata(desired) : rememberedMetadata(baseline);
   const presumed = { metadata, isMetadataPresumed: true };
   // A recording has no values, and may be older than this read.
   if (!checksUndeclared || yc.tape?.isReplay) return { ...live, ...presumed };

@@ -1,4 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { baselineOf, changesSince, omissionsOf } from '../../../src/core/changes/baseline.ts';
+import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
+import { undeclaredOf } from '../../../src/providers/yandex/compare.ts';
 import { copying } from '../../support/cloud/shared-set-up.ts';
 import type { YcCloud } from '../../support/cloud/yandex.ts';
 import {
@@ -48,6 +51,29 @@ describe("a machine's metadata", () => {
     expect(drift.stdout + cloud.readText('.infra/eventlog.jsonl')).not.toContain(CANARY);
   });
 
+  test('an added key has its fingerprint, and is news until a report knows it', async () => {
+    const cloud = await standing();
+    const setKeys = (edit: (keys: string) => string) =>
+      cloud.fake.change(({ resources }) => {
+        for (const { metadata } of Object.values(resources.instance))
+          Object.assign(metadata, { 'ssh-keys': edit(metadata['ssh-keys'] ?? '') });
+      });
+    const night = async (...flags: string[]) => (await cloud.drift('--out', 'old.json', ...flags)).code;
+    const key = 'AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl';
+    expect(await night()).toBe(0);
+    setKeys((keys) => `${keys}\neve:ssh-ed25519 ${key}`);
+    expect(await undeclared(cloud)).toMatchObject([
+      { added_keys: ['SHA256:+DiY3wvvV6TuJJhbpZisF/zLDA0zPMSvHdkr4UvCOqU'] },
+    ]);
+    expect([await night('--known', 'old.json'), await night('--known', 'old.json')]).toEqual([2, 0]);
+    cloud.fake.addFaults({ match: 'compute instance get', action: DENIED, times: 1 });
+    expect([await night('--known', 'old.json'), await night('--known', 'old.json')]).toEqual([0, 0]);
+    setKeys((keys) => keys.replace(key, 'BBBB'));
+    expect(await night('--known', 'old.json')).toBe(2);
+    setKeys(() => `eve:ssh-ed25519 ${key}`);
+    expect(await undeclared(cloud)).toMatchObject([{ before: 1, actual: 1, danger: 'public-access' }]);
+  });
+
   test('a found machine has its live metadata as the baseline, and a failed read is a gap', async () => {
     const cloud = await standing();
     tamper(cloud);
@@ -56,7 +82,7 @@ describe("a machine's metadata", () => {
     expect(await reportWithText(cloud, 'drift --strict')).toMatchObject({
       code: 0,
       not_checked: [
-        { reason: 'undeclared_values', count: 2 },
+        { reason: 'undeclared_values', count: 1 },
         { reason: 'assigned_values', count: 1 },
         { reason: 'grants' },
       ],
@@ -72,4 +98,17 @@ describe("a machine's metadata", () => {
       diagnostics: [{ code: 'METADATA_UNCHECKED' }],
     });
   });
+});
+
+test('a baseline with only the number of SSH keys is compared by that, and says so', () => {
+  const withKeys = (...keys: string[]) =>
+    undeclaredOf({ kind: 'instance', fields: {}, labels: {}, metadata: { 'ssh-keys': keys } })({});
+  const [one, path] = [withKeys('SHA256:a'), 'metadata.ssh-keys'];
+  const baseline = { ...baselineOf(one), [path]: 1 };
+  const judge = { catalogue: yandexCatalogue, resourceType: 'instance' };
+  expect(changesSince(baseline, one, judge)).toEqual([]);
+  expect(omissionsOf(baseline, one)).toContainEqual({ reason: 'undeclared_values', path });
+  expect(changesSince(baseline, withKeys('SHA256:a', 'SHA256:b'), judge)).toMatchObject([
+    { before: 1, actual: 2, danger: 'public-access' },
+  ]);
 });

@@ -1,12 +1,14 @@
+import { baselineOf } from '../../../core/changes/baseline.ts';
 import type { Change } from '../../../core/changes/change.ts';
 import { blockedFailure, type Diagnostic, DiagnosticError, diagnostic, failure } from '../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../core/steps/resource.ts';
-import { displayObject, type JsonObject, objectOf, omit } from '../../../core/values/value.ts';
+import { displayObject, type JsonObject, omit } from '../../../core/values/value.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
 import { compare, spelledAsDeclared, undeclaredOf } from '../compare.ts';
 import { unsendableLabels } from '../inputs/labels.ts';
 import { fieldKey } from '../kind.ts';
 import type { Live } from '../live.ts';
+import { rememberedMetadata } from '../metadata.ts';
 import type { KindDefinition, Words } from '../model.ts';
 import { mayManage } from '../ownership.ts';
 import { resourceOf } from '../results.ts';
@@ -60,7 +62,8 @@ export async function update(write: Write): Promise<WriteResult> {
   const unchanged = differing.filter((field) => isPlanned(planned.change, field));
   if (unchanged.length > 0) throw write.uncertain(`a read does not show the change of ${unchanged.join(', ')} yet.`);
   // No update changes the metadata.
-  const metadata = definition.hasMetadata && objectOf(planned.undeclared?.({}).live['metadata']);
+  const metadata =
+    definition.hasMetadata && rememberedMetadata(planned.undeclared ? baselineOf(planned.undeclared({})) : {});
   return {
     kind: 'done',
     id,

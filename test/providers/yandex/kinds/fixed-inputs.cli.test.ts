@@ -211,7 +211,7 @@ test('"Not checked" has the values in the metadata, and the addresses and passwo
     for (const machine of Object.values(resources.instance))
       machine.metadata = { 'ssh-keys': 'ann:ssh-ed25519 AAAA', 'user-data': 'by hand' };
   });
-  expect(await gapsOf(cloud)).toMatchObject({ undeclared_values: 2, assigned_values: 3 });
+  expect(await gapsOf(cloud)).toMatchObject({ undeclared_values: 1, assigned_values: 3 });
 });
 
 test('"Not checked" has a declared password, and each entry of a key or version that somebody overwrites', async () => {

@@ -1,9 +1,9 @@
 // The metadata items that let people into a machine. No key, user or comment leaves this file.
-import { createHash } from 'node:crypto';
 import { asSet, type FoundFields, fingerprint, isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import type { Omission } from '../../../../core/changes/omissions.ts';
 import { valueAt, withValue } from '../../../../core/paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
+import { sshFingerprint } from '../../../kit/ssh-keys.ts';
 import type { MergeInput } from './field-node.ts';
 
 /** `sshKeys` is the older name, which guests still read. */
@@ -16,7 +16,6 @@ export const LOGIN_ITEMS: readonly string[] = [...SSH_ITEMS, WINDOWS_ITEM];
 
 /** `USER:TYPE KEY google-ssh {"userName":…,"expireOn":…}` */
 const EXPIRING = /^\S+\s+\S+\s+google-ssh\s+(\{.*\})$/;
-const PUBLIC_KEY = /(?:^|[:\s])(?:ssh|ecdsa|sk)-[\w@.-]+\s+(\S+)/;
 
 /** Adds a machine's permanent SSH keys to the fields, and reports the temporary keys of logins as left out. */
 export function withLoginKeys(fields: FoundFields, { schema, live }: MergeInput): FoundFields {
@@ -71,15 +70,11 @@ export function markOfKeys(value: string): Json {
   return marks.size === 0 ? 0 : asSet([...marks]);
 }
 
-/** OpenSSH's fingerprint of each public key, by its mark. Any other line may be a secret, and gets none. */
+/** OpenSSH's fingerprint of each public key, by its mark. */
 export function shownKeysOf(value: string): ReadonlyMap<Json, string> {
   const pairs = linesOf(value).flatMap((line) => {
-    const key = PUBLIC_KEY.exec(line)?.[1];
-    if (key === undefined) return [];
-    const bytes = Buffer.from(key, 'base64');
-    // Decoding drops a part of a malformed key.
-    const hash = createHash('sha256').update(bytes.toString('base64') === key ? bytes : key);
-    return [[markOf(line), `SHA256:${hash.digest('base64').replace('=', '')}`] as const];
+    const shown = sshFingerprint(line);
+    return shown === null ? [] : [[markOf(line), shown] as const];
   });
   return new Map(pairs);
 }

@@ -1,0 +1,13 @@
+import { createHash } from 'node:crypto';
+
+const PUBLIC_KEY = /(?:^|[:\s])(?:ssh|ecdsa|sk)-[\w@.-]+\s+(\S+)/;
+
+/** OpenSSH's fingerprint of the line's public key. Any other line may be a secret, and gets none. */
+export function sshFingerprint(line: string): string | null {
+  const key = PUBLIC_KEY.exec(line)?.[1];
+  if (key === undefined) return null;
+  const bytes = Buffer.from(key, 'base64');
+  // Decoding drops a part of a malformed key.
+  const hash = createHash('sha256').update(bytes.toString('base64') === key ? bytes : key);
+  return `SHA256:${hash.digest('base64').replace('=', '')}`;
+}
