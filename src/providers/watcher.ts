@@ -12,7 +12,12 @@ import { isJsonObject, textAt } from '../core/values/value.ts';
 /** The resource or grant whose change history is asked for. */
 export type Finding =
   /** `inheritsFrom` has the cloud ids of other resources whose changed fields the finding shows. */
-  | ({ readonly about: 'resource'; readonly inheritsFrom?: readonly string[] } & Identified)
+  | ({
+      readonly about: 'resource';
+      readonly inheritsFrom?: readonly string[];
+      /** The fields that differ. */
+      readonly paths?: readonly string[];
+    } & Identified)
   | { readonly about: 'grant'; readonly resource: string; readonly role: string; readonly member: string }
   | {
       readonly about: 'unmanaged';

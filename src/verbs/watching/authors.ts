@@ -136,7 +136,12 @@ function aboutOwned(
   const open =
     owned.memory?.open_changes?.filter(({ path }) => differing.some((one) => isAtOrBelow(one.path, path))) ?? [];
   return {
-    finding: { about: 'resource', ...owned, inheritsFrom: differing.flatMap(({ of }) => of ?? []) },
+    finding: {
+      about: 'resource',
+      ...owned,
+      inheritsFrom: differing.flatMap(({ of }) => of ?? []),
+      paths: differing.map(({ path }) => path),
+    },
     ...timesOf(request.state.marks?.get(owned.urn)?.decidedAt ?? request.historySince ?? null, open),
     reader: reader ?? Promise.resolve({ kind: 'unusable', why: unknownKind(urn) }),
   };

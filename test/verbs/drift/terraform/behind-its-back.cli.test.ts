@@ -153,3 +153,14 @@ test("a cluster's copy of a pool that Terraform has since destroyed is no findin
   cloud.writeText('tf.json', JSON.stringify(state));
   expect(await reportBeside(cloud, 'drift --from-terraform tf.json --strict')).toMatchObject({ code: 0 });
 });
+
+test('--who names the author of a pool that was made by hand', async () => {
+  const cloud = await openBackOffice();
+  const call = `POST container v1/${SHOP}/locations/europe-west1-b/clusters/apps/nodePools`;
+  await byHand(cloud, 'ann', call, { nodePool: { name: 'trial', initialNodeCount: 1 } });
+  const report = await reportBeside(
+    cloud,
+    'drift --from-terraform tf.json --who --target google_container_cluster.apps',
+  );
+  expect([report.code, JSON.stringify(report.resources)]).toEqual([2, expect.stringContaining('ann@acme.example')]);
+});
