@@ -5,7 +5,7 @@ import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics
 import { groupBy } from '../../core/graph.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
-import { outermostUse } from '../../core/steps/address.ts';
+import { outermostUse, withoutKeys } from '../../core/steps/address.ts';
 import { mentions, type Phrase, phrase, phraseSentence } from '../../core/steps/phrases.ts';
 import { localAddress, type Step } from '../../core/steps/step.ts';
 import { jsonEquals, onceWeakly } from '../../core/values/value.ts';
@@ -169,7 +169,8 @@ function wayForFormer({ kind, why }: Reason, { ownership, prepared }: Planning, 
   const guard = ownership.guardOf(owned);
   const id = item.catalogue.identityOf === undefined ? '' : ' its former folder and logical_id, and';
   const subject = kind === 'needed' ? 'the protected resource that it would take along' : 'it';
-  return advice`Step ${owned.step ?? ''} now means another resource, so leave that step as it is. To delete the old ${mention(owned.urn)}, declare ${subject} in a new step with${id} protect: false${guard === null ? '' : ` and ${guard} off`}, apply that, then remove the new step. To keep it unmanaged: ${infra('forget', owned.urn)}`;
+  // Without the key, a short report can fold the elements of a loop.
+  return advice`Step ${withoutKeys(owned.step ?? '')} now means another resource, so leave that step as it is. To delete the old ${mention(owned.urn)}, declare ${subject} in a new step with${id} protect: false${guard === null ? '' : ` and ${guard} off`}, apply that, then remove the new step. To keep it unmanaged: ${infra('forget', owned.urn)}`;
 }
 
 const authorsIn = onceWeakly(

@@ -121,3 +121,18 @@ describe('the prune of a project with many grants', () => {
     expect(timesIn(stdout, 'google:iam:binding:')).toBe(0);
   });
 });
+
+test("the old resources of a loop's many elements share one hint", async () => {
+  const cloud = await openCloudInside();
+  const loop = { in: [...'abcdef'], iterator: 'id' };
+  const folders = (prefix: string) => ({
+    ...google('teams', 'cloudresourcemanager.folders.ensure', { parent: ORG, display_name: `${prefix}-{{ iter.id }}` }),
+    loop,
+  });
+  write(cloud, folders('team'));
+  await cloud.applied();
+  write(cloud, folders('squad'));
+  const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--prune']);
+  expect(stdout).toContain('- 6 steps: held');
+  expect(timesIn(stdout, 'warning[NOT_PRUNED]')).toBe(1);
+});
