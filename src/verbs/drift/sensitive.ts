@@ -1,5 +1,7 @@
 // Hides the sensitive fields that a state's step compares, on both sides: a live value is mostly the stored one.
+
 import { isAtOrBelow, isRelated } from '../../core/changes/baseline.ts';
+import { ofField } from '../../core/changes/field-dangers.ts';
 import type { DriftEntry } from '../../core/documents/reports.ts';
 import { withoutPositions } from '../../core/paths.ts';
 import { REDACTED } from '../../core/values/hidden.ts';
@@ -60,7 +62,8 @@ export function withoutSensitive(entry: DriftEntry, sensitive: readonly string[]
     ),
     dangers: (entry.dangers ?? []).map((danger) => {
       const path = danger.path && shownPath(danger.path, sensitive);
-      return { ...danger, subject: undefined, gist: undefined, path, text: path ? `${path}: ${UNSHOWN}` : UNSHOWN };
+      const words = path ? ofField(`${path}:`, UNSHOWN) : { subject: undefined, text: UNSHOWN };
+      return { ...danger, ...words, gist: undefined, path };
     }),
   };
 }

@@ -247,7 +247,9 @@ function holdFolds(entries: readonly Entry[], labelOf: Label, names: Detail['nam
   return foldsBy(entries, keyOf, FEWEST_WITH_ONE_HOLD, (first, members) => {
     const { sign, ink, keptBy = '' } = first;
     const [remarks, diagnostics] = [[addressList(members.map(labelOf))], sharedProblems(first)];
-    const text = diagnostics.length === 0 ? `held: ${namedText(keptBy, names)}` : 'held';
+    const isOfPlan = 'step' in first;
+    const why = isOfPlan ? hintText(keptBy) : namedText(keptBy, names);
+    const text = diagnostics.length === 0 ? `held: ${why}` : 'held';
     const sequel = whoseMessage(first, members, labelOf);
     return entry(count(members.length, 'step'), { text, sign, ink, remarks, diagnostics, sequel });
   });
