@@ -34,26 +34,47 @@ export function diffDetails(differing: Shown, style: DiffStyle, places?: PlaceNa
   const isWarned = differing.diagnostics?.some(({ code }) => DOUBTS.includes(code));
   const doubted =
     style !== 'change' || isWarned ? [] : differences.filter(({ changeable }) => changeable === 'unknown');
-  const details = differences.flatMap<EntryDetail>(({ path, desired, actual }) => {
-    const remarks = [
-      ...(differing.reverted?.some((one) => isRelated(one, path)) ? ['back to its baseline'] : []),
-      ...(doubted.length === 1 && doubted[0]?.path === path ? ['Google may refuse this change'] : []),
-    ];
-    const remark = remarks.length === 0 ? '' : `  (${remarks.join('; ')})`;
+  const onlyDoubted = doubted.length === 1 ? doubted[0]?.path : undefined;
+  const details = differences.flatMap(({ path, desired, actual }) => {
     const [from, to] = style === 'change' ? [actual, desired] : [desired, actual];
     if (path === SOURCES) return changedSources(from, to);
-    const changed = style !== 'compare' || [from, to].some(holdsLongText) ? changedLines(from, to, places) : [];
-    const name = titledPath(path, places);
-    const legend = style === 'compare' ? ' - declared, + live' : '';
-    if (changed.length > 0) return { ...changeInLines(name, changed, legend + remark), path };
-    const [before, after] = sideTexts(name, [from ?? undefined, to ?? undefined], places);
-    return style === 'compare'
-      ? { ...fieldDetail(name, `declared ${before ?? 'nothing'}, live ${after ?? 'nothing'}${remark}`), path }
-      : { ...changeDetail(name, before ?? '(not set)', after ?? '(removed)', remark), path };
+    const field = { path, from, to, remark: remarkOn(path, differing, path === onlyDoubted) };
+    return style === 'compare' ? comparedField(field, places) : changedField(field, places);
   });
   if (doubted.length < 2) return details;
   const fields = new Set(doubted.map(({ path }) => fieldName(withoutPositions(path))));
   return [...details, `(Google may refuse the change of ${shortList([...fields])})`];
+}
+
+function remarkOn(path: string, { reverted }: Shown, isDoubted: boolean): string {
+  const remarks = [
+    ...(reverted?.some((one) => isRelated(one, path)) ? ['back to its baseline'] : []),
+    ...(isDoubted ? ['Google may refuse this change'] : []),
+  ];
+  return remarks.length === 0 ? '' : `  (${remarks.join('; ')})`;
+}
+
+interface DifferingField {
+  readonly path: string;
+  readonly from: Json;
+  readonly to: Json;
+  readonly remark: string;
+}
+
+function changedField({ path, from, to, remark }: DifferingField, places: PlaceNames): EntryDetail {
+  const name = titledPath(path, places);
+  const lines = changedLines(from, to, places);
+  if (lines.length > 0) return { ...changeInLines(name, lines, remark), path };
+  const [before = '(not set)', after = '(removed)'] = sideTexts(name, [from ?? undefined, to ?? undefined], places);
+  return { ...changeDetail(name, before, after, remark), path };
+}
+
+function comparedField({ path, from, to, remark }: DifferingField, places: PlaceNames): EntryDetail {
+  const name = titledPath(path, places);
+  const lines = [from, to].some(holdsLongText) ? changedLines(from, to, places) : [];
+  if (lines.length > 0) return { ...changeInLines(name, lines, ` - declared, + live${remark}`), path };
+  const [declared = 'nothing', live = 'nothing'] = sideTexts(name, [from ?? undefined, to ?? undefined], places);
+  return { ...fieldDetail(name, `declared ${declared}, live ${live}${remark}`), path };
 }
 
 /** One detail for each field that differs from its baseline. */
@@ -98,7 +119,7 @@ function changedSources(from: Json, to: Json): readonly EntryDetail[] {
   const [before, after] = [sourcesByPlace(from), sourcesByPlace(to)];
   const places = [...new Set([...before.keys(), ...after.keys()])];
   const changed = places.filter((place) => before.get(place) !== after.get(place));
-  if (changed.length === 0) return [`the expression of a secret changed: ${places.join(' or ')}`];
+  if (changed.length === 0) return [fieldDetail('the expression of a secret changed', places.join(' or '))];
   return changed.map((place) =>
     changeDetail(
       `the source of the secret in ${place}`,
