@@ -3,13 +3,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { type Format, formatsOf } from '../../src/cli/formats.ts';
 import { ACCOUNT_ID, type Cloud, ORG, openCloudInside, stepAt } from '../support/cloud/google.ts';
 import { google } from '../support/cloud/playbooks.ts';
 import { byHand } from '../support/scenes/watching.ts';
 import { casesOf } from '../support/soak.ts';
 import { readAnnotations, readMarkdown, readPage } from './support/parsed.ts';
 
-const SINKS = 8;
+const SINKS = 3;
 const SHOP = 'projects/acme-shop';
 const BASE = [
   google('media', 'cloudresourcemanager.folders.ensure', { parent: ORG, display_name: 'media' }),
@@ -20,13 +21,13 @@ const BASE = [
   google('billing', 'cloudbilling.projects.link', { project_id: 'acme-shop', billing_account: ACCOUNT_ID }),
   google('apis', 'serviceusage.services.enable', {
     project_id: 'acme-shop',
-    services: ['logging.googleapis.com', 'secretmanager.googleapis.com'],
+    services: ['logging.googleapis.com', 'monitoring.googleapis.com', 'secretmanager.googleapis.com'],
   }),
   google('key', 'secretmanager.secrets.ensure', { name: `${SHOP}/secrets/key`, replication: { automatic: {} } }),
 ];
 
 /** Each undoes its format's own escaping. */
-const READERS: Readonly<Record<string, (printed: string) => string>> = {
+const READERS: Readonly<Record<Format, (printed: string) => string>> = {
   human: (text) => text,
   markdown: (text) => readMarkdown(text).text.replaceAll('\u200b', ''),
   html: (text) => readPage(text).text,
@@ -37,43 +38,56 @@ const READERS: Readonly<Record<string, (printed: string) => string>> = {
       .join('\n'),
   sarif: (text) => text,
   json: (text) => text,
+  ndjson: (text) => text,
+  terraform: (text) => text,
+  dot: (text) => text.replaceAll('\\l', ' ').replaceAll('\\"', '"'),
+  mermaid: (text) => text.replaceAll('<br>', ' ').replace(/#(\d+);/g, (_, code) => String.fromCodePoint(Number(code))),
 };
 
 /** Each value starts with a mark of its own, by which the test finds every copy of it. */
 function valuesFrom(pieces: readonly string[], seed: number, round: string): readonly string[] {
-  const piece = fc.tuple(fc.constantFrom(' ', '=', ', ', ': ', ' → ', '. '), fc.constantFrom(...pieces));
-  const shapes = fc.sample(fc.tuple(fc.array(piece, { minLength: 2, maxLength: 5 }), fc.boolean()), {
-    seed,
-    numRuns: SINKS,
-  });
-  return shapes.map(([parts, isInBrackets], at) => {
-    const text = `${round}${at}zq${parts.flat().join('')}`;
+  const separator = fc.constantFrom(' ', '=', ', ', ': ', ' → ', '. ');
+  const parts = fc
+    .shuffledSubarray([...pieces], { minLength: pieces.length })
+    .chain((all) => fc.tuple(...all.map((piece) => separator.map((before) => before + piece))));
+  const shapes = fc.sample(fc.tuple(parts, fc.boolean()), { seed, numRuns: SINKS - 1 });
+  return shapes.map(([words, isInBrackets], at) => {
+    const text = `${round}${at}zq${words.join('')}`;
     // Such a value is printed without quotes.
     return isInBrackets ? `(${text})` : text;
   });
 }
 
-async function expectWhole(cloud: Cloud, line: string, values: readonly string[], formats = Object.keys(READERS)) {
-  const { stdout, stderr } = await cloud.run([
-    ...line.split(' '),
-    ...formats.flatMap((one) => ['--out', `${one}=out.${one}`]),
-  ]);
-  const reports = formats.map(
-    (format) => READERS[format]?.(readFileSync(join(cloud.folder, `out.${format}`), 'utf8')) ?? '',
+/** One word that only ends in an id. */
+function wordFrom(ids: readonly string[], seed: number, round: string): readonly string[] {
+  const word = fc.tuple(fc.constantFrom(...'-:/@='), fc.constantFrom(...ids));
+  return fc.sample(word, { seed, numRuns: 1 }).map((parts) => `${round}wzq${parts.join('')}`);
+}
+
+/** The copies of the value that differ from it, or have a title. */
+function wrongCopies(text: string, value: string): readonly string[] {
+  const [mark = '', rest = ''] = value.split(/(?<=zq)/);
+  const [, ...copies] = text.split(mark).map((following) => following.slice(0, rest.length + 20));
+  return copies.filter(
+    (copy) => !copy.startsWith(rest) || /^"? \((of )?(media|acme-shop|step)\b/.test(copy.slice(rest.length)),
   );
-  for (const [at, report] of [...reports, stderr].entries()) {
-    expect(report).not.toContain('hunter2');
-    // A sentence is wrapped at its blanks.
-    const text = report.replace(/\s+/g, ' ');
-    for (const value of values) {
-      const [mark = '', rest = ''] = value.split(/(?<=zq)/);
-      for (const following of text.split(mark).slice(1)) {
-        expect(following.slice(0, rest.length), `${line} as ${formats[at] ?? 'stderr'}`).toBe(rest);
-        expect(following.slice(rest.length)).not.toMatch(/^"? \((of )?(media|acme-shop|step)\b/);
-      }
-    }
+}
+
+/** Runs the line once, and gives its report in each format of its command. */
+async function expectWhole(cloud: Cloud, line: string, values: readonly string[]) {
+  const [verb = '', ...words] = line.split(' ');
+  const formats = formatsOf(verb);
+  const { stderr } = await cloud.run([verb, ...words, ...formats.flatMap((one) => ['--out', `${one}=out.${one}`])]);
+  const read = (format: Format) => READERS[format](readFileSync(join(cloud.folder, `out.${format}`), 'utf8'));
+  const printed = [['stderr', stderr] as const, ...formats.map((format) => [format, read(format)] as const)];
+  // A sentence is wrapped at its blanks.
+  const reports = new Map(printed.map(([format, text]) => [format, text.replace(/\s+/g, ' ')]));
+  for (const [format, text] of reports) {
+    expect(text).not.toContain('hunter2');
+    const wrong = values.flatMap((value) => wrongCopies(text, value));
+    expect(wrong, `${line} as ${format}`).toEqual([]);
   }
-  return stdout + stderr;
+  return (format: Format) => reports.get(format) ?? '';
 }
 
 function expectAll(text: string, values: readonly string[]): void {
@@ -101,16 +115,24 @@ test.each(Array.from({ length: casesOf(10) }, (_, at) => at + 1))(
       'held: a',
       'a → b',
     ];
-    const [first = [], second = [], third = []] = ['a', 'b', 'c'].map((round, at) =>
-      valuesFrom(pieces, seed * 3 + at, round),
-    );
-    const all = [...first, ...second, ...third];
+    const [first = [], second = [], third = []] = ['a', 'b', 'c'].map((round, at) => [
+      ...valuesFrom(pieces, seed * 3 + at, round),
+      ...wordFrom([folder, project], seed * 3 + at, round),
+    ]);
+    // A drawing has only a resource's name, and room for four lines.
+    const [title = ''] = valuesFrom([folder, `infra forget ${urn}`, 'a → b'], seed, 'd');
+    const all = [...first, ...second, ...third, title];
     const declare = (values: readonly string[], more: (value: string) => object) =>
       cloud.declare([
         ...BASE,
         google('version', 'secretmanager.secrets.versions.ensure', {
           secret: `${SHOP}/secrets/key`,
           data: `hunter2 ${pieces.join(' ')}`,
+        }),
+        google('board', 'monitoring.dashboards.ensure', {
+          parent: SHOP,
+          displayName: title,
+          gridLayout: { columns: 2 },
         }),
         ...values.map((filter, at) =>
           google(`sink${at}`, 'logging.sinks.ensure', {
@@ -123,19 +145,28 @@ test.each(Array.from({ length: casesOf(10) }, (_, at) => at + 1))(
       ]);
 
     declare(first, (value) => ({ description: `${value}\n${value}` }));
-    expectAll(await expectWhole(cloud, 'plan playbook.yaml', all), first);
-    await cloud.applied();
+    const create = await expectWhole(cloud, 'plan playbook.yaml', all);
+    for (const format of ['human', 'markdown', 'html', 'json', 'ndjson'] as const) expectAll(create(format), first);
+    for (const format of ['dot', 'mermaid'] as const) expect(create(format)).toContain(title);
+    await cloud.apply(JSON.parse(create('json')).digest);
 
     declare(second, (filter) => ({ exclusions: [{ name: 'noise', description: folder, filter }] }));
     const edit = await expectWhole(cloud, 'plan playbook.yaml', all);
-    expectAll(edit, [...first, ...second, `description: ${folder} (media)`]);
-    await expectWhole(cloud, 'plan playbook.yaml -v', all);
-    await expectWhole(cloud, `apply playbook.yaml --confirm ${/Digest: (\w+)/.exec(edit)?.[1]}`, all);
-    expect(await expectWhole(cloud, 'why sink0', all, ['human'])).toContain(second[0]);
+    expectAll(edit('human'), [...first, ...second, `description: ${folder} (media)`]);
+    await expectWhole(cloud, `apply playbook.yaml --confirm ${JSON.parse(edit('json')).digest}`, all);
+    expect((await expectWhole(cloud, 'why sink0', all))('human')).toContain(second[0]);
 
     for (const [at, filter] of third.entries())
       await byHand(cloud, 'ann', `PATCH logging v2/${SHOP}/sinks/sink${at}?updateMask=filter`, { filter });
     for (const line of ['drift playbook.yaml', 'drift playbook.yaml -v', 'plan playbook.yaml -v'])
-      expectAll(await expectWhole(cloud, line, all), [...second, ...third]);
+      expectAll((await expectWhole(cloud, line, all))('human'), [...second, ...third]);
+
+    const name = folder.replace('/', '-');
+    await byHand(cloud, 'ann', `POST logging v2/${SHOP}/sinks`, {
+      name,
+      destination: 'storage.googleapis.com/acme-logs',
+    });
+    const unmanaged = await expectWhole(cloud, 'orphans playbook.yaml --unmanaged', all);
+    expect(unmanaged('terraform')).toContain(`id = "${SHOP}/sinks/${name}" }`);
   },
 );

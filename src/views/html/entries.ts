@@ -57,7 +57,7 @@ function detailElements(detail: EntryDetail): Content {
   const lines = detail.lines.map(lineElement);
   if (detail.kind === 'field') return [labelled(detail.name, detail.value), lines];
   const { name, sides, remark } = detail;
-  if (sides === null) return [html`<div><span class="field">${name}:</span>${remark}</div>`, lines];
+  if (sides === null) return [labelled(name, remark.slice(1)), lines];
   return labelled(name, html`<del>${sides[0]}</del>${ARROW}<ins>${sides[1]}${remark}</ins>`);
 }
 

@@ -82,7 +82,7 @@ function titled(id: string, title: string, items: readonly Markup[]): readonly [
 function closingLine(line: Line): Markup {
   if (typeof line === 'object' && 'command' in line) return html`<p><code class="command">${line.command}</code></p>`;
   if (typeof line === 'object' && 'snippet' in line) return html`<pre class="command">${line.snippet}</pre>`;
-  const kind = typeof line === 'string' ? '' : 'warning' in line ? 'caution' : 'aside';
+  const kind = typeof line === 'object' && 'warning' in line ? 'caution' : '';
   return html`<p class="${kind}">${lineText(line)}</p>`;
 }
 

@@ -1,7 +1,7 @@
 import { joinHints } from '../../core/advice.ts';
 import { type DangerLine, dangerGroups } from '../model/danger-kinds.ts';
 import { withStepNames } from '../model/names.ts';
-import type { Line, View } from '../model/view.ts';
+import { type Line, lineText, type View } from '../model/view.ts';
 import { block } from '../text.ts';
 import { briefPlan } from './brief-plan.ts';
 import { withSharedNotesOnce } from './causes.ts';
@@ -69,7 +69,7 @@ function wrappedDanger(
 }
 
 function closingLines(line: Line, options: HumanOptions): readonly string[] {
-  if (typeof line === 'string') return [line];
+  if (typeof line === 'string' || 'stack' in line) return [lineText(line)];
   if ('snippet' in line) return line.snippet.split('\n');
   if ('command' in line) return commandLines(`  ${line.command}`, options);
   return [paint(options, 'warning', line.warning)];

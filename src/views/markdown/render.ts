@@ -80,7 +80,7 @@ function headLines({ headline, title, summary }: View, command: string, clip: Cl
 
 function closingPart(lines: readonly Line[]): Part {
   const paragraph = (line: Line, clip: Clip) =>
-    typeof line === 'object' && !('warning' in line)
+    typeof line === 'object' && ('command' in line || 'snippet' in line)
       ? `<pre>${lineText(line).split('\n').map(preformatted).join('\n')}</pre>\n`
       : `${plain(clip(lineText(line).trim()))}\n`;
   return {

@@ -1,5 +1,6 @@
 import type { Author, Authored } from '../../core/documents/watching.ts';
 import { count, escapeText } from '../text.ts';
+import { type EntryDetail, fieldDetail } from './details.ts';
 import { type PlaceNames, titledWords } from './place-names.ts';
 
 const TOOLS: Readonly<Record<NonNullable<Author['tool']>, string>> = {
@@ -33,9 +34,9 @@ export function authorTexts(
   now: number,
   since: keyof typeof SINCE,
   places?: PlaceNames,
-): readonly string[] {
+): readonly EntryDetail[] {
   if (changed_by === undefined) return [];
-  if (changed_by === null) return ["by whom is unknown: the cloud's log can't be read"];
+  if (changed_by === null) return [fieldDetail('by whom is unknown', "the cloud's log can't be read")];
   if (changed_by.length === 0) return [`the cloud's log has no change of it${SINCE[since]}`];
   // Terraform's last write tells how old the state is. Its earlier ones explain no finding.
   const [last, ...earlier] = changed_by.filter(({ tool }) => since === 'month' && tool === 'Terraform');

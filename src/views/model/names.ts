@@ -22,14 +22,14 @@ import type { DangerLine } from './danger-kinds.ts';
 import { type EntryDetail, fieldDetail, isHold } from './details.ts';
 import { type PlaceNames, titled } from './place-names.ts';
 import type { Entry, NamedResource, ResourceNames, Section, StepEntry, View } from './view.ts';
-import { type Described, subjectOf } from './words.ts';
+import { type Described, subjectOf, subjectTells } from './words.ts';
 
 /** What a run knows of its resources' steps. */
 export interface KnownSteps extends Pick<ResourceNames, 'operandOf'> {
   of(
     urn: string,
     stack?: string | null,
-  ): (Omit<NamedResource, 'words' | 'titledWords'> & { readonly described: Described }) | undefined;
+  ): (Omit<NamedResource, 'words' | 'titledWords' | 'tells'> & { readonly described: Described }) | undefined;
 }
 
 export function resourceNames(known: KnownSteps, showsUrns: boolean): ResourceNames {
@@ -41,7 +41,8 @@ export function resourceNames(known: KnownSteps, showsUrns: boolean): ResourceNa
       if (found === undefined) return undefined;
       const { step, described, isFromLog, playbook } = found;
       const titledWords = (places: PlaceNames) => titled(places, (titleOf) => subjectOf(described, titleOf).text);
-      return { step, words: subjectOf(described).text, titledWords, isFromLog, playbook };
+      const tells = (id: string) => subjectTells(described, id);
+      return { step, words: subjectOf(described).text, titledWords, tells, isFromLog, playbook };
     },
   };
 }
@@ -77,7 +78,7 @@ export function untoldId(
   urn: string,
   id: string | null | undefined,
 ): readonly string[] {
-  return id == null || names?.of(urn)?.words.split(/[ "]/).includes(id) ? [] : [id];
+  return id == null || names?.of(urn)?.tells(id) ? [] : [id];
 }
 
 /** The line with the URN that `-v` adds to a name. */

@@ -16,18 +16,29 @@ export const NO_TITLE: TitleOf = () => '';
 
 /** `folders/1012`, a project's bare number as in a service agent's address, or an id of Yandex Cloud. */
 const ID = /(?<![\w.-])\w+\/\d+(?![\w-])|(?<![\d/])\d{10,13}(?!\d)|(?<![\w.-])[a-z][a-z0-9]{19}(?![\w-])/g;
-/** An id, a resource's name, a member or a URL. Any other value is a text, such as a filter. */
-const IDENTIFIER = /^[\w./:@*%+-]+$/;
+const ONE_WORD = /^[\w./:@*%+-]+$/;
 
-/** The address of a page or a file. Unlike a link into the cloud's API, it is no resource's name. */
-const OTHER_URL = /^\w+:\/\/(?![\w.-]+\.googleapis\.com\/)/;
+const API = /(?:(?:\w+:)?\/\/)?[\w.-]+\.googleapis\.com\/(?:(?:\w+\/)?(?:v\d\w*|beta|alpha)\/)?/;
+const MEMBER_TYPE = /(?:deleted:)?(?:serviceAccount|userAccount|federatedUser|group|project[A-Z]\w+):/;
+
+/** The forms in which a value is the id of one resource. Any other word, such as a file's path, only contains an id. */
+const WHOLE_IDS: readonly RegExp[] = [
+  new RegExp(`^(?:${MEMBER_TYPE.source})?(?:${ID.source})$`),
+  // A resource's name, or its link.
+  new RegExp(`^(?:${API.source})?(?:[a-z][a-zA-Z]+s/\\d+|projects/[^/]+)(?:/[a-zA-Z]+(?:/.+)?)?$`),
+  new RegExp(`^(?:${MEMBER_TYPE.source})?[\\w-]+@[\\w.-]+\\.gserviceaccount\\.com$`),
+];
+
+function isWhollyId(value: string): boolean {
+  return WHOLE_IDS.some((form) => form.test(value)) && ONE_WORD.test(value);
+}
 
 const isEmpty = onceWeakly((places: object) => Object.keys(places).length === 0);
 
 /** The titles for the values of one line. `said` gives that line without them, so that no name is repeated. */
 export function titlesIn(places: PlaceNames, said: () => string): TitleOf {
   if (places === undefined || isEmpty(places)) return NO_TITLE;
-  return (value) => (IDENTIFIER.test(value) && !OTHER_URL.test(value) ? titleAfter(value, places, said) : '');
+  return (value) => (isWhollyId(value) ? titleAfter(value, places, said) : '');
 }
 
 /** Makes a line with `build`, which puts `titleOf(value)` after each of its values. `beside` is printed near it. */
@@ -35,10 +46,20 @@ export function titled<Line extends Hint>(places: PlaceNames, build: (titleOf: T
   return build(titlesIn(places, () => `${beside} ${hintText(build(NO_TITLE))}`));
 }
 
-/** For the words of a request: its URL, or each argument of `yc`, which may join several ids. */
-export function titledWords(words: readonly string[], print: (word: string) => string, places: PlaceNames): string {
+/**
+ * For the words of a request: its URL, or each argument of `yc`, which may join several ids. A word gets no name if it
+ * ends in one of the resource's `values` that only contains an id.
+ */
+export function titledWords(
+  words: readonly string[],
+  print: (word: string) => string,
+  places: PlaceNames,
+  values: unknown = null,
+): string {
   const said = () => words.map(print).join(' ');
-  return words.map((word) => print(word) + (/\s/.test(word) ? '' : titleAfter(word, places, said))).join(' ');
+  const untitled = textsIn(values).filter((text) => idsIn(text, places).length > 0 && !isWhollyId(text));
+  const isText = (word: string) => /\s/.test(word) || untitled.some((text) => word.endsWith(text));
+  return words.map((word) => print(word) + (isText(word) ? '' : titleAfter(word, places, said))).join(' ');
 }
 
 function titleAfter(word: string, places: PlaceNames, said: () => string): string {
@@ -67,21 +88,27 @@ const PROSE_WORD = /"(?:[^"\\]|\\.)*"|[^\s"]*[^\s".,;:)\]}]/g;
 export function titledProse(prose: Hint, places: PlaceNames, values: unknown, { byClause = false } = {}): Hint {
   const whole = hintText(prose);
   if (idsIn(whole, places).length === 0) return prose;
-  const inValues = new Set(freeTexts(values).flatMap((text) => idsIn(text, places).map(({ key }) => key)));
+  const freeTexts = textsIn(values).filter(isFreeText);
+  const inValues = new Set(freeTexts.flatMap((text) => idsIn(text, places).map(({ key }) => key)));
   const withTitle = (word: string, at: number, text: string) => {
     const clause = () => `${text.slice(0, at).split(': ').at(-1)}${text.slice(at).split(': ', 1)}`;
     const bare = word.replace(/^[(["'`]+|"$/g, '');
-    const isId = IDENTIFIER.test(bare.replace(/['`]$/, '')) && !OTHER_URL.test(bare);
+    const isId = isWhollyId(bare.replace(/['`]$/, ''));
     const isSafe = isId && !idsIn(bare, places).some(({ key }) => inValues.has(key));
     return isSafe ? word + titleAfter(bare, places, byClause ? clause : () => whole) : word;
   };
   return mapTexts(prose, (text) => text.replace(PROSE_WORD, withTitle));
 }
 
-function freeTexts(value: unknown): readonly string[] {
-  // In a sentence, the last dot of a DNS name would pass for a full stop.
-  if (typeof value === 'string') return IDENTIFIER.test(value) && !/[.:]$/.test(value) ? [] : [value];
-  return typeof value === 'object' && value !== null ? Object.entries(value).flat().flatMap(freeTexts) : [];
+/** In a sentence, the last dot of a DNS name would pass for a full stop. */
+function isFreeText(text: string): boolean {
+  return !ONE_WORD.test(text) || /[.:]$/.test(text);
+}
+
+/** With the keys of maps. */
+function textsIn(value: unknown): readonly string[] {
+  if (typeof value === 'string') return [value];
+  return typeof value === 'object' && value !== null ? Object.entries(value).flat().flatMap(textsIn) : [];
 }
 
 const WITH_VALUES = ['input', 'desired', 'actual', 'recorded', 'diff', 'leaves', 'dropped'] as const;

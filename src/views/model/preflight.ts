@@ -1,11 +1,15 @@
+import { hintText } from '../../core/advice.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import { escapeText } from '../text.ts';
+import { type EntryDetail, fieldDetail } from './details.ts';
+import { type PlaceNames, titledProse, valuesOf } from './place-names.ts';
 import type { Line } from './view.ts';
 
 const ANSWERS = { yes: 'yes', no: 'no', unknown: "can't tell" } as const;
 
 /** The reasons for "no" and "can't tell" are the step's diagnostics. */
-export function preflightTexts({ preflight }: PlanStep): readonly string[] {
+export function preflightDetails(step: PlanStep, places?: PlaceNames): readonly EntryDetail[] {
+  const { preflight } = step;
   if (preflight === null) return [];
   const { answer, missing, role, roles = [role], validated = false, notes = [] } = preflight;
   const parts = [
@@ -13,7 +17,8 @@ export function preflightTexts({ preflight }: PlanStep): readonly string[] {
     ...(validated ? ['the cloud validated the request'] : []),
     ...(missing.length > 0 ? [`missing ${missing.join(', ')}${role === null ? '' : ` (${roles.join(', ')})`}`] : []),
   ];
-  return [`preflight: ${parts.join(', ')}`, ...notes].map(escapeText);
+  const titledNotes = notes.map((note) => hintText(titledProse(escapeText(note), places, valuesOf(step))));
+  return [fieldDetail('preflight', escapeText(parts.join(', '))), ...titledNotes];
 }
 
 /** Nothing unless a preflight ran. */

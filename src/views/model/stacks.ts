@@ -8,16 +8,8 @@ type OfStacks<Step> = Pick<Plan, 'stacks' | 'deferred' | 'undeclared' | 'output_
   readonly steps: readonly Step[];
 };
 
-const INDENT = '  ';
-
-export function stackLine(stack: string, counts: string): string {
-  return `${INDENT}${escapeText(stack)}: ${counts}`;
-}
-
-/** The lines of the stacks, with which a view's closing starts. */
-export function leadingStackLines(closing: readonly Line[]): readonly Line[] {
-  const end = closing.findIndex((line) => typeof line !== 'string' || !line.startsWith(INDENT));
-  return end === -1 ? closing : closing.slice(0, end);
+export function stackLine(stack: string, counts: string): Line {
+  return { stack: escapeText(stack), counts };
 }
 
 /** The stacks that a report is about, for its title. Null if it is about all stacks of the log. */

@@ -1,4 +1,4 @@
-import { type Hint, hintText } from '../../core/advice.ts';
+import type { Hint } from '../../core/advice.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import {
   goesWithContainer,
@@ -25,10 +25,10 @@ import {
   titlesIn,
   valuesOf,
 } from './place-names.ts';
-import { preflightTexts } from './preflight.ts';
+import { preflightDetails } from './preflight.ts';
 import { valueDetails } from './values.ts';
 import { type Detail, type Entry, type Status, type StepEntry, wantsEverything } from './view.ts';
-import { MARKS, subjectOf, verbOf } from './words.ts';
+import { MARKS, subjectOf, subjectTells, verbOf } from './words.ts';
 
 const RECORDS: Readonly<Record<RecordKind, string>> = {
   own: 'record as owned by this stack',
@@ -242,9 +242,9 @@ function remarksOf(step: PlanStep, options: Detail): readonly EntryDetail[] {
     addressRemark(step),
     step.change === 'none' || step.record === null ? null : fieldDetail('the log', RECORDS[step.record]),
     step.drift === null || step.change === 'none' ? null : VERDICTS[step.drift],
-    ...preflightTexts(step).map((text) => hintText(titledProse(text, places, valuesOf(step)))),
+    ...preflightDetails(step, places),
     ...(options.verbose
-      ? [...spellingDetails(step.spellings, places), ...step.would_call.map((call) => callDetail(call, places))]
+      ? [...spellingDetails(step.spellings, places), ...step.would_call.map((call) => callDetail(call, step, places))]
       : []),
   ];
   return remarks.filter((remark) => remark !== null);
@@ -256,26 +256,25 @@ export function isRoutineNote({ change }: PlanStep, { code, severity, isRoutine 
   return isRoutine || code === 'WRITE_ONLY' || (code === 'NOT_VISIBLE' && change === 'create');
 }
 
-function presenceRemark(step: PlanStep): string | null {
+function presenceRemark(step: PlanStep): EntryDetail | null {
   if (step.present !== 'unknown' || step.change !== 'create') return null;
   if (step.diagnostics.some((item) => item.code === 'NOT_VISIBLE')) return null;
-  return 'not visible to this identity: if it already exists, the create will fail';
+  return fieldDetail('not visible to this identity', 'if it already exists, the create will fail');
 }
 
 /** Digests and facts have the address, so it names a result by its reference even once the plan knows the value. */
-function addressRemark({ change, address, unknown, depends_on }: PlanStep): string | null {
+function addressRemark({ change, address, unknown, depends_on }: PlanStep): EntryDetail | null {
   if (change !== 'create' || unknown.length > 0 || firstQuoted(address, depends_on) === undefined) return null;
-  return 'the value is known: the address keeps the reference, so that it never changes';
+  return fieldDetail('the value is known', 'the address keeps the reference, so that it never changes');
 }
 
 function idRemark(step: PlanStep, places: PlaceNames): EntryDetail | null {
   if (step.change === 'none' || step.change === 'read') return null;
   const id = step.resource_id;
-  const subject = id === null ? '' : subjectOf(step).text;
   const known = [
-    id === null || subject.split(/[ "]/).includes(id)
+    id === null || subjectTells(step, id)
       ? null
-      : titled(places, (titleOf) => `id ${id}${titleOf(id)}`, subject),
+      : titled(places, (titleOf) => `id ${id}${titleOf(id)}`, subjectOf(step).text),
     step.state === null || isStateObvious(step) ? null : `state ${step.state}`,
   ];
   const text = known.filter((part) => part !== null).join(', ');
@@ -287,8 +286,8 @@ function isStateObvious({ change, state, resource_id: id }: PlanStep): boolean {
   return change === 'delete' && id === null && !/delet|pend|clos|disab/i.test(state ?? '');
 }
 
-function callDetail(call: PlanStep['would_call'][number], places: PlaceNames): EntryDetail {
+function callDetail(call: PlanStep['would_call'][number], { desired }: PlanStep, places: PlaceNames): EntryDetail {
   return 'argv' in call
-    ? fieldDetail('runs', titledWords(call.argv, shellQuote, places))
-    : fieldDetail('sends', titledWords([call.method, call.url], escapeText, places));
+    ? fieldDetail('runs', titledWords(call.argv, shellQuote, places, desired))
+    : fieldDetail('sends', titledWords([call.method, call.url], escapeText, places, desired));
 }

@@ -6,7 +6,6 @@ import { escapeText } from '../text.ts';
 import { fieldDetail } from './details.ts';
 import { urnDetails } from './names.ts';
 import { urnResource } from './resources.ts';
-import { leadingStackLines } from './stacks.ts';
 import { type Detail, entry, type Resource, type Section, type View, wantsEverything } from './view.ts';
 
 const UNDECLARED = 'No longer declared';
@@ -124,7 +123,7 @@ export function undeclaredResources(plan: Pick<Plan, 'undeclared' | 'steps'>): r
  * confirms the plan stays last.
  */
 export function withPruneOffer(report: View, command: string): View {
-  const stacks = leadingStackLines(report.closing);
+  const stacks = report.closing.filter((line) => typeof line === 'object' && 'stack' in line);
   const offer = ['To destroy the resources that are no longer declared too, review this plan:', { command }];
   const sections = report.sections.map((one) => (one.title === UNDECLARED ? { ...one, note: undefined } : one));
   return { ...report, sections, closing: [...stacks, ...offer, ...report.closing.slice(stacks.length)] };

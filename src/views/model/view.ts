@@ -19,6 +19,8 @@ export interface NamedResource {
   readonly words: string;
   /** The same, with the name of a place after each id. */
   titledWords(places: PlaceNames): string;
+  /** Whether those words have this id. */
+  tells(id: string): boolean;
   /** The run knows the playbook's steps, and only the log has this one. */
   readonly isFromLog: boolean;
   /** The playbook that recorded it, if the log says. */
@@ -145,8 +147,13 @@ interface StepSection extends Pick<EntrySection, 'title' | 'note'> {
 
 export type Section = EntrySection | StepSection;
 
-/** A sentence, a command or the lines of a file to copy, or a warning. An empty text starts a paragraph. */
-export type Line = string | { readonly command: string } | { readonly snippet: string } | { readonly warning: string };
+/** A sentence, a command or lines to copy, a warning, or a stack's counts. An empty text starts a paragraph. */
+export type Line =
+  | string
+  | { readonly command: string }
+  | { readonly snippet: string }
+  | { readonly warning: string }
+  | { readonly stack: string; readonly counts: string };
 
 export interface View {
   readonly title: string | null;
@@ -192,6 +199,7 @@ export function headlineText({ headline }: View): string | null {
 
 export function lineText(line: Line): string {
   if (typeof line === 'string') return line;
+  if ('stack' in line) return `  ${line.stack}: ${line.counts}`;
   if ('snippet' in line) return line.snippet;
   return 'command' in line ? line.command : line.warning;
 }

@@ -84,6 +84,16 @@ export function subjectOf(step: Described, titleOf = NO_TITLE): Subject {
   return { text, mentioned: new Set([...(name?.keys ?? []), ...(place?.keys ?? [])]) };
 }
 
+/** Whether one of the values in the step's subject is this id, or has it as a word. */
+export function subjectTells(step: Described, id: string): boolean {
+  const told: string[] = [];
+  subjectOf(step, (value) => {
+    told.push(...value.split(' '));
+    return '';
+  });
+  return told.includes(id);
+}
+
 /** The subject for a sentence about the step. */
 export function subjectSentence(step: Described, titleOf: TitleOf): Hint {
   const { text, byUrn = text } = subjectOf(step, titleOf);

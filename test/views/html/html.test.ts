@@ -141,3 +141,11 @@ it.each([
   expect(html).toContain(`Resources of one ${shared} share a box.`);
   expect(html.match(/<details class="row /g)).toHaveLength(1000);
 });
+
+it("a page colours the label of a step's remark like a field", () => {
+  const preflight = { answer: 'yes', missing: [], role: null } as const;
+  const step = planStep({ change: 'create', present: 'unknown', packedNames: ['a.js'], preflight });
+  const page = pageOf(fullView(planOf([step])));
+  for (const label of ['in the archive', 'not visible to this identity', 'preflight'])
+    expect(page).toContain(`<span class="field">${label}: </span>`);
+});

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { archiveRemark } from '../../../src/views/model/archives.ts';
+import { firstLine } from '../../../src/views/model/details.ts';
 import { PLAIN, planStep } from '../support/plans.ts';
 
 const remarkOn = (packedNames: readonly string[], change: 'create' | 'none', verbose = false) =>
-  archiveRemark(planStep({ packedNames, change }), { ...PLAIN, verbose });
+  firstLine(archiveRemark(planStep({ packedNames, change }), { ...PLAIN, verbose }) ?? '');
 
 test('the top level comes first, so that a stray key is among the twenty files that are named', () => {
   const names = [...Array.from({ length: 22 }, (_, index) => `lib/${index}.js`), 'key.json'];
@@ -12,5 +13,5 @@ test('the top level comes first, so that a stray key is among the twenty files t
 });
 
 test('an unchanged archive is listed only under -v', () => {
-  expect([remarkOn(['a'], 'none'), remarkOn(['a'], 'none', true)]).toEqual([null, 'in the archive: a']);
+  expect([remarkOn(['a'], 'none'), remarkOn(['a'], 'none', true)]).toEqual(['', 'in the archive: a']);
 });

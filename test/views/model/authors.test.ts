@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Author } from '../../../src/core/documents/watching.ts';
 import { authorTexts, lastAuthorText } from '../../../src/views/model/authors.ts';
+import { firstLine } from '../../../src/views/model/details.ts';
 
 const NOW = Date.parse('2026-03-10T12:00:00Z');
 const author = (who: string, minutesAgo: number, more: Partial<Author> = {}): Author => ({
@@ -22,7 +23,7 @@ test.each([
 
 test('an unread audit log is not told as one without changes', () => {
   expect(authorTexts({}, NOW, 'month')).toEqual([]);
-  expect(authorTexts({ changed_by: null }, NOW, 'month')).toEqual([
+  expect(authorTexts({ changed_by: null }, NOW, 'month').map(firstLine)).toEqual([
     "by whom is unknown: the cloud's log can't be read",
   ]);
   expect(authorTexts({ changed_by: [] }, NOW, 'month')).toEqual([

@@ -5,7 +5,13 @@ import { uncoveredGrant } from '../support/reports.ts';
 
 const NAMES: ResourceNames = {
   showsUrns: false,
-  of: () => ({ step: 'web', words: 'project "acme-web"', titledWords: () => 'project "acme-web"', isFromLog: false }),
+  of: () => ({
+    step: 'web',
+    words: 'project "acme-web"',
+    titledWords: () => 'project "acme-web"',
+    tells: () => false,
+    isFromLog: false,
+  }),
   operandOf: (urn) => urn,
 };
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { PlanStep } from '../../../src/core/documents/plan.ts';
-import { preflightSummary, preflightTexts } from '../../../src/views/model/preflight.ts';
+import { firstLine } from '../../../src/views/model/details.ts';
+import { preflightDetails, preflightSummary } from '../../../src/views/model/preflight.ts';
 import { planStep } from '../support/plans.ts';
 
 type Preflight = NonNullable<PlanStep['preflight']>;
@@ -15,7 +16,7 @@ test.each([
   [answered('unknown', { notes: ['Its project is new.'] }), ["preflight: can't tell", 'Its project is new.']],
   [planStep(), []],
 ])("a step has the preflight's answer, what is missing, and the role that gives it: %#", (step, texts) => {
-  expect(preflightTexts(step)).toEqual(texts);
+  expect(preflightDetails(step).map(firstLine)).toEqual(texts);
 });
 
 test('the summary counts the answers, and warns only of a "no"', () => {

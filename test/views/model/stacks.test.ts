@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { stackLines } from '../../../src/views/model/stacks.ts';
+import { lineText } from '../../../src/views/model/view.ts';
 import { PLAIN, planStep } from '../support/plans.ts';
 
 /** Only the stack `busy` changes. */
@@ -9,7 +10,7 @@ function linesOf(stacks: readonly string[], verbose = false) {
     { stacks, steps, undeclared: [], deferred: [] },
     { ...PLAIN, verbose },
     (own) => `${own.steps.length}`,
-  );
+  ).map(lineText);
 }
 
 test('four unchanged stacks share a line below a stack that changes', () => {
