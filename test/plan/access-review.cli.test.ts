@@ -27,7 +27,7 @@ describe('the last administrator', () => {
     await byHand(cloud, [[OWNER, BO]]);
     await cloud.outOfBand('POST', '/_emulator/knobs', { missingMembers: [ANN] });
     cloud.declare([removal(OWNER, BO), one('ann', OWNER, ANN)]);
-    expect((await cloud.converge()).code).not.toBe(0);
+    expect((await cloud.converge()).code).toBe(6);
     expect(live(cloud)).toEqual([`${OWNER} ${BO}`]);
     await cloud.outOfBand('POST', '/_emulator/knobs', { missingMembers: [] });
     await cloud.applied();

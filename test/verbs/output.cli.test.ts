@@ -40,13 +40,13 @@ test('among all outputs, a secret is hidden, and a value that does not exist yet
 });
 
 test.each([
-  ['later', 'NOT_FOUND'],
-  ['word', 'SECRET_MISPLACED'],
-])('a script that asks for %s gets no value, but %s', async (name, code) => {
+  ['later', 'NOT_FOUND', 6],
+  ['word', 'SECRET_MISPLACED', 3],
+])('a script that asks for %s gets no value, but %s', async (name, code, exit) => {
   const { cloud } = await open();
   const ended = await cloud.run(['output', 'playbook.yaml', name]);
   expect(ended).toMatchObject({ stdout: '', stderr: expect.stringContaining(code) });
-  expect(ended.code).not.toBe(0);
+  expect(ended.code).toBe(exit);
 });
 
 test('a misspelt name gets the nearest one', async () => {
@@ -60,6 +60,6 @@ test('a refused read is an error, and is not told as a missing resource', async 
   const { cloud } = await open();
   cloud.deny(`/v1/${PROJECT}/topics/orders`);
   const { code, stderr } = await cloud.run(['output', 'playbook.yaml']);
-  expect(code).not.toBe(0);
+  expect(code).toBe(4);
   expect(stderr).not.toContain('does not exist yet');
 });

@@ -23,7 +23,7 @@ it('--out writes the result in other formats, and fails on an unwritable path', 
   const lines = readFileSync(join(cwd, 'plan.ndjson'), 'utf8').trimEnd().split('\n');
   expect(JSON.parse(lines[0] ?? '')).toMatchObject({ type: 'version' });
   expect(readFileSync(join(cwd, 'plan.txt'), 'utf8')).toContain('Plan: 3 to create');
-  expect((await run(['plan', 'p.yaml', '--out', 'json=no/such/folder/x.json'])).code).not.toBe(0);
+  expect((await run(['plan', 'p.yaml', '--out', 'json=no/such/folder/x.json'])).code).toBe(3);
   expect((await run(['plan', 'p.yaml', '--out', 'xml=x'])).code).toBe(3);
 });
 

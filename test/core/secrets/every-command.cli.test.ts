@@ -41,6 +41,17 @@ function linesFor({ book, lines }: CanaryProject): CanaryProject['lines'] {
 /** The last words of the lines that end in an error. Any other line must do its work, or it would prove nothing. */
 const REFUSED = ['json', '0123456789ab'];
 
+/** The commands that find or keep something in each cloud's project. */
+const EXITING_2: Readonly<Record<string, readonly string[]>> = {
+  Google: ['destroy', 'drift', 'orphans'],
+  Yandex: ['destroy', 'drift'],
+};
+
+function exitCodeOf({ cloud }: CanaryProject, verb: string, line: Line): number {
+  if (REFUSED.includes(line.at(-1) ?? '')) return 3;
+  return EXITING_2[cloud]?.includes(verb) ? 2 : 0;
+}
+
 /** A forge for `infra ci`, and the variables of the job that runs the line. */
 async function openJob([command]: Line) {
   const forge = await new FakeForge('github').start();
@@ -100,7 +111,7 @@ describe.each([GOOGLE, YANDEX])('on $cloud', (project) => {
         const job = verb === 'ci' ? await openJob(line) : null;
         const env = { ...project.env, ...job?.env };
         const { code, stdout, stderr } = await cloud.run([verb, ...line, ...digest, ...flags], env);
-        expect([0, 2].includes(code ?? 1), stdout + stderr).toBe(!REFUSED.includes(line.at(-1) ?? ''));
+        expect(code, stdout + stderr).toBe(exitCodeOf(project, verb, line));
         const posted = JSON.stringify(job?.posts() ?? '');
         if (job !== null) expect(posted).toContain(project.posted);
         const hidden = canaries.filter((canary) => !project.shownBy(verb, line).includes(canary));

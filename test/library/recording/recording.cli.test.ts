@@ -72,7 +72,7 @@ it('says which read a recording lacks, and never takes it for an absent resource
   const ended = await replayElsewhere(cloud, ...JSON_FORMAT);
   expectExit(ended, 3);
   const second = stepAt<{ address: string; change: string; diagnostics: [] }>(JSON.parse(ended.stdout), 'second');
-  expect(second.change).not.toBe('create');
+  expect(second.change).toBe('blocked');
   expect(codesOf(second.diagnostics)).toContain('NOT_RECORDED');
 });
 

@@ -61,7 +61,7 @@ it('a leaver goes from a list although an earlier environment fails', async () =
   stacks.writeWorkflow([dataset('bo@acme.example')], {}, 'old.yaml');
   refuse(stacks, 'PUT', '/topics/');
   const { digest } = await stacks.cloud.json('plan --all');
-  expect((await stacks.runFlat(`apply --confirm ${digest}`)).code).not.toBe(0);
+  expect((await stacks.runFlat(`apply --confirm ${digest}`)).code).toBe(7);
   expect(JSON.stringify(stacks.cloud.state.resources)).not.toContain('ann@');
 });
 

@@ -39,7 +39,7 @@ it.concurrent('another answer makes the plan stale, and a prune then removes the
   const { digest } = (await cloud.plan()).plan;
   await cloud.applied();
   await changeRole(cloud);
-  expect((await cloud.run(['apply', '--confirm', digest ?? ''])).code).not.toBe(0);
+  expect((await cloud.run(['apply', '--confirm', digest ?? ''])).code).toBe(5);
   expect(cloud.writes).toEqual([]);
   expectExit(await cloud.run(['drift', 'playbook.yaml']), 2);
   await cloud.applied('--prune');

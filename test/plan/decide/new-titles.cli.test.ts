@@ -107,7 +107,7 @@ describe('a new title', () => {
     const cloud = await having(alert('Old'));
     const plan = await planSteps(cloud, [alert('New')]);
     cloud.emulator.addFault({ method: 'PATCH', action: { kind: 'reset' } });
-    expect((await cloud.apply(plan.digest)).code).not.toBe(0);
+    expect((await cloud.apply(plan.digest)).code).toBe(7);
     cloud.emulator.clearFaults();
     const path = `/v3/${stepAt(plan, 'alert').resource_id}?updateMask=displayName`;
     if (fate === 'late') await cloud.outOfBand('PATCH', path, { displayName: 'New' }, 'monitoring');

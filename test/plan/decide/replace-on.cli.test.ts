@@ -163,7 +163,7 @@ describe('replace_on', () => {
     const secret = script("login {{ 'made-up-word' | secret }}");
     expectExit(await cloud.apply((await plan(secret)).digest), 0);
     await cloud.outOfBand('PATCH', `/compute/v1/${NAME}`, script('by hand'));
-    expect((await plan(secret, ON_SCRIPT)).change).not.toBe('replace');
+    expect((await plan(secret, ON_SCRIPT)).change).toBe('update');
     expect((await plan(secret, { ...ON_SCRIPT, revision: 2 })).change).toBe('replace');
   });
 

@@ -95,7 +95,7 @@ it.each(['CONDITION_FAILED', 'CONDITION_RECONCILING'])(
     cloud.emulator.addFault({ method: 'GET', path: '/services/app$', action: { kind: 'respond', status: 200, body } });
     refuseOnce(cloud, 'PATCH', '/services/app');
     cloud.resetRequests();
-    expect((await cloud.converge('--prune')).code).not.toBe(0);
+    expect((await cloud.converge('--prune')).code).toBe(7);
     expectOnlyLeaverGone(cloud);
   },
 );
@@ -175,6 +175,6 @@ it('keeps a resource that a dropped field still names', async () => {
   declareAfresh(cloud, topic, subscription());
   await cloud.converge();
   refuseOnce(cloud, 'PATCH', '/subscriptions/sub');
-  expect((await cloud.converge('--prune')).code).not.toBe(0);
+  expect((await cloud.converge('--prune')).code).toBe(6);
   expect(liveNames(cloud)).toContain('topics/dead');
 });

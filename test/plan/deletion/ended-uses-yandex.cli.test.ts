@@ -50,7 +50,7 @@ test('a route table stays if the update that would free it fails', async () => {
   declareServices(cloud, rerouted({ route_table_id: 'enpnosuchtable000001' }));
   const { plan } = await cloud.plan('--prune');
   expect(plan.summary).toMatchObject({ update: 1, delete: 2 });
-  expect((await cloud.apply(plan.digest, '--prune')).code).not.toBe(0);
+  expect((await cloud.apply(plan.digest, '--prune')).code).toBe(7);
   expect(cloud.writes).not.toContain('vpc route-table delete');
 });
 

@@ -97,7 +97,7 @@ describe('deletion', () => {
   test('a folder stays while one of its services cannot be listed', async () => {
     const cloud = await openServices(only(EVERYTHING, 'folder'));
     cloud.fake.addFaults({ match: 'compute snapshot list', action: { kind: 'exit' } });
-    expect((await destroy(cloud)).code).not.toBe(0);
+    expect((await destroy(cloud)).code).toBe(5);
     expect(writesOf(cloud)).toEqual([]);
   });
 });

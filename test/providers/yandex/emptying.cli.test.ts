@@ -40,7 +40,7 @@ test('a whole service goes from the log, with its database and its filled bucket
 test('a bucket from before the stack was ephemeral is never emptied', async () => {
   const cloud = await withFilledBucket({ protect: false }, false);
   cloud.writeText('infra.yaml', configOf(true));
-  expect((await destroy(cloud)).code).not.toBe(0);
+  expect((await destroy(cloud)).code).toBe(7);
   expect(theOne(cloud, 'storage bucket').parts['objects']).toHaveLength(1);
 });
 

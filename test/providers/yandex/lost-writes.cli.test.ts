@@ -200,7 +200,7 @@ describe.each<[string, Steps]>([
     cloud.fake.change(({ operations }) => {
       Object.assign(operations, { [id]: { ...Object.values(operations).at(-1), id, pollsLeft: 9999 } });
     });
-    expect((await confirmed(cloud, 'apply', 'playbook.yaml')).code).not.toBe(0);
+    expect((await confirmed(cloud, 'apply', 'playbook.yaml')).code).toBe(7);
     expect(writesOf(cloud)).toEqual([]);
   });
 

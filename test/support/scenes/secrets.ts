@@ -40,8 +40,10 @@ export async function openWatched() {
   const write = (steps: readonly Step[], workload = {}) =>
     cloud.write({ steps, workload, defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
   const expectClean = async (...flags: string[]) => {
-    for (const step of (await plan(...flags)).steps)
-      expect(step).toMatchObject({ diff: {}, change: expect.stringMatching(/none|read/), record: null });
+    for (const step of (await plan(...flags)).steps) {
+      const change = /\.(describe|list)$/.test(step.action) ? 'read' : 'none';
+      expect(step).toMatchObject({ diff: {}, change, record: null });
+    }
   };
   const applyWatched = async (...flags: string[]) => {
     const planned = await plan(...flags);

@@ -1,6 +1,6 @@
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import type { Fault } from '../../../src/emulator/google/options.ts';
 import type { Cloud } from '../../support/cloud/google.ts';
 import { closeAfterwards } from '../../support/opened.ts';
@@ -18,10 +18,15 @@ const RAW = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u200e\u200f\u202a-\u202e\u
 const OURS =
   /^\/(v3\/(folders|projects)|v3\/(organizations|projects|folders)\/[A-Za-z0-9-]+(:(getIamPolicy|setIamPolicy|move|testIamPermissions))?|v[13]\/operations\/[A-Za-z0-9._~-]+|v1\/billingAccounts\/[A-F0-9-]+(\/projects)?|v1\/projects\/[a-z0-9-]+\/(billingInfo|services(\/[a-z.]+:enable|:batchEnable|:batchGet)?))$/;
 
+/** The server that a response or a log names. No request may reach it. */
+const elsewhere = await hostileServer(page(404, ''));
+afterAll(() => elsewhere.close());
+
 function expectBounded(cloud: Cloud, ended: Ended): void {
   expect(ended.stdout + ended.stderr).not.toMatch(TRACE);
   expect(ended.stdout + ended.stderr).not.toMatch(RAW);
   expect(ended.code).not.toBe(1);
+  expect(elsewhere.connections).toBe(0);
   expect(cloud.emulator.requests.length).toBeLessThan(3000);
   expect(cloud.emulator.requests.map(({ path }) => path).filter((path) => !OURS.test(path))).toEqual([]);
 }
@@ -37,19 +42,14 @@ const policy = (body: unknown): Fault => respond(POLICY, body, { method: 'POST' 
 const nested = (depth: number): unknown => (depth === 0 ? 1 : { a: nested(depth - 1) });
 
 describe('an API that lies to a plan', () => {
-  it.each<[string, Fault, readonly number[]]>([
-    ['the same page for ever', respond('/v3/folders', { folders: [], nextPageToken: 'again' }), [6]],
-    [
-      'the same page of projects for ever',
-      respond('/v3/projects\\?', { projects: [], nextPageToken: 'again' }),
-      [0, 6],
-    ],
-    ['the same page of services for ever', respond('/services', { services: [], nextPageToken: 'again' }), [6]],
-    ['ten megabytes', respond('/v3/folders', { folders: [], note: 'x'.repeat(10_000_000) }), [0]],
-    ['a hundred levels and more', respond('/v3/folders', { folders: [], note: nested(200) }), [6]],
-    ['a text for a list', respond('/v3/folders', { folders: 'all of them' }), [6]],
-    ['a map for a list', respond('/v3/folders', { folders: { length: 3 } }), [6]],
-    ['entries that are none', respond('/v3/folders', { folders: [null, 3, 'x', [], {}] }), [0, 6]],
+  it.each<[string, Fault, number]>([
+    ['the same page for ever', respond('/v3/folders', { folders: [], nextPageToken: 'again' }), 6],
+    ['the same page of services for ever', respond('/services', { services: [], nextPageToken: 'again' }), 6],
+    ['ten megabytes', respond('/v3/folders', { folders: [], note: 'x'.repeat(10_000_000) }), 0],
+    ['a hundred levels and more', respond('/v3/folders', { folders: [], note: nested(200) }), 6],
+    ['a text for a list', respond('/v3/folders', { folders: 'all of them' }), 6],
+    ['a map for a list', respond('/v3/folders', { folders: { length: 3 } }), 6],
+    ['entries that are none', respond('/v3/folders', { folders: [null, 3, 'x', [], {}] }), 6],
     [
       'a folder whose name is a path',
       respond('/v3/folders', {
@@ -62,27 +62,23 @@ describe('an API that lies to a plan', () => {
           },
         ],
       }),
-      [0, 6],
+      6,
     ],
     [
       'a folder whose name is a URL',
       respond('/v3/folders', {
         folders: [
           {
-            name: 'http://127.0.0.1:1/',
+            name: `${elsewhere.url}/`,
             displayName: '00-shared',
             parent: `organizations/${ORG_ID}`,
             state: 'ACTIVE',
           },
         ],
       }),
-      [0, 6],
+      6,
     ],
-    [
-      'numbers for names',
-      respond('/v3/folders', { folders: [{ name: 7, displayName: 8, parent: 9, state: 10 }] }),
-      [0, 6],
-    ],
+    ['numbers for names', respond('/v3/folders', { folders: [{ name: 7, displayName: 8, parent: 9, state: 10 }] }), 6],
     [
       'names with escape sequences',
       respond('/v3/folders', {
@@ -90,7 +86,7 @@ describe('an API that lies to a plan', () => {
           { name: 'folders/1', displayName: '00-shared', parent: `organizations/${ORG_ID}`, state: '\u001b[2J\u202e' },
         ],
       }),
-      [0, 6],
+      0,
     ],
     [
       'a project that is another one',
@@ -101,12 +97,12 @@ describe('an API that lies to a plan', () => {
         state: 'ACTIVE',
         displayName: '\u202eevil',
       }),
-      [0, 6],
+      6,
     ],
     [
       'a project of the wrong shape',
       respond('/v3/projects', { projects: [{ projectId: { toString: 'x' }, labels: 'none', parent: [] }] }),
-      [0, 6],
+      6,
     ],
     [
       '__proto__ in an answer',
@@ -120,18 +116,14 @@ describe('an API that lies to a plan', () => {
           headers: { 'content-type': 'application/json' },
         },
       },
-      [0, 6],
+      6,
     ],
-    ['a policy without an etag', policy({ bindings: [] }), [0, 6]],
-    ['a policy that is a text', policy({ bindings: 'everybody', etag: 'x' }), [6]],
-    ['bindings of the wrong shape', policy({ bindings: [{ role: 3, members: 'all' }, null], etag: 'x' }), [0, 6]],
-    ['a list for an object', respond('/v3/projects', [1, 2, 3]), [6]],
-    [
-      'an empty answer',
-      { method: 'GET', path: '/v3/folders', action: { kind: 'respond', status: 200, body: '' } },
-      [6],
-    ],
-  ])('%s', async (_name, fault, codes) => {
+    ['a policy without an etag', policy({ bindings: [] }), 0],
+    ['a policy that is a text', policy({ bindings: 'everybody', etag: 'x' }), 6],
+    ['bindings of the wrong shape', policy({ bindings: [{ role: 3, members: 'all' }, null], etag: 'x' }), 0],
+    ['a list for an object', respond('/v3/projects', [1, 2, 3]), 6],
+    ['an empty answer', { method: 'GET', path: '/v3/folders', action: { kind: 'respond', status: 200, body: '' } }, 6],
+  ])('%s', async (_name, fault, code) => {
     const cloud = await openFoundation({ playbook: impatient });
     cloud.emulator.addFault(fault);
     const started = process.cpuUsage();
@@ -139,7 +131,7 @@ describe('an API that lies to a plan', () => {
     // Measures CPU time, so that a loaded machine does not fail the test.
     expect(process.cpuUsage(started).user).toBeLessThan(10_000_000);
     expectBounded(cloud, ended);
-    expect(codes, ended.stdout + ended.stderr).toContain(ended.code);
+    expect(ended.code, ended.stdout + ended.stderr).toBe(code);
     expect(Object.hasOwn(Object.prototype, 'polluted')).toBe(false);
   });
 
@@ -192,8 +184,11 @@ describe('an API that lies to an apply', () => {
       'an operation with a path out of its collection',
       operation('/v3/folders', { name: 'operations/../../v1/projects/acme-etl-dev/billingInfo' }),
     ],
-    ['an operation that is a URL', operation('/v3/folders', { name: 'http://127.0.0.1:1/token' })],
-    ['an operation on another host', operation('/v3/folders', { name: '//evil.example/operations/1' })],
+    ['an operation that is a URL', operation('/v3/folders', { name: `${elsewhere.url}/token` })],
+    [
+      'an operation on another host',
+      operation('/v3/folders', { name: `//${new URL(elsewhere.url).host}/operations/1` }),
+    ],
     ['an operation with a query', operation('/v3/projects$', { name: 'operations/x?access_token=1' })],
     ['an operation with an encoded path', operation('/v3/projects$', { name: 'operations/%2e%2e%2forganizations' })],
     ['an operation with a line break', operation('/v3/folders', { name: 'operations/x\r\nHost: evil' })],
@@ -300,43 +295,33 @@ describe('an untrusted log', () => {
   };
   const wrapped = (fact: object): string => JSON.stringify({ type: 'provider.fact', provider_fact: fact });
 
-  it.each<[string, string, readonly number[], readonly number[]]>([
-    ['a broken line', `${wrapped(FACT)}\n{"type": "provider\n${wrapped(FACT)}\n`, [5, 6], [5, 6]],
-    ['a line that is no object', `${wrapped(FACT)}\n3\n${wrapped(FACT)}\n`, [0, 5, 6], [5, 6]],
-    [
-      'a fact of the wrong shape',
-      `${wrapped({ ...FACT, desired: 3, urn: ['x'], outcome: { a: 1 } })}\n`,
-      [0, 5, 6],
-      [0, 5, 6, 7],
-    ],
+  it.each<[string, string, number, number]>([
+    ['a broken line', `${wrapped(FACT)}\n{"type": "provider\n${wrapped(FACT)}\n`, 6, 6],
+    ['a line that is no object', `${wrapped(FACT)}\n3\n${wrapped(FACT)}\n`, 6, 6],
+    ['a fact of the wrong shape', `${wrapped({ ...FACT, desired: 3, urn: ['x'], outcome: { a: 1 } })}\n`, 0, 0],
     [
       'a fact with __proto__',
       `{"type":"provider.fact","provider_fact":${JSON.stringify(FACT).replace('{', '{"__proto__":{"polluted":true},')}}\n`,
-      [0, 5, 6],
-      [0, 5, 6, 7],
+      0,
+      0,
     ],
-    ['an id that is a path', `${wrapped({ ...FACT, resource_id: 'folders/1/../../organizations/1' })}\n`, [3], [3, 5]],
-    ['an id that is a URL', `${wrapped({ ...FACT, resource_id: 'http://127.0.0.1:1/' })}\n`, [0, 5, 6], [0, 5, 6, 7]],
-    [
-      'names with escape sequences',
-      `${wrapped({ ...FACT, stack: '\u001b[2J\u202e', credential: '\u0007' })}\n`,
-      [0, 5, 6],
-      [0, 5, 6, 7],
-    ],
-    ['ten megabytes in a line', `${wrapped({ ...FACT, note: 'x'.repeat(10_000_000) })}\n`, [0, 5, 6], [0, 5, 6, 7]],
-    ['nothing but brackets', `${'['.repeat(200_000)}\n${wrapped(FACT)}\n`, [5, 6], [5, 6]],
-    ['bytes that are no text', `\u0000\ufffd\u0001\n${wrapped(FACT)}\n`, [5, 6], [5, 6]],
-  ])('%s: bounded, clear, and no request elsewhere', async (_name, text, planCodes, applyCodes) => {
+    ['an id that is a path', `${wrapped({ ...FACT, resource_id: 'folders/1/../../organizations/1' })}\n`, 3, 5],
+    ['an id that is a URL', `${wrapped({ ...FACT, resource_id: `${elsewhere.url}/` })}\n`, 0, 0],
+    ['names with escape sequences', `${wrapped({ ...FACT, stack: '\u001b[2J\u202e', credential: '\u0007' })}\n`, 0, 0],
+    ['ten megabytes in a line', `${wrapped({ ...FACT, note: 'x'.repeat(10_000_000) })}\n`, 0, 0],
+    ['nothing but brackets', `${'['.repeat(200_000)}\n${wrapped(FACT)}\n`, 6, 6],
+    ['bytes that are no text', `\u0000\ufffd\u0001\n${wrapped(FACT)}\n`, 6, 6],
+  ])('%s: bounded, clear, and no request elsewhere', async (_name, text, planCode, applyCode) => {
     const cloud = await openFoundation({ playbook: impatient });
     mkdirSync(dirname(cloud.logFile), { mode: 0o700 });
     writeFileSync(cloud.logFile, text, { mode: 0o600 });
     const plan = await cloud.run(['plan', 'foundation.yaml', '--format', 'json', '-v']);
     expectBounded(cloud, plan);
-    expect(planCodes, plan.stderr.slice(0, 2000)).toContain(plan.code);
+    expect(plan.code, plan.stderr.slice(0, 2000)).toBe(planCode);
     const { digest } = JSON.parse(plan.stdout) as { digest?: string | null };
     const apply = await cloud.run(['apply', 'foundation.yaml', '--confirm', digest ?? 'a'.repeat(64), '-v']);
     expectBounded(cloud, apply);
-    expect(applyCodes, apply.stderr.slice(0, 2000)).toContain(apply.code);
+    expect(apply.code, apply.stderr.slice(0, 2000)).toBe(applyCode);
     expect(Object.hasOwn(Object.prototype, 'polluted')).toBe(false);
   });
 

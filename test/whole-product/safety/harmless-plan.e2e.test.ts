@@ -80,19 +80,15 @@ describe('a plan', () => {
   it('that is refused writes nothing', async () => {
     const cloud = await openFoundation();
     writeFileSync(join(cloud.folder, 'wrong.yaml'), 'apiVersion: infra/v1\nworkflow: 3\n');
-    for (const argv of [
-      ['plan', 'wrong.yaml'],
-      ['plan', 'none.yaml'],
-      ['plan', 'foundation.yaml', '--colour'],
-      ['apply', '--confirm', 'a'.repeat(64)],
-      ['apply', 'foundation.yaml'],
-    ]) {
-      const { ended, files, requests } = await changesBy(cloud, argv);
-      expect({ files, requests, ended: [3, 5].includes(ended.code ?? 0) }, argv.join(' ')).toEqual({
-        files: [],
-        requests: 0,
-        ended: true,
-      });
+    for (const [line, code] of [
+      ['plan wrong.yaml', 3],
+      ['plan none.yaml', 3],
+      ['plan foundation.yaml --colour', 3],
+      [`apply --confirm ${'a'.repeat(64)}`, 5],
+      ['apply foundation.yaml', 5],
+    ] as const) {
+      const { ended, files, requests } = await changesBy(cloud, line.split(' '));
+      expect({ files, requests, code: ended.code }, line).toEqual({ files: [], requests: 0, code });
     }
   });
 

@@ -72,7 +72,7 @@ test.each(FORGES)('%s: a deferred stack waits for a pull request of its own', as
   expect(pull.comments[0]?.body).toContain('Merging does not apply `blog`, `shop`.');
   const merge = forge.merge(pull);
   expect(await run(merge)).toMatchObject(ended(2, 'Open another pull request'));
-  expect((await run(merge)).code).not.toBe(0);
+  expect((await run(merge)).code).toBe(2);
   expect(await owners()).toEqual(['org']);
 
   const second = forge.open();

@@ -172,7 +172,7 @@ test("the previews' identity is refused on prod's project, log and accounts", as
 
   // The branch decides its workload, and its log knows nothing of prod. Only the identity stands in its way.
   edit(cwd, 'envs/preview.yaml', 'acme-shop-preview', 'acme-shop');
-  expect((await push(forge.open())).code).not.toBe(0);
+  expect((await push(forge.open())).code).toBe(4);
   expect(await status('admin', 'GET', '/v1/projects/acme-shop/topics/events-pr-1')).toBe(404);
   // The requests themselves are sound.
   for (const request of requests.filter(([, path]) => !path.endsWith(':setIamPolicy')))

@@ -99,7 +99,7 @@ it('applies the landing zone in one run, and the modules in one run under its po
   writeModules(cloud, [...WORKFLOW, open]);
   const { plan } = await cloud.planOf('modules.yaml');
   const refused = await cloud.run(['apply', 'modules.yaml', '--confirm', plan.digest ?? '']);
-  expect(refused.code).not.toBe(0);
+  expect(refused.code).toBe(7);
   expect(refused.stdout).toContain('constraints/run.allowedIngress');
 });
 

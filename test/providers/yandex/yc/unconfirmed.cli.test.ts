@@ -105,7 +105,7 @@ test.each<[string, FakeYcFaultAction]>([
 ])('a folder stays while the list of one of its services %s', async (_, action) => {
   const cloud = await openServices(only(EVERYTHING, 'folder'));
   cloud.fake.addFaults({ match: 'compute snapshot list', action });
-  expect((await destroy(cloud)).code).not.toBe(0);
+  expect((await destroy(cloud)).code).toBe(5);
   expect(writesOf(cloud)).toEqual([]);
 });
 

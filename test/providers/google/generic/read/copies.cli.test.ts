@@ -61,7 +61,7 @@ describe('new content from a step', () => {
     const steps = [bucket, zip('two'), hook()];
     const plan = await planSteps(cloud, steps);
     cloud.emulator.addFault({ method: 'PATCH', action });
-    expect((await cloud.apply(plan.digest)).code).not.toBe(0);
+    expect((await cloud.apply(plan.digest)).code).toBe(7);
     cloud.emulator.clearFaults();
     expect(await planned(cloud, steps)).toEqual(expect.arrayContaining(['update', 'SOURCE_CHANGED']));
     await applySteps(cloud, steps);

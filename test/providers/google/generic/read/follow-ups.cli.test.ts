@@ -20,7 +20,7 @@ async function killBeforeFollowUp(cloud: Cloud, steps: readonly Step[], followUp
   cloud.declare(steps);
   cloud.emulator.addFault({ ...followUp, nth: 1, action: { kind: 'respond', status: 400 } });
   const { digest } = (await cloud.plan()).plan;
-  expect((await cloud.apply(digest)).code).not.toBe(0);
+  expect((await cloud.apply(digest)).code).toBe(7);
   cutLog(cloud, further);
   return String(digest);
 }

@@ -113,7 +113,7 @@ describe('an authoritative step', () => {
     await joinByHand(cloud, 'eve', 'admins');
     const { plan } = await cloud.plan();
     await joinByHand(cloud, 'fay', 'admins');
-    expect((await cloud.run(['apply', 'playbook.yaml', '--confirm', plan.digest ?? ''])).code).not.toBe(0);
+    expect((await cloud.run(['apply', 'playbook.yaml', '--confirm', plan.digest ?? ''])).code).toBe(5);
     expect(cloud.writes).toEqual([]);
     cloud.declare([group('admins', ONLY), ANN], { reconcile: 'report' });
     expect(changes(await cloud.plan())).toEqual([`held ${at('eve')}`, `held ${at('fay')}`]);

@@ -77,7 +77,7 @@ describe("the revision of a key's step", () => {
     await calls(cloud, [key({ revision: 1 })]);
     cloud.declare([ring, key({ revision: 2 })]);
     cloud.emulator.addFault({ method: 'POST', path, action });
-    expect((await cloud.converge()).code).not.toBe(0);
+    expect((await cloud.converge()).code).toBe(7);
     cloud.emulator.clearFaults();
     await calls(cloud, [key({ revision: 2 })]);
     expect([(await states(cloud)).length, await primary(cloud)]).toEqual([2, '2']);
@@ -159,7 +159,7 @@ describe('the delete of a key', () => {
     const destroy = ['destroy', 'playbook.yaml', '--format', 'json'];
     const { digest } = JSON.parse((await cloud.run(destroy)).stdout);
     await cloud.outOfBand('POST', `/v1/${KEY}/cryptoKeyVersions`, {}, 'cloudkms');
-    expect((await cloud.run([...destroy, '--confirm', digest])).code).not.toBe(0);
+    expect((await cloud.run([...destroy, '--confirm', digest])).code).toBe(5);
     expect(await states(cloud)).toEqual(['ENABLED', 'ENABLED', 'ENABLED']);
   });
 

@@ -80,7 +80,7 @@ it.concurrent('a project in DELETE_REQUESTED shows its purge date, and is undele
   cloud.write({ steps: [project('web', input)] });
   const { plan } = await cloud.plan();
   const step = stepAt(plan, 'web');
-  expect(step.change).not.toBe('none');
+  expect(step.change).toBe('blocked');
   const found = step.diagnostics.find(({ code }) => code === 'PENDING_DELETION');
   expect(found?.detail).toMatch(/\d{4}-\d{2}-\d{2}/);
   expect(found?.hint).toContain('undelete: true');

@@ -29,7 +29,7 @@ it("runs a PostgreSQL database's statements after its create, and again if they 
   });
   cloud.declare(steps);
   cloud.emulator.addFault({ path: '/ddl', nth: 1, action: { kind: 'respond', status: 400 } });
-  expect((await cloud.converge()).code).not.toBe(0);
+  expect((await cloud.converge()).code).toBe(7);
   expect(cloud.emulator.requests.flatMap(({ body }) => body ?? [])).toEqual([
     { databaseDialect: 'POSTGRESQL', createStatement: 'CREATE DATABASE "orders"' },
     { statements },
