@@ -27,6 +27,10 @@ const WHOLE_IDS: readonly RegExp[] = [
   // A resource's name, or its link.
   new RegExp(`^(?:${API.source})?(?:[a-z][a-zA-Z]+s/\\d+|projects/[^/]+)(?:/[a-zA-Z]+(?:/.+)?)?$`),
   new RegExp(`^(?:${MEMBER_TYPE.source})?[\\w-]+@[\\w.-]+\\.gserviceaccount\\.com$`),
+  // The id of a part of a Yandex resource, such as a key, starts with its parent's type and id.
+  /^[a-z]+_[a-z_]+\/[a-z][a-z0-9]{19}\/./,
+  // A grant's goes on with its role and its member.
+  /^[a-z]+\/[a-z][a-z0-9]{19}\/[^/]+\/\w+:/,
 ];
 
 function isWhollyId(value: string): boolean {

@@ -8,6 +8,8 @@ test.each([
   ['folders/100022106361', ' (media)'],
   ['100022106361', ' (media)'],
   ['serviceAccount:enp5p9l2jjtg9mcr91dm', ' (web)'],
+  ['dns_zone/enp5p9l2jjtg9mcr91dm/shop.example.com./CNAME', ' (of web)'],
+  ['instance/enp5p9l2jjtg9mcr91dm/viewer/system:allUsers', ' (of web)'],
   ['//cloudresourcemanager.googleapis.com/folders/100022106361', ' (media)'],
   ['https://www.googleapis.com/compute/v1/projects/200022106362/global/networks/a', ' (of shop)'],
   ['folders/100022106361/sinks/a', ' (of media)'],
