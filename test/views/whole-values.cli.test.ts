@@ -160,13 +160,18 @@ test.each(Array.from({ length: casesOf(10) }, (_, at) => at + 1))(
       await byHand(cloud, 'ann', `PATCH logging v2/${SHOP}/sinks/sink${at}?updateMask=filter`, { filter });
     for (const line of ['drift playbook.yaml', 'drift playbook.yaml -v', 'plan playbook.yaml -v'])
       expectAll((await expectWhole(cloud, line, all))('human'), [...second, ...third]);
-
-    const name = folder.replace('/', '-');
-    await byHand(cloud, 'ann', `POST logging v2/${SHOP}/sinks`, {
-      name,
-      destination: 'storage.googleapis.com/acme-logs',
-    });
-    const unmanaged = await expectWhole(cloud, 'orphans playbook.yaml --unmanaged', all);
-    expect(unmanaged('terraform')).toContain(`id = "${SHOP}/sinks/${name}" }`);
   },
 );
+
+test("an import block has a name whole that ends in a folder's number", async () => {
+  const cloud = await openCloudInside();
+  cloud.declare(BASE);
+  const { report } = await cloud.converge();
+  const name = String(stepAt(report, 'media').provider_fact?.resource_id).replace('/', '-');
+  await byHand(cloud, 'ann', `POST logging v2/${SHOP}/sinks`, {
+    name,
+    destination: 'storage.googleapis.com/acme-logs',
+  });
+  const unmanaged = await expectWhole(cloud, 'orphans playbook.yaml --unmanaged', []);
+  expect(unmanaged('terraform')).toContain(`id = "${SHOP}/sinks/${name}" }`);
+});
