@@ -93,6 +93,8 @@ export interface Diagnostic extends Hinted {
   readonly contents?: Contents;
   /** For `FIELD_DROPPED`: the field's path. */
   readonly field?: string;
+  /** For a detail that starts by naming its stack: the rest, which other stacks of the playbook may share. */
+  readonly detailInAnyStack?: string;
   /** For a note: the step's own fields say as much, so only `-v` has it. */
   readonly isRoutine?: boolean;
   /** For an offer to another stack: its step there, and the detail without it, which several offers may share. */

@@ -119,7 +119,7 @@ function isFinding({ severity, code }: Diagnostic): boolean {
 
 /** A playbook that serves several stacks has its mistake in each of them. */
 function distinct(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
-  const keyOf = ({ code, source, detail }: Diagnostic) =>
-    JSON.stringify([code, source, detail.replace(/^In stack \S+ /, '')]);
+  const keyOf = ({ code, source, detail, detailInAnyStack = detail }: Diagnostic) =>
+    JSON.stringify([code, source, detailInAnyStack]);
   return [...groupBy(diagnostics, keyOf).values()].flatMap((same) => same.slice(0, 1));
 }

@@ -366,7 +366,8 @@ class StackLoader {
 
 /** One playbook may serve several stacks, so a file's position alone does not tell whose values are wrong. */
 function namingStack(stack: string, found: Diagnostic): Diagnostic {
-  if (found.address === null) return { ...found, detail: `In stack ${stack}: ${found.detail}` };
+  if (found.address === null)
+    return { ...found, detail: `In stack ${stack}: ${found.detail}`, detailInAnyStack: found.detail };
   return found.address.startsWith(stackPrefix(stack))
     ? found
     : { ...found, address: stackPrefix(stack) + found.address };
