@@ -78,8 +78,10 @@ describe('in a company that has enabled only the APIs that it uses', () => {
   const apis = (names: string) => names.split(' ').map((name) => `${name}.googleapis.com`);
   const USED = {
     'acme-shop': apis('artifactregistry cloudkms cloudscheduler composer compute pubsub run'),
+    'acme-ci': apis('logging'),
     'acme-data': apis('pubsub redis workflows'),
   };
+  const WATCHED = ['acme-shop', 'acme-data'];
   /** The first five have no list of all locations. The console has made the last two without their APIs. */
   const MADE_BY_HAND = Object.entries({
     run: `${REGION}/jobs/nightly`,
@@ -126,7 +128,7 @@ describe('in a company that has enabled only the APIs that it uses', () => {
   async function withState(...further: ReturnType<typeof stored>[]) {
     const person = await signIn({ seed: company, quotaProject: 'acme-shop', permissions: [] });
     const { cloud } = person;
-    const topics = Object.keys(USED).map((project) => `projects/${project}/topics/orders`);
+    const topics = WATCHED.map((project) => `projects/${project}/topics/orders`);
     const state = stateOf([
       ...further,
       ...topics.map((id, at) => stored(`pubsub_topic.orders_${at}`, { id, name: 'orders', labels: { team: 'shop' } })),
@@ -163,6 +165,32 @@ describe('in a company that has enabled only the APIs that it uses', () => {
     expect(writes()).toEqual([]);
   });
 
+  test.each([
+    ['beside Terraform', [drift, orphans]],
+    ['for a project made by hand', COMMANDS],
+  ])('if a new project pays for every call, one command serves the lines %s', async (_, lines) => {
+    const project = {
+      id: 'projects/acme-shop',
+      project_id: 'acme-shop',
+      name: 'acme-shop',
+      billing_account: ACCOUNT_ID,
+    };
+    const { run, enableAsTold } = await withState(stored('project.shop', project));
+    const follow = async (line = '') => {
+      const { stdout, stderr } = await run(line, { env: { GOOGLE_CLOUD_QUOTA_PROJECT: 'acme-ci' } });
+      return stdout + stderr;
+    };
+    let output = await follow(lines[0]);
+    expect([...new Set(enableCommands(output))]).toEqual([
+      expect.stringMatching(/cloudasset.* --project=(acme-ci|\d+)$/),
+    ]);
+    await enableAsTold(output);
+    for (const line of lines) {
+      output = await follow(line.replace('DIGEST', digestIn(output)));
+      expect(output).not.toMatch(/gcloud services|disabled in|error\[/);
+    }
+  });
+
   test('the lines beside Terraform find everything after the one command that they print', async () => {
     const { run, enableAsTold } = await withState();
     const first = [await run(drift), await run(orphans)].map(({ stdout }) => stdout).join('');
@@ -176,7 +204,7 @@ describe('in a company that has enabled only the APIs that it uses', () => {
     await enableAsTold(first);
     const { unmanaged, diagnostics } = JSON.parse((await run(`${orphans} --format json`)).stdout);
     const found = unmanaged.map(({ name }: { name: string }) => name.replace(/.*\//, ''));
-    expect(found.sort()).toEqual([...ids, 'acme-tfstate', 'cache', 'mail', ...Object.keys(USED)].sort());
+    expect(found.sort()).toEqual([...ids, 'acme-tfstate', 'cache', 'mail', ...WATCHED].sort());
     expect(diagnostics).toEqual([]);
   });
 
