@@ -26,10 +26,9 @@ export interface Setting {
    * none. So a baseline that lacks this path has never recorded the keys; it does not say that there were none.
    */
   readonly isKeyRing?: boolean;
-  /**
-   * By the mark of each key: the fingerprint that a report may show. Without `isKeyRing`, a baseline may have only the
-   * number of the keys.
-   */
+  /** For SSH keys whose `mark` is their number: a mark for each key. Older baselines have only the number. */
+  readonly keyMarks?: Json;
+  /** By the mark of each key: the fingerprint that a report may show. */
   readonly shownKeys?: ReadonlyMap<Json, string>;
   /** For keys that the machine inherits: the cloud id of the project's item, as in `Omission.of`. */
   readonly of?: string;
@@ -132,9 +131,12 @@ export function asSet(marks: readonly Json[]): Json {
 
 /** Under this key, a baseline lists the `lateFields` that it has recorded. */
 const RECORDED = '@recorded';
+/** A baseline has a setting's `keyMarks` under this prefix and its path. */
+export const KEY_MARKS = '@keys.';
 
 export function baselineOf({ settings, lateFields = [] }: UndeclaredFields): Baseline {
   const marks = Object.fromEntries(settings.flatMap(({ path, mark }) => (mark === null ? [] : [[path, mark]])));
+  for (const { path, keyMarks } of settings) if (keyMarks) marks[KEY_MARKS + path] = keyMarks;
   return lateFields.length === 0 ? marks : { ...marks, [RECORDED]: lateFields };
 }
 
@@ -234,12 +236,13 @@ export function changesSince(baseline: Baseline, now: UndeclaredFields, judge: J
 function differingSettings(baseline: Baseline, now: UndeclaredFields) {
   const live = new Set(now.settings.map(({ path }) => path));
   const gone = Object.keys(baseline).flatMap((path): Setting[] => {
-    const keys = live.has(path) || path === RECORDED || path === UNRECORDED ? null : watchedKeys(now, path);
+    const isNoField = path === RECORDED || path === UNRECORDED || path.startsWith(KEY_MARKS);
+    const keys = live.has(path) || isNoField ? null : watchedKeys(now, path);
     return keys === null ? [] : [{ path, keys, value: null, mark: null }];
   });
   const unrecorded = unrecordedFields(baseline, now);
   return [...now.settings.map((one) => asRecordedIn(baseline, one)), ...gone].flatMap((setting) => {
-    const remembered = withoutMarks(markAt(baseline, setting.path), setting.ofOthers);
+    const remembered = keyMarksIn(baseline, setting) ?? withoutMarks(markAt(baseline, setting.path), setting.ofOthers);
     if (isInFields(setting.path, unrecorded)) return [];
     if (!differsInValue(remembered, setting, now) && !differsInPresence(baseline, setting, now)) return [];
     return { setting, remembered, before: restored(remembered, setting.value) };
@@ -248,13 +251,15 @@ function differingSettings(baseline: Baseline, now: UndeclaredFields) {
 
 /** SSH keys are compared one by one if the baseline has them so, and otherwise by their number. */
 function asRecordedIn(baseline: Baseline, setting: Setting): Setting {
-  if (setting.shownKeys === undefined) return setting;
-  return isOnlyCounted(baseline, setting) ? { ...setting, mark: setting.value } : { ...setting, isKeyRing: true };
+  return keyMarksIn(baseline, setting) === null
+    ? setting
+    : { ...setting, mark: setting.keyMarks ?? 0, isKeyRing: true };
 }
 
-function isOnlyCounted(baseline: Baseline, { path, shownKeys, isKeyRing }: Setting): boolean {
-  const remembered = markAt(baseline, path);
-  return shownKeys !== undefined && !isKeyRing && remembered !== 0 && !Array.isArray(remembered);
+/** 0 if there were no keys. Null for any other setting, and if the baseline has only their number. */
+function keyMarksIn(baseline: Baseline, { path, keyMarks }: Setting): Json {
+  if (keyMarks === undefined) return null;
+  return markAt(baseline, path) === 0 ? 0 : markAt(baseline, KEY_MARKS + path);
 }
 
 /** Empty values, such as null, false, 0 and an empty object, all count as equal. */
@@ -290,7 +295,7 @@ export function omissionsOf(baseline: Baseline, now: UndeclaredFields): readonly
   const hasHiddenValue = ({ value, mark }: Setting) =>
     holdsHiddenSetting(value) && !textsIn(mark).every((text) => FINGERPRINT.test(text));
   const read = now.settings.filter(({ path }) => !now.presumed?.some((outer) => isAtOrBelow(path, outer)));
-  const uncompared = read.filter((one) => hasHiddenValue(one) || (one.value !== 0 && isOnlyCounted(baseline, one)));
+  const uncompared = read.filter((one) => hasHiddenValue(one) || (one.keyMarks && keyMarksIn(baseline, one) === null));
   const unrecordedCode = read.filter(({ isDeployedCode, path }) => isDeployedCode && markAt(baseline, path) === null);
   return [
     ...now.omitted,
@@ -327,10 +332,11 @@ export function withoutAccepting(paths: readonly string[], earlier: Baseline, no
   const lateFields = now.lateFields?.filter((field) => !stillUnrecorded.includes(field)) ?? [];
   const live = baselineOf({ ...now, lateFields });
   const isWatched = (path: string) => now.settings.some((one) => one.path === path) || watchedKeys(now, path) !== null;
-  const kept = Object.entries(earlier).filter(([path]) => paths.includes(path) && isWatched(path));
+  const unaccepted = paths.flatMap((path) => [path, KEY_MARKS + path]);
+  const kept = Object.entries(earlier).filter(([path]) => unaccepted.includes(path) && isWatched(path));
   const stillListed = stillUnrecorded.filter((field) => listOf(earlier[UNRECORDED]).includes(field));
   return {
-    ...omit(live, paths),
+    ...omit(live, unaccepted),
     ...Object.fromEntries(kept),
     ...(stillListed.length > 0 && { [UNRECORDED]: stillListed }),
   };

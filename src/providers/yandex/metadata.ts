@@ -1,6 +1,6 @@
 // A machine's metadata, for its baseline. No value leaves this file.
 import * as z from 'zod/mini';
-import { asSet, fingerprint, PRESENT, type UndeclaredFields } from '../../core/changes/baseline.ts';
+import { asSet, fingerprint, KEY_MARKS, PRESENT, type UndeclaredFields } from '../../core/changes/baseline.ts';
 import { diagnostic } from '../../core/diagnostics.ts';
 import type { Baseline } from '../../core/log/facts.ts';
 import { REDACTED } from '../../core/values/hidden.ts';
@@ -56,7 +56,8 @@ export function withKeyRing(fields: UndeclaredFields): UndeclaredFields {
     path,
     keys: path.split('.'),
     value: keys.length,
-    mark: keys.length === 0 ? 0 : asSet(keys.map((key) => (isShown(key) ? fingerprint(key) : key))),
+    mark: keys.length,
+    keyMarks: keys.length === 0 ? 0 : asSet(keys.map((key) => (isShown(key) ? fingerprint(key) : key))),
     shownKeys: new Map(keys.filter(isShown).map((key) => [fingerprint(key), key])),
   };
   const { settings } = fields;
@@ -70,7 +71,10 @@ export function withKeyRing(fields: UndeclaredFields): UndeclaredFields {
 export function rememberedMetadata(baseline: Baseline): JsonObject {
   const marks = Object.entries(baseline).filter(([path]) => path.startsWith(PREFIX));
   return Object.fromEntries(
-    marks.map(([path, mark]) => [path.slice(PREFIX.length), mark === PRESENT ? REDACTED : mark]),
+    marks.map(([path, mark]) => [
+      path.slice(PREFIX.length),
+      mark === PRESENT ? REDACTED : (baseline[KEY_MARKS + path] ?? mark),
+    ]),
   );
 }
 

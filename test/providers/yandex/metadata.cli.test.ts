@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { baselineOf, changesSince, omissionsOf } from '../../../src/core/changes/baseline.ts';
+import { changesSince, omissionsOf } from '../../../src/core/changes/baseline.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
 import { undeclaredOf } from '../../../src/providers/yandex/compare.ts';
 import { copying } from '../../support/cloud/shared-set-up.ts';
@@ -71,7 +71,11 @@ describe("a machine's metadata", () => {
     setKeys((keys) => keys.replace(key, 'BBBB'));
     expect(await night('--known', 'old.json')).toBe(2);
     setKeys(() => `eve:ssh-ed25519 ${key}`);
+    declareServices(cloud, edited(steps, { machine: { description: 'Web' } }));
+    await cloud.applied();
     expect(await undeclared(cloud)).toMatchObject([{ before: 1, actual: 1, danger: 'public-access' }]);
+    await adopt(cloud);
+    expect(await night('--strict')).toBe(0);
   });
 
   test('a found machine has its live metadata as the baseline, and a failed read is a gap', async () => {
@@ -104,7 +108,7 @@ test('a baseline with only the number of SSH keys is compared by that, and says 
   const withKeys = (...keys: string[]) =>
     undeclaredOf({ kind: 'instance', fields: {}, labels: {}, metadata: { 'ssh-keys': keys } })({});
   const [one, path] = [withKeys('SHA256:a'), 'metadata.ssh-keys'];
-  const baseline = { ...baselineOf(one), [path]: 1 };
+  const baseline = { [path]: 1 };
   const judge = { catalogue: yandexCatalogue, resourceType: 'instance' };
   expect(changesSince(baseline, one, judge)).toEqual([]);
   expect(omissionsOf(baseline, one)).toContainEqual({ reason: 'undeclared_values', path });

@@ -13,8 +13,10 @@ const BEFORE_060 = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0'];
 const CORRECTED: Readonly<Record<string, readonly string[]>> = {
   // Equal elements of a loop count once.
   '0.1.0/mistakes': ['diagnostics: no DUPLICATE_STEP'],
-  // Of a Yandex machine's SSH keys a baseline has only the number.
-  '0.4.0/drift-later': ['not_checked'],
+  // A Yandex machine's SSH keys are compared, and so are no gap.
+  '0.5.0/drift-later': ['not_checked'],
+  '0.6.0/drift-later': ['not_checked'],
+  '0.7.0/drift-later': ['not_checked'],
   // A SQL instance and its database hold data.
   '0.2.0/log-owned': ['owned[52].protected: false became true', 'owned[53].protected: false became true'],
   // A new tier restarts a SQL instance.
