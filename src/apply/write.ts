@@ -150,8 +150,9 @@ async function send(execution: Execution, runs: readonly StepRun[]): Promise<voi
   const intents = await loggedOrEnded();
   if (intents === null) return;
 
+  const advised = await Promise.all(results.map((result, index) => withReplaceOffer(result, runs[index])));
   const conclusions = intents.map(({ run, sequence }) => {
-    const result = results[runs.indexOf(run)] ?? NO_ANSWER;
+    const result = advised[runs.indexOf(run)] ?? NO_ANSWER;
     const facts = factsOfWrite(run, result).map((fact) => journal.stamp(fact));
     return { run, sequence, result, facts, isRepeat: repeatsUnansweredCreate(run, startedAt) };
   });
@@ -168,6 +169,12 @@ async function send(execution: Execution, runs: readonly StepRun[]): Promise<voi
     const end = failure === null || isFenced ? endOf(run, result, facts, durationMs) : unrecorded(failure);
     finishWrite(execution, run, withStayingAccess(execution, run, end, succeeded));
   }
+}
+
+async function withReplaceOffer(result: WriteResult, run: StepRun | undefined): Promise<WriteResult> {
+  if (result.kind !== 'failed' || run?.withReplaceOffer === undefined) return result;
+  // The outcome is not logged yet, and must not be lost for a hint.
+  return { ...result, why: await run.withReplaceOffer(result.why).catch(() => result.why) };
 }
 
 /**

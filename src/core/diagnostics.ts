@@ -97,6 +97,11 @@ export interface Diagnostic extends Hinted {
   readonly detailInAnyStack?: string;
   /** For a note: the step's own fields say as much, so only `-v` has it. */
   readonly isRoutine?: boolean;
+  /**
+   * Set if a replacement would end the problem: the words that lead from the hint to "plan with --replace", as "Or". The
+   * hint must stand alone, because the planner adds that offer only where it works.
+   */
+  readonly replaceLead?: string | undefined;
   /** For an offer to another stack: its step there, and the detail without it, which several offers may share. */
   readonly offer?: { readonly step: string; readonly sharedDetail: string } | undefined;
 }

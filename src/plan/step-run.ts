@@ -299,6 +299,8 @@ export class StepRun {
    * stored.
    */
   issued: IssuedKey | undefined;
+  /** Of an update: completes the hint of the cloud's refusal, if a replacement would end that. */
+  withReplaceOffer: ((refusal: Diagnostic) => Promise<Diagnostic>) | undefined;
   end: StepEnd | null = null;
   /** The update is written, except for the revocations of some `movers`. */
   awaitsLastPart = false;

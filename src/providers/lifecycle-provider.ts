@@ -155,6 +155,12 @@ export interface ReadSession {
   observe(target: Target): Promise<Observation>;
   /** Says what a write would meet. It shares the reads of an `observe` that got the same `target`. */
   assess(write: Write, target: Target): Promise<Assessment | Unreadable>;
+  /** The advice to give in place of `--replace`, if the kind or the `live` resource rules that out. It reads nothing. */
+  insteadOfReplacement?(
+    declaration: Declaration,
+    desired: ValueObject,
+    live: PresentObservation,
+  ): Promise<string | undefined>;
   read(declaration: Declaration, desired: ValueObject): Promise<ReadResult>;
   /** True only if the cloud says that the resource does not exist, and `unknown` if the one read fails. */
   isMissing?(reference: UndeclaredReference): Promise<boolean | 'unknown'>;

@@ -187,7 +187,7 @@ function remarkOn(planning: Planning, one: Teardown, kept: Reason): Diagnostic |
   const { item, owned, whyUndeletable, isUnlisted } = one;
   if (item.isPruned && !isUnlisted) return notPruned(planning, item, kept, whyUndeletable);
   if (kept.user !== undefined) {
-    const hint = advice`${endOfUse(planning, kept.user)} To keep this resource unmanaged: ${infra('forget', owned?.urn ?? SOME_URN)}`;
+    const hint = advice`${endOfUse(planning, kept.user)} To keep this resource unmanaged, remove its step and run: ${infra('forget', owned?.urn ?? SOME_URN)}`;
     return diagnostic('IN_USE', sentence`It stays: ${phraseSentence(kept.why)}.`, {
       severity: 'warning',
       hint,

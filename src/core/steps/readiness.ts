@@ -2,7 +2,7 @@ import type { Hint } from '../advice.ts';
 import { type Code, type Diagnostic, diagnostic } from '../diagnostics.ts';
 
 /** Why a live resource is not ready. A ready resource has no such value. Each cloud has one function that gives it. */
-export interface Readiness {
+export interface Readiness extends Pick<Diagnostic, 'replaceLead'> {
   /**
    * - `in_progress`: the cloud is at work, and ends by itself. It is the only kind that `apply` waits for.
    * - `waiting`: somebody has to act, for example add a DNS record.
@@ -39,7 +39,8 @@ export function failureOf(seen: { readonly readiness?: Readiness | undefined } |
 
 export function readinessWarnings(readiness: Readiness | undefined): Diagnostic[] {
   if (readiness === undefined) return [];
-  return [diagnostic(CODES[readiness.kind], readiness.reason, { hint: readiness.hint ?? null, severity: 'warning' })];
+  const { kind, reason, hint = null, replaceLead } = readiness;
+  return [diagnostic(CODES[kind], reason, { hint, severity: 'warning', ...(replaceLead && { replaceLead }) })];
 }
 
 export function readinessErrors(readiness: Readiness | undefined): Diagnostic[] {

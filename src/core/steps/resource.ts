@@ -275,11 +275,6 @@ export type Observation =
        * The last applied values, if they still satisfy the step. The log then keeps them instead of the step's values.
        */
       readonly asRecorded?: JsonObject;
-      /**
-       * Set if the resource can't be deleted and created again: the advice that a hint gives instead of offering
-       * `--replace`.
-       */
-      readonly insteadOfReplacement?: string | undefined;
       /** Set if the update makes a new key: the step's existing keys, which the write's intent records. */
       readonly issuing?: KeyMemory;
       /** Set if the update deletes older keys of the step. `makesKey`: it first makes a new key. */

@@ -1,9 +1,7 @@
 // The checks that rest on the cloud's answers: the read of the resource, and the assessment of the write.
 
-import { quoteArgument } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
 import { failureOf, readinessErrors } from '../../core/steps/readiness.ts';
-import { adviseBoth, warmUpOf } from '../deletion/warm-up.ts';
 import type { StepRun } from '../step-run.ts';
 
 export function judgeCreate({ assessment: { obstacles, warnings } }: StepRun): readonly Diagnostic[] {
@@ -25,20 +23,16 @@ export function judgeDelete({ assessment, live }: StepRun): readonly Diagnostic[
 }
 
 /**
- * Adds a hint to each error about a field that can't be updated. The hint offers `--replace`, or gives the provider's
- * advice if the resource can't be deleted and created again. An error that has its own hint keeps it: there the cloud
- * could make the change, and only infra has no method for it.
+ * Adds a hint to each error about a field that can't be updated. An error that has its own hint keeps it: there the
+ * cloud could make the change, and only infra has no method for it.
  */
 function offeringReplacement(run: StepRun, errors: readonly Diagnostic[]): readonly Diagnostic[] {
-  const replace = `plan with --replace ${quoteArgument(run.address)}`;
-  const offer = run.ownership.hasTrait(run.item.spec, 'isGrant')
-    ? `Give the step another logical_id, and plan with --prune: the new role then comes first. To revoke the old one first, ${replace}.`
-    : `Keep the live value, or ${replace} to delete the resource and create it again.`;
-  const warmUp = warmUpOf(run);
-  const replacing = warmUp === null ? offer : `${offer} ${warmUp.reason} ${adviseBoth(warmUp)}`;
-  const instead = run.live?.insteadOfReplacement;
-  const hint = instead === undefined ? replacing : `Keep the live value. ${instead}`;
-  return errors.map((found) => (found.code === 'UNSUPPORTED' && found.hint === null ? { ...found, hint } : found));
+  const hint = run.ownership.hasTrait(run.item.spec, 'isGrant')
+    ? 'Give the step another logical_id, and plan with --prune: the new role then comes first.'
+    : 'Keep the live value.';
+  return errors.map((found) =>
+    found.code === 'UNSUPPORTED' && found.hint === null ? { ...found, hint, replaceLead: 'Or' } : found,
+  );
 }
 
 /** No update may go out under the token of a failed execution: it would hide the failure, and run nothing. */

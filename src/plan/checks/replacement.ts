@@ -26,12 +26,17 @@ export async function whyNotReplaced(run: StepRun, context: PlanContext): Promis
   const owned = run.ownership.entryOf(run.urn ?? '', run.stack);
   if (deletion === null || owned === null) throw new TypeError(`${run.address} replaces no owned resource`);
   const live = await readLiveGuards(run.ownership, [{ owned, open: () => context.open(run.item) }], context.sessionOf);
+  const instead = await insteadOfReplacement(context, run);
+  // The usual hint of an impossible delete is to give the resource up, but this step stays.
+  const ofDelete = deletion.diagnostics
+    .filter(isError)
+    .map((found) => (found.code === 'UNSUPPORTED' && instead ? { ...found, hint: instead } : found));
   const errors = [
     ...(await whyStays(context, run, owned, { live, dependants: await liveDependants(context, run) })),
     ...(await whyOnlyMoved(context, run, owned)),
     ...whyNotCreatable(run),
     ...whyTiedToId(run),
-    ...deletion.diagnostics.filter(isError),
+    ...ofDelete,
   ];
   if (errors.length > 0 || (deletion.change === 'delete' && deletion.held === null)) return errors;
   return [diagnostic('NOT_REPLACEABLE', "The old resource can't be deleted."), ...deletion.diagnostics];
@@ -45,7 +50,16 @@ export async function knownRefusals(context: PlanContext, run: StepRun, owned: O
 
 type Dependant = Placed & Pick<Owned, 'step'>;
 
-/** Lifting a protection does not help while others need the resource, so only their error then has a hint. */
+/** The provider's advice, if the cloud rules out the replacement, whatever the log says. */
+export async function insteadOfReplacement(
+  { sessionOf }: PlanContext,
+  { provider, item, desired, live }: StepRun,
+): Promise<string | undefined> {
+  if (provider === null || live === null) return undefined;
+  return await sessionOf(provider).insteadOfReplacement?.(item.declaration, desired, live);
+}
+
+/** Lifting a protection does not help while others need the resource, or the cloud objects. Its error then has no hint. */
 async function whyStays(
   context: PlanContext,
   run: StepRun,
@@ -54,7 +68,8 @@ async function whyStays(
 ): Promise<readonly Diagnostic[]> {
   const retained = await whyRetained(context, run, owned, read.live);
   const needed = whyNeeded(context, run, owned, read.dependants);
-  return needed.length === 0 ? retained : [...retained.map((found) => ({ ...found, hint: null })), ...needed];
+  if (needed.length === 0 && (await insteadOfReplacement(context, run)) === undefined) return retained;
+  return [...retained.map((found) => ({ ...found, hint: null })), ...needed];
 }
 
 /** Whether `protect` keeps the step's live resource: in the step, in the log, or by default. */
@@ -121,10 +136,14 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
   return [diagnostic('PROTECTED', detail, { hint: reason.kind === 'contained' ? hint + container : hint })];
 }
 
+/** Where the logical id ties a step to its resource, another name alone would rename the old resource. */
+export function anotherName({ catalogue }: PreparedStep): string {
+  return catalogue.identityOf === undefined ? 'another name' : 'another name and logical_id';
+}
+
 function renameHint(run: StepRun): string {
   const warmUp = warmUpOf(run);
-  // Where the logical id ties a step to its resource, another name alone would rename the old resource.
-  const another = run.item.catalogue.identityOf === undefined ? 'another name' : 'another name and logical_id';
+  const another = anotherName(run.item);
   if (warmUp === null) return `To create the new resource first, give it ${another}, and use --prune.`;
   return `Give the new resource ${another}. ${warmUp.reason} ${adviseBoth(warmUp)}`;
 }

@@ -11,8 +11,10 @@ import type { Observation, PresentObservation } from '../../core/steps/resource.
 import { displayObject, isJsonObject, jsonEquals } from '../../core/values/value.ts';
 import { sharingNote, twoOwnersWarning } from '../../ownership/claims.ts';
 import { hasOtherMark } from '../../ownership/identity.ts';
+import { liveFields } from '../../ownership/live-guards.ts';
 import type { OpenedProvider, ReadSession, Target } from '../../providers/lifecycle-provider.ts';
 import { judge } from '../checks/judge.ts';
+import { anotherName } from '../checks/replacement.ts';
 import type { PlanContext } from '../context.ts';
 import { whyDeleteIsHeld } from '../deletion/deletion-guards.ts';
 import { addDeletionRisks, clearObstacles, orderAfterFreeingUpdates } from '../deletion/obstacles.ts';
@@ -356,8 +358,13 @@ function decideFailedResource(run: Deciding, failure: Readiness, warnings: reado
     run.failedExecution = run.address;
     block(run, ...readinessErrors(failure), ...others);
   } else {
-    const hint = advice`${wayOutOfFailure(run)} To apply the steps that need it meanwhile, give it reconcile: report.`;
-    block(run, diagnostic('FAILED_STATE', `${reason} No update repairs that.`, { hint, severity: 'error' }), ...others);
+    const ways = waysOutOfFailure(run);
+    const hint = advice`${ways.hint} To apply the steps that need it meanwhile, give it reconcile: report.`;
+    block(
+      run,
+      diagnostic('FAILED_STATE', `${reason} No update repairs that.`, { ...ways, hint, severity: 'error' }),
+      ...others,
+    );
   }
 }
 
@@ -365,12 +372,11 @@ function decideFailedResource(run: Deciding, failure: Readiness, warnings: reado
  * The hint for a failed resource that no update repairs. It offers `--replace` only if the cloud's deletion protection
  * is off, because a failed resource may refuse the update that would turn the protection off.
  */
-function wayOutOfFailure({ ownership, item, live, address, urn }: StepRun): Hint {
-  if (live?.insteadOfReplacement !== undefined)
-    return `Mend it with the cloud's own tools. ${live.insteadOfReplacement}`;
-  const guard = ownership.guardOf(item.spec, live?.resource);
-  if (guard === null) return `Mend it with the cloud's own tools, or plan with --replace ${quoteArgument(address)}.`;
-  return advice`It can't be replaced while ${guard} is on, and the cloud may refuse to turn that off now. Give the resource another name and apply that. Then have the failed one deleted in the cloud, and give it up: \`${infra('forget', urn ?? SOME_URN)}\`.`;
+function waysOutOfFailure({ ownership, item, live, urn }: StepRun) {
+  const guard = ownership.guardOf(item.spec, live === null ? undefined : liveFields(live));
+  if (guard === null) return { hint: "Mend it with the cloud's own tools.", replaceLead: "If it can't be mended," };
+  const hint = advice`It can't be replaced while ${guard} is on, and the cloud may refuse to turn that off now. Give the resource ${anotherName(item)} and apply that. Then have the failed one deleted in the cloud, and give it up: \`${infra('forget', urn ?? SOME_URN)}\`.`;
+  return { hint };
 }
 
 /**

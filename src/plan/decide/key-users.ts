@@ -50,13 +50,16 @@ export function oldKeysStay(keys: readonly string[], reason: Hint): Diagnostic {
   return diagnostic('KEY_STAYS', sentence`The old key ${shortList(keys)} stays, because ${reason}.`, { hint });
 }
 
-function whyNotReplaced({ prepared, ownership }: PlanContext, { address }: StepRun): readonly Diagnostic[] {
+function whyNotReplaced({ prepared, ownership }: PlanContext, { address, item }: StepRun): readonly Diagnostic[] {
   const resources = new StepResources(ownership, prepared.declared);
   const { users } = usersOf(prepared.declared, [address]);
   const names = users.filter((user) => resources.ownedOf(user) !== null).map(({ step }) => step.address);
   if (names.length === 0) return [];
   const detail = `A replacement would delete the key before ${shortList(names)} has the new one.`;
-  const hint = 'Change the step\'s "revision" instead. Or declare a key of another name, and apply with --prune.';
+  const isNamed = item.declaration.replacedBy?.desired['name'] !== undefined;
+  const hint = isNamed
+    ? 'Give the key another name, and apply with --prune.'
+    : 'Change the step\'s "revision" instead.';
   return [diagnostic('NOT_REPLACEABLE', detail, { hint })];
 }
 

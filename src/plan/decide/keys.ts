@@ -106,13 +106,13 @@ function whyOldKeyStays(run: StepRun): readonly Diagnostic[] {
   if (ours !== null && originOf(ours) !== 'found') return [];
   const detail = 'A new key would delete the old one, and the log does not show that this stack created or adopted it.';
   const [taken] = run.takenClaims;
-  const hint = ours === null || taken !== undefined ? adopt(taken) : forgetAndAdopt(run, ours);
+  const hint = ours === null || taken !== undefined ? adopt(taken) : leaveFoundKey(ours);
   return [diagnostic('NOT_OURS', detail, { hint })];
 }
 
-/** An adoption alone changes nothing about a resource that the stack owns already. */
-function forgetAndAdopt({ address }: StepRun, { urn }: Owned) {
-  return advice`To make the old key yours, run \`${infra('forget', urn)}\`, and then \`${infra('adopt', '--target', address)}\`.`;
+/** It can't be adopted: a step that stores its key's secret never takes a key that exists. */
+function leaveFoundKey({ urn }: Owned) {
+  return advice`Give the old key up: \`${infra('forget', urn)}\`. The step then makes a key of its own. Delete the old one yourself, once nothing uses it.`;
 }
 
 function secretIsGone(key: string): Diagnostic {

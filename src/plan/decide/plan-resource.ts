@@ -10,7 +10,7 @@ import { findFormerResource } from './former-resource.ts';
 import { noteLateWarnings } from './late-results.ts';
 import { renamingInPlace } from './new-titles.ts';
 import { planStep } from './plan-step.ts';
-import { withdrawRefusedOffers } from './replace-offers.ts';
+import { offerReplacement } from './replace-offers.ts';
 import { planReplacement } from './replacement.ts';
 import { planRevert, wantsRevert, withoutBaseline } from './revert.ts';
 import { dangerousDrift, undeclaredDriftOf } from './undeclared-drift.ts';
@@ -30,7 +30,7 @@ export async function planResource(context: PlanContext, item: PreparedStep): Pr
   noteLateWarnings(run);
   run.former = findFormerResource(context, run);
   adviseOnBlockingUsers(context, run);
-  await withdrawRefusedOffers(context, run);
+  await offerReplacement(context, run);
   for (const note of moveNotes(run, context.prepared.options)) run.note(note);
   return run;
 }

@@ -1,44 +1,58 @@
-// Providers and checks offer `--replace` for what no update can do, without knowing the log. Where the log would refuse
-// that replacement, the way past the refusal takes the offer's place. This sends no request.
+// The one place that offers `--replace`. A provider or a check only marks a diagnostic with `replaceLead`. Where the
+// replacement would be refused, the hint gets the way past that refusal instead.
 
-import { distinctHints, type Hint, hintOf, hintText, joinHints, reword } from '../../core/advice.ts';
-import type { Diagnostic } from '../../core/diagnostics.ts';
-import { knownRefusals } from '../checks/replacement.ts';
+import { distinctHints, type Hint, hinted, hintOf, joinHints, quoteArgument } from '../../core/advice.ts';
+import { type Diagnostic, detailOf, isError } from '../../core/diagnostics.ts';
+import { insteadOfReplacement, knownRefusals } from '../checks/replacement.ts';
 import type { PlanContext } from '../context.ts';
-import type { StepRun } from '../step-run.ts';
+import { adviseBoth, warmUpOf } from '../deletion/warm-up.ts';
+import { isConverging } from '../prepare/prepare.ts';
+import { StepRun } from '../step-run.ts';
 import { improveHints } from './decision.ts';
-import { ownedToReplace, wantsReplacement } from './replacement.ts';
+import { planStep } from './plan-step.ts';
+import { isReplaceable, ownedToReplace, planDeleteOfOld, wantsReplacement } from './replacement.ts';
 
-const FLAG = '--replace';
+const asksForOffer = ({ replaceLead }: Diagnostic) => replaceLead !== undefined;
 
-export async function withdrawRefusedOffers(context: PlanContext, run: StepRun): Promise<void> {
-  const hasOffer = ({ hint }: Diagnostic) => hint?.includes(FLAG) === true;
-  if (run.kind !== 'ensure' || run.live === null || !run.diagnostics.some(hasOffer)) return;
-  if (wantsReplacement(context, run)) return;
+export async function offerReplacement(context: PlanContext, run: StepRun): Promise<void> {
+  if (run.live === null || !isReplaceable(run.item)) return;
+  if (run.change === 'update')
+    run.withReplaceOffer = async (found) =>
+      asksForOffer(found) ? { ...found, ...hinted(hintWith(await waysPastRefusals(context, run), run, found)) } : found;
+  if (!run.diagnostics.some(asksForOffer) || wantsReplacement(context, run)) return;
   const ways = await waysPastRefusals(context, run);
-  if (ways.length === 0) return;
-  const told = ways.map(hintText).join(' ');
-  improveHints(run, (found) => {
-    if (!hasOffer(found)) return null;
-    const rest = reword(hintOf(found) ?? '', (text) => withoutOffer(text, told));
-    return joinHints(rest === '' ? ways : [rest, ...ways], ' ');
-  });
+  improveHints(run, (found) => (asksForOffer(found) ? hintWith(ways, run, found) : null));
 }
 
+function hintWith(ways: readonly Hint[], run: StepRun, found: Diagnostic): Hint {
+  const own = hintOf(found) ?? '';
+  if (ways.length > 0) return joinHints([own, ...ways], ' ');
+  const offer = `${found.replaceLead} plan with --replace ${quoteArgument(run.address)} to delete the resource and create it again.`;
+  const warmUp = warmUpOf(run);
+  return joinHints([own, offer, ...(warmUp === null ? [] : [warmUp.reason, adviseBoth(warmUp)])], ' ');
+}
+
+/** Empty if nothing is known against the replacement. */
 async function waysPastRefusals(context: PlanContext, run: StepRun): Promise<readonly Hint[]> {
-  if (run.live?.insteadOfReplacement !== undefined) return [run.live.insteadOfReplacement];
+  const instead = await insteadOfReplacement(context, run);
+  if (instead !== undefined) return [instead];
   const owned = await ownedToReplace(context, run);
-  const refusals = 'why' in owned ? [owned.why] : await knownRefusals(context, run, owned);
-  const ways = distinctHints(refusals.map(hintOf).filter((hint) => hint !== null));
-  return ways.length === 0 ? [] : ["As it is, it can't be replaced.", ...ways];
+  const known = 'why' in owned ? [owned.why] : await knownRefusals(context, run, owned);
+  // A step that can be applied as it is sends no request for a hint.
+  const mayTry = run.change === 'blocked' && isConverging(context.prepared);
+  const isSettled = known.some(({ code }) => code === 'NOT_REPLACEABLE');
+  const tried = mayTry && !isSettled ? await errorsOfTrial(context, run) : [];
+  const further = tried.filter(({ code }) => !known.some((one) => one.code === code));
+  const ways = [...further.flatMap((one) => [detailOf(one), hintOf(one)]), ...known.map(hintOf)];
+  return ways.length === 0
+    ? []
+    : ["As it is, it can't be replaced.", ...distinctHints(ways.filter((way) => way !== null))];
 }
 
-/** An offer is a sentence, or the end of one after ", or" or ", then". Sentences that `told` repeats go too. */
-function withoutOffer(text: string, told: string): string {
-  const sentences = text.split(/(?<=\.) /).flatMap((sentence) => {
-    if (!sentence.includes(FLAG)) return sentence.endsWith('.') && told.includes(sentence) ? [] : sentence;
-    const [, start] = /^(.*), (?:or|then) /.exec(sentence.slice(0, sentence.indexOf(FLAG))) ?? [];
-    return start === undefined ? [] : `${start}.`;
-  });
-  return sentences.join(' ');
+/** Plans the step as `--replace` would, apart from the plan. A read that a recording lacks says nothing. */
+async function errorsOfTrial(context: PlanContext, run: StepRun): Promise<readonly Diagnostic[]> {
+  const trial = new StepRun(run.item, run.ownership);
+  trial.settlement = run.settlement;
+  await planStep(context, trial, (read) => planDeleteOfOld(context, read));
+  return trial.diagnostics.filter((found) => isError(found) && found.code !== 'NOT_RECORDED');
 }

@@ -1,11 +1,11 @@
-import { advice, infra, PLAYBOOK, quoteArgument } from '../../core/advice.ts';
+import { advice, hinted, infra, PLAYBOOK, quoteArgument } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { isHidden } from '../../core/values/hidden.ts';
 import { displayObject, isJsonObject, type Json, jsonEquals, objectOf } from '../../core/values/value.ts';
 import { Containment } from '../../ownership/containment.ts';
 import { namesakeOf } from '../../ownership/identity.ts';
-import { hasProtect, isGrantOn } from '../checks/replacement.ts';
+import { hasProtect, insteadOfReplacement, isGrantOn } from '../checks/replacement.ts';
 import type { PlanContext } from '../context.ts';
 import type { StepGraph } from '../graph/step-graph.ts';
 import { hasMovedHere } from '../moved-steps.ts';
@@ -34,7 +34,7 @@ export function checkReplaceFlags({ declared, steps, options: { replaces = [] } 
   );
 }
 
-function isReplaceable({ spec, reconcile }: PreparedStep): boolean {
+export function isReplaceable({ spec, reconcile }: PreparedStep): boolean {
   return spec.kind === 'ensure' && reconcile !== 'adopt';
 }
 
@@ -83,6 +83,13 @@ export async function planReplacement(context: PlanContext, run: StepRun): Promi
   if (!wantsReplacement(context, run)) return null;
   const edited = run.live === null ? [] : editedReplacingFields(run, run.live);
   if (edited.length > 0) run.note(diagnostic('REPLACE_ON', `You have edited ${edited.join(', ')}.`));
+  const replacement = await planDeleteOfOld(context, run);
+  if ('deletion' in replacement) return replacement;
+  const instead = await insteadOfReplacement(context, run);
+  return instead === undefined ? replacement : { why: { ...replacement.why, ...hinted(instead) } };
+}
+
+export async function planDeleteOfOld(context: PlanContext, run: StepRun): Promise<Replacement> {
   const owned = await ownedToReplace(context, run);
   if ('why' in owned) return owned;
   const item = deleteStep(context, run, owned);

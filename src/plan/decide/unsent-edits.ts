@@ -1,7 +1,6 @@
 // Warns of edits to a step that its plan will not send to the cloud, such as a new value for a field that only a create
 // uses.
 
-import { quoteArgument } from '../../core/advice.ts';
 import { differencesOf, isModifier } from '../../core/changes/differences.ts';
 import {
   editsBetween,
@@ -75,7 +74,7 @@ function unsentInputs(run: PlannedStep, claim: Owned): readonly Diagnostic[] {
     if (first === undefined) return [];
     const detail = `${shortList(same.map(({ edit }) => writtenPath(edit)))}: ${first.why.reason}`;
     const source = positionOf(item.step, keyInStep(first.edit));
-    return diagnostic('EDIT_NOT_SENT', detail, { hint: hintFor(run, first.why), source });
+    return diagnostic('EDIT_NOT_SENT', detail, { ...waysFor(run, first.why), source });
   });
 }
 
@@ -137,10 +136,10 @@ function keyInStep({ keys, field }: InputEdit): string {
   return isModifier(field) ? keys.join('.').slice(1) : `input.${keys.join('.')}`;
 }
 
-function hintFor({ address, item, live }: PlannedStep, { remedy }: Unsent): string {
-  const replacing = `To create the resource again with it, plan with --replace ${quoteArgument(address)}.`;
+function waysFor({ item }: PlannedStep, { remedy }: Unsent) {
   const apply = item.held === null ? 'An apply' : 'Once the step is not held, an apply';
-  return `${remedy ?? live?.insteadOfReplacement ?? replacing} ${apply} records the edit, which ends this warning.`;
+  const hint = `${apply} records the edit, which ends this warning.`;
+  return remedy === undefined ? { hint, replaceLead: 'If the edit must take effect,' } : { hint: `${remedy} ${hint}` };
 }
 
 /**

@@ -59,7 +59,12 @@ export function clearTakenName(run: StepRun, earlier: readonly StepRun[]): void 
 
 /** Orders a prune after each update that ends a use which blocks it, as when a subnet leaves its route table. */
 export async function orderAfterFreeingUpdates(context: PlanContext, run: StepRun): Promise<void> {
-  const users = run.assessment.obstacles.filter(isError).flatMap(({ urn }) => urn ?? []);
+  const users = run.assessment.obstacles
+    .filter(isError)
+    .flatMap(({ urn, resourceId }) => [
+      ...(urn === null ? [] : [urn]),
+      ...run.ownership.withId(resourceId).map((owned) => owned.urn),
+    ]);
   if (!run.item.isPruned || users.length === 0) return;
   for (const [address, { spec, declaration }] of context.prepared.steps) {
     if (spec.kind !== 'ensure' || !users.includes(declaration.urn ?? '')) continue;
@@ -68,10 +73,11 @@ export async function orderAfterFreeingUpdates(context: PlanContext, run: StepRu
   }
 }
 
-/** Whether the update of `user` takes the id of the `deleted` resource out of all its fields. */
+/** Whether the update or replacement of `user` takes the id of the `deleted` resource out of all its fields. */
 function endsUse(user: StepRun, { liveId }: StepRun): boolean {
   const { live, item, change } = user;
-  if (live === null || liveId === null || change !== 'update' || !hasPendingWrite(user)) return false;
+  if (live === null || liveId === null || (change !== 'update' && change !== 'replace') || !hasPendingWrite(user))
+    return false;
   const hasId = (side: 'before' | 'after') =>
     textsIn(item.catalogue.liveValues?.(live, side)).some((text) => text.includes(liveId));
   return hasId('before') && !hasId('after');

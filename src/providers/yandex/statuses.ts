@@ -2,17 +2,25 @@
 import type { Readiness } from '../../core/steps/readiness.ts';
 import type { Live } from './live.ts';
 
-/** No update helps in these statuses, so they block the step. The text says what does help. */
-const FAILED: Readonly<Record<string, string>> = {
-  ERROR: 'This status is final. Delete the resource, or plan with --replace.',
-  CRASHED: 'Yandex Cloud restarts a crashed machine by itself. Plan again when it runs.',
-  INVALID: "This status is final. Check the domain's challenge record, then plan with --replace.",
+type Remedies = Readonly<Record<string, Pick<Readiness, 'hint' | 'replaceLead'>>>;
+
+/** No update helps in these statuses, so they block the step. */
+const FAILED: Remedies = {
+  ERROR: { hint: 'This status is final. Delete the resource.', replaceLead: 'Or' },
+  CRASHED: { hint: 'Yandex Cloud restarts a crashed machine by itself. Plan again when it runs.' },
+  INVALID: {
+    hint: "This status is final, so it takes a new certificate. Check the domain's challenge record.",
+    replaceLead: 'Then',
+  },
 };
 
 /** These statuses block nothing, because the remedy may be an edit of this step or of one that needs it. */
-const AILING: Readonly<Record<string, string>> = {
-  RENEWAL_FAILED: "Check the domain's challenge record, then plan with --replace before the certificate expires.",
-  REVOKED: 'Import another certificate, or plan with --replace.',
+const AILING: Remedies = {
+  RENEWAL_FAILED: {
+    hint: "It takes a new certificate before this one expires. Check the domain's challenge record.",
+    replaceLead: 'Then',
+  },
+  REVOKED: { hint: 'Import another certificate.', replaceLead: 'Or' },
 };
 
 /** The values of `health` with which a running cluster is not ready. They may be transient. */
@@ -37,8 +45,8 @@ export function readinessOf(live: Live): Readiness | undefined {
       hint: "Yandex Cloud issues the certificate once the domain's challenge record is set.",
     };
   const isUnhealthy = status === 'RUNNING' && UNHEALTHY.includes(health);
-  const hint = isUnhealthy ? "Look at the cluster's hosts and logs." : (FAILED[status] ?? AILING[status]);
-  if (hint === undefined) return unknownStatus === undefined ? undefined : { kind: 'unknown', reason };
+  const remedy = isUnhealthy ? { hint: "Look at the cluster's hosts and logs." } : (FAILED[status] ?? AILING[status]);
+  if (remedy === undefined) return unknownStatus === undefined ? undefined : { kind: 'unknown', reason };
   const failure = `Yandex Cloud reports a failure: its ${isUnhealthy ? `health is ${health}` : `status is ${status}`}.`;
-  return { kind: FAILED[status] === undefined ? 'ailing' : 'failed', reason: failure, hint };
+  return { kind: FAILED[status] === undefined ? 'ailing' : 'failed', reason: failure, ...remedy };
 }

@@ -19,10 +19,11 @@ import { grantsLost } from '../../kit/lost-grants.ts';
 import { discovery } from '../../kit/reading.ts';
 import { GENERIC_KINDS, kindOf } from '../actions.ts';
 import { mapSome } from '../definition/listing.ts';
-import { reservesName } from '../generic/deletion/obstacles.ts';
+import { hasDelete } from '../generic/deletion/obstacles.ts';
 import { NO_SUCH_LIST } from '../generic/deletion/occupants.ts';
 import type { Collection } from '../generic/model/collections.ts';
 import type { Field } from '../generic/model/field.ts';
+import { CHANGE_REVISION } from '../generic/model/issued-secret.ts';
 import type { Rules } from '../generic/model/refine.ts';
 import { createWrite, listMember, listRequest } from '../generic/model/requests.ts';
 import { Resource } from '../generic/model/resource.ts';
@@ -56,15 +57,9 @@ export async function replacementBlockers(
   reads: Reads,
 ): Promise<readonly Diagnostic[]> {
   const kind = kindOf(declaration);
-  if (kind.retention !== undefined) return [reservedName(kind.noun, `for ${kind.retention.days} days`)];
-  const generic = GENERIC_KINDS.named(kind.type);
-  const next = generic === kind ? Resource.find(generic.api, desired) : null;
-  if (next === null) {
-    const hint = 'Edit the step instead. To remove it, take the step out and use --prune.';
-    return [refusal(`infra does not replace resources of this kind (${kind.noun}).`, hint)];
-  }
+  const next = successorOf(declaration, desired);
+  if (!(next instanceof Resource)) return [next];
   const rules = next.rules.replacement;
-  if (reservesName(next)) return [reservedName(kind.noun, 'afterwards')];
   const replacing = { next, rules, name: seen.id ?? next.name, live: objectOf(seen.resource), reads };
   const isEmptiedFirst = declaration.isDisposable === true && next.rules.deletion.refused?.isMereContainer === true;
   const read = await Promise.all([
@@ -75,13 +70,45 @@ export async function replacementBlockers(
   return [...whyNotCreatable(replacing), ...kindsOwnRefusal(replacing), ...liveUsers(replacing), ...read.flat()];
 }
 
+export function insteadOfReplacement(
+  declaration: Declaration,
+  desired: ValueObject,
+  seen: PresentObservation,
+): string | undefined {
+  const next = successorOf(declaration, desired);
+  if (!(next instanceof Resource)) return `It can't be replaced. ${next.hint}`;
+  if (next.rules.secrets.issued !== undefined && next.name === '') return CHANGE_REVISION;
+  if (!hasDelete(next))
+    return `Google can't delete this resource, so it can't be replaced.${next.isSingleton ? '' : ' A new one needs another name.'}`;
+  const known = { next, live: objectOf(seen.resource) };
+  const [why] = [...kindsOwnRefusal(known), ...liveUsers(known)];
+  return why && `${why.detail} ${why.hint}`;
+}
+
+/** The resource that a replacement would create, or the error if its kind allows none. */
+function successorOf(declaration: Declaration, desired: ValueObject): Resource | Diagnostic {
+  const kind = kindOf(declaration);
+  if (kind.retention !== undefined) return reservedName(kind.noun, `for ${kind.retention.days} days`);
+  const generic = GENERIC_KINDS.named(kind.type);
+  const next = generic === kind ? Resource.find(generic.api, desired) : null;
+  if (next !== null) return reservesName(next) ? reservedName(kind.noun, 'afterwards') : next;
+  const hint = 'Edit the step instead. To remove it, take the step out and use --prune.';
+  return refusal(`infra does not replace resources of this kind (${kind.noun}).`, hint);
+}
+
+/** Whether the name can't be used again soon after a delete. */
+function reservesName({ collection, rules, name }: Resource): boolean {
+  const hasUndelete = Object.keys(collection.own ?? {}).some((suffix) => suffix.slice(1) === 'undelete');
+  return rules.replacement.reservesName ?? (hasUndelete && name !== '');
+}
+
 function refusal(detail: string, hint: Hint): Diagnostic {
   return diagnostic('NOT_REPLACEABLE', detail, { hint });
 }
 
 function reservedName(noun: string, howLong: string): Diagnostic {
   const detail = `Google keeps a deleted ${noun} under its name ${howLong}, so a new one can't take its place.`;
-  return refusal(detail, `The name stays reserved. ${RENAME}`);
+  return refusal(detail, 'The name stays reserved. A new one needs another name.');
 }
 
 function whyNotCreatable({ next, rules, name, live }: Replacing): readonly Diagnostic[] {
@@ -111,12 +138,12 @@ function requiredPaths(field: Field, sent: Json | undefined): readonly string[] 
   });
 }
 
-function kindsOwnRefusal({ next, rules, live }: Replacing): readonly Diagnostic[] {
-  const why = rules.refusal?.(next.fields, live);
+function kindsOwnRefusal({ next, live }: Pick<Replacing, 'next' | 'live'>): readonly Diagnostic[] {
+  const why = next.rules.replacement.refusal?.(next.fields, live);
   return why == null ? [] : [refusal(why.detail, why.hint)];
 }
 
-function liveUsers({ next, live }: Replacing): readonly Diagnostic[] {
+function liveUsers({ next, live }: Pick<Replacing, 'next' | 'live'>): readonly Diagnostic[] {
   const links = next.rules.service.liveUsers?.(next.collection.kind, live) ?? [];
   const users = shortList(links.map((link) => relativeName(String(link))));
   return users === '' ? [] : [refusal(`Google says that it is used by ${users}.`, `It is in use. ${RENAME}`)];

@@ -22,6 +22,7 @@ export function openGoogleSession(reads: Reads): ReadSession {
     observe: async (target) =>
       withDangers(await kindOf(target.declaration).observe(target, reads), target, googleCatalogue),
     assess: (write, target) => assess(write, target, reads),
+    insteadOfReplacement: async (...asked) => (await import('./replacing.ts')).insteadOfReplacement(...asked),
     read: async (declaration, desired) => {
       const read = actionNamed(declaration.action.name)?.action.read;
       if (read === undefined) throw new TypeError(`${declaration.action.name} is no read`);

@@ -43,7 +43,6 @@ interface BlockedStep extends Block {
 /** By the words that offer them. Where a message offers several, the team tries them in this order, one a round. */
 const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] = [
   [/with (--replace) '?([^\s'.]+)/, applyWith],
-  [/plan with --replace\./, replace],
   [/(--take-over) (dev|prod|pr1)/, applyWith],
   [/Apply protect: false to \S+ first|This status is final/, releaseAndReplace],
   [/Replace it in stack (\w+)/, replaceThere],
@@ -87,7 +86,7 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   [/--stack (\w+).* If its step is gone, add --prune/, pruneThere],
   [/Point (\S+) elsewhere or remove it.*--stack (\w+)/, removeThere],
   [/--replace|it can't be replaced/, renameIfAdvised],
-  [/Give the resource another name and apply that/, declareSuccessor],
+  [/Give the resource another name (?:and logical_id )?and apply that/, declareSuccessor],
 ];
 
 /** Follows the first remedy that the error offers and that is not in `followed`, and adds it there. */

@@ -1,4 +1,3 @@
-import type { Hint } from '../../../../core/advice.ts';
 import type { Leaf } from '../../../../core/changes/change.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
 import { valueAt } from '../../../../core/paths.ts';
@@ -13,7 +12,6 @@ import {
 } from '../../../../core/values/value.ts';
 import { type Changed, type FieldNode, isChanged, type Merged, ofKind } from '../merge/field-node.ts';
 import type { Field } from '../model/field.ts';
-import { CHANGE_REVISION } from '../model/issued-secret.ts';
 import { REVISION, type Resource } from '../model/resource.ts';
 import { sourcedPaths } from '../secrets/declared-secrets.ts';
 import { type Decided, editToShow, pathOfChange, revisedFields, writeOnlyFields } from '../write/edit.ts';
@@ -126,7 +124,7 @@ export function findObstacles(resource: Resource, decided: Decided) {
   ];
   const elsewhere = resource.rules.changes.changedElsewhere ?? {};
   const refusals = [
-    ...[...fixed].map((path) => (path in elsewhere ? needsOtherTool(path, elsewhere[path]) : isFixed(path))),
+    ...[...fixed].map((path) => (path in elsewhere ? needsOtherTool(resource, path) : isFixed(path))),
     ...[...new Set(unwritable)].map((path) => hasNoMethod(resource, path)),
     ...[...new Set(unconfirmable.map(({ path }) => path))].map(cannotBeConfirmed),
     ...ofKind(merged.findings, 'doubtful').map(isDoubtful),
@@ -143,23 +141,6 @@ function refusedUpdate({ rules, name }: Resource, { input: { live }, merged }: D
 
 export function hasDelete({ collection, rules, name }: Resource): boolean {
   return collection.delete !== undefined && rules.naming.singleton?.(name) !== true;
-}
-
-/** Whether the name can't be used again soon after a delete. */
-export function reservesName({ collection, rules, name }: Resource): boolean {
-  const hasUndelete = Object.keys(collection.own ?? {}).some((suffix) => suffix.slice(1) === 'undelete');
-  return rules.replacement.reservesName ?? (hasUndelete && name !== '');
-}
-
-/** The advice to give in place of `--replace`. Undefined if the resource can be deleted and created again. */
-export function insteadOfReplacement(resource: Resource): string | undefined {
-  if (resource.rules.secrets.issued !== undefined && resource.name === '') return CHANGE_REVISION;
-  if (hasDelete(resource))
-    return reservesName(resource)
-      ? "Google keeps the name of a deleted resource, so it can't be replaced. A new one needs another name."
-      : undefined;
-  const reason = "Google can't delete this resource, so it can't be replaced.";
-  return resource.isSingleton ? reason : `${reason} A new one needs another name.`;
 }
 
 /**
@@ -215,16 +196,18 @@ function cannotBeConfirmed(path: string): Diagnostic {
   return diagnostic('UNSUPPORTED', detail, { hint });
 }
 
-function needsOtherTool(path: string, hint: Hint = ''): Diagnostic {
-  return diagnostic('UNSUPPORTED', `infra has no method for this change of ${path}.`, { hint });
+function needsOtherTool(resource: Resource, path: string): Diagnostic {
+  return diagnostic('UNSUPPORTED', `infra has no method for this change of ${path}.`, otherWays(resource, path));
 }
 
-function hasNoMethod({ rules }: Resource, path: string): Diagnostic {
-  return diagnostic('UNSUPPORTED', `infra has no method to change ${path}. Google may have one.`, {
-    hint:
-      rules.changes.changedElsewhere?.[path.replace(/\..*/, '')] ??
-      "Change it with Google's own tools, keep the live value, or list the field under create_only.",
-  });
+function hasNoMethod(resource: Resource, path: string): Diagnostic {
+  const detail = `infra has no method to change ${path}. Google may have one.`;
+  return diagnostic('UNSUPPORTED', detail, otherWays(resource, path.replace(/\..*/, '')));
+}
+
+function otherWays({ rules: { changes } }: Resource, path: string) {
+  const usual = "Change it with Google's own tools, keep the live value, or list the field under create_only.";
+  return { hint: changes.changedElsewhere?.[path] ?? usual, replaceLead: changes.replaceLeads?.[path] };
 }
 
 function isDoubtful({ path, carried }: { readonly path: string; readonly carried: readonly string[] }): Diagnostic {

@@ -10,7 +10,6 @@ import { display, isJsonObject, type Json, jsonEquals, mapMembers, objectOf } fr
 import type { Target } from '../../../lifecycle-provider.ts';
 import { afterFailedRead, isInsidePending, unreadable } from '../../reads/observing.ts';
 import { type Answer, type Reads, valueOr } from '../../reads/reads.ts';
-import { reservesName } from '../deletion/obstacles.ts';
 import { hasDeclaredKey } from '../merge/comparison.ts';
 import type { Live } from '../model/requests.ts';
 import { REVISION, type Resource } from '../model/resource.ts';
@@ -199,7 +198,10 @@ async function observeNamed(resource: Resource, target: Target, reads: Reads): P
     ? 'A new revision needs a new key'
     : "The key's secret may not be stored, so a new key is needed";
   const detail = `${reason}, and two keys of one name can't exist together.`;
-  const replacing = reservesName(resource) ? '' : ` --replace ${target.declaration.address} deletes the old key first.`;
-  const hint = `Give the key another "name", and apply with --prune: the old key then goes after the new one is stored.${replacing}`;
-  return refusedOnlyFor(shown, diagnostic('UNSUPPORTED', detail, { hint }));
+  const hint =
+    'Give the key another "name", and apply with --prune: the old key then goes after the new one is stored.';
+  return refusedOnlyFor(
+    shown,
+    diagnostic('UNSUPPORTED', detail, { hint, replaceLead: 'If the old key may go first,' }),
+  );
 }

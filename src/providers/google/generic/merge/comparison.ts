@@ -26,13 +26,7 @@ import type { Target } from '../../../lifecycle-provider.ts';
 import { creationTimeIn } from '../../reads/creation-time.ts';
 import type { Reads } from '../../reads/reads.ts';
 import { creationMarkIn } from '../deletion/creation-marks.ts';
-import {
-  canClear,
-  changeability,
-  findObstacles,
-  insteadOfReplacement,
-  unsendableEmpties,
-} from '../deletion/obstacles.ts';
+import { canClear, changeability, findObstacles, unsendableEmpties } from '../deletion/obstacles.ts';
 import { Field } from '../model/field.ts';
 import type { Rules } from '../model/refine.ts';
 import { isReported } from '../model/reported.ts';
@@ -193,7 +187,6 @@ export async function compareLive(
   };
   // Extended in place: a spread with new keys gives each of thousands of observations a hidden class of its own.
   return Object.assign(withReadiness(seen, readinessOf(resource, live.body, circumstances)), {
-    insteadOfReplacement: insteadOfReplacement(resource),
     undeclared: (desired) => undeclaredFields(input, concealed, desired, ofProject),
     whyUnsent: (edit) => whyUnsent(resource, decided, change, edit),
   } satisfies Partial<PresentObservation>);

@@ -163,6 +163,8 @@ interface ChangeRules {
   readonly canUpdateTo?: ByPath<(declared: Json, live: Json | undefined, resource: JsonObject) => boolean>;
   /** The hints for changes that Google can make and this step cannot. A plan advises no replacement for them. */
   readonly changedElsewhere?: ByPath<Hint>;
+  /** For those of them that may need a replacement after all: the diagnostic's `replaceLead`. */
+  readonly replaceLeads?: ByPath<string>;
   /** Top-level write-only fields that a new `revision` sends again although Google may ignore them, with the warning. */
   readonly doubtedResends?: ByPath<Refusal>;
   /** Fields that change only between the resource's `stop` and `start`. */
@@ -494,7 +496,7 @@ interface DeletionRules {
   /** Resources with data that are deleted with it, although they are not inside it. `words` are for the warning. */
   readonly takesAlong?: { readonly words: string; readonly linksIn: (fields: JsonObject) => readonly string[] };
   /** Why Google refuses to delete this live resource, whatever it contains. */
-  readonly refusal?: (live: JsonObject) => Refusal | null;
+  readonly refusal?: (live: JsonObject, urn: string | null) => Refusal | null;
   /** The contents and dependent resources that make Google refuse the delete. */
   readonly refused?: RefusedDelete;
   /**

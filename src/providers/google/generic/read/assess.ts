@@ -87,7 +87,7 @@ export async function assessDelete(
 
 function deleteObstacles(resource: Resource, live: JsonObject): Diagnostic[] {
   const { rules, urn } = resource;
-  const refusal = rules.deletion.refusal?.(live);
+  const refusal = rules.deletion.refusal?.(live, urn);
   if (refusal != null) return [diagnostic('UNSUPPORTED', refusal.detail, { hint: refusal.hint })];
   if (!hasDelete(resource))
     return [

@@ -193,8 +193,8 @@ async function newerContent(
 function olderSource({ rules }: Resource, { object }: Source): Diagnostic {
   const isFinal = rules.copies.isFinal === true;
   const detail = `It ${isFinal ? 'has older content' : 'runs older code'}: it was deployed before ${object} got its new content.`;
-  const hint = isFinal
-    ? 'No update deploys it again. Give it another name, or name its step in --replace.'
-    : 'To deploy the new content, change "revision" beside "input".';
-  return diagnostic('OLDER_SOURCE', detail, { hint });
+  const ways = isFinal
+    ? { hint: 'No update deploys it again. Give it another name.', replaceLead: 'Or' }
+    : { hint: 'To deploy the new content, change "revision" beside "input".' };
+  return diagnostic('OLDER_SOURCE', detail, ways);
 }

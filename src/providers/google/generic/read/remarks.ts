@@ -4,7 +4,7 @@ import { inlineValue } from '../../../../core/text/inline-value.ts';
 import { holdsHidden } from '../../../../core/values/hidden.ts';
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
-import { fixedButUnknown, insteadOfReplacement, sentDespiteProvider } from '../deletion/obstacles.ts';
+import { fixedButUnknown, sentDespiteProvider } from '../deletion/obstacles.ts';
 import { type FieldNode, type Finding, ofKind, type Stay } from '../merge/field-node.ts';
 import { isAbsent, isFreeText } from '../merge/scalars.ts';
 import type { Field } from '../model/field.ts';
@@ -144,8 +144,8 @@ function runsAsApplied({ field, applied, live }: FieldNode, { input }: Decided):
 
 function unsendableWarning({ path, declared }: Extract<Finding, { kind: 'unsendable' }>): Diagnostic {
   const detail = `${path} is declared as ${JSON.stringify(declared)}. The live resource lacks it, and no update can set it.`;
-  const hint = 'Remove the field, or list it under create_only. If it matters, name the step in --replace.';
-  return diagnostic('EMPTY_NOT_SENT', detail, { hint });
+  const hint = 'Remove the field, or list it under create_only.';
+  return diagnostic('EMPTY_NOT_SENT', detail, { hint, replaceLead: 'If it matters,' });
 }
 
 function unlistedWarning(findings: readonly Finding[]): Diagnostic[] {
@@ -166,8 +166,6 @@ function unknownValueWarning(resource: Resource, decided: Decided): Diagnostic[]
   const paths = [...new Set(fixedButUnknown(resource, decided))];
   if (paths.length === 0) return [];
   const detail = `infra can't change ${paths.join(', ')} in place. Expect this step to fail, unless the value turns out to be the live one.`;
-  const hint =
-    insteadOfReplacement(resource) ??
-    'If it will differ, give this resource another name too, or name its step in --replace.';
-  return [diagnostic('FIXED_FIELD_UNKNOWN', detail, { hint })];
+  const hint = `If it will differ, ${resource.isSingleton || resource.name === '' ? 'keep the live value' : 'give this resource another name too'}.`;
+  return [diagnostic('FIXED_FIELD_UNKNOWN', detail, { hint, replaceLead: 'Or' })];
 }

@@ -22,23 +22,20 @@ export function stoppedWrite(
   if (sent.kind !== 'refused') return unfinished(operation, sent);
   const { status, diagnostic: why } = sent.failure;
   if (status !== 400 || updated.length === 0 || why.hint !== null) return failed(operation, why);
-  return failed(operation, { ...why, hint: refusalHint(operation, updated, change) });
+  return failed(operation, { ...why, ...refusalHint(updated, change) });
 }
 
 /** Guesses why Google refused an update of these top-level fields. */
-function refusalHint(
-  { observation }: WriteOperation,
-  updated: readonly string[],
-  change: Change | undefined,
-): string | null {
+function refusalHint(updated: readonly string[], change: Change | undefined) {
   const { leaves = [], dropped = [] } = change ?? {};
   const kept = dropped.map(({ path }) => path).filter((path) => !leaves.some((leaf) => leaf.path === path));
   if (kept.length > 0)
-    return `The update kept ${shortList(kept)}, which left the playbook. If Google objects to that, declare it as null.`;
-  if (leaves.every(({ changeable }) => changeable === 'yes')) return null;
-  const replacing =
-    observation?.insteadOfReplacement ?? '--replace deletes the resource and creates it with the new value.';
-  return `If Google can't change ${updated.join(', ')} in place, keep the live value or list the field under create_only. ${replacing}`;
+    return {
+      hint: `The update kept ${shortList(kept)}, which left the playbook. If Google objects to that, declare it as null.`,
+    };
+  if (leaves.every(({ changeable }) => changeable === 'yes')) return {};
+  const hint = `If Google can't change ${updated.join(', ')} in place, keep the live value or list the field under create_only.`;
+  return { hint, replaceLead: 'Or' };
 }
 
 /** The top-level fields that are not as declared. */

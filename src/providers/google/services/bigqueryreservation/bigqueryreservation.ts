@@ -17,12 +17,12 @@ const commitment = refine('bigqueryreservation.capacityCommitments', {
 
 const biEngine = refine('bigqueryreservation.biReservation', {
   deletion: {
-    refusal: ({ size = 0 }) =>
+    refusal: ({ size = 0 }, urn) =>
       Number(size) === 0
         ? null
         : {
             detail: 'Google has no way to delete a BI reservation, and bills it while it has a size.',
-            hint: advice`Apply its step with size: 0. Then remove the step, and give the reservation up: ${infra('forget', SOME_URN)}`,
+            hint: advice`Apply its step with size: 0. Then remove the step, and give the reservation up: ${infra('forget', urn ?? SOME_URN)}`,
           },
   },
 });

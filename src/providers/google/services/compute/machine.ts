@@ -245,9 +245,10 @@ const machine = refine('compute.instances', {
     canUpdateTo: { 'scheduling.provisioningModel': isSwitchable },
     changedElsewhere: {
       disks:
-        'Declare the disk as google.compute.disks to create or resize it. A machine attaches data disks by "source", at the end of its list. For another boot disk, replace the machine: pass --replace, or give the step replace_on: [disks.source].',
+        'Declare the disk as google.compute.disks to create or resize it. A machine attaches data disks by "source", at the end of its list.',
       networkInterfaces: 'Keep the number and order of the interfaces, or change them with gcloud first.',
     },
+    replaceLeads: { disks: 'For another boot disk, give the step replace_on: [disks.source], or' },
     restartRefusal: whyNoRestart,
     needsStop: [
       'machineType',

@@ -1,0 +1,231 @@
+// A person who meets a refusal, and does what its hint says.
+import { expect } from 'vitest';
+import type { AnyCloud } from '../cloud/any-cloud.ts';
+import { YcCloud } from '../cloud/yandex.ts';
+import { expectExit } from '../program/cli-process.ts';
+
+export type Keys = Record<string, unknown>;
+export type Steps = Record<string, Keys & { input?: Keys }>;
+
+interface Finding {
+  readonly code: string;
+  readonly severity: string;
+  readonly address: string | null;
+  readonly hint: string | null;
+}
+
+const FOREBODING = ['CONFLICT', 'STILL_OWNED', 'NOT_PRUNED', 'FIXED_FIELD_UNKNOWN'];
+
+export class Person<Cloud extends AnyCloud = AnyCloud> {
+  steps: Steps = {};
+  applied: Steps = {};
+  flags: string[] = [];
+  verb: 'apply' | 'destroy' = 'apply';
+  /** The steps whose resources the applies have deleted. */
+  deleted: string[] = [];
+  readonly cloud: Cloud;
+  readonly defaults: Keys;
+
+  constructor(cloud: Cloud, defaults: Keys) {
+    this.cloud = cloud;
+    this.defaults = { ...defaults, stack: 'shop', reconcile: 'enforce' };
+  }
+
+  edit(name: string, input: Keys, keys: Keys = {}): void {
+    const step = this.steps[name];
+    this.steps = { ...this.steps, [name]: { ...step, ...keys, input: { ...step?.input, ...input } } };
+  }
+
+  remove(name: string): void {
+    this.steps = Object.fromEntries(Object.entries(this.steps).filter(([other]) => other !== name));
+  }
+
+  async apply(steps = this.steps, ...flags: string[]): Promise<void> {
+    this.write(steps);
+    await this.confirm('apply playbook.yaml', ...flags);
+    this.applied = steps;
+  }
+
+  async confirm(line: string, ...flags: string[]): Promise<void> {
+    const report = await this.cloud.confirm(line, ...flags);
+    for (const { address, change, held } of report.steps ?? []) {
+      const pruned = report.undeclared.find(({ urn }: Keys) => urn === address);
+      if (held === null && ['delete', 'replace'].includes(change)) this.deleted.push(pruned?.step ?? address);
+    }
+  }
+
+  async start(steps: Steps): Promise<void> {
+    this.steps = steps;
+    await this.apply();
+  }
+
+  /** Runs a command of a hint as it is printed, and confirms it. */
+  async run(command: string): Promise<void> {
+    const [program, ...words] = command.replaceAll("'", '').split(' ');
+    if (program === 'infra') await this.confirm(words.join(' ').replace(/^plan/, 'apply'));
+    else if (this.cloud instanceof YcCloud) await this.cloud.yc(...words.slice(0, words.indexOf('--folder-id')));
+  }
+
+  /** The first hint of a step that is blocked or held, of a plan that fails, or of a warning that a write won't happen. */
+  async refusal(): Promise<Finding | undefined> {
+    this.write(this.steps);
+    const line = `${this.verb.replace('apply', 'plan')} playbook.yaml`;
+    const { steps = [], diagnostics } = await this.cloud.json(line, ...this.flags);
+    const ofSteps = (some: Keys[]) => some.flatMap((step) => step['diagnostics']);
+    const stopped = steps.filter(({ change, held }: Keys) => change === 'blocked' || held !== null);
+    const warned = [...ofSteps(steps), ...diagnostics].filter(({ code }) => FOREBODING.includes(code));
+    const found: Finding[] = steps.length === 0 ? diagnostics : [...ofSteps(stopped), ...warned];
+    return found.find(({ code, severity, hint }) => severity !== 'note' && code !== 'ACTION_NEEDED' && hint !== null);
+  }
+
+  write(steps: Steps, file = 'playbook.yaml'): void {
+    const workflow = Object.entries(steps).map(([step, keys]) => ({ step, ...keys }));
+    const playbook = { apiVersion: 'infra/v1', metadata: { name: 'shop' }, defaults: this.defaults, workflow };
+    this.cloud.writeText(file, JSON.stringify(playbook));
+  }
+}
+
+type Way = (
+  person: Person,
+  found: { readonly words: readonly string[]; readonly step: string; readonly hint: string },
+) => unknown;
+
+const respell = (person: Person, from: string, to = '') => {
+  person.steps = JSON.parse(JSON.stringify(person.steps).replace(from, to));
+};
+
+async function runCommands(person: Person, hint: string): Promise<void> {
+  person.write(person.steps);
+  const commands = /\b(?:infra (?:forget|adopt|plan)|yc) .+?(?=[`)]|, then | and then |$)/g;
+  for (const [command] of hint.matchAll(commands)) await person.run(command);
+}
+
+/** The reactions to a hint's words. The first that a hint has counts. */
+const WAYS: readonly (readonly [RegExp, Way])[] = [
+  [
+    /plan with (--(?:replace|take-over) \w+(?: --include-found)?)/,
+    (person, { words }) => person.flags.push(...String(words[0]).split(' ')),
+  ],
+  [/(--take-over) (\w+) deletes it from here/, (person, { words }) => person.flags.push(...words)],
+  [/(?:[Ww]ith|plan with) --prune, (?:the old resource is|which deletes it)/, (person) => person.flags.push('--prune')],
+  [
+    /the step's "revision"/,
+    (person, { step }) => {
+      person.edit(step, {}, { revision: 2 });
+      person.flags = [];
+    },
+  ],
+  [
+    /A new one needs another name/,
+    (person, { step }) => {
+      person.edit(step, { name: 'second' });
+      person.flags = [];
+    },
+  ],
+  [
+    /take the step out and use --prune/,
+    (person, { step }) => {
+      person.remove(step);
+      person.flags = ['--prune'];
+    },
+  ],
+  [
+    /Move the step first, with its former values/,
+    async (person, { hint }) => {
+      const { steps } = person;
+      person.steps = person.applied;
+      await runCommands(person, hint);
+      person.steps = steps;
+    },
+  ],
+  [/Apply that update first, or in the same plan/, (person) => Object.assign(person, { flags: ['--prune'] })],
+  [
+    /Send all traffic to the latest revision/,
+    (person) => {
+      person.edit('app', { traffic: [{ type: 'TRAFFIC_TARGET_ALLOCATION_TYPE_LATEST', percent: 100 }] });
+      return person.apply();
+    },
+  ],
+  [
+    /Point \S+ elsewhere.*(infra forget .*)/,
+    (person, { step, hint, words: [command = ''] }) => {
+      if (hint.includes('remove its step')) person.remove(step);
+      return person.run(command);
+    },
+  ],
+  [
+    /Apply with (--take-over .*) first/,
+    (person, { words }) => person.apply(person.applied, ...String(words[0]).split(' ')),
+  ],
+  [
+    /Apply protect: false to|Turn (\w+) off.*protect: false/,
+    async (person, { step, words: [guard] }) => {
+      const [off, live] = [guard ? { [guard]: false } : {}, person.applied[step]];
+      person.edit(step, off, { protect: false });
+      await person.apply({ ...person.applied, [step]: { ...live, protect: false, input: { ...live?.input, ...off } } });
+    },
+  ],
+  [
+    /another "?(?:name|logical_id).*--prune/,
+    (person, { step, hint }) => {
+      person.edit(
+        step,
+        /another "?name/.test(hint) ? { name: 'second' } : {},
+        hint.includes('logical_id') ? { logical_id: 'second' } : {},
+      );
+      person.flags = ['--prune'];
+    },
+  ],
+  [
+    /Step (\w+) now means another resource.*in a new step/,
+    (person, { words: [step = ''], hint }) => {
+      const old = { ...person.applied[step], protect: false, ...(hint.includes('logical_id') && { logical_id: step }) };
+      return person.apply({ ...person.steps, old });
+    },
+  ],
+  [
+    /\binfra (?:forget|adopt|plan) /,
+    async (person, { step, hint }) => {
+      if (hint.includes('with protect: false')) person.edit(step, {}, { protect: false });
+      if (hint.includes('Remove its delete step')) person.remove(step);
+      if (hint.includes('Apply its step with size: 0'))
+        await person.apply({ it: { ...person.applied['it'], input: { ...person.applied['it']?.input, size: 0 } } });
+      if (hint.includes('Give the resource another name')) {
+        person.edit(step, { name: 'second' }, hint.includes('logical_id') ? { logical_id: 'second' } : {});
+        await person.apply();
+      }
+      await runCommands(person, hint);
+    },
+  ],
+  [/allow_restart: true/, (person, { step }) => person.edit(step, {}, { allow_restart: true })],
+  [/call it (secret_(\w+))/, (person, { words: [to, from = ''] }) => respell(person, from, to)],
+  [/did you mean "(resource\.(\w+))"/, (person, { words: [to, from] }) => respell(person, `.${from} `, `.${to} `)],
+];
+
+export interface Scene<Cloud extends AnyCloud = AnyCloud> {
+  /** Words of the first hint, so that the scene stays with its refusal. */
+  readonly says?: string;
+  readonly provoke: (person: Person<Cloud>) => Promise<unknown>;
+  readonly hints: number;
+  readonly deletes?: readonly string[];
+}
+
+export async function follow<Cloud extends AnyCloud>(
+  person: Person<Cloud>,
+  { provoke, hints, says = '', deletes = [] }: Scene<Cloud>,
+): Promise<void> {
+  await provoke(person);
+  const followed: string[] = [];
+  for (let found = await person.refusal(); found !== undefined; found = await person.refusal()) {
+    const hint = found.hint ?? '';
+    followed.push(hint);
+    expect(followed[0]).toContain(says);
+    const [pattern, way] = WAYS.find(([words]) => words.test(hint)) ?? [];
+    if (way === undefined || followed.length > 2) throw new Error(`These hints lead nowhere:\n${followed.join('\n')}`);
+    await way(person, { words: pattern?.exec(hint)?.slice(1) ?? [], step: found.address ?? '', hint });
+  }
+  expect(followed, followed.join('\n')).toHaveLength(hints);
+  await person.confirm(`${person.verb} playbook.yaml`, ...person.flags);
+  expect(person.deleted).toEqual(deletes);
+  if (person.verb === 'apply') expectExit(await person.cloud.plan('--detailed-exitcode'), 0);
+}
