@@ -212,9 +212,15 @@ it('keeps the far network of an undeclared peering that blocks the delete of its
 it('keeps the budget of a kept project, and prunes one that alone has left the playbook', async () => {
   const cloud = await openCloudInside();
   const inputs = { project: 'acme-logs', parent: ORG, billing_account: ACCOUNT };
+  const byId = google('by_id', 'billingbudgets.budgets.ensure', {
+    parent: ACCOUNT,
+    displayName: 'By id',
+    budgetFilter: { projects: [PROJECT] },
+    amount: { lastPeriodAmount: {} },
+  });
   const deletes = async (line: string) => (await cloud.json(line)).summary.delete;
-  await applySteps(cloud, [{ step: 'project', use: 'infra/project', with: { ...inputs, budget: 200 } }]);
+  await applySteps(cloud, [{ step: 'project', use: 'infra/project', with: { ...inputs, budget: 200 } }, byId]);
   expect(await deletes('destroy playbook.yaml')).toBe(0);
-  cloud.declare([{ step: 'project', use: 'infra/project', with: inputs }]);
+  cloud.declare([{ step: 'project', use: 'infra/project', with: inputs }, byId]);
   expect(await deletes('plan playbook.yaml --prune')).toBe(1);
 });

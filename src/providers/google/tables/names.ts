@@ -132,3 +132,8 @@ export function parentNameOf(name: string): string {
 export function lastId(name: string): string {
   return name.slice(name.lastIndexOf('/') + 1);
 }
+
+/** The alias by which a kind's `uses` names a project. Its name would also match each step's `parent`. */
+export function asWhole(project: string): string {
+  return `all of ${lastId(project)}`;
+}

@@ -1,6 +1,8 @@
 import { valueAt } from '../../../../core/paths.ts';
+import { listAt, mapAt } from '../../../../core/values/value.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
+import { asWhole } from '../../tables/names.ts';
 
 export const service = describeService('billingbudgets', { product: 'Cloud Billing' });
 
@@ -10,6 +12,12 @@ export const refinement = refine('billingbudgets.budgets', {
     displayName: 'Monthly',
     amount: { specifiedAmount: { currencyCode: 'EUR', units: '1000' } },
     thresholdRules: [{ thresholdPercent: 0.9 }],
+  },
+  order: {
+    uses: (desired) =>
+      listAt(mapAt(desired, 'budgetFilter'), 'projects')
+        .filter((one) => typeof one === 'string')
+        .map(asWhole),
   },
   traits: { isUpkeep: true },
   naming: { foundBy: ['displayName'], renamedBy: 'displayName' },

@@ -68,6 +68,7 @@ import {
   stillCreating,
 } from '../../reads/observing.ts';
 import { type Answer, isProject, NOT_EMPTY, type Reads, valueOr } from '../../reads/reads.ts';
+import { asWhole } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { failed } from '../../writes/results.ts';
 
@@ -143,7 +144,12 @@ export const kind: ResourceDefinition = {
     ...(display_name !== undefined && { display_name: scalar(display_name) ?? display_name }),
     ...(isMap(labels) && { labels: withTextValues(labels) }),
   }),
-  order: { stage: 'creation', shownBy: 'cloudresourcemanager.projects', project: projectIdIn },
+  order: {
+    stage: 'creation',
+    shownBy: 'cloudresourcemanager.projects',
+    project: projectIdIn,
+    aliases: (desired) => [asWhole(projectIdIn(desired))],
+  },
   traits: { protectedByDefault: true, takesContents: true, isContainer: true, endsWithContainer: false },
   retention: CONTAINER_RETENTION,
   coversMethods: { move: 'parent', undelete: 'undelete' },
