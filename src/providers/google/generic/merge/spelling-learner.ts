@@ -40,7 +40,10 @@ export class SpellingLearner {
   /** Returns whether `mergeHistory` has changed, so that the response has to be merged again. */
   learnFrom(answer: readonly Finding[]): boolean {
     const spellings = learnSpellings(answer, this.#written, this.#oldValues);
-    const defaults = refilled(this.#before, answer).filter(({ isUnchanged }) => !isUnchanged);
+    const defaults = [
+      ...refilled(this.#before, answer).filter(({ isUnchanged }) => !isUnchanged),
+      ...turnedOn(this.#before, answer),
+    ];
     const { learned = [] } = this.mergeHistory;
     this.mergeHistory = { ...this.mergeHistory, learned: [...learned, ...spellings] };
     this.#letGo(defaults);
@@ -119,6 +122,20 @@ function refilled(before: readonly Finding[], now: readonly Finding[]) {
     const still = implied(now).find(({ node }) => node.path === path || node.path.startsWith(`${path}.`));
     return still === undefined ? [] : [{ path, field, isUnchanged: jsonEquals(still.before, then.before) }];
   });
+}
+
+/**
+ * A `false` that has left the step needs no clearing. But the write of a field in the same object may turn it on, as
+ * the model Spot does with `preemptible`.
+ */
+function turnedOn(before: readonly Finding[], now: readonly Finding[]) {
+  const objectOf = ({ keys }: Changed['node']) => keys.slice(0, -1).join('.');
+  const written = ofKind(before, 'changed').map(({ node }) => node);
+  const dropped = new Set(ofKind(now, 'dropped').map(({ path }) => path));
+  return ofKind(now, 'changed')
+    .flatMap(({ node }) => (node.applied === false && dropped.has(node.path) ? node : []))
+    .filter((node) => node.keys.length > 1 && written.some((other) => objectOf(other) === objectOf(node)))
+    .filter(({ path }) => !written.some((other) => other.path === path));
 }
 
 /** The elements of a shared list are entries such as grants, and never a default. */

@@ -58,6 +58,24 @@ describe('a change that needs a stopped machine', () => {
     expect((await machine.apply({ scheduling: declared }, ALLOWED)).bodies[1]).toMatchObject(declared);
   });
 
+  it.each([
+    [
+      'STANDARD',
+      { provisioningModel: 'SPOT', preemptible: true, automaticRestart: false, onHostMaintenance: 'TERMINATE' },
+    ],
+    [
+      'SPOT',
+      { provisioningModel: 'STANDARD', preemptible: false, automaticRestart: true, onHostMaintenance: 'MIGRATE' },
+    ],
+  ])("switches to %s while the other model's settings leave the step", async (provisioningModel, scheduling) => {
+    const machine = await open({ scheduling });
+    const { calls } = await machine.apply(
+      { scheduling: { provisioningModel } },
+      { ...ALLOWED, dropped_fields: 'clear' },
+    );
+    expect(calls).toEqual(['stop', 'setScheduling', 'start']);
+  });
+
   it("needs a word on a local SSD's data", async () => {
     const machine = await open({ disks: [boot(), { type: 'SCRATCH' }] });
     const { change, diagnostics } = await machine.plan(LARGER, ALLOWED);
