@@ -183,12 +183,27 @@ function resultShape(
 
 /** Terraform has a resource's attributes directly below its address. */
 function belowResource(shape: ResultShape, path: string): string | null {
-  const isField = !EXEC_KEYS.includes(path) && misfit(shape, ['resource', ...pathKeys(path)]) === null;
+  const [key = ''] = pathKeys(path);
+  if (EXEC_KEYS.includes(path)) return null;
+  const wrong = misfit(shape, ['resource', ...pathKeys(path)]);
+  if (wrong !== null) {
+    const { before, within } = wrong;
+    const isOwnKey = misfit(shape, [key]) === null || nearest(key, ['resource']) !== null;
+    const near =
+      before.length === 1 && !isOwnKey && within !== 'value' && 'keys' in within
+        ? nearest(key, Object.keys(within.keys))
+        : null;
+    return near && `did you mean "resource.${near}"?`;
+  }
   // Where any key fits, that is no sign that the resource has this one.
   const takesAnyKey = misfit(shape, ['resource', '']) === null;
-  const isMisspelt =
-    takesAnyKey && nearest(pathKeys(path)[0] ?? '', ['resource', ...Object.keys(RESULT_KEYS)]) !== null;
-  return isField && !isMisspelt ? `did you mean "resource.${path}"?` : null;
+  const isMisspelt = takesAnyKey && meantKey(key, ['resource', ...Object.keys(RESULT_KEYS)]) !== null;
+  return isMisspelt ? null : `did you mean "resource.${path}"?`;
+}
+
+/** Whoever writes `uri` or `url` wants an address. The `urn` would be accepted in its place, and be sent. */
+function meantKey(key: string, known: readonly string[]): string | null {
+  return didYouMean(key, /^ur[il]$/.test(key) ? known.filter((one) => one !== 'urn') : known);
 }
 
 function misfitHint({ before, key, within }: Misfit): Hint {
@@ -201,5 +216,5 @@ function misfitHint({ before, key, within }: Misfit): Hint {
   // Terraform's Redis instances have an `auth_string` attribute, so its users are likely to try that key.
   if (/^auth_?string$/i.test(key) && known.includes('authEnabled'))
     return advice`no step reads this secret; let the client run: ${harmless('gcloud redis instances get-auth-string <instance> --region <region>')}`;
-  return didYouMean(key, known) ?? `it has ${known.join(', ')}`;
+  return meantKey(key, known) ?? `it has ${known.join(', ')}`;
 }

@@ -75,6 +75,8 @@ it.each([
   ['email', 'did you mean "resource.email"'],
   ['name', 'did you mean "resource.name"'],
   ['member', 'did you mean "resource.member"'],
+  ['emial', 'did you mean "resource.email"'],
+  ['url', 'it has provider'],
   ['resource.membr', 'did you mean "member"'],
   ['resouce.name', 'did you mean "resource"'],
 ])('steps.robot.%s gets a hint', async (path, hint) => {
