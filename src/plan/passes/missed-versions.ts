@@ -1,7 +1,7 @@
 import { diagnostic, shortList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { withDeclared } from '../../core/values/declared.ts';
-import { lazily, type ValueObject } from '../../core/values/value.ts';
+import { lazily, objectOf, type ValueObject } from '../../core/values/value.ts';
 import type { PlanDraft } from '../draft.ts';
 
 /** Warns of the running services that a secret's new version does not reach. */
@@ -14,7 +14,8 @@ export function warnOfMissedVersions(draft: PlanDraft): void {
     if (missed.length === 0) continue;
     const names = shortList(missed.map(({ address }) => address));
     const detail = `The new version does not reach the running instances of ${names}: a variable reads the version latest only when an instance starts.`;
-    const hint = "In place of latest, give the variable this step's resource.version. Each rotation then deploys.";
+    const hint =
+      "In place of latest, give the variable this step's resource.version. If a module sets it, put that version into a further, plain variable. Each rotation then deploys.";
     draft.diagnostics.push(run.locate(diagnostic('NOT_IN_EFFECT', detail, { hint })));
   }
 }
@@ -25,9 +26,10 @@ function existingResources({ runs, context: { prepared, ownership } }: PlanDraft
   return [...prepared.declared].flatMap(([address, { spec, declaration }]) => {
     const run = planned.get(address);
     const writes = run !== undefined && hasPendingWrite(run);
-    const exists = run === undefined ? ownership.entryOf(declaration.urn ?? '') !== null : run.live !== null;
+    const logged = ownership.entryOf(declaration.urn ?? '');
+    const exists = run === undefined ? logged !== null : run.live !== null;
     if (spec.kind !== 'ensure' || !exists || (writes && run.change !== 'update')) return [];
-    const desired = withDeclared((run ?? declaration).desired) as ValueObject;
+    const desired = run === undefined ? objectOf(logged?.lastDesired) : (withDeclared(run.desired) as ValueObject);
     return { address, type: spec.resourceType, desired, written: writes ? Object.keys(run.diff) : [] };
   });
 }

@@ -42,5 +42,5 @@ test('only a rotation warns, and only of the services that keep the old version'
   expect(await missed()).toEqual([]);
   cloud.declare(shop(2), PLACE);
   expect(await missed()).toEqual(['short, linked, function']);
-  expect(await missed('--target', 'password')).toEqual([expect.stringContaining('short')]);
+  expect(await missed('--target', 'password')).toEqual(['short, linked, function, deployed']);
 });
