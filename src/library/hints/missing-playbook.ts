@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { advice, type Hint, infra, quoteArgument } from '../../core/advice.ts';
 import { expandGlobs } from '../../playbook/files/globs.ts';
 import { textIfReadable } from '../../playbook/files/playbook-files.ts';
-import { flagWords } from '../flags.ts';
+import { flagWords, OVERRIDE_FLAGS } from '../flags.ts';
 import type { Call } from '../run/call.ts';
 import { pathWord } from './next-command.ts';
 
@@ -10,10 +10,28 @@ import { pathWord } from './next-command.ts';
 export async function missingPlaybookHint({ host: { cwd }, command, flags }: Call): Promise<Hint> {
   const playbooks: string[] = [];
   for (const path of await expandGlobs(cwd, ['*.yaml', '*.yml']))
-    if (/^workflow:/m.test((await textIfReadable(join(cwd, path))) ?? '')) playbooks.push(path);
+    if (/^workflow:|"workflow" *:/m.test((await textIfReadable(join(cwd, path))) ?? '')) playbooks.push(path);
   const [only, ...others] = playbooks;
   if (only === undefined || others.length > 0) return 'name its file, or list it under stacks in infra.yaml';
-  if (command !== 'plan') return `name its file: add ${quoteArgument(pathWord(only))} to the command`;
-  const words = flagWords(flags, 'stack', 'workloads', 'targets', 'excludes', 'offline', 'untrusted');
+  // A value of --set may be a secret.
+  if (command !== 'plan' || flags.sets.length > 0)
+    return `name its file: add ${quoteArgument(pathWord(only))} to the command`;
+  const words = flagWords(
+    flags,
+    'stack',
+    'workloads',
+    'targets',
+    'excludes',
+    'replaces',
+    'reconcile',
+    'prune',
+    'revert',
+    'rollback',
+    ...OVERRIDE_FLAGS,
+    'offline',
+    'untrusted',
+    'record',
+    'replay',
+  );
   return advice`name its file, as in ${infra(command, pathWord(only), ...words)}`;
 }
