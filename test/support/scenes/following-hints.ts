@@ -40,13 +40,13 @@ export class Person<Cloud extends AnyCloud = AnyCloud> {
     this.steps = Object.fromEntries(Object.entries(this.steps).filter(([other]) => other !== name));
   }
 
-  async apply(steps = this.steps, ...flags: string[]): Promise<void> {
+  async deploy(steps = this.steps, ...flags: string[]): Promise<void> {
     this.write(steps);
-    await this.confirm('apply playbook.yaml', ...flags);
+    await this.carryOut('apply playbook.yaml', ...flags);
     this.applied = steps;
   }
 
-  async confirm(line: string, ...flags: string[]): Promise<void> {
+  async carryOut(line: string, ...flags: string[]): Promise<void> {
     const report = await this.cloud.confirm(line, ...flags);
     for (const { address, change, held } of report.steps ?? []) {
       const pruned = report.undeclared.find(({ urn }: Keys) => urn === address);
@@ -56,13 +56,13 @@ export class Person<Cloud extends AnyCloud = AnyCloud> {
 
   async start(steps: Steps): Promise<void> {
     this.steps = steps;
-    await this.apply();
+    await this.deploy();
   }
 
   /** Runs a command of a hint as it is printed, and confirms it. */
-  async run(command: string): Promise<void> {
+  async paste(command: string): Promise<void> {
     const [program, ...words] = command.replaceAll("'", '').split(' ');
-    if (program === 'infra') await this.confirm(words.join(' ').replace(/^plan/, 'apply'));
+    if (program === 'infra') await this.carryOut(words.join(' ').replace(/^plan/, 'apply'));
     else if (this.cloud instanceof YcCloud) await this.cloud.yc(...words.slice(0, words.indexOf('--folder-id')));
   }
 
@@ -97,7 +97,7 @@ const respell = (person: Person, from: string, to = '') => {
 async function runCommands(person: Person, hint: string): Promise<void> {
   person.write(person.steps);
   const commands = /\b(?:infra (?:forget|adopt|plan)|yc) .+?(?=[`)]|, then | and then |$)/g;
-  for (const [command] of hint.matchAll(commands)) await person.run(command);
+  for (const [command] of hint.matchAll(commands)) await person.paste(command);
 }
 
 /** The reactions to a hint's words. The first that a hint has counts. */
@@ -143,26 +143,29 @@ const WAYS: readonly (readonly [RegExp, Way])[] = [
     /Send all traffic to the latest revision/,
     (person) => {
       person.edit('app', { traffic: [{ type: 'TRAFFIC_TARGET_ALLOCATION_TYPE_LATEST', percent: 100 }] });
-      return person.apply();
+      return person.deploy();
     },
   ],
   [
     /Point \S+ elsewhere.*(infra forget .*)/,
     (person, { step, hint, words: [command = ''] }) => {
       if (hint.includes('remove its step')) person.remove(step);
-      return person.run(command);
+      return person.paste(command);
     },
   ],
   [
     /Apply with (--take-over .*) first/,
-    (person, { words }) => person.apply(person.applied, ...String(words[0]).split(' ')),
+    (person, { words }) => person.deploy(person.applied, ...String(words[0]).split(' ')),
   ],
   [
     /Apply protect: false to|Turn (\w+) off.*protect: false/,
     async (person, { step, words: [guard] }) => {
       const [off, live] = [guard ? { [guard]: false } : {}, person.applied[step]];
       person.edit(step, off, { protect: false });
-      await person.apply({ ...person.applied, [step]: { ...live, protect: false, input: { ...live?.input, ...off } } });
+      await person.deploy({
+        ...person.applied,
+        [step]: { ...live, protect: false, input: { ...live?.input, ...off } },
+      });
     },
   ],
   [
@@ -180,7 +183,7 @@ const WAYS: readonly (readonly [RegExp, Way])[] = [
     /Step (\w+) now means another resource.*in a new step/,
     (person, { words: [step = ''], hint }) => {
       const old = { ...person.applied[step], protect: false, ...(hint.includes('logical_id') && { logical_id: step }) };
-      return person.apply({ ...person.steps, old });
+      return person.deploy({ ...person.steps, old });
     },
   ],
   [
@@ -189,10 +192,10 @@ const WAYS: readonly (readonly [RegExp, Way])[] = [
       if (hint.includes('with protect: false')) person.edit(step, {}, { protect: false });
       if (hint.includes('Remove its delete step')) person.remove(step);
       if (hint.includes('Apply its step with size: 0'))
-        await person.apply({ it: { ...person.applied['it'], input: { ...person.applied['it']?.input, size: 0 } } });
+        await person.deploy({ it: { ...person.applied['it'], input: { ...person.applied['it']?.input, size: 0 } } });
       if (hint.includes('Give the resource another name')) {
         person.edit(step, { name: 'second' }, hint.includes('logical_id') ? { logical_id: 'second' } : {});
-        await person.apply();
+        await person.deploy();
       }
       await runCommands(person, hint);
     },
@@ -225,7 +228,7 @@ export async function follow<Cloud extends AnyCloud>(
     await way(person, { words: pattern?.exec(hint)?.slice(1) ?? [], step: found.address ?? '', hint });
   }
   expect(followed, followed.join('\n')).toHaveLength(hints);
-  await person.confirm(`${person.verb} playbook.yaml`, ...person.flags);
+  await person.carryOut(`${person.verb} playbook.yaml`, ...person.flags);
   expect(person.deleted).toEqual(deletes);
   if (person.verb === 'apply') expectExit(await person.cloud.plan('--detailed-exitcode'), 0);
 }

@@ -42,7 +42,7 @@ const passing =
   (person: Person) =>
     person.flags.push(...flags);
 const written = (steps: Steps) => async (person: Person) => Object.assign(person, { steps });
-const applying = (person: Person) => person.apply();
+const applying = (person: Person) => person.deploy();
 const asBlog = (person: Person) => Object.assign(person.defaults, { stack: 'blog' });
 const asShop = (person: Person) => Object.assign(person.defaults, { stack: 'shop' });
 const destroying = (person: Person) => Object.assign(person, { verb: 'destroy' });
@@ -63,8 +63,8 @@ const leaving =
     person.defaults['stack'] = own;
   };
 
-const forget = (person: Person) => person.run('infra forget it');
-const onlyFind = (person: Person) => forget(person).then(() => person.apply());
+const forget = (person: Person) => person.paste('infra forget it');
+const onlyFind = (person: Person) => forget(person).then(() => person.deploy());
 const replacing = (person: Person) => person.flags.push('--replace', 'it');
 
 /** `plain` and `store` are steps without and with data, each with an edit of an immutable field. */
@@ -311,6 +311,24 @@ describe('on Google', () => {
       says: 'infra forget',
       hints: 1,
     },
+    'the prune of a found resource of an undeletable kind': {
+      provoke: appliedThen({ topic, it: quota }, onlyFind, pruning),
+      says: 'no way to delete',
+      hints: 1,
+    },
+    "the delete of a resource with another stack's contents": {
+      provoke: appliedThen(
+        { it: { ...secret, ...FREE } },
+        asBlog,
+        written({ stored: version({ generate: {} }) }),
+        applying,
+        leaving({ topic }, true),
+        written({ it: { action: 'google.secretmanager.secrets.delete', input: { name: `${PROJECT}/secrets/login` } } }),
+      ),
+      says: '--take-over blog',
+      hints: 1,
+      deletes,
+    },
     'the prune of a BI reservation': {
       provoke: appliedThen(
         {
@@ -389,7 +407,7 @@ describe('on Google', () => {
     "the destroy of a key in another stack's use": {
       provoke: appliedThen(
         kms(FREE),
-        (person) => person.run('infra forget ring'),
+        (person) => person.paste('infra forget ring'),
         asBlog,
         written(bucket),
         editing({ encryption: { defaultKmsKeyName: `${RING}/cryptoKeys/audit` } }),
@@ -445,7 +463,7 @@ describe('on Google', () => {
       deletes: ['old'],
     },
     'an immutable field of a shared resource': {
-      provoke: edited(address, tier, (person) => asBlog(person) && person.apply()),
+      provoke: edited(address, tier, (person) => asBlog(person) && person.deploy()),
       hints: 2,
       deletes: ['it'],
     },
@@ -503,7 +521,7 @@ describe('on Google', () => {
   it.each(Object.entries(scenes))('%s', async (_, scene) => follow(await openPerson(), scene));
 
   const unmanaged = (name: string) => (person: Person) =>
-    person.run(`infra forget ${name}`).then(() => person.remove(name));
+    person.paste(`infra forget ${name}`).then(() => person.remove(name));
   const dataset = {
     it: step('bigquery.datasets', { name: 'sales', location: 'EU' }, FREE),
     table: step('bigquery.datasets.tables', { name: `${PROJECT}/datasets/sales/tables/orders` }),
@@ -695,8 +713,16 @@ describe('on Yandex', () => {
       deletes: ['it'],
     },
     'a restored cluster': { provoke: restore, hints: 1 },
+    'a restored cluster under --prune': {
+      provoke: (person) => restore(person).then(() => person.flags.push('--prune')),
+      hints: 1,
+    },
+    "a node group's first security group": {
+      provoke: edited({ ...nodes, it: stock('nodes') }, { security_group_dependency: 'b' }),
+      hints: 0,
+    },
     'a restored cluster, once the old one is forgotten': {
-      provoke: (person) => restore(person).then(() => person.run('infra forget pg')),
+      provoke: (person) => restore(person).then(() => person.paste('infra forget pg')),
       hints: 1,
     },
   };
