@@ -23,6 +23,7 @@ export class Person<Cloud extends AnyCloud = AnyCloud> {
   verb: 'apply' | 'destroy' = 'apply';
   /** The steps whose resources the applies have deleted. */
   deleted: string[] = [];
+  readonly #unread: Finding[] = [];
   readonly cloud: Cloud;
   readonly defaults: Keys;
 
@@ -54,6 +55,14 @@ export class Person<Cloud extends AnyCloud = AnyCloud> {
     }
   }
 
+  /** The apply's diagnostic of this code is the next refusal. */
+  async failToApply(code: string): Promise<void> {
+    this.write(this.steps);
+    const { steps, diagnostics } = JSON.parse((await this.cloud.converge(...this.flags)).stdout);
+    const found: Finding[] = [...steps.flatMap((step: Keys) => step['diagnostics']), ...diagnostics];
+    this.#unread.push(...found.filter((one) => one.code === code));
+  }
+
   async start(steps: Steps): Promise<void> {
     this.steps = steps;
     await this.deploy();
@@ -68,6 +77,7 @@ export class Person<Cloud extends AnyCloud = AnyCloud> {
 
   /** The first hint of a step that is blocked or held, of a plan that fails, or of a warning that a write won't happen. */
   async refusal(): Promise<Finding | undefined> {
+    if (this.#unread.length > 0) return this.#unread.shift();
     this.write(this.steps);
     const line = `${this.verb.replace('apply', 'plan')} playbook.yaml`;
     const { steps = [], diagnostics } = await this.cloud.json(line, ...this.flags);

@@ -329,6 +329,43 @@ describe('on Google', () => {
       hints: 1,
       deletes,
     },
+    "a machine's boot disk": {
+      provoke: edited(
+        {
+          one: step('compute.disks', { name: 'one', sizeGb: 10 }),
+          two: step('compute.disks', { name: 'two', sizeGb: 10 }),
+          it: step('compute.instances', { name: 'web', ...machine, disks: [{ boot: true, source: 'one' }] }),
+        },
+        { disks: [{ boot: true, source: 'two' }] },
+      ),
+      says: 'For another boot disk',
+      hints: 1,
+      deletes,
+    },
+    'a successor with the range of a store': {
+      provoke: edited(
+        {
+          it: step(
+            'redis.instances',
+            { name: 'carts', tier: 'BASIC', memorySizeGb: 1, reservedIpRange: '10.9.0.0/29' },
+            FREE,
+          ),
+        },
+        { name: 'second' },
+      ),
+      says: 'save the data',
+      hints: 1,
+      deletes,
+    },
+    'a successor that Google refuses': {
+      provoke: appliedThen({ it: topic }, editing({ name: 'second' }), passing('--prune'), (person: Person<Cloud>) => {
+        refuseOnce(person.cloud, 'PUT', '/topics/second');
+        return person.failToApply('PREDECESSOR_STAYS');
+      }),
+      says: '--prune --target',
+      hints: 1,
+      deletes,
+    },
     'the prune of a BI reservation': {
       provoke: appliedThen(
         {
