@@ -8,7 +8,7 @@ import { actionNamed } from '../actions.ts';
 import { BY_PRODUCTS } from '../services/by-products.ts';
 import { CONVENTIONS } from '../tables/conventions.ts';
 import { mainName } from '../tables/name-forms.ts';
-import { afterProject, lastId, projectOf } from '../tables/names.ts';
+import { afterProject, lastId, mayShareProject, projectOf } from '../tables/names.ts';
 
 /** Each search compares with all names of the kind, and a plan may have thousands of both. */
 const MOST_COMPARISONS = 100_000;
@@ -23,25 +23,19 @@ export function shortNameOf(name: string): string {
   return lastId(name).replace(/@.*/, '');
 }
 
-/** No number is looked up for a warning, so a number may stand for any project. */
-function mayShareProject(one: string, other: string): boolean {
-  const projects = [projectOf(one), projectOf(other)];
-  return projects[0] === projects[1] || projects.some((project) => /^\d+$/.test(project));
-}
-
-export function mayBeSame(one: string, other: string): boolean {
-  return afterProject(one) === afterProject(other) && mayShareProject(one, other);
-}
+const collectionOf = (name: string) => name.slice(0, name.lastIndexOf('/'));
 
 export class DeclaredNames {
   readonly #byKind;
   readonly #byAddress;
   readonly #projects;
+  readonly #byCollection;
   #comparisons = 0;
 
   constructor(steps: readonly NamingStep[]) {
     const declaring = () => steps.filter(({ spec }) => spec.kind === 'ensure');
     this.#byKind = lazily(() => groupBy(declaring(), ({ spec }) => spec.resourceType));
+    this.#byCollection = lazily(() => groupBy(declaring(), (one) => collectionOf(nameOf(one))));
     this.#projects = lazily(() => new Set(steps.flatMap(projectsOf)));
     this.#byAddress = lazily(() => new Map(steps.map((one) => [one.step.address, one])));
   }
@@ -70,6 +64,13 @@ export class DeclaredNames {
 
   at(address: string): NamingStep | undefined {
     return this.#byAddress().get(address);
+  }
+
+  /** The kind of a declared resource of this service in the same collection. */
+  kindBeside(service: string, name: string): string | undefined {
+    return this.#byCollection()
+      .get(collectionOf(name))
+      ?.find(({ spec }) => spec.service === service)?.spec.resourceType;
   }
 
   /** Whether the resource is in a project that no step of the run works in. */

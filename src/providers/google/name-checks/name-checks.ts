@@ -11,7 +11,15 @@ import { isPath, type Referring } from '../generic/model/references.ts';
 import { lastId, parentNameOf } from '../tables/names.ts';
 import { DeclaredNames, nameOf, shortNameOf } from './declared.ts';
 import { elsewhere, notAPath, outsideRegion } from './misfits.ts';
-import { canBeMissing, type NamedResource, namesIn, newReferences, ownNameOf, parentOf } from './named-resources.ts';
+import {
+  canBeMissing,
+  misspeltHolder,
+  type NamedResource,
+  namesIn,
+  newReferences,
+  ownNameOf,
+  parentOf,
+} from './named-resources.ts';
 
 interface Named extends NamedResource {
   /** The input that names it. */
@@ -38,7 +46,7 @@ export function checkNames(steps: readonly NamingStep[]): NameFindings {
 }
 
 function undeclaredParent(step: NamingStep, declared: DeclaredNames): Named[] {
-  const parent = parentOf(step);
+  const parent = parentOf(step) ?? (step.spec.isGrant ? misspeltHolder(step, declared) : undefined);
   if (parent === undefined || declared.covers(parent.kind, parent.name)) return [];
   const { input } = step.step;
   const isParent = (key: string) => key !== 'name' && shortNameOf(String(input[key])) === shortNameOf(parent.name);

@@ -8,8 +8,9 @@ import { actionNamed, GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
 import { withProject } from '../generic/input/spelling.ts';
 import { isPath, type Referring, referringValues } from '../generic/model/references.ts';
 import { meaningOfId } from '../generic/model/spelled-names.ts';
-import { lastId, relativeName } from '../tables/names.ts';
-import { mayBeSame } from './declared.ts';
+import { splitFullName } from '../iam/requests.ts';
+import { lastId, mayBeSame, relativeName } from '../tables/names.ts';
+import type { DeclaredNames } from './declared.ts';
 
 export interface NamedResource {
   readonly kind: string;
@@ -81,6 +82,22 @@ export function parentOf(step: NamingStep): NamedResource | undefined {
     if (found !== undefined) return found;
   }
   return undefined;
+}
+
+/**
+ * The resource of a new grant, if its name is near a declared one. The read of its policy finds any other missing one,
+ * but is not sent in a new project.
+ */
+export function misspeltHolder(
+  { desired, live, lacksHolder }: NamingStep,
+  declared: DeclaredNames,
+): NamedResource | undefined {
+  const holder = live === null && !lacksHolder ? splitFullName(textAt(desired, 'resource')) : null;
+  if (holder === null) return undefined;
+  const { service, name } = holder;
+  const kind = declared.kindBeside(service, name);
+  if (kind === undefined || declared.covers(kind, name)) return undefined;
+  return declared.suggestionFor(kind)(name)?.isNear ? { kind, name } : undefined;
 }
 
 /** The numbers of segments that the names of a kind can have. */

@@ -105,6 +105,16 @@ export function afterProject(name: string): string {
   return name.replace(/^projects\/[^/]+/, '');
 }
 
+/** No number is looked up for a warning, so a number may stand for any project. */
+export function mayShareProject(one: string, other: string): boolean {
+  const projects = [projectOf(one), projectOf(other)];
+  return projects[0] === projects[1] || projects.some((project) => /^\d+$/.test(project));
+}
+
+export function mayBeSame(one: string, other: string): boolean {
+  return afterProject(one) === afterProject(other) && mayShareProject(one, other);
+}
+
 /** The place right after the owner: `global`, `regions/r`, `zones/z` or `locations/l`. */
 export function placeOf(name: string): string {
   return OWN_PLACE.exec(name)?.[1] ?? '';

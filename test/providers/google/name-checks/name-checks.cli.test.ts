@@ -263,6 +263,43 @@ describe('an undeclared reference', () => {
     expect(await warningsOf(await openProject(), steps, { project: 'acme-new' })).toEqual(one('networks/mian'));
   });
 
+  test("in a new project, where no policy is read, may be a grant's resource", async () => {
+    const grantOn = (id: string) =>
+      google(id, 'iam.bindings.ensure', {
+        resource: `//pubsub.googleapis.com/projects/acme-new/topics/${id}`,
+        role: 'roles/pubsub.viewer',
+        member: 'group:ops@acme.example',
+      });
+    const topic = ensure('topic', 'pubsub.topics', { name: 'orders' });
+    const steps = [
+      project('project', { project_id: 'acme-new', parent: ORG }),
+      topic,
+      grantOn('orders'),
+      grantOn('odrers'),
+    ];
+    expect(await warningsOf(await openProject(), steps, { project: 'acme-new' })).toEqual(
+      one('did you mean "//pubsub.googleapis.com/projects/acme-new/topics/orders"'),
+    );
+  });
+
+  test("is none for a version that waits for its secret, and names it by the project's number", async () => {
+    const cloud = await openProject();
+    cloud.emulator.addFault({
+      path: 'projects/123/',
+      action: {
+        kind: 'respond',
+        status: 404,
+        body: { error: { code: 404, status: 'NOT_FOUND', message: 'Secret not found.' } },
+      },
+    });
+    const version = google('it', 'secretmanager.secrets.versions.ensure', {
+      secret: 'projects/123/secrets/password',
+      generate: { length: 32 },
+    });
+    cloud.declare([SECRET, { ...version, depends_on: ['key'] }], KEYS);
+    expect(stepAt((await cloud.plan()).plan, 'it')).toMatchObject({ change: 'create', diagnostics: [] });
+  });
+
   test('under --emulator is warned of only if a name is near', async () => {
     const folder = emulatedFolder();
     const defaults = { ...KEYS, stack: 's', reconcile: 'enforce', auth: { type: 'gcp_adc' } };

@@ -43,13 +43,13 @@ import {
   type Writing,
 } from '../../definition/define-resource.ts';
 import { projectIdFormat } from '../../definition/inputs.ts';
+import { missingHolder } from '../../definition/missing-holder.ts';
 import { Validator } from '../../generic/input/validate.ts';
 import { ApiKind } from '../../generic/model/collections.ts';
 import { Field } from '../../generic/model/field.ts';
 import { NO_RULES } from '../../generic/model/refine.ts';
 import { numberedName } from '../../generic/read/lookups.ts';
 import { nameSegments, projectUrn } from '../../names.ts';
-import { missingHolder } from '../../reads/missing-holder.ts';
 import { ABSENT, found, invisible, isInsidePending, placeUnknown, unreadable } from '../../reads/observing.ts';
 import type { Answer, Reads } from '../../reads/reads.ts';
 import { valueOr } from '../../reads/reads.ts';
@@ -223,7 +223,7 @@ class Element {
     if (late !== undefined) return placeUnknown(target, late);
     const perimeter = await readPerimeter(desired, reads);
     if (perimeter.kind === 'failed' && perimeter.status !== 404) return unreadable(perimeter, target);
-    if (perimeter.kind === 'failed') return { kind: 'absent', warnings: pending.size > 0 ? [] : [noPerimeter(target)] };
+    if (perimeter.kind === 'failed') return { kind: 'absent', warnings: pending.size > 0 ? [] : noPerimeter(target) };
     const key = await liveKey(desired, target.resourceId, reads);
     if (key.kind === 'failed') return pending.size > 0 ? ABSENT : invisible(key, target, projectOf(desired));
     const live = this.#elementsIn(perimeter.value, desired).find((one) => keyOf(one) === key.value);
@@ -339,7 +339,7 @@ async function liveKey(desired: ValueObject, id: string | null | undefined, read
   return numbered === undefined ? await numberedName(resource, reads) : { kind: 'ok', value: numbered };
 }
 
-function noPerimeter(target: Target): Diagnostic {
+function noPerimeter(target: Target): Diagnostic[] {
   const name = perimeterOf(target.desired);
   return missingHolder(name, `${name} does not exist. If another stack makes it, apply that stack first.`, target);
 }

@@ -5,9 +5,9 @@ import { type LinkProblem, textField } from '../../../kit/inputs.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import type { ResourceDefinition } from '../../definition/define-resource.ts';
 import { grantProblems, removalProblems } from '../../definition/grant-inputs.ts';
+import { missingHolder } from '../../definition/missing-holder.ts';
 import { linkResource } from '../../definition/policy-entry.ts';
 import { policyResource, readPolicy, splitFullName, takesGrants } from '../../iam/requests.ts';
-import { missingHolder } from '../../reads/missing-holder.ts';
 import { ABSENT, isInsidePending, knownPlace, placeUnknown, unreadable } from '../../reads/observing.ts';
 import type { Reads } from '../../reads/reads.ts';
 import { isDefaultGroup, memberOn } from '../bigquery/dataset-access.ts';
@@ -94,5 +94,5 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
   const policy = CONTAINER.test(resource) || isInsidePending(target) ? null : await readPolicy(resource, reads);
   if (policy?.kind !== 'failed' || policy.status !== 404) return grant.observe(target, reads);
   const detail = `${resource} does not exist, so Google will refuse the grant unless the resource is created first.`;
-  return { kind: 'absent', warnings: [missingHolder(splitFullName(resource)?.name ?? resource, detail, target)] };
+  return { kind: 'absent', warnings: missingHolder(splitFullName(resource)?.name ?? resource, detail, target) };
 }

@@ -34,8 +34,8 @@ import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-pro
 import { apiAction, linkName } from '../../definition/api-action.ts';
 import { type ResourceDefinition, resultShape, type Writing } from '../../definition/define-resource.ts';
 import { projectField } from '../../definition/inputs.ts';
+import { missingHolder } from '../../definition/missing-holder.ts';
 import { CHOSEN, projectUrn } from '../../names.ts';
-import { missingHolder } from '../../reads/missing-holder.ts';
 import { ABSENT, afterFailedRead, found, isInsidePending, placeUnknown } from '../../reads/observing.ts';
 import type { Reads } from '../../reads/reads.ts';
 import { hostOf } from '../../tables/conventions.ts';
@@ -205,7 +205,7 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
     return afterFailedRead(listed, target, reads, projectOf(secret));
   if (listed.kind === 'failed') {
     const detail = `${secret} does not exist, so Google will refuse the version unless the secret is created first.`;
-    return { kind: 'absent', warnings: [missingHolder(secret, detail, target)] };
+    return { kind: 'absent', warnings: missingHolder(secret, detail, target) };
   }
   const versions = listed.value.map((answer) => versionOf(secret, answer)).sort((a, b) => b.number - a.number);
   const own = versions.find(({ number }) => number === numberOf(target.resourceId));

@@ -3,10 +3,14 @@ import type { Declaration } from '../../../core/steps/resource.ts';
 import { textAt } from '../../../core/values/value.ts';
 import { nearestDeclared, suggestionHint } from '../../kit/nearest-declared.ts';
 import type { Target } from '../../lifecycle-provider.ts';
-import { lastId } from '../tables/names.ts';
+import { lastId, mayBeSame } from '../tables/names.ts';
 
-/** The warning of a step whose own read has shown that the resource `name`, which would hold its entry, is missing. */
-export function missingHolder(name: string, detail: string, { peers = [] }: Target): Diagnostic {
+/**
+ * The warning of a step whose own read has shown that the resource `name`, which would hold its entry, is missing. None
+ * if the step waits for that resource's create.
+ */
+export function missingHolder(name: string, detail: string, { peers = [], pending }: Target): Diagnostic[] {
+  if (peers.some(({ address, desired }) => pending.has(address) && mayBeSame(name, textAt(desired, 'name')))) return [];
   const idOf = ({ desired }: Declaration) => lastId(textAt(desired, 'name'));
   const collection = name.slice(0, -lastId(name).length);
   const siblings = peers.filter((one) => one.desired['name'] === collection + idOf(one) && idOf(one) !== lastId(name));
@@ -16,8 +20,6 @@ export function missingHolder(name: string, detail: string, { peers = [] }: Targ
     (one) => withoutDomain(idOf(one)),
     ({ address }) => lastId(address),
   ]);
-  return diagnostic('NOT_FOUND', detail, {
-    severity: 'warning',
-    hint: suggestionHint(found, (one) => `"${idOf(one)}"`),
-  });
+  const hint = suggestionHint(found, (one) => `"${idOf(one)}"`);
+  return [diagnostic('NOT_FOUND', detail, { severity: 'warning', hint })];
 }
