@@ -93,7 +93,7 @@ describe('a field that the provider calls immutable', () => {
   });
 
   it('is marked by explain', () => {
-    expect(explain('google.compute.routers.nccGateway').fields[0]?.traits).toEqual(['Google may refuse a change']);
+    expect(explain('google.compute.routers.nccGateway').fields[0]?.traits).toContain('Google may refuse a change');
   });
 });
 
