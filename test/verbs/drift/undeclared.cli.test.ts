@@ -82,6 +82,19 @@ test('a first default is no drift, but --revert and adopt cover it, also after a
   expect((await adopt(cloud)).steps).toMatchObject([{ unmanaged_fields: [{ path: 'rpo', verdict: 'harmless' }] }]);
 });
 
+test("Google's own move is no drift, and adopt covers it until an apply records it", async () => {
+  const name = `${SHOP}/locations/us-east1/instances/etl`;
+  const etl = (team: string) => google('etl', 'datafusion.instances.ensure', { name, type: 'BASIC', labels: { team } });
+  const cloud = await openShop([etl('shop')]);
+  await byHand(cloud, 'ann', `PATCH datafusion v1/${name}?updateMask=patchRevision`, { patchRevision: '6.10.1.2' });
+  expect(await driftWithFields(cloud, '--strict')).toMatchObject({ code: 0, fields: [], left_out: [{ count: 1 }] });
+  expect((await cloud.report('adopt playbook.yaml')).steps).toMatchObject([
+    { unmanaged_fields: [{ path: 'patchRevision' }] },
+  ]);
+  await applySteps(cloud, [etl('web')]);
+  expect((await cloud.report('adopt playbook.yaml')).steps).toMatchObject([{ change: 'none' }]);
+});
+
 test('create_only leaves an undeclared field to another tool', async () => {
   const cloud = await withFirewall();
   await patchFirewall(cloud, { priority: 900 });

@@ -130,10 +130,13 @@ function isBlank(value: Json): boolean {
   return value === null || (isJsonObject(value) && Object.values(value).every(isBlank));
 }
 
-const DESCRIPTION = /(^|\.)(description|displayName|friendlyName)$|^title$/;
+const DESCRIPTION = /(^|\.)(description|displayName|friendlyName)$|[a-z](Description|DisplayName)$|^title$/;
+/** The objects whose labels go to the resources that this one makes, such as revisions, machines or backups. */
+const TEMPLATES = String.raw`\w*(?:[tT]emplate|[pP]roperties|TargetDefaults)|metadata|automatedBackupPolicy|allocationPolicy`;
 /** Elsewhere, `labels` may select something, as those of a monitored resource or of Kubernetes nodes do. */
-const LABEL =
-  /^(?:(?:.*\.)?(?:user|resource)Labels|(?:(?:.*\.)?(?:template|metadata|properties)\.)?(?:labels|annotations))\.(.+)$/;
+const LABEL = new RegExp(
+  String.raw`^(?:(?:.*\.)?(?:user|resource)Labels|(?:(?:.*\.)?(?:${TEMPLATES})\.)?(?:labels|annotations))\.(.+)$`,
+);
 /** Google acts on the labels and annotations with these keys. */
 const ACTING_KEY = /^goog-|(googleapis\.com|^autoscaling\.knative\.dev)\//;
 
