@@ -333,7 +333,10 @@ export function withoutAccepting(paths: readonly string[], earlier: Baseline, no
   const live = baselineOf({ ...now, lateFields });
   const isWatched = (path: string) => now.settings.some((one) => one.path === path) || watchedKeys(now, path) !== null;
   const unaccepted = paths.flatMap((path) => [path, KEY_MARKS + path]);
-  const kept = Object.entries(earlier).filter(([path]) => unaccepted.includes(path) && isWatched(path));
+  // An empty object stays too, if its first member is not accepted.
+  const isOpen = (path: string, mark: Json) =>
+    mark === EMPTY_OBJECT ? paths.some((inner) => isAtOrBelow(inner, path)) : unaccepted.includes(path);
+  const kept = Object.entries(earlier).filter(([path, mark]) => isOpen(path, mark) && isWatched(path));
   const stillListed = stillUnrecorded.filter((field) => listOf(earlier[UNRECORDED]).includes(field));
   return {
     ...omit(live, unaccepted),

@@ -136,3 +136,13 @@ test('a dangerous first false is drift, of which no plan warns, and --revert end
   await revert(cloud);
   expect(await driftWithFields(cloud, '--strict')).toMatchObject(QUIET);
 });
+
+test("an apply keeps an empty object in the baseline while its member's change is open", async () => {
+  const cloud = await shop();
+  await push(cloud, { noWrapper: {} });
+  await adopt(cloud);
+  await push(cloud, { noWrapper: { writeMetadata: true } });
+  await applySteps(cloud, steps({ ackDeadlineSeconds: 20 }));
+  await push(cloud, { noWrapper: {} });
+  expect(await driftWithFields(cloud, '--strict')).toMatchObject(QUIET);
+});
