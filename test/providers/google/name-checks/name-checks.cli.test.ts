@@ -351,7 +351,7 @@ test.each<[string, string, Step[]]>([
   await cloud.applied();
   expect(await warningsOf(cloud, [API, VPC, ...steps], { poll })).toEqual(one(warning));
   const applied = await cloud.converge();
-  expect(applied.code).not.toBe(0);
+  expectExit(applied, steps.length === 1 ? 6 : 7);
   expect(applied.stdout).toContain(refusal);
 });
 
