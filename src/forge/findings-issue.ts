@@ -1,5 +1,5 @@
-import { type KnownFindings, shortHash, type TrackedFinding } from '../core/news/findings.ts';
-import { type FailedRead, hiddenFindings, type Night } from '../core/news/night.ts';
+import { type KnownFindings, shortHash } from '../core/news/findings.ts';
+import type { FailedRead, Night, TrackedFinding } from '../core/news/night.ts';
 import { jsonEquals } from '../core/values/value.ts';
 import type { Forge, Post } from './forge.ts';
 import { type Memory, memoryIn, memoryText, withoutMemory } from './issue-memory.ts';
@@ -55,7 +55,7 @@ export class FindingsIssue {
     this.#marker = `<!-- infra ${subject.command}: ${name} -->`;
     this.#open = issues.filter(({ body }) => body.startsWith(this.#marker));
     this.#memory = memoryIn(this.#open[0]?.body ?? '');
-    this.known = new Map(this.#memory?.findings.map((one) => [one.hash, one]));
+    this.known = new Map(this.#memory?.findings.map(({ hash, author = null }) => [hash, author]));
   }
 
   /** Returns what it did. */
@@ -63,7 +63,7 @@ export class FindingsIssue {
     const [issue] = this.#open;
     if (issue === undefined) return this.#withoutIssue(check);
     const { findingsAre } = this.#subject;
-    const unchecked = hiddenFindings(this.known, check);
+    const unchecked = this.#uncheckedIn(check);
     const before = this.#memory?.failures ?? {};
     const hasFailedBefore = ({ read }: FailedRead) => shortHash(read) in before;
     const isTold = (one: FailedRead) => hasFailedBefore(one) || (!this.#memory && !one.counts);
@@ -122,8 +122,16 @@ export class FindingsIssue {
     return `${hasFindings ? this.#subject.findingsAre : 'The failed reads are'} in a new issue.`;
   }
 
+  /** The earlier findings that the check lacks, and could not have seen. */
+  #uncheckedIn({ findings, failures }: Night): readonly TrackedFinding[] {
+    const found = new Set(findings.map(({ hash }) => hash));
+    const failed = new Set(failures.map(({ read }) => read));
+    const isHidden = ({ reads }: TrackedFinding) => reads?.some((read) => failed.has(read)) ?? failed.size > 0;
+    return this.#memory?.findings.filter((one) => !found.has(one.hash) && isHidden(one)) ?? [];
+  }
+
   #body(check: Check, unchecked: readonly TrackedFinding[], isTold: (failure: FailedRead) => boolean): string {
-    const found = check.findings.map((one) => ({ ...one, author: this.known.get(one.hash)?.author ?? one.author }));
+    const found = check.findings.map((one) => ({ ...one, author: this.known.get(one.hash) ?? one.author }));
     const failures = hashed(check.failures, isTold);
     const { text, forgotten } = memoryText({ findings: [...found, ...unchecked], failures });
     const warning = `**This issue has no room to remember ${forgotten} of its findings, so they are news each time.** Split the check into jobs with a \`--name\` each.\n\n`;

@@ -3,7 +3,7 @@ import { deflateSync, inflateSync } from 'node:zlib';
 import * as z from 'zod/mini';
 import { AUTHOR_TOOLS } from '../core/documents/enums.ts';
 import { compareText } from '../core/graph.ts';
-import type { TrackedFinding } from '../core/news/findings.ts';
+import type { TrackedFinding } from '../core/news/night.ts';
 
 export interface Memory {
   readonly findings: readonly TrackedFinding[];

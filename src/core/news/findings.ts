@@ -16,23 +16,15 @@ export interface Finding {
   readonly isHidden?: boolean;
 }
 
-export interface TrackedFinding {
-  readonly hash: string;
-  readonly name?: string | undefined;
-  readonly author?: Author | undefined;
-  /** While one of these fails, nobody can tell whether the finding is gone. Unset: any read may be one of them. */
-  readonly reads?: readonly string[] | undefined;
-}
-
-/** Earlier findings, by their hashes. */
-export type KnownFindings = ReadonlyMap<string, TrackedFinding>;
+/** The hashes of earlier findings, each with its last author if that was kept. */
+export type KnownFindings = ReadonlyMap<string, Author | null>;
 
 /** Issues keep these hashes. Hashing other values would make each old finding news once more. */
 export function shortHash(...values: readonly Json[]): string {
   return sha256Hex(canonicalJson(values)).slice(0, 12);
 }
 
-export interface ShownEntry
+interface ShownEntry
   extends Differing,
     Pick<DriftEntry, 'urn' | 'drift' | 'why' | 'ignored' | 'ignored_fields' | 'deployedPaths'> {
   readonly unmanaged_fields: readonly {
@@ -41,7 +33,6 @@ export interface ShownEntry
     readonly actual: Json;
     readonly danger?: string | null | undefined;
     readonly verdict?: string | undefined;
-    readonly of?: string | undefined;
     readonly added_keys?: readonly string[] | undefined;
   }[];
 }
@@ -67,15 +58,15 @@ export function findingsOfEntry(entry: ShownEntry, isStrict: boolean): readonly 
   return why === null && fields.length > 0 ? fields : [...fields, ofResource];
 }
 
-export type ShownGrant = Pick<UncoveredGrant, 'resource' | 'role' | 'member'> & { readonly condition: Json };
+type ShownGrant = Pick<UncoveredGrant, 'resource' | 'role' | 'member'> & { readonly condition: Json };
 
 export function findingsOfGrant({ resource, role, member, condition }: ShownGrant): readonly Finding[] {
   return whole('grant', resource, role, member, condition);
 }
 
-export type ShownViolation = Pick<Violation, 'urn' | 'policy' | 'severity' | 'why' | 'exempted'>;
-
-export function findingsOfViolation(violation: ShownViolation): readonly Finding[] {
+export function findingsOfViolation(
+  violation: Pick<Violation, 'urn' | 'policy' | 'severity' | 'why' | 'exempted'>,
+): readonly Finding[] {
   return forbids(violation)
     ? whole(violation.why === null ? 'violated' : 'undecided', violation.urn, violation.policy)
     : [];

@@ -3,7 +3,13 @@ import { isRelated } from '../changes/baseline.ts';
 import type { DescribedDanger } from '../changes/dangers.ts';
 import { differencesOf } from '../changes/differences.ts';
 import { type Gap, namedGap } from '../documents/gaps.ts';
-import { countVerdicts, type DriftEntry, type DriftReport, type OrphansReport } from '../documents/reports.ts';
+import {
+  countVerdicts,
+  type DriftEntry,
+  type DriftReport,
+  type OrphansReport,
+  type UncoveredGrant,
+} from '../documents/reports.ts';
 import { withoutPositions } from '../paths.ts';
 import {
   type Finding,
@@ -13,7 +19,6 @@ import {
   findingsOfUnmanaged,
   findingsOfViolation,
   type KnownFindings,
-  type ShownGrant,
 } from './findings.ts';
 
 /** `shown` is the same report without its secrets, if it still has any. */
@@ -50,7 +55,7 @@ export function markKnownOrphans(report: OrphansReport, known: KnownFindings, sh
 
 const urnOf = ({ urn }: { readonly urn: string }) => urn;
 
-export function grantName({ resource, role, member }: ShownGrant): string {
+export function grantName({ resource, role, member }: UncoveredGrant): string {
   return `${role} to ${member} on ${resource}`;
 }
 
@@ -83,9 +88,7 @@ class Marker {
         this.#hidden.push(path === undefined ? nameOf(printed) : `${path} of ${nameOf(printed)}`);
       const knownPaths = old.flatMap(({ path }) => path ?? []);
       if (old.length < findings.length) return { ...item, knownPaths };
-      const authors = new Map(
-        old.flatMap(({ hash }) => this.#known.get(hash)?.author ?? []).map((one) => [one.time, one]),
-      );
+      const authors = new Map(old.flatMap(({ hash }) => this.#known.get(hash) ?? []).map((one) => [one.time, one]));
       const changed_by = [...authors.values()].sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
       return {
         ...item,

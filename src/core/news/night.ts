@@ -1,8 +1,8 @@
 // A report as the nightly job tracks it: its findings, the reads that each depends on, and the reads that failed.
-import type { Diagnostic } from '../diagnostics.ts';
+import { type Diagnostic, isError } from '../diagnostics.ts';
 import type { Gap } from '../documents/gaps.ts';
-import type { DriftEntry, DriftReport, OrphanEntry } from '../documents/reports.ts';
-import type { Authored, FailedList, UnmanagedEntry, UnmanagedReport } from '../documents/watching.ts';
+import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../documents/reports.ts';
+import type { Author, Authored, FailedList, UnmanagedEntry } from '../documents/watching.ts';
 import {
   type Finding,
   findingsOfEntry,
@@ -10,13 +10,16 @@ import {
   findingsOfOrphan,
   findingsOfUnmanaged,
   findingsOfViolation,
-  type KnownFindings,
-  type ShownEntry,
-  type ShownGrant,
-  type ShownViolation,
-  type TrackedFinding,
 } from './findings.ts';
 import { grantName } from './known.ts';
+
+export interface TrackedFinding {
+  readonly hash: string;
+  readonly name?: string | undefined;
+  readonly author?: Author | undefined;
+  /** While one of these fails, nobody can tell whether the finding is gone. Unset: any read may be one of them. */
+  readonly reads?: readonly string[] | undefined;
+}
 
 export interface FailedRead {
   /** Names the read in the same words each night. */
@@ -32,41 +35,15 @@ export interface Night {
   readonly failures: readonly FailedRead[];
 }
 
-type InState = { readonly terraform?: { readonly state: string } | undefined };
-type Entry = ShownEntry & Authored & InState & Pick<DriftEntry, 'hasStaleResult'>;
-type Grant = ShownGrant & Authored & InState & { readonly urn?: string; readonly holder?: string | null };
-type Problem = Pick<Diagnostic, 'severity' | 'urn' | 'grantsOn' | 'detail'> & { readonly code: string };
-type Unchecked = Pick<Gap, 'names'> & { readonly reason: string };
-
-/** Tonight's report, or the JSON of an earlier one. */
-interface Check {
-  readonly grants?: readonly Grant[] | undefined;
-  readonly gaps?: readonly Unchecked[];
-  readonly diagnostics: readonly Problem[];
-}
-
-interface DriftCheck extends Check, Pick<DriftReport, 'error'> {
-  readonly resources: readonly Entry[];
-  readonly violations?: readonly ShownViolation[] | undefined;
-}
-
-interface OrphansCheck extends Check {
-  readonly orphans: readonly Pick<OrphanEntry, 'urn' | 'stack' | 'changed_by'>[];
-  readonly unmanaged?: Pick<UnmanagedReport, 'resources' | 'failedLists'> | undefined;
-}
-
 /** The reads that stand for many. */
 const [WHOLE_CHECK, ALL_GRANTS, ANY_STATE, RESULTS] = ['the check', 'grants', 'states', 'results'];
 const INHERITED = 'the metadata that machines inherit';
-/** The place of a resource whose home is not known. */
-const SOMEWHERE = 'some place';
-const untold = (read: string): FailedRead => ({ read, why: null, counts: false });
 const grantsRead = (resource: string) => `the grants on ${resource}`;
 const metadataRead = (urn: string) => `the metadata of ${urn}`;
 const listRead = ({ kind, place }: Pick<FailedList, 'kind' | 'place'>) =>
   place === null ? kind : `${kind} in ${place}`;
 
-export function nightOfDrift(report: DriftCheck, isStrict: boolean): Night {
+export function nightOfDrift(report: DriftReport, isStrict: boolean): Night {
   const { resources, grants = [], violations = [], gaps = [] } = report;
   const readsByUrn = new Map([
     ...grants.map((grant) => [grant.urn, readsOfGrant(grant)] as const),
@@ -86,7 +63,7 @@ export function nightOfDrift(report: DriftCheck, isStrict: boolean): Night {
   ]);
 }
 
-export function nightOfOrphans({ orphans, grants = [], unmanaged, gaps = [], diagnostics }: OrphansCheck): Night {
+export function nightOfOrphans({ orphans, grants, unmanaged, gaps = [], diagnostics }: OrphansReport): Night {
   const { resources = [], failedLists = [] } = unmanaged ?? {};
   const findings = [
     ...orphans.flatMap((one) => tracked(findingsOfOrphan(one), one.urn, [], one)),
@@ -97,29 +74,9 @@ export function nightOfOrphans({ orphans, grants = [], unmanaged, gaps = [], dia
   const hasFailedSearch = lists.some(({ counts }) => counts);
   return nightOf(findings, [
     ...lists,
-    ...failedLists.map(({ kind }) => untold(listRead({ kind, place: SOMEWHERE }))),
     ...gaps.flatMap((gap) => failuresOfGap(gap, false)),
     ...diagnostics.flatMap((one) => failuresOfDiagnostic(one, hasFailedSearch)),
   ]);
-}
-
-/** The earlier findings that the night lacks, and could not have seen. */
-export function hiddenFindings(known: KnownFindings, { findings, failures }: Night): readonly TrackedFinding[] {
-  const found = new Set(findings.map(({ hash }) => hash));
-  const failed = new Set(failures.map(({ read }) => read));
-  const isHidden = ({ reads }: TrackedFinding) => reads?.some((read) => failed.has(read)) ?? failed.size > 0;
-  return [...known.values()].filter((one) => !found.has(one.hash) && isHidden(one));
-}
-
-/** Passes those findings on to the run that takes this report as `--known`. */
-export function withHiddenFindings<Report>(
-  report: Report,
-  known: KnownFindings | undefined,
-  nightOfReport: (report: Report) => Night,
-): Report {
-  const hidden = known ? hiddenFindings(known, nightOfReport(report)) : [];
-  const known_unchecked = hidden.map(({ hash, name, reads }) => ({ hash, name, reads }));
-  return hidden.length === 0 ? report : { ...report, known_unchecked };
 }
 
 /** A finding that was seen although a read failed does not depend on that read. */
@@ -142,11 +99,11 @@ function tracked(findings: readonly Finding[], name: string, reads: readonly str
   );
 }
 
-function trackedGrant(grant: Grant): readonly TrackedFinding[] {
+function trackedGrant(grant: UncoveredGrant): readonly TrackedFinding[] {
   return tracked(findingsOfGrant(grant), grantName(grant), readsOfGrant(grant), grant);
 }
 
-function readsOfEntry({ urn, terraform, drift, hasStaleResult, unmanaged_fields }: Entry): readonly string[] {
+function readsOfEntry({ urn, terraform, drift, hasStaleResult, unmanaged_fields }: DriftEntry): readonly string[] {
   const further = [
     terraform?.state,
     hasStaleResult && RESULTS,
@@ -156,7 +113,7 @@ function readsOfEntry({ urn, terraform, drift, hasStaleResult, unmanaged_fields 
   return [urn, metadataRead(urn), ...further.filter((read) => typeof read === 'string')];
 }
 
-function readsOfGrant({ resource, holder = null, terraform }: Grant): readonly string[] {
+function readsOfGrant({ resource, holder, terraform }: UncoveredGrant): readonly string[] {
   return [ALL_GRANTS, grantsRead(resource), terraform?.state ?? ANY_STATE, ...(holder === null ? [] : [holder])];
 }
 
@@ -164,11 +121,12 @@ function readsOfGrant({ resource, holder = null, terraform }: Grant): readonly s
 function readsOfUnmanaged({ kind, home }: UnmanagedEntry): readonly string[] {
   const kinds = kind?.split('.').map((_, at, parts) => parts.slice(0, at + 1).join('.')) ?? [];
   return ['everything', 'assets', ...kinds].flatMap((one) =>
-    [null, home ?? SOMEWHERE].map((place) => listRead({ kind: one, place })),
+    [null, home ?? null].map((place) => listRead({ kind: one, place })),
   );
 }
 
-function failuresOfGap({ reason, names = [] }: Unchecked, isStrict: boolean): readonly FailedRead[] {
+function failuresOfGap({ reason, names = [] }: Gap, isStrict: boolean): readonly FailedRead[] {
+  const untold = (read: string) => ({ read, why: null, counts: false });
   const each = (why: string) => names.map((read) => ({ read, why, counts: true }));
   if (reason === 'unread_states') return [...each("The state can't be read."), untold(ANY_STATE)];
   if (reason === 'unlisted_stacks' && isStrict) return each('infra.yaml does not list this stack.');
@@ -179,9 +137,9 @@ function failuresOfGap({ reason, names = [] }: Unchecked, isStrict: boolean): re
 }
 
 /** An error that no unread state or failed search explains may hide any finding. */
-function failuresOfDiagnostic(problem: Problem, areErrorsExplained: boolean): FailedRead | [] {
+function failuresOfDiagnostic(problem: Diagnostic, areErrorsExplained: boolean): FailedRead | [] {
   const { code, urn, grantsOn, detail: why } = problem;
-  const counts = problem.severity === 'error';
+  const counts = isError(problem);
   if (grantsOn !== undefined) return { read: grantsRead(grantsOn), why, counts };
   if (code === 'GRANTS_UNCHECKED') return { read: ALL_GRANTS, why, counts };
   if (code === 'METADATA_UNCHECKED' && urn !== null) return { read: metadataRead(urn), why, counts };

@@ -3,7 +3,6 @@ import { DiagnosticError } from '../../core/diagnostics.ts';
 import { type DriftEntry, type DriftReport, driftGaps, hasDrift } from '../../core/documents/reports.ts';
 import { stackName } from '../../core/log/fold.ts';
 import { driftWithoutKnown, markKnownDrift } from '../../core/news/known.ts';
-import { nightOfDrift, withHiddenFindings } from '../../core/news/night.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { objectOf } from '../../core/values/value.ts';
 import { overtakenClaims } from '../../ownership/claims.ts';
@@ -51,13 +50,8 @@ interface DriftResult {
   readonly next: WaysOut | null;
 }
 
-export async function drift(call: Call): Promise<DriftResult> {
-  const { flags, known } = call;
-  const result = await (flags.fromTerraform.length > 0 ? besideTerraform(call) : ofStacks(call));
-  return { ...result, report: withHiddenFindings(result.report, known, (one) => nightOfDrift(one, flags.strict)) };
-}
-
-async function ofStacks(given: Call): Promise<DriftResult> {
+export async function drift(given: Call): Promise<DriftResult> {
+  if (given.flags.fromTerraform.length > 0) return besideTerraform(given);
   const isOfStacks = hasSeveralStacks(given.flags);
   const catalogues = await given.catalogues.loadAll();
   const { call, loaded, each } = await (isOfStacks ? openSeveral(given) : openOne(given));

@@ -4,7 +4,6 @@ import { type OrphansReport, orphansGaps } from '../../core/documents/reports.ts
 import { UNSCOPED } from '../../core/log/facts.ts';
 import type { OwnershipModel } from '../../core/log/fold.ts';
 import { markKnownOrphans } from '../../core/news/known.ts';
-import { nightOfOrphans, withHiddenFindings } from '../../core/news/night.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { type FoundOrphans, findOrphans, type OrphansRequest } from '../../verbs/orphans.ts';
@@ -48,7 +47,7 @@ export async function orphans(call: Call): Promise<OrphansResult> {
   if (flags.fromTerraform.length > 0 && !asksForStack(call)) {
     const found = await (await import('./orphans/terraform.ts')).besideTerraform(call, scopeNamed(flags));
     streamReport(call, found.report);
-    return { ...found, report: withHiddenFindings(found.report, call.known, nightOfOrphans), removal: null };
+    return { ...found, removal: null };
   }
   // A clean-up deletes, so its playbooks are never those that the log leads to.
   const withPlaybooks = call.flags.planDestroy === null ? withPlaybooksToRead : inStack;
@@ -125,7 +124,7 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
       gaps: [...unlisted, ...(terraform?.gaps ?? []), ...(joined.gaps ?? [])],
       diagnostics,
     };
-    const report = withHiddenFindings(withoutSecrets(whole, terraform?.secrets ?? []), call.known, nightOfOrphans);
+    const report = withoutSecrets(whole, terraform?.secrets ?? []);
     streamReport(call, report);
     return keep({ report, removal: removal?.written ?? null, owned: ownedResources(catalogues, state.model) });
   }).catch((error: unknown) => {

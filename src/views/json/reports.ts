@@ -46,7 +46,6 @@ export function driftDocument(report: DriftReport): Report<'drift'> {
     ...(report.grants && { grants: report.grants.map(grantDocument) }),
     ...(report.violations && { violations: report.violations }),
     ...notChecked(driftGaps(report)),
-    ...(report.known_unchecked && { known_unchecked: report.known_unchecked }),
     ...leftOutKeys(report.leftOut ?? []),
     ...(report.stacks && { stacks: report.stacks }),
     ...(report.states && { states: report.states }),
@@ -124,7 +123,6 @@ export function orphansDocument(report: OrphansReport): Report<'orphans'> {
   return {
     ...envelope('orphans', keys, diagnostics),
     ...notChecked(orphansGaps(report)),
-    ...(report.known_unchecked && { known_unchecked: report.known_unchecked }),
     ...(report.states && { states: report.states }),
     ...(report.stacks && { stacks: report.stacks }),
   };

@@ -8,9 +8,8 @@ import {
   type OrphansReport,
   orphansGaps,
 } from '../../core/documents/reports.ts';
-import type { TrackedFinding } from '../../core/news/findings.ts';
 import { countKnown, driftWithoutKnown, onlyNewDrift, orphansWithoutKnown } from '../../core/news/known.ts';
-import type { FailedRead } from '../../core/news/night.ts';
+import type { FailedRead, TrackedFinding } from '../../core/news/night.ts';
 import { count, escapeText } from '../text.ts';
 import { verdictLine } from './all-clear.ts';
 import { driftCounts, driftView } from './verbs/drift.ts';

@@ -61,33 +61,6 @@ test('a failed read never becomes known', async () => {
   expect(await cloud.drift(...KNOWN)).toMatchObject({ code: 2, stdout: expect.stringContaining('1 unchecked') });
 });
 
-test.each([
-  ['drift', 'firewalls'],
-  ['drift --grants', ':getIamPolicy'],
-  ['orphans --unmanaged', '/topics'],
-])('%s keeps a finding known while %s is unread, and no longer', async (line, read) => {
-  const cloud = await shop();
-  const change = async (isMade: boolean) => {
-    await editFirewall(cloud, isMade ? OPEN : { sourceRanges: ['10.0.0.0/8'] });
-    await byHand(cloud, 'ann', `${isMade ? 'PUT' : 'DELETE'} pubsub v1/${SHOP}/topics/stray`);
-  };
-  const night = async (flags: string[], ...denied: string[]) => {
-    cloud.emulator.clearFaults();
-    for (const path of ['searchAllResources', ...denied]) cloud.deny(path);
-    return (await cloud.run([...line.split(' '), 'playbook.yaml', ...SAVE, ...flags])).code;
-  };
-  await setPolicy(cloud, { role: 'roles/viewer', members: ['user:eve@acme.example'] });
-  await change(true);
-  await night([]);
-  await night(KNOWN, read);
-  await night(KNOWN, read);
-  expect(await night(KNOWN)).toBe(0);
-  await change(false);
-  await night(KNOWN);
-  await change(true);
-  expect(await night(KNOWN)).toBe(2);
-});
-
 test('a failed run leaves the known report as it is', async () => {
   const cloud = await shop();
   await cloud.drift(...SAVE);

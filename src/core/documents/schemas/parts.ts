@@ -49,11 +49,6 @@ export const SEARCHED = {
   not_searched: z.optional(texts),
 };
 
-export const KNOWN_UNCHECKED = {
-  /** The findings of `--known` that a failed read hides. They stay known to a run that takes this report. */
-  known_unchecked: z.optional(listOf({ hash: text, name: z.optional(text), reads: z.optional(texts) })),
-};
-
 export const KNOWN = {
   /** The report of `--known` has this finding too. On a resource: it has all of the resource's findings. */
   known: z.optional(z.literal(true)),

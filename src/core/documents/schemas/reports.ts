@@ -11,7 +11,6 @@ import {
   executionId,
   json,
   KNOWN,
-  KNOWN_UNCHECKED,
   listOf,
   maybeText,
   named,
@@ -199,7 +198,6 @@ const REPORTS = {
     grants: z.optional(z.array(grant)),
     /** The live resources' violations of policies. Present only if the run has policies. */
     violations: z.optional(z.array(violation)),
-    ...KNOWN_UNCHECKED,
   },
   orphans: {
     not_checked: z.optional(notChecked),
@@ -215,7 +213,6 @@ const REPORTS = {
     grants: z.array(grant),
     unmanaged: z.optional(z.array(unmanaged)),
     ...SEARCHED,
-    ...KNOWN_UNCHECKED,
   },
   forget: {
     target: text,
