@@ -120,7 +120,6 @@ export class PlanDraft {
   }
 
   #mayBeRevised(run: StepRun): boolean {
-    if (this.context.ports.policies?.readsWarnings) return true;
     const isJudgedLater = removesResource(run) || mayEndAccess(run) || run.wanted.length > 0;
     return (
       isJudgedLater || this.underAuthority.has(run.address) || blockersOf(run).some((one) => this.underReview.has(one))

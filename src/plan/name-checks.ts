@@ -1,47 +1,34 @@
-// Warns of the names in a plan's writes that lead nowhere. It runs once all steps are decided, so it changes no digest.
-// An apply skips it and its reads, unless a policy asks for the warnings.
+// Warns of the names in a plan's writes that lead nowhere. It runs on the finished plan and only for a review, so it
+// changes no decision and no digest, and an apply sends no request for it.
 
 import type { Diagnostic } from '../core/diagnostics.ts';
 import { namedGap } from '../core/documents/gaps.ts';
 import { hasPendingWrite, type Plan } from '../core/documents/plan.ts';
+import { groupBy } from '../core/graph.ts';
 import type { NamingStep, UndeclaredReference } from '../core/steps/name-checks.ts';
 import { once } from '../core/values/value.ts';
 import type { Planning } from './context.ts';
-import type { PlanDraft } from './draft.ts';
 import { existingPlaces } from './guard.ts';
 import type { PlanRun } from './plan-run.ts';
 import { isConverging } from './prepare/prepare.ts';
 import type { StepRun } from './step-run.ts';
 
-type Planned = Pick<PlanRun, 'steps' | 'sessionOf'>;
-
-/** A pass. Policies judge a step when it is announced, so those that read its warnings need them before that. */
-export async function checkNamesForPolicies({ context, runs }: PlanDraft): Promise<void> {
-  if (!context.ports.policies?.readsWarnings) return;
-  await checkNames(context, { steps: new Map(runs.map((run) => [run.address, run])), sessionOf: context.sessionOf });
-}
-
 /** Returns the finished plan with its warnings, and with the references that could not be checked. */
 export async function withNameChecks(planning: Planning, planned: PlanRun): Promise<Plan> {
   const { plan } = planned;
-  const steps = planning.ports.policies?.readsWarnings ? plan.steps : await stepsWithWarnings(planning, planned);
-  const unread = new Set([...planned.steps.values()].flatMap((run) => run.unreadReferences));
-  return { ...plan, steps, gaps: [...(plan.gaps ?? []), ...namedGap('unread_references', [...unread])] };
-}
-
-/** The steps' events are out already, so each warning gets its own. */
-async function stepsWithWarnings(planning: Planning, planned: PlanRun): Promise<Plan['steps']> {
-  await checkNames(planning, planned);
-  return planned.plan.steps.map((step) => {
-    const warnings = planned.steps.get(step.address)?.nameWarnings ?? [];
-    for (const diagnostic of warnings) planning.ports.emit({ type: 'diagnostic', diagnostic });
-    return warnings.length === 0 ? step : { ...step, diagnostics: [...step.diagnostics, ...warnings] };
+  if (!isConverging(planning.prepared)) return plan;
+  const { warnings, unread } = await checkNames(planning, planned);
+  // The steps' events are out already, so each warning gets its own.
+  for (const diagnostic of warnings) planning.ports.emit({ type: 'diagnostic', diagnostic });
+  const byStep = groupBy(warnings, ({ address }) => address);
+  const steps = plan.steps.map((step) => {
+    const own = byStep.get(step.address);
+    return own === undefined ? step : { ...step, diagnostics: [...step.diagnostics, ...own] };
   });
+  return { ...plan, steps, gaps: [...(plan.gaps ?? []), ...namedGap('unread_references', [...new Set(unread)])] };
 }
 
-/** Fills in the steps' `nameWarnings` and `unreadReferences`. */
-async function checkNames(planning: Planning, planned: Planned): Promise<void> {
-  if (!isConverging(planning.prepared)) return;
+async function checkNames(planning: Planning, planned: PlanRun) {
   const { steps } = planned;
   const writing = [...steps.values()].filter((run) => writeOf(run) !== null);
   const findings = [...new Set(writing.map(({ item }) => item.catalogue))].flatMap((catalogue) => {
@@ -64,14 +51,11 @@ async function checkNames(planning: Planning, planned: Planned): Promise<void> {
   const verdicts =
     undeclared.length === 0 ? [] : await Promise.all(undeclared.map(judgeOf(planning, planned, writing)));
   const missing = verdicts.filter((verdict) => verdict !== null && verdict !== 'unknown');
-  for (const warning of [...findings.flatMap((one) => one.warnings), ...missing]) {
-    const run = steps.get(warning.address ?? '');
-    if (run !== undefined) run.nameWarnings = [...run.nameWarnings, run.locate(warning)];
-  }
-  for (const { address, name } of undeclared.filter((_, at) => verdicts[at] === 'unknown')) {
-    const run = steps.get(address);
-    if (run !== undefined) run.unreadReferences = [...run.unreadReferences, name];
-  }
+  const warnings = [...findings.flatMap((one) => one.warnings), ...missing];
+  return {
+    warnings: warnings.map((one) => steps.get(one.address ?? '')?.locate(one) ?? one),
+    unread: undeclared.filter((_, at) => verdicts[at] === 'unknown').map(({ name }) => name),
+  };
 }
 
 function writeOf(run: StepRun | undefined): NamingStep['write'] {
@@ -82,7 +66,7 @@ function writeOf(run: StepRun | undefined): NamingStep['write'] {
 }
 
 /** Returns a function that gives an undeclared reference its warning, if it deserves one. A failed read is `unknown`. */
-function judgeOf({ ownership, prepared }: Planning, { steps, sessionOf }: Planned, writing: readonly StepRun[]) {
+function judgeOf({ ownership, prepared }: Planning, { steps, sessionOf }: PlanRun, writing: readonly StepRun[]) {
   const creates = writing.filter(({ change }) => change === 'create');
   const created = new Set(creates.map(({ item, desired }) => item.catalogue.createdPlace?.(item.declaration, desired)));
   const guardOf = ({ item }: StepRun) => JSON.stringify(item.step.guard);

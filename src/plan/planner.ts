@@ -1,7 +1,6 @@
 import type { PlanVerb } from '../core/documents/plan.ts';
 import type { Planning } from './context.ts';
 import { PlanDraft } from './draft.ts';
-import { checkNamesForPolicies } from './name-checks.ts';
 import { refuseLockouts, revokeAfterGains } from './passes/access.ts';
 import { warnOfEarlierEnvironments } from './passes/earlier-environments.ts';
 import { warnOfManagers } from './passes/managed-claims.ts';
@@ -95,7 +94,6 @@ const PASSES: readonly Pass[] = [
   warnOfMissedVersions,
   nameResourcesOfSkipped,
   warnOfEarlierEnvironments,
-  checkNamesForPolicies,
   announceReviewedSteps,
 ];
 

@@ -9,10 +9,9 @@ import {
   type Policies,
   type PolicyFinding,
   type PolicySubject,
-  STEP_WARNINGS,
 } from '../core/policies/findings.ts';
 import { displayObject, isKnown, objectOf } from '../core/values/value.ts';
-import { shownDiagnostics, showStep } from './show.ts';
+import { showStep } from './show.ts';
 import type { StepRun } from './step-run.ts';
 
 const METHODS: Readonly<Record<ChangeKind, readonly Method[]>> = {
@@ -130,23 +129,7 @@ function subjectOf(run: StepRun): PolicySubject {
       : [];
     return dangerNames([...showStep(run).dangers, ...late]);
   };
-  const warnings = () =>
-    shownDiagnostics(run)
-      .map(({ code }) => code)
-      .filter((code) => STEP_WARNINGS.includes(code));
-  return {
-    declaration,
-    desired,
-    live,
-    address,
-    stack,
-    urn,
-    change,
-    methods,
-    isUnread: change === 'unknown',
-    dangers,
-    warnings,
-  };
+  return { declaration, desired, live, address, stack, urn, change, methods, isUnread: change === 'unknown', dangers };
 }
 
 function distinct(found: readonly Diagnostic[]): readonly Diagnostic[] {

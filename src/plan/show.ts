@@ -166,12 +166,12 @@ export function showSkipped(step: Step, why: Skip, catalogues: Catalogues): Plan
   };
 }
 
-/** The step's own diagnostics, its notes and its warnings of names. Several requests may have the same note. */
+/** The step's own diagnostics, and its notes. Several requests may have the same note. */
 export function shownDiagnostics(run: PlannedStep): readonly Diagnostic[] {
   const ofRequests = [...(run.deletion?.requests ?? []), ...run.requests].flatMap(({ notes = [] }) => notes);
   const notes = [...ofRequests, ...formerResourceNote(run)];
-  if (notes.length === 0) return run.diagnostics.concat(run.nameWarnings);
+  if (notes.length === 0) return [...run.diagnostics];
   const { address, source } = run.item.step;
   const located = notes.map((note) => [note.detail, { ...note, address, urn: run.urn, source }] as const);
-  return [...run.diagnostics, ...new Map(located).values(), ...run.nameWarnings];
+  return [...run.diagnostics, ...new Map(located).values()];
 }

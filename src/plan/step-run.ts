@@ -191,8 +191,7 @@ export interface Mover {
 }
 
 /** A fully planned step, with its requests and facts. Only `apply` fills in the remaining fields of `StepRun`. */
-export type PlannedStep = DecidedStep &
-  Filled<'requests' | 'facts' | 'record' | 'deletion' | 'former' | 'nameWarnings'>;
+export type PlannedStep = DecidedStep & Filled<'requests' | 'facts' | 'record' | 'deletion' | 'former'>;
 
 /** The fields of `StepRun` that make up a step's decision, and the work that follows from it. */
 type DecisionField =
@@ -275,12 +274,6 @@ export class StepRun {
 
   /** The resource that the step applied last, if it now means another. */
   former: Owned | null = null;
-
-  /** The warnings of name-checks.ts. They are kept apart, because `diagnostics` also say why a step is undecided. */
-  nameWarnings: readonly Diagnostic[] = [];
-
-  /** The names of the resources that the step refers to, and whose read has failed. */
-  unreadReferences: readonly string[] = [];
 
   /** The step whose failed execution this step would wait for: itself, or a direct or indirect dependency. */
   failedExecution: string | null = null;

@@ -10,7 +10,7 @@ import { display, isKnown, type JsonObject, lazily, once, unknownOf } from '../c
 import type { Exemption } from '../playbook/config/project.ts';
 import { Budget, OverBudget } from './condition/budget.ts';
 import { Compiler, type Evaluate, type Variables } from './condition/compile.ts';
-import { decidingKeys, mayReadWarnings, STEP_SHAPE } from './condition/field-check.ts';
+import { decidingKeys, STEP_SHAPE } from './condition/field-check.ts';
 import { Functions } from './condition/functions.ts';
 import { Failure, Fields, UNKNOWN, type Value } from './condition/values.ts';
 import type { Policy } from './policy-file.ts';
@@ -52,7 +52,6 @@ const STEPS_PER_TURN = 1_000_000;
 const MORE_DANGERS = unknownOf([{ address: 'dangers', path: '' }]);
 
 export class Judge implements Policies {
-  readonly readsWarnings: boolean;
   readonly #run: RunPolicies;
   readonly #budget = new Budget();
   readonly #functions: Functions;
@@ -87,8 +86,6 @@ export class Judge implements Policies {
 
   constructor(run: RunPolicies) {
     this.#run = run;
-    const all = [run.ofCaller, run.ofProject, ...run.ofStacks.values()].flat();
-    this.readsWarnings = all.some(({ expression }) => mayReadWarnings(expression));
     const functions = Object.assign({}, ...[...run.catalogues.values()].map((catalogue) => catalogue.functions));
     this.#functions = new Functions(this.#budget, functions);
   }
@@ -301,19 +298,10 @@ class SubjectValues {
   }
 
   #step(change: string): Fields {
-    const { address, stack, dangers, warnings } = this.#subject;
+    const { address, stack, dangers } = this.#subject;
     const { project, location } = this.#view.place();
     const more = this.hasUnknowns ? [display(MORE_DANGERS)] : [];
-    const json = {
-      address,
-      stack,
-      kind: this.#kind,
-      change,
-      project,
-      location,
-      dangers: [...dangers(), ...more],
-      warnings: [...(warnings?.() ?? [])],
-    };
+    const json = { address, stack, kind: this.#kind, change, project, location, dangers: [...dangers(), ...more] };
     return this.#fields(json, { shape: STEP_SHAPE, defaults: {} }, false);
   }
 

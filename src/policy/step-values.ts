@@ -1,7 +1,7 @@
 // Finds a string that a field of `step` can never have. A `DENY` that waits for it would always pass.
 import { DANGER_KINDS } from '../core/changes/dangers.ts';
 import type { PolicyCatalogue } from '../core/policies/catalogue.ts';
-import { STEP_CHANGES, STEP_WARNINGS } from '../core/policies/findings.ts';
+import { STEP_CHANGES } from '../core/policies/findings.ts';
 import { didYouMean } from '../core/text/nearest.ts';
 import { matchesPattern } from '../core/text/pattern.ts';
 import { ELEMENT, literalsIn, NO_COMPARISON, type Read, readsOf } from './condition/field-check.ts';
@@ -34,7 +34,6 @@ export function wrongStepValue(condition: Expression, catalogues: readonly Polic
     ['step.change', oneOf(STEP_CHANGES)],
     ['step.location', LOCATIONS],
     ['step.dangers', oneOf(DANGER_KINDS)],
-    ['step.warnings', oneOf(STEP_WARNINGS)],
   ]);
   for (const { method, never, before, after } of TESTS)
     for (const { path, literals, sought } of method === null ? readsOf(condition) : receiversOf(method, condition)) {

@@ -10,15 +10,6 @@ export type Method = 'CREATE' | 'UPDATE' | 'DELETE';
 /** The values that a policy's condition can see in `step.change`. When `drift` judges a live resource, it is `none`. */
 export const STEP_CHANGES = ['create', 'update', 'move', 'undelete', 'replace', 'delete', 'adopt', 'none'];
 
-/** The codes that a policy's condition can see in `step.warnings`. */
-export const STEP_WARNINGS = [
-  'REFERENCE_NOT_FOUND',
-  'REFERENCE_INCOMPLETE',
-  'PLACE_MISMATCH',
-  'NOT_FOUND',
-  'OTHER_RESOURCE',
-];
-
 /** The subject that policies judge: a planned write, or a live resource under `drift`. */
 export interface PolicySubject extends StepResource {
   readonly address: string | null;
@@ -31,8 +22,6 @@ export interface PolicySubject extends StepResource {
   readonly isUnread: boolean;
   /** The kinds of danger that the change has, such as `data-loss`. */
   dangers(): readonly string[];
-  /** Those of `STEP_WARNINGS` that the plan shows at the step. */
-  warnings?(): readonly string[];
 }
 
 export interface PolicyFinding {
@@ -52,8 +41,6 @@ export interface PolicyFinding {
 }
 
 export interface Policies {
-  /** A condition may read `step.warnings`, so the plan of an apply must check its names too. */
-  readonly readsWarnings?: boolean;
   /**
    * Returns a finding for each policy that the subject does not pass. Throws DiagnosticError once the run has used up
    * its budget for evaluating conditions.

@@ -13,7 +13,6 @@ export const STEP_SHAPE = shapeOf({
   project: 'text',
   location: 'text',
   dangers: ['text'],
-  warnings: ['text'],
 });
 
 const VARIABLES = ['resource', 'oldResource', 'step'];
@@ -100,13 +99,6 @@ export function decidingKeys(root: Expression): readonly string[] | null {
     return isMember || childrenOf(node).every(readsOnlyMembers);
   };
   return readsOnlyMembers(root) ? [...keys] : null;
-}
-
-/** Any use of `step` counts, except a plain read of another field. */
-export function mayReadWarnings(node: Expression): boolean {
-  const isStep = (one: Expression) => one.kind === 'name' && one.name === 'step';
-  if (node.kind === 'field' && isStep(node.of)) return node.key === 'warnings';
-  return isStep(node) || childrenOf(node).some(mayReadWarnings);
 }
 
 function scopeIn(loop: Loop, outer: Scope): Scope {
