@@ -61,7 +61,7 @@ export function titledWords(
   values: unknown = null,
 ): string {
   const said = () => words.map(print).join(' ');
-  const untitled = textsIn(values).filter((text) => idsIn(text, places).length > 0 && !isWhollyId(text));
+  const untitled = keysAndTextsIn(values).filter((text) => idsIn(text, places).length > 0 && !isWhollyId(text));
   const isText = (word: string) => /\s/.test(word) || untitled.some((text) => word.endsWith(text));
   return words.map((word) => print(word) + (isText(word) ? '' : titleAfter(word, places, said))).join(' ');
 }
@@ -92,7 +92,7 @@ const PROSE_WORD = /"(?:[^"\\]|\\.)*"|[^\s"]*[^\s".,;:)\]}]/g;
 export function titledProse(prose: Hint, places: PlaceNames, values: unknown, { byClause = false } = {}): Hint {
   const whole = hintText(prose);
   if (idsIn(whole, places).length === 0) return prose;
-  const freeTexts = textsIn(values).filter(isFreeText);
+  const freeTexts = keysAndTextsIn(values).filter(isFreeText);
   const inValues = new Set(freeTexts.flatMap((text) => idsIn(text, places).map(({ key }) => key)));
   const withTitle = (word: string, at: number, text: string) => {
     const clause = () => `${text.slice(0, at).split(': ').at(-1)}${text.slice(at).split(': ', 1)}`;
@@ -109,10 +109,9 @@ function isFreeText(text: string): boolean {
   return !ONE_WORD.test(text) || /[.:]$/.test(text);
 }
 
-/** With the keys of maps. */
-function textsIn(value: unknown): readonly string[] {
+function keysAndTextsIn(value: unknown): readonly string[] {
   if (typeof value === 'string') return [value];
-  return typeof value === 'object' && value !== null ? Object.entries(value).flat().flatMap(textsIn) : [];
+  return typeof value === 'object' && value !== null ? Object.entries(value).flat().flatMap(keysAndTextsIn) : [];
 }
 
 const WITH_VALUES = ['input', 'desired', 'actual', 'recorded', 'diff', 'leaves', 'dropped'] as const;

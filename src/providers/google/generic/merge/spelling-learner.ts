@@ -129,12 +129,12 @@ function refilled(before: readonly Finding[], now: readonly Finding[]) {
  * the model Spot does with `preemptible`.
  */
 function turnedOn(before: readonly Finding[], now: readonly Finding[]) {
-  const objectOf = ({ keys }: Changed['node']) => keys.slice(0, -1).join('.');
+  const holderOf = ({ keys }: Changed['node']) => keys.slice(0, -1).join('.');
   const written = ofKind(before, 'changed').map(({ node }) => node);
   const dropped = new Set(ofKind(now, 'dropped').map(({ path }) => path));
   return ofKind(now, 'changed')
     .flatMap(({ node }) => (node.applied === false && dropped.has(node.path) ? node : []))
-    .filter((node) => node.keys.length > 1 && written.some((other) => objectOf(other) === objectOf(node)))
+    .filter((node) => node.keys.length > 1 && written.some((other) => holderOf(other) === holderOf(node)))
     .filter(({ path }) => !written.some((other) => other.path === path));
 }
 

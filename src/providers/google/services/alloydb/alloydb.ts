@@ -73,7 +73,6 @@ const instance = refine('alloydb.clusters.instances', {
   coversMethods: { createsecondary: 'google.alloydb.clusters.instances' },
   requests: { complete: { create: secondaryIf(isSecondaryInstance) } },
   changes: { knownInDepth: true, fixed: ['instanceType', 'networkConfig.allocatedIpRangeOverride'] },
-  // A step declares the size unless an autoscaler sets it.
   // Only the beta API shows whether a read pool has an autoscaler.
   compare: { movedWhile: { 'readPoolConfig.nodeCount': true } },
   update: { derived: MACHINE_SIZE },
