@@ -112,7 +112,9 @@ export class DeclaredNames {
     if (this.#comparisons > MOST_COMPARISONS) return null;
     const wanted = shortNameOf(name);
     const idOf = (one: NamingStep) => shortNameOf(nameOf(one));
-    const inProject = all.filter((one) => mayShareProject(name, nameOf(one)));
+    const isBeside = (one: NamingStep) => Number(collectionOf(nameOf(one)) === collectionOf(name));
+    // Of namesakes, such as a subnet in each region, the first is suggested.
+    const inProject = all.filter((one) => mayShareProject(name, nameOf(one))).sort((a, b) => isBeside(b) - isBeside(a));
     const found = nearestDeclared(wanted, inProject, [idOf, ({ step }) => lastId(step.name)]);
     if (found?.isNear) return found;
     const anywhere = nearestDeclared(wanted, all, [idOf]);

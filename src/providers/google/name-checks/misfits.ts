@@ -72,12 +72,21 @@ export function elsewhere(step: NamingStep, referring: Referring, declared: Decl
   if (name === undefined || names.some((one) => areTogether(here, placeIn(one) ?? 'global'))) return null;
   const { path } = referring;
   const detail = `"${path.join('.')}" means ${name}, which is ${placeWords(name)}. A resource in ${here} can't use it.`;
+  return { code: 'PLACE_MISMATCH', path, detail, hint: howToJoin(here, name, sources[0]) };
+}
+
+/** The hint for a local reference whose `meant` resource no spelling can reach. Null if the places fit. */
+export function hintIfApart(step: NamingStep, meant: NamingStep): string | null {
+  const [here, name] = [placeIn(ownNameOf(step)), nameOf(meant)];
+  if (here === undefined || areTogether(here, placeIn(name) ?? 'global')) return null;
+  return `step "${meant.step.address}" declares "${lastId(name)}", which is ${placeWords(name)}: ${howToJoin(here, name, meant)}`;
+}
+
+function howToJoin(here: string, name: string, source: NamingStep | undefined): string {
   const there = placeIn(name);
-  const hint =
-    there === undefined && sources[0] !== undefined
-      ? `write region: ${regionOf(here)} in the input of step "${sources[0].step.address}"`
-      : `put both in one ${isZone(there ?? '') ? 'zone' : 'region'}`;
-  return { code: 'PLACE_MISMATCH', path, detail, hint };
+  return there === undefined && source !== undefined
+    ? `write region: ${regionOf(here)} in the input of step "${source.step.address}"`
+    : `put both in one ${isZone(there ?? '') ? 'zone' : 'region'}`;
 }
 
 function areTogether(one: string, other: string): boolean {

@@ -10,7 +10,7 @@ import { GENERIC_KINDS } from '../actions.ts';
 import { isPath, type Referring } from '../generic/model/references.ts';
 import { lastId, parentNameOf } from '../tables/names.ts';
 import { DeclaredNames, nameOf, shortNameOf } from './declared.ts';
-import { elsewhere, notAPath, outsideRegion } from './misfits.ts';
+import { elsewhere, hintIfApart, notAPath, outsideRegion } from './misfits.ts';
 import {
   canBeMissing,
   misspeltHolder,
@@ -24,6 +24,7 @@ import {
 interface Named extends NamedResource {
   /** The input that names it. */
   readonly path: Keys;
+  readonly isLocal?: boolean;
 }
 
 export function checkNames(steps: readonly NamingStep[]): NameFindings {
@@ -59,7 +60,9 @@ function undeclaredIn(step: NamingStep, referring: Referring, declared: Declared
     (name) => !(reference.takesOthers && declared.isStrangers(name)),
   );
   const kinds = reference.to.filter((target) => !target.includes('/'));
-  const candidates = names.flatMap((name) => kinds.map((kind) => ({ kind, name, path })));
+  const candidates = names.flatMap((name) =>
+    kinds.map((kind) => ({ kind, name, path, isLocal: reference.isLocal === true })),
+  );
   if (candidates.some(({ kind, name }) => declared.covers(kind, name))) return [];
   return candidates.filter(canBeMissing).slice(0, 1);
 }
@@ -76,7 +79,11 @@ function spelledLike(written: string, wrong: string, right: string): string {
   return lastId(right).includes('@') && !isPath(written) ? lastId(right) : right;
 }
 
-function asReference(referrer: NamingStep, { kind, name, path }: Named, declared: DeclaredNames): UndeclaredReference {
+function asReference(
+  referrer: NamingStep,
+  { kind, name, path, isLocal }: Named,
+  declared: DeclaredNames,
+): UndeclaredReference {
   const { step } = referrer;
   const written = memberAt(step.input, path);
   const isShort = typeof written === 'string' && !isPath(written) && !/^(?:\w+:|organizations\/)/.test(written);
@@ -86,11 +93,14 @@ function asReference(referrer: NamingStep, { kind, name, path }: Named, declared
     // A replica's name is like its primary's.
     return found?.meant === referrer ? null : found;
   };
-  const hint = () =>
-    suggestionHint(suggestion(), (meant) => {
-      const right = typeof written === 'string' ? spelledLike(written, name, nameOf(meant)) : nameOf(meant);
-      return `"${right}", which step "${meant.step.address}" declares`;
-    });
+  const inWords = (meant: NamingStep) => {
+    const right = typeof written === 'string' ? spelledLike(written, name, nameOf(meant)) : nameOf(meant);
+    return `"${right}", which step "${meant.step.address}" declares`;
+  };
+  const hint = () => {
+    const found = suggestion();
+    return (isLocal && found?.isNear && hintIfApart(referrer, found.meant)) || suggestionHint(found, inWords);
+  };
   return {
     address: step.address,
     resourceType: kind,
@@ -101,7 +111,8 @@ function asReference(referrer: NamingStep, { kind, name, path }: Named, declared
     isNear: () => suggestion()?.isNear === true,
     warning: (knowledge) => {
       const which = knowledge === 'missing' ? 'does not exist and has no step' : 'no step declares';
-      const why = called === undefined ? '' : " A short name is a resource's name, and not a step's.";
+      const isMixedUp = called !== undefined && shortNameOf(nameOf(called)) !== shortNameOf(name);
+      const why = isMixedUp ? " A short name is a resource's name, and not a step's." : '';
       const detail = `"${path.join('.')}" means ${name}, which ${which}.${why}`;
       return stepDiagnostic(step, { code: 'REFERENCE_NOT_FOUND', path, detail, hint: hint() });
     },

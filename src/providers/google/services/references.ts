@@ -40,12 +40,12 @@ const NETWORK_LINK = { ...NETWORK, base: 'https://www.googleapis.com/compute/v1/
 const SUBNET = local(completed('compute.subnetworks'));
 const SUBNET_ID = { ...sent('compute.subnetworks', 'regions/{region}/subnetworks'), followsNetwork: true };
 const IN_NETWORK = { network: NETWORK, subnetwork: SUBNET };
-const IN_NETWORK_BY_ID = { network: NETWORK_ID, subnetwork: SUBNET_ID };
+const IN_NETWORK_BY_ID = { network: NETWORK_ID, subnetwork: local(SUBNET_ID) };
 const IN_NETWORK_AS_WRITTEN = { network: sent('compute.networks'), subnetwork: sent('compute.subnetworks') };
 const NETWORK_ATTACHMENT = sent('compute.networkAttachments');
 const ADDRESS = local(completed('compute.addresses'));
 const RANGE_ID = { ...sent('compute.addresses', 'global/addresses'), followsNetwork: true };
-const CONNECTOR_ID = sent('vpcaccess.connectors', 'locations/{region}/connectors');
+const CONNECTOR_ID = local(sent('vpcaccess.connectors', 'locations/{region}/connectors'));
 
 const ACCOUNT = { ...sent('iam.serviceAccounts'), nameIn: accountName };
 const ACCOUNT_NAME = { ...completed('iam.serviceAccounts'), nameIn: accountName };
@@ -107,7 +107,7 @@ const PARTIAL_ZONE = completed('zones/{name}');
 const DISK_TYPE = completed('zones/{zone}/diskTypes/{name} regions/{region}/diskTypes/{name}');
 const SNAPSHOT = { ...completed('compute.snapshots'), inTerraform: 'global/snapshots/{name}' };
 const DISK_SOURCES = { sourceImage: IMAGE, sourceSnapshot: SNAPSHOT };
-const DISK_AS_WRITTEN = unclearInTerraform(sent('compute.disks'));
+const SOURCE_DISK = unclearInTerraform(refused('compute.disks', 'projects/<project>/zones/<zone>/disks/<disk>'));
 const RESOURCE_POLICY = completed('compute.resourcePolicies');
 const MACHINE = unclearInTerraform(completed('compute.instances'));
 const MACHINE_ID = unclearInTerraform(sent('compute.instances', 'zones/{zone}/instances'));
@@ -252,7 +252,10 @@ const revision = () => ({
   ...below('containers.sourceCode.cloudStorageSource', OBJECT),
   'volumes.secret.secret': SECRET_ID,
   'volumes.gcs.bucket': BUCKET_ID,
-  'volumes.cloudSqlInstance.instances': sent('sqladmin.instances'),
+  'volumes.cloudSqlInstance.instances': {
+    ...refused('sqladmin.instances', '"{{ steps.<instance>.resource.connectionName }}"'),
+    takes: /:/,
+  },
   'vpcAccess.connector': CONNECTOR_ID,
   ...below('vpcAccess.networkInterfaces', IN_NETWORK_BY_ID),
 });
@@ -450,7 +453,12 @@ const byKind: ReferenceTable['byKind'] = {
     licenses: sent('compute.licenses'),
   }),
   'compute.firewallPolicies': () => below('rules', policyRule()),
-  'compute.firewallPolicies.associations': () => ({ attachmentTarget: sent('compute.networks') }),
+  'compute.firewallPolicies.associations': () => ({
+    attachmentTarget: {
+      ...refused('compute.networks', '"{{ steps.<network>.resource.selfLink }}", folders/<id> or organizations/<id>'),
+      takes: /\//,
+    },
+  }),
   'compute.firewallPolicies.rules': policyRule,
   'compute.firewalls': () => ({ network: PARTIAL_NETWORK, sourceServiceAccounts: EMAIL, targetServiceAccounts: EMAIL }),
   'compute.forwardingRules': () => ({
@@ -466,7 +474,7 @@ const byKind: ReferenceTable['byKind'] = {
     ipCollection: IP_COLLECTION,
   }),
   'compute.healthCheckServices': () => ({ healthChecks: HEALTH_CHECK }),
-  'compute.images': () => ({ ...DISK_SOURCES, sourceDisk: DISK_AS_WRITTEN }),
+  'compute.images': () => ({ ...DISK_SOURCES, sourceDisk: SOURCE_DISK }),
   'compute.instanceGroupManagers': () => ({
     instanceTemplate: TEMPLATE,
     'versions.instanceTemplate': TEMPLATE,
@@ -504,14 +512,14 @@ const byKind: ReferenceTable['byKind'] = {
     sourceInstance: fullOnly('compute.instances'),
     'sourceInstanceParams.diskConfigs.customImage': sent('compute.images'),
   }),
-  'compute.instantSnapshots': () => ({ sourceDisk: DISK_AS_WRITTEN }),
+  'compute.instantSnapshots': () => ({ sourceDisk: SOURCE_DISK }),
   'compute.interconnectAttachments': () => ({ router: ROUTER, 'l2Forwarding.network': NETWORK }),
-  'compute.machineImages': () => ({ 'sourceDiskEncryptionKeys.sourceDisk': DISK_AS_WRITTEN }),
+  'compute.machineImages': () => ({ 'sourceDiskEncryptionKeys.sourceDisk': SOURCE_DISK }),
   'compute.networkEdgeSecurityServices': () => ({ securityPolicy: SECURITY_POLICY }),
   'compute.networkEndpointGroups': () => ({
     ...IN_NETWORK,
-    'cloudRun.service': RUN_SERVICE_ID,
-    'cloudFunction.function': FUNCTION_ID,
+    'cloudRun.service': local(RUN_SERVICE_ID),
+    'cloudFunction.function': local(FUNCTION_ID),
     'networkEndpoints.instance': MACHINE_ID,
     pscTargetService: { ...sent('compute.serviceAttachments'), takesOthers: true },
   }),
@@ -537,7 +545,7 @@ const byKind: ReferenceTable['byKind'] = {
     nextHopNetwork: NETWORK,
   }),
   'compute.serviceAttachments': () => ({ natSubnets: SUBNET, 'consumerAcceptLists.networkUrl': NETWORK_LINK }),
-  'compute.snapshots': () => ({ sourceDisk: DISK_AS_WRITTEN }),
+  'compute.snapshots': () => ({ sourceDisk: SOURCE_DISK }),
   'compute.subnetworks': () => ({
     network: PARTIAL_NETWORK,
     ...rangeSources(),
@@ -676,14 +684,17 @@ const byKind: ReferenceTable['byKind'] = {
     'alertStrategy.notificationChannelStrategy.notificationChannelNames': CHANNEL,
   }),
   'monitoring.uptimeCheckConfigs': () => ({
-    'syntheticMonitor.cloudFunctionV2.name': sent('cloudfunctions.functions'),
+    'syntheticMonitor.cloudFunctionV2.name': fullOnly('cloudfunctions.functions'),
     'resourceGroup.groupId': sent('monitoring.groups', 'groups'),
     'internalCheckers.network': sent('compute.networks'),
   }),
   'pubsub.subscriptions': () => ({
     topic: { ...TOPIC, withoutKeys: 'projects/{project}/topics/{name}' },
     'deadLetterPolicy.deadLetterTopic': TOPIC,
-    'bigqueryConfig.table': sent('bigquery.datasets.tables'),
+    'bigqueryConfig.table': {
+      ...refused('bigquery.datasets.tables', '<project>.<dataset>.<table>'),
+      takes: /[.:].+\./,
+    },
     'cloudStorageConfig.bucket': BUCKET_ID,
     ...below(['bigqueryConfig', 'bigtableConfig', 'cloudStorageConfig', 'pushConfig.oidcToken'], {
       serviceAccountEmail: EMAIL,
@@ -762,9 +773,9 @@ const byKind: ReferenceTable['byKind'] = {
   'storage.buckets': () => ({
     'encryption.defaultKmsKeyName': KEY,
     'logging.logBucket': BUCKET_ID,
-    'ipFilter.vpcNetworkSources.network': sent('compute.networks'),
+    'ipFilter.vpcNetworkSources.network': fullOnly('compute.networks'),
   }),
-  'vpcaccess.connectors': () => ({ network: NETWORK_ID, 'subnet.name': SUBNET_ID }),
+  'vpcaccess.connectors': () => ({ network: NETWORK_ID, 'subnet.name': local(SUBNET_ID) }),
 };
 
 const byFieldName: ReferenceTable['byFieldName'] = [

@@ -359,8 +359,34 @@ test.each<[string, Step]>([
   ['resource.email', runningAs('worker')],
   ['storage.googleapis.com/<bucket>', ensure('audit', 'logging.sinks', { destination: 'archive' })],
   ["the API's host", ensure('audit', 'logging.sinks', { destination: `${PROJECT}/topics/logs` })],
+  [
+    'resource.connectionName',
+    service({ volumes: [{ name: 'cloudsql', cloudSqlInstance: { instances: ['orders'] } }] }),
+  ],
+  [
+    '<project>.<dataset>.<table>',
+    ensure('rows', 'pubsub.subscriptions', { topic: 'logs', bigqueryConfig: { table: 'events.clicks' } }),
+  ],
+  ['/disks/', ensure('golden', 'compute.images', { sourceDisk: 'boot' })],
+  [
+    '/networks/',
+    ensure('files', 'storage.buckets', { location: 'EU', ipFilter: { vpcNetworkSources: [{ network: 'main' }] } }),
+  ],
+  [
+    'resource.selfLink',
+    google('use', 'compute.firewallPolicies.associations.ensure', {
+      name: `${PROJECT}/global/firewallPolicies/base/associations/use`,
+      attachmentTarget: 'main',
+    }),
+  ],
 ])('a value that is too short for Google leads to %s', async (form, step) => {
-  expect(await warningsOf(await openProject(), [VPC, WORKER, step])).toEqual(one(form));
+  const others = [
+    VPC,
+    WORKER,
+    ensure('logs', 'pubsub.topics'),
+    google('base', 'compute.firewallPolicies.ensure', { name: `${PROJECT}/global/firewallPolicies/base` }),
+  ];
+  expect(await warningsOf(await openProject(), [...others, step])).toEqual(one(form));
 });
 
 test('places that fit give no warning, and neither does a step that writes nothing', async () => {
@@ -394,4 +420,38 @@ test.each([
   const cloud = await openProject();
   cloud.declare([ensure('edge', 'compute.routers', { name, network: 'main' })], KEYS);
   expect((await cloud.plan()).plan.steps[0]).toMatchObject({ desired: { network } });
+});
+
+describe('a resource in another region', () => {
+  const abroad = { ...subnet('main', { region: 'us-east1', ipCidrRange: '10.1.0.0/24' }), step: 'abroad' };
+  const inSubnet = (subnetwork: string) => service({ vpcAccess: { networkInterfaces: [{ subnetwork }] } });
+
+  test.each<[string, Step[]]>([
+    ["a group's service", [service({}), group({ region: 'us-east1', cloudRun: { service: 'web' } })]],
+    ["a cluster's subnet", [abroad, ensure('gke', 'container.clusters', { subnetwork: 'apps', initialNodeCount: 1 })]],
+    ["a service's subnet", [abroad, inSubnet('apps')]],
+    ['by its full name', [abroad, inSubnet(`${PROJECT}/regions/us-east1/subnetworks/apps`)]],
+    ['by its result', [abroad, inSubnet('{{ steps.abroad.resource.name }}')]],
+  ])('has to move, since no spelling reaches it: %s', async (_, steps) => {
+    const warnings = await warningsOf(await openProject(), [VPC, ...steps]);
+    expect(warnings).toEqual(one('put both in one region'));
+    expect(warnings[0]).not.toMatch(/did you mean|not a step's/);
+  });
+
+  test("is not suggested before its namesake in the step's own region", async () => {
+    const steps = [VPC, abroad, subnet('main'), machine({ subnetwork: 'aps' })];
+    expect(await warningsOf(await openProject(), steps)).toEqual(one('did you mean "apps", which step "apps"'));
+  });
+});
+
+test.each([
+  ['compute.addresses', { addressType: 'INTERNAL', subnetwork: 'apps' }],
+  ['compute.backendServices', { loadBalancingScheme: 'INTERNAL' }],
+  ['compute.forwardingRules', { loadBalancingScheme: 'INTERNAL' }],
+])('an internal one of %s is warned of until it has a region', async (kind, input) => {
+  const cloud = await openProject();
+  const warningsWith = (place: object) =>
+    warningsOf(cloud, [VPC, subnet('main'), ensure('inner', kind, { ...input, ...place })]);
+  expect(await warningsWith({})).toEqual(one('only in a region, and this one is global'));
+  expect(await warningsWith({ region: KEYS.region })).toEqual([]);
 });

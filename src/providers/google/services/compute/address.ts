@@ -14,7 +14,7 @@ export const refinement = refine('compute.addresses', {
       ),
     },
   },
-  create: { mayDrop: ['labels'] },
+  create: { mayDrop: ['labels'], onlyRegional: ({ subnetwork }) => (subnetwork ? "a subnet's address" : null) },
   changes: { knownInDepth: true },
   compare: { same: { ipVersion: unansweredDefault('IPV4'), addressType: unansweredDefault('EXTERNAL') } },
   deletion: {

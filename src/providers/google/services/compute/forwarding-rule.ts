@@ -15,6 +15,8 @@ export const refinement = refine('compute.forwardingRules', {
   create: {
     setsLater: ({ target }) => (PRIVATE_SERVICE_CONNECT.test(String(target)) ? ['labels'] : []),
     mayDrop: ['labels'],
+    onlyRegional: ({ loadBalancingScheme }) =>
+      loadBalancingScheme === 'INTERNAL' ? 'an INTERNAL forwarding rule' : null,
   },
   changes: {
     knownInDepth: true,

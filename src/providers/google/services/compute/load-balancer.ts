@@ -65,7 +65,11 @@ const healthCheck = refine('compute.healthChecks', {
 const limits = (...names: string[]) => names.map((name) => `backends.max${name}`);
 
 const backendService = refine('compute.backendServices', {
-  create: { refusal: (service, name) => whyTtlIsRefused(service) ?? whyLimitIsRefused(service, name) },
+  create: {
+    refusal: (service, name) => whyTtlIsRefused(service) ?? whyLimitIsRefused(service, name),
+    onlyRegional: ({ loadBalancingScheme }) =>
+      loadBalancingScheme === 'INTERNAL' ? 'an INTERNAL backend service' : null,
+  },
   requests: {
     additions: { cdnPolicy: 'which the cache mode does not use' },
     complete: { update: withoutUnusedTtls },
