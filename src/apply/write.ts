@@ -150,14 +150,15 @@ async function send(execution: Execution, runs: readonly StepRun[]): Promise<voi
   const intents = await loggedOrEnded();
   if (intents === null) return;
 
-  const advised = await Promise.all(results.map((result, index) => withReplaceOffer(result, runs[index])));
   const conclusions = intents.map(({ run, sequence }) => {
-    const result = advised[runs.indexOf(run)] ?? NO_ANSWER;
+    const result = results[runs.indexOf(run)] ?? NO_ANSWER;
     const facts = factsOfWrite(run, result).map((fact) => journal.stamp(fact));
     return { run, sequence, result, facts, isRepeat: repeatsUnansweredCreate(run, startedAt) };
   });
   const failure = await journal.conclude(conclusions).then(() => null, causeOf);
   const durationMs = ports.clock.now() - startedAt;
+  // A hint may need reads, so it waits until the outcomes are logged.
+  for (const one of conclusions) one.result = await withReplaceOffer(one.result, one.run);
   const succeeded = new Set(conclusions.flatMap(({ run, result }) => ('why' in result ? [] : run.address)));
   for (const { run, result, facts } of conclusions) {
     if ('resource' in result) run.publish(result.resource);
@@ -171,9 +172,9 @@ async function send(execution: Execution, runs: readonly StepRun[]): Promise<voi
   }
 }
 
-async function withReplaceOffer(result: WriteResult, run: StepRun | undefined): Promise<WriteResult> {
-  if (result.kind !== 'failed' || run?.withReplaceOffer === undefined) return result;
-  // The outcome is not logged yet, and must not be lost for a hint.
+async function withReplaceOffer(result: WriteResult, run: StepRun): Promise<WriteResult> {
+  if (result.kind !== 'failed' || run.withReplaceOffer === undefined) return result;
+  // The cloud's refusal must not be lost for a hint.
   return { ...result, why: await run.withReplaceOffer(result.why).catch(() => result.why) };
 }
 

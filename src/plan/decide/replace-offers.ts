@@ -38,10 +38,8 @@ async function waysPastRefusals(context: PlanContext, run: StepRun): Promise<rea
   if (instead !== undefined) return [instead];
   const owned = await ownedToReplace(context, run);
   const known = 'why' in owned ? [owned.why] : await knownRefusals(context, run, owned);
-  // A step that can be applied as it is sends no request for a hint.
-  const mayTry = run.change === 'blocked' && isConverging(context.prepared);
   const isSettled = known.some(({ code }) => code === 'NOT_REPLACEABLE');
-  const tried = mayTry && !isSettled ? await errorsOfTrial(context, run) : [];
+  const tried = isConverging(context.prepared) && !isSettled ? await errorsOfTrial(context, run) : [];
   const further = tried.filter(({ code }) => !known.some((one) => one.code === code));
   const ways = [...further.flatMap((one) => [detailOf(one), hintOf(one)]), ...known.map(hintOf)];
   return ways.length === 0
