@@ -30,7 +30,7 @@ import { declaredUsers } from './declared-users.ts';
 import { pruneAlone } from './delete-first.ts';
 import { uniqueName } from './obstacles.ts';
 import { enterCandidates, type Outcome, planDeletions, verdictOf } from './plan-deletions.ts';
-import { notPruned, removalsOf } from './removals.ts';
+import { AFTER_DEFERRAL, notPruned, removalsOf } from './removals.ts';
 import { playbookOf, type Undeclared } from './undeclared.ts';
 
 /**
@@ -141,6 +141,8 @@ async function withJointPrune(context: Planning, reason: Reason): Promise<Reason
   const why = mentions(reason.why, 'user_declared')
     ? phrase('needed_by', phrase('user_dropped', user.urn))
     : reason.why;
+  if (prepared.playbook.deferred?.some(({ stack }) => stack === user.stack))
+    return { ...reason, why, hint: AFTER_DEFERRAL };
   const plan = infra('plan', '--stacks', stacks.join(), '--prune');
   return {
     ...reason,

@@ -132,7 +132,7 @@ async function findAliases(context: Planning, pruned: readonly Removal[], declar
 }
 
 const UNPIN = advice`Send all traffic to the latest revision and drop the tags of earlier ones, apply that, then prune again: \`${infra('plan', PLAYBOOK, '--prune')}\`. Or use a delete step.`;
-const AFTER_DEFERRAL = advice`Apply this plan, and then the next one, which has that stack: ${infra('plan', PLAYBOOK, '--prune')}`;
+export const AFTER_DEFERRAL = advice`Apply this plan, and then the next one, which has that stack: ${infra('plan', PLAYBOOK, '--prune')}`;
 const AFTER_UPDATE = advice`Apply that update first, or in the same plan: ${infra('plan', PLAYBOOK, '--prune')}`;
 const CLEAR_FIELD = 'If you have only left the field out, declare it with an empty value, such as "".';
 const NAME_PLAYBOOKS = 'List every playbook of the stack in infra.yaml, such as';

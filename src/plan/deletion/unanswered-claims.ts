@@ -178,9 +178,9 @@ function waysOut(ownership: Ownership, claims: readonly Owned[], { stack, file, 
     hints.push(
       sentence`Protection keeps ${firstOf(kept)}. To delete such a resource, declare it in that stack with protect: false, apply that, and destroy it.`,
     );
-  if (shared[0] !== undefined)
+  if (shared.length > 0)
     hints.push(
-      advice`Another stack owns ${firstOf(shared)} too. To give up this stack's ownership: \`${infra('forget', shared[0].urn, '--stack', stack)}\``,
+      advice`Another stack owns ${firstOf(shared)} too. To give up this stack's ownership: \`${infra('forget', ...shared.map(({ urn }) => urn), '--stack', stack)}\``,
     );
   return hints;
 }

@@ -38,7 +38,8 @@ import type { FailedRead, Reads } from '../reads/reads.ts';
 import { grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
 import { lastId, relativeName } from '../tables/names.ts';
 
-const RENAME = 'Give the new resource another name, and use --prune.';
+const renaming = (moved: string) =>
+  `Give the new resource another name, move the ${moved} to it, and then use --prune.`;
 
 /** The old resource of a replacement, and the one that will take its place. */
 interface Replacing {
@@ -146,7 +147,9 @@ function kindsOwnRefusal({ next, live }: Pick<Replacing, 'next' | 'live'>): read
 function liveUsers({ next, live }: Pick<Replacing, 'next' | 'live'>): readonly Diagnostic[] {
   const links = next.rules.service.liveUsers?.(next.collection.kind, live) ?? [];
   const users = shortList(links.map((link) => relativeName(String(link))));
-  return users === '' ? [] : [refusal(`Google says that it is used by ${users}.`, `It is in use. ${RENAME}`)];
+  return users === ''
+    ? []
+    : [refusal(`Google says that it is used by ${users}.`, `It is in use. ${renaming('users')}`)];
 }
 
 /** Contents that the step declares as a field, such as a cluster's `nodePools`, come back with the create. */
@@ -177,7 +180,7 @@ async function contentsIn(collection: Collection, replacing: Replacing): Promise
       return NO_SUCH_LIST.has(page.status) ? [] : [{ ...page.why, severity: 'error', detail }];
     }
     const names = page.value.filter(isLoss).map((item) => inner.nameOf(item) || textAt(item, 'id'));
-    const hint = `A replacement would lose its contents: delete or move them first. Or: ${RENAME}`;
+    const hint = `A replacement would lose its contents: delete or move them first. Or: ${renaming('contents')}`;
     if (names.length > 0) return [refusal(`It has contents: ${shortList(names)}.`, hint)];
   }
   return [];

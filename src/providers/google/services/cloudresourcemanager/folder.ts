@@ -340,7 +340,7 @@ async function onRefused({ operation, request, failure, reads, looks }: Refusal)
   if (sibling === undefined) return isRepeat ? stillCreating(operation, `the folder "${name}" in ${parent}`) : null;
   if (isRepeat) return { kind: 'done', id: textAt(sibling, 'name'), resource: sibling, warnings: [] };
   const why = nameTaken(textAt(sibling, 'name'), parent, name);
-  const hint = advice`Plan again to take it as it is, or adopt it: ${infra('adopt', PLAYBOOK, '--target', { placeholder: '<step>' })}.`;
+  const hint = advice`Plan again to take it as it is, or adopt it: ${infra('adopt', PLAYBOOK, '--target', operation.declaration.address)}`;
   return failed(operation, change === 'create' ? { ...why, ...hinted(hint) } : why);
 }
 
