@@ -144,7 +144,7 @@ export class Cloud extends AnyCloud {
     const text = await response.text();
     if (!response.ok) throw new Error(`${method} ${path}: ${response.status} ${text}`);
     this.resetRequests();
-    return JSON.parse(text);
+    return text === '' ? null : JSON.parse(text);
   }
 
   get state(): WorldState {

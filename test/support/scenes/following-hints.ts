@@ -1,4 +1,6 @@
 // A person who meets a refusal, and does what its hint says.
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { AnyCloud } from '../cloud/any-cloud.ts';
 import { YcCloud } from '../cloud/yandex.ts';
@@ -14,13 +16,16 @@ interface Finding {
   readonly hint: string | null;
 }
 
-const FOREBODING = ['CONFLICT', 'STILL_OWNED', 'NOT_PRUNED', 'FIXED_FIELD_UNKNOWN'];
+const FOREBODING = ['CONFLICT', 'STILL_OWNED', 'NOT_PRUNED', 'FIXED_FIELD_UNKNOWN', 'KEY_STAYS', 'NO_PLAYBOOK'];
+export const CLEAN_UP = 'clean-up.yaml';
 
 export class Person<Cloud extends AnyCloud = AnyCloud> {
   steps: Steps = {};
   applied: Steps = {};
   flags: string[] = [];
-  verb: 'apply' | 'destroy' = 'apply';
+  topKeys: Keys = {};
+  /** The command that the person wants to get through. */
+  line = 'apply playbook.yaml';
   /** The steps whose resources the applies have deleted. */
   deleted: string[] = [];
   readonly #unread: Finding[] = [];
@@ -58,7 +63,12 @@ export class Person<Cloud extends AnyCloud = AnyCloud> {
   /** The apply's diagnostic of this code is the next refusal. */
   async failToApply(code: string): Promise<void> {
     this.write(this.steps);
-    const { steps, diagnostics } = JSON.parse((await this.cloud.converge(...this.flags)).stdout);
+    await this.meet(code, this.line, ...this.flags, '--confirm', await this.cloud.digestOf(this.line, ...this.flags));
+  }
+
+  /** The same for any command. */
+  async meet(code: string, line: string, ...flags: string[]): Promise<void> {
+    const { steps = [], diagnostics } = await this.cloud.json(line, ...flags);
     const found: Finding[] = [...steps.flatMap((step: Keys) => step['diagnostics']), ...diagnostics];
     this.#unread.push(...found.filter((one) => one.code === code));
   }
@@ -71,7 +81,8 @@ export class Person<Cloud extends AnyCloud = AnyCloud> {
   /** Runs a command of a hint as it is printed, and confirms it. */
   async paste(command: string): Promise<void> {
     const [program, ...words] = command.replaceAll("'", '').split(' ');
-    if (program === 'infra') await this.carryOut(words.join(' ').replace(/^plan/, 'apply'));
+    if (words[0] === 'recover') expectExit(await this.cloud.run(words), 0);
+    else if (program === 'infra') await this.carryOut(words.join(' ').replace(/^plan/, 'apply'));
     else if (this.cloud instanceof YcCloud) await this.cloud.yc(...words.slice(0, words.indexOf('--folder-id')));
   }
 
@@ -79,7 +90,7 @@ export class Person<Cloud extends AnyCloud = AnyCloud> {
   async refusal(): Promise<Finding | undefined> {
     if (this.#unread.length > 0) return this.#unread.shift();
     this.write(this.steps);
-    const line = `${this.verb.replace('apply', 'plan')} playbook.yaml`;
+    const line = this.line.replace(/^apply/, 'plan');
     const { steps = [], diagnostics } = await this.cloud.json(line, ...this.flags);
     const ofSteps = (some: Keys[]) => some.flatMap((step) => step['diagnostics']);
     const stopped = steps.filter(({ change, held }: Keys) => change === 'blocked' || held !== null);
@@ -91,7 +102,7 @@ export class Person<Cloud extends AnyCloud = AnyCloud> {
   write(steps: Steps, file = 'playbook.yaml'): void {
     const workflow = Object.entries(steps).map(([step, keys]) => ({ step, ...keys }));
     const playbook = { apiVersion: 'infra/v1', metadata: { name: 'shop' }, defaults: this.defaults, workflow };
-    this.cloud.writeText(file, JSON.stringify(playbook));
+    this.cloud.writeText(file, JSON.stringify({ ...playbook, ...this.topKeys }));
   }
 }
 
@@ -112,6 +123,26 @@ async function runCommands(person: Person, hint: string): Promise<void> {
 
 /** The reactions to a hint's words. The first that a hint has counts. */
 const WAYS: readonly (readonly [RegExp, Way])[] = [
+  [
+    /`(infra recover.*?)`, (?:then destroy with --prune|and the next plan deletes it)/,
+    (person, { words: [command = ''] }) => {
+      person.flags = ['--prune'];
+      return person.paste(command);
+    },
+  ],
+  [
+    /declare the old grant in its place, and apply with --prune/,
+    (person) => Object.assign(person, { steps: person.applied, flags: ['--prune'] }),
+  ],
+  [
+    /Apply this plan, and then the next one/,
+    async (person, { hint }) => {
+      const { cloud, line, flags } = person;
+      const { summary } = await cloud.json(line, ...flags, '--confirm', await cloud.digestOf(line, ...flags));
+      expect(summary.deleted).toBe(0);
+      await runCommands(person, hint);
+    },
+  ],
   [
     /plan with (--(?:replace|take-over) \w+(?: --include-found)?)/,
     (person, { words }) => person.flags.push(...String(words[0]).split(' ')),
@@ -219,13 +250,15 @@ export interface Scene<Cloud extends AnyCloud = AnyCloud> {
   /** Words of the first hint, so that the scene stays with its refusal. */
   readonly says?: string;
   readonly provoke: (person: Person<Cloud>) => Promise<unknown>;
+  /** The work in the cloud, if a hint says to move contents or users. */
+  readonly move?: (person: Person<Cloud>) => unknown;
   readonly hints: number;
   readonly deletes?: readonly string[];
 }
 
 export async function follow<Cloud extends AnyCloud>(
   person: Person<Cloud>,
-  { provoke, hints, says = '', deletes = [] }: Scene<Cloud>,
+  { provoke, move, hints, says = '', deletes = [] }: Scene<Cloud>,
 ): Promise<void> {
   await provoke(person);
   const followed: string[] = [];
@@ -236,9 +269,15 @@ export async function follow<Cloud extends AnyCloud>(
     const [pattern, way] = WAYS.find(([words]) => words.test(hint)) ?? [];
     if (way === undefined || followed.length > 2) throw new Error(`These hints lead nowhere:\n${followed.join('\n')}`);
     await way(person, { words: pattern?.exec(hint)?.slice(1) ?? [], step: found.address ?? '', hint });
+    if (/move the \w+ to it/.test(hint)) {
+      await person.deploy();
+      await move?.(person);
+    }
   }
   expect(followed, followed.join('\n')).toHaveLength(hints);
-  await person.carryOut(`${person.verb} playbook.yaml`, ...person.flags);
-  expect(person.deleted).toEqual(deletes);
-  if (person.verb === 'apply') expectExit(await person.cloud.plan('--detailed-exitcode'), 0);
+  // The scenes of `orphans` have one orphan, and their hints keep it.
+  if (person.line.startsWith('orphans')) expect(existsSync(join(person.cloud.folder, CLEAN_UP))).toBe(false);
+  else await person.carryOut(person.line, ...person.flags);
+  expect(person.deleted.toSorted()).toEqual(deletes.toSorted());
+  if (person.line.startsWith('apply')) expectExit(await person.cloud.plan('--detailed-exitcode'), 0);
 }
