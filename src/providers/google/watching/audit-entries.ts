@@ -38,9 +38,9 @@ const TOOLS: readonly (readonly [RegExp, Author['tool']])[] = [
   [/Mozilla\/5\.0/, 'console'],
 ];
 
-/** Within one project's log, its id, its number and `-` mean the same. */
+/** Within one project's log, its id, its number and `-` mean the same. A slash inside an id may be escaped. */
 export function comparable(name: string): string {
-  return name.replace(/^projects\/[^/]+/, 'projects/-');
+  return name.replace(/^projects\/[^/]+/, 'projects/-').replace(/%2F/gi, '/');
 }
 
 /** Null for an entry of another scope's log, and for one that records no change. */

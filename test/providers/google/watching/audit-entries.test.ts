@@ -40,6 +40,7 @@ test.each([
     entry('run Services.ReplaceService namespaces/shop/services/a', {}, labels({ location: 'r' })),
   ],
   [`container ${P}/locations/z/clusters/a`, entry(`container UpdateCluster ${P}/zones/z/clusters/a`)],
+  [`logging ${P}/metrics/nginx/5xx`, entry(`logging UpdateLogMetric ${P}/metrics/nginx%2F5xx`)],
   [`sqladmin ${P}/instances/a`, entry('cloudsql cloudsql.instances.update instances/a')],
   [`sqladmin ${P}/instances/a/databases/d`, entry('cloudsql cloudsql.instances.delete instances/shop:a')],
   [
