@@ -18,6 +18,8 @@ export interface DangerWords {
   readonly subject?: string | undefined;
   /** A plan's wording in place of the text, if the step's entry has the values. */
   readonly gist?: string | undefined;
+  /** The other fields that the text tells of, such as the ports of an open range. */
+  readonly furtherPaths?: readonly string[];
 }
 
 /** `ofField('sourceRanges', 'gains "0.0.0.0/0"')`. */

@@ -6,7 +6,7 @@ import type { DriftEntry, OrphanEntry, UncoveredGrant } from '../documents/repor
 import type { Author, UnmanagedEntry } from '../documents/watching.ts';
 import { forbids, type Violation } from '../policies/findings.ts';
 import { countMarks } from '../values/hidden.ts';
-import { canonicalJson, type Json, sha256Hex } from '../values/value.ts';
+import { canonicalJson, isJsonObject, type Json, sha256Hex } from '../values/value.ts';
 
 export interface Finding {
   readonly hash: string;
@@ -52,8 +52,10 @@ export function findingsOfEntry(entry: ShownEntry, isStrict: boolean): readonly 
     .filter(({ path }) => !excused.some((outer) => isAtOrBelow(path, outer)))
     .map(({ path, before, actual, danger = null, added_keys = [] }) => {
       const isHidden = countMarks(canonicalJson([actual, added_keys])) > 0;
+      // An added element moves whenever an earlier one comes or goes.
+      const place = before === null && isJsonObject(actual) && !isHidden ? path.replace(/\[\d+\]$/, '[]') : path;
       // A hidden value that turns dangerous shows only by its danger.
-      return { hash: shortHash('field', urn, path, before, actual, added_keys, isHidden && danger), path, isHidden };
+      return { hash: shortHash('field', urn, place, before, actual, added_keys, isHidden && danger), path, isHidden };
     });
   return why === null && fields.length > 0 ? fields : [...fields, ofResource];
 }

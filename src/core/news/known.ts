@@ -86,7 +86,9 @@ class Marker {
       if (old.length === 0) return item;
       for (const { path } of old.filter(({ isHidden }) => isHidden))
         this.#hidden.push(path === undefined ? nameOf(printed) : `${path} of ${nameOf(printed)}`);
-      const knownPaths = old.flatMap(({ path }) => path ?? []);
+      // A removed element and an added one can have the same position.
+      const newPaths = new Set(findings.filter(({ hash }) => !this.#known.has(hash)).map(({ path }) => path));
+      const knownPaths = old.flatMap(({ path }) => path ?? []).filter((path) => !newPaths.has(path));
       if (old.length < findings.length) return { ...item, knownPaths };
       const authors = new Map(old.flatMap(({ hash }) => this.#known.get(hash) ?? []).map((one) => [one.time, one]));
       const changed_by = [...authors.values()].sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
@@ -160,10 +162,11 @@ function withoutFields(entry: DriftEntry, paths: readonly string[]): DriftEntry 
   const diff = Object.entries(entry.diff).filter(([field]) => leaves.some((leaf) => leaf.field === field));
   const unmanaged_fields = entry.unmanaged_fields.filter(({ path }) => stays(path));
   const changes = [...leaves, ...unmanaged_fields];
-  const mayBeOfRest = ({ path }: DescribedDanger) => {
+  const mayBeOfRest = ({ path, furtherPaths = [] }: DescribedDanger) => {
     // A gained role has no path, and comes from a list.
     if (path === null) return changes.some((one) => one.path.includes('[') || typeof one.actual === 'object');
-    const isAt = (other: string) => isRelated(withoutPositions(other), withoutPositions(path));
+    const isAt = (other: string) =>
+      [path, ...furtherPaths].some((own) => isRelated(withoutPositions(other), withoutPositions(own)));
     return !paths.some(isAt) || changes.some((one) => isAt(one.path));
   };
   const { dangers = [], irreversible = [], remedies } = entry;

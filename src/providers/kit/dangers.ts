@@ -115,7 +115,8 @@ export function opensToInternet(rule: AddressRule = {}): DangerRule {
     if (!isInternet(found.value) || found.holders.some(letsNothingIn)) return null;
     const fields = ruleOf(found);
     const named = ports.flatMap((key) => (fields[key] == null ? [] : `${key} ${inlineValue(fields[key])}`));
-    return ofField(path, [inlineValue(found.value), ...named].join(', '));
+    const furtherPaths = ports.map((key) => path.replace(/[^.]+$/, key));
+    return { ...ofField(path, [inlineValue(found.value), ...named].join(', ')), furtherPaths };
   };
   return opening(describe, (found, open) => {
     const wider = open.filter(({ value }) => containsRange(value, found.value)).map((one) => portsIn(ruleOf(one)));

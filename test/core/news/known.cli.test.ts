@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { openInstance } from '../../../src/library/instance.ts';
+import { google } from '../../support/cloud/playbooks.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
 import { fakeHost } from '../../support/program/cli-host.ts';
 import {
@@ -52,6 +53,42 @@ test('a harmless change is no news, another field is, and so is a further change
   expect(stdout).not.toContain('sourceRanges');
   await editFirewall(cloud, { priority: 8 });
   expect((await cloud.drift(...KNOWN)).code).toBe(2);
+});
+
+test('a further port of a rule that is known to be open is a new danger', async () => {
+  const cloud = await shop();
+  const allowing = (...ports: string[]) => ({ ...OPEN, allowed: [{ IPProtocol: 'tcp', ports }] });
+  await editFirewall(cloud, allowing('443'));
+  await cloud.drift(...SAVE);
+  await editFirewall(cloud, allowing('443', '22'));
+  expect((await cloud.drift(...KNOWN)).stdout).toMatch(/Modified dangerously.*"22".*Public access/s);
+});
+
+const OWNERS = { role: 'OWNER', specialGroup: 'projectOwners' };
+const ANN = { role: 'WRITER', userByEmail: 'ann@acme.example' };
+const EVERYBODY = { role: 'READER', specialGroup: 'allAuthenticatedUsers' };
+
+/** The news of a dataset whose access list has changed on two days. */
+async function newsOfAccess(declared: object[], yesterday: object[], today: object[]) {
+  const name = `${SHOP}/datasets/sales`;
+  const cloud = await openShop([
+    google('sales', 'bigquery.datasets.ensure', { name, location: 'EU', access: declared }),
+  ]);
+  await byHand(cloud, 'bob', `PATCH bigquery bigquery/v2/${name}`, { access: yesterday });
+  await cloud.drift(...SAVE);
+  await byHand(cloud, 'bob', `PATCH bigquery bigquery/v2/${name}`, { access: today });
+  return cloud.drift(...KNOWN);
+}
+
+test('an added element stays known when it moves in its list', async () => {
+  const { code, stdout } = await newsOfAccess([OWNERS], [OWNERS, ANN, EVERYBODY], [OWNERS, EVERYBODY]);
+  expect([code, stdout]).toEqual([0, expect.stringContaining('1 known finding')]);
+});
+
+test('an element that takes the position of a known removal is shown', async () => {
+  const bob = { ...ANN, userByEmail: 'bob@acme.example' };
+  const { code, stdout } = await newsOfAccess([OWNERS, ANN, bob], [OWNERS], [OWNERS, EVERYBODY]);
+  expect([code, stdout]).toEqual([2, expect.stringMatching(/allAuthenticatedUsers.*Public access/s)]);
 });
 
 test('a failed read never becomes known', async () => {
