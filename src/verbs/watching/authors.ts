@@ -45,9 +45,17 @@ export async function withDriftAuthors(
     'playbook' in request && request.playbook !== null && untracked
       ? declaredResources(request, ownership, await withEarlyReads(request, ownership, request.playbook))
       : [];
-  const inquiryOf = ({ urn, stack, drift, desired, fields, unmanaged_fields }: DriftEntry): Inquiry | null => {
+  const inquiryOf = ({
+    urn,
+    stack,
+    drift,
+    desired,
+    fields,
+    leaves = [],
+    unmanaged_fields,
+  }: DriftEntry): Inquiry | null => {
     if (drift === 'missing' || drift === 'modified' || unmanaged_fields.length > 0)
-      return aboutOwned(request, ownership, urn, [...fields.map((path) => ({ path })), ...unmanaged_fields]);
+      return aboutOwned(request, ownership, urn, [...fields.map((path) => ({ path })), ...leaves, ...unmanaged_fields]);
     if (drift !== 'untracked') return null;
     const { item } =
       declared.find((one) => one.urn === urn || jsonEquals(displayObject(one.item.declaration.desired), desired)) ?? {};

@@ -30,12 +30,12 @@ export function subjectOf(finding: Finding): Subject | null {
   const subject = subjectOfFact(finding);
   const projects = finding.inheritsFrom?.map(ownerOf) ?? [];
   const inner = finding.paths?.flatMap((path) => innerNames(finding.resourceType, subject?.names ?? [], path)) ?? [];
-  return subject && { ...subject, loggedUnder: [...subject.loggedUnder, ...projects, ...inner] };
+  return subject && { ...subject, loggedUnder: [...subject.loggedUnder, ...projects, ...new Set(inner)] };
 }
 
 /** An element that is a resource itself, such as a cluster's pool, is logged under its own name. */
 function innerNames(kind: string, names: readonly string[], path: string): readonly string[] {
-  const [, list, id] = /^(\w+)\[([\w-]+)\]$/.exec(path) ?? [];
+  const [, list, id] = /^(\w+)\[([\w-]+)\]/.exec(path) ?? [];
   return list && GENERIC_KINDS.named(`${kind}.${list}`) ? names.map((name) => `${name}/${list}/${id}`) : [];
 }
 

@@ -164,3 +164,17 @@ test('--who names the author of a pool that was made by hand', async () => {
   );
   expect([report.code, JSON.stringify(report.resources)]).toEqual([2, expect.stringContaining('ann@acme.example')]);
 });
+
+test.each([
+  ['DELETE', '', {}],
+  ['POST', ':setManagement', { management: { autoRepair: false, autoUpgrade: true } }],
+])("--who names the author of %s%s on a pool of the cluster's own block", async (method, verb, body) => {
+  const cloud = await openBackOffice();
+  await byHand(cloud, 'ann', `${method} container v1/${CLUSTER}/nodePools/system${verb}`, body);
+  const report = await reportBeside(
+    cloud,
+    'drift --from-terraform tf.json --who --target google_container_cluster.apps',
+  );
+  expect(report.code).toBe(2);
+  expect(report.resources[0].changed_by[0]).toMatchObject({ who: 'ann@acme.example' });
+});
