@@ -64,7 +64,8 @@ export function withCarriedBaseline(
   );
   // A move by the cloud is accepted, or it would turn into drift when a step turns the autoscaler off.
   const changed = differencesSince(baseline, found, judge).filter(({ path }) => !isMovedByCloud(path, found));
-  const unaccepted = [...changed, ...dangerous];
+  const settled = written === undefined ? [] : revertedToDefault(run, baseline, now);
+  const unaccepted = [...changed, ...dangerous].filter(({ path }) => !settled.includes(path));
   const pending = [...unaccepted.map(({ path }) => path), ...unrecorded];
   const read = written === undefined ? now : seen(fact.desired);
   const carried =
@@ -76,6 +77,15 @@ export function withCarriedBaseline(
     withBaseline(fact, carried),
     earlier,
     undeclaredDifferences(carried, { now, read }, judge),
+  );
+}
+
+/** The paths at which a revert has left the default in place of no value. The next revert must not try them again. */
+function revertedToDefault(run: DecidedStep, baseline: Baseline, now: UndeclaredFields): readonly string[] {
+  const { revert } = run.item;
+  if (revert === undefined) return [];
+  return differencesSince(baseline, now, judgeOf(run)).flatMap(({ path, isNoChange }) =>
+    isNoChange && revert.fields[path]?.desired === null ? path : [],
   );
 }
 

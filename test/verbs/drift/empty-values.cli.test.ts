@@ -8,7 +8,7 @@ import { rewinding } from '../../support/cloud/shared-set-up.ts';
 import { DRIFT } from '../../support/scenes/terraform-shop.ts';
 import { reportBeside, stateOf, stored } from '../../support/scenes/terraform-states.ts';
 import { driftWithFields } from '../../support/scenes/undeclared-fields.ts';
-import { adopt, byHand, openShop, revert, SHOP } from '../../support/scenes/watching.ts';
+import { adopt, byHand, MACHINE, machine, openShop, revert, SHOP } from '../../support/scenes/watching.ts';
 
 const [TOPIC, MAIL] = [`${SHOP}/topics/orders`, `${SHOP}/subscriptions/mail`];
 const pushEndpoint = 'https://mail.acme.example/';
@@ -146,3 +146,16 @@ test("an apply keeps an empty object in the baseline while its member's change i
   await push(cloud, { noWrapper: {} });
   expect(await driftWithFields(cloud, '--strict')).toMatchObject(QUIET);
 });
+
+test.each([{}, { scheduling: { onHostMaintenance: 'MIGRATE' } }])(
+  '--revert puts the default in place of a first false, on a machine with %j',
+  async (more) => {
+    const cloud = await openShop([machine(more)]);
+    const scheduling = { ...more.scheduling, automaticRestart: false };
+    await byHand(cloud, 'ann', `POST compute compute/v1/${MACHINE}/setScheduling`, scheduling);
+    expect(await driftWithFields(cloud)).toMatchObject({ code: 2, fields: [{ before: null, actual: false }] });
+    await revert(cloud);
+    expect(await driftWithFields(cloud, '--strict')).toMatchObject(QUIET);
+    expect((await cloud.run(['plan', 'playbook.yaml', '--revert'])).stdout).not.toContain('automaticRestart');
+  },
+);

@@ -13,8 +13,10 @@ import { groupBy } from '../../../../core/graph.ts';
 import { eachLeaf, type Keys, memberAt } from '../../../../core/paths.ts';
 import { isInArguments } from '../../../../core/secrets/named-values.ts';
 import { isJsonObject, type Json, listOf, memberOf } from '../../../../core/values/value.ts';
+import { displacedDefault } from '../model/defaults.ts';
 import type { Field } from '../model/field.ts';
 import type { MergeInput } from './field-node.ts';
+import { isAbsent } from './scalars.ts';
 
 /** The result of the search for undeclared fields. */
 interface Walked extends FoundFields {
@@ -75,10 +77,19 @@ class Undoing {
     const partial = objects.find((object) => this.#wouldBePartial(object));
     if (partial !== undefined)
       return { paths: [path], why: `${partial.path} is gone, and only some of its fields can be put back.` };
+    return value === null ? this.#unset(own, objects) : { paths: [path], sets: { keys: own.declared, value } };
+  }
+
+  /** For a field that had no value. `objects` are the undeclared ones around it. */
+  #unset(own: FieldPlace, objects: readonly FieldPlace[]): Reversal {
+    const setTo = (value: Json) => ({ paths: [own.path], sets: { keys: own.declared, value } });
+    const liveAt = ({ live }: FieldPlace) => memberAt(this.#input.live, live) ?? null;
     // Several APIs take an object with `enabled: false`, but leave the feature on if the object is cleared.
-    if (value === null && this.#isOnlySwitch(own)) return { paths: [path], sets: { keys: own.declared, value: false } };
-    const added = value === null ? objects.find((object) => this.#isAddedWhole(object)) : undefined;
-    if (added === undefined) return { paths: [path], sets: { keys: own.declared, value } };
+    if (this.#isOnlySwitch(own) && liveAt(own) !== false) return setTo(false);
+    const added = objects.find((object) => this.#isAddedWhole(object));
+    // No update clears a `false` or `0`, or an object of them, so the default is written out.
+    const usual = displacedDefault(liveAt(own), own.field);
+    if (added === undefined || (usual !== null && isAbsent(liveAt(added), added.field))) return setTo(usual);
     const paths = pathsOf(this.#fields).filter((one) => isAtOrBelow(one, added.path));
     return { paths, within: added.path, sets: { keys: added.declared, value: null } };
   }

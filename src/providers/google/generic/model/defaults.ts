@@ -87,6 +87,13 @@ export function differsFromUnset(empty: Json, field: Field): boolean {
   return !omitsZero(field) && hasDefault(field) && !isDefault(empty, field);
 }
 
+/** The `true` or number that this `false` or `0` stands in place of. Null for any other value. */
+export function displacedDefault(value: Json, field: Field): Json {
+  if (value === null || !isEmptyMark(value) || !differsFromUnset(value, field)) return null;
+  const usual = defaultOf(field);
+  return typeof usual === 'function' || typeof usual === 'object' ? null : (usual ?? null);
+}
+
 /**
  * Whether somebody chooses something with an empty object here: it is one of several alternatives, a map's entry, or a
  * switch that has no members. Google adds and omits other empty objects freely.
