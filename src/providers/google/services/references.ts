@@ -517,7 +517,8 @@ const byKind: ReferenceTable['byKind'] = {
   'compute.machineImages': () => ({ 'sourceDiskEncryptionKeys.sourceDisk': SOURCE_DISK }),
   'compute.networkEdgeSecurityServices': () => ({ securityPolicy: SECURITY_POLICY }),
   'compute.networkEndpointGroups': () => ({
-    ...IN_NETWORK,
+    network: { ...NETWORK, withoutKeys: null },
+    subnetwork: SUBNET,
     'cloudRun.service': local(RUN_SERVICE_ID),
     'cloudFunction.function': local(FUNCTION_ID),
     'networkEndpoints.instance': MACHINE_ID,

@@ -455,3 +455,13 @@ test.each([
   expect(await warningsWith({})).toEqual(one('only in a region, and this one is global'));
   expect(await warningsWith({ region: KEYS.region })).toEqual([]);
 });
+
+test("an endpoint group with a full name may borrow a namesake's id, as in the releases", async () => {
+  const cloud = await openProject();
+  const theirs = ensure('theirs', 'compute.networks', { name: `${FOREIGN_PROJECT}/global/networks/main` });
+  const name = `${PROJECT}/zones/${KEYS.zone}/networkEndpointGroups/web`;
+  const network = '{{ steps.theirs.resource.name }}';
+  expect(
+    await warningsOf(cloud, [VPC, theirs, ensure('neg', 'compute.networkEndpointGroups', { name, network })]),
+  ).toEqual([]);
+});

@@ -20,7 +20,7 @@ interface Referrer {
 }
 
 const hasKeylessForms = onceWeakly((references: References) =>
-  Object.values(references).some((one) => one.withoutKeys),
+  Object.values(references).some((one) => one.withoutKeys !== undefined),
 );
 
 export function withFullReferences(input: ValueObject, referrer: Referrer): ValueObject {
@@ -41,7 +41,7 @@ export function withFullReferences(input: ValueObject, referrer: Referrer): Valu
 }
 
 function keylessName({ value, reference: { withoutKeys } }: Referring, own: string): string | undefined {
-  if (withoutKeys === undefined || typeof value !== 'string' || SHORT_NAME.exec(value)?.[2] !== value) return undefined;
+  if (withoutKeys == null || typeof value !== 'string' || SHORT_NAME.exec(value)?.[2] !== value) return undefined;
   const name = withoutKeys.replace('{project}', projectOf(own)).replace('{name}', value);
   return name.includes('//') ? undefined : name;
 }

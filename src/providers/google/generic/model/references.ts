@@ -26,8 +26,9 @@ export interface Reference {
   /**
    * For `completed`: the name in a step that takes nothing from the keys of place, also in a delete. The digests of
    * released plans have this spelling, and such a step's references are not held against other steps' places.
+   * Null: the spelling is the usual one, and only the results of other steps go unchecked.
    */
-  readonly withoutKeys?: string;
+  readonly withoutKeys?: string | null;
   /** The relative name behind a value that is no plain path, in the resource `own`. Null if there is none to check. */
   readonly nameIn?: (value: string, own: string) => string | null;
   /** The field takes other things too, and often a stranger's resource. A project that the run lacks is not checked. */
