@@ -19,6 +19,11 @@ export function idOf(name: string): string {
   return name.slice(name.indexOf('/') + 1);
 }
 
+/** `p`, for a project that is written as `p` or as `projects/p`. */
+export function bareProject(project: string): string {
+  return project.replace(/^projects\//, '');
+}
+
 /** Turns the id `1` into `organizations/1`, and leaves a full name alone. */
 export function withCollection(collection: string, text: string): string {
   return text.includes('/') ? text : `${collection}/${text}`;

@@ -15,8 +15,7 @@ import {
   type TextOptions,
   textField,
 } from '../../kit/inputs.ts';
-import { hasWildcard, withCollection } from '../names.ts';
-import { bareProject } from '../tables/names.ts';
+import { bareProject, hasWildcard, withCollection } from '../names.ts';
 
 // The inputs that several kinds have. An input of one kind is in that kind's file.
 

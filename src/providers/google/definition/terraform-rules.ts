@@ -2,8 +2,8 @@ import type { Governed, ListPart, ParentList } from '../../../core/documents/ter
 import type { ImportTarget, UnmanagedEntry } from '../../../core/documents/watching.ts';
 import { type Json, type JsonObject, mapMembers } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
+import { bareProject } from '../names.ts';
 import type { Reads } from '../reads/reads.ts';
-import { bareProject } from '../tables/names.ts';
 import { type Attribute, type Attributes, type Block, mapBlocks, type TranslatedStep } from './terraform-attributes.ts';
 
 /** The exceptions of a Terraform type to the general rules in `terraform/locate.ts` and `terraform/fields.ts`. */

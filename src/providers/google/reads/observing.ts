@@ -6,6 +6,7 @@ import { display, type JsonObject, textAt } from '../../../core/values/value.ts'
 import { changeOfFields, type Declared } from '../../kit/change.ts';
 import { about } from '../../kit/linking.ts';
 import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
+import { bareProject } from '../names.ts';
 import { creationTimeIn } from './creation-time.ts';
 import { type FailedRead, isApiOff, isProject, type Reads } from './reads.ts';
 
@@ -55,7 +56,7 @@ export async function awaitsApi(answer: FailedRead, { pending, peers = [] }: Tar
   if (answer.why.code !== 'API_DISABLED' || pending.size === 0) return false;
   if (isApiOff(answer)) return true;
   const { service, consumer = '' } = answer.refusal?.metadata ?? {};
-  const named = consumer.replace(/^projects\//, '');
+  const named = bareProject(consumer);
   for (const { address, desired } of peers) {
     if (!pending.has(address) || service === undefined || desired['service'] !== service) continue;
     const id = textAt(desired, 'project_id');

@@ -95,11 +95,6 @@ export function projectOf(name: string): string {
   return /^projects\/([^/]+)/.exec(name)?.[1] ?? '';
 }
 
-/** `p`, for a project that is written as `p` or as `projects/p`. */
-export function bareProject(project: string): string {
-  return project.replace(/^projects\//, '');
-}
-
 /** `/topics/t` for `projects/p/topics/t`, so the same whether an id or a number names the project. */
 export function afterProject(name: string): string {
   return name.replace(/^projects\/[^/]+/, '');

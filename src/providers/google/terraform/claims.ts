@@ -7,7 +7,8 @@ import type { Instance, TerraformDocument } from '../../kit/terraform/document.t
 import { objectsIn } from '../../kit/terraform/json.ts';
 import { Attributes, unlessUntranslatable } from '../definition/terraform-attributes.ts';
 import { Resource } from '../generic/model/resource.ts';
-import { bareProject, projectOf, relativeName } from '../tables/names.ts';
+import { bareProject } from '../names.ts';
+import { projectOf, relativeName } from '../tables/names.ts';
 import { isNumber } from '../transport/failure-details.ts';
 import { joiningOf } from './joining.ts';
 import { type Located, placesOf } from './locate.ts';

@@ -1,3 +1,4 @@
+import { bareProject } from '../names.ts';
 import type { ApiCall, ApiFailure, GoogleService } from './client.ts';
 
 // Google names a project, a service or a permission in a refusal's metadata, in a violation or only in its message.
@@ -102,7 +103,7 @@ export function mayNotExist({ call, message }: Details): boolean {
 /** The project that Google counted the call against. */
 export function consumerOf(details: Pick<Details, 'metadata' | 'message' | 'quotaProject'>): string | undefined {
   const { metadata, message, quotaProject } = details;
-  const named = metadata['consumer']?.replace(/^projects\//, '') ?? metadata['containerInfo'];
+  const named = consumerIn(metadata) ?? metadata['containerInfo'];
   return named ?? /has not been used in project (\S+) before/.exec(message)?.[1] ?? quotaProject ?? undefined;
 }
 
@@ -134,7 +135,7 @@ export function lacksQuotaProject(details: Details): boolean {
 }
 
 export function unbilledProject(details: Details): string | undefined {
-  return parameter(details, 'project')[0] ?? details.metadata['consumer']?.replace(/^projects\//, '');
+  return parameter(details, 'project')[0] ?? consumerIn(details.metadata);
 }
 
 export function servicesNamed(details: Details): readonly string[] {
@@ -157,4 +158,8 @@ export function parameter(
 ): readonly string[] {
   if (metadata[key] !== undefined) return [metadata[key]];
   return violations.flatMap(({ subject }) => (subject.startsWith('?') ? new URLSearchParams(subject).getAll(key) : []));
+}
+
+function consumerIn({ consumer }: ApiFailure['metadata']): string | undefined {
+  return consumer && bareProject(consumer);
 }

@@ -3,7 +3,7 @@
 import type { HierarchyNode, Locatable, Locator } from '../../../../core/documents/places.ts';
 import { firstQuoted } from '../../../../core/steps/address.ts';
 import { objectOf } from '../../../../core/values/value.ts';
-import { bareProject } from '../../tables/names.ts';
+import { bareProject } from '../../names.ts';
 
 /** Outermost first. Empty if nothing is known. */
 type Path = readonly HierarchyNode[];

@@ -3,8 +3,8 @@ import { isGeneratedLabel } from '../../definition/generated-labels.ts';
 import { answered, gone } from '../../definition/terraform-answers.ts';
 import { type Attributes, isBlock, type TranslatedStep, Withheld } from '../../definition/terraform-attributes.ts';
 import { importedByName, plainSteps, type TerraformRules, within } from '../../definition/terraform-rules.ts';
-import { idOf } from '../../names.ts';
-import { bareProject, encodeName, lastId } from '../../tables/names.ts';
+import { bareProject, idOf } from '../../names.ts';
+import { encodeName, lastId } from '../../tables/names.ts';
 import { billingAccount } from '../cloudbilling/terraform.ts';
 
 const TAG_BINDING = within('cloudresourcemanager.tagBindings', '{parent}', {

@@ -1,6 +1,6 @@
 import { answered, gone } from '../../definition/terraform-answers.ts';
 import { plainSteps, type TerraformRules } from '../../definition/terraform-rules.ts';
-import { bareProject } from '../../tables/names.ts';
+import { bareProject } from '../../names.ts';
 import { enabledServices } from './service.ts';
 
 export const terraform: TerraformRules = {
