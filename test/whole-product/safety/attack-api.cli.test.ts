@@ -258,6 +258,7 @@ describe('an API that lies to an apply', () => {
     cloud.emulator.addFault(policy({ bindings: [] }));
     const ended = await cloud.run(['apply', 'foundation.yaml', '--confirm', digest]);
     expectBounded(cloud, ended);
+    expect(ended.code).toBe(7);
     const written = cloud.emulator.requests.filter(({ path }) => path.endsWith(':setIamPolicy'));
     expect(written.filter(({ body }) => !JSON.stringify(body).includes('"etag":'))).toEqual([]);
   });
@@ -358,6 +359,7 @@ describe('an untrusted log', () => {
     const digest = await storePlan(cloud);
     const ended = await cloud.run(['apply', '--confirm', digest]);
     expectBounded(cloud, ended);
+    expect(ended.code).toBe(0);
     expect(cloud.emulator.requests.some(({ path }) => path.includes('..'))).toBe(false);
   });
 

@@ -62,7 +62,7 @@ describe('a yc that', () => {
     const { code: exit, stdout } = await cloud.run(argv, env);
     expect(Date.now() - started).toBeLessThan(20_000);
     const plan: Planned['plan'] = JSON.parse(stdout);
-    expect(exit).not.toBe(0);
+    expect(exit).toBe(6);
     expect(codesOf(stepAt(plan, 'network').diagnostics)).toEqual([code]);
     expect(cloud.commands.filter((words) => words === 'vpc network list')).toHaveLength(1);
   });
