@@ -163,6 +163,24 @@ test.each(Array.from({ length: casesOf(10) }, (_, at) => at + 1))(
   },
 );
 
+test("no format changes a policy's description or an exemption's reason", async () => {
+  const cloud = await openCloudInside();
+  cloud.declare(BASE);
+  const { report } = await cloud.converge();
+  const folder = stepAt(report, 'media').provider_fact?.resource_id;
+  const [description, reason] = [`azq: none under ${folder} yet.`, `bzq: it leaves ${folder} in May.`];
+  const common = { resourceTypes: ['google.logging.sinks'], actionType: 'DENY', description };
+  const conditions = { violated: 'true', exempted: 'true', undecided: 'int(resource.destination) > 0' };
+  for (const [name, condition] of Object.entries(conditions))
+    cloud.writeText(`policies/${name}.json`, JSON.stringify({ ...common, name, condition }));
+  const exempt = [{ policy: 'exempted', urn: '*sinks/all', reason }];
+  cloud.writeText('infra.yaml', JSON.stringify({ policies: ['policies/*.json'], exempt }));
+  const sink = { name: `${SHOP}/sinks/all`, destination: 'storage.googleapis.com/acme-logs' };
+  cloud.declare([...BASE, google('sink', 'logging.sinks.ensure', sink)]);
+  const plan = await expectWhole(cloud, 'plan playbook.yaml', [description, reason]);
+  expectAll(plan('html'), [description, reason, 'POLICY_VIOLATED', 'POLICY_UNDECIDED']);
+});
+
 test("an import block has a name whole that ends in a folder's number", async () => {
   const cloud = await openCloudInside();
   cloud.declare(BASE);

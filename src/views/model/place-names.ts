@@ -121,10 +121,15 @@ export function valuesOf(item: Partial<Record<(typeof WITH_VALUES)[number], unkn
   return [...WITH_VALUES.map((key) => item[key]), item.unmanaged_fields?.map(({ before, actual }) => [before, actual])];
 }
 
+/** Their details are the user's own texts: a policy's description, and an exemption's reason. */
+const IN_USERS_WORDS: readonly Diagnostic['code'][] = ['POLICY_VIOLATED', 'POLICY_UNDECIDED', 'POLICY_EXEMPTED'];
+
 export function titledDiagnostics(
   items: readonly Diagnostic[],
   places: PlaceNames,
   values: unknown,
 ): readonly Diagnostic[] {
-  return items.map((item) => ({ ...item, ...detailed(titledProse(detailOf(item), places, values)) }));
+  return items.map((item) =>
+    IN_USERS_WORDS.includes(item.code) ? item : { ...item, ...detailed(titledProse(detailOf(item), places, values)) },
+  );
 }
