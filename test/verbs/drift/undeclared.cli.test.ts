@@ -231,3 +231,10 @@ test("Yandex's undeclared fields are watched too", async () => {
     { path: 'deletion_protection', before: true, actual: false, danger: 'protection-off', verdict: 'drift' },
   ]);
 });
+
+test('a member that changes the meaning of a declared element is printed once', async () => {
+  const cloud = await openShop([ssh({ allowed: [{ IPProtocol: 'tcp' }] })]);
+  await patchFirewall(cloud, { allowed: [{ IPProtocol: 'tcp', ports: ['22'] }] });
+  const { stdout } = await cloud.run(['drift', 'playbook.yaml']);
+  expect(stdout.match(/allowed\[0\]\.ports: /g)).toHaveLength(1);
+});

@@ -1,4 +1,5 @@
 import { ranked } from '../../../core/changes/dangers.ts';
+import { differencesOf } from '../../../core/changes/differences.ts';
 import { LEFT_OUT } from '../../../core/changes/omissions.ts';
 import { type Diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { Verdict } from '../../../core/documents/plan.ts';
@@ -202,13 +203,16 @@ function resourceEntry(
   const ofStack = report.stack === null ? `(stack ${escapeText(item.stack)})` : '';
   const sort = terraform && (groupOf(item) === 'deploy' ? 'deployed' : 'not in the state');
   const since = item.drift === 'untracked' ? 'ever' : 'fact';
+  // A member that displaces a declared one, or changes its meaning, is in both lists.
+  const declared = new Set(differencesOf(item).map(({ path }) => path));
+  const undeclared = item.unmanaged_fields.filter(({ path }) => !declared.has(path));
   return entry(escapeText(item.urn), {
     text: report.states ? (terraform ? `(${placeWords(terraform)})` : '') : ofStack,
     status: HARMLESS[groupOf(item)] ?? 'deviates',
     rule: ruleOf(item),
     details: [
       ...diffDetails(item, 'drift', places),
-      ...item.unmanaged_fields.flatMap((field) =>
+      ...undeclared.flatMap((field) =>
         unmanagedDetails(
           { unmanaged_fields: [field] },
           places,
