@@ -40,12 +40,11 @@ export function googleSchema(services: readonly string[], describe?: Describe): 
   return { actions, otherActions: otherActions(actions), toolKeys: {}, definitions: types.definitions };
 }
 
-/** Many kinds have rules for their deletion, lock or dangers alone. Their fields would multiply the schema's size. */
+/** Many kinds have rules for their deletion, lock, dangers or drift alone. Their fields would multiply the schema's size. */
 function describesFields({ naming, input, changes, compare, lists, choices, health, update }: Rules): boolean {
   if (input.staysUntyped) return false;
-  return (
-    Object.keys({ ...naming, ...input, ...changes, ...compare, ...lists, ...choices, ...health, ...update }).length > 0
-  );
+  const keys = Object.keys({ ...naming, ...input, ...changes, ...compare, ...lists, ...choices, ...health, ...update });
+  return keys.some((key) => key !== 'movedWhile');
 }
 
 function knownService(given: string): string {

@@ -41,7 +41,6 @@ export const refinement = [
     },
   }),
   refine('bigtableadmin.instances.clusters', {
-    input: { staysUntyped: true },
     // A step declares the size unless an autoscaler sets it.
     compare: { movedWhile: { serveNodes: ({ clusterConfig }) => 'clusterAutoscalingConfig' in Object(clusterConfig) } },
     deletion: { holdsData: true, refused: { contents: ['backups'] } },
