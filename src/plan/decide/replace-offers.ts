@@ -39,7 +39,9 @@ async function waysPastRefusals(context: PlanContext, run: StepRun): Promise<rea
   const owned = await ownedToReplace(context, run);
   const known = 'why' in owned ? [owned.why] : await knownRefusals(context, run, owned);
   const isSettled = known.some(({ code }) => code === 'NOT_REPLACEABLE');
-  const tried = isConverging(context.prepared) && !isSettled ? await errorsOfTrial(context, run) : [];
+  // A clean plan sends no request for a hint.
+  const mayTry = isConverging(context.prepared) && run.change !== 'none';
+  const tried = mayTry && !isSettled ? await errorsOfTrial(context, run) : [];
   const further = tried.filter(({ code }) => !known.some((one) => one.code === code));
   const ways = [...further.flatMap((one) => [detailOf(one), hintOf(one)]), ...known.map(hintOf)];
   return ways.length === 0

@@ -7,6 +7,7 @@ import type { Planning } from '../context.ts';
 import { StepGraph } from '../graph/step-graph.ts';
 import type { VerbOptions } from '../ports.ts';
 import { isByAuthority } from '../prepare/link.ts';
+import { prunesUndeclared } from '../prepare/prepare.ts';
 import { showStep } from '../show.ts';
 import type { StepRun } from '../step-run.ts';
 import type { Collision } from './collisions.ts';
@@ -70,8 +71,8 @@ function whyNotFirst({ prepared, ownership }: Planning, graph: StepGraph, { writ
   if (deletion === null) {
     const owned = ownership.entryOf(urn);
     const hasData = clash.losesData || (owned !== null && ownership.holdsData(owned));
-    const withPrune = 'With --prune, the old resource is deleted first, unless the plan says that it stays.';
-    return warning('which this plan does not delete', hasData ? byItself(SAVE) : withPrune);
+    const way = prunesUndeclared(prepared) ? DESPITE_PRUNE : WITH_PRUNE;
+    return warning('which this plan does not delete', hasData ? byItself(SAVE) : way);
   }
   const data = clash.losesData ? deletion : deletedWith(deletion, graph.runs).find(losesData);
   if (data !== undefined)
@@ -84,6 +85,9 @@ function whyNotFirst({ prepared, ownership }: Planning, graph: StepGraph, { writ
 }
 
 const SAVE = 'save the data, and ';
+const WITH_PRUNE = 'With --prune, the old resource is deleted first, unless the plan says that it stays.';
+const DESPITE_PRUNE =
+  'Change the new resource so that both can exist. Or let the old one go first: a plan of the whole playbook deletes it, or says why it stays.';
 
 /**
  * The `infra plan` command that prunes only the resources with these URNs. That plan selects no step that creates a

@@ -36,6 +36,15 @@ describe('records that cannot exist together', () => {
     expect(methodsOf(cloud)).toEqual(['DELETE', 'POST', 'POST']);
   });
 
+  it('get no offer of --prune in a plan that prunes, and keeps the old one', async () => {
+    const cloud = await editedTo(record('A', '203.0.113.1', { protect: true }));
+    await cloud.converge();
+    cloud.declare([zone('a.example.'), CNAME]);
+    const [conflict] = stepAt((await cloud.plan('--prune')).plan, 'www').diagnostics;
+    expect(conflict).toMatchObject({ code: 'CONFLICT', hint: expect.stringContaining('so that both can exist') });
+    expect(conflict?.hint).not.toContain('--prune');
+  });
+
   it('keep the old one if a dependency of the new one fails', async () => {
     const cloud = await editedTo({ ...topic(), step: 'first' }, { ...CNAME, depends_on: ['first'] });
     cloud.emulator.addFault({ method: 'PUT', action: REFUSE });

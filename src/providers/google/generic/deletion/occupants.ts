@@ -69,7 +69,10 @@ function remedy(resource: Resource, usual: Hint): Hint {
   const option = resource.rules.deletion.refused?.option ?? (hasForce ? 'force' : null);
   return option === null
     ? usual
-    : joinHints([usual, `Or apply options: { ${option}: true } to its step, to delete it regardless.`], ' ');
+    : joinHints(
+        [usual, `Or apply options: { ${option}: true } to a step that declares it, to delete it regardless.`],
+        ' ',
+      );
 }
 
 async function occupantsOf(resource: Resource, live: Live, reads: Reads): Promise<readonly Found[]> {

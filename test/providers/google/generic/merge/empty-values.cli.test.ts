@@ -82,6 +82,16 @@ describe('an empty object', () => {
     expect(await planned(cloud, steps)).toEqual(['none', 'EMPTY_NOT_SENT']);
     expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).not.toContain('everything is as');
   });
+
+  it('that no update can set costs a clean plan no request for its hint', async () => {
+    const cloud = await openProject();
+    const input = { name: `${PROJECT}/global/instanceTemplates/web`, description: 'web' };
+    const template = (fields = {}) => [google('it', 'compute.instanceTemplates.ensure', { ...input, ...fields })];
+    await applySteps(cloud, template());
+    cloud.emulator.resetRequests();
+    expect(await planned(cloud, template({ sourceInstanceParams: {} }))).toEqual(['none', 'EMPTY_NOT_SENT']);
+    expect(cloud.emulator.requests.map(({ path }) => path)).toEqual([expect.stringContaining(input.name)]);
+  });
 });
 
 it('--prune clears an optional object whose members are required', async () => {
