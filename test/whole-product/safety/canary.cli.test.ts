@@ -280,13 +280,13 @@ describe('a misplaced secret', () => {
     [
       'the log in the environment',
       ['plan', 'foundation.yaml'],
-      { INFRA_EVENTLOG: `postgres://user:${SECOND_CANARY}@db.example` },
+      { INFRA_EVENTLOG: `postgres://user:${SECOND_CANARY}@127.0.0.1:1` },
       foundationPlaybook,
       /PostgreSQL|password/,
     ],
     [
       '--eventlog',
-      ['plan', 'foundation.yaml', '--eventlog', `https://user:${SECOND_CANARY}@db.example/log`],
+      ['plan', 'foundation.yaml', '--eventlog', `https://user:${SECOND_CANARY}@127.0.0.1:1/log`],
       {},
       foundationPlaybook,
       /password|read/i,
