@@ -81,7 +81,7 @@ test('--grants fails where it could not look, and still lists the rest', async (
   cloud.deny(`${nameOf(cloud, 'staff')}/memberships`);
   const denied = await why(cloud, ANN, 'playbook.yaml', '--grants');
   expect(denied).toMatchObject({ searched: [ADMINS, ORG], roles: [{}, {}] });
-  expect([withoutAuth.code, denied.code]).not.toContain(0);
+  expect([withoutAuth.code, denied.code]).toEqual([4, 4]);
   expectExit(await cloud.run(['why', 'own', '--grants']), 3);
 });
 

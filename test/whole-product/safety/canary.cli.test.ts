@@ -125,23 +125,25 @@ describe.each(FORMATS.map((flags) => [flags.slice(0, 2).join(' '), flags] as con
 describe.each(FORMATS.slice(0, 2).map((flags) => [flags.slice(0, 2).join(' '), flags] as const))(
   '%s, and',
   (_name, flags) => {
-    it.each<[string, Answer]>([
-      ['401', echoing(401, 'UNAUTHENTICATED')],
-      ['403', echoing(403, 'PERMISSION_DENIED')],
-      ['404', echoing(404, 'NOT_FOUND')],
-      ['400', echoing(400, 'INVALID_ARGUMENT')],
-      ['501', echoing(501, 'UNIMPLEMENTED')],
+    it.each<[string, number[], Answer]>([
+      ['401', [4, 4, 4], echoing(401, 'UNAUTHENTICATED')],
+      ['403', [6, 6, 6], echoing(403, 'PERMISSION_DENIED')],
+      ['404', [0, 6, 5], echoing(404, 'NOT_FOUND')],
+      ['400', [6, 6, 6], echoing(400, 'INVALID_ARGUMENT')],
+      ['501', [6, 6, 6], echoing(501, 'UNIMPLEMENTED')],
       [
         'a page',
+        [6, 6, 6],
         (met, response) =>
           page(403, `<h1>${met.headers.authorization}</h1>`, { 'x-echo': met.headers.authorization ?? '' })(
             met,
             response,
           ),
       ],
-      ['a cut page', (met, response) => page(200, `{"name": "${met.headers.authorization}`)(met, response)],
+      ['a cut page', [6, 6, 6], (met, response) => page(200, `{"name": "${met.headers.authorization}`)(met, response)],
       [
         'a success',
+        [6, 6, 5],
         (met, response) =>
           json(200, {
             name: met.headers.authorization,
@@ -149,7 +151,7 @@ describe.each(FORMATS.slice(0, 2).map((flags) => [flags.slice(0, 2).join(' '), f
             folders: [{ name: `folders/${met.headers.authorization}`, displayName: met.headers.authorization }],
           })(met, response),
       ],
-    ])('a server that repeats the token in %s', async (_case, answer) => {
+    ])('a server that repeats the token in %s', async (_case, exits, answer) => {
       const server = await hostile(answer);
       const cloud = await openFoundation({ playbook: () => foundationPlaybook(server.url) });
       const env = { ...ENV, INFRA_ALLOW_ENDPOINT: server.url };
@@ -163,7 +165,7 @@ describe.each(FORMATS.slice(0, 2).map((flags) => [flags.slice(0, 2).join(' '), f
         env,
       );
       expect(server.requests.some(({ headers }) => headers.authorization === `Bearer ${CANARY}`)).toBe(true);
-      expect(ends.map(({ code }) => code)).not.toContain(1);
+      expect(ends.map(({ code }) => code)).toEqual(exits);
       expect(leaks).toEqual([]);
     });
   },
@@ -276,13 +278,14 @@ describe('an endpoint that the caller did not allow', () => {
 });
 
 describe('a misplaced secret', () => {
-  it.each<[string, readonly string[], Readonly<Record<string, string>>, (url: string) => string, RegExp]>([
+  it.each<[string, readonly string[], Readonly<Record<string, string>>, (url: string) => string, RegExp, number]>([
     [
       'the log in the environment',
       ['plan', 'foundation.yaml'],
       { INFRA_EVENTLOG: `postgres://user:${SECOND_CANARY}@127.0.0.1:1` },
       foundationPlaybook,
       /PostgreSQL|password/,
+      3,
     ],
     [
       '--eventlog',
@@ -290,6 +293,7 @@ describe('a misplaced secret', () => {
       {},
       foundationPlaybook,
       /password|read/i,
+      3,
     ],
     [
       'an allowed endpoint',
@@ -297,6 +301,7 @@ describe('a misplaced secret', () => {
       {},
       foundationPlaybook,
       /password|origin/i,
+      3,
     ],
     [
       'an unknown input',
@@ -308,6 +313,7 @@ describe('a misplaced secret', () => {
           `display_name: Acme Web, api_key: "${SECOND_CANARY}",`,
         ),
       /api_key/,
+      3,
     ],
     [
       'an unknown key of auth',
@@ -318,6 +324,7 @@ describe('a misplaced secret', () => {
           auth: `{ type: bearer, token_env: INFRA_TEST_TOKEN, client_secret: "${SECOND_CANARY}" }`,
         }),
       /client_secret/,
+      3,
     ],
     [
       'a token of the wrong shape',
@@ -325,6 +332,7 @@ describe('a misplaced secret', () => {
       { INFRA_TEST_TOKEN: `${SECOND_CANARY}\nx: y` },
       foundationPlaybook,
       /non-ASCII\s+characters/,
+      0,
     ],
     [
       'a credentials file that is no JSON',
@@ -335,8 +343,9 @@ describe('a misplaced secret', () => {
           .replace(/ {2}endpoint:.*\n/, '')
           .replace(/ {2}auth:.*\n/, '  auth: { type: gcp_adc }\n'),
       /credential file/,
+      0,
     ],
-  ])('%s: refused without repeating it', async (_case, argv, env, playbook, words) => {
+  ])('%s: refused without repeating it', async (_case, argv, env, playbook, words, exit) => {
     const cloud = await openFoundation({ playbook });
     writeFileSync(join(cloud.folder, 'key.json'), `{"type": "service_account", "private_key": "${SECOND_CANARY}`);
     const secretFiles = ['foundation.yaml', 'key.json'];
@@ -354,7 +363,7 @@ describe('a misplaced secret', () => {
     );
     expect(leaks).toEqual([]);
     for (const { code, stdout, stderr } of ends) {
-      expect(code).not.toBe(1);
+      expect(code).toBe(exit);
       expect(stdout + stderr).toMatch(words);
     }
   });
