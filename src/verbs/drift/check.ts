@@ -88,13 +88,14 @@ async function checkSubject(request: CheckRequest, subject: Subject, around: Sur
   const isOwnedElsewhere = owned === null && around.ownership.withId(id).some((one) => isOfStack(request, one));
   const ownedLive = owned === null ? null : live;
   const stale = (await around.stale).get(urn) ?? [];
+  const ignores = [...request.ignores, ...((live && expected.ignoresIn?.(live)) ?? [])];
   const words = subject.declaration?.action.words;
   return {
     violations: isOwnedElsewhere || policies === undefined ? [] : await violationsOf(policies, subject, seen),
     entry: isOwnedElsewhere
       ? null
       : {
-          ...compare(request, subject, seen, { unmanaged, stale }),
+          ...compare({ ...request, ignores }, subject, seen, { unmanaged, stale }),
           source: declaredBy?.source,
           step: declaredBy && { address: declaredBy.address, action: declaredBy.action, words },
           isEnforced,

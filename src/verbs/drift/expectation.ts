@@ -6,6 +6,7 @@ import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { DriftEntry } from '../../core/documents/reports.ts';
 import type { Observation, PresentObservation } from '../../core/steps/resource.ts';
 import type { Json } from '../../core/values/value.ts';
+import type { DriftIgnore } from '../../playbook/config/project.ts';
 
 /** The baseline and redaction of one resource, from a log or from a Terraform state. */
 export interface Expectation {
@@ -18,6 +19,8 @@ export interface Expectation {
     /** The differences that were taken out, and have a verdict of their own. */
     readonly changes?: readonly UnmanagedField[];
   };
+  /** The fields that are ignored because infra.yaml names the resources that write them. */
+  ignoresIn?(read: PresentObservation): readonly DriftIgnore[];
   /** Compares the undeclared fields with the baseline. */
   undeclaredDrift(now: UndeclaredFields, judge: Judge): UndeclaredDrift;
   /** The entry as it is reported if a pipeline's deploy explains all its changes. Otherwise it stays as it is. */

@@ -38,10 +38,9 @@ export class TerraformClaims {
   readonly #forbiddenBy = new Map<string, Exclusive>();
 
   constructor(separate: readonly StateClaims[], catalogues: CheckRequest['catalogues'], ignores?: Ignores) {
-    const isIgnored = (address: string) =>
-      ignores !== undefined &&
-      ignoredOf({ ...ignores, addressesOf: () => [address] }, '', 'missing', []).ignored !== null;
-    const states = withListParts(separate, isIgnored);
+    const whyIgnored = (address: string) =>
+      ignores ? ignoredOf({ ...ignores, addressesOf: () => [address] }, '', 'missing', []).ignored : null;
+    const states = withListParts(separate, whyIgnored);
     const all = states.flatMap(({ claims }) => claims).sort((a, b) => detailOf(b) - detailOf(a));
     this.states = states;
     this.#locked = new Set(states.filter(({ isLocked }) => isLocked).map(({ name }) => name));
@@ -80,9 +79,11 @@ export class TerraformClaims {
     return main && { ...main, ...(others.length > 0 && { also_in: others }), ...this.lockOf([main, ...others]) };
   }
 
+  /** A part's address stands for its parent only if no state has that. */
   addressesOf(urn: string): readonly string[] {
     const claims = [this.#byKey.get(this.keyOf(urn)) ?? this.#forbiddenBy.get(urn) ?? []].flat();
-    return claims.map(({ place }) => place.address);
+    const own = claims.filter((one) => !('owned' in one && one.isOfParent));
+    return (own.length > 0 ? own : claims).map(({ place }) => place.address);
   }
 
   sensitivePathsOf(urn: string): readonly string[] {

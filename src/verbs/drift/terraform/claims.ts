@@ -31,7 +31,10 @@ export interface Claim {
   readonly written: readonly WrittenList[];
 }
 
-export type PlacedPart = ListPart & TerraformPlace;
+export interface PlacedPart extends ListPart, TerraformPlace {
+  /** The reason, if `ignore` has the part's address. */
+  readonly ignored: string | null;
+}
 
 export interface WrittenList {
   readonly path: string;

@@ -6,26 +6,30 @@ import { type Danger, dangersBetween, described, ranked } from '../../../core/ch
 import type { DriftEntry } from '../../../core/documents/reports.ts';
 import type { ParentList } from '../../../core/documents/terraform-records.ts';
 import { groupBy } from '../../../core/graph.ts';
-import { valueAt, withValue } from '../../../core/paths.ts';
-import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
+import { memberAt, valueAt, withValue } from '../../../core/paths.ts';
+import type { PresentObservation } from '../../../core/steps/resource.ts';
+import { isJsonObject, type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
+import type { DriftIgnore } from '../../../playbook/config/project.ts';
 import type { Claim, PlacedPart, StateClaims, WrittenList } from './claims.ts';
 
 export const nameOf = ({ owned }: Claim) => textAt(objectOf(owned.lastDesired), 'name');
 
-/**
- * Gives each parent its parts. A parent that no state has is read for them alone. A part that `isIgnored` by its address
- * is not checked.
- */
+/** Gives each parent its parts. A parent that no state has is read for them alone. */
 export function withListParts(
   states: readonly StateClaims[],
-  isIgnored: (address: string) => boolean,
+  whyIgnored: (address: string) => string | null,
 ): readonly StateClaims[] {
   const parts = states.flatMap(({ name, parts }) =>
-    parts.map((part) => ({
-      ...part,
-      state: name,
-      isCheckedInParent: part.isCheckedInParent && !isIgnored(part.address),
-    })),
+    parts.map((part): PlacedPart => {
+      const ignored = whyIgnored(part.address);
+      // A list of texts differs only as a whole. So an ignored text is left to `lostPartsIn`, which gives it a path.
+      return {
+        ...part,
+        state: name,
+        ignored,
+        elements: part.elements.filter((one) => ignored === null || isJsonObject(one)),
+      };
+    }),
   );
   const byParent = groupBy(parts, ({ parent }) => parent);
   const claims = states.flatMap((state) => state.claims);
@@ -41,10 +45,15 @@ export function withListParts(
     );
     if (!claim.isOfParent) return whole;
     const isReadAnyway = inStates.get(nameOf(claim))?.some(({ lists }) => lists.length >= claim.lists.length);
-    const first = claim.lists.length === 0 ? claim.place : whole.written.flatMap((list) => list.parts)[0];
+    const first = claim.lists.length === 0 ? claim.place : firstOf(whole.written.flatMap((list) => list.parts));
     return isReadAnyway || first === undefined ? [] : placedAt(first, whole);
   };
   return states.map((state) => ({ ...state, claims: state.claims.flatMap(completed) }));
+}
+
+/** An ignored part stands for the others only if they are ignored too. */
+function firstOf(parts: readonly PlacedPart[]): PlacedPart | undefined {
+  return parts.find(({ ignored }) => ignored === null) ?? parts[0];
 }
 
 function placedAt({ state, address }: Claim['place'], claim: Claim): Claim {
@@ -57,7 +66,7 @@ export function atChangedPart(claim: Claim, { actual, leaves = [], unmanaged_fie
   const isChanged = (part: PlacedPart, list: WrittenList) =>
     (part.elements.length > 0 && isLost(part, list, objectOf(actual))) ||
     [...part.keys, part.address].some((key) => paths.some((path) => isAtOrBelow(path, `${list.path}[${key}]`)));
-  const [changed] = claim.written.flatMap((list) => list.parts.filter((part) => isChanged(part, list)));
+  const changed = firstOf(claim.written.flatMap((list) => list.parts.filter((part) => isChanged(part, list))));
   return changed ? placedAt(changed, claim) : claim;
 }
 
@@ -79,6 +88,20 @@ export function lostPartsIn(live: JsonObject, list: WrittenList): UnmanagedField
       why: null,
       verdict: 'drift',
     }));
+}
+
+/** Turns the ignores of the list's parts into ignores of their elements in the parent. */
+export function ignoresOfParts(list: WrittenList, read: PresentObservation, desired: Json): readonly DriftIgnore[] {
+  if (list.parts.every(({ ignored }) => ignored === null)) return [];
+  const now = read.undeclared?.(desired);
+  const live = [...(now?.elements ?? [])].map(([path, keys]) => ({ path, value: memberAt(now?.live, keys) ?? null }));
+  const lost = read.change.leaves.map(({ path, desired }) => ({ path, value: desired }));
+  const elements = [...live, ...lost].filter(({ path }) => /^(.*)\[.*\]$/.exec(path)?.[1] === list.path);
+  return list.parts.flatMap(({ ignored: reason, address, keys }) => {
+    if (reason === null) return [];
+    const paths = elements.filter(({ value }) => keys.includes(list.keyOf(value))).map(({ path }) => path);
+    return [`${list.path}[${address}]`, ...paths].map((field) => ({ urn: '*', field, reason, until: null }));
+  });
 }
 
 /** The parts take the place of the copy. The list becomes shared, so that only `strangersIn` judges other elements. */

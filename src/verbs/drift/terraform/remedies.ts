@@ -32,6 +32,7 @@ export function remediesOf(
     shrunkLists: shrunk.map(({ path }) => path).filter((path) => fields.some((field) => isRelated(field, path))),
     parts: written
       .flatMap(({ path, parts }) => (differs(path) ? parts : []))
+      .filter((part) => part.ignored === null)
       .map(({ state, address }) => ({ state, address })),
     hasStranger: counted.some(isElement),
     ignores: drift === 'missing' ? [{ urn: name }] : fields.map((field) => ({ urn: name, field })),

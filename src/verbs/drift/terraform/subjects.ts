@@ -15,7 +15,7 @@ import { changesSinceState } from './baseline.ts';
 import type { Claim, StateClaims } from './claims.ts';
 import { asDeploy } from './deploys.ts';
 import { againstState } from './differences.ts';
-import { lostPartsIn, nameOf, strangersIn } from './lists.ts';
+import { ignoresOfParts, lostPartsIn, nameOf, strangersIn } from './lists.ts';
 
 interface StateSubject extends Subject {
   readonly claim: Claim;
@@ -65,6 +65,7 @@ function expectationOfState(
     sensitive: stored.sensitive,
     withoutNoise: (read) =>
       againstState(read, desired, claim, governed, { catalogue, resourceType: owned.resourceType }),
+    ignoresIn: (read) => written.flatMap((list) => ignoresOfParts(list, read, desired)),
     undeclaredDrift: (now, judge) => {
       const lost = written.flatMap((list) => lostPartsIn(now.live, list));
       if (claim.isOfParent) return { ...NO_UNDECLARED_DRIFT, changes: lost };

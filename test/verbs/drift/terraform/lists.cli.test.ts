@@ -293,15 +293,43 @@ describe('a part whose parent is in no state', () => {
   });
 });
 
-test.each([
-  ['r2', 0],
-  ['r1', 2],
-])('with the address of %s under ignore, the loss of rule 2 exits with %d', async (name, code) => {
-  for (const scene of [policy, withoutParent(policy)]) {
-    const cloud = await cloudOf(scene, { live: [1] });
-    cloud.writeText('infra.yaml', `ignore: [{ urn: google_compute_security_policy_rule.${name}, reason: known }]`);
-    expect((await beside(cloud, DRIFT)).code).toBe(code);
+describe('a part that ignore names by its address', () => {
+  async function ignoring(id: number, scene: Scene, lists: Parameters<typeof cloudOf>[1]) {
+    const [cloud, { type, name }] = [await cloudOf(scene, lists), scene.part(id)];
+    cloud.writeText('infra.yaml', `ignore: [{ urn: ${type}.${name}, reason: agreed }]`);
+    return reportBeside(cloud, DRIFT);
   }
+  const IGNORED = { code: 0, summary: { ignored: 1 } };
+
+  test.each(Object.entries({ policy, machine, schedules, group, nat, perimeter, level, ports, endpoints, untitled }))(
+    'is shown as ignored when it is gone, and hides no other: %s',
+    async (_, whole) => {
+      for (const scene of [whole, withoutParent(whole)]) {
+        expect(await ignoring(1, scene, { live: [2] })).toMatchObject(IGNORED);
+        expect(await ignoring(1, scene, { live: [] })).toMatchObject({ code: 2 });
+      }
+    },
+  );
+
+  test.each([
+    [{ action: 'allow' }, policy],
+    [{ mode: 'READ_ONLY' }, machine],
+  ])('is shown as ignored when it differs from %j', async (values, whole) => {
+    const scene = { ...whole, part: (id: number) => amended(whole.part(id), id === 2 ? values : {}) };
+    expect((await ignoring(2, scene, {})).resources).toMatchObject([
+      { ignored_fields: expect.toSatisfy((fields) => Object.values(fields).includes('agreed')) },
+    ]);
+    expect(await ignoring(1, scene, { live: [2] })).toMatchObject({ code: 2 });
+  });
+
+  test('hides no added entry, and a lost parent only if no state has more of it', async () => {
+    const gone = { ...policy, live: () => ({}) };
+    expect(await ignoring(1, policy, {})).toMatchObject({ code: 0, summary: { ignored: 0 } });
+    expect(await ignoring(1, schedules, { live: [2, 3] })).toMatchObject({ code: 2 });
+    expect(await ignoring(1, gone, { parts: [1] })).toMatchObject({ code: 2 });
+    expect(await ignoring(1, withoutParent(gone), {})).toMatchObject({ code: 2 });
+    expect(await ignoring(1, withoutParent(gone), { parts: [1] })).toMatchObject(IGNORED);
+  });
 });
 
 describe('without parts, the loss of the last entry', () => {
