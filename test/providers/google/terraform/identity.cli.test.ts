@@ -71,6 +71,7 @@ test.each([
   [1, false, 'missing'],
   [2, false, 'in_sync'],
   [2, true, 'missing'],
+  [3, false, 'modified'],
   [3, true, 'in_sync'],
   [4, false, 'missing'],
   [4, true, 'missing'],

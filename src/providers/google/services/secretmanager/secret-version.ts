@@ -219,7 +219,10 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
 /** A Terraform state means exactly the version with its id, and may have it as disabled. */
 function ofTerraform(own: Version | undefined, target: Target): Observation {
   if (own === undefined || own.state === 'DESTROYED') return ABSENT;
-  return isEnabled(own) || target.desired['enabled'] === false ? inUse(own, target) : ABSENT;
+  if (isEnabled(own) === target.desired['enabled']) return inUse(own, target);
+  const { id, state, resource } = own;
+  const actual = { ...displayObject(target.desired), enabled: true };
+  return isEnabled(own) ? found(target, resource, { id, state, actual }) : ABSENT;
 }
 
 /** A step that is declared again after its delete starts afresh, and never falls back to an older password. */

@@ -25,7 +25,8 @@ export const terraform: TerraformRules = {
 };
 
 function versionSteps(attributes: Attributes): TranslatedStep[] {
-  if (attributes.take('enabled') === false) throw new Untranslatable(WHY.secret, 'a step has only an enabled version');
+  if (attributes.take('enabled') === false && !attributes.isForComparison)
+    throw new Untranslatable(WHY.secret, 'a step has only an enabled version');
   return [versionStep(attributes)];
 }
 
